@@ -579,6 +579,11 @@ export interface SplitKeys {
   readonly nullKeyRecords: number;
   /** Whether only a sample of the keys was checked, because there were too many. */
   readonly sampled: boolean;
+  /**
+   * With a sample: how many of all records are not where the rule of the others puts them. If this
+   * is 0, no key is split. Null if it is not known.
+   */
+  readonly misplacedRecords: number | null;
   /** The distinct keys that were checked, including an empty one. */
   readonly keys: number;
   /** The keys on more than one partition. */

@@ -65,7 +65,7 @@ impl TryFrom<String> for Limit {
         let (faster, ratio) = match *text.split(' ').collect::<Vec<_>>().as_slice() {
             ["faster"] => (true, Some("1")),
             [">=", ratio, "faster"] => (true, Some(ratio)),
-            ["<=", ratio, "its", "time"] => (false, Some(ratio)),
+            ["<=", ratio, "its", "time" | "size"] => (false, Some(ratio)),
             ["times", "faster,", "no", "bar"] => (true, None),
             ["times", "its", "time,", "no", "bar"] => (false, None),
             _ => return Err(format!("not a bar: {text}")),

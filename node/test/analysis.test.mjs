@@ -123,6 +123,7 @@ test('members are in the order of the document, in camelCase', () => {
     'records',
     'nullKeyRecords',
     'sampled',
+    'misplacedRecords',
     'keys',
     'splitKeys',
     'undeadKeys',

@@ -200,7 +200,7 @@ impl Find {
             value_bytes: log.value_bytes,
             tombstone: log.tombstone,
         });
-        let once = Seen { partition, label: None, records: record.weight, first: log, last: log };
+        let once = Seen::new(partition, record.weight, log);
         match self.seen.iter_mut().find(|seen| seen.partition == partition) {
             Some(seen) => seen.merge(&once),
             None => self.seen.push(once),
@@ -213,10 +213,10 @@ impl Find {
         let on = |seen: &Seen| FoundOn {
             partition: seen.partition,
             records: seen.records,
-            first_offset: seen.first.offset,
-            last_offset: seen.last.offset,
-            last_timestamp: seen.last.timestamp,
-            last_tombstone: seen.last.tombstone,
+            first_offset: seen.first().offset,
+            last_offset: seen.last().offset,
+            last_timestamp: seen.last().timestamp,
+            last_tombstone: seen.last().tombstone,
         };
         self.lies_on = self.seen.iter().map(on).collect();
         let Some(placed_on) = self.placed_on else { return };
@@ -254,7 +254,7 @@ impl Find {
 /// Offsets of different partitions cannot be compared. Timestamps can, though most come from
 /// producers' clocks.
 fn written(seen: &Seen, here: &Seen) -> Written {
-    let times = |seen: &Seen| Some((seen.first.timestamp?, seen.last.timestamp?));
+    let times = |seen: &Seen| Some((seen.first().timestamp?, seen.last().timestamp?));
     match (times(seen), times(here)) {
         (Some((_, last)), Some((first_here, _))) if last < first_here => Written::Before,
         (Some((first, _)), Some((_, last_here))) if first > last_here => Written::After,

@@ -77,7 +77,7 @@ pub use probe_keys::{ProbeKeys, probe_keys};
 pub use records::{Observed, Seen};
 #[cfg(feature = "schema")]
 pub use schemas::schemas;
-pub use split_keys::{KeyPlace, SplitKey, SplitKeys, SplitTotals, split_keys};
+pub use split_keys::{KeyPlace, SplitKey, SplitKeys, SplitTotals, split_keys, to_split};
 pub use spread::{
     ChanceVerdict, FullestPartition, HashChance, HotKey, KeyAspect, KeyHealth, KeyState, KeyTotals,
     KeyWeight, KeylessLoad, LoadPattern, PartitionLoad, PartitionRecords, RecordCounter,

@@ -12,6 +12,9 @@ pub const MOST_FIELDS: usize = 100_000;
 /// more, a sample is kept.
 pub const KEY_MEMORY: usize = 256 << 20;
 
+/// The same for all live topics of a command together, which often runs in a small container.
+pub const LIVE_KEY_MEMORY: usize = 64 << 20;
+
 /// The same for `identify`, which hashes each key many times.
 pub const IDENTIFIED_KEY_MEMORY: usize = 64 << 20;
 

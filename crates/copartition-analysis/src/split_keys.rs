@@ -1,5 +1,6 @@
 //! Which keys of a topic are on more than one partition.
 
+use copartition::{PartitionCount, RULES, Rule};
 use serde::Serialize;
 
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
@@ -40,6 +41,9 @@ pub struct SplitTotals {
     pub null_key_records: u64,
     /// Whether only a sample of the keys was checked, because there were too many.
     pub sampled: bool,
+    /// With a sample: how many of all records are not where the rule of the others puts them. If this is
+    /// 0, no key is split. Null if it is not known.
+    pub misplaced_records: Option<u64>,
     /// The distinct keys that were checked, including an empty one.
     pub keys: usize,
     /// The keys on more than one partition.
@@ -82,6 +86,30 @@ pub struct KeyPlace {
     pub last_is_tombstone: Option<bool>,
 }
 
+/// Starts to collect what [`split_keys`] needs of a topic: the keys that fit in `key_memory` bytes.
+///
+/// If there are more, all records are also compared with the rule that placed the first ones. So a healthy
+/// topic of any size gets a sure answer.
+pub fn to_split(count: PartitionCount, key_memory: usize) -> Observed {
+    Observed::within(count, usize::MAX, key_memory).with_rest(fitting_rule)
+}
+
+/// A rule that fits nearly all keys. It need not be the producers' own: any rule gives a key one partition.
+fn fitting_rule(observed: &Observed) -> Option<&'static Rule> {
+    const TRIED_KEYS: usize = 200;
+    const LONGEST_KEY: usize = 4096;
+    let keys = observed.keys();
+    let tried = keys.iter().step_by(keys.len() / TRIED_KEYS + 1);
+    let tried: Vec<_> = tried.filter(|(key, _)| key.len() <= LONGEST_KEY).collect();
+    RULES.iter().copied().find(|rule| {
+        let fitting = tried.iter().filter(|(key, seen)| {
+            let partition = rule.partition(key, observed.count());
+            seen.iter().any(|seen| seen.partition == partition)
+        });
+        fitting.count() * 10 > tried.len() * 9
+    })
+}
+
 /// Finds the keys that are on more than one partition. It needs no partitioner.
 ///
 /// ```
@@ -107,6 +135,11 @@ pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
         records: observed.records(),
         null_key_records: observed.null_key_records(),
         sampled: observed.is_sampled(),
+        misplaced_records: observed
+            .rest()
+            .filter(|_| observed.is_full() && !observed.is_sample_of_source())
+            .filter(|_| !observed.is_empty_key_split())
+            .map(|(_, rest)| rest.records()),
         keys: keys.len(),
         split_keys: split.len(),
         undead_keys: split.iter().filter(|key| key.undead).count(),
@@ -120,7 +153,7 @@ fn split_key(key: &[u8], seen: &[Seen], shown: &Shown) -> Option<SplitKey> {
     if seen.len() < 2 {
         return None;
     }
-    let mut places: Vec<Seen> = seen.iter().map(|seen| Seen { label: None, ..*seen }).collect();
+    let mut places = seen.to_vec();
     places.sort_by_key(|on| on.partition);
     places.dedup_by(|next, on| {
         let is_same = next.partition == on.partition;
@@ -132,13 +165,13 @@ fn split_key(key: &[u8], seen: &[Seen], shown: &Shown) -> Option<SplitKey> {
     if places.len() < 2 {
         return None;
     }
-    let last_is = |tombstone| places.iter().any(|on| on.last.tombstone == Some(tombstone));
+    let last_is = |tombstone| places.iter().any(|on| on.last().tombstone == Some(tombstone));
     let place = |on: &Seen| KeyPlace {
         partition: on.partition,
         records: on.records,
-        last_offset: on.last.offset,
-        last_timestamp: on.last.timestamp,
-        last_is_tombstone: on.last.tombstone,
+        last_offset: on.last().offset,
+        last_timestamp: on.last().timestamp,
+        last_is_tombstone: on.last().tombstone,
     };
     Some(SplitKey {
         key: ShownKey::new(Some(key), shown),
@@ -153,10 +186,14 @@ const MOST_PLACES: usize = 12;
 impl Answer for SplitKeys {
     fn report(&self, name: &str, most: usize) -> Report {
         let SplitTotals { records, keys, split_keys, undead_keys, sampled, .. } = self.totals;
+        let misplaced = self.totals.misplaced_records;
         let encodings = &self.totals.two_encodings;
         let of_keys = format!("{keys} {}", if keys == 1 { "key" } else { "keys" });
         let (mood, verdict) = match (keys, split_keys) {
             (0, _) if records == 0 => (Mood::Unsure, "cannot tell: there are no records".into()),
+            _ if misplaced == Some(0) => {
+                (Mood::Fine, format!("each key of {records} records is on one partition"))
+            }
             (0, _) if sampled => (Mood::Unsure, "cannot tell: the sample has no keys".into()),
             (0, _) => (Mood::Unsure, "cannot tell: no record has a key".into()),
             (_, 0) if sampled => {
@@ -175,6 +212,11 @@ impl Answer for SplitKeys {
         let verdict = verdict + &TwoEncodings::told(encodings);
         let mut report = Report::new(title, verdict, mood).about(name);
         report.facts(TwoEncodings::facts(encodings));
+        if let (0, Some(misplaced @ 1..)) = (split_keys, misplaced) {
+            let why = format!("{misplaced} of {records} records; their keys may be split");
+            report.facts([("misplaced", why)]);
+            report.next("who wrote them, and which setting fixes it", "identify");
+        }
         if split_keys > 0 {
             report.facts([
                 (

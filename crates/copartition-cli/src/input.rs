@@ -14,6 +14,7 @@ use std::sync::{Arc, LazyLock};
 
 use clap::Args;
 use copartition::PartitionCount;
+use copartition_analysis::limits::{KEY_MEMORY, LIVE_KEY_MEMORY};
 use copartition_analysis::records::{By, KEY_SEPARATOR, KeyShare, Part, Source};
 use copartition_analysis::{Error, moment_of, visible, whole_number};
 use copartition_input::{Fields, InputFormat, KeyField, open};
@@ -104,9 +105,9 @@ struct Selection {
     #[arg(long, value_name = "P%")]
     sample_keys: Option<KeyShare>,
     /// The most memory for keys, such as 64M or 2G. If they need more, a sample of them is kept, each
-    /// with all its records
-    #[arg(long, value_name = "SIZE", default_value = "256M", value_parser = memory)]
-    key_memory: usize,
+    /// with all its records [default: 256M for files, 64M for live topics]
+    #[arg(long, value_name = "SIZE", value_parser = memory)]
+    key_memory: Option<usize>,
 }
 
 /// Reads a number of bytes; K, M and G are the powers of 1024.
@@ -126,9 +127,15 @@ impl Selection {
         }
     }
 
-    /// Prints that the limit for the memory of keys was met.
-    fn say_full(&self, name: &str) {
-        let most = match self.key_memory {
+    /// The most memory for the keys of each input, in bytes.
+    fn key_memory(&self, live_topics: usize) -> usize {
+        let mib = (LIVE_KEY_MEMORY >> 20).checked_div(live_topics);
+        self.key_memory.unwrap_or(mib.map_or(KEY_MEMORY, |mib| mib.max(1) << 20))
+    }
+
+    /// Prints that this limit was met.
+    fn say_full(name: &str, key_memory: usize) {
+        let most = match key_memory {
             bytes if bytes.is_multiple_of(1 << 20) => format!("{} MiB", bytes >> 20),
             bytes => format!("{bytes} bytes"),
         };
@@ -242,12 +249,12 @@ impl Input {
 
     /// The most memory for keys, in bytes.
     pub(crate) fn key_memory(&self) -> usize {
-        self.selection.key_memory
+        self.selection.key_memory(self.live.is_asked().into())
     }
 
     /// Prints that the keys needed more.
     pub(crate) fn say_full(&self) {
-        self.selection.say_full(&self.name());
+        Selection::say_full(&self.name(), self.key_memory());
     }
 
     /// The input's name in a page: the names of its files, or of its topic.

@@ -1,7 +1,7 @@
 //! `copartition split-keys`: the keys that are on more than one partition.
 
 use clap::Args;
-use copartition_analysis::{Observed, split_keys};
+use copartition_analysis::{split_keys, to_split};
 
 use crate::args::Printed;
 use crate::failure::Outcome;
@@ -24,12 +24,13 @@ pub(crate) struct SplitKeys {
 pub(crate) fn run(args: &SplitKeys, out: &mut Out) -> Outcome {
     let page = args.printed.html.open()?;
     let input = args.input.open()?;
-    let mut observed = Observed::within(input.count(), usize::MAX, args.input.key_memory());
+    let mut observed = to_split(input.count(), args.input.key_memory());
     let read = input.read(|source| observed.add(source))?;
-    if observed.is_full() {
+    let found = split_keys(&observed, &args.printed.shown.get());
+    if observed.is_full() && found.totals.misplaced_records != Some(0) {
         args.input.say_full();
     }
-    out.answer(&args.printed, page, &split_keys(&observed, &args.printed.shown.get()), &read)
+    out.answer(&args.printed, page, &found, &read)
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -295,7 +295,7 @@ fn observed<'env>(
 
 /// Starts to keep all keys.
 fn all_keys(n: PartitionCount) -> Observed {
-    Observed::new(n, usize::MAX)
+    analysis::to_split(n, analysis::limits::KEY_MEMORY)
 }
 
 /// Keys with the options `observed` and `weights`.

@@ -47,7 +47,8 @@ pub(crate) fn identify(columns: Columns, partitions: &Bound<'_, PyAny>) -> PyRes
 #[pyfunction]
 pub(crate) fn split_keys(columns: Columns, partitions: &Bound<'_, PyAny>) -> PyResult<Reported> {
     let py = partitions.py();
-    let observed = observed(py, &columns, "keys", partitions, all_keys)?;
+    let start = |n| analysis::to_split(n, analysis::limits::KEY_MEMORY);
+    let observed = observed(py, &columns, "keys", partitions, start)?;
     told(py, NAME, || analysis::split_keys(&observed, &Shown::default()))
 }
 

@@ -7,7 +7,7 @@ use copartition_analysis::{
     Answer, Asked, KeyQuestion, Moves, OnePartition, Shown, Side, Wrapping, explain, settings,
 };
 #[cfg(feature = "records")]
-use copartition_analysis::{Identified, Observed, clients, split_keys, to_identify};
+use copartition_analysis::{Identified, clients, limits, split_keys, to_identify, to_split};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -139,7 +139,7 @@ fn answered_in_json(question: Question, records: Vec<u8>) -> Result<String, Box<
         #[cfg(feature = "records")]
         Question::SplitKeys(topic) => {
             let (mut source, n) = topic.open(records)?;
-            let mut observed = Observed::new(n, usize::MAX);
+            let mut observed = to_split(n, limits::KEY_MEMORY);
             observed.add(source.as_mut())?;
             told(&split_keys(&observed, &shown), &topic.name, None)
         }

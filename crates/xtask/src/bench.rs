@@ -51,7 +51,7 @@ const PROGRAMS: [Program; 12] = [
     (Name::Overhead, "Python",    Some(Host::Venv), |it| python(it, &peers(it)?, "benches/overhead.py")),
     (Name::Overhead, "Node.js",   Some(Host::Node), |it| node(it, "benches/overhead.mjs")),
     (Name::Files,   "Shell",      Some(Host::Bin),  files),
-    (Name::Live,    "Shell",      Some(Host::Bin),  live),
+    (Name::Live,    "Shell",      Some(Host::BinWithTopics), live),
 ];
 
 /// Stages and times a benchmark, or all, and prints the results. With `check`, a missed limit is an

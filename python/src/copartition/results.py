@@ -1112,6 +1112,13 @@ class SplitKeys(Answer):
         return self._given["sampled"]
 
     @property
+    def misplaced_records(self) -> int | None:
+        """With a sample: how many of all records are not where the rule of the others puts them. If
+        this is 0, no key is split. Null if it is not known.
+        """
+        return self._given["misplaced_records"]
+
+    @property
     def keys(self) -> int:
         """The distinct keys that were checked, including an empty one."""
         return self._given["keys"]

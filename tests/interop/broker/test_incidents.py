@@ -7,9 +7,12 @@ import os
 import re
 import subprocess
 import time
+from datetime import UTC, datetime
+from functools import cache
 
 import kafka_broker
 import pytest
+from kafka import KafkaProducer
 from kafka.admin import NewPartitions
 from topic import Topic
 
@@ -99,14 +102,52 @@ def grown_from(before):
         (grown_from(1), "identify", 1, r"; the topic grew: first 1, then 12 partitions"),
     ],
 )
-def test_an_incident_is_told_by_its_cause(new_topic, admin, incident, command, exits, told):
-    topic = incident(new_topic, admin)
-    started = time.monotonic()
-    asked = [CLI, command, "-b", topic.bootstrap_servers, "-t", topic.name]
+def test_an_incident_is_told_by_its_cause(written, incident, command, exits, told):
+    status, printed = ask(written(incident), command)
+    assert re.search(told, printed), printed
+    assert status == exits
+
+
+def test_one_wrong_service_of_three_is_named_with_the_second_when_it_began(new_topic):
+    topic = new_topic(12)
+
+    def by_kcat(service, users, *options):
+        lines = b"".join(b"%s:0\n" % user for user in users)
+        kcat(topic, lines, "-K:", "-H", f"service={service}", *options)
+
+    def right_services():
+        by_kcat("billing", USERS, "-X", "partitioner=murmur2_random")
+        producer = KafkaProducer(bootstrap_servers=topic.bootstrap_servers)
+        for user in USERS:
+            producer.send(topic.name, b"0", user, [("service", b"checkout")])
+        producer.flush(timeout=SECONDS)
+        producer.close()
+
+    right_services()
+    time.sleep(2)
+    by_kcat("refunds", USERS[:500])
+    right_services()
+    began = min(it.timestamp for it in topic.read() if it.headers == [("service", b"refunds")])
+
+    status, printed = ask(topic, "identify", "--by", "header:service")
+    since = re.search(r"crc32 \d+ \S+ (?:since )?([\d-]+ [\d:.]+)Z", printed)
+    assert since, printed
+    assert abs(datetime.fromisoformat(since[1]).replace(tzinfo=UTC).timestamp() - began / 1000) < 1
+    wrong = re.findall(r"\d+ \S+% (\S+)% \S+% (billing|checkout|refunds)", printed)
+    assert sorted(wrong) == [("0.0", "billing"), ("0.0", "checkout"), ("100.0", "refunds")], printed
+    assert status == 1
+
+
+@pytest.fixture(scope="module")
+def written(new_topic, admin):
+    """Returns the topic of an incident, which is written once."""
+    return cache(lambda incident: incident(new_topic, admin))
+
+
+def ask(topic, *words):
+    """Returns the exit status of a command, and its output as one line."""
+    asked = [CLI, *words, "-b", topic.bootstrap_servers, "-t", topic.name]
     ran = subprocess.run(
         asked, capture_output=True, text=True, timeout=SECONDS, env=os.environ | {"KCAT_CONFIG": ""}
     )
-    print(f"{time.monotonic() - started:.1f} s")
-    # Without the breaks of lines.
-    assert re.search(told, " ".join(ran.stdout.split())), ran.stdout + ran.stderr
-    assert ran.returncode == exits
+    return ran.returncode, " ".join((ran.stdout + ran.stderr).split())

@@ -77,16 +77,16 @@ fn bounds<'a, 'b: 'a>(
         if is_before == explains(after, pair) {
             continue;
         }
-        for seen in pair.seen.iter().filter(|seen| seen.first.offset.is_some()) {
+        for seen in pair.seen.iter().filter(|seen| seen.first().offset.is_some()) {
             let partition = pair.partition;
             let unknown = CountBound { partition, last_before: None, first_after: None };
             let bound = bounds.entry(partition).or_insert(unknown);
             if is_before {
-                let last = seen.last;
+                let last = seen.last();
                 let last = bound.last_before.map_or(last.into(), |before| before.later(last));
                 bound.last_before = Some(last);
             } else {
-                let first = seen.first;
+                let first = seen.first();
                 let first = bound.first_after.map_or(first.into(), |after| after.earlier(first));
                 bound.first_after = Some(first);
             }

@@ -311,7 +311,7 @@ impl Found {
         };
         let others: Vec<&Pair<'_>> =
             all.iter().filter(|pair| pair.partition > 0).copied().collect();
-        let (last, next) = (times(|seen| seen.last, rest)?, times(|seen| seen.first, &others)?);
+        let (last, next) = (times(|seen| seen.last(), rest)?, times(|seen| seen.first(), &others)?);
         let is_before = last.iter().max()? <= next.iter().min()?;
         let by_accident = f64::from(self.hypothesis.count.get()).powf(-(rest.len() as f64));
         let is_on_one =

@@ -50,8 +50,8 @@ pub(super) fn spans(pairs: &[&Pair<'_>]) -> Vec<LogSpan> {
     let mut spans: BTreeMap<u32, LogSpan> = BTreeMap::new();
     for pair in pairs {
         let partition = pair.partition;
-        for seen in pair.seen.iter().filter(|seen| seen.first.place() != (None, None)) {
-            let (first, last) = (seen.first, seen.last);
+        for seen in pair.seen.iter().filter(|seen| seen.first().place() != (None, None)) {
+            let (first, last) = (seen.first(), seen.last());
             let span = spans.entry(partition);
             span.and_modify(|span| {
                 span.first = span.first.earlier(first);

@@ -1,6 +1,7 @@
 use std::borrow::Borrow;
 
-use hashbrown::HashMap;
+use hashbrown::DefaultHashBuilder;
+use indexmap::IndexMap;
 
 use super::{TableKey, digest};
 
@@ -10,7 +11,8 @@ use super::{TableKey, digest};
 /// are kept. The samples of two topics then have the same keys.
 #[derive(Clone)]
 pub(crate) struct KeyTable<V> {
-    keys: HashMap<TableKey, V>,
+    /// A plain hash table would take up to three times the memory of its entries while it grows.
+    keys: IndexMap<TableKey, V, DefaultHashBuilder>,
     max_keys: usize,
     max_bytes: usize,
     /// How many bytes the keys and their values take.
@@ -28,9 +30,12 @@ pub(crate) trait HeapBytes {
 }
 
 impl<V: Default + HeapBytes> KeyTable<V> {
+    /// The bytes of an entry, with its hash and its share of the index.
+    const ENTRY: usize = size_of::<(TableKey, V)>() + 32;
+
     /// Starts without keys, and keeps at most `max_keys` in at most `max_bytes`.
     pub(crate) fn new(max_keys: usize, max_bytes: usize) -> Self {
-        let keys = HashMap::new();
+        let keys = IndexMap::default();
         Self { keys, max_keys, max_bytes, bytes: 0, digest_below: u64::MAX, is_full: false }
     }
 
@@ -43,13 +48,13 @@ impl<V: Default + HeapBytes> KeyTable<V> {
             Some(value) => value,
             None => {
                 let key = TableKey::from(key);
-                self.bytes += size_of::<(TableKey, V)>() + key.heap_bytes();
+                self.bytes += Self::ENTRY + allocated(key.heap_bytes());
                 self.keys.entry(key).or_default()
             }
         };
-        let before = value.heap_bytes();
+        let before = allocated(value.heap_bytes());
         change(value);
-        self.bytes = self.bytes + value.heap_bytes() - before;
+        self.bytes = self.bytes + allocated(value.heap_bytes()) - before;
         if self.is_over() {
             self.is_full |= self.bytes > self.max_bytes;
             self.keep_fewer();
@@ -75,7 +80,7 @@ impl<V: Default + HeapBytes> KeyTable<V> {
             let below = self.digest_below;
             self.keys.retain(|key, _| digest(key.borrow()) < below);
             let size = |(key, value): (&TableKey, &V)| {
-                size_of::<(TableKey, V)>() + key.heap_bytes() + value.heap_bytes()
+                Self::ENTRY + allocated(key.heap_bytes()) + allocated(value.heap_bytes())
             };
             self.bytes = self.keys.iter().map(size).sum();
         }
@@ -109,6 +114,11 @@ impl<V: Default + HeapBytes> KeyTable<V> {
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&[u8], &V)> {
         self.keys.iter().map(|(key, value)| (key.borrow(), value))
     }
+}
+
+/// How much memory an allocator takes for so many bytes.
+fn allocated(bytes: usize) -> usize {
+    if bytes == 0 { 0 } else { (bytes + 8).next_multiple_of(16) }
 }
 
 #[cfg(test)]

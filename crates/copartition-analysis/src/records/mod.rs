@@ -17,6 +17,7 @@ mod observed;
 mod part;
 mod placed;
 mod read_ahead;
+mod seen;
 mod table_key;
 
 pub use batch::{Batch, LogEntry, Record};
@@ -30,11 +31,12 @@ pub(crate) use key_digests::KeyDigests;
 pub use key_share::KeyShare;
 pub(crate) use key_table::{HeapBytes, KeyTable};
 pub use labels::Labels;
+pub use observed::Observed;
 pub(crate) use observed::digest;
-pub use observed::{Observed, Seen};
 pub use part::Part;
 pub(crate) use placed::Placed;
 pub(crate) use read_ahead::{At, each_batch};
+pub use seen::Seen;
 pub(crate) use table_key::TableKey;
 
 use copartition::PartitionCount;

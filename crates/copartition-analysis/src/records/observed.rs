@@ -2,7 +2,7 @@ use copartition::{PartitionCount, Rule};
 use hashbrown::HashMap;
 use twox_hash::XxHash3_64;
 
-use super::{Batch, HeapBytes, KeyTable, LogEntry, Record, Source, counted, outside};
+use super::{Batch, HeapBytes, KeyTable, LogEntry, Record, Seen, Source, counted, outside};
 use crate::error::Error;
 use crate::limits::{IDENTIFIED_KEY_MEMORY, KEY_MEMORY, MOST_COUNTED_PARTITIONS};
 
@@ -21,8 +21,8 @@ pub struct Observed {
     labels: Vec<String>,
     records: u64,
     null_key_records: u64,
-    /// The partition of the first record without a key, and whether all others are there too.
-    null_keys_on: Option<(u32, bool)>,
+    null_keys_on: On,
+    empty_keys_on: On,
     /// Empty for a topic of more than [`MOST_COUNTED_PARTITIONS`].
     partition_records: Vec<u64>,
     /// How many records are on the partition after that of the record before them, and the last
@@ -30,6 +30,14 @@ pub struct Observed {
     in_turn_records: u64,
     last_partition: Option<u32>,
     rest: Rest,
+}
+
+/// The partitions that some records are on.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum On {
+    Nothing,
+    One(u32),
+    Several,
 }
 
 /// The records that are not where most others' rule puts them, if these are collected. A sample of the
@@ -45,21 +53,6 @@ enum Rest {
 
 /// Finds the rule that placed most keys.
 pub(crate) type FindRule = fn(&Observed) -> Option<&'static Rule>;
-
-/// The records of one key on one partition, with one label.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Seen {
-    /// The partition.
-    pub partition: u32,
-    /// The records' label, as an index of [`Observed::labels`].
-    pub label: Option<u32>,
-    /// How many records.
-    pub records: u64,
-    /// The first of them in the log, as far as the input says.
-    pub first: LogEntry,
-    /// The last of them in the log.
-    pub last: LogEntry,
-}
 
 /// The records of one key.
 #[derive(Clone, Default)]
@@ -104,7 +97,8 @@ impl Observed {
             labels: Vec::new(),
             records: 0,
             null_key_records: 0,
-            null_keys_on: None,
+            null_keys_on: On::Nothing,
+            empty_keys_on: On::Nothing,
             partition_records: Vec::new(),
             in_turn_records: 0,
             last_partition: None,
@@ -129,13 +123,17 @@ impl Observed {
     #[cold]
     fn start_rest(&mut self, find: FindRule) {
         self.rest = Rest::Ignored;
+        // One very long key can fill the table at once. The keys that were dropped cannot be checked.
+        if self.keys.is_sample() {
+            return;
+        }
         let Some(rule) = find(self) else { return };
         let mut rest = Self::new(self.count, Self::MOST_IDENTIFIED_KEYS);
         for (key, places) in self.keys.iter().filter(|(key, _)| !key.is_empty()) {
             let partition = rule.partition(key, self.count);
             for seen in places.seen.iter().filter(|seen| seen.partition != partition) {
-                rest.add_key(Some(key), seen.partition, seen.records, seen.first);
-                rest.add_key(Some(key), seen.partition, 0, seen.last);
+                rest.add_key(Some(key), seen.partition, seen.records, seen.first());
+                rest.add_key(Some(key), seen.partition, 0, seen.last());
             }
         }
         self.rest = Rest::Of(rule, Box::new(rest));
@@ -198,10 +196,12 @@ impl Observed {
         self.last_partition = Some(partition);
         let Some(key) = key else {
             self.null_key_records = self.null_key_records.saturating_add(records);
-            let (first, is_only) = self.null_keys_on.unwrap_or((partition, true));
-            self.null_keys_on = Some((first, is_only && first == partition));
+            self.null_keys_on.add(partition);
             return;
         };
+        if key.is_empty() {
+            self.empty_keys_on.add(partition);
+        }
         self.keys.change(key, |places| places.add(partition, records, log));
         match &mut self.rest {
             Rest::Ignored => {}
@@ -237,7 +237,15 @@ impl Observed {
 
     /// Returns the partition that all records without a key are on; `None` if they are on several.
     pub(crate) fn only_partition_of_null_keys(&self) -> Option<u32> {
-        self.null_keys_on.and_then(|(partition, is_only)| is_only.then_some(partition))
+        match self.null_keys_on {
+            On::One(partition) => Some(partition),
+            On::Nothing | On::Several => None,
+        }
+    }
+
+    /// Returns whether records with an empty key are on several partitions, also outside of the sample.
+    pub(crate) fn is_empty_key_split(&self) -> bool {
+        self.empty_keys_on == On::Several
     }
 
     /// Returns the number of records with an empty key.
@@ -266,6 +274,11 @@ impl Observed {
     /// sample.
     pub fn is_sampled(&self) -> bool {
         self.is_sample || self.keys.is_sample()
+    }
+
+    /// Returns whether a source returned only a sample of its keys.
+    pub(crate) fn is_sample_of_source(&self) -> bool {
+        self.is_sample
     }
 
     /// Returns whether the keys needed more memory than they may take, so that only a sample was kept.
@@ -297,6 +310,13 @@ impl Observed {
     }
 }
 
+impl On {
+    fn add(&mut self, partition: u32) {
+        let one = Self::One(partition);
+        *self = if [Self::Nothing, one].contains(self) { one } else { Self::Several };
+    }
+}
+
 impl Places {
     #[inline]
     fn add(&mut self, partition: u32, records: u64, log: LogEntry) {
@@ -314,7 +334,7 @@ impl Places {
         if seen.is_empty() {
             seen.reserve_exact(1);
         }
-        seen.push(Seen { partition, label: log.label, records, first: log, last: log });
+        seen.push(Seen::new(partition, records, log));
         if let Some(index) = index {
             index.insert(place, seen.len() - 1);
         } else if seen.len() > MOST_LOOKED_AT {
@@ -328,25 +348,6 @@ impl HeapBytes for Places {
     fn heap_bytes(&self) -> usize {
         let index = self.index.as_ref().map_or(0, |index| index.capacity());
         self.seen.capacity() * size_of::<Seen>() + index * size_of::<(Place, usize)>()
-    }
-}
-
-impl Seen {
-    /// Adds the records of the same key and partition with another label.
-    pub(crate) fn merge(&mut self, other: &Self) {
-        self.add(other.records, other.first);
-        self.add(0, other.last);
-    }
-
-    fn add(&mut self, records: u64, log: LogEntry) {
-        self.records = self.records.saturating_add(records);
-        // Without offsets and timestamps, the input counts as being in the log's order.
-        if log.place() < self.first.place() {
-            self.first = log;
-        }
-        if log.place() >= self.last.place() {
-            self.last = log;
-        }
     }
 }
 

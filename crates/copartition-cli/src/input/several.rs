@@ -82,12 +82,14 @@ enum Asked<'a> {
 impl Inputs {
     /// The most memory for the keys of each input, in bytes.
     pub(crate) fn key_memory(&self) -> usize {
-        self.selection.key_memory
+        let asked = self.asked().unwrap_or_default();
+        self.selection
+            .key_memory(asked.iter().filter(|it| matches!(it, Asked::Topic { .. })).count())
     }
 
     /// Prints that the keys of an input needed more.
     pub(crate) fn say_full(&self, name: &str) {
-        self.selection.say_full(name);
+        Selection::say_full(name, self.key_memory());
     }
 
     /// Connects to the live topics. Files are opened later, one by one. `redact` is whether no key
