@@ -3,7 +3,7 @@
 // A partitioner for the KafkaJS-style producer of @confluentinc/kafka-javascript. The client has no
 // option for one, so that the producer is wrapped and each record gets its partition.
 
-const native = require('./native.cjs')
+const native = require('#native')
 const { LibrdkafkaPlacement, isGiven } = require('./librdkafka_placement.cjs')
 const { PartitionCounts } = require('./partition_counts.cjs')
 const { TopicQueues } = require('./topic_queues.cjs')

@@ -3,7 +3,7 @@
 // The JavaScript API of the native functions. It only passes values on: all checks and error texts
 // are in the core.
 
-const native = require('./native.cjs')
+const native = require('#native')
 const { document } = require('./document.cjs')
 const { pack } = require('./pack.cjs')
 const { random } = require('./random.cjs')

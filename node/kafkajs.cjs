@@ -2,7 +2,7 @@
 
 // A partitioner for kafkajs.
 
-const native = require('./native.cjs')
+const native = require('#native')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
 function createPartitioner(partitioner, options) {

@@ -1,11 +1,13 @@
 'use strict'
 
 // Loads the native module. Each platform has a package with its own, an optional dependency of this
-// one, so that npm installs only the one that fits.
+// one, so that npm installs only the one that fits. Without it, WebAssembly gives the same answers.
 
-const platform = require('./platform.cjs')
+const platform = !globalThis.Deno && require('./platform.cjs')
 
-module.exports = load()
+// Deno would ask for permissions to find and load a native module. Bundlers leave out a file that is
+// required like this.
+module.exports = platform ? load() : require('node:module').createRequire(__filename)('./wasm_browser.cjs')
 
 function load() {
   try {
@@ -27,9 +29,22 @@ function load() {
         return require('@copartition/win32-x64')
     }
   } catch (cause) {
-    throw failure(cause.code === 'MODULE_NOT_FOUND' ? notInstalled() : notLoaded(cause), cause)
+    return fallBack(cause.code === 'MODULE_NOT_FOUND' ? notInstalled() : notLoaded(cause), cause)
   }
-  throw failure(notBuilt())
+  return fallBack(notBuilt())
+}
+
+function fallBack(why, cause) {
+  let compiled
+  try {
+    const file = require('node:path').join(__dirname, 'copartition.wasm')
+    compiled = new WebAssembly.Module(require('node:fs').readFileSync(file))
+  } catch {
+    throw Object.assign(new Error(why, { cause }), { code: 'native_module' })
+  }
+  // On a platform without a package, there is nothing to fix.
+  if (cause) process.emitWarning('copartition uses WebAssembly, which is slower', { code: 'native_module', detail: why })
+  return require('./wasm.cjs').instantiate(compiled)
 }
 
 function notInstalled() {
@@ -50,10 +65,4 @@ function notBuilt() {
   const { optionalDependencies } = require('./package.json')
   const platforms = Object.keys(optionalDependencies).map((name) => name.split('/')[1])
   return `copartition has no package for ${platform}, only for ${platforms.join(', ')}`
-}
-
-function failure(message, cause) {
-  const error = new Error(message, { cause })
-  error.code = 'native_module'
-  return error
 }

@@ -3,7 +3,7 @@
 // A partitioner for the producers of node-rdkafka, and for those with the same API in
 // @confluentinc/kafka-javascript. They are wrapped, and each record gets its partition.
 
-const native = require('./native.cjs')
+const native = require('#native')
 const { LibrdkafkaPlacement, isGiven } = require('./librdkafka_placement.cjs')
 const { PartitionCounts } = require('./partition_counts.cjs')
 

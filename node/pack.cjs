@@ -6,7 +6,7 @@
 // Stored before other code can replace them.
 const { Buffer, Int32Array, Reflect, TextEncoder, Uint8Array } = globalThis
 const { apply } = Reflect
-const { allocUnsafeSlow } = Buffer
+const allocate = Buffer?.allocUnsafeSlow ?? ((length) => new Uint8Array(length))
 const { join } = Array.prototype
 const { prototype } = Object.getPrototypeOf(Uint8Array)
 const { set } = prototype
@@ -45,7 +45,7 @@ function pack(keys, start, end) {
     parts[row] = key
     offsets[row + 1] = bytes
   }
-  const data = allocUnsafeSlow(bytes)
+  const data = allocate(bytes)
   if (areTexts) {
     const text = apply(join, parts, [''])
     // Other characters have more bytes than UTF-16 units.

@@ -2,7 +2,7 @@
 
 // The partition counts of a producer's topics, read once and refreshed after an interval.
 
-const native = require('./native.cjs')
+const native = require('#native')
 
 // A topic that is created by its first record does not exist at first (3), or has no leader (5),
 // and brokers may be unavailable for a while (-185 and -195). Retries for 30 seconds, like

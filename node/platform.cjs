@@ -17,8 +17,11 @@ function libc() {
   }
   if (start.includes('/ld-linux-')) return 'gnu'
   if (start.includes('/ld-musl-')) return 'musl'
+  const { excludeNetwork } = process.report
   process.report.excludeNetwork = true
-  return process.report.getReport().header.glibcVersionRuntime ? 'gnu' : 'musl'
+  const { header } = process.report.getReport()
+  process.report.excludeNetwork = excludeNetwork
+  return header.glibcVersionRuntime ? 'gnu' : 'musl'
 }
 
 const { platform, arch } = process

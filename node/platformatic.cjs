@@ -2,7 +2,7 @@
 
 // A partitioner for @platformatic/kafka.
 
-const native = require('./native.cjs')
+const native = require('#native')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
 // The client computes the remainder of the returned number by its own count, which it may read

@@ -2,7 +2,7 @@
 
 // Places the unassigned records of one producer, separately for each topic.
 
-const native = require('./native.cjs')
+const native = require('#native')
 const { random } = require('./random.cjs')
 
 // Returns a function: the partition of a topic's next unassigned record. `available` is undefined

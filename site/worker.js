@@ -1,6 +1,6 @@
 // Answers questions, away from the page: a large file takes a while.
 
-// The module that reads files is larger, and only loaded for one.
+// The module that reads files and knows all serializers is larger: the first answer does not wait for it.
 const modules = {}
 const load = async (name) => WebAssembly.compile(await (await fetch(name)).arrayBuffer())
 
@@ -13,7 +13,7 @@ onmessage = async ({ data: { id, question, file } }) => {
 async function answer(question, file) {
   try {
     // A new one each time: the memory that a large file needed is then free again.
-    const name = file ? 'copartition.wasm' : 'copartition-keys.wasm'
+    const name = file || question.key ? 'copartition.wasm' : 'copartition-keys.wasm'
     const { exports } = new WebAssembly.Instance(await (modules[name] ??= load(name)))
     const room = (bytes) => {
       const address = exports.allocate(bytes.length)

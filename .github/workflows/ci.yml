@@ -9,7 +9,7 @@ env:
   CI: "true"
 
 jobs:
-  # The README's two commands.
+  # The README's two commands, and WebAssembly.
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
@@ -35,6 +35,7 @@ jobs:
           java-version: 17
       - run: .ci/run
       - run: cargo xtask demo
+      - run: rustup target add wasm32-unknown-unknown && cargo xtask test --only web
 
   # The oldest compiler, and librdkafka from its sources. The everyday suites install no toolchain and
   # take librdkafka ready-made.

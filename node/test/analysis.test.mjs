@@ -107,10 +107,14 @@ function named(value, without, by) {
   )
 }
 
+// The last bits of a logarithm depend on the platform.
+const rounded = (document) =>
+  JSON.parse(JSON.stringify(document), (_, it) => (typeof it === 'number' && it % 1 ? +it.toPrecision(10) : it))
+
 test("every answer is the same as the command's document", () => {
   for (const it of cases) {
     const expected = named(JSON.parse(read(`expected/${it.name}.json`)), it.without)
-    assert.deepEqual(named(answer(it), it.without), expected, it.name)
+    assert.deepEqual(rounded(named(answer(it), it.without)), rounded(expected), it.name)
   }
   assert.ok(cases.length >= 30, `only ${cases.length} cases`)
   assert.equal(new Set(cases.map((it) => it.function)).size, 10)

@@ -35,7 +35,7 @@ mod where_key;
 
 // These names are for other crates. Inside this one, modules import each other by their path.
 pub use answer::{Answer, Csv, Rows, SCHEMA};
-pub use arguments::{Allowed, Era, moment_of, time_of, time_text, whole_number};
+pub use arguments::{Allowed, Era, moment_of, set_clock, time_of, time_text, whole_number};
 pub use check_config::{
     CheckedConfig, ClientLikeness, ClientNote, Effect, SettingFinding, check_config,
 };

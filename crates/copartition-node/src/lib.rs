@@ -25,6 +25,8 @@ mod options;
 mod settings;
 mod text;
 mod value;
+#[cfg(target_family = "wasm")]
+mod wasm;
 mod whole_number;
 mod written_keys;
 
@@ -56,6 +58,8 @@ extern "C" fn napi_register_module_v1(
         // SAFETY: the host process exports Node-API, and the library handle is never closed.
         HOST.call_once(|| std::mem::forget(unsafe { sys::setup() }));
     }
+    #[cfg(target_family = "wasm")]
+    copartition_analysis::set_clock(|| wasm::now() as i64);
     // SAFETY: Node gives the environment that it loads this module into.
     unsafe { bytes::keep_at(env) };
     let all = functions::ALL.into_iter().chain(drop_in::ALL).chain(assign::ALL);

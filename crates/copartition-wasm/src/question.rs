@@ -3,11 +3,11 @@ use std::error::Error;
 use copartition::key::KeyFormat;
 use copartition::{PartitionCount, resolve};
 use copartition_analysis::report::Mood;
-use copartition_analysis::{
-    Answer, Asked, KeyQuestion, Moves, OnePartition, Shown, Side, Wrapping, explain, settings,
-};
+use copartition_analysis::{Answer, Asked, Moves, OnePartition, Shown, Side, explain, settings};
 #[cfg(feature = "records")]
-use copartition_analysis::{Identified, clients, limits, split_keys, to_identify, to_split};
+use copartition_analysis::{
+    Identified, KeyQuestion, Wrapping, clients, limits, split_keys, to_identify, to_split,
+};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -30,6 +30,7 @@ pub enum Question {
         partitions: Value,
     },
     /// Which bytes each serializer writes for a value.
+    #[cfg(feature = "records")]
     Key {
         /// The value, as text in the key format.
         key: String,
@@ -112,6 +113,7 @@ fn answered_in_json(question: Question, records: Vec<u8>) -> Result<String, Box<
             let explained = explain(key.as_deref(), count(&partitions)?, Asked::All, &shown);
             told(&explained, "", Some(explained.by_partition()))
         }
+        #[cfg(feature = "records")]
         Question::Key { key, key_format, partitions } => {
             let asked = KeyQuestion::new(&resolve("java")?, Some(count(&partitions)?), &shown);
             let format = format(key_format.as_deref())?;

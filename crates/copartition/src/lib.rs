@@ -69,7 +69,8 @@ pub use rule::{RULES, Reduction, Rule};
 #[doc(hidden)]
 pub use simd::Kernel;
 
-/// The Rust page, whose blocks run as doctests.
+/// The pages with Rust, whose blocks run as doctests.
 #[cfg(doctest)]
 #[doc = include_str!("../../../docs/rust.md")]
+#[doc = include_str!("../../../docs/README.md")]
 mod pages {}

@@ -9,6 +9,7 @@ use clap::ValueEnum;
 
 use crate::broker::BROKER;
 use crate::clients::Clients;
+use crate::node::stage_wasm;
 use crate::python::install_wheel;
 use crate::suites::Host;
 use crate::tools::{self, MISSING};
@@ -28,6 +29,8 @@ pub enum Name {
     /// What a program waits for besides its calls: loading the package, making a large answer, and
     /// records for many topics: Python, Node.js.
     Overhead,
+    /// The npm package with WebAssembly, compared with its native module and plain JavaScript.
+    Wasm,
     /// Whole files of keys, from the shell.
     Files,
     /// Live topics, compared with kcat.
@@ -39,7 +42,7 @@ pub enum Name {
 type Program = (Name, &'static str, Option<Host>, fn(&Workspace) -> Result<String>);
 
 #[rustfmt::skip]
-const PROGRAMS: [Program; 12] = [
+const PROGRAMS: [Program; 13] = [
     (Name::Single,  "Rust and C", Some(Host::C),    single),
     (Name::Single,  "Python",     Some(Host::Venv), |it| python(it, &peers(it)?, "benches/single.py")),
     (Name::Single,  "Node.js",    Some(Host::Node), |it| node(it, "benches/single.mjs")),
@@ -50,6 +53,7 @@ const PROGRAMS: [Program; 12] = [
     (Name::Hooks,   "Node.js",    Some(Host::Node), |it| node(it, "benches/hooks.mjs")),
     (Name::Overhead, "Python",    Some(Host::Venv), |it| python(it, &peers(it)?, "benches/overhead.py")),
     (Name::Overhead, "Node.js",   Some(Host::Node), |it| node(it, "benches/overhead.mjs")),
+    (Name::Wasm,    "Node.js",    Some(Host::Node), |it| stage_wasm(it).and_then(|_| node(it, "benches/wasm.mjs"))),
     (Name::Files,   "Shell",      Some(Host::Bin),  files),
     (Name::Live,    "Shell",      Some(Host::BinWithTopics), live),
 ];

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use crate::clients::Clients;
 use crate::platforms::Platform;
 use crate::steps::step;
-use crate::workspace::{Result, Workspace, output, remove, run, transcript, write};
+use crate::workspace::{Result, WASM, Workspace, output, remove, run, transcript, write};
 use crate::{c, cli, node, python, tools};
 
 /// What is released.
@@ -61,7 +61,10 @@ pub fn make(workspace: &Workspace, packages: &[Package], platforms: &[String]) -
             Package::Python => {
                 step("python, sources", || python::release_sources(workspace, &dist))?
             }
-            Package::Node => step("node, JavaScript", || node::pack(workspace, &dist))?,
+            Package::Node => step("node, JavaScript and WebAssembly", || {
+                run(workspace.command("rustup").args(["target", "add", WASM]))?;
+                node::pack_with_wasm(workspace, &dist)
+            })?,
             Package::Cli => step("cli, JavaScript", || {
                 let all = Platform::named(&[])?;
                 let names = all.iter().filter(|it| package.is_for(it)).map(Platform::npm_system);

@@ -27,6 +27,7 @@ mod steps;
 mod suites;
 mod tools;
 mod version;
+mod web;
 mod workspace;
 
 use std::process::ExitCode;

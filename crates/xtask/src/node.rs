@@ -39,14 +39,26 @@ pub fn stage(workspace: &Workspace) -> Result {
     let packed = workspace.stage("pack");
     remove(&packed)?;
     pack_native(workspace, &evaluated(workspace, "platform.cjs", "of")?, &packed)?;
-    pack(workspace, &packed)?;
-    let project = workspace.stage("node");
+    npm_pack(workspace, &scripts(workspace, "tools/npm-package")?, &packed)?;
+    install(workspace, &packed, &workspace.stage("node"))
+}
+
+/// Installs the package with WebAssembly, and without a native module. Returns the project.
+pub fn stage_wasm(workspace: &Workspace) -> Result<PathBuf> {
+    let project = workspace.stage("wasm");
+    remove(&project)?;
+    pack_with_wasm(workspace, &project.join("pack"))?;
+    install(workspace, &project.join("pack"), &project)?;
+    Ok(project)
+}
+
+fn install(workspace: &Workspace, packed: &Path, project: &Path) -> Result {
     write(&project.join("package.json"), "{\"private\":true}\n")?;
     run(workspace
         .command("npm")
-        .current_dir(&project)
+        .current_dir(project)
         .args(["install", "--offline", "--silent", "--no-audit", "--no-fund"])
-        .args(files_of(&packed)?.iter().map(|file| packed.join(file))))
+        .args(files_of(packed)?.iter().map(|file| packed.join(file))))
 }
 
 /// Runs the tests beside the installed tarball, in CI on every Node.js, and compiles typed samples.
@@ -57,21 +69,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     for release in RELEASES.iter().filter(|_| all || tools::is_ci()) {
         nodes.push(tools::released_node(workspace, release)?);
     }
-    let clients = Clients::read(workspace)?;
-    let find =
-        |names: &[&str]| names.iter().map(|name| clients.newest(name)).collect::<Result<Vec<_>>>();
-    let (light, built) = (find(&CLIENTS)?, find(&BUILT_CLIENTS)?);
-    let mut packages = Vec::new();
-    for client in light.iter().chain(built.iter().filter(|_| all)) {
-        packages.push((client.package.as_str(), client.packages(workspace)?));
-    }
-    let arrow = tools::npm(workspace, "tools/arrow", &[&format!("{}@{}", ARROW.0, ARROW.1)])?;
-    packages.push((ARROW.0, arrow));
-    let has_bundlers = all || tools::is_ci();
-    if has_bundlers {
-        packages.push(("esbuild", tools::npm(workspace, "tools/bundlers", &BUNDLERS)?));
-    }
-    write(&workspace.target("tools/node.json"), folders(&packages).to_string())?;
+    let packages = peers(workspace, all)?;
     let project = workspace.stage("node");
     let files = copy_tests(workspace, &project.join("test"))?;
     let command = |node: &Path| {
@@ -90,7 +88,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
             run(command(node).args(["--expose-gc", "test/stress.mjs"]))?;
         }
     }
-    if has_bundlers {
+    if all || tools::is_ci() {
         let reported = ["--test", "--test-reporter=spec", "test/bundlers.mjs"];
         passed += tests(command(&tools::node()?).args(reported))?;
     }
@@ -107,6 +105,35 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         types_beside_hold(workspace, &samples, "hooks_librdkafka.mts", &packages)?;
     }
     Ok(passed)
+}
+
+/// Runs the same tests in the project of [`stage_wasm`], except those about loading the native module.
+pub fn test_wasm(workspace: &Workspace, project: &Path, all: bool) -> Result<usize> {
+    peers(workspace, all)?;
+    let files = copy_tests(workspace, &project.join("test"))?;
+    let files = files.iter().filter(|it| it.ends_with(".test.mjs") && !it.contains("package"));
+    let mut node = workspace.command(tools::node()?);
+    node.current_dir(project).env("COPARTITION_CHECKOUT", workspace.path(""));
+    tests(node.env("NODE_NO_WARNINGS", "1").args(["--test", "--test-reporter=spec"]).args(files))
+}
+
+/// Installs the packages that the tests use, and lists their folders for `node/test/checkout.mjs`.
+fn peers(workspace: &Workspace, all: bool) -> Result<Vec<(String, PathBuf)>> {
+    let clients = Clients::read(workspace)?;
+    let find =
+        |names: &[&str]| names.iter().map(|name| clients.newest(name)).collect::<Result<Vec<_>>>();
+    let (light, built) = (find(&CLIENTS)?, find(&BUILT_CLIENTS)?);
+    let mut packages = Vec::new();
+    for client in light.iter().chain(built.iter().filter(|_| all)) {
+        packages.push((client.package.clone(), client.packages(workspace)?));
+    }
+    let arrow = tools::npm(workspace, "tools/arrow", &[&format!("{}@{}", ARROW.0, ARROW.1)])?;
+    packages.push((ARROW.0.into(), arrow));
+    if all || tools::is_ci() {
+        packages.push(("esbuild".into(), tools::npm(workspace, "tools/bundlers", &BUNDLERS)?));
+    }
+    write(&workspace.target("tools/node.json"), folders(&packages).to_string())?;
+    Ok(packages)
 }
 
 /// Builds the native module for `platform`, Node.js's name for the one that `workspace` builds for,
@@ -179,19 +206,31 @@ pub fn pack_command(workspace: &Workspace, platforms: &[&str], into: &Path) -> R
     npm_pack(workspace, &folder, into)
 }
 
-/// Makes the npm package that users name. It has no native module.
-pub fn pack(workspace: &Workspace, into: &Path) -> Result {
+/// Makes the npm package that users name. It has WebAssembly, and no native module.
+pub fn pack_with_wasm(workspace: &Workspace, into: &Path) -> Result {
+    tools::wasm()?;
+    let folder = scripts(workspace, "tools/npm-package-wasm")?;
+    let module = workspace.build_wasm("copartition-node", &[])?;
+    copy(&module, &folder.join("copartition.wasm"))?;
+    let script = "`module.exports = '${fs.readFileSync(process.argv[1], 'base64')}'`";
+    let script = output(workspace.command(tools::node()?).args(["-p", script]).arg(module))?;
+    write(&folder.join("copartition.base64.cjs"), script)?;
+    npm_pack(workspace, &folder, into)
+}
+
+/// Copies the package's own files to `target/INSIDE`, and returns that folder.
+fn scripts(workspace: &Workspace, inside: &str) -> Result<PathBuf> {
     let version = evaluated(workspace, "package.json", "of.version")?;
     if version != env!("CARGO_PKG_VERSION") {
         let wanted = env!("CARGO_PKG_VERSION");
         return Err(format!("node/package.json: version {wanted} wanted, got {version}"));
     }
-    let folder = workspace.target("tools/npm-package");
+    let folder = workspace.target(inside);
     remove(&folder)?;
     for file in files_of(&workspace.path("node"))? {
         copy(&workspace.path("node").join(&file), &folder.join(&file))?;
     }
-    npm_pack(workspace, &folder, into)
+    Ok(folder)
 }
 
 fn npm_pack(workspace: &Workspace, folder: &Path, into: &Path) -> Result {
@@ -229,7 +268,7 @@ fn copy_tests(workspace: &Workspace, to: &Path) -> Result<Vec<String>> {
 }
 
 /// The folders of each package, as `node/test/checkout.mjs` reads them.
-fn folders(packages: &[(&str, PathBuf)]) -> Value {
+fn folders(packages: &[(String, PathBuf)]) -> Value {
     let mut folders = json!({});
     for (package, folder) in packages {
         match &mut folders[package] {
@@ -246,7 +285,7 @@ fn types_beside_hold(
     workspace: &Workspace,
     samples: &Path,
     sample: &str,
-    packages: &[(&str, PathBuf)],
+    packages: &[(String, PathBuf)],
 ) -> Result {
     let mut paths = json!({});
     for (package, folder) in packages {

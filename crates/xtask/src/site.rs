@@ -3,57 +3,22 @@
 use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
-use crate::tools::{self, MISSING};
-use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
+use crate::tools;
+use crate::workspace::{Result, Workspace, copy, read, remove, run, write};
 
 /// The generator of the docs. Its authors end Material for MkDocs in 2027, and continue with this one.
 const GENERATOR: &str = "zensical==0.1.6";
 
-/// A browser without a window, and the rules that people with disabilities need.
-const BROWSER: [&str; 2] = ["playwright-core@1.66.1", "axe-core@4.14.1"];
-
 const PAGE: [&str; 6] =
     ["index.html", "page.css", "page.js", "worker.js", "service-worker.js", "icon.svg"];
 
-const PLATFORM: &str = "wasm32-unknown-unknown";
-
 /// Writes the site to `target/site`. A broken link in the docs is an error.
 pub fn make(workspace: &Workspace) -> Result {
-    needs_platform(workspace)?;
+    tools::wasm()?;
     let site = workspace.target("site");
     remove(&site)?;
     docs(workspace)?;
     page(workspace, &site)
-}
-
-/// Tests the page in Chromium. Nothing is tested where Rust cannot build for WebAssembly: CI does not
-/// install that.
-pub fn test(workspace: &Workspace) -> Result<usize> {
-    if let Err(why) = needs_platform(workspace) {
-        println!("        the page in the browser is not tested, {why}");
-        return Ok(0);
-    }
-    let page_alone = workspace.target("page");
-    remove(&page_alone)?;
-    page(workspace, &page_alone)?;
-    let browser = tools::npm(workspace, "tools/browser", &BROWSER)?;
-    tests(
-        workspace
-            .command(tools::node()?)
-            .args(["--test", "--test-reporter=spec", "tests/site/page.test.mjs"])
-            .env("COPARTITION", workspace.built("copartition"))
-            .env("PAGE", page_alone)
-            .env("BROWSER", browser.join("package.json")),
-    )
-}
-
-fn needs_platform(workspace: &Workspace) -> Result {
-    let libraries = ["--print", "target-libdir", "--target", PLATFORM];
-    let libraries = output(workspace.command("rustc").args(libraries))?;
-    match Path::new(libraries.trim()).exists() {
-        true => Ok(()),
-        false => Err(format!("{MISSING}rustup target add {PLATFORM}")),
-    }
 }
 
 /// The module with every question, and the small one for those without a file, with its options.
@@ -61,11 +26,9 @@ const MODULES: [(&str, &[&str]); 2] =
     [("copartition.wasm", &[]), ("copartition-keys.wasm", &["--no-default-features"])];
 
 /// Writes the page and its modules into a folder.
-fn page(workspace: &Workspace, into: &Path) -> Result {
+pub fn page(workspace: &Workspace, into: &Path) -> Result {
     for (module, options) in MODULES {
-        let package = ["--package", "copartition-wasm", "--target", PLATFORM, "--profile", "web"];
-        run(workspace.cargo().arg("build").args(package).args(options))?;
-        let built = workspace.target(PLATFORM).join("web/copartition_wasm.wasm");
+        let built = workspace.build_wasm("copartition-wasm", options)?;
         copy(&built, &into.join(module))?;
     }
     for file in PAGE {
@@ -135,18 +98,32 @@ fn inside(path: &Path) -> PathBuf {
     inside
 }
 
-/// Makes tabs of two blocks that have the same program in two languages.
+/// The languages of blocks, and the names of their tabs.
+const TABS: [(&str, &str); 5] =
+    [("console", "Shell"), ("python", "Python"), ("js", "Node.js"), ("c", "C"), ("rust", "Rust")];
+
+/// Makes tabs of blocks in different languages that follow each other without text between them.
 fn with_tabs(page: &str) -> String {
-    let Some((before, rest)) = page.split_once("```python\n") else { return page.into() };
-    let Some((python, behind)) = rest.split_once("```\n") else { return page.into() };
-    let (js, behind) = match behind.trim_start().strip_prefix("```js\n") {
-        Some(js) => js.split_once("```\n").unwrap_or_default(),
-        None => return format!("{before}```python\n{python}```\n{}", with_tabs(behind)),
-    };
-    let tab = |name: &str, language: &str, program: &str| {
-        let lines = program.lines().map(|line| format!("    {line}\n")).collect::<String>();
-        format!("=== \"{name}\"\n\n    ```{language}\n{lines}    ```\n\n")
-    };
-    let tabs = tab("Python", "python", python) + &tab("Node.js", "js", js);
-    format!("{before}{tabs}{}", with_tabs(behind))
+    let tab =
+        |block: &str| TABS.iter().find(|(language, _)| block.lines().next() == Some(language));
+    let mut parts = page.split("```");
+    let mut written = parts.next().unwrap_or_default().to_owned();
+    // Each block with the text after it.
+    let blocks: Vec<_> = std::iter::from_fn(|| parts.next().zip(parts.next())).collect();
+    let groups = blocks.chunk_by(|(one, between), (next, _)| {
+        between.trim().is_empty() && tab(one).zip(tab(next)).is_some_and(|(one, next)| one != next)
+    });
+    for group in groups {
+        for (block, after) in group {
+            let fenced = format!("```{block}```");
+            written += &match tab(block).filter(|_| group.len() > 1) {
+                Some((_, name)) => {
+                    format!("=== \"{name}\"\n\n    {}", fenced.replace('\n', "\n    "))
+                }
+                None => fenced,
+            };
+            written += after;
+        }
+    }
+    written
 }

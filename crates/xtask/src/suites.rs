@@ -12,7 +12,7 @@ use crate::clients::Clients;
 use crate::steps::step;
 use crate::tools::{self, MISSING};
 use crate::workspace::{Result, Workspace, remove};
-use crate::{broker, c, cli, columns, docs, node, oracle, python, rust, site};
+use crate::{broker, c, cli, columns, docs, node, oracle, python, rust, web};
 
 /// A package that a suite tests: a folder of `target/stage/`, installed like by a user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,8 +87,11 @@ pub enum Suite {
     Docs,
     /// The installed C library: compilers, valgrind, sanitizers, CMake; and librdkafka's callbacks.
     C,
-    /// The command's pages and the web site in a browser, the manual, and completions in each shell.
+    /// The command's pages in a browser, the manual, and completions in each shell.
     Shell,
+    /// WebAssembly: the page in a browser, and the npm package with Vite, Deno, Bun and workerd. Only
+    /// with `--all`, or if it is named: it needs a target of rustup.
+    Web,
 }
 
 impl Suite {
@@ -98,6 +101,7 @@ impl Suite {
             Self::Rust | Self::Lint | Self::Python | Self::Node => &[],
             Self::C => &[tools::valgrind, tools::cmake, tools::pkg_config, tools::librdkafka_dev],
             Self::Shell => &[tools::chromium, tools::groff, tools::fish, tools::zsh],
+            Self::Web => &[tools::chromium, tools::wasm],
             Self::Columns => &[tools::java],
             Self::Oracle => {
                 &[tools::java, tools::go_compiler, tools::escript, tools::php, tools::ruby]
@@ -113,6 +117,7 @@ impl Suite {
             Self::Lint | Self::Shell => &[],
             // Its tests run the command from `target/debug`, which staging would replace meanwhile.
             Self::Rust => &[Host::Bin],
+            Self::Web => &[Host::Bin],
             Self::C => &[Host::C],
             Self::Python | Self::Columns => &[Host::Venv],
             Self::Node => &[Host::Node],
@@ -127,7 +132,8 @@ impl Suite {
             Self::Rust => rust::test(workspace, all),
             Self::Lint => rust::lint(workspace, all),
             Self::C => c::test(workspace),
-            Self::Shell => Ok(cli::test(workspace)? + site::test(workspace)?),
+            Self::Shell => cli::test(workspace),
+            Self::Web => web::test(workspace, all),
             Self::Python => python::test(workspace, all),
             Self::Columns => columns::test(workspace, all),
             Self::Node => node::test(workspace, all),
@@ -141,7 +147,11 @@ impl Suite {
 /// Stages every package. Failures are reported after the others are staged.
 pub fn stage(workspace: &Workspace) -> Result {
     let staged = Host::ALL.iter().map(|host| step(host.what(), || host.stage(workspace)));
-    let why: Vec<String> = staged.filter_map(Result::err).collect();
+    let mut why: Vec<String> = staged.filter_map(Result::err).collect();
+    if tools::wasm().is_ok() {
+        let pack = || node::pack_with_wasm(workspace, &workspace.stage("pack"));
+        why.extend(step("WebAssembly for the npm package", pack).err());
+    }
     if why.is_empty() { Ok(()) } else { Err(why.join("\n")) }
 }
 
@@ -151,7 +161,7 @@ pub fn stage(workspace: &Workspace) -> Result {
 pub fn run(workspace: &Workspace, only: &[Suite], all: bool) -> Result {
     let suites = if only.is_empty() { Suite::value_variants() } else { only };
     let (mut ready, mut left_out) = (Vec::new(), Vec::new());
-    for suite in suites {
+    for suite in suites.iter().filter(|suite| **suite != Suite::Web || all || !only.is_empty()) {
         match tools::all_of(suite.needs()) {
             Ok(()) => ready.push(*suite),
             Err(why) => left_out.push((*suite, why)),

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use crate::workspace::{Result, Workspace, alone, output, run};
+use crate::workspace::{Result, WASM, Workspace, alone, output, run};
 
 /// The test runner for Python.
 pub const PYTEST: &str = "pytest==9.2.0";
@@ -129,6 +129,13 @@ programs! {
 /// Finds librdkafka's headers.
 pub fn librdkafka_dev() -> Result<PathBuf> {
     headers("rdkafka", "librdkafka's headers (Debian: librdkafka-dev)")
+}
+
+/// Finds Rust's standard library for WebAssembly.
+pub fn wasm() -> Result<PathBuf> {
+    let folder = output(Command::new("rustc").args(["--print", "target-libdir", "--target", WASM]))?;
+    let folder = Some(PathBuf::from(folder.trim())).filter(|folder| folder.exists());
+    folder.ok_or_else(|| missing(&format!("Rust for WebAssembly (rustup target add {WASM})")))
 }
 
 /// Finds OpenSSL's headers.

@@ -35,6 +35,9 @@ impl Cross {
     }
 }
 
+/// Rust's name of WebAssembly without an operating system.
+pub const WASM: &str = "wasm32-unknown-unknown";
+
 /// The oldest glibc that released programs run with, as cargo-zigbuild takes it: CentOS 7 has it.
 const GLIBC: &str = ".2.17";
 
@@ -125,6 +128,13 @@ impl Workspace {
     /// Builds packages: `arguments` are those of `cargo build`.
     pub fn build(&self, arguments: &[&str]) -> Result {
         run(self.cargo_build().args(arguments).envs(self.cross.as_ref().and_then(Cross::shared)))
+    }
+
+    /// Builds a package as WebAssembly, and returns the module.
+    pub fn build_wasm(&self, package: &str, options: &[&str]) -> Result<PathBuf> {
+        let build = ["build", "--package", package, "--target", WASM, "--profile", "web"];
+        run(self.cargo().args(build).args(options))?;
+        Ok(self.target(WASM).join("web").join(package.replace('-', "_")).with_extension("wasm"))
     }
 
     /// `cargo build`, or for another platform `cargo rustc`, which also takes options for the compiler.

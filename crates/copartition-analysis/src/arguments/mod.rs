@@ -8,4 +8,4 @@ mod time;
 pub use allowed::Allowed;
 pub use history::Era;
 pub use number::whole_number;
-pub use time::{moment_of, time_of, time_text};
+pub use time::{moment_of, set_clock, time_of, time_text};

@@ -1,3 +1,4 @@
+use std::sync::OnceLock;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use crate::error::Error;
@@ -21,8 +22,7 @@ const DAY: i64 = 86_400_000;
 /// ```
 pub fn moment_of(text: &str) -> Result<i64, Error> {
     if let Some(ago) = ago(text) {
-        let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_millis();
-        return Ok(i64::try_from(now).unwrap_or(i64::MAX) - ago);
+        return Ok(CLOCK.get_or_init(|| system_time)() - ago);
     }
     let Ok(time) = time_of(text) else {
         return Err(Error::asked(format_args!(
@@ -37,6 +37,19 @@ pub fn moment_of(text: &str) -> Result<i64, Error> {
         )));
     }
     Ok(time)
+}
+
+/// Gives [`moment_of`] a clock, in milliseconds since 1970. WebAssembly needs this before the first
+/// question, since it has none of its own.
+pub fn set_clock(now: fn() -> i64) {
+    CLOCK.get_or_init(|| now);
+}
+
+static CLOCK: OnceLock<fn() -> i64> = OnceLock::new();
+
+fn system_time() -> i64 {
+    let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_millis();
+    i64::try_from(now).unwrap_or(i64::MAX)
 }
 
 /// The years 1973 to 2286 in seconds.

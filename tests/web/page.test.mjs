@@ -1,9 +1,9 @@
 // The page of the site in Chromium: it answers like the real clients and like the command, shows nothing
-// wrong to anybody, and loads nothing from elsewhere. `PAGE` is its folder, `BROWSER` the package.json beside
+// wrong to anybody, and loads nothing from elsewhere. `PAGE` is its folder, `TOOLS` the npm project with
 // playwright-core and axe-core, `COPARTITION` the command. Pictures go to the folder `PAGE`-pictures.
 
 import assert from 'node:assert/strict'
-import { spawnSync } from 'node:child_process'
+import { execSync, spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { createRequire } from 'node:module'
@@ -11,8 +11,8 @@ import { extname, join } from 'node:path'
 import { after, before, test } from 'node:test'
 import { gzipSync } from 'node:zlib'
 
-const { PAGE, BROWSER, COPARTITION } = process.env
-const require = createRequire(BROWSER)
+const { PAGE, TOOLS, COPARTITION } = process.env
+const require = createRequire(join(TOOLS, 'package.json'))
 const { chromium } = require('playwright-core')
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8')
 
@@ -36,7 +36,7 @@ let browser, address
 before(async () => {
   await new Promise((listens) => server.listen(0, '127.0.0.1', listens))
   address = `http://127.0.0.1:${server.address().port}/`
-  browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox'] })
+  browser = await chromium.launch({ executablePath: execSync('command -v chromium').toString().trim() })
 })
 after(async () => {
   await browser.close()
@@ -191,7 +191,7 @@ test('everybody can use it, on a phone and on a screen, in light and in dark', a
 })
 
 test('it is small, complains about nothing and loads nothing from elsewhere', () => {
-  // As servers send them. The module for files is only loaded for one.
+  // As servers send them. The module for files is loaded in the background.
   const first = readdirSync(PAGE).filter((file) => !['copartition.wasm', 'example.ndjson'].includes(file))
   const bytes = first.reduce((sum, file) => sum + gzipSync(readFileSync(join(PAGE, file)), { level: 9 }).length, 0)
   assert.ok(bytes < 200_000, `${bytes} bytes`)

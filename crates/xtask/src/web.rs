@@ -1,0 +1,34 @@
+//! Tests what runs as WebAssembly: the page, and the npm package without a native module.
+
+use crate::workspace::{Result, Workspace, remove, tests};
+use crate::{node, site, tools};
+
+/// A browser without a window, the rules for accessibility, bundlers, and other hosts for JavaScript.
+const TOOLS: [&str; 7] = [
+    "axe-core@4.14.1",
+    "bun@1.5.0",
+    "deno@2.9.6",
+    "esbuild@0.28.2",
+    "playwright-core@1.66.1",
+    "vite@8.4.5",
+    "workerd@1.20261211.1",
+];
+
+/// Runs the tests of `tests/web`, and the npm package's own tests with WebAssembly.
+pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
+    let page = workspace.target("page");
+    remove(&page)?;
+    site::page(workspace, &page)?;
+    let project = node::stage_wasm(workspace)?;
+    let passed = tests(
+        workspace
+            .command(tools::node()?)
+            .args(["--test", "--test-reporter=spec"])
+            .args(["tests/web/page.test.mjs", "tests/web/package.test.mjs"])
+            .env("COPARTITION", workspace.stage("bin/copartition"))
+            .env("PAGE", page)
+            .env("PROJECT", &project)
+            .env("TOOLS", tools::npm(workspace, "tools/web", &TOOLS)?),
+    )?;
+    Ok(passed + node::test_wasm(workspace, &project, all)?)
+}
