@@ -22,7 +22,7 @@ $(OUT)/place_key_static: place_key.c
 	@mkdir -p $(OUT)
 	$(CC) $(CFLAGS) -o $@ $< $$(pkg-config --cflags copartition) \
 		$$(pkg-config --variable=libdir copartition)/libcopartition.a \
-		-Wl,--gc-sections -lgcc_s -lm -lpthread
+		-Wl,--gc-sections -lm -lpthread
 
 # It needs librdkafka, so it is asked for by name.
 $(OUT)/rdkafka_producer: rdkafka_producer.c

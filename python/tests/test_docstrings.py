@@ -15,7 +15,9 @@ from copartition._result import Answer, Result
 
 MODULES = (copartition.assign, copartition.key, aiokafka, confluent, kafka_python)
 PUBLIC: dict[str, object] = {
-    name: getattr(copartition, name) for name in copartition.__all__ if name != "__version__"
+    name: getattr(copartition, name)
+    for name in copartition.__all__
+    if name not in ("KeyFormat", "__version__")
 }
 PUBLIC |= {
     f"{module.__name__.removeprefix('copartition.')}.{name}": getattr(module, name)

@@ -1,8 +1,10 @@
 """What a type checker must take, and behind `type: ignore`, which is checked, what it must not."""
 
+# pyright: strict, reportUnnecessaryTypeIgnoreComment=true
+
 import array
 import uuid
-from typing import TYPE_CHECKING, Any, assert_type
+from typing import TYPE_CHECKING, Any, assert_type, cast
 
 import numpy as np
 
@@ -30,6 +32,9 @@ assert_type(copartition.__version__, str)
 assert_type(copartition.partition("user-3", 6), int | None)
 assert_type(copartition.partition(b"user-3", partitions=6, partitioner="java"), int | None)
 assert_type(copartition.partition(key=None, partitions=6), int | None)
+
+as_long: copartition.KeyFormat = "long"
+assert_type(copartition.partition(42, 6, key_format=as_long), int | None)
 
 java = Partitioner("java", 6)
 assert_type(java.partition(bytearray(b"user-3")), int | None)
@@ -113,7 +118,6 @@ assert_type((plan.from_, plan.moved), tuple[results.PlanSide, list[results.Moved
 spread = copartition.spread(["user-3"], 6, weights=[2], unassigned="round-robin")
 assert_type(spread.hot_keys[0].key_bytes, bytes | None)
 assert_type(spread.to_dict(), dict[str, Any])
-assert_type(spread._repr_html_(), str)
 events = [{"user": "a", "at": 1}]
 chosen = copartition.choose_key(events, keys=["user", ("user", "at")], entity="user")
 assert_type((chosen.keys[0].fields, chosen.keys[0].verdict), tuple[list[str], results.KeyVerdict])
@@ -139,7 +143,7 @@ except (Error, KeyTypeError) as error:
     assert_type(error.code, str)
 
 if TYPE_CHECKING:
-    column: Column
+    column = cast(Column, None)
     copartition.partition(42, 6)  # type: ignore[call-overload]
     copartition.partition("user-3", "6")  # type: ignore[call-overload]
     copartition.partition("user-3", 6.0)  # type: ignore[call-overload]

@@ -83,7 +83,7 @@ class Machine:
             pytest.skip("no zig (PyPI: ziglang)")
         target = target.replace("-unknown", "").replace("-pc", "")
         cache = {"XDG_CACHE_HOME": str(ROOT / "target/tools/cache")}
-        self._run([sys.executable, "-m", "ziglang", "cc", "-target", target, *words], cache)
+        self._run([sys.executable, "-m", "ziglang", "cc", "-target", target, *words, "-lunwind"], cache)
 
     def _run(self, command: list[str], environment: dict[str, str], stdin: str = "") -> str:
         done = subprocess.run(

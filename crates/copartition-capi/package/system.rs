@@ -10,7 +10,8 @@ pub(crate) struct System {
     /// What `-lcopartition` finds: a link to it, or on Windows an import library.
     pub(crate) linked: &'static str,
     /// The libraries that the static one needs: `--print native-static-libs` of rustc 1.95. Without the
-    /// option before them, a program has all of the static library, and is three times as large.
+    /// option before them, a program has all of the static library, and is three times as large. The
+    /// compiler adds its own unwinder: to name `gcc_s` here would break `-static`.
     pub(crate) needs: &'static str,
 }
 
@@ -21,7 +22,7 @@ impl System {
             built: "libcopartition_capi.so",
             shared: "lib/libcopartition.so.0",
             linked: "lib/libcopartition.so",
-            needs: "-Wl,--gc-sections -lgcc_s -lutil -lrt -lpthread -lm -ldl -lc",
+            needs: "-Wl,--gc-sections -lutil -lrt -lpthread -lm -ldl -lc",
         };
         if target.contains("windows") {
             Self {
@@ -39,7 +40,7 @@ impl System {
                 needs: "-lSystem -lc -lm",
             }
         } else if target.contains("musl") {
-            Self { needs: "-Wl,--gc-sections -lgcc_s -lc", ..linux }
+            Self { needs: "-Wl,--gc-sections -lc", ..linux }
         } else {
             linux
         }

@@ -66,12 +66,22 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     if let Some(interpreter) = tools::python(NEXT_PYTHON).filter(|_| all) {
         passed += test_on(workspace, NEXT_PYTHON, &interpreter, "kafka-python")?;
     }
+    pyright(workspace)?;
     match absent.as_slice() {
         absent if !absent.is_empty() && tools::is_ci() => {
             Err(format!("{MISSING}CPython {}", absent.join(", ")))
         }
         _ => Ok(passed),
     }
+}
+
+/// Checks the typed sample with pyright, as the tests do with mypy.
+fn pyright(workspace: &Workspace) -> Result {
+    let folder = tools::npm(workspace, "tools/pyright", &["pyright@1.1.414"])?;
+    run(workspace
+        .command(folder.join("node_modules/.bin/pyright"))
+        .args(["--warnings", "python/tests/typed_sample.py", "--pythonpath"])
+        .arg(workspace.stage("venv/bin/python")))
 }
 
 fn test_on(

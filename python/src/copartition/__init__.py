@@ -1,7 +1,5 @@
 """Kafka partitioners: the partition each client gives a key, bit for bit."""
 
-import sys
-
 from copartition._native import (
     ClientInfo,
     Column,
@@ -24,10 +22,6 @@ from copartition._native import (
     settings,
 )
 
-# The native module makes these two, so that Python cannot find files for them.
-sys.modules[assign.__name__] = assign
-sys.modules[key.__name__] = key
-
 # What takes long to import is imported when it is first used: the questions about topics, and the
 # modules for other packages. Type checkers know this name; `typing` has it too, but takes longer to
 # import than all else here.
@@ -42,6 +36,7 @@ if TYPE_CHECKING:
     from copartition import results
     from copartition import spark as spark
     from copartition._analysis import (
+        KeyFormat,
         Topic,
         check_config,
         choose_key,
@@ -86,6 +81,7 @@ __all__ = [
     "ClientInfo",
     "Column",
     "Error",
+    "KeyFormat",
     "KeyTypeError",
     "Partitioner",
     "PartitionerInfo",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING, Literal, TypeVar
 
 from copartition import _native
 from copartition._events import json_events
@@ -32,13 +32,29 @@ if TYPE_CHECKING:
 
     from copartition._events import Events
     from copartition._native import _Arrow as Arrow
-    from copartition._native import _KeyFormat as KeyFormat
     from copartition._native import _Reported as Reported
 
     Key: TypeAlias = str | ReadableBuffer | SupportsIndex
     Keys: TypeAlias = Iterable[Key | None] | Arrow
     Numbers: TypeAlias = Iterable[SupportsIndex | None] | Arrow
     Labels: TypeAlias = Iterable[str | None] | Arrow
+
+# How texts and whole numbers become key bytes.
+KeyFormat: TypeAlias = Literal[
+    "utf8",
+    "hex",
+    "base64",
+    "int",
+    "long",
+    "uuid",
+    "uuid-bytes",
+    "short",
+    "float",
+    "double",
+    "boolean",
+    "json",
+    "kafkajs-number",
+]
 
 AnyAnswer = TypeVar("AnyAnswer", bound=Answer)
 

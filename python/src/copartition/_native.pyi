@@ -6,6 +6,7 @@ from typing_extensions import disjoint_base
 
 from copartition import assign as assign
 from copartition import key as key
+from copartition._analysis import KeyFormat
 
 __all__ = [
     "ClientInfo",
@@ -51,23 +52,6 @@ def add_produce(class_: type, client: object) -> None:
     It reads `_counts`, a dict of `KnownCount` by topic. If that is not enough, `_place(topic, key)`
     returns a partition, and if the client refused it, `_place_again(error, topic, key)` does.
     """
-
-# How texts and whole numbers become key bytes.
-_KeyFormat: TypeAlias = Literal[
-    "utf8",
-    "hex",
-    "base64",
-    "int",
-    "long",
-    "uuid",
-    "uuid-bytes",
-    "short",
-    "float",
-    "double",
-    "boolean",
-    "json",
-    "kafkajs-number",
-]
 
 # What happens to records whose key does not decide the partition.
 _Unassigned: TypeAlias = Literal["client", "round_robin", "sticky", "error"]
@@ -325,7 +309,7 @@ class Partitioner:
         """
     @overload
     def partition_batch(
-        self, keys: _Library, /, *, column: str | None = None, key_format: _KeyFormat | None = None
+        self, keys: _Library, /, *, column: str | None = None, key_format: KeyFormat | None = None
     ) -> Any:
         """Returns the partition of each key, in the same kind of object as the keys.
 
@@ -350,15 +334,15 @@ class Partitioner:
         """
     @overload
     def partition_batch(
-        self, keys: _Arrow, /, *, column: str | None = None, key_format: _KeyFormat | None = None
+        self, keys: _Arrow, /, *, column: str | None = None, key_format: KeyFormat | None = None
     ) -> Column: ...
     @overload
     def partition_batch(
-        self, keys: _Objects, /, *, column: None = None, key_format: _KeyFormat | None = None
+        self, keys: _Objects, /, *, column: None = None, key_format: KeyFormat | None = None
     ) -> list[int | None]: ...
     @overload
     def hash_batch(
-        self, keys: _Library, /, *, column: str | None = None, key_format: _KeyFormat | None = None
+        self, keys: _Library, /, *, column: str | None = None, key_format: KeyFormat | None = None
     ) -> Any:
         """Returns the 32-bit hash of each key, unsigned, in the same kind of object as the keys.
 
@@ -371,11 +355,11 @@ class Partitioner:
         """
     @overload
     def hash_batch(
-        self, keys: _Arrow, /, *, column: str | None = None, key_format: _KeyFormat | None = None
+        self, keys: _Arrow, /, *, column: str | None = None, key_format: KeyFormat | None = None
     ) -> Column: ...
     @overload
     def hash_batch(
-        self, keys: _Objects, /, *, column: None = None, key_format: _KeyFormat | None = None
+        self, keys: _Objects, /, *, column: None = None, key_format: KeyFormat | None = None
     ) -> list[int | None]: ...
     def count_batch(
         self,
@@ -383,7 +367,7 @@ class Partitioner:
         /,
         *,
         column: str | None = None,
-        key_format: _KeyFormat | None = None,
+        key_format: KeyFormat | None = None,
     ) -> tuple[list[int], int]:
         """Returns how many of the keys go to each partition, and how many do not decide it.
 
@@ -587,7 +571,7 @@ def partition(
     partitions: SupportsIndex,
     partitioner: str = "java",
     *,
-    key_format: _KeyFormat | None = None,
+    key_format: KeyFormat | None = None,
 ) -> int | None:
     """Returns the partition to which a client sends a key, or `None` if the key does not decide it.
 
@@ -615,7 +599,7 @@ def partition(
     partitions: SupportsIndex,
     partitioner: str = "java",
     *,
-    key_format: _KeyFormat,
+    key_format: KeyFormat,
 ) -> int | None: ...
 def murmur2(data: str | ReadableBuffer, /) -> int:
     """Returns the 32-bit murmur2 hash of Java's client, unsigned.

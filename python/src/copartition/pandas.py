@@ -18,7 +18,7 @@ except ImportError:
     raise ImportError("copartition.pandas needs pandas 2 or later: pip install pandas") from None
 
 if TYPE_CHECKING:
-    from copartition._native import _KeyFormat as KeyFormat
+    from copartition import KeyFormat
 
 __all__ = ["KafkaSeries", "murmur2", "partition"]
 

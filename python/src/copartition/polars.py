@@ -22,7 +22,7 @@ except ImportError:
     raise ImportError("copartition.polars needs polars 1 or later: pip install polars") from None
 
 if TYPE_CHECKING:
-    from copartition._native import _KeyFormat as KeyFormat
+    from copartition import KeyFormat
     from polars._typing import IntoExpr
 
 __all__ = ["KafkaExpr", "KafkaSeries", "murmur2", "partition"]

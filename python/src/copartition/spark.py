@@ -23,7 +23,7 @@ except ImportError:
     ) from None
 
 if TYPE_CHECKING:
-    from copartition._native import _KeyFormat as KeyFormat
+    from copartition import KeyFormat
     from copartition.results import Identified, SplitKeys, Spread, Verified
     from pyspark.sql import Column, DataFrame
 

@@ -389,7 +389,8 @@ pub(super) static FACTS: &[Fact] = &[
         .gives(CODE)
         .text(
             "your own code decides; if it returns a partition that the topic does not have, the \
-             record is dropped without an error",
+             record is dropped without an error. To check one of kafkajs' own partitioners, give its \
+             name as text, such as LegacyPartitioner",
         )
         .source("kafkajs 2.2.4, run"),
     Fact::new("kafkajs", "KAFKAJS_NO_PARTITIONER_WARNING", Used)

@@ -68,3 +68,16 @@ fn cmake_finds_the_package() {
         assert_eq!(run(program.args(["user-3", "6", "librdkafka"])), "0\n", "{program:?}");
     }
 }
+
+#[test]
+#[ignore = "needs the staged C library and pkg-config"]
+fn a_program_links_without_any_shared_library() {
+    let mut asked = tool("pkg-config", "pkg-config");
+    asked.args(["--static", "--cflags", "--libs", "copartition"]);
+    let flags = run(asked.env("PKG_CONFIG_PATH", prefix("lib/pkgconfig")));
+    let program = scratch("static").join("place_key");
+    let mut cc = tool("cc", "gcc");
+    cc.args(["-static", "-o"]).arg(&program).arg(checkout("examples/c/place_key.c"));
+    run(cc.args(flags.split_whitespace()));
+    assert_eq!(run(Command::new(program).args(["user-3", "6"])), "5\n");
+}

@@ -1,0 +1,7 @@
+"""The native module has this one. With this file, `import` and editors find it by its name."""
+
+import sys
+
+from copartition._native import key
+
+sys.modules[__name__] = key
