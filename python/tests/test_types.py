@@ -1,6 +1,5 @@
 """The stubs say what the module is, and a strict type checker takes good calls and no others."""
 
-import os
 import subprocess
 import sys
 from pathlib import Path
@@ -42,7 +41,7 @@ def test_the_stubs_match_the_module(tmp_path: Path) -> None:
 
 
 def test_a_strict_checker_agrees_with_every_test_and_the_sample(tmp_path: Path) -> None:
-    mypy = ("-m", "mypy", "--strict", "--cache-dir", os.devnull, "--exclude", "/columns/")
+    mypy = ("-m", "mypy", "--strict", "--exclude", "/columns/")
     assert "Success: no issues found in" in run(*mypy, str(TESTS), folder=tmp_path)
 
 

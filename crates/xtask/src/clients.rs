@@ -118,7 +118,7 @@ impl Clients {
         match client.host {
             Host::Python => {
                 let mut command = client.python(workspace)?;
-                command.arg("-B").arg(path);
+                command.arg(path);
                 Ok(command)
             }
             Host::Node => {
@@ -147,12 +147,11 @@ impl Clients {
         }
     }
 
-    /// Downloads the clients for the JVM. Maven does one after the other, and mostly waits. A failure is
-    /// reported by the suite that needs the client.
+    /// Downloads the clients for the JVM. A failure is reported by the suite that needs the client.
     pub fn download_jars(&self, workspace: &Workspace, all: bool) {
-        for client in self.client.iter().filter(|it| it.host == Host::Jvm && (all || !it.slow)) {
-            let _ = client.jars(workspace);
-        }
+        let clients = self.iter().filter(|it| it.host == Host::Jvm && (all || !it.slow));
+        let poms: Vec<_> = clients.filter_map(|client| client.pom(workspace).ok()).collect();
+        let _ = tools::jars(workspace, &poms);
     }
 
     /// Finds the shared librdkafka that the newest confluent-kafka has in its wheel.
@@ -219,7 +218,8 @@ impl Client {
                 .args(packages))?;
         }
         let mut command = workspace.command(interpreter);
-        command.env("PYTHONPATH", target);
+        // It would write its compiled modules into the checkout.
+        command.arg("-B").env("PYTHONPATH", target);
         Ok(command)
     }
 
@@ -230,14 +230,21 @@ impl Client {
         }
     }
 
-    fn jars(&self, workspace: &Workspace) -> Result<PathBuf> {
-        let pom = workspace.path("tests/oracle/jvm/pom.xml");
-        tools::jars(workspace, &self.installed(), &pom, &self.package, &self.version)
+    /// The folder of its jars, and the pom with its profile and its version.
+    fn pom(&self, workspace: &Workspace) -> Result<(PathBuf, String)> {
+        let profile = format!("<id>{}</id>", self.package);
+        let active = "<activation><activeByDefault>true</activeByDefault></activation>";
+        let pom = read(&workspace.path("tests/oracle/jvm/pom.xml"))?
+            .replace(">oracle<", &format!(">{}-{}<", self.package, self.version))
+            .replace("${oracle.version}", &self.version)
+            .replace(&profile, &format!("{profile}{active}"));
+        Ok((workspace.target(&self.installed()), pom))
     }
 
     /// Compiles a program, and what it shares with others in its folder, against the client's jars.
     fn java(&self, workspace: &Workspace, program: &Path) -> Result<Command> {
-        let jars = self.jars(workspace)?;
+        let (jars, pom) = self.pom(workspace)?;
+        tools::jars(workspace, &[(jars.clone(), pom)])?;
         let (jars, classes) =
             (jars.join("*"), workspace.target(&format!("{}-classes", self.installed())));
         let (folder, class) =
@@ -252,6 +259,7 @@ impl Client {
             let others = others.filter(|path| path != program && path.exists());
             run(workspace
                 .command("javac")
+                .args([&format!("-J{}", tools::SHORT_JVM), "-J-XX:+UseSerialGC"])
                 .args(["-proc:none", "-nowarn", "-Xlint:none", "-d"])
                 .arg(&classes)
                 .arg("-cp")

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use crate::workspace::{Result, WASM, Workspace, alone, output, run};
+use crate::workspace::{Result, WASM, Workspace, alone, output, remove, run, write};
 
 /// The test runner for Python.
 pub const PYTEST: &str = "pytest==9.2.0";
@@ -133,7 +133,8 @@ pub fn librdkafka_dev() -> Result<PathBuf> {
 
 /// Finds Rust's standard library for WebAssembly.
 pub fn wasm() -> Result<PathBuf> {
-    let folder = output(Command::new("rustc").args(["--print", "target-libdir", "--target", WASM]))?;
+    let folder =
+        output(Command::new("rustc").args(["--print", "target-libdir", "--target", WASM]))?;
     let folder = Some(PathBuf::from(folder.trim())).filter(|folder| folder.exists());
     folder.ok_or_else(|| missing(&format!("Rust for WebAssembly (rustup target add {WASM})")))
 }
@@ -184,12 +185,12 @@ pub fn venv(
     if std::fs::read_to_string(&stamp).is_ok_and(|made| made == wanted) {
         return Ok(python);
     }
-    crate::workspace::remove(&folder)?;
+    remove(&folder)?;
     run(workspace.command(interpreter).args(["-m", "venv", "--without-pip"]).arg(&folder))?;
     if !requirements.is_empty() {
         run(pip_install(workspace, &python)?.args(requirements))?;
     }
-    crate::workspace::write(&stamp, wanted)?;
+    write(&stamp, wanted)?;
     Ok(python)
 }
 
@@ -234,50 +235,46 @@ pub fn npm(workspace: &Workspace, inside: &str, packages: &[&str]) -> Result<Pat
     if std::fs::read_to_string(&stamp).is_ok_and(|made| made == wanted) {
         return Ok(folder);
     }
-    crate::workspace::remove(&folder)?;
-    crate::workspace::write(&folder.join("package.json"), "{\"private\":true}\n")?;
+    remove(&folder)?;
+    write(&folder.join("package.json"), "{\"private\":true}\n")?;
     run(workspace
         .command("npm")
         .current_dir(&folder)
         .args(["install", "--silent", "--no-audit", "--no-fund", "--save-exact"])
         .args(packages))?;
-    crate::workspace::write(&stamp, wanted)?;
+    write(&stamp, wanted)?;
     Ok(folder)
 }
 
-/// The jars of a pom at a version, in `target/INSIDE`, downloaded once; `profile` is empty for a
-/// pom without one. Returns the folder.
-pub fn jars(
-    workspace: &Workspace,
-    inside: &str,
-    pom: &Path,
-    profile: &str,
-    version: &str,
-) -> Result<PathBuf> {
-    java()?;
-    let folder = workspace.target(inside);
+/// Downloads the jars of each pom into its folder in `target/tools`, once. One Maven does all: it takes
+/// longer to start than to download.
+pub fn jars(workspace: &Workspace, poms: &[(PathBuf, String)]) -> Result {
     // Maven does not support two runs at the same time.
     let repository = workspace.target("tools/m2");
     let _alone = alone(&repository)?;
-    let stamp = folder.join("complete");
-    if stamp.exists() {
-        return Ok(folder);
+    let new: Vec<_> = poms.iter().filter(|(folder, _)| !folder.join("complete").exists()).collect();
+    if new.is_empty() {
+        return Ok(());
     }
-    let mut maven = workspace.command("mvn");
-    maven
+    java()?;
+    let mut modules = String::new();
+    for (folder, pom) in &new {
+        write(&folder.join("pom.xml"), pom)?;
+        modules +=
+            &format!("<module>{}</module>", folder.file_name().unwrap_or_default().display());
+    }
+    let all = workspace.target("tools/jars.xml");
+    let project = "<modelVersion>4.0.0</modelVersion><groupId>copartition</groupId>\
+                   <artifactId>all</artifactId><version>0</version><packaging>pom</packaging>";
+    write(&all, format!("<project>{project}<modules>{modules}</modules></project>"))?;
+    run(workspace
+        .command("mvn")
         .env("MAVEN_OPTS", SHORT_JVM)
         .args(["--quiet", "--batch-mode", "--file"])
-        .arg(pom)
+        .arg(all)
         .arg(format!("-Dmaven.repo.local={}", repository.display()))
-        .arg(format!("-Doracle.version={version}"))
-        .args(["dependency:copy-dependencies", "-DincludeScope=runtime"])
-        .arg(format!("-DoutputDirectory={}", folder.display()));
-    if !profile.is_empty() {
-        maven.args(["--activate-profiles", profile]);
-    }
-    run(&mut maven)?;
-    crate::workspace::write(&stamp, "")?;
-    Ok(folder)
+        .args(["dependency:copy-dependencies", "-DincludeScope=runtime", "-DoutputDirectory=."]))?;
+    new.iter().try_for_each(|(folder, _)| write(&folder.join("complete"), ""))
 }
 
 /// Builds the Go module in a folder as `target/INSIDE`; go's caches are in `target/` too. Returns
@@ -289,7 +286,8 @@ pub fn go(workspace: &Workspace, inside: &str, module: &Path) -> Result<PathBuf>
     let binary = workspace.target(inside);
     run(workspace
         .command("go")
-        .args(["build", "-o"])
+        // Without optimization and debug information, it builds faster.
+        .args(["build", "-gcflags=all=-N -l -dwarf=false", "-ldflags=-s -w", "-o"])
         .arg(&binary)
         .arg(".")
         .current_dir(module)

@@ -94,6 +94,8 @@ impl Workspace {
         command.current_dir(&self.root).stdin(Stdio::null());
         // Python's compiled modules: the checkout stays clean, and only what is used is compiled.
         command.env("PYTHONPYCACHEPREFIX", self.target("tools/pycache"));
+        // Many containers set it. Each start would then compile even the standard library again.
+        command.env_remove("PYTHONDONTWRITEBYTECODE");
         if let Some(cross) = &self.cross {
             let mut path = cross.zig.clone().into_os_string();
             path.push(":");

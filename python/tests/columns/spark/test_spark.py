@@ -214,6 +214,6 @@ def test_docstring_examples_print_what_they_show(session: SparkSession, name: st
 
 def test_a_strict_checker_agrees_with_the_module_and_its_test(tmp_path: Path) -> None:
     for checked in (["-m", spark.__name__], [__file__]):
-        mypy = [sys.executable, "-m", "mypy", "--strict", "--cache-dir", os.devnull, *checked]
+        mypy = [sys.executable, "-m", "mypy", "--strict", *checked]
         done = subprocess.run(mypy, cwd=tmp_path, capture_output=True, text=True, check=False)
         assert "Success: no issues found in" in done.stdout, done.stdout

@@ -2,7 +2,6 @@
 
 import doctest
 import inspect
-import os
 import subprocess
 import sys
 from pathlib import Path
@@ -59,6 +58,6 @@ def test_importing_the_package_imports_no_tool() -> None:
 def test_a_strict_checker_agrees_with_the_modules_and_their_tests(tmp_path: Path) -> None:
     modules = [argument for module in MODULES for argument in ("-m", module.__name__)]
     for checked in (modules, [str(TESTS), str(TESTS.parent / "conftest.py")]):
-        mypy = [sys.executable, "-m", "mypy", "--strict", "--cache-dir", os.devnull, *checked]
+        mypy = [sys.executable, "-m", "mypy", "--strict", *checked]
         done = subprocess.run(mypy, cwd=tmp_path, capture_output=True, text=True, check=False)
         assert "Success: no issues found in" in done.stdout, done.stdout
