@@ -86,7 +86,7 @@ def places_like_clients(here: Machine, *program: str, **environment: str) -> Non
 
 @EACH
 def test_python(row: dict[str, str], tmp_path: Path) -> None:
-    wheel = released(f"copartition-*{row['wheel']}*.whl")
+    wheel = released(f"copartition-*-abi3-*{row['wheel']}*.whl")
     here = machine(row, "python", tmp_path)
     started = seconds()
     here.run("pip", "install", "--no-index", "--target=site", here.add(wheel))
@@ -94,6 +94,27 @@ def test_python(row: dict[str, str], tmp_path: Path) -> None:
     if row == PLATFORMS[0]:
         SECONDS["pip install copartition"] = seconds() - started
     places_like_clients(here, "python", here.add(PLACE / "place.py"), PYTHONPATH="site")
+
+
+@EACH
+def test_free_threaded_python_has_a_wheel(row: dict[str, str]) -> None:
+    released(f"copartition-*-abi3-*{row['wheel']}*.whl")
+    [wheel] = DIST.glob(f"copartition-*-cp314t-*{row['wheel']}*.whl")
+    with zipfile.ZipFile(wheel) as opened:
+        assert any(re.search(r"_native\.c\D+314t-", name) for name in opened.namelist())
+
+
+def test_free_threaded_python_stays_without_the_gil(tmp_path: Path) -> None:
+    released(f"copartition-*-cp314t-*{PLATFORMS[0]['wheel']}*.whl")
+    python = shutil.which("python3.14t") or pytest.skip("no python3.14t on PATH")
+    here = Machine(tmp_path, [], {"python": [python]}, PYTHONPATH="site")
+    install = ["install", "--no-index", f"--find-links={DIST}", "--only-binary=:all:", "--target=site"]
+    here.run(sys.executable, "-m", "pip", f"--python={python}", *install, "copartition")
+    here.add(ROOT / "python/tests/test_threads.py")
+    threads = "import test_threads as it; [getattr(it, name)() for name in dir(it) if 'test_' in name]"
+    asked = f"{ASK_PYTHON}; {threads}; import sys; print(sys._is_gil_enabled())"
+    assert here.run("python", "-c", asked) == "5\nFalse\n"
+    places_like_clients(here, "python", here.add(PLACE / "place.py"))
 
 
 def test_python_from_sources(tmp_path: Path) -> None:
@@ -114,6 +135,8 @@ def test_node(row: dict[str, str], tmp_path: Path) -> None:
     (here.folder / "package.json").write_text("{}")
     started = seconds()
     here.run("npm", "install", "--offline", *map(here.add, packages))
+    # Otherwise WebAssembly would answer for a native module that does not load.
+    (here.folder / "node_modules/copartition/copartition.wasm").unlink()
     assert here.run("node", "-p", "require('copartition').partition('user-3', 6)") == "5\n"
     if row == PLATFORMS[0]:
         SECONDS["npm install copartition"] = seconds() - started

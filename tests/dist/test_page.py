@@ -15,7 +15,7 @@ from test_install import DIST, SECONDS
 PAGE = ROOT / "docs/platforms.md"
 # The columns of its tables: the language that a package is for, and the package.
 PACKAGES = {
-    "python": "copartition-*{wheel}*.whl",
+    "python": "copartition-*-abi3-*{wheel}*.whl",
     "node": "copartition-{npm}-*.tgz",
     "c": "libcopartition-*-{rust}.tar.gz",
     "nothing": "copartition-*-{rust}.tar.gz",
@@ -57,6 +57,11 @@ def test_the_page_is_right() -> None:
                     wrong.append(f"{file.name}: {old} MB, now {sizes[at]} MB")
         for line, cells in zip(lines, (ran, sizes), strict=True):
             page = page.replace(line, f"| {' | '.join(cells)} |", 1)
+    for file in DIST.glob("copartition-[0-9]*.tgz"):
+        [old], new = re.findall(r"WebAssembly: (.+) MB", page), megabytes(file)
+        if grew(old, new):
+            wrong.append(f"{file.name}: {old} MB, now {new} MB")
+        page = page.replace(f"WebAssembly: {old}", f"WebAssembly: {new}")
     for command, seconds in SECONDS.items():
         page = re.sub(rf"^(\| `{command}` \|) .*", rf"\1 {seconds:.1f} |", page, flags=re.MULTILINE)
     if os.environ.get("SNAPSHOTS") == "overwrite":

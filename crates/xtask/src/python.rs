@@ -132,7 +132,8 @@ fn build_wheel(workspace: &Workspace, interpreter: &Path) -> Result {
         .arg(workspace.target("wheels")))
 }
 
-/// Makes the wheel for `platform`, which `workspace` builds for.
+/// Makes the wheels for `platform`, which `workspace` builds for: one for every CPython with the GIL, and one
+/// for the free-threaded one, which has no stable interface yet.
 pub fn release(workspace: &Workspace, platform: &Platform, dist: &Path) -> Result {
     let mut maturin = workspace.command("maturin");
     maturin
@@ -149,7 +150,9 @@ pub fn release(workspace: &Workspace, platform: &Platform, dist: &Path) -> Resul
         let system = platform.wheel.trim_end_matches(platform.processor()).trim_end_matches('_');
         maturin.args(["--compatibility", system]);
     }
-    run(&mut maturin)
+    run(&mut maturin)?;
+    // With "python3.14t", maturin would take this machine's own Python for Windows too.
+    run(maturin.args(["--interpreter", "3.14t"]))
 }
 
 /// Makes the package of the sources, for platforms without a wheel.
