@@ -49,15 +49,18 @@ impl Records {
     fn source(&self, records: &Rc<[u8]>) -> Result<Box<dyn Source>, Box<dyn Error>> {
         let start = records.get(..records.len().min(4096)).unwrap_or_default();
         let first = start.split(|byte| *byte == b'\n').next().unwrap_or_default();
+        let pairs = || Box::new(Pairs::new(self.name.clone(), Rc::clone(records)));
         let written = InputFormat::of_start(start);
         let format = match written.or_else(|| InputFormat::of_file(&self.name)) {
             Some(InputFormat::Csv | InputFormat::Tsv) | None if pair(first).is_some() => {
-                return Ok(Box::new(Pairs::new(self.name.clone(), Rc::clone(records))));
+                return Ok(pairs());
             }
             Some(format) => format,
             None if start.starts_with(b"{") => InputFormat::Ndjson,
             None if first.contains(&b'\t') => InputFormat::Tsv,
-            None => InputFormat::Csv,
+            None if first.contains(&b',') => InputFormat::Csv,
+            // Its error shows how a line should look.
+            None => return Ok(pairs()),
         };
         // What Kafka's tools print has fields of its own.
         let named =
