@@ -50,7 +50,7 @@ pub fn run_targets(workspace: &Workspace, given: &[String], seconds: u32) -> Res
         told.ok_or_else(|| format!("{target}: {done}, see {}", log.display()))
     };
     let (next, failed) = (AtomicUsize::new(0), AtomicUsize::new(0));
-    println!("target                  runs  coverage  slow/large/crashed");
+    println!("target                  runs  coverage  large/slow/crashed");
     thread::scope(|threads| {
         for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
             threads.spawn(|| {
