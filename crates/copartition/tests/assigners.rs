@@ -511,6 +511,16 @@ fn where_few_leaders_are_known_no_partition_is_passed() {
 }
 
 #[test]
+fn the_search_for_a_leader_is_short_with_billions_of_partitions() {
+    let is_led = |partition| {
+        assert!(partition < 100_000);
+        partition != 0
+    };
+    let (mut topic, n) = (UnassignedTopic::default(), count(2_000_000_000));
+    assert_eq!(topic.partition_where(Unassigned::RoundRobin, n, is_led, 0, || 0), Some(1));
+}
+
+#[test]
 fn unassigned_records_are_placed_and_refused_ones_are_not() {
     for unassigned in [Unassigned::Client, Unassigned::Error] {
         let mut topics = UnassignedTopics::new(unassigned);

@@ -120,10 +120,12 @@ impl UnassignedTopic {
         if is_available(first) {
             return Some(first);
         }
-        let in_turn = (first..n.get()).chain(0..first).zip(0..);
+        // librdkafka allows no more partitions. With billions, one record would take seconds.
+        let asked = n.get().min(100_000);
+        let in_turn = (first..n.get()).chain(0..first).zip(0..asked);
         let mut available = in_turn.filter(|(partition, _)| is_available(*partition));
         let next: Option<(u32, u32)> = available.next();
-        let half = n.get().div_ceil(2) as usize;
+        let half = asked.div_ceil(2) as usize;
         let Some((partition, passed)) = next.filter(|_| available.count() + 1 >= half) else {
             return Some(first);
         };
