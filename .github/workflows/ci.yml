@@ -80,7 +80,7 @@ jobs:
         with:
           node-version: 20
       - run: |
-          rustup toolchain install nightly --profile minimal
+          rustup toolchain install nightly --profile minimal --component rust-src
           cargo xtask sanitize
 
   # The core on 64-bit Arm, and on a processor that is big-endian.

@@ -732,8 +732,10 @@ def test_only_the_right_capsules_are_opened(released: Counter[str]) -> None:
     # It is still there.
     assert java.partition_batch(Returns((schema, array))).to_list()[1] is None
     released.clear()
+    # These capsules do not keep their column alive.
+    other = keys()
     with pytest.raises(ValueError, match="PyCapsule_GetPointer"):
-        java.partition_batch(Returns((keys().__arrow_c_array__()[0], None)))
+        java.partition_batch(Returns((other.__arrow_c_array__()[0], None)))
     assert released == {"schema": 1}
 
 

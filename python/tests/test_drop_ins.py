@@ -6,6 +6,7 @@ import multiprocessing
 import pickle
 import subprocess
 import sys
+import time
 from collections import Counter
 from collections.abc import Callable
 from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
@@ -142,8 +143,10 @@ def test_an_available_partition_that_the_list_of_all_does_not_have_yet_is_left_o
 @make_each
 def test_sticky_keeps_a_partition_for_a_while_and_leaves_one_without_a_leader(make: Make) -> None:
     hook = make("java", unassigned="sticky")
+    started = time.monotonic()
     kept = [hook(None, range(1000), range(1000)) for _ in range(2000)]
-    assert len(set(kept)) < 200
+    # Each one is kept for 10 ms, on a clock of whole milliseconds.
+    assert len(set(kept)) <= 2 + (time.monotonic() - started) / 0.009
     sticky = hook(None, range(2), range(2))
     assert hook(None, range(2), [1 - sticky]) == 1 - sticky
 

@@ -109,12 +109,19 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
 
 /// Runs the same tests in the project of [`stage_wasm`], except those about loading the native module.
 pub fn test_wasm(workspace: &Workspace, project: &Path, all: bool) -> Result<usize> {
-    peers(workspace, all)?;
-    let files = copy_tests(workspace, &project.join("test"))?;
-    let files = files.iter().filter(|it| it.ends_with(".test.mjs") && !it.contains("package"));
+    let files = prepare_tests(workspace, project, all)?;
+    let files = files.iter().filter(|file| *file != "test/package.test.mjs");
     let mut node = workspace.command(tools::node()?);
     node.current_dir(project).env("COPARTITION_CHECKOUT", workspace.path(""));
     tests(node.env("NODE_NO_WARNINGS", "1").args(["--test", "--test-reporter=spec"]).args(files))
+}
+
+/// Prepares the tests in another project than the staged one, and returns their files.
+pub fn prepare_tests(workspace: &Workspace, project: &Path, all: bool) -> Result<Vec<String>> {
+    peers(workspace, all)?;
+    let mut files = copy_tests(workspace, &project.join("test"))?;
+    files.retain(|file| file.ends_with(".test.mjs"));
+    Ok(files)
 }
 
 /// Installs the packages that the tests use, and lists their folders for `node/test/checkout.mjs`.

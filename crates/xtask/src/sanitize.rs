@@ -59,21 +59,23 @@ fn python_package(workspace: &Workspace) -> Result<usize> {
     // Python's own pools of memory would hide errors.
     pytest.env("PYTHONMALLOC", "malloc");
     pytest.args(["-P", "-m", "pytest", "--quiet", "-c", "python/pyproject.toml"]);
-    tests(pytest.args(["--ignore=python/tests/columns", "python/tests"]))
+    // Otherwise pytest would swallow the sanitizer's report.
+    pytest.arg("--capture=sys");
+    let elsewhere = ["--ignore=python/tests/columns", "--ignore=python/tests/test_types.py"];
+    tests(pytest.args(elsewhere).arg("python/tests"))
 }
 
 fn npm_package(workspace: &Workspace) -> Result<usize> {
-    // Installs the clients that the tests need, and copies the tests.
     Host::Node.stage(workspace)?;
-    node::test(workspace, false)?;
     let project = copy_of(workspace, "node")?;
     let platform = "require('./node_modules/copartition/platform.cjs')";
     let platform = output(workspace.command("node").current_dir(&project).args(["-p", platform]))?;
     let module = project.join("node_modules/@copartition").join(platform.trim());
     replace(workspace, "copartition-node", &module.join("copartition.node"))?;
+    let files = node::prepare_tests(workspace, &project, false)?;
     let mut node = with_runtime(workspace, &tools::node()?)?;
     node.current_dir(&project).env("COPARTITION_CHECKOUT", workspace.path(""));
-    tests(node.args(["--test", "--test-reporter=spec", "test/"]))
+    tests(node.args(["--test", "--test-reporter=spec"]).args(files))
 }
 
 fn command(workspace: &Workspace) -> Result<usize> {
@@ -87,9 +89,9 @@ fn cargo(workspace: &Workspace, sanitizer: &str, task: &str) -> Command {
     let mut cargo = workspace.command("rustup");
     cargo.args(["run", "nightly", "cargo", task, "--target", &platform()]);
     cargo.env("CARGO_TARGET_DIR", workspace.target("sanitized").join(sanitizer));
-    // The standard library comes without.
-    let flags = format!("-Zsanitizer={sanitizer} -Cunsafe-allow-abi-mismatch=sanitizer");
-    cargo.env("RUSTFLAGS", flags);
+    cargo.env("RUSTFLAGS", format!("-Zsanitizer={sanitizer}"));
+    // This one must also see the locks of the standard library.
+    cargo.args((sanitizer == "thread").then_some("-Zbuild-std"));
     cargo
 }
 
@@ -99,7 +101,7 @@ fn platform() -> String {
 
 /// Copies a staged package, which stays as it is.
 fn copy_of(workspace: &Workspace, staged: &str) -> Result<PathBuf> {
-    let to = workspace.target("sanitized").join(staged);
+    let to = workspace.target(&format!("sanitized-{staged}"));
     remove(&to)?;
     run(workspace.command("cp").arg("-a").arg(workspace.stage(staged)).arg(&to))?;
     Ok(to)
@@ -120,6 +122,8 @@ fn replace(workspace: &Workspace, package: &str, module: &Path) -> Result {
 fn with_runtime(workspace: &Workspace, program: &Path) -> Result<Command> {
     let runtime = output(workspace.command(tools::cc()?).arg("-print-file-name=libasan.so"))?;
     let mut command = workspace.command(program);
-    command.env("LD_PRELOAD", runtime.trim()).env("ASAN_OPTIONS", "detect_leaks=0");
+    // The sanitizer needs C++'s library for the exceptions of modules that are loaded later.
+    command.env("LD_PRELOAD", format!("{} libstdc++.so.6", runtime.trim()));
+    command.env("ASAN_OPTIONS", "detect_leaks=0:allocator_may_return_null=1");
     Ok(command)
 }

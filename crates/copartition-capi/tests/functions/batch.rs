@@ -370,7 +370,8 @@ fn the_pointer_of_a_null_key_may_be_any() {
         let pointers: Vec<_> = (0..len).map(pointer).collect();
         let mut valid = [0xff_u8; 5];
         (0..len).filter(|row| is_missing(*row)).for_each(|row| valid[row / 8] &= !(1 << (row % 8)));
-        let mut keys = cop_keys_pointers(pointers.as_ptr(), vec![6; len].leak().as_ptr(), len);
+        let lens = vec![6; len];
+        let mut keys = cop_keys_pointers(pointers.as_ptr(), lens.as_ptr(), len);
         // SAFETY: the bitmap outlives the call below.
         unsafe { cop_keys_set_validity(&raw mut keys, valid.as_ptr(), valid.len(), 0) };
         let wanted = (0..len).map(|row| if is_missing(row) { COP_UNASSIGNED } else { 2 });
