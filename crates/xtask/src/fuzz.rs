@@ -27,7 +27,9 @@ pub fn run_targets(workspace: &Workspace, given: &[String], seconds: u32) -> Res
     let all = output(&mut cargo_fuzz("list"))?;
     let all = all.lines().map(String::from).collect::<Vec<_>>();
     let targets = if given.is_empty() { &all } else { given };
-    run(&mut cargo_fuzz("build"))?;
+    for target in targets {
+        run(cargo_fuzz("build").arg(target))?;
+    }
     // Not run by cargo-fuzz, which would build again whatever is edited meanwhile.
     let programs = workspace.path(&format!("fuzz/target/{ARCH}-unknown-linux-gnu/release"));
     let fuzz = |target: &String| {
