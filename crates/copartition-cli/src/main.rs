@@ -6,6 +6,10 @@ use std::io::{self, IsTerminal, Write};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::process::ExitCode;
 
+// Replaces `malloc`, also for librdkafka, which calls it for each record. musl's own is slow with threads.
+#[cfg(target_env = "musl")]
+use libmimalloc_sys as _;
+
 fn main() -> ExitCode {
     let stdout = io::stdout().lock();
     let refused = |name, is: fn(&str) -> bool| std::env::var(name).is_ok_and(|value| is(&value));

@@ -156,6 +156,7 @@ fn archive(workspace: &Workspace, name: &str, install: impl FnOnce(&Path) -> Res
 fn contents(workspace: &Workspace, dist: &Path) -> Result {
     let mut tree = workspace.cargo();
     tree.args(["tree", "--locked", "--prefix=none", "--no-dedupe", "--edges=normal,no-proc-macro"]);
+    tree.arg("--target=all");
     for package in ["cli", "python", "node", "capi"] {
         tree.args(["--package", &format!("copartition-{package}")]);
     }
