@@ -511,6 +511,15 @@ fn where_few_leaders_are_known_no_partition_is_passed() {
 }
 
 #[test]
+fn a_sticky_partition_changes_the_same_way_with_a_count_as_with_a_list_of_all() {
+    for (old, draw) in (0..7).flat_map(|old| (0..12).map(move |draw| (old, draw))) {
+        let change = |to| StickyCache::kafka_python().at(Some(old)).on_new_batch(old, to, || draw);
+        let listed = Partitions::available(count(5), &[0, 1, 2, 3, 4]);
+        assert_eq!(change(Partitions::all(count(5))), change(listed));
+    }
+}
+
+#[test]
 fn the_search_for_a_leader_is_short_with_billions_of_partitions() {
     let is_led = |partition| {
         assert!(partition < 100_000);

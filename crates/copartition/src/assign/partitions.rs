@@ -90,8 +90,19 @@ impl<'a> Partitions<'a> {
         }
     }
 
+    /// The same among the available partitions other than `old`; `None` if there is none.
+    pub(super) fn at_other(self, number: u32, old: Option<u32>) -> Option<u32> {
+        if self.available.is_some() {
+            return self.at_of(number, |id| Some(id) != old);
+        }
+        // Computed, since there may be billions.
+        let old = old.filter(|old| *old < self.n.get());
+        let index = number.checked_rem(self.n.get() - u32::from(old.is_some()))?;
+        Some(index + u32::from(old.is_some_and(|old| old <= index)))
+    }
+
     /// The same among the available ones for which `keep` is true; `None` if there are none.
-    pub(super) fn at_of(self, number: u32, keep: impl Fn(u32) -> bool) -> Option<u32> {
+    fn at_of(self, number: u32, keep: impl Fn(u32) -> bool) -> Option<u32> {
         let all = 0..if self.available.is_none() { self.n.get() } else { 0 };
         let ids = self.available.unwrap_or_default().iter().copied();
         let kept = ids.chain(all).filter(|&id| keep(id));

@@ -143,19 +143,18 @@ impl StickyCache {
         mut draw: impl FnMut() -> i32,
     ) -> u32 {
         let mut number = || to_positive(draw());
-        let is_other = |id| Some(id) != old;
         let new = match partitions.available_count() {
             0 => partitions.at(number()),
             1 => partitions.at(0),
             _ if self.kafka_python => {
                 let number = number();
-                partitions.at_of(number, is_other).unwrap_or_else(|| partitions.at(number))
+                partitions.at_other(number, old).unwrap_or_else(|| partitions.at(number))
             }
             _ => loop {
                 let new = partitions.at(number());
                 // Java's lists have each partition once. In a list with duplicates there might be
                 // no other one.
-                if is_other(new) || partitions.at_of(0, is_other).is_none() {
+                if Some(new) != old || partitions.at_other(0, old).is_none() {
                     break new;
                 }
             },
