@@ -260,24 +260,24 @@ const UP_TO_AN_END: [(&str, &str); 2] = [
 /// Good defaults for reading a lot.
 const DEFAULTS: [(&str, &str); 2] = [
     // The default waits a second after each full queue, which makes reading slow.
-    ("fetch.queue.backoff.ms", "10"),
+    ("fetch.queue.backoff.ms", "2"),
     // How long a broker waits at the end before it answers.
     ("fetch.wait.max.ms", "100"),
 ];
 
-/// The most that is fetched ahead, for all partitions together: librdkafka's own limits are per
-/// partition, and let it take gigabytes.
-const RECORDS_AHEAD: usize = 64 * 1024;
-const KILOBYTES_AHEAD: usize = 16 * 1024;
+/// The most that is fetched ahead, for all partitions together. They share one queue, but the size of a
+/// fetch is set per partition.
+const RECORDS_AHEAD: usize = 16 * 1024;
+const KILOBYTES_AHEAD: usize = 4 * 1024;
 const BYTES_PER_FETCH: usize = 4 << 20;
 
 /// The properties for these limits.
 fn fetching(partitions: usize) -> [(&'static str, String); 3] {
-    let share = |all: usize, least: usize| (all / partitions.max(1)).max(least).to_string();
+    let per_partition = (BYTES_PER_FETCH / partitions.max(1)).max(32 << 10);
     [
-        ("queued.min.messages", share(RECORDS_AHEAD, 100)),
-        ("queued.max.messages.kbytes", share(KILOBYTES_AHEAD, 64)),
-        ("fetch.message.max.bytes", share(BYTES_PER_FETCH, 32 << 10)),
+        ("queued.min.messages", RECORDS_AHEAD.to_string()),
+        ("queued.max.messages.kbytes", KILOBYTES_AHEAD.to_string()),
+        ("fetch.message.max.bytes", per_partition.to_string()),
     ]
 }
 
