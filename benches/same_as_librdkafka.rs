@@ -4,7 +4,8 @@
 //! up to 24 bytes, a few of them longer, and a random partition count. Prints each difference, and at
 //! the end what was compared; the exit status is 1 if there was one.
 //!
-//! Recorded on 2026-12-22 with AVX2: 500,002,816 keys, seed 20261222, 0 differences from librdkafka 2.0.2.
+//! Recorded on 2026-12-25: 10,000,003,072 keys, seed 20261225, 0 differences from librdkafka 2.16.0. It took
+//! 2804 s with a quarter of one core of an AMD EPYC, with AVX2.
 
 #![expect(clippy::print_stdout, reason = "the result is what this program is for")]
 
