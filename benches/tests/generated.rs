@@ -9,11 +9,13 @@ use libtest_mimic::{Arguments, Failed, Trial};
 use snapbox::Data;
 
 /// The parts of the page that are made, and the runs that each shows.
-const SECTIONS: [(&str, &[&str]); 4] = [
+const SECTIONS: [(&str, &[&str]); 6] = [
     ("single", &["single"]),
     ("columns", &["batches", "columns"]),
     ("hooks", &["hooks"]),
     ("files", &["files"]),
+    ("live", &["live"]),
+    ("wasm", &["wasm"]),
 ];
 
 /// A chart of one run: the keys, and what they are measured against.
