@@ -130,7 +130,7 @@ def test_one_wrong_service_of_three_is_named_with_the_second_when_it_began(new_t
     began = min(it.timestamp for it in topic.read() if it.headers == [("service", b"refunds")])
 
     status, printed = ask(topic, "identify", "--by", "header:service")
-    since = re.search(r"crc32 \d+ \S+ (?:since )?([\d-]+ [\d:.]+)Z", printed)
+    since = re.search(r"crc32 \d+ \S+ (?:since |at )?([\d-]+ [\d:.]+)Z", printed)
     assert since, printed
     assert abs(datetime.fromisoformat(since[1]).replace(tzinfo=UTC).timestamp() - began / 1000) < 1
     wrong = re.findall(r"\d+ \S+% (\S+)% \S+% (billing|checkout|refunds)", printed)
