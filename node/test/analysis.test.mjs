@@ -107,9 +107,10 @@ function named(value, without, by) {
   )
 }
 
-// The last bits of a logarithm depend on the platform.
-const rounded = (document) =>
-  JSON.parse(JSON.stringify(document), (_, it) => (typeof it === 'number' && it % 1 ? +it.toPrecision(10) : it))
+// WebAssembly has its own logarithm, whose last bits differ. The native module must be exact.
+const isNative = process.report.getReport().sharedObjects.some((it) => it.endsWith('copartition.node'))
+const round = (_, it) => (typeof it === 'number' && it % 1 ? +it.toPrecision(10) : it)
+const rounded = (document) => (isNative ? document : JSON.parse(JSON.stringify(document), round))
 
 test("every answer is the same as the command's document", () => {
   for (const it of cases) {

@@ -118,6 +118,7 @@ assert_type((plan.from_, plan.moved), tuple[results.PlanSide, list[results.Moved
 spread = copartition.spread(["user-3"], 6, weights=[2], unassigned="round-robin")
 assert_type(spread.hot_keys[0].key_bytes, bytes | None)
 assert_type(spread.to_dict(), dict[str, Any])
+assert_type(spread._repr_html_(), str)  # pyright: ignore[reportPrivateUsage]
 events = [{"user": "a", "at": 1}]
 chosen = copartition.choose_key(events, keys=["user", ("user", "at")], entity="user")
 assert_type((chosen.keys[0].fields, chosen.keys[0].verdict), tuple[list[str], results.KeyVerdict])

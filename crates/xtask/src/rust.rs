@@ -43,10 +43,8 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let mut passed = tests(workspace.cargo().args(["test", "--no-fail-fast"]))?;
     if all || tools::is_ci() {
         // Optimizes the one crate that is slow: `--release` would compile every dependency again.
-        let optimized =
-            ["opt-level=2", "debug=false", "debug-assertions=false", "overflow-checks=true"].map(
-                |setting| format!("--config=profile.dev.package.copartition-analysis.{setting}"),
-            );
+        let optimized = ["opt-level=2", "debug=false"]
+            .map(|setting| format!("--config=profile.dev.package.copartition-analysis.{setting}"));
         passed += tests(
             workspace
                 .cargo()

@@ -23,6 +23,7 @@ fn identify_takes_at_most_64_mib_for_any_number_of_keys() {
 
 #[test]
 fn split_keys_takes_little_more_than_the_memory_for_keys() {
+    assert_eq!(document(96, &["split-keys", &FILE, "--key-memory", "16M"])["records"], KEYS);
     assert_eq!(document(128, &["split-keys", &FILE, "--key-memory", "64M"])["records"], KEYS);
 }
 
