@@ -76,7 +76,8 @@ impl ByHand {
         let defaults = || rules().iter().filter(|(_, usage)| *usage == Some(Usage::Default));
         let tried = KeyPart::all().count() * defaults().count();
         let cuts = |part: &KeyPart| pairs.iter().any(|pair| part.of(pair.key) != Some(pair.key));
-        KeyPart::all().filter(cuts).find_map(|part| {
+        let occurs = |part: &KeyPart| pairs.first().is_some_and(|pair| part.of(pair.key).is_some());
+        KeyPart::all().filter(occurs).filter(cuts).find_map(|part| {
             let places = |rule: &Rule, pair: &&Pair<'_>| {
                 part.of(pair.key).is_some_and(|part| rule.partition(part, n) == pair.partition)
             };

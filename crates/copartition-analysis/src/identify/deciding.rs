@@ -89,7 +89,7 @@ pub(super) fn keys_like<'a>(keys: impl Iterator<Item = &'a [u8]>) -> Vec<Vec<u8>
     let keys: Vec<&[u8]> = keys.take(LIKE_THESE).collect();
     let like = |i: usize| {
         let mut key = keys.get(i % keys.len().max(1))?.to_vec();
-        let others = keys.iter().cycle().skip(i * 13 + 5).take(keys.len());
+        let others = keys.iter().cycle().skip((i * 13 + 5) % keys.len()).take(keys.len());
         let other = others.into_iter().find(|other| other.len() == key.len())?;
         let at = (i * 7 + i / keys.len().max(1)) % key.len().max(1);
         let byte = *other.get((i * 11 + 3) % other.len().max(1))?;
