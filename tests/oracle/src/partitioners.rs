@@ -78,13 +78,13 @@ fn compare_one(
         let count = PartitionCount::new(*n).ok_or("a partition count of 0")?;
         let placement = value_of(partitioner.place(key.as_deref(), count));
         let hash = key.as_deref().and_then(|key| partitioner.hash(key).ok());
-        let (key, got) = (hex_of(key.as_deref()), &answer.placement);
-        if placement != *got {
+        if placement != answer.placement {
+            let (key, got) = (hex_of(key.as_deref()), &answer.placement);
             differences
                 .push(format!("key {key} of {n}: the client says {got}, copartition {placement}"));
         }
         if answer.hash.is_some() && answer.hash != hash {
-            let got = answer.hash;
+            let (key, got) = (hex_of(key.as_deref()), answer.hash);
             differences
                 .push(format!("hash of {key}: the client says {got:?}, copartition {hash:?}"));
         }
@@ -112,10 +112,11 @@ pub(crate) fn ask(
 ) -> Result<Vec<Answer>> {
     let lines: Vec<String> = questions
         .iter()
-        .map(|(key, n)| format!("{}\n", json!({"key": hex_of(key.as_deref()), "partitions": n})))
+        .map(|(key, n)| format!("{{\"key\":{},\"partitions\":{n}}}\n", hex_of(key.as_deref())))
         .collect();
     let read = |line: &String| {
-        let row: Value = serde_json::from_str(line).ok()?;
+        // Not `from_str`: that is generic, and would be compiled here, without optimization.
+        let row: Value = line.parse().ok()?;
         let text = |member: &str| row[member].as_str().map(str::to_owned);
         let hash = row["hash"].as_u64().and_then(|hash| u32::try_from(hash).ok());
         let placement = row.get("placement")?.clone();

@@ -160,7 +160,14 @@ pub(crate) fn value_of(placement: Placement) -> Value {
 
 /// Returns a key as vectors hold it: lower-case hex, `null` for no key.
 pub(crate) fn hex_of(key: Option<&[u8]>) -> Value {
-    key.map(|key| key.iter().map(|byte| format!("{byte:02x}")).collect::<String>()).into()
+    const DIGITS: &[u8] = b"0123456789abcdef";
+    let Some(key) = key else { return Value::Null };
+    let mut hex = vec![0; 2 * key.len()];
+    for (at, &byte) in key.iter().enumerate() {
+        hex[2 * at] = DIGITS[usize::from(byte >> 4)];
+        hex[2 * at + 1] = DIGITS[usize::from(byte & 15)];
+    }
+    String::from_utf8(hex).ok().into()
 }
 
 /// Reads lower-case hex.
