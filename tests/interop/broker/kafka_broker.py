@@ -33,6 +33,8 @@ POM = Path(__file__).with_name("pom.xml")
 TARGET = POM.parents[3] / "target"
 RUNS = TARGET / "broker"
 LAST_LOG = RUNS / "last.log"
+JARS = TARGET / "tools" / "kafka"
+CLASSES = JARS / "classes.jsa"
 
 
 class BrokerError(Exception):
@@ -65,6 +67,7 @@ class Broker:
         self.protocols, self.properties = protocols, properties
         self.port = self.pid = self.folder = None
         self.ports = {}
+        self.java_options = [f"-XX:SharedArchiveFile={CLASSES}"] if CLASSES.exists() else []
         self._nodes = []
 
     @property
@@ -110,7 +113,7 @@ class Broker:
         controller_port, *ports = free_ports(1 + len(self.racks) + len(self.protocols))
         ports, others = ports[: len(self.racks)], ports[len(self.racks) :]
         self.ports = dict(zip(self.protocols, others))
-        java = ["java", *JVM_OPTIONS, "-cp", f"{classpath}/*"]
+        java = ["java", *JVM_OPTIONS, *self.java_options, "-cp", f"{classpath}/*"]
         # In its own process group: Ctrl-C is for us, and we stop the broker.
         started = {
             "cwd": self.folder,
@@ -166,11 +169,10 @@ class _Node:
 
 def jars() -> Path:
     """Returns the folder of the broker's jars, downloaded again whenever pom.xml changes."""
-    folder = TARGET / "tools" / "kafka"
-    stamp = folder / "pom.xml"
+    stamp = JARS / "pom.xml"
     if stamp.exists() and stamp.read_bytes() == POM.read_bytes():
-        return folder
-    shutil.rmtree(folder, ignore_errors=True)
+        return JARS
+    shutil.rmtree(JARS, ignore_errors=True)
     maven = [
         "mvn",
         "--quiet",
@@ -178,13 +180,25 @@ def jars() -> Path:
         f"--file={POM}",
         f"-Dmaven.repo.local={TARGET / 'tools' / 'm2'}",
         "dependency:copy-dependencies",
-        f"-DoutputDirectory={folder}",
+        f"-DoutputDirectory={JARS}",
         "-DincludeScope=runtime",
     ]
     if subprocess.run(maven, stdin=subprocess.DEVNULL, stdout=sys.stderr).returncode != 0:
         raise BrokerError("Maven did not download the broker")
     shutil.copyfile(POM, stamp)
-    return folder
+    return JARS
+
+
+def save_classes() -> None:
+    """Lets Java save the classes that a broker loads. Later brokers then start in half the time."""
+    if CLASSES.exists():
+        return
+    broker = Broker()
+    broker.java_options = [f"-XX:ArchiveClassesAtExit={CLASSES.name}"]
+    # Not every Java can do it, and brokers work without it.
+    with contextlib.suppress(BrokerError, FileNotFoundError), broker:
+        broker.stop(1)
+        (broker.folder / CLASSES.name).rename(CLASSES)
 
 
 def cluster_at(port: int, nodes: int = 1) -> str | None:
@@ -233,6 +247,7 @@ def main(arguments: list[str]) -> int:
         match arguments:
             case ["--download"]:
                 jars()
+                save_classes()
                 return 0
             case ["--run", _, *_]:
                 return run_with_broker(arguments[1:])
@@ -261,6 +276,8 @@ JVM_OPTIONS = [
     "-XX:+UseSerialGC",
     "-XX:TieredStopAtLevel=1",
     "-XX:-UsePerfData",
+    # Classes that another Java saved are ignored, and that needs no warning.
+    "-Xlog:cds*=off",
     "-Djava.io.tmpdir=.",
     "-Dorg.slf4j.simpleLogger.showDateTime=true",
     "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
@@ -290,6 +307,7 @@ auto.create.topics.enable=false
 offsets.topic.replication.factor=1
 transaction.state.log.replication.factor=1
 transaction.state.log.min.isr=1
+log.cleaner.dedupe.buffer.size={16 << 20}
 group.initial.rebalance.delay.ms=0
 """
 
