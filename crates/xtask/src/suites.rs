@@ -65,18 +65,19 @@ impl Host {
 }
 
 /// A test suite that can be chosen with `--only`, in the order in which they start: long ones
-/// first, so that none runs alone at the end.
+/// first, so that none runs alone at the end. `Rust` is not among the first three: it keeps cargo busy for
+/// minutes, and `Broker` would wait for its packages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Suite {
     /// Apache Kafka, started here, with real producers and consumers.
     Broker,
-    /// `cargo test`: every crate, the generated files, the recorded outputs of the command.
-    Rust,
     /// The Python package's modules for Polars, DuckDB, pandas and Spark, and recipes for other
     /// tools.
     Columns,
     /// The real clients, run and compared.
     Oracle,
+    /// `cargo test`: every crate, the generated files, the recorded outputs of the command.
+    Rust,
     /// Format, warnings, documentation, and the core without its standard library.
     Lint,
     /// The Python package on every CPython found.
