@@ -2,15 +2,20 @@
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::sync::OnceLock;
 
 use crate::workspace::{Result, WASM, Workspace, alone, output, remove, run, write};
 
 /// The test runner for Python.
 pub const PYTEST: &str = "pytest==9.2.0";
 
-/// Finds CPython `version` (`3.12`) that can make virtual environments: on PATH, or among pyenv's.
+/// The version of the installer for Python.
+const UV: &str = "0.13.15";
+
+/// Finds CPython `version` (`3.12`) that can make virtual environments: the system's, one on PATH, or one of
+/// pyenv. The system's comes first: it is built with more optimization, and runs up to twice as fast.
 ///
-/// Debian's needs another package for that; without it, it counts as missing.
+/// Debian's needs the package `python3-venv`; without it, it counts as missing.
 pub fn python(version: &str) -> Option<PathBuf> {
     let on_path = PathBuf::from(format!("python{version}"));
     let versions = std::env::var_os("PYENV_ROOT")
@@ -35,7 +40,9 @@ const CAN_INSTALL: &str = "import ensurepip, sys; sys.version_info[0] == 2 or __
 
 /// The oldest CPython from 3.11 on that is found here.
 pub fn any_python() -> Result<PathBuf> {
-    (11..=30).find_map(|minor| python(&format!("3.{minor}"))).ok_or_else(|| {
+    static FOUND: OnceLock<Option<PathBuf>> = OnceLock::new();
+    let found = FOUND.get_or_init(|| (11..=30).find_map(|minor| python(&format!("3.{minor}"))));
+    found.clone().ok_or_else(|| {
         missing("CPython 3.11 or later with venv and ensurepip (Debian: python3-venv)")
     })
 }
@@ -194,18 +201,44 @@ pub fn venv(
     Ok(python)
 }
 
-/// `pip install` for an environment of [`venv`], which has no pip itself: to install one takes longer than
-/// most packages.
+/// `uv pip install` for an environment of [`venv`]. pip takes four times as long.
 pub fn pip_install(workspace: &Workspace, python: &Path) -> Result<Command> {
-    let folder = workspace.target("tools/pip");
+    let folder = workspace.target(&format!("tools/uv-{UV}"));
     let _alone = alone(&folder)?;
-    let pip = folder.join("bin/pip");
-    if !pip.exists() {
+    let (pip, uv) = (folder.join("bin/pip"), folder.join("bin/uv"));
+    if !uv.exists() {
         run(workspace.command(any_python()?).args(["-m", "venv"]).arg(&folder))?;
+        run(workspace.command(&pip).args(["install", "--quiet", &format!("uv=={UV}")]))?;
     }
-    let mut command = workspace.command(pip);
-    command.arg("--python").arg(python).args(["install", "--quiet", "--no-compile"]);
+    static SETTINGS: OnceLock<Result<String>> = OnceLock::new();
+    let settings = SETTINGS.get_or_init(|| output(workspace.command(pip).args(["config", "list"])));
+    let mut command = workspace.command(uv);
+    command
+        .args(["pip", "install", "--quiet", "--system-certs", "--python"])
+        .arg(python)
+        // It comes as sources, with 450 MB of jars that are compressed already.
+        .arg("--config-settings-package=pyspark:--build-option=--compression=stored")
+        .env("UV_CACHE_DIR", folder.join("cache"))
+        .envs(for_uv(settings.as_ref()?));
     Ok(command)
+}
+
+/// uv does not read pip's settings. Takes what `pip config list` prints, and returns the variables with
+/// which uv reaches the same mirror.
+fn for_uv(settings: &str) -> impl Iterator<Item = (&str, &str)> {
+    let names = [
+        ("index-url", "UV_DEFAULT_INDEX"),
+        ("cert", "SSL_CERT_FILE"),
+        ("proxy", "ALL_PROXY"),
+        ("trusted-host", "UV_INSECURE_HOST"),
+        ("default-timeout", "UV_HTTP_TIMEOUT"),
+    ];
+    names.into_iter().filter_map(|(name, variable)| {
+        let value = [":env:", "install", "global"].into_iter().find_map(|section| {
+            settings.lines().find_map(|line| line.strip_prefix(&format!("{section}.{name}=")))
+        })?;
+        Some((variable, value.trim_matches('\'')))
+    })
 }
 
 /// Finds a release of Node.js in npm's packages for each platform.
@@ -328,3 +361,16 @@ fn missing(what: &str) -> String {
 
 /// The start of the error for a missing toolchain. A suite with this error is reported as skipped.
 pub const MISSING: &str = "missing: ";
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn uv_gets_the_mirror_that_pip_would_use() {
+        let settings = ":env:.index-url='https://team.example/simple'\n\
+                        global.cert='company.pem'\n\
+                        global.index-url='https://company.example/simple'\n";
+        let wanted =
+            [("UV_DEFAULT_INDEX", "https://team.example/simple"), ("SSL_CERT_FILE", "company.pem")];
+        assert_eq!(super::for_uv(settings).collect::<Vec<_>>(), wanted);
+    }
+}
