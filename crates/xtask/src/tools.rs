@@ -30,7 +30,8 @@ pub fn python(version: &str) -> Option<PathBuf> {
         found.sort();
         found
     });
-    std::iter::once(on_path)
+    [Path::new("/usr/bin").join(&on_path), on_path]
+        .into_iter()
         .chain(of_pyenv)
         .find(|candidate| answers(candidate, &["-c", CAN_INSTALL]))
 }

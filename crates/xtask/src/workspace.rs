@@ -94,8 +94,9 @@ impl Workspace {
         command.current_dir(&self.root).stdin(Stdio::null());
         // Python's compiled modules: the checkout stays clean, and only what is used is compiled.
         command.env("PYTHONPYCACHEPREFIX", self.target("tools/pycache"));
-        // Many containers set it. Each start would then compile even the standard library again.
-        command.env_remove("PYTHONDONTWRITEBYTECODE");
+        // Many containers set these. Python would then compile even its standard library at each start,
+        // and write each line by itself.
+        command.env_remove("PYTHONDONTWRITEBYTECODE").env_remove("PYTHONUNBUFFERED");
         if let Some(cross) = &self.cross {
             let mut path = cross.zig.clone().into_os_string();
             path.push(":");
