@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::clients::{Clients, Failures};
 use crate::tools::PYTEST;
-use crate::workspace::{Result, Workspace, run, tests, write};
+use crate::workspace::{Result, Workspace, alone, run, tests, write};
 use crate::{python, tools};
 
 /// The releases of kafka-python and what each runs; only its own tests need more than one.
@@ -32,8 +32,7 @@ const LIMIT: [&str; 2] = ["pytest-timeout==2.4.0", "--timeout=300"];
 /// If a client cannot be installed, this is reported after the others have run.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let interpreter = tools::any_python()?;
-    let mut download = workspace.command(&interpreter);
-    run(download.args([BROKER, "--download"]).env("MAVEN_OPTS", tools::SHORT_JVM))?;
+    download(workspace)?;
     let (clients, mut failures) = (Clients::read(workspace)?, Failures::default());
     let senders = programs::senders(workspace, &clients, all, &mut failures);
     let drop_ins = programs::drop_ins(workspace, &clients, all, &mut failures)?;
@@ -55,6 +54,12 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         passed += failures.unless(tested).unwrap_or(0);
     }
     failures.none().map(|()| passed)
+}
+
+fn download(workspace: &Workspace) -> Result {
+    let _alone = alone(&workspace.target(tools::MAVEN_REPOSITORY))?;
+    let mut python = workspace.command(tools::any_python()?);
+    run(python.args([BROKER, "--download"]).env("MAVEN_OPTS", tools::SHORT_JVM.join(" ")))
 }
 
 fn write_lines(file: &Path, rows: &[Value]) -> Result {

@@ -259,7 +259,7 @@ impl Client {
             let others = others.filter(|path| path != program && path.exists());
             run(workspace
                 .command("javac")
-                .args([&format!("-J{}", tools::SHORT_JVM), "-J-XX:+UseSerialGC"])
+                .args(tools::SHORT_JVM.map(|option| format!("-J{option}")))
                 .args(["-proc:none", "-nowarn", "-Xlint:none", "-d"])
                 .arg(&classes)
                 .arg("-cp")
@@ -271,8 +271,7 @@ impl Client {
         }
         let class_path = std::env::join_paths([classes, jars]).map_err(|why| why.to_string())?;
         let mut command = workspace.command("java");
-        command.args([tools::SHORT_JVM, "-XX:+UseSerialGC", "-cp"]);
-        command.arg(class_path).arg(class);
+        command.args(tools::SHORT_JVM).arg("-cp").arg(class_path).arg(class);
         Ok(command)
     }
 

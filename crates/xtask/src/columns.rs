@@ -67,5 +67,5 @@ fn test_with(workspace: &Workspace, python: &Path, folder: &str) -> Result<usize
     command.args(["-P", "-m", "pytest", "--quiet", "-c", "python/pyproject.toml", folder]);
     // Otherwise Ray sends usage data.
     command.env("RAY_USAGE_STATS_ENABLED", "0");
-    tests(command.env("JDK_JAVA_OPTIONS", tools::SHORT_JVM))
+    tests(command.env("JDK_JAVA_OPTIONS", tools::SHORT_JVM.join(" ")))
 }

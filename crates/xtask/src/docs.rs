@@ -1,7 +1,7 @@
 //! The README and the docs: runs their snippets with the staged packages.
 
-use crate::columns;
 use crate::workspace::{Result, Workspace, tests};
+use crate::{columns, tools};
 
 /// Runs the tests of the pages, once in each environment that they need.
 pub fn test(workspace: &Workspace) -> Result<usize> {
@@ -13,7 +13,9 @@ pub fn test(workspace: &Workspace) -> Result<usize> {
     let mut passed = 0;
     for (python, pages) in environments {
         let pytest = ["-P", "-m", "pytest", "--quiet", "--tb=short", "-p", "no:cacheprovider"];
-        passed += tests(workspace.command(python).args(pytest).args(["tests/docs", "-k", pages]))?;
+        let mut command = workspace.command(python);
+        command.env("SPARK_SUBMIT_OPTS", tools::SHORT_JVM.join(" "));
+        passed += tests(command.args(pytest).args(["tests/docs", "-k", pages]))?;
     }
     Ok(passed)
 }

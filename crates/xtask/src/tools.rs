@@ -61,8 +61,9 @@ pub fn node() -> Result<PathBuf> {
     }
 }
 
-/// For short runs the second compiler of the JVM only costs time: without it they take half as long.
-pub const SHORT_JVM: &str = "-XX:TieredStopAtLevel=1";
+/// For short runs of the JVM, its second compiler and its parallel collector only cost time: without them
+/// they take half as long.
+pub const SHORT_JVM: [&str; 2] = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
 
 /// Finds Java >= 17 with Maven.
 pub fn java() -> Result<PathBuf> {
@@ -280,11 +281,13 @@ pub fn npm(workspace: &Workspace, inside: &str, packages: &[&str]) -> Result<Pat
     Ok(folder)
 }
 
+/// Maven's downloads, in `target/`. Only one Maven at a time may use them.
+pub const MAVEN_REPOSITORY: &str = "tools/m2";
+
 /// Downloads the jars of each pom into its folder in `target/tools`, once. One Maven does all: it takes
 /// longer to start than to download.
 pub fn jars(workspace: &Workspace, poms: &[(PathBuf, String)]) -> Result {
-    // Maven does not support two runs at the same time.
-    let repository = workspace.target("tools/m2");
+    let repository = workspace.target(MAVEN_REPOSITORY);
     let _alone = alone(&repository)?;
     let new: Vec<_> = poms.iter().filter(|(folder, _)| !folder.join("complete").exists()).collect();
     if new.is_empty() {
@@ -303,7 +306,7 @@ pub fn jars(workspace: &Workspace, poms: &[(PathBuf, String)]) -> Result {
     write(&all, format!("<project>{project}<modules>{modules}</modules></project>"))?;
     run(workspace
         .command("mvn")
-        .env("MAVEN_OPTS", SHORT_JVM)
+        .env("MAVEN_OPTS", SHORT_JVM.join(" "))
         .args(["--quiet", "--batch-mode", "--file"])
         .arg(all)
         .arg(format!("-Dmaven.repo.local={}", repository.display()))
@@ -325,6 +328,8 @@ pub fn go(workspace: &Workspace, inside: &str, module: &Path) -> Result<PathBuf>
         .arg(&binary)
         .arg(".")
         .current_dir(module)
+        // The compiler collects its garbage less often.
+        .env("GOGC", "400")
         .env("GOFLAGS", "-mod=readonly -modcacherw -buildvcs=false")
         .env("GOTOOLCHAIN", "local")
         .env("GOPATH", workspace.target("tools/go"))
