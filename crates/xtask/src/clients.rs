@@ -271,7 +271,8 @@ impl Client {
         }
         let class_path = std::env::join_paths([classes, jars]).map_err(|why| why.to_string())?;
         let mut command = workspace.command("java");
-        command.args(tools::SHORT_JVM).arg("-cp").arg(class_path).arg(class);
+        // Little room for new objects: it is faster to use memory again than to get more.
+        command.args(tools::SHORT_JVM).args(["-Xmn16m", "-cp"]).arg(class_path).arg(class);
         Ok(command)
     }
 

@@ -324,7 +324,9 @@ pub fn go(workspace: &Workspace, inside: &str, module: &Path) -> Result<PathBuf>
     run(workspace
         .command("go")
         // Without optimization and debug information, it builds faster.
-        .args(["build", "-gcflags=all=-N -l -dwarf=false", "-ldflags=-s -w", "-o"])
+        .args(["build", "-gcflags=all=-N -l -dwarf=false", "-ldflags=-s -w"])
+        // But kafka-go is optimized: its LeastBytes visits every partition for each key.
+        .args(["-gcflags=github.com/segmentio/kafka-go=-dwarf=false", "-o"])
         .arg(&binary)
         .arg(".")
         .current_dir(module)

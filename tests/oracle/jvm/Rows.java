@@ -91,9 +91,12 @@ final class Rows {
             } catch (Refused refused) {
                 placement = "\"refused\"";
             }
-            out.printf(
-                    "%s, \"key\": %s, \"partitions\": %d, \"placement\": %s, \"hash\": %s}%n",
-                    head, hex == null ? "null" : '"' + hex + '"', partitions, placement, hash);
+            out.append(head)
+                    .append(", \"key\": ").append(hex == null ? "null" : '"' + hex + '"')
+                    .append(", \"partitions\": ").append(Integer.toString(partitions))
+                    .append(", \"placement\": ").append(placement)
+                    .append(", \"hash\": ").append(hash)
+                    .append("}\n");
         }
         out.flush();
     }
