@@ -107,7 +107,13 @@ impl Suite {
             Self::Oracle => {
                 &[tools::java, tools::go_compiler, tools::escript, tools::php, tools::ruby]
             }
-            Self::Broker => &[tools::java, tools::go_compiler, tools::kcat, tools::librdkafka_dev],
+            Self::Broker => &[
+                tools::java,
+                tools::go_compiler,
+                tools::kcat,
+                tools::pkg_config,
+                tools::librdkafka_dev,
+            ],
             Self::Docs => &[tools::java, tools::pkg_config],
         }
     }

@@ -150,11 +150,11 @@ pub fn wasm() -> Result<PathBuf> {
 
 /// Finds OpenSSL's headers.
 pub fn openssl_dev() -> Result<PathBuf> {
-    headers("openssl", "OpenSSL's headers (Debian: libssl-dev)")
+    headers("openssl", "OpenSSL's headers (Debian: libssl-dev, pkg-config)")
 }
 
 fn headers(library: &str, what: &str) -> Result<PathBuf> {
-    let pkg_config = pkg_config()?;
+    let pkg_config = PathBuf::from("pkg-config");
     if answers(&pkg_config, &["--exists", library]) { Ok(pkg_config) } else { Err(missing(what)) }
 }
 
