@@ -93,14 +93,9 @@ fn test_on(
     let inside = format!("tools/python-{version}-clients");
     let python = environment(workspace, &inside, interpreter, kafka_python)?;
     install_wheel(workspace, &python)?;
-    // -P: do not import from the working folder.
-    tests(
-        workspace
-            .command(&python)
-            .args(["-P", "-m", "pytest", "--quiet", "-c", "python/pyproject.toml"])
-            // The column tools have their own suite and environments.
-            .args(["--ignore=python/tests/columns", "python/tests"]),
-    )
+    // As CONTRIBUTING.md says. -P: do not import from the working folder.
+    let mut pytest = workspace.command(&python);
+    tests(pytest.current_dir(workspace.path("python")).args(["-P", "-m", "pytest", "--quiet"]))
 }
 
 /// An environment with the packages that the tests need besides the wheel.

@@ -61,8 +61,7 @@ fn python_package(workspace: &Workspace) -> Result<usize> {
     pytest.args(["-P", "-m", "pytest", "--quiet", "-c", "python/pyproject.toml"]);
     // Otherwise pytest would swallow the sanitizer's report.
     pytest.arg("--capture=sys");
-    let elsewhere = ["--ignore=python/tests/columns", "--ignore=python/tests/test_types.py"];
-    tests(pytest.args(elsewhere).arg("python/tests"))
+    tests(pytest.args(["--ignore=python/tests/test_types.py", "python/tests"]))
 }
 
 fn npm_package(workspace: &Workspace) -> Result<usize> {
