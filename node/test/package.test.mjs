@@ -11,6 +11,7 @@ import * as imported from 'copartition'
 
 const require = createRequire(import.meta.url)
 const folder = dirname(require.resolve('copartition/package.json'))
+const project = new URL('..', import.meta.url)
 const here = require(join(folder, 'platform.cjs'))
 
 test('import and require give the same functions', () => {
@@ -63,7 +64,7 @@ test('loading it leaves the process as it is', () => {
     const before = settings()
     require('copartition')
     console.log(settings() === before)`
-  const output = execFileSync(process.execPath, ['-e', program], { cwd: join(folder, '../..') })
+  const output = execFileSync(process.execPath, ['-e', program], { cwd: project })
   assert.equal(output.toString(), 'true\n')
 })
 
@@ -94,7 +95,7 @@ test('patched prototypes change nothing', () => {
     Object.defineProperty = defineProperty
     const same = JSON.stringify(rows) === wanted
     console.log(JSON.stringify({ name, partitions, placed, empty, form, next, same }))`
-  const output = execFileSync(process.execPath, ['-e', program], { cwd: join(folder, '../..') })
+  const output = execFileSync(process.execPath, ['-e', program], { cwd: project })
   assert.deepEqual(JSON.parse(output), {
     name: 'librdkafka:consistent_random',
     partitions: 6,
@@ -123,7 +124,7 @@ test('a prototype that was patched before cannot take away memory that is being 
     } catch ({ code, message }) {
       console.log(calls, code, message)
     }`
-  const output = execFileSync(process.execPath, ['-e', program], { cwd: join(folder, '../..') })
+  const output = execFileSync(process.execPath, ['-e', program], { cwd: project })
   assert.match(output.toString(), /^1 key_type .*values must be a Uint8Array, got a detached Uint8Array\n$/)
 })
 

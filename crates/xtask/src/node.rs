@@ -88,6 +88,9 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
             run(command(node).args(["--expose-gc", "test/stress.mjs"]))?;
         }
     }
+    // `npm test` runs in the checkout, and these tests depend on where the package is.
+    let mut in_place = workspace.command(&nodes[0]);
+    run(in_place.current_dir(workspace.path("node")).args(["--test", "test/package.test.mjs"]))?;
     if all || tools::is_ci() {
         let reported = ["--test", "--test-reporter=spec", "test/bundlers.mjs"];
         passed += tests(command(&tools::node()?).args(reported))?;
@@ -125,7 +128,7 @@ pub fn prepare_tests(workspace: &Workspace, project: &Path, all: bool) -> Result
 }
 
 /// Installs the packages that the tests use, and lists their folders for `node/test/checkout.mjs`.
-fn peers(workspace: &Workspace, all: bool) -> Result<Vec<(String, PathBuf)>> {
+pub fn peers(workspace: &Workspace, all: bool) -> Result<Vec<(String, PathBuf)>> {
     let clients = Clients::read(workspace)?;
     let find =
         |names: &[&str]| names.iter().map(|name| clients.newest(name)).collect::<Result<Vec<_>>>();

@@ -155,6 +155,7 @@ impl Suite {
 pub fn stage(workspace: &Workspace) -> Result {
     let staged = Host::ALL.iter().map(|host| step(host.what(), || host.stage(workspace)));
     let mut why: Vec<String> = staged.filter_map(Result::err).collect();
+    why.extend(step("clients for `npm test`", || node::peers(workspace, false)).err());
     if tools::wasm().is_ok() {
         let pack = || node::pack_with_wasm(workspace, &workspace.stage("pack"));
         why.extend(step("WebAssembly for the npm package", pack).err());
