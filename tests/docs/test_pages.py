@@ -51,7 +51,9 @@ SESSIONS = dict.fromkeys(block.page for block in BLOCKS if block.fence == "pytho
 RUN_ALONE = [block for block in BLOCKS if block.fence not in {"python", "rust", *SHOWN_ONLY}]
 
 
-@pytest.mark.parametrize("block", RUN_ALONE, ids=lambda block: f"{block.page}:{block.line}")
+@pytest.mark.parametrize(
+    "block", RUN_ALONE, ids=lambda it: f"{it.page}:{it.line}:{it.fence.partition(' ')[0]}"
+)
 def test_block_prints_what_it_shows(block: Block, tmp_path: Path) -> None:
     match block.fence.split(" "):
         case [_, program]:

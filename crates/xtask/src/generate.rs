@@ -1,17 +1,32 @@
-//! The derived files. They are committed, so that users need no generator. Tests check that they
-//! are up to date.
+//! The derived files and the recorded outputs. They are committed, so that users need no generator.
+//! Tests check that they are up to date.
 
-use crate::workspace::{self, Result, Workspace};
+use crate::steps::step;
+use crate::workspace::{Result, Workspace, tests};
+use crate::{cli, tools};
 
-/// Writes the derived files that are not current; with `check`, shows how they differ and fails.
+/// Each step, with its arguments for `cargo test`.
+const STEPS: [(&str, &str); 4] = [
+    ("the rules for rows of the tables", "--test tables"),
+    ("the C header, classes, and tables in the docs", "--test generated"),
+    ("the command's cases", "--test cases"),
+    ("JSON answers, and examples in the help", "--test command -- analysis:: help::"),
+];
+
+/// Writes the files that are not current; with `check`, shows how they differ and fails.
 pub fn run(workspace: &Workspace, check: bool) -> Result {
-    workspace::run(
-        workspace
-            .cargo()
-            .args(["test", "--no-fail-fast", "--test", "generated"])
-            // Only the named packages: otherwise the features of all others would be built too.
-            .args(["-p", "copartition", "-p", "copartition-analysis", "-p", "copartition-capi"])
-            .args(["-p", "benches"])
-            .env("SNAPSHOTS", if check { "verify" } else { "overwrite" }),
-    )
+    let action = if check { "verify" } else { "overwrite" };
+    for (what, arguments) in STEPS {
+        let mut cargo = workspace.cargo();
+        cargo.args(["test", "--no-fail-fast"]).args(arguments.split(' '));
+        step(what, || tests(cargo.env("SNAPSHOTS", action)))?;
+    }
+    step("the command's outputs in the docs", || {
+        cli::stage(workspace)?;
+        let python =
+            tools::venv(workspace, "tools/pytest", &tools::any_python()?, &[tools::PYTEST])?;
+        let mut pytest = workspace.command(python);
+        pytest.args(["-m", "pytest", "-p", "no:cacheprovider", "tests/docs", "-k", ":console"]);
+        tests(pytest.env("SNAPSHOTS", action)).map(drop)
+    })
 }

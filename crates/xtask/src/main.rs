@@ -98,7 +98,7 @@ enum Task {
         #[arg(value_enum)]
         part: Vec<sanitize::Part>,
     },
-    /// Write the derived files: the C header, the classes of results, the tables in the docs.
+    /// Write the derived files, and accept what the command prints now. Read `git diff` afterwards.
     Generate {
         /// Write nothing, and fail when a committed file is not current.
         #[arg(long)]

@@ -26,7 +26,25 @@ fn examples(command: &str) -> Vec<(String, String, String)> {
     let run = |example: &str| {
         let (script, expected) = example.split_once('\n').unwrap_or((example, ""));
         let came = String::from_utf8(transcript::bash(script, &checkout("")).stdout).unwrap();
-        (script.to_owned(), expected.trim_end().to_owned(), came.trim_end().to_owned())
+        let (expected, came) = (expected.trim_end(), came.trim_end());
+        let expected = if overwrite(script, expected, came) { came } else { expected };
+        (script.to_owned(), expected.to_owned(), came.to_owned())
     };
     examples.split("$ ").skip(1).map(run).collect()
+}
+
+/// With `SNAPSHOTS=overwrite`, writes an example's new output into its source file. Returns whether it did.
+fn overwrite(script: &str, old: &str, new: &str) -> bool {
+    if old == new || !std::env::var("SNAPSHOTS").is_ok_and(|action| action == "overwrite") {
+        return false;
+    }
+    let [old, new] = [old, new].map(|output| {
+        let lines = output.lines().map(|line| format!("\n{}", format!("  {line}").trim_end()));
+        format!("$ {script}{}", lines.collect::<String>())
+    });
+    std::fs::read_dir(checkout("crates/copartition-cli/src")).unwrap().any(|entry| {
+        let path = entry.unwrap().path();
+        let source = std::fs::read_to_string(&path).unwrap_or_default();
+        source.contains(&old) && std::fs::write(path, source.replacen(&old, &new, 1)).is_ok()
+    })
 }
