@@ -294,6 +294,7 @@ def _properties(node, rack, port, controller_port, others):
     listeners += "".join(f",{protocol}://127.0.0.1:{port}" for protocol, port in others.items())
     protocols = "".join(f",{protocol}:{protocol}" for protocol in ["PLAINTEXT", *others])
     # Topics are not created automatically: a misspelled name must fail.
+    # Records never expire: tests write some with times of years ago.
     return f"""\
 process.roles={roles}
 node.id={node}
@@ -303,6 +304,7 @@ listener.security.protocol.map=CONTROLLER:PLAINTEXT{protocols}
 controller.listener.names=CONTROLLER
 controller.quorum.voters=1@127.0.0.1:{controller_port}
 log.dirs=data-{node}
+log.retention.ms=-1
 auto.create.topics.enable=false
 offsets.topic.replication.factor=1
 transaction.state.log.replication.factor=1
