@@ -138,6 +138,8 @@ pub fn release(workspace: &Workspace, platform: &Platform, dist: &Path) -> Resul
         .args(["--target", &platform.rust, "--out"])
         .arg(dist);
     if !platform.is_windows() {
+        // cargo-zigbuild makes its linker during its first build. This is the smallest one.
+        workspace.build(&["--package", "copartition-capi"])?;
         let (setting, linker) = workspace.linker()?;
         maturin.arg("--zig").env(setting, linker);
     }
