@@ -90,7 +90,8 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     }
     // `npm test` runs in the checkout, and these tests depend on where the package is.
     let mut in_place = workspace.command(&nodes[0]);
-    run(in_place.current_dir(workspace.path("node")).args(["--test", "test/package.test.mjs"]))?;
+    in_place.current_dir(workspace.path("node"));
+    tests(in_place.args(["--test", "--test-reporter=spec", "test/package.test.mjs"]))?;
     if all || tools::is_ci() {
         let reported = ["--test", "--test-reporter=spec", "test/bundlers.mjs"];
         passed += tests(command(&tools::node()?).args(reported))?;
