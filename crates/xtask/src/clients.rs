@@ -312,7 +312,7 @@ impl std::fmt::Display for Client {
     }
 }
 
-/// Collects programs that could not be built. The tests run without them, and fail at the end.
+/// Collects errors, such as programs that could not be built. The task goes on, and fails at the end.
 #[derive(Default)]
 pub struct Failures {
     missing: BTreeSet<String>,
@@ -320,7 +320,7 @@ pub struct Failures {
 }
 
 impl Failures {
-    /// Returns the program, or stores the error.
+    /// Returns the value, or stores the error.
     pub fn unless<T>(&mut self, built: Result<T>) -> Option<T> {
         built.map_err(|why| self.add(why)).ok()
     }

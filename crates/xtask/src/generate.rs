@@ -1,13 +1,13 @@
 //! The derived files and the recorded outputs. They are committed, so that users need no generator.
 //! Tests check that they are up to date.
 
+use crate::clients::Failures;
 use crate::steps::step;
 use crate::workspace::{Result, Workspace, tests};
 use crate::{cli, tools};
 
 /// Each step, with its arguments for `cargo test`.
-const STEPS: [(&str, &str); 4] = [
-    ("the rules for rows of the tables", "--test tables"),
+const STEPS: [(&str, &str); 3] = [
     ("the C header, classes, and tables in the docs", "--test generated"),
     ("the command's cases", "--test cases"),
     ("JSON answers, and examples in the help", "--test command -- analysis:: help::"),
@@ -16,17 +16,24 @@ const STEPS: [(&str, &str); 4] = [
 /// Writes the files that are not current; with `check`, shows how they differ and fails.
 pub fn run(workspace: &Workspace, check: bool) -> Result {
     let action = if check { "verify" } else { "overwrite" };
-    for (what, arguments) in STEPS {
+    let test = |what, arguments: &str| {
         let mut cargo = workspace.cargo();
         cargo.args(["test", "--no-fail-fast"]).args(arguments.split(' '));
-        step(what, || tests(cargo.env("SNAPSHOTS", action)))?;
+        step(what, || tests(cargo.env("SNAPSHOTS", action)))
+    };
+    // Nothing is written from a table with a wrong row.
+    test("the tables of clients and partitioners", "--test tables")?;
+    let mut failures = Failures::default();
+    for (what, arguments) in STEPS {
+        failures.unless(test(what, arguments));
     }
-    step("the command's outputs in the docs", || {
+    failures.unless(step("the command's outputs in the docs", || {
         cli::stage(workspace)?;
         let python =
             tools::venv(workspace, "tools/pytest", &tools::any_python()?, &[tools::PYTEST])?;
         let mut pytest = workspace.command(python);
         pytest.args(["-m", "pytest", "-p", "no:cacheprovider", "tests/docs", "-k", ":console"]);
-        tests(pytest.env("SNAPSHOTS", action)).map(drop)
-    })
+        tests(pytest.env("SNAPSHOTS", action))
+    }));
+    failures.none()
 }
