@@ -160,6 +160,7 @@ pub(crate) fn value_of(placement: Placement) -> Value {
 
 /// Returns a key as vectors hold it: lower-case hex, `null` for no key.
 pub(crate) fn hex_of(key: Option<&[u8]>) -> Value {
+    // `format!` for each byte is too slow for millions of keys.
     const DIGITS: &[u8] = b"0123456789abcdef";
     let Some(key) = key else { return Value::Null };
     let mut hex = vec![0; 2 * key.len()];
