@@ -4,9 +4,9 @@
 // are in the core.
 
 const native = require('#native')
-const { document } = require('./document.cjs')
-const { pack } = require('./pack.cjs')
-const { random } = require('./random.cjs')
+const { document } = require('./runtime/document.cjs')
+const { pack } = require('./runtime/pack.cjs')
+const { random } = require('./runtime/random.cjs')
 
 // Stored before other code can replace it.
 const { entries } = Object

@@ -35,9 +35,9 @@ import type {
   SplitKeys,
   Spread,
   Verified,
-} from './results'
+} from './runtime/results'
 
-export * from './results'
+export * from './runtime/results'
 
 /** A key. Text means its UTF-8 bytes; `null` and `undefined` mean no key. */
 export type Key = Data | null | undefined

@@ -26,7 +26,7 @@ test('the examples of the partitioners for clients give what they show', () => {
   let checked = 0
   for (const hook of [kafkajs, platformatic]) {
     const [name] = Object.keys(hook.default)
-    const types = read(hook === kafkajs ? 'kafkajs.d.ts' : 'platformatic.d.ts')
+    const types = read(hook === kafkajs ? 'clients/kafkajs.d.ts' : 'clients/platformatic.d.ts')
     const [, example] = types.match(/^ \* @example\n(.*?)^ \*\//ms)
     const lines = example.trimEnd().split('\n').map((line) => line.replace(/^ \* /, ''))
     checked += run(lines, { [name]: hook[name] })

@@ -12,7 +12,7 @@ import * as imported from 'copartition'
 const require = createRequire(import.meta.url)
 const folder = dirname(require.resolve('copartition/package.json'))
 const project = new URL('..', import.meta.url)
-const here = require(join(folder, 'platform.cjs'))
+const here = require(join(folder, 'runtime/platform.cjs'))
 
 test('import and require give the same functions', () => {
   const required = require('copartition')
@@ -130,7 +130,7 @@ test('a prototype that was patched before cannot take away memory that is being 
 
 test('the package of each platform has this version, and a name that bundlers find', () => {
   const { optionalDependencies, version } = require('copartition/package.json')
-  const loader = readFileSync(join(folder, 'native.cjs'), 'utf8')
+  const loader = readFileSync(join(folder, 'runtime/native.cjs'), 'utf8')
   const required = [...loader.matchAll(/case '(.+)':\n +return require\('(.+)'\)/g)]
   assert.deepEqual(
     required.map(([, platform, name]) => [`@copartition/${platform}`, name]),
@@ -145,10 +145,10 @@ test('the package of each platform has this version, and a name that bundlers fi
 function refused({ native, platform }) {
   const copy = mkdtempSync(join(tmpdir(), 'copartition-'))
   try {
-    for (const file of ['index.cjs', 'native.cjs', 'package.json', 'platform.cjs', 'random.cjs']) {
+    for (const file of ['index.cjs', 'runtime/native.cjs', 'package.json', 'runtime/platform.cjs']) {
       cpSync(join(folder, file), join(copy, file))
     }
-    if (platform) writeFileSync(join(copy, 'platform.cjs'), `module.exports = '${platform}'`)
+    if (platform) writeFileSync(join(copy, 'runtime/platform.cjs'), `module.exports = '${platform}'`)
     if (native !== undefined) {
       const module = join(copy, 'node_modules/@copartition', here)
       mkdirSync(module, { recursive: true })

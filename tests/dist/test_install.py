@@ -136,7 +136,7 @@ def test_node(row: dict[str, str], tmp_path: Path) -> None:
     started = seconds()
     here.run("npm", "install", "--offline", *map(here.add, packages))
     # Otherwise WebAssembly would answer for a native module that does not load.
-    (here.folder / "node_modules/copartition/copartition.wasm").unlink()
+    (here.folder / "node_modules/copartition/runtime/copartition.wasm").unlink()
     assert here.run("node", "-p", "require('copartition').partition('user-3', 6)") == "5\n"
     if row == PLATFORMS[0]:
         SECONDS["npm install copartition"] = seconds() - started

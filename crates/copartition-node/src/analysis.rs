@@ -1,5 +1,5 @@
 //! The functions of the analysis: each reads its columns and returns the document's JSON, which
-//! `node/document.cjs` turns into objects.
+//! `node/runtime/document.cjs` turns into objects.
 //!
 //! The first argument `list` is a function that converts an iterable to an array, and everything
 //! else to undefined.

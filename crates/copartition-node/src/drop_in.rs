@@ -1,4 +1,4 @@
-//! Drop-in partitioners: the functions that `node/kafkajs.cjs` and the other client modules call
+//! Drop-in partitioners: the functions that `node/clients/kafkajs.cjs` and the other client modules call
 //! for each record.
 //!
 //! A handle is one number for a partitioner and a choice for unassigned records. JavaScript keeps

@@ -1,4 +1,4 @@
-//! What `node/wasm.cjs` needs besides Node-API, where this crate is built as WebAssembly.
+//! What `node/runtime/wasm.cjs` needs besides Node-API, where this crate is built as WebAssembly.
 
 use std::alloc::{Layout, alloc, dealloc};
 use std::ptr;

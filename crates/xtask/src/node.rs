@@ -38,7 +38,7 @@ const BUNDLERS: [&str; 6] = [
 pub fn stage(workspace: &Workspace) -> Result {
     let packed = workspace.stage("pack");
     remove(&packed)?;
-    pack_native(workspace, &evaluated(workspace, "platform.cjs", "of")?, &packed)?;
+    pack_native(workspace, &evaluated(workspace, "runtime/platform.cjs", "of")?, &packed)?;
     npm_pack(workspace, &scripts(workspace, "tools/npm-package")?, &packed)?;
     install(workspace, &packed, &workspace.stage("node"))
 }
@@ -222,10 +222,10 @@ pub fn pack_with_wasm(workspace: &Workspace, into: &Path) -> Result {
     tools::wasm()?;
     let folder = scripts(workspace, "tools/npm-package-wasm")?;
     let module = workspace.build_wasm("copartition-node", &[])?;
-    copy(&module, &folder.join("copartition.wasm"))?;
+    copy(&module, &folder.join("runtime/copartition.wasm"))?;
     let script = "`module.exports = '${fs.readFileSync(process.argv[1], 'base64')}'`";
     let script = output(workspace.command(tools::node()?).args(["-p", script]).arg(module))?;
-    write(&folder.join("copartition.base64.cjs"), script)?;
+    write(&folder.join("runtime/copartition.base64.cjs"), script)?;
     npm_pack(workspace, &folder, into)
 }
 
@@ -238,8 +238,11 @@ fn scripts(workspace: &Workspace, inside: &str) -> Result<PathBuf> {
     }
     let folder = workspace.target(inside);
     remove(&folder)?;
-    for file in files_of(&workspace.path("node"))? {
-        copy(&workspace.path("node").join(&file), &folder.join(&file))?;
+    for part in ["", "clients", "runtime"] {
+        let from = workspace.path("node").join(part);
+        for file in files_of(&from)? {
+            copy(&from.join(&file), &folder.join(part).join(&file))?;
+        }
     }
     Ok(folder)
 }

@@ -67,7 +67,7 @@ fn python_package(workspace: &Workspace) -> Result<usize> {
 fn npm_package(workspace: &Workspace) -> Result<usize> {
     Host::Node.stage(workspace)?;
     let project = copy_of(workspace, "node")?;
-    let platform = "require('./node_modules/copartition/platform.cjs')";
+    let platform = "require('./node_modules/copartition/runtime/platform.cjs')";
     let platform = output(workspace.command("node").current_dir(&project).args(["-p", platform]))?;
     let module = project.join("node_modules/@copartition").join(platform.trim());
     replace(workspace, "copartition-node", &module.join("copartition.node"))?;

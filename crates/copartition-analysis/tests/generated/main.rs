@@ -29,7 +29,7 @@ fn python_has_a_class_for_every_document() {
 
 #[test]
 fn node_has_an_interface_for_every_document() {
-    assert_file("node/results.d.ts", &typescript::interfaces(&of_hosts()));
+    assert_file("node/runtime/results.d.ts", &typescript::interfaces(&of_hosts()));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! `node/results.d.ts`: an interface for each document and part, and a type for each verdict.
+//! `node/runtime/results.d.ts`: an interface for each document and part, and a type for each verdict.
 
 use crate::shape::{Kind, Shape, wrapped};
 

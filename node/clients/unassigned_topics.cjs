@@ -3,7 +3,7 @@
 // Places the unassigned records of one producer, separately for each topic.
 
 const native = require('#native')
-const { random } = require('./random.cjs')
+const { random } = require('../runtime/random.cjs')
 
 // Returns a function: the partition of a topic's next unassigned record. `available` is undefined
 // if every partition has a leader; `start` returns a topic's random start.

@@ -3,7 +3,7 @@
 // Chooses partitions for clients on librdkafka that accept a partition but no partitioner.
 
 const native = require('#native')
-const { random } = require('./random.cjs')
+const { random } = require('../runtime/random.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
 class LibrdkafkaPlacement {

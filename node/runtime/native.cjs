@@ -48,7 +48,7 @@ function fallBack(why, cause) {
 }
 
 function notInstalled() {
-  const { version } = require('./package.json')
+  const { version } = require('../package.json')
   return (
     `copartition needs its package for this platform, @copartition/${platform}, which is not installed. ` +
     'npm leaves it out with --omit=optional, and when node_modules or the lock file came from another platform. ' +
@@ -62,7 +62,7 @@ function notLoaded({ message }) {
 }
 
 function notBuilt() {
-  const { optionalDependencies } = require('./package.json')
+  const { optionalDependencies } = require('../package.json')
   const platforms = Object.keys(optionalDependencies).map((name) => name.split('/')[1])
   return `copartition has no package for ${platform}, only for ${platforms.join(', ')}`
 }
