@@ -15,6 +15,7 @@ mod dist;
 mod docs;
 mod fuzz;
 mod generate;
+mod lint;
 mod node;
 mod oracle;
 mod picture;
@@ -57,6 +58,12 @@ enum Task {
         /// Add the long checks: more versions, other toolchains, more random keys.
         #[arg(long)]
         all: bool,
+    },
+    /// Check the format, the lints and the types of Python and JavaScript files.
+    Lint {
+        /// Format the files, and apply the linters' safe fixes.
+        #[arg(long)]
+        fix: bool,
     },
     /// Build, and install everything into `target/stage/` like a user would.
     Stage,
@@ -126,6 +133,7 @@ fn main() -> ExitCode {
     let done = match Arguments::parse().task {
         Task::Demo => demo::run(&workspace),
         Task::Test { only, all } => suites::run(&workspace, &only, all),
+        Task::Lint { fix } => lint::scripts(&workspace, fix).map(drop),
         Task::Stage => suites::stage(&workspace),
         Task::Dist { package, platform } => dist::make(&workspace, &package, &platform),
         Task::Version { version } => version::raise(&workspace, &version),

@@ -330,10 +330,14 @@ fn types_beside_hold(
     Ok(())
 }
 
+/// Installs TypeScript and the types of Node.js, and returns their `node_modules`.
+pub fn typescript(workspace: &Workspace) -> Result<PathBuf> {
+    Ok(tools::npm(workspace, "tools/typescript", &[TYPESCRIPT, NODE_TYPES])?.join("node_modules"))
+}
+
 /// Compiles samples without the types of Node.js, or with them.
 fn types_hold(workspace: &Workspace, samples: &Path, projects: &[&str]) -> Result {
-    let typescript = tools::npm(workspace, "tools/typescript", &[TYPESCRIPT, NODE_TYPES])?;
-    let modules = typescript.join("node_modules");
+    let modules = typescript(workspace)?;
     for project in projects {
         run(workspace
             .command(modules.join(".bin/tsc"))

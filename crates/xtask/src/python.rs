@@ -99,7 +99,7 @@ fn test_on(
 }
 
 /// An environment with the packages that the tests need besides the wheel.
-fn environment(
+pub fn environment(
     workspace: &Workspace,
     inside: &str,
     interpreter: &Path,

@@ -12,7 +12,7 @@ use crate::clients::Clients;
 use crate::steps::step;
 use crate::tools::{self, MISSING};
 use crate::workspace::{Result, Workspace, remove};
-use crate::{broker, c, cli, columns, docs, node, oracle, python, rust, web};
+use crate::{broker, c, cli, columns, docs, lint, node, oracle, python, rust, web};
 
 /// A package that a suite tests: a folder of `target/stage/`, installed like by a user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -137,7 +137,7 @@ impl Suite {
     fn run(self, workspace: &Workspace, all: bool) -> Result<usize> {
         match self {
             Self::Rust => rust::test(workspace, all),
-            Self::Lint => rust::lint(workspace, all),
+            Self::Lint => Ok(lint::scripts(workspace, false)? + rust::lint(workspace, all)?),
             Self::C => c::test(workspace),
             Self::Shell => cli::test(workspace),
             Self::Web => web::test(workspace, all),

@@ -1,0 +1,106 @@
+//! Formatters, linters and type checkers for Python and JavaScript.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::process::Command;
+
+use crate::workspace::{Result, Workspace, read, run};
+use crate::{node, python, tools};
+
+/// The list of the files that are older than the linters.
+const UNLINTED: &str = ".ci/unlinted";
+
+const RUFF: &str = "ruff==0.17.8";
+const OXC: [&str; 2] = ["oxlint@1.99.0", "oxfmt@0.83.0"];
+
+const PYTHON: &[&str] = &["py", "pyi"];
+const JAVASCRIPT: &[&str] = &["js", "cjs", "mjs"];
+const TYPESCRIPT: &[&str] = &["ts", "cts", "mts"];
+
+/// Runs every tool, also after one has failed, and returns how many ran. With `fix`, the tools
+/// rewrite what they can.
+pub fn scripts(workspace: &Workspace, fix: bool) -> Result<usize> {
+    let mut files = BTreeSet::new();
+    find_files(workspace, "", &mut files)?;
+    let mut failures = Vec::new();
+    for old in read(&workspace.path(UNLINTED))?.lines().filter(|line| !line.starts_with('#')) {
+        if !files.remove(old) {
+            failures.push(format!("{UNLINTED}: {old} does not exist: change or delete its line"));
+        }
+    }
+    // tsc's `checkJs` would also report the older files that a new one imports.
+    for file in sources(&with_extension(&files, JAVASCRIPT)) {
+        if !read(&workspace.path(file))?.lines().take(2).any(|line| line == "// @ts-check") {
+            failures.push(format!("{file}: tsc skips this file: begin it with `// @ts-check`"));
+        }
+    }
+    let mut checks = python_checks(workspace, &with_extension(&files, PYTHON), fix)?;
+    let scripts = with_extension(&files, &[JAVASCRIPT, TYPESCRIPT].concat());
+    checks.extend(javascript_checks(workspace, &scripts, fix)?);
+    failures.extend(checks.iter_mut().filter_map(|check| run(check).err()));
+    if failures.is_empty() { Ok(checks.len()) } else { Err(failures.join("\n")) }
+}
+
+fn python_checks(workspace: &Workspace, files: &[&str], fix: bool) -> Result<Vec<Command>> {
+    let interpreter = tools::any_python()?;
+    let ruff = tools::venv(workspace, "tools/ruff", &interpreter, &[RUFF])?.with_file_name("ruff");
+    let steps: &[&[&str]] = match fix {
+        true => &[&["check", "--fix-only"], &["format"], &["check"]],
+        false => &[&["format", "--diff"], &["check"]],
+    };
+    let mut checks: Vec<_> =
+        steps.iter().filter_map(|options| check(workspace, &ruff, options, files)).collect();
+    // This environment has the Kafka clients, so calls of them are checked too.
+    let python = python::environment(workspace, "tools/mypy", &interpreter, "kafka-python")?;
+    checks.extend(check(workspace, &python, &["-m", "mypy"], &sources(files)));
+    Ok(checks)
+}
+
+fn javascript_checks(workspace: &Workspace, files: &[&str], fix: bool) -> Result<Vec<Command>> {
+    let oxc = tools::npm(workspace, "tools/oxc", &OXC)?.join("node_modules/.bin");
+    let modules = node::typescript(workspace)?;
+    let types = modules.join("@types").display().to_string();
+    let tsc = "--allowJs --noEmit --strict --module node20 --target es2023 --types node";
+    let tsc: Vec<&str> = tsc.split(' ').chain(["--typeRoots", &types]).collect();
+    let checks = [
+        check(workspace, &oxc.join("oxlint"), if fix { &["--fix"] } else { &[] }, files),
+        check(workspace, &oxc.join("oxfmt"), if fix { &[] } else { &["--check"] }, files),
+        check(workspace, &modules.join(".bin/tsc"), &tsc, &sources(files)),
+    ];
+    Ok(checks.into_iter().flatten().collect())
+}
+
+/// Returns no command for no files, because the tool would then check the whole checkout.
+fn check(workspace: &Workspace, tool: &Path, options: &[&str], files: &[&str]) -> Option<Command> {
+    let mut command = workspace.command(tool);
+    command.args(options).args(files);
+    (!files.is_empty()).then_some(command)
+}
+
+fn with_extension<'a>(files: &'a BTreeSet<String>, extensions: &[&str]) -> Vec<&'a str> {
+    let matches = |file: &&str| file.rsplit_once('.').is_some_and(|it| extensions.contains(&it.1));
+    files.iter().map(String::as_str).filter(matches).collect()
+}
+
+/// Leaves out the tests, which need no types.
+fn sources<'a>(files: &[&'a str]) -> Vec<&'a str> {
+    let is_test = |file: &str| file.split('/').any(|part| matches!(part, "test" | "tests"));
+    files.iter().copied().filter(|file| !is_test(file)).collect()
+}
+
+/// Lists the project's own files without git, which an unpacked archive does not have.
+fn find_files(workspace: &Workspace, folder: &str, files: &mut BTreeSet<String>) -> Result {
+    let failed = |why: std::io::Error| format!("{folder}: {why}");
+    for entry in std::fs::read_dir(workspace.path(folder)).map_err(failed)? {
+        let entry = entry.map_err(failed)?;
+        let name = entry.file_name().to_string_lossy().into_owned();
+        if !entry.file_type().map_err(failed)?.is_dir() {
+            files.insert(format!("{folder}{name}"));
+        } else if !matches!(&*name, ".git" | "node_modules" | "target")
+            && !entry.path().join("pyvenv.cfg").exists()
+        {
+            find_files(workspace, &format!("{folder}{name}/"), files)?;
+        }
+    }
+    Ok(())
+}
