@@ -498,3 +498,22 @@ def test_threads_ask_at_once(cases: Counter[str]) -> None:
         thread.join()
     assert answers == [expected] * 20
     cases["answers of threads"] += len(answers)
+
+
+def test_the_defaults_in_the_signatures_are_those_of_the_analysis() -> None:
+    from copartition import _analysis, _native
+
+    keys = [*(f"user-{n}" for n in range(40)), None]
+    records = _analysis.columns(keys, [0] * len(keys))
+    events = [{"user": n % 300} for n in range(3000)]
+    only_count = {"partitions": 6}
+    for answer, without_options in (
+        (copartition.verify(keys, [0] * len(keys), 6), _native.verify(records, only_count)),
+        (copartition.spread(keys, 6), _native.spread(_analysis.columns(keys), only_count)),
+        (copartition.keys_for(6), _native.keys_for(only_count)),
+        (
+            copartition.choose_key(events),
+            _native.choose_key(_analysis.columns(map(json.dumps, events)), {}),
+        ),
+    ):
+        assert answer == _analysis.answer(type(answer), without_options)

@@ -13,15 +13,6 @@ use crate::plan::{Side, share_that_moves};
 use crate::report::{Block, Column, Mood, Report, Row, Table};
 use crate::where_key::{partition_of, placement_kind};
 
-/// Which partitioners are compared.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Asked {
-    /// Those that a current client uses by default or with a setting.
-    Current,
-    /// All, including those of retired clients and the rules under their own names.
-    All,
-}
-
 /// What partitioners do with one key.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -107,50 +98,62 @@ pub struct PartitionerAnswer {
     pub null_key: String,
 }
 
-/// Returns where each partitioner puts a key; `None` is a null key.
-///
-/// ```
-/// use copartition::PartitionCount;
-/// use copartition_analysis::{Asked, Shown, explain};
-///
-/// let n = PartitionCount::try_from(6)?;
-/// let explained = explain(Some(b"user-3"), n, Asked::Current, &Shown::default());
-/// let first = &explained.answers[0];
-/// assert_eq!((first.partitioner.name(), first.partition), ("java", Some(5)));
-/// # Ok::<(), copartition::Error>(())
-/// ```
-pub fn explain(key: Option<&[u8]>, n: PartitionCount, asked: Asked, shown: &Shown) -> Explanation {
-    let mut answers = Vec::new();
-    for partitioner in PARTITIONERS {
-        let usage = usage(partitioner);
-        if asked == Asked::Current && !matches!(usage, Some(Usage::Default | Usage::Setting)) {
-            continue;
+/// Asks what every client does with a key.
+#[derive(Clone, Debug, Default)]
+pub struct ExplainOptions {
+    /// Whether to add the partitioners of retired clients, and the rules under their own names.
+    pub all: bool,
+    /// How keys are shown.
+    pub shown: Shown,
+}
+
+impl ExplainOptions {
+    /// Returns where each partitioner puts a key; `None` is a null key.
+    ///
+    /// ```
+    /// use copartition::PartitionCount;
+    /// use copartition_analysis::ExplainOptions;
+    ///
+    /// let n = PartitionCount::try_from(6)?;
+    /// let explained = ExplainOptions::default().answer(Some(b"user-3"), n);
+    /// let first = &explained.answers[0];
+    /// assert_eq!((first.partitioner.name(), first.partition), ("java", Some(5)));
+    /// # Ok::<(), copartition::Error>(())
+    /// ```
+    pub fn answer(&self, key: Option<&[u8]>, n: PartitionCount) -> Explanation {
+        let shown = &self.shown;
+        let mut answers = Vec::new();
+        for partitioner in PARTITIONERS {
+            let usage = usage(partitioner);
+            if !self.all && !matches!(usage, Some(Usage::Default | Usage::Setting)) {
+                continue;
+            }
+            let placement = partitioner.place(key, n);
+            answers.push(PartitionerAnswer {
+                partitioner,
+                kind: if Rule::named(partitioner.name()).is_some() { "rule" } else { "client" },
+                default: usage == Some(Usage::Default),
+                keyed: partitioner.keyed().to_string(),
+                hash: shown.hash(key.and_then(|key| partitioner.hash(key).ok())),
+                placement: placement_kind(placement),
+                partition: partition_of(placement),
+                empty_key: partitioner.empty_key().to_string(),
+                null_key: partitioner.null_key().to_string(),
+            });
         }
-        let placement = partitioner.place(key, n);
-        answers.push(PartitionerAnswer {
-            partitioner,
-            kind: if Rule::named(partitioner.name()).is_some() { "rule" } else { "client" },
-            default: usage == Some(Usage::Default),
-            keyed: partitioner.keyed().to_string(),
-            hash: shown.hash(key.and_then(|key| partitioner.hash(key).ok())),
-            placement: placement_kind(placement),
-            partition: partition_of(placement),
-            empty_key: partitioner.empty_key().to_string(),
-            null_key: partitioner.null_key().to_string(),
+        // The rules follow the clients, in the order of their table.
+        let place = |answer: &PartitionerAnswer| (answer.placement, answer.partition);
+        let clients: Vec<_> = answers.iter().filter(|it| it.kind == "client").map(place).collect();
+        answers.sort_by_cached_key(|answer| {
+            let place = Some(place(answer)).filter(|_| answer.kind == "client");
+            let first = clients.iter().position(|other| Some(*other) == place);
+            let as_many = clients.iter().filter(|other| Some(**other) == place).count();
+            (answer.kind == "rule", Reverse(as_many), first, place.is_some() && !answer.default)
         });
+        let same_here = key.map(|_| same_here(n, &answers)).unwrap_or_default();
+        let asked = ExplainedKey { key: ShownKey::new(key, shown), partitions: n.get() };
+        Explanation { schema: SCHEMA, asked, answers, same_here }
     }
-    // The rules follow the clients, in the order of their table.
-    let place = |answer: &PartitionerAnswer| (answer.placement, answer.partition);
-    let clients: Vec<_> = answers.iter().filter(|it| it.kind == "client").map(place).collect();
-    answers.sort_by_cached_key(|answer| {
-        let place = Some(place(answer)).filter(|_| answer.kind == "client");
-        let first = clients.iter().position(|other| Some(*other) == place);
-        let as_many = clients.iter().filter(|other| Some(**other) == place).count();
-        (answer.kind == "rule", Reverse(as_many), first, place.is_some() && !answer.default)
-    });
-    let same_here = key.map(|_| same_here(n, &answers)).unwrap_or_default();
-    let asked = ExplainedKey { key: ShownKey::new(key, shown), partitions: n.get() };
-    Explanation { schema: SCHEMA, asked, answers, same_here }
 }
 
 /// With one partition all rules are the same, so that this is not worth a line.
@@ -205,7 +208,7 @@ impl Answer for Explanation {
         if n > 1 {
             self.by_default(&mut report, &lines);
         }
-        // Rules under their own names are only there with `Asked::All`.
+        // Rules under their own names are only there with the option `all`.
         if self.answers.iter().all(|answer| answer.kind == "client") {
             let what = "every setting and version, and what empty and null keys do";
             report.next(what, "explain --all");
@@ -292,10 +295,10 @@ impl Explanation {
     ///
     /// ```
     /// use copartition::PartitionCount;
-    /// use copartition_analysis::{Asked, Shown, explain};
+    /// use copartition_analysis::ExplainOptions;
     ///
     /// let n = PartitionCount::try_from(6)?;
-    /// let places = explain(Some(b"user-3"), n, Asked::Current, &Shown::default()).by_partition();
+    /// let places = ExplainOptions::default().answer(Some(b"user-3"), n).by_partition();
     /// let first = places.iter().map(|place| (place.partition, place.clients[0].names[0]));
     /// let expected = [(Some(5), "java"), (Some(0), "librdkafka"), (Some(2), "sarama")];
     /// assert_eq!(first.take(3).collect::<Vec<_>>(), expected);

@@ -4,22 +4,22 @@ use copartition::{CLIENTS, Client, PartitionCount, Partitioner, Placement, Resol
 use serde::Serialize;
 
 use crate::answer::{Alone, Answer, Csv, Rows, SCHEMA, as_json};
+use crate::defaults;
 use crate::error::Error;
 use crate::key::{Shown, ShownKey};
 use crate::limits::MOST_LISTED_RECORDS;
 use crate::records::{Batch, LogEntry, Record, Seen, Source};
 use crate::report::{Block, Column, Mood, Report, Row, Table, number, time};
-use crate::where_key::partition_of;
 
 /// The records of one key in a topic.
 ///
 /// ```
-/// use copartition::{PartitionCount, resolve};
+/// use copartition::PartitionCount;
 /// use copartition_input::{Fields, InputFormat, open};
-/// use copartition_analysis::{Error, Find, Shown};
+/// use copartition_analysis::{Error, FindOptions};
 ///
 /// let n = PartitionCount::try_from(8)?;
-/// let mut find = Find::new(&resolve("java")?, n, Some(b"user-1"), &Shown::default());
+/// let mut find = FindOptions::default().start(Some(b"user-1"), n)?;
 /// assert_eq!(find.placed_on, Some(4));
 /// let fields = Fields {
 ///     key: Some("key".into()),
@@ -67,6 +67,8 @@ pub struct Find {
     seen: Vec<Seen>,
     #[serde(skip)]
     count: PartitionCount,
+    #[serde(skip)]
+    most_records: usize,
     #[serde(skip)]
     shown: Shown,
 }
@@ -138,29 +140,69 @@ pub enum Written {
     NotKnown,
 }
 
-impl Find {
+/// Asks for the records of one key.
+#[derive(Clone, Debug, Default)]
+pub struct FindOptions {
+    /// The topic's name.
+    pub topic: String,
+    /// The partitioner; [`defaults::PARTITIONER`] by default.
+    pub partitioner: Option<Resolved>,
+    /// Whether to read the other partitions too, besides the one where the key should be.
+    pub all_partitions: bool,
+    /// How many records to list; at most [`MOST_LISTED_RECORDS`], which is the default.
+    pub top: Option<usize>,
+    /// How keys are shown.
+    pub shown: Shown,
+}
+
+impl FindOptions {
     /// Starts with no records; `None` looks for records without a key.
-    pub fn new(resolved: &Resolved, n: PartitionCount, key: Option<&[u8]>, shown: &Shown) -> Self {
-        Self {
+    ///
+    /// # Errors
+    ///
+    /// A key that the client refuses, and an unassigned one unless all partitions are read.
+    pub fn start(self, key: Option<&[u8]>, n: PartitionCount) -> Result<Find, Error> {
+        let resolved = defaults::partitioner(self.partitioner)?;
+        let placed_on = resolved.partitioner.partition(key, n).map_err(Error::asked)?;
+        if placed_on.is_none() && !self.all_partitions {
+            return Err(Error::asked(format_args!(
+                "with {} the client chooses a partition when it sends such a record: add \
+                 --all-partitions",
+                resolved.partitioner.name()
+            )));
+        }
+        Ok(Find {
             schema: SCHEMA,
-            key: ShownKey::new(key, shown),
-            topic: String::new(),
+            key: ShownKey::new(key, &self.shown),
+            topic: self.topic,
             partitions: n.get(),
             partitioner: resolved.partitioner,
             resolved_to: resolved.client,
-            placed_on: partition_of(resolved.partitioner.place(key, n)),
-            all_partitions: true,
+            placed_on,
+            all_partitions: self.all_partitions,
             records: Vec::new(),
             lies_on: Vec::new(),
             elsewhere: Vec::new(),
             seen: Vec::new(),
             count: n,
-            shown: *shown,
-        }
+            most_records: self.top.unwrap_or(usize::MAX).min(MOST_LISTED_RECORDS),
+            shown: self.shown,
+        })
+    }
+}
+
+impl Find {
+    /// Returns which partitions to read, one pass after the other. The key's own partition comes
+    /// first, so that its records are not delayed by the others.
+    pub fn passes(&self) -> impl Iterator<Item = impl Fn(u32) -> bool + use<>> + use<> {
+        let own = self.placed_on;
+        let passes = [own.is_some().then_some(true), self.all_partitions.then_some(false)];
+        let passes = passes.into_iter().flatten();
+        passes.map(move |is_own| move |partition| (own == Some(partition)) == is_own)
     }
 
-    /// Reads a source to its end. `each` is called after each batch, and may remove the records
-    /// found so far from the list, which then keeps at most [`MOST_LISTED_RECORDS`].
+    /// Reads a source to its end. `each` is called after each batch, before the list of records is
+    /// cut to [`top`](FindOptions::top): with 0, it sees each record once.
     ///
     /// # Errors
     ///
@@ -169,20 +211,19 @@ impl Find {
     pub fn add<E: From<Error>>(
         &mut self,
         source: &mut dyn Source,
-        mut each: impl FnMut(&mut Self) -> Result<(), E>,
+        mut each: impl FnMut(&Self) -> Result<(), E>,
     ) -> Result<(), E> {
         let (mut batch, key) = (Batch::new(), self.key.clone());
         loop {
             let more = source.read(&mut batch)?;
             for record in batch.records().filter(|record| record.key == key.bytes()) {
-                let partition = record.partition.ok_or_else(|| {
-                    let why = Error::NO_PARTITION;
-                    Error::of(&source.place(record.line), why)
-                })?;
+                let partition = record
+                    .partition
+                    .ok_or_else(|| Error::no_partition().with_place(&source.place(record.line)))?;
                 self.see(partition, &record);
             }
             each(self)?;
-            self.records.truncate(MOST_LISTED_RECORDS);
+            self.records.truncate(self.most_records);
             if !more {
                 break;
             }

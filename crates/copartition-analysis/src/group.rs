@@ -1,6 +1,6 @@
 //! Finds the partition of `__consumer_offsets` that stores a consumer group.
 
-use copartition::{PartitionCount, group_partition};
+use copartition::{COORDINATOR_PARTITIONS, PartitionCount, group_partition};
 use serde::Serialize;
 
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
@@ -39,21 +39,69 @@ pub struct GroupCoordinator {
     pub partitions_now: u32,
 }
 
-/// Finds the partition of a group, without asking a broker.
+/// What a cluster answers about a consumer group's coordinator.
 ///
-/// ```
-/// use copartition::COORDINATOR_PARTITIONS;
-/// use copartition_analysis::group;
-///
-/// assert_eq!(group("my-group", COORDINATOR_PARTITIONS).partition, 12);
-/// ```
-pub fn group(name: &str, n: PartitionCount) -> GroupPartition {
-    GroupPartition {
-        schema: SCHEMA,
-        group: name.into(),
-        partitions: n.get(),
-        partition: group_partition(name, n),
-        coordinator: None,
+/// The coordinator is the broker that leads the group's partition of `__consumer_offsets`. It leads
+/// other partitions too: so this can prove that a computed partition is wrong, but not that it is
+/// right.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Coordinator {
+    /// The partition count of `__consumer_offsets`.
+    pub count: PartitionCount,
+    /// The coordinator's id.
+    pub broker: i32,
+    /// Its host and port.
+    pub address: String,
+    /// The leader of each partition of `__consumer_offsets`; `None` if it has none.
+    pub leaders: Vec<Option<i32>>,
+}
+
+impl Coordinator {
+    /// Returns how many partitions of `__consumer_offsets` the coordinator leads.
+    fn led(&self) -> usize {
+        self.leaders.iter().filter(|leader| **leader == Some(self.broker)).count()
+    }
+
+    /// Returns whether the coordinator leads this partition, as it must if the group is there;
+    /// `None` if it has no leader.
+    fn leads(&self, partition: u32) -> Option<bool> {
+        let leader = self.leaders.get(partition as usize).copied()??;
+        Some(leader == self.broker)
+    }
+}
+
+/// Asks which partition of `__consumer_offsets` holds a consumer group.
+#[derive(Clone, Debug, Default)]
+pub struct GroupOptions {
+    /// The partition count of `__consumer_offsets`; by default the cluster's, or else Kafka's default.
+    pub partitions: Option<PartitionCount>,
+    /// The group's coordinator, to check the partition against.
+    pub coordinator: Option<Coordinator>,
+}
+
+impl GroupOptions {
+    /// Finds the partition of a group.
+    ///
+    /// ```
+    /// assert_eq!(copartition_analysis::GroupOptions::default().answer("my-group").partition, 12);
+    /// ```
+    pub fn answer(self, group: &str) -> GroupPartition {
+        let of_cluster = self.coordinator.as_ref().map(|coordinator| coordinator.count);
+        let n = self.partitions.or(of_cluster).unwrap_or(COORDINATOR_PARTITIONS);
+        let partition = group_partition(group, n);
+        GroupPartition {
+            schema: SCHEMA,
+            group: group.into(),
+            partitions: n.get(),
+            partition,
+            coordinator: self.coordinator.map(|coordinator| GroupCoordinator {
+                leads: coordinator.leads(partition),
+                partitions_led: coordinator.led(),
+                partitions_now: coordinator.count.get(),
+                broker: coordinator.broker,
+                address: coordinator.address,
+            }),
+        }
     }
 }
 
@@ -102,5 +150,25 @@ impl Answer for GroupPartition {
             row.extend([asked.broker.to_string(), asked.address.clone(), Csv::cell(asked.leads)]);
         }
         Csv::new(header, std::iter::once(row))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_coordinator_leads_its_groups_partition_or_speaks_against_it()
+    -> Result<(), copartition::Error> {
+        let coordinator = Coordinator {
+            count: PartitionCount::try_from(4)?,
+            broker: 2,
+            address: "b:9092".into(),
+            leaders: vec![Some(1), Some(2), None, Some(2)],
+        };
+        let leads: Vec<_> = (0..5).map(|partition| coordinator.leads(partition)).collect();
+        assert_eq!(leads, [Some(false), Some(true), None, Some(true), None]);
+        assert_eq!(coordinator.led(), 2);
+        Ok(())
     }
 }

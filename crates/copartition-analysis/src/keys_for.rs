@@ -1,9 +1,10 @@
 //! Keys that go to given partitions.
 
-use copartition::{PartitionCount, Partitioner, Placement};
+use copartition::{PartitionCount, Partitioner, Placement, Resolved};
 use serde::Serialize;
 
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
+use crate::defaults;
 use crate::error::Error;
 use crate::key::key_hex;
 use crate::limits::KEY_MEMORY;
@@ -39,81 +40,94 @@ pub struct KeyFor {
     pub partition: u32,
 }
 
-/// Makes `each` keys for every one of the partitions, or for all if none are given: `prefix` and a
-/// number, the partitions in the given order.
-///
-/// The search stops after many times the expected number of tries: then a partition has no key. If
-/// the partitioner ignores keys, no partition has one.
-///
-/// # Errors
-///
-/// A partition that is not below the count, and more keys than fit in [`KEY_MEMORY`].
-///
-/// ```
-/// use copartition::{PartitionCount, Partitioner};
-/// use copartition_analysis::keys_for;
-///
-/// let (java, n) = (Partitioner::named("java")?, PartitionCount::try_from(6)?);
-/// let made = keys_for(java, n, &[5, 0, 5], "user-", 1)?;
-/// assert_eq!((made.keys[0].partition, made.keys[1].partition), (5, 0));
-/// assert_eq!(made.keys[0].key, "user-3");
-/// assert_eq!(keys_for(java, n, &[], "user-", 2)?.keys.len(), 12);
-/// assert!(keys_for(java, n, &[6], "user-", 1).is_err());
-/// # Ok::<(), Box<dyn std::error::Error>>(())
-/// ```
-pub fn keys_for(
-    partitioner: &'static Partitioner,
-    n: PartitionCount,
-    given: &[u32],
-    prefix: &str,
-    each: usize,
-) -> Result<KeysFor, Error> {
-    let count = n.get();
-    if let Some(why) = given.iter().find_map(|partition| outside(*partition, count)) {
-        return Err(Error::asked(why));
-    }
-    // On average, as many keys are tried for one partition as for all.
-    let most = KEY_MEMORY / prefix.len().saturating_mul(8).saturating_add(BYTES_OF_A_KEY);
-    if each.saturating_mul(count as usize) > most {
-        return Err(Error::asked(format_args!(
-            "the partition count times the keys for each partition must be at most {most}, got {count} \
-             times {each}"
-        )));
-    }
-    let mut partitions = if given.is_empty() { (0..count).collect() } else { given.to_vec() };
-    let mut seen = hashbrown::HashSet::new();
-    partitions.retain(|partition| seen.insert(*partition));
-    let mut wanted: hashbrown::HashMap<u32, Vec<String>> =
-        partitions.iter().map(|partition| (*partition, Vec::new())).collect();
-    let mut missing = partitions.len() * each;
-    // With random keys, every partition has one after about n ln n tries.
-    for i in 0..each * count as usize * 32 + 1_000 {
-        if missing == 0 || partitioner.rule().is_none() {
-            break;
+/// Asks for keys that go to given partitions.
+#[derive(Clone, Debug, Default)]
+pub struct KeysForOptions {
+    /// The partitioner; [`defaults::PARTITIONER`] by default.
+    pub partitioner: Option<Resolved>,
+    /// The partitions to make keys for; without any, all.
+    pub partition: Vec<u32>,
+    /// How many keys to make for each; [`defaults::KEYS_PER_PARTITION`] by default.
+    pub each: Option<usize>,
+    /// What each key starts with; [`defaults::KEY_PREFIX`] by default.
+    pub prefix: Option<String>,
+}
+
+impl KeysForOptions {
+    /// Makes the keys: the prefix and a number, the partitions in the given order.
+    ///
+    /// The search stops after many times the expected number of tries: then a partition has no key. If
+    /// the partitioner ignores keys, no partition has one.
+    ///
+    /// # Errors
+    ///
+    /// A partition that is not below the count, and more keys than fit in [`KEY_MEMORY`].
+    ///
+    /// ```
+    /// use copartition::PartitionCount;
+    /// use copartition_analysis::KeysForOptions;
+    ///
+    /// let n = PartitionCount::try_from(6)?;
+    /// let users = KeysForOptions { prefix: Some("user-".into()), ..Default::default() };
+    /// let made = KeysForOptions { partition: vec![5, 0, 5], ..users.clone() }.answer(n)?;
+    /// assert_eq!((made.keys[0].partition, made.keys[1].partition), (5, 0));
+    /// assert_eq!(made.keys[0].key, "user-3");
+    /// assert_eq!(KeysForOptions { each: Some(2), ..users.clone() }.answer(n)?.keys.len(), 12);
+    /// assert!(KeysForOptions { partition: vec![6], ..users }.answer(n).is_err());
+    /// # Ok::<(), Box<dyn std::error::Error>>(())
+    /// ```
+    pub fn answer(&self, n: PartitionCount) -> Result<KeysFor, Error> {
+        let partitioner = defaults::partitioner(self.partitioner)?.partitioner;
+        let each = self.each.unwrap_or(defaults::KEYS_PER_PARTITION);
+        let prefix = self.prefix.as_deref().unwrap_or(defaults::KEY_PREFIX);
+        let given = &self.partition;
+        let count = n.get();
+        if let Some(why) = given.iter().find_map(|partition| outside(*partition, count)) {
+            return Err(Error::asked(why));
         }
-        let key = format!("{prefix}{i}");
-        if let Placement::Partition(partition) = partitioner.place(Some(key.as_bytes()), n)
-            && let Some(keys) = wanted.get_mut(&partition)
-            && keys.len() < each
-        {
-            keys.push(key);
-            missing -= 1;
+        // On average, as many keys are tried for one partition as for all.
+        let most = KEY_MEMORY / prefix.len().saturating_mul(8).saturating_add(BYTES_OF_A_KEY);
+        if each.saturating_mul(count as usize) > most {
+            return Err(Error::asked(format_args!(
+                "the partition count times the keys for each partition must be at most {most}, got {count} \
+                 times {each}"
+            )));
         }
-    }
-    let found = partitions.iter().flat_map(|&partition| {
-        let keys = wanted.remove(&partition).unwrap_or_default();
-        keys.into_iter().map(move |key| {
-            let key_hex = key_hex(key.as_bytes());
-            KeyFor { key, key_hex, partition }
+        let mut partitions = if given.is_empty() { (0..count).collect() } else { given.clone() };
+        let mut seen = hashbrown::HashSet::new();
+        partitions.retain(|partition| seen.insert(*partition));
+        let mut wanted: hashbrown::HashMap<u32, Vec<String>> =
+            partitions.iter().map(|partition| (*partition, Vec::new())).collect();
+        let mut missing = partitions.len() * each;
+        // With random keys, every partition has one after about n ln n tries.
+        for i in 0..each * count as usize * 32 + 1_000 {
+            if missing == 0 || partitioner.rule().is_none() {
+                break;
+            }
+            let key = format!("{prefix}{i}");
+            if let Placement::Partition(partition) = partitioner.place(Some(key.as_bytes()), n)
+                && let Some(keys) = wanted.get_mut(&partition)
+                && keys.len() < each
+            {
+                keys.push(key);
+                missing -= 1;
+            }
+        }
+        let found = partitions.iter().flat_map(|&partition| {
+            let keys = wanted.remove(&partition).unwrap_or_default();
+            keys.into_iter().map(move |key| {
+                let key_hex = key_hex(key.as_bytes());
+                KeyFor { key, key_hex, partition }
+            })
+        });
+        Ok(KeysFor {
+            schema: SCHEMA,
+            partitions: count,
+            partitioner: partitioner.name(),
+            keys: found.collect(),
+            wanted: partitions.len() * each,
         })
-    });
-    Ok(KeysFor {
-        schema: SCHEMA,
-        partitions: count,
-        partitioner: partitioner.name(),
-        keys: found.collect(),
-        wanted: partitions.len() * each,
-    })
+    }
 }
 
 /// What a made key needs beside its prefix, in the answer and in the report. For a quarter of a million

@@ -1,19 +1,30 @@
 //! Questions about keys and topics, and their answers.
 //!
-//! [`records`] reads records, and [`Observed`] collects what they show about a topic. Each question
-//! is a file or a folder with its [`Answer`]: a type that is serialized as the JSON document and
-//! that makes a [`Report`](report::Report), which [`report`] writes as text or as a page. No
-//! function here writes anything, reads arguments or keeps global state.
+//! Each question is a file or a folder, and has one entry: its options, such as [`VerifyOptions`]. They
+//! apply the [`defaults`] and the checks, so that the command and the wrappers only convert values.
+//!
+//! | question | entry |
+//! |---|---|
+//! | about records | `start` returns an [`Analysis`], which reads each [`Source`](records::Source) |
+//! | about a key or a client | `answer` |
+//! | without options | a function: [`settings()`], [`probe_keys()`], [`clients()`] |
+//!
+//! An [`Answer`] is serialized as the JSON document, and makes a [`Report`](report::Report), which
+//! [`report`] writes as text or as a page. No function here writes anything, reads arguments or keeps
+//! global state.
 
+mod analysis;
 mod answer;
 mod arguments;
 mod check_config;
 mod choose_key;
 mod clients;
 mod compare;
+pub mod defaults;
 mod error;
 mod explain;
 mod find;
+mod for_node;
 mod group;
 mod identify;
 mod key;
@@ -34,56 +45,63 @@ mod watch;
 mod where_key;
 
 // These names are for other crates. Inside this one, modules import each other by their path.
+pub use analysis::Analysis;
 pub use answer::{Answer, Csv, Rows, SCHEMA};
 pub use arguments::{Allowed, Era, moment_of, set_clock, time_of, time_text, whole_number};
 pub use check_config::{
-    CheckedConfig, ClientLikeness, ClientNote, Effect, SettingFinding, check_config,
+    CheckConfigOptions, CheckedConfig, ClientLikeness, ClientNote, Effect, SettingFinding,
 };
-pub use choose_key::{ChooseKey, KeyChoice, KeyVerdict, MadeFrom, PossibleKey};
+pub use choose_key::{ChooseKey, ChooseKeyOptions, KeyChoice, KeyVerdict, MadeFrom, PossibleKey};
 pub use clients::{
     ClientSetting, Clients, Fix, PartitionerNames, PolicyDifference, RemedySetting, Settings,
     clients, clients_of, settings,
 };
 pub use compare::{
-    Checked, CoPartitioned, Compared, ComparedTopic, Comparison, ComparisonCheck, DifferentKey,
-    Remedy, Topic, compare,
+    Checked, CoPartitioned, CompareOptions, Compared, ComparedTopic, Comparison, ComparisonCheck,
+    DifferentKey, Remedy, Topic, compare,
 };
-pub use error::Error;
+pub use error::{Error, ErrorKind};
 pub use explain::{
-    Asked, ExplainedKey, Explanation, OnePartition, PartitionerAnswer, SameClients, SameHere,
-    explain,
+    ExplainOptions, ExplainedKey, Explanation, OnePartition, PartitionerAnswer, SameClients,
+    SameHere,
 };
-pub use find::{Elsewhere, Find, FoundOn, FoundRecord, Written};
-pub use group::{GroupCoordinator, GroupPartition, group};
+pub use find::{Elsewhere, Find, FindOptions, FoundOn, FoundRecord, Written};
+pub use for_node::*;
+pub use group::{Coordinator, GroupCoordinator, GroupOptions, GroupPartition};
 pub use identify::{
     ByHand, CandidateRule, CountBound, CountChange, DecidingKey, HashedForm, Identification,
-    Identified, LogPosition, LogSpan, MAX_CHANCE, Part, RecordCounts, SameRule, Verdict, identify,
-    to_identify, to_identify_within,
+    Identified, IdentifyAnalysis, IdentifyOptions, LogPosition, LogSpan, MAX_CHANCE, Part,
+    RecordCounts, SameRule, Verdict, identify,
 };
 pub use key::{
     KeyReadings, Reading, ShowKey, Shown, ShownKey, TwoEncodings, key_digest, key_hex, key_notes,
     key_readings,
 };
 pub use key_forms::{
-    GivenKey, KeyForm, KeyQuestion, Keys, PlacedBytes, PlacedForm, PlacedReading, Wrapping,
-    is_spelling, key_forms, written_by,
+    GivenKey, KeyForm, KeyOptions, KeyQuestion, Keys, PlacedBytes, PlacedForm, PlacedReading,
+    Wrapping, is_spelling, key_forms, written_by,
 };
-pub use keys_for::{KeyFor, KeysFor, keys_for};
+pub use keys_for::{KeyFor, KeysFor, KeysForOptions};
 pub use plan::{
-    Checklist, CountShare, Flow, MovedKey, Moves, Plan, PlanCounts, PlanSide, PlanTotals, Policies,
-    PolicyMet, Side,
+    Checklist, CountShare, Flow, MovedKey, Moves, Plan, PlanAnalysis, PlanCounts, PlanOptions,
+    PlanSide, PlanTotals, Policies, PolicyMet, Side,
 };
 pub use probe_keys::{ProbeKeys, probe_keys};
 pub use records::{Observed, Seen};
 #[cfg(feature = "schema")]
 pub use schemas::schemas;
-pub use split_keys::{KeyPlace, SplitKey, SplitKeys, SplitTotals, split_keys, to_split};
+pub use split_keys::{
+    KeyPlace, SplitKey, SplitKeys, SplitKeysAnalysis, SplitKeysOptions, SplitTotals, split_keys,
+};
 pub use spread::{
     ChanceVerdict, FullestPartition, HashChance, HotKey, KeyAspect, KeyHealth, KeyState, KeyTotals,
     KeyWeight, KeylessLoad, LoadPattern, PartitionLoad, PartitionRecords, RecordCounter,
-    RecordTotals, SimulatedAssigner, Spread, SpreadCounter, SpreadCounts,
+    RecordTotals, SimulatedAssigner, Spread, SpreadAnalysis, SpreadCounter, SpreadCounts,
+    SpreadOptions,
 };
-pub use verify::{Mismatch, Verified, VerifiedTotals, Verify};
+pub use verify::{Mismatch, Verified, VerifiedTotals, Verify, VerifyOptions};
 pub use visible::{is_hidden, visible};
 pub use watch::{Watch, WatchFinding, WatchTotals, WatchedTopic, WrongRecords, watched};
-pub use where_key::{KeyThen, ReadCommands, WhereKey, placement_kind, read_commands, where_key};
+pub use where_key::{
+    KeyThen, ReadCommands, WhereKey, WhereOptions, placement_kind, read_commands, where_key,
+};

@@ -3,9 +3,12 @@
 use copartition::{PartitionCount, RULES, Rule};
 use serde::Serialize;
 
+use crate::analysis::Analysis;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
+use crate::error::Error;
 use crate::key::{Shown, ShownKey, TwoEncodings};
-use crate::records::{Observed, Seen};
+use crate::limits::KEY_MEMORY;
+use crate::records::{Observed, Seen, Source};
 use crate::report::{
     Block, Column, MAX_KEYS, Mood, Report, Row, Table, number, partition_bars, shortened, time,
 };
@@ -25,6 +28,8 @@ pub struct SplitKeys {
     /// How many records each partition has.
     #[serde(skip)]
     per_partition: Vec<u64>,
+    #[serde(skip)]
+    is_memory_full: bool,
     #[serde(skip)]
     shown: Shown,
 }
@@ -86,16 +91,58 @@ pub struct KeyPlace {
     pub last_is_tombstone: Option<bool>,
 }
 
-/// Starts to collect what [`split_keys`] needs of a topic: the keys that fit in `key_memory` bytes.
-///
-/// If there are more, all records are also compared with the rule that placed the first ones. So a healthy
-/// topic of any size gets a sure answer.
-pub fn to_split(count: PartitionCount, key_memory: usize) -> Observed {
-    Observed::within(count, usize::MAX, key_memory).with_rest(fitting_rule)
+/// Asks which keys are on more than one partition.
+#[derive(Clone, Debug, Default)]
+pub struct SplitKeysOptions {
+    /// The most memory for keys in bytes; [`KEY_MEMORY`] by default.
+    pub key_memory: Option<usize>,
+    /// How keys are shown.
+    pub shown: Shown,
+}
+
+impl SplitKeysOptions {
+    /// Starts with no records of a topic with this many partitions.
+    ///
+    /// If the keys do not fit in memory, all records are also compared with the rule that placed the
+    /// first ones. So a healthy topic of any size gets a sure answer.
+    ///
+    /// # Errors
+    ///
+    /// None: all values of these options are valid.
+    pub fn start(self, partitions: PartitionCount) -> Result<SplitKeysAnalysis, Error> {
+        let key_memory = self.key_memory.unwrap_or(KEY_MEMORY);
+        let observed = Observed::within(partitions, usize::MAX, key_memory).with_rest(fitting_rule);
+        Ok(SplitKeysAnalysis { options: self, observed })
+    }
+}
+
+/// Reads the records for [`SplitKeysOptions`].
+pub struct SplitKeysAnalysis {
+    options: SplitKeysOptions,
+    observed: Observed,
+}
+
+impl Analysis for SplitKeysAnalysis {
+    type Answer = SplitKeys;
+
+    fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
+        self.observed.add(source)
+    }
+
+    fn finish(self) -> Result<SplitKeys, Error> {
+        Ok(split_keys(&self.observed, &self.options.shown))
+    }
+}
+
+impl SplitKeys {
+    /// Returns whether split keys may be missing because the keys did not fit in memory.
+    pub fn needs_more_memory(&self) -> bool {
+        self.is_memory_full && self.totals.misplaced_records != Some(0)
+    }
 }
 
 /// A rule that fits nearly all keys. It need not be the producers' own: any rule gives a key one partition.
-fn fitting_rule(observed: &Observed) -> Option<&'static Rule> {
+pub(crate) fn fitting_rule(observed: &Observed) -> Option<&'static Rule> {
     const TRIED_KEYS: usize = 200;
     const LONGEST_KEY: usize = 4096;
     let keys = observed.keys();
@@ -146,7 +193,14 @@ pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
         two_encodings: TwoEncodings::find(observed),
     };
     let per_partition = observed.partition_records().to_vec();
-    SplitKeys { schema: SCHEMA, totals, split, per_partition, shown: *shown }
+    SplitKeys {
+        schema: SCHEMA,
+        totals,
+        split,
+        per_partition,
+        is_memory_full: observed.is_full(),
+        shown: *shown,
+    }
 }
 
 fn split_key(key: &[u8], seen: &[Seen], shown: &Shown) -> Option<SplitKey> {

@@ -2,12 +2,14 @@
 
 use std::collections::HashSet;
 
-use copartition::{Placement, Resolved};
+use copartition::{PartitionCount, Placement, Resolved};
 use serde::Serialize;
 
+use crate::analysis::Analysis;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::arguments::{Allowed, Era};
 use crate::clients::Fix;
+use crate::defaults;
 use crate::error::Error;
 use crate::identify::{HashedForm, Identification, Verdict, identify};
 use crate::key::{Shown, ShownKey};
@@ -93,17 +95,16 @@ pub struct Mismatch {
     pub wanted: Vec<u32>,
 }
 
-/// Checks whether the records of a topic are where a partitioner puts them.
+/// Asks whether the records of a topic are where a partitioner puts them.
 ///
 /// It keeps only one digest per distinct key in memory, and above a million those of a sample.
 ///
 /// ```
-/// use copartition::{PartitionCount, resolve};
+/// use copartition::PartitionCount;
 /// use copartition_input::{Fields, InputFormat, open};
-/// use copartition_analysis::{Allowed, Era, Shown, Verify};
+/// use copartition_analysis::{Analysis, VerifyOptions};
 ///
-/// let era = Era { count: PartitionCount::try_from(6)?, until: None };
-/// let mut verify = Verify::new(resolve("java")?, vec![era], 10, &Shown::default());
+/// let mut verify = VerifyOptions::default().start(PartitionCount::try_from(6)?)?;
 /// let fields = Fields {
 ///     key: Some("key".into()),
 ///     partition: Some("partition".into()),
@@ -113,17 +114,52 @@ pub struct Mismatch {
 /// let mut source = open(InputFormat::Csv, "orders.csv", csv, &fields)?;
 /// verify.add(source.as_mut())?;
 ///
-/// let answer = verify.answer(Allowed::Records(0), None);
+/// let answer = verify.finish()?;
 /// assert_eq!((answer.totals.passed, answer.totals.wrong_records), (Some(false), 1));
 /// assert_eq!(answer.mismatches[0].key.text(), "user-3");
 /// assert_eq!(answer.mismatches[0].wanted, [5]);
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
+#[derive(Clone, Debug, Default)]
+pub struct VerifyOptions {
+    /// The partitioner; [`defaults::PARTITIONER`] by default.
+    pub partitioner: Option<Resolved>,
+    /// The partition counts that the topic had, as [`Era::history`] reads them. A record must be right
+    /// with the count of its time, or with any of them if the time is not known.
+    pub history: Option<String>,
+    /// Ignores records before this time, in milliseconds since 1970, and records without a time. If
+    /// none are left, the topic passes unless keys were asked for.
+    pub since: Option<i64>,
+    /// Ignores the records of all other keys.
+    pub only: Option<HashSet<Vec<u8>>>,
+    /// How many records may be on a wrong partition; none by default.
+    pub max_mismatch: Option<Allowed>,
+    /// How many keys must be checked; by default those of `only`, or one. With fewer the answer is
+    /// not known, unless too many records are wrong already.
+    pub min_keys: Option<usize>,
+    /// How many wrong records to list; [`defaults::TOP`] by default.
+    pub top: Option<usize>,
+    /// How keys are shown.
+    pub shown: Shown,
+}
+
+impl VerifyOptions {
+    /// Starts with no records of a topic that has this many partitions now.
+    ///
+    /// # Errors
+    ///
+    /// An invalid history, and one that ends with another count.
+    pub fn start(self, partitions: PartitionCount) -> Result<Verify, Error> {
+        let history = Era::history_until(self.history.as_deref(), partitions)?;
+        Ok(Verify::with_history(defaults::partitioner(self.partitioner)?, history, self))
+    }
+}
+
+/// Reads the records for [`VerifyOptions`].
 pub struct Verify {
-    asked: Asked,
+    pub(crate) options: VerifyOptions,
+    resolved: Resolved,
     history: Vec<Era>,
-    most_mismatches: usize,
-    only: Option<HashSet<Vec<u8>>>,
     keys: KeyDigests<()>,
     totals: VerifiedTotals,
     mismatches: Vec<Mismatch>,
@@ -131,19 +167,16 @@ pub struct Verify {
 }
 
 impl Verify {
-    /// Starts with no records. `history` is the topic's partition counts, the oldest first: a
-    /// record must be right with the count of its time, or with any of them if the time is not
-    /// known. Only the first `most_mismatches` wrong records are kept.
-    pub fn new(
+    pub(crate) fn with_history(
         resolved: Resolved,
         history: Vec<Era>,
-        most_mismatches: usize,
-        shown: &Shown,
+        options: VerifyOptions,
     ) -> Self {
         let elsewhere =
             history.last().map(|now| Observed::new(now.count, Observed::MOST_IDENTIFIED_KEYS));
         Self {
-            asked: Asked { resolved, since: None, shown: *shown },
+            options,
+            resolved,
             totals: VerifiedTotals {
                 partitioner: resolved.partitioner.name(),
                 resolved_to: resolved.client.map(ToString::to_string),
@@ -156,44 +189,10 @@ impl Verify {
                 passed: None,
             },
             history,
-            most_mismatches,
-            only: None,
             keys: KeyDigests::new(MOST_DIGESTS),
             mismatches: Vec::new(),
             elsewhere,
         }
-    }
-
-    /// Ignores records that are older than a time, in milliseconds since 1970, and records without
-    /// a time.
-    pub fn since(mut self, since: i64) -> Self {
-        self.asked.since = Some(since);
-        self
-    }
-
-    /// Ignores the records of all other keys.
-    pub fn only(self, keys: HashSet<Vec<u8>>) -> Self {
-        Self { only: Some(keys), ..self }
-    }
-
-    /// Checks every record of a source.
-    ///
-    /// # Errors
-    ///
-    /// What the source finds malformed, a record without a partition, and one whose partition did
-    /// not exist with any of the counts, with its line number.
-    pub fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
-        let (mut batch, mut placed) = (Batch::new(), Placed::default());
-        while source.read(&mut batch)? {
-            if let [now] = self.history.as_slice() {
-                placed.place(&batch, self.asked.resolved.partitioner, now.count);
-            }
-            for (row, record) in batch.records().enumerate() {
-                self.check(source.name(), &record, placed.get(row))
-                    .map_err(|why| Error::of(&source.place(record.line), why))?;
-            }
-        }
-        Ok(())
     }
 
     /// Checks a record; `placed` is where its key goes with the only count, if that is known
@@ -203,22 +202,22 @@ impl Verify {
         source: &str,
         record: &Record<'_>,
         placed: Option<Placement>,
-    ) -> Result<(), String> {
+    ) -> Result<(), Error> {
         let time = record.log.timestamp;
-        if self.asked.since.is_some_and(|since| time.is_none_or(|time| time < since)) {
+        if self.options.since.is_some_and(|since| time.is_none_or(|time| time < since)) {
             return Ok(());
         }
         let of_others = |only: &HashSet<Vec<u8>>| record.key.is_none_or(|key| !only.contains(key));
-        if self.only.as_ref().is_some_and(of_others) {
+        if self.options.only.as_ref().is_some_and(of_others) {
             return Ok(());
         }
-        let partition = record.partition.ok_or(Error::NO_PARTITION)?;
+        let partition = record.partition.ok_or_else(Error::no_partition)?;
         let most = self.history.iter().map(|era| era.count.get()).max().unwrap_or(0);
         if let Some(why) = outside(partition, most) {
-            return Err(why);
+            return Err(Error::asked(why));
         }
-        self.totals.records = counted(self.totals.records, record.weight)?;
-        let partitioner = self.asked.resolved.partitioner;
+        self.totals.records = counted(self.totals.records, record.weight).map_err(Error::asked)?;
+        let partitioner = self.resolved.partitioner;
         let mut wanted = Vec::new();
         for era in Era::at(&self.history, time) {
             match placed.unwrap_or_else(|| partitioner.place(record.key, era.count)) {
@@ -243,30 +242,47 @@ impl Verify {
         {
             elsewhere.add_key(record.key, partition, record.weight, record.log);
         }
-        if self.mismatches.len() < self.most_mismatches {
+        if self.mismatches.len() < self.options.top.unwrap_or(defaults::TOP) {
             wanted.dedup();
             self.mismatches.push(Mismatch {
                 source: source.to_string(),
                 line: record.line,
                 offset: record.log.offset,
                 timestamp: time,
-                key: ShownKey::new(record.key, &self.asked.shown),
+                key: ShownKey::new(record.key, &self.options.shown),
                 partition,
                 wanted,
             });
         }
         Ok(())
     }
+}
 
-    /// Returns the answer. At least `min_keys` keys must have been checked; by default as many as
-    /// were given to [`only`](Self::only), or one. With fewer the answer is not known, unless too
-    /// many records are wrong already. No records [`since`](Self::since) a time are fine by default.
-    pub fn answer(self, allowed: Allowed, min_keys: Option<usize>) -> Verified {
-        let Self { asked, only, mut totals, mismatches, .. } = self;
+impl Analysis for Verify {
+    type Answer = Verified;
+
+    fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
+        let (mut batch, mut placed) = (Batch::new(), Placed::default());
+        while source.read(&mut batch)? {
+            if let [now] = self.history.as_slice() {
+                placed.place(&batch, self.resolved.partitioner, now.count);
+            }
+            for (row, record) in batch.records().enumerate() {
+                self.check(source.name(), &record, placed.get(row))
+                    .map_err(|why| why.with_place(&source.place(record.line)))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn finish(self) -> Result<Verified, Error> {
+        let Self { options, resolved, mut totals, mismatches, .. } = self;
+        let asked = Asked { resolved, since: options.since, shown: options.shown };
         totals.keys = self.keys.count(|()| true);
         let checked = totals.checked_records();
-        let asked_keys = min_keys.or(only.map(|keys| keys.len()));
+        let asked_keys = options.min_keys.or(options.only.map(|keys| keys.len()));
         let least = asked_keys.unwrap_or(1);
+        let allowed = options.max_mismatch.unwrap_or_default();
         let is_allowed = allowed.allows(totals.wrong_records, checked);
         let is_quiet = asked.since.is_some() && totals.records == 0 && asked_keys.is_none();
         let has_enough = totals.keys >= least && checked > 0 || is_quiet;
@@ -283,7 +299,7 @@ impl Verify {
         let elsewhere = self.elsewhere.filter(|observed| observed.records() > 0);
         let elsewhere = elsewhere.as_ref().map(identify);
         let fixes = elsewhere.as_ref().map(|found| fixes(found, &asked.resolved));
-        Verified {
+        Ok(Verified {
             schema: SCHEMA,
             totals,
             mismatches,
@@ -291,7 +307,7 @@ impl Verify {
             fixes: fixes.unwrap_or_default(),
             cannot_tell,
             asked,
-        }
+        })
     }
 }
 

@@ -4,10 +4,10 @@ use copartition::key::KeyFormat;
 use copartition::{PartitionCount, Placement, resolve};
 use copartition_analysis::records::{Batch, By, Source};
 use copartition_analysis::{
-    Allowed, Asked, ChooseKey, Era, Error, Find, GroupCoordinator, Identified, KeyQuestion, Moves,
-    Observed, RecordCounter, Shown, Side, SimulatedAssigner, SpreadCounter, Topic, Verify, Watch,
-    Wrapping, check_config, clients, compare, explain, group, keys_for, probe_keys, settings,
-    split_keys, where_key,
+    Allowed, Asked, ChooseKey, Coordinator, Era, Error, FindOptions, GroupOptions, Identified,
+    KeyOptions, Moves, Observed, RecordCounter, Shown, Side, SimulatedAssigner, SpreadCounter,
+    Topic, Verify, Watch, WhereOptions, check_config, clients, compare, explain, keys_for,
+    probe_keys, settings, split_keys,
 };
 use copartition_analysis::{SCHEMA, ShownKey};
 use copartition_input::{Fields, InputFormat, KeyField, open};
@@ -103,23 +103,25 @@ fn documents(shown: &Shown) -> Outcome<Vec<(&'static str, Value)>> {
     let made = keys_for(resolved.partitioner, n, &[3, 4], "key-", 2)?;
     let given = ["partitioner=consistent".into(), "sticky.partitioning.linger.ms=50".into()];
     let (key, sixteen) = (Some(&b"customer-2"[..]), PartitionCount::try_from(16)?);
-    let mut find = Find::new(&resolved, n, key, shown);
+    let mut find =
+        FindOptions { all_partitions: true, shown: *shown, ..Default::default() }.start(key, n)?;
     find.add(source(&librdkafka)?.as_mut(), |_| Ok::<_, Error>(()))?;
-    let mut group = group("my-group", n);
-    let address = "broker:9092".into();
-    group.coordinator = Some(GroupCoordinator {
-        broker: 1,
-        address,
-        leads: None,
-        partitions_led: 17,
-        partitions_now: 50,
-    });
-    let forms = |text: &[u8], format| {
-        KeyQuestion::new(&resolved, Some(n), shown).answer([text], format, &Wrapping::default())
+    let coordinator =
+        Coordinator { count: n, broker: 1, address: "broker:9092".into(), leaders: Vec::new() };
+    let group =
+        GroupOptions { partitions: None, coordinator: Some(coordinator) }.answer("my-group");
+    let forms = |text: &[u8], key_format| {
+        KeyOptions { partitions: Some(n), key_format, shown: *shown, ..Default::default() }
+            .answer([text])
     };
-    let where_key = where_key(&resolved, n, key, shown).with_history(&Era::history("6,12")?);
+    let where_key = WhereOptions {
+        history: Era::history("6,12")?,
+        topic: Some("orders".into()),
+        shown: *shown,
+        ..Default::default()
+    };
     Ok(vec![
-        ("where", serde_json::to_value(where_key.with_commands("broker:9092", "orders")?)?),
+        ("where", serde_json::to_value(where_key.answer(key, n)?)?),
         ("explain", serde_json::to_value(explain(key, sixteen, Asked::All, shown))?),
         ("key", serde_json::to_value(forms(b"customer-1", KeyFormat::Utf8)?)?),
         ("key", serde_json::to_value(forms(b"00ff", KeyFormat::Hex)?)?),

@@ -2,7 +2,7 @@
 
 use copartition::{PartitionCount, Partitioner, Placement, Rule, resolve};
 use copartition_analysis::report::Screen;
-use copartition_analysis::{Answer, Error, Find, Shown, Written};
+use copartition_analysis::{Answer, Error, Find, FindOptions, Written};
 use copartition_input::{Fields, InputFormat, open};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
@@ -23,7 +23,12 @@ fn searched(find: &mut Find, rows: &str) -> Outcome {
 }
 
 fn find(name: &str, n: i64, key: Option<&[u8]>) -> Outcome<Find> {
-    Ok(Find::new(&resolve(name)?, PartitionCount::try_from(n)?, key, &Shown::default()))
+    let options = FindOptions {
+        partitioner: Some(resolve(name)?),
+        all_partitions: true,
+        ..Default::default()
+    };
+    Ok(options.start(key, PartitionCount::try_from(n)?)?)
 }
 
 /// The answer in one sentence.

@@ -6,7 +6,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{ArgAction, Args, ValueEnum};
 use copartition::key::KeyFormat;
 use copartition::{CLIENTS, Client, Error, PartitionCount, Resolved, resolve};
-use copartition_analysis::{self as analysis, ShowKey, whole_number};
+use copartition_analysis::{self as analysis, ShowKey, defaults, whole_number};
 
 use crate::page::Html;
 use crate::shell_words::quoted;
@@ -90,11 +90,12 @@ pub(crate) struct Partitioner {
 
 impl Partitioner {
     pub(crate) fn resolve(&self) -> Result<Resolved, Error> {
-        resolve(self.name.as_deref().unwrap_or("java"))
+        resolve(self.name.as_deref().unwrap_or(defaults::PARTITIONER))
     }
 
-    pub(crate) fn is_named(&self) -> bool {
-        self.name.is_some()
+    /// The partitioner, if one was named.
+    pub(crate) fn given(&self) -> Result<Option<Resolved>, Error> {
+        self.name.as_deref().map(resolve).transpose()
     }
 
     /// Prints what the name was resolved to, if one was given.
@@ -154,7 +155,7 @@ pub(crate) struct Printed {
     #[arg(long)]
     pub(crate) details: bool,
     /// How many keys to list; --format ndjson and csv list all split keys
-    #[arg(long, value_name = "N", default_value = "10", value_parser = top)]
+    #[arg(long, value_name = "N", default_value_t = defaults::TOP, value_parser = top)]
     pub(crate) top: usize,
     #[command(flatten)]
     pub(crate) html: Html,

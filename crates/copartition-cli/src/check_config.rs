@@ -4,7 +4,7 @@ use std::ffi::OsString;
 use std::path::Path;
 
 use clap::Args;
-use copartition_analysis::check_config;
+use copartition_analysis::{CheckConfigOptions, ErrorKind, defaults};
 use copartition_input::Properties;
 
 use crate::args::Plain;
@@ -27,14 +27,15 @@ pub(crate) struct CheckConfig {
     #[arg(short = 'F', long = "command-config", value_name = "FILE")]
     pub(crate) properties: Option<OsString>,
     /// The client or partitioner to compare with: any name that -P takes elsewhere
-    #[arg(long, value_name = "NAME", default_value = "java")]
+    #[arg(long, value_name = "NAME", default_value = defaults::PARTITIONER)]
     pub(crate) like: String,
     #[command(flatten)]
     pub(crate) printed: Plain,
 }
 
 pub(crate) fn run(args: &CheckConfig, out: &mut Out) -> Outcome {
-    let checked = check_config(&args.client, &given(args)?, &args.like)?;
+    let options = CheckConfigOptions { settings: given(args)?, like: Some(args.like.clone()) };
+    let checked = options.answer(&args.client)?;
     // A known setting may have no value, such as a block of Beats.
     let is_name = |text: &&String| !text.contains(['=', ':', ' ']);
     let unknown = |text: &&String| is_name(text) && checked.not_known.contains(*text);
@@ -60,12 +61,11 @@ fn given(args: &CheckConfig) -> Outcome<Vec<String>> {
     let mut given = Vec::new();
     if let Some(file) = &args.properties {
         let mut properties = Properties::default();
-        properties.read_file(file).map_err(|why| {
-            let mut why = why.to_string();
-            if why.ends_with("got something else") {
-                why += "; if this is a program, copy its settings as NAME=VALUE";
-            }
-            Failure::Error(why)
+        properties.read_file(file).map_err(|why| match why.kind() {
+            ErrorKind::NotProperties => Failure::Error(format!(
+                "{why}; if this is a program, copy its settings as NAME=VALUE"
+            )),
+            _ => why.into(),
         })?;
         let lines = properties.given().iter();
         given.extend(lines.map(|property| format!("{}={}", property.name, property.value)));

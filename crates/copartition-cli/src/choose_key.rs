@@ -3,8 +3,7 @@
 use std::ffi::OsString;
 
 use clap::Args;
-use copartition::PartitionCount;
-use copartition_analysis as analysis;
+use copartition_analysis::{Analysis, ChooseKeyOptions};
 use copartition_input::InputFormat;
 
 use crate::args::{Printed, named, partition_count};
@@ -52,21 +51,21 @@ pub(crate) struct ChooseKey {
 
 pub(crate) fn run(args: &ChooseKey, out: &mut Out) -> Outcome {
     let page = args.printed.html.open()?;
-    let count = match &args.partitions {
-        Some(count) => partition_count(count)?,
-        None => PartitionCount::try_from(i64::from(analysis::ChooseKey::PARTITIONS))?,
+    let options = ChooseKeyOptions {
+        partitions: args.partitions.as_deref().map(partition_count).transpose()?,
+        keys: args.key.iter().map(|key| key.split(',').map(Into::into).collect()).collect(),
+        entity: args.entity.clone(),
+        shown: args.printed.shown.get(),
     };
-    let keys: Vec<Vec<String>> =
-        args.key.iter().map(|key| key.split(',').map(Into::into).collect()).collect();
-    let mut choose = analysis::ChooseKey::new(count, &keys, args.entity.as_deref())?;
+    let mut analysis = options.start()?;
     let reading =
         Reading::of_events(args.input, args.weight_field.clone(), args.null_token.clone());
     for file in &args.files {
-        reading.read(file, None, &mut |source| choose.add(source))?;
+        reading.read(file, None, &mut |source| analysis.add(source))?;
     }
-    let answer = choose.answer(&args.printed.shown.get())?;
+    let answer = analysis.finish()?;
     let files = args.files.iter().map(|file| quoted(&file.to_string_lossy()));
-    let words = files.chain([format!("-n {}", count.get())]);
+    let words = files.chain([format!("-n {}", answer.partitions)]);
     let words = words.chain(reading.arguments(args.printed.shown.redact));
     let input = words.collect::<Vec<_>>().join(" ");
     out.answer_about(&args.printed, page, &answer, &name_of(&args.files), &input)

@@ -1,7 +1,7 @@
 //! `copartition compare`: whether topics are co-partitioned.
 
 use clap::Args;
-use copartition_analysis::{Observed, Topic, compare};
+use copartition_analysis::{CompareOptions, Topic};
 
 use crate::args::Printed;
 use crate::failure::Outcome;
@@ -25,18 +25,25 @@ pub(crate) struct Compare {
 
 pub(crate) fn run(args: &Compare, out: &mut Out) -> Outcome {
     let page = args.printed.html.open()?;
+    let options = CompareOptions {
+        top: Some(args.printed.top),
+        key_memory: Some(args.inputs.key_memory()),
+        shown: args.printed.shown.get(),
+    };
     let mut topics = Vec::new();
     for input in args.inputs.open(args.printed.shown.redact)? {
-        let mut observed = Observed::within(input.count(), usize::MAX, args.inputs.key_memory());
-        let [name, given, arguments] =
-            [&input.name, &input.given, &input.arguments].map(String::clone);
-        input.read(|source| observed.add(source))?;
-        if observed.is_full() {
-            args.inputs.say_full(&name);
+        let mut topic = Topic {
+            input: input.given.clone(),
+            arguments: input.arguments.clone(),
+            ..options.topic(input.name.clone(), input.count())
+        };
+        input.read(|source| topic.add(source))?;
+        if topic.needs_more_memory() {
+            args.inputs.say_full(&topic.name);
         }
-        topics.push(Topic { name, input: given, arguments, observed });
+        topics.push(topic);
     }
-    let compared = compare(&topics, &args.printed.shown.get(), args.printed.top);
+    let compared = options.answer(&topics)?;
     // Each topic has a name and arguments of its own.
     out.answer_about(&args.printed, page, &compared, "", "")
 }

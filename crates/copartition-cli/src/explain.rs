@@ -1,7 +1,7 @@
 //! `copartition explain`: what every client does with a key.
 
 use clap::Args;
-use copartition_analysis::{Asked, explain};
+use copartition_analysis::ExplainOptions;
 
 use crate::args::{Count, Format, Key, Printed, Shown};
 use crate::failure::{Failure, Outcome};
@@ -35,9 +35,8 @@ pub(crate) fn run(args: &Explain, out: &mut Out) -> Outcome {
     if args.key.is_stdin() {
         return Err(Failure::Error("explain takes one key, got - for stdin".into()));
     }
-    let asked = if args.all { Asked::All } else { Asked::Current };
-    let explained =
-        explain(args.key.bytes()?.as_deref(), args.count.get()?, asked, &args.shown.get());
+    let options = ExplainOptions { all: args.all, shown: args.shown.get() };
+    let explained = options.answer(args.key.bytes()?.as_deref(), args.count.get()?);
     let printed =
         Printed { details: args.all, ..Printed::of_key(&args.format, &args.html, &args.shown) };
     let again = format!("{} {}", args.key.arguments(args.shown.redact), args.count.argument());

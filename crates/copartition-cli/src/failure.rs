@@ -8,6 +8,8 @@ pub(crate) enum Failure {
     Closed,
     /// One line for stderr.
     Error(String),
+    /// An error of the analysis, whose kind may suggest a flag.
+    Analysis(copartition_analysis::Error),
 }
 
 pub(crate) type Outcome<T = std::process::ExitCode> = Result<T, Failure>;
@@ -20,7 +22,7 @@ impl From<copartition::Error> for Failure {
 
 impl From<copartition_analysis::Error> for Failure {
     fn from(why: copartition_analysis::Error) -> Self {
-        Self::Error(why.to_string())
+        Self::Analysis(why)
     }
 }
 

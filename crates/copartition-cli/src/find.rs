@@ -3,7 +3,7 @@
 use clap::Args;
 use copartition_analysis::limits::MOST_LISTED_RECORDS;
 use copartition_analysis::records::Part;
-use copartition_analysis::{self as analysis, Answer, Csv};
+use copartition_analysis::{self as analysis, Answer, Csv, FindOptions};
 
 use crate::args::{Form, Key, Partitioner, Printed};
 use crate::failure::{Failure, Outcome};
@@ -48,19 +48,23 @@ pub(crate) fn run(args: &Find, out: &mut Out) -> Outcome {
         args.partitioner.say(&resolved);
     }
     let mut topic = args.broker.open(&args.topic, None, None, &Part::default())?;
-    let count = topic.partition_count();
-    resolved.partitioner.partition(key.as_deref(), count)?;
-    let shown = args.printed.shown.get();
-    let mut find = analysis::Find::new(&resolved, count, key.as_deref(), &shown);
-    find.topic.clone_from(&args.topic);
-    find.all_partitions = args.all_partitions;
     let is_printed_at_once = page.is_none() && matches!(form, Form::Ndjson | Form::Csv);
+    let top = match form {
+        _ if is_printed_at_once => Some(0),
+        Form::Table if page.is_none() => Some(args.printed.top),
+        _ => None,
+    };
+    let options = FindOptions {
+        topic: args.topic.clone(),
+        partitioner: Some(resolved),
+        all_partitions: args.all_partitions,
+        top,
+        shown: args.printed.shown.get(),
+    };
+    let mut find = options.start(key.as_deref(), topic.partition_count())?;
     let mut has_header = false;
-    let mut each = |find: &mut analysis::Find| -> Outcome<()> {
+    let mut each = |find: &analysis::Find| -> Outcome<()> {
         if !is_printed_at_once {
-            if form == Form::Table && page.is_none() {
-                find.records.truncate(args.printed.top);
-            }
             return Ok(());
         }
         if form == Form::Csv {
@@ -72,26 +76,11 @@ pub(crate) fn run(args: &Find, out: &mut Out) -> Outcome {
         } else {
             find.rows(out)?;
         }
-        find.records.clear();
         out.flush()
     };
-    match find.placed_on {
-        Some(placed_on) => {
-            topic.only(|partition| partition == placed_on);
-            find.add(&mut topic, &mut each)?;
-            if args.all_partitions {
-                topic.only(|partition| partition != placed_on);
-                find.add(&mut topic, &mut each)?;
-            }
-        }
-        None if args.all_partitions => find.add(&mut topic, &mut each)?,
-        None => {
-            return Err(Failure::Error(format!(
-                "with {} the client chooses a partition when it sends such a record: add \
-                 --all-partitions",
-                resolved.partitioner.name()
-            )));
-        }
+    for is_wanted in find.passes() {
+        topic.only(is_wanted);
+        find.add(&mut topic, &mut each)?;
     }
     if is_printed_at_once {
         return out.exit(&find.report(&args.topic, 0), form);

@@ -1,9 +1,9 @@
 //! `copartition group`: where a broker keeps a consumer group.
 
 use clap::{ArgGroup, Args};
-use copartition::{COORDINATOR_PARTITIONS, Error, PartitionCount};
-use copartition_analysis::{GroupCoordinator, group};
-use copartition_input::Coordinator;
+use copartition::{Error, PartitionCount};
+use copartition_analysis::GroupOptions;
+use copartition_input::find_coordinator;
 
 use crate::args::{Format, Printed, Shown, partition_count};
 use crate::failure::Outcome;
@@ -40,24 +40,14 @@ impl Group {
 }
 
 pub(crate) fn run(args: &Group, out: &mut Out) -> Outcome {
-    let given = args.count()?;
+    let mut options = GroupOptions { partitions: args.count()?, coordinator: None };
     let printed = Printed::of_key(&args.format, &args.html, &Shown::default());
     let page = printed.html.open()?;
-    if !args.connection.is_asked() {
-        let answer = group(&args.name, given.unwrap_or(COORDINATOR_PARTITIONS));
-        return out.answer_about(&printed, page, &answer, "", "");
+    if args.connection.is_asked() {
+        let (properties, timeout) = (args.connection.properties(None)?, args.connection.timeout);
+        options.coordinator = Some(find_coordinator(&args.name, &properties, timeout)?);
     }
-    let properties = args.connection.properties(None)?;
-    let asked = Coordinator::ask(&args.name, &properties, args.connection.timeout)?;
-    let mut answer = group(&args.name, given.unwrap_or(asked.count));
-    answer.coordinator = Some(GroupCoordinator {
-        leads: asked.leads(answer.partition),
-        partitions_led: asked.led(),
-        partitions_now: asked.count.get(),
-        broker: asked.broker,
-        address: asked.address,
-    });
-    out.answer_about(&printed, page, &answer, "", "")
+    out.answer_about(&printed, page, &options.answer(&args.name), "", "")
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -3,9 +3,8 @@
 use std::str::FromStr;
 
 use clap::Args;
-use copartition_analysis::limits::IDENTIFIED_KEY_MEMORY;
 use copartition_analysis::records::By;
-use copartition_analysis::{Error, Identified, to_identify_within};
+use copartition_analysis::{Analysis, IdentifyOptions};
 
 use crate::args::Printed;
 use crate::failure::Outcome;
@@ -67,25 +66,18 @@ pub(crate) fn run(args: &Identify, out: &mut Out) -> Outcome {
     };
     let page = args.printed.html.open()?;
     let input = args.input.open_by(label)?;
-    let key_memory = args.input.key_memory().min(IDENTIFIED_KEY_MEMORY);
-    let has_no_start = input.since().is_some();
-    let mut observed = to_identify_within(input.count(), key_memory);
-    let (mut time_field, mut headers) = (None, Vec::new());
-    let read = input.read(|source| {
-        observed.add(source)?;
-        headers = source.headers().to_vec();
-        time_field = time_field.take().or_else(|| source.time_field().map(String::from));
-        Ok::<_, Error>(())
-    })?;
-    let mut answer = Identified::new(&observed);
-    if let Some(field) = time_field.filter(|_| answer.placed.parts.len() > 1) {
-        let field = quoted(&field);
+    let options = IdentifyOptions {
+        key_memory: Some(args.input.key_memory()),
+        all: args.all,
+        by_offset: args.by == Some(GroupBy::Offset),
+    };
+    let mut analysis = options.start(input.count())?;
+    let read = input.read(|source| analysis.add(source))?;
+    let answer = analysis.finish()?;
+    if let Some(field) = answer.suggested_time_field() {
+        let field = quoted(field);
         note(&format!("to see when each partitioner wrote, add --timestamp-field {field}"));
     }
-    answer.headers = headers;
-    answer.has_no_start = has_no_start;
-    answer.names_all = args.all;
-    answer.tells_places = args.by == Some(GroupBy::Offset);
     out.answer(&args.printed, page, &answer, &read)
 }
 

@@ -16,7 +16,7 @@ use clap::Args;
 use copartition::PartitionCount;
 use copartition_analysis::limits::{KEY_MEMORY, LIVE_KEY_MEMORY};
 use copartition_analysis::records::{By, KEY_SEPARATOR, KeyShare, Part, Source};
-use copartition_analysis::{Error, moment_of, visible, whole_number};
+use copartition_analysis::{Error, ErrorKind, moment_of, visible, whole_number};
 use copartition_input::{Fields, InputFormat, KeyField, open};
 use signal_hook::consts::SIGINT;
 use signal_hook::flag::{register, register_conditional_shutdown};
@@ -443,11 +443,11 @@ impl Reading {
     {
         let (format, mut source) = self.file(path, by)?;
         each(source.as_mut()).map_err(|why| match Failure::from(why) {
-            Failure::Error(why) if why.ends_with(Error::NO_PARTITION) => {
-                Failure::Error(why + self.partition_hint(format))
+            Failure::Analysis(why) if why.kind() == ErrorKind::NoPartition => {
+                Failure::Error(why.to_string() + self.partition_hint(format))
             }
-            Failure::Error(why) if why.ends_with(Error::NO_TIME) => {
-                Failure::Error(why + "; name its field with --timestamp-field")
+            Failure::Analysis(why) if why.kind() == ErrorKind::NoTime => {
+                Failure::Error(why.to_string() + "; name its field with --timestamp-field")
             }
             why => why,
         })?;

@@ -6,7 +6,7 @@ use std::ffi::OsString;
 use clap::{Args, value_parser};
 use copartition::key::KeyFormat;
 use copartition::{Error, PartitionCount};
-use copartition_analysis::{KeyQuestion, Wrapping};
+use copartition_analysis::{KeyOptions, Wrapping};
 
 use crate::args::{Form, Format, Partitioner, Printed, Shown, named, partition_count};
 use crate::failure::{Failure, Outcome};
@@ -68,21 +68,20 @@ impl KeyForms {
 }
 
 pub(crate) fn run(args: &KeyForms, out: &mut Out) -> Outcome {
-    let wrapping = args.wrapping();
-    if let (Some(start), Some(end)) = (wrapping.window_start, wrapping.window_end)
-        && end < start
-    {
-        let why = format!("window end must not be before the start {start}, got {end}");
-        return Err(Failure::Error(why));
-    }
     if args.texts.iter().any(|text| text == "-") {
         return Err(Failure::Error("key takes texts, got - for stdin".into()));
     }
     let (resolved, partitions) = (args.partitioner.resolve()?, args.count()?);
     let shown = Shown { redact: args.redact, ..Shown::default() };
     let texts = args.texts.iter().map(|text| text.as_encoded_bytes());
-    let question = KeyQuestion::new(&resolved, partitions, &shown.get());
-    let answer = question.answer(texts, args.key_format, &wrapping)?;
+    let options = KeyOptions {
+        partitioner: Some(resolved),
+        partitions,
+        key_format: args.key_format,
+        wrapping: args.wrapping(),
+        shown: shown.get(),
+    };
+    let answer = options.answer(texts)?;
     if args.format.format == Form::Table {
         args.partitioner.say(&resolved);
     }

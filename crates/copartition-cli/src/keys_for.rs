@@ -2,7 +2,7 @@
 //! apart.
 
 use clap::Args;
-use copartition_analysis::{keys_for, probe_keys};
+use copartition_analysis::{KeysForOptions, defaults, probe_keys};
 
 use crate::args::{Count, Form, Partitioner, Plain, at_least_one};
 use crate::failure::Outcome;
@@ -23,10 +23,10 @@ pub(crate) struct KeysFor {
     #[arg(long, value_name = "N")]
     pub(crate) partition: Vec<u32>,
     /// How many keys for each partition
-    #[arg(long, value_name = "N", default_value = "1", value_parser = at_least_one)]
+    #[arg(long, value_name = "N", default_value_t = defaults::KEYS_PER_PARTITION, value_parser = at_least_one)]
     pub(crate) each: usize,
     /// What each key starts with; a number follows
-    #[arg(long, value_name = "TEXT", default_value = "key-")]
+    #[arg(long, value_name = "TEXT", default_value = defaults::KEY_PREFIX)]
     pub(crate) prefix: String,
     #[command(flatten)]
     pub(crate) printed: Plain,
@@ -48,7 +48,13 @@ pub(crate) struct ProbeKeys {
 pub(crate) fn run(args: &KeysFor, out: &mut Out) -> Outcome {
     let n = args.count.get()?;
     let resolved = args.partitioner.resolve()?;
-    let answer = keys_for(resolved.partitioner, n, &args.partition, &args.prefix, args.each)?;
+    let options = KeysForOptions {
+        partitioner: Some(resolved),
+        partition: args.partition.clone(),
+        each: Some(args.each),
+        prefix: Some(args.prefix.clone()),
+    };
+    let answer = options.answer(n)?;
     if args.printed.format.format == Form::Table {
         args.partitioner.say(&resolved);
     }

@@ -80,18 +80,18 @@ pub fn run(given: &[OsString], out: Box<dyn Write>, has_color: bool) -> ExitCode
         Command::Man(args) => man::run(args, Arguments::command(), &mut out),
     };
     let done = done.and_then(|exit| out.flush().map(|()| exit));
-    match done {
-        Ok(exit) => exit,
+    let text = match done {
+        Ok(exit) => return exit,
         // The reader of stdout is gone.
-        Err(Failure::Closed) => ExitCode::SUCCESS,
-        Err(Failure::Error(text)) => {
-            // The output before the error comes first.
-            let _ = out.flush();
-            let hidden = arguments.redacts().then(|| text.split(", got ").next()).flatten();
-            stderr::note(hidden.unwrap_or(&text));
-            ExitCode::from(2)
-        }
-    }
+        Err(Failure::Closed) => return ExitCode::SUCCESS,
+        Err(Failure::Error(text)) => text,
+        Err(Failure::Analysis(why)) => why.to_string(),
+    };
+    // The output before the error comes first.
+    let _ = out.flush();
+    let hidden = arguments.redacts().then(|| text.split(", got ").next()).flatten();
+    stderr::note(hidden.unwrap_or(&text));
+    ExitCode::from(2)
 }
 
 /// Reads the arguments again with `-t` in front of a word that names no file, if a topic is missing or the

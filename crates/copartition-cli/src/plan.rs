@@ -2,7 +2,7 @@
 
 use clap::Args;
 use copartition::{Error, PartitionCount, resolve};
-use copartition_analysis::{Moves, Side};
+use copartition_analysis::{Analysis, PlanOptions};
 
 use crate::args::{Form, Partitioner, Printed, partition_count, say};
 use crate::failure::{Failure, Outcome};
@@ -45,35 +45,36 @@ impl Plan {
 }
 
 pub(crate) fn run(args: &Plan, out: &mut Out) -> Outcome {
-    let from = args.partitioner.resolve()?;
-    let to = args.to_partitioner.as_deref().map_or(Ok(from), resolve)?;
+    let options = PlanOptions {
+        partitioner: args.partitioner.given()?,
+        to_partitioner: args.to_partitioner.as_deref().map(resolve).transpose()?,
+        to: args.to()?,
+        key_memory: Some(args.input.key_memory()),
+        shown: args.printed.shown.get(),
+    };
     if args.printed.format.format == Form::Table {
-        args.partitioner.say(&from);
-        if let Some(name) = &args.to_partitioner {
-            say(name, &to);
+        if let Some(from) = &options.partitioner {
+            args.partitioner.say(from);
+        }
+        if let (Some(name), Some(to)) = (&args.to_partitioner, &options.to_partitioner) {
+            say(name, to);
         }
     }
     let page = args.printed.html.open()?;
-    let opened = args.input.is_asked().then(|| args.input.open()).transpose()?;
-    let n = match &opened {
-        Some(opened) => opened.count(),
+    if !args.input.is_asked() {
         // clap requires the count without a topic.
-        None => args.input.given_count()?.ok_or(Failure::Error(String::new()))?,
-    };
-    let m = args.to()?.unwrap_or(n);
-    let sides = [(from, n), (to, m)].map(|(resolved, count)| Side { resolved, count });
-    let mut moves = Moves::within(sides, args.input.key_memory());
-    let mut read = WasRead { input: &args.input, left_out: None };
-    if let Some(opened) = opened {
-        read = opened.read(|source| moves.add(source))?;
-        if moves.is_sampled() {
-            args.input.say_full();
-        }
-        if !args.partitioner.is_named() {
-            moves.find_partitioner(args.to_partitioner.is_none());
-        }
+        let count = args.input.given_count()?.ok_or(Failure::Error(String::new()))?;
+        let read = WasRead { input: &args.input, left_out: None };
+        return out.answer(&args.printed, page, &options.answer(count)?, &read);
     }
-    out.answer(&args.printed, page, &moves.plan(&args.printed.shown.get()), &read)
+    let input = args.input.open()?;
+    let mut analysis = options.start(input.count())?;
+    let read = input.read(|source| analysis.add(source))?;
+    let plan = analysis.finish()?;
+    if plan.needs_more_memory() {
+        args.input.say_full();
+    }
+    out.answer(&args.printed, page, &plan, &read)
 }
 
 const EXAMPLES: &str = r"Examples:

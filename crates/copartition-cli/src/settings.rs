@@ -2,7 +2,7 @@
 
 use clap::Args;
 use copartition::resolve;
-use copartition_analysis::settings;
+use copartition_analysis::{defaults, settings};
 
 use crate::args::{Form, Plain, say};
 use crate::failure::Outcome;
@@ -18,7 +18,7 @@ pub(crate) struct Settings {
     /// The client to configure, perhaps with a version (kafkajs@1); see `copartition clients`
     pub(crate) client: String,
     /// The client or partitioner to match: any name that -P takes elsewhere
-    #[arg(long, value_name = "NAME", default_value = "java")]
+    #[arg(long, value_name = "NAME", default_value = defaults::PARTITIONER)]
     pub(crate) like: String,
     #[command(flatten)]
     pub(crate) printed: Plain,

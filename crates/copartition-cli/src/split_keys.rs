@@ -1,7 +1,7 @@
 //! `copartition split-keys`: the keys that are on more than one partition.
 
 use clap::Args;
-use copartition_analysis::{split_keys, to_split};
+use copartition_analysis::{Analysis, SplitKeysOptions};
 
 use crate::args::Printed;
 use crate::failure::Outcome;
@@ -24,10 +24,14 @@ pub(crate) struct SplitKeys {
 pub(crate) fn run(args: &SplitKeys, out: &mut Out) -> Outcome {
     let page = args.printed.html.open()?;
     let input = args.input.open()?;
-    let mut observed = to_split(input.count(), args.input.key_memory());
-    let read = input.read(|source| observed.add(source))?;
-    let found = split_keys(&observed, &args.printed.shown.get());
-    if observed.is_full() && found.totals.misplaced_records != Some(0) {
+    let options = SplitKeysOptions {
+        key_memory: Some(args.input.key_memory()),
+        shown: args.printed.shown.get(),
+    };
+    let mut analysis = options.start(input.count())?;
+    let read = input.read(|source| analysis.add(source))?;
+    let found = analysis.finish()?;
+    if found.needs_more_memory() {
         args.input.say_full();
     }
     out.answer(&args.printed, page, &found, &read)

@@ -1,11 +1,11 @@
 //! `copartition spread`: how even the load of the partitions is, and why.
 
 use clap::Args;
-use copartition_analysis::{RecordCounter, SimulatedAssigner, SpreadCounter};
+use copartition_analysis::{Analysis, SimulatedAssigner, SpreadOptions, defaults};
 
 use crate::args::{Form, Partitioner, Printed};
 use crate::failure::{Failure, Outcome};
-use crate::input::{Input, LeftOut};
+use crate::input::Input;
 use crate::output::Out;
 use crate::stderr::note;
 
@@ -24,10 +24,10 @@ pub(crate) struct Spread {
     /// What to do with records whose partition the client chooses when it sends: apart (count them
     /// separately), round-robin, sticky:RECORDS_PER_BATCH (kafka-clients 2.4 to 3.2) or
     /// builtin:BYTES (3.3 and later; a record adds its key's bytes and 7)
-    #[arg(long, value_name = "HOW", default_value = "apart")]
+    #[arg(long, value_name = "HOW", default_value_t)]
     pub(crate) unassigned: SimulatedAssigner,
     /// The seed for the random choices of sticky and builtin
-    #[arg(long, value_name = "N", default_value = "0")]
+    #[arg(long, value_name = "N", default_value_t = defaults::SEED)]
     pub(crate) seed: u64,
     /// Count only records: many times faster, but without keys and causes
     #[arg(long, conflicts_with = "top")]
@@ -50,24 +50,28 @@ pub(crate) fn run(args: &Spread, out: &mut Out) -> Outcome {
     if args.printed.format.format == Form::Table {
         args.partitioner.say(&resolved);
     }
+    let options = SpreadOptions {
+        partitioner: Some(resolved),
+        unassigned: Some(args.unassigned),
+        seed: Some(args.seed),
+        top: Some(args.printed.top),
+        key_memory: Some(args.input.key_memory()),
+        shown: args.printed.shown.get(),
+    };
     if args.counts_only {
-        let mut counter = RecordCounter::new(&resolved, input.count(), args.unassigned, args.seed)?;
-        let read = input.read(|source| counter.add(source))?;
-        return out.answer(&args.printed, page, &counter.answer(), &read);
+        let mut analysis = options.start_counts_only(input.count())?;
+        let read = input.read(|source| analysis.add(source))?;
+        return out.answer(&args.printed, page, &analysis.finish()?, &read);
     }
-    let counter = SpreadCounter::new(&resolved, input.count(), args.unassigned, args.seed)?;
-    let mut counter = counter.within(SpreadCounter::MAX_KEYS, args.input.key_memory());
-    let read = input.read(|source| counter.add(source))?;
-    for (key, records) in counter.null_like_keys() {
+    let mut analysis = options.start(input.count())?;
+    let read = input.read(|source| analysis.add(source))?;
+    for (key, records) in analysis.null_like_keys() {
         note(&format!(
             "records whose key is the text {key}: {records}; if that stands for a null key, use \
              --null-token {key}"
         ));
     }
-    let mut answer = counter.answer(args.printed.top, &args.printed.shown.get());
-    // After Ctrl-C, some partitions may not have been read at all.
-    answer.is_partial = matches!(read.left_out, Some(LeftOut::Stopped));
-    out.answer(&args.printed, page, &answer, &read)
+    out.answer(&args.printed, page, &analysis.finish()?, &read)
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -7,7 +7,7 @@ use std::fs::File;
 use clap::Args;
 use copartition_analysis::limits::KEY_MEMORY;
 use copartition_analysis::records::Batch;
-use copartition_analysis::{self as analysis, Allowed, Era};
+use copartition_analysis::{Allowed, Analysis, VerifyOptions};
 use copartition_input::{Fields, InputFormat, open};
 
 use crate::args::{Form, Partitioner, Printed, top};
@@ -28,7 +28,7 @@ pub(crate) struct Verify {
     #[command(flatten)]
     pub(crate) partitioner: Partitioner,
     /// How many records may be on a wrong partition: a number, or a share such as 0.5%
-    #[arg(long, value_name = "N|P%", default_value = "0")]
+    #[arg(long, value_name = "N|P%", default_value_t)]
     pub(crate) max_mismatch: Allowed,
     /// How many distinct keys must be checked [default: those of --keys, or 1]
     #[arg(long, value_name = "N", value_parser = top)]
@@ -49,21 +49,22 @@ pub(crate) fn run(args: &Verify, out: &mut Out) -> Outcome {
     let resolved = args.partitioner.resolve()?;
     let only = args.keys.as_deref().map(keys_of).transpose()?;
     let input = args.input.open()?;
-    let history = Era::history_until(args.history.as_deref(), input.count())?;
-    let shown = args.printed.shown.get();
-    let mut verify = analysis::Verify::new(resolved, history, args.printed.top, &shown);
-    if let Some(since) = input.since() {
-        verify = verify.since(since);
-    }
-    if let Some(only) = only {
-        verify = verify.only(only);
-    }
+    let options = VerifyOptions {
+        partitioner: Some(resolved),
+        history: args.history.clone(),
+        since: input.since(),
+        only,
+        max_mismatch: Some(args.max_mismatch),
+        min_keys: args.min_keys,
+        top: Some(args.printed.top),
+        shown: args.printed.shown.get(),
+    };
+    let mut analysis = options.start(input.count())?;
     if args.printed.format.format == Form::Table {
         args.partitioner.say(&resolved);
     }
-    let read = input.read(|source| verify.add(source))?;
-    let answer = verify.answer(args.max_mismatch, args.min_keys);
-    out.answer(&args.printed, page, &answer, &read)
+    let read = input.read(|source| analysis.add(source))?;
+    out.answer(&args.printed, page, &analysis.finish()?, &read)
 }
 
 /// What a key needs in a set, beside its bytes.

@@ -14,7 +14,9 @@ use clap::{Args, ValueEnum};
 use copartition::resolve;
 use copartition_analysis::records::Batch;
 use copartition_analysis::report::Report;
-use copartition_analysis::{Watch as Watched, WatchFinding, WatchedTopic, moment_of, watched};
+use copartition_analysis::{
+    Watch as Watched, WatchFinding, WatchedTopic, defaults, moment_of, watched,
+};
 use copartition_input::{FollowRequest, Followed};
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_shutdown};
@@ -42,7 +44,7 @@ pub(crate) struct Watch {
         long = "partitioner",
         visible_alias = "expect",
         value_name = "NAME",
-        default_value = "java"
+        default_value = defaults::PARTITIONER
     )]
     partitioner: String,
     /// Also read the older records since a time: 1h (an hour ago; or 90s, 30m, 2d), or like 2026-11-30 or

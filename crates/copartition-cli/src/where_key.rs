@@ -7,7 +7,7 @@ use clap::Args;
 use copartition::Placement;
 use copartition::key::KeyFormat;
 use copartition_analysis::records::Batch;
-use copartition_analysis::{Era, key_notes, where_key};
+use copartition_analysis::{Era, WhereOptions, defaults, key_notes};
 use copartition_input::{Fields, InputFormat, open};
 
 use crate::args::{Form, Format, Key, Partitioner, Printed, Shown, partition_count};
@@ -53,7 +53,7 @@ pub(crate) struct Where {
         long,
         value_name = "BROKERS",
         requires = "topic",
-        default_value = "localhost:9092"
+        default_value = defaults::BOOTSTRAP_SERVERS
     )]
     pub(crate) bootstrap_server: String,
     #[command(flatten)]
@@ -84,12 +84,9 @@ impl Where {
 }
 
 pub(crate) fn run(args: &Where, out: &mut Out) -> Outcome {
-    let mut history = args.history()?;
+    let history = args.history()?;
     let partitions = history.last().map(|era| era.count);
     let partitions = partitions.ok_or_else(|| copartition::Error::partition_count(""))?;
-    if history.len() == 1 {
-        history.clear();
-    }
     let question =
         Question { resolved: args.partitioner.resolve()?, partitions, shown: args.shown.get() };
     let is_table = args.format.format == Form::Table;
@@ -111,14 +108,16 @@ pub(crate) fn run(args: &Where, out: &mut Out) -> Outcome {
     }
     let key = args.key.bytes()?;
     let key = key.as_deref();
-    question.partitioner().partition(key, partitions)?;
-    let mut answer =
-        where_key(&question.resolved, partitions, key, &question.shown).with_history(&history);
-    if let Some(topic) = &args.topic {
-        answer = answer.with_commands(&args.bootstrap_server, topic)?;
-        if answer.commands.is_empty() {
-            note("no command: such a record can be on any partition");
-        }
+    let options = WhereOptions {
+        partitioner: Some(question.resolved),
+        history,
+        topic: args.topic.clone(),
+        bootstrap_servers: Some(args.bootstrap_server.clone()),
+        shown: question.shown,
+    };
+    let answer = options.answer(key, partitions)?;
+    if args.topic.is_some() && answer.commands.is_empty() {
+        note("no command: such a record can be on any partition");
     }
     // Prints warnings: a shell or a program may have changed the key.
     if is_table && args.key.format.key_format == KeyFormat::Utf8 && !args.shown.redact {

@@ -4,8 +4,8 @@ use std::ffi::OsStr;
 use std::fs::File;
 use std::io::Read;
 
-use copartition_analysis::Error;
 use copartition_analysis::limits::MOST_SETTINGS;
+use copartition_analysis::{Error, ErrorKind};
 
 /// The settings of a client, from files and single arguments. If a name is set several times, the
 /// last one wins.
@@ -78,6 +78,7 @@ impl Properties {
         for (number, line) in logical_lines(text) {
             let pair = split(&line).ok_or_else(|| {
                 Error::at(name, number, "line must be name=value, got something else")
+                    .with_kind(ErrorKind::NotProperties)
             })?;
             if pairs.len() == MOST_SETTINGS {
                 let why = format_args!("file must have at most {MOST_SETTINGS} settings, got more");

@@ -17,5 +17,5 @@ pub use fields::{Fields, KeyField};
 pub use format::InputFormat;
 pub use formats::{open, open_parquet};
 pub use topic::{
-    Coordinator, FollowRequest, Followed, FollowedTopic, Offsets, Topic, TopicRequest,
+    FollowRequest, Followed, FollowedTopic, Offsets, Topic, TopicRequest, find_coordinator,
 };

@@ -20,7 +20,7 @@ use self::consumer::{Client, Consumer, END, Event, Message, START, Unanswered};
 use self::offsets::shares;
 use crate::client_config::{Properties, Property};
 
-pub use self::coordinator::Coordinator;
+pub use self::coordinator::find_coordinator;
 pub use self::follow::{FollowRequest, Followed, FollowedTopic};
 pub use self::offsets::Offsets;
 

@@ -1,16 +1,14 @@
 use std::error::Error;
 
 use copartition::key::KeyFormat;
-use copartition::{PartitionCount, resolve};
 use copartition_analysis::report::Mood;
-use copartition_analysis::{Answer, Asked, Moves, OnePartition, Shown, Side, explain, settings};
+use copartition_analysis::{Answer, ExplainOptions, OnePartition, PlanOptions, defaults, settings};
 #[cfg(feature = "records")]
-use copartition_analysis::{
-    Identified, KeyQuestion, Wrapping, clients, limits, split_keys, to_identify, to_split,
-};
+use copartition_analysis::{IdentifyOptions, KeyOptions, SplitKeysOptions, clients};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use crate::count::count;
 #[cfg(feature = "records")]
 use crate::records::Records;
 
@@ -75,7 +73,7 @@ pub enum Question {
 
 /// An answer, as JSON.
 #[derive(Serialize)]
-struct Told<'a, A> {
+struct Reply<'a, A> {
     /// The document of `--format json`.
     answer: &'a A,
     /// The answer in one sentence.
@@ -106,64 +104,54 @@ pub fn answer(question: &[u8], records: Vec<u8>) -> String {
 
 #[cfg_attr(not(feature = "records"), expect(unused_variables, reason = "no question reads them"))]
 fn answered_in_json(question: Question, records: Vec<u8>) -> Result<String, Box<dyn Error>> {
-    let shown = Shown::default();
     match question {
         Question::Explain { key, key_format, partitions } => {
             let key = key.map(|key| bytes(&key, key_format.as_deref())).transpose()?;
-            let explained = explain(key.as_deref(), count(&partitions)?, Asked::All, &shown);
-            told(&explained, "", Some(explained.by_partition()))
+            let options = ExplainOptions { all: true, ..Default::default() };
+            let explained = options.answer(key.as_deref(), count(&partitions)?);
+            reply(&explained, "", Some(explained.by_partition()))
         }
         #[cfg(feature = "records")]
         Question::Key { key, key_format, partitions } => {
-            let asked = KeyQuestion::new(&resolve("java")?, Some(count(&partitions)?), &shown);
-            let format = format(key_format.as_deref())?;
-            told(&asked.answer([key.as_bytes()], format, &Wrapping::default())?, "", None)
+            let options = KeyOptions {
+                partitions: Some(count(&partitions)?),
+                key_format: format(key_format.as_deref())?,
+                ..Default::default()
+            };
+            reply(&options.answer([key.as_bytes()])?, "", None)
         }
         Question::Plan { partitions, to } => {
-            let moves = Moves::new(by_java(count(&partitions)?)?, by_java(count(&to)?)?);
-            told(&moves.plan(&shown), "", None)
+            let partitions = count(&partitions)?;
+            let options = PlanOptions { to: Some(count(&to)?), ..Default::default() };
+            reply(&options.answer(partitions)?, "", None)
         }
         #[cfg(feature = "records")]
         Question::PlanTopic { to, topic } => {
-            let (mut source, n) = topic.open(records)?;
-            let mut moves = Moves::new(by_java(n)?, by_java(count(&to)?)?);
-            moves.add(source.as_mut())?;
-            moves.find_partitioner(true);
-            told(&moves.plan(&shown), &topic.name, None)
+            let options = PlanOptions { to: Some(count(&to)?), ..Default::default() };
+            reply(&topic.analyze(records, |n| options.start(n))?, &topic.name, None)
         }
         #[cfg(feature = "records")]
         Question::Identify(topic) => {
-            let (mut source, n) = topic.open(records)?;
-            let mut observed = to_identify(n);
-            observed.add(source.as_mut())?;
-            told(&Identified::new(&observed), &topic.name, None)
+            let options = IdentifyOptions::default();
+            reply(&topic.analyze(records, |n| options.start(n))?, &topic.name, None)
         }
         #[cfg(feature = "records")]
         Question::SplitKeys(topic) => {
-            let (mut source, n) = topic.open(records)?;
-            let mut observed = to_split(n, limits::KEY_MEMORY);
-            observed.add(source.as_mut())?;
-            told(&split_keys(&observed, &shown), &topic.name, None)
+            let options = SplitKeysOptions::default();
+            reply(&topic.analyze(records, |n| options.start(n))?, &topic.name, None)
         }
-        Question::Settings { client, like } => told(&settings(&client, &like)?, "", None),
+        Question::Settings { client, like } => reply(&settings(&client, &like)?, "", None),
         #[cfg(feature = "records")]
-        Question::Clients {} => told(&clients(), "", None),
+        Question::Clients {} => reply(&clients(), "", None),
     }
 }
 
-fn by_java(count: PartitionCount) -> Result<Side, copartition::Error> {
-    Ok(Side { resolved: resolve("java")?, count })
-}
-
-/// The most rows of a list in a report.
-const MOST_ROWS: usize = 10;
-
-fn told(
+fn reply(
     answer: &impl Answer,
     name: &str,
     by_partition: Option<Vec<OnePartition>>,
 ) -> Result<String, Box<dyn Error>> {
-    let report = answer.report(name, MOST_ROWS);
+    let report = answer.report(name, defaults::TOP);
     let mood = match report.mood() {
         Mood::Fine => "fine",
         Mood::Notable => "notable",
@@ -171,7 +159,7 @@ fn told(
         Mood::Unsure => "unsure",
     };
     let (verdict, html) = (report.verdict(), report.folded());
-    Ok(serde_json::to_string(&Told { answer, verdict, mood, html, by_partition })?)
+    Ok(serde_json::to_string(&Reply { answer, verdict, mood, html, by_partition })?)
 }
 
 fn bytes(text: &str, key_format: Option<&str>) -> Result<Vec<u8>, Box<dyn Error>> {
@@ -186,13 +174,4 @@ fn format(name: Option<&str>) -> Result<KeyFormat, Box<dyn Error>> {
         let names = KeyFormat::ALL.map(KeyFormat::name).join(", ");
         format!("key format must be one of {names}, got {name:?}").into()
     })
-}
-
-/// Reads a partition count: a number, or the text of one.
-pub(crate) fn count(given: &Value) -> Result<PartitionCount, copartition::Error> {
-    let text = given.as_str().map_or_else(|| given.to_string(), Into::into);
-    match copartition_analysis::whole_number::<i64>(text.as_bytes()) {
-        Some(count) => PartitionCount::try_from(count),
-        None => Err(copartition::Error::partition_count(text)),
-    }
 }

@@ -4,12 +4,13 @@ use std::rc::Rc;
 
 use copartition::PartitionCount;
 use copartition_analysis::records::{Batch, Source};
+use copartition_analysis::{self as analysis, Analysis};
 use copartition_input::{Fields, InputFormat, KeyField, open};
 use serde::Deserialize;
 use serde_json::Value;
 
+use crate::count::count;
 use crate::pairs::{Pairs, pair};
-use crate::question::count;
 
 /// The records of a topic, and how to read them.
 ///
@@ -33,17 +34,20 @@ impl Records {
         count(self.partitions.as_ref().unwrap_or(&Value::Null))
     }
 
-    /// Opens the records.
-    pub(crate) fn open(
+    /// Answers a question about the records; `start` gets the topic's partition count.
+    pub(crate) fn analyze<A: Analysis>(
         &self,
         records: Vec<u8>,
-    ) -> Result<(Box<dyn Source>, PartitionCount), Box<dyn Error>> {
+        start: impl FnOnce(PartitionCount) -> Result<A, analysis::Error>,
+    ) -> Result<A::Answer, Box<dyn Error>> {
         let records: Rc<[u8]> = records.into();
         let count = match self.partitions {
             Some(_) => self.count()?,
             None => self.least_count(&records)?,
         };
-        Ok((self.source(&records)?, count))
+        let mut analysis = start(count)?;
+        analysis.add(self.source(&records)?.as_mut())?;
+        Ok(analysis.finish()?)
     }
 
     fn source(&self, records: &Rc<[u8]>) -> Result<Box<dyn Source>, Box<dyn Error>> {

@@ -1,6 +1,8 @@
+use std::fmt;
 use std::str::FromStr;
 
 use super::whole_number;
+use crate::error::Error;
 
 /// How many records may be on a wrong partition.
 ///
@@ -22,11 +24,35 @@ pub enum Allowed {
 }
 
 impl Allowed {
+    /// Reads the text of an option; `name` is its name in the error.
+    ///
+    /// # Errors
+    ///
+    /// A text that is neither a whole number nor a share.
+    pub fn read(name: &str, text: &str) -> Result<Self, Error> {
+        text.parse().map_err(|why| Error::asked(format_args!("{name} {why}, got {text}")))
+    }
+
     /// Returns whether this many wrong records are allowed.
     pub fn allows(self, wrong: u64, of: u64) -> bool {
         match self {
             Self::Records(most) => wrong <= most,
             Self::Percent(most) => wrong as f64 * 100.0 <= most * of as f64,
+        }
+    }
+}
+
+impl Default for Allowed {
+    fn default() -> Self {
+        Self::Records(0)
+    }
+}
+
+impl fmt::Display for Allowed {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Records(most) => write!(f, "{most}"),
+            Self::Percent(most) => write!(f, "{most}%"),
         }
     }
 }

@@ -11,6 +11,7 @@ use serde::Serialize;
 use self::given::Given;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::clients::{and_later, policy, settings};
+use crate::defaults;
 use crate::limits::MOST_SETTINGS;
 use crate::report::{Block, Mood, Report};
 
@@ -138,62 +139,75 @@ pub struct ClientLikeness {
 const CONFIRM: &str = "a configuration does not prove what runs: send the keys that `copartition \
                        probe-keys` prints with the service, then run `copartition identify`";
 
-/// Returns what the settings of a client do, and whether its keys go to the same partitions as with
-/// `like`.
-///
-/// `client` is its name, perhaps with a version or a setting's short name: `java@3.9.1`,
-/// `librdkafka:murmur2`. Each setting is a line in the client's own words:
-/// `partitioner=murmur2_random`, `'partitioner': 'murmur2_random'` or what [`settings()`] returns.
-/// If two contradict each other, the last one wins. `like` is any name of a partitioner.
-///
-/// # Errors
-///
-/// `unknown_client`, a version that is not known, `unknown_partitioner`, and more than
-/// [`MOST_SETTINGS`].
-///
-/// ```
-/// use copartition_analysis::{Effect, check_config};
-///
-/// let given = ["partitioner=consistent".into(), "sticky.partitioning.linger.ms=50".into()];
-/// let checked = check_config("confluent-kafka", &given, "java")?;
-/// assert_eq!(checked.partitioner, Some("librdkafka:consistent"));
-/// assert_eq!(checked.settings[1].effect, Effect::Ignored);
-/// assert!(!checked.like.unwrap().same_keys);
-/// # Ok::<(), copartition::Error>(())
-/// ```
-pub fn check_config(client: &str, given: &[String], like: &str) -> Result<CheckedConfig, Error> {
-    if given.len() > MOST_SETTINGS {
-        return Err(Error::key_range("the number of settings", 0, MOST_SETTINGS, given.len()));
+/// Asks what a client's configuration does.
+// It has no `Debug`, since a setting may hold a password.
+#[derive(Clone, Default)]
+pub struct CheckConfigOptions {
+    /// Lines in the client's own words: `partitioner=murmur2_random`, `'partitioner': 'murmur2_random'`
+    /// or what [`settings()`] returns. If two contradict each other, the last one wins.
+    pub settings: Vec<String>,
+    /// The name of the partitioner to compare with; [`defaults::PARTITIONER`] by default.
+    pub like: Option<String>,
+}
+
+impl CheckConfigOptions {
+    /// Returns what the settings of a client do, and whether its keys go to the same partitions as with
+    /// `like`.
+    ///
+    /// `client` is its name, perhaps with a version or a setting's short name: `java@3.9.1`,
+    /// `librdkafka:murmur2`.
+    ///
+    /// # Errors
+    ///
+    /// `unknown_client`, a version that is not known, `unknown_partitioner`, and more than
+    /// [`MOST_SETTINGS`].
+    ///
+    /// ```
+    /// use copartition_analysis::{CheckConfigOptions, Effect};
+    ///
+    /// let settings = vec!["partitioner=consistent".into(), "sticky.partitioning.linger.ms=50".into()];
+    /// let checked = CheckConfigOptions { settings, like: None }.answer("confluent-kafka")?;
+    /// assert_eq!(checked.partitioner, Some("librdkafka:consistent"));
+    /// assert_eq!(checked.settings[1].effect, Effect::Ignored);
+    /// assert!(!checked.like.unwrap().same_keys);
+    /// # Ok::<(), copartition::Error>(())
+    /// ```
+    pub fn answer(&self, client: &str) -> Result<CheckedConfig, Error> {
+        let given = &self.settings;
+        if given.len() > MOST_SETTINGS {
+            return Err(Error::key_range("the number of settings", 0, MOST_SETTINGS, given.len()));
+        }
+        let given = Given::new(client, given)?;
+        let decides = given.decides(resolve(client)?.client);
+        let own = decides.partitioner;
+        let (settings, not_known) = given.findings(own);
+        let like = resolve(self.like.as_deref().unwrap_or(defaults::PARTITIONER))?.partitioner;
+        let like = own.map(|own| ClientLikeness::new(client, own, like)).transpose()?;
+        let defaults = CLIENTS.iter().filter(|row| {
+            own.is_some() && row.default && row.usage == Usage::Default && row.name != given.client
+        });
+        let (same, others): (Vec<_>, Vec<_>) = defaults.partition(|row| {
+            own.zip(row.partitioner()).is_some_and(|(own, it)| same_keys(own, it))
+        });
+        let names = |rows: Vec<&copartition::Client>| rows.iter().map(|row| row.name).collect();
+        Ok(CheckedConfig {
+            schema: SCHEMA,
+            client: given.client,
+            version: given.version.map(Into::into),
+            resolved_to: decides.row.map(ToString::to_string),
+            partitioner: own.map(Partitioner::name),
+            keyed: own.map(|own| own.keyed().to_string()),
+            empty_key: own.map(|own| own.empty_key().to_string()),
+            null_key: own.map(|own| own.null_key().to_string()),
+            settings,
+            not_known,
+            notes: given.notes(own),
+            like,
+            same_keys_by_default: names(same),
+            other_keys_by_default: names(others),
+            confirm: CONFIRM,
+        })
     }
-    let given = Given::new(client, given)?;
-    let decides = given.decides(resolve(client)?.client);
-    let own = decides.partitioner;
-    let (settings, not_known) = given.findings(own);
-    let like = resolve(like)?.partitioner;
-    let like = own.map(|own| ClientLikeness::new(client, own, like)).transpose()?;
-    let defaults = CLIENTS.iter().filter(|row| {
-        own.is_some() && row.default && row.usage == Usage::Default && row.name != given.client
-    });
-    let (same, others): (Vec<_>, Vec<_>) = defaults
-        .partition(|row| own.zip(row.partitioner()).is_some_and(|(own, it)| same_keys(own, it)));
-    let names = |rows: Vec<&copartition::Client>| rows.iter().map(|row| row.name).collect();
-    Ok(CheckedConfig {
-        schema: SCHEMA,
-        client: given.client,
-        version: given.version.map(Into::into),
-        resolved_to: decides.row.map(ToString::to_string),
-        partitioner: own.map(Partitioner::name),
-        keyed: own.map(|own| own.keyed().to_string()),
-        empty_key: own.map(|own| own.empty_key().to_string()),
-        null_key: own.map(|own| own.null_key().to_string()),
-        settings,
-        not_known,
-        notes: given.notes(own),
-        like,
-        same_keys_by_default: names(same),
-        other_keys_by_default: names(others),
-        confirm: CONFIRM,
-    })
 }
 
 impl ClientLikeness {

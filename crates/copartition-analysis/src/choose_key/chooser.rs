@@ -1,17 +1,19 @@
-use copartition::{PartitionCount, Resolved, resolve};
+use copartition::{PartitionCount, Resolved};
 
 use super::answer::{FEW_SPLIT, KeyChoice, KeyVerdict, PossibleKey};
 use super::entities::Entities;
 use super::events::{Events, FieldNames};
 use super::looks::Looks;
+use crate::analysis::Analysis;
 use crate::answer::SCHEMA;
+use crate::defaults;
 use crate::error::Error;
 use crate::key::{Shown, ShownKey};
 use crate::limits::KEY_MEMORY;
 use crate::records::{Batch, Source};
 use crate::spread::{SimulatedAssigner, Spread, SpreadCounter};
 
-/// Compares the fields of events as keys, and some pairs of them.
+/// Asks which field of events, or which pair of fields, makes a good key.
 ///
 /// A source gives each event as its record's key, see [`add_field`](crate::records::add_field). The
 /// first 100,000 events, or 64 MiB of them, tell which fields there are and which pairs are worth a
@@ -19,27 +21,39 @@ use crate::spread::{SimulatedAssigner, Spread, SpreadCounter};
 ///
 /// ```
 /// use copartition::PartitionCount;
-/// use copartition_analysis::{ChooseKey, KeyVerdict, Shown};
+/// use copartition_analysis::{Analysis, ChooseKeyOptions, KeyVerdict};
 /// use copartition_input::{Fields, InputFormat, KeyField, open};
 ///
 /// let rows: String = (0..6000).map(|row| format!("user-{},{row}\n", row % 600)).collect();
 /// let events = Box::new(std::io::Cursor::new(format!("user,event\n{rows}")));
 /// let fields = Fields { key: Some(KeyField::Event), ..Fields::default() };
-/// let mut choose = ChooseKey::new(PartitionCount::try_from(6)?, &[], None)?;
+/// let partitions = PartitionCount::new(6);
+/// let mut choose = ChooseKeyOptions { partitions, ..Default::default() }.start()?;
 /// choose.add(open(InputFormat::Csv, "events.csv", events, &fields)?.as_mut())?;
 ///
-/// let choice = choose.answer(&Shown::default())?;
+/// let choice = choose.finish()?;
 /// assert_eq!(choice.keys[0].fields, ["user"]);
 /// assert_eq!(choice.keys[0].verdict, KeyVerdict::Good);
 /// assert_eq!(choice.keys[1].verdict, KeyVerdict::Poor);
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
+#[derive(Clone, Debug, Default)]
+pub struct ChooseKeyOptions {
+    /// The partition count; [`defaults::PARTITIONS_TO_CHOOSE_FOR`] by default.
+    pub partitions: Option<PartitionCount>,
+    /// The fields of each key to compare; without any, the fields of the events are compared.
+    pub keys: Vec<Vec<String>>,
+    /// The field that identifies what must stay in order: all its records must have one key.
+    pub entity: Option<String>,
+    /// How keys are shown.
+    pub shown: Shown,
+}
+
+/// Reads the events for [`ChooseKeyOptions`].
 pub struct ChooseKey {
+    pub(crate) options: ChooseKeyOptions,
     by: Resolved,
     count: PartitionCount,
-    /// The keys in the question; empty to find keys.
-    asked: Vec<Vec<String>>,
-    entity: Option<String>,
     names: FieldNames,
     /// What the values of each field look like.
     looks: Vec<Looks>,
@@ -78,35 +92,28 @@ const BETTER: f64 = 1.5;
 /// With fewer entities that repeat, it is not known which fields stay the same for them.
 const LEAST_ENTITIES: usize = 20;
 
-impl ChooseKey {
-    /// The partition count where none is given.
-    pub const PARTITIONS: u32 = 12;
-
+impl ChooseKeyOptions {
     /// The most partitions: their load is counted for each key.
     pub const MAX_PARTITIONS: u32 = 10_000;
 
-    /// Starts with no events. Each of `keys` is a key's fields; without any, the fields of the events
-    /// are compared. The records of one `entity` must have one key.
+    /// Starts with no events.
     ///
     /// # Errors
     ///
     /// More partitions than [`MAX_PARTITIONS`](Self::MAX_PARTITIONS).
-    pub fn new(
-        count: PartitionCount,
-        keys: &[Vec<String>],
-        entity: Option<&str>,
-    ) -> Result<Self, Error> {
-        let by = resolve("java").map_err(Error::asked)?;
+    pub fn start(self) -> Result<ChooseKey, Error> {
+        let by = defaults::partitioner(None)?;
+        let default = PartitionCount::try_from(i64::from(defaults::PARTITIONS_TO_CHOOSE_FOR));
+        let count = self.partitions.map_or(default, Ok).map_err(Error::asked)?;
         if count.get() > Self::MAX_PARTITIONS {
             let (most, got) = (Self::MAX_PARTITIONS, count.get());
             let why = format_args!("a key must be chosen for at most {most} partitions, got {got}");
             return Err(Error::asked(why));
         }
-        Ok(Self {
+        Ok(ChooseKey {
+            options: self,
             by,
             count,
-            asked: keys.to_vec(),
-            entity: entity.map(Into::into),
             names: FieldNames::default(),
             looks: Vec::new(),
             first: Vec::new(),
@@ -115,14 +122,12 @@ impl ChooseKey {
             source: String::new(),
         })
     }
+}
 
-    /// Reads every event of a source.
-    ///
-    /// # Errors
-    ///
-    /// What the source finds malformed, weights that add up to 2^64 or more, and a field of the
-    /// question that no event has.
-    pub fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
+impl Analysis for ChooseKey {
+    type Answer = KeyChoice;
+
+    fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
         self.source = source.name().into();
         let mut batch = Batch::new();
         while source.read(&mut batch)? {
@@ -144,19 +149,16 @@ impl ChooseKey {
         Ok(())
     }
 
-    /// Returns the answer.
-    ///
-    /// # Errors
-    ///
-    /// A field of the question that no event has.
-    pub fn answer(mut self, shown: &Shown) -> Result<KeyChoice, Error> {
+    fn finish(mut self) -> Result<KeyChoice, Error> {
         let counted = match self.counted.take() {
             Some(counted) => counted,
             None => self.choose()?,
         };
-        Ok(self.choice(&counted, shown))
+        Ok(self.choice(&counted, &self.options.shown))
     }
+}
 
+impl ChooseKey {
     /// Uses the first events to decide what to count, and then counts them.
     fn choose(&mut self) -> Result<Counted, Error> {
         let first = std::mem::take(&mut self.first);
@@ -164,11 +166,11 @@ impl ChooseKey {
         let columns = |field| first.iter().filter_map(move |events| events.column(field));
         self.looks = fields.clone().map(|field| Looks::of(columns(field))).collect();
 
-        let entity = self.entity.as_ref().map(|name| self.field(name)).transpose()?;
+        let entity = self.options.entity.as_ref().map(|name| self.field(name)).transpose()?;
         let mut entity = entity.map(|field| Entity { field, is_assumed: false });
-        if !self.asked.is_empty() {
+        if !self.options.keys.is_empty() {
             let fields = |key: &Vec<String>| key.iter().map(|name| self.field(name)).collect();
-            let keys = self.asked.iter().map(fields).collect::<Result<Vec<_>, Error>>()?;
+            let keys = self.options.keys.iter().map(fields).collect::<Result<Vec<_>, Error>>()?;
             return self.count(&first, keys, entity);
         }
 

@@ -11,5 +11,5 @@ mod looks;
 mod report;
 
 pub use answer::{KeyChoice, KeyVerdict, PossibleKey};
-pub use chooser::ChooseKey;
+pub use chooser::{ChooseKey, ChooseKeyOptions};
 pub use looks::MadeFrom;

@@ -4,17 +4,53 @@ mod pair;
 mod remedy;
 mod same_values;
 
+use copartition::PartitionCount;
 use serde::Serialize;
 
 use self::pair::Pair;
 pub use self::remedy::Remedy;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
+use crate::defaults;
+use crate::error::Error;
 use crate::identify::{Identification, Verdict, identify};
 use crate::key::{Shown, ShownKey};
-use crate::records::Observed;
+use crate::limits::KEY_MEMORY;
+use crate::records::{Observed, Source};
 use crate::report::{
     Block, Column, Finding, MAX_KEYS, Mood, Report, Row, Table, of_at_most, places, shortened,
 };
+
+/// Asks whether topics are co-partitioned.
+#[derive(Clone, Debug, Default)]
+pub struct CompareOptions {
+    /// How many different keys of each comparison to list; [`defaults::TOP`] by default.
+    pub top: Option<usize>,
+    /// The most memory for the keys of each topic in bytes; [`KEY_MEMORY`] by default.
+    pub key_memory: Option<usize>,
+    /// How keys are shown.
+    pub shown: Shown,
+}
+
+impl CompareOptions {
+    /// Starts one of the topics, with no records.
+    pub fn topic(&self, name: String, partitions: PartitionCount) -> Topic {
+        let key_memory = self.key_memory.unwrap_or(KEY_MEMORY);
+        let observed = Observed::within(partitions, usize::MAX, key_memory);
+        Topic { input: name.clone(), name, arguments: String::new(), observed }
+    }
+
+    /// Compares the first topic with each of the others.
+    ///
+    /// # Errors
+    ///
+    /// Fewer than two topics.
+    pub fn answer(&self, topics: &[Topic]) -> Result<Compared, Error> {
+        if let got @ ..2 = topics.len() {
+            return Err(Error::asked(format_args!("topics must be at least 2, got {got}")));
+        }
+        Ok(compare(topics, &self.shown, self.top.unwrap_or(defaults::TOP)))
+    }
+}
 
 /// A topic to compare, and its records.
 pub struct Topic {
@@ -26,6 +62,22 @@ pub struct Topic {
     pub arguments: String,
     /// What was seen.
     pub observed: Observed,
+}
+
+impl Topic {
+    /// Reads a source to its end.
+    ///
+    /// # Errors
+    ///
+    /// As for [`Analysis::add`](crate::Analysis::add).
+    pub fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
+        self.observed.add(source)
+    }
+
+    /// Returns whether only a sample was kept because the keys did not fit in memory.
+    pub fn needs_more_memory(&self) -> bool {
+        self.observed.is_full()
+    }
 }
 
 /// Whether topics are co-partitioned: whether each shared key is on the same partition of both.

@@ -33,16 +33,19 @@ pub struct Identified {
     pub two_encodings: Vec<TwoEncodings>,
     /// The names of the records' headers, if they are known, for the report's next question.
     #[serde(skip)]
-    pub headers: Vec<String>,
+    pub(super) headers: Vec<String>,
+    /// A field of the input that probably has the records' times, which were not read.
+    #[serde(skip)]
+    pub(super) time_field: Option<String>,
     /// Whether older records were left out, so that nothing is known about the start.
     #[serde(skip)]
-    pub has_no_start: bool,
+    pub(super) has_no_start: bool,
     /// Whether the report names every client of a rule, and every rule that fits.
     #[serde(skip)]
-    pub names_all: bool,
+    pub(super) names_all: bool,
     /// Whether the report tells first where in the log each part is.
     #[serde(skip)]
-    pub tells_places: bool,
+    pub(super) tells_places: bool,
     #[serde(skip)]
     is_count_known: bool,
     /// How many records each partition has.
@@ -104,6 +107,7 @@ impl Identified {
             placed,
             two_encodings: TwoEncodings::find(observed),
             headers: Vec::new(),
+            time_field: None,
             has_no_start: false,
             names_all: false,
             tells_places: false,
@@ -111,6 +115,11 @@ impl Identified {
             per_partition: observed.partition_records().to_vec(),
             null_keys_on: observed.only_partition_of_null_keys(),
         }
+    }
+
+    /// Returns a field that was not read, but would show when each of several partitioners wrote.
+    pub fn suggested_time_field(&self) -> Option<&str> {
+        self.time_field.as_deref().filter(|_| self.placed.parts.len() > 1)
     }
 }
 

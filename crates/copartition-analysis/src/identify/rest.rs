@@ -3,7 +3,6 @@
 use copartition::{PartitionCount, Rule};
 
 use super::{HashedForm, Identification, Verdict, identify};
-use crate::limits::IDENTIFIED_KEY_MEMORY;
 use crate::records::Observed;
 
 /// With more, the sample shows them too, and tells better how many there are.
@@ -11,12 +10,7 @@ const MOST: f64 = 0.01;
 
 /// Starts to collect what [`identify`] needs of a topic: a sample of its keys, and every record that is not
 /// where the partitioner of the others puts it.
-pub fn to_identify(count: PartitionCount) -> Observed {
-    to_identify_within(count, IDENTIFIED_KEY_MEMORY)
-}
-
-/// The same with another limit than [`IDENTIFIED_KEY_MEMORY`] for the memory of the keys, in bytes.
-pub fn to_identify_within(count: PartitionCount, key_memory: usize) -> Observed {
+pub(crate) fn to_identify(count: PartitionCount, key_memory: usize) -> Observed {
     Observed::within(count, Observed::MOST_IDENTIFIED_KEYS, key_memory).with_rest(main_rule)
 }
 

@@ -8,6 +8,8 @@ use serde::Serialize;
 
 pub use self::forms::{KeyForm, Wrapping, is_spelling, key_forms, written_by};
 use crate::answer::{Alone, Answer, Csv, Rows, SCHEMA, as_json};
+use crate::defaults;
+use crate::error::Error;
 use crate::key::{Reading, Shown, ShownKey, key_hex, key_notes, key_readings};
 use crate::report::{Block, Column, Mood, Report, Row, Table};
 use crate::where_key::{partition_of, placement_kind};
@@ -115,41 +117,59 @@ pub struct PlacedBytes {
     pub partition: Option<u32>,
 }
 
-impl KeyQuestion {
-    /// Makes the question from a partitioner, and a partition count if it is known.
-    pub fn new(resolved: &Resolved, partitions: Option<PartitionCount>, shown: &Shown) -> Self {
-        let (partitioner, resolved_to) = (resolved.partitioner, resolved.client);
-        Self { partitions, partitioner, resolved_to, shown: *shown }
-    }
+/// Asks which bytes serializers write for a value, and where these go.
+#[derive(Clone, Debug, Default)]
+pub struct KeyOptions {
+    /// The partitioner; [`defaults::PARTITIONER`] by default.
+    pub partitioner: Option<Resolved>,
+    /// The partition count; without it, the answer only has hashes.
+    pub partitions: Option<PartitionCount>,
+    /// How a text becomes key bytes.
+    pub key_format: KeyFormat,
+    /// The schema id and the window that wrap the key.
+    pub wrapping: Wrapping,
+    /// How keys are shown.
+    pub shown: Shown,
+}
 
+impl KeyOptions {
     /// Returns the key bytes of texts, and the partitions of these keys.
     ///
     /// # Errors
     ///
-    /// A text that is invalid in the key format.
+    /// A text that is invalid in the key format, and a window that ends before it starts.
     ///
     /// ```
+    /// use copartition::PartitionCount;
     /// use copartition::key::KeyFormat;
-    /// use copartition::{PartitionCount, resolve};
-    /// use copartition_analysis::{KeyQuestion, Shown, Wrapping};
+    /// use copartition_analysis::KeyOptions;
     ///
-    /// let n = PartitionCount::try_from(12)?;
-    /// let asked = KeyQuestion::new(&resolve("java")?, Some(n), &Shown::default());
-    /// let answer = asked.answer([b"42".as_slice()], KeyFormat::Long, &Wrapping::default())?;
-    /// assert_eq!(answer.keys[0].bytes.partition, Some(4));
-    /// # Ok::<(), copartition::Error>(())
+    /// let partitions = PartitionCount::new(12);
+    /// let options = KeyOptions { partitions, key_format: KeyFormat::Long, ..Default::default() };
+    /// assert_eq!(options.answer([b"42".as_slice()])?.keys[0].bytes.partition, Some(4));
+    /// # Ok::<(), copartition_analysis::Error>(())
     /// ```
-    pub fn answer<'a>(
-        self,
-        texts: impl IntoIterator<Item = &'a [u8]>,
-        format: KeyFormat,
-        wrapping: &Wrapping,
-    ) -> Result<Keys, copartition::Error> {
-        let keys = texts.into_iter().map(|text| self.key(text, format, wrapping));
-        let keys = keys.collect::<Result<_, _>>()?;
-        Ok(Keys { schema: SCHEMA, asked: self, keys })
+    pub fn answer<'a>(&self, texts: impl IntoIterator<Item = &'a [u8]>) -> Result<Keys, Error> {
+        if let (Some(start), Some(end)) = (self.wrapping.window_start, self.wrapping.window_end)
+            && end < start
+        {
+            let why = format_args!("window end must not be before the start {start}, got {end}");
+            return Err(Error::asked(why));
+        }
+        let resolved = defaults::partitioner(self.partitioner)?;
+        let asked = KeyQuestion {
+            partitions: self.partitions,
+            partitioner: resolved.partitioner,
+            resolved_to: resolved.client,
+            shown: self.shown,
+        };
+        let keys = texts.into_iter().map(|text| asked.key(text, self.key_format, &self.wrapping));
+        let keys = keys.collect::<Result<_, _>>().map_err(Error::asked)?;
+        Ok(Keys { schema: SCHEMA, asked, keys })
     }
+}
 
+impl KeyQuestion {
     fn key(
         &self,
         text: &[u8],

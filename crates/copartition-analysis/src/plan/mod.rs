@@ -2,6 +2,7 @@
 
 mod checklist;
 mod moves;
+mod question;
 mod share;
 
 use copartition::Placement;
@@ -9,8 +10,10 @@ use serde::Serialize;
 
 pub use self::checklist::Checklist;
 pub use self::moves::{Moves, Side};
+pub use self::question::{PlanAnalysis, PlanOptions};
 pub(crate) use self::share::share_that_moves;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
+use crate::defaults;
 use crate::key::{Shown, ShownKey};
 use crate::report::{
     Block, Column, FlowLine, MAX_KEYS, MOST_PARTITIONS, Mood, Report, Row, Table, number, percent,
@@ -218,8 +221,12 @@ impl Moves {
     }
 }
 
-/// The partitioner before the change, unless one is named or found.
-const DEFAULT: &str = "java";
+impl Plan {
+    /// Returns whether only a sample was counted because the keys did not fit in memory.
+    pub fn needs_more_memory(&self) -> bool {
+        self.totals.counted.as_ref().is_some_and(|counted| counted.sampled)
+    }
+}
 
 fn sentence(counted: Option<&PlanCounts>, expected_share: f64, from: Side) -> String {
     let expected = format!("{} of all keys are expected to move", percent(expected_share));
@@ -333,7 +340,7 @@ impl Answer for Plan {
             None if *expected_share > 0.0 => {
                 let mut change = String::new();
                 // A topic tells by itself who wrote it.
-                if from.partitioner != DEFAULT {
+                if from.partitioner != defaults::PARTITIONER {
                     change += &format!(" -P {}", from.partitioner);
                 }
                 if from.partitions != to.partitions {
@@ -401,7 +408,7 @@ impl Plan {
         let PlanTotals { from, to, multiple_of, counts_that_move_less, counted, .. } = &self.totals;
         let mut facts = Vec::new();
         let is_found = self.totals.is_found;
-        if is_found && from.partitioner != DEFAULT {
+        if is_found && from.partitioner != defaults::PARTITIONER {
             let found =
                 format!("{}, found in these records (to name another: -P)", from.partitioner);
             facts.push(("from", found));

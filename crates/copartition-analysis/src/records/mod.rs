@@ -106,4 +106,14 @@ pub trait Source {
     fn is_sample_of_keys(&self) -> bool {
         false
     }
+
+    /// Returns whether the records before a time are left out.
+    fn skips_older_records(&self) -> bool {
+        false
+    }
+
+    /// Returns whether reading was stopped before the end of the input, such as by Ctrl-C.
+    fn is_interrupted(&self) -> bool {
+        false
+    }
 }

@@ -159,7 +159,7 @@ impl Observed {
                 let label = record.log.label.and_then(|label| labels.get(label as usize).copied());
                 let record = Record { log: LogEntry { label, ..record.log }, ..record };
                 self.add_record(&record)
-                    .map_err(|why| Error::of(&source.place(record.line), why))?;
+                    .map_err(|why| why.with_place(&source.place(record.line)))?;
             }
         }
         Ok(())
@@ -169,12 +169,12 @@ impl Observed {
         self.is_count_known
     }
 
-    fn add_record(&mut self, record: &Record<'_>) -> Result<(), String> {
-        let partition = record.partition.ok_or(Error::NO_PARTITION)?;
+    fn add_record(&mut self, record: &Record<'_>) -> Result<(), Error> {
+        let partition = record.partition.ok_or_else(Error::no_partition)?;
         if let Some(why) = outside(partition, self.count.get()) {
-            return Err(why);
+            return Err(Error::asked(why));
         }
-        counted(self.records, record.weight)?;
+        counted(self.records, record.weight).map_err(Error::asked)?;
         self.add_key(record.key, partition, record.weight, record.log);
         Ok(())
     }

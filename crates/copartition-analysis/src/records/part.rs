@@ -19,9 +19,9 @@ pub struct Part {
 }
 
 impl Part {
-    fn holds(&self, record: &Record<'_>) -> Result<bool, &'static str> {
+    fn holds(&self, record: &Record<'_>) -> Result<bool, Error> {
         if self.since.is_some() || self.until.is_some() {
-            let time = record.log.timestamp.ok_or(Error::NO_TIME)?;
+            let time = record.log.timestamp.ok_or_else(Error::no_time)?;
             let is_before = self.since.is_some_and(|since| time < since);
             if is_before || self.until.is_some_and(|until| time >= until) {
                 return Ok(false);
@@ -76,7 +76,7 @@ impl Source for PartOf<'_> {
     }
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
-        if self.part.stopped.is_some_and(|stopped| stopped.load(Ordering::Relaxed)) {
+        if self.is_interrupted() {
             batch.clear();
             return Ok(false);
         }
@@ -87,7 +87,7 @@ impl Source for PartOf<'_> {
         batch.clear();
         for record in self.whole.records() {
             let is_held = self.part.holds(&record);
-            if !is_held.map_err(|why| Error::of(&self.source.place(record.line), why))? {
+            if !is_held.map_err(|why| why.with_place(&self.source.place(record.line)))? {
                 continue;
             }
             batch.next_key().extend_from_slice(record.key.unwrap_or_default());
@@ -127,5 +127,13 @@ impl Source for PartOf<'_> {
 
     fn is_sample_of_keys(&self) -> bool {
         self.part.keys.is_some()
+    }
+
+    fn skips_older_records(&self) -> bool {
+        self.part.since.is_some()
+    }
+
+    fn is_interrupted(&self) -> bool {
+        self.part.stopped.is_some_and(|stopped| stopped.load(Ordering::Relaxed))
     }
 }

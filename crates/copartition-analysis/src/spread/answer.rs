@@ -33,7 +33,7 @@ pub struct Spread {
     /// Whether the input was not read to its end: then the report gives no cause, since some partitions may
     /// not have been read.
     #[serde(skip)]
-    pub is_partial: bool,
+    pub(super) is_partial: bool,
 }
 
 /// The keys of all partitions, and what explains the numbers of records.

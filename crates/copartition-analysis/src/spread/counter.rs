@@ -85,15 +85,20 @@ impl SpreadCounter {
         assigner: SimulatedAssigner,
         seed: u64,
     ) -> Result<Self, Error> {
-        Ok(Self {
-            records: RecordCounter::new(by, count, assigner, seed)?,
-            loads: vec![Load::default(); count.get() as usize],
+        RecordCounter::new(by, count, assigner, seed).map(Self::around)
+    }
+
+    /// Counts keys in addition to what a new `records` counts.
+    pub(super) fn around(records: RecordCounter) -> Self {
+        Self {
+            loads: vec![Load::default(); records.partition_count().get() as usize],
+            records,
             keys: KeptKeys::new(Self::MAX_KEYS, KEY_MEMORY),
             offsets: Offsets::default(),
             times: Times::default(),
             keyed_rows: 0,
             unsized_rows: 0,
-        })
+        }
     }
 
     /// Sets how many distinct keys are counted exactly, instead of [`MAX_KEYS`](Self::MAX_KEYS), and

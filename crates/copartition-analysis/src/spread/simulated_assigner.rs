@@ -8,6 +8,7 @@ use fastrand::Rng;
 use serde::{Serialize, Serializer};
 
 use crate::arguments::whole_number;
+use crate::error::Error;
 
 /// How to count unassigned records, whose partition the client chooses when it sends: apart, or by
 /// simulating its assigner.
@@ -55,6 +56,15 @@ impl SimulatedAssigner {
 
     /// From 2^30 on, the client's own `2 * batch.size` overflows.
     pub const MOST_BYTES: u32 = (1 << 30) - 1;
+
+    /// Reads the text of an option; `name` is its name in the error.
+    ///
+    /// # Errors
+    ///
+    /// A text that names no assigner, and a number that is out of range.
+    pub fn read(name: &str, text: &str) -> Result<Self, Error> {
+        text.parse().map_err(|why| Error::asked(format_args!("{name}: {why}, got {text:?}")))
+    }
 }
 
 impl FromStr for SimulatedAssigner {

@@ -8,6 +8,7 @@ use serde::Serialize;
 pub use self::read_commands::{ReadCommands, read_commands};
 use crate::answer::{Answer, Csv, Rows, SCHEMA, as_json};
 use crate::arguments::{Era, time_text};
+use crate::defaults;
 use crate::error::Error;
 use crate::key::{Shown, ShownKey};
 use crate::report::{Block, Column, Mood, Report, Row, Table};
@@ -63,7 +64,44 @@ pub struct KeyThen {
     pub partition: Option<u32>,
 }
 
-/// Finds the partition of a key; `None` is no key.
+/// Asks which partition a key goes to.
+#[derive(Clone, Debug, Default)]
+pub struct WhereOptions {
+    /// The partitioner; [`defaults::PARTITIONER`] by default.
+    pub partitioner: Option<Resolved>,
+    /// The partition counts that the topic had, the oldest first. With two or more, the answer has the
+    /// key's partition with each.
+    pub history: Vec<Era>,
+    /// The topic's name. With it, the answer has the commands that read the key's partitions.
+    pub topic: Option<String>,
+    /// The brokers in these commands; [`defaults::BOOTSTRAP_SERVERS`] by default.
+    pub bootstrap_servers: Option<String>,
+    /// How keys are shown.
+    pub shown: Shown,
+}
+
+impl WhereOptions {
+    /// Finds the partition of a key in a topic that has `n` partitions now; `None` is a null key.
+    ///
+    /// # Errors
+    ///
+    /// A key that the client refuses, and the errors of [`read_commands`].
+    pub fn answer(&self, key: Option<&[u8]>, n: PartitionCount) -> Result<WhereKey, Error> {
+        let resolved = defaults::partitioner(self.partitioner)?;
+        resolved.partitioner.partition(key, n).map_err(Error::asked)?;
+        let mut answer = where_key(&resolved, n, key, &self.shown);
+        if self.history.len() > 1 {
+            answer = answer.with_history(&self.history);
+        }
+        let servers = self.bootstrap_servers.as_deref().unwrap_or(defaults::BOOTSTRAP_SERVERS);
+        match &self.topic {
+            Some(topic) => answer.with_commands(servers, topic),
+            None => Ok(answer),
+        }
+    }
+}
+
+/// Makes the row of one key in a list of many, where a refused key is no error; `None` is no key.
 ///
 /// ```
 /// use copartition::{PartitionCount, resolve};
@@ -115,7 +153,7 @@ pub(crate) const fn partition_of(placement: Placement) -> Option<u32> {
 
 impl WhereKey {
     /// Adds the key's partition with each partition count that the topic had, the oldest first.
-    pub fn with_history(mut self, history: &[Era]) -> Self {
+    fn with_history(mut self, history: &[Era]) -> Self {
         let then = |era: &Era| {
             let placement = self.partitioner.place(self.key.bytes(), era.count);
             KeyThen {
@@ -131,11 +169,7 @@ impl WhereKey {
 
     /// Adds the commands that read each partition that the key has had; none if the client chooses
     /// the partition.
-    ///
-    /// # Errors
-    ///
-    /// As of [`read_commands`].
-    pub fn with_commands(mut self, servers: &str, topic: &str) -> Result<Self, Error> {
+    fn with_commands(mut self, servers: &str, topic: &str) -> Result<Self, Error> {
         let before = self.history.iter().rev().filter_map(|then| then.partition);
         for partition in self.partition.into_iter().chain(before) {
             if self.commands.iter().all(|known| known.partition != partition) {
