@@ -125,25 +125,31 @@ fn a_verdict_is_wrong_no_more_often_than_the_chance_that_it_states() -> Outcome 
         columns.push(trial.join().map_err(|_| "a trial failed")??);
     }
     let mut table = String::new();
+    let (mut asked, mut accused) = (0, 0);
     for (row, keys) in KEYS.iter().enumerate() {
-        let cells = columns.iter().filter_map(|column| column.get(row));
-        let cells = cells.map(|Trials { answers, wrong, stated }| {
-            format!(" {answers}, {wrong} wrong of {stated:.2} |")
-        });
-        let (mut asked, mut accused) = (0, 0);
+        let Trials { topics, answers, wrong, stated } =
+            Trials::sum(columns.iter().filter_map(|column| column.get(row)));
+        table += &format!("| {keys} | {topics} | {answers} | {wrong} | {stated:.1} |\n");
         for n in COUNTS {
             let (topics, named) = accusations(n, *keys, 4, &mut Rng::with_seed(n.into()))?;
             (asked, accused) = (asked + topics, accused + named.len());
         }
-        table += &format!("| {keys} |{} {asked}, {accused} wrong |\n", cells.collect::<String>());
     }
+    let Trials { answers, wrong, stated, .. } = Trials::sum(columns.iter().flatten());
+    let random = format!(
+        "{wrong} of {answers} answers were wrong, and the stated chances predicted {stated:.0}."
+    );
     let page = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/identify.md");
-    assert!(std::fs::read_to_string(page)?.contains(&table), "docs/identify.md wants\n{table}");
+    for text in [table, random, format!("for {accused} of {asked} such topics")] {
+        assert!(std::fs::read_to_string(page)?.contains(&text), "docs/identify.md wants\n{text}");
+    }
     Ok(())
 }
 
 /// The answers for topics with this many keys.
+#[derive(Default)]
 struct Trials {
+    topics: u32,
     /// How many got an answer.
     answers: u32,
     /// How many of these were wrong.
@@ -153,11 +159,20 @@ struct Trials {
 }
 
 impl Trials {
+    fn sum<'a>(all: impl Iterator<Item = &'a Self>) -> Self {
+        all.fold(Self::default(), |sum, next| Self {
+            topics: sum.topics + next.topics,
+            answers: sum.answers + next.answers,
+            wrong: sum.wrong + next.wrong,
+            stated: sum.stated + next.stated,
+        })
+    }
+
     /// Half of the topics are placed by a rule, the others at random. With 10 keys wrong answers
     /// are rare; with fewer keys more topics are needed to count them.
     fn run(n: u32, keys: usize, rng: &mut Rng) -> Outcome<Self> {
-        let mut trials = Self { answers: 0, wrong: 0, stated: 0.0 };
         let topics = if keys < 10 { 10_000 } else { 1_000 };
+        let mut trials = Self { topics, ..Self::default() };
         for trial in 0..topics {
             let by = rng.choice(RULES).filter(|_| trial % 2 == 0);
             let seen = topic(n, keys, rng, |key, n, rng| match by {
@@ -179,7 +194,7 @@ impl Trials {
             let right = by.is_some_and(|rule| named(&identified).contains(&rule.name()));
             trials.wrong += u32::from(!right);
         }
-        let Self { answers, wrong, stated } = trials;
+        let Self { answers, wrong, stated, .. } = trials;
         // The stated number is an expectation: a few more are possible.
         let most = stated + 3.0 * f64::sqrt(stated) + 1.0;
         let what = format!("n {n}, {keys} keys: {wrong} of {answers} wrong, {stated} stated");
