@@ -9,7 +9,18 @@ inputs:
 runs:
   using: composite
   steps:
-    - run: npx --yes copartition-cli@0.1.0 verify $ARGUMENTS
+    # The command is built from this action's own sources, once per job.
+    - run: |
+        [ ! -e "$RUNNER_TEMP/copartition/bin/copartition" ] || exit 0
+        if [ "$RUNNER_OS" = Linux ] && ! pkg-config --exists openssl libcurl; then
+          sudo apt-get update -q
+          sudo apt-get install -q -y --no-install-recommends libssl-dev libcurl4-openssl-dev
+        fi
+        cargo install --locked --path "$GITHUB_ACTION_PATH/crates/copartition-cli" \
+          --features kafka --root "$RUNNER_TEMP/copartition"
+      shell: bash
+    - run: |
+        "$RUNNER_TEMP/copartition/bin/copartition" verify $ARGUMENTS
       shell: bash
       env:
         ARGUMENTS: ${{ inputs.arguments }}

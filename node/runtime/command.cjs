@@ -8,7 +8,7 @@ let command
 try {
   command = require.resolve('copartition-cli/copartition.cjs')
 } catch {
-  console.error('copartition: the command is in a package of its own: npx copartition-cli')
+  console.error('copartition: the command is installed separately: see docs/install.md in its repository')
   process.exit(2)
 }
 require(command)

@@ -1,7 +1,7 @@
 'use strict'
 
-// Loads the native module. Each platform has a package with its own, an optional dependency of this
-// one, so that npm installs only the one that fits. Without it, WebAssembly gives the same answers.
+// Loads the native module. A package that was built from the sources has it beside this file, and a
+// release has a package for each platform. Without it, WebAssembly gives the same answers.
 
 const platform = !globalThis.Deno && require('./platform.cjs')
 
@@ -10,6 +10,11 @@ const platform = !globalThis.Deno && require('./platform.cjs')
 module.exports = platform ? load() : require('node:module').createRequire(__filename)('./wasm_browser.cjs')
 
 function load() {
+  try {
+    return require('./copartition.node')
+  } catch (cause) {
+    if (cause.code !== 'MODULE_NOT_FOUND') return fallBack(notLoaded(cause), cause)
+  }
   try {
     // Bundlers find only names that are written out, and allow a missing package only inside `try`.
     switch (platform) {
@@ -31,7 +36,7 @@ function load() {
   } catch (cause) {
     return fallBack(cause.code === 'MODULE_NOT_FOUND' ? notInstalled() : notLoaded(cause), cause)
   }
-  return fallBack(notBuilt())
+  return fallBack(notInstalled())
 }
 
 function fallBack(why, cause) {
@@ -48,21 +53,13 @@ function fallBack(why, cause) {
 }
 
 function notInstalled() {
-  const { version } = require('../package.json')
   return (
-    `copartition needs its package for this platform, @copartition/${platform}, which is not installed. ` +
-    'npm leaves it out with --omit=optional, and when node_modules or the lock file came from another platform. ' +
-    `Install it with: npm install @copartition/${platform}@${version}`
+    `copartition has no native module for ${platform}. ` +
+    'Install it again on this machine, without --omit=optional: see docs/install.md in its repository'
   )
 }
 
 function notLoaded({ message }) {
   const [reason] = message.split('\n', 1)
-  return `Node.js ${process.version} cannot load @copartition/${platform}: ${reason}`
-}
-
-function notBuilt() {
-  const { optionalDependencies } = require('../package.json')
-  const platforms = Object.keys(optionalDependencies).map((name) => name.split('/')[1])
-  return `copartition has no package for ${platform}, only for ${platforms.join(', ')}`
+  return `Node.js ${process.version} on ${platform} cannot load the native module of copartition: ${reason}`
 }

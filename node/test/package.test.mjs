@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import * as imported from 'copartition'
+import { vectors } from './checkout.mjs'
 
 const require = createRequire(import.meta.url)
 const folder = dirname(require.resolve('copartition/package.json'))
@@ -128,17 +129,15 @@ test('a prototype that was patched before cannot take away memory that is being 
   assert.match(output.toString(), /^1 key_type .*values must be a Uint8Array, got a detached Uint8Array\n$/)
 })
 
-test('the package of each platform has this version, and a name that bundlers find', () => {
-  const { optionalDependencies, version } = require('copartition/package.json')
+test('the package of each platform has a name that bundlers find', () => {
+  const table = readFileSync(join(vectors, '../../crates/xtask/platforms.toml'), 'utf8')
+  const platforms = [...table.matchAll(/^npm = "(.+)"/gm)].map(([, platform]) => platform)
   const loader = readFileSync(join(folder, 'runtime/native.cjs'), 'utf8')
   const required = [...loader.matchAll(/case '(.+)':\n +return require\('(.+)'\)/g)]
   assert.deepEqual(
-    required.map(([, platform, name]) => [`@copartition/${platform}`, name]),
-    Object.keys(optionalDependencies).map((name) => [name, name]),
+    required.map(([, platform, name]) => [platform, name]),
+    platforms.sort().map((platform) => [platform, `@copartition/${platform}`]),
   )
-  for (const [name, wanted] of Object.entries(optionalDependencies)) {
-    assert.equal(wanted, version, name)
-  }
 })
 
 // What `require` says of a copy of the package that has no native module, or one with these bytes.
@@ -170,27 +169,20 @@ function refused({ native, platform }) {
 }
 
 test('without the package of its platform it says how to install it', () => {
-  const { version } = imported
   assert.equal(
     refused({}),
-    `copartition needs its package for this platform, @copartition/${here}, which is not installed. ` +
-      'npm leaves it out with --omit=optional, and when node_modules or the lock file came from another platform. ' +
-      `Install it with: npm install @copartition/${here}@${version}`,
+    `copartition has no native module for ${here}. ` +
+      'Install it again on this machine, without --omit=optional: see docs/install.md in its repository',
   )
 })
 
 test('a native module that does not load is named, with the reason', () => {
   assert.match(
     refused({ native: 'no library' }),
-    new RegExp(`^Node\\.js ${process.version} cannot load @copartition/${here}: .*index\\.node`),
+    new RegExp(`^Node\\.js ${process.version} on ${here} cannot load the native module of copartition: .*index\\.node`),
   )
 })
 
-test('on another platform it says where it runs', () => {
-  const { optionalDependencies } = require('copartition/package.json')
-  const packages = Object.keys(optionalDependencies).join(', ')
-  assert.equal(
-    refused({ platform: 'aix-ppc64' }),
-    `copartition has no package for aix-ppc64, only for ${packages.replaceAll('@copartition/', '')}`,
-  )
+test('a platform without a package is named', () => {
+  assert.match(refused({ platform: 'aix-ppc64' }), /^copartition has no native module for aix-ppc64\. Install/)
 })

@@ -63,7 +63,7 @@ help(copartition)
 def test_the_module_runs_the_command(tmp_path: Path) -> None:
     missing = run("-m", "copartition", "where", PATH=str(tmp_path))
     assert missing.returncode == 2
-    assert missing.stderr.endswith("pip install copartition-cli\n")
+    assert missing.stderr.endswith("see docs/install.md in its repository\n")
     program = tmp_path / "copartition"
     program.write_text("#!/bin/sh\necho $*\nexit 3\n")
     program.chmod(0o755)

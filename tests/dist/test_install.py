@@ -92,7 +92,7 @@ def test_python(row: dict[str, str], tmp_path: Path) -> None:
     here.run("pip", "install", "--no-index", "--target=site", here.add(wheel))
     assert here.run("python", "-c", ASK_PYTHON, PYTHONPATH="site") == "5\n"
     if row == PLATFORMS[0]:
-        SECONDS["pip install copartition"] = seconds() - started
+        SECONDS["pip, the library"] = seconds() - started
     places_like_clients(here, "python", here.add(PLACE / "place.py"), PYTHONPATH="site")
 
 
@@ -139,7 +139,7 @@ def test_node(row: dict[str, str], tmp_path: Path) -> None:
     (here.folder / "node_modules/copartition/runtime/copartition.wasm").unlink()
     assert here.run("node", "-p", "require('copartition').partition('user-3', 6)") == "5\n"
     if row == PLATFORMS[0]:
-        SECONDS["npm install copartition"] = seconds() - started
+        SECONDS["npm, the library"] = seconds() - started
     places_like_clients(here, "node", here.add(PLACE / "place.mjs"))
 
 
@@ -201,7 +201,7 @@ def test_command_by_pip_and_npx(tmp_path: Path) -> None:
     started = seconds()
     subprocess.run([tmp_path / "bin/pip", "install", "--no-index", wheel], check=True)
     assert subprocess.check_output([tmp_path / "bin/copartition", *asked]) == b"5\n"
-    SECONDS["pip install copartition-cli"] = seconds() - started
+    SECONDS["pip, the command"] = seconds() - started
     packages = [released("copartition-cli-[0-9]*.tgz"), released("copartition-cli-linux-x64-*.tgz")]
     (tmp_path / "package.json").write_text("{}")
     subprocess.run(["npm", "install", "--offline", *packages], cwd=tmp_path, check=True)
@@ -209,9 +209,10 @@ def test_command_by_pip_and_npx(tmp_path: Path) -> None:
 
 
 def test_npm_knows_each_platform() -> None:
-    manifest = json.loads((ROOT / "node/package.json").read_text())
-    names = sorted(f"@copartition/{row['npm']}" for row in PLATFORMS)
-    assert list(manifest["optionalDependencies"]) == names
+    with tarfile.open(released("copartition-[0-9]*.tgz")) as package:
+        manifest = json.load(package.extractfile("package/package.json"))
+    wanted = {f"@copartition/{row['npm']}": manifest["version"] for row in PLATFORMS}
+    assert manifest["optionalDependencies"] == wanted
 
 
 def files() -> Iterator[tuple[str, bytes]]:

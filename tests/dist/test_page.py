@@ -63,7 +63,7 @@ def test_the_page_is_right() -> None:
             wrong.append(f"{file.name}: {old} MB, now {new} MB")
         page = page.replace(f"WebAssembly: {old}", f"WebAssembly: {new}")
     for command, seconds in SECONDS.items():
-        page = re.sub(rf"^(\| `{command}` \|) .*", rf"\1 {seconds:.1f} |", page, flags=re.MULTILINE)
+        page = re.sub(rf"^(\| {command} \|) .*", rf"\1 {seconds:.1f} |", page, flags=re.MULTILINE)
     if os.environ.get("SNAPSHOTS") == "overwrite":
         PAGE.write_text(page)
     else:

@@ -55,7 +55,7 @@ function run(command, ...words) {
 test('Node.js without the native module answers, and says how to install it', () => {
   const { stdout, stderr } = run(process.execPath, 'print.mjs')
   areRight(stdout)
-  assert.match(stderr, /uses WebAssembly, which is slower\n.*npm install @copartition\//)
+  assert.match(stderr, /uses WebAssembly, which is slower\n.*Install it again on this machine/)
 })
 
 test('Deno needs no permission', () => areRight(run(program('deno'), 'run', 'print.mjs').stdout))

@@ -8,24 +8,33 @@ mod templates;
 use std::path::Path;
 
 use crate::clients::Clients;
+use crate::steps::step;
 use crate::workspace::{Result, Workspace, copy, output, read, run, tests, write};
 use crate::{cli, tools};
 
 use system::System;
 pub(crate) use templates::with_version;
 
-/// The staged library is for Linux.
-const HERE: &str = "x86_64-unknown-linux-gnu";
-
 /// Builds the library and installs it into `target/stage/c`, and the place program beside it.
 pub fn stage(workspace: &Workspace) -> Result {
-    install(workspace, HERE, &workspace.stage("c"))?;
+    install(workspace, &workspace.stage("c"))?;
     compile_place(workspace, &workspace.stage("c"))
 }
 
-/// Builds the library for `target`, Rust's name of the platform that `workspace` builds for, and
-/// installs it into a folder.
-pub fn install(workspace: &Workspace, target: &str, prefix: &Path) -> Result {
+/// Builds the optimized library for this machine, and installs it into a user's prefix.
+pub fn install_here(workspace: &Workspace, prefix: &Path) -> Result {
+    let unusable = |why| format!("cannot install into {}: {why}", prefix.display());
+    std::fs::create_dir_all(prefix.join("lib")).map_err(unusable)?;
+    let prefix = prefix.canonicalize().map_err(unusable)?;
+    step("the C library, optimized", || install(&workspace.as_released(), &prefix))?;
+    println!("for pkg-config: PKG_CONFIG_PATH={}", prefix.join("lib/pkgconfig").display());
+    println!("for CMake:      -DCMAKE_PREFIX_PATH={}", prefix.display());
+    Ok(())
+}
+
+/// Builds the library and installs it into a folder.
+pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
+    let target = &workspace.platform()?;
     workspace.build(&["--package", "copartition-capi"])?;
     let system = System::of(target);
     let lib = prefix.join("lib");
@@ -38,6 +47,11 @@ pub fn install(workspace: &Workspace, target: &str, prefix: &Path) -> Result {
     copy(&workspace.built("libcopartition_capi.a"), &lib.join("libcopartition.a"))?;
     if !target.contains("windows") && !target.contains("darwin") {
         shrink(workspace, &lib.join("libcopartition.a"))?;
+    }
+    // Programs that use an earlier install would crash if its file were overwritten. If it cannot be
+    // removed, the next steps report that.
+    for earlier in [system.shared, system.linked] {
+        let _ = std::fs::remove_file(prefix.join(earlier));
     }
     copy(&workspace.built(system.built), &prefix.join(system.shared))?;
     let linked = prefix.join(system.linked);
@@ -68,6 +82,10 @@ pub fn install(workspace: &Workspace, target: &str, prefix: &Path) -> Result {
 fn shrink(workspace: &Workspace, library: &Path) -> Result {
     let asked = output(workspace.command("rustc").args(["--print", "target-libdir"]))?;
     let tools = Path::new(asked.trim()).with_file_name("bin");
+    // A distribution's Rust may come without this tool. The library is then only larger.
+    if !tools.join("rust-objcopy").exists() {
+        return Ok(());
+    }
     let sysroot = tools.ancestors().nth(3).unwrap_or(&tools);
     run(workspace
         .command(tools.join("rust-objcopy"))
@@ -85,7 +103,7 @@ fn compile_place(workspace: &Workspace, prefix: &Path) -> Result {
         .arg(prefix.join("include"))
         .arg(workspace.path("tests/place/place.c"))
         .arg(prefix.join("lib/libcopartition.a"))
-        .args(System::of(HERE).needs.split(' '))
+        .args(System::of(&workspace.platform()?).needs.split(' '))
         .arg("-o")
         .arg(folder.join("place_c")))
 }

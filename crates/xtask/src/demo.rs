@@ -61,7 +61,7 @@ pub fn run(workspace: &Workspace) -> Result {
     if answers.iter().any(|answers| *answers != wanted) {
         return Err("not every answer is kafka-python's".into());
     }
-    say("\nNext: target/stage/bin/copartition --help")
+    say("\nThese were unoptimized builds. To install copartition, see docs/install.md")
 }
 
 /// Prints a language's answers, and returns them.

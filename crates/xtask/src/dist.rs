@@ -63,7 +63,7 @@ pub fn make(workspace: &Workspace, packages: &[Package], platforms: &[String]) -
             }
             Package::Node => step("node, JavaScript and WebAssembly", || {
                 run(workspace.command("rustup").args(["target", "add", WASM]))?;
-                node::pack_with_wasm(workspace, &dist)
+                node::pack_with_wasm(workspace, &Platform::named(&[])?, &dist)
             })?,
             Package::Cli => step("cli, JavaScript", || {
                 let all = Platform::named(&[])?;
@@ -112,7 +112,7 @@ impl Package {
             Self::Python => python::release(released, platform, dist),
             Self::Node => node::pack_native(released, &platform.npm, dist),
             Self::C => archive(here, &format!("libcopartition-{VERSION}-{target}"), |prefix| {
-                c::install(released, target, prefix)
+                c::install(released, prefix)
             }),
             Self::Cli => archive(here, &format!("copartition-{VERSION}-{target}"), |prefix| {
                 let program = cli::install_for(platform, here, released, prefix)?;

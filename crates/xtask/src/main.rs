@@ -15,6 +15,7 @@ mod dist;
 mod docs;
 mod fuzz;
 mod generate;
+mod install;
 mod lint;
 mod node;
 mod oracle;
@@ -31,6 +32,7 @@ mod version;
 mod web;
 mod workspace;
 
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
@@ -65,7 +67,13 @@ enum Task {
         #[arg(long)]
         fix: bool,
     },
-    /// Build, and install everything into `target/stage/` like a user would.
+    /// Build the C library, optimized, and install it with its files for pkg-config and CMake.
+    InstallC {
+        /// The folder that gets `include/` and `lib/`, such as ~/.local.
+        #[arg(long)]
+        prefix: PathBuf,
+    },
+    /// Install unoptimized builds of everything into `target/stage/`, for the tests.
     Stage,
     /// Make the files of a release in `target/dist/`, for every platform that Linux can build for.
     Dist {
@@ -134,6 +142,7 @@ fn main() -> ExitCode {
         Task::Demo => demo::run(&workspace),
         Task::Test { only, all } => suites::run(&workspace, &only, all),
         Task::Lint { fix } => lint::scripts(&workspace, fix).map(drop),
+        Task::InstallC { prefix } => c::install_here(&workspace, &prefix),
         Task::Stage => suites::stage(&workspace),
         Task::Dist { package, platform } => dist::make(&workspace, &package, &platform),
         Task::Version { version } => version::raise(&workspace, &version),

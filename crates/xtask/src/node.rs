@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use serde_json::{Value, json};
 
 use crate::clients::Clients;
+use crate::platforms::Platform;
 use crate::tools;
 use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
 
@@ -47,7 +48,7 @@ pub fn stage(workspace: &Workspace) -> Result {
 pub fn stage_wasm(workspace: &Workspace) -> Result<PathBuf> {
     let project = workspace.stage("wasm");
     remove(&project)?;
-    pack_with_wasm(workspace, &project.join("pack"))?;
+    pack_with_wasm(workspace, &[], &project.join("pack"))?;
     install(workspace, &project.join("pack"), &project)?;
     Ok(project)
 }
@@ -218,9 +219,16 @@ pub fn pack_command(workspace: &Workspace, platforms: &[&str], into: &Path) -> R
 }
 
 /// Makes the npm package that users name. It has WebAssembly, and no native module.
-pub fn pack_with_wasm(workspace: &Workspace, into: &Path) -> Result {
+///
+/// It depends on the packages of `platforms`. Only a release names any: npm looks them up in its registry.
+pub fn pack_with_wasm(workspace: &Workspace, platforms: &[Platform], into: &Path) -> Result {
     tools::wasm()?;
     let folder = scripts(workspace, "tools/npm-package-wasm")?;
+    for Platform { npm, .. } in platforms {
+        let version = env!("CARGO_PKG_VERSION");
+        let dependency = format!("optionalDependencies.@copartition/{npm}={version}");
+        run(workspace.command("npm").current_dir(&folder).args(["pkg", "set", &dependency]))?;
+    }
     let module = workspace.build_wasm("copartition-node", &[])?;
     copy(&module, &folder.join("runtime/copartition.wasm"))?;
     let script = "`module.exports = '${fs.readFileSync(process.argv[1], 'base64')}'`";

@@ -12,7 +12,7 @@ use crate::clients::Clients;
 use crate::steps::step;
 use crate::tools::{self, MISSING};
 use crate::workspace::{Result, Workspace, remove};
-use crate::{broker, c, cli, columns, docs, lint, node, oracle, python, rust, web};
+use crate::{broker, c, cli, columns, docs, install, lint, node, oracle, python, rust, web};
 
 /// A package that a suite tests: a folder of `target/stage/`, installed like by a user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -84,6 +84,8 @@ pub enum Suite {
     Python,
     /// The Node.js package on every Node.js.
     Node,
+    /// Installs with pip, uv, npm and cargo, and of the C library, from a checkout and a git URL.
+    Install,
     /// Every snippet of the README and of the docs.
     Docs,
     /// The installed C library: compilers, valgrind, sanitizers, CMake; and librdkafka's callbacks.
@@ -101,6 +103,7 @@ impl Suite {
         match self {
             Self::Rust | Self::Lint | Self::Python | Self::Node => &[],
             Self::C => &[tools::valgrind, tools::cmake, tools::pkg_config, tools::librdkafka_dev],
+            Self::Install => &[tools::git, tools::cmake, tools::pkg_config],
             Self::Shell => &[tools::chromium, tools::groff, tools::fish, tools::zsh],
             Self::Web => &[tools::chromium, tools::wasm],
             Self::Columns => &[tools::java],
@@ -127,7 +130,7 @@ impl Suite {
             Self::Web => &[Host::Bin],
             Self::C => &[Host::C],
             Self::Python | Self::Columns => &[Host::Venv],
-            Self::Node => &[Host::Node],
+            Self::Node | Self::Install => &[Host::Node],
             Self::Oracle | Self::Docs => Host::ALL,
             Self::Broker => &[Host::BinWithTopics, Host::C, Host::Venv, Host::Node],
         }
@@ -146,6 +149,7 @@ impl Suite {
             Self::Node => node::test(workspace, all),
             Self::Oracle => oracle::test(workspace, all),
             Self::Broker => broker::test(workspace, all),
+            Self::Install => install::test(workspace, all),
             Self::Docs => docs::test(workspace),
         }
     }
@@ -156,10 +160,6 @@ pub fn stage(workspace: &Workspace) -> Result {
     let staged = Host::ALL.iter().map(|host| step(host.what(), || host.stage(workspace)));
     let mut why: Vec<String> = staged.filter_map(Result::err).collect();
     why.extend(step("clients for `npm test`", || node::peers(workspace, false)).err());
-    if tools::wasm().is_ok() {
-        let pack = || node::pack_with_wasm(workspace, &workspace.stage("pack"));
-        why.extend(step("WebAssembly for the npm package", pack).err());
-    }
     if why.is_empty() { Ok(()) } else { Err(why.join("\n")) }
 }
 

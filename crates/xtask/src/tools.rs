@@ -10,7 +10,7 @@ use crate::workspace::{Result, WASM, Workspace, alone, output, remove, run, writ
 pub const PYTEST: &str = "pytest==9.2.0";
 
 /// The version of the installer for Python.
-const UV: &str = "0.13.15";
+pub const UV: &str = "0.13.15";
 
 /// Finds CPython `version` (`3.12`) that can make virtual environments: the system's, one on PATH, or one of
 /// pyenv. The system's comes first: it is built with more optimization, and runs up to twice as fast.
@@ -127,6 +127,7 @@ programs! {
     chromium: "chromium", "Chromium (Debian: chromium)";
     cmake: "cmake", "CMake (Debian: cmake)";
     fish: "fish", "fish (Debian: fish)";
+    git: "git", "git (Debian: git)";
     groff: "groff", "groff (Debian: groff)";
     php: "php", "PHP (Debian: php-cli)";
     pkg_config: "pkg-config", "pkg-config (Debian: pkg-config)";

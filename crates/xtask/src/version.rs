@@ -4,14 +4,11 @@ use crate::workspace::{Result, Workspace, read, run, write};
 
 /// The files that people read or that tools demand it in. It is on lines that name copartition or
 /// begin with `version`. All other files get it from `Cargo.toml`.
-const FILES: [&str; 8] = [
+const FILES: [&str; 5] = [
     "Cargo.toml",
-    "action.yml",
     "docs/c.md",
-    "docs/drop-in/rust-rdkafka.md",
-    "docs/install.md",
-    "docs/rust.md",
     "node/package.json",
+    "package.json",
     "tests/c/cmake/CMakeLists.txt",
 ];
 

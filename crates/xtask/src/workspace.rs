@@ -26,13 +26,11 @@ struct Cross {
     zig: PathBuf,
 }
 
-impl Cross {
-    /// The setting with which Rust makes shared libraries for musl. Without it everything is static.
-    fn shared(&self) -> Option<(String, &'static str)> {
-        let name = self.target.to_uppercase().replace('-', "_");
-        let setting = (format!("CARGO_TARGET_{name}_RUSTFLAGS"), "-C target-feature=-crt-static");
-        self.target.ends_with("-musl").then_some(setting)
-    }
+/// The setting with which Rust makes shared libraries for musl. Without it everything is static.
+fn shared_musl(target: &str) -> Option<(String, &'static str)> {
+    let name = target.to_uppercase().replace('-', "_");
+    let setting = (format!("CARGO_TARGET_{name}_RUSTFLAGS"), "-C target-feature=-crt-static");
+    target.ends_with("-musl").then_some(setting)
 }
 
 /// Rust's name of WebAssembly without an operating system.
@@ -130,7 +128,15 @@ impl Workspace {
 
     /// Builds packages: `arguments` are those of `cargo build`.
     pub fn build(&self, arguments: &[&str]) -> Result {
-        run(self.cargo_build().args(arguments).envs(self.cross.as_ref().and_then(Cross::shared)))
+        run(self.cargo_build().args(arguments).envs(shared_musl(&self.platform()?)))
+    }
+
+    /// Rust's name of the platform that is built for.
+    pub fn platform(&self) -> Result<String> {
+        match &self.cross {
+            Some(cross) => Ok(cross.target.clone()),
+            None => Ok(output(self.command("rustc").arg("--print=host-tuple"))?.trim().to_owned()),
+        }
     }
 
     /// Builds a package as WebAssembly, and returns the module.

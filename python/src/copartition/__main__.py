@@ -12,7 +12,7 @@ def main() -> int:
     command = which("copartition", path=scripts) or which("copartition")
     if command is None:
         print(
-            "copartition: the command is in a package of its own: pip install copartition-cli",
+            "copartition: the command is installed separately: see docs/install.md in its repository",
             file=sys.stderr,
         )
         return 2

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::cli;
 use crate::clients::{Client, Clients, DropIn, Failures, Host, described};
 use crate::tools::{self, MISSING};
-use crate::workspace::{Result, Workspace, copy, output, remove, run};
+use crate::workspace::{Result, Workspace, copy, output, remove, run, write};
 
 const FOLDER: &str = "tests/interop/clients";
 
@@ -134,6 +134,8 @@ fn of_python(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result
 /// searches others from its own folder.
 fn of_node(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result<Programs> {
     let project = workspace.target("broker/node").join(&drop_in.program);
+    // Without it, `copartition` would mean the package at the root of the checkout.
+    write(&project.join("package.json"), "{}")?;
     let modules = project.join("node_modules");
     let installed = client.packages(workspace)?.join("node_modules").join(&client.package);
     link(&workspace.stage("node/node_modules/copartition"), &modules.join("copartition"))?;

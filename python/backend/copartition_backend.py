@@ -1,0 +1,15 @@
+"""maturin's build backend, behind a check for Rust.
+
+Without Rust, maturin would download a whole toolchain without asking.
+"""
+
+import os
+import shutil
+import sys
+
+from maturin import *  # noqa: F403
+
+if shutil.which("cargo") is None:
+    sys.exit("copartition needs Rust, but cargo is not on PATH: install it from https://rustup.rs")
+
+os.environ["MATURIN_NO_MISSING_BUILD_BACKEND_WARNING"] = "1"
