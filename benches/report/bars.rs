@@ -41,7 +41,7 @@ pub struct Bar {
 pub struct Limit {
     text: String,
     /// Whether the ratio is how many times faster the call is, not how many times as long it takes.
-    faster: bool,
+    pub faster: bool,
     /// The most or the least that the ratio may be; `None` when it is only shown.
     pub ratio: Option<f64>,
 }

@@ -8,7 +8,7 @@ use benches::{Result, Run, chart};
 use libtest_mimic::{Arguments, Failed, Trial};
 use snapbox::Data;
 
-/// The parts of the page that are made, and the runs that each shows.
+/// The pages with full tables, and the runs that each shows.
 const SECTIONS: [(&str, &[&str]); 6] = [
     ("single", &["single"]),
     ("columns", &["batches", "columns"]),
@@ -16,6 +16,25 @@ const SECTIONS: [(&str, &[&str]); 6] = [
     ("files", &["files"]),
     ("live", &["live"]),
     ("wasm", &["wasm"]),
+];
+
+/// The rows of the summary: the task, the peer, and the ratio's run, keys, call, peer and size.
+#[rustfmt::skip]
+const SUMMARY: [(&str, &str, [&str; 5]); 7] = [
+    ("one key in Python, with a `Partitioner`", "`confluent_kafka.murmur2`",
+        ["single", "bytes", "Partitioner.partition", "confluent_kafka.murmur2", "36"]),
+    ("one key in Node.js, with a `Partitioner`", "kafkajs's partitioner",
+        ["single", "string", "Partitioner#partition", "kafkajs", "36"]),
+    ("one key in C", "librdkafka's partitioner",
+        ["single", "murmur2", "cop_partition", "librdkafka", "36"]),
+    ("a list of keys in Python", "murmurhash2 in a loop",
+        ["columns", "bytes", "list[bytes] batch", "murmurhash2 comprehension", "uuid"]),
+    ("a column of keys in Rust, with AVX2", "a plain loop",
+        ["batches", "murmur2, in cache", "avx2", "naive", "UUID"]),
+    ("the partitioner in kafka-python 3", "the client's own",
+        ["hooks", "bytes", "kafka-python 3 hook", "kafka-python 3", "36"]),
+    ("`identify` on a file", "hashing its keys with kafka-python",
+        ["files", "identify", "identify", "kafka-python", "all distinct, 36 bytes"]),
 ];
 
 /// A chart of one run: the keys, and what they are measured against.
@@ -57,7 +76,19 @@ const CHARTS: [Chart; 5] = [
 ];
 
 fn main() {
-    let mut trials = vec![Trial::test("README.md", || is_current("README.md", page()))];
+    let mut trials = Vec::new();
+    for (file, rows) in [("README.md", SUMMARY.len()), ("../../README.md", 3)] {
+        trials.push(Trial::test(file, move || {
+            is_current(file, page(file, "speed", &summary(rows)?))
+        }));
+    }
+    trials.extend(SECTIONS.map(|(section, runs)| {
+        let file = format!("{section}.md");
+        Trial::test(file.clone(), move || {
+            let tables = runs.iter().map(|run| shown(run)).collect::<Result<String>>()?;
+            is_current(&file, page(&file, section, &tables.replace("\n### ", "\n## ")))
+        })
+    }));
     trials.extend(CHARTS.iter().map(|Chart { file, title, run, keys, against }| {
         let svg = || recorded(run).map(|run| chart::svg(title, &run, keys, against));
         Trial::test(*file, move || is_current(file, svg()))
@@ -70,18 +101,33 @@ fn is_current(file: &str, contents: Result<String>) -> std::result::Result<(), F
     Ok(())
 }
 
-/// The page, with the tables of its runs between the marks.
-fn page() -> Result<String> {
-    let mut page = read("README.md")?;
-    for (section, runs) in SECTIONS {
-        let start = format!("<!-- {section}: written by `cargo xtask generate` -->\n");
-        let end = format!("<!-- end of {section} -->\n");
-        let (before, rest) = page.split_once(&start).ok_or_else(|| format!("no line {start}"))?;
-        let (_, after) = rest.split_once(&end).ok_or_else(|| format!("no line {end}"))?;
-        let shown = runs.iter().map(|run| shown(run)).collect::<Result<String>>()?;
-        page = format!("{before}{start}{shown}{end}{after}");
+/// A page, with `text` between the marks of a section.
+fn page(file: &str, section: &str, text: &str) -> Result<String> {
+    let page = read(file)?;
+    let start = format!("<!-- {section}: written by `cargo xtask generate` -->\n");
+    let end = format!("<!-- end of {section} -->\n");
+    let (before, rest) = page.split_once(&start).ok_or_else(|| format!("no line {start}"))?;
+    let (_, after) = rest.split_once(&end).ok_or_else(|| format!("no line {end}"))?;
+    Ok(format!("{before}{start}{text}{end}{after}"))
+}
+
+/// The first rows of the summary, as a table.
+fn summary(rows: usize) -> Result<String> {
+    let mut table = String::from("\n| task | compared with | copartition |\n|---|---|---|\n");
+    for (task, peer, [run, keys, call, against, size]) in SUMMARY.into_iter().take(rows) {
+        let run = recorded(run)?;
+        let (row, [median, ..]) = run
+            .rows()
+            .filter(|row| row.keys == keys && row.call == call && row.against == against)
+            .find_map(|row| Some((row, *row.ratios.get(size)?)))
+            .ok_or_else(|| format!("not recorded: {task}"))?;
+        let result = match row.bar.faster {
+            true => format!("is {median:.*} times as fast", usize::from(median < 10.0)),
+            false => format!("takes {median:.2} times as long"),
+        };
+        table += &format!("| {task} | {peer} | {result} |\n");
     }
-    Ok(page)
+    Ok(table + "\n")
 }
 
 /// Where a run was measured, its charts and its tables.

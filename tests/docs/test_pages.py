@@ -106,7 +106,8 @@ def test_every_page_is_tested() -> None:
     assert sum(len(links(page)) for page in PAGES) >= 100
     # The tables of these pages are generated.
     run = {block.page for block in BLOCKS if block.fence not in SHOWN_ONLY}
-    assert PAGES.keys() - run == {"docs/benchmarks/README.md", "docs/platforms.md"}
+    benchmarks = {page for page in PAGES if page.startswith("docs/benchmarks/")}
+    assert PAGES.keys() - run == {*benchmarks, "docs/platforms.md"}
 
 
 def test_rust_blocks_are_doctests_of_the_core_crate() -> None:
