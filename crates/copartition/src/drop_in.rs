@@ -1,6 +1,6 @@
 //! Drop-in partitioners: one client's partitioner inside another client.
 
-use crate::{Error, NullKey, PartitionCount, Partitioner};
+use crate::{Error, NullKey, PARTITIONERS, PartitionCount, Partitioner, Placement, Rule};
 
 /// What a drop-in partitioner does with records to which its partitioner assigns no partition.
 ///
@@ -120,6 +120,32 @@ impl DropIn {
     pub const fn leaves_null_key(&self) -> bool {
         let unassigned = matches!(self.partitioner.null_key(), NullKey::Unassigned(_));
         unassigned && matches!(self.unassigned, Unassigned::Client)
+    }
+
+    /// Returns the value of librdkafka's setting `partitioner` that does the same for every key,
+    /// also for an empty and a null key. A client on librdkafka then needs no callback.
+    ///
+    /// ```
+    /// use copartition::DropIn;
+    ///
+    /// assert_eq!(DropIn::named("java", "client")?.librdkafka_setting(), Some("murmur2_random"));
+    /// assert_eq!(DropIn::named("java", "round_robin")?.librdkafka_setting(), None);
+    /// assert_eq!(DropIn::named("kafkajs@1", "client")?.librdkafka_setting(), None);
+    /// # Ok::<(), copartition::Error>(())
+    /// ```
+    pub fn librdkafka_setting(&self) -> Option<&'static str> {
+        let n = PartitionCount::new(PartitionCount::MAX)?;
+        let behaviour = |of: &Partitioner| {
+            let keys: [Option<&[u8]>; 3] = [None, Some(b""), Some(b"key")];
+            (of.rule().map(Rule::name), keys.map(|key| of.place(key, n)))
+        };
+        let wanted = behaviour(self.partitioner);
+        if self.unassigned != Unassigned::Client && wanted.1.contains(&Placement::Unassigned) {
+            return None;
+        }
+        PARTITIONERS.iter().find_map(|own| {
+            own.name().strip_prefix("librdkafka:").filter(|_| behaviour(own) == wanted)
+        })
     }
 
     /// Returns the record's partition, or `None` when it is unassigned.
