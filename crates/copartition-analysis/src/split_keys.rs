@@ -96,6 +96,8 @@ pub struct KeyPlace {
 pub struct SplitKeysOptions {
     /// The most memory for keys in bytes; [`KEY_MEMORY`] by default.
     pub key_memory: Option<usize>,
+    /// The most keys to keep; by default all that fit in this memory.
+    pub max_keys: Option<usize>,
     /// How keys are shown.
     pub shown: Shown,
 }
@@ -111,7 +113,8 @@ impl SplitKeysOptions {
     /// None: all values of these options are valid.
     pub fn start(self, partitions: PartitionCount) -> Result<SplitKeysAnalysis, Error> {
         let key_memory = self.key_memory.unwrap_or(KEY_MEMORY);
-        let observed = Observed::within(partitions, usize::MAX, key_memory).with_rest(fitting_rule);
+        let max_keys = self.max_keys.unwrap_or(usize::MAX);
+        let observed = Observed::within(partitions, max_keys, key_memory).with_rest(fitting_rule);
         Ok(SplitKeysAnalysis { options: self, observed })
     }
 }

@@ -28,6 +28,7 @@ pub(crate) fn run(args: &Compare, out: &mut Out) -> Outcome {
     let options = CompareOptions {
         top: Some(args.printed.top),
         key_memory: Some(args.inputs.key_memory()),
+        max_keys: None,
         shown: args.printed.shown.get(),
     };
     let mut topics = Vec::new();

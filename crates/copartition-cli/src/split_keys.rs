@@ -26,6 +26,7 @@ pub(crate) fn run(args: &SplitKeys, out: &mut Out) -> Outcome {
     let input = args.input.open()?;
     let options = SplitKeysOptions {
         key_memory: Some(args.input.key_memory()),
+        max_keys: None,
         shown: args.printed.shown.get(),
     };
     let mut analysis = options.start(input.count())?;

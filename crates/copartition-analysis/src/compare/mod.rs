@@ -27,6 +27,8 @@ pub struct CompareOptions {
     pub top: Option<usize>,
     /// The most memory for the keys of each topic in bytes; [`KEY_MEMORY`] by default.
     pub key_memory: Option<usize>,
+    /// The most keys to keep; by default all that fit in this memory.
+    pub max_keys: Option<usize>,
     /// How keys are shown.
     pub shown: Shown,
 }
@@ -35,7 +37,8 @@ impl CompareOptions {
     /// Starts one of the topics, with no records.
     pub fn topic(&self, name: String, partitions: PartitionCount) -> Topic {
         let key_memory = self.key_memory.unwrap_or(KEY_MEMORY);
-        let observed = Observed::within(partitions, usize::MAX, key_memory);
+        let max_keys = self.max_keys.unwrap_or(usize::MAX);
+        let observed = Observed::within(partitions, max_keys, key_memory);
         Topic { input: name.clone(), name, arguments: String::new(), observed }
     }
 
