@@ -5,9 +5,9 @@ use copartition_analysis::records::{
 };
 use copartition_analysis::{Error, whole_number};
 
+use super::fields::{self, Fields, KeyField};
 use super::headers::HeaderNames;
 use super::lost::LostBytes;
-use crate::fields::{self, Fields, KeyField};
 
 /// The output of kafka-console-consumer with `print.key=true`, and optionally with
 /// `print.timestamp`, `print.partition`, `print.offset` and `print.headers`.

@@ -7,7 +7,7 @@ use copartition_analysis::limits::{MOST_FIELDS, MOST_LINE_BYTES};
 use copartition_analysis::records::{Batch, By, Labels, LogEntry, Source};
 use copartition_analysis::{Error, whole_number};
 
-use crate::fields::{self, Fields, KeyField, time_field};
+use super::fields::{self, Fields, KeyField, time_field};
 
 /// Values separated by commas or tabs, with a header line.
 pub(super) struct Csv {

@@ -6,11 +6,11 @@ use serde::de::IgnoredAny;
 use copartition_analysis::records::{Batch, Blocks, By, Labels, LogEntry, Source};
 use copartition_analysis::{Error, whole_number};
 
+use super::fields::{self, Fields};
 use super::headers::HeaderNames;
 use super::json_bytes;
+use super::json_line::{NO_OBJECT, error_at, malformed, members};
 use super::lost::LostBytes;
-use super::ndjson::{NO_OBJECT, error_at, malformed};
-use crate::fields::{self, Fields};
 
 /// The envelopes that `kcat -J` writes, one per line.
 ///
@@ -100,12 +100,6 @@ impl Source for Kcat {
         let header = headers.warning(&self.name, labels.by()).filter(|_| self.line > 0);
         lost.warning(&self.name).into_iter().chain(header).collect()
     }
-}
-
-/// Names the members of an object; none of anything else.
-pub(super) fn members(text: &[u8]) -> Vec<String> {
-    let object = serde_json::from_slice::<serde_json::Map<String, serde_json::Value>>(text);
-    object.map(|object| object.into_iter().map(|(name, _)| name).collect()).unwrap_or_default()
 }
 
 /// The members of an envelope, as JSON texts.

@@ -5,8 +5,8 @@ use copartition::key::KeyFormat;
 use copartition_analysis::Error;
 use copartition_analysis::records::{Batch, Blocks, LogEntry, Source};
 
-use crate::byte_order_mark;
-use crate::fields::Fields;
+use super::byte_order_mark;
+use super::fields::Fields;
 
 /// One key a line.
 pub(super) struct Lines {

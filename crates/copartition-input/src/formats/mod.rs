@@ -1,9 +1,14 @@
-//! One file per format.
+//! Reads records from files and streams: one file per format, and what the formats share.
 
+mod byte_order_mark;
+mod compressed;
 mod console_consumer;
 mod csv;
+mod fields;
+mod format;
 mod headers;
 mod json_bytes;
+mod json_line;
 mod kcat;
 mod lines;
 mod lost;
@@ -16,9 +21,8 @@ use std::io::Read;
 use copartition_analysis::Error;
 use copartition_analysis::records::Source;
 
-use crate::fields::Fields;
-use crate::format::InputFormat;
-use crate::{byte_order_mark, compressed};
+pub use self::fields::{Fields, KeyField};
+pub use self::format::InputFormat;
 
 /// Opens an input; `name` is its name in messages. One that ends in `.gz` or `.zst` is
 /// decompressed.

@@ -12,8 +12,8 @@ use serde_json::{Map, Value as Json};
 use copartition_analysis::Error;
 use copartition_analysis::records::{Batch, Blocks, By, Labels, LogEntry, Source, json_fields};
 
-use super::kcat::members;
-use crate::fields::{self, Fields, KeyField, time_field};
+use super::fields::{self, Fields, KeyField, time_field};
+use super::json_line::{NO_OBJECT, error_at, malformed, members};
 
 /// One JSON object a line.
 pub(super) struct Ndjson {
@@ -365,31 +365,6 @@ fn values<'a>(line: &'a [u8], paths: Paths<'_>) -> Result<Values<'a>, String> {
         Ok(true) => Ok(found),
         Ok(false) => Err(NO_OBJECT.into()),
         Err(why) => Err(malformed(&why)),
-    }
-}
-
-pub(super) const NO_OBJECT: &str = "line must be a JSON object, got another JSON value";
-
-/// The error about a line. An input that starts with an array is JSON, but not NDJSON.
-#[cold]
-pub(super) fn error_at(name: &str, line: u64, text: &[u8], why: String) -> Error {
-    if line == 1 && text.trim_ascii_start().starts_with(b"[") {
-        let why = "line must be a JSON object, got an array: `jq -c '.[]'` writes each of its \
-                   objects on a line";
-        return Error::at(name, line, why);
-    }
-    Error::at(name, line, why)
-}
-
-/// The error for a line that is not JSON, or not the expected kind of JSON.
-pub(super) fn malformed(why: &serde_json::Error) -> String {
-    let text = why.to_string();
-    // serde_json's own line is always 1 here, and the column of an early end is useless.
-    let end = text.rfind(" at line ").unwrap_or(text.len());
-    let text = text.get(..end).unwrap_or_default();
-    match why.is_data() {
-        true => text.into(),
-        false => format!("line must be a JSON object, got malformed JSON: {text}"),
     }
 }
 

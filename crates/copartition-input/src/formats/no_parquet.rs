@@ -6,7 +6,7 @@ use std::fs::File;
 use copartition_analysis::Error;
 use copartition_analysis::records::{Batch, Source};
 
-use crate::fields::Fields;
+use super::fields::Fields;
 
 pub(super) struct Parquet(Infallible);
 

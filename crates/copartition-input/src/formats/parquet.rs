@@ -16,7 +16,7 @@ use parquet::schema::types::ColumnDescriptor;
 use copartition_analysis::Error;
 use copartition_analysis::records::{Batch, By, Labels, LogEntry, Source};
 
-use crate::fields::{self, Fields, KeyField};
+use super::fields::{self, Fields, KeyField};
 
 /// Reads the rows of a Parquet file, only with the named columns.
 pub(super) struct Parquet {

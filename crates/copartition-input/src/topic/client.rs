@@ -10,7 +10,7 @@ use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_conf_res_t::{RD_KAFKA_CONF_OK, RD_KAFKA_CONF_UNKNOWN};
 use rdkafka_sys::rd_kafka_resp_err_t::{self as ErrorCode, *};
 
-use crate::client_config::Property;
+use crate::config::Property;
 
 /// A connection to a cluster, which several topics may share.
 ///

@@ -3,11 +3,9 @@ use std::time::{Duration, Instant};
 use copartition::PartitionCount;
 use copartition_analysis::{Coordinator, Error};
 
+use super::connection::{NO_SERVERS, OFFSETS, OWN, within};
 use super::consumer::{Client, Consumer, Unanswered};
-use super::{NO_SERVERS, OWN, within};
-use crate::client_config::Properties;
-
-pub(super) const OFFSETS: &str = "__consumer_offsets";
+use crate::config::Properties;
 
 /// Asks a cluster for a consumer group's coordinator.
 ///

@@ -9,9 +9,10 @@ use copartition_analysis::Error;
 use copartition_analysis::records::Batch;
 use regex_lite::Regex;
 
+use super::connection::{NO_SERVERS, OWN, fetching, properties_for, within};
 use super::consumer::{Client, Consumer, END, Event, START, Unanswered};
-use super::{NO_SERVERS, OWN, fetching, properties_for, push, within};
-use crate::client_config::Properties;
+use super::reader::push;
+use crate::config::Properties;
 
 /// Which topics to follow, and how.
 pub struct FollowRequest {

@@ -1,5 +1,5 @@
-//! Replaces `consumer.rs` in a build without librdkafka. The error says how to get support for live
-//! topics.
+//! Replaces the files that call librdkafka in a build without it. The error says how to get support
+//! for live topics.
 
 #![allow(dead_code, reason = "nothing comes from a client that cannot be made")]
 
@@ -9,8 +9,8 @@ use std::ops::ControlFlow;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
-use super::coordinator::OFFSETS;
-use crate::client_config::Property;
+use super::connection::OFFSETS;
+use crate::config::Property;
 
 pub(super) struct Client {
     servers: String,

@@ -1,4 +1,4 @@
-use crate::compressed;
+use super::compressed;
 
 /// The formats of inputs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

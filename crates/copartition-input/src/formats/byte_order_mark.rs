@@ -2,7 +2,7 @@ use std::io::{Cursor, ErrorKind, Read};
 
 use copartition_analysis::Error;
 
-use crate::format::InputFormat;
+use super::format::InputFormat;
 
 pub(crate) const UTF8: &[u8] = b"\xef\xbb\xbf";
 const UTF16: [&[u8]; 2] = [b"\xff\xfe", b"\xfe\xff"];

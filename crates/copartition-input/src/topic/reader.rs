@@ -1,12 +1,4 @@
-//! A live topic.
-
-#[cfg(feature = "librdkafka")]
-mod client;
-#[cfg_attr(not(feature = "librdkafka"), path = "topic/no_consumer.rs")]
-mod consumer;
-mod coordinator;
-mod follow;
-mod offsets;
+//! Reads a live topic up to its end.
 
 use std::ffi::CString;
 use std::ops::{ControlFlow, Range};
@@ -16,15 +8,10 @@ use copartition::PartitionCount;
 use copartition_analysis::Error;
 use copartition_analysis::records::{Batch, By, Labels, LogEntry, Source};
 
-use self::consumer::{Client, Consumer, END, Event, Message, START, Unanswered};
-use self::offsets::shares;
-use crate::client_config::{Properties, Property};
-
-pub use self::coordinator::find_coordinator;
-pub use self::follow::{FollowRequest, Followed, FollowedTopic};
-pub use self::offsets::Offsets;
-
-const NO_SERVERS: &str = "the broker must be given, such as -b localhost:9092, got none";
+use super::connection::{NO_SERVERS, OWN, fetching, properties_for, within};
+use super::consumer::{Client, Consumer, END, Event, Message, START, Unanswered};
+use super::offsets::{Offsets, shares};
+use crate::config::Properties;
 
 /// What to read of a topic, and how.
 #[derive(Clone)]
@@ -240,58 +227,12 @@ impl Topic {
     }
 }
 
-/// Properties that the user cannot change.
-const OWN: [(&str, &str); 5] = [
-    ("allow.auto.create.topics", "false"),
-    ("enable.auto.commit", "false"),
-    ("auto.commit.enable", "false"),
-    ("enable.auto.offset.store", "false"),
-    // A broker may ask clients to send metrics.
-    ("enable.metrics.push", "false"),
-];
-
-/// The same where a topic is read up to its end.
+/// More properties that the user cannot change, where a topic is read up to its end.
 const UP_TO_AN_END: [(&str, &str); 2] = [
     ("enable.partition.eof", "true"),
     // Fails instead of continuing at another offset.
     ("auto.offset.reset", "error"),
 ];
-
-/// Good defaults for reading a lot.
-const DEFAULTS: [(&str, &str); 2] = [
-    // The default waits a second after each full queue, which makes reading slow.
-    ("fetch.queue.backoff.ms", "2"),
-    // How long a broker waits at the end before it answers.
-    ("fetch.wait.max.ms", "100"),
-];
-
-/// The most that is fetched ahead, for all partitions together. They share one queue, but the size of a
-/// fetch is set per partition.
-const RECORDS_AHEAD: usize = 16 * 1024;
-const KILOBYTES_AHEAD: usize = 4 * 1024;
-const BYTES_PER_FETCH: usize = 4 << 20;
-
-/// The properties for these limits.
-fn fetching(partitions: usize) -> [(&'static str, String); 3] {
-    let per_partition = (BYTES_PER_FETCH / partitions.max(1)).max(32 << 10);
-    [
-        ("queued.min.messages", RECORDS_AHEAD.to_string()),
-        ("queued.max.messages.kbytes", KILOBYTES_AHEAD.to_string()),
-        ("fetch.message.max.bytes", per_partition.to_string()),
-    ]
-}
-
-/// The user's properties, and defaults for the others.
-fn properties_for(given: &Properties, defaults: &[(&str, String)]) -> Result<Vec<Property>, Error> {
-    let mut properties = given.clone();
-    let defaults = defaults.iter().map(|(name, value)| (*name, value.as_str()));
-    for (name, value) in DEFAULTS.into_iter().chain(defaults) {
-        if given.get(name).is_none() {
-            properties.add(name, value);
-        }
-    }
-    properties.for_librdkafka()
-}
 
 impl Source for Topic {
     fn name(&self) -> &str {
@@ -367,7 +308,7 @@ impl Source for Topic {
     }
 }
 
-fn push(message: &Message<'_>, label: Option<u32>, batch: &mut Batch) {
+pub(super) fn push(message: &Message<'_>, label: Option<u32>, batch: &mut Batch) {
     let log = LogEntry {
         offset: Some(message.offset),
         timestamp: message.timestamp(),
@@ -382,10 +323,6 @@ fn push(message: &Message<'_>, label: Option<u32>, batch: &mut Batch) {
 
 fn length(range: &Range<i64>) -> u64 {
     u64::try_from(range.end - range.start).unwrap_or(0)
-}
-
-fn within(timeout: Duration) -> String {
-    format!("broker must answer within {} s", timeout.as_secs_f64())
 }
 
 fn header_name(by: Option<By>, topic: &str) -> Result<Option<CString>, Error> {
