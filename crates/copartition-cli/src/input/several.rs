@@ -9,8 +9,10 @@ use copartition::PartitionCount;
 use copartition_analysis::records::{Part, Source};
 use copartition_analysis::{self as analysis, visible};
 
-use super::{Reading, Selection, file_name};
-use super::{live, of_files_only};
+use super::file_names::file_name;
+use super::live;
+use super::reading::{Reading, of_files_only};
+use super::selection::Selection;
 use crate::args::partition_count;
 use crate::failure::{Failure, Outcome};
 use crate::shell_words::quoted;

@@ -1,0 +1,79 @@
+//! The flags that limit the records to read, and the memory for their keys.
+
+use clap::Args;
+use copartition_analysis::limits::{KEY_MEMORY, LIVE_KEY_MEMORY};
+use copartition_analysis::records::{KeyShare, Part};
+use copartition_analysis::{Error, moment_of, whole_number};
+
+use crate::shell_words::quoted;
+use crate::stderr::note;
+
+/// Which records to read, and how many keys to keep.
+#[derive(Args)]
+pub(super) struct Selection {
+    /// Only the records since a time: 1h (an hour ago; or 90s, 30m, 2d), or like 2026-11-30 or
+    /// 2026-11-30T02:10 in UTC, or in milliseconds since 1970
+    #[arg(long, value_name = "TIME")]
+    since: Option<String>,
+    /// Only the records before a time
+    #[arg(long, value_name = "TIME")]
+    until: Option<String>,
+    /// Read only a share of the keys, such as 1%, each with all its records; it is the same keys in
+    /// every input
+    #[arg(long, value_name = "P%")]
+    sample_keys: Option<KeyShare>,
+    /// The most memory for keys, such as 64M or 2G. If they need more, a sample of them is kept, each
+    /// with all its records [default: 256M for files, 64M for live topics]
+    #[arg(long, value_name = "SIZE", value_parser = memory)]
+    key_memory: Option<usize>,
+}
+
+/// Reads a number of bytes; K, M and G are the powers of 1024.
+fn memory(text: &str) -> Result<usize, &'static str> {
+    let units = [('K', 10), ('M', 20), ('G', 30)];
+    let unit = units.iter().find_map(|(unit, power)| Some((text.strip_suffix(*unit)?, *power)));
+    let (number, power) = unit.unwrap_or((text, 0));
+    let bytes = whole_number::<usize>(number.as_bytes()).filter(|number| *number > 0);
+    let bytes = bytes.and_then(|number| number.checked_mul(1 << power));
+    bytes.ok_or("must be a number of bytes, such as 64M or 2G")
+}
+
+impl Selection {
+    pub(super) fn say(&self) {
+        if let Some(share) = self.sample_keys {
+            note(&format!("a sample: {share} of the keys, each with all its records"));
+        }
+    }
+
+    /// The most memory for the keys of each input, in bytes.
+    pub(super) fn key_memory(&self, live_topics: usize) -> usize {
+        let mib = (LIVE_KEY_MEMORY >> 20).checked_div(live_topics);
+        self.key_memory.unwrap_or(mib.map_or(KEY_MEMORY, |mib| mib.max(1) << 20))
+    }
+
+    /// Prints that this limit was met.
+    pub(super) fn say_full(name: &str, key_memory: usize) {
+        let most = match key_memory {
+            bytes if bytes.is_multiple_of(1 << 20) => format!("{} MiB", bytes >> 20),
+            bytes => format!("{bytes} bytes"),
+        };
+        note(&format!(
+            "{name}: the keys need more than {most}, so only a sample of them was kept, each with all \
+             its records; --key-memory changes this limit"
+        ));
+    }
+
+    pub(super) fn part(&self) -> Result<Part, Error> {
+        let [since, until] =
+            [&self.since, &self.until].map(|time| time.as_deref().map(moment_of).transpose());
+        Ok(Part { keys: self.sample_keys, since: since?, until: until?, stopped: None })
+    }
+
+    /// The flags that choose records by their time.
+    pub(super) fn arguments(&self) -> impl Iterator<Item = String> {
+        let times = [("--since", &self.since), ("--until", &self.until)];
+        times
+            .into_iter()
+            .filter_map(|(flag, time)| Some(format!("{flag} {}", quoted(time.as_ref()?))))
+    }
+}
