@@ -2,18 +2,16 @@
 
 #[path = "../../copartition-capi/package/system.rs"]
 mod system;
-#[path = "../../copartition-capi/package/templates.rs"]
-mod templates;
 
 use std::path::Path;
 
 use crate::clients::Clients;
 use crate::steps::step;
+use crate::templates::with_version;
 use crate::workspace::{Result, Workspace, copy, output, read, run, tests, write};
 use crate::{cli, tools};
 
 use system::System;
-pub(crate) use templates::with_version;
 
 /// Builds the library and installs it into `target/stage/c`, and the place program beside it.
 pub fn stage(workspace: &Workspace) -> Result {

@@ -3,8 +3,8 @@
 use std::env::consts::ARCH;
 use std::path::{Path, PathBuf};
 
-use crate::c::with_version;
 use crate::platforms::Platform;
+use crate::templates::with_version;
 use crate::tools;
 use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
 

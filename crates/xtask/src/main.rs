@@ -27,6 +27,8 @@ mod sanitize;
 mod site;
 mod steps;
 mod suites;
+#[path = "../../copartition-capi/package/templates.rs"]
+mod templates;
 mod tools;
 mod version;
 mod web;
