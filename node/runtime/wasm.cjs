@@ -16,6 +16,10 @@ const ARRAYS = 'Int8 Uint8 Uint8Clamped Int16 Uint16 Int32 Uint32 Float32 Float6
   .split(' ')
   .map((name) => `${name}Array`)
 
+// napi imports these for classes, threads and its own errors. The module uses none of them.
+const UNUSED = `call_threadsafe_function release_threadsafe_function define_class get_prototype get_property
+  coerce_to_object is_error throw_error reference_unref delete_reference`.split(/\s+/)
+
 // These read what a value really is, whatever its own properties say.
 const unbound = (method) => Function.prototype.call.bind(method)
 const getter = (of, name) => unbound(Object.getOwnPropertyDescriptor(of.prototype, name).get)
@@ -41,11 +45,14 @@ function instantiate(compiled) {
   // The arrays that JavaScript made for results.
   const results = new WeakSet()
   let top = 1
-  let wasm, bytes, words, kept, thrown
+  let wasm, bytes, words, references, instanceData, thrown
 
   function start() {
-    wasm = new WebAssembly.Instance(compiled, { env }).exports
+    wasm = new WebAssembly.Instance(compiled, { env, napi: env }).exports
     bytes = words = []
+    references = [undefined]
+    // A native library runs these by itself when it is loaded.
+    for (const name of Object.keys(wasm)) if (name.startsWith('__napi_register__')) wasm[name]()
     const exported = {}
     wasm.napi_register_module_v1(0, handle(exported))
     release(1)
@@ -152,14 +159,18 @@ function instantiate(compiled) {
     napi_create_uint32: (_, number, out) => setValue(out, number >>> 0),
     napi_create_double: (_, number, out) => setValue(out, number),
     napi_create_string_utf8: (_, at, length, out) => setValue(out, text(at, length)),
-    napi_create_array: (_, out) => setValue(out, []),
+    napi_create_array_with_length: (_, length, out) => setValue(out, Array(length >>> 0)),
+    napi_create_function: (_, _name, _length, callback, _data, out) =>
+      setValue(out, (...given) => call(callback, given)),
     napi_create_object: (_, out) => setValue(out, {}),
     napi_create_buffer_copy: (_, length, at, _copy, out) =>
       setValue(out, (globalThis.Buffer ?? Uint8Array).from(view(at, length))),
-    napi_coerce_to_string: (_, id, out) => setValue(out, String(values[id])),
+    napi_coerce_to_string: (_, id, out) => guarded(() => setValue(out, String(values[id]))),
 
     napi_typeof: (_, id, out) => setWord(out, TYPES.indexOf(values[id] === null ? 'null' : typeof values[id])),
     napi_is_array: (_, id, out) => guarded(() => setTruth(out, Array.isArray(values[id]))),
+    napi_strict_equals: (_, one, other, out) => setTruth(out, values[one] === values[other]),
+    napi_is_date: (_, id, out) => setTruth(out, works(timeOf, values[id])),
     napi_is_dataview: (_, id, out) => setTruth(out, ArrayBuffer.isView(values[id]) && !classOf(values[id])),
     napi_is_arraybuffer: (_, id, out) => setTruth(out, works(sizeOfBuffer, values[id])),
     napi_is_detached_arraybuffer: (_, id, out) => setTruth(out, !works((it) => new DataView(it), values[id])),
@@ -205,16 +216,21 @@ function instantiate(compiled) {
       guarded(() => setValue(out, Object.keys(values[id]))),
     napi_set_element: (_, id, index, value) => guarded(() => status(Reflect.set(values[id], index, values[value]))),
     napi_set_named_property: (_, id, at, value) => status(Reflect.set(values[id], name(at), values[value])),
-    napi_define_properties(_, id, _one, at) {
-      const [utf8, named, callback, , , value, attributes] = numbers().subarray(at >>> 2)
-      const property = {
-        value: callback ? (...given) => call(callback, given) : values[value],
-        writable: attributes & 1,
-        enumerable: attributes & 2,
-        configurable: attributes & 4,
-      }
-      return guarded(() => status(Reflect.defineProperty(values[id], utf8 ? name(utf8) : values[named], property)))
-    },
+    napi_has_own_property: (_, id, named, out) => setTruth(out, Object.hasOwn(values[id], values[named])),
+    napi_define_properties: (_, id, count, at) =>
+      guarded(() => {
+        for (let index = 0; index < count; index++) {
+          const [utf8, named, , , , value, attributes] = numbers().subarray((at >>> 2) + 8 * index)
+          const property = {
+            value: values[value],
+            writable: attributes & 1,
+            enumerable: attributes & 2,
+            configurable: attributes & 4,
+          }
+          if (!Reflect.defineProperty(values[id], utf8 ? name(utf8) : values[named], property)) return INVALID
+        }
+        return OK
+      }),
 
     napi_get_cb_info(_, id, count, out) {
       const given = values[id]
@@ -232,14 +248,19 @@ function instantiate(compiled) {
     napi_open_handle_scope: (_, out) => setWord(out, top),
     napi_close_handle_scope: (_, first) => release(first),
 
-    // The module keeps a single value.
-    napi_create_reference(_, id) {
-      kept = values[id]
+    // The module makes references only while it starts, and keeps them.
+    napi_create_reference: (_, id, _count, out) => setWord(out, references.push(values[id]) - 1),
+    napi_get_reference_value: (_, reference, out) => setValue(out, references[reference]),
+    napi_set_instance_data(_, data) {
+      instanceData = data
       return OK
     },
-    napi_get_reference_value: (_, _reference, out) => setValue(out, kept),
-    napi_set_instance_data: () => OK,
-    napi_get_instance_data: () => OK,
+    napi_get_instance_data: (_, out) => setWord(out, instanceData),
+
+    // napi prepares for other threads and for the end of this one. Neither comes here.
+    napi_create_threadsafe_function: (...given) => setWord(given.at(-1), 1),
+    napi_unref_threadsafe_function: () => OK,
+    napi_add_env_cleanup_hook: () => OK,
 
     napi_create_error: makeError(Error),
     napi_create_type_error: makeError(TypeError),
@@ -254,6 +275,12 @@ function instantiate(compiled) {
       thrown = undefined
       return setValue(out, error)
     },
+  }
+
+  for (const name of UNUSED) {
+    env[`napi_${name}`] = () => {
+      throw new Error(`napi_${name} is not implemented for WebAssembly`)
+    }
   }
 
   return start()

@@ -148,10 +148,11 @@ test('without a draw function it is random', () => {
 test('a function that throws leaves the sticky partition', () => {
   const cache = new StickyCache()
   assert.equal(cache.partition(6, { draw: () => 5 }), 5)
+  const error = new SyntaxError('mine')
   const fails = () => {
-    throw new Error('mine')
+    throw error
   }
-  const mine = { message: 'mine' }
+  const mine = (thrown) => thrown === error
   assert.throws(() => cache.onNewBatch(5, 6, { draw: fails }), mine)
   assert.throws(() => cache.place(6, fails), mine)
   assert.throws(() => cache.place(6, () => false, { draw: fails }), mine)

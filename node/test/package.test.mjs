@@ -37,6 +37,14 @@ test('the types name what the package exports', () => {
   }
 })
 
+test("the binding's types name the functions of the native module", () => {
+  const types = readFileSync(join(folder, 'runtime/binding.d.ts'), 'utf8')
+  const native = require(join(folder, 'runtime/native.cjs'))
+  const declared = [...types.matchAll(/^export declare function (\w+)/gm)].map(([, name]) => name)
+  const functions = Object.keys(native).filter((name) => typeof native[name] === 'function')
+  assert.deepEqual(declared.sort(), functions.sort())
+})
+
 test('each hook loads without its client, by import and by require, and has its types', async () => {
   const hooks = {
     kafkajs: ['createPartitioner'],

@@ -58,6 +58,15 @@ test('Node.js without the native module answers, and says how to install it', ()
   assert.match(stderr, /uses WebAssembly, which is slower\n.*Install it again on this machine/)
 })
 
+test('the runtime has exactly the functions that the module imports', (t) => {
+  const runtime = join(PROJECT, 'node_modules/copartition/runtime')
+  const compiled = new WebAssembly.Module(readFileSync(join(runtime, 'copartition.wasm')))
+  const { mock } = t.mock.method(WebAssembly, 'Instance')
+  tool(join(runtime, 'wasm.cjs')).instantiate(compiled)
+  const imported = WebAssembly.Module.imports(compiled).map(({ name }) => name)
+  assert.deepEqual(Object.keys(mock.calls[0].arguments[1].env).sort(), imported.sort())
+})
+
 test('Deno needs no permission', () => areRight(run(program('deno'), 'run', 'print.mjs').stdout))
 
 test('Bun answers', () => areRight(run(program('bun'), 'print.mjs').stdout))

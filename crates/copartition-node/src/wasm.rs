@@ -3,9 +3,7 @@
 use std::alloc::{Layout, alloc, dealloc};
 use std::ptr;
 
-use napi_sys as sys;
-
-use crate::boundary::Callback;
+use napi::{Callback, sys};
 
 /// Enough for every typed array.
 const ALIGNMENT: usize = 8;

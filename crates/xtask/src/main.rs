@@ -5,6 +5,7 @@
 #![expect(clippy::indexing_slicing, reason = "a wrong index should end the task")]
 
 mod bench;
+mod binding_types;
 mod broker;
 mod c;
 mod cli;

@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 
 use crate::clients::Clients;
 use crate::platforms::Platform;
-use crate::tools;
 use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
+use crate::{binding_types, tools};
 
 /// The Node.js releases beside the machine's own that the tests run on in CI.
 const RELEASES: [&str; 2] = ["22.23.3", "24.21.0"];
@@ -97,6 +97,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         let reported = ["--test", "--test-reporter=spec", "test/bundlers.mjs"];
         passed += tests(command(&tools::node()?).args(reported))?;
     }
+    binding_types::generate(workspace, true)?;
     let samples = project.join("test/types");
     types_hold(workspace, &samples, &["tsconfig.json", "tsconfig.node.json"])?;
     types_beside_hold(workspace, &samples, "hooks.mts", &packages)?;
@@ -151,7 +152,10 @@ pub fn peers(workspace: &Workspace, all: bool) -> Result<Vec<(String, PathBuf)>>
 /// Builds the native module for `platform`, Node.js's name for the one that `workspace` builds for,
 /// and makes its npm package. The package is put into `node/` too, where `npm test` finds it.
 pub fn pack_native(workspace: &Workspace, platform: &str, into: &Path) -> Result {
-    workspace.build(&["--package", "copartition-node"])?;
+    match platform.starts_with("win32") {
+        true => build_for_windows(workspace)?,
+        false => workspace.build(&["--package", "copartition-node"])?,
+    }
     let built = match platform.split('-').next() {
         Some("darwin") => "libcopartition_node.dylib",
         Some("win32") => "copartition_node.dll",
@@ -159,6 +163,16 @@ pub fn pack_native(workspace: &Workspace, platform: &str, into: &Path) -> Result
     };
     let built = workspace.built(built);
     pack_for_platform(workspace, "@copartition/", platform, (&built, "copartition.node"), into)
+}
+
+/// With GNU's linker, napi insists on a `libnode.dll`, which Node.js does not come with. The module
+/// finds Node-API when it is loaded, so an empty library will do.
+fn build_for_windows(workspace: &Workspace) -> Result {
+    let folder = workspace.target("tools/libnode");
+    write(&folder.join("libnode.dll"), "")?;
+    // The linker takes this archive, since it looks for one before it looks for a DLL.
+    write(&folder.join("libnode.a"), "!<arch>\n")?;
+    run(workspace.cargo_build().args(["--package", "copartition-node"]).env("LIBNODE_PATH", folder))
 }
 
 /// Makes the npm package of the command's program for a platform.

@@ -1,13 +1,14 @@
 //! Typed arrays: the bytes of a `Uint8Array` and its subclass `Buffer`, and arrays of numbers.
+//! napi's slices check neither for detached nor for shared memory.
 
 use std::ptr;
 use std::slice;
 use std::sync::atomic::{AtomicU8, Ordering};
 
-use napi_sys as sys;
+use napi::bindgen_prelude::{Env, JsObjectValue, JsValue, Object, ObjectRef, sys};
 
-use crate::failure::Failure;
-use crate::value::{Value, done};
+use crate::convert::failure::{Failure, done};
+use crate::convert::value::Value;
 
 /// A typed array, with Node's description of it.
 #[derive(Clone, Copy)]
@@ -28,7 +29,7 @@ impl<'env> Value<'env> {
         // SAFETY: the value belongs to this call, and the four places are valid for a write.
         let status = unsafe {
             sys::napi_get_typedarray_info(
-                self.env.raw,
+                self.env.raw(),
                 self.raw,
                 &mut kind,
                 &mut length,
@@ -41,79 +42,44 @@ impl<'env> Value<'env> {
             return Ok(None);
         }
         done(status)?;
-        let buffer = Value { env: self.env, raw: buffer };
+        let buffer = Value::from_raw(self.env.raw(), buffer);
         Ok(Some(TypedArray { kind, start: start.cast(), length, buffer, view: self }))
     }
 
-    pub(crate) fn is_array_buffer(self) -> Result<bool, Failure> {
-        self.is(sys::napi_is_arraybuffer)
-    }
-
-    pub(crate) fn is_data_view(self) -> Result<bool, Failure> {
-        self.is(sys::napi_is_dataview)
-    }
-
     fn is_detached(self) -> Result<bool, Failure> {
-        self.is(sys::napi_is_detached_arraybuffer)
+        let mut answer = false;
+        // SAFETY: the value belongs to this call, and `answer` is valid for a write.
+        done(unsafe { sys::napi_is_detached_arraybuffer(self.env.raw(), self.raw, &mut answer) })?;
+        Ok(answer)
     }
 
     /// Whether its buffer has become too short for the view: its length is then 0, like that of an
     /// empty one. Node-API has no function for this, but `at` throws in this case.
     #[cold]
     fn is_out_of_bounds(self) -> Result<bool, Failure> {
-        let env = self.env.raw;
-        let (mut at, mut function) = (ptr::null_mut(), ptr::null_mut());
-        let (mut ignored, no_arguments) = (ptr::null_mut(), ptr::null());
-        // SAFETY: only `keep_at` sets the instance's data, to a reference or nothing; the value
-        // belongs to this call, and every place is valid for a write.
-        unsafe {
-            done(sys::napi_get_instance_data(env, &mut at))?;
-            done(sys::napi_get_reference_value(env, at.cast(), &mut function))?;
-            match sys::napi_call_function(env, self.raw, function, 0, no_arguments, &mut ignored) {
-                sys::Status::napi_pending_exception => {
-                    done(sys::napi_get_and_clear_last_exception(env, &mut ignored))?;
-                    Ok(true)
-                }
-                status => done(status).map(|()| false),
+        let at = self.env.get_instance_data::<At>()?.map(|at| at.get_value(&self.env));
+        match Value::new(self.env, at.transpose()?)?.call_on(self, ()) {
+            Err(Failure::Node(sys::Status::napi_pending_exception)) => {
+                let (env, mut ignored) = (self.env.raw(), ptr::null_mut());
+                // SAFETY: the environment is current, and `ignored` is valid for a write.
+                done(unsafe { sys::napi_get_and_clear_last_exception(env, &mut ignored) })?;
+                Ok(true)
             }
+            called => called.map(|_| false),
         }
     }
-
-    #[inline]
-    pub(crate) fn is(self, ask: Ask) -> Result<bool, Failure> {
-        let mut answer = false;
-        // SAFETY: `ask` is one of Node-API's `napi_is_*`, and the value belongs to this call.
-        done(unsafe { ask(self.env.raw, self.raw, &mut answer) })?;
-        Ok(answer)
-    }
 }
+
+/// A reference that lasts as long as its thread, so that napi's check for leaks is off.
+type At = ObjectRef<false>;
 
 /// Stores `Uint8Array.prototype.at` for this thread. It is JavaScript's own, unless code that ran
 /// before has replaced it.
-///
-/// # Safety
-///
-/// `env` must be the environment of the module that is being loaded.
-pub(crate) unsafe fn keep_at(env: sys::napi_env) {
-    let (mut value, mut kept) = (ptr::null_mut(), ptr::null_mut());
-    // SAFETY: the caller guarantees it; the names end with NUL, and every place is valid for a
-    // write.
-    unsafe {
-        sys::napi_get_global(env, &mut value);
-        for name in [c"Uint8Array", c"prototype", c"at"] {
-            sys::napi_get_named_property(env, value, name.as_ptr(), &mut value);
-        }
-        sys::napi_create_reference(env, value, 1, &mut kept);
-        sys::napi_set_instance_data(env, kept.cast(), None, ptr::null_mut());
-    }
+pub(crate) fn keep_at(env: Env) -> napi::Result<()> {
+    let class: Object<'_> = env.get_global()?.get_named_property_unchecked("Uint8Array")?;
+    let prototype: Object<'_> = class.get_named_property_unchecked("prototype")?;
+    env.set_instance_data(prototype.get_named_property_unchecked::<At>("at")?, (), drop)
 }
-
-/// One of Node-API's `napi_is_*`.
-#[cfg(not(windows))]
-type Ask = unsafe extern "C" fn(sys::napi_env, sys::napi_value, *mut bool) -> sys::napi_status;
-/// On Windows, napi-sys wraps the functions, which it finds when the module is loaded.
-#[cfg(windows)]
-type Ask = unsafe fn(sys::napi_env, sys::napi_value, *mut bool) -> sys::napi_status;
 
 /// A number that typed arrays of these kinds hold.
 ///
@@ -187,7 +153,7 @@ impl<'env> TypedArray<'env> {
             return Ok(if self.buffer.is_detached()? { None } else { Some(&[]) });
         }
         let start = self.start.cast_const().cast::<T>();
-        if !self.buffer.is_array_buffer()? || !start.is_aligned() {
+        if !self.buffer.object().is_arraybuffer()? || !start.is_aligned() {
             *copy = self.copied();
             return Ok(Some(copy));
         }
@@ -203,7 +169,7 @@ impl<'env> TypedArray<'env> {
     ///
     /// There must be no other reference to the array, and only one borrow at a time.
     pub(crate) unsafe fn written<T: Element>(self) -> Result<Option<&'env mut [T]>, Failure> {
-        if !self.has::<T>() || !self.buffer.is_array_buffer()? {
+        if !self.has::<T>() || !self.buffer.object().is_arraybuffer()? {
             return Ok(None);
         }
         if self.length == 0 {

@@ -7,14 +7,18 @@ use std::ops::Range;
 
 use copartition::Keys;
 use copartition::key::KeyFormat;
-use napi_sys as sys;
+use napi::bindgen_prelude::{FnArgs, JsValue, ValueType};
 
-use crate::chunk::{Chunk, Layout, copied};
-use crate::failure::Failure;
-use crate::text::Room;
-use crate::value::Value;
-use crate::written_keys::WrittenKeys;
-use crate::{arrow, key, key_format, options};
+use crate::columns::arrow;
+use crate::columns::chunk::{Chunk, Layout, copied};
+use crate::columns::written_keys::WrittenKeys;
+use crate::convert::failure::Failure;
+use crate::convert::key::{self, KeyName};
+use crate::convert::key_format;
+use crate::convert::options::Options;
+use crate::convert::text::KeyBuffer;
+use crate::convert::type_error::type_error;
+use crate::convert::value::{Value, scoped};
 
 /// A column whose memory has not been read yet.
 pub(crate) struct KeyColumn<'env> {
@@ -51,9 +55,10 @@ impl<'env> KeyColumn<'env> {
         keys: Value<'env>,
         given: Value<'env>,
     ) -> Result<Self, Failure> {
-        let given = options::read(given, &[c"column", c"keyFormat"])?;
-        let format = options::get(given, c"keyFormat")?.map(key_format::read).transpose()?;
-        let keys = match options::get(given, c"column")? {
+        let (column, format) = Options::read(given, |given| {
+            Ok((given.value(c"column")?, key_format::option(given)?))
+        })?;
+        let keys = match column {
             Some(column) => arrow::child(keys, column)?,
             None => keys,
         };
@@ -106,7 +111,7 @@ impl<'env> Shape<'env> {
         if let Some(chunks) = chunks("keys", keys)? {
             return Ok(Self::Chunks(chunks));
         }
-        let listed = list.call(&[keys])?;
+        let listed = list.call(keys)?;
         let length = listed.array_length()?.ok_or_else(|| unfit(keys))?;
         Ok(Self::Listed(Listed { keys: listed, length, pack }))
     }
@@ -130,15 +135,15 @@ pub(crate) fn read_memory(
 }
 
 fn chunks<'env>(name: &str, keys: Value<'env>) -> Result<Option<Vec<Chunk<'env>>>, Failure> {
-    if keys.kind()? != "object" {
+    if keys.kind()? != ValueType::Object {
         return Ok(None);
     }
     let data = keys.property(c"data")?;
-    if data.is(sys::napi_is_array)? {
+    if data.object().is_array()? {
         return arrow::chunks(name, data).map(Some);
     }
     match keys.property(c"offsets")?.kind()? {
-        "undefined" => Ok(None),
+        ValueType::Undefined => Ok(None),
         _ => Ok(Some(vec![packed(name, keys)?])),
     }
 }
@@ -148,7 +153,7 @@ fn packed<'env>(name: &str, keys: Value<'env>) -> Result<Chunk<'env>, Failure> {
     let (data, offsets) = (keys.property(c"data")?, keys.property(c"offsets")?);
     let validity = keys.property(c"validity")?;
     let validity = match validity.kind()? {
-        "null" | "undefined" => None,
+        ValueType::Null | ValueType::Undefined => None,
         _ => Some(((".validity", validity), 0)),
     };
     let layout = Layout::Offsets { data: (".data", data), offsets: (".offsets", offsets) };
@@ -157,7 +162,7 @@ fn packed<'env>(name: &str, keys: Value<'env>) -> Result<Chunk<'env>, Failure> {
 
 #[cold]
 fn unfit(keys: Value<'_>) -> Failure {
-    key::unfit_argument("keys", "an array or a column of keys", keys)
+    type_error("keys", "an array or a column of keys", keys)
 }
 
 /// How many elements of an array are packed at once.
@@ -171,11 +176,10 @@ impl Listed<'_> {
         let mut start = 0;
         while start < self.length {
             let end = self.length.min(start.saturating_add(BLOCK));
-            env.scoped(|| {
+            scoped(env, || {
                 if end - start >= PACKED {
-                    let bounds = [env.integer(start)?, env.integer(end)?];
-                    let packed = self.pack.call(&[self.keys, bounds[0], bounds[1]])?;
-                    if packed.kind()? == "object" {
+                    let packed = self.pack.call(FnArgs::from((self.keys, start, end)))?;
+                    if packed.kind()? == ValueType::Object {
                         let start = start as usize;
                         let chunk = self::packed("keys", packed)?;
                         return chunk.with_keys(start, format, &mut |keys| take(start, keys));
@@ -194,14 +198,14 @@ impl Listed<'_> {
         format: Option<KeyFormat>,
         take: &mut Take<'_>,
     ) -> Result<(), Failure> {
-        let (mut written, mut room) = (WrittenKeys::default(), Room::new());
+        let (mut written, mut buffer) = (WrittenKeys::default(), KeyBuffer::new());
         let start = rows.start as usize;
         for at in rows {
             let (key, place) = (self.keys.element(at)?, format_args!("keys[{at}]"));
             match format {
-                None => written.push(key::read_as(key, place, &mut room)?),
+                None => written.push(key::read_as(key, KeyName::Row(&place), &mut buffer)?),
                 Some(format) => {
-                    let text = key_format::text(key, place, format, &mut room)?;
+                    let text = key_format::text(key, KeyName::Row(&place), format, &mut buffer)?;
                     written.encode(text, format, at as usize)?;
                 }
             }

@@ -1,23 +1,23 @@
 //! The option `keyFormat`: how to convert text or numbers to key bytes.
 
-use std::fmt::Display;
-
 use copartition::Error;
 use copartition::key::KeyFormat;
+use napi::ValueType;
 
-use crate::failure::Failure;
-use crate::key;
-use crate::text::Room;
-use crate::value::Value;
+use crate::convert::failure::Failure;
+use crate::convert::key::{self, KeyName};
+use crate::convert::options::Options;
+use crate::convert::text::KeyBuffer;
+use crate::convert::value::Value;
 
-/// Reads the format's name.
+/// Reads the option; `None` if it is missing.
 ///
 /// # Errors
 ///
 /// `key_type` for an unknown format.
-pub(crate) fn read(name: Value<'_>) -> Result<KeyFormat, Failure> {
-    let text = key::read_text(name, "keyFormat")?;
-    KeyFormat::named(&text).ok_or_else(|| {
+pub(crate) fn option(given: &mut Options<'_>) -> Result<Option<KeyFormat>, Failure> {
+    let Some(text) = given.get(c"keyFormat", key::read_text)? else { return Ok(None) };
+    KeyFormat::named(&text).map(Some).ok_or_else(|| {
         let names = KeyFormat::ALL.map(KeyFormat::name).join(", ");
         let wanted = format!("one of {names}");
         Error::argument_type("keyFormat", &wanted, format_args!("{text:?}")).into()
@@ -47,16 +47,16 @@ pub(crate) fn of_numbers(format: Option<KeyFormat>) -> Result<KeyFormat, Error> 
 /// `key_type`, as [`key::read_as`], and for numbers as [`of_numbers`].
 pub(crate) fn text<'call>(
     value: Value<'call>,
-    what: impl Display,
+    what: KeyName<'_>,
     format: KeyFormat,
-    room: &'call mut Room,
+    buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
-    if !matches!(value.kind()?, "number" | "bigint") {
-        return key::read_as(value, what, room);
+    if !matches!(value.kind()?, ValueType::Number | ValueType::BigInt) {
+        return key::read_as(value, what, buffer);
     }
     of_numbers(Some(format))?;
-    room.long = value.printed()?.unwrap_or_default().into_bytes();
-    Ok(Some(&room.long))
+    buffer.long = value.printed()?.into_bytes();
+    Ok(Some(&buffer.long))
 }
 
 /// Reads a key, and makes its bytes in `encoded`; `None` for a null key.
@@ -66,13 +66,13 @@ pub(crate) fn text<'call>(
 /// As [`text`], and `key_type` for text that is invalid in this format.
 pub(crate) fn encode<'call>(
     value: Value<'call>,
-    what: impl Display,
+    what: KeyName<'_>,
     format: KeyFormat,
-    room: &mut Room,
+    buffer: &mut KeyBuffer,
     encoded: &'call mut Vec<u8>,
 ) -> Result<Option<&'call [u8]>, Failure> {
     encoded.clear();
-    let Some(text) = text(value, what, format, room)? else { return Ok(None) };
+    let Some(text) = text(value, what, format, buffer)? else { return Ok(None) };
     format.encode(text, encoded)?;
     Ok(Some(encoded))
 }

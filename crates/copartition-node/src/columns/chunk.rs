@@ -3,11 +3,12 @@
 use copartition::key::KeyFormat;
 use copartition::{Error, Keys, Validity};
 
-use crate::bytes::Element;
-use crate::failure::Failure;
-use crate::value::Value;
-use crate::written_keys::WrittenKeys;
-use crate::{key, key_format};
+use crate::columns::written_keys::WrittenKeys;
+use crate::convert::failure::Failure;
+use crate::convert::key_format;
+use crate::convert::type_error::type_error;
+use crate::convert::typed_array::Element;
+use crate::convert::value::Value;
 
 /// A piece of a column.
 pub(crate) struct Chunk<'env> {
@@ -65,7 +66,7 @@ impl<'env> Chunk<'env> {
     ///
     /// # Errors
     ///
-    /// As [`KeyColumn::each`](crate::key_column::KeyColumn::each).
+    /// As [`KeyColumn::each`](crate::columns::key_column::KeyColumn::each).
     pub(crate) fn with_keys(
         &self,
         start: usize,
@@ -242,7 +243,7 @@ impl<'env> Chunk<'env> {
 
     #[cold]
     fn unfit(&self, (name, array): Array<'_>, wanted: &str) -> Failure {
-        key::unfit_argument(format_args!("{}{name}", self.name), wanted, array)
+        type_error(format_args!("{}{name}", self.name), wanted, array)
     }
 }
 

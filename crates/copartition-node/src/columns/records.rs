@@ -6,23 +6,39 @@ use copartition::Error;
 use copartition::key::KeyFormat;
 use copartition_analysis as analysis;
 use copartition_analysis::records::{Given, LogEntry, Rows, Source};
+use napi::{Env, ValueType};
 
-use crate::failure::Failure;
-use crate::text::Room;
-use crate::value::{Env, Value};
-use crate::written_keys::WrittenKeys;
-use crate::{key, key_column, key_format, whole_number};
+use crate::columns::key_column;
+use crate::columns::written_keys::WrittenKeys;
+use crate::convert::failure::Failure;
+use crate::convert::key::{self, KeyName};
+use crate::convert::text::KeyBuffer;
+use crate::convert::type_error::type_error;
+use crate::convert::value::{Value, scoped};
+use crate::convert::{key_format, whole_number};
+
+/// What the caller passed besides the keys; it is not checked yet.
+#[derive(Default)]
+pub(crate) struct Records<'env> {
+    pub(crate) format: Option<KeyFormat>,
+    pub(crate) observed: Option<Value<'env>>,
+    pub(crate) weights: Option<Value<'env>>,
+    pub(crate) labels: Option<Value<'env>>,
+    pub(crate) offsets: Option<Value<'env>>,
+    pub(crate) timestamps: Option<Value<'env>>,
+    pub(crate) tombstones: Option<Value<'env>>,
+}
 
 /// The arrays; missing ones are `None`.
 pub(crate) struct Columns<'env> {
-    env: &'env Env,
+    env: Env,
     keys: GivenKeys<'env>,
-    pub(crate) observed: Option<Column<'env>>,
-    pub(crate) weights: Option<Column<'env>>,
-    pub(crate) labels: Option<Column<'env>>,
-    pub(crate) offsets: Option<Column<'env>>,
-    pub(crate) timestamps: Option<Column<'env>>,
-    pub(crate) tombstones: Option<Column<'env>>,
+    observed: Option<Column<'env>>,
+    weights: Option<Column<'env>>,
+    labels: Option<Column<'env>>,
+    offsets: Option<Column<'env>>,
+    timestamps: Option<Column<'env>>,
+    tombstones: Option<Column<'env>>,
 }
 
 /// Keys, and their name in messages.
@@ -77,11 +93,11 @@ impl<'env> Column<'env> {
         let (values, length) = match given.array_length()?.or(typed) {
             Some(length) => (given, Some(length)),
             None => {
-                let values = list.call(&[given])?;
+                let values = list.call(given)?;
                 (values, values.array_length()?)
             }
         };
-        let length = length.ok_or_else(|| key::unfit_argument(name, "an iterable", given))?;
+        let length = length.ok_or_else(|| type_error(name, "an iterable", given))?;
         Ok(Self { name: name.into(), values, length })
     }
 
@@ -111,31 +127,34 @@ impl Display for Place<'_> {
     }
 }
 
-impl<'env> Columns<'env> {
-    /// Only the keys, with their name in messages: an array, any iterable, packed bytes or a vector
-    /// of apache-arrow. `format` makes their bytes. May run the user's code.
+impl<'env> Records<'env> {
+    /// Reads the columns. The keys have `name` in messages, and are an array, any iterable, packed
+    /// bytes or a vector of apache-arrow. May run the user's code.
     ///
     /// # Errors
     ///
     /// As [`Column::read`], and `offsets` for invalid memory.
-    pub(crate) fn of(
+    pub(crate) fn columns(
+        self,
         list: Value<'env>,
         name: &str,
         keys: Value<'env>,
-        format: Option<KeyFormat>,
-    ) -> Result<Self, Failure> {
-        Ok(Self {
+    ) -> Result<Columns<'env>, Failure> {
+        let column = |name, it: Option<_>| it.map(|it| Column::read(list, name, it)).transpose();
+        Ok(Columns {
             env: list.env,
-            keys: GivenKeys::read(list, name, keys, format)?,
-            observed: None,
-            weights: None,
-            labels: None,
-            offsets: None,
-            timestamps: None,
-            tombstones: None,
+            keys: GivenKeys::read(list, name, keys, self.format)?,
+            observed: column("observed", self.observed)?,
+            weights: column("weights", self.weights)?,
+            labels: column("labels", self.labels)?,
+            offsets: column("offsets", self.offsets)?,
+            timestamps: column("timestamps", self.timestamps)?,
+            tombstones: column("tombstones", self.tombstones)?,
         })
     }
+}
 
+impl Columns<'_> {
     /// Calls `add` with all records.
     ///
     /// # Errors
@@ -149,7 +168,7 @@ impl<'env> Columns<'env> {
         self.check_lengths()?;
         let mut failed = None;
         let mut given = Given::new(&self.keys.name, |rows| {
-            self.env.scoped(|| self.fill(rows)).map_err(|why| {
+            scoped(self.env, || self.fill(rows)).map_err(|why| {
                 failed = Some(why);
                 rows.refuse("not read")
             })
@@ -178,7 +197,7 @@ impl<'env> Columns<'env> {
     }
 
     fn fill(&self, rows: &mut Rows<'_>) -> Result<(), Failure> {
-        let (mut room, mut encoded) = (Room::new(), Vec::new());
+        let (mut buffer, mut encoded) = (KeyBuffer::new(), Vec::new());
         while !rows.is_full() && rows.index() < self.keys.length.into() {
             let at = rows.index() as u32;
             let element = self.keys.listed.map(|keys| keys.element(at)).transpose()?;
@@ -189,7 +208,7 @@ impl<'env> Columns<'env> {
                 offset: value(&self.offsets, at, long)?,
                 timestamp: value(&self.timestamps, at, long)?,
                 tombstone: value(&self.tombstones, at, |it, place| {
-                    it.truth()?.ok_or_else(|| key::unfit_argument(place, "a boolean or null", it))
+                    it.truth()?.ok_or_else(|| type_error(place, "a boolean or null", it))
                 })?,
                 ..LogEntry::default()
             };
@@ -197,10 +216,14 @@ impl<'env> Columns<'env> {
             let place = Place { name: &self.keys.name, at };
             let key = match (element, self.keys.format) {
                 (None, _) => self.keys.written.get(at as usize),
-                (Some(key), None) => key::read_as(key, place, &mut room)?,
-                (Some(key), Some(format)) => {
-                    key_format::encode(key, place, format, &mut room, &mut encoded)?
-                }
+                (Some(key), None) => key::read_as(key, KeyName::Row(&place), &mut buffer)?,
+                (Some(key), Some(format)) => key_format::encode(
+                    key,
+                    KeyName::Row(&place),
+                    format,
+                    &mut buffer,
+                    &mut encoded,
+                )?,
             };
             let partition = partition.map(|partition| partition as u32);
             let weight = weight.map_or(1, i64::unsigned_abs);
@@ -219,7 +242,7 @@ fn value<'env, T>(
     let Some(column) = column else { return Ok(None) };
     let value = column.values.element(at)?;
     match value.kind()? {
-        "null" | "undefined" => Ok(None),
+        ValueType::Null | ValueType::Undefined => Ok(None),
         _ => read(value, column.place(at)).map(Some),
     }
 }

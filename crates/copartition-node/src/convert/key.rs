@@ -1,15 +1,37 @@
 //! Reads keys from JavaScript values. Values without a single form as bytes are errors.
 
-use std::fmt::Display;
+use std::fmt::{self, Display, Formatter};
 
 use copartition::Error;
+use napi::ValueType;
 
-use crate::failure::Failure;
-use crate::text::{Room, Written};
-use crate::value::Value;
+use crate::convert::failure::Failure;
+use crate::convert::text::{KeyBuffer, Written};
+use crate::convert::type_error::{class, type_error};
+use crate::convert::value::Value;
 
 const KEY: &str = "a string, a Uint8Array, null or undefined";
 pub(crate) const DATA: &str = "a string or a Uint8Array";
+
+/// A key's name in messages. Its kind decides which advice a number gets.
+#[derive(Clone, Copy)]
+pub(crate) enum KeyName<'a> {
+    /// The argument `key`.
+    Single,
+    /// A row of a column of keys.
+    Row(&'a dyn Display),
+    /// A part of a key, or a key in an option.
+    Other(&'a dyn Display),
+}
+
+impl Display for KeyName<'_> {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Single => f.write_str("key"),
+            Self::Row(name) | Self::Other(name) => name.fmt(f),
+        }
+    }
+}
 
 /// Reads a key: text as UTF-8, bytes as they are, `None` for null and undefined.
 ///
@@ -20,9 +42,9 @@ pub(crate) const DATA: &str = "a string or a Uint8Array";
 #[inline(always)]
 pub(crate) fn read<'call>(
     value: Value<'call>,
-    room: &'call mut Room,
+    buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
-    read_as(value, "key", room)
+    read_as(value, KeyName::Single, buffer)
 }
 
 /// The same for a key with another name in messages.
@@ -33,13 +55,11 @@ pub(crate) fn read<'call>(
 #[inline(always)]
 pub(crate) fn read_as<'call>(
     value: Value<'call>,
-    what: impl Display,
-    room: &'call mut Room,
+    what: KeyName<'_>,
+    buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
-    match bytes(value, &what, room)? {
-        None if !matches!(value.kind()?, "null" | "undefined") => {
-            Err(unfit_argument(what, KEY, value))
-        }
+    match bytes(value, what, buffer)? {
+        None if !value.is_nullish()? => Err(key_error(what, KEY, value)),
         key => Ok(key),
     }
 }
@@ -52,17 +72,17 @@ pub(crate) fn read_as<'call>(
 #[inline(always)]
 pub(crate) fn read_sent<'call>(
     value: Value<'call>,
-    room: &'call mut Room,
+    buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
-    if let Some(written) = value.write_utf8(room)? {
-        return Ok(Some(room.text(written)));
+    if let Some(written) = value.write_utf8(buffer)? {
+        return Ok(Some(buffer.text(written)));
     }
     let bytes = match value.typed_array()? {
-        Some(array) => array.bytes(&mut room.long)?,
+        Some(array) => array.bytes(&mut buffer.long)?,
         None => None,
     };
     match bytes {
-        None if !matches!(value.kind()?, "null" | "undefined") => Err(unfit(KEY, value)),
+        None if !value.is_nullish()? => Err(key_error(KeyName::Single, KEY, value)),
         key => Ok(key),
     }
 }
@@ -75,20 +95,20 @@ pub(crate) fn read_sent<'call>(
 #[inline]
 pub(crate) fn read_data<'call>(
     value: Value<'call>,
-    room: &'call mut Room,
+    buffer: &'call mut KeyBuffer,
 ) -> Result<&'call [u8], Failure> {
-    read_part(value, "key", room)
+    read_part(value, KeyName::Single, buffer)
 }
 
 /// Reads a part of a key; `what` is its name.
 #[inline]
 pub(crate) fn read_part<'call>(
     value: Value<'call>,
-    what: impl Display,
-    room: &'call mut Room,
+    what: KeyName<'_>,
+    buffer: &'call mut KeyBuffer,
 ) -> Result<&'call [u8], Failure> {
-    let unfit = || unfit_argument(&what, DATA, value);
-    bytes(value, &what, room)?.ok_or_else(unfit)
+    let unfit = || key_error(what, DATA, value);
+    bytes(value, what, buffer)?.ok_or_else(unfit)
 }
 
 /// Reads bytes that cannot be given as text; `what` is their name, and `wanted` the valid types.
@@ -100,13 +120,13 @@ pub(crate) fn read_bytes<'call>(
     value: Value<'call>,
     what: &str,
     wanted: &str,
-    room: &'call mut Room,
+    buffer: &'call mut KeyBuffer,
 ) -> Result<&'call [u8], Failure> {
     let bytes = match value.typed_array()? {
-        Some(array) => array.bytes(&mut room.long)?,
+        Some(array) => array.bytes(&mut buffer.long)?,
         None => None,
     };
-    bytes.ok_or_else(|| unfit_argument(what, wanted, value))
+    bytes.ok_or_else(|| type_error(what, wanted, value))
 }
 
 /// Reads text; `what` is its name.
@@ -115,7 +135,7 @@ pub(crate) fn read_bytes<'call>(
 ///
 /// `key_type` when it is not a string, or has a lone surrogate.
 pub(crate) fn read_text(value: Value<'_>, what: impl Display) -> Result<String, Failure> {
-    let text = value.string()?.ok_or_else(|| unfit_argument(&what, "a string", value))?;
+    let text = value.string()?.ok_or_else(|| type_error(&what, "a string", value))?;
     if has_replacement(text.as_bytes()) {
         refuse_lone_surrogate(value, what)?;
     }
@@ -127,14 +147,14 @@ pub(crate) fn read_text(value: Value<'_>, what: impl Display) -> Result<String, 
 #[inline(always)]
 fn bytes<'call>(
     value: Value<'call>,
-    what: impl Display,
-    room: &'call mut Room,
+    what: KeyName<'_>,
+    buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
-    if let Some(written) = write_text(value, what, room)? {
-        return Ok(Some(room.text(written)));
+    if let Some(written) = write_text(value, what, buffer)? {
+        return Ok(Some(buffer.text(written)));
     }
     match value.typed_array()? {
-        Some(array) => array.bytes(&mut room.long),
+        Some(array) => array.bytes(&mut buffer.long),
         None => Ok(None),
     }
 }
@@ -142,11 +162,11 @@ fn bytes<'call>(
 #[inline(always)]
 fn write_text(
     value: Value<'_>,
-    what: impl Display,
-    room: &mut Room,
+    what: KeyName<'_>,
+    buffer: &mut KeyBuffer,
 ) -> Result<Option<Written>, Failure> {
-    let written = value.write_utf8(room)?;
-    if written.is_some_and(|written| has_replacement(room.text(written))) {
+    let written = value.write_utf8(buffer)?;
+    if written.is_some_and(|written| has_replacement(buffer.text(written))) {
         refuse_lone_surrogate(value, what)?;
     }
     Ok(written)
@@ -171,41 +191,18 @@ fn refuse_lone_surrogate(value: Value<'_>, what: impl Display) -> Result<(), Fai
     }
 }
 
+/// A number has several forms as bytes, so its error says how to choose one.
 #[cold]
-pub(crate) fn unfit(wanted: &str, value: Value<'_>) -> Failure {
-    unfit_argument("key", wanted, value)
-}
-
-/// The error for another argument or a part of a key; `what` is its name.
-#[cold]
-pub(crate) fn unfit_argument(what: impl Display, wanted: &str, value: Value<'_>) -> Failure {
-    let what = what.to_string();
-    match class(value) {
-        // A number has several forms as bytes.
-        Ok(got @ ("number" | "bigint"))
-            if what.contains("key") && [KEY, DATA].contains(&wanted) =>
-        {
-            let hint = match what.contains("keys[") {
-                true => "use the option keyFormat: 'long' for Java Longs, or 'utf8' for text",
-                false => "use key.long(42) for a Java Long, or String(42) for text",
-            };
-            Error::argument_type(&what, wanted, format_args!("{got}: {hint}")).into()
+fn key_error(name: KeyName<'_>, wanted: &str, value: Value<'_>) -> Failure {
+    let advice = match name {
+        KeyName::Single => "use key.long(42) for a Java Long, or String(42) for text",
+        KeyName::Row(_) => "use the option keyFormat: 'long' for Java Longs, or 'utf8' for text",
+        KeyName::Other(_) => return type_error(name, wanted, value),
+    };
+    match (value.kind(), class(value)) {
+        (Ok(ValueType::Number | ValueType::BigInt), Ok(got)) => {
+            Error::argument_type(&name.to_string(), wanted, format_args!("{got}: {advice}")).into()
         }
-        Ok(got) => Error::argument_type(&what, wanted, got).into(),
-        Err(failure) => failure,
-    }
-}
-
-/// The value's type in JavaScript's words: its class, if Node-API can return that without running
-/// code.
-pub(crate) fn class(value: Value<'_>) -> Result<&'static str, Failure> {
-    if let Some(array) = value.typed_array()? {
-        array.class()
-    } else if value.is_array_buffer()? {
-        Ok("ArrayBuffer")
-    } else if value.is_data_view()? {
-        Ok("DataView")
-    } else {
-        value.kind()
+        _ => type_error(name, wanted, value),
     }
 }

@@ -3,7 +3,7 @@
 use copartition::key::KeyFormat;
 use copartition::{Error, Keys, Validity};
 
-use crate::failure::Failure;
+use crate::convert::failure::Failure;
 
 /// A column of copied keys.
 #[derive(Default)]

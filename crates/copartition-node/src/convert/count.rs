@@ -1,9 +1,11 @@
 //! Partition counts, read as doubles: Node-API's integers would turn 2^32+1 into 1.
 
 use copartition::{Error, PartitionCount};
+use napi::ValueType;
 
-use crate::failure::Failure;
-use crate::value::Value;
+use crate::convert::failure::Failure;
+use crate::convert::type_error::class;
+use crate::convert::value::Value;
 
 /// Reads a partition count.
 ///
@@ -27,10 +29,10 @@ pub(crate) fn read(value: Value<'_>) -> Result<PartitionCount, Failure> {
 fn refuse(value: Value<'_>) -> Result<PartitionCount, Failure> {
     let got = match value.kind()? {
         // Printed like in JavaScript: 1e+300, not 300 zeros.
-        "number" => value.printed()?.unwrap_or_default(),
-        absent @ ("null" | "undefined") => absent.into(),
-        "object" => "an object".into(),
-        kind => format!("a {kind}"),
+        ValueType::Number => value.printed()?,
+        ValueType::Null | ValueType::Undefined => class(value)?.into(),
+        ValueType::Object | ValueType::External => "an object".into(),
+        _ => format!("a {}", class(value)?),
     };
     Err(Error::partition_count(got).into())
 }

@@ -1,11 +1,13 @@
 //! Vectors and tables of apache-arrow, of any version, known by their properties.
 
 use copartition::Error;
+use napi::ValueType;
 
-use crate::chunk::{Array, Chunk, Layout};
-use crate::failure::Failure;
-use crate::value::Value;
-use crate::{key, whole_number};
+use crate::columns::chunk::{Array, Chunk, Layout};
+use crate::convert::failure::Failure;
+use crate::convert::type_error::type_error;
+use crate::convert::value::Value;
+use crate::convert::{key, whole_number};
 
 /// Finds a table's column. Runs the table's code.
 ///
@@ -15,16 +17,16 @@ use crate::{key, whole_number};
 pub(crate) fn child<'env>(table: Value<'env>, column: Value<'env>) -> Result<Value<'env>, Failure> {
     let name = key::read_text(column, "column")?;
     let wanted = "a table that has this column";
-    if table.kind()? != "object" {
-        return Err(key::unfit_argument("keys", wanted, table));
+    if table.kind()? != ValueType::Object {
+        return Err(type_error("keys", wanted, table));
     }
     let get_child = table.property(c"getChild")?;
-    if get_child.kind()? != "function" {
-        return Err(key::unfit_argument("keys", wanted, table));
+    if get_child.kind()? != ValueType::Function {
+        return Err(type_error("keys", wanted, table));
     }
-    let child = get_child.call_on(table, &[column])?;
+    let child = get_child.call_on(table, column)?;
     match child.kind()? {
-        "object" => Ok(child),
+        ValueType::Object => Ok(child),
         _ => {
             let got = format_args!("{name:?}");
             Err(Error::argument_type("column", "the name of a column of the table", got).into())
@@ -61,12 +63,12 @@ fn chunk<'env>(
     data: Value<'env>,
     may_be_dictionary: bool,
 ) -> Result<Chunk<'env>, Failure> {
-    if data.kind()? != "object" {
-        return Err(key::unfit_argument(name, "an object", data));
+    if data.kind()? != ValueType::Object {
+        return Err(type_error(name, "an object", data));
     }
     let kind = data.property(c"type")?;
-    if kind.kind()? != "object" {
-        return Err(key::unfit_argument(format_args!("{name}.type"), "an object", kind));
+    if kind.kind()? != ValueType::Object {
+        return Err(type_error(format_args!("{name}.type"), "an object", kind));
     }
     let number = |value: Value<'env>, what: &str| {
         let range = 0..=u32::MAX.into();
@@ -76,7 +78,7 @@ fn chunk<'env>(
     let first = number(data.property(c"offset")?, "offset")?;
     let bits = data.property(c"nullBitmap")?;
     let validity = match bits.kind()? {
-        "null" | "undefined" => None,
+        ValueType::Null | ValueType::Undefined => None,
         _ => Some(((".nullBitmap", bits), first)),
     };
     let values: Array<'_> = (".values", data.property(c"values")?);
@@ -99,9 +101,9 @@ fn chunk<'env>(
         type_id::NULL => Layout::Missing,
         type_id::DICTIONARY if may_be_dictionary => {
             let dictionary = data.property(c"dictionary")?;
-            if dictionary.kind()? != "object" {
+            if dictionary.kind()? != ValueType::Object {
                 let what = format_args!("{name}.dictionary");
-                return Err(key::unfit_argument(what, "an object", dictionary));
+                return Err(type_error(what, "an object", dictionary));
             }
             let values_of = |at: u32, piece: Value<'env>| {
                 chunk(format!("{name}.dictionary.data[{at}]"), piece, false)
@@ -128,6 +130,6 @@ fn each<'env, T>(
 /// Returns the type as apache-arrow prints it.
 #[cold]
 fn unfit(name: &str, wanted: &str, kind: Value<'_>) -> Failure {
-    let printed = kind.printed().map(Option::unwrap_or_default);
+    let printed = kind.printed();
     printed.map_or_else(|failure| failure, |got| Error::argument_type(name, wanted, got).into())
 }

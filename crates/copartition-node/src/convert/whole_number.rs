@@ -3,11 +3,11 @@
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 
-use copartition::Error;
+use copartition::{Error, PartitionCount};
 
-use crate::failure::Failure;
-use crate::key;
-use crate::value::Value;
+use crate::convert::failure::Failure;
+use crate::convert::type_error::type_error;
+use crate::convert::value::Value;
 
 /// The whole numbers that doubles represent exactly.
 pub(crate) const SAFE: RangeInclusive<i64> = -((1 << 53) - 1)..=(1 << 53) - 1;
@@ -23,13 +23,28 @@ pub(crate) fn read(
     range: RangeInclusive<i64>,
 ) -> Result<i64, Failure> {
     let Some(number) = value.number()? else {
-        return Err(key::unfit_argument(what, "a number", value));
+        return Err(type_error(what, "a number", value));
     };
     let whole = number as i64;
     if whole as f64 == number && range.contains(&whole) {
         return Ok(whole);
     }
     Err(out_of(range, what, value))
+}
+
+/// Reads a number from 0 to 2^32-1.
+pub(crate) fn unsigned(value: Value<'_>, what: &str) -> Result<u32, Failure> {
+    Ok(read(value, what, 0..=u32::MAX.into())? as u32)
+}
+
+/// Reads a number from 0 to 2^31-1, the range of an index in Java.
+pub(crate) fn index(value: Value<'_>, what: &str) -> Result<u32, Failure> {
+    Ok(read(value, what, 0..=i32::MAX.into())? as u32)
+}
+
+/// Reads one of `n` partitions.
+pub(crate) fn partition(value: Value<'_>, what: &str, n: PartitionCount) -> Result<u32, Failure> {
+    Ok(read(value, what, 0..=i64::from(n.get()) - 1)? as u32)
 }
 
 /// Reads a number in `range`, or a BigInt, which columns of 64 bits have.
@@ -59,7 +74,7 @@ pub(crate) fn read_long(value: Value<'_>, what: impl Display) -> Result<i64, Fai
         Some((whole, true)) => Ok(whole),
         Some((_, false)) => Err(out_of(i64::MIN..=i64::MAX, what, value)),
         None if value.number()?.is_some() => read(value, format_args!("{what} as a number"), SAFE),
-        None => Err(key::unfit_argument(what, "a bigint or a number", value)),
+        None => Err(type_error(what, "a bigint or a number", value)),
     }
 }
 
@@ -67,10 +82,7 @@ pub(crate) fn read_long(value: Value<'_>, what: impl Display) -> Result<i64, Fai
 fn out_of(range: RangeInclusive<i64>, what: impl Display, value: Value<'_>) -> Failure {
     match value.printed() {
         // Printed like in JavaScript: 1e+300, not 300 zeros.
-        Ok(got) => {
-            let got = got.unwrap_or_default();
-            Error::key_range(&what.to_string(), range.start(), range.end(), got).into()
-        }
+        Ok(got) => Error::key_range(&what.to_string(), range.start(), range.end(), got).into(),
         Err(failure) => failure,
     }
 }

@@ -1,0 +1,7 @@
+//! Many keys or records at once: arrays, packed bytes and the vectors of apache-arrow.
+
+mod arrow;
+mod chunk;
+pub(crate) mod key_column;
+pub(crate) mod records;
+mod written_keys;

@@ -1,0 +1,88 @@
+//! Why a call fails, and the exception that JavaScript gets for it.
+
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use copartition::{Error, ErrorId};
+use copartition_analysis as analysis;
+use napi::bindgen_prelude::panic_to_error;
+use napi::{Env, JsError, JsRangeError, JsTypeError, Status, sys};
+
+/// Why a call fails.
+#[derive(Debug)]
+pub(crate) enum Failure {
+    /// The core's error, thrown with its id as `.code`.
+    Error(Error),
+    /// The analysis' error.
+    Input(analysis::Error),
+    /// A name that is not text: its class, and the error for an unknown name of this kind.
+    NotText(ErrorId, &'static str),
+    /// Node-API failed, usually because an exception is pending or the worker is ending.
+    Node(sys::napi_status),
+    /// A panic, with its message.
+    Panic(String),
+}
+
+/// Runs `work`, and throws its failure. napi itself would only throw a plain `Error`.
+#[inline(always)]
+pub(crate) fn throwing<T>(env: Env, work: impl FnOnce() -> Result<T, Failure>) -> napi::Result<T> {
+    catch_unwind(AssertUnwindSafe(|| work().map_err(|failure| throw(env, failure)).ok()))
+        .unwrap_or_else(|panic| {
+            throw(env, Failure::Panic(panic_to_error(panic).reason));
+            None
+        })
+        .ok_or_else(|| napi::Error::from_status(Status::PendingException))
+}
+
+#[cold]
+fn throw(env: Env, failure: Failure) {
+    let plain = |code, text| JsError::from(napi::Error::new(code, text)).into_unknown(env);
+    let of_type = |code, text| JsTypeError::from(napi::Error::new(code, text)).into_unknown(env);
+    let of_range = |code, text| JsRangeError::from(napi::Error::new(code, text)).into_unknown(env);
+    let exception = match failure {
+        Failure::Error(error) => match error.id() {
+            id @ ErrorId::KeyType => of_type(id.as_str(), error.to_string()),
+            id => of_range(id.as_str(), error.to_string()),
+        },
+        Failure::Input(error) => of_range(analysis::Error::ID, error.to_string()),
+        Failure::NotText(id, got) => {
+            of_type(id.as_str(), Error::not_text(id, "a string", got).to_string())
+        }
+        Failure::Node(_) if is_throwing(env) => return,
+        Failure::Node(status) => plain("node_api", format!("Node-API failed with status {status}")),
+        Failure::Panic(text) => plain("panic", text),
+    };
+    // This only fails if the thread is ending.
+    let _ = env.throw(exception);
+}
+
+fn is_throwing(env: Env) -> bool {
+    let mut pending = false;
+    // SAFETY: the environment is current, and `pending` is valid for a write.
+    unsafe { sys::napi_is_exception_pending(env.raw(), &mut pending) };
+    pending
+}
+
+/// Turns a status into a result.
+#[inline]
+pub(crate) fn done(status: sys::napi_status) -> Result<(), Failure> {
+    if status == sys::Status::napi_ok { Ok(()) } else { Err(Failure::Node(status)) }
+}
+
+impl From<Error> for Failure {
+    fn from(error: Error) -> Self {
+        Self::Error(error)
+    }
+}
+
+impl From<analysis::Error> for Failure {
+    fn from(error: analysis::Error) -> Self {
+        Self::Input(error.in_camel_case())
+    }
+}
+
+impl From<napi::Error> for Failure {
+    #[cold]
+    fn from(error: napi::Error) -> Self {
+        Self::Node(error.status.into())
+    }
+}

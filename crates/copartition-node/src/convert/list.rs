@@ -1,0 +1,23 @@
+//! Arrays for JavaScript.
+
+use napi::bindgen_prelude::{Env, PropertyAttributes, Result, ToNapiValue, sys};
+
+use crate::convert::failure::throwing;
+use crate::convert::value::Value;
+
+/// An array whose elements are defined. napi assigns those of a `Vec`, so that a setter in
+/// `Object.prototype` would get them.
+pub(crate) struct List<T>(pub(crate) Vec<T>);
+
+impl<T: ToNapiValue> ToNapiValue for List<T> {
+    unsafe fn to_napi_value(env: sys::napi_env, list: Self) -> Result<sys::napi_value> {
+        let env = Env::from_raw(env);
+        throwing(env, || {
+            let array = Value::new(env, env.create_array(0)?)?;
+            for (index, item) in list.0.into_iter().enumerate() {
+                array.define(&index.to_string(), item, PropertyAttributes::default())?;
+            }
+            Ok(array.raw)
+        })
+    }
+}

@@ -1,0 +1,341 @@
+//! The questions of the analysis. Each returns its answer as JSON, which
+//! `node/runtime/document.cjs` turns into objects.
+//!
+//! The argument `list` is a function that converts an iterable to an array, and everything else to
+//! undefined.
+
+use std::collections::HashSet;
+
+use copartition::key::KeyFormat;
+use copartition_analysis::records::JsonEvents;
+use copartition_analysis::{
+    self as analysis, Allowed, Analysis, CheckConfigOptions, ChooseKeyOptions, CompareOptions,
+    ExplainOptions, IdentifyOptions, KeysForOptions, PlanOptions, SimulatedAssigner,
+    SplitKeysOptions, SpreadOptions, VerifyOptions,
+};
+use napi::{Env, ValueType};
+use napi_derive::napi;
+use serde::Serialize;
+
+use crate::columns::records::{Column, Columns, Records};
+use crate::convert::argument::{ClientName, Count, Like, Optional, PartitionerName};
+use crate::convert::failure::{Failure, throwing};
+use crate::convert::key::{self, KeyName};
+use crate::convert::options::Options;
+use crate::convert::text::KeyBuffer;
+use crate::convert::type_error::type_error;
+use crate::convert::value::Value;
+use crate::convert::{count, key_format, name, whole_number};
+
+#[napi(catch_unwind)]
+fn identify(
+    list: Value<'_>,
+    keys: Value<'_>,
+    observed: Value<'_>,
+    partitions: Count,
+    options: Value<'_>,
+) -> napi::Result<String> {
+    json(list.env, || {
+        let records = Options::read(options, |given| {
+            let records = topic_records(observed, given)?;
+            Ok(Records { labels: given.value(c"labels")?, ..records })
+        })?;
+        run(IdentifyOptions::default().start(partitions.0)?, records.columns(list, "keys", keys)?)
+    })
+}
+
+#[napi(catch_unwind)]
+fn split_keys(
+    list: Value<'_>,
+    keys: Value<'_>,
+    observed: Value<'_>,
+    partitions: Count,
+    options: Value<'_>,
+) -> napi::Result<String> {
+    json(list.env, || {
+        let records = Options::read(options, |given| topic_records(observed, given))?;
+        run(SplitKeysOptions::default().start(partitions.0)?, records.columns(list, "keys", keys)?)
+    })
+}
+
+#[napi(catch_unwind)]
+fn verify(
+    list: Value<'_>,
+    keys: Value<'_>,
+    observed: Value<'_>,
+    partitions: Count,
+    partitioner: Optional<PartitionerName>,
+    options: Value<'_>,
+) -> napi::Result<String> {
+    json(list.env, || {
+        let (records, options) = Options::read(options, |given| {
+            let records = Records {
+                observed: Some(observed),
+                format: key_format::option(given)?,
+                offsets: given.value(c"offsets")?,
+                timestamps: given.value(c"timestamps")?,
+                ..Default::default()
+            };
+            let options = VerifyOptions {
+                partitioner: partitioner.0.as_ref().map(|name| name.0),
+                since: given.get(c"since", time)?,
+                history: given.get(c"history", key::read_text)?,
+                only: given.get(c"only", |keys, name| key_set(list, name, keys, records.format))?,
+                max_mismatch: given.get(c"maxMismatch", allowed)?,
+                min_keys: given.get(c"minKeys", size)?,
+                top: given.get(c"top", size)?,
+                ..Default::default()
+            };
+            Ok((records, options))
+        })?;
+        run(options.start(partitions.0)?, records.columns(list, "keys", keys)?)
+    })
+}
+
+#[napi(catch_unwind)]
+fn spread(
+    list: Value<'_>,
+    keys: Value<'_>,
+    partitions: Count,
+    partitioner: Optional<PartitionerName>,
+    options: Value<'_>,
+) -> napi::Result<String> {
+    let assigner = |it, name| Ok(SimulatedAssigner::read(name, &key::read_text(it, name)?)?);
+    let seed = |it, name| Ok(whole_number::read(it, name, 0..=*whole_number::SAFE.end())? as u64);
+    json(list.env, || {
+        let (records, options) = Options::read(options, |given| {
+            let records = weighted_records(given)?;
+            let options = SpreadOptions {
+                partitioner: partitioner.0.as_ref().map(|name| name.0),
+                unassigned: given.get(c"unassigned", assigner)?,
+                seed: given.get(c"seed", seed)?,
+                top: given.get(c"top", size)?,
+                ..Default::default()
+            };
+            Ok((records, options))
+        })?;
+        run(options.start(partitions.0)?, records.columns(list, "keys", keys)?)
+    })
+}
+
+/// Each topic is `{ name, keys, observed, partitions, keyFormat }`.
+#[napi(catch_unwind)]
+fn compare(list: Value<'_>, topics: Value<'_>, options: Value<'_>) -> napi::Result<String> {
+    json(list.env, || {
+        let options = Options::read(options, |given| {
+            Ok(CompareOptions { top: given.get(c"top", size)?, ..Default::default() })
+        })?;
+        let topics = Column::read(list, "topics", topics)?.elements(|given, place| {
+            if given.kind()? != ValueType::Object {
+                return Err(type_error(place, "an object", given));
+            }
+            let name = key::read_text(given.property(c"name")?, format_args!("{place}.name"))?;
+            let records = Records {
+                format: key_format::option(&mut Options::Given(given))?,
+                observed: Some(given.property(c"observed")?),
+                ..Default::default()
+            };
+            let columns =
+                records.columns(list, &format!("{name}.keys"), given.property(c"keys")?)?;
+            let mut topic = options.topic(name, count::read(given.property(c"partitions")?)?);
+            columns.read(|source| topic.add(source))?;
+            Ok(topic)
+        })?;
+        Ok(options.answer(&topics)?)
+    })
+}
+
+#[napi(catch_unwind)]
+fn plan(env: Env, list: Value<'_>, options: Value<'_>) -> napi::Result<String> {
+    json(env, || {
+        let (partitions, options, keys, records) = Options::read(options, |given| {
+            let partitions = given.value(c"partitions")?;
+            let options = PlanOptions {
+                to: given.get(c"to", |it, _| count::read(it))?,
+                partitioner: given.get(c"partitioner", |it, _| name::partitioner(it))?,
+                to_partitioner: given.get(c"toPartitioner", |it, _| name::partitioner(it))?,
+                ..Default::default()
+            };
+            Ok((partitions, options, given.value(c"keys")?, weighted_records(given)?))
+        })?;
+        let undefined = Value::new(env, ())?;
+        let n = count::read(partitions.unwrap_or(undefined))?;
+        if keys.or(records.observed).or(records.weights).is_none() && records.format.is_none() {
+            return Ok(options.answer(n)?);
+        }
+        run(options.start(n)?, records.columns(list, "keys", keys.unwrap_or(undefined))?)
+    })
+}
+
+#[napi(catch_unwind)]
+fn explain(key: Value<'_>, partitions: Count, options: Value<'_>) -> napi::Result<String> {
+    json(key.env, || {
+        let (format, options) = Options::read(options, |given| {
+            let format = key_format::option(given)?;
+            Ok((format, ExplainOptions { all: given.flag(c"all")?, ..Default::default() }))
+        })?;
+        let (mut buffer, mut encoded) = (KeyBuffer::new(), Vec::new());
+        let bytes = match format {
+            None => key::read(key, &mut buffer)?,
+            Some(it) => key_format::encode(key, KeyName::Single, it, &mut buffer, &mut encoded)?,
+        };
+        Ok(options.answer(bytes, partitions.0))
+    })
+}
+
+/// Each event is JSON.
+#[napi(catch_unwind)]
+fn choose_key(
+    list: Value<'_>,
+    events: Value<'_>,
+    partitions: Optional<Count>,
+    options: Value<'_>,
+) -> napi::Result<String> {
+    let candidates = |keys, name| {
+        Column::read(list, name, keys)?.elements(|key, place| match key.string()? {
+            Some(field) => Ok(vec![field]),
+            None => texts(list, &place.to_string(), key),
+        })
+    };
+    json(list.env, || {
+        let (options, weight) = Options::read(options, |given| {
+            let options = ChooseKeyOptions {
+                partitions: partitions.0.as_ref().map(|n| n.0),
+                keys: given.get(c"keys", candidates)?.unwrap_or_default(),
+                entity: given.get(c"entity", key::read_text)?,
+                ..Default::default()
+            };
+            Ok((options, given.get(c"weight", key::read_text)?))
+        })?;
+        let mut analysis = options.start()?;
+        let events = Records::default().columns(list, "events", events)?;
+        events.read(|texts| analysis.add(&mut JsonEvents::new(texts, weight)))?;
+        Ok(analysis.finish()?)
+    })
+}
+
+#[napi(catch_unwind)]
+fn keys_for(
+    list: Value<'_>,
+    partitions: Count,
+    partitioner: Optional<PartitionerName>,
+    options: Value<'_>,
+) -> napi::Result<String> {
+    let one_or_many = |it: Value<'_>, name| match it.number()? {
+        Some(_) => Ok(vec![whole_number::index(it, name)?]),
+        None => Column::read(list, name, it)?.elements(|it, _| whole_number::index(it, name)),
+    };
+    let positive = |it, name| Ok(whole_number::read(it, name, 1..=u32::MAX.into())? as usize);
+    json(list.env, || {
+        let options = Options::read(options, |given| {
+            Ok(KeysForOptions {
+                partitioner: partitioner.0.as_ref().map(|name| name.0),
+                partition: given.get(c"partition", one_or_many)?.unwrap_or_default(),
+                each: given.get(c"each", positive)?,
+                prefix: given.get(c"prefix", key::read_text)?,
+            })
+        })?;
+        Ok(options.answer(partitions.0)?)
+    })
+}
+
+#[napi(catch_unwind)]
+fn probe_keys(env: Env, partitions: Count) -> napi::Result<String> {
+    json(env, || Ok(analysis::probe_keys(partitions.0)))
+}
+
+/// Each setting is `name=value`.
+#[napi(catch_unwind)]
+fn check_config(
+    list: Value<'_>,
+    client: ClientName,
+    settings: Optional<Value<'_>>,
+    like: Optional<Like>,
+) -> napi::Result<String> {
+    json(list.env, || {
+        let settings = settings.0.map_or(Ok(Vec::new()), |it| texts(list, "settings", it))?;
+        Ok(CheckConfigOptions { settings, like: like.0.map(|name| name.0) }.answer(&client.0)?)
+    })
+}
+
+fn json<T: Serialize>(env: Env, ask: impl FnOnce() -> Result<T, Failure>) -> napi::Result<String> {
+    serde_json::to_string(&throwing(env, ask)?)
+        .map_err(|why| napi::Error::from_reason(why.to_string()))
+}
+
+fn run<A: Analysis>(mut analysis: A, columns: Columns<'_>) -> Result<A::Answer, Failure> {
+    columns.read(|source| analysis.add(source))?;
+    Ok(analysis.finish()?)
+}
+
+fn topic_records<'env>(
+    observed: Value<'env>,
+    given: &mut Options<'env>,
+) -> Result<Records<'env>, Failure> {
+    Ok(Records {
+        observed: Some(observed),
+        format: key_format::option(given)?,
+        weights: given.value(c"weights")?,
+        offsets: given.value(c"offsets")?,
+        timestamps: given.value(c"timestamps")?,
+        tombstones: given.value(c"tombstones")?,
+        labels: None,
+    })
+}
+
+fn weighted_records<'env>(given: &mut Options<'env>) -> Result<Records<'env>, Failure> {
+    Ok(Records {
+        format: key_format::option(given)?,
+        observed: given.value(c"observed")?,
+        weights: given.value(c"weights")?,
+        ..Default::default()
+    })
+}
+
+fn size(number: Value<'_>, what: &str) -> Result<usize, Failure> {
+    Ok(whole_number::unsigned(number, what)? as usize)
+}
+
+fn texts(list: Value<'_>, what: &str, texts: Value<'_>) -> Result<Vec<String>, Failure> {
+    Column::read(list, what, texts)?.elements(|text, place| key::read_text(text, place))
+}
+
+/// Milliseconds since 1970, text, or a `Date`.
+fn time(time: Value<'_>, what: &str) -> Result<i64, Failure> {
+    if let Some(text) = time.string()? {
+        return Ok(analysis::moment_of(&text)?);
+    }
+    if let Some(milliseconds) = time.date()?.filter(|time| !time.is_nan()) {
+        return Ok(milliseconds as i64);
+    }
+    let wanted = "a Date, milliseconds since 1970, or text like 2026-11-30T02:10:08Z";
+    match time.kind()? {
+        ValueType::Number | ValueType::BigInt => whole_number::read_long(time, what),
+        _ => Err(type_error(what, wanted, time)),
+    }
+}
+
+fn allowed(most: Value<'_>, what: &str) -> Result<Allowed, Failure> {
+    match most.kind()? {
+        ValueType::String | ValueType::Number => Ok(Allowed::read(what, &most.printed()?)?),
+        _ => Err(type_error(what, "a number or a string", most)),
+    }
+}
+
+fn key_set(
+    list: Value<'_>,
+    what: &str,
+    keys: Value<'_>,
+    format: Option<KeyFormat>,
+) -> Result<HashSet<Vec<u8>>, Failure> {
+    let keys = Column::read(list, what, keys)?.elements(|key, place| {
+        let (name, mut buffer, mut encoded) =
+            (KeyName::Other(&place), KeyBuffer::new(), Vec::new());
+        let bytes = match format {
+            None => Some(key::read_part(key, name, &mut buffer)?),
+            Some(format) => key_format::encode(key, name, format, &mut buffer, &mut encoded)?,
+        };
+        bytes.map(<[u8]>::to_vec).ok_or_else(|| type_error(place, key::DATA, key))
+    })?;
+    Ok(keys.into_iter().collect())
+}

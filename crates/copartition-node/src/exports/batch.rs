@@ -1,0 +1,108 @@
+//! The functions that `node/index.cjs` calls with a whole column of keys.
+//!
+//! `list` converts an iterable to an array; `pack` converts a part of an array to a packed column,
+//! if it can; and `lend` makes a typed array and keeps no reference to it. It throws if there is
+//! not enough memory; Node-API would end the process.
+
+use copartition::{Keys, PartitionCount, Partitioner};
+use napi::sys;
+use napi_derive::napi;
+
+use crate::columns::key_column::KeyColumn;
+use crate::convert::argument::arguments;
+use crate::convert::failure::{Failure, throwing};
+use crate::convert::handle;
+use crate::convert::typed_array::Element;
+use crate::convert::value::Value;
+
+arguments! {
+    Handle((&'static Partitioner, PartitionCount)) = handle::partitioner;
+}
+
+#[napi(catch_unwind, ts_return_type = "Int32Array")]
+fn place_batch<'env>(
+    list: Value<'env>,
+    pack: Value<'env>,
+    lend: Value<'env>,
+    keys: Value<'env>,
+    options: Value<'env>,
+    handle: Handle,
+) -> napi::Result<Value<'env>> {
+    let (by, n) = handle.0;
+    throwing(keys.env, || {
+        let column = KeyColumn::read([list, pack], keys, options)?;
+        let partitions = lend.call(column.len()? as f64)?;
+        column.each(&mut |start, keys| {
+            let out = from::<i32>(partitions, start)?;
+            Ok(by.place_batch(keys, n, out).map_err(|error| error.behind(start))?)
+        })?;
+        Ok(partitions)
+    })
+}
+
+#[napi(catch_unwind, ts_return_type = "Uint32Array")]
+fn hash_batch<'env>(
+    list: Value<'env>,
+    pack: Value<'env>,
+    lend: Value<'env>,
+    keys: Value<'env>,
+    options: Value<'env>,
+    handle: Handle,
+) -> napi::Result<Value<'env>> {
+    let (by, _) = handle.0;
+    throwing(keys.env, || {
+        by.hash_batch(&Keys::slices(&[]), &mut [])?;
+        let column = KeyColumn::read([list, pack], keys, options)?;
+        let hashes = lend.call(column.len()? as f64)?;
+        column.each(&mut |start, keys| Ok(by.hash_batch(keys, from::<u32>(hashes, start)?)?))?;
+        Ok(hashes)
+    })
+}
+
+#[napi(object, object_from_js = false)]
+struct Counts<'env> {
+    #[napi(ts_type = "Float64Array")]
+    pub counts: Value<'env>,
+    pub unassigned: f64,
+}
+
+#[napi(catch_unwind)]
+fn count_batch<'env>(
+    list: Value<'env>,
+    pack: Value<'env>,
+    lend: Value<'env>,
+    keys: Value<'env>,
+    options: Value<'env>,
+    handle: Handle,
+) -> napi::Result<Counts<'env>> {
+    let (by, n) = handle.0;
+    throwing(keys.env, || {
+        let column = KeyColumn::read([list, pack], keys, options)?;
+        let counts = lend.call(n.get())?;
+        let mut unassigned = 0;
+        column.each(&mut |start, keys| {
+            let counted = by.count_batch(keys, n, from::<u64>(counts, 0)?);
+            unassigned += counted.map_err(|error| error.behind(start))?;
+            Ok(())
+        })?;
+        // Counts in place, as whole numbers. 0 has the same bits, so that memory without counts is
+        // not touched.
+        for count in from::<u64>(counts, 0)?.iter_mut().filter(|count| **count != 0) {
+            *count = (*count as f64).to_bits();
+        }
+        Ok(Counts { counts, unassigned: unassigned as f64 })
+    })
+}
+
+/// The lent array from an element on.
+fn from<'env, T: Element>(lent: Value<'env>, start: usize) -> Result<&'env mut [T], Failure> {
+    let elements = match lent.typed_array()? {
+        // SAFETY: `lend` made it for this call and kept no reference to it. Each caller has
+        // finished with it before the next call.
+        Some(array) => unsafe { array.written::<T>() }?,
+        None => None,
+    };
+    elements
+        .and_then(|elements| elements.get_mut(start..))
+        .ok_or(Failure::Node(sys::Status::napi_invalid_arg))
+}

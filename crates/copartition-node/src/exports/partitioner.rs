@@ -1,0 +1,29 @@
+//! Makes a `Partitioner`, and places a consumer group.
+
+use copartition::COORDINATOR_PARTITIONS;
+use napi::bindgen_prelude::{Env, PropertyAttributes, Result};
+use napi_derive::napi;
+
+use crate::convert::argument::{Count, KeyText, Optional, PartitionerName};
+use crate::convert::failure::throwing;
+use crate::convert::handle;
+use crate::convert::value::Value;
+
+/// Returns a partitioner's handle. Its policies become read-only properties of `target`.
+#[napi(catch_unwind)]
+fn open(env: Env, target: Value<'_>, name: PartitionerName, partitions: Count) -> Result<f64> {
+    let (partitioner, read_only) = (name.0.partitioner, PropertyAttributes::Enumerable);
+    throwing(env, || {
+        target.define("name", partitioner.name(), read_only)?;
+        target.define("partitions", partitions.0.get(), read_only)?;
+        target.define("keyed", partitioner.keyed().to_string(), read_only)?;
+        target.define("emptyKey", partitioner.empty_key().to_string(), read_only)?;
+        target.define("nullKey", partitioner.null_key().to_string(), read_only)?;
+        Ok(handle::of_partitioner(partitioner, partitions.0))
+    })
+}
+
+#[napi(catch_unwind)]
+fn group_partition(group: KeyText, partitions: Optional<Count>) -> u32 {
+    copartition::group_partition(&group.0, partitions.0.map_or(COORDINATOR_PARTITIONS, |n| n.0))
+}

@@ -1,0 +1,79 @@
+//! The functions that are called for every record. They are plain Node-API callbacks, since a call
+//! through `#[napi]` costs more than the hash: for a Buffer of 16 bytes it took 142 ns in place of
+//! 93, and 387 ns as a method of a class (Node.js 20, interleaved medians). The bar is 1.3 times the
+//! time of the same function in C.
+//!
+//! Their TypeScript types are in `header.d.ts`.
+
+mod drop_in;
+mod partitioner;
+
+use std::ptr;
+
+use copartition::hash;
+use napi::Callback;
+use napi::bindgen_prelude::{Env, JsObjectValue, Object, ToNapiValue, sys};
+
+use crate::convert::failure::{Failure, throwing};
+use crate::convert::value::Value;
+
+/// Makes the callback of a closure, as for [`call`].
+macro_rules! callback {
+    ($function:expr) => {{
+        unsafe extern "C" fn enter(
+            env: sys::napi_env,
+            info: sys::napi_callback_info,
+        ) -> sys::napi_value {
+            let function = $function;
+            // SAFETY: Node calls this with the environment and the call that are current.
+            unsafe { call(env, info, function) }
+        }
+        enter
+    }};
+}
+
+const FUNCTIONS: [(&str, Callback); 12] = [
+    ("partition", callback!(partitioner::partition)),
+    ("place", callback!(|values, _| partitioner::place(values))),
+    ("hash", callback!(|values, _| partitioner::hash(values))),
+    ("murmur2", callback!(|values, _| partitioner::hash_with(values, hash::murmur2))),
+    ("crc32", callback!(|values, _| partitioner::hash_with(values, hash::crc32))),
+    ("fnv1a", callback!(|values, _| partitioner::hash_with(values, hash::fnv1a))),
+    ("kafkajsLegacy", callback!(|values, _| partitioner::hash_with(values, hash::kafkajs_legacy))),
+    ("dropInPartition", callback!(|values, _| drop_in::partition(values))),
+    ("dropInDividend", callback!(|values, _| drop_in::dividend(values))),
+    ("unassignedPartition", callback!(|values, _| drop_in::unassigned_partition(values))),
+    ("randomPartition", callback!(|values, _| drop_in::random_partition(values))),
+    ("givenPartition", callback!(|values, _| drop_in::given_partition(values))),
+];
+
+/// Adds the functions to the module's exports.
+pub(crate) fn register(env: Env, mut exports: Object<'_>) -> napi::Result<()> {
+    FUNCTIONS.into_iter().try_for_each(|(name, callback)| {
+        exports.set_named_property(name, env.create_function::<(), ()>(name, callback)?)
+    })
+}
+
+/// Calls `function` with the arguments and their number, and throws its failure. Missing arguments
+/// are undefined.
+///
+/// # Safety
+///
+/// `env` and `info` must be those that Node gave to the callback that is running.
+#[inline(always)]
+unsafe fn call<'env, const N: usize, T: ToNapiValue>(
+    env: sys::napi_env,
+    info: sys::napi_callback_info,
+    function: impl FnOnce([Value<'env>; N], usize) -> Result<T, Failure>,
+) -> sys::napi_value {
+    let (mut given, mut values) = (N, [ptr::null_mut(); N]);
+    let (this, data) = (ptr::null_mut(), ptr::null_mut());
+    // SAFETY: the caller guarantees it; `values` has room for `given`, and Node fills all of it. It
+    // fails for null pointers only.
+    unsafe { sys::napi_get_cb_info(env, info, &mut given, values.as_mut_ptr(), this, data) };
+    let returned = throwing(env.into(), || {
+        let result = function(values.map(|raw| Value::from_raw(env, raw)), given)?;
+        Ok(Value::new(env.into(), result)?.raw)
+    });
+    returned.unwrap_or(ptr::null_mut())
+}

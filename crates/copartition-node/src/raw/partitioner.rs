@@ -1,0 +1,46 @@
+//! The partition or the hash of one key.
+
+use std::sync::LazyLock;
+
+use copartition::{Error, Partitioner};
+use copartition_analysis::defaults;
+
+use crate::convert::failure::Failure;
+use crate::convert::text::KeyBuffer;
+use crate::convert::value::Value;
+use crate::convert::{count, handle, key, name};
+
+static DEFAULT: LazyLock<Result<&Partitioner, Error>> =
+    LazyLock::new(|| Partitioner::named(defaults::PARTITIONER));
+
+/// `partition(key, partitions, partitioner)`.
+#[inline]
+pub(super) fn partition(
+    [key, partitions, name]: [Value<'_>; 3],
+    given: usize,
+) -> Result<Option<u32>, Failure> {
+    let n = count::read(partitions)?;
+    let partitioner = match given < 3 || name.defined()?.is_none() {
+        true => DEFAULT.clone()?,
+        false => name::partitioner(name)?.partitioner,
+    };
+    Ok(partitioner.partition(key::read(key, &mut KeyBuffer::new())?, n)?)
+}
+
+/// `Partitioner#partition`.
+#[inline]
+pub(super) fn place([key, handle]: [Value<'_>; 2]) -> Result<Option<u32>, Failure> {
+    let (partitioner, n) = handle::partitioner(handle)?;
+    Ok(partitioner.partition(key::read(key, &mut KeyBuffer::new())?, n)?)
+}
+
+/// `Partitioner#hash`.
+pub(super) fn hash([key, handle]: [Value<'_>; 2]) -> Result<u32, Failure> {
+    let (partitioner, _) = handle::partitioner(handle)?;
+    Ok(partitioner.hash(key::read_data(key, &mut KeyBuffer::new())?)?)
+}
+
+/// `murmur2(key)` and the other hash functions.
+pub(super) fn hash_with([key]: [Value<'_>; 1], hash: fn(&[u8]) -> u32) -> Result<u32, Failure> {
+    Ok(hash(key::read_data(key, &mut KeyBuffer::new())?))
+}

@@ -1,0 +1,44 @@
+//! Generates the TypeScript types of the native module for Node.js, with napi's own generator.
+
+use std::time::SystemTime;
+
+use crate::tools;
+use crate::workspace::{Result, Workspace, output, read, run, write};
+
+/// The generated file.
+const FILE: &str = "node/runtime/binding.d.ts";
+
+const NAPI_CLI: &str = "@napi-rs/cli@3.12.0";
+
+/// `napi build` would also compile every dependency again, into another folder.
+const GENERATE: &str = "
+    import { generateTypeDef } from '@napi-rs/cli'
+    const [typeDefDir, cwd] = process.argv.slice(1)
+    const options = { typeDefDir, cwd, dtsHeaderFile: 'header.d.ts', constEnum: false }
+    process.stdout.write((await generateTypeDef(options)).dts)";
+
+/// Writes the file; with `check`, fails if it is not current.
+pub fn generate(workspace: &Workspace, check: bool) -> Result {
+    let folder = workspace.target("napi-types");
+    write(&folder.join("copartition-node"), "")?;
+    // The macros write the types while they run, so the crate must be compiled again.
+    run(workspace
+        .cargo_build()
+        .args(["--package", "copartition-node"])
+        .env("NAPI_TYPE_DEF_TMP_FOLDER", &folder)
+        .env("NAPI_FORCE_BUILD_COPARTITION_NODE", format!("{:?}", SystemTime::now())))?;
+    let types = output(
+        workspace
+            .command(tools::node()?)
+            .current_dir(tools::npm(workspace, "tools/napi-cli", &[NAPI_CLI])?)
+            .args(["--input-type=module", "--eval", GENERATE])
+            .args([folder, workspace.path("crates/copartition-node")]),
+    )?;
+    if !check {
+        return write(&workspace.path(FILE), types);
+    }
+    match read(&workspace.path(FILE))? == types {
+        true => Ok(()),
+        false => Err(format!("{FILE} is not current: run `cargo xtask generate`")),
+    }
+}
