@@ -45,11 +45,13 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         let release = &clients.newest(release)?.version;
         let inside = format!("tools/broker-kafka-python-{release}");
         let client = format!("kafka-python=={release}");
-        let packages = [&*client, SNAPPY, PYTEST, LIMIT[0]];
+        let confluent = format!("confluent-kafka=={}", clients.newest("confluent-kafka")?.version);
+        let packages = [&*client, &confluent, SNAPPY, PYTEST, LIMIT[0]];
         let python = tools::venv(workspace, &inside, &interpreter, &packages)?;
         python::install_wheel(workspace, &python)?;
         let mut pytest = workspace.command(&python);
         pytest.args(["-P", "-m", "pytest", "-p", "no:cacheprovider", LIMIT[1]]);
+        pytest.env("COPARTITION_ALL", all.to_string());
         let tested = tests(pytest.args(["-c", "tests/interop/broker/pytest.ini", folder]));
         passed += failures.unless(tested).unwrap_or(0);
     }

@@ -1,0 +1,1 @@
+"""Copies a topic to a new one, and checks a copy: `python -m copartition.copy --help`."""

@@ -1,0 +1,150 @@
+"""The records of one round of a copy, on disk, in the order in which they are written.
+
+A record's rank is its sort time, partition and offset. The sort time is the earliest time among the
+record and the later records of its key on its partition. This has three effects:
+
+- A key's records from one partition keep their order, whatever their times are.
+- The records of a split key are merged by their own times. Other keys have no influence.
+- Retention and compaction remove a key's earlier records, so they change no rank. A later run can
+  therefore continue after the rank that an interrupted one has stored.
+"""
+
+import marshal
+import struct
+from array import array
+from bisect import bisect_left
+from collections.abc import Callable, Iterator
+
+from copartition.copy._console import Meter
+from copartition.copy._keys import NULL_KEY, KeyList, key_id
+from copartition.copy._sorter import Sorter, Spool
+from copartition.copy._topic import Record
+
+# Bytes sort like unsigned numbers, and a time can be negative.
+_BIAS = 1 << 63
+_RANK = struct.Struct(">QIQ")
+_RANK_BYTES = _RANK.size
+# This follows the key: the partition, the inverted offset (so the last is first) and the time.
+_PLACE = struct.Struct(">Iqq")
+# Larger records stay in a file of their own, and only their position is sorted.
+_INLINE_BYTES = 256
+_CHECKPOINTS = 500
+_MOST_TIMES_PER_KEY = 100_000
+
+
+class Backlog:
+    """Takes the records between `starts` and `ends`, and returns them by rank."""
+
+    def __init__(self, starts: list[int], ends: list[int], folder: str | None, top: int) -> None:
+        self._by_key, self._by_rank, self._large = Sorter(folder), Sorter(folder), Spool(folder)
+        self._steps = [
+            (end - start) // _CHECKPOINTS for start, end in zip(starts, ends, strict=True)
+        ]
+        self._due = list(starts)
+        self._newest = [-_BIAS] * len(starts)
+        # A checkpoint is an offset, with the newest time before it.
+        self._checkpoints = [(array("q", [start]), array("q", [-_BIAS])) for start in starts]
+        self.split, self.unordered = KeyList(top), KeyList(top)
+
+    @property
+    def read(self) -> int:
+        return self._by_key.count
+
+    @property
+    def uncopied(self) -> int:
+        return self._by_rank.count
+
+    def add(
+        self, records: list[Record], targets: list[int], check_size: Callable[[bytes], None]
+    ) -> None:
+        """Adds records with their new partitions. Those of a partition must come in its order."""
+        entries = []
+        due, newest, pack, dumps = self._due, self._newest, _PLACE.pack, marshal.dumps
+        for record, target in zip(records, targets, strict=True):
+            key, value, headers, time, partition, offset = record
+            if offset >= due[partition]:
+                due[partition] = offset + self._steps[partition]
+                offsets, times = self._checkpoints[partition]
+                offsets.append(offset)
+                times.append(newest[partition])
+            if time > newest[partition]:
+                newest[partition] = time
+            content = dumps((key, value, headers, time, target), 2)
+            if len(content) > _INLINE_BYTES:
+                check_size(content)
+                content = self._large.append(content).to_bytes(8)
+            entries.append(key_id(key) + pack(partition, ~offset, time) + content)
+        self._by_key.extend(entries)
+
+    def sort(self, after: bytes) -> None:
+        """Ranks the records, drops those up to the rank `after`, and finds the split keys."""
+        unpack, pack, size = _PLACE.unpack_from, _RANK.pack, _PLACE.size
+        key, on, earliest, done = NULL_KEY, -1, 0, 0
+        is_split = is_unordered = False
+        partition_at: dict[int, int] = {}
+        with Meter("sorting", self.read) as meter:
+            for batch in self._by_key.batches():
+                ranked = []
+                for entry in batch:
+                    length = entry[0]
+                    partition, inverted, time = unpack(entry, length)
+                    if entry[:length] != key:
+                        if is_split:
+                            self._add_split(key, is_unordered or min(partition_at) < 0)
+                        key, on, earliest = entry[:length], partition, time
+                        is_split = is_unordered = False
+                        partition_at = {time: partition}
+                    else:
+                        if partition != on:
+                            on, earliest, is_split = partition, time, key != NULL_KEY
+                        elif time < earliest:
+                            earliest = time
+                        is_unordered = (
+                            is_unordered
+                            or time > earliest
+                            or partition_at.setdefault(time, partition) != partition
+                            or len(partition_at) > _MOST_TIMES_PER_KEY
+                        )
+                    rank = pack(earliest + _BIAS, partition, ~inverted)
+                    if rank > after:
+                        ranked.append(rank + entry[length + size :])
+                self._by_rank.extend(ranked)
+                done += len(batch)
+                meter.show(done)
+        if is_split:
+            self._add_split(key, is_unordered or min(partition_at) < 0)
+        self._by_key.close()
+
+    def transactions(
+        self, most_records: int, most_bytes: int
+    ) -> Iterator[tuple[list[bytes], bytes]]:
+        """Yields records and the rank of the last one.
+
+        A record is its key, value, headers, time and new partition, marshalled.
+        """
+        contents, size, entry = [], 0, b""
+        for batch in self._by_rank.batches():
+            for entry in batch:
+                content = entry[_RANK_BYTES:]
+                # A position starts with a zero, and a marshalled tuple does not.
+                if not content[0]:
+                    content = self._large.read(int.from_bytes(content))
+                contents.append(content)
+                size += len(content)
+                if size >= most_bytes or len(contents) == most_records:
+                    yield contents, entry[:_RANK_BYTES]
+                    contents, size = [], 0
+        if contents:
+            yield contents, entry[:_RANK_BYTES]
+
+    def offsets(self, rank: bytes) -> list[int]:
+        """Returns an offset per partition before which all records have a lower rank."""
+        time = _RANK.unpack(rank)[0] - _BIAS
+        return [offsets[bisect_left(times, time, 1) - 1] for offsets, times in self._checkpoints]
+
+    def close(self) -> None:
+        for file in (self._by_key, self._by_rank, self._large):
+            file.close()
+
+    def _add_split(self, key: bytes, is_unordered: bool) -> None:
+        (self.unordered if is_unordered else self.split).add(key)

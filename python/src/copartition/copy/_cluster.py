@@ -1,0 +1,234 @@
+"""Reads from Kafka: topics, records and the offsets of groups. It joins no group."""
+
+import time
+from collections.abc import Callable, Iterator
+from contextlib import closing
+from typing import Any, TypeVar
+
+from confluent_kafka import (
+    Consumer,
+    IsolationLevel,
+    KafkaError,
+    KafkaException,
+    TopicCollection,
+    TopicPartition,
+)
+from confluent_kafka.admin import (  # type: ignore[attr-defined]
+    AdminClient,
+    ConfigResource,
+    OffsetSpec,
+)
+
+from copartition.copy._console import CopyError, Meter
+from copartition.copy._topic import Record, Topic
+
+T = TypeVar("T")
+
+_EARLIEST, _LATEST = OffsetSpec.earliest(), OffsetSpec.latest()  # type: ignore[no-untyped-call]
+_DENIED = {
+    KafkaError._AUTHENTICATION,
+    KafkaError.GROUP_AUTHORIZATION_FAILED,
+    KafkaError.TOPIC_AUTHORIZATION_FAILED,
+}
+# Fetches are small because librdkafka decompresses a whole response at once.
+_FETCHING = {
+    "message.max.bytes": 512 << 10,
+    "fetch.max.bytes": 512 << 10,
+    "fetch.queue.backoff.ms": 5,
+    "fetch.wait.max.ms": 50,
+    "queued.max.messages.kbytes": 8 << 10,
+    "queued.min.messages": 10_000,
+    "check.crcs": True,
+}
+
+
+class Cluster:
+    """A cluster, whose brokers may be away for `timeout` seconds."""
+
+    def __init__(self, bootstrap: str, properties: dict[str, str], timeout: int) -> None:
+        self.timeout = timeout
+        self._errors: list[KafkaError] = []
+        self.config: dict[str, Any] = {
+            "client.id": "copartition-copy",
+            "log_level": 7 if "debug" in properties else 0,
+            "reconnect.backoff.max.ms": 1000,
+            **properties,
+            "bootstrap.servers": bootstrap,
+            "allow.auto.create.topics": False,
+        }
+        try:
+            self._admin = AdminClient(self.config, error_cb=self._errors.append)
+        except KafkaException as error:
+            raise CopyError(f"librdkafka rejects a property: {error.args[0].str()}") from error
+
+    def topic(self, name: str) -> Topic:
+        identity, partitions = self._identity(name)
+        resource = ConfigResource("topic", name)
+        entries = self._ask(
+            f"read the settings of {name}",
+            lambda wait: self._admin.describe_configs([resource], request_timeout=wait)[
+                resource
+            ].result(),
+        )
+        config = {key: entry.value for key, entry in entries.items() if entry.value is not None}
+        starts = self._offsets(name, partitions, _EARLIEST)
+        ends = self._offsets(name, partitions, _LATEST)
+        return Topic(name, identity, config, starts, ends)
+
+    def ends(self, topic: Topic) -> list[int]:
+        """Returns the high watermarks now."""
+        return self._offsets(topic.name, topic.partitions, _LATEST)
+
+    def require_unchanged(self, topic: Topic) -> None:
+        if self._identity(topic.name) != (topic.id, topic.partitions):
+            raise CopyError(
+                f"{topic.name} was recreated or got more partitions during this run. Run it again"
+            )
+
+    def committed(self, group: str, topic: Topic) -> list[tuple[int, str]]:
+        """Returns a group's offset and its metadata for each partition; negative if it has none."""
+        partitions = [TopicPartition(topic.name, number) for number in range(topic.partitions)]
+
+        def fetch(wait: float) -> list[tuple[int, str]]:
+            found = sorted(consumer.committed(partitions, wait), key=lambda it: it.partition)
+            for partition in found:
+                if partition.error:
+                    raise KafkaException(partition.error)
+            return [(it.offset, it.metadata or "") for it in found]
+
+        with closing(self.consumer(group)) as consumer:
+            return self._ask(f"read the offsets of the group {group}", fetch)
+
+    def consumer(self, group: str, *, uncommitted: bool = False) -> Consumer:
+        own = {
+            "group.id": group,
+            "enable.auto.commit": False,
+            "enable.auto.offset.store": False,
+            "enable.partition.eof": True,
+            "auto.offset.reset": "error",
+            "isolation.level": "read_uncommitted" if uncommitted else "read_committed",
+        }
+        return Consumer(_FETCHING | self.config | own)
+
+    def has_records(self, topic: Topic, starts: list[int], *, uncommitted: bool = False) -> bool:
+        return any(self.read(topic.name, starts, topic.ends, uncommitted=uncommitted))
+
+    def read(
+        self, topic: str, starts: list[int], ends: list[int], *, uncommitted: bool = False
+    ) -> Iterator[list[Record]]:
+        """Yields all records between the offsets, or raises. It waits for open transactions."""
+        unread = {number for number, end in enumerate(ends) if starts[number] < end}
+        if not unread:
+            return
+        positions, before = list(starts), sum(starts)
+        with (
+            closing(self.consumer(f"copy-{topic}", uncommitted=uncommitted)) as consumer,
+            Meter(f"reading {topic}", sum(ends) - before) as meter,
+        ):
+            consumer.assign([TopicPartition(topic, number, starts[number]) for number in unread])
+            while unread:
+                messages = self._fetch(consumer)
+                if not messages:
+                    raise CopyError(
+                        f"{topic}: partition {min(unread)} gave no record at offset "
+                        f"{positions[min(unread)]} for {self.timeout} s. A transaction is open "
+                        "there (see kafka-transactions.sh), or its broker is down. "
+                        "Run this again when that has ended"
+                    )
+                yield _records(topic, messages, positions, ends)
+                if finished := {number for number in unread if positions[number] >= ends[number]}:
+                    consumer.pause([TopicPartition(topic, number) for number in finished])
+                    unread -= finished
+                meter.show(sum(positions) - before)
+
+    def _fetch(self, consumer: Consumer) -> list[Any]:
+        # Without a wait this takes only what is queued, so large records cannot pile up.
+        if messages := consumer.consume(1000, 0):
+            return messages
+        deadline, positions = time.monotonic() + self.timeout, None
+        while time.monotonic() < deadline:
+            if (message := consumer.poll(0.5)) is not None:
+                return [message]
+            # Aborted transactions move the position without giving a record.
+            now = [it.offset for it in consumer.position(consumer.assignment())]
+            if now != positions:
+                deadline, positions = time.monotonic() + self.timeout, now
+        return []
+
+    def _identity(self, name: str) -> tuple[str, int]:
+        # A broker learns of a new topic a moment after it was created.
+        known_by = time.monotonic() + min(3, self.timeout)
+
+        def describe(wait: float) -> Any:
+            asked = self._admin.describe_topics(TopicCollection([name]), request_timeout=wait)
+            error = asked[name].exception()
+            is_missing = error and error.args[0].code() == KafkaError.UNKNOWN_TOPIC_OR_PART
+            if is_missing and time.monotonic() > known_by:
+                raise CopyError(f"the topic {name} does not exist: check its name, or create it")
+            return asked[name].result()
+
+        found = self._ask(f"describe {name}", describe)
+        return str(found.topic_id), len(found.partitions)
+
+    def _offsets(self, name: str, count: int, which: Any) -> list[int]:
+        partitions = [TopicPartition(name, number) for number in range(count)]
+
+        def fetch(wait: float) -> list[int]:
+            asked = self._admin.list_offsets(
+                dict.fromkeys(partitions, which),
+                isolation_level=IsolationLevel.READ_UNCOMMITTED,
+                request_timeout=wait,
+            )
+            offsets = [asked[partition].result().offset for partition in partitions]
+            if min(offsets) < 0:
+                raise KafkaException(KafkaError(KafkaError.OFFSET_NOT_AVAILABLE))
+            return offsets
+
+        return self._ask(f"read the offsets of {name}", fetch)
+
+    def _ask(self, action: str, request: Callable[[float], T]) -> T:
+        """Repeats a request that fails, since librdkafka's admin client does not."""
+        deadline = time.monotonic() + self.timeout
+        while True:
+            self._errors.clear()
+            try:
+                return request(min(10, self.timeout))
+            except KafkaException as error:
+                self._admin.poll(0.2)
+                errors = [error.args[0], *self._errors]
+                denied = [it for it in errors if it.code() in _DENIED]
+                if denied or time.monotonic() > deadline:
+                    reasons = "; ".join(it.str() for it in denied[:1] or errors[:2])
+                    raise CopyError(f"cannot {action}: {reasons}") from error
+
+
+def _records(
+    topic: str, messages: list[Any], positions: list[int], ends: list[int]
+) -> list[Record]:
+    """Returns the records before `ends`, and moves `positions`."""
+    records = []
+    for message in messages:
+        partition, offset, error = message.partition(), message.offset(), message.error()
+        if error is None and offset < ends[partition]:
+            positions[partition] = offset + 1
+            try:
+                headers = message.headers()
+            except (SystemError, UnicodeError):
+                raise CopyError(
+                    f"{topic}: partition {partition}, offset {offset} has a header whose name is "
+                    "not UTF-8. confluent-kafka cannot read it"
+                ) from None
+            records.append(
+                (message.key(), message.value(), headers, message.timestamp()[1], partition, offset)
+            )
+        elif error is None or error.code() == KafkaError._PARTITION_EOF:
+            positions[partition] = min(offset, ends[partition])
+        elif error.code() == KafkaError._AUTO_OFFSET_RESET:
+            raise CopyError(
+                f"{topic}: Kafka deleted records of partition {partition} while they were read. "
+                "Raise retention.ms and retention.bytes, and run this again"
+            )
+        # confluent-kafka requires a group's name, but reading does not use the group.
+        elif error.code() != KafkaError.GROUP_AUTHORIZATION_FAILED:
+            raise KafkaException(error)
+    return records

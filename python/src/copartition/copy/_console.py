@@ -1,0 +1,41 @@
+"""Errors, notes and progress, on stderr."""
+
+import sys
+import time
+
+
+class CopyError(Exception):
+    """Says why the work stops, and the way out."""
+
+
+class Meter:
+    """Shows how far a step is: in one line on a terminal, otherwise in a line every ten seconds."""
+
+    def __init__(self, step: str, total: int) -> None:
+        self._step, self._total = step, max(total, 1)
+        self._is_terminal = sys.stderr.isatty()
+        self._interval = 0.5 if self._is_terminal else 10
+        self._shown_at = time.monotonic()
+
+    def __enter__(self) -> "Meter":
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        if self._is_terminal:
+            print("\r\x1b[K", end="", file=sys.stderr, flush=True)
+
+    def show(self, done: int) -> None:
+        if time.monotonic() - self._shown_at >= self._interval:
+            self._shown_at = time.monotonic()
+            line = f"{self._step}: {done / self._total:.0%}"
+            print(line, end="\x1b[K\r" if self._is_terminal else "\n", file=sys.stderr, flush=True)
+
+
+def note(text: str) -> None:
+    """Prints a line, with the characters escaped that a terminal would execute."""
+    visible = "".join(it if it.isprintable() else ascii(it)[1:-1] for it in text)
+    print(f"copartition.copy: {visible}", file=sys.stderr)
+
+
+def counted(count: int, noun: str) -> str:
+    return f"{count:,} {noun}{'' if count == 1 else 's'}"

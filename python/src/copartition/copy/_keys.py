@@ -1,0 +1,52 @@
+"""Short stand-ins for keys, by which records are sorted and keys are named."""
+
+from dataclasses import dataclass, field
+from hashlib import blake2b
+
+_LONGEST = 80
+_LENGTHS = [bytes([length + 1]) for length in range(_LONGEST + 2)]
+_DIGEST_BYTES = 16
+
+# The first byte of an id is the id's length, so no id is the start of another one.
+NULL_KEY = b"\x01"
+
+
+def key_id(key: bytes | None) -> bytes:
+    """Returns bytes that only this key has. The end of a long key becomes a digest."""
+    if key is None:
+        return NULL_KEY
+    if len(key) <= _LONGEST:
+        return _LENGTHS[len(key) + 1] + key + b"."
+    digest = blake2b(key, digest_size=_DIGEST_BYTES).digest()
+    return _LENGTHS[-1] + key[: _LONGEST - _DIGEST_BYTES] + digest + b"+"
+
+
+def key_text(identity: bytes) -> str:
+    """Returns the key of an id for people: as text, or else in hexadecimal."""
+    if identity == NULL_KEY:
+        return "(null key)"
+    key, more = identity[1:-1], ""
+    if identity.endswith(b"+"):
+        key, more = key[:-_DIGEST_BYTES], "..."
+    text = key.decode(errors="surrogateescape")
+    return (text if text.isprintable() else f"0x{key.hex()}") + more or "(empty key)"
+
+
+@dataclass
+class KeyList:
+    """Counts keys, and keeps the names of the first `top`."""
+
+    top: int
+    count: int = 0
+    names: list[str] = field(default_factory=list)
+
+    def add(self, identity: bytes, detail: str = "") -> None:
+        self.count += 1
+        if len(self.names) < self.top:
+            self.names.append(f"{key_text(identity)}  {detail}" if detail else key_text(identity))
+
+    def show(self, heading: str) -> None:
+        if self.count:
+            print(f"{heading}: {self.count:,}", *self.names, sep="\n  ")
+        if self.count > self.top:
+            print(f"  and {self.count - self.top:,} more (--top)")

@@ -1,0 +1,99 @@
+"""The command line."""
+
+import argparse
+import re
+from dataclasses import dataclass
+
+ALLOWED = {
+    "differences": "continue although NEW has other records than those copied so far",
+    "expired": "OLD may have deleted any records, even uncopied ones",
+    "headers": "the check ignores headers",
+    "retention": "NEW may delete or compact records that OLD keeps",
+    "split-order": "the check accepts split keys that are not in the order of their times",
+    "times": "times may change, and the check ignores them",
+    "windowed": "place keys by all their bytes, although they look windowed",
+}
+
+
+@dataclass(frozen=True)
+class Options:
+    """The arguments, as `--help` describes them."""
+
+    bootstrap: str
+    old: str
+    new: str
+    partitioner: str | None
+    config: list[str]
+    properties: list[str]
+    dry_run: bool
+    check: bool
+    new_bootstrap: str | None
+    new_config: list[str]
+    allow: list[str]
+    temp_dir: str | None
+    transaction_records: int
+    timeout: int
+    top: int
+
+
+def parse(arguments: list[str]) -> Options:
+    """Returns the options, or exits with 2."""
+    parser = argparse.ArgumentParser(
+        prog="python -m copartition.copy",
+        description="Copies the committed records of a topic to a new one, each key to the\n"
+        "partition that a partitioner gives it. Run it again, and it continues.",
+        epilog="values of --allow:\n"
+        + "".join(f"  {name:13}{meaning}\n" for name, meaning in ALLOWED.items())
+        + "\nexit status: 0 done, 1 the check failed, 2 refused or an error",
+        formatter_class=argparse.RawDescriptionHelpFormatter,
+        allow_abbrev=False,
+    )
+    add = parser.add_argument
+
+    def add_list(*flags: str, dest: str, metavar: str, text: str) -> None:
+        add(*flags, dest=dest, metavar=metavar, help=text, action="append", default=[])
+
+    def add_number(flag: str, default: int, text: str) -> None:
+        add(flag, type=_number, default=default, metavar="N", help=f"{text} (default: {default})")
+
+    add("bootstrap", metavar="BOOTSTRAP", help="the brokers, as HOST:PORT,...")
+    add("old", metavar="OLD", type=_topic, help="the topic to read")
+    add("new", metavar="NEW", type=_topic, help="the topic to write; it must exist")
+    add("-P", "--partitioner", metavar="NAME", help="default: that of the last run, or java")
+    add_list("-F", "--config", dest="config", metavar="FILE", text="librdkafka's properties")
+    add_list("-X", dest="properties", metavar="NAME=VALUE", text="one such property")
+    mode = parser.add_mutually_exclusive_group().add_argument
+    mode("--dry-run", action="store_true", help="read-only: print what a run would do")
+    mode("--check", action="store_true", help="read-only: compare the records of both topics")
+    add("--new-bootstrap", metavar="BOOTSTRAP", help="for --check: NEW is in this other cluster")
+    add_list("--new-config", dest="new_config", metavar="FILE", text="that cluster's properties")
+    add("--allow", action="append", default=[], choices=ALLOWED, metavar="WHAT", help="see below")
+    add("--temp-dir", metavar="FOLDER", help="where records are sorted (default: TMPDIR)")
+    add_number("--transaction-records", 100_000, "the most records per transaction")
+    add_number("--timeout", 90, "seconds to wait for a broker or an open transaction")
+    add_number("--top", 10, "how many keys to name")
+
+    options = Options(**vars(parser.parse_args(arguments)))
+    if options.new_bootstrap and not options.check:
+        parser.error("--new-bootstrap needs --check: a transaction cannot span two clusters")
+    if options.partitioner and options.check:
+        parser.error("--check compares the content; for the partitions, use copartition verify -P")
+    if options.new_config and not options.new_bootstrap:
+        parser.error("--new-config needs --new-bootstrap")
+    if options.old == options.new and not options.new_bootstrap:
+        parser.error(f"OLD and NEW must differ, got {options.old} twice")
+    return options
+
+
+def _number(text: str) -> int:
+    if not text.isdecimal() or not 1 <= int(text) <= 1_000_000:
+        raise argparse.ArgumentTypeError(f"must be 1 to 1000000, got {text!r}")
+    return int(text)
+
+
+def _topic(text: str) -> str:
+    if not re.fullmatch(r"[A-Za-z0-9._-]{1,249}", text):
+        raise argparse.ArgumentTypeError(
+            f"must be 1 to 249 letters, digits, dots, underscores and hyphens, got {text!r}"
+        )
+    return text

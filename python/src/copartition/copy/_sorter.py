@@ -1,0 +1,116 @@
+"""Sorts more records than fit in memory."""
+
+import heapq
+import marshal
+import os
+import tempfile
+from bisect import bisect_right
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+
+from copartition.copy._console import CopyError
+
+_BLOCK_ENTRIES = 256
+
+
+class Spool:
+    """A temporary file of blocks. The system removes it even if the process is killed."""
+
+    def __init__(self, folder: str | None) -> None:
+        self._folder = folder or tempfile.gettempdir()
+        self.end = 0
+        try:
+            self._file = tempfile.TemporaryFile(dir=self._folder)  # noqa: SIM115
+        except OSError as error:
+            raise self._failure(error) from error
+        self._is_at_end = True
+
+    def append(self, block: bytes) -> int:
+        """Writes a block, and returns its position."""
+        try:
+            if not self._is_at_end:
+                self._file.seek(0, os.SEEK_END)
+                self._is_at_end = True
+            self._file.write(len(block).to_bytes(4) + block)
+        except OSError as error:
+            raise self._failure(error) from error
+        position, self.end = self.end, self.end + 4 + len(block)
+        return position
+
+    def read(self, position: int) -> bytes:
+        self._is_at_end = False
+        self._file.seek(position)
+        return self._file.read(int.from_bytes(self._file.read(4)))
+
+    def blocks(self, position: int, end: int) -> Iterator[bytes]:
+        while position < end:
+            block = self.read(position)
+            position += 4 + len(block)
+            yield block
+
+    def close(self) -> None:
+        # On a full disk the last write fails again here, and would hide the first error.
+        with suppress(OSError):
+            self._file.close()
+
+    def _failure(self, error: OSError) -> CopyError:
+        return CopyError(
+            f"cannot sort records in {self._folder}: {error.strerror}. "
+            "Choose another folder with --temp-dir"
+        )
+
+
+class Sorter:
+    """An external merge sort of byte strings. They must be short: the limits count entries."""
+
+    def __init__(self, folder: str | None, run_entries: int = 100_000, fan_in: int = 256) -> None:
+        self._spool = Spool(folder)
+        self._run_entries, self._fan_in = run_entries, fan_in
+        self._entries: list[bytes] = []
+        self._runs: list[tuple[int, int]] = []
+        self.count = 0
+
+    def extend(self, entries: list[bytes]) -> None:
+        self._entries += entries
+        self.count += len(entries)
+        if len(self._entries) >= self._run_entries:
+            self._spill()
+
+    def batches(self) -> Iterator[list[bytes]]:
+        """Returns all entries in ascending order."""
+        self._spill()
+        while len(self._runs) > self._fan_in:
+            first, self._runs = self._runs[: self._fan_in], self._runs[self._fan_in :]
+            self._write_run(self._merge(first))
+        return self._merge(self._runs)
+
+    def close(self) -> None:
+        self._spool.close()
+
+    def _spill(self) -> None:
+        self._entries.sort()
+        self._write_run([self._entries])
+        self._entries = []
+
+    def _write_run(self, batches: Iterable[list[bytes]]) -> None:
+        start = self._spool.end
+        for batch in batches:
+            for at in range(0, len(batch), _BLOCK_ENTRIES):
+                self._spool.append(marshal.dumps(batch[at : at + _BLOCK_ENTRIES], 2))
+        self._runs.append((start, self._spool.end))
+
+    def _merge(self, runs: list[tuple[int, int]]) -> Iterator[list[bytes]]:
+        # list.sort merges whole blocks in C, whereas heapq.merge runs Python for each entry.
+        heap = [(b"", number, self._spool.blocks(*run)) for number, run in enumerate(runs)]
+        loaded: list[bytes] = []
+        while heap:
+            for _ in range(len(heap)):
+                _, number, blocks = heapq.heappop(heap)
+                if block := next(blocks, None):
+                    loaded += marshal.loads(block)
+                    heapq.heappush(heap, (loaded[-1], number, blocks))
+            loaded.sort()
+            # No run has an unread entry below the last one that it gave.
+            ready = bisect_right(loaded, heap[0][0]) if heap else len(loaded)
+            yield loaded[:ready]
+            del loaded[:ready]

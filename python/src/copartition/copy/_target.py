@@ -1,0 +1,166 @@
+"""Where the new topic gets each record, and whether it would take and keep it unchanged."""
+
+import math
+import time
+import zlib
+
+from copartition import Partitioner
+from copartition.copy._console import CopyError
+from copartition.copy._topic import Record, Topic
+
+# Every client can read gzip. For the other codecs, some need a further package.
+COMPRESSION = "gzip"
+GZIP_LEVEL = 1
+
+_BATCH_OVERHEAD = 70
+_SMALLEST_LIMIT = 512
+# A window starts in the years 2000 to 2100.
+_WINDOW_TIMES = range(946_684_800_000, 4_102_444_800_000)
+# Kafka Streams appends this many bytes to a key, with times this far from the end.
+_WINDOWS = [
+    (16, (16, 8), "Use -P kafka-streams:session_windowed"),
+    (8, (8,), "Use -P kafka-streams:windowed"),
+    (12, (12,), "It is the changelog of a window store: let Kafka Streams build it again"),
+]
+_SAMPLE_KEYS = 2000
+
+
+def batch_limit(topic: Topic) -> int:
+    """Returns the size of the largest batch that a topic accepts."""
+    return int(min(topic.limit("max.message.bytes"), topic.limit("segment.bytes"), 1e9))
+
+
+class Target:
+    """Places records. Each method raises `CopyError` for what would not arrive unchanged."""
+
+    def __init__(
+        self, old: Topic, new: Topic, partitioner: str, compression: str, allow: list[str]
+    ) -> None:
+        self._old, self._new, self._allow = old, new, allow
+        self._partitioner = Partitioner(partitioner, new.partitions)
+        self._java = Partitioner("java", new.partitions)
+        self._limit = batch_limit(new)
+        stored = new.config.get("compression.type", "producer")
+        self._is_gzip = compression == "gzip" and stored in ("producer", "gzip")
+        self._too_large = 0 if self._limit >= _SMALLEST_LIMIT else _SMALLEST_LIMIT
+        self._oldest, self._newest = math.inf, -math.inf
+        self._sample: dict[bytes, int] = {}
+        self._check_settings()
+
+    def place(self, records: list[Record]) -> list[int]:
+        """Returns the new partition of each record."""
+        keys = [record[0] for record in records]
+        if self._new.is_compacted and None in keys:
+            raise CopyError(
+                f"{self._old.name} has records without a key, which the compacted topic "
+                f"{self._new.name} rejects. Set its cleanup.policy=delete and retention.ms=-1 "
+                "until the copy is done"
+            )
+        self._add_times({record[3] for record in records} - {-1})
+        if len(self._sample) < _SAMPLE_KEYS:
+            self._sample |= {it[0]: it[4] for it in records if it[0] and len(it[0]) < 4096}
+        placed = self._partitioner.partition_batch(keys)
+        return [
+            self._unassigned(record) if partition is None else partition
+            for partition, record in zip(placed, records, strict=True)
+        ]
+
+    def check_size(self, content: bytes) -> None:
+        """Takes a marshalled record, which is a few bytes larger than in Kafka's format."""
+        size = len(content) + _BATCH_OVERHEAD
+        if size <= max(self._limit, self._too_large):
+            return
+        # The limit is for compressed bytes. The margin is for librdkafka's other build of zlib.
+        if not self._is_gzip or len(zlib.compress(content, GZIP_LEVEL)) * 1.25 + 200 > self._limit:
+            self._too_large = size
+
+    def check_records(self) -> None:
+        """Judges all records that were placed."""
+        new, now = self._new, time.time() * 1000
+        if self._too_large:
+            raise CopyError(
+                f"{new.name} accepts {self._limit:,} bytes, which is too little for the largest "
+                f"record. Set its max.message.bytes and segment.bytes to {self._too_large} or more"
+            )
+        age, lead = now - self._oldest, self._newest - now
+        for side, distance in (("before", age), ("after", lead), ("difference", max(age, lead))):
+            setting = f"message.timestamp.{side}.max.ms"
+            if distance > new.limit(setting) and not self._replaces_times():
+                raise CopyError(
+                    f"{new.name} would reject a record whose time is {distance:,.0f} ms from now. "
+                    f"Set its {setting}={2**63 - 1} until the copy is done"
+                )
+        if new.retention("ms") < min(age, self._old.retention("ms")):
+            self._refuse_retention("retention.ms")
+        if "windowed" not in self._allow:
+            self._check_windows()
+
+    def _unassigned(self, record: Record) -> int:
+        # A client would choose freely. Here a key stays on one partition, which keeps its order.
+        partition = self._java.partition(record[0])
+        return record[4] % self._new.partitions if partition is None else partition
+
+    def _add_times(self, times: set[int]) -> None:
+        if 0 in times and "times" not in self._allow:
+            raise CopyError(
+                f"{self._old.name} has a record with the time 0, which librdkafka cannot write. "
+                "With --allow times it gets the time 1 ms"
+            )
+        if times:
+            self._oldest, self._newest = min(self._oldest, *times), max(self._newest, *times)
+
+    def _replaces_times(self) -> bool:
+        return self._new.config.get("message.timestamp.type") == "LogAppendTime"
+
+    def _check_settings(self) -> None:
+        old, new = self._old, self._new
+        if self._replaces_times() and "times" not in self._allow:
+            raise CopyError(
+                f"{new.name} has message.timestamp.type=LogAppendTime, which replaces all times. "
+                "Set it to CreateTime until the copy is done, or use --allow times"
+            )
+        keeps_forever = old.is_compacted and old.retention("ms") == math.inf
+        if new.is_compacted > old.is_compacted or (
+            keeps_forever and new.retention("ms") < math.inf
+        ):
+            self._refuse_retention("cleanup.policy")
+        if new.retention("bytes") * new.partitions < old.retention("bytes") * old.partitions:
+            self._refuse_retention("retention.bytes")
+
+    def _refuse_retention(self, setting: str) -> None:
+        if "retention" not in self._allow:
+            raise CopyError(
+                f"with {setting}={self._new.config.get(setting)}, {self._new.name} would delete "
+                f"records that {self._old.name} keeps. Change that, or use --allow retention"
+            )
+
+    def _check_windows(self) -> None:
+        for length, places, advice in _WINDOWS:
+            keys = [
+                key
+                for key in self._sample
+                if len(key) > length
+                and all(int.from_bytes(key[-at:][:8]) in _WINDOW_TIMES for at in places)
+            ]
+            if 2 * len(keys) <= len(self._sample):
+                continue
+            if self._scatters(keys[0][:-length], length) and not self._were_hashed_whole(keys):
+                raise CopyError(
+                    f"the keys of {self._old.name} look windowed, and {self._partitioner.name} "
+                    f"would scatter the windows of a key. {advice}. "
+                    "If they are not windowed, use --allow windowed"
+                )
+            return
+
+    def _scatters(self, inner: bytes, length: int) -> bool:
+        windows = [inner + bytes([byte]) * length for byte in range(64)]
+        partitions = set(self._partitioner.partition_batch(windows))
+        return len(partitions) > 1 or None in partitions
+
+    def _were_hashed_whole(self, keys: list[bytes]) -> bool:
+        count, found = self._old.partitions, [self._sample[key] for key in keys]
+        # A few keys, or a single partition, fit any partitioner by chance.
+        return count ** len(keys) > 1e6 and any(
+            Partitioner(name, count).partition_batch(keys) == found
+            for name in (self._partitioner.name, "java", "librdkafka", "sarama")
+        )

@@ -1,0 +1,187 @@
+"""The parts of `python -m copartition.copy` that need no broker."""
+
+import marshal
+import random
+import time
+from contextlib import closing
+from dataclasses import replace
+from itertools import chain
+from pathlib import Path
+
+import pytest
+
+from copartition.copy._backlog import Backlog
+from copartition.copy._comparison import Comparison
+from copartition.copy._config import read_properties
+from copartition.copy._console import CopyError
+from copartition.copy._keys import key_id, key_text
+from copartition.copy._options import parse
+from copartition.copy._progress import Progress, Stamp, decode
+from copartition.copy._sorter import Sorter
+from copartition.copy._topic import Record, Topic
+
+COMPACT = {"cleanup.policy": "compact"}
+
+
+def topic(text: str, config: dict[str, str]) -> tuple[Topic, list[Record]]:
+    """`|` separates partitions. `a5` has the key a and the time 5, and `_5` has no key.
+
+    After that, `x` makes a tombstone, `h` adds a header and `v` changes the value. `.` has expired.
+    """
+    partitions = [part.split() for part in text.split("|")]
+    records: list[Record] = [
+        (
+            word[0].strip("_").encode() or None,
+            None if "x" in word else b"v" * word.count("v"),
+            [("h", None)] if "h" in word else None,
+            int(word[1]),
+            partition,
+            offset,
+        )
+        for partition, words in enumerate(partitions)
+        for offset, word in enumerate(words)
+        if word != "."
+    ]
+    starts, ends = [it.count(".") for it in partitions], [len(it) for it in partitions]
+    return Topic("t", "id", config, starts, ends), records
+
+
+def findings(old: tuple[Topic, list[Record]], new: tuple[Topic, list[Record]], *flags: str) -> str:
+    comparison = Comparison(old[0], new[0], parse(["b", "old", "new", *flags]), old[0].ends)
+    comparison.run([old[1]], [new[1]])
+    return " ".join(finding.name for finding, keys in comparison.findings.items() if keys.count)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "whole", "compacted"),
+    [
+        ("a1 b2 a3 _4 _5", "b2 _5 | a1 _4 a3", "", ""),
+        ("a1 a1 a2", "a1 a1 a2", "", ""),
+        ("a1 a2", "a2", "MISSING", ""),
+        ("a1 a2", "a1", "MISSING", "STALE"),
+        ("a1 b2", "a1", "MISSING", "MISSING"),
+        ("a1 a2", "a1 a2 a1 a2", "EXTRA", ""),
+        ("a1 a2", "a1 a2 a1", "EXTRA REORDERED", "STALE"),
+        ("_1x", "_1x _1x", "EXTRA", "EXTRA"),
+        ("a1 a2", "a2 a1", "REORDERED", "STALE"),
+        ("a2 a1", "a1 a2", "REORDERED", "STALE"),
+        ("a1", "a2", "MISSING EXTRA", "STALE"),
+        ("a1", "a1v", "MISSING EXTRA", "STALE"),
+        ("a1h", "a1", "MISSING EXTRA", "STALE"),
+        ("a1x", "a1", "MISSING EXTRA", "STALE"),
+        ("b2", "a1 b2", "EXTRA", "UNDELETED"),
+        ("b2", "a1 a3x b2", "EXTRA", ""),
+        ("a1 a3x", "", "MISSING", ""),
+        ("a1 a2", "a1 | a2", "SCATTERED", "SCATTERED"),
+        ("b9 a1 | a2", "a1 a2 b9", "", ""),
+        ("b9 a1 | a2", "a2 b9 a1", "SPLIT_ORDER", "SPLIT_ORDER"),
+        ("a1 | a1v", "a1v a1", "", ""),
+        ("a1 a3 | a2", "a1 a3 | a2", "", ""),
+        ("a1 a3 | a2", "a3 a1 | a2", "REORDERED", "STALE"),
+        (". b2", "a1 b2", "", ""),
+        (". b2", "b2 a3", "EXTRA", "UNDELETED"),
+        (". b2", "a1 c1 b2", "EXTRA", "UNDELETED"),
+        (". a2", "a2 a1", "EXTRA", "STALE"),
+        (". a2", "a2 a2", "EXTRA", ""),
+        (". . a2", "a1 a1 a2", "", ""),
+        ("a1 b2", ". b2", "MISSING", "MISSING"),
+    ],
+)
+def test_the_check_finds_each_difference(old: str, new: str, whole: str, compacted: str) -> None:
+    assert findings(topic(old, {}), topic(new, {})) == whole
+    assert findings(topic(old, COMPACT), topic(new, COMPACT)) == compacted
+
+
+def test_the_check_ignores_only_what_is_allowed_or_due_for_deletion() -> None:
+    old, new = topic("a1", {}), topic("a2h", {})
+    assert findings(old, new, "--allow=times") == "MISSING EXTRA"
+    assert findings(old, new, "--allow=times", "--allow=headers") == ""
+    for retention, found in ((1000, ""), (int(time.time()) * 2000, "MISSING")):
+        config = {"retention.ms": str(retention)}
+        assert findings(topic("a1 b2", config), topic(". b2", config)) == found
+
+
+@pytest.mark.parametrize("seed", range(30))
+def test_a_copy_that_restarts_after_each_transaction_has_each_record_once(seed: int) -> None:
+    draw = random.Random(seed)
+    keys = [None, b"", b"a", b"a.", b"k" * 80, b"k" * 99 + b"1", b"k" * 99 + b"2"]
+    length = 20 if seed else 1100
+    records: list[Record] = [
+        (
+            draw.choice(keys),
+            b"%d %d" % (p, n) * draw.choice([1, 99]),
+            None,
+            n + draw.choice([0, 0, -1, 9, -9]),
+            p,
+            n,
+        )
+        for p in range(3)
+        for n in range(length)
+    ]
+    old = Topic("t", "id", {}, [0] * 3, [length] * 3)
+    copied: list[Record] = []
+    offsets, rank = old.starts, b""
+    while True:
+        with closing(Backlog(offsets, old.ends, None, 1)) as backlog:
+            unread = [it for it in records if it[5] >= offsets[it[4]]]
+            backlog.add(unread, [0] * len(unread), lambda _: None)
+            backlog.sort(rank)
+            if not backlog.uncopied:
+                break
+            contents, rank = next(backlog.transactions(draw.randint(1, length), 10**6))
+            offsets = backlog.offsets(rank)
+        for key, value, headers, timestamp, partition in map(marshal.loads, contents):
+            copied.append((key, value, headers, timestamp, partition, len(copied)))
+
+    assert len(copied) == len(records) and max(offsets) > 0
+    for key in keys:
+        for partition in range(3):
+            sent = [it[:4] for it in records if it[0] == key and it[4] == partition]
+            assert [it[:4] for it in copied if it[0] == key and it[:4] in sent] == sent
+    assert findings((old, records), (replace(old, starts=[0], ends=[len(copied)]), copied)) == ""
+
+
+@pytest.mark.parametrize("length", [1, 8])
+def test_the_sorter_merges_in_several_passes(length: int) -> None:
+    draw = random.Random(length)
+    parts = [[draw.randbytes(length) for _ in range(draw.randrange(900))] for _ in range(40)]
+    with closing(Sorter(None, run_entries=700, fan_in=3)) as sorter:
+        for part in parts:
+            sorter.extend(part)
+        batches = list(sorter.batches())
+    assert list(chain(*batches)) == sorted(chain(*parts))
+    assert max(map(len, batches)) <= 2 * 3 * 256
+
+
+def test_stored_progress_is_read() -> None:
+    stored = (
+        '{"copartition": 1, "offset": 5, "end": 9, "stamp": {"old_id": "a", "new_id": "b", '
+        '"old_partitions": 2, "new_partitions": 3, "partitioner": "java", "rank": "80", '
+        '"has_aborted": false}}'
+    )
+    own, none, stamp = (5, stored), (-1001, ""), Stamp("a", "b", 2, 3, "java", "80")
+    assert decode([none]) is None
+    assert decode([own, own, none]) == Progress([5, 5, 0], [9, 9, 0], stamp)
+    for other in (none, (5, ""), (6, stored), (5, "[]")):
+        assert decode([own, other]) == Progress([5, other[0]], [5, other[0]], None)
+    with pytest.raises(CopyError, match="newer version"):
+        decode([(5, '{"copartition": 2}')])
+
+
+def test_properties_cannot_weaken_the_copy_and_errors_show_no_secret(tmp_path: Path) -> None:
+    file = tmp_path / "client.properties"
+    file.write_text("# a\nsasl.password = a=b\ntopic.acks=0\ntransactional.id=app\nclient.id=1\n")
+    assert read_properties([str(file)], ["client.id=2"]) == {
+        "sasl.password": "a=b",
+        "client.id": "2",
+    }
+    for pair, message in (("hunter2", "name=value"), ("sasl.jaas.config=hunter2", "sasl.username")):
+        with pytest.raises(CopyError, match=message) as raised:
+            read_properties([], [pair])
+        assert "hunter2" not in str(raised.value)
+
+
+def test_a_key_is_shown_without_control_characters() -> None:
+    keys = [None, b"", "é".encode(), b"\x1b[m", b"\xff", b"k" * 81]
+    shown = ["(null key)", "(empty key)", "é", "0x1b5b6d", "0xff", "k" * 64 + "..."]
+    assert [key_text(key_id(key)) for key in keys] == shown

@@ -1,0 +1,250 @@
+"""`python -m copartition.copy` copies exactly, or refuses before it writes."""
+
+import random
+import signal
+import subprocess
+import sys
+import time
+import zlib
+from pathlib import Path
+
+import pytest
+from copy_lab import (
+    COMPACT,
+    START,
+    Lab,
+    Record,
+    after_first_transaction,
+    by_key,
+    java,
+    numbered,
+    wait_until,
+)
+from kafka import KafkaProducer
+from test_copy_topic import PROGRAM
+
+SMALL_STEPS = ("--transaction-records", "10")
+NOISE = random.Random(1).randbytes(1_500_000)
+FOREIGN = [Record(b"foreign", b"x")]
+
+
+@pytest.fixture(scope="module")
+def lab(broker):
+    return Lab(broker.bootstrap_servers)
+
+
+@pytest.fixture
+def topics(lab):
+    return lab.topic(2, numbered(0, 30)), lab.topic(3)
+
+
+def run_first_program(lab, old, new):
+    """Runs copy_topic.py as it was first released. Its progress is offsets without metadata."""
+    program = Path(__file__).with_name("first_copy_topic.py")
+    subprocess.run([sys.executable, program, lab.bootstrap, old, new], check=True, timeout=120)
+
+
+def test_odd_records_arrive_unchanged_and_a_dry_run_writes_nothing(lab, tmp_path):
+    records = [
+        Record(None, None),
+        Record(b"", b""),
+        Record(b"a", None, headers=[("h", None), ("h", b""), ("é", b"\0\xff"), ("", b"1")]),
+        Record(b"no time", b"1", timestamp=-1),
+        Record(b"\xff" * 300, b"fits only if it is compressed" * 60_000, 1),
+    ]
+    old, new = lab.topic(2), lab.topic(3)
+    lab.send(old, records, "zstd")
+    assert "would copy 5 records" in lab.run(old, new, "--dry-run")
+    assert lab.ends(new) == [0, 0, 0]
+    assert not any(old in it.group_id for it in lab.admin.list_consumer_groups().result().valid)
+
+    file = tmp_path / "client.properties"
+    file.write_text("# shared\nclient.id = mine\nacks=1\n")
+    assert "copied 5 records" in lab.run(old, new, "-P", "librdkafka", "-F", str(file))
+    assert "copied 0 records" in lab.run(old, new)
+    found = lab.read(new)
+    assert by_key(found) == by_key(records)
+    assert all(it.partition == zlib.crc32(it.key) % 3 for it in found if it.key)
+    assert "PASS" in lab.run(old, new, "--check")
+
+
+def test_a_split_key_is_ordered_by_its_own_times_or_named(lab):
+    records = [
+        Record(b"fast clock", b"", 0, START + 10**6),
+        Record(b"split", b"old", 0, START + 1),
+        Record(b"split", b"new", 1, START + 2),
+        Record(b"slow clock", b"", 1, START - 10**6),
+        Record(b"backwards", b"first", 1, START + 9),
+        Record(b"backwards", b"second", 1, START + 3),
+        Record(b"tie", b"0", 0),
+        Record(b"tie", b"1", 1),
+    ]
+    old, new = lab.topic(2, records), lab.topic(3)
+    assert "do not tell: 1\n  tie\n" in lab.run(old, new)
+    assert by_key(lab.read(new)) == by_key(records)
+
+
+def test_an_open_transaction_is_waited_for_and_an_aborted_one_is_left_out(lab, topics):
+    old, new = topics
+    lab.send(old, numbered(100, 120), transaction=old).abort_transaction()
+    producer = lab.send(old, numbered(30, 40), transaction=old)
+    assert "A transaction is open" in lab.refusal(old, new, "--timeout", "8")
+    producer.commit_transaction()
+    lab.run(old, new)
+    assert by_key(lab.read(new)) == by_key(numbered(0, 40))
+
+
+@pytest.mark.parametrize(
+    ("old_config", "new_config", "record", "message"),
+    [
+        ({}, {"message.timestamp.type": "LogAppendTime"}, {}, "replaces all times"),
+        ({}, {"message.timestamp.before.max.ms": "1000"}, {}, "before.max.ms"),
+        (
+            {"message.timestamp.after.max.ms": str(2**62)},
+            {},
+            {"timestamp": int(time.time() + 86400) * 1000},
+            "after.max.ms",
+        ),
+        ({"max.message.bytes": "2000000"}, {}, {"value": NOISE}, "max.message.bytes"),
+        ({}, {"retention.ms": "60000"}, {}, "with retention.ms=60000"),
+        ({}, {"retention.bytes": "60000"}, {}, "with retention.bytes=60000"),
+        ({}, COMPACT, {}, "with cleanup.policy=compact"),
+        (COMPACT, {"retention.ms": str(10**15)}, {}, "with cleanup.policy=delete"),
+    ],
+)
+def test_a_target_that_would_harm_records_is_refused(lab, old_config, new_config, record, message):
+    old = lab.topic(2, [*numbered(0, 30), Record(b"k", b"v")._replace(**record)], old_config)
+    assert message in lab.refusal(old, lab.topic(1, config=new_config), *SMALL_STEPS)
+
+
+def test_a_null_key_for_a_compacted_topic_and_the_time_zero_are_refused(lab):
+    old, new, compacted = lab.topic(1), lab.topic(1), lab.topic(1, config=COMPACT)
+    producer = KafkaProducer(bootstrap_servers=lab.bootstrap)
+    producer.send(old, b"v", timestamp_ms=0).get(60)
+    producer.close()
+    assert "without a key" in lab.refusal(old, compacted, "--allow", "retention")
+    assert "the time 0" in lab.refusal(old, new)
+    lab.run(old, new, "--allow", "times")
+    assert lab.read(new) == [Record(None, b"v", 0, 1)]
+
+
+def test_windowed_keys_need_their_partitioner(lab):
+    keys = [b"user-%d" % (n % 8) + (START + n).to_bytes(8) for n in range(40)]
+    old, new = lab.topic(2, [Record(key, b"", java(key[:-8], 2)) for key in keys]), lab.topic(3)
+    assert "-P kafka-streams:windowed" in lab.refusal(old, new)
+    lab.run(old, new, "-P", "kafka-streams:windowed")
+    assert {it.key: it.partition for it in lab.read(new)} == {it: java(it[:-8], 3) for it in keys}
+    hashed_whole = lab.topic(2, [Record(key, b"", java(key, 2)) for key in keys])
+    assert "would copy 40" in lab.run(hashed_whole, lab.topic(3), "--dry-run")
+
+
+@pytest.mark.parametrize(
+    ("change", "message"),
+    [
+        (lambda lab, old, new: lab.forget(old, new), "has no progress"),
+        (lambda lab, old, new: lab.recreate(old, numbered(0, 50)), "has no progress"),
+        (lambda lab, old, new: lab.recreate(new, FOREIGN), "has no progress"),
+        (lambda lab, old, new: lab.grow(new, 4), "would split keys"),
+        (lambda lab, old, new: lab.send(new, FOREIGN), "from another producer"),
+        (lambda lab, old, new: lab.delete_before(old, 0, 16), "--allow expired"),
+        (lambda lab, old, new: lab.set_offsets(old, new, [14, 15]), "extra records"),
+        (lambda lab, old, new: lab.set_offsets(old, new, [16, 15]), "missing or changed"),
+    ],
+)
+def test_a_harmful_change_between_two_runs_is_refused(lab, topics, change, message):
+    old, new = topics
+    lab.run(old, new)
+    lab.send(old, numbered(30, 40))
+    change(lab, old, new)
+    assert message in lab.refusal(old, new)
+
+
+def test_an_interrupted_copy_continues_after_growth_and_retention_of_the_source(lab, topics):
+    old, new = topics
+    with after_first_transaction(lambda: signal.raise_signal(signal.SIGINT)):
+        lab.run(old, new, *SMALL_STEPS, status=130)
+    assert "would split keys" in lab.run(old, new, "-P", "sarama", status=2)
+    assert "that are not in" in lab.refusal(new, old, "-P", "java")
+    lab.delete_before(old, 0, 4)
+    lab.grow(old, 3)
+    lab.send(old, [it._replace(partition=2) for it in numbered(30, 40)])
+    assert "would copy 30 records" in lab.run(old, new, "--dry-run")
+    lab.run(old, new)
+    assert by_key(lab.read(new)) == by_key(numbered(0, 40))
+    assert "not compared: 4 records" in lab.run(old, new, "--check")
+
+    lab.recreate(new)
+    assert "copied 36 records" in lab.run(old, new)
+
+
+def test_a_second_copier_fences_the_first(lab, topics):
+    old, new = topics
+    with after_first_transaction(lambda: lab.run(old, new)):
+        assert "another copy" in lab.run(old, new, *SMALL_STEPS, status=2)
+    assert by_key(lab.read(new)) == by_key(numbered(0, 30))
+
+
+@pytest.mark.parametrize(
+    ("change", "message", "left"),
+    [
+        (lambda lab, new: lab.send(new, FOREIGN), "another producer", 11),
+        (lambda lab, new: lab.grow(new, 4), "got more partitions", 10),
+        (lambda lab, new: lab.recreate(new), "again", 0),
+    ],
+)
+def test_a_change_of_the_target_stops_a_running_copy(lab, topics, change, message, left):
+    old, new = topics
+    with after_first_transaction(lambda: change(lab, new)):
+        assert message in lab.run(old, new, *SMALL_STEPS, status=2)
+    wait_until(lambda: len(lab.read(new)) == left)
+
+
+def test_going_back_copies_only_the_newer_records(lab):
+    def placed(start, end, partition):
+        return [it._replace(partition=partition(it.key)) for it in numbered(start, end)]
+
+    def crc(key):
+        return zlib.crc32(key) % 2
+
+    old, new = lab.topic(2, placed(0, 30, crc)), lab.topic(3)
+    lab.run(old, new)
+    lab.send(new, placed(30, 40, lambda key: java(key, 3)))
+    assert "Name the partitioner" in lab.refusal(new, old)
+    assert "copied 10 records" in lab.run(new, old, "-P", "librdkafka")
+    assert sorted(lab.read(old)) == sorted(placed(0, 40, crc))
+
+    lab.send(old, placed(40, 45, crc))
+    assert "copied 5 records" in lab.run(old, new)
+
+    switched = lab.ends(new)
+    lab.send(new, placed(45, 50, lambda key: java(key, 3)))
+    lab.forget(old, new)
+    lab.forget(new, old)
+    assert "has no progress" in lab.refusal(new, old, "-P", "librdkafka")
+    lab.set_offsets(new, old, switched)
+    lab.run(new, old, "-P", "librdkafka")
+    assert by_key(lab.read(old)) == by_key(lab.read(new)) == by_key(numbered(0, 50))
+
+
+def test_a_copy_that_the_first_program_began_is_continued(lab, topics):
+    old, new = topics
+    run_first_program(lab, old, new)
+    # The first of these equals a record that is copied already.
+    lab.send(old, numbered(29, 40))
+    assert "not where sarama" in lab.refusal(old, new, "-P", "sarama")
+    subprocess.run([sys.executable, PROGRAM, lab.bootstrap, old, new], check=True, timeout=120)
+    assert by_key(lab.read(new)) == by_key(numbered(0, 30) + numbered(29, 40))
+
+
+def test_a_copy_that_the_first_program_corrupted_fails_the_check_and_is_not_continued(lab, topics):
+    old, new = topics
+    lab.send(old, numbered(30, 50), transaction=old).abort_transaction()
+    run_first_program(lab, old, new)
+    assert "extra records" in lab.run(old, new, "--check", status=1)
+    assert "extra records" in lab.refusal(old, new)
+
+
+def test_a_missing_topic_and_a_missing_folder_are_named(lab, topics, tmp_path):
+    old, new = topics
+    assert "the topic absent does not exist" in lab.run(old, "absent", status=2)
+    assert "--temp-dir" in lab.refusal(old, new, "--temp-dir", str(tmp_path / "absent"))
