@@ -51,13 +51,17 @@ fn new_topic(from: Side, to: Side) -> Vec<String> {
          results again. Ask its owner first: the page \"Move a topic to a new one\" of the docs tells how \
          to avoid it"
             .into(),
-        format!("copy the records with copy_topic.py of that page; it must match {after}"),
+        format!("copy the records: python -m copartition.copy BOOTSTRAP OLD NEW -P {after}"),
         "stop the producers, wait until the consumers have read everything, then stop the consumers"
             .into(),
-        "run the program again: it copies the records that came after its first run".into(),
-        format!("check the new topic: copartition verify -P {after} prints PASS"),
+        "run the copy again: it copies the records that came after its first run".into(),
+        format!(
+            "check the new topic: python -m copartition.copy BOOTSTRAP OLD NEW --check and \
+             copartition verify -P {after} both print PASS"
+        ),
         "let the consumers start after the copied records: kafka-consumer-groups.sh --reset-offsets \
-         --to-latest. Not for a Kafka Streams application: it needs the old records"
+         --to-latest. Not for a Kafka Streams application: it needs the old records, and must \
+         read them with isolation.level=read_committed"
             .into(),
         format!("start consumers and producers on the new topic; all producers must match {after}"),
     ]
