@@ -4,7 +4,8 @@ inputs:
   arguments:
     description: |
       The file or topic to check, and other options of `copartition verify`, such as
-      `orders.ndjson -n 12` or `-b localhost:9092 -t orders -F client.properties`
+      `orders.ndjson -n 12` or `-b localhost:9092 -t orders -F client.properties`.
+      Put quotes around a word with spaces. In a word without quotes, `*` matches files.
     required: true
 runs:
   using: composite
@@ -19,8 +20,27 @@ runs:
         cargo install --locked --path "$GITHUB_ACTION_PATH/crates/copartition-cli" \
           --features kafka --root "$RUNNER_TEMP/copartition"
       shell: bash
+    # eval would run what a file's name contains, and xargs would not expand *.ndjson.
     - run: |
-        "$RUNNER_TEMP/copartition/bin/copartition" verify $ARGUMENTS
+        part="\"([^\"]*)\"|'([^']*)'|([^[:space:]\"']+)"
+        words=() rest=$ARGUMENTS
+        while [[ $rest =~ ^[[:space:]]*(($part)+) ]]; do
+          written=${BASH_REMATCH[1]} rest=${rest:${#BASH_REMATCH[0]}} word=
+          if [[ $written != *[\"\']* ]]; then
+            words+=($written)
+            continue
+          fi
+          while [[ $written =~ $part ]]; do
+            word+=${BASH_REMATCH[1]}${BASH_REMATCH[2]}${BASH_REMATCH[3]}
+            written=${written:${#BASH_REMATCH[0]}}
+          done
+          words+=("$word")
+        done
+        if [[ $rest == *[\"\']* ]]; then
+          echo 'copartition: a quote in "arguments" is not closed' >&2
+          exit 2
+        fi
+        "$RUNNER_TEMP/copartition/bin/copartition" verify "${words[@]}"
       shell: bash
       env:
         ARGUMENTS: ${{ inputs.arguments }}

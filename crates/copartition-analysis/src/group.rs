@@ -149,7 +149,7 @@ impl Answer for GroupPartition {
             header.extend(["coordinator", "address", "leads"]);
             row.extend([asked.broker.to_string(), asked.address.clone(), Csv::cell(asked.leads)]);
         }
-        Csv::new(header, std::iter::once(row))
+        Csv::new(header, std::iter::once(row)).with_hex("group_hex")
     }
 }
 

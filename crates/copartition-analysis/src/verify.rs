@@ -402,7 +402,7 @@ impl Answer for Verified {
             ]
         });
         let header = ["source", "line", "offset", "timestamp", key, bytes, "partition", "wanted"];
-        Csv::new(header, rows)
+        Csv::new(header, rows).with_hex("source_hex")
     }
 }
 

@@ -6,10 +6,10 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{ArgAction, Args, ValueEnum};
 use copartition::key::KeyFormat;
 use copartition::{CLIENTS, Client, Error, PartitionCount, Resolved, resolve};
+use copartition_analysis::report::quoted;
 use copartition_analysis::{self as analysis, ShowKey, defaults, whole_number};
 
 use crate::page::Html;
-use crate::shell_words::quoted;
 use crate::stderr::note;
 
 #[derive(Args)]

@@ -3,6 +3,7 @@
 use std::ffi::OsString;
 
 use clap::Args;
+use copartition_analysis::report::quoted;
 use copartition_analysis::{Analysis, ChooseKeyOptions};
 use copartition_input::InputFormat;
 
@@ -10,7 +11,6 @@ use crate::args::{Printed, named, partition_count};
 use crate::failure::Outcome;
 use crate::input::{Reading, name_of};
 use crate::output::Out;
-use crate::shell_words::quoted;
 
 /// Compare the fields of events as keys, and show which one is good.
 ///
@@ -90,6 +90,6 @@ const EXAMPLES: &str = r"Examples:
   next  the load of each partition with this key
         copartition spread --key-field origin --key-field destination examples/data/flights.csv -n 12 --weight-field count
   $ copartition choose-key examples/data/flights.csv --key origin --key destination --format csv
-  fields,verdict,distinct_keys,heaviest_share,skew,most_partitions
-  origin,fair,303,0.03224002981736862,1.9321654863958255,31
-  destination,fair,304,0.03224002981736862,1.929929183749534,31";
+  fields,verdict,distinct_keys,heaviest_share,skew,most_partitions,fields_hex
+  origin,fair,303,0.03224002981736862,1.9321654863958255,31,6f726967696e
+  destination,fair,304,0.03224002981736862,1.929929183749534,31,64657374696e6174696f6e";

@@ -4,13 +4,13 @@ use std::str::FromStr;
 
 use clap::Args;
 use copartition_analysis::records::By;
+use copartition_analysis::report::quoted;
 use copartition_analysis::{Analysis, IdentifyOptions};
 
 use crate::args::Printed;
 use crate::failure::Outcome;
 use crate::input::Input;
 use crate::output::Out;
-use crate::shell_words::quoted;
 use crate::stderr::note;
 
 /// Find out which partitioners wrote a topic, and which settings make all producers agree.

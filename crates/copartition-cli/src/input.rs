@@ -16,6 +16,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use clap::Args;
 use copartition::PartitionCount;
 use copartition_analysis::records::{By, Part, Source};
+use copartition_analysis::report::quoted;
 
 pub(crate) use self::file_names::name_of;
 use self::interrupt::stopped_by_ctrl_c;
@@ -27,7 +28,6 @@ use self::selection::Selection;
 pub(crate) use self::several::Inputs;
 use crate::args::partition_count;
 use crate::failure::{Failure, Outcome};
-use crate::shell_words::quoted;
 
 /// The input of every command that reads records.
 #[derive(Args)]

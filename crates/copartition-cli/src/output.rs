@@ -5,10 +5,11 @@ use std::process::ExitCode;
 
 use copartition_analysis::SCHEMA;
 use copartition_analysis::report::{Mood, Report, Screen};
-use copartition_analysis::{Answer, Csv, Rows, is_hidden, visible};
+use copartition_analysis::{Answer, Csv, Rows, is_hidden};
 use serde::Serialize;
 
 use crate::args::{Form, Plain, Printed};
+use crate::csv_cell::guarded;
 use crate::failure::{Failure, Outcome};
 use crate::input::WasRead;
 use crate::page::Page;
@@ -159,12 +160,8 @@ impl Out {
             Form::Ndjson => answer.rows(self)?,
             Form::Csv => {
                 let Csv { header, rows } = answer.csv();
-                let mut writer = csv::Writer::from_writer(&mut self.writer);
-                writer.write_record(header)?;
-                for row in rows {
-                    writer.write_record(row.iter().map(|cell| visible(cell).into_owned()))?;
-                }
-                writer.flush()?;
+                self.csv([header])?;
+                self.csv(rows)?;
             }
         }
         self.flush()
@@ -199,14 +196,17 @@ impl Out {
         self.answer_about(&args, args.html.open()?, answer, "", "")
     }
 
-    /// Writes CSV rows, whose first one is the header.
-    pub(crate) fn csv<R: IntoIterator<Item: AsRef<[u8]>>>(
+    /// Writes CSV rows. All CSV output comes through here, so that each cell is guarded.
+    pub(crate) fn csv<R: IntoIterator<Item: AsRef<str>>>(
         &mut self,
         rows: impl IntoIterator<Item = R>,
     ) -> Outcome<()> {
         let mut writer = csv::Writer::from_writer(&mut self.writer);
         for row in rows {
-            writer.write_record(row)?;
+            for cell in row {
+                writer.write_field(guarded(cell.as_ref()).as_bytes())?;
+            }
+            writer.write_record(None::<&[u8]>)?;
         }
         Ok(writer.flush()?)
     }

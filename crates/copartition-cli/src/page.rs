@@ -8,11 +8,11 @@ use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use clap::Args;
-use copartition_analysis::report::Report;
+use copartition_analysis::report::{Report, quoted};
 use copartition_analysis::time_text;
 
 use crate::failure::{Failure, Outcome};
-use crate::shell_words::{hidden, quoted};
+use crate::secret::hidden;
 
 #[derive(Args, Clone, Default)]
 pub(crate) struct Html {

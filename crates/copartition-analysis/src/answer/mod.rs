@@ -4,6 +4,7 @@ pub(crate) mod as_json;
 
 use serde::Serialize;
 
+use crate::key::key_hex;
 use crate::report::Report;
 
 /// The version of every document's shape. It changes when a member is removed or changes its
@@ -77,6 +78,19 @@ impl<'a> Csv<'a> {
         rows: impl Iterator<Item = Vec<String>> + 'a,
     ) -> Self {
         Self { header: header.into_iter().collect(), rows: Box::new(rows) }
+    }
+
+    /// Appends the column `NAME_hex`, with the bytes of the column `NAME`. A user's text needs it,
+    /// since it is escaped when it is printed.
+    pub(crate) fn with_hex(mut self, name: &'static str) -> Self {
+        let column = self.header.iter().position(|it| name.strip_suffix("_hex") == Some(it));
+        self.header.push(name);
+        let rows = self.rows.map(move |mut row| {
+            let text = column.and_then(|column| row.get(column));
+            row.push(Self::cell(text.map(|text| key_hex(text.as_bytes()))));
+            row
+        });
+        Self::new(self.header, rows)
     }
 
     /// A cell; empty for what is not known.

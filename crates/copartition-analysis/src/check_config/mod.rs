@@ -373,7 +373,7 @@ impl Answer for CheckedConfig {
                 .map(String::from)
                 .into()
         });
-        Csv::new(header, rows)
+        Csv::new(header, rows).with_hex("setting_hex")
     }
 }
 

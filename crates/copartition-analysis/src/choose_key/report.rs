@@ -54,7 +54,7 @@ impl Answer for KeyChoice {
                 key.most_partitions.to_string(),
             ]
         });
-        Csv::new(header, rows)
+        Csv::new(header, rows).with_hex("fields_hex")
     }
 }
 

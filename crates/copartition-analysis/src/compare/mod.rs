@@ -367,6 +367,8 @@ impl Answer for Compared {
         });
         let [key, bytes] = self.shown.field_names();
         Csv::new(["one", "other", key, bytes, "one_lies_on", "other_lies_on"], rows)
+            .with_hex("one_hex")
+            .with_hex("other_hex")
     }
 }
 

@@ -272,7 +272,7 @@ impl Answer for Keys {
             "partition",
             "written_by",
         ];
-        Csv::new(header, self.keys.iter().flat_map(GivenKey::cells))
+        Csv::new(header, self.keys.iter().flat_map(GivenKey::cells)).with_hex("text_hex")
     }
 }
 

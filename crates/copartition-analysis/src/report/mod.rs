@@ -10,7 +10,7 @@ mod html;
 mod shell_word;
 mod text;
 
-pub(crate) use self::shell_word::quoted;
+pub use self::shell_word::quoted;
 pub use self::text::Screen;
 use crate::arguments::time_text;
 use crate::limits::MOST_COUNTED_PARTITIONS;

@@ -1,9 +1,28 @@
+//! Quotes the words of a printed command.
+
+use crate::visible::is_hidden;
+
 /// Quotes a word for a POSIX shell, where it needs to be.
-pub(crate) fn quoted(word: &str) -> String {
-    let is_plain = |c: char| c.is_ascii_alphanumeric() || ".,:_-/".contains(c);
-    // A word that starts with a hyphen would be an option.
-    match word.chars().all(is_plain) && !word.starts_with('-') {
-        true => word.into(),
-        false => format!("'{}'", word.replace('\'', r"'\''")),
+///
+/// ```
+/// use copartition_analysis::report::quoted;
+///
+/// assert_eq!(quoted("orders.csv"), "orders.csv");
+/// assert_eq!(quoted("my file.csv"), "'my file.csv'");
+/// assert_eq!(quoted("a\x1b.csv"), r"$'a\033.csv'");
+/// ```
+pub fn quoted(word: &str) -> String {
+    match shlex::try_quote(word) {
+        // shlex leaves control characters as they are, and a terminal would execute them.
+        Ok(quoted) if !word.contains(is_hidden) => quoted.into(),
+        _ => format!("$'{}'", word.chars().map(escaped).collect::<String>()),
+    }
+}
+
+fn escaped(character: char) -> String {
+    let text = character.to_string();
+    match is_hidden(character) || matches!(character, '\'' | '\\' | '!') {
+        true => text.bytes().map(|byte| format!("\\{byte:03o}")).collect(),
+        false => text,
     }
 }

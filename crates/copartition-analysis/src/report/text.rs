@@ -76,7 +76,7 @@ impl Text {
     }
 
     fn line(&mut self, line: &str) {
-        self.out.push_str(line.trim_end());
+        self.out.push_str(&visible(line.trim_end()));
         self.out.push('\n');
     }
 

@@ -6,13 +6,14 @@ use clap::{Args, ValueEnum};
 use copartition::PartitionCount;
 use copartition_analysis::Error;
 use copartition_analysis::records::{Batch, By, Part, Source};
+use copartition_analysis::report::quoted;
 use copartition_analysis::whole_number;
 use copartition_input::{Offsets, Properties, Topic, TopicRequest};
 
 use super::left_out::LeftOut;
 use crate::failure::Outcome;
 use crate::progress::Progress;
-use crate::shell_words::{hidden, quoted};
+use crate::secret::hidden;
 use crate::stderr::note;
 
 /// Set at each flag: a heading for all would also apply to the flags that follow.

@@ -7,12 +7,12 @@ use std::io::{self, BufRead, BufReader, Read};
 use clap::Args;
 use copartition_analysis::ErrorKind;
 use copartition_analysis::records::{By, KEY_SEPARATOR, Source};
+use copartition_analysis::report::quoted;
 use copartition_input::{Fields, InputFormat, KeyField, open};
 
 use crate::args::{KeyFormatArg, named};
 use crate::failure::{Failure, Outcome};
 use crate::progress::ReadFile;
-use crate::shell_words::quoted;
 use crate::stderr::note;
 
 /// How to read records from files.

@@ -3,9 +3,9 @@
 use clap::Args;
 use copartition_analysis::limits::{KEY_MEMORY, LIVE_KEY_MEMORY};
 use copartition_analysis::records::{KeyShare, Part};
+use copartition_analysis::report::quoted;
 use copartition_analysis::{Error, moment_of, whole_number};
 
-use crate::shell_words::quoted;
 use crate::stderr::note;
 
 /// Which records to read, and how many keys to keep.

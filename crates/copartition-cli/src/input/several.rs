@@ -7,6 +7,7 @@ use clap::ArgGroup;
 use clap::Args;
 use copartition::PartitionCount;
 use copartition_analysis::records::{Part, Source};
+use copartition_analysis::report::quoted;
 use copartition_analysis::{self as analysis, visible};
 
 use super::file_names::file_name;
@@ -15,7 +16,6 @@ use super::reading::{Reading, of_files_only};
 use super::selection::Selection;
 use crate::args::partition_count;
 use crate::failure::{Failure, Outcome};
-use crate::shell_words::quoted;
 
 /// The inputs of a command that reads two or more.
 #[derive(Args)]

@@ -1,0 +1,24 @@
+//! A cell of CSV output that neither a spreadsheet nor a terminal executes.
+
+use std::borrow::Cow;
+
+use copartition_analysis::visible;
+
+/// Returns the text with hidden characters escaped, and with `'` before a formula.
+pub(crate) fn guarded(text: &str) -> Cow<'_, str> {
+    let text = visible(text);
+    // Where the decimal mark is a comma, a spreadsheet starts a new cell at each semicolon.
+    if is_negative_number(&text) || !text.split(';').any(is_formula) {
+        return text;
+    }
+    let guard = |part: &str| format!("{}{part}", if is_formula(part) { "'" } else { "" });
+    text.split(';').map(guard).collect::<Vec<_>>().join(";").into()
+}
+
+fn is_formula(text: &str) -> bool {
+    text.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠'])
+}
+
+fn is_negative_number(text: &str) -> bool {
+    matches!(text.as_bytes(), [b'-', b'0'..=b'9', ..]) && text.parse::<f64>().is_ok()
+}

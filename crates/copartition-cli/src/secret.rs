@@ -1,0 +1,11 @@
+//! Keeps the values of `-X` out of printed commands, since they may be passwords.
+
+use copartition_analysis::report::quoted;
+
+/// The name of a property without its value.
+pub(crate) fn hidden(property: &str) -> String {
+    match property.trim_start_matches('=').split_once('=') {
+        Some((name, _)) => format!("{}=...", quoted(name)),
+        None => "...".into(),
+    }
+}
