@@ -35,6 +35,8 @@ pub enum Name {
     Files,
     /// Live topics, compared with kcat.
     Live,
+    /// The copy of a topic, compared with a bare loop that consumes and produces.
+    Copy,
 }
 
 /// The benchmark, its language (as in `benches/bars.toml`), what must be staged for it, and the
@@ -42,7 +44,7 @@ pub enum Name {
 type Program = (Name, &'static str, Option<Host>, fn(&Workspace) -> Result<String>);
 
 #[rustfmt::skip]
-const PROGRAMS: [Program; 13] = [
+const PROGRAMS: [Program; 14] = [
     (Name::Single,  "Rust and C", Some(Host::C),    single),
     (Name::Single,  "Python",     Some(Host::Venv), |it| python(it, &peers(it)?, "benches/single.py")),
     (Name::Single,  "Node.js",    Some(Host::Node), |it| node(it, "benches/single.mjs")),
@@ -56,6 +58,7 @@ const PROGRAMS: [Program; 13] = [
     (Name::Wasm,    "Node.js",    Some(Host::Node), |it| stage_wasm(it).and_then(|_| node(it, "benches/wasm.mjs"))),
     (Name::Files,   "Shell",      Some(Host::Bin),  files),
     (Name::Live,    "Shell",      Some(Host::BinWithTopics), live),
+    (Name::Copy,    "Python",     Some(Host::Venv), copy),
 ];
 
 /// Stages and times a benchmark, or all, and prints the results. With `check`, a missed limit is an
@@ -127,6 +130,14 @@ fn live(workspace: &Workspace) -> Result<String> {
     let mut command = workspace.command(&peers);
     command.args([BROKER, "--run"]).arg(&peers).args(["-P", "benches/live.py"]);
     output(command.arg(workspace.stage("bin/copartition")))
+}
+
+fn copy(workspace: &Workspace) -> Result<String> {
+    tools::java()?;
+    let peers = peers(workspace)?;
+    install_wheel(workspace, &peers)?;
+    let mut command = workspace.command(&peers);
+    output(command.args([BROKER, "--run"]).arg(&peers).args(["-P", "benches/topic_copy.py"]))
 }
 
 fn rust(workspace: &Workspace, program: &str, arguments: &[PathBuf]) -> Result<String> {
