@@ -78,7 +78,7 @@ def findings(old: tuple[Topic, list[Record]], new: tuple[Topic, list[Record]], *
         ("a1 | a1v", "a1v a1", "", ""),
         ("a1 a3 | a2", "a1 a3 | a2", "", ""),
         ("a1 a3 | a2", "a3 a1 | a2", "REORDERED", "STALE"),
-        (". b2", "a1 b2", "", ""),
+        (". b2", "a1 b2", "", "UNDELETED"),
         (". b2", "b2 a3", "EXTRA", "UNDELETED"),
         (". b2", "a1 c1 b2", "EXTRA", "UNDELETED"),
         (". a2", "a2 a1", "EXTRA", "STALE"),

@@ -145,8 +145,6 @@ def test_windowed_keys_need_their_partitioner(lab):
         (lambda lab, old, new: lab.recreate(old, numbered(0, 50)), "has no progress"),
         (lambda lab, old, new: lab.recreate(new, FOREIGN), "has no progress"),
         (lambda lab, old, new: lab.grow(new, 4), "would split keys"),
-        (lambda lab, old, new: lab.send(new, FOREIGN), "from another producer"),
-        (lambda lab, old, new: lab.delete_before(old, 0, 16), "--allow expired"),
         (lambda lab, old, new: lab.set_offsets(old, new, [14, 15]), "extra records"),
         (lambda lab, old, new: lab.set_offsets(old, new, [16, 15]), "missing or changed"),
     ],
@@ -157,6 +155,18 @@ def test_a_harmful_change_between_two_runs_is_refused(lab, topics, change, messa
     lab.send(old, numbered(30, 40))
     change(lab, old, new)
     assert message in lab.refusal(old, new)
+
+
+def test_each_allowance_lifts_only_its_own_refusal(lab, topics):
+    old, new = topics
+    lab.run(old, new)
+    lab.send(old, numbered(30, 40))
+    lab.delete_before(old, 0, 16)
+    lab.send(new, FOREIGN)
+    assert "--allow expired" in lab.refusal(old, new, "--allow=differences")
+    assert "from another producer" in lab.refusal(old, new, "--allow=expired")
+    lab.run(old, new, "--allow=expired", "--allow=differences")
+    assert by_key(lab.read(new)) == by_key(numbered(0, 30) + numbered(31, 40) + FOREIGN)
 
 
 def test_an_interrupted_copy_continues_after_growth_and_retention_of_the_source(lab, topics):
@@ -232,6 +242,7 @@ def test_a_copy_that_the_first_program_began_is_continued(lab, topics):
     # The first of these equals a record that is copied already.
     lab.send(old, numbered(29, 40))
     assert "not where sarama" in lab.refusal(old, new, "-P", "sarama")
+    assert "would copy 11" in lab.run(old, new, "-P", "sarama", "--allow=placement", "--dry-run")
     subprocess.run([sys.executable, PROGRAM, lab.bootstrap, old, new], check=True, timeout=120)
     assert by_key(lab.read(new)) == by_key(numbered(0, 30) + numbered(29, 40))
 

@@ -1,5 +1,6 @@
 """Runs `python -m copartition.copy`."""
 
+import gc
 import sys
 from importlib.util import find_spec
 
@@ -29,7 +30,7 @@ def main(arguments: list[str]) -> int:
         note(str(error))
         return 2
     except KafkaException as error:
-        note(f"{error.args[0].str()}. It is safe to run this again")
+        note(f"{error.args[0].str().rstrip('.')}. It is safe to run this again")
         return 2
     except KeyboardInterrupt:
         note("interrupted. It is safe to run this again")
@@ -38,4 +39,6 @@ def main(arguments: list[str]) -> int:
 
 
 if __name__ == "__main__":
+    # Records form no cycles, and by default each batch of them starts several collections.
+    gc.set_threshold(100_000)
     sys.exit(main(sys.argv[1:]))

@@ -90,6 +90,9 @@ class Cluster:
         partitions = [TopicPartition(topic.name, number) for number in range(topic.partitions)]
 
         def fetch(wait: float) -> list[tuple[int, str]]:
+            # If the group is denied, the request only times out, and the reason is queued.
+            if (event := consumer.poll(0)) is not None:
+                raise KafkaException(event.error())
             found = sorted(consumer.committed(partitions, wait), key=lambda it: it.partition)
             for partition in found:
                 if partition.error:

@@ -109,7 +109,8 @@ class Comparison:
     def _extend_horizon(self, first_times: dict[int, int]) -> None:
         """Covers what retention.bytes or an operator has deleted from the old topic."""
         for partition, first in first_times.items():
-            if self.old.starts[partition]:
+            # After compaction the first record can be much newer than a key that was deleted.
+            if self.old.starts[partition] and not self.old.is_compacted:
                 self._old_horizon = max(self._old_horizon, first)
         if "expired" in self._options.allow:
             self._old_horizon = math.inf

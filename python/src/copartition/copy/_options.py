@@ -8,6 +8,7 @@ ALLOWED = {
     "differences": "continue although NEW has other records than those copied so far",
     "expired": "OLD may have deleted any records, even uncopied ones",
     "headers": "the check ignores headers",
+    "placement": "continue although another partitioner has placed keys of NEW",
     "retention": "NEW may delete or compact records that OLD keeps",
     "split-order": "the check accepts split keys that are not in the order of their times",
     "times": "times may change, and the check ignores them",

@@ -124,10 +124,10 @@ def _check_placement(
         return
     problem = f"{new.name} has keys that are not where {partitioner.name} puts them"
     # The topic to which one goes back often has several partitioners, so none fits all its keys.
-    if (is_way_back and options.partitioner) or "differences" in options.allow:
+    if (is_way_back and options.partitioner) or "placement" in options.allow:
         note(problem)
     else:
         raise CopyError(
             f"{problem}. Name the partitioner of its producers with -P: copartition identify "
-            "finds it. If it has several, add --allow differences"
+            "finds it. If it has several, add --allow placement"
         )
