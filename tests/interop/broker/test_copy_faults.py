@@ -190,9 +190,8 @@ def test_nothing_is_lost_doubled_or_reordered_by_kills_and_a_restart(lab, own_br
         own_broker.stop(1)
         own_broker.start(1)
         wait_until(lambda: cluster_at(own_broker.port))
-    # A restart can abort the transaction. The next run then does the rest.
-    assert copier.returncode in (0, 2)
-    print(f"exit status across the restart: {copier.returncode}", lab.run(old, new))
+    assert copier.returncode == 0
+    assert "copied 0 records" in lab.run(old, new)
 
     copied = list(read_with_kafka_python(lab, new))
     found, expected = by_key(copied), by_key(records)

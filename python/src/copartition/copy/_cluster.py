@@ -52,6 +52,8 @@ class Cluster:
             "client.id": "copartition-copy",
             "log_level": 7 if "debug" in properties else 0,
             "reconnect.backoff.max.ms": 1000,
+            # After a rebootstrap, librdkafka can wait forever for a coordinator that it dropped.
+            "metadata.recovery.strategy": "none",
             **properties,
             "bootstrap.servers": bootstrap,
             "allow.auto.create.topics": False,

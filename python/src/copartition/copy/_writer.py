@@ -3,7 +3,9 @@
 import marshal
 import signal
 from collections.abc import Iterator
+from concurrent.futures import Future
 from contextlib import closing, contextmanager
+from threading import Thread
 
 from confluent_kafka import KafkaError, KafkaException, Producer, TopicPartition
 
@@ -12,6 +14,8 @@ from copartition.copy._console import CopyError
 from copartition.copy._progress import Stamp, encode, group
 from copartition.copy._target import COMPRESSION, GZIP_LEVEL, batch_limit
 from copartition.copy._topic import Topic
+
+_NO_ANSWER = "a broker did not answer within --timeout. It is safe to run this again"
 
 
 class Writer:
@@ -66,7 +70,7 @@ class Writer:
                 produce(new, value, key, partition, None, None, time or 1, headers)
                 counts[partition] += 1
             if self._producer.flush(self._cluster.timeout):
-                raise CopyError(f"the brokers of {new} do not answer. It is safe to run this again")
+                raise CopyError(_NO_ANSWER)
             # This fails if a record has failed, and waits for the last transaction's markers.
             self._send_offsets(self._old, encode(offsets, ends, stamp))
             self._advance(counts)
@@ -87,9 +91,22 @@ class Writer:
 
     def _send_offsets(self, topic: str, committed: list[tuple[int, str]]) -> None:
         offsets = [TopicPartition(topic, number, *it) for number, it in enumerate(committed)]
-        self._producer.send_offsets_to_transaction(
-            offsets, self._groups[topic], self._cluster.timeout
-        )
+        timeout = self._cluster.timeout
+        sent: Future[None] = Future()
+
+        def send() -> None:
+            try:
+                self._producer.send_offsets_to_transaction(offsets, self._groups[topic], timeout)
+                sent.set_result(None)
+            except KafkaException as error:
+                sent.set_exception(error)
+
+        # librdkafka ignores the timeout while it waits for the group's coordinator.
+        Thread(target=send, daemon=True).start()
+        try:
+            sent.result(timeout + 1)
+        except TimeoutError:
+            raise CopyError(_NO_ANSWER) from None
 
     @contextmanager
     def _transaction(self) -> Iterator[None]:
