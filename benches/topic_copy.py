@@ -31,9 +31,15 @@ def main() -> None:
     # A child's peak memory starts at its parent's, so this process must stay small.
     measure([__file__, old])
     copy = ["-m", "copartition.copy", SERVERS]
+    commands = {
+        "bare loop": [__file__, "none"],
+        "bare loop with gzip": [__file__, "gzip"],
+        "copy": copy,
+        "copy without gzip": [*copy, "-X", "compression.type=none"],
+    }
     measured = defaultdict(list)
     for _ in range(ROUNDS):
-        for name, command in (("bare loop", [__file__]), ("copy", copy)):
+        for name, command in commands.items():
             new = uuid.uuid4().hex
             admin.create_topics([NewTopic(new, 2 * PARTITIONS, 1)])[new].result()
             measured[name].append(measure([*command, old, new]))
@@ -61,11 +67,12 @@ def fill(topic: str) -> None:
     producer.flush()
 
 
-def bare_loop(old: str, new: str) -> None:
-    """Copies without transactions, compression or any order between partitions."""
+def bare_loop(codec: str, old: str, new: str) -> None:
+    """Copies without transactions, and without any order between partitions."""
     # With the default, the consumer sleeps for a second whenever its queue is full.
     consumer = Consumer(CLIENT | {"group.id": new, "fetch.queue.backoff.ms": 5})
-    producer = Producer(CLIENT | {"partitioner": "murmur2_random", "linger.ms": 100})
+    compression = {"compression.type": codec, "compression.level": 1}
+    producer = Producer(CLIENT | compression | {"partitioner": "murmur2_random", "linger.ms": 100})
     producer.list_topics(new)
     consumer.assign([TopicPartition(old, number, 0) for number in range(PARTITIONS)])
     left = RECORDS
@@ -102,8 +109,8 @@ def show(what: str, candidate: str, values: list[float]) -> None:
 
 if __name__ == "__main__":
     match sys.argv[1:]:
-        case [old, new]:
-            bare_loop(old, new)
+        case [codec, old, new]:
+            bare_loop(codec, old, new)
         case [topic]:
             fill(topic)
         case _:
