@@ -49,8 +49,8 @@ pub(crate) fn run(args: &Compare, out: &mut Out) -> Outcome {
     out.answer_about(&args.printed, page, &compared, "", "")
 }
 
-const EXAMPLES: &str = r"Examples:
-  $ copartition compare examples/data/orders.ndjson examples/data/payments.ndjson -n 12 --top 2 | head -n 9
+const EXAMPLES: &str = r#"Examples:
+  $ copartition compare examples/data/orders.ndjson examples/data/payments.ndjson -n 12 --top 2
   orders.ndjson and payments.ndjson are not co-partitioned: 36 of 40 shared keys are on different
   partitions
 
@@ -59,4 +59,16 @@ const EXAMPLES: &str = r"Examples:
   fix    first copy payments.ndjson into a new topic with a producer that matches java: old records
          stay where they are
   then   set this in the producers of payments.ndjson, to match java:
-         partitioner=murmur2_random  (librdkafka, 0.11.4 and later)";
+         partitioner=murmur2_random  (librdkafka, 0.11.4 and later)
+         'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
+         "partitioner": "murmur2_random"  (confluent-kafka-go, confluent-kafka-dotnet, rdkafka-ruby)
+         other clients: copartition settings CLIENT --like java
+
+  orders.ndjson  payments.ndjson  key
+              2               10  user-10
+             10                4  user-11
+
+  34 more keys are left out here.
+
+  next  what this changes for payments.ndjson, and all steps in their order
+        copartition plan examples/data/payments.ndjson -n 12 --to-partitioner java --details"#;

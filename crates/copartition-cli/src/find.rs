@@ -94,5 +94,4 @@ pub(crate) fn run(args: &Find, out: &mut Out) -> Outcome {
 }
 
 const EXAMPLES: &str = r"Example, with a broker at localhost:9092:
-  $ copartition find user-3 -b localhost:9092 -t orders --all-partitions | head -n 1
-  2 records on partition 5, where java puts it";
+  $ copartition find user-3 -b localhost:9092 -t orders --all-partitions";

@@ -84,7 +84,7 @@ pub(crate) fn run(args: &Identify, out: &mut Out) -> Outcome {
 const EXAMPLES: &str = r#"Examples:
   $ copartition identify examples/data/orders.ndjson -n 12
   orders.ndjson: placed like java (murmur2), all 40 keys
-  $ copartition identify examples/data/purchases.ndjson -n 12 | head -n 12
+  $ copartition identify examples/data/purchases.ndjson -n 12
   purchases.ndjson: two partitioners wrote this topic: java (murmur2) 72.7%, librdkafka (crc32) 27.3%;
   28 of 40 keys are on more than one partition
 
@@ -96,4 +96,13 @@ const EXAMPLES: &str = r#"Examples:
             partitioner=murmur2_random  (librdkafka, 0.11.4 and later)
             'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
             "partitioner": "murmur2_random"  (confluent-kafka-go, confluent-kafka-dotnet,
-            rdkafka-ruby)"#;
+            rdkafka-ruby)
+            other clients: copartition settings CLIENT --like java
+  old data  stays where it is: a setting places new records
+
+  next  which keys are on more than one partition
+        copartition split-keys examples/data/purchases.ndjson -n 12
+        which service it is, by a header of its records
+        copartition identify --by header:NAME examples/data/purchases.ndjson -n 12
+        what the setting moves
+        copartition plan -P librdkafka --to-partitioner java examples/data/purchases.ndjson -n 12"#;

@@ -75,6 +75,24 @@ const EXAMPLES: &str = r"Examples:
           2  user-1";
 
 const PROBE_EXAMPLES: &str = r#"Examples:
-  $ copartition probe-keys -n 12 | head -n 2
+  $ copartition probe-keys -n 12
   {"key":"probe-0"}
-  {"key":"probé-0é"}"#;
+  {"key":"probé-0é"}
+  {"key":"probe-1"}
+  {"key":"probé-1é"}
+  {"key":"probe-2"}
+  {"key":"probé-2é"}
+  {"key":"probe-3"}
+  {"key":"probé-3é"}
+  {"key":"probe-4"}
+  {"key":"probé-4é"}
+  {"key":"probe-5"}
+  {"key":"probé-5é"}
+  {"key":"probe-6"}
+  {"key":"probé-6é"}
+  {"key":"probe-7"}
+  {"key":"probé-7é"}
+  {"key":"probe-8"}
+  {"key":"probé-8é"}
+  {"key":"probe-9"}
+  {"key":"probé-9é"}"#;

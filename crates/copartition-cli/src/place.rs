@@ -90,7 +90,5 @@ const EXAMPLES: &str = r"Examples:
   2
   2
   5
-  $ (echo partition; copartition place examples/data/flights.csv --key-field origin -n 12) | paste -d, examples/data/flights.csv - | head -n 3
-  origin,destination,count,partition
-  ABE,ATL,853,6
-  ABE,BHM,1,6";
+  $ printf 'origin,destination\nABE,ATL\n' | copartition place - --input csv --key-field origin -n 12
+  6";

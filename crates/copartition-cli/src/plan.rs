@@ -13,8 +13,9 @@ use crate::output::Out;
 ///
 /// With a file or a topic, its keys and records are counted; without one, the answer is the
 /// expected share of all keys. Without -P, the partitioner that wrote the records is found as
-/// identify finds it, if they have partitions. It changes nothing. The exit status is 0, and 3 when
-/// there are no keys to count, or when most records are not where the partitioner puts them.
+/// identify finds it, if they have partitions. --details prints the checklist. It changes nothing.
+/// The exit status is 0, and 3 when there are no keys to count, or when most records are not where
+/// the partitioner puts them.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Plan {
@@ -78,14 +79,25 @@ pub(crate) fn run(args: &Plan, out: &mut Out) -> Outcome {
 }
 
 const EXAMPLES: &str = r"Examples:
-  $ copartition plan -n 12 --to 20 | head -n 3
+  $ copartition plan -n 12 --to 20
   80.0% of all keys are expected to move
 
-  better  fewer keys move with 24 partitions (50.0%), 18 partitions (66.7%), 16 partitions (75.0%)
-  $ copartition plan examples/data/flights.csv --key-field origin --weight-field count -n 12 --to 24 --format csv | head -n 4
+  better   fewer keys move with 24 partitions (50.0%), 18 partitions (66.7%), 16 partitions (75.0%)
+  careful  old records stay where they are, so keys can lose their order. Do not change a topic that
+           is joined, compacted or read by Kafka Streams: copy it to a new one. The steps are in the
+           details (--details)
+
+  next  which keys of a topic move
+        copartition plan -b localhost:9092 -t TOPIC --to 20 -n 12
+  $ seq -f user-%g 6 | copartition plan - -n 12 --to 24 --format csv
   key,key_hex,from,to,records
-  ABE,414245,6,18,4807
-  ABI,414249,2,14,2660
-  ABQ,414251,3,15,41146
-  $ copartition plan examples/data/orders.ndjson -n 12 --to-partitioner librdkafka:consistent_random | head -n 1
-  orders.ndjson: 36 of 40 keys move (90.0%), with 90.0% of the keyed records";
+  user-1,757365722d31,8,20,1
+  user-5,757365722d35,10,22,1
+  $ copartition plan examples/data/payments.ndjson -n 12 --to-partitioner java
+  payments.ndjson: 36 of 40 keys move (90.0%), with 90.0% of the keyed records
+
+  from       librdkafka:consistent_random, found in these records (to name another: -P)
+  empty key  before: sticky; after: partition 9
+  careful    old records stay where they are, so keys can lose their order. Do not change a topic that
+             is joined, compacted or read by Kafka Streams: copy it to a new one. The steps are in the
+             details (--details)";

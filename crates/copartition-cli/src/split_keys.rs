@@ -39,5 +39,25 @@ pub(crate) fn run(args: &SplitKeys, out: &mut Out) -> Outcome {
 }
 
 const EXAMPLES: &str = r"Examples:
-  $ copartition split-keys examples/data/purchases.ndjson -n 12 | head -n 1
-  purchases.ndjson: 28 of 40 keys are on more than one partition";
+  $ copartition split-keys examples/data/purchases.ndjson -n 12 --top 1
+  purchases.ndjson: 28 of 40 keys are on more than one partition
+
+  effect  the order of such a key is lost, a join finds only some of its records, and compaction keeps
+          a value on each partition
+  why     two producers use different partitioners, or partitions were added
+  repair  first make the producers agree. Then copy the records to a new topic with such a producer,
+          in the order of their times, or wait until Kafka has deleted the old ones (a compacted topic
+          keeps them)
+  joins   if this topic is joined with another one, all producers of both must agree
+
+  partition  records  last offset  last record
+  key customer-10
+          3        2            9  2026-12-19 17:49:00.975Z
+          4        1            4  2026-12-19 17:48:53.508Z
+
+  27 more keys are left out here.
+
+  next  who wrote them, and which setting fixes it
+        copartition identify examples/data/purchases.ndjson -n 12
+        if the topic is joined with another one
+        copartition compare OTHER examples/data/purchases.ndjson -n 12";

@@ -431,7 +431,7 @@ impl Compared {
                     arguments += &format!(" --to {}", beside.partitions);
                 }
                 let what = format!("what this changes for {topic}, and all steps in their order");
-                report.next(what, format!("plan {arguments} --to-partitioner {like}"));
+                report.next(what, format!("plan {arguments} --to-partitioner {like} --details"));
             }
             if comparison.copartitioned == CoPartitioned::NotTested {
                 let what = "test keys to send to both: they show who uses which partitioner";

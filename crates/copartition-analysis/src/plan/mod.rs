@@ -331,7 +331,8 @@ impl Answer for Plan {
             _ => Mood::Fine,
         };
         let mut report = Report::new(title, sentence.clone(), mood).about(name);
-        report.facts(self.facts());
+        report.facts(self.facts().into_iter().chain(self.caution()));
+        report.details();
         for Checklist { topic, steps } in &self.totals.checklists {
             report.heading(*topic);
             report.put(Block::Steps(steps.clone()));
@@ -359,7 +360,6 @@ impl Answer for Plan {
             }
             _ => {}
         }
-        report.details();
         self.flows(&mut report);
         self.keys(&mut report, most);
         report.heading("Totals");
@@ -403,6 +403,20 @@ impl Answer for Plan {
 }
 
 impl Plan {
+    /// Returns what a reader who skips the checklists must still know.
+    fn caution(&self) -> Option<(&'static str, String)> {
+        let PlanTotals { from, to, checklists, .. } = &self.totals;
+        let risk = match to.partitions < from.partitions {
+            true => "Kafka cannot remove partitions, so you need a new topic",
+            false => {
+                "old records stay where they are, so keys can lose their order. Do not change a \
+                 topic that is joined, compacted or read by Kafka Streams: copy it to a new one"
+            }
+        };
+        let caution = format!("{risk}. The steps are in the details (--details)");
+        (!checklists.is_empty()).then_some(("careful", caution))
+    }
+
     /// Adds what else matters for the decision.
     fn facts(&self) -> Vec<(&'static str, String)> {
         let PlanTotals { from, to, multiple_of, counts_that_move_less, counted, .. } = &self.totals;
