@@ -131,7 +131,7 @@ mod tests {
         for (given, expected) in [
             (
                 &["split-keys", "my file's", "-n", "6"][..],
-                r"copartition split-keys 'my file'\''s' -n 6",
+                r#"copartition split-keys "my file's" -n 6"#,
             ),
             (
                 &["split-keys", "-X", "sasl.password=a=b", "-t", "x"],

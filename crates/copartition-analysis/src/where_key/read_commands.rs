@@ -67,11 +67,11 @@ mod tests {
     #[test]
     fn words_are_quoted_for_a_shell() {
         for (servers, written) in [
-            ("a:9092,b:9092", "a:9092,b:9092"),
+            ("a:9092,b:9092", "'a:9092,b:9092'"),
             ("[::1]:9092", "'[::1]:9092'"),
             ("a:1 b", "'a:1 b'"),
-            ("a'$(id)`b", r"'a'\''$(id)`b'"),
-            ("-x", "'-x'"),
+            ("a'$(id)`b", r#""a'"'$(id)`b'"#),
+            ("-x", "-x"),
             ("é:1", "'é:1'"),
         ] {
             let commands = read_commands(servers, "t", 0).map_err(|why| why.to_string());
