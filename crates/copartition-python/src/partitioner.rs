@@ -2,8 +2,10 @@
 
 use std::ffi::CStr;
 use std::hash::{Hash, Hasher};
+use std::sync::LazyLock;
 
 use copartition::{ErrorId, PartitionCount, Placement};
+use copartition_analysis::defaults;
 use pyo3::prelude::*;
 use pyo3::types::{PyString, PyType};
 
@@ -234,6 +236,10 @@ impl Hash for Partitioner {
     }
 }
 
+/// It is looked up once, since that takes longer than the hash of a short key.
+static DEFAULT: LazyLock<Result<&copartition::Partitioner, copartition::Error>> =
+    LazyLock::new(|| copartition::Partitioner::named(defaults::PARTITIONER));
+
 /// Returns the partition to which a client sends a key, or `None` if the key does not decide it.
 ///
 /// `key` is `str` (its UTF-8), a bytes-like object, or `None` for no key; zero bytes are an empty
@@ -267,7 +273,7 @@ pub(crate) fn partition(
     let n = partition_count::read(partitions)?;
     let partitioner = match &partitioner {
         Some(name) => named(name)?,
-        None => found(key.py(), "java")?,
+        None => *DEFAULT.as_ref().map_err(|error| raise(key.py(), error))?,
     };
     let format = key_format.map(key::read_format).transpose()?;
     let bytes = key::read_with(key, format, || "key".into())?;
