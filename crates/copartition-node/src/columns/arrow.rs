@@ -1,6 +1,9 @@
 //! Vectors and tables of apache-arrow, of any version, known by their properties.
 
+use std::ffi::CStr;
+
 use copartition::Error;
+use copartition_analysis::records::ArrowExtension;
 use napi::ValueType;
 
 use crate::columns::chunk::{Array, Chunk, Layout};
@@ -34,13 +37,52 @@ pub(crate) fn child<'env>(table: Value<'env>, column: Value<'env>) -> Result<Val
     }
 }
 
+/// Reads the extension type of a column that [`child`] has found. Only the table's fields have it:
+/// a vector does not know its own.
+///
+/// # Errors
+///
+/// `key_type` for an extension type that has no key bytes.
+pub(crate) fn extension(table: Value<'_>, column: Value<'_>) -> Result<ArrowExtension, Failure> {
+    let name = key::read_text(column, "column")?;
+    // A vector of structs has its fields in its type.
+    let fields = match member(member(table, c"schema")?, c"fields")?.defined()? {
+        Some(fields) => fields,
+        None => member(member(table, c"type")?, c"children")?,
+    };
+    for field in each(fields, |_, field| Ok(field))? {
+        if member(field, c"name")?.string()?.as_ref() == Some(&name) {
+            let metadata = member(field, c"metadata")?;
+            let extension = entry(metadata, ArrowExtension::NAME)?;
+            let parameters = entry(metadata, ArrowExtension::METADATA)?;
+            return Ok(ArrowExtension::of(extension.as_bytes(), parameters.as_bytes(), "keys")?);
+        }
+    }
+    Ok(ArrowExtension::Storage)
+}
+
+/// Like `object?.name`.
+fn member<'env>(object: Value<'env>, name: &CStr) -> Result<Value<'env>, Failure> {
+    if object.is_nullish()? { Value::new(object.env, ()) } else { object.property(name) }
+}
+
+/// The text in a `Map`; empty if it is missing.
+fn entry(map: Value<'_>, name: &str) -> Result<String, Failure> {
+    let Some(get) = member(map, c"get")?.defined()? else { return Ok(String::new()) };
+    Ok(get.call_on(map, name)?.string()?.unwrap_or_default())
+}
+
 /// Reads a vector's `data`, an array of its pieces.
 ///
 /// # Errors
 ///
 /// `key_type` if its type has no key bytes, or if apache-arrow did not make it.
-pub(crate) fn chunks<'env>(name: &str, data: Value<'env>) -> Result<Vec<Chunk<'env>>, Failure> {
-    each(data, |at, piece| chunk(format!("{name}.data[{at}]"), piece, true))
+pub(crate) fn chunks<'env>(
+    name: &str,
+    data: Value<'env>,
+    extension: ArrowExtension,
+) -> Result<Vec<Chunk<'env>>, Failure> {
+    each(data, |at, piece| chunk(format!("{name}.data[{at}]"), piece, extension, true))
 }
 
 /// The numbers of apache-arrow's types, `Type` there.
@@ -61,6 +103,7 @@ mod type_id {
 fn chunk<'env>(
     name: String,
     data: Value<'env>,
+    extension: ArrowExtension,
     may_be_dictionary: bool,
 ) -> Result<Chunk<'env>, Failure> {
     if data.kind()? != ValueType::Object {
@@ -90,7 +133,10 @@ fn chunk<'env>(
         }
         type_id::FIXED_SIZE_BINARY => {
             let width = number(kind.property(c"byteWidth")?, "type.byteWidth")?;
-            Layout::Fixed { data: values, width }
+            match (extension, width) {
+                (ArrowExtension::Uuid, 16) => Layout::Uuids(values),
+                _ => Layout::Fixed { data: values, width },
+            }
         }
         type_id::BINARY_VIEW | type_id::UTF8_VIEW => {
             let buffers = data.property(c"variadicBuffers")?;
@@ -106,7 +152,7 @@ fn chunk<'env>(
                 return Err(type_error(what, "an object", dictionary));
             }
             let values_of = |at: u32, piece: Value<'env>| {
-                chunk(format!("{name}.dictionary.data[{at}]"), piece, false)
+                chunk(format!("{name}.dictionary.data[{at}]"), piece, extension, false)
             };
             let keys = each(dictionary.property(c"data")?, values_of)?;
             Layout::Dictionary { indices: values, values: keys }

@@ -1,6 +1,6 @@
 //! Pieces of columns: JavaScript's typed arrays, borrowed as the core's keys.
 
-use copartition::key::KeyFormat;
+use copartition::key::{KeyFormat, uuid};
 use copartition::{Error, Keys, Validity};
 
 use crate::columns::written_keys::WrittenKeys;
@@ -27,6 +27,8 @@ pub(crate) enum Layout<'env> {
     Offsets { data: Array<'env>, offsets: Array<'env> },
     /// Keys of one width.
     Fixed { data: Array<'env>, width: usize },
+    /// UUIDs of 16 bytes, whose keys are their text.
+    Uuids(Array<'env>),
     /// Arrow's views, and the buffers that they point into.
     Views { views: Array<'env>, buffers: Vec<Array<'env>> },
     /// Numbers; a format says what their keys are.
@@ -91,7 +93,7 @@ impl<'env> Chunk<'env> {
                 there(data, BYTES)?;
                 there(offsets, OFFSETS)
             }
-            Layout::Fixed { data, .. } => there(data, BYTES),
+            Layout::Fixed { data, .. } | Layout::Uuids(data) => there(data, BYTES),
             Layout::Views { views, buffers } => {
                 there(views, BYTES)?;
                 buffers.iter().try_for_each(|buffer| there(buffer, BYTES))
@@ -138,6 +140,12 @@ impl<'env> Chunk<'env> {
             }
             Layout::Fixed { data, width } => {
                 let keys = Keys::fixed(self.borrow(*data, BYTES, &mut copy)?, *width, len)?;
+                in_format(valid(keys, validity)?, start, format, take)
+            }
+            Layout::Uuids(data) => {
+                let (uuids, _) = self.borrow(*data, BYTES, &mut copy)?.as_chunks();
+                let texts: Vec<_> = first(uuids, len)?.iter().copied().map(uuid).collect();
+                let keys = Keys::fixed(texts.as_flattened(), 36, len)?;
                 in_format(valid(keys, validity)?, start, format, take)
             }
             Layout::Views { views, buffers } => {

@@ -7,6 +7,7 @@ use std::ops::Range;
 
 use copartition::Keys;
 use copartition::key::KeyFormat;
+use copartition_analysis::records::ArrowExtension;
 use napi::bindgen_prelude::{FnArgs, JsValue, ValueType};
 
 use crate::columns::arrow;
@@ -58,11 +59,11 @@ impl<'env> KeyColumn<'env> {
         let (column, format) = Options::read(given, |given| {
             Ok((given.value(c"column")?, key_format::option(given)?))
         })?;
-        let keys = match column {
-            Some(column) => arrow::child(keys, column)?,
-            None => keys,
+        let (keys, extension) = match column {
+            Some(column) => (arrow::child(keys, column)?, arrow::extension(keys, column)?),
+            None => (keys, ArrowExtension::Storage),
         };
-        Ok(Self { shape: Shape::read(host, keys)?, format })
+        Ok(Self { shape: Shape::read(host, keys, extension)?, format })
     }
 
     /// The number of keys, including null keys.
@@ -97,7 +98,11 @@ impl<'env> KeyColumn<'env> {
 }
 
 impl<'env> Shape<'env> {
-    fn read([list, pack]: [Value<'env>; 2], keys: Value<'env>) -> Result<Self, Failure> {
+    fn read(
+        [list, pack]: [Value<'env>; 2],
+        keys: Value<'env>,
+        extension: ArrowExtension,
+    ) -> Result<Self, Failure> {
         if let Some(length) = keys.array_length()? {
             return Ok(Self::Listed(Listed { keys, length, pack }));
         }
@@ -108,7 +113,7 @@ impl<'env> Shape<'env> {
             }
             return Ok(Self::Chunks(vec![Chunk::of("keys", Layout::Numbers(("", keys)))]));
         }
-        if let Some(chunks) = chunks("keys", keys)? {
+        if let Some(chunks) = chunks("keys", keys, extension)? {
             return Ok(Self::Chunks(chunks));
         }
         let listed = list.call(keys)?;
@@ -128,19 +133,23 @@ pub(crate) fn read_memory(
     keys: Value<'_>,
     format: Option<KeyFormat>,
 ) -> Result<Option<WrittenKeys>, Failure> {
-    match chunks(name, keys)? {
+    match chunks(name, keys, ArrowExtension::Storage)? {
         Some(chunks) => copied(&chunks, format).map(Some),
         None => Ok(None),
     }
 }
 
-fn chunks<'env>(name: &str, keys: Value<'env>) -> Result<Option<Vec<Chunk<'env>>>, Failure> {
+fn chunks<'env>(
+    name: &str,
+    keys: Value<'env>,
+    extension: ArrowExtension,
+) -> Result<Option<Vec<Chunk<'env>>>, Failure> {
     if keys.kind()? != ValueType::Object {
         return Ok(None);
     }
     let data = keys.property(c"data")?;
     if data.object().is_array()? {
-        return arrow::chunks(name, data).map(Some);
+        return arrow::chunks(name, data, extension).map(Some);
     }
     match keys.property(c"offsets")?.kind()? {
         ValueType::Undefined => Ok(None),
