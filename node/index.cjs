@@ -12,6 +12,9 @@ const { random } = require('./runtime/random.cjs')
 const { entries } = Object
 const { Float64Array, Int32Array, Uint32Array } = globalThis
 
+// Looking it up in the module took a twentieth of each call.
+const { place } = native
+
 class Partitioner {
   // One number for a partitioner and a count. A native object would have to be unwrapped in each
   // call, which takes longer than the call itself. And JavaScript itself checks that `this` is a
@@ -23,7 +26,7 @@ class Partitioner {
   }
 
   partition(key) {
-    return native.place(key, this.#handle)
+    return place(key, this.#handle)
   }
 
   hash(key) {

@@ -119,7 +119,7 @@ impl<'env> TypedArray<'env> {
     /// are not bytes, or no longer there.
     ///
     /// No JavaScript may run while the bytes are borrowed: it could move or free them.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn bytes(self, copy: &'env mut Vec<u8>) -> Result<Option<&'env [u8]>, Failure> {
         self.elements(copy)
     }
@@ -132,7 +132,7 @@ impl<'env> TypedArray<'env> {
     }
 
     /// The same for numbers, which are also copied if they are not aligned.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn elements<T: Element>(
         self,
         copy: &'env mut Vec<T>,
@@ -141,7 +141,7 @@ impl<'env> TypedArray<'env> {
     }
 
     /// The same while other arrays are borrowed: this one was checked before.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn lent<T: Element>(
         self,
         copy: &'env mut Vec<T>,

@@ -12,7 +12,7 @@ use std::ptr;
 
 use copartition::hash;
 use napi::Callback;
-use napi::bindgen_prelude::{Env, JsObjectValue, Object, ToNapiValue, sys};
+use napi::bindgen_prelude::{Env, JsObjectValue, Null, Object, sys};
 
 use crate::convert::failure::{Failure, throwing};
 use crate::convert::value::Value;
@@ -61,7 +61,7 @@ pub(crate) fn register(env: Env, mut exports: Object<'_>) -> napi::Result<()> {
 ///
 /// `env` and `info` must be those that Node gave to the callback that is running.
 #[inline(always)]
-unsafe fn call<'env, const N: usize, T: ToNapiValue>(
+unsafe fn call<'env, const N: usize, T: Into<Option<u32>>>(
     env: sys::napi_env,
     info: sys::napi_callback_info,
     function: impl FnOnce([Value<'env>; N], usize) -> Result<T, Failure>,
@@ -73,7 +73,11 @@ unsafe fn call<'env, const N: usize, T: ToNapiValue>(
     unsafe { sys::napi_get_cb_info(env, info, &mut given, values.as_mut_ptr(), this, data) };
     let returned = throwing(env.into(), || {
         let result = function(values.map(|raw| Value::from_raw(env, raw)), given)?;
-        Ok(Value::new(env.into(), result)?.raw)
+        // napi's own conversion of an `Option` is not inlined.
+        Ok(match result.into() {
+            Some(number) => Value::new(env.into(), number)?.raw,
+            None => Value::new(env.into(), Null)?.raw,
+        })
     });
     returned.unwrap_or(ptr::null_mut())
 }
