@@ -9,6 +9,6 @@ import sys
 from importlib.util import find_spec
 
 if find_spec("copartition") is None:
-    sys.exit("copy_topic.py needs copartition: pip install 'copartition[copy]'")
+    sys.exit("copy_topic.py needs copartition: pip install 'CHECKOUT/python[copy]'")
 sys.argv[1:1] = ["-P", "java"]
 runpy.run_module("copartition.copy", run_name="__main__")

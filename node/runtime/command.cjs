@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 'use strict'
 
-// The command is in a package of its own, since it is as large as all the rest: `npx copartition`
+// The command is in a package of its own, since it is as large as all the rest: this script
 // runs it if it is installed.
 
 let command

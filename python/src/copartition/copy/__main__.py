@@ -13,7 +13,7 @@ def main(arguments: list[str]) -> int:
     """Copies or checks, and returns the exit status."""
     options = parse(arguments)
     if find_spec("confluent_kafka") is None:
-        note("confluent-kafka is missing: pip install 'copartition[copy]'")
+        note("confluent-kafka is missing: pip install confluent-kafka")
         return 2
 
     # These come late, so that --help works without confluent-kafka.
