@@ -1,6 +1,8 @@
 use std::sync::OnceLock;
 use std::time::{SystemTime, UNIX_EPOCH};
 
+use chrono::{DateTime, Datelike, Timelike};
+
 use crate::error::Error;
 
 const DAY: i64 = 86_400_000;
@@ -82,7 +84,7 @@ fn ago(text: &str) -> Option<i64> {
 /// ```
 pub fn time_of(text: &str) -> Result<i64, Error> {
     let milliseconds = text.bytes().all(|byte| byte.is_ascii_digit());
-    let time = if milliseconds { text.parse().ok() } else { rfc_3339(text.as_bytes()) };
+    let time = if milliseconds { text.parse().ok() } else { rfc_3339(text) };
     time.ok_or_else(|| {
         Error::asked(format_args!(
             "time must be milliseconds since 1970, or in UTC like 2026-11-30 or \
@@ -91,80 +93,30 @@ pub fn time_of(text: &str) -> Result<i64, Error> {
     })
 }
 
-/// Writes a time in milliseconds since 1970 as RFC 3339 has it, in UTC.
+/// Writes a time in milliseconds since 1970 as RFC 3339 has it, in UTC. A client can send any 64 bits
+/// as a timestamp: beyond about 262,000 years it stays a number.
 pub fn time_text(milliseconds: i64) -> String {
-    let (year, month, day) = date(milliseconds.div_euclid(DAY));
-    let of_day = milliseconds.rem_euclid(DAY);
-    let (seconds, millis) = (of_day / 1000, of_day % 1000);
-    let (hour, minute, second) = (seconds / 3600, seconds / 60 % 60, seconds % 60);
+    let Some(time) = DateTime::from_timestamp_millis(milliseconds) else {
+        return milliseconds.to_string();
+    };
+    // chrono's own formats put a plus sign before a year above 9999.
+    let (year, month, day) = (time.year(), time.month(), time.day());
+    let (hour, minute, second) = (time.hour(), time.minute(), time.second());
+    let millis = time.timestamp_subsec_millis();
     format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{millis:03}Z")
 }
 
-fn rfc_3339(text: &[u8]) -> Option<i64> {
-    let (year, text) = number(text, 4, b"")?;
-    let (month, text) = number(text, 2, b"-")?;
-    let (day, text) = number(text, 2, b"-")?;
-    let text = if text.is_empty() { b"T00:00:00" } else { text };
-    let (hour, text) = number(text, 2, b"Tt ")?;
-    let (minute, text) = number(text, 2, b":")?;
-    let seconds = number(text, 2, b":");
-    let (second, mut text) = seconds.unwrap_or((0, text));
-    let days = days(year, month, day);
-    // A leap second is the next second's first one.
-    if date(days) != (year, month, day) || hour > 23 || minute > 59 || second > 60 {
-        return None;
-    }
-    let mut millis = 0;
-    if let Some(behind) = text.strip_prefix(b".").filter(|_| seconds.is_some()) {
-        let digits = behind.iter().take_while(|byte| byte.is_ascii_digit()).count();
-        let (fraction, rest) = behind.split_at_checked(digits).filter(|_| digits > 0)?;
-        let of_thousands = |millis, i| millis * 10 + fraction.get(i).map_or(0, |c| c - b'0') as i64;
-        millis = (0..3).fold(0, of_thousands);
-        text = rest;
-    }
-    let offset = match text {
-        b"" | b"Z" | b"z" => 0,
-        [sign @ (b'+' | b'-'), text @ ..] => {
-            let (hours, text) = number(text, 2, b"")?;
-            let (minutes, text) = number(text, 2, b":")?;
-            if hours > 23 || minutes > 59 || !text.is_empty() {
-                return None;
-            }
-            (hours * 60 + minutes) * if *sign == b'+' { 1 } else { -1 }
-        }
-        _ => return None,
+/// Adds what a short form leaves out, since chrono only reads the complete one.
+fn rfc_3339(text: &str) -> Option<i64> {
+    let (date, rest) = text.split_at_checked("2026-11-30".len())?;
+    let (time, offset) = match rest.find(['Z', 'z', '+', '-']) {
+        Some(at) => rest.split_at_checked(at)?,
+        None if rest.is_empty() => ("T00:00", "Z"),
+        None => (rest, "Z"),
     };
-    Some(days * DAY + ((hour * 60 + minute - offset) * 60 + second) * 1000 + millis)
-}
-
-/// Takes one of the separators, if any are given, and a number with this many digits.
-fn number<'a>(text: &'a [u8], digits: usize, separators: &[u8]) -> Option<(i64, &'a [u8])> {
-    let text = match separators {
-        [] => text,
-        _ => text.split_first().filter(|(first, _)| separators.contains(first))?.1,
-    };
-    let (number, rest) = text.split_at_checked(digits)?;
-    let number = super::whole_number(number)?;
-    Some((number, rest))
-}
-
-/// The days from 1970 to a date; years start in March, so that the day some of them lack comes last.
-fn days(year: i64, month: i64, day: i64) -> i64 {
-    let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-    let of_years = 365 * year + year.div_euclid(4) - year.div_euclid(100) + year.div_euclid(400);
-    of_years + (153 * month + 2) / 5 + day - 1 - 719_468
-}
-
-/// The date this many days after 1970: year, month and day.
-fn date(days: i64) -> (i64, i64, i64) {
-    // 400 years are as long as any other 400.
-    let (era, day) = ((days + 719_468).div_euclid(146_097), (days + 719_468).rem_euclid(146_097));
-    let year = (day - day / 1460 + day / 36_524 - day / 146_096) / 365;
-    let day = day - (365 * year + year / 4 - year / 100);
-    let month = (5 * day + 2) / 153;
-    let day = day - (153 * month + 2) / 5 + 1;
-    let (month, year) = if month < 10 { (month + 3, year) } else { (month - 9, year + 1) };
-    (era * 400 + year, month, day)
+    let seconds = if time.len() == "T02:10".len() { ":00" } else { "" };
+    let complete = [date, time, seconds, offset].concat();
+    Some(DateTime::parse_from_rfc3339(&complete).ok()?.timestamp_millis())
 }
 
 #[cfg(test)]
@@ -176,7 +128,8 @@ mod tests {
         let mut times = 0;
         for day in (-800_000..800_000).step_by(97) {
             let time = day * DAY + day.rem_euclid(86_400) * 1000 + 123;
-            if (0..=9999).contains(&date(day).0) {
+            // The year 0 starts on this day.
+            if day >= -719_528 {
                 assert_eq!(time_of(&time_text(time)).ok(), Some(time), "{}", time_text(time));
                 times += 1;
             }
@@ -190,11 +143,21 @@ mod tests {
             ("1700000000000", 1_700_000_000_000),
             ("2000-02-29", 951_782_400_000),
             ("2000-02-29 00:00:00.123", 951_782_400_123),
+            ("2016-12-31T23:59:60Z", 1_483_228_800_000),
+            ("2000-02-28T23:00-01:00", 951_782_400_000),
+            ("2000-02-29T00:00Z", 951_782_400_000),
             ("2000-02-29T00:01", 951_782_460_000),
             ("2000-02-29T01:00+01:00", 951_782_400_000),
         ] {
             assert_eq!(time_of(text).ok(), Some(expected), "{text}");
         }
+    }
+
+    #[test]
+    fn a_timestamp_in_a_smaller_unit_is_still_written() {
+        assert_eq!(time_text(1_796_004_608_500_000), "58883-02-13T09:01:40.000Z");
+        assert_eq!(time_text(1_796_004_608_500_000_000), "1796004608500000000");
+        assert_eq!(time_text(i64::MIN), i64::MIN.to_string());
     }
 
     #[test]
@@ -208,6 +171,9 @@ mod tests {
             "2026-11",
             "2026-11-30T",
             "2026-11-30T02",
+            "2026-11-30Z",
+            "2026-11-30T02:1é",
+            "2026-11-30T02:10:08+24:00",
             "2026-02-29",
             "2026-02-29T00:00:00Z",
             "2026-13-01T00:00:00Z",

@@ -1,5 +1,6 @@
 use std::fmt::Write as _;
 
+use base64::prelude::{BASE64_STANDARD, Engine as _};
 use copartition::key::candidates;
 use sha2::{Digest, Sha256};
 
@@ -94,7 +95,7 @@ impl ShowKey {
             },
             Self::Utf8 => escaped(key),
             Self::Hex => key_hex(key),
-            Self::Base64 => base64(key),
+            Self::Base64 => BASE64_STANDARD.encode(key),
             _ => {
                 let mut forms = candidates(key).into_iter();
                 let form = forms.find(|form| form.form() == self.name());
@@ -197,18 +198,4 @@ fn escaped(key: &[u8]) -> String {
 fn escape(byte: u8, text: &mut String) {
     // Writing to a String cannot fail.
     let _ = write!(text, "\\x{byte:02x}");
-}
-
-fn base64(key: &[u8]) -> String {
-    const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let mut text = String::with_capacity(key.len().div_ceil(3) * 4);
-    for group in key.chunks(3) {
-        let bits =
-            (0..3).fold(0, |bits: u32, i| bits << 8 | group.get(i).copied().map_or(0, u32::from));
-        for i in 0..4 {
-            let digit = DIGITS.get((bits >> (18 - 6 * i) & 63) as usize).copied();
-            text.push(if i > group.len() { '=' } else { digit.map_or('=', char::from) });
-        }
-    }
-    text
 }

@@ -102,7 +102,7 @@ impl Labels {
 /// Returns an hour since 1970 such as `2026-11-30T04:00Z`.
 fn hour_text(hour: i64) -> String {
     let text = time_text(hour.saturating_mul(HOUR));
-    text.split_once(':').map_or("", |(hour, _)| hour).to_string() + ":00Z"
+    text.split_once(':').map(|(hour, _)| format!("{hour}:00Z")).unwrap_or(text)
 }
 
 #[cfg(test)]
