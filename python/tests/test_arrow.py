@@ -460,6 +460,29 @@ def test_a_key_format_converts_texts_to_bytes() -> None:
         java.partition_batch(with_offsets([b"xyz"], b"u"), key_format="hex")
 
 
+def with_metadata(column: Column, *parts: bytes) -> Column:
+    """`parts` are the key and the value of each entry."""
+    entries = b"".join(numbers("i", [len(part)]) + part for part in parts)
+    column.memory.append(ctypes.create_string_buffer(numbers("i", [len(parts) // 2]) + entries))
+    column.schema.metadata = ctypes.addressof(column.memory[-1])
+    return column
+
+
+def test_a_uuid_is_its_text_and_an_unknown_extension_its_storage() -> None:
+    java = copartition.Partitioner("java", 1009)
+    stored, text = bytes(range(16)), "00010203-0405-0607-0809-0a0b0c0d0e0f"
+    for name, key in ((b"arrow.uuid", text), (b"shop.order_id", stored)):
+
+        def sliced() -> Column:
+            buffers = [bitmap([1, None, 1]), bytes(32) + stored]
+            column = Column(b"w:16", buffers, 2, nulls=1, offset=1)
+            return with_metadata(column, b"not text", b"\xff", b"ARROW:extension:name", name)
+
+        assert java.partition_batch(sliced()).to_list() == [None, java.partition(key)]
+        indices = Column(b"c", [None, b"\1\1"], 2, dictionary=sliced())
+        assert java.partition_batch(indices).to_list() == [java.partition(key)] * 2
+
+
 def test_a_table_has_to_say_which_column() -> None:
     java = copartition.Partitioner("java", 12)
     table = 'keys must be one column, such as keys["id"], got '
@@ -627,6 +650,13 @@ LIES: dict[str, tuple[Lie, str]] = {
     "no columns in the schema": (
         changed(table, lambda it: setattr(it.schema, "children", NULL_SCHEMAS)),
         "the children of the Arrow schema are NULL",
+    ),
+    "metadata of negative length": (
+        changed(
+            lambda: with_metadata(keys()),
+            lambda it: ctypes.memmove(it.memory[-1], numbers("i", [-1]), 4),
+        ),
+        "the Arrow metadata has a length of -1",
     ),
     "no format": (
         changed(keys, lambda it: setattr(it.schema, "format", None)),

@@ -1,7 +1,5 @@
 //! `Column`, the result for a batch of Arrow keys.
 
-use std::sync::Arc;
-
 use copartition::Error;
 use pyo3::exceptions::{PyIndexError, PyValueError};
 use pyo3::prelude::*;
@@ -29,13 +27,13 @@ use crate::numpy;
 /// ([2, None, 5], 2, [None, 5])
 #[pyclass(frozen, sequence, module = "copartition")]
 pub(crate) struct Column {
-    numbers: Arc<Numbers>,
+    numbers: Numbers,
 }
 
 impl Column {
     /// Takes the numbers.
     pub(crate) fn new(numbers: Numbers) -> Self {
-        Self { numbers: Arc::new(numbers) }
+        Self { numbers }
     }
 }
 
@@ -87,12 +85,13 @@ impl Column {
     ) -> PyResult<(Bound<'py, PyAny>, Bound<'py, PyAny>)> {
         // `requested_schema` is ignored: consumers must accept this type.
         let _ = requested_schema;
-        Ok((self.__arrow_c_schema__(py)?, put(py, self.numbers.array())?))
+        let array = self.numbers.array().map_err(|why| raise(py, &why))?;
+        Ok((self.__arrow_c_schema__(py)?, put(py, array)?))
     }
 
     /// Returns Arrow's capsule of the type.
     fn __arrow_c_schema__<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        put(py, self.numbers.schema(c""))
+        put(py, self.numbers.schema("").map_err(|why| raise(py, &why))?)
     }
 
     /// Returns a new NumPy array, like `to_numpy`, or one of another type.

@@ -5,7 +5,7 @@ use copartition::{Error, Keys};
 use pyo3::intern;
 use pyo3::prelude::*;
 
-use crate::arrow::{Arrays, ColumnType, one_column};
+use crate::arrow::{ALL_ROWS, Arrays, ColumnType, one_column};
 use crate::encoded_keys::with_encoded;
 use crate::error::raise;
 use crate::key::{Exact, read_exact, read_format, read_given, read_text};
@@ -109,7 +109,8 @@ impl<'py> GivenKeys<'py> {
             Source::Arrow(mut arrays, column_type) => py.detach(|| {
                 let raised = |why: Error| Python::attach(|py| raise(py, &why));
                 while let Some(array) = arrays.next_array().map_err(raised)? {
-                    let added = column_type.with_keys(&array, format, NAME, |keys| Ok(add(keys)));
+                    let added =
+                        column_type.with_keys(&array, ALL_ROWS, format, NAME, |keys| Ok(add(keys)));
                     added.map_err(raised)??;
                 }
                 Ok(())

@@ -12,13 +12,12 @@ use std::ffi::{CString, c_char, c_void};
 use std::mem::ManuallyDrop;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::ptr;
-use std::sync::Arc;
 
 use copartition::key::KeyFormat;
 use copartition::{Error, Keys, PartitionCount, Partitioner};
 
-use crate::arrow::c_data::{ArrowArray, ArrowSchema, CData};
-use crate::arrow::{ColumnType, Numbers};
+use crate::arrow::c_data::{ArrowArray, ArrowSchema, CData, SchemaView};
+use crate::arrow::{ALL_ROWS, ColumnType, Numbers};
 
 /// A series from Polars: its field, and an array for each of its chunks.
 ///
@@ -188,7 +187,7 @@ impl Function {
             // SAFETY: the caller guarantees it.
             let field = unsafe { fields.as_ref() }.filter(|_| count > 0).ok_or_else(no_keys)?;
             ColumnType::plain(field, NAME)?;
-            Ok((self.of_none)().schema(&name_of(field)))
+            (self.of_none)().schema(&name_of(field))
         };
         if let Some(field) = kept(answer) {
             // SAFETY: the caller guarantees it. Polars has put an empty one there, with nothing to
@@ -208,15 +207,16 @@ impl Function {
         }
         let answers = if chunks.is_empty() {
             // If the keys are empty, Polars may pass empty settings too.
-            vec![(self.of_none)()]
+            vec![(self.of_none)().array()?]
         } else {
             let settings = settings.iter().map(Series::text).collect::<Result<Vec<_>, _>>()?;
             let format = settings.get(self.settings).map(|name| key_format(name)).transpose()?;
-            let answer = |keys: &Keys<'_>| (self.of)(keys, &settings);
-            let answers = chunks.iter().map(|it| column.with_keys(it, format, NAME, answer));
+            let answer = |keys: &Keys<'_>| (self.of)(keys, &settings)?.array();
+            let answers =
+                chunks.iter().map(|it| column.with_keys(it, ALL_ROWS, format, NAME, answer));
             answers.collect::<Result<_, _>>()?
         };
-        let field = (self.of_none)().schema(&name_of(keys.field()?));
+        let field = (self.of_none)().schema(&name_of(keys.field()?))?;
         Ok(SeriesExport::new(field, answers))
     }
 }
@@ -234,9 +234,8 @@ fn no_keys() -> Error {
     Error::column("a column of keys is needed")
 }
 
-fn name_of(field: &ArrowSchema) -> CString {
-    // It comes from a C string, so that it has no NUL.
-    CString::new(field.name()).unwrap_or_default()
+fn name_of(field: &ArrowSchema) -> String {
+    String::from_utf8_lossy(SchemaView::of(field).name()).into_owned()
 }
 
 /// A series from Polars.
@@ -282,7 +281,7 @@ impl Series {
     fn text(&self) -> Result<String, Error> {
         let column = ColumnType::plain(self.field()?, "setting")?;
         for chunk in self.chunks.iter() {
-            let text = column.with_keys(chunk, None, "setting", |texts| {
+            let text = column.with_keys(chunk, ALL_ROWS, None, "setting", |texts| {
                 Ok(texts.get(0).map(|text| String::from_utf8_lossy(&text).into_owned()))
             })?;
             if let Some(text) = text {
@@ -301,10 +300,9 @@ struct Lent {
 
 impl SeriesExport {
     /// Lends the chunks to Polars. There is at least one.
-    fn new(field: ArrowSchema, chunks: Vec<Numbers>) -> Self {
+    fn new(field: ArrowSchema, chunks: Vec<ArrowArray>) -> Self {
         let len = chunks.len();
-        let array = |chunk: Numbers| Box::into_raw(Box::new(Arc::new(chunk).array()));
-        let arrays = chunks.into_iter().map(array).collect();
+        let arrays = chunks.into_iter().map(Box::new).map(Box::into_raw).collect();
         let lent = Box::into_raw(Box::new(Lent { field, arrays }));
         // SAFETY: it was made above, and is valid until it is released.
         let (field, arrays) = unsafe { (&raw mut (*lent).field, (*lent).arrays.as_mut_ptr()) };

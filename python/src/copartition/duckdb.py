@@ -37,7 +37,7 @@ def register(con: duckdb.DuckDBPyConnection) -> None:
     INTEGER, the same as in Materialize. `kafka_murmur2_masked` is the same without the sign bit, a
     UINTEGER, the same as ClickHouse's `kafkaMurmurHash`.
 
-    `key` is VARCHAR, BLOB or an ENUM. Numbers need a `key_format`, for the producer's serializer:
+    `key` is VARCHAR, BLOB, ENUM or UUID. Numbers need a `key_format`, for the producer's serializer:
     `int`, `long` or `short`. NULL is a null key: its hash is NULL, and its partition is NULL unless
     the client hashes null keys. If the count, partitioner or format is NULL, the result is NULL.
 

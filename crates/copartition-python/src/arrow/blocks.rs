@@ -1,4 +1,4 @@
-use std::mem::ManuallyDrop;
+use std::ops::Range;
 
 use copartition::Error;
 use pyo3::exceptions::PyException;
@@ -8,6 +8,7 @@ use pyo3::types::{PyBytes, PyList, PyString};
 use super::c_data::ArrowArray;
 use super::capsule::Arrays;
 use super::column_type::ColumnType;
+use super::rows::ALL_ROWS;
 use crate::error::{self, raise};
 
 /// The values of an Arrow column as Python's own objects, a block of them at a time.
@@ -17,7 +18,8 @@ pub(crate) struct Blocks {
     kind: Kind,
     name: String,
     /// The array that is read, and the row that is next.
-    current: Option<(ArrowArray, usize)>,
+    current: Option<ArrowArray>,
+    next_row: usize,
 }
 
 /// The type of the values.
@@ -49,25 +51,25 @@ impl Blocks {
             Err(why) => return Err(why),
         };
         let column_type = arrays.column_type(None, name).map_err(|why| raise(py, &why))?;
-        Ok(Some(Self { arrays, column_type, kind, name: name.into(), current: None }))
+        Ok(Some(Self { arrays, column_type, kind, name: name.into(), current: None, next_row: 0 }))
     }
 
     /// Returns the next values; `None` after the last ones.
     pub(crate) fn next<'py>(&mut self, py: Python<'py>) -> PyResult<Option<Bound<'py, PyList>>> {
         loop {
-            if let Some((array, row)) = &mut self.current {
-                let left = self.column_type.len(array).map_err(|why| raise(py, &why))? - *row;
-                if left > 0 {
-                    let block = array.part(*row, left.min(ROWS));
-                    *row += left.min(ROWS);
-                    return self.values(py, &block).map(Some);
+            if let Some(array) = &self.current {
+                let len = self.column_type.len(array).map_err(|why| raise(py, &why))?;
+                let rows = self.next_row..len.min(self.next_row + ROWS);
+                if !rows.is_empty() {
+                    self.next_row = rows.end;
+                    return self.values(py, array, rows).map(Some);
                 }
             }
             let next = py.detach(|| self.arrays.next_array()).map_err(|why| raise(py, &why))?;
             match next {
                 Some(array) => {
                     self.check(&array).map_err(|why| raise(py, &why))?;
-                    self.current = Some((array, 0));
+                    (self.current, self.next_row) = (Some(array), 0);
                 }
                 None => return Ok(None),
             }
@@ -85,25 +87,32 @@ impl Blocks {
     /// Checks the whole array, since blocks could end before an error.
     fn check(&self, array: &ArrowArray) -> Result<(), Error> {
         match self.kind() {
-            Kind::Numbers => self.column_type.with_integers(array, &self.name, |_, _| Ok(())),
-            _ => self.column_type.with_keys(array, None, &self.name, |_| Ok(())),
+            Kind::Numbers => {
+                self.column_type.with_integers(array, ALL_ROWS, &self.name, |_, _| Ok(()))
+            }
+            _ => self.column_type.with_keys(array, ALL_ROWS, None, &self.name, |_| Ok(())),
         }
     }
 
-    fn values<'py>(&self, py: Python<'py>, array: &ArrowArray) -> PyResult<Bound<'py, PyList>> {
+    fn values<'py>(
+        &self,
+        py: Python<'py>,
+        array: &ArrowArray,
+        rows: Range<usize>,
+    ) -> PyResult<Bound<'py, PyList>> {
         let (column_type, name) = (&self.column_type, &*self.name);
         let listed: Result<PyResult<_>, Error> = match self.kind() {
-            Kind::Keys => column_type.with_keys(array, None, name, |keys| {
+            Kind::Keys => column_type.with_keys(array, rows, None, name, |keys| {
                 let key = |row| keys.get(row).map(|key| PyBytes::new(py, &key));
                 Ok(PyList::new(py, (0..keys.len()).map(key)))
             }),
-            Kind::Text => column_type.with_keys(array, None, name, |texts| {
+            Kind::Text => column_type.with_keys(array, rows, None, name, |texts| {
                 let text = |row| texts.get(row).map(|text| PyString::from_bytes(py, &text));
                 let text = |row| text(row).transpose();
                 let all: PyResult<Vec<_>> = (0..texts.len()).map(text).collect();
                 Ok(all.and_then(|all| PyList::new(py, all)))
             }),
-            Kind::Numbers => column_type.with_integers(array, name, |numbers, is_missing| {
+            Kind::Numbers => column_type.with_integers(array, rows, name, |numbers, is_missing| {
                 let number = |row| numbers.get(row).filter(|_| !is_missing(row));
                 Ok(PyList::new(py, (0..numbers.len()).map(number)))
             }),
@@ -114,18 +123,4 @@ impl Blocks {
 
 fn is_ours(py: Python<'_>, why: &PyErr) -> bool {
     why.is_instance_of::<error::Error>(py)
-}
-
-impl ArrowArray {
-    /// Returns `len` of its rows, from `first` on. Only this array must be released, not the
-    /// result.
-    fn part(&self, first: usize, len: usize) -> ManuallyDrop<Self> {
-        ManuallyDrop::new(Self {
-            // Both are in the array, whose own numbers are i64.
-            length: len as i64,
-            offset: self.offset + first as i64,
-            null_count: if self.null_count == 0 { 0 } else { -1 },
-            ..*self
-        })
-    }
 }

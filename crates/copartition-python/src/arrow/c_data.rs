@@ -1,52 +1,17 @@
-//! The three structs of Arrow's C data and stream interfaces. The owner of each must release it
-//! once.
+//! arrow-rs' structs of the C data interface, behind checks.
+//!
+//! arrow-rs moves, exports and releases them. Its getters panic on a null pointer and on text that is
+//! not UTF-8, and its fields are private. So a producer's struct is read through a view of its first
+//! fields, whose order the interface fixes, and a fault in it becomes an error.
 
-use std::ffi::{CStr, c_char, c_int, c_void};
-use std::mem::MaybeUninit;
-use std::ptr;
+use std::ffi::{CStr, c_char, c_void};
+use std::{ptr, slice};
 
+pub(crate) use arrow_data::ffi::FFI_ArrowArray as ArrowArray;
+pub(crate) use arrow_schema::ffi::FFI_ArrowSchema as ArrowSchema;
 use copartition::Error;
 
-/// The type of a column: its format, its children, its dictionary.
-#[repr(C)]
-pub(crate) struct ArrowSchema {
-    pub(crate) format: *const c_char,
-    pub(crate) name: *const c_char,
-    pub(crate) metadata: *const c_char,
-    pub(crate) flags: i64,
-    pub(crate) n_children: i64,
-    pub(crate) children: *mut *mut ArrowSchema,
-    pub(crate) dictionary: *mut ArrowSchema,
-    pub(crate) release: Option<unsafe extern "C" fn(*mut ArrowSchema)>,
-    pub(crate) private_data: *mut c_void,
-}
-
-/// The data of a column.
-#[repr(C)]
-pub(crate) struct ArrowArray {
-    pub(crate) length: i64,
-    pub(crate) null_count: i64,
-    pub(crate) offset: i64,
-    pub(crate) n_buffers: i64,
-    pub(crate) n_children: i64,
-    pub(crate) buffers: *mut *const c_void,
-    pub(crate) children: *mut *mut ArrowArray,
-    pub(crate) dictionary: *mut ArrowArray,
-    pub(crate) release: Option<unsafe extern "C" fn(*mut ArrowArray)>,
-    pub(crate) private_data: *mut c_void,
-}
-
-/// A series of columns with one schema.
-#[repr(C)]
-pub(crate) struct ArrowArrayStream {
-    get_schema: Option<unsafe extern "C" fn(*mut ArrowArrayStream, *mut ArrowSchema) -> c_int>,
-    get_next: Option<unsafe extern "C" fn(*mut ArrowArrayStream, *mut ArrowArray) -> c_int>,
-    get_last_error: Option<unsafe extern "C" fn(*mut ArrowArrayStream) -> *const c_char>,
-    release: Option<unsafe extern "C" fn(*mut ArrowArrayStream)>,
-    private_data: *mut c_void,
-}
-
-/// One of the three.
+/// A struct of the interface, which its owner must release once.
 pub(crate) trait CData: Sized {
     /// The name of its Python capsule.
     const CAPSULE: &'static CStr;
@@ -57,8 +22,8 @@ pub(crate) trait CData: Sized {
     /// Returns whether it was released, or moved to another owner.
     fn is_released(&self) -> bool;
 
-    /// Marks it as moved: this one must not be released any more.
-    fn forget(&mut self);
+    /// Returns one with nothing to release.
+    fn released() -> Self;
 
     /// Moves a struct out of a producer.
     ///
@@ -72,11 +37,7 @@ pub(crate) trait CData: Sized {
     /// time.
     unsafe fn take(given: *mut Self) -> Result<Self, Error> {
         // SAFETY: the caller guarantees it; after this only the copy is valid.
-        let taken = unsafe {
-            let taken = ptr::read(given);
-            (*given).forget();
-            taken
-        };
+        let taken = unsafe { ptr::replace(given, Self::released()) };
         if taken.is_released() {
             return Err(Error::column(format_args!("the Arrow {} was released", Self::NAME)));
         }
@@ -84,46 +45,49 @@ pub(crate) trait CData: Sized {
     }
 }
 
-macro_rules! c_data {
-    ($struct:ident, $capsule:literal, $name:literal) => {
-        impl CData for $struct {
-            const CAPSULE: &'static CStr = $capsule;
-            const NAME: &'static str = $name;
+impl CData for ArrowSchema {
+    const CAPSULE: &'static CStr = c"arrow_schema";
+    const NAME: &'static str = "schema";
 
-            fn is_released(&self) -> bool {
-                self.release.is_none()
-            }
+    fn is_released(&self) -> bool {
+        self.release().is_none()
+    }
 
-            fn forget(&mut self) {
-                self.release = None;
-            }
-        }
-
-        impl Drop for $struct {
-            fn drop(&mut self) {
-                if let Some(release) = self.release.take() {
-                    // The callback is inside the struct, as producers expect.
-                    self.release = Some(release);
-                    // SAFETY: the producer's own callback is called once: this value does not exist
-                    // after it.
-                    unsafe { release(self) };
-                }
-            }
-        }
-
-        // SAFETY: the interface allows use and release from any thread.
-        unsafe impl Send for $struct {}
-    };
+    fn released() -> Self {
+        Self::empty()
+    }
 }
 
-c_data!(ArrowSchema, c"arrow_schema", "schema");
-c_data!(ArrowArray, c"arrow_array", "array");
-c_data!(ArrowArrayStream, c"arrow_array_stream", "stream");
+impl CData for ArrowArray {
+    const CAPSULE: &'static CStr = c"arrow_array";
+    const NAME: &'static str = "array";
 
-// SAFETY: only the producer could change it, and it has passed it on.
-unsafe impl Sync for ArrowSchema {}
+    fn is_released(&self) -> bool {
+        self.release().is_none()
+    }
 
-impl ArrowSchema {
+    fn released() -> Self {
+        Self::empty()
+    }
+}
+
+/// The first fields of an [`ArrowSchema`].
+#[repr(C)]
+pub(crate) struct SchemaView {
+    format: *const c_char,
+    name: *const c_char,
+    metadata: *const u8,
+    flags: i64,
+    n_children: i64,
+    children: *mut *mut ArrowSchema,
+}
+
+impl SchemaView {
+    pub(crate) fn of(schema: &ArrowSchema) -> &Self {
+        // SAFETY: both have the layout of C, and the interface starts a schema with these fields.
+        unsafe { &*ptr::from_ref(schema).cast() }
+    }
+
     /// Returns the format's text.
     pub(crate) fn format(&self) -> Result<&str, Error> {
         if self.format.is_null() {
@@ -149,73 +113,61 @@ impl ArrowSchema {
         unsafe { children(self.n_children, self.children) }
     }
 
-    /// Returns the dictionary, if there is one.
-    pub(crate) fn dictionary(&self) -> Result<Option<&ArrowSchema>, Error> {
-        // SAFETY: it belongs to the producer, and is valid as long as the schema.
-        unsafe { self.dictionary.as_ref() }.map(living).transpose()
+    /// Returns an entry of the metadata; empty if there is none. Entries may hold any bytes.
+    pub(crate) fn metadata(&self, key: &str) -> Result<&[u8], Error> {
+        let mut next = self.metadata;
+        if next.is_null() {
+            return Ok(&[]);
+        }
+        // SAFETY: the producer wrote the number of entries, then each key and each value after its
+        // length. They are valid as long as the schema.
+        unsafe {
+            let length = |next: &mut *const u8| {
+                let length = next.cast::<i32>().read_unaligned();
+                *next = next.add(size_of::<i32>());
+                usize::try_from(length).map_err(|_| {
+                    Error::column(format_args!("the Arrow metadata has a length of {length}"))
+                })
+            };
+            let bytes = |next: &mut *const u8| {
+                let length = length(next)?;
+                let bytes = slice::from_raw_parts(*next, length);
+                *next = next.add(length);
+                Ok::<_, Error>(bytes)
+            };
+            for _ in 0..length(&mut next)? {
+                let (found, value) = (bytes(&mut next)?, bytes(&mut next)?);
+                if found == key.as_bytes() {
+                    return Ok(value);
+                }
+            }
+        }
+        Ok(&[])
     }
 }
 
-impl ArrowArray {
+/// The first fields of an [`ArrowArray`].
+#[repr(C)]
+pub(super) struct ArrayView {
+    pub(super) length: i64,
+    pub(super) null_count: i64,
+    pub(super) offset: i64,
+    pub(super) n_buffers: i64,
+    pub(super) n_children: i64,
+    pub(super) buffers: *const *const c_void,
+    children: *mut *mut ArrowArray,
+}
+
+impl ArrayView {
+    pub(super) fn of(array: &ArrowArray) -> &Self {
+        // SAFETY: both have the layout of C, and the interface starts an array with these fields.
+        unsafe { &*ptr::from_ref(array).cast() }
+    }
+
     /// Returns the children.
-    pub(crate) fn children(&self) -> Result<Vec<&ArrowArray>, Error> {
+    pub(super) fn children(&self) -> Result<Vec<&ArrowArray>, Error> {
         // SAFETY: the producer guarantees this many.
         unsafe { children(self.n_children, self.children) }
-    }
-
-    /// Returns the dictionary, if there is one.
-    pub(crate) fn dictionary(&self) -> Result<Option<&ArrowArray>, Error> {
-        // SAFETY: it belongs to the producer, and is valid as long as the array.
-        unsafe { self.dictionary.as_ref() }.map(living).transpose()
-    }
-}
-
-impl ArrowArrayStream {
-    /// Returns the schema of all arrays.
-    pub(crate) fn schema(&mut self) -> Result<ArrowSchema, Error> {
-        let get = self.get_schema.ok_or_else(|| Error::column("the Arrow stream has no schema"))?;
-        self.ask(get)?.ok_or_else(|| Error::column("the Arrow schema was released"))
-    }
-
-    /// Returns the next array; `None` after the last one.
-    pub(crate) fn next_array(&mut self) -> Result<Option<ArrowArray>, Error> {
-        let get = self.get_next.ok_or_else(|| Error::column("the Arrow stream has no arrays"))?;
-        self.ask(get)
-    }
-
-    fn ask<T: CData>(
-        &mut self,
-        get: unsafe extern "C" fn(*mut Self, *mut T) -> c_int,
-    ) -> Result<Option<T>, Error> {
-        // All zeros: if the producer writes nothing, this counts as released.
-        let mut asked = MaybeUninit::<T>::zeroed();
-        // SAFETY: the producer's own function, on its stream.
-        let failed = unsafe { get(self, asked.as_mut_ptr()) };
-        if failed != 0 {
-            // The output of a failed call must not be released.
-            return Err(Error::column(format_args!(
-                "the Arrow stream failed with {failed}{}",
-                self.last_error()
-            )));
-        }
-        // SAFETY: zeros are null pointers, no callback and 0, and the producer writes valid ones.
-        let asked = unsafe { asked.assume_init() };
-        Ok((!asked.is_released()).then_some(asked))
-    }
-
-    fn last_error(&mut self) -> String {
-        let Some(get) = self.get_last_error else {
-            return String::new();
-        };
-        // SAFETY: the producer's own function, on its stream, right after it failed; the text lives
-        // until the stream's next call.
-        unsafe {
-            let text = get(self);
-            if text.is_null() {
-                return String::new();
-            }
-            format!(": {}", CStr::from_ptr(text).to_string_lossy())
-        }
     }
 }
 
@@ -242,7 +194,8 @@ unsafe fn children<'a, T: CData>(count: i64, pointers: *mut *mut T) -> Result<Ve
         .collect()
 }
 
-fn living<T: CData>(part: &T) -> Result<&T, Error> {
+/// Checks that a child or a dictionary was not released.
+pub(super) fn living<T: CData>(part: &T) -> Result<&T, Error> {
     if part.is_released() {
         return Err(Error::column(format_args!("a part of the Arrow {} was released", T::NAME)));
     }

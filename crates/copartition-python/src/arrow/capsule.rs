@@ -5,8 +5,9 @@ use pyo3::prelude::*;
 use pyo3::types::PyTuple;
 use pyo3::{ffi, intern};
 
-use super::c_data::{ArrowArray, ArrowArrayStream, ArrowSchema, CData};
+use super::c_data::{ArrowArray, ArrowSchema, CData};
 use super::column_type::ColumnType;
+use super::stream::ArrowArrayStream;
 use crate::error::raise;
 
 /// Arrays of one schema, from an object with Arrow's C interface.

@@ -1,6 +1,7 @@
 use copartition::Error;
+use copartition_analysis::records::ArrowExtension;
 
-use super::c_data::ArrowSchema;
+use super::c_data::{ArrowSchema, SchemaView, living};
 
 /// The layout of an Arrow column's values in its buffers.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -15,6 +16,8 @@ pub(crate) enum Layout {
     Views,
     /// Values of this many bytes.
     Fixed(usize),
+    /// UUIDs of 16 bytes, which stand for their text.
+    Uuid,
     /// Whole numbers.
     Whole(WholeType),
 }
@@ -54,7 +57,7 @@ impl ColumnType {
         column: Option<&str>,
         name: &str,
     ) -> Result<Self, Error> {
-        if schema.format()? != "+s" {
+        if SchemaView::of(schema).format()? != "+s" {
             return match column {
                 None => Self::plain(schema, name),
                 Some(column) => {
@@ -63,16 +66,19 @@ impl ColumnType {
                 }
             };
         }
-        let children = schema.children()?;
-        let wanted =
-            |child: &ArrowSchema| column.is_none_or(|name| child.name() == name.as_bytes());
+        let children = SchemaView::of(schema).children()?;
+        let wanted = |child: &ArrowSchema| {
+            column.is_none_or(|name| SchemaView::of(child).name() == name.as_bytes())
+        };
         let mut found = children.iter().enumerate().filter(|(_, child)| wanted(child));
         match (found.next(), found.next()) {
             (Some((index, child)), None) => {
                 Ok(Self { child: Some((index, children.len())), ..Self::plain(child, name)? })
             }
             (first, _) => {
-                let names = children.iter().map(|child| String::from_utf8_lossy(child.name()));
+                let names = children
+                    .iter()
+                    .map(|child| String::from_utf8_lossy(SchemaView::of(child).name()));
                 let names = names.map(|name| format!("{name:?}")).collect::<Vec<_>>().join(", ");
                 let got = match (column, first) {
                     (Some(column), None) => format!("{column:?} of {names}"),
@@ -96,11 +102,9 @@ impl ColumnType {
     /// As [`of`](Self::of).
     pub(crate) fn plain(schema: &ArrowSchema, name: &str) -> Result<Self, Error> {
         let layout = Layout::of(schema, name)?;
-        let dictionary = match schema.dictionary()? {
+        let dictionary = match schema.dictionary().map(living).transpose()? {
             None => None,
-            Some(values)
-                if matches!(layout, Layout::Whole(_)) && values.dictionary()?.is_none() =>
-            {
+            Some(values) if matches!(layout, Layout::Whole(_)) && values.dictionary().is_none() => {
                 Some(Layout::of(values, name)?)
             }
             Some(_) => return Err(Error::column("the Arrow dictionary has no whole numbers")),
@@ -116,7 +120,12 @@ pub(crate) fn one_column(name: &str) -> String {
 
 impl Layout {
     fn of(schema: &ArrowSchema, name: &str) -> Result<Self, Error> {
+        let schema = SchemaView::of(schema);
+        let extension = schema.metadata(ArrowExtension::NAME)?;
+        let extension =
+            ArrowExtension::of(extension, schema.metadata(ArrowExtension::METADATA)?, name)?;
         Ok(match schema.format()? {
+            "w:16" if extension == ArrowExtension::Uuid => Self::Uuid,
             "n" => Self::Null,
             "u" | "z" => Self::Offsets,
             "U" | "Z" => Self::LargeOffsets,
@@ -153,7 +162,7 @@ impl Layout {
             Self::Null => count <= 1,
             Self::Offsets | Self::LargeOffsets => count == 3,
             Self::Views => count >= 3,
-            Self::Fixed(_) | Self::Whole(_) => count == 2,
+            Self::Fixed(_) | Self::Uuid | Self::Whole(_) => count == 2,
         }
     }
 }

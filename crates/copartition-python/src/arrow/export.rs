@@ -1,38 +1,36 @@
-use std::ffi::{CStr, CString, c_void};
-use std::ptr;
-use std::sync::Arc;
+use arrow_buffer::{BooleanBuffer, NullBuffer, ScalarBuffer};
+use arrow_data::ArrayData;
+use arrow_schema::DataType;
+use arrow_schema::ffi::Flags;
+use copartition::Error;
 
 use super::c_data::{ArrowArray, ArrowSchema};
 
 /// A column of 32-bit numbers and nulls.
 pub(crate) struct Numbers {
     /// Unsigned numbers are stored as the same bits.
-    pub(crate) values: Vec<i32>,
-    /// Bit `i`, least significant first, is 0 if number `i` is null; `None` if there are no nulls.
-    validity: Option<Vec<u8>>,
-    missing: usize,
+    pub(crate) values: ScalarBuffer<i32>,
+    /// `None` if there are no nulls.
+    nulls: Option<NullBuffer>,
     is_signed: bool,
 }
 
 impl Numbers {
     /// Takes partitions; negative ones are null.
     pub(crate) fn partitions(values: Vec<i32>) -> Self {
-        let missing = values.iter().filter(|value| **value < 0).count();
-        let bitmap = || bitmap(values.len(), values.iter().map(|value| *value >= 0));
-        let validity = (missing > 0).then(bitmap);
-        Self { values, validity, missing, is_signed: true }
+        let nulls = nulls(&values, |value| *value >= 0);
+        Self { values: values.into(), nulls, is_signed: true }
     }
 
     /// Takes the bits of hashes, and which of them are not null.
     pub(crate) fn hashes(values: Vec<i32>, are_there: &[bool]) -> Self {
-        let missing = are_there.iter().filter(|is_there| !**is_there).count();
-        let validity = (missing > 0).then(|| bitmap(values.len(), are_there.iter().copied()));
-        Self { values, validity, missing, is_signed: false }
+        let nulls = nulls(are_there, |is_there| *is_there);
+        Self { values: values.into(), nulls, is_signed: false }
     }
 
     /// Returns the number of nulls.
-    pub(crate) const fn missing(&self) -> usize {
-        self.missing
+    pub(crate) fn missing(&self) -> usize {
+        self.nulls.as_ref().map_or(0, NullBuffer::null_count)
     }
 
     /// Returns whether they are signed.
@@ -48,90 +46,37 @@ impl Numbers {
     /// Returns one of them; `None` if there are fewer.
     pub(crate) fn get(&self, row: usize) -> Option<Option<i64>> {
         let value = *self.values.get(row)?;
-        let is_there = self
-            .validity
-            .as_ref()
-            .is_none_or(|bits| bits.get(row / 8).is_some_and(|byte| byte >> (row % 8) & 1 == 1));
+        let is_there = self.nulls.as_ref().is_none_or(|nulls| nulls.is_valid(row));
         let number = if self.is_signed { value.into() } else { value.cast_unsigned().into() };
         Some(is_there.then_some(number))
     }
 
     /// Describes the column to Arrow's C data interface.
-    pub(crate) fn schema(&self, name: &CStr) -> ArrowSchema {
-        const NULLABLE: i64 = 2;
-        let name = CString::from(name).into_raw();
-        let format = if self.is_signed { c"i" } else { c"I" };
-        ArrowSchema {
-            format: format.as_ptr(),
-            name,
-            metadata: ptr::null(),
-            flags: NULLABLE,
-            n_children: 0,
-            children: ptr::null_mut(),
-            dictionary: ptr::null_mut(),
-            release: Some(release_schema),
-            private_data: name.cast(),
-        }
+    pub(crate) fn schema(&self, name: &str) -> Result<ArrowSchema, Error> {
+        let schema = ArrowSchema::try_from(&self.data_type());
+        schema
+            .and_then(|schema| schema.with_name(name)?.with_flags(Flags::NULLABLE))
+            .map_err(Error::column)
     }
 
-    /// Lends the column to Arrow's C data interface. It is valid until the array is released.
-    pub(crate) fn array(self: &Arc<Self>) -> ArrowArray {
-        let validity = self.validity.as_ref().map_or(ptr::null(), Vec::as_ptr);
-        let lent = Box::into_raw(Box::new(Lent {
-            buffers: [validity.cast(), self.values.as_ptr().cast()],
-            _column: Arc::clone(self),
-        }));
-        ArrowArray {
-            // No vector is longer than an i64.
-            length: self.values.len() as i64,
-            null_count: self.missing as i64,
-            offset: 0,
-            n_buffers: 2,
-            n_children: 0,
-            // SAFETY: it was made above, and is valid until it is released.
-            buffers: unsafe { (&raw mut (*lent).buffers).cast() },
-            children: ptr::null_mut(),
-            dictionary: ptr::null_mut(),
-            release: Some(release_array),
-            private_data: lent.cast(),
-        }
+    /// Shares the numbers with Arrow's C data interface, without a copy.
+    pub(crate) fn array(&self) -> Result<ArrowArray, Error> {
+        let data = ArrayData::builder(self.data_type())
+            .len(self.values.len())
+            .add_buffer(self.values.inner().clone())
+            .nulls(self.nulls.clone());
+        Ok(ArrowArray::new(&data.build().map_err(Error::column)?))
+    }
+
+    const fn data_type(&self) -> DataType {
+        if self.is_signed { DataType::Int32 } else { DataType::UInt32 }
     }
 }
 
-/// What an exported array points to.
-struct Lent {
-    buffers: [*const c_void; 2],
-    _column: Arc<Numbers>,
-}
-
-/// # Safety
-///
-/// Called once, with a schema that [`Numbers::schema`] made.
-unsafe extern "C" fn release_schema(schema: *mut ArrowSchema) {
-    // SAFETY: the caller guarantees it; the text was passed on there.
-    unsafe {
-        drop(CString::from_raw((*schema).private_data.cast()));
-        (*schema).release = None;
+fn nulls<T>(rows: &[T], is_valid: impl Fn(&T) -> bool) -> Option<NullBuffer> {
+    // Most columns have no nulls. The compiler vectorizes this check because it never stops early.
+    if rows.iter().fold(true, |all, row| all & is_valid(row)) {
+        return None;
     }
-}
-
-/// # Safety
-///
-/// Called once, with an array that [`Numbers::array`] made.
-unsafe extern "C" fn release_array(array: *mut ArrowArray) {
-    // SAFETY: the caller guarantees it; the box was passed on there.
-    unsafe {
-        drop(Box::<Lent>::from_raw((*array).private_data.cast()));
-        (*array).release = None;
-    }
-}
-
-fn bitmap(len: usize, are_there: impl Iterator<Item = bool>) -> Vec<u8> {
-    let mut bits = vec![0_u8; len.div_ceil(8)];
-    for (row, is_there) in are_there.enumerate() {
-        if let Some(byte) = bits.get_mut(row / 8) {
-            *byte |= u8::from(is_there) << (row % 8);
-        }
-    }
-    bits
+    Some(BooleanBuffer::collect_bool(rows.len(), |row| rows.get(row).is_some_and(&is_valid)).into())
 }

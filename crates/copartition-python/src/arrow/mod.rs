@@ -1,5 +1,4 @@
-//! Reads and returns Arrow columns with Arrow's C data interface: three structs, without a library
-//! on either side.
+//! Reads and returns Arrow columns with Arrow's C data interface.
 //!
 //! [`ColumnType`] reads a schema, and then the keys or numbers of each array of it. Arrays are
 //! checked before they are read: released parts, null pointers, lengths and offsets, the number of
@@ -12,8 +11,10 @@ mod capsule;
 mod column_type;
 mod export;
 mod rows;
+mod stream;
 
 pub(crate) use blocks::{Blocks, Kind};
 pub(crate) use capsule::{Arrays, put};
 pub(crate) use column_type::{ColumnType, one_column};
 pub(crate) use export::Numbers;
+pub(crate) use rows::ALL_ROWS;

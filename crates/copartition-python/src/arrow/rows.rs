@@ -1,13 +1,17 @@
 use std::borrow::Cow;
 use std::ffi::c_void;
+use std::ops::Range;
 
-use copartition::key::KeyFormat;
+use copartition::key::{KeyFormat, uuid};
 use copartition::{Error, Keys, Validity};
 
-use super::c_data::ArrowArray;
+use super::c_data::{ArrayView, ArrowArray, living};
 use super::column_type::{ColumnType, Layout, WholeType};
 use crate::encoded_keys::with_format;
 use crate::integers::{Integers, masked};
+
+/// Every row of an array, whatever its length.
+pub(crate) const ALL_ROWS: Range<usize> = 0..usize::MAX;
 
 impl ColumnType {
     /// Returns how many rows an array has.
@@ -15,8 +19,8 @@ impl ColumnType {
         Rows::of(array).map(|rows| rows.len)
     }
 
-    /// Calls `then` with the keys of an array. They are only copied if a format encodes them.
-    /// `name` is the column's name in messages.
+    /// Calls `then` with the keys in these rows of an array. They are only copied if they are
+    /// UUIDs, or if a format encodes them. `name` is the column's name in messages.
     ///
     /// # Errors
     ///
@@ -25,18 +29,19 @@ impl ColumnType {
     pub(crate) fn with_keys<R>(
         &self,
         array: &ArrowArray,
+        rows: Range<usize>,
         format: Option<KeyFormat>,
         name: &str,
         then: impl FnOnce(&Keys<'_>) -> Result<R, Error>,
     ) -> Result<R, Error> {
-        let column = self.column(array)?;
+        let column = self.column(array, rows)?;
         if column.rows.len == 0 {
             return then(&Keys::slices(&[]));
         }
         let Some(layout) = self.dictionary else {
             return column.with_keys(self.layout, format, name, then);
         };
-        let values = column.array.dictionary()?;
+        let values = column.array.dictionary().map(living).transpose()?;
         let values = values.ok_or_else(|| Error::column("the Arrow array has no dictionary"))?;
         let values = Column { array: values, rows: Rows::of(values)?, validity: None };
         let values = values.with_own_validity(layout)?;
@@ -47,7 +52,7 @@ impl ColumnType {
         })
     }
 
-    /// Calls `then` with the whole numbers of an array, and with its nulls.
+    /// Calls `then` with the whole numbers in these rows of an array, and with their nulls.
     ///
     /// # Errors
     ///
@@ -55,10 +60,11 @@ impl ColumnType {
     pub(crate) fn with_integers<R>(
         &self,
         array: &ArrowArray,
+        rows: Range<usize>,
         name: &str,
         then: impl FnOnce(&Integers<'_>, &dyn Fn(usize) -> bool) -> Result<R, Error>,
     ) -> Result<R, Error> {
-        let column = self.column(array)?;
+        let column = self.column(array, rows)?;
         let is_missing = |row| column.is_missing(row);
         match (self.layout, &self.dictionary) {
             (Layout::Whole(whole), None) => then(&column.integers(whole)?, &is_missing),
@@ -73,13 +79,14 @@ impl ColumnType {
     }
 
     /// Finds the column in an array and checks that its buffers are those of its type.
-    fn column<'a>(&self, array: &'a ArrowArray) -> Result<Column<'a>, Error> {
-        let rows = Rows::of(array)?;
+    fn column<'a>(&self, array: &'a ArrowArray, rows: Range<usize>) -> Result<Column<'a>, Error> {
+        let rows = Rows::of(array)?.slice(rows);
         let Some((index, count)) = self.child else {
             let column = Column { array, rows, validity: None };
             return column.with_own_validity(self.layout);
         };
         let table = Column { array, rows, validity: None }.with_bitmap()?;
+        let array = ArrayView::of(array);
         if usize::try_from(array.n_children) != Ok(count) {
             let got = array.n_children;
             return Err(Error::column(format_args!(
@@ -109,7 +116,7 @@ struct Rows {
 
 impl Rows {
     fn of(array: &ArrowArray) -> Result<Self, Error> {
-        let (first, len) = (array.offset, array.length);
+        let ArrayView { offset: first, length: len, .. } = *ArrayView::of(array);
         // A row has at least one bit, so that memory has no room for more; and twice this number
         // does not overflow.
         let most = i64::MAX / 4;
@@ -121,6 +128,12 @@ impl Rows {
                 "an Arrow array cannot have {len} rows from {first}"
             ))),
         }
+    }
+
+    /// Returns the rows of this range that exist.
+    fn slice(self, range: Range<usize>) -> Self {
+        let range = range.start.min(self.len)..range.end.min(self.len);
+        Self { first: self.first + range.start, len: range.len() }
     }
 }
 
@@ -145,18 +158,22 @@ impl Bitmap<'_> {
 }
 
 impl<'a> Column<'a> {
+    fn view(&self) -> &ArrayView {
+        ArrayView::of(self.array)
+    }
+
     /// Reads the array's own bitmap. An empty array may have none.
     fn with_own_validity(self, layout: Layout) -> Result<Self, Error> {
         if layout == Layout::Null { Ok(self) } else { self.with_bitmap() }
     }
 
     fn with_bitmap(self) -> Result<Self, Error> {
-        let (nulls, len) = (self.array.null_count, self.array.length);
+        let (nulls, len) = (self.view().null_count, self.view().length);
         if nulls < -1 || nulls > len {
             return Err(Error::column(format_args!("{nulls} of {len} rows are null")));
         }
         // Without a bitmap all rows are there. The format only allows that if there are no nulls.
-        let absent = nulls == 0 || self.array.n_buffers == 0 || {
+        let absent = nulls == 0 || self.view().n_buffers == 0 || {
             // SAFETY: there is at least one buffer.
             let bits = unsafe { self.pointer(0) }?;
             bits.is_null() && nulls == -1
@@ -254,6 +271,13 @@ impl<'a> Column<'a> {
                 let bytes = unsafe { self.buffer::<u8>(1, start, bytes) }?;
                 then(&masked(Keys::fixed(&bytes, width, len)?, validity)?)
             }
+            Layout::Uuid => {
+                // SAFETY: as above.
+                let uuids = unsafe { self.buffer::<[u8; 16]>(1, first, len) }?;
+                let mut texts: Vec<[u8; 36]> = room(len)?;
+                texts.extend(uuids.iter().copied().map(uuid));
+                then(&masked(Keys::fixed(texts.as_flattened(), 36, len)?, validity)?)
+            }
             Layout::Views => {
                 // SAFETY: as above.
                 let views = unsafe { self.buffer::<[u8; 16]>(1, first, len) }?;
@@ -326,7 +350,7 @@ impl<'a> Column<'a> {
     }
 
     fn buffer_count(&self) -> Result<usize, Error> {
-        let count = self.array.n_buffers;
+        let count = self.view().n_buffers;
         let negative = |_| Error::column(format_args!("the Arrow array has {count} buffers"));
         usize::try_from(count).map_err(negative)
     }
@@ -375,11 +399,11 @@ impl<'a> Column<'a> {
     /// The array has this buffer, according to its producer.
     unsafe fn pointer(&self, index: usize) -> Result<*const c_void, Error> {
         let count = self.buffer_count()?;
-        if self.array.buffers.is_null() || index >= count {
+        if self.view().buffers.is_null() || index >= count {
             return Err(Error::column(format_args!("the Arrow array has no buffer {index}")));
         }
         // SAFETY: the producer guarantees it.
-        Ok(unsafe { *self.array.buffers.add(index) })
+        Ok(unsafe { *self.view().buffers.add(index) })
     }
 }
 

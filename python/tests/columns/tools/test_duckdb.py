@@ -118,6 +118,46 @@ def test_enums_and_uuids_are_their_text(con: duckdb.DuckDBPyConnection) -> None:
     )
 
 
+@pytest.mark.parametrize("lossless", [False, True])
+def test_a_uuid_has_one_partition_however_it_is_exported(
+    con: duckdb.DuckDBPyConnection, lossless: bool
+) -> None:
+    con.execute(f"SET arrow_lossless_conversion = {lossless}")
+    ids = "SELECT if(n % 7 = 0, NULL, md5(n::VARCHAR)::UUID) AS id FROM range(3000) t(n)"
+    assert pyarrow.table(con.sql(ids))["id"].type == (pyarrow.uuid() if lossless else "string")
+    uuids = answers(con, ids)
+    texts = [it and str(it) for it in uuids]
+    java = copartition.Partitioner("java", 1009)
+    expected = java.partition_batch(texts)
+    assert answers(con, f"SELECT kafka_partition(id, 1009) FROM ({ids})") == expected
+    assert list(java.partition_batch(con.sql(ids))) == expected
+    assert copartition.spread(con.sql(ids), 12) == copartition.spread(texts, 12)
+    as_bytes = f"SELECT kafka_partition(id, 1009, 'java', 'uuid-bytes') FROM ({ids})"
+    assert answers(con, as_bytes) == java.partition_batch([it and it.bytes for it in uuids])
+
+
+@pytest.mark.parametrize("lossless", [False, True])
+def test_json_is_its_text(con: duckdb.DuckDBPyConnection, lossless: bool) -> None:
+    con.execute(f"SET arrow_lossless_conversion = {lossless}")
+    placed = answers(con, "SELECT kafka_partition('[42]'::JSON, 1009)")
+    assert placed == [copartition.partition("[42]", 1009)]
+
+
+@pytest.mark.parametrize("lossless", [False, True])
+@pytest.mark.parametrize(
+    "value", ["42::HUGEINT", "42::UHUGEINT", "42::BIGNUM", "'10:00:00+01'::TIMETZ", "true"]
+)
+def test_duckdbs_own_bytes_of_a_value_are_no_key(
+    con: duckdb.DuckDBPyConnection, value: str, lossless: bool
+) -> None:
+    con.execute(f"SET arrow_lossless_conversion = {lossless}")
+    wanted = "keys must be a column of text, bytes or whole numbers, got "
+    with pytest.raises(duckdb.InvalidInputException, match=wanted):
+        answers(con, f"SELECT kafka_partition({value}, 12, 'java', 'utf8')")
+    with pytest.raises(copartition.KeyTypeError, match=wanted):
+        copartition.Partitioner("java", 12).partition_batch(con.sql(f"SELECT {value}"))
+
+
 def test_numbers_are_keys_in_the_format_that_is_said(con: duckdb.DuckDBPyConnection) -> None:
     assert answers(con, "SELECT kafka_partition(42::INTEGER, 12, 'java', 'int')") == [0]
     assert answers(con, "SELECT kafka_partition(42::BIGINT, 12, 'java', 'long')") == [4]
