@@ -15,8 +15,8 @@ use copartition::{Kernel, Keys, PARTITIONERS, PartitionCount, Validity, resolve}
 use copartition_analysis::records::{By, LogEntry, Source};
 use copartition_analysis::report::Screen;
 use copartition_analysis::{
-    Answer, ChooseKey, Observed, ShowKey, Shown, SimulatedAssigner, SpreadCounter, check_config,
-    key_notes, key_readings, split_keys, visible,
+    Analysis, Answer, CheckConfigOptions, ChooseKeyOptions, Observed, ShowKey, Shown,
+    SimulatedAssigner, SpreadCounter, key_notes, key_readings, split_keys, visible,
 };
 use copartition_capi as c;
 use copartition_input::{Fields, InputFormat, KeyField, Properties, open, open_parquet};
@@ -85,9 +85,10 @@ pub fn properties(data: &[u8]) {
     if properties.add_file("in", &String::from_utf8_lossy(data)).is_ok() {
         let _ = properties.for_librdkafka();
         let given = properties.given().iter();
-        let given: Vec<_> = given.map(|it| format!("{}={}", it.name, it.value)).collect();
+        let settings = given.map(|it| format!("{}={}", it.name, it.value)).collect();
+        let options = CheckConfigOptions { settings, like: None };
         for client in ["java", "confluent-kafka", "sarama"] {
-            let _ = check_config(client, &given, "java");
+            let _ = options.answer(client);
         }
     }
 }
@@ -298,9 +299,10 @@ fn with_fields(format: InputFormat, data: &[u8]) {
     else {
         return;
     };
-    if let Ok(mut choose) = ChooseKey::new(n, &[], None)
+    let options = ChooseKeyOptions { partitions: Some(n), ..Default::default() };
+    if let Ok(mut choose) = options.start()
         && choose.add(source.as_mut()).is_ok()
-        && let Ok(choice) = choose.answer(&Shown::default())
+        && let Ok(choice) = choose.finish()
     {
         choice.report("in", 10).page();
     }

@@ -1,7 +1,7 @@
 //! Tests what a configuration does, and which of its settings have no effect.
 
 use copartition::{CLIENTS, Usage};
-use copartition_analysis::{CheckedConfig, Effect, check_config, settings};
+use copartition_analysis::{CheckConfigOptions, CheckedConfig, Effect, settings};
 
 type Outcome<T = ()> = Result<T, copartition::Error>;
 
@@ -11,7 +11,7 @@ fn asked(client: &str, given: &[&str]) -> Outcome<CheckedConfig> {
 
 fn beside(client: &str, given: &[&str], like: &str) -> Outcome<CheckedConfig> {
     let given: Vec<String> = given.iter().map(|text| (*text).into()).collect();
-    check_config(client, &given, like)
+    CheckConfigOptions { settings: given, like: Some(like.into()) }.answer(client)
 }
 
 fn effects(checked: &CheckedConfig) -> Vec<(&str, &'static str)> {

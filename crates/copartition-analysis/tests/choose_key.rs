@@ -4,7 +4,9 @@
 use std::fmt::Write as _;
 
 use copartition::PartitionCount;
-use copartition_analysis::{ChooseKey, KeyChoice, KeyVerdict, MadeFrom, PossibleKey, Shown};
+use copartition_analysis::{
+    Analysis, ChooseKeyOptions, KeyChoice, KeyVerdict, MadeFrom, PossibleKey,
+};
 use copartition_input::{Fields, InputFormat, KeyField, open};
 use fastrand::Rng;
 
@@ -21,10 +23,11 @@ fn choice(
         keys.iter().map(|key| key.split(',').map(Into::into).collect()).collect();
     let fields =
         Fields { key: Some(KeyField::Event), weight: weight(&events), ..Fields::default() };
-    let mut choose = ChooseKey::new(PartitionCount::try_from(12)?, &keys, entity)?;
+    let (partitions, entity) = (PartitionCount::new(12), entity.map(Into::into));
+    let mut choose = ChooseKeyOptions { partitions, keys, entity, ..Default::default() }.start()?;
     let events = Box::new(std::io::Cursor::new(events));
     choose.add(open(format, "events", events, &fields)?.as_mut())?;
-    Ok(choose.answer(&Shown::default())?)
+    Ok(choose.finish()?)
 }
 
 /// A column `count` has the number of records that a row stands for.

@@ -4,10 +4,10 @@ use copartition::key::KeyFormat;
 use copartition::{PartitionCount, Placement, resolve};
 use copartition_analysis::records::{Batch, By, Source};
 use copartition_analysis::{
-    Allowed, Asked, ChooseKey, Coordinator, Era, Error, FindOptions, GroupOptions, Identified,
-    KeyOptions, Moves, Observed, RecordCounter, Shown, Side, SimulatedAssigner, SpreadCounter,
-    Topic, Verify, Watch, WhereOptions, check_config, clients, compare, explain, keys_for,
-    probe_keys, settings, split_keys,
+    Analysis, CheckConfigOptions, ChooseKeyOptions, Coordinator, Era, Error, ExplainOptions,
+    FindOptions, GroupOptions, Identified, KeyOptions, KeysForOptions, Moves, Observed,
+    RecordCounter, Shown, Side, SimulatedAssigner, SpreadCounter, Topic, VerifyOptions, Watch,
+    WhereOptions, clients, compare, probe_keys, settings, split_keys,
 };
 use copartition_analysis::{SCHEMA, ShownKey};
 use copartition_input::{Fields, InputFormat, KeyField, open};
@@ -77,7 +77,8 @@ fn documents(shown: &Shown) -> Outcome<Vec<(&'static str, Value)>> {
     let mut counts = RecordCounter::new(&resolved, n, SimulatedAssigner::Apart, 0)?;
     counts.add(source(&java)?.as_mut())?;
     one_partition.add(source(&format!("{HEADER}{constant}"))?.as_mut())?;
-    let mut verify = Verify::new(resolved, vec![Era { count: n, until: None }], usize::MAX, shown);
+    let mut verify =
+        VerifyOptions { top: Some(usize::MAX), shown: *shown, ..Default::default() }.start(n)?;
     let to = resolve("librdkafka")?;
     let from = Side { resolved, count: n };
     let mut moves = Moves::new(from, Side { resolved: to, count: PartitionCount::try_from(18)? });
@@ -90,7 +91,8 @@ fn documents(shown: &Shown) -> Outcome<Vec<(&'static str, Value)>> {
     let (mut watch, mut batch) = (Watch::new("orders", resolved, n, 1000, shown), Batch::new());
     source(&librdkafka)?.read(&mut batch)?;
     watch.add(&batch);
-    let mut choose = ChooseKey::new(n, &[], None)?;
+    let mut choose =
+        ChooseKeyOptions { partitions: Some(n), shown: *shown, ..Default::default() }.start()?;
     let busy = (0..40).map(|i| format!("customer-{},{i}\n", i % 2 * i)).collect::<String>();
     let events = Fields { key: Some(KeyField::Event), ..Fields::default() };
     let busy = Box::new(std::io::Cursor::new(format!("customer,event\n{busy}")));
@@ -100,8 +102,11 @@ fn documents(shown: &Shown) -> Outcome<Vec<(&'static str, Value)>> {
         Ok(Topic { name, input, arguments, observed: observed(&[csv])? })
     };
     let topics = [topic("orders", &java)?, topic("payments", &librdkafka)?];
-    let made = keys_for(resolved.partitioner, n, &[3, 4], "key-", 2)?;
+    let made =
+        KeysForOptions { partition: vec![3, 4], each: Some(2), ..Default::default() }.answer(n)?;
     let given = ["partitioner=consistent".into(), "sticky.partitioning.linger.ms=50".into()];
+    let config = CheckConfigOptions { settings: given.into(), like: None };
+    let explain = ExplainOptions { all: true, shown: *shown };
     let (key, sixteen) = (Some(&b"customer-2"[..]), PartitionCount::try_from(16)?);
     let mut find =
         FindOptions { all_partitions: true, shown: *shown, ..Default::default() }.start(key, n)?;
@@ -122,7 +127,7 @@ fn documents(shown: &Shown) -> Outcome<Vec<(&'static str, Value)>> {
     };
     Ok(vec![
         ("where", serde_json::to_value(where_key.answer(key, n)?)?),
-        ("explain", serde_json::to_value(explain(key, sixteen, Asked::All, shown))?),
+        ("explain", serde_json::to_value(explain.answer(key, sixteen))?),
         ("key", serde_json::to_value(forms(b"customer-1", KeyFormat::Utf8)?)?),
         ("key", serde_json::to_value(forms(b"00ff", KeyFormat::Hex)?)?),
         ("find", serde_json::to_value(find)?),
@@ -134,17 +139,17 @@ fn documents(shown: &Shown) -> Outcome<Vec<(&'static str, Value)>> {
         ("identify", serde_json::to_value(Identified::new(&grown))?),
         ("identify", serde_json::to_value(Identified::new(&by_number))?),
         ("split-keys", serde_json::to_value(split_keys(&both, shown))?),
-        ("verify", serde_json::to_value(verify.answer(Allowed::Records(0), None))?),
+        ("verify", serde_json::to_value(verify.finish()?)?),
         ("keys-for", serde_json::to_value(made)?),
         ("probe-keys", serde_json::to_value(probe_keys(n))?),
         ("compare", serde_json::to_value(compare(&topics, shown, 100))?),
         ("plan", serde_json::to_value(moves.plan(shown))?),
         ("plan", serde_json::to_value(expected.plan(shown))?),
-        ("choose-key", serde_json::to_value(choose.answer(shown)?)?),
+        ("choose-key", serde_json::to_value(choose.finish()?)?),
         ("settings", serde_json::to_value(settings("librdkafka", "java")?)?),
         ("clients", serde_json::to_value(clients())?),
-        ("check-config", serde_json::to_value(check_config("confluent-kafka", &given, "java")?)?),
-        ("check-config", serde_json::to_value(check_config("kafkajs", &[], "java")?)?),
+        ("check-config", serde_json::to_value(config.answer("confluent-kafka")?)?),
+        ("check-config", serde_json::to_value(CheckConfigOptions::default().answer("kafkajs")?)?),
         ("watch", serde_json::to_value(watch.judge(n, 0).first().ok_or("nothing was found")?)?),
     ])
 }

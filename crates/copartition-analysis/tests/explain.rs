@@ -2,17 +2,20 @@
 
 use copartition::{CLIENTS, PARTITIONERS, PartitionCount, Usage};
 use copartition_analysis::report::Screen;
-use copartition_analysis::{Answer, Asked, Explanation, PartitionerAnswer, Shown};
+use copartition_analysis::{Answer, ExplainOptions, Explanation, PartitionerAnswer};
 
-fn explain(key: Option<&[u8]>, n: PartitionCount, asked: Asked) -> Explanation {
-    copartition_analysis::explain(key, n, asked, &Shown::default())
+const ALL: bool = true;
+const CURRENT: bool = false;
+
+fn explain(key: Option<&[u8]>, n: PartitionCount, all: bool) -> Explanation {
+    ExplainOptions { all, ..Default::default() }.answer(key, n)
 }
 
 #[test]
 fn every_partitioner_answers_once() -> Result<(), copartition::Error> {
     let n = PartitionCount::try_from(6)?;
     for key in [Some(b"user-3".as_slice()), Some(b""), None] {
-        let explained = explain(key, n, Asked::All);
+        let explained = explain(key, n, ALL);
         let mut names: Vec<_> =
             explained.answers.iter().map(|answer| answer.partitioner.name()).collect();
         names.sort_unstable();
@@ -26,7 +29,7 @@ fn every_partitioner_answers_once() -> Result<(), copartition::Error> {
 #[test]
 fn equal_answers_are_together_the_most_first_and_defaults_before_the_rest()
 -> Result<(), copartition::Error> {
-    let explained = explain(Some(b"user-3"), PartitionCount::try_from(6)?, Asked::All);
+    let explained = explain(Some(b"user-3"), PartitionCount::try_from(6)?, ALL);
     let clients: Vec<_> = explained.answers.iter().take_while(|it| it.kind == "client").collect();
     let groups: Vec<_> = clients.chunk_by(|one, next| one.partition == next.partition).collect();
     let first = |group: &&[&PartitionerAnswer]| group.first().map(|answer| answer.partition);
@@ -43,7 +46,7 @@ fn equal_answers_are_together_the_most_first_and_defaults_before_the_rest()
 
 #[test]
 fn without_a_key_there_is_no_hash_and_the_policies_decide() -> Result<(), copartition::Error> {
-    let explained = explain(None, PartitionCount::try_from(6)?, Asked::All);
+    let explained = explain(None, PartitionCount::try_from(6)?, ALL);
     let answer = |name: &str| {
         let answer = explained.answers.iter().find(|answer| answer.partitioner.name() == name);
         answer.map(|answer| (answer.placement, answer.partition, answer.hash))
@@ -58,7 +61,7 @@ fn without_a_key_there_is_no_hash_and_the_policies_decide() -> Result<(), copart
 fn a_client_that_agrees_on_this_key_only_is_not_shown_as_the_same() -> Result<(), copartition::Error>
 {
     let text = |n| {
-        let explained = explain(Some(b"user-3"), PartitionCount::try_from(n)?, Asked::Current);
+        let explained = explain(Some(b"user-3"), PartitionCount::try_from(n)?, CURRENT);
         let screen = Screen { width: 200, has_color: false, with_details: false };
         Ok::<_, copartition::Error>(explained.report("", 10).text(screen))
     };
@@ -78,7 +81,7 @@ fn a_client_that_agrees_on_this_key_only_is_not_shown_as_the_same() -> Result<()
 
 #[test]
 fn unless_all_are_asked_only_current_clients_answer() -> Result<(), copartition::Error> {
-    let explained = explain(Some(b"user-3"), PartitionCount::try_from(6)?, Asked::Current);
+    let explained = explain(Some(b"user-3"), PartitionCount::try_from(6)?, CURRENT);
     let is_current = |name: &str| {
         CLIENTS.iter().any(|client| {
             client.partitioner == name && matches!(client.usage, Usage::Default | Usage::Setting)
@@ -110,13 +113,13 @@ fn rules_that_part_at_another_count_are_named_where_both_answer() -> Result<(), 
     };
     let murmur2 = ("murmur2", "murmur2-unsigned", 24);
     let seed0 = ("murmur2-seed0", "murmur2-seed0-unsigned", 24);
-    let current = pairs(16, Asked::Current)?;
+    let current = pairs(16, CURRENT)?;
     assert!(current.contains(&murmur2) && !current.contains(&seed0), "{current:?}");
-    let all = pairs(16, Asked::All)?;
+    let all = pairs(16, ALL)?;
     assert!(all.contains(&murmur2) && all.contains(&seed0), "{all:?}");
     for n in [1, 12] {
-        assert_eq!(pairs(n, Asked::All)?, []);
+        assert_eq!(pairs(n, ALL)?, []);
     }
-    assert_eq!(explain(None, PartitionCount::try_from(16)?, Asked::All).same_here.len(), 0);
+    assert_eq!(explain(None, PartitionCount::try_from(16)?, ALL).same_here.len(), 0);
     Ok(())
 }

@@ -3,7 +3,8 @@
 use copartition::{PartitionCount, Rule, group_partition};
 use copartition_analysis::records::LogEntry;
 use copartition_analysis::{
-    Allowed, Era, HashedForm, Identification, Observed, Shown, Verdict, Verify, identify, time_text,
+    Analysis, Era, HashedForm, Identification, Observed, Verdict, VerifyOptions, identify,
+    time_text,
 };
 use copartition_input::{Fields, InputFormat, open};
 use fastrand::Rng;
@@ -272,10 +273,11 @@ fn a_record_is_right_under_the_count_of_its_time() -> Outcome {
         let csv = format!("key,partition,time\n{csv}").into_bytes();
         let csv = Box::new(std::io::Cursor::new(csv));
         let mut source = open(InputFormat::Csv, "in.csv", csv, &fields)?;
-        let java = copartition::resolve("java")?;
-        let mut verify = Verify::new(java, Era::history(history)?, 10, &Shown::default());
+        let now = Era::history(history)?.last().ok_or("no count")?.count;
+        let mut verify =
+            VerifyOptions { history: Some(history.into()), ..Default::default() }.start(now)?;
         verify.add(source.as_mut())?;
-        let verified = verify.answer(Allowed::Records(0), None);
+        let verified = verify.finish()?;
         Ok(verified.mismatches.iter().map(|mismatch| mismatch.line).collect())
     };
     assert_eq!(verified("8")?, [2, 4]);

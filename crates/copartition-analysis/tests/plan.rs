@@ -2,7 +2,8 @@
 
 use copartition::{PartitionCount, resolve};
 use copartition_analysis::{
-    Era, Moves, Observed, Plan, PlanTotals, Shown, Side, SimulatedAssigner, SpreadCounter, Verify,
+    Analysis, Moves, Observed, Plan, PlanTotals, Shown, Side, SimulatedAssigner, SpreadCounter,
+    VerifyOptions,
 };
 use copartition_input::{Fields, InputFormat, open};
 use fastrand::Rng;
@@ -379,11 +380,10 @@ fn records_that_no_number_counts_are_an_error_of_every_question() -> Outcome {
         open(InputFormat::Csv, "rows.csv", Box::new(std::io::Cursor::new(rows.clone())), &fields)
     };
     let n = PartitionCount::try_from(6)?;
-    let era = Era { count: n, until: None };
     let refused = [
         moves(("java", 6), ("java", 12))?.add(source()?.as_mut()),
         Observed::new(n, 10).add(source()?.as_mut()),
-        Verify::new(resolve("java")?, vec![era], 10, &Shown::default()).add(source()?.as_mut()),
+        Analysis::add(&mut VerifyOptions::default().start(n)?, source()?.as_mut()),
         SpreadCounter::new(&resolve("java")?, n, SimulatedAssigner::Apart, 0)?
             .add(source()?.as_mut()),
     ];

@@ -4,8 +4,9 @@ use copartition::{PartitionCount, Partitioner, Placement, resolve};
 use copartition_analysis::records::{LogEntry, Source};
 use copartition_analysis::report::Report;
 use copartition_analysis::{
-    Allowed, Answer, Era, Identified, Moves, Observed, Shown, Side, SimulatedAssigner, Spread,
-    SpreadCounter, Topic, Verified, Verify, compare, identify, key_digest, split_keys, time_text,
+    Analysis, Answer, Identified, Moves, Observed, Shown, Side, SimulatedAssigner, Spread,
+    SpreadCounter, Topic, Verified, VerifyOptions, compare, identify, key_digest, split_keys,
+    time_text,
 };
 use copartition_input::{Fields, InputFormat, open};
 
@@ -33,10 +34,9 @@ fn observed(keys: &[&str], n: i64) -> Result<Observed> {
 }
 
 fn verified(keys: &[&str], n: i64, shown: &Shown) -> Result<Verified> {
-    let era = Era { count: count(n)?, until: None };
-    let mut verify = Verify::new(resolve("java")?, vec![era], 10, shown);
+    let mut verify = VerifyOptions { shown: *shown, ..Default::default() }.start(count(n)?)?;
     verify.add(topic_of_two(keys, n)?.as_mut())?;
-    Ok(verify.answer(Allowed::Records(0), None))
+    Ok(verify.finish()?)
 }
 
 fn topic_of_two(keys: &[&str], n: i64) -> Result<Box<dyn Source>> {

@@ -1,11 +1,11 @@
 //! Public bug reports with their right diagnosis. The keys, counts and partitions are from the
 //! reports.
 
-use copartition::{PartitionCount, resolve};
+use copartition::PartitionCount;
 use copartition_analysis::records::LogEntry;
 use copartition_analysis::{
-    Allowed, Answer, Era, Identification, Identified, Observed, Shown, Verdict, Verify, identify,
-    split_keys,
+    Analysis, Answer, Identification, Identified, Observed, Shown, Verdict, VerifyOptions,
+    identify, split_keys,
 };
 use copartition_input::{Fields, InputFormat, open};
 
@@ -120,10 +120,9 @@ fn verify_names_the_records_that_are_not_where_java_puts_them() -> Outcome {
     };
     let mut source =
         open(InputFormat::Csv, "in.csv", Box::new(std::io::Cursor::new(csv)), &fields)?;
-    let era = Era { count: PartitionCount::try_from(2)?, until: None };
-    let mut verify = Verify::new(resolve("java")?, vec![era], 10, &Shown::default());
+    let mut verify = VerifyOptions::default().start(PartitionCount::try_from(2)?)?;
     verify.add(source.as_mut())?;
-    let verified = verify.answer(Allowed::Records(0), None);
+    let verified = verify.finish()?;
     let differ: Vec<&[u8]> =
         verified.mismatches.iter().filter_map(|mismatch| mismatch.key.bytes()).collect();
     assert_eq!(differ, [b"1", b"3", b"4", b"5", b"6"]);

@@ -11,9 +11,10 @@ use copartition::{PartitionCount, RULES, Rule};
 use copartition_analysis::records::LogEntry;
 use copartition_analysis::report::Mood;
 use copartition_analysis::{
-    Answer, HashedForm, Identification, Identified, MAX_CHANCE, Observed, Part, Shown, Verdict,
-    identify, split_keys, to_identify,
+    Analysis, Answer, HashedForm, Identification, Identified, IdentifyOptions, MAX_CHANCE,
+    Observed, Part, Shown, Verdict, identify, split_keys,
 };
+use copartition_input::{Fields, InputFormat, open};
 use fastrand::Rng;
 
 use structured_keys::accusations;
@@ -267,14 +268,22 @@ fn a_tenth_by_another_client_is_found_in_2000_records() -> Outcome {
 fn twenty_wrong_records_among_100_000_keys_are_found() -> Outcome {
     let n = PartitionCount::try_from(12)?;
     let (mostly, few) = (rule("murmur2")?, rule("crc32")?);
-    let mut observed = to_identify(n);
+    let mut csv = "key,partition\n".to_owned();
     for i in 0..100_000 {
         let key = format!("user-{i}");
         let by = if i % 5_000 == 77 { few } else { mostly };
         let partition = by.partition(key.as_bytes(), n);
-        observed.add_key(Some(key.as_bytes()), partition, 1, LogEntry::default());
+        csv += &format!("{key},{partition}\n");
     }
-    let found = identify(&observed);
+    let fields = Fields {
+        key: Some("key".into()),
+        partition: Some("partition".into()),
+        ..Fields::default()
+    };
+    let csv = Box::new(std::io::Cursor::new(csv));
+    let mut analysis = IdentifyOptions::default().start(n)?;
+    analysis.add(open(InputFormat::Csv, "in.csv", csv, &fields)?.as_mut())?;
+    let found = analysis.finish()?.placed;
     assert_eq!(
         found.sentence,
         "two partitioners wrote this topic: java (murmur2) over 99.9%, librdkafka (crc32) under 0.1%"
