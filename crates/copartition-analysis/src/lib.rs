@@ -24,7 +24,6 @@ pub mod defaults;
 mod error;
 mod explain;
 mod find;
-mod for_node;
 mod group;
 mod identify;
 mod key;
@@ -66,7 +65,6 @@ pub use explain::{
     SameHere,
 };
 pub use find::{Elsewhere, Find, FindOptions, FoundOn, FoundRecord, Written};
-pub use for_node::*;
 pub use group::{Coordinator, GroupCoordinator, GroupOptions, GroupPartition};
 pub use identify::{
     ByHand, CandidateRule, CountBound, CountChange, DecidingKey, HashedForm, Identification,

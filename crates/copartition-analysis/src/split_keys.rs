@@ -145,7 +145,7 @@ impl SplitKeys {
 }
 
 /// A rule that fits nearly all keys. It need not be the producers' own: any rule gives a key one partition.
-pub(crate) fn fitting_rule(observed: &Observed) -> Option<&'static Rule> {
+fn fitting_rule(observed: &Observed) -> Option<&'static Rule> {
     const TRIED_KEYS: usize = 200;
     const LONGEST_KEY: usize = 4096;
     let keys = observed.keys();

@@ -151,13 +151,13 @@ impl VerifyOptions {
     /// An invalid history, and one that ends with another count.
     pub fn start(self, partitions: PartitionCount) -> Result<Verify, Error> {
         let history = Era::history_until(self.history.as_deref(), partitions)?;
-        Ok(Verify::with_history(defaults::partitioner(self.partitioner)?, history, self))
+        Ok(Verify::new(defaults::partitioner(self.partitioner)?, history, self))
     }
 }
 
 /// Reads the records for [`VerifyOptions`].
 pub struct Verify {
-    pub(crate) options: VerifyOptions,
+    options: VerifyOptions,
     resolved: Resolved,
     history: Vec<Era>,
     keys: KeyDigests<()>,
@@ -167,11 +167,7 @@ pub struct Verify {
 }
 
 impl Verify {
-    pub(crate) fn with_history(
-        resolved: Resolved,
-        history: Vec<Era>,
-        options: VerifyOptions,
-    ) -> Self {
+    fn new(resolved: Resolved, history: Vec<Era>, options: VerifyOptions) -> Self {
         let elsewhere =
             history.last().map(|now| Observed::new(now.count, Observed::MOST_IDENTIFIED_KEYS));
         Self {

@@ -383,7 +383,7 @@ fn records_that_no_number_counts_are_an_error_of_every_question() -> Outcome {
     let refused = [
         moves(("java", 6), ("java", 12))?.add(source()?.as_mut()),
         Observed::new(n, 10).add(source()?.as_mut()),
-        Analysis::add(&mut VerifyOptions::default().start(n)?, source()?.as_mut()),
+        VerifyOptions::default().start(n)?.add(source()?.as_mut()),
         SpreadCounter::new(&resolve("java")?, n, SimulatedAssigner::Apart, 0)?
             .add(source()?.as_mut()),
     ];

@@ -51,7 +51,7 @@ pub struct ChooseKeyOptions {
 
 /// Reads the events for [`ChooseKeyOptions`].
 pub struct ChooseKey {
-    pub(crate) options: ChooseKeyOptions,
+    options: ChooseKeyOptions,
     by: Resolved,
     count: PartitionCount,
     names: FieldNames,

@@ -35,7 +35,6 @@ pub use self::hashed_form::HashedForm;
 use self::hypothesis::{Hypothesis, ranked, simple};
 pub use self::identification::{CandidateRule, Identification, Part, SameRule, Verdict};
 pub use self::question::{IdentifyAnalysis, IdentifyOptions};
-pub(crate) use self::rest::to_identify;
 pub use self::spans::{LogPosition, LogSpan};
 use crate::clients::{Fix, usage_of};
 use crate::limits::{LONGEST_HASHED_KEY, MOST_HASHED_BYTES};

@@ -10,7 +10,7 @@ const MOST: f64 = 0.01;
 
 /// Starts to collect what [`identify`] needs of a topic: a sample of its keys, and every record that is not
 /// where the partitioner of the others puts it.
-pub(crate) fn to_identify(count: PartitionCount, key_memory: usize) -> Observed {
+pub(super) fn to_identify(count: PartitionCount, key_memory: usize) -> Observed {
     Observed::within(count, Observed::MOST_IDENTIFIED_KEYS, key_memory).with_rest(main_rule)
 }
 
