@@ -94,7 +94,8 @@ def by_confluent_kafka():
         "log_level": 0,
     }
     own = confluent_kafka.Producer(conf | {"partitioner": "murmur2_random"})
-    hook = confluent.Producer(conf, partitioner="java")
+    # librdkafka lacks this partitioner, so that the callback is timed. The hash is the same.
+    hook = confluent.Producer(conf, partitioner="murmur2-unsigned")
 
     def drain():
         left = own.flush(60) + hook.flush(60)

@@ -2,6 +2,7 @@
 
 import gc
 import json
+import re
 import subprocess
 import sys
 import time
@@ -9,7 +10,6 @@ from collections import Counter
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 
 import confluent_kafka
@@ -24,11 +24,6 @@ VECTORS = Path(__file__).parents[2] / "tests/vectors"
 # The partition count of each topic of the built-in broker.
 PARTITIONS = 4
 MOCK = {"bootstrap.servers": "none", "test.mock.num.brokers": 1, "log_level": 0}
-AWAY = {
-    "bootstrap.servers": "127.0.0.1:1",
-    "log_level": 0,
-    "topic.metadata.propagation.max.ms": 200,
-}
 # user-1 to user-6 are on partitions 2 2 5 1 4 5 of 12, whose remainders by 4 are these.
 USERS = {f"user-{n}".encode(): partition for n, partition in enumerate((0, 0, 3, 3, 2, 1), 1)}
 
@@ -51,28 +46,15 @@ class Delivered:
         return self.partitions
 
 
-class Told(confluent.Producer):
-    """A producer that is told the partition counts of its topics, the last one again and again."""
-
-    def __init__(self, *counts: int | KafkaError, **more: Any) -> None:
-        self.told = list(counts)
-        self.asked = 0
-        super().__init__(MOCK | more.pop("conf", {}), **{"partitioner": "java", **more})
-
-    def list_topics(self, topic: str | None = None, timeout: float = -1) -> Any:
-        assert topic is not None
-        assert 0 < timeout <= 60
-        self.asked += 1
-        told = self.told.pop(0) if len(self.told) > 1 else self.told[0]
-        if isinstance(told, KafkaError):
-            found = SimpleNamespace(error=told, partitions={})
-        else:
-            found = SimpleNamespace(error=None, partitions=dict.fromkeys(range(told)))
-        return SimpleNamespace(topics={topic: found})
+@pytest.fixture(params=["java", "platformatic"], ids=["setting", "callback"])
+def murmur2(request: pytest.FixtureRequest) -> str:
+    """A partitioner that librdkafka has, and one that it lacks. They agree with 4 partitions."""
+    return str(request.param)
 
 
-def test_each_way_to_write_a_call_is_the_clients_own() -> None:
-    producer = confluent.Producer(MOCK, partitioner="java")
+@pytest.mark.parametrize("unassigned", ["client", "error"])
+def test_each_way_to_write_a_call_is_the_clients_own(unassigned: Any) -> None:
+    producer = confluent.Producer(MOCK, partitioner="java", unassigned=unassigned)
     delivered = Delivered()
     calls: list[tuple[tuple[Any, ...], dict[str, Any]]] = [
         (("orders", b"value", b"user-3"), {"on_delivery": delivered}),
@@ -90,8 +72,8 @@ def test_each_way_to_write_a_call_is_the_clients_own() -> None:
     assert delivered.of(producer) == [(b"user-3", USERS[b"user-3"])] * len(calls)
 
 
-def test_an_explicit_partition_is_taken_as_it_is() -> None:
-    producer = confluent.Producer(MOCK, partitioner="java")
+def test_an_explicit_partition_is_taken_as_it_is(murmur2: str) -> None:
+    producer = confluent.Producer(MOCK, partitioner=murmur2)
     delivered = Delivered()
     producer.produce("orders", None, b"user-3", 1, delivered)
     producer.produce("orders", key=b"user-3", partition=1, on_delivery=delivered)
@@ -159,17 +141,8 @@ def answers(partitioner: str) -> Iterator[tuple[bytes | None, int | None]]:
                     yield key, None if placed is None else placed % PARTITIONS
 
 
-def test_librdkafka_places_null_keys_without_a_count() -> None:
-    producer = Told(KafkaError(KafkaError._FAIL))
-    delivered = Delivered()
-    for _ in range(100):
-        producer.produce("orders", b"value", on_delivery=delivered)
-    assert {partition for _, partition in delivered.of(producer)} <= set(range(PARTITIONS))
-    assert producer.asked == 0
-
-
 def test_a_key_that_the_partitioner_leaves_never_comes_to_librdkafkas_own() -> None:
-    for partitioner, key in (("librdkafka", b""), ("java:round_robin", b"user-3")):
+    for partitioner, key in (("java:round_robin", b""), ("java:round_robin", b"user-3")):
         producer = confluent.Producer(MOCK, partitioner=partitioner)
         delivered = Delivered()
         for _ in range(400):
@@ -191,6 +164,9 @@ def test_round_robin_takes_turns_and_each_topic_has_its_own() -> None:
 
 def test_sticky_keeps_a_partition_for_ten_milliseconds() -> None:
     producer = confluent.Producer(MOCK, partitioner="java", unassigned="sticky")
+    # Until librdkafka knows the topic, it only collects the records.
+    producer.produce("orders", b"value")
+    producer.flush(30)
     placed: dict[int, int | None] = {}
     started = time.monotonic()
     for number in range(4000):
@@ -208,78 +184,14 @@ def test_sticky_keeps_a_partition_for_ten_milliseconds() -> None:
     assert 1 <= changes <= milliseconds / 10 + 1
 
 
-def test_error_refuses_a_record_without_a_key() -> None:
-    producer = confluent.Producer(MOCK, partitioner="java", unassigned="error")
+@pytest.mark.parametrize("make", [confluent.Producer, confluent.SerializingProducer])
+def test_error_refuses_a_record_without_a_key(make: Any) -> None:
+    producer = make(MOCK, partitioner="java", unassigned="error")
+    assert isinstance(producer, make)
     with pytest.raises(copartition.Error) as caught:
-        producer.produce("orders", b"value")
+        producer.produce("orders", value=b"value")
     assert caught.value.code == "unassigned"
     assert len(producer) == 0
-
-
-def test_the_count_is_asked_for_once_a_topic_and_followed_when_it_grows() -> None:
-    producer = Told(2, 4, conf={"topic.metadata.refresh.interval.ms": 200})
-    delivered = Delivered()
-    for _ in range(20):
-        producer.produce("orders", b"value", b"user-3", on_delivery=delivered)
-    assert producer.asked == 1
-    time.sleep(0.25)
-    for _ in range(20):
-        producer.produce("orders", b"value", b"user-3", on_delivery=delivered)
-    assert producer.asked == 2
-    placed = Counter(partition for _, partition in delivered.of(producer))
-    assert placed == {USERS[b"user-3"] % 2: 20, USERS[b"user-3"]: 20}
-
-
-def test_a_refresh_that_brings_nothing_keeps_the_count_and_waits_for_the_next() -> None:
-    away = KafkaError(KafkaError._TRANSPORT)
-    producer = Told(4, away, conf={"topic.metadata.refresh.interval.ms": 1})
-    delivered = Delivered()
-    for _ in range(20):
-        producer.produce("orders", b"value", b"user-3", on_delivery=delivered)
-        time.sleep(0.005)
-    assert producer.asked == 2
-    assert delivered.of(producer) == [(b"user-3", USERS[b"user-3"])] * 20
-
-
-def test_a_topic_that_has_fewer_partitions_than_were_known_is_asked_for_at_once() -> None:
-    producer = Told(12, 4)
-    delivered = Delivered()
-    # So that librdkafka knows the topic, and refuses at once.
-    producer.produce("orders", b"value", partition=0)
-    producer.flush(30)
-    for key in USERS:
-        producer.produce("orders", b"value", key, on_delivery=delivered)
-    assert dict(delivered.of(producer)) == USERS
-    assert producer.asked == 2
-
-
-def test_a_batch_for_a_topic_that_has_fewer_partitions_is_placed_once_more() -> None:
-    producer = Told(50, 4)
-    delivered = Delivered()
-    # So that librdkafka knows the topic, and refuses at once.
-    producer.produce("orders", b"value", partition=0)
-    producer.flush(30)
-    messages: list[dict[str, Any]] = [{"value": b"v", "key": key} for key in USERS]
-    before = [dict(message) for message in messages]
-    messages.append({"value": b"named", "key": b"user-3", "partition": 9})
-    for _ in range(2):
-        assert producer.produce_batch("orders", messages, on_delivery=delivered) == len(USERS)
-        assert messages[:-1] == before
-        assert messages[-1]["_error"].code() == KafkaError._UNKNOWN_PARTITION
-    assert Counter(delivered.of(producer)) == dict.fromkeys(USERS.items(), 2)
-    assert producer.asked == 2
-
-    # No record of the second call is sent twice for the error that it has of the first.
-    named = messages[-1] | {"partition": -1}
-    assert producer.produce_batch("orders", [named], on_delivery=Delivered()) == 1
-    assert "_error" not in named and producer.asked == 2
-
-    producer = Told(50)
-    producer.produce("orders", b"value", partition=0)
-    producer.flush(30)
-    assert producer.produce_batch("orders", messages[:-1]) == 0
-    assert all(it["_error"].code() == KafkaError._UNKNOWN_PARTITION for it in messages)
-    assert producer.asked == 2
 
 
 def test_a_topics_first_record_may_come_while_python_ends() -> None:
@@ -295,7 +207,7 @@ def last():
 def tell(error, message):
     print(message.topic(), message.partition(), error, flush=True)
 
-producer = confluent.Producer({MOCK}, partitioner="java")
+producer = confluent.Producer({MOCK}, partitioner="platformatic")
 producer.produce("orders", b"value", b"user-3", on_delivery=tell)
 assert producer.flush(30) == 0
 atexit.register(last)
@@ -307,45 +219,96 @@ atexit.register(last)
     assert (done.stdout.splitlines(), done.stderr) == (said, "")
 
 
-def test_a_topic_in_the_making_is_waited_for_and_a_missing_one_only_once() -> None:
-    missing = KafkaError(KafkaError.UNKNOWN_TOPIC_OR_PART)
-    producer = Told(missing, missing, 4)
-    producer.produce("orders", b"value", b"user-3")
-    assert producer.asked == 3
-
-    producer = Told(missing, conf={"topic.metadata.propagation.max.ms": 300})
-    for waited in (0.3, 0.0, 0.0):
-        started = time.monotonic()
-        with pytest.raises(KafkaException) as caught:
-            producer.produce("orders", b"value", b"user-3")
-        assert caught.value.args[0].code() == KafkaError.UNKNOWN_TOPIC_OR_PART
-        assert waited <= time.monotonic() - started < waited + 0.25
-    assert len(producer) == 0
-
-
-def test_without_a_broker_a_key_is_the_clients_own_error_and_no_key_waits_in_its_queue() -> None:
-    producer = confluent.Producer(AWAY, partitioner="java")
-    with pytest.raises(KafkaException) as caught:
-        producer.produce("orders", b"value", b"user-3")
-    assert caught.value.args[0].code() in (KafkaError._TRANSPORT, KafkaError._TIMED_OUT)
-    # In addition to the records in librdkafka's own queue.
-    before = len(producer)
-    for _ in range(50):
-        producer.produce("orders", b"value")
-    assert len(producer) >= before + 40
+def test_without_a_broker_records_wait_in_the_clients_own_queue(murmur2: str) -> None:
+    producer = confluent.Producer({"log_level": 0}, partitioner=murmur2)
+    delivered = Delivered()
+    for topic in range(12):
+        producer.produce(f"orders-{topic}", b"value", b"user-3", on_delivery=delivered)
     producer.purge()
+    producer.flush(30)
+    assert [error.code() for error in delivered.errors] == [KafkaError._PURGE_QUEUE] * 12
+
+
+def test_topic_settings_stay_in_effect(murmur2: str) -> None:
+    timeout = {"message.timeout.ms": 10}
+    for conf in (timeout, {"default.topic.config": timeout}):
+        producer = confluent.Producer(conf, partitioner=murmur2, log_level=0)
+        delivered = Delivered()
+        producer.produce("orders", b"value", b"user-3", on_delivery=delivered)
+        producer.flush(30)
+        assert [error.code() for error in delivered.errors] == [KafkaError._MSG_TIMED_OUT]
+
+
+def test_other_plugins_are_still_loaded(murmur2: str) -> None:
+    with pytest.raises(KafkaException, match="no-such-plugin"):
+        confluent.Producer({"plugin.library.paths": "no-such-plugin"}, partitioner=murmur2)
+
+
+def test_a_callback_that_is_not_installed_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("copartition._librdkafka._plugin_path", lambda: "")
+    with pytest.raises(RuntimeError, match="librdkafka did not load the plugin"):
+        confluent.Producer(MOCK, partitioner="md5")
+    assert len(confluent.Producer(MOCK, partitioner="java")) == 0
+
+
+def test_producers_are_made_like_the_clients_own(murmur2: str) -> None:
+    conf: dict[str, Any] = MOCK
+    producers: list[Any] = [
+        confluent.Producer(**conf, partitioner=murmur2),
+        confluent.Producer({"test.mock.num.brokers": 0}, **conf, partitioner=murmur2),
+        confluent.SerializingProducer[str, str](conf, partitioner=murmur2),
+    ]
+    for producer in producers:
+        delivered = Delivered()
+        for key in USERS:
+            producer.produce("orders", key=key, on_delivery=delivered)
+        assert dict(delivered.of(producer)) == USERS
+
+
+def test_each_partitioner_places_and_refuses_as_it_does_outside_the_client() -> None:
+    def check(name: str) -> None:
+        producer = confluent.Producer(MOCK, partitioner=name)
+        delivered = Delivered()
+        expected = {}
+        for key in (None, b"", *(b"a long enough key %d" % n for n in range(20))):
+            try:
+                expected[key] = copartition.partition(key, PARTITIONS, name)
+            except copartition.Error as refused:
+                with pytest.raises(copartition.Error, match=re.escape(str(refused))):
+                    producer.produce("orders", b"value", key)
+            else:
+                producer.produce("orders", b"value", key, on_delivery=delivered)
+        placed = dict(delivered.of(producer))
+        assert all(at in (None, placed[key]) for key, at in expected.items()), name
+
+    # Producers that are made at the same time must not get each other's partitioner.
+    with ThreadPoolExecutor(32) as pool:
+        assert len([*pool.map(check, (it.name for it in copartition.partitioners()))]) > 50
+
+
+def test_each_producer_has_its_own_round_robin() -> None:
+    both = [
+        (confluent.Producer(MOCK, partitioner="java", unassigned="round_robin"), Delivered())
+        for _ in range(2)
+    ]
+    for producer, delivered in both * PARTITIONS:
+        producer.produce("orders", b"value", on_delivery=delivered)
+        producer.flush(30)
+    for producer, delivered in both:
+        assert {at for _, at in delivered.of(producer)} == set(range(PARTITIONS))
 
 
 def test_a_full_queue_is_the_clients_own_error() -> None:
-    producer = Told(4, conf={"queue.buffering.max.messages": 10, "linger.ms": 10_000})
+    small = {"queue.buffering.max.messages": 10, "linger.ms": 10_000}
+    producer = confluent.Producer(MOCK | small, partitioner="java")
     with pytest.raises(BufferError):
         for _ in range(20):
             producer.produce("orders", b"value", b"user-3")
     producer.purge()
 
 
-def test_a_batch_is_placed_record_by_record_and_its_errors_come_back() -> None:
-    producer = confluent.Producer(MOCK, partitioner="java")
+def test_a_batch_is_placed_record_by_record_and_its_errors_come_back(murmur2: str) -> None:
+    producer = confluent.Producer(MOCK, partitioner=murmur2)
     delivered = Delivered()
     messages: list[dict[str, Any]] = [{"value": b"v", "key": key} for key in USERS]
     messages += [{"key": "user-3", "partition": 1}, {"value": b"no key"}]
@@ -359,7 +322,8 @@ def test_a_batch_is_placed_record_by_record_and_its_errors_come_back() -> None:
         {at: 1 for at in placed if at[0] is None}
     )
     assert producer.produce_batch("orders", messages, 2, on_delivery=Delivered()) == 8
-    failing = Told(4, conf={"queue.buffering.max.messages": 1, "linger.ms": 10_000})
+    small = {"queue.buffering.max.messages": 1, "linger.ms": 10_000}
+    failing = confluent.Producer(MOCK | small, partitioner="java")
     messages = [{"value": b"v", "key": key} for key in USERS]
     failing.produce_batch("orders", messages)
     assert sum("_error" in message for message in messages) >= 1
@@ -387,8 +351,8 @@ def test_threads_share_one_producer() -> None:
     assert turns == dict.fromkeys(range(PARTITIONS), 500)
 
 
-def test_a_callback_may_produce_to_a_topic_that_is_not_known_yet() -> None:
-    producer = confluent.Producer(MOCK, partitioner="java")
+def test_a_callback_may_produce_to_a_topic_that_is_not_known_yet(murmur2: str) -> None:
+    producer = confluent.Producer(MOCK, partitioner=murmur2)
     delivered = Delivered()
 
     def answer(error: KafkaError | None, message: Message) -> None:
@@ -451,7 +415,7 @@ def test_a_producer_leaves_nothing_behind() -> None:
         return len(gc.get_objects())
 
     def make() -> None:
-        producer = Told(4)
+        producer = confluent.Producer(MOCK, partitioner="md5")
         for _ in range(100):
             producer.produce("orders", value=b"value", key=b"user-3", headers={"a": b"b"})
             with pytest.raises(TypeError):

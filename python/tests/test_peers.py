@@ -5,15 +5,17 @@ they ask for.
 """
 
 import json
+import runpy
 import threading
 from collections import Counter
 from collections.abc import Callable, Iterable
+from functools import cache
 from importlib.metadata import version
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from confluent_kafka import cimpl
 
 import copartition
 from copartition import aiokafka, confluent, kafka_python
@@ -59,24 +61,29 @@ def of_kafka_python(partitioner: str, unassigned: Any = "client") -> Place:
     )
 
 
+@cache
+def mock_cluster() -> str:
+    """Starts librdkafka's own broker, with a topic for each count, and returns its address."""
+    program = Path(__file__).parents[2] / "tests/oracle/python/mock_cluster.py"
+    counts = {count for of in PEERS["sets"] for count in of["partitions"]}
+    return str(runpy.run_path(str(program))["start"](cimpl.__file__, counts))
+
+
 def of_confluent(partitioner: str) -> Place:
-    """The partition that a producer gives a record; without a broker, which it is never sent to."""
-    producer: Any = confluent.Producer({}, partitioner=partitioner)
+    """The partition that a producer delivers a record to."""
+    producer = confluent.Producer({"bootstrap.servers": mock_cluster()}, partitioner=partitioner)
 
     def place(key: bytes | None, everything: range, available: Iterable[int]) -> int:
-        topic = f"of-{len(everything)}"
-        found = {topic: SimpleNamespace(error=None, partitions=everything)}
+        topic = f"t{len(everything)}"
         at: list[int | None] = []
-        producer.list_topics = lambda *_, **__: SimpleNamespace(topics=found)
+        # Otherwise librdkafka looks for a new topic only once per second.
+        producer.list_topics(topic, 30)
         producer.produce(
             topic, b"value", key, on_delivery=lambda _, record: at.append(record.partition())
         )
-        producer.purge()
-        producer.poll(1)
+        producer.flush(30)
         [placed] = at
-        if placed is None:
-            assert key is None
-            return 0  # left to librdkafka, which has never seen the topic
+        assert placed is not None
         return placed
 
     return place

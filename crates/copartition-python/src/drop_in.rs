@@ -130,6 +130,11 @@ impl DropIn {
         self.drop_in.leaves_null_key()
     }
 
+    #[getter(_librdkafka_setting)]
+    fn librdkafka_setting(&self) -> Option<&'static str> {
+        self.drop_in.librdkafka_setting()
+    }
+
     fn __repr__(&self) -> String {
         let (name, unassigned) = (self.partitioner(), self.unassigned_name());
         format!("partitioner('{name}', unassigned='{unassigned}')")
@@ -150,18 +155,8 @@ impl DropIn {
 
     #[inline]
     fn keyed(&self, key: &Bound<'_, PyAny>, n: PartitionCount) -> PyResult<Option<u32>> {
-        Self::place(&self.drop_in, key, n)
-    }
-
-    /// Returns the partition of the key, or `None` when the key does not decide it.
-    #[inline]
-    pub(crate) fn place(
-        drop_in: &copartition::DropIn,
-        key: &Bound<'_, PyAny>,
-        n: PartitionCount,
-    ) -> PyResult<Option<u32>> {
         let bytes = key::read(key)?;
-        drop_in.partition(bytes.as_deref(), n).map_err(|error| raise(key.py(), &error))
+        self.drop_in.partition(bytes.as_deref(), n).map_err(|error| raise(key.py(), &error))
     }
 
     fn unassigned(
@@ -201,7 +196,7 @@ fn below(ids: &Bound<'_, PyAny>, n: PartitionCount) -> PyResult<Vec<u32>> {
     Ok(below)
 }
 
-fn now_ms() -> u64 {
+pub(crate) fn now_ms() -> u64 {
     static START: LazyLock<Instant> = LazyLock::new(Instant::now);
     u64::try_from(START.elapsed().as_millis()).unwrap_or(u64::MAX)
 }

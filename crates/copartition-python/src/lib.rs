@@ -5,8 +5,8 @@
 //! raised, the classes of [`partitioner`], [`partitioner_info`], [`clients`] and [`settings`], and
 //! [`partition_method`], the call that is made for every record; for `copartition.key`
 //! [`key_bytes`] and [`candidate`], for `copartition.assign` [`round_robin`], [`sticky_cache`] with
-//! its [`draw`], and [`java_partition_order`]; for the clients' modules [`drop_in`],
-//! [`known_count`] and [`produce_method`]; the questions of [`analysis`], asked of [`columns`]; for
+//! its [`draw`], and [`java_partition_order`]; for the clients' modules [`drop_in`]
+//! and [`librdkafka_plugin`]; the questions of [`analysis`], asked of [`columns`]; for
 //! Polars, which calls without Python, the plugin [`polars`]; for batches the [`given_keys`] from
 //! [`arrow`], [`mod@numpy`] or Python's objects, as [`integers`] or [`encoded_keys`], the functions
 //! of a [`batch`], and the returned [`column`]. Doc comments on `#[pyfunction]` and `#[pyclass]`
@@ -29,7 +29,7 @@ mod integers;
 mod java_partition_order;
 mod key;
 mod key_bytes;
-mod known_count;
+mod librdkafka_plugin;
 mod numpy;
 mod objects;
 mod partition_count;
@@ -37,7 +37,6 @@ mod partition_method;
 mod partitioner;
 mod partitioner_info;
 mod polars;
-mod produce_method;
 mod round_robin;
 mod settings;
 mod sticky_cache;
@@ -65,13 +64,11 @@ mod _native {
     #[pymodule_export]
     use crate::hash::{crc32, fnv1a, kafkajs_legacy, murmur2};
     #[pymodule_export]
-    use crate::known_count::KnownCount;
+    use crate::librdkafka_plugin::LibrdkafkaPlugin;
     #[pymodule_export]
     use crate::partitioner::{Partitioner, group_partition, partition};
     #[pymodule_export]
     use crate::partitioner_info::{PartitionerInfo, partitioners};
-    #[pymodule_export]
-    use crate::produce_method::add_produce;
     #[pymodule_export]
     use crate::settings::{Settings, settings};
 
@@ -123,7 +120,6 @@ mod _native {
 
     #[pymodule_init]
     fn init(module: &Bound<'_, PyModule>) -> PyResult<()> {
-        Partitioner::add_partition(&module.py().get_type::<Partitioner>())?;
-        KnownCount::add_partition(&module.py().get_type::<KnownCount>())
+        Partitioner::add_partition(&module.py().get_type::<Partitioner>())
     }
 }

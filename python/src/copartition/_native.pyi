@@ -1,4 +1,4 @@
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, Final, Literal, Protocol, Self, SupportsIndex, TypeAlias, final, overload
 
 from _typeshed import ReadableBuffer
@@ -14,12 +14,11 @@ __all__ = [
     "DropIn",
     "Error",
     "KeyTypeError",
-    "KnownCount",
+    "LibrdkafkaPlugin",
     "Partitioner",
     "PartitionerInfo",
     "Settings",
     "__version__",
-    "add_produce",
     "assign",
     "check_config",
     "choose_key",
@@ -45,13 +44,6 @@ __all__ = [
 ]
 
 __version__: Final[str]
-
-def add_produce(class_: type, client: object) -> None:
-    """Adds a method `produce` to a subclass of the client's `Producer`. It places each record first.
-
-    It reads `_counts`, a dict of `KnownCount` by topic. If that is not enough, `_place(topic, key)`
-    returns a partition, and if the client refused it, `_place_again(error, topic, key)` does.
-    """
 
 # What happens to records whose key does not decide the partition.
 _Unassigned: TypeAlias = Literal["client", "round_robin", "sticky", "error"]
@@ -210,6 +202,8 @@ class DropIn:
         ...     for name in ('librdkafka:murmur2_random', 'librdkafka:murmur2')]
         [True, False]
         """
+    @property
+    def _librdkafka_setting(self) -> str | None: ...
     def __reduce__(self) -> tuple[type, tuple[str, str]]: ...
 
 class Error(ValueError):
@@ -241,32 +235,16 @@ class KeyTypeError(TypeError):
     code: str
 
 @final
-class KnownCount:
-    """A topic's partition count that a producer fetched, and the partitions of keys with it.
+class LibrdkafkaPlugin:
+    """The partitioner callback of one producer, which keeps this object as long as it lives.
 
-    It is fresh for the given number of seconds. For a client without a partitioner in Python.
-    Immutable; any number of threads may share one.
-
-    >>> from copartition._native import DropIn, KnownCount
-    >>> count = KnownCount(DropIn('java', 'client'), 6, 300.0)
-    >>> count.partition('user-3')
-    5
-    >>> count.partitions, count.is_fresh
-    (6, True)
+    `find` returns the address of a function of the client's librdkafka, by its name.
     """
-    def __new__(cls, drop_in: DropIn, partitions: SupportsIndex, seconds: float) -> KnownCount: ...
-    def partition(self, key: str | ReadableBuffer | None, /) -> int | None:
-        """Returns the partition of the key, or `None` when the key does not decide it or the count is no
-        longer fresh.
-
-        Raises `KeyTypeError`, or `Error` with the code `refused` or `unassigned`.
+    def __new__(cls, drop_in: DropIn, find: Callable[[str], int]) -> LibrdkafkaPlugin: ...
+    def install(self, create: Callable[[], object]) -> bool:
+        """Calls `create`, which makes a producer with this file in `plugin.library.paths`. Returns
+        whether that producer got the callback.
         """
-    @property
-    def partitions(self) -> int:
-        """The number of partitions."""
-    @property
-    def is_fresh(self) -> bool:
-        """Whether the count is still fresh."""
 
 @final
 class Partitioner:

@@ -1,8 +1,7 @@
 """Producers of confluent-kafka that match another client.
 
-librdkafka cannot call a partitioner in Python. So these producers choose the partition of each
-record before they pass it on. They read the topic's partition count from the brokers, and refresh
-it.
+librdkafka itself places each record: with its own partitioner if it has the same one, and otherwise
+with a native callback. So queues, metadata, transactions and waiting are the client's own.
 
 >>> import copartition
 >>> def producer(servers):
@@ -12,54 +11,56 @@ it.
 
 from __future__ import annotations
 
-import random
 from collections.abc import Mapping
-from concurrent.futures import ThreadPoolExecutor
-from time import monotonic, sleep
-from typing import TYPE_CHECKING, Any
-
-from copartition._native import DropIn, KnownCount, add_produce
+from functools import cache
+from itertools import groupby
+from typing import TYPE_CHECKING, Any, Generic
 
 try:
     import confluent_kafka
-    from confluent_kafka import KafkaError, KafkaException
 except ImportError:
     raise ImportError(
         "copartition.confluent needs confluent-kafka: pip install confluent-kafka"
     ) from None
 
+from copartition._librdkafka import create_with
+from copartition._native import DropIn, Error
+
 if TYPE_CHECKING:
+    from typing_extensions import TypeVar
+
     from copartition._native import _Unassigned as Unassigned
+
+    _K = TypeVar("_K", default=Any)
+    _V = TypeVar("_V", default=Any)
+    _Serializing = confluent_kafka.SerializingProducer
+else:
+    from typing import TypeVar
+
+    _K, _V = TypeVar("_K"), TypeVar("_V")
+
+    class _Serializing(confluent_kafka.SerializingProducer, Generic[_K, _V]):
+        """Takes type arguments also in versions of the client whose class takes none."""
+
 
 __all__ = ["Producer", "SerializingProducer"]
 
 _UNASSIGNED = -1
-# How long a refresh may delay a record, and the time until the next one after a failure.
-_ANSWER_SECONDS = 1.0
-_AGAIN_SECONDS = 10.0
-_ASK_AGAIN_SECONDS = 0.1
-_UNKNOWN_PARTITION = KafkaError._UNKNOWN_PARTITION
-_MAY_COME = (
-    KafkaError.UNKNOWN_TOPIC_OR_PART,
-    KafkaError.LEADER_NOT_AVAILABLE,
-    KafkaError._TRANSPORT,
-    KafkaError._TIMED_OUT,
-)
 
 
 class Producer(confluent_kafka.Producer):
     """A `confluent_kafka.Producer` that uses `partitioner`.
 
-    `conf` is the client's own, without a `partitioner`. `unassigned` is what to do with unassigned
-    records: with `client`, librdkafka places those without a key, and those with a key go to a
-    random partition; `round_robin` uses one partition after the other, and `sticky` one partition
-    for 10 ms, separately for each topic; `error` raises `Error` with the code `unassigned`.
+    `conf` and further keywords are the client's own settings; `conf` has no `partitioner`.
+    `unassigned` is what to do with unassigned records: with `client`, librdkafka chooses;
+    `round_robin` uses one partition after the other, and `sticky` one partition for 10 ms,
+    separately for each topic; `error` raises `Error` with the code `unassigned`.
 
-    Only `produce` and `produce_batch` differ from the client's. Any number of threads may share
-    one.
+    `produce` raises `Error` with the code `refused` or `unassigned` if a record cannot get a
+    partition. An explicit `partition` is used unchanged. Any number of threads may share one.
 
-    Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`, and `ValueError` for a
-    `partitioner` in `conf`.
+    Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`, and `ValueError` for
+    a `partitioner` in `conf`.
 
     >>> producer = copartition.confluent.Producer({}, partitioner='java')
     >>> len(producer)
@@ -68,29 +69,27 @@ class Producer(confluent_kafka.Producer):
 
     def __init__(
         self,
-        conf: Mapping[str, Any],
-        *arguments: Any,
+        conf: Mapping[str, Any] | None = None,
+        *,
         partitioner: str,
         unassigned: Unassigned = "client",
         **more: Any,
     ) -> None:
         """Makes the client's producer, with `conf` and all other arguments."""
         drop_in = DropIn(partitioner, unassigned)
-        settings = {**conf, **conf.get("default.topic.config", {})}
-        theirs = settings.get("partitioner")
+        settings = {**(conf or {}), **more}
+        settings.update(settings.pop("default.topic.config", {}))
+        theirs = settings.pop("partitioner", None)
         if theirs is not None:
             raise ValueError(
                 f"conf must be without partitioner, got {theirs!r}: "
                 "pass partitioner= besides conf, such as partitioner='librdkafka:murmur2_random'"
             )
-        super().__init__(dict(conf), *arguments, **more)
-        interval = float(settings.get("topic.metadata.refresh.interval.ms", 300_000)) / 1_000
-        # With -1 librdkafka does not refresh.
-        self._interval = interval if interval > 0 else float("inf")
-        self._wait = float(settings.get("topic.metadata.propagation.max.ms", 30_000)) / 1_000
-        self._drop_in = drop_in
-        self._counts: dict[str, KnownCount] = {}
-        self._waits_until: dict[str, float] = {}
+        self._drop_in, self._can_refuse = drop_in, _can_refuse(drop_in)
+        self._plugin = create_with(drop_in, settings, super().__init__)
+        if self._can_refuse:
+            unchecked: type = type(self)
+            self.__class__ = _refusing(unchecked)
 
     def produce_batch(
         self,
@@ -100,7 +99,7 @@ class Producer(confluent_kafka.Producer):
         *arguments: Any,
         **more: Any,
     ) -> int:
-        """Produces many records like the client's `produce_batch`, but chooses their partitions.
+        """Produces many records like the client's `produce_batch`, to the partitions of their keys.
 
         The `partition` of the batch, or else that of a record, is used unchanged. If a message has
         an `_error` from an earlier call, it is removed. Raises the same as `produce`.
@@ -112,108 +111,59 @@ class Producer(confluent_kafka.Producer):
         >>> producer.flush(30)
         0
         """
-        if partition != _UNASSIGNED:
-            return super().produce_batch(topic, messages, partition, *arguments, **more)
-        queued, beyond = self._queue_batch(topic, messages, *arguments, **more)
-        if beyond:
-            # The topic was created again with fewer partitions.
-            self._counts.pop(topic, None)
-            queued += self._queue_batch(topic, beyond, *arguments, **more)[0]
-        return queued
-
-    def _queue_batch(
-        self, topic: str, messages: list[dict[str, Any]], *arguments: Any, **more: Any
-    ) -> tuple[int, list[dict[str, Any]]]:
-        """Returns how many were queued, and the messages whose partition does not exist."""
-        # The client only uses the partition of the batch, not those of messages (2.16.1).
-        by_partition: dict[int, list[dict[str, Any]]] = {}
+        produce = super().produce_batch
+        is_valid = isinstance(messages, list) and all(isinstance(it, dict) for it in messages)
+        if partition != _UNASSIGNED or not is_valid:
+            return produce(topic, messages, partition, *arguments, **more)
         for message in messages:
-            placed = message.get("partition", _UNASSIGNED)
-            if placed == _UNASSIGNED:
-                placed = self._place(topic, message.get("key"))
-            by_partition.setdefault(placed, []).append(message)
-        queued, beyond = 0, list[dict[str, Any]]()
-        for placed, some in by_partition.items():
-            for message in some:
-                # The client does not remove an error of an earlier call.
-                message.pop("_error", None)
-            queued += super().produce_batch(topic, some, placed, *arguments, **more)
-            beyond += [message for message in some if _is_beyond(message)]
-        return queued, beyond
-
-    def _place(self, topic: str, key: Any) -> int:
-        if key is None and self._drop_in.leaves_keyless:
-            return _UNASSIGNED
-        known = self._counts.get(topic)
-        if known is None:
-            count = self._first_count(topic)
-        else:
-            count = known.partitions if known.is_fresh else self._refreshed(topic, known.partitions)
-        placed = self._drop_in.partition_of(key, count)
-        if placed is None:
-            placed = self._drop_in.next_unassigned(topic, count)
-        # A random partition: librdkafka would use its own partitioner for the key.
-        return random.randrange(count) if placed is None else placed
-
-    def _place_again(self, error: Exception, topic: str, key: Any) -> int:
-        if not isinstance(error, KafkaException) or error.args[0].code() != _UNKNOWN_PARTITION:
-            raise error
-        # The topic was created again with fewer partitions.
-        self._counts.pop(topic, None)
-        return self._place(topic, key)
-
-    def _refreshed(self, topic: str, count: int) -> int:
-        # Other threads use the old count in the meantime, and so does this one if there is no
-        # answer.
-        self._counts[topic] = KnownCount(self._drop_in, count, _AGAIN_SECONDS)
-        try:
-            return self._ask(topic, _ANSWER_SECONDS)
-        except (KafkaException, RuntimeError):
-            # RuntimeError: Python is shutting down.
-            return count
-
-    def _first_count(self, topic: str) -> int:
-        """Waits for a new topic as long as librdkafka would.
-
-        If a record has waited without success, the next ones only wait for one answer.
-        """
-        until = self._waits_until.setdefault(topic, monotonic() + self._wait)
-        while True:
-            try:
-                return self._ask(topic, max(until - monotonic(), _ANSWER_SECONDS))
-            except KafkaException as error:
-                if error.args[0].code() not in _MAY_COME or monotonic() >= until:
-                    raise
-            sleep(_ASK_AGAIN_SECONDS)
-
-    def _ask(self, topic: str, seconds: float) -> int:
-        found = self._listed(topic, seconds).topics[topic]
-        if found.error is not None:
-            raise KafkaException(found.error)
-        count = len(found.partitions)
-        self._counts[topic] = KnownCount(self._drop_in, count, self._interval)
-        self._waits_until.pop(topic, None)
-        return count
-
-    def _listed(self, topic: str, seconds: float) -> Any:
-        try:
-            # In another thread: inside a delivery callback list_topics would crash the client.
-            with ThreadPoolExecutor(1) as aside:
-                return aside.submit(self.list_topics, topic, timeout=seconds).result()
-        except RuntimeError:
-            # While Python shuts down, no thread can start. A known count is then used again.
-            if topic in self._counts:
-                raise
-            return self.list_topics(topic, timeout=seconds)
+            message.pop("_error", None)
+            if self._can_refuse and _partition(message) == _UNASSIGNED:
+                self._drop_in.partition_of(message.get("key"), 1)
+        # The client only uses the partition of the batch, not those of messages (2.16.2).
+        runs = groupby(messages, _partition)
+        return sum(produce(topic, list(run), given, *arguments, **more) for given, run in runs)
 
 
-def _is_beyond(message: dict[str, Any]) -> bool:
-    if message.get("partition", _UNASSIGNED) != _UNASSIGNED or "_error" not in message:
-        return False
-    return bool(message["_error"].code() == _UNKNOWN_PARTITION)
+def _partition(message: dict[str, Any]) -> Any:
+    return message.get("partition", _UNASSIGNED)
 
 
-add_produce(Producer, confluent_kafka.Producer.produce)
+def _can_refuse(drop_in: DropIn) -> bool:
+    try:
+        # A partitioner treats all other keys like one of these.
+        for key in (None, b"", b"key"):
+            drop_in.partition_of(key, 1)
+    except Error:
+        return True
+    return False
+
+
+class _Refusing(confluent_kafka.Producer):
+    """Raises the errors of the partitioner, which its callback in librdkafka cannot do."""
+
+    _drop_in: DropIn
+
+    def produce(
+        self,
+        topic: str,
+        value: Any = None,
+        key: Any = None,
+        partition: int = _UNASSIGNED,
+        *arguments: Any,
+        **more: Any,
+    ) -> None:
+        if partition == _UNASSIGNED:
+            # Whether a key is refused does not depend on the count.
+            self._drop_in.partition_of(key, 1)
+        super().produce(topic, value, key, partition, *arguments, **more)
+
+
+@cache
+def _refusing(producer: type) -> type:
+    """Adds the check to a class. Few producers need it, and it would slow all others down."""
+    if issubclass(producer, _Refusing):
+        return producer
+    return type(producer.__name__, (producer, _Refusing), {"__module__": producer.__module__})
 
 
 class _Named(Producer):
@@ -226,7 +176,7 @@ class _Named(Producer):
         super().__init__(conf, partitioner=partitioner, unassigned=unassigned)
 
 
-class SerializingProducer(confluent_kafka.SerializingProducer, _Named):
+class SerializingProducer(_Serializing[_K, _V], _Named):
     """A `confluent_kafka.SerializingProducer` that uses `partitioner`.
 
     The client's serializers run first, and their key bytes decide. `conf`, `partitioner`,
