@@ -4,109 +4,148 @@
 // option for one, so that the producer is wrapped and each record gets its partition.
 
 const native = require('#native')
-const { LibrdkafkaPlacement, isGiven } = require('./librdkafka_placement.cjs')
+const { HeldRecords } = require('./held_records.cjs')
+const { CODES, clientError, requestCount } = require('./librdkafka_client.cjs')
+const { LibrdkafkaPlacement } = require('./librdkafka_placement.cjs')
 const { PartitionCounts } = require('./partition_counts.cjs')
-const { TopicQueues } = require('./topic_queues.cjs')
+const { Diversion, divert, produce, snapshot } = require('./serialized_records.cjs')
 
-const UNKNOWN_PARTITION = -190
-const UNKNOWN_TOPIC = 3
 const WANTED = 'a KafkaJS-style producer of @confluentinc/kafka-javascript'
-// Methods that affect earlier records: waiting records must be sent first.
-const AFTER_SENDS = new Set([
-  'transaction',
-  'sendOffsets',
-  'commit',
-  'abort',
-  'flush',
-  'disconnect',
-])
+const ITSELF = 'the result of kafka.producer() itself, so that its serialized keys can be seen'
+// Methods that affect earlier records: held records must be sent first.
+const AFTER_SENDS = ['transaction', 'sendOffsets', 'commit', 'abort', 'flush', 'disconnect']
+// The client's own timeouts of these methods, in milliseconds.
+const TIMEOUT = { flush: 500, others: 5_000 }
 
 function partitioned(producer, partitioner, options) {
   if (typeof producer?.send !== 'function' || typeof producer.dependentAdmin !== 'function') {
     native.refuseArgument('producer', WANTED, producer)
   }
+  // An object with only the public methods gets messages that have their partition. That is right
+  // unless a client with serializers is behind it, and those came together with `clusterId`.
+  const isStandIn = typeof producer._getInternalClient !== 'function'
+  if (isStandIn && producer.dependentAdmin()?.clusterId) {
+    native.refuseArgument('producer', ITSELF, producer)
+  }
+  const inner = () => producer._getInternalClient?.()
   const placement = new LibrdkafkaPlacement(partitioner, options)
-  const counts = new PartitionCounts(fetch, placement.refreshInterval)
-  const queues = new TopicQueues()
+  const limits = () => placement.limits(inner())
+  const counts = new PartitionCounts(request, limits)
+  const held = new HeldRecords((topic, isWanted) => counts.fetch(topic, isWanted), limits)
   let admin
+  let received = 0
+  let serializes = false
+  // The error of a held record of this transaction. librdkafka has never seen that record.
+  let lostInTransaction
 
-  async function fetch(topic) {
-    // Sends nothing, but throws the client's own error if the producer is not connected.
-    await producer.send({ topic, messages: [] })
-    try {
-      const [{ partitions }] = await (await connectedAdmin()).fetchTopicMetadata({ topics: [topic] })
-      return partitions.length
-    } catch (error) {
-      if (error.code === UNKNOWN_TOPIC) create(topic)
-      throw error
+  async function request(topic, timeout) {
+    const count = isStandIn ? 0 : await requestCount(inner(), topic, timeout)
+    if (count > 0) return count
+    // Only the admin client tells a denied topic from a missing one.
+    admin ??= await connected(producer.dependentAdmin())
+    const [{ partitions }] = await admin.fetchTopicMetadata({ topics: [topic], timeout })
+    return partitions.length
+  }
+
+  const needsCount = ({ partition, key }) => placement.needsCount(partition, key)
+  const partitionOf = (topic, record) =>
+    needsCount(record) ? placement.partition(topic, record.key, counts.known(topic)) : record.partition
+  const mustWait = (topic, needs) => held.has(topic) || (needs && counts.known(topic) === undefined)
+
+  function hold(topic, record, reject) {
+    const fail = (error) => {
+      if (producer.isActive?.()) lostInTransaction ??= error
+      reject(error)
     }
+    held.add(topic, { ...record, fail })
   }
 
-  // One connection for all topics. If it fails, the next record tries again.
-  function connectedAdmin() {
-    admin ??= connected(producer.dependentAdmin()).catch((error) => {
-      admin = undefined
-      throw error
+  function receive(record) {
+    received += 1
+    const { topic, value, opaque } = record
+    const needs = needsCount(record)
+    if (!mustWait(topic, needs)) return produce(inner(), record, partitionOf(topic, record))
+    const kept = snapshot(record)
+    const handOver = () => produce(inner(), kept, partitionOf(topic, kept))
+    hold(topic, { bytes: value?.length ?? 0, needsCount: needs, handOver }, opaque.reject)
+  }
+
+  function sendToStandIn(options) {
+    const { topic, messages } = options
+    const toPlace = messages.filter(needsCount)
+    return new Promise((resolve, reject) => {
+      const handOver = () => {
+        for (const message of toPlace) message.partition = partitionOf(topic, message)
+        resolve(producer.send(options))
+      }
+      if (!mustWait(topic, toPlace.length > 0)) handOver()
+      else hold(topic, { bytes: 0, needsCount: toPlace.length > 0, handOver }, reject)
     })
-    return admin
   }
 
-  // Describing a topic does not create it. But if brokers create topics automatically, a producer's
-  // metadata request does, like its first record would. Only the inner client can send that
-  // request.
-  function create(topic) {
-    producer._getInternalClient?.().getMetadata({ topic }, () => {})
+  function sendToClient(options) {
+    const client = inner()
+    // Without an inner client the producer is not connected, and says so.
+    if (!client || placement.isSetIn(client.globalConfig)) return producer.send(options)
+    divert(client)
+    for (const message of options.messages) {
+      // No serializer changes a null key. If it is refused, nothing of the call is sent.
+      if ((message.key ?? null) === null && needsCount(message)) placement.checkNullKey()
+      message.partition = new Diversion(message.partition, receive)
+    }
+    const expected = received + options.messages.length
+    const sent = producer.send(options)
+    serializes ||= received < expected
+    return sent
   }
 
   // `others` are a batch's own options.
-  async function placedSend(options, others) {
+  async function send(options, others) {
     if (typeof options?.messages?.length !== 'number') return producer.send(options)
     const { topic } = options
-    // Copied before waiting: the caller may change the messages, and the client does.
-    const messages = Array.from(options.messages, copied)
-    const toPlace = messages.filter(
-      ({ partition, key }) => !isGiven(partition) && !placement.isLeft(key),
-    )
-    const handOver = (partitions) => {
-      for (const message of toPlace) {
-        message.partition = placement.partition(topic, message.key, partitions)
-      }
-      return producer.send({ ...others, ...options, topic, messages })
-    }
-    const needsCount = toPlace.length > 0
-    const known = needsCount ? counts.known(topic) : 0
+    const copy = { ...others, ...options, topic, messages: Array.from(options.messages, copied) }
     try {
-      // Like the client, which has the records when `send` returns.
-      if (known !== undefined && queues.isEmpty(topic)) return await handOver(known)
-      return await queues.inTurn(topic, needsCount ? counts.promised(topic) : 0, handOver)
+      return await (isStandIn ? sendToStandIn(copy) : sendToClient(copy))
     } catch (error) {
-      if (error.code === UNKNOWN_PARTITION) counts.refresh(topic)
+      if (error.code === CODES.UNKNOWN_PARTITION) counts.refresh(topic)
       throw error
     }
   }
 
   async function sendBatch(options) {
     const { topicMessages, ...others } = options ?? {}
-    if (!Array.isArray(topicMessages)) return producer.sendBatch(options)
-    return (await Promise.all(topicMessages.map((each) => placedSend(each, others)))).flat()
+    if (!Array.isArray(topicMessages) || topicMessages.length === 0) return producer.sendBatch(options)
+    return (await Promise.all(topicMessages.map((each) => send(each, others)))).flat()
   }
 
-  const afterSends = (method) => {
-    return async (...given) => {
-      if (queues.size > 0) await queues.empty()
-      const done = await method.apply(producer, given)
-      return done === producer ? wrapped : done
+  async function afterSends(name, given) {
+    // The client awaits each serializer, so records of earlier calls may not have arrived here yet.
+    if (serializes) await new Promise(setImmediate)
+    if (!held.isEmpty) {
+      await held.emptied(name === 'flush' ? (given[0]?.timeout ?? TIMEOUT.flush) : TIMEOUT.others)
     }
+    if (name === 'abort' || name === 'disconnect') held.purge()
+    if (!held.isEmpty && name !== 'sendOffsets') {
+      throw clientError(CODES.TIMED_OUT, 'Local: Timed out', { retriable: true })
+    }
+    if (name === 'commit' && lostInTransaction) {
+      const message = `a record of this transaction failed (${lostInTransaction.message}): call abort()`
+      throw clientError(CODES.INCONSISTENT, message, { abortable: true, cause: lostInTransaction })
+    }
+    if (name === 'disconnect' && inner()?.isConnected()) counts.stop()
+    const done = await producer[name](...given)
+    if (name === 'abort' || name === 'transaction') lostInTransaction = undefined
+    return done === producer ? wrapped : done
   }
 
-  const own = { __proto__: null, send: (options) => placedSend(options), sendBatch }
+  const own = { __proto__: null, send: (options) => send(options), sendBatch }
   const wrapped = new Proxy(producer, {
     get(target, name) {
       if (name in own) return own[name]
       const value = target[name]
       if (typeof value !== 'function' || name === 'constructor') return value
       // The producer's methods need the producer itself as `this`, not its wrapper.
-      return AFTER_SENDS.has(name) ? afterSends(value) : value.bind(target)
+      return AFTER_SENDS.includes(name) ? (...given) => afterSends(name, given) : value.bind(target)
     },
   })
   return wrapped

@@ -21,11 +21,12 @@ export interface Producer {
  * without a key, and an unassigned message with a key goes to a random partition; `unassigned`
  * changes this.
  *
- * A topic's partition count is read from the brokers at its first record, again after
- * `refreshInterval` milliseconds, and when a partition is unknown. If the brokers do not answer,
- * the old count is used. Without an old count, records wait for 30 seconds, and then `send` rejects
- * with the client's error. They keep their order, and `flush`, `commit`, `disconnect` and similar
- * methods wait for them.
+ * If the client's own setting `partitioner` does the same, the client places the records. Otherwise
+ * a topic's partition count is read at its first record, and then in the background: every
+ * `refreshInterval` milliseconds, and when a partition is unknown. Until the first count is known,
+ * records wait in their order, within the client's limits. `flush`, `commit`, `disconnect` and
+ * similar methods wait for them until their own timeout. If one fails in a transaction, `commit`
+ * rejects.
  *
  * @throws RangeError `unknown_partitioner`, `unknown_unassigned` or `key_range`
  * @throws TypeError `key_type` for another producer or other options

@@ -15,6 +15,9 @@ export interface Options {
 
 /** The same for a hook that reads partition counts itself. */
 export interface RefreshingOptions extends Options {
-  /** After how many milliseconds a topic's count is read again; default 300000. */
+  /**
+   * After how many milliseconds a topic's count is read again. The default is the client's
+   * `topic.metadata.refresh.interval.ms`.
+   */
   refreshInterval?: number | undefined
 }

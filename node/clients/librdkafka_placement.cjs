@@ -4,6 +4,7 @@
 
 const native = require('#native')
 const { random } = require('../runtime/random.cjs')
+const { limitsOf } = require('./librdkafka_client.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
 class LibrdkafkaPlacement {
@@ -11,9 +12,11 @@ class LibrdkafkaPlacement {
   #unassigned
   #unassignedPartition
   #leavesNullKey
+  #setting
+  #refreshInterval
 
   constructor(partitioner, options) {
-    const [handle, unassigned, , refreshInterval, leavesNullKey] = native.openDropIn(
+    const [handle, unassigned, , refreshInterval, leavesNullKey, setting] = native.openDropIn(
       partitioner,
       options,
       true,
@@ -22,15 +25,32 @@ class LibrdkafkaPlacement {
     this.#unassigned = unassigned
     this.#unassignedPartition = unassignedTopics(handle)
     this.#leavesNullKey = leavesNullKey
-    this.refreshInterval = refreshInterval
+    this.#setting = setting
+    if (options?.refreshInterval !== undefined) this.#refreshInterval = refreshInterval
   }
 
-  // Whether librdkafka's own partitioner places a record without a partition.
-  isLeft(key) {
-    return this.#leavesNullKey && sent(key) === null
+  // The client's limits, with the option `refreshInterval` if it was given.
+  limits(client) {
+    const own = limitsOf(client)
+    return { ...own, refresh: this.#refreshInterval ?? own.refresh }
   }
 
-  // The partition of other records. For an unassigned record with a key it is random, since
+  // Whether librdkafka does the same by itself with this configuration.
+  isSetIn(config) {
+    return Boolean(config) && (config.partitioner ?? 'consistent_random') === this.#setting
+  }
+
+  // Whether the record's partition is chosen here.
+  needsCount(partition, key) {
+    return !isGiven(partition) && !(this.#leavesNullKey && sent(key) === null)
+  }
+
+  // Throws if a record without a key can get no partition.
+  checkNullKey() {
+    native.dropInPartition(null, this.#handle, 1)
+  }
+
+  // The partition of a record. For an unassigned record with a key it is random, since
   // librdkafka would hash the key.
   partition(topic, key, partitions) {
     const placed = native.dropInPartition(sent(key), this.#handle, partitions)
@@ -57,4 +77,4 @@ function sent(key) {
   return end === -1 ? text : text.slice(0, end)
 }
 
-module.exports = { LibrdkafkaPlacement, isGiven }
+module.exports = { LibrdkafkaPlacement }

@@ -4,11 +4,12 @@
 // @confluentinc/kafka-javascript. They are wrapped, and each record gets its partition.
 
 const native = require('#native')
-const { LibrdkafkaPlacement, isGiven } = require('./librdkafka_placement.cjs')
+const { CODES, clientError, requestCount } = require('./librdkafka_client.cjs')
+const { LibrdkafkaPlacement } = require('./librdkafka_placement.cjs')
 const { PartitionCounts } = require('./partition_counts.cjs')
 
-const UNKNOWN_PARTITION = -190
-const TIMEOUT = 10_000
+// How long `fetchPartitionCount` tries, in milliseconds.
+const WAIT = 30_000
 const WANTED = 'a Producer or HighLevelProducer of node-rdkafka'
 
 function partitioned(producer, partitioner, options) {
@@ -16,24 +17,53 @@ function partitioned(producer, partitioner, options) {
     native.refuseArgument('producer', WANTED, producer)
   }
   const placement = new LibrdkafkaPlacement(partitioner, options)
-  const counts = new PartitionCounts(fetch, placement.refreshInterval)
+  const counts = new PartitionCounts(
+    (topic, timeout) => requestCount(producer, topic, timeout),
+    () => placement.limits(producer),
+  )
+  producer.prependListener?.('ready', (_, metadata) => counts.resume(metadata))
+  // Only the topic configuration counts in both clients: node-rdkafka ignores the global one.
+  const isLeftToClient = placement.isSetIn(producer.topicConfig)
+  // The topics whose records failed here in this transaction. librdkafka has never seen those.
+  const uncounted = new Set()
 
-  async function fetch(topic) {
-    const metadata = await new Promise((resolve, reject) => {
-      producer.getMetadata({ topic, timeout: TIMEOUT }, (error, metadata) => {
-        if (error) reject(error)
-        else resolve(metadata)
-      })
-    })
-    return metadata.topics.find(({ name }) => name === topic)?.partitions.length ?? 0
+  async function fetchPartitionCount(topic) {
+    const until = performance.now() + WAIT
+    const count = await counts.fetch(topic, () => performance.now() <= until)
+    if (count === 0) native.countUnknown(topic, 'missing')
+    return count
   }
 
   function partitionOf(topic, partition, key) {
     const given = partition ?? producer.defaultPartition
-    if (isGiven(given) || placement.isLeft(key)) return given
+    if (isLeftToClient || !placement.needsCount(given, key)) return given
     const partitions = counts.known(topic)
-    if (partitions === undefined) native.countUnknown(topic, 'node-rdkafka')
+    if (partitions === undefined) {
+      uncounted.add(topic)
+      native.countUnknown(topic, 'node-rdkafka')
+    }
+    // The caller has handled the error: it has fetched the count, and sends again.
+    uncounted.delete(topic)
     return placement.partition(topic, key, partitions)
+  }
+
+  function beginTransaction(done) {
+    return producer.beginTransaction((error) => {
+      if (!error) uncounted.clear()
+      done(error)
+    })
+  }
+
+  function commitTransaction(...given) {
+    if (uncounted.size === 0) return producer.commitTransaction(...given)
+    const topics = [...uncounted].join(', ')
+    const message = `a record of this transaction was not sent to ${topics}: call abortTransaction()`
+    setImmediate(given.at(-1), clientError(CODES.INCONSISTENT, message, { isTxnRequiresAbort: true }))
+  }
+
+  function disconnect(...given) {
+    counts.stop()
+    return producer.disconnect(...given)
   }
 
   // A HighLevelProducer first serializes, and then calls its `_oldProduce`.
@@ -48,7 +78,7 @@ function partitioned(producer, partitioner, options) {
     try {
       return original.call(producer, topic, placed, message, key, ...others)
     } catch (error) {
-      if (error.code === UNKNOWN_PARTITION) counts.refresh(topic)
+      if (error.code === CODES.UNKNOWN_PARTITION) counts.refresh(topic)
       throw error
     }
   }
@@ -56,7 +86,10 @@ function partitioned(producer, partitioner, options) {
   const own = {
     __proto__: null,
     [name]: produce,
-    fetchPartitionCount: (topic) => counts.fetched(topic),
+    fetchPartitionCount,
+    beginTransaction,
+    commitTransaction,
+    disconnect,
   }
   return new Proxy(producer, { get: (target, name) => (name in own ? own[name] : target[name]) })
 }

@@ -39,7 +39,8 @@ export interface Counting {
  * `produce` throws `count_unknown` if {@link Counting.fetchPartitionCount} was not called for the
  * topic. After that the count is refreshed in the background, every `refreshInterval` milliseconds
  * and when a partition is unknown. `produce` also throws `unassigned` and `refused`. A
- * `HighLevelProducer` passes all these errors to its callback.
+ * `HighLevelProducer` passes all these errors to its callback. After `count_unknown`,
+ * `commitTransaction` fails unless a later record to that topic was accepted.
  *
  * @throws RangeError `unknown_partitioner`, `unknown_unassigned` or `key_range`
  * @throws TypeError `key_type` for another producer or other options

@@ -1,88 +1,167 @@
+// @ts-check
 'use strict'
 
-// The partition counts of a producer's topics, read once and refreshed after an interval.
+// The partition counts of a producer's topics. They are refreshed in the background, also while the
+// producer is idle.
 
-const native = require('#native')
+const { CODES } = require('./librdkafka_client.cjs')
 
-// A topic that is created by its first record does not exist at first (3), or has no leader (5),
-// and brokers may be unavailable for a while (-185 and -195). Retries for 30 seconds, like
-// librdkafka.
-const MAY_COME = [3, 5, -185, -195]
+/**
+ * @typedef {import('./librdkafka_client.cjs').ClientError} ClientError
+ * @typedef {object} Topic
+ * @property {number} [count]
+ * @property {number} due When the count must be read again.
+ * @property {number | undefined} [missingSince]
+ * @property {Promise<number> | undefined} [request]
+ * @property {NodeJS.Timeout} [timer]
+ */
+
+/** @type {unknown[]} */
+const MISSING = [CODES.UNKNOWN_TOPIC, CODES.LEADER_NOT_AVAILABLE]
+/** @type {unknown[]} */
+const NO_ANSWER = [CODES.TIMED_OUT, CODES.TRANSPORT]
 const ASK_AGAIN = 100
-const WAIT = 30_000
+const REFRESH_AGAIN = 1_000
+// The client cannot disconnect during a request, so only slow brokers get the long timeout.
+const TIMEOUT = { short: 1_000, long: 10_000 }
 
 class PartitionCounts {
-  #fetch
-  #refreshInterval
+  #request
+  #limits
+  /** @type {Map<string, Topic>} */
   #topics = new Map()
+  /** @type {Promise<unknown> | undefined} */
+  #lastRequest
+  #timeout = TIMEOUT.short
+  #isStopped = false
 
-  // `fetch` resolves to a topic's count, or to 0 if the topic does not exist. The interval is in
-  // milliseconds.
-  constructor(fetch, refreshInterval) {
-    this.#fetch = fetch
-    this.#refreshInterval = refreshInterval
+  /**
+   * @param {(topic: string, timeout: number) => Promise<number>} request 0 means a missing topic.
+   * @param {() => { refresh: number, propagation: number }} limits
+   */
+  constructor(request, limits) {
+    this.#request = request
+    this.#limits = limits
   }
 
-  // The known count, or undefined. An old count is used until the new one arrives.
+  /**
+   * Returns the last known count, and never waits.
+   *
+   * @param {string} topic
+   */
   known(topic) {
-    return this.#current(topic)?.count
-  }
-
-  // Resolves to the count. Calls are answered in their order, so that a topic's records keep
-  // theirs.
-  promised(topic) {
-    return this.#current(topic)?.promise ?? this.fetched(topic)
-  }
-
-  // Resolves to the brokers' current count.
-  fetched(topic) {
-    const entry = this.#topics.get(topic) ?? {}
-    this.#topics.set(topic, entry)
-    entry.fetching ??= this.#fetched(topic, entry)
-    return entry.fetching
-  }
-
-  // Refreshes the count in the background. Errors are ignored, since the old count is still used.
-  refresh(topic) {
-    this.fetched(topic).catch(() => {})
-  }
-
-  async #fetched(topic, entry) {
-    entry.since = performance.now()
-    try {
-      entry.count = await this.#made(topic, entry)
-      entry.until = undefined
-      entry.promise = Promise.resolve(entry.count)
-      return entry.count
-    } finally {
-      entry.fetching = undefined
-    }
-  }
-
-  async #made(topic, entry) {
-    // A topic that does not exist is only waited for once.
-    entry.until ??= performance.now() + WAIT
-    for (;;) {
-      const isOver = performance.now() >= entry.until
-      try {
-        const count = await this.#fetch(topic)
-        if (count > 0) return count
-        if (isOver) native.countUnknown(topic, 'missing')
-      } catch (error) {
-        const mayCome = MAY_COME.includes(error.code)
-        if (!mayCome) entry.until = undefined
-        if (!mayCome || isOver) throw error
-      }
-      await new Promise((resolve) => {
-        setTimeout(resolve, ASK_AGAIN)
-      })
-    }
-  }
-
-  #current(topic) {
     const entry = this.#topics.get(topic)
     if (entry?.count === undefined) return undefined
-    if (performance.now() - entry.since >= this.#refreshInterval) this.refresh(topic)
+    // The timer ends when a request finds the client disconnected, and it may be connected again.
+    if (performance.now() >= entry.due) this.refresh(topic)
+    return entry.count
+  }
+
+  /**
+   * Resolves to the brokers' current count, or to 0. Like librdkafka, it waits only once for a
+   * missing topic to appear.
+   *
+   * @param {string} topic
+   * @param {() => boolean} isWanted Whether to try again.
+   */
+  async fetch(topic, isWanted) {
+    const entry = this.#entry(topic)
+    for (;;) {
+      const asked = performance.now()
+      const mayAppear = () => asked - (entry.missingSince ??= asked) < this.#limits().propagation
+      try {
+        const count = await this.#read(topic)
+        if (count > 0 || !mayAppear() || !isWanted()) return count
+      } catch (error) {
+        const { code } = /** @type {ClientError} */ (error)
+        const mayPass = MISSING.includes(code) ? mayAppear() : NO_ANSWER.includes(code)
+        if (!mayPass || !isWanted()) throw error
+      }
+      await new Promise((resolve) => void setTimeout(resolve, ASK_AGAIN))
+    }
+  }
+
+  /**
+   * Reads the count in the background. The old one is used until that succeeds.
+   *
+   * @param {string} topic
+   */
+  refresh(topic) {
+    if (this.#entry(topic).request === undefined) this.#read(topic).catch(() => {})
+  }
+
+  /** Ends all requests, before the client disconnects. */
+  stop() {
+    this.#isStopped = true
+    for (const { timer } of this.#topics.values()) clearTimeout(timer)
+  }
+
+  /**
+   * Goes on after the client has connected again. Topics may have grown in the meantime.
+   *
+   * @param {import('./librdkafka_client.cjs').Metadata} [metadata] The client has just read it.
+   */
+  resume(metadata) {
+    this.#isStopped = false
+    for (const { name, partitions } of metadata?.topics ?? []) {
+      const entry = this.#topics.get(name)
+      if (entry !== undefined && partitions.length > 0) entry.count = partitions.length
+    }
+    for (const topic of this.#topics.keys()) this.refresh(topic)
+  }
+
+  /**
+   * One request runs at a time: each blocks one of the four threads that Node.js also needs for
+   * files, and the client for `flush` and `commit`.
+   *
+   * @param {string} topic
+   */
+  #read(topic) {
+    const entry = this.#entry(topic)
+    if (entry.request !== undefined) return entry.request
+    const read = () => this.#readNow(topic, entry)
+    const request = (this.#lastRequest?.then(read, read) ?? read()).finally(() => {
+      entry.request = undefined
+      if (this.#lastRequest === request) this.#lastRequest = undefined
+    })
+    entry.request = this.#lastRequest = request
+    return request
+  }
+
+  /**
+   * @param {string} topic
+   * @param {Topic} entry
+   */
+  async #readNow(topic, entry) {
+    if (this.#isStopped) throw new Error('Client is disconnected')
+    const { refresh } = this.#limits()
+    let pause = Math.min(refresh, REFRESH_AGAIN)
+    let isConnected = true
+    try {
+      const count = await this.#request(topic, this.#timeout)
+      if (count > 0) Object.assign(entry, { count, missingSince: undefined })
+      pause = refresh
+      return count
+    } catch (error) {
+      const { code } = /** @type {ClientError} */ (error)
+      this.#timeout = code === CODES.TIMED_OUT ? TIMEOUT.long : TIMEOUT.short
+      if (!NO_ANSWER.includes(code)) pause = refresh
+      // Only the error of a disconnected client has no code.
+      isConnected = code !== undefined
+      throw error
+    } finally {
+      entry.due = performance.now() + pause
+      clearTimeout(entry.timer)
+      if (isConnected && !this.#isStopped && entry.count !== undefined && pause < Infinity) {
+        entry.timer = setTimeout(() => this.refresh(topic), pause).unref()
+      }
+    }
+  }
+
+  /** @param {string} topic */
+  #entry(topic) {
+    const entry = this.#topics.get(topic) ?? { due: 0 }
+    this.#topics.set(topic, entry)
     return entry
   }
 }

@@ -2,6 +2,7 @@
 
 // A partitioner for @platformatic/kafka.
 
+const { subscribe } = require('node:diagnostics_channel')
 const native = require('#native')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
@@ -16,19 +17,40 @@ function partitioner(partitioner, options) {
   // The client's own round robin starts at 0.
   const unassignedPartition = unassignedTopics(handle, unassigned === 'client' ? () => 0 : undefined)
   if (needsCount) {
+    watchSends()
     return (...given) => {
       const [message, key, context] = checked(given)
-      const partitions = context?.metadata?.topics.get(message.topic)?.partitionsCount
-      const placed = native.dropInPartition(key, handle, partitions ?? ANY_COUNT)
-      if (placed === null) return unassignedPartition(message.topic, ANY_COUNT)
-      if (partitions === undefined) native.countUnknown(message.topic, 'platformatic')
-      return placed
+      const { topic } = message
+      if (native.dropInPartition(key, handle, 1) === null) return unassignedPartition(topic, ANY_COUNT)
+      const sender = senders.get(message)
+      const valueOf = () => {
+        const known = sender?.currentMetadata?.topics.get(topic) ?? context?.metadata?.topics.get(topic)
+        if (known === undefined) native.countUnknown(topic, 'platformatic')
+        return native.dropInPartition(key, handle, known.partitionsCount)
+      }
+      // No number is right for every count of a wide digest. But the client's `%` calls `valueOf`,
+      // and by then it has read the count that it uses.
+      return sender === undefined ? valueOf() : { valueOf }
     }
   }
   return (...given) => {
     const [message, key] = checked(given)
     return native.dropInDividend(key, handle) ?? unassignedPartition(message.topic, ANY_COUNT)
   }
+}
+
+// The producer of each message. A partitioner only gets its metadata, which may be old or missing.
+let senders
+
+function watchSends() {
+  if (senders !== undefined) return
+  senders = new WeakMap()
+  subscribe('tracing:plt:kafka:producer:sends:start', ({ client, options }) => {
+    // An error in a subscriber would end the process, so invalid messages are left to the client.
+    for (const message of Array.isArray(options?.messages) ? options.messages : []) {
+      if (Object(message) === message) senders.set(message, client)
+    }
+  })
 }
 
 // Older clients only pass the message, whose key is not serialized yet: every record would look

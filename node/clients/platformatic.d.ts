@@ -23,8 +23,9 @@ export type Partitioner = (
  * `librdkafka` or `sarama:hash`.
  *
  * It returns a number below 2^32, and the client computes the remainder by its own partition count,
- * which it may read later. Only rules with a longer digest, such as `sha1`, need the count first,
- * and throw `count_unknown` if the client does not have it yet.
+ * which it may read later. Only rules with a longer digest, such as `sha1`, need the count. During
+ * a `send` they return an object that `%` turns into the partition: pass it on unchanged. Elsewhere
+ * they throw `count_unknown` if the client does not have the count yet.
  *
  * A record with its own partition keeps it. By default, unassigned records go round robin, from
  * partition 0; `unassigned` changes this.

@@ -1,5 +1,5 @@
-// The wrapper for @confluentinc/kafka-javascript, around a producer that records what it is given.
-// `librdkafka_clients.mjs` has the real ones.
+// The wrapper for @confluentinc/kafka-javascript, around an object with only the producer's public
+// methods, which records what it is given. `librdkafka_clients.mjs` has the real ones.
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
@@ -289,19 +289,6 @@ test('another error does not use up the time for which a topic is waited for', a
   await setTimeout(20)
   own.fails = undefined
   await sent
-  assert.deepEqual(own.partitions(), [5])
-})
-
-test('a topic that is not there is asked for as its first record would', async () => {
-  const own = new Recording(6)
-  own.fails = Object.assign(new Error('Unknown topic or partition'), { code: 3 })
-  own._getInternalClient = () => ({
-    getMetadata: ({ topic: name }) => {
-      assert.equal(name, topic)
-      own.fails = undefined
-    },
-  })
-  await partitioned(own, 'java').send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
   assert.deepEqual(own.partitions(), [5])
 })
 

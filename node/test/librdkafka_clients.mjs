@@ -33,6 +33,8 @@ const KEYS = [
 ]
 const TEXTS = ['user-3', 'schlüssel', '\ufffd', 'a', 'a\0b', 'A', '42', '', '']
 const SENT = [...TEXTS, null, null, null, null]
+// The KafkaJS-style producer refuses other keys.
+const isAccepted = (key) => typeof (key ?? '') === 'string' || Buffer.isBuffer(key)
 const value = Buffer.from('v')
 const N = 7
 const topic = `t${N}`
@@ -104,11 +106,6 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
     test(`the KafkaJS-style producer of ${client} ${version} places as ${rule}`, async () => {
       const kafka = new KafkaJS.Kafka({ 'bootstrap.servers': cluster, log_level: 3 })
       const own = kafka.producer()
-      // The mock cluster does not describe topics; the broker suite asks a real one.
-      own.dependentAdmin = () => ({
-        connect: async () => {},
-        fetchTopicMetadata: async () => [{ partitions: Array(N).fill({}) }],
-      })
       const producer = partitionedKafkaJS(own, rule)
       await assert.rejects(producer.send({ topic, messages: [{ key: 'a', value: 'v' }] }), {
         code: -172,
@@ -123,10 +120,11 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
       await setTimeout(0)
       assert.equal(flushed, 5)
       for (const [at, key] of KEYS.entries()) {
-        const [{ partition }] = await producer.send({ topic, messages: [{ key, value: 'v' }] })
-        holds(rule, SENT[at], partition)
+        const sent = producer.send({ topic, messages: [{ key, value: 'v' }] })
+        if (isAccepted(key)) holds(rule, SENT[at], (await sent)[0].partition)
+        else await assert.rejects(sent, /Key must be a string or a Buffer/).then(() => (cases += 1))
       }
-      const messages = KEYS.map((key) => Object.freeze({ key, value: 'v' }))
+      const messages = KEYS.filter(isAccepted).map((key) => Object.freeze({ key, value: 'v' }))
       const batch = {
         topicMessages: [
           { topic, messages },

@@ -205,6 +205,32 @@ test('the client’s own errors are not changed, and everything else is its own'
   assert.deepEqual([heard, own.name], [[1], 'changed'])
 })
 
+test('a client that is set to the same partitioner needs no count', () => {
+  const own = Object.assign(new Recording(6), { topicConfig: { partitioner: 'murmur2_random' } })
+  partitioned(own, 'java').produce(topic, null, value, 'user-3')
+  assert.deepEqual(own.partitions(), [-1])
+  const other = partitioned(own, 'md5')
+  assert.throws(() => other.produce(topic, null, value, 'user-3'), { code: 'count_unknown' })
+})
+
+test('a transaction is not committed while a record is missing for want of a count', async () => {
+  const own = Object.assign(new Recording(6), { commitTransaction: (done) => done(null) })
+  const producer = partitioned(own, 'java')
+  const commit = () => new Promise((resolve) => producer.commitTransaction(resolve))
+  assert.throws(() => producer.produce(topic, null, value, 'user-3'), { code: 'count_unknown' })
+  await producer.fetchPartitionCount(topic)
+  assert.equal((await commit()).isTxnRequiresAbort, true)
+  producer.produce(topic, null, value, 'user-3')
+  assert.equal(await commit(), null)
+})
+
+test('a producer that connects again uses the counts of that moment', async () => {
+  const [own, producer] = await counted(6)
+  own.emit('ready', {}, { topics: [{ name: topic, partitions: Array(12).fill({}) }] })
+  producer.produce(topic, null, value, 'user-3')
+  assert.deepEqual(own.partitions(), [11])
+})
+
 test('invalid arguments are refused at once', () => {
   const own = new Recording(6)
   assert.throws(() => partitioned(own, 'jav'), { code: 'unknown_partitioner' })

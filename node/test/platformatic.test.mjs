@@ -14,7 +14,7 @@ const RELEASES = releases('@platformatic/kafka').slice(0, hasTwo ? 2 : 1)
 const topic = 'orders'
 
 test('it runs in the releases of the client that this Node.js runs', () => {
-  const wanted = hasTwo ? ['1.35.0', '2.12.1'] : ['1.35.0']
+  const wanted = hasTwo ? ['1.35.0', '2.15.0'] : ['1.35.0']
   assert.deepEqual(
     RELEASES.map(([version]) => version),
     wanted,
