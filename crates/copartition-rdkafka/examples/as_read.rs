@@ -7,8 +7,8 @@
 
 use std::error::Error;
 use std::io::Write;
-use std::thread;
 use std::time::Duration;
+use std::{env, thread};
 
 use copartition_rdkafka::Partitioner;
 use rdkafka::config::FromClientConfigAndContext;
@@ -21,6 +21,8 @@ use rdkafka::producer::{
 use rdkafka::types::RDKafkaErrorCode;
 use rdkafka::{ClientConfig, ClientContext};
 use serde_json::{Value, json};
+
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Prints a line for each record that was delivered or failed.
 struct Reports;
@@ -42,19 +44,25 @@ impl ProducerContext for Reports {
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let arguments = Vec::from_iter(std::env::args().skip(1));
+    let arguments = Vec::from_iter(env::args().skip(1));
     let [bootstrap, topic, partitioner, unassigned, threads @ ..] = &arguments[..] else {
         return Err("wanted BOOTSTRAP TOPIC PARTITIONER UNASSIGNED [THREADS]".into());
     };
     let threads = threads.first().map_or(Ok(1), |threads| threads.parse())?;
+    let give_up: u32 = env::var("GIVE_UP_MS").map_or(Ok(120_000), |ms| ms.parse())?;
     let mut config = ClientConfig::new();
     config
         .set("bootstrap.servers", bootstrap)
         .set("topic.metadata.refresh.interval.ms", "1000")
-        .set("topic.metadata.propagation.max.ms", "5000")
+        .set("topic.metadata.propagation.max.ms", (give_up / 4).to_string())
         // Otherwise all records without a key within 10 ms go to one partition.
         .set("sticky.partitioning.linger.ms", "0")
-        .set("message.timeout.ms", "120000");
+        .set("reconnect.backoff.max.ms", "1000")
+        .set("max.in.flight", "1");
+    if let Ok(id) = env::var("TRANSACTIONAL_ID") {
+        config.set("transactional.id", id);
+    }
+    writeln!(std::io::stderr(), "started")?;
     if partitioner == "-" {
         let producer = ThreadedProducer::from_config_and_context(&config, Reports)?;
         return send(&producer, topic, threads);
@@ -74,6 +82,9 @@ where
     C: ProducerContext<P, DeliveryOpaque = ()>,
     P: AnyPartitioner + Send + Sync,
 {
+    if env::var_os("TRANSACTIONAL_ID").is_some() {
+        producer.init_transactions(TIMEOUT)?;
+    }
     let next = || {
         let mut line = String::new();
         let read = std::io::stdin().read_line(&mut line).ok()?;
@@ -88,11 +99,13 @@ where
             });
         }
     });
-    producer.flush(Duration::from_secs(60))?;
+    if env::var_os("NO_CLOSE").is_none() {
+        producer.flush(TIMEOUT)?;
+    }
     Ok(())
 }
 
-/// Sends `{"key": hex or null, "partition": number or null, "value": text}`.
+/// Sends the record of a line, or does what the line says.
 fn send_line<C, P>(producer: &ThreadedProducer<C, P>, topic: &str, line: &str)
 where
     C: ProducerContext<P, DeliveryOpaque = ()>,
@@ -101,6 +114,17 @@ where
     let line: Value = serde_json::from_str(line).unwrap_or_default();
     let key = line["key"].as_str().map(bytes);
     let value = line["value"].as_str().unwrap_or_default();
+    if let Some(what) = line["do"].as_str() {
+        let done = match what {
+            "begin" => producer.begin_transaction(),
+            "commit" => producer.commit_transaction(TIMEOUT),
+            "abort" => producer.abort_transaction(TIMEOUT),
+            _ => Ok(()),
+        };
+        let fate = done.map_or_else(|why| json!({"error": why.to_string()}), |()| json!({}));
+        return report(Some(value.as_bytes()), fate);
+    }
+    let topic = line["topic"].as_str().unwrap_or(topic);
     let mut record = BaseRecord::<[u8], str>::to(topic).payload(value);
     record.key = key.as_deref();
     record.partition = line["partition"].as_i64().map(|partition| partition as i32);

@@ -74,8 +74,6 @@ pub struct Sends {
 pub struct DropIn {
     pub program: String,
     #[serde(default)]
-    pub example_only: bool,
-    #[serde(default)]
     pub threads: bool,
     #[serde(default = "one_without_a_name")]
     pub kinds: Vec<String>,
@@ -223,7 +221,8 @@ impl Client {
         Ok(command)
     }
 
-    fn node(&self, workspace: &Workspace) -> Result<PathBuf> {
+    /// The Node.js that runs it.
+    pub fn node(&self, workspace: &Workspace) -> Result<PathBuf> {
         match &*self.runtime {
             "" => tools::node(),
             release => tools::released_node(workspace, release),

@@ -5,7 +5,7 @@ import uuid
 from pathlib import Path
 
 import pytest
-from drop_in_programs import DROP_INS, LISTED
+from drop_in_programs import DROP_INS
 from installed import CLIENTS, RAN, installed
 from kafka.admin import KafkaAdminClient, NewTopic
 from kafka_broker import Broker
@@ -53,10 +53,9 @@ def pytest_sessionfinish(session, exitstatus):
     is_whole = [Path(it).resolve() for it in asked.args] == [here] and not asked.option.keyword
     if exitstatus != pytest.ExitCode.OK or not is_whole:
         return
-    only_examples = [it for it in LISTED if "command" not in it]
     wanted = {
         "topics that a client sent to": 2 * len(CLIENTS),
-        "checks of drop-in programs": 12 * len(DROP_INS) + len(only_examples),
+        "checks of drop-in programs": 8 * len(DROP_INS),
         "sequences that obeyed": 56,
     }
     if not all(map(installed, ("java", "kafka-python", "kafkajs", "platformatic"))):

@@ -4,7 +4,7 @@ tests/README.md.
 COPARTITION_DROP_INS names a list of those that are built here, as `installed.py` reads it: the
 client's `name`, the `command` that starts its program in `folder` with the variables of `environment`,
 whether it sends from several `threads`, and the command of its `example`. Java's client has a
-program and no hook: `dropped_in` is false. faust, which sends with aiokafka, has only an example.
+program and no hook: `dropped_in` is false.
 """
 
 import json
@@ -20,10 +20,8 @@ from installed import RAN, listed
 
 SECONDS = 150
 
-LISTED = listed("COPARTITION_DROP_INS", "drop_ins.ndjson")
-BUILT = [program for program in LISTED if "command" in program]
+BUILT = listed("COPARTITION_DROP_INS", "drop_ins.ndjson")
 DROP_INS = [program for program in BUILT if program["dropped_in"]]
-EXAMPLES = [program for program in LISTED if "example" in program]
 JAVA = next((program for program in BUILT if not program["dropped_in"]), None)
 
 each_drop_in = pytest.mark.parametrize("program", DROP_INS, ids=lambda program: program["name"])
@@ -33,11 +31,20 @@ class Record(NamedTuple):
     key: bytes | None
     value: str
     partition: int | None = None
+    topic: str | None = None
 
     def line(self):
         key = None if self.key is None else self.key.hex()
         record = {"key": key, "partition": self.partition, "value": self.value}
-        return json.dumps(record) + "\n"
+        return json.dumps(record | ({"topic": self.topic} if self.topic else {})) + "\n"
+
+
+class Action(NamedTuple):
+    do: str
+    value: str
+
+    def line(self):
+        return json.dumps(self._asdict()) + "\n"
 
 
 class Program:
@@ -91,9 +98,19 @@ class Program:
             assert time.monotonic() < deadline, late
             time.sleep(0.02)
 
+    def has_started(self):
+        return "started\n" in self._said
+
+    def code(self):
+        """Returns its exit code, or None while it runs."""
+        return self._process.poll()
+
+    def end_input(self):
+        self._process.stdin.close()
+
     def end(self):
         """Ends its input, waits for its end and returns the fates."""
-        self._process.stdin.close()
+        self.end_input()
         code = self._process.wait(SECONDS)
         for thread in self._working:
             thread.join()

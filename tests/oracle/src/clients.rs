@@ -134,8 +134,6 @@ struct Sends {
 struct DropIn {
     program: String,
     #[serde(default)]
-    example_only: bool,
-    #[serde(default)]
     threads: bool,
     #[serde(default)]
     kinds: Vec<String>,

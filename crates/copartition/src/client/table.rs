@@ -151,26 +151,26 @@ pub static CLIENTS: &[Client] = &[
         .run("librdkafka 2.16.0"),
     Client::new("confluent-kafka", "librdkafka:random")
         .setting("random", "'partitioner': 'random'")
-        .run("confluent-kafka 2.16.1"),
+        .run("confluent-kafka 2.16.2"),
     Client::new("confluent-kafka", "librdkafka:consistent")
         .setting("consistent", "'partitioner': 'consistent'")
-        .run("confluent-kafka 2.16.1"),
+        .run("confluent-kafka 2.16.2"),
     Client::new("confluent-kafka", "librdkafka:consistent_random")
         .setting("consistent_random", "'partitioner': 'consistent_random'")
         .default()
-        .run("confluent-kafka 2.16.1"),
+        .run("confluent-kafka 2.16.2"),
     Client::new("confluent-kafka", "librdkafka:murmur2")
         .setting("murmur2", "'partitioner': 'murmur2'")
-        .run("confluent-kafka 2.16.1"),
+        .run("confluent-kafka 2.16.2"),
     Client::new("confluent-kafka", "librdkafka:murmur2_random")
         .setting("murmur2_random", "'partitioner': 'murmur2_random'")
-        .run("confluent-kafka 2.16.1"),
+        .run("confluent-kafka 2.16.2"),
     Client::new("confluent-kafka", "librdkafka:fnv1a")
         .setting("fnv1a", "'partitioner': 'fnv1a'")
-        .run("confluent-kafka 2.16.1"),
+        .run("confluent-kafka 2.16.2"),
     Client::new("confluent-kafka", "librdkafka:fnv1a_random")
         .setting("fnv1a_random", "'partitioner': 'fnv1a_random'")
-        .run("confluent-kafka 2.16.1"),
+        .run("confluent-kafka 2.16.2"),
     Client::new("confluent-kafka-go", "librdkafka:consistent_random")
         .setting("consistent_random", "\"partitioner\": \"consistent_random\"")
         .default()
@@ -184,16 +184,16 @@ pub static CLIENTS: &[Client] = &[
     Client::new("confluent-kafka-javascript", "librdkafka:consistent_random")
         .setting("consistent_random", "'partitioner': 'consistent_random'")
         .default()
-        .run("@confluentinc/kafka-javascript 1.10.1"),
+        .run("@confluentinc/kafka-javascript 1.11.1"),
     Client::new("confluent-kafka-javascript", "librdkafka:murmur2_random")
         .setting("murmur2_random", "'partitioner': 'murmur2_random'")
-        .run("@confluentinc/kafka-javascript 1.10.1"),
+        .run("@confluentinc/kafka-javascript 1.11.1"),
     Client::new("confluent-kafka-javascript", "librdkafka:fnv1a_random")
         .setting("fnv1a_random", "'partitioner': 'fnv1a_random'")
-        .run("@confluentinc/kafka-javascript 1.10.1"),
+        .run("@confluentinc/kafka-javascript 1.11.1"),
     Client::new("confluent-kafka-javascript", "librdkafka:murmur2_random")
         .setting("kafkajs", "kafkaJS: {...}")
-        .run("@confluentinc/kafka-javascript 1.10.1"),
+        .run("@confluentinc/kafka-javascript 1.11.1"),
     Client::new("confluent-kafka-dotnet", "librdkafka:consistent_random")
         .setting("consistent_random", "\"partitioner\": \"consistent_random\"")
         .default()
@@ -505,11 +505,11 @@ pub static CLIENTS: &[Client] = &[
     Client::new("platformatic", "platformatic")
         .setting("", "no partitioner")
         .default()
-        .run("@platformatic/kafka 1.35.0, 2.12.1"),
+        .run("@platformatic/kafka 1.35.0, 2.15.0"),
     Client::new("platformatic", "platformatic:compatibility")
         .setting("compatibility", "partitioner: compatibilityPartitioner")
         .since("1.33.0")
-        .run("@platformatic/kafka 1.35.0, 2.12.1"),
+        .run("@platformatic/kafka 1.35.0, 2.15.0"),
     Client::new("kafka-node", "kafka-node")
         .setting("", "Producer, partitionerType: 0")
         .default()
@@ -545,11 +545,11 @@ pub static CLIENTS: &[Client] = &[
         .setting("", "partitioner=DefaultPartitioner()")
         .since("1.0.0")
         .default()
-        .run("kafka-python 1.4.7, 2.3.3, 3.0.12"),
+        .run("kafka-python 1.4.7, 2.3.3, 3.0.13"),
     Client::new("kafka-python", "kafka-python:sticky")
         .setting("sticky", "partitioner=StickyPartitioner()")
         .since("3.0.0")
-        .run("kafka-python 3.0.12"),
+        .run("kafka-python 3.0.13"),
     Client::new("kafka-python", "kafka-python@0.8:hashed")
         .setting("hashed", "KeyedProducer, HashedPartitioner on Python 2")
         .since("0.8.0")
@@ -558,7 +558,7 @@ pub static CLIENTS: &[Client] = &[
     Client::new("aiokafka", "aiokafka")
         .setting("", "partitioner=DefaultPartitioner()")
         .default()
-        .run("aiokafka 0.14.0"),
+        .run("aiokafka 0.15.0"),
     Client::new("faust", "aiokafka")
         .setting("", "producer_partitioner unset")
         .default()

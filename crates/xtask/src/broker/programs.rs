@@ -6,10 +6,10 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::cli;
 use crate::clients::{Client, Clients, DropIn, Failures, Host, described};
 use crate::tools::{self, MISSING};
 use crate::workspace::{Result, Workspace, copy, output, remove, run, write};
+use crate::{cli, python};
 
 const FOLDER: &str = "tests/interop/clients";
 
@@ -77,8 +77,7 @@ pub(super) fn drop_ins(
             _ => of_python(workspace, client, drop_in),
         };
         let Some((program, example)) = failures.unless(started) else { continue };
-        let program = (!drop_in.example_only).then_some(program);
-        let started = dropped_in(program.as_ref(), &example, drop_in.threads);
+        let started = dropped_in(&program, &example, drop_in.threads);
         built.extend(drop_in.kinds.iter().map(|kind| {
             let mut of_kind = started.clone();
             of_kind["name"] = client.with(kind).into();
@@ -91,20 +90,16 @@ pub(super) fn drop_ins(
     }
     for (name, started) in [("librdkafka", of_c(workspace)), ("rdkafka", of_rust(workspace))] {
         let Some((program, example)) = failures.unless(started) else { continue };
-        let mut started = dropped_in(Some(&program), &example, true);
+        let mut started = dropped_in(&program, &example, true);
         started["name"] = name.into();
         built.push(started);
     }
     Ok(built)
 }
 
-/// If there is only an example, there is no `command`.
-fn dropped_in(program: Option<&Command>, example: &Command, threads: bool) -> Value {
-    let mut started = described(program.unwrap_or(example));
+fn dropped_in(program: &Command, example: &Command, threads: bool) -> Value {
+    let mut started = described(program);
     started["example"] = described(example)["command"].take();
-    if let (None, Some(members)) = (program, started.as_object_mut()) {
-        members.remove("command");
-    }
     started["threads"] = threads.into();
     started["dropped_in"] = true.into();
     started
@@ -113,14 +108,12 @@ fn dropped_in(program: Option<&Command>, example: &Command, threads: bool) -> Va
 /// A program, and the example for users.
 type Programs = (Command, Command);
 
-/// Adds the folder that has only the staged wheel to the import path.
+/// Installs the staged wheel beside the client. The staged environment has other client versions.
 fn of_python(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result<Programs> {
-    let asked = "import sysconfig; print(sysconfig.get_path('platlib'), end='')";
-    let staged = workspace.stage("venv/bin/python");
-    let packages = output(workspace.command(staged).args(["-c", asked]))?;
+    python::install_wheel(workspace, client.python(workspace)?.get_program().as_ref())?;
     let start = |path: String| -> Result<Command> {
         let mut command = client.python(workspace)?;
-        command.arg(workspace.path(&path)).env("PYTHONPATH", &packages);
+        command.arg(workspace.path(&path));
         Ok(command)
     };
     let name = &drop_in.program;
@@ -133,7 +126,7 @@ fn of_python(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result
 /// Makes a project with the staged package and the client's, as if npm had installed both: a module
 /// searches others from its own folder.
 fn of_node(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result<Programs> {
-    let project = workspace.target("broker/node").join(&drop_in.program);
+    let project = workspace.target("broker/node").join(client.with(""));
     // Without it, `copartition` would mean the package at the root of the checkout.
     write(&project.join("package.json"), "{}")?;
     let modules = project.join("node_modules");
@@ -149,7 +142,7 @@ fn of_node(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result<P
         copy(&workspace.path(folder).join(file), &project.join(file))?;
     }
     let start = |file: &str| -> Result<Command> {
-        let mut command = workspace.command(tools::node()?);
+        let mut command = workspace.command(client.node(workspace)?);
         command.arg(file).current_dir(&project);
         Ok(command)
     };

@@ -56,7 +56,7 @@ static void on_delivery(rd_kafka_t *producer, const rd_kafka_message_t *record, 
            record->err ? rd_kafka_err2name(record->err) : NULL);
 }
 
-/* Returns where the member's value starts; every line has every member. */
+/* Returns where the member's value starts. */
 static const char *member(const char *line, const char *name) {
     const char *at = strstr(line, name);
     if (at == NULL) {
@@ -75,7 +75,23 @@ static size_t read_hex(const char *hex, unsigned char *bytes) {
     return len;
 }
 
-/* Sends {"key": hex or null, "partition": number or null, "value": text}. */
+/* Follows {"do": what, "value": text}. */
+static void do_line(rd_kafka_t *producer, const char *line) {
+    const char *what = member(line, "\"do\"") + 1;
+    const char *value = member(line, "\"value\"") + 1;
+    rd_kafka_error_t *error = NULL;
+    if (strncmp(what, "begin", 5) == 0) {
+        error = rd_kafka_begin_transaction(producer);
+    } else if (strncmp(what, "commit", 6) == 0) {
+        error = rd_kafka_commit_transaction(producer, -1);
+    } else if (strncmp(what, "abort", 5) == 0) {
+        error = rd_kafka_abort_transaction(producer, -1);
+    }
+    report(value, strcspn(value, "\""), 0, 0, error ? rd_kafka_error_name(error) : NULL);
+    rd_kafka_error_destroy(error);
+}
+
+/* Sends {"key": hex or null, "partition": number or null, "value": text}, perhaps with a "topic". */
 static void send_line(struct sender *sender, const char *line) {
     unsigned char bytes[LINE_SIZE / 2];
     const char *hex = member(line, "\"key\"");
@@ -86,9 +102,12 @@ static void send_line(struct sender *sender, const char *line) {
     unsigned char *key = *hex == '"' ? bytes : NULL;
     size_t key_len = key == NULL ? 0 : read_hex(hex + 1, bytes);
     int32_t partition = *number == 'n' ? RD_KAFKA_PARTITION_UA : (int32_t)strtol(number, NULL, 10);
+    const char *named = strstr(line, "\"topic\"") ? member(line, "\"topic\"") + 1 : sender->topic;
+    char topic[256];
+    snprintf(topic, sizeof topic, "%.*s", (int)strcspn(named, "\""), named);
     rd_kafka_resp_err_t err;
     for (;;) {
-        err = rd_kafka_producev(sender->producer, RD_KAFKA_V_TOPIC(sender->topic),
+        err = rd_kafka_producev(sender->producer, RD_KAFKA_V_TOPIC(topic),
                                 RD_KAFKA_V_PARTITION(partition), RD_KAFKA_V_KEY(key, key_len),
                                 RD_KAFKA_V_VALUE((void *)value, value_len),
                                 RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY), RD_KAFKA_V_END);
@@ -106,7 +125,11 @@ static void send_line(struct sender *sender, const char *line) {
 static void *send_lines(void *argument) {
     char line[LINE_SIZE];
     while (fgets(line, sizeof line, stdin) != NULL) {
-        send_line(argument, line);
+        if (strstr(line, "\"do\"")) {
+            do_line(((struct sender *)argument)->producer, line);
+        } else {
+            send_line(argument, line);
+        }
     }
     return NULL;
 }
@@ -151,12 +174,23 @@ int main(int argc, char **argv) {
     }
     set(conf, "bootstrap.servers", argv[1]);
     set(conf, "topic.metadata.refresh.interval.ms", "1000");
-    set(conf, "topic.metadata.propagation.max.ms", "5000");
-    set(conf, "message.timeout.ms", "120000");
+    const char *give_up = getenv("GIVE_UP_MS"), *transactional_id = getenv("TRANSACTIONAL_ID");
+    char propagation[16];
+    snprintf(propagation, sizeof propagation, "%d", (give_up ? atoi(give_up) : 120000) / 4);
+    set(conf, "topic.metadata.propagation.max.ms", propagation);
+    set(conf, "reconnect.backoff.max.ms", "1000");
+    set(conf, "max.in.flight", "1");
+    if (transactional_id) {
+        set(conf, "transactional.id", transactional_id);
+    }
+    fputs("started\n", stderr);
     rd_kafka_conf_set_dr_msg_cb(conf, on_delivery);
     rd_kafka_t *producer = rd_kafka_new(RD_KAFKA_PRODUCER, conf, why, sizeof why);
     if (producer == NULL) {
         die(why);
+    }
+    if (transactional_id && rd_kafka_init_transactions(producer, -1)) {
+        die("no transactions");
     }
 
     struct sender *senders = calloc((size_t)threads, sizeof *senders);
@@ -173,6 +207,9 @@ int main(int argc, char **argv) {
     }
     for (int i = 0; i < threads; i++) {
         pthread_join(senders[i].thread, NULL);
+    }
+    if (getenv("NO_CLOSE")) {
+        return 0;
     }
     rd_kafka_flush(producer, 60000);
     all_sent = 1;

@@ -11,11 +11,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
  * Reads topics from their start to what is their end now, without a group, and prints a line of
- * JSON a record: {@code ReadAll BOOTSTRAP TOPIC...}.
+ * JSON a committed record: {@code ReadAll BOOTSTRAP TOPIC...}.
  */
 final class ReadAll {
     public static void main(String[] args) {
-        Map<String, Object> settings = Map.of("bootstrap.servers", args[0]);
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", args[0], "isolation.level", "read_committed");
         try (KafkaConsumer<byte[], String> consumer =
                 new KafkaConsumer<>(
                         settings, new ByteArrayDeserializer(), new StringDeserializer())) {

@@ -1,29 +1,44 @@
 // Sends with the KafkaJS-like producer of @confluentinc/kafka-javascript as it reads: see
-// as_read.mjs.
+// as_read.mjs. The kind `serializing` has a key serializer, and `murmur2` has Java's partitioner.
 
 import kafka from '@confluentinc/kafka-javascript'
 import { partitioned } from 'copartition/confluent'
-import { bootstrap, giveUpMs, own, partitioner, sendAll, topic, unassigned } from './as_read.mjs'
+import {
+  follow,
+  kind,
+  librdkafka,
+  own,
+  partitioner,
+  retried,
+  serialize,
+  unassigned,
+} from './as_read.mjs'
 
-const { Kafka } = kafka.KafkaJS
-const client = new Kafka({}).producer({
-  'bootstrap.servers': bootstrap,
-  'message.timeout.ms': giveUpMs,
-  'topic.metadata.refresh.interval.ms': 1000,
-  'topic.metadata.propagation.max.ms': 5000,
-  'sticky.partitioning.linger.ms': 0,
-  'log_level': 0,
+const serializes = kind === 'serializing'
+const serializer = { serialize: async (_, key) => serialize(key), close() {} }
+const settings = serializes
+  ? { 'js.key.serializer.builder': { build: (config) => [serializer, config] } }
+  : { partitioner: 'murmur2_random' }
+const producer = await retried(async () => {
+  const client = new kafka.KafkaJS.Kafka({}).producer({ ...librdkafka, ...settings })
+  const made = own ? client : partitioned(client, partitioner, { unassigned })
+  await made.connect()
+  return made
 })
-const producer = own
-  ? client
-  : partitioned(client, partitioner, { unassigned, refreshInterval: 1000 })
-await producer.connect()
-await sendAll(async ({ key, partition, value }) => {
-  // For an empty Buffer the client sends a null key.
-  const [lies] = await producer.send({
-    topic,
-    messages: [{ key: key?.length === 0 ? '' : key, partition, value }],
-  })
-  return { partition: lies.partition, offset: lies.baseOffset }
+// The client waits for 5 seconds at most.
+const patiently = (call) => retried(call, ({ code }) => code === kafka.CODES.ERRORS.ERR__TIMED_OUT)
+await follow({
+  queues: true,
+  async send({ topic, key, partition, value }) {
+    const messages = [{ key: serializes ? key : serialize(key), partition, value }]
+    const [sent] = await producer.send({ topic, messages })
+    return { partition: sent.partition, offset: sent.baseOffset }
+  },
+  begin: () => producer.transaction(),
+  commit: () => patiently(() => producer.commit()),
+  abort: () => patiently(() => producer.abort()),
+  async close() {
+    await patiently(() => producer.flush({ timeout: 1000 }))
+    await producer.disconnect()
+  },
 })
-await producer.disconnect()

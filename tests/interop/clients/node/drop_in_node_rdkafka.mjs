@@ -1,37 +1,76 @@
-// Sends with node-rdkafka as it reads: see as_read.mjs.
+// Sends with node-rdkafka as it reads: see as_read.mjs. The kind is the producer's class.
 
+import { setTimeout } from 'node:timers/promises'
+import { promisify } from 'node:util'
 import { partitioned } from 'copartition/node-rdkafka'
 import kafka from 'node-rdkafka'
-import { bootstrap, giveUpMs, own, partitioner, sendAll, topic, unassigned } from './as_read.mjs'
+import {
+  follow,
+  kind,
+  librdkafka,
+  own,
+  partitioner,
+  retried,
+  serialize,
+  transactionalId,
+  unassigned,
+} from './as_read.mjs'
 
-const client = new kafka.Producer({
-  'bootstrap.servers': bootstrap,
-  'message.timeout.ms': giveUpMs,
-  'topic.metadata.refresh.interval.ms': 1000,
-  'topic.metadata.propagation.max.ms': 5000,
-  'sticky.partitioning.linger.ms': 0,
-  'dr_cb': true,
+const TIMEOUT = 60_000
+// After a failed `connect`, the same producer would emit each report twice.
+const producer = await retried(async () => {
+  const client = new kafka[kind]({ ...librdkafka, dr_msg_cb: true })
+  const made = own ? client : partitioned(client, partitioner, { unassigned })
+  await promisify(made.connect).call(made, {})
+  return made
 })
-const producer = own
-  ? client
-  : partitioned(client, partitioner, { unassigned, refreshInterval: 1000 })
-producer.on('delivery-report', (error, { opaque, partition, offset }) => {
-  if (error) opaque.reject(error)
-  else opaque.resolve({ partition, offset })
+const call = (method, ...given) => promisify(producer[method]).apply(producer, given)
+const pending = new Map()
+producer.on('delivery-report', (error, report) => {
+  const { resolve, reject } = pending.get(String(report.value))
+  if (error) reject(error)
+  else resolve(report)
 })
-await new Promise((resolve, reject) => {
-  producer.connect({}, (error) => (error ? reject(error) : resolve()))
-})
+producer.setKeySerializer?.(serialize)
 producer.setPollInterval(20)
-const counted = own ? undefined : producer.fetchPartitionCount(topic)
-// Each record says that there is none.
-counted?.catch(() => {})
-await sendAll(async ({ key, partition, value }) => {
-  await counted
-  return new Promise((resolve, reject) => {
-    // For an empty Buffer the client sends a null key.
-    const sent = key?.length === 0 ? '' : key
-    producer.produce(topic, partition ?? null, value, sent, null, { resolve, reject })
-  })
+if (transactionalId) await call('initTransactions', TIMEOUT)
+
+const counts = new Map()
+
+// Without a count the record is still produced, and gets the wrapper's error.
+function counted(topic) {
+  if (!own && !counts.has(topic)) {
+    const fetched = retried(
+      () => producer.fetchPartitionCount(topic),
+      ({ code }) => code < 0,
+    )
+    counts.set(
+      topic,
+      fetched.catch(() => {}),
+    )
+  }
+  return counts.get(topic)
+}
+
+const afterSends = (method) => Promise.all(counts.values()).then(() => call(method, TIMEOUT))
+
+await follow({
+  queues: true,
+  async send({ topic, key, partition = null, value }) {
+    await counted(topic)
+    return new Promise((resolve, reject) => {
+      pending.set(String(value), { resolve, reject })
+      if (kind === 'Producer') producer.produce(topic, partition, value, serialize(key))
+      else producer.produce(topic, partition, value, key, null, (error) => error && reject(error))
+    }).finally(() => pending.delete(String(value)))
+  },
+  begin: () => call('beginTransaction'),
+  commit: () => afterSends('commitTransaction'),
+  abort: () => afterSends('abortTransaction'),
+  async close() {
+    await afterSends('flush')
+    // The client emits 100 reports at a time, and drops the rest when it disconnects.
+    while (pending.size > 0) await setTimeout(10)
+    await call('disconnect')
+  },
 })
-await new Promise((resolve) => producer.disconnect(resolve))

@@ -2,7 +2,16 @@
 
 import { Producer } from '@platformatic/kafka'
 import * as copartition from 'copartition/platformatic'
-import { bootstrap, giveUpMs, own, partitioner, sendAll, topic, unassigned } from './as_read.mjs'
+import {
+  bootstrap,
+  follow,
+  giveUpMs,
+  own,
+  partitioner,
+  serialize,
+  transactionalId,
+  unassigned,
+} from './as_read.mjs'
 
 const producer = new Producer({
   clientId: 'interop',
@@ -10,15 +19,22 @@ const producer = new Producer({
   metadataMaxAge: 1000,
   autocreateTopics: true,
   retries: giveUpMs / 1000,
+  retryDelay: 1000,
+  serializers: { key: serialize },
+  ...(transactionalId && { transactionalId, idempotent: true }),
   ...(own ? {} : { partitioner: copartition.partitioner(partitioner, { unassigned }) }),
 })
-await sendAll(async ({ key, partition, value }) => {
-  // A message a send: an answer tells of a partition, not of each of its messages.
-  const { offsets } = await producer.send({
-    messages: [{ topic, key: key ?? undefined, partition, value }],
-    acks: -1,
-  })
-  if (offsets.length !== 1) throw new Error(`sent, and ${offsets.length} partitions answered`)
-  return offsets[0]
+let sender = producer
+await follow({
+  async send({ topic, key, partition, value }) {
+    // A message a send: an answer tells of a partition, not of each of its messages.
+    const messages = [{ topic, key: key ?? undefined, partition, value }]
+    const { offsets } = await sender.send({ messages, acks: -1 })
+    if (offsets.length !== 1) throw new Error(`sent, and ${offsets.length} partitions answered`)
+    return offsets[0]
+  },
+  begin: async () => (sender = await producer.beginTransaction()),
+  commit: () => sender.commit(),
+  abort: () => sender.abort(),
+  close: () => producer.close(),
 })
-await producer.close()

@@ -4,7 +4,8 @@ import asyncio
 import sys
 
 from aiokafka import AIOKafkaProducer
-from as_read import GIVE_UP_MS, OWN, arguments, delivered, failed, record
+from aiokafka.errors import KafkaConnectionError
+from as_read import GIVE_UP_MS, OWN, TRANSACTIONAL_ID, arguments, follow_in_loop, serialize
 
 import copartition.aiokafka
 
@@ -15,32 +16,27 @@ async def produce(given):
         settings["partitioner"] = copartition.aiokafka.partitioner(
             given.partitioner, unassigned=given.unassigned
         )
-    loop, answered = asyncio.get_running_loop(), []
-    async with AIOKafkaProducer(
+    producer = AIOKafkaProducer(
         bootstrap_servers=given.bootstrap,
         acks="all",
+        key_serializer=serialize,
         metadata_max_age_ms=1000,
         request_timeout_ms=GIVE_UP_MS,
+        retry_backoff_ms=500,
+        transactional_id=TRANSACTIONAL_ID,
         **settings,
-    ) as producer:
-        while line := await loop.run_in_executor(None, sys.stdin.readline):
-            sent = record(line)
-            try:
-                future = await producer.send(given.topic, sent.value, sent.key, sent.partition)
-            except Exception as why:
-                failed(sent.value, why)
-            else:
-                answered.append(asyncio.create_task(answer(sent.value, future)))
-        await asyncio.gather(*answered)
+    )
+    while True:
+        try:
+            await producer.start()
+            break
+        except KafkaConnectionError:
+            await asyncio.sleep(1)
 
+    def send(record):
+        return producer.send(record.topic, record.value, record.key, record.partition)
 
-async def answer(value, future):
-    try:
-        lies = await future
-    except Exception as why:
-        failed(value, why)
-    else:
-        delivered(value, lies.partition, lies.offset)
+    await follow_in_loop(given, send, producer)
 
 
 asyncio.run(produce(arguments(sys.argv[1:])))

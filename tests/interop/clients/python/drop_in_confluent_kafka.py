@@ -6,23 +6,40 @@ import sys
 import threading
 
 import confluent_kafka
-from as_read import GIVE_UP_MS, OWN, arguments, delivered, failed, send_all
+from as_read import (
+    CLOSES,
+    GIVE_UP_MS,
+    OWN,
+    TRANSACTIONAL_ID,
+    arguments,
+    delivered,
+    failed,
+    follow,
+    serialize,
+)
 
 import copartition.confluent
 
 kind, given = sys.argv[1], arguments(sys.argv[2:])
 conf = {
     "bootstrap.servers": given.bootstrap,
-    "message.timeout.ms": GIVE_UP_MS,
+    "max.in.flight": 1,
+    "reconnect.backoff.max.ms": 1000,
     "topic.metadata.refresh.interval.ms": 1000,
-    "topic.metadata.propagation.max.ms": 5000,
+    "topic.metadata.propagation.max.ms": GIVE_UP_MS // 4,
     "sticky.partitioning.linger.ms": 0,
 }
+if TRANSACTIONAL_ID:
+    conf["transactional.id"] = TRANSACTIONAL_ID
+if kind == "SerializingProducer":
+    conf["key.serializer"] = serialize
 if given.partitioner == OWN:
     producer = getattr(confluent_kafka, kind)(conf)
 else:
     drop_in = getattr(copartition.confluent, kind)
     producer = drop_in(conf, partitioner=given.partitioner, unassigned=given.unassigned)
+if TRANSACTIONAL_ID:
+    producer.init_transactions()
 
 
 def report(error, message):
@@ -34,17 +51,8 @@ def report(error, message):
 
 def send(record):
     where = {} if record.partition is None else {"partition": record.partition}
-    while True:
-        try:
-            producer.produce(
-                given.topic, key=record.key, value=record.value, on_delivery=report, **where
-            )
-        except BufferError:
-            producer.poll(0.1)
-            continue
-        except Exception as why:
-            failed(record.value, why)
-        return
+    key = record.key if "key.serializer" in conf else serialize(record.key)
+    producer.produce(record.topic, key=key, value=record.value, on_delivery=report, **where)
 
 
 def poll():
@@ -55,7 +63,8 @@ def poll():
 done = threading.Event()
 polling = threading.Thread(target=poll)
 polling.start()
-send_all(send, given.threads)
+follow(given, send, producer)
 done.set()
 polling.join()
-producer.flush()
+if CLOSES:
+    producer.close()
