@@ -42,3 +42,9 @@ export function partitioned<P extends Producer>(
   partitioner: string,
   options?: RefreshingOptions,
 ): P
+/** @deprecated Name the partitioner. Without a name it is `java`. */
+export function partitioned<P extends Producer>(
+  producer: P,
+  partitioner?: string,
+  options?: RefreshingOptions,
+): P

@@ -3,10 +3,11 @@
 // A partitioner for kafkajs.
 
 const native = require('#native')
+const { openDropIn } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
 function createPartitioner(partitioner, options) {
-  const [handle] = native.openDropIn(partitioner, options, false)
+  const [handle] = openDropIn(partitioner, options, false)
   return partitionerOf(handle)
 }
 

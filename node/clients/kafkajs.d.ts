@@ -42,3 +42,5 @@ export interface Partitioner {
  * create()({ topic: 'orders', partitionMetadata, message: { key: 'user-3' } }) // 5
  */
 export function createPartitioner(partitioner: string, options?: Options): Partitioner
+/** @deprecated Name the partitioner. Without a name it is `java`. */
+export function createPartitioner(partitioner?: string, options?: Options): Partitioner

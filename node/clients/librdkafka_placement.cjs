@@ -5,6 +5,7 @@
 const native = require('#native')
 const { random } = require('../runtime/random.cjs')
 const { limitsOf } = require('./librdkafka_client.cjs')
+const { openDropIn } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
 class LibrdkafkaPlacement {
@@ -16,7 +17,7 @@ class LibrdkafkaPlacement {
   #refreshInterval
 
   constructor(partitioner, options) {
-    const [handle, unassigned, , refreshInterval, leavesNullKey, setting] = native.openDropIn(
+    const [handle, unassigned, , refreshInterval, leavesNullKey, setting] = openDropIn(
       partitioner,
       options,
       true,

@@ -59,3 +59,9 @@ export function partitioned<P extends Producer>(
   partitioner: string,
   options?: RefreshingOptions,
 ): P & Counting
+/** @deprecated Name the partitioner. Without a name it is `java`. */
+export function partitioned<P extends Producer>(
+  producer: P,
+  partitioner?: string,
+  options?: RefreshingOptions,
+): P & Counting

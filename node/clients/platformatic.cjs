@@ -4,6 +4,7 @@
 
 const { subscribe } = require('node:diagnostics_channel')
 const native = require('#native')
+const { openDropIn } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
 // The client computes the remainder of the returned number by its own count, which it may read
@@ -13,7 +14,7 @@ const ANY_COUNT = 2 ** 31 - 1
 const GIVEN = 'given by the client, as @platformatic/kafka does from 1.33.0 on'
 
 function partitioner(partitioner, options) {
-  const [handle, unassigned, needsCount] = native.openDropIn(partitioner, options, false)
+  const [handle, unassigned, needsCount] = openDropIn(partitioner, options, false)
   // The client's own round robin starts at 0.
   const unassignedPartition = unassignedTopics(handle, unassigned === 'client' ? () => 0 : undefined)
   if (needsCount) {

@@ -40,3 +40,5 @@ export type Partitioner = (
  * partitioner('java')({ topic: 'orders' }, Buffer.from('user-3'), {}) % 6 // 5
  */
 export function partitioner(partitioner: string, options?: Options): Partitioner
+/** @deprecated Name the partitioner. Without a name it is `java`. */
+export function partitioner(partitioner?: string, options?: Options): Partitioner

@@ -231,6 +231,14 @@ test('a producer that connects again uses the counts of that moment', async () =
   assert.deepEqual(own.partitions(), [11])
 })
 
+test('the deprecated default partitioner is java', async () => {
+  const own = new Recording(6)
+  const producer = partitioned(own)
+  await producer.fetchPartitionCount(topic)
+  producer.produce(topic, null, value, 'user-3')
+  assert.deepEqual(own.partitions(), [5])
+})
+
 test('invalid arguments are refused at once', () => {
   const own = new Recording(6)
   assert.throws(() => partitioned(own, 'jav'), { code: 'unknown_partitioner' })

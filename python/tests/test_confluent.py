@@ -404,9 +404,11 @@ def test_a_partitioner_in_the_conf_is_refused_with_the_remedy(make: Any) -> None
 
 
 @pytest.mark.parametrize("make", [confluent.Producer, confluent.SerializingProducer])
-def test_no_partitioner_is_chosen_silently(make: Any) -> None:
-    with pytest.raises(TypeError, match="missing 1 required keyword-only argument: 'partitioner'"):
-        make(MOCK)
+def test_the_deprecated_default_partitioner_is_java(make: Any) -> None:
+    producer, delivered = make(MOCK), Delivered()
+    for key in USERS:
+        producer.produce("orders", key=key, on_delivery=delivered)
+    assert dict(delivered.of(producer)) == USERS
 
 
 def test_a_producer_leaves_nothing_behind() -> None:

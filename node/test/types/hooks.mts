@@ -8,7 +8,7 @@ import { Kafka, type ICustomPartitioner, type ProducerConfig } from 'kafkajs'
 const unassigned: Unassigned = 'sticky'
 const options: Options = { unassigned }
 const create: ICustomPartitioner = createPartitioner('java', options)
-// @ts-expect-error it must be called with a name
+// Without a name it is deprecated, and still compiles.
 const uncalled: ProducerConfig = { createPartitioner }
 new Kafka({ brokers: ['a:1'] }).producer({ createPartitioner: createPartitioner('sarama:hash') })
 void [create, uncalled]

@@ -35,7 +35,7 @@ class Partitioner(DropIn):
     """
 
     def __new__(
-        cls, partitioner: str, unassigned: Unassigned = "client", *misplaced: object
+        cls, partitioner: str = "java", unassigned: Unassigned = "client", *misplaced: object
     ) -> Partitioner:
         """Makes one from two names, like `partitioner`."""
         if misplaced and isinstance(misplaced[0], int):
@@ -60,7 +60,7 @@ class Partitioner(DropIn):
 
 
 def partitioner(
-    partitioner: str, *misplaced: object, unassigned: Unassigned = "client"
+    partitioner: str = "java", *misplaced: object, unassigned: Unassigned = "client"
 ) -> Partitioner:
     """Makes the partitioner of an `AIOKafkaProducer`, or the `producer_partitioner` of faust.
 

@@ -71,7 +71,7 @@ class Producer(confluent_kafka.Producer):
         self,
         conf: Mapping[str, Any] | None = None,
         *,
-        partitioner: str,
+        partitioner: str = "java",
         unassigned: Unassigned = "client",
         **more: Any,
     ) -> None:
@@ -189,7 +189,11 @@ class SerializingProducer(_Serializing[_K, _V], _Named):
     """
 
     def __init__(
-        self, conf: Mapping[str, Any], *, partitioner: str, unassigned: Unassigned = "client"
+        self,
+        conf: Mapping[str, Any],
+        *,
+        partitioner: str = "java",
+        unassigned: Unassigned = "client",
     ) -> None:
         """Makes the client's producer."""
         self._names = partitioner, unassigned

@@ -40,7 +40,7 @@ class Partitioner(DropIn):
     """
 
     def __new__(
-        cls, partitioner: str, unassigned: Unassigned = "client", *misplaced: object
+        cls, partitioner: str = "java", unassigned: Unassigned = "client", *misplaced: object
     ) -> Partitioner:
         """Makes one from two names, like `partitioner`."""
         if misplaced and isinstance(misplaced[0], int):
@@ -49,7 +49,7 @@ class Partitioner(DropIn):
             raise TypeError(_NOT_CALLED)
         return super().__new__(cls, partitioner, unassigned, _called_without_key)
 
-    def __init__(self, partitioner: str, unassigned: Unassigned = "client") -> None:
+    def __init__(self, partitioner: str = "java", unassigned: Unassigned = "client") -> None:
         """Starts without any topic."""
         self._sticky: dict[str, assign.StickyCache] = {}
         self._turn = threading.local()
@@ -128,7 +128,7 @@ class Partitioner(DropIn):
 
 
 def partitioner(
-    partitioner: str, *misplaced: object, unassigned: Unassigned = "client"
+    partitioner: str = "java", *misplaced: object, unassigned: Unassigned = "client"
 ) -> Partitioner:
     """Makes the partitioner of a `KafkaProducer`, of kafka-python 2 and 3.
 
