@@ -18,8 +18,8 @@ const kafka = new Kafka({
   connectionTimeout: 10_000,
   requestTimeout: 300_000,
   logLevel: logLevel.NOTHING,
-  // Of its own accord it tries 5 times more, which takes 10 seconds.
-  retry: { initialRetryTime: 500, multiplier: 1, retries: giveUpMs / 500 },
+  // Of its own accord it tries 5 times more, which takes 10 seconds. Random pauses would shrink.
+  retry: { initialRetryTime: 500, multiplier: 1, factor: 0, retries: giveUpMs / 500 },
 })
 const producer = kafka.producer({
   createPartitioner: own
