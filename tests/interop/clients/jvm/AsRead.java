@@ -26,7 +26,7 @@ final class AsRead {
                         "metadata.max.age.ms", "1000",
                         "delivery.timeout.ms", "120000",
                         "request.timeout.ms", "10000",
-                        "max.block.ms", "5000");
+                        "max.block.ms", "60000");
         ByteArraySerializer bytes = new ByteArraySerializer();
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(settings, bytes, bytes)) {
             BufferedReader records = new BufferedReader(new InputStreamReader(System.in));
