@@ -84,7 +84,7 @@ export async function follow(client) {
     }
   }
   await waited()
-  if (!process.env.NO_CLOSE) await client.close()
+  if (!process.env.NO_CLOSE) await client.close(Promise.all(answers))
 }
 
 const described = (error) => [error, ...(error.errors ?? []).slice(-1).map(described)].join(' ')

@@ -37,8 +37,10 @@ await follow({
   begin: () => producer.transaction(),
   commit: () => patiently(() => producer.commit()),
   abort: () => patiently(() => producer.abort()),
-  async close() {
+  async close(answered) {
     await patiently(() => producer.flush({ timeout: 1000 }))
+    // The client emits 100 reports at a time, and drops the rest when it disconnects.
+    await answered
     await producer.disconnect()
   },
 })

@@ -1,6 +1,5 @@
 // Sends with node-rdkafka as it reads: see as_read.mjs. The kind is the producer's class.
 
-import { setTimeout } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { partitioned } from 'copartition/node-rdkafka'
 import kafka from 'node-rdkafka'
@@ -67,10 +66,10 @@ await follow({
   begin: () => call('beginTransaction'),
   commit: () => afterSends('commitTransaction'),
   abort: () => afterSends('abortTransaction'),
-  async close() {
+  async close(answered) {
     await afterSends('flush')
     // The client emits 100 reports at a time, and drops the rest when it disconnects.
-    while (pending.size > 0) await setTimeout(10)
+    await answered
     await call('disconnect')
   },
 })
