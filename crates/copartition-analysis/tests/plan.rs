@@ -239,7 +239,7 @@ fn each_kind_of_topic_has_its_steps() -> Outcome {
         "cleanup.policy",
         "joined",
         "must match java",
-        "run the program again",
+        "run the copy again",
         "copartition verify",
         "--reset-offsets",
         "application.id",
