@@ -26,8 +26,8 @@ use crate::stderr::note;
 pub(crate) struct Identify {
     #[command(flatten)]
     pub(crate) input: Input,
-    /// Show the partitioners of each header:NAME, field:NAME or hour (UTC); or offset: which part
-    /// of the log each partitioner wrote
+    /// Show the partitioners of each header:NAME, field:NAME, hour (UTC) or producer-id (in the output
+    /// of kafka-dump-log); or offset: which part of the log each partitioner wrote
     #[arg(long, value_name = "WHAT")]
     pub(crate) by: Option<GroupBy>,
     /// Show every client of a rule, including retired ones and ports, and every rule that fits
@@ -54,7 +54,7 @@ impl FromStr for GroupBy {
             "offset" => Ok(Self::Offset),
             text => By::named(text)
                 .map(Self::Label)
-                .ok_or("must be header:NAME, field:NAME, hour or offset"),
+                .ok_or("must be header:NAME, field:NAME, hour, producer-id or offset"),
         }
     }
 }

@@ -469,6 +469,147 @@ fn own_fields_say_offset_time_and_value() -> Result<()> {
     Ok(())
 }
 
+#[test]
+fn a_dump_of_the_log_tells_keys_by_their_length() -> Result<()> {
+    let mut expected = all_sent();
+    for sent in &mut expected {
+        if sent.key.as_deref() == Some(b"\xff\0\xfe") {
+            sent.key = Some("\u{fffd}\0\u{fffd}".into());
+        }
+    }
+    let aborted = "in: transactions that were aborted, whose records are counted too: 1";
+    let lost = "in: keys with U+FFFD, which tools print for bytes that are not UTF-8; their partitions \
+                are probably wrong: 1";
+    for version in ["2.8.2", "4.1.0"] {
+        let input = data(&format!("dump-log-{version}.txt"))?;
+        let found = read(InputFormat::DumpLog, &input, &Fields::default())?;
+        assert_eq!(sent(&found), expected, "{version}");
+        assert_eq!(found.warnings, [aborted, lost], "{version}");
+    }
+    let found = read(InputFormat::DumpLog, &data("dump-log-2.3.1.txt")?, &Fields::default())?;
+    expected.retain(|sent| sent.key.is_none() || sent.value.is_some());
+    assert_eq!(sent(&found), expected);
+    let unprinted = "in: records left out, since this old kafka-dump-log does not print the key of a \
+                     record without a value: 1";
+    assert_eq!(found.warnings, [aborted, unprinted, lost]);
+    Ok(())
+}
+
+#[test]
+fn no_cut_of_a_dump_is_taken_for_a_whole_one() -> Result<()> {
+    let input = data("dump-log-4.1.0.txt")?;
+    // A cut after a whole batch cannot be found. One in a key or a value is found by its length.
+    let mut ends = 0;
+    for end in 1..input.len() {
+        let cut = input.get(..end).unwrap_or_default();
+        if let Ok(found) = read(InputFormat::DumpLog, cut, &Fields::default()) {
+            let next = input.get(end..).unwrap_or_default();
+            let behind = [&b"baseOffset: "[..], b"\nbaseOffset: ", b"Dumping", b"\nDumping"];
+            let count = found.records.len();
+            let is_end = behind.iter().any(|start| next.starts_with(start))
+                || next.is_empty()
+                || next == b"\n"
+                || count == 0
+                || matches!(count, 14 | 16 | 18 | 20 | 23);
+            assert!(is_end, "cut at {end}: {count} records");
+            ends += 1;
+        }
+    }
+    assert!(ends > 5, "{ends}");
+    Ok(())
+}
+
+#[test]
+fn a_malformed_dump_is_named_with_its_line() {
+    let dump = |rest: &str| {
+        let input = format!("Dumping t-0/0.log\nLog starting offset: 0\n{rest}");
+        error(InputFormat::DumpLog, input.as_bytes(), &Fields::default())
+    };
+    let record = "| offset: 0 CreateTime: 1 keySize: 3 valueSize: 2 sequence: 0 headerKeys: []";
+    let batch = "baseOffset: 0 lastOffset: 0 count: 1 producerId: -1 isControl: false\n";
+    let cut = "in:3: record must be printed whole, a key of 3 bytes and a value of 2 bytes, got other \
+               text: the dump is cut, or was made with a decoder class (use --key-format)";
+    for (rest, expected) in [
+        (format!("{record} key: abc payload: xy\n"), "no error"),
+        (format!("{record} key: abc payload: x\n"), cut),
+        (format!("{record} key: 42 payload: xy\n{record} key: abc payload: xy\n"), cut),
+        (format!("{record} key: abcd payload: xy\n"), cut),
+        (format!("{record} key: abc payload: x\n{record} key: abc payload: xy\n"), cut),
+        (
+            format!("{record}\n"),
+            "in:3: key must be printed, got none: run kafka-dump-log with --print-data-log",
+        ),
+        (
+            batch.to_string(),
+            "in:3: batch must have 1 records, got 0: run kafka-dump-log with --print-data-log",
+        ),
+        (
+            batch.replace("count: 1", "count: 3") + record + " key: abc payload: xy\n",
+            "in:3: batch must have 3 records, got 1: the dump is cut",
+        ),
+        (
+            "| key: abc payload: xy\n".into(),
+            "in:3: record must be printed with its offset, keySize and valueSize (without \
+             --skip-record-metadata), got \"| key: abc payload: xy\"",
+        ),
+        (
+            "hello\n".into(),
+            "in:3: line must be a batch or a record as kafka-dump-log prints them, got \"hello\"",
+        ),
+        ("Dumping u-1/0.log\n".into(), "in:3: topic must be t as before, got u"),
+    ] {
+        assert_eq!(dump(&rest), expected, "{rest}");
+    }
+    assert_eq!(
+        error(InputFormat::DumpLog, b"user-1\n", &Fields::default()),
+        "in:1: line must be what kafka-dump-log prints, which starts with Dumping and a file, got \
+         \"user-1\""
+    );
+}
+
+#[test]
+fn a_dump_says_its_partition_in_the_folder_and_may_have_decoded_keys() -> Result<()> {
+    let record = "| offset: 0 CreateTime: 1 keySize: 8 valueSize: 2 sequence: 0 headerKeys: []";
+    for (folder, partition) in [
+        ("orders-3/", Some(3)),
+        ("/var/kafka/a.b-c-12/", Some(12)),
+        ("C:\\kafka\\orders-3\\", Some(3)),
+        ("orders-3.0f5a-delete/", Some(3)),
+        ("orders-3.0f5a-future/", Some(3)),
+        ("", None),
+        ("data/", None),
+    ] {
+        let input = format!("Dumping {folder}0.log\n{record} key: 12345678 payload: xy\n");
+        let found = read(InputFormat::DumpLog, input.as_bytes(), &Fields::default())?;
+        let partitions: Vec<_> = found.records.iter().map(|(sent, _)| sent.partition).collect();
+        assert_eq!(partitions, [partition], "{folder}");
+    }
+    let input = format!(
+        "Dumping t-0/0.log\n{record} key: 42 payload: xy\n{record} key: -1 payload: x\ny\n\
+         Dumping t-0/0.index\noffset: 0 position: 0\nMismatches in :t-0/0.index\n  Index offset: 0\n"
+    );
+    let long = Fields { key_format: KeyFormat::Long, ..Fields::default() };
+    let found = read(InputFormat::DumpLog, input.as_bytes(), &long)?;
+    let expected = [42_i64, -1].map(i64::to_be_bytes);
+    assert_eq!(keys(&found), expected.each_ref().map(|key| Some(key.as_slice())));
+    Ok(())
+}
+
+/// If each line made the reader search all lines before it, this would take hours.
+#[test]
+fn a_dumped_key_of_a_million_lines_is_read_in_linear_time() -> Result<()> {
+    let key = "\u{fffd}\n".repeat(1_000_000);
+    let input = format!(
+        "Dumping t-0/0.log\n| offset: 0 CreateTime: 1 keySize: 2000000 valueSize: 1 sequence: 0 \
+         headerKeys: [{}{}] key: {key} payload: x\n",
+        "]x".repeat(500_000),
+        " ".repeat(500_000),
+    );
+    let found = read(InputFormat::DumpLog, input.as_bytes(), &Fields::default())?;
+    assert!(keys(&found) == [Some(key.as_bytes())]);
+    Ok(())
+}
+
 fn gzip(input: &[u8]) -> io::Result<Vec<u8>> {
     let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::default());
     encoder.write_all(input)?;

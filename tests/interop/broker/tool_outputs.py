@@ -90,6 +90,7 @@ def send_records():
 def write_of_java(folder, version, classpath):
     numbers = [int(number) for number in version.split(".")]
     consumer = ["kafka.tools.ConsoleConsumer", "org.apache.kafka.tools.consumer.ConsoleConsumer"]
+    dump = ["kafka.tools.DumpLogSegments", "org.apache.kafka.tools.DumpLogSegments"]
     java = ["java", "-cp", classpath]
     consume = [
         *[*java, consumer[numbers >= [3, 8]], "--bootstrap-server", SERVERS, "--topic", TOPIC],
@@ -110,10 +111,14 @@ def write_of_java(folder, version, classpath):
         write(folder / f"{name}-epoch.txt", *consume, *everything, *null)
         text = "org.apache.kafka.common.serialization.StringDeserializer"
         write(folder / f"{name}-text.txt", *consume, *everything, "--key-deserializer", text)
+    segments = next(RUNS.glob(f"run-*/data/{TOPIC}-0")).parent
+    files = ",".join(f"{TOPIC}-{partition}/{SEGMENT}" for partition in range(2))
+    dumping = [*java, dump[numbers >= [4, 2]], "--files", files]
+    write(folder / f"dump-log-{version}.txt", *dumping, "--print-data-log", cwd=segments)
 
 
-def write(path, *command):
-    path.write_bytes(subprocess.run(command, stdout=subprocess.PIPE).stdout)
+def write(path, *command, cwd=None):
+    path.write_bytes(subprocess.run(command, cwd=cwd, stdout=subprocess.PIPE).stdout)
 
 
 if __name__ == "__main__":

@@ -9,10 +9,12 @@ pub enum By {
     Hour,
     /// The text of the CSV column, JSON field or Parquet column of this name.
     Field(String),
+    /// The id of an idempotent producer, which only kafka-dump-log prints.
+    ProducerId,
 }
 
 impl By {
-    /// Finds a choice by its name: `header:NAME`, `hour` or `field:NAME`.
+    /// Finds a choice by its name: `header:NAME`, `hour`, `producer-id` or `field:NAME`.
     ///
     /// ```
     /// use copartition_analysis::records::By;
@@ -23,6 +25,7 @@ impl By {
     pub fn named(name: &str) -> Option<Self> {
         match name {
             "hour" => Some(Self::Hour),
+            "producer-id" => Some(Self::ProducerId),
             _ => match name.split_once(':')? {
                 (_, "") => None,
                 ("header", header) => Some(Self::Header(header.into())),
@@ -38,6 +41,7 @@ impl fmt::Display for By {
         match self {
             Self::Header(name) => write!(f, "header:{name}"),
             Self::Hour => f.write_str("hour"),
+            Self::ProducerId => f.write_str("producer-id"),
             Self::Field(name) => write!(f, "field:{name}"),
         }
     }

@@ -42,6 +42,11 @@ impl Labels {
                     By::Field(field) => {
                         format!("{format} has no columns; for a header use --by header:{field}")
                     }
+                    By::ProducerId => {
+                        format!(
+                            "{format} has no producer ids; only the output of kafka-dump-log has them"
+                        )
+                    }
                     By::Hour => {
                         "--by hour needs timestamps: name their field with --timestamp-field".into()
                     }
@@ -72,6 +77,7 @@ impl Labels {
         Some(match self.by.as_ref()? {
             By::Header(_) => self.index(value.unwrap_or(b"(no such header)")),
             By::Field(_) => self.index(value.unwrap_or(b"(no such field)")),
+            By::ProducerId => self.index(value.unwrap_or(b"(no producer id)")),
             By::Hour => match timestamp.map(|timestamp| timestamp.div_euclid(HOUR)) {
                 Some(hour) => match self.last_hour {
                     Some((last, label)) if last == hour => label,

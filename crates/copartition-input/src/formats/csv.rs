@@ -45,7 +45,7 @@ impl Csv {
         let labels = Labels::new(fields.by.as_ref(), &name, format, |by| match by {
             By::Field(_) => true,
             By::Hour => has_timestamp,
-            By::Header(_) => false,
+            By::Header(_) | By::ProducerId => false,
         })?;
         let mut rows = Rows::new(name, input, separator);
         let header = match rows.next()? {

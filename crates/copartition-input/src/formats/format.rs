@@ -20,6 +20,8 @@ pub enum InputFormat {
     Kcat,
     /// The output of kafka-console-consumer with `print.key=true`.
     ConsoleConsumer,
+    /// The output of kafka-dump-log with `--print-data-log`.
+    DumpLog,
     /// A Parquet file, which cannot be read as a stream: [`open_parquet`](crate::open_parquet)
     /// reads it.
     Parquet,
@@ -27,13 +29,14 @@ pub enum InputFormat {
 
 impl InputFormat {
     /// Every format.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Lines,
         Self::Csv,
         Self::Tsv,
         Self::Ndjson,
         Self::Kcat,
         Self::ConsoleConsumer,
+        Self::DumpLog,
         Self::Parquet,
     ];
 
@@ -46,6 +49,7 @@ impl InputFormat {
             Self::Ndjson => "ndjson",
             Self::Kcat => "kcat",
             Self::ConsoleConsumer => "console-consumer",
+            Self::DumpLog => "dump-log",
             Self::Parquet => "parquet",
         }
     }
@@ -82,6 +86,6 @@ impl InputFormat {
 
     /// Whether the format has fixed fields, including the partition, and accepts no names.
     pub const fn has_own_fields(self) -> bool {
-        matches!(self, Self::Kcat | Self::ConsoleConsumer)
+        matches!(self, Self::Kcat | Self::ConsoleConsumer | Self::DumpLog)
     }
 }

@@ -4,6 +4,7 @@ mod byte_order_mark;
 mod compressed;
 mod console_consumer;
 mod csv;
+mod dump_log;
 mod fields;
 mod format;
 mod headers;
@@ -56,6 +57,7 @@ pub fn open(
         InputFormat::ConsoleConsumer => {
             Box::new(console_consumer::ConsoleConsumer::new(name, input, fields)?)
         }
+        InputFormat::DumpLog => Box::new(dump_log::DumpLog::new(name, input, fields)?),
         InputFormat::Parquet => {
             return Err(Error::of(
                 &name,

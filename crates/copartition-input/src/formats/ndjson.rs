@@ -50,7 +50,7 @@ impl Ndjson {
         let labels = Labels::new(fields.by.as_ref(), &name, "ndjson", |by| match by {
             By::Field(_) => true,
             By::Hour => has_timestamp,
-            By::Header(_) => false,
+            By::Header(_) | By::ProducerId => false,
         })?;
         // With hexadecimal or base64 no bytes are lost, also for keys with a schema.
         let is_text = !matches!(fields.key_format, KeyFormat::Hex | KeyFormat::Base64);

@@ -84,7 +84,7 @@ impl Parquet {
         let labels = Labels::new(fields.by.as_ref(), name, "parquet", |by| match by {
             By::Field(_) => true,
             By::Hour => has_timestamp,
-            By::Header(_) => false,
+            By::Header(_) | By::ProducerId => false,
         })?;
         let label = match &fields.by {
             Some(By::Field(field)) => Some(field.clone()),
