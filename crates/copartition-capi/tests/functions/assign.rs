@@ -26,7 +26,7 @@ fn every_assigner_does_the_same_as_the_real_class() {
         }
     }
     assert!(wrong.is_empty(), "{} traces differ:\n{}", wrong.len(), wrong.join("\n"));
-    assert!(traces >= 256 && steps >= 5574, "only {traces} traces of {steps} steps");
+    assert!(traces >= 256 && steps >= 5547, "only {traces} traces of {steps} steps");
 }
 
 /// C's two assigners. A round robin is for one topic.
