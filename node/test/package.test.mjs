@@ -63,7 +63,7 @@ test('each hook loads without its client, by import and by require, and has its 
     assert.deepEqual({ ...named }, { ...required })
     const types = readFileSync(join(folder, exports[`./${hook}`].require.types), 'utf8')
     const exported = [...types.matchAll(/^export function (\w+)/gm)].map(([, name]) => name)
-    assert.deepEqual(exported, names)
+    assert.deepEqual([...new Set(exported)], names)
   }
 })
 

@@ -187,7 +187,7 @@ if TYPE_CHECKING:
 
     kafka_python.partitioner(6)  # type: ignore[arg-type]
     aiokafka.partitioner("java", unassigned="random")  # type: ignore[arg-type]
-    confluent.Producer({})  # type: ignore[call-arg]
+    confluent.Producer({}, partitioner=6)  # type: ignore[arg-type]
     producer.produce()  # type: ignore[call-arg]
 
     copartition.settings("java", None)  # type: ignore[arg-type]

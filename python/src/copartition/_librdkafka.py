@@ -5,7 +5,6 @@ from __future__ import annotations
 import ctypes
 import sys
 from collections.abc import Callable
-from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -48,7 +47,6 @@ def _plugin_path() -> str:
     return Path(path).name if sys.platform == "win32" and not path.isascii() else path
 
 
-@cache
 def _address(function: str) -> int:
     client = Path(cimpl.__file__)
     libraries = [str(client)]

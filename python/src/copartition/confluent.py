@@ -12,7 +12,6 @@ with a native callback. So queues, metadata, transactions and waiting are the cl
 from __future__ import annotations
 
 from collections.abc import Mapping
-from functools import cache
 from itertools import groupby
 from typing import TYPE_CHECKING, Any, Generic
 
@@ -158,12 +157,17 @@ class _Refusing(confluent_kafka.Producer):
         super().produce(topic, value, key, partition, *arguments, **more)
 
 
-@cache
+_REFUSING: dict[type, type] = {}
+
+
 def _refusing(producer: type) -> type:
     """Adds the check to a class. Few producers need it, and it would slow all others down."""
     if issubclass(producer, _Refusing):
         return producer
-    return type(producer.__name__, (producer, _Refusing), {"__module__": producer.__module__})
+    if producer not in _REFUSING:
+        members = {"__module__": producer.__module__}
+        _REFUSING[producer] = type(producer.__name__, (producer, _Refusing), members)
+    return _REFUSING[producer]
 
 
 class _Named(Producer):
