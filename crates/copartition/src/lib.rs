@@ -42,6 +42,7 @@ extern crate std;
 pub mod assign;
 mod batch;
 mod client;
+mod deprecated;
 mod drop_in;
 mod error;
 mod group;
@@ -59,6 +60,8 @@ pub use client::{
 };
 #[doc(hidden)]
 pub use client::{parts as client_parts, version};
+#[expect(deprecated, reason = "programs still import them")]
+pub use deprecated::{MissingKey, UNKEYED, Unkeyed};
 pub use drop_in::{DropIn, Unassigned};
 pub use error::{Error, ErrorId};
 pub use group::{COORDINATOR_PARTITIONS, group_partition};

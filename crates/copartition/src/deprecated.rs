@@ -1,0 +1,74 @@
+//! The deprecated names, which programs still use. Those of `assign` are in that module.
+
+#![expect(non_upper_case_globals, non_snake_case, reason = "they stand for variants")]
+
+use crate::batch::UNASSIGNED;
+use crate::drop_in::{DropIn, Unassigned};
+use crate::error::ErrorId;
+use crate::partitioner::{Assigner, EmptyKey, NullKey, Partitioner, Placement};
+
+#[doc(hidden)]
+#[deprecated = "use `UNASSIGNED`"]
+pub const UNKEYED: i32 = UNASSIGNED;
+
+#[doc(hidden)]
+#[deprecated = "use `NullKey`"]
+pub type MissingKey = NullKey;
+
+#[doc(hidden)]
+#[deprecated = "use `Unassigned`"]
+pub type Unkeyed = Unassigned;
+
+impl Placement {
+    #[doc(hidden)]
+    #[deprecated = "use `Unassigned`"]
+    pub const Unkeyed: Self = Self::Unassigned;
+}
+
+impl EmptyKey {
+    #[doc(hidden)]
+    #[deprecated = "use `Unassigned`"]
+    pub const fn Unkeyed(assigner: Assigner) -> Self {
+        Self::Unassigned(assigner)
+    }
+}
+
+impl NullKey {
+    #[doc(hidden)]
+    #[deprecated = "use `Unassigned`"]
+    pub const fn Unkeyed(assigner: Assigner) -> Self {
+        Self::Unassigned(assigner)
+    }
+}
+
+impl ErrorId {
+    #[doc(hidden)]
+    #[deprecated = "use `Unassigned`"]
+    pub const Unkeyed: Self = Self::Unassigned;
+
+    #[doc(hidden)]
+    #[deprecated = "use `UnknownUnassigned`"]
+    pub const UnknownUnkeyed: Self = Self::UnknownUnassigned;
+}
+
+impl Partitioner {
+    #[doc(hidden)]
+    #[deprecated = "use `null_key`"]
+    pub const fn missing_key(&self) -> NullKey {
+        self.null_key()
+    }
+}
+
+impl DropIn {
+    #[doc(hidden)]
+    #[deprecated = "use `unassigned`"]
+    pub const fn unkeyed(&self) -> Unassigned {
+        self.unassigned()
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "use `leaves_null_key`"]
+    pub const fn leaves_missing_key(&self) -> bool {
+        self.leaves_null_key()
+    }
+}
