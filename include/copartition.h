@@ -266,7 +266,13 @@ typedef struct {
   /**
    * A cop_unassigned.
    */
-  uint32_t unassigned;
+#ifdef __GNUC__
+  __extension__ /* C99 has no union without a name. */
+#endif
+  union {
+    uint32_t unassigned;
+    uint32_t unkeyed; /* Deprecated. */
+  };
   /**
    * Chooses a random partition for COP_UNASSIGNED_CLIENT and COP_UNASSIGNED_STICKY.
    */
@@ -753,4 +759,14 @@ int32_t cop_rdkafka_partitioner(const rd_kafka_topic_s *rkt,
 #endif  // __cplusplus
 
 #endif  /* COPARTITION_H */
+
+
+/* Deprecated names, which programs still use. */
+#define cop_unkeyed cop_unassigned
+#define COP_UNKEYED COP_UNASSIGNED
+#define COP_UNKEYED_CLIENT COP_UNASSIGNED_CLIENT
+#define COP_UNKEYED_ROUND_ROBIN COP_UNASSIGNED_ROUND_ROBIN
+#define COP_UNKEYED_STICKY COP_UNASSIGNED_STICKY
+#define COP_UNKEYED_ERROR COP_UNASSIGNED_ERROR
+#define COP_STATUS_UNKNOWN_UNKEYED COP_STATUS_UNKNOWN_UNASSIGNED
 

@@ -11,6 +11,19 @@ use std::path::Path;
 
 use snapbox::Data;
 
+const MEMBER: &str = "  uint32_t unassigned;\n";
+
+/// cbindgen cannot give a member a second name. A macro would also rename a program's variables.
+const MEMBER_WITH_OLD_NAME: &str = "\
+#ifdef __GNUC__
+  __extension__ /* C99 has no union without a name. */
+#endif
+  union {
+    uint32_t unassigned;
+    uint32_t unkeyed; /* Deprecated. */
+  };
+";
+
 #[test]
 fn the_header_matches_the_library() {
     let here = Path::new(env!("CARGO_MANIFEST_DIR"));
@@ -23,6 +36,7 @@ fn the_header_matches_the_library() {
         .unwrap()
         .write(&mut header);
     let header = templates::with_version(&String::from_utf8(header).unwrap()) + "\n";
+    let header = header.replace(MEMBER, MEMBER_WITH_OLD_NAME);
     let committed = Data::read_from(&here.join("../../include/copartition.h"), None).raw();
     snapbox::assert_data_eq!(header, committed);
 }

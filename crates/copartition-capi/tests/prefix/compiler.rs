@@ -4,7 +4,8 @@ use std::process::Command;
 use crate::{Linkage, compile, run, scratch};
 
 /// The programs of `tests/c/` that need nothing but the library.
-pub(crate) const PROGRAMS: [&str; 3] = ["test_header", "test_memory", "test_threads"];
+pub(crate) const PROGRAMS: [&str; 4] =
+    ["test_deprecated", "test_header", "test_memory", "test_threads"];
 
 #[test]
 #[ignore = "needs the staged C library"]
