@@ -260,6 +260,14 @@ export interface Spread {
   readonly perPartition: PartitionLoad[];
   /** The keys with the most records, most first. */
   readonly hotKeys: HotKey[];
+  /** @deprecated Use `hashChance`. */
+  readonly hashLuck: HashChance | null;
+  /** @deprecated Use `nullKeyRecords`. */
+  readonly missingKeyRecords: number;
+  /** @deprecated Use `resolvedTo`. */
+  readonly takenFor: string | null;
+  /** @deprecated Use `unassignedRecords`. */
+  readonly unkeyedRecords: number;
 }
 
 /** The kind of answer. */
@@ -518,6 +526,8 @@ export interface Identified {
   readonly decidingKeys: DecidingKey[];
   /** The encodings of ids that are also in the topic as text: each is two keys. */
   readonly twoEncodings: TwoEncodings[];
+  /** @deprecated Use `nullKeyRecords`. */
+  readonly missingKeyRecords: number;
 }
 
 /** The records of a split key on one partition. */
@@ -594,6 +604,8 @@ export interface SplitKeys {
   readonly twoEncodings: TwoEncodings[];
   /** The keys on more than one partition, in ascending order of their bytes. */
   readonly split: SplitKey[];
+  /** @deprecated Use `nullKeyRecords`. */
+  readonly missingKeyRecords: number;
 }
 
 /** A record on a wrong partition. */
@@ -703,6 +715,10 @@ export interface Verified {
    * if it is not known which partitioner wrote them.
    */
   readonly fixes: Fix[];
+  /** @deprecated Use `resolvedTo`. */
+  readonly takenFor: string | null;
+  /** @deprecated Use `unassignedRecords`. */
+  readonly unkeyedRecords: number;
 }
 
 /** A key that was made for a partition. */
@@ -759,6 +775,8 @@ export interface ComparedTopic {
   readonly verdict: Verdict;
   /** The rules that explain their partitions. */
   readonly rules: string[];
+  /** @deprecated Use `nullKeyRecords`. */
+  readonly missingKeyRecords: number;
 }
 
 /** The answer of a comparison. */
@@ -876,6 +894,8 @@ export interface PlanSide {
   readonly partitioner: string;
   /** The client that its name was resolved to; null where a rule was named. */
   readonly resolvedTo: string | null;
+  /** @deprecated Use `resolvedTo`. */
+  readonly takenFor: string | null;
 }
 
 /** What a partitioner does with a kind of key. */
@@ -1006,6 +1026,12 @@ export interface Plan {
    * keys, of moved records and of records elsewhere are those of the sample.
    */
   readonly sampled?: boolean;
+  /** @deprecated Use `checklists`. */
+  readonly checklist: string[];
+  /** @deprecated Use `nullKey`. */
+  readonly missingKey: Policies;
+  /** @deprecated Use `nullKeyRecords`. */
+  readonly missingKeyRecords?: number;
 }
 
 /** How good a key is. */
@@ -1150,6 +1176,8 @@ export interface ClientLikeness {
    * already matches, and where code cannot do this.
    */
   readonly hook: string | null;
+  /** @deprecated Use `sameNullKey`. */
+  readonly sameMissingKey: boolean;
 }
 
 /** What a client's configuration does to the partitions of its records. */
@@ -1190,6 +1218,10 @@ export interface CheckedConfig {
   readonly otherKeysByDefault: string[];
   /** How to check it on the running service, in words. */
   readonly confirm: string;
+  /** @deprecated Use `nullKey`. */
+  readonly missingKey: string | null;
+  /** @deprecated Use `resolvedTo`. */
+  readonly takenFor: string | null;
 }
 
 /** What one partitioner does with the key. */
@@ -1256,3 +1288,21 @@ export interface Explanation {
    */
   readonly keyHex?: string | null;
 }
+
+/** @deprecated Use `CheckedConfig`. */
+export type Diagnosed = CheckedConfig
+
+/** @deprecated Use `HashChance`. */
+export type HashLuck = HashChance
+
+/** @deprecated Use `Plan`. */
+export type Moved = Plan
+
+/** @deprecated Use `PlanSide`. */
+export type MovedSide = PlanSide
+
+/** @deprecated Use `Spread`. */
+export type SpreadOut = Spread
+
+/** @deprecated Use `Identification`. */
+export type WhoPlaced = Identification

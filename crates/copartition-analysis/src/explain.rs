@@ -8,6 +8,7 @@ use copartition::{
 use serde::Serialize;
 
 use crate::answer::{Alone, Answer, Csv, Rows, SCHEMA, as_json};
+use crate::deprecated;
 use crate::key::{Shown, ShownKey};
 use crate::plan::{Side, share_that_moves};
 use crate::report::{Block, Column, Mood, Report, Row, Table};
@@ -95,6 +96,8 @@ pub struct PartitionerAnswer {
     /// What it does with an empty key.
     pub empty_key: String,
     /// What it does without a key.
+    #[serde(flatten, serialize_with = "deprecated::null_key")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: String,
 }
 
@@ -251,7 +254,7 @@ impl Answer for Explanation {
                 answer.null_key.clone(),
             ]
         });
-        Csv::new(header, rows)
+        deprecated::columns(Csv::new(header, rows))
     }
 }
 

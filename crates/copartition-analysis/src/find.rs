@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use crate::answer::{Alone, Answer, Csv, Rows, SCHEMA, as_json};
 use crate::defaults;
+use crate::deprecated;
 use crate::error::Error;
 use crate::key::{Shown, ShownKey};
 use crate::limits::MOST_LISTED_RECORDS;
@@ -50,8 +51,8 @@ pub struct Find {
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     pub partitioner: &'static Partitioner,
     /// The client, versions and setting that the given name was resolved to; null for a rule's name.
-    #[serde(serialize_with = "as_json::client")]
-    #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
+    #[serde(flatten, serialize_with = "deprecated::resolved_to")]
+    #[cfg_attr(feature = "schema", schemars(!flatten, with = "Option<String>"))]
     pub resolved_to: Option<&'static Client>,
     /// Where the partitioner puts the key; null where the client chooses when it sends.
     pub placed_on: Option<u32>,

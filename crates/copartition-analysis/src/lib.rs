@@ -21,6 +21,7 @@ mod choose_key;
 mod clients;
 mod compare;
 pub mod defaults;
+pub mod deprecated;
 mod error;
 mod explain;
 mod find;

@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use crate::analysis::Analysis;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
+use crate::deprecated;
 use crate::error::Error;
 use crate::key::{Shown, ShownKey, TwoEncodings};
 use crate::limits::KEY_MEMORY;
@@ -43,6 +44,8 @@ pub struct SplitTotals {
     /// All records.
     pub records: u64,
     /// The records without a key.
+    #[serde(flatten, serialize_with = "deprecated::null_key_records")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
     /// Whether only a sample of the keys was checked, because there were too many.
     pub sampled: bool,

@@ -10,6 +10,7 @@ use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::arguments::{Allowed, Era};
 use crate::clients::Fix;
 use crate::defaults;
+use crate::deprecated;
 use crate::error::Error;
 use crate::identify::{HashedForm, Identification, Verdict, identify};
 use crate::key::{Shown, ShownKey};
@@ -55,6 +56,8 @@ pub struct VerifiedTotals {
     /// The partitioner that records were checked against.
     pub partitioner: &'static str,
     /// The client that its name was resolved to; null where a rule was named.
+    #[serde(flatten, serialize_with = "deprecated::resolved_to")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub resolved_to: Option<String>,
     /// The topic's partition counts, the oldest first.
     pub partitions: Vec<u32>,
@@ -65,6 +68,8 @@ pub struct VerifiedTotals {
     /// The records that are on a wrong one.
     pub wrong_records: u64,
     /// The unassigned records, for which every partition is right.
+    #[serde(flatten, serialize_with = "deprecated::unassigned_records")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub unassigned_records: u64,
     /// The distinct keys that were checked; above a million an estimate.
     pub keys: usize,

@@ -235,6 +235,17 @@ mod schema {
 
     use super::{Outcome, REDACTED, Shown, documents};
 
+    /// The schemas leave these members out. Each stands beside the one that replaced it.
+    const DEPRECATED: [(&str, &str); 7] = [
+        ("checklist", "checklists"),
+        ("hash_luck", "hash_chance"),
+        ("missing_key", "null_key"),
+        ("missing_key_records", "null_key_records"),
+        ("same_missing_key", "same_null_key"),
+        ("taken_for", "resolved_to"),
+        ("unkeyed_records", "unassigned_records"),
+    ];
+
     /// The number of objects that were checked with each part's schema, by the part's name.
     type Held = BTreeMap<String, usize>;
 
@@ -277,6 +288,9 @@ mod schema {
         let none = Map::new();
         let fields = value.as_object().unwrap_or(&none);
         for (name, field) in fields {
+            if DEPRECATED.iter().any(|(old, now)| old == name && fields.contains_key(*now)) {
+                continue;
+            }
             let of_its_name = schema["properties"].get(name);
             let wanted = of_its_name.unwrap_or(&schema["additionalProperties"]);
             hold(field, wanted, root, held).map_err(|why| format!("{name}: {why}"))?;

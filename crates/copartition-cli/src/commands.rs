@@ -5,6 +5,7 @@ use std::fmt::Write;
 use clap::builder::styling::Styles;
 use clap::{Parser, Subcommand};
 
+use crate::args::Plain;
 use crate::check_config::CheckConfig;
 use crate::choose_key::ChooseKey;
 use crate::clients::Clients;
@@ -55,6 +56,8 @@ pub(crate) enum Command {
     Plan(Plan),
     Group(Group),
     Clients(Clients),
+    #[command(skip)]
+    Partitioners(Plain),
     Settings(Settings),
     CheckConfig(CheckConfig),
     Find(Find),
@@ -83,6 +86,7 @@ impl Arguments {
             | Command::ProbeKeys(_)
             | Command::Group(_)
             | Command::Clients(_)
+            | Command::Partitioners(_)
             | Command::Settings(_)
             | Command::CheckConfig(_)
             | Command::Completions(_)

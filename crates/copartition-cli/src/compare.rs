@@ -21,6 +21,9 @@ pub(crate) struct Compare {
     pub(crate) inputs: Inputs,
     #[command(flatten)]
     pub(crate) printed: Printed,
+    /// Only a deprecated flag sets it.
+    #[arg(skip)]
+    pub(crate) max_keys: Option<usize>,
 }
 
 pub(crate) fn run(args: &Compare, out: &mut Out) -> Outcome {
@@ -28,7 +31,7 @@ pub(crate) fn run(args: &Compare, out: &mut Out) -> Outcome {
     let options = CompareOptions {
         top: Some(args.printed.top),
         key_memory: Some(args.inputs.key_memory()),
-        max_keys: None,
+        max_keys: args.max_keys,
         shown: args.printed.shown.get(),
     };
     let mut topics = Vec::new();

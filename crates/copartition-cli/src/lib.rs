@@ -10,6 +10,7 @@ mod commands;
 mod compare;
 mod completions;
 mod csv_cell;
+mod deprecated;
 mod explain;
 mod failure;
 mod find;
@@ -39,9 +40,9 @@ use std::io::Write;
 use std::path::Path;
 use std::process::ExitCode;
 
+use clap::CommandFactory;
 use clap::builder::StyledStr;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use clap::{CommandFactory, Parser};
 use copartition_analysis::visible;
 
 use crate::commands::{Arguments, Command};
@@ -52,7 +53,7 @@ use crate::output::Out;
 /// Does what the arguments say, the first of which is the name of the program. `out` gets the answer;
 /// notes and errors are on stderr.
 pub fn run(given: &[OsString], out: Box<dyn Write>, has_color: bool) -> ExitCode {
-    let arguments = match Arguments::try_parse_from(given).or_else(|why| with_a_topic(why, given)) {
+    let arguments = match deprecated::parse(given).or_else(|why| with_a_topic(why, given)) {
         Ok(arguments) => arguments,
         Err(why) => return misused(&with_better_tip(why, given), given),
     };
@@ -74,6 +75,7 @@ pub fn run(given: &[OsString], out: Box<dyn Write>, has_color: bool) -> ExitCode
         Command::Plan(args) => plan::run(args, &mut out),
         Command::Group(args) => group::run(args, &mut out),
         Command::Clients(args) => clients::run(args, &mut out),
+        Command::Partitioners(args) => deprecated::partitioners(args, &mut out),
         Command::Settings(args) => settings::run(args, &mut out),
         Command::CheckConfig(args) => check_config::run(args, &mut out),
         Command::Find(args) => find::run(args, &mut out),
@@ -114,7 +116,7 @@ fn with_a_topic(why: clap::Error, given: &[OsString]) -> Result<Arguments, clap:
     });
     let mut parsed = topics.filter_map(|at| {
         let (before, after) = given.split_at_checked(at)?;
-        Arguments::try_parse_from([before, &["-t".into()], after].concat()).ok()
+        deprecated::parse(&[before, &["-t".into()], after].concat()).ok()
     });
     parsed.next().ok_or(why)
 }

@@ -19,6 +19,9 @@ pub(crate) struct SplitKeys {
     pub(crate) input: Input,
     #[command(flatten)]
     pub(crate) printed: Printed,
+    /// Only a deprecated flag sets it.
+    #[arg(skip)]
+    pub(crate) max_keys: Option<usize>,
 }
 
 pub(crate) fn run(args: &SplitKeys, out: &mut Out) -> Outcome {
@@ -26,7 +29,7 @@ pub(crate) fn run(args: &SplitKeys, out: &mut Out) -> Outcome {
     let input = args.input.open()?;
     let options = SplitKeysOptions {
         key_memory: Some(args.input.key_memory()),
-        max_keys: None,
+        max_keys: args.max_keys,
         shown: args.printed.shown.get(),
     };
     let mut analysis = options.start(input.count())?;

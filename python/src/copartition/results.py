@@ -33,6 +33,7 @@ __all__ = [
     "CountChange",
     "CountShare",
     "DecidingKey",
+    "Diagnosed",
     "DifferentKey",
     "Effect",
     "Explanation",
@@ -40,6 +41,7 @@ __all__ = [
     "Flow",
     "FullestPartition",
     "HashChance",
+    "HashLuck",
     "HotKey",
     "Identification",
     "Identified",
@@ -58,7 +60,9 @@ __all__ = [
     "LogSpan",
     "MadeFrom",
     "Mismatch",
+    "Moved",
     "MovedKey",
+    "MovedSide",
     "Part",
     "PartitionLoad",
     "PartitionerAnswer",
@@ -77,9 +81,11 @@ __all__ = [
     "SplitKey",
     "SplitKeys",
     "Spread",
+    "SpreadOut",
     "TwoEncodings",
     "Verdict",
     "Verified",
+    "WhoPlaced",
 ]
 
 
@@ -571,6 +577,26 @@ class Spread(Answer):
         """The keys with the most records, most first."""
         return self._made(HotKey, "hot_keys")
 
+    @property
+    def hash_luck(self) -> HashChance | None:
+        """Deprecated: use `hash_chance`."""
+        return self._made(HashChance, "hash_luck")
+
+    @property
+    def missing_key_records(self) -> int:
+        """Deprecated: use `null_key_records`."""
+        return self._given["missing_key_records"]
+
+    @property
+    def taken_for(self) -> str | None:
+        """Deprecated: use `resolved_to`."""
+        return self._given["taken_for"]
+
+    @property
+    def unkeyed_records(self) -> int:
+        """Deprecated: use `unassigned_records`."""
+        return self._given["unkeyed_records"]
+
 
 Verdict: TypeAlias = Literal[
     "no_keys",
@@ -1005,6 +1031,11 @@ class Identified(Answer):
         """The encodings of ids that are also in the topic as text: each is two keys."""
         return self._made(TwoEncodings, "two_encodings")
 
+    @property
+    def missing_key_records(self) -> int:
+        """Deprecated: use `null_key_records`."""
+        return self._given["missing_key_records"]
+
 
 class KeyPlace(Result):
     """The records of a split key on one partition."""
@@ -1142,6 +1173,11 @@ class SplitKeys(Answer):
     def split(self) -> list[SplitKey]:
         """The keys on more than one partition, in ascending order of their bytes."""
         return self._made(SplitKey, "split")
+
+    @property
+    def missing_key_records(self) -> int:
+        """Deprecated: use `null_key_records`."""
+        return self._given["missing_key_records"]
 
 
 class Mismatch(Result):
@@ -1353,6 +1389,16 @@ class Verified(Answer):
         """
         return self._made(Fix, "fixes")
 
+    @property
+    def taken_for(self) -> str | None:
+        """Deprecated: use `resolved_to`."""
+        return self._given["taken_for"]
+
+    @property
+    def unkeyed_records(self) -> int:
+        """Deprecated: use `unassigned_records`."""
+        return self._given["unkeyed_records"]
+
 
 class KeyFor(Result):
     """A key that was made for a partition."""
@@ -1474,6 +1520,11 @@ class ComparedTopic(Result):
     def rules(self) -> list[str]:
         """The rules that explain their partitions."""
         return self._given["rules"]
+
+    @property
+    def missing_key_records(self) -> int:
+        """Deprecated: use `null_key_records`."""
+        return self._given["missing_key_records"]
 
 
 CoPartitioned: TypeAlias = Literal[
@@ -1685,6 +1736,11 @@ class PlanSide(Result):
     def resolved_to(self) -> str | None:
         """The client that its name was resolved to; null where a rule was named."""
         return self._given["resolved_to"]
+
+    @property
+    def taken_for(self) -> str | None:
+        """Deprecated: use `resolved_to`."""
+        return self._given["taken_for"]
 
 
 class PolicyMet(Result):
@@ -1926,6 +1982,21 @@ class Plan(Answer):
         numbers of keys, of moved records and of records elsewhere are those of the sample.
         """
         return self._given.get("sampled")
+
+    @property
+    def checklist(self) -> list[str]:
+        """Deprecated: use `checklists`."""
+        return self._given["checklist"]
+
+    @property
+    def missing_key(self) -> Policies:
+        """Deprecated: use `null_key`."""
+        return self._made(Policies, "missing_key")
+
+    @property
+    def missing_key_records(self) -> int | None:
+        """Deprecated: use `null_key_records`."""
+        return self._given.get("missing_key_records")
 
 
 KeyVerdict: TypeAlias = Literal[
@@ -2179,6 +2250,11 @@ class ClientLikeness(Result):
         """
         return self._given["hook"]
 
+    @property
+    def same_missing_key(self) -> bool:
+        """Deprecated: use `same_null_key`."""
+        return self._given["same_missing_key"]
+
 
 class CheckedConfig(Answer):
     """What a client's configuration does to the partitions of its records."""
@@ -2261,6 +2337,16 @@ class CheckedConfig(Answer):
     def confirm(self) -> str:
         """How to check it on the running service, in words."""
         return self._given["confirm"]
+
+    @property
+    def missing_key(self) -> str | None:
+        """Deprecated: use `null_key`."""
+        return self._given["missing_key"]
+
+    @property
+    def taken_for(self) -> str | None:
+        """Deprecated: use `resolved_to`."""
+        return self._given["taken_for"]
 
 
 class PartitionerAnswer(Result):
@@ -2380,3 +2466,12 @@ class Explanation(Answer):
     def key_bytes(self) -> bytes | None:
         """The key's bytes; `None` for no key."""
         return None if self.key_hex is None else bytes.fromhex(self.key_hex)
+
+
+# These names are deprecated.
+Diagnosed = CheckedConfig
+HashLuck = HashChance
+Moved = Plan
+MovedSide = PlanSide
+SpreadOut = Spread
+WhoPlaced = Identification

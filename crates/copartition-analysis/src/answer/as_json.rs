@@ -1,7 +1,7 @@
 //! Writes the core's types in JSON, by their names and numbers.
 
-use copartition::{Client, PartitionCount, Partitioner, Rule};
-use serde::{Serialize, Serializer};
+use copartition::{PartitionCount, Partitioner, Rule};
+use serde::Serializer;
 
 pub(crate) fn rule<S: Serializer>(rule: &&Rule, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(rule.name())
@@ -29,13 +29,4 @@ pub(crate) fn perhaps_count<S: Serializer>(
         Some(count) => serializer.serialize_some(&count.get()),
         None => serializer.serialize_none(),
     }
-}
-
-/// Writes the client that a name was resolved to as its versions and its setting.
-pub(crate) fn client<S: Serializer>(
-    client: &Option<&'static Client>,
-    serializer: S,
-) -> Result<S::Ok, S::Error> {
-    // Whole: escaping it piece by piece is slower.
-    client.map(ToString::to_string).serialize(serializer)
 }

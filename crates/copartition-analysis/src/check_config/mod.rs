@@ -12,6 +12,7 @@ use self::given::Given;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::clients::{and_later, policy, settings};
 use crate::defaults;
+use crate::deprecated;
 use crate::limits::MOST_SETTINGS;
 use crate::report::{Block, Mood, Report};
 
@@ -27,6 +28,8 @@ pub struct CheckedConfig {
     pub version: Option<String>,
     /// The client, its versions and the setting that decides, in words; null where the user's code
     /// decides, or an unknown value.
+    #[serde(flatten, serialize_with = "deprecated::resolved_to")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub resolved_to: Option<String>,
     /// The partitioner that decides; null where the user's code or an unknown value decides. The
     /// same is true of the next three members.
@@ -36,6 +39,8 @@ pub struct CheckedConfig {
     /// What happens to an empty key, such as hashed.
     pub empty_key: Option<String>,
     /// Where a record without a key goes; with sticky the client picks.
+    #[serde(flatten, serialize_with = "deprecated::null_key")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: Option<String>,
     /// The settings that affect partitions, or whose names suggest it, in the given order.
     pub settings: Vec<SettingFinding>,
@@ -124,6 +129,8 @@ pub struct ClientLikeness {
     pub same_empty_key: bool,
     /// Whether the same happens without a key. Two clients that choose the partition when they send
     /// count as the same.
+    #[serde(flatten, serialize_with = "deprecated::same_null_key")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub same_null_key: bool,
     /// The setting that makes the client match the other one, or the line that installs copartition's
     /// partitioner; null where it already matches, and where neither does this.

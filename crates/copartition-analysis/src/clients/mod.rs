@@ -10,6 +10,7 @@ use copartition::{CLIENTS, Client, Known, PARTITIONERS, Partitioner, Usage};
 use serde::Serialize;
 
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
+use crate::deprecated;
 use crate::report::{Block, Mood, Report};
 
 #[cfg(feature = "schema")]
@@ -58,6 +59,8 @@ pub struct ClientSetting {
     /// What happens to an empty key, such as hashed.
     pub empty_key: String,
     /// Where a record without a key goes; with sticky the client picks.
+    #[serde(flatten, serialize_with = "deprecated::null_key")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: String,
     /// How common it is today: default, setting, retired or port.
     pub usage: &'static str,
@@ -84,6 +87,8 @@ pub struct PartitionerNames {
     /// What happens to an empty key, such as hashed.
     pub empty_key: String,
     /// Where a record without a key goes; with sticky the client picks.
+    #[serde(flatten, serialize_with = "deprecated::null_key")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: String,
     /// The other names that find it, such as settings and class names.
     pub aliases: &'static [&'static str],
@@ -245,6 +250,6 @@ impl Answer for Clients {
                 Csv::cell(row.why_not_run),
             ]
         });
-        Csv::new(header, rows)
+        deprecated::columns(Csv::new(header, rows))
     }
 }

@@ -9,6 +9,7 @@ use serde::Serialize;
 
 use super::{is_unassigned, policy};
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
+use crate::deprecated;
 use crate::report::{Block, Mood, Report};
 
 /// The setting that makes a client put every key where another partitioner does.
@@ -41,6 +42,8 @@ pub struct Settings {
     /// What happens to an empty key.
     pub empty_key: PolicyDifference,
     /// What happens without a key.
+    #[serde(flatten, serialize_with = "deprecated::null_key")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: PolicyDifference,
     /// The client's row with that setting.
     #[serde(skip)]
@@ -311,6 +314,6 @@ impl Answer for Settings {
         for PolicyDifference { like, set, differs } in [&self.empty_key, &self.null_key] {
             row.extend([like.clone(), Csv::cell(set.as_deref()), Csv::cell(*differs)]);
         }
-        Csv::new(header, std::iter::once(row))
+        deprecated::columns(Csv::new(header, std::iter::once(row)))
     }
 }

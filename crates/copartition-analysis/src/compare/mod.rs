@@ -11,6 +11,7 @@ use self::pair::Pair;
 pub use self::remedy::Remedy;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::defaults;
+use crate::deprecated;
 use crate::error::Error;
 use crate::identify::{Identification, Verdict, identify};
 use crate::key::{Shown, ShownKey};
@@ -111,6 +112,8 @@ pub struct ComparedTopic {
     /// All records.
     pub records: u64,
     /// The records without a key.
+    #[serde(flatten, serialize_with = "deprecated::null_key_records")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
     /// The distinct keys that were kept, including an empty one.
     pub keys: usize,

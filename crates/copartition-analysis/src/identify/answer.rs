@@ -7,6 +7,7 @@ use super::sentence::one_in;
 use super::{CandidateRule, HashedForm, Identification, LogPosition, Part, Verdict, identify};
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::clients::{FIX_OF_EMPTY_KEYS, clients_of, keys_on, names, null_keys_on, usage_of};
+use crate::deprecated;
 use crate::key::TwoEncodings;
 use crate::records::Observed;
 use crate::report::{
@@ -63,6 +64,8 @@ pub struct RecordCounts {
     /// All records.
     pub records: u64,
     /// The records without a key.
+    #[serde(flatten, serialize_with = "deprecated::null_key_records")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
     /// The records with an empty key. They are left out: clients that agree on all other keys can differ
     /// for it.

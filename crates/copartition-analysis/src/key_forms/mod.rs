@@ -9,6 +9,7 @@ use serde::Serialize;
 pub use self::forms::{KeyForm, Wrapping, is_spelling, key_forms, written_by};
 use crate::answer::{Alone, Answer, Csv, Rows, SCHEMA, as_json};
 use crate::defaults;
+use crate::deprecated;
 use crate::error::Error;
 use crate::key::{Reading, Shown, ShownKey, key_hex, key_notes, key_readings};
 use crate::report::{Block, Column, Mood, Report, Row, Table};
@@ -40,8 +41,8 @@ pub struct KeyQuestion {
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     pub partitioner: &'static Partitioner,
     /// The client, versions and setting that the given name was resolved to; null for a rule's name.
-    #[serde(serialize_with = "as_json::client")]
-    #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
+    #[serde(flatten, serialize_with = "deprecated::resolved_to")]
+    #[cfg_attr(feature = "schema", schemars(!flatten, with = "Option<String>"))]
     pub resolved_to: Option<&'static Client>,
     #[serde(skip)]
     shown: Shown,

@@ -14,6 +14,7 @@ pub use self::question::{PlanAnalysis, PlanOptions};
 pub(crate) use self::share::share_that_moves;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::defaults;
+use crate::deprecated;
 use crate::key::{Shown, ShownKey};
 use crate::report::{
     Block, Column, FlowLine, MAX_KEYS, MOST_PARTITIONS, Mood, Report, Row, Table, number, percent,
@@ -61,11 +62,15 @@ pub struct PlanTotals {
     /// What happens to an empty key.
     pub empty_key: Policies,
     /// What happens to a record without a key.
+    #[serde(flatten, serialize_with = "deprecated::null_key")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: Policies,
     /// Partition counts near the new one with which fewer keys move, the smallest share first. None
     /// is below the old count.
     pub counts_that_move_less: Vec<CountShare>,
     /// What to do, for each kind of topic; empty where no key moves.
+    #[serde(flatten, serialize_with = "deprecated::checklists")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub checklists: Vec<Checklist>,
     /// Whether the records told the partitioner before the change, since nobody named one.
     #[serde(skip)]
@@ -81,6 +86,8 @@ pub struct PlanSide {
     /// The partitioner.
     pub partitioner: &'static str,
     /// The client that its name was resolved to; null where a rule was named.
+    #[serde(flatten, serialize_with = "deprecated::resolved_to")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub resolved_to: Option<String>,
 }
 
@@ -98,6 +105,8 @@ pub struct PlanCounts {
     /// The records that move. Those that another partitioner wrote stay.
     pub moved_records: u64,
     /// The records without a key.
+    #[serde(flatten, serialize_with = "deprecated::null_key_records")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
     /// The records that are neither where the partitioner before the change puts them, nor where a new
     /// one does: another partitioner or another partition count wrote them.

@@ -7,6 +7,7 @@ use super::counts::RecordTotals;
 use super::key_health::KeyHealth;
 use super::key_weight::KeyWeight;
 use super::pattern::LoadPattern;
+use crate::deprecated;
 use crate::key::ShownKey;
 
 /// How records spread over partitions, and why. `spread` prints this document.
@@ -46,6 +47,8 @@ pub struct KeyTotals {
     pub keys_exact: bool,
     /// Whether chance explains that some partitions have more keys than others; null with one
     /// partition, and when no partition was chosen by a key.
+    #[serde(flatten, serialize_with = "deprecated::hash_chance")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub hash_chance: Option<HashChance>,
     /// How concentrated the load is on a few keys; null without a key.
     pub key_weight: Option<KeyWeight>,

@@ -6,6 +6,7 @@ use serde::Serialize;
 use super::SimulatedAssigner;
 use super::key_health::LEAST_RECORDS;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
+use crate::deprecated;
 use crate::report::{Block, Mood, Report, partition_bars, percent};
 
 /// How many records each partition has, without data about keys. `spread --counts-only` prints this
@@ -33,6 +34,8 @@ pub struct RecordTotals {
     /// The partitioner that placed the records for which the input has no partition.
     pub partitioner: &'static str,
     /// The client that its name was resolved to; null where a rule was named.
+    #[serde(flatten, serialize_with = "deprecated::resolved_to")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub resolved_to: Option<String>,
     /// Input rows, unweighted.
     pub rows: u64,
@@ -42,12 +45,16 @@ pub struct RecordTotals {
     pub placed_records: u64,
     /// Unassigned records: the client chooses their partition when it sends. They are counted on no
     /// partition.
+    #[serde(flatten, serialize_with = "deprecated::unassigned_records")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub unassigned_records: u64,
     /// Those of placed_records for which the input has the partition.
     pub explicit_records: u64,
     /// Those of placed_records that the simulated assigner placed.
     pub assigned_records: u64,
     /// Records without a key, on any partition or none.
+    #[serde(flatten, serialize_with = "deprecated::null_key_records")]
+    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
     /// Records with an empty key, on any partition or none.
     pub empty_key_records: u64,

@@ -9,6 +9,7 @@ pub use self::read_commands::{ReadCommands, read_commands};
 use crate::answer::{Answer, Csv, Rows, SCHEMA, as_json};
 use crate::arguments::{Era, time_text};
 use crate::defaults;
+use crate::deprecated;
 use crate::error::Error;
 use crate::key::{Shown, ShownKey};
 use crate::report::{Block, Column, Mood, Report, Row, Table};
@@ -29,8 +30,8 @@ pub struct WhereKey {
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     pub partitioner: &'static Partitioner,
     /// The client, versions and setting that the given name was resolved to; null for a rule's name.
-    #[serde(serialize_with = "as_json::client")]
-    #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
+    #[serde(flatten, serialize_with = "deprecated::resolved_to")]
+    #[cfg_attr(feature = "schema", schemars(!flatten, with = "Option<String>"))]
     pub resolved_to: Option<&'static Client>,
     /// The rule's 32 bits, unsigned; null without a key, where the rule has no such hash, and where
     /// keys are redacted.

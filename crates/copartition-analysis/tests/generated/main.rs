@@ -10,6 +10,7 @@
 )]
 
 mod clients;
+mod deprecated;
 mod json_page;
 #[path = "../../../copartition/tests/generated/page.rs"]
 mod page;

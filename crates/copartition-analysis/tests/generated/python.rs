@@ -1,6 +1,7 @@
 //! `copartition.results`: a class with read-only properties for each document and part.
 
-use crate::shape::{Kind, Shape, wrapped};
+use crate::deprecated;
+use crate::shape::{Field, Kind, Shape, wrapped};
 
 /// Python's keywords: such a field has a `_` at its end.
 const KEYWORDS: [&str; 5] = ["from", "in", "is", "not", "as"];
@@ -28,6 +29,7 @@ from copartition._result import Answer, Result
 /// Makes the file.
 pub(crate) fn classes(shapes: &[Shape]) -> String {
     let mut names: Vec<&str> = shapes.iter().map(|shape| shape.name.as_str()).collect();
+    names.extend(deprecated::TYPES.map(|(old, _)| old));
     names.sort_unstable();
     let names: String = names.iter().map(|name| format!("    \"{name}\",\n")).collect();
     let choices: Vec<&str> =
@@ -37,7 +39,8 @@ pub(crate) fn classes(shapes: &[Shape]) -> String {
         false => class(shape, &choices),
     };
     let classes: String = shapes.iter().map(define).collect();
-    format!("{HEAD}__all__ = [\n{names}]\n{classes}")
+    let old = deprecated::TYPES.map(|(old, name)| format!("{old} = {name}\n")).concat();
+    format!("{HEAD}__all__ = [\n{names}]\n{classes}\n\n# These names are deprecated.\n{old}")
 }
 
 /// The name of a type with these values only.
@@ -53,7 +56,9 @@ fn class(shape: &Shape, choices: &[&str]) -> String {
     let base = if shape.is_document() { "Answer" } else { "Result" };
     let doc = docstring(&shape.doc, "    ");
     let mut text = format!("\n\nclass {}({base}):\n{doc}\n", shape.name);
-    for field in &shape.fields {
+    let old = deprecated::members(shape)
+        .map(|old| Field { doc: format!("Deprecated: use `{}`.", old.doc), ..old });
+    for field in shape.fields.iter().cloned().chain(old) {
         let name = &field.name;
         let keyword = if KEYWORDS.contains(&name.as_str()) { "_" } else { "" };
         let kind = match (&field.kind, field.is_optional) {

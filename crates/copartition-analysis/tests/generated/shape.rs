@@ -13,6 +13,7 @@ pub(crate) struct Shape {
 }
 
 /// A member.
+#[derive(Clone)]
 pub(crate) struct Field {
     pub(crate) name: String,
     pub(crate) doc: String,
@@ -22,6 +23,7 @@ pub(crate) struct Field {
 }
 
 /// What a member holds.
+#[derive(Clone)]
 pub(crate) enum Kind {
     Text,
     Whole,

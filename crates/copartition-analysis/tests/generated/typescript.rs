@@ -1,6 +1,7 @@
 //! `node/runtime/results.d.ts`: an interface for each document and part, and a type for each verdict.
 
-use crate::shape::{Kind, Shape, wrapped};
+use crate::deprecated;
+use crate::shape::{Field, Kind, Shape, wrapped};
 
 const HEAD: &str = "// The answers of the analysis: an interface for each JSON document and each of its parts, with
 // the members' names in camelCase.
@@ -10,7 +11,10 @@ const HEAD: &str = "// The answers of the analysis: an interface for each JSON d
 
 /// Makes the file.
 pub(crate) fn interfaces(shapes: &[Shape]) -> String {
-    HEAD.to_owned() + &shapes.iter().map(interface).collect::<String>()
+    let old = deprecated::TYPES.map(|(old, name)| {
+        format!("\n/** @deprecated Use `{name}`. */\nexport type {old} = {name}\n")
+    });
+    HEAD.to_owned() + &shapes.iter().map(interface).chain(old).collect::<String>()
 }
 
 fn interface(shape: &Shape) -> String {
@@ -20,7 +24,9 @@ fn interface(shape: &Shape) -> String {
         return format!("\n{}\nexport type {} ={values}\n", comment(&shape.doc, ""), shape.name);
     }
     let mut text = format!("\n{}\nexport interface {} {{\n", comment(&shape.doc, ""), shape.name);
-    for field in &shape.fields {
+    let old = deprecated::members(shape)
+        .map(|old| Field { doc: format!("@deprecated Use `{}`.", camel_case(&old.doc)), ..old });
+    for field in shape.fields.iter().cloned().chain(old) {
         let optional = if field.is_optional { "?" } else { "" };
         text += &format!(
             "{}\n  readonly {}{optional}: {};\n",

@@ -1,0 +1,101 @@
+//! The deprecated members and columns of answers. Programs still read them, so each is written after
+//! the one that replaced it. The schemas, and therefore the docs, leave them out.
+
+use std::fmt::Display;
+
+use copartition::Assigner;
+use serde::ser::SerializeMap;
+use serde::{Serialize, Serializer};
+use serde_json::Value;
+
+use crate::answer::Csv;
+
+/// Defines a function for `#[serde(flatten, serialize_with)]` that writes a member under both names.
+macro_rules! renamed {
+    ($($name:ident, $old:ident = $old_value:expr;)*) => {$(
+        pub(crate) fn $name<S: Serializer>(value: &impl Serialize, to: S) -> Result<S::Ok, S::Error> {
+            both(to, (stringify!($name), value), (stringify!($old), &$old_value(value)))
+        }
+    )*};
+}
+
+renamed! {
+    checklists, checklist = safest_steps;
+    hash_chance, hash_luck = std::convert::identity;
+    null_key, missing_key = policies;
+    null_key_records, missing_key_records = std::convert::identity;
+    same_null_key, same_missing_key = std::convert::identity;
+    unassigned_records, unkeyed_records = std::convert::identity;
+}
+
+/// Writes the client that a name was resolved to as its versions and its setting.
+pub(crate) fn resolved_to<S: Serializer>(
+    client: &Option<impl Display>,
+    to: S,
+) -> Result<S::Ok, S::Error> {
+    // Whole: escaping it piece by piece is slower.
+    let client = client.as_ref().map(ToString::to_string);
+    both(to, ("resolved_to", &client), ("taken_for", &client))
+}
+
+/// Appends a column `missing_key...` for each column `null_key...`.
+pub(crate) fn columns(Csv { mut header, rows }: Csv<'_>) -> Csv<'_> {
+    const RENAMED: [(&str, &str); 4] = [
+        ("null_key", "missing_key"),
+        ("null_key_like", "missing_key_like"),
+        ("null_key_set", "missing_key_set"),
+        ("null_key_differs", "missing_key_differs"),
+    ];
+    let (copied, names): (Vec<usize>, Vec<&str>) = RENAMED
+        .into_iter()
+        .filter_map(|(name, old)| Some((header.iter().position(|it| *it == name)?, old)))
+        .unzip();
+    header.extend(names);
+    let rows = rows.map(move |mut row| {
+        for at in &copied {
+            row.push(Csv::cell(row.get(*at).map(|cell| policy(cell))));
+        }
+        row
+    });
+    Csv::new(header, rows)
+}
+
+/// Returns what happens to a null key as `missing_key` has it: `unkeyed:sticky` for `sticky`.
+pub fn policy(policy: &str) -> String {
+    match policy {
+        "unassigned" => "unkeyed".into(),
+        _ if Assigner::ALL.iter().any(|it| it.name() == policy) => format!("unkeyed:{policy}"),
+        _ => policy.into(),
+    }
+}
+
+fn both<S: Serializer>(
+    to: S,
+    (name, value): (&str, &impl Serialize),
+    (old_name, old_value): (&str, &impl Serialize),
+) -> Result<S::Ok, S::Error> {
+    let mut members = to.serialize_map(Some(2))?;
+    members.serialize_entry(name, value)?;
+    members.serialize_entry(old_name, old_value)?;
+    members.end()
+}
+
+/// A policy, or an object of policies, in the old words.
+fn policies(value: &impl Serialize) -> Value {
+    fn reword(value: &mut Value) {
+        match value {
+            Value::String(text) => *text = policy(text),
+            Value::Object(members) => members.values_mut().for_each(reword),
+            _ => {}
+        }
+    }
+    let mut value = serde_json::to_value(value).unwrap_or_default();
+    reword(&mut value);
+    value
+}
+
+/// The first checklist is safe for every topic.
+fn safest_steps(checklists: &impl Serialize) -> Value {
+    let checklists = serde_json::to_value(checklists).unwrap_or_default();
+    checklists.pointer("/0/steps").cloned().unwrap_or_default()
+}

@@ -1,0 +1,156 @@
+//! The deprecated commands and flags, which scripts still use. Only the parser has them: the help,
+//! the manual and the completions do not.
+
+use std::ffi::OsString;
+use std::process::ExitCode;
+
+use clap::{Arg, ArgAction, Args, CommandFactory, FromArgMatches};
+use copartition::{CLIENTS, Client, PARTITIONERS, Partitioner};
+use copartition_analysis::{Answer, SCHEMA, clients, defaults, deprecated};
+use serde::Serialize;
+
+use crate::args::{Form, Plain, at_least_one};
+use crate::commands::{Arguments, Command};
+use crate::failure::Outcome;
+use crate::keys_for::ProbeKeys;
+use crate::output::Out;
+
+/// Reads the arguments, in their current or their deprecated spelling.
+pub(crate) fn parse(given: &[OsString]) -> Result<Arguments, clap::Error> {
+    let is_moves = given.get(1).is_some_and(|command| command == "moves");
+    let mut command = with_old_names(Arguments::command(), is_moves);
+    let matches = command.try_get_matches_from_mut(given)?;
+    if let Some(("partitioners", own)) = matches.subcommand() {
+        return Ok(Arguments { command: Command::Partitioners(Plain::from_arg_matches(own)?) });
+    }
+    let mut arguments =
+        Arguments::from_arg_matches(&matches).map_err(|why| why.format(&mut command))?;
+    let Some((_, own)) = matches.subcommand() else { return Ok(arguments) };
+    match &mut arguments.command {
+        Command::SplitKeys(args) => args.max_keys = own.get_one("most-keys").copied(),
+        Command::Compare(args) => args.max_keys = own.get_one("most-keys").copied(),
+        Command::KeysFor(_) if own.get_flag("probe") => {
+            let mut args = ProbeKeys::from_arg_matches(own)?;
+            if args.printed.format.format == Form::Table {
+                args.printed.format.format = Form::Ndjson;
+            }
+            arguments.command = Command::ProbeKeys(args);
+        }
+        _ => {}
+    }
+    Ok(arguments)
+}
+
+fn with_old_names(command: clap::Command, is_moves: bool) -> clap::Command {
+    let hidden = |name| Arg::new(name).long(name).hide(true);
+    let most_keys = hidden("most-keys").value_parser(at_least_one);
+    let probe = hidden("probe").action(ArgAction::SetTrue);
+    let probe = probe.conflicts_with_all(["name", "partition", "each", "prefix"]);
+    command
+        .mut_subcommand("split-keys", |it| it.alias("split").arg(&most_keys))
+        .mut_subcommand("compare", |it| it.arg(&most_keys))
+        .mut_subcommand("check-config", |it| it.alias("doctor"))
+        .mut_subcommand("keys-for", |it| it.arg(probe))
+        .mut_subcommand("spread", |it| it.mut_args(with_old_flag))
+        .mut_subcommand("plan", |it| match is_moves {
+            // `plan` finds the partitioner in the records, and `moves` does not.
+            true => it.alias("moves").mut_arg("name", |it| it.default_value(defaults::PARTITIONER)),
+            false => it.alias("moves"),
+        })
+        .subcommand(Plain::augment_args(clap::Command::new("partitioners").hide(true)))
+}
+
+/// `mut_arg` would move the flag to the end of the help.
+fn with_old_flag(flag: Arg) -> Arg {
+    if flag.get_id() == "unassigned" { flag.alias("unkeyed") } else { flag }
+}
+
+#[derive(Serialize)]
+struct Document<T> {
+    schema: u32,
+    #[serde(flatten)]
+    content: T,
+}
+
+#[derive(Serialize)]
+struct Table {
+    partitioners: Vec<Row>,
+}
+
+#[derive(Serialize)]
+struct Row {
+    partitioner: &'static str,
+    keyed: String,
+    empty_key: String,
+    missing_key: String,
+    aliases: &'static [&'static str],
+    clients: Vec<Setting>,
+}
+
+#[derive(Serialize)]
+struct Setting {
+    client: &'static str,
+    since: Option<&'static str>,
+    until: Option<&'static str>,
+    setting: Option<&'static str>,
+    written: &'static str,
+    default: bool,
+}
+
+/// `copartition partitioners`, which `clients` replaced.
+pub(crate) fn partitioners(args: &Plain, out: &mut Out) -> Outcome {
+    let rows = PARTITIONERS.iter().map(row);
+    match args.format.format {
+        Form::Table => {
+            out.report(&clients().report("", 0), true)?;
+        }
+        Form::Json => {
+            let content = Table { partitioners: rows.collect() };
+            out.json(&Document { schema: SCHEMA, content })?;
+        }
+        Form::Ndjson => {
+            for content in rows {
+                out.ndjson(&Document { schema: SCHEMA, content })?;
+            }
+        }
+        Form::Csv => {
+            out.csv([["partitioner", "keyed", "empty_key", "missing_key", "aliases", "clients"]])?;
+            out.csv(rows.map(|row| {
+                let clients: Vec<_> = users(row.partitioner).map(ToString::to_string).collect();
+                let (aliases, clients) = (row.aliases.join("; "), clients.join("; "));
+                [
+                    row.partitioner.into(),
+                    row.keyed,
+                    row.empty_key,
+                    row.missing_key,
+                    aliases,
+                    clients,
+                ]
+            }))?;
+        }
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+fn users(partitioner: &str) -> impl Iterator<Item = &'static Client> {
+    CLIENTS.iter().filter(move |client| client.partitioner == partitioner)
+}
+
+fn row(partitioner: &Partitioner) -> Row {
+    let clients = users(partitioner.name()).map(|client| Setting {
+        client: client.name,
+        since: client.since,
+        until: client.until,
+        setting: client.setting_name(),
+        written: client.written,
+        default: client.default,
+    });
+    Row {
+        partitioner: partitioner.name(),
+        keyed: partitioner.keyed().to_string(),
+        empty_key: deprecated::policy(&partitioner.empty_key().to_string()),
+        missing_key: deprecated::policy(&partitioner.null_key().to_string()),
+        aliases: partitioner.aliases(),
+        clients: clients.collect(),
+    }
+}
