@@ -19,6 +19,7 @@ mod candidate;
 mod clients;
 mod column;
 mod columns;
+mod deprecated;
 mod draw;
 mod drop_in;
 mod encoded_keys;
@@ -120,6 +121,7 @@ mod _native {
 
     #[pymodule_init]
     fn init(module: &Bound<'_, PyModule>) -> PyResult<()> {
+        crate::deprecated::add_members(module)?;
         Partitioner::add_partition(&module.py().get_type::<Partitioner>())
     }
 }

@@ -50,6 +50,7 @@ if TYPE_CHECKING:
         spread,
         verify,
     )
+    from copartition._deprecated.functions import doctor, moves, split
 else:
 
     def __getattr__(name):
@@ -59,12 +60,16 @@ else:
             return import_module(f"copartition.{name}")
         if name not in __all__:
             raise AttributeError(f"module 'copartition' has no attribute {name!r}")
-        globals()[name] = found = getattr(import_module("copartition._analysis"), name)
+        module = "_deprecated.functions" if name in _DEPRECATED else "_analysis"
+        globals()[name] = found = getattr(import_module(f"copartition.{module}"), name)
         return found
 
     def __dir__():
-        return sorted({*globals(), *__all__})
+        return sorted({*globals(), *__all__} - _DEPRECATED)
 
+
+# `import *` has them, and `help` does not.
+_DEPRECATED = {"doctor", "moves", "split"}
 
 _MODULES = {
     "aiokafka",
@@ -94,6 +99,7 @@ __all__ = [
     "clients",
     "compare",
     "crc32",
+    "doctor",
     "explain",
     "fnv1a",
     "group_partition",
@@ -101,6 +107,7 @@ __all__ = [
     "kafkajs_legacy",
     "key",
     "keys_for",
+    "moves",
     "murmur2",
     "partition",
     "partitioners",
@@ -108,6 +115,7 @@ __all__ = [
     "probe_keys",
     "results",
     "settings",
+    "split",
     "split_keys",
     "spread",
     "verify",

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Literal, TypeVar
 
 from copartition import _native
+from copartition._deprecated.keywords import takes_unkeyed
 from copartition._events import json_events
 from copartition._result import Answer
 from copartition.results import (
@@ -269,6 +270,7 @@ def plan(
     return answer(Plan, _native.plan(given, asked))
 
 
+@takes_unkeyed
 def spread(
     keys: Keys,
     partitions: SupportsIndex,

@@ -205,6 +205,9 @@ class DropIn:
     @property
     def _librdkafka_setting(self) -> str | None: ...
     def __reduce__(self) -> tuple[type, tuple[str, str]]: ...
+    # These two are deprecated.
+    next_unkeyed = next_unassigned
+    unkeyed = unassigned
 
 class Error(ValueError):
     """The error of copartition; `code` is its stable id.
@@ -388,6 +391,9 @@ class Partitioner:
         'sticky'
         """
     @property
+    def missing_key(self) -> str:
+        """Deprecated: use `null_key`."""
+    @property
     def null_key(self) -> str:
         """What happens without a key: how the client chooses, such as `sticky`, `hashed_as_empty`,
         `partition_0` or `refused`.
@@ -423,6 +429,9 @@ class PartitionerInfo:
     @property
     def empty_key(self) -> str:
         """What happens to an empty key, as `Partitioner.empty_key`."""
+    @property
+    def missing_key(self) -> str:
+        """Deprecated: use `null_key`."""
     @property
     def null_key(self) -> str:
         """What happens without a key, as `Partitioner.null_key`."""
@@ -467,6 +476,9 @@ class ClientInfo:
     @property
     def empty_key(self) -> str:
         """What happens to an empty key, as `Partitioner.empty_key`."""
+    @property
+    def missing_key(self) -> str:
+        """Deprecated: use `null_key`."""
     @property
     def null_key(self) -> str:
         """What happens without a key, as `Partitioner.null_key`."""
@@ -537,6 +549,9 @@ class Settings:
         """What happens to an empty key with the setting, and in the other client; `None` if that is
         the same, or if there is no such setting.
         """
+    @property
+    def missing_key_differs(self) -> tuple[str, str] | None:
+        """Deprecated: use `null_key_differs`."""
     @property
     def null_key_differs(self) -> tuple[str, str] | None:
         """The same for a record without a key."""

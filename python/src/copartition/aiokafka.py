@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NoReturn
 
+from copartition._deprecated.keywords import takes_unkeyed
 from copartition._native import DropIn
 
 try:
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
 __all__ = ["Partitioner", "partitioner"]
 
 
+@takes_unkeyed
 class Partitioner(DropIn):
     """The partitioner of an `AIOKafkaProducer`: `partitioner` makes one.
 
@@ -59,6 +61,7 @@ class Partitioner(DropIn):
         )
 
 
+@takes_unkeyed
 def partitioner(
     partitioner: str = "java", *misplaced: object, unassigned: Unassigned = "client"
 ) -> Partitioner:

@@ -22,6 +22,7 @@ except ImportError:
         "copartition.confluent needs confluent-kafka: pip install confluent-kafka"
     ) from None
 
+from copartition._deprecated.keywords import takes_unkeyed
 from copartition._librdkafka import create_with
 from copartition._native import DropIn, Error
 
@@ -47,6 +48,7 @@ __all__ = ["Producer", "SerializingProducer"]
 _UNASSIGNED = -1
 
 
+@takes_unkeyed
 class Producer(confluent_kafka.Producer):
     """A `confluent_kafka.Producer` that uses `partitioner`.
 
@@ -180,6 +182,7 @@ class _Named(Producer):
         super().__init__(conf, partitioner=partitioner, unassigned=unassigned)
 
 
+@takes_unkeyed
 class SerializingProducer(_Serializing[_K, _V], _Named):
     """A `confluent_kafka.SerializingProducer` that uses `partitioner`.
 

@@ -12,6 +12,7 @@ import threading
 from typing import TYPE_CHECKING, Any
 
 from copartition import assign
+from copartition._deprecated.keywords import takes_unkeyed
 from copartition._native import DropIn
 
 try:
@@ -27,6 +28,7 @@ if TYPE_CHECKING:
 __all__ = ["Partitioner", "partitioner"]
 
 
+@takes_unkeyed
 class Partitioner(DropIn):
     """The partitioner of a `KafkaProducer`: `partitioner` makes one.
 
@@ -127,6 +129,7 @@ class Partitioner(DropIn):
         return turn
 
 
+@takes_unkeyed
 def partitioner(
     partitioner: str = "java", *misplaced: object, unassigned: Unassigned = "client"
 ) -> Partitioner:

@@ -1,0 +1,1 @@
+"""The deprecated names, which programs still use."""

@@ -1,0 +1,32 @@
+"""The deprecated questions."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from copartition._analysis import check_config, plan, split_keys
+
+if TYPE_CHECKING:
+    from typing import SupportsIndex
+
+    from copartition._analysis import Keys, Labels, Numbers
+    from copartition.results import Plan, SplitKeys
+
+doctor = check_config
+
+
+def moves(partitions: SupportsIndex, *, partitioner: str = "java", **options: Any) -> Plan:
+    """Deprecated: use `plan`, which finds the partitioner in the records."""
+    return plan(partitions, partitioner=partitioner, **options)
+
+
+def split(
+    keys: Keys,
+    observed: Numbers,
+    partitions: SupportsIndex,
+    *,
+    labels: Labels | None = None,
+    **options: Any,
+) -> SplitKeys:
+    """Deprecated: use `split_keys`. `labels` never changed the answer."""
+    return split_keys(keys, observed, partitions, **options)
