@@ -4,6 +4,7 @@
 // are in the core.
 
 const native = require('#native')
+const deprecated = require('./runtime/deprecated.cjs')
 const { document } = require('./runtime/document.cjs')
 const { pack } = require('./runtime/pack.cjs')
 const { random } = require('./runtime/random.cjs')
@@ -42,13 +43,16 @@ class Partitioner {
   }
 
   countBatch(keys, options) {
-    return native.countBatch(list, pack, float64s, keys, options, this.#handle)
+    const counted = native.countBatch(list, pack, float64s, keys, options, this.#handle)
+    return deprecated.withMember(counted, 'unkeyed')
   }
 
   toString() {
     return `Partitioner('${this.name}', ${this.partitions})`
   }
 }
+
+deprecated.withMember(Partitioner.prototype, 'missingKey')
 
 class RoundRobin {
   #state
@@ -82,6 +86,12 @@ class StickyCache {
   }
 }
 
+const withMissingKey = (row) => deprecated.withMember(row, 'missingKey')
+const partitioners = () => native.partitioners().map(withMissingKey)
+const clients = () => native.clients().map(withMissingKey)
+const settings = (client, like) =>
+  deprecated.withMember(native.settings(client, like), 'missingKeyDiffers')
+
 function identify(keys, observed, partitions, options) {
   if (areRecords(observed, partitions)) {
     const { keys: of, observed: at, ...log } = columns(keys)
@@ -108,7 +118,8 @@ function verify(keys, observed, partitions, partitioner, options) {
 }
 
 function spread(keys, partitions, partitioner, options) {
-  return document(native.spread(list, keys, partitions, ...named(partitioner, options)))
+  const [by, others] = named(partitioner, options)
+  return document(native.spread(list, keys, partitions, by, deprecated.withUnassigned(others)))
 }
 
 function compare(topics, options) {
@@ -195,9 +206,9 @@ module.exports = {
   fnv1a: native.fnv1a,
   kafkajsLegacy: native.kafkajsLegacy,
   groupPartition: native.groupPartition,
-  partitioners: native.partitioners,
-  clients: native.clients,
-  settings: native.settings,
+  partitioners,
+  clients,
+  settings,
   identify,
   splitKeys,
   verify,
@@ -212,4 +223,5 @@ module.exports = {
   key: native.key,
   assign: { RoundRobin, StickyCache, javaPartitionOrder: native.javaPartitionOrder },
   version: native.version(),
+  ...deprecated.functions({ checkConfig, plan, splitKeys }),
 }

@@ -26,4 +26,7 @@ export const {
   key,
   assign,
   version,
+  doctor,
+  moves,
+  split,
 } = copartition

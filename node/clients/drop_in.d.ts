@@ -11,7 +11,12 @@ export type Unassigned = 'client' | 'round_robin' | 'sticky' | 'error'
 /** Options besides the partitioner's name. */
 export interface Options {
   unassigned?: Unassigned | undefined
+  /** @deprecated Use `unassigned`. */
+  unkeyed?: Unassigned | undefined
 }
+
+/** @deprecated Use `Unassigned`. */
+export type Unkeyed = Unassigned
 
 /** The same for a hook that reads partition counts itself. */
 export interface RefreshingOptions extends Options {

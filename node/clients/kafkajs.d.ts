@@ -2,7 +2,7 @@
 
 import type { Options } from './drop_in'
 
-export type { Options, Unassigned } from './drop_in'
+export type { Options, Unassigned, Unkeyed } from './drop_in'
 
 /** The arguments that kafkajs passes to its partitioner for a record. */
 export interface PartitionerRecord {

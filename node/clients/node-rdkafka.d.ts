@@ -5,7 +5,7 @@
 
 import type { RefreshingOptions } from './drop_in'
 
-export type { RefreshingOptions, Unassigned } from './drop_in'
+export type { RefreshingOptions, Unassigned, Unkeyed } from './drop_in'
 
 /** The methods that the producer needs. */
 export interface Producer {

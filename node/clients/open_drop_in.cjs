@@ -2,6 +2,7 @@
 'use strict'
 
 const native = require('#native')
+const { withUnassigned } = require('../runtime/deprecated.cjs')
 
 /**
  * Checks the arguments of a drop-in, also in their deprecated forms.
@@ -12,7 +13,7 @@ const native = require('#native')
  */
 function openDropIn(partitioner, options, readsCounts) {
   const name = partitioner === undefined ? 'java' : partitioner
-  return native.openDropIn(name, options, readsCounts)
+  return native.openDropIn(name, withUnassigned(options), readsCounts)
 }
 
 module.exports = { openDropIn }

@@ -5,7 +5,7 @@
 
 import type { Options } from './drop_in'
 
-export type { Options, Unassigned } from './drop_in'
+export type { Options, Unassigned, Unkeyed } from './drop_in'
 
 /** The client's option `partitioner`, of a producer or of one `send`. */
 export type Partitioner = (

@@ -99,6 +99,9 @@ export declare function countUnknown(topic: any, reason: CountUnknownReason): ne
 /** Why a drop-in does not know a partition count. */
 export type CountUnknownReason = 'platformatic' | 'node-rdkafka' | 'missing' | 'incomplete'
 
+/** Returns a `nullKey` in the words of the deprecated `missingKey`. */
+export declare function deprecatedPolicy(policy: string): string
+
 export declare function explain(key: any, partitions: Count, options: any): string
 
 export declare function groupPartition(group: KeyText, partitions: Optional<Count>): number

@@ -71,6 +71,12 @@ fn clients() -> List<ClientInfo> {
     List(rows.collect())
 }
 
+/// Returns a `nullKey` in the words of the deprecated `missingKey`.
+#[napi(catch_unwind)]
+fn deprecated_policy(policy: String) -> String {
+    copartition_analysis::deprecated::policy(&policy)
+}
+
 #[napi(catch_unwind)]
 fn version() -> &'static str {
     env!("CARGO_PKG_VERSION")
