@@ -52,7 +52,7 @@ pub fn ready_librdkafka(workspace: &Workspace) -> Result<Vec<String>> {
 }
 
 /// Options for cargo: link these libraries on a platform, and do not run the build script of rdkafka-sys.
-fn linked(platform: &str, libraries: &[String], folders: &[&Path]) -> Vec<String> {
+pub fn linked(platform: &str, libraries: &[String], folders: &[&Path]) -> Vec<String> {
     let settings = format!("target.{platform}.rdkafka");
     let libraries = format!("{settings}.rustc-link-lib={libraries:?}");
     let folders = format!("{settings}.rustc-link-search={folders:?}");

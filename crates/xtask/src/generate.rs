@@ -4,7 +4,7 @@
 use crate::clients::Failures;
 use crate::steps::step;
 use crate::workspace::{Result, Workspace, tests};
-use crate::{binding_types, cli, tools};
+use crate::{binding_types, c, cli, surface, tools};
 
 /// Each step, with its arguments for `cargo test`.
 const STEPS: [(&str, &str); 3] = [
@@ -37,6 +37,10 @@ pub fn run(workspace: &Workspace, check: bool) -> Result {
         let mut pytest = workspace.command(python);
         pytest.args(["-m", "pytest", "-p", "no:cacheprovider", "tests/docs", "-k", ":console"]);
         tests(pytest.env("SNAPSHOTS", action))
+    }));
+    failures.unless(step("the lists of public names, which only grow", || {
+        c::stage(workspace)?;
+        surface::test(workspace, action)
     }));
     failures.none()
 }

@@ -28,6 +28,7 @@ mod sanitize;
 mod site;
 mod steps;
 mod suites;
+mod surface;
 #[path = "../../copartition-capi/package/templates.rs"]
 mod templates;
 mod tools;

@@ -12,7 +12,9 @@ use crate::clients::Clients;
 use crate::steps::step;
 use crate::tools::{self, MISSING};
 use crate::workspace::{Result, Workspace, remove};
-use crate::{broker, c, cli, columns, docs, install, lint, node, oracle, python, rust, web};
+use crate::{
+    broker, c, cli, columns, docs, install, lint, node, oracle, python, rust, surface, web,
+};
 
 /// A package that a suite tests: a folder of `target/stage/`, installed like by a user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -92,6 +94,8 @@ pub enum Suite {
     C,
     /// The command's pages in a browser, the manual, and completions in each shell.
     Shell,
+    /// The lists of every host's public names, which may only grow.
+    Surface,
     /// WebAssembly: the page in a browser, and the npm package with Vite, Deno, Bun and workerd. Only
     /// with `--all`, or if it is named: it needs a target of rustup.
     Web,
@@ -101,7 +105,7 @@ impl Suite {
     /// The tools that it needs besides those of the README.
     fn needs(self) -> &'static [fn() -> Result<PathBuf>] {
         match self {
-            Self::Rust | Self::Lint | Self::Python | Self::Node => &[],
+            Self::Rust | Self::Lint | Self::Python | Self::Node | Self::Surface => &[],
             Self::C => &[tools::valgrind, tools::cmake, tools::pkg_config, tools::librdkafka_dev],
             Self::Install => &[tools::git, tools::cmake, tools::pkg_config],
             Self::Shell => &[tools::chromium, tools::groff, tools::fish, tools::zsh],
@@ -129,6 +133,7 @@ impl Suite {
             Self::Rust => &[Host::Bin],
             Self::Web => &[Host::Bin],
             Self::C => &[Host::C],
+            Self::Surface => &[Host::Bin, Host::C],
             Self::Python | Self::Columns => &[Host::Venv],
             Self::Node | Self::Install => &[Host::Node],
             Self::Oracle | Self::Docs => Host::ALL,
@@ -143,6 +148,7 @@ impl Suite {
             Self::Lint => Ok(lint::scripts(workspace, false)? + rust::lint(workspace, all)?),
             Self::C => c::test(workspace),
             Self::Shell => cli::test(workspace),
+            Self::Surface => surface::test(workspace, "verify"),
             Self::Web => web::test(workspace, all),
             Self::Python => python::test(workspace, all),
             Self::Columns => columns::test(workspace, all),
