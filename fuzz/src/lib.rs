@@ -19,17 +19,20 @@ use copartition_analysis::{
     SimulatedAssigner, SpreadCounter, key_notes, key_readings, split_keys, visible,
 };
 use copartition_capi as c;
-use copartition_input::{Fields, InputFormat, KeyField, Properties, open, open_parquet};
+use copartition_input::{
+    Fields, InputFormat, KeyField, Properties, open, open_parquet, settings_of,
+};
 
 /// A target: it gets bytes, and returns.
 pub type Target = fn(&[u8]);
 
 /// Every target, by its name in `fuzz_targets/` and in `corpus/`.
-pub const TARGETS: [(&str, Target); 12] = [
+pub const TARGETS: [(&str, Target); 13] = [
     ("arguments", arguments),
     ("c_functions", c_functions),
     ("columns", columns),
     ("compressed", compressed),
+    ("configuration", configuration),
     ("console_consumer", console_consumer),
     ("csv", csv),
     ("kcat", kcat),
@@ -79,15 +82,20 @@ pub fn parquet(data: &[u8]) {
     let _ = fs::remove_file(&path);
 }
 
-/// A file of client properties, to connect with and to check.
+/// A file of client properties, to connect with.
 pub fn properties(data: &[u8]) {
     let mut properties = Properties::default();
-    if properties.add_file("in", &String::from_utf8_lossy(data)).is_ok() {
+    if properties.add_file("in", data).is_ok() {
         let _ = properties.for_librdkafka();
-        let given = properties.given().iter();
-        let settings = given.map(|it| format!("{}={}", it.name, it.value)).collect();
+    }
+}
+
+/// A configuration to check, under a name of each syntax.
+pub fn configuration(data: &[u8]) {
+    for name in ["in", "in.json", "in.yml", "in.env"] {
+        let Ok(settings) = settings_of(name, data) else { continue };
         let options = CheckConfigOptions { settings, like: None };
-        for client in ["java", "confluent-kafka", "sarama"] {
+        for client in ["kafka-connect", "spring-cloud-stream", "confluent-kafka-dotnet", "sarama"] {
             let _ = options.answer(client);
         }
     }

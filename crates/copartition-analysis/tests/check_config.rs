@@ -32,7 +32,9 @@ fn without_a_setting_a_client_does_what_it_does_by_default() -> Outcome {
     let defaults: Vec<_> = CLIENTS.iter().filter(|row| row.default && row.is_current()).collect();
     for row in &defaults {
         let checked = asked(row.name, &[])?;
-        assert_eq!(partitioner(&checked), row.partitioner, "{}", row.name);
+        // Its name stands for its own hash, which a setting must turn on.
+        let expected = if row.name == "spring-cloud-stream" { "java" } else { row.partitioner };
+        assert_eq!(partitioner(&checked), expected, "{}", row.name);
         assert!(!is_wrong(&checked) && checked.settings.is_empty(), "{}", row.name);
     }
     assert!(defaults.len() > 40, "{}", defaults.len());
@@ -242,7 +244,7 @@ fn settings_without_effect_are_reported() -> Outcome {
             "librdkafka:consistent_random",
             &["refused"],
         ),
-        ("librdkafka", &["Partitioner=murmur2"], "librdkafka:consistent_random", &["unknown"]),
+        ("librdkafka", &["Partitioner=murmur2"], "", &["unknown"]),
         ("librdkafka", &[ROUND_ROBIN], "librdkafka:consistent_random", &["refused"]),
         ("librdkafka", &["partitioner_cb=mine"], "", &["used"]),
         ("confluent-kafka-go", &["partitioner=consistent"], "librdkafka:consistent", &["used"]),
@@ -313,7 +315,7 @@ fn settings_without_effect_are_reported() -> Outcome {
                 "config.Producer.Partitioner = sarama.NewManualPartitioner",
             ],
             "sarama:manual",
-            &["unknown", "used"],
+            &["used", "used"],
         ),
         ("sarama", &["Producer.Partitioner=mine.New"], "", &["unknown"]),
         ("kafka-go", &["Balancer: &kafka.Hash{}"], "kafka-go:hash", &["used"]),
@@ -370,13 +372,98 @@ fn settings_without_effect_are_reported() -> Outcome {
 }
 
 #[test]
+fn a_framework_passes_javas_settings_under_its_own_names() -> Outcome {
+    let class = |name| format!("{name}=org.apache.kafka.clients.producer.RoundRobinPartitioner");
+    for (client, name, expected) in [
+        ("debezium", "config.producer.override.partitioner.class", "java:round_robin"),
+        ("kafka-connect", "env.CONNECT_PRODUCER_PARTITIONER_CLASS", "java:round_robin"),
+        ("kafka-connect", "consumer.override.partitioner.class", "java"),
+        // That of a sink connector for files has this name.
+        ("kafka-connect", "partitioner.class", ""),
+        ("spring-kafka", "spring.kafka.producer.properties[partitioner.class]", "java:round_robin"),
+        ("spring-kafka", "SPRING_KAFKA_PROPERTIES_PARTITIONER_CLASS", "java:round_robin"),
+        ("spring-kafka", "spring.kafka.producer.partitioner.class", ""),
+        ("spring-kafka", "spring.kafka.producer.partitioner-class", ""),
+        ("spring-cloud-stream", "binder.configuration.partitioner.class", "java:round_robin"),
+        ("quarkus", "%prod.mp.messaging.outgoing.a.partitioner.class", "java:round_robin"),
+        ("spark", "kafka.partitioner.class", "java:round_robin"),
+        ("ksqldb", "KSQL_KSQL_STREAMS_PRODUCER_PARTITIONER_CLASS", "java:round_robin"),
+        ("kafka-streams", "producer.partitioner.class", "java:round_robin"),
+        ("flink", "properties.partitioner.class", "java:round_robin"),
+        ("java", "app.partitioner", ""),
+        ("java", "JAVA_OPTS", ""),
+    ] {
+        assert_eq!(partitioner(&asked(client, &[&class(name)])?), expected, "{client} {name}");
+    }
+    Ok(())
+}
+
+#[test]
+fn several_settings_together_name_one_partitioner_or_none() -> Outcome {
+    const OWN: &str = "producer.partitioner.class=a.B";
+    const OVERRIDE: &str = "producer.override.partitioner.class=\
+                            org.apache.kafka.clients.producer.RoundRobinPartitioner";
+    const ROUTING: &str = "transforms.r.type=io.debezium.transforms.partitions.PartitionRouting";
+    const MURMUR: &str = "transforms.r.partition.hash.function=murmur";
+    const KEY: &str = "out.producer.partition-key-expression=payload.id";
+    let cases: &[(&str, &[&str], &str)] = &[
+        ("kafka-connect", &[OVERRIDE, OWN], "java:round_robin"),
+        ("kafka-connect", &[OWN, OVERRIDE], "java:round_robin"),
+        ("kafka-connect", &["transforms.r.type=com.example.SetPartition"], ""),
+        ("debezium", &[ROUTING, OVERRIDE], "debezium:partition_routing"),
+        ("debezium", &[MURMUR, ROUTING], "debezium:partition_routing_murmur"),
+        (
+            "spring-cloud-stream",
+            &["out.destination=orders", "out.producer.partitionCount=4"],
+            "java",
+        ),
+        ("spring-cloud-stream", &[KEY], "spring-cloud-stream"),
+        ("spring-cloud-stream", &["OUT_PRODUCER_PARTITIONKEYEXPRESSION=a"], "spring-cloud-stream"),
+        ("spring-cloud-stream", &["out.producer.partitionSelectorName=a", KEY], ""),
+        ("java", &[KEY], ""),
+        ("java", &["partitioner.ignore.keys=True"], "java:ignore_keys"),
+        ("java", &["a.partitioner.ignore.keys=${A}"], ""),
+        ("java", &["a.partitioner.class=${A}", "partitioner.class unset"], "java"),
+        ("java", &["partitioner.ignore.keys=true", "partitioner.ignore.keys=false"], "java"),
+        ("java", &["a.partitioner.ignore.keys=true", "b.partitioner.ignore.keys=false"], ""),
+        ("java", &["KAFKA_NUM_PARTITIONS=3", "max.partition.fetch.bytes=1"], "java"),
+        ("librdkafka", &["a.partitioner=murmur2", "b.partitioner=fnv1a"], ""),
+        ("librdkafka", &["APP_PARTITIONER=murmur2"], ""),
+        ("confluent-kafka-dotnet", &["KAFKA__PARTITIONER=Murmur2"], "librdkafka:murmur2"),
+        ("beats", &["output.kafka.partition.round_robin"], "beats:round_robin"),
+        ("xk6-kafka@1", &["balancer: BALANCER_MURMUR2"], "kafka-go:murmur2"),
+    ];
+    for (client, given, expected) in cases {
+        assert_eq!(partitioner(&asked(client, given)?), *expected, "{client} {given:?}");
+    }
+    Ok(())
+}
+
+#[test]
+fn the_remedy_undoes_the_settings_that_were_given() -> Outcome {
+    let class = "partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner";
+    let ignore = "partitioner.ignore.keys=true";
+    let cases: &[(&str, &[&str], &str)] = &[
+        ("java", &[ignore], "partitioner.ignore.keys=false"),
+        ("java", &[class, ignore], "partitioner.class unset\npartitioner.ignore.keys=false"),
+        ("debezium", &[&format!("producer.{class}")], "producer.partitioner.class unset"),
+        ("spring-cloud-stream", &["partitionKeyExpression=a"], "partitionKeyExpression unset"),
+    ];
+    for (client, given, expected) in cases {
+        let remedy = asked(client, given)?.like.and_then(|like| like.remedy);
+        assert_eq!(remedy.as_deref(), Some(*expected), "{client} {given:?}");
+    }
+    Ok(())
+}
+
+#[test]
 fn unknown_settings_are_reported_without_values() -> Outcome {
     let given =
         ["sasl.password=hunter2", "acks=all", "partitoner.class=x", "sasl.jaas.config=a b=c;"];
     let checked = asked("java", &given)?;
     assert_eq!(checked.not_known, ["sasl.password", "acks", "sasl.jaas.config"]);
     assert_eq!(effects(&checked), [("partitoner.class", "unknown")]);
-    assert_eq!(partitioner(&checked), "java");
+    assert_eq!(checked.partitioner, None);
     assert!(!format!("{checked:?}").contains("hunter2"));
     Ok(())
 }

@@ -5,16 +5,18 @@ use std::path::Path;
 
 use clap::Args;
 use copartition_analysis::{CheckConfigOptions, ErrorKind, defaults};
-use copartition_input::Properties;
+use copartition_input::read_settings;
 
 use crate::args::Plain;
 use crate::failure::{Failure, Outcome};
 use crate::output::Out;
+use crate::stderr::note;
 
 /// Show what a client's configuration does, and which settings have no effect.
 ///
 /// Settings are given in the client's own words, as `settings` prints them. Values are never shown.
-/// The exit status is 1 when a setting is ignored, refused or deprecated.
+/// The exit status is 1 when a setting is ignored, refused or deprecated, and 3 when one is not understood
+/// but may choose the partitioner.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct CheckConfig {
@@ -23,7 +25,7 @@ pub(crate) struct CheckConfig {
     /// Its settings, such as partitioner=murmur2_random; if two contradict, the last one is used
     #[arg(value_name = "SETTING")]
     pub(crate) settings: Vec<String>,
-    /// A file of name=value lines, read before them
+    /// A file with settings, read before them: properties, JSON, YAML or .env
     #[arg(short = 'F', long = "command-config", value_name = "FILE")]
     pub(crate) properties: Option<OsString>,
     /// The client or partitioner to compare with: any name that -P takes elsewhere
@@ -48,7 +50,9 @@ pub(crate) fn run(args: &CheckConfig, out: &mut Out) -> Outcome {
 /// The error for a text that is not a setting, perhaps the name of a file.
 fn no_setting(text: &str) -> Failure {
     let way_out = match Path::new(text).is_file() {
-        true => ", which is a file: use -F for a properties file; copy the settings of a program",
+        true => {
+            ", which is a file: use -F for a configuration file; copy the settings of a program"
+        }
         false => "",
     };
     Failure::Error(format!(
@@ -60,15 +64,15 @@ fn no_setting(text: &str) -> Failure {
 fn given(args: &CheckConfig) -> Outcome<Vec<String>> {
     let mut given = Vec::new();
     if let Some(file) = &args.properties {
-        let mut properties = Properties::default();
-        properties.read_file(file).map_err(|why| match why.kind() {
+        given = read_settings(file).map_err(|why| match why.kind() {
             ErrorKind::NotProperties => Failure::Error(format!(
                 "{why}; if this is a program, copy its settings as NAME=VALUE"
             )),
             _ => why.into(),
         })?;
-        let lines = properties.given().iter();
-        given.extend(lines.map(|property| format!("{}={}", property.name, property.value)));
+        if given.is_empty() {
+            note(&format!("{}: the file has no settings", file.to_string_lossy()));
+        }
     }
     given.extend(args.settings.iter().cloned());
     Ok(given)

@@ -48,8 +48,8 @@ const EXAMPLES: &str = r"Examples:
   user-3: on 4 different partitions of 6, depending on the client
 
   partition  clients, by default                                    rule
-          5  java, kafka-python, aiokafka, kafkajs and 11 more      murmur2
-          0  librdkafka, confluent-kafka, kcat and 14 more          crc32
+          5  java, kafka-python, aiokafka, kafkajs and 17 more      murmur2
+          0  librdkafka, confluent-kafka, kcat and 16 more          crc32
           2  sarama, telegraf, cockroachdb, otel, redpanda-connect  fnv1a-abs
           -  kafka-go                                               none: round robin
 

@@ -89,8 +89,8 @@ const EXAMPLES: &str = r#"Examples:
   28 of 40 keys are on more than one partition
 
   rule     records  share  when                            clients
-  murmur2       80  72.7%  from the start                  java, kafka-streams and 13 more
-  crc32         30  27.3%  since 2026-12-19 17:48:51.820Z  librdkafka, confluent-kafka and 15 more
+  murmur2       80  72.7%  from the start                  java, kafka-streams and 19 more
+  crc32         30  27.3%  since 2026-12-19 17:48:51.820Z  librdkafka, confluent-kafka and 17 more
 
   fix       set this in the librdkafka producers, to match java:
             partitioner=murmur2_random  (librdkafka, 0.11.4 and later)

@@ -8,7 +8,7 @@ mod config;
 mod formats;
 mod topic;
 
-pub use config::{Properties, Property};
+pub use config::{Properties, Property, read_settings, settings_of};
 pub use formats::{Fields, InputFormat, KeyField, open, open_parquet};
 pub use topic::{
     FollowRequest, Followed, FollowedTopic, Offsets, Topic, TopicRequest, find_coordinator,

@@ -97,6 +97,9 @@ listener.name.sasl_ssl.scram-sha-256.sasl.jaas.config={LOGIN}.scram.ScramLoginMo
 ssl.keystore.type=PKCS12
 ssl.keystore.location={key}
 ssl.keystore.password=secret
+ssl.truststore.type=PEM
+ssl.truststore.location={folder / "ca.pem"}
+ssl.client.auth=requested
 log.cleaner.backoff.ms=200
 """
     with Broker(protocols=["SASL_PLAINTEXT", "SSL", "SASL_SSL"], properties=properties) as broker:
@@ -437,6 +440,57 @@ def test_a_user_with_read_rights_can_read(own_topic, own, tmp_path):
     }
     scram = sasl(own, "SCRAM-SHA-256")
     assert records(spread(topic.name, *scram, *options(both))[0]) == [0, 3]
+
+
+def test_a_file_that_java_connects_with_is_read_as_java_reads_it(own_topic, own, tmp_path):
+    topic = own_topic(1)
+    topic.send([b"a"])
+    store = own.certificate.with_name("broker.p12")
+    (tmp_path / "me.jks").write_bytes(store.read_bytes())
+    (tmp_path / "secrets").write_text("password=alice-secret\n")
+    export = ["openssl", "pkcs12", "-in", store, "-passin", "pass:secret", "-nocerts", "-nodes"]
+    key = subprocess.run(export, check=True, capture_output=True, text=True).stdout
+    key = " \\\n  ".join(key[key.index("-----BEGIN") :].splitlines())
+    certificate = " \\\n  ".join(own.certificate.read_text().splitlines())
+    tls = (
+        f"bootstrap.servers=127.0.0.1\\:{own.ports['SSL']}\nsecurity.protocol SSL\n"
+        f"ssl.truststore.type=PEM\nssl.truststore.certificates={certificate}\n"
+    )
+    files = [
+        f"{tls}ssl.keystore.type=PEM\nssl.keystore.certificate.chain={certificate}\n"
+        f"ssl.keystore.key={key}\n"
+        "ssl.cipher.suites=TLS_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384\n",
+        f"{tls}ssl.keystore.location={tmp_path}/me.jks\nssl.keystore.password=secret\n",
+        f"# f\xfcr C:\\users\rbootstrap.servers=127.0.0.1\\:{own.port}\rfetch.max.bytes=500000\r"
+        "connections.max.idle.ms=-1\rreconnect.backoff.max.ms=50\rretry.backoff.ms=0\rremark\r",
+        f"bootstrap.servers=PLAINTEXT://127.0.0.1:{own.ports['SASL_PLAINTEXT']}\n"
+        "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nconfig.providers=a,env\n"
+        "config.providers.a.class=org.apache.kafka.common.config.provider.FileConfigProvider\n"
+        "config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider\n"
+        f'sasl.jaas.config={LOGIN}.plain.PlainLoginModule required username="${{env:WHO}}" '
+        f'password="${{a:{tmp_path}/secrets:password}}";\n',
+    ]
+    file = tmp_path / "client.properties"
+    for text in files:
+        file.write_text(text, encoding="latin-1")
+        refresh = ["-X", "topic.metadata.refresh.interval.ms=1000"]
+        assert records(spread(topic.name, "-F", str(file), *refresh, WHO="alice")[0]) == [1]
+    assert refused(topic.name, "-F", str(file)).endswith(
+        "sasl.jaas.config: the environment variable WHO must be set, got none"
+    )
+
+
+def test_a_login_that_is_not_supported_has_the_way_out(own, tmp_path):
+    servers = own.bootstrap_servers
+    why = refused("a", "-X", "security.protocol=SASL_PLAINTEXT", servers=servers)
+    assert "got Kerberos" in why and "kafka-console-consumer.sh" in why
+    old, new = tmp_path / "old.p12", own.certificate.with_name("broker.p12")
+    convert = ["keytool", "-J-Dkeystore.pkcs12.legacy", "-importkeystore", "-srckeystore", new]
+    convert += ["-srcstorepass", "secret", "-destkeystore", old, "-deststorepass", "secret"]
+    subprocess.run(convert, check=True, capture_output=True)
+    store = {"ssl.keystore.location": str(old), "ssl.keystore.password": "secret"}
+    why = refused("a", "-X", "security.protocol=SSL", *options(store), servers=servers)
+    assert "`openssl pkcs12 -legacy " in why
 
 
 def test_reading_leaves_nothing_behind(own_topic, own):

@@ -5,7 +5,7 @@ use super::Effect::{self, Deprecated, Ignored, Refused, Used};
 
 /// A fact about one setting, or about the client where `setting` is empty.
 pub(super) struct Fact {
-    /// The client; `librdkafka` stands for its bindings too.
+    /// The client; `librdkafka` and `java` also stand for what is built on them.
     pub(super) client: &'static str,
     /// The first version for which this is true; `None` for all known earlier versions.
     pub(super) since: Option<&'static str>,
@@ -56,6 +56,9 @@ pub(super) enum When {
 const DEFAULT_PARTITIONER: &str = "org.apache.kafka.clients.producer.internals.DefaultPartitioner";
 const UNIFORM_STICKY: &str = "org.apache.kafka.clients.producer.UniformStickyPartitioner";
 const ROUND_ROBIN: &str = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
+const PARTITION_ROUTING: &str = "io.debezium.transforms.partitions.PartitionRouting";
+const SPRING_CLOUD_STREAM: &str =
+    "spring-cloud-stream 472a0faec, ProducerProperties and PartitionHandler";
 
 /// Every fact. Those about one setting of a client are together and read like a `match`: the first one
 /// that fits is taken. No other order has a meaning, as the test below makes sure.
@@ -133,6 +136,11 @@ pub(super) static FACTS: &[Fact] = &[
         .source("kafka-clients 4.4.0, KafkaProducer.partition"),
     Fact::new("java", "partitioner.ignore.keys", Used)
         .value(Value::Is(&["false"]))
+        .when(When::NotGiven("partitioner.class"))
+        .gives("java")
+        .text("the default"),
+    Fact::new("java", "partitioner.ignore.keys", Used)
+        .value(Value::Is(&["false"]))
         .text("the default"),
     Fact::new("java", "partitioner.ignore.keys", Refused)
         .value(Value::IsNot(&["true", "false"]))
@@ -204,6 +212,50 @@ pub(super) static FACTS: &[Fact] = &[
         .gives("debezium:partition_routing")
         .text("the default of the SMT PartitionRouting")
         .source("debezium-core 2.7.4, 3.4.3, run"),
+    Fact::new("debezium", "type", Used)
+        .value(Value::Is(&[PARTITION_ROUTING]))
+        .when(When::NotGiven("partition.hash.function"))
+        .gives("debezium:partition_routing")
+        .text("PartitionRouting names the partition of each record")
+        .source("debezium-core 2.7.4, 3.4.3, run"),
+    Fact::new("debezium", "type", Used)
+        .value(Value::Is(&[PARTITION_ROUTING]))
+        .text("PartitionRouting names the partition of each record")
+        .source("debezium-core 2.7.4, 3.4.3, run"),
+    Fact::new("debezium", "partition.payload.fields", Used)
+        .text("PartitionRouting hashes these fields, not the record's key")
+        .source("debezium-core 2.7.4, 3.4.3, run"),
+    // Spring.
+    Fact::new("spring-cloud-stream", "partitionKeyExpression", Used)
+        .gives("spring-cloud-stream")
+        .text("the hashCode of its value decides, not Kafka's partitioner")
+        .source(SPRING_CLOUD_STREAM),
+    Fact::new("spring-cloud-stream", "partitionKeyExtractorName", Used)
+        .gives("spring-cloud-stream")
+        .text("the hashCode of what this bean returns decides, not Kafka's partitioner")
+        .source(SPRING_CLOUD_STREAM),
+    Fact::new("spring-cloud-stream", "partitionSelectorExpression", Used)
+        .gives(CODE)
+        .text("your own expression decides, if there is a partitionKeyExpression")
+        .source(SPRING_CLOUD_STREAM),
+    Fact::new("spring-cloud-stream", "partitionSelectorName", Used)
+        .gives(CODE)
+        .text("your own bean decides, if there is a partitionKeyExpression")
+        .source(SPRING_CLOUD_STREAM),
+    Fact::about("spring-cloud-stream")
+        .when(When::By(&["java"]))
+        .text("without a partitionKeyExpression, Kafka's producer chooses by the record's key")
+        .source(SPRING_CLOUD_STREAM),
+    Fact::new("quarkus", "partition", Used)
+        .value(Value::Is(&["-1"]))
+        .text("the default: the producer chooses")
+        .source("smallrye-reactive-messaging d22275a66, KafkaSink"),
+    Fact::about("spark")
+        .text("a column with the name partition overrides the partitioner")
+        .source("apache/spark 009887c, KafkaWriteTask"),
+    Fact::about("kafka-connect")
+        .text("a connector or a transform that names a record's partition overrides the partitioner")
+        .source("apache/kafka 1eb7644349c, AbstractWorkerSourceTask"),
     Fact::about("maxwell")
         .text(
             "Maxwell hashes what producer_partition_by names (default: the database), not the \
@@ -335,6 +387,9 @@ pub(super) static FACTS: &[Fact] = &[
         .when(When::NotBy(&["sarama:manual"]))
         .text("only NewManualPartitioner reads ProducerMessage.Partition")
         .source("IBM/sarama 1.61.1, partitioner.go and async_producer.go"),
+    Fact::new("sarama", "Partition", Used)
+        .text("NewManualPartitioner reads it")
+        .source("IBM/sarama 1.61.1, partitioner.go"),
     Fact::about("sarama")
         .when(When::NotBy(&["sarama:manual"]))
         .text("ProducerMessage.Partition is ignored: only NewManualPartitioner reads it")
@@ -363,6 +418,18 @@ pub(super) static FACTS: &[Fact] = &[
         .when(When::NotGiven("partitioner"))
         .text("no effect without partitioner: manual")
         .source("redpanda-data/connect, documentation of the kafka outputs"),
+    Fact::new("redpanda-connect", "output.kafka_franz.*", Used)
+        .when(When::NotGiven("partitioner"))
+        .gives("franz-go")
+        .text("this output uses murmur2_hash by default")
+        .source("benthos 4.27.0, run"),
+    Fact::new("xk6-kafka", "balancer", Refused)
+        .since("2.0.0")
+        .text("not supported since 2.0.0: the Writer throws")
+        .source("mostafa/xk6-kafka 2.0.0, writer.go"),
+    Fact::new("xk6-kafka", "partitioner", Ignored)
+        .text("not an option of the Writer, which passes no such setting to librdkafka")
+        .source("mostafa/xk6-kafka 2.0.0, writer.go"),
     Fact::new("otel", "record_partitioner", Used)
         .value(Value::Is(&["sticky_key"]))
         .text("the default")
@@ -408,7 +475,7 @@ pub(super) static FACTS: &[Fact] = &[
         .when(When::By(&["platformatic"]))
         .text("murmur2 with another sign rule than Java: compatibilityPartitioner (1.33.0 and later) matches Java")
         .source("@platformatic/kafka 1.35.0, 2.12.1, run"),
-    // Python and Ruby.
+    // Python, Lua and Ruby.
     Fact::new("kafka-python", "partitioner", Refused)
         .value(Value::Is(&["Murmur2Partitioner", "HashedPartitioner", "RoundRobinPartitioner"]))
         .since("2.0.0")
@@ -421,6 +488,13 @@ pub(super) static FACTS: &[Fact] = &[
         .when(When::By(&["pykafka:random"]))
         .text("RandomPartitioner is not random, but round robin")
         .source("pykafka 2.8.0, run"),
+    Fact::new("lua-resty-kafka", "partitioner", Used)
+        .gives(CODE)
+        .text("your own function decides")
+        .source("doujiang24/lua-resty-kafka 6b06270, producer.lua"),
+    Fact::about("lua-resty-kafka")
+        .text("a nil key is written as an empty key, so that empty keys are on all partitions")
+        .source("doujiang24/lua-resty-kafka 6b06270, producer.lua and request.lua"),
     Fact::about("rdkafka-ruby")
         .text(
             "partition_key: hashes only as many bytes as the text has characters: text beyond \

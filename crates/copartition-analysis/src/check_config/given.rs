@@ -2,120 +2,162 @@
 
 use copartition::version::is_within;
 use copartition::{
-    CLIENTS, Client, Error, PARTITIONERS, Partitioner, client_parts, client_rows, drop_in,
+    CLIENTS, Client, Error, PARTITIONERS, Partitioner, client_parts, client_rows, drop_in, resolve,
 };
 
+use super::choice::{Choice, Decides, are_related, deciding, in_force};
 use super::facts::{self, FACTS, Fact, Value, When};
-use super::setting::Setting;
-use super::{ClientNote, Effect, SettingFinding};
+use super::setting::{Setting, name_of};
+use super::{ClientNote, Effect, SettingFinding, frameworks, suspicion};
 
 /// What was asked about.
 pub(super) struct Given<'a> {
     pub(super) client: &'static str,
     pub(super) version: Option<&'a str>,
+    /// The client without settings.
+    start: Option<&'static Client>,
+    /// The client whose settings it accepts too.
+    base: Option<&'static str>,
     settings: Vec<Setting<'a>>,
 }
 
-/// Who decides partitions, as far as is known.
-#[derive(Clone, Copy)]
-pub(super) struct Decides {
-    /// The client's row; `None` where the user's code or an unknown value decides.
-    pub(super) row: Option<&'static Client>,
-    /// The partitioner; `None` as for `row`.
-    pub(super) partitioner: Option<&'static Partitioner>,
-}
-
-/// How one setting changes the partitioner.
-enum Choice {
-    Row(&'static Client),
-    Partitioner(&'static str),
-    /// The user's own code, or an unknown value.
-    Code,
+/// What the settings do together.
+pub(super) struct Understood {
+    pub(super) decides: Decides,
+    /// A finding for each known setting.
+    pub(super) findings: Vec<SettingFinding>,
+    /// The names of the others.
+    pub(super) not_known: Vec<String>,
+    /// The lines that bring back the default of Java's producer, if only its settings choose another.
+    pub(super) undo: Option<String>,
 }
 
 impl<'a> Given<'a> {
     /// Reads `client[@version][:setting]`, and settings in the client's own words.
-    pub(super) fn new(client: &'a str, settings: &'a [String]) -> Result<Self, Error> {
-        let (name, version, _) = client_parts(client);
+    pub(super) fn new(asked: &'a str, settings: &'a [String]) -> Result<Self, Error> {
+        let (name, version, setting) = client_parts(asked);
         // An error has the whole name.
-        let mut rows = client_rows(name).or_else(|_| client_rows(client))?;
-        let client = rows.next().map_or("", |row| row.name);
+        let rows: Vec<_> = client_rows(name).or_else(|_| client_rows(asked))?.collect();
+        let client = rows.first().map_or("", |row| row.name);
+        // The name of Spring Cloud Stream stands for its own hash, which it only uses if a setting says so.
+        let unset = rows.iter().find(|row| setting.is_none() && row.setting == "no_key_expression");
+        let start = unset.copied().or(resolve(asked)?.client);
+        let is_binding = rows.iter().any(|row| row.partitioner.starts_with("librdkafka:"));
+        let base = [("java", frameworks::is_on_java(client)), ("librdkafka", is_binding)];
+        let base = base.into_iter().find(|&(base, is)| is && base != client).map(|(base, _)| base);
         let settings = settings.iter().map(|text| Setting::parse(text, client)).collect();
-        Ok(Self { client, version, settings })
+        Ok(Self { client, version, start, base, settings })
     }
 
-    /// Returns what decides the partition. `row` is the client without settings. If two settings
-    /// conflict, the last one wins.
-    pub(super) fn decides(&self, row: Option<&'static Client>) -> Decides {
-        let of_row =
-            |row: &'static Client| Decides { row: Some(row), partitioner: row.partitioner() };
-        let nobody = Decides { row: None, partitioner: None };
-        let choices = self.settings.iter().filter_map(|setting| self.choice(setting));
-        choices.fold(row.map_or(nobody, of_row), |_, choice| match choice {
-            Choice::Row(row) => of_row(row),
-            Choice::Partitioner(name) => Decides { partitioner: Partitioner::find(name), ..nobody },
-            Choice::Code => nobody,
-        })
-    }
-
-    /// Returns a finding for each known setting, and the names of the unknown ones.
-    pub(super) fn findings(
-        &self,
-        partitioner: Option<&'static Partitioner>,
-    ) -> (Vec<SettingFinding>, Vec<String>) {
+    /// Returns what decides the partition, and what each setting does. Nobody is known to decide if a
+    /// setting is not understood that might.
+    pub(super) fn understood(&self) -> Understood {
+        let choices = in_force(self.settings.iter().filter_map(|it| self.choice(it)).collect());
+        let chosen = deciding(&choices);
+        let start = self.start.map(Decides::of_row).unwrap_or_default();
+        let mut decides = chosen.map_or(start, |(choice, _)| choice.decides);
         let (mut findings, mut not_known) = (Vec::new(), Vec::new());
         for setting in &self.settings {
-            match self.finding(setting, partitioner) {
+            match self.finding(setting, decides.partitioner) {
                 Some(finding) => findings.push(finding),
                 None => not_known.push(setting.shown().to_string()),
             }
         }
-        (findings, not_known)
+        if let Some((choice, Some(rival))) = chosen
+            && let Some(finding) = findings.iter_mut().rfind(|it| it.setting == choice.shown)
+        {
+            finding.effect = Effect::Unknown;
+            finding.text = format!(
+                "{} chooses another partitioner: check each producer by itself",
+                rival.shown
+            );
+        }
+        if findings.iter().any(|finding| finding.effect == Effect::Unknown) {
+            decides = Decides::default();
+        }
+        let undo = chosen.filter(|(choice, _)| choice.is_javas).map(|_| self.undo(&choices));
+        Understood { decides, findings, not_known, undo }
+    }
+
+    /// A class hides `partitioner.ignore.keys`, which has an effect again when the class is removed.
+    fn undo(&self, choices: &[Choice<'_>]) -> String {
+        let classes = choices.iter().filter(|choice| choice.known == "partitioner.class");
+        let ignoring = self.settings.iter().filter(|setting| {
+            setting.is_named("partitioner.ignore.keys") && setting.value_is_one_of(&["true"])
+        });
+        let classes = classes.map(|choice| format!("{} unset", choice.shown));
+        let ignoring = ignoring.map(|setting| format!("{}=false", setting.shown()));
+        classes.chain(ignoring).collect::<Vec<_>>().join("\n")
     }
 
     /// Returns notes about the client with this configuration.
     pub(super) fn notes(&self, partitioner: Option<&'static Partitioner>) -> Vec<ClientNote> {
         let notes = FACTS.iter().filter(|fact| fact.setting.is_empty());
-        let notes = notes.filter(|fact| self.has(fact, partitioner));
+        let notes = notes.filter(|fact| self.has(fact, "", partitioner));
         notes.map(|fact| ClientNote { text: fact.text, source: fact.source }).collect()
     }
 
-    /// The client's rows at this version. For bindings of librdkafka, its rows follow, since they
-    /// accept its settings.
+    /// The client's rows at this version, and then those of its base.
     fn rows(&self) -> impl Iterator<Item = &'static Client> {
-        self.rows_at(self.version)
+        self.all_rows().filter(|row| is_within(self.version_of(row.name), row.since, row.until))
     }
 
-    fn rows_at(&self, version: Option<&str>) -> impl Iterator<Item = &'static Client> {
+    fn all_rows(&self) -> impl Iterator<Item = &'static Client> {
         let own = CLIENTS.iter().filter(|row| row.name == self.client);
-        let base = CLIENTS.iter().filter(|row| row.name == "librdkafka");
-        let base = base.filter(|_| self.client != "librdkafka" && self.is("librdkafka"));
-        own.chain(base).filter(move |row| is_within(version, row.since, row.until))
+        own.chain(CLIENTS.iter().filter(|row| Some(row.name) == self.base))
     }
 
-    /// Whether the client is this one or, for `librdkafka`, one of its bindings.
+    /// The version of this client, or of its base.
+    fn version_of(&self, client: &str) -> Option<&'a str> {
+        match client {
+            "java" => frameworks::java_version(self.client, self.version),
+            _ => self.version,
+        }
+    }
+
+    /// Whether the client is this one, or is built on it.
     fn is(&self, client: &str) -> bool {
-        let mut own = CLIENTS.iter().filter(|row| row.name == self.client);
-        client == self.client
-            || client == "librdkafka" && own.any(|row| row.partitioner.starts_with("librdkafka:"))
+        client == self.client || Some(client) == self.base
     }
 
-    fn choice(&self, setting: &Setting<'_>) -> Option<Choice> {
+    fn choice<'b>(&self, setting: &'b Setting<'_>) -> Option<Choice<'b>> {
+        let choice = |client: &str, known: &'static str, decides| Choice {
+            shown: setting.shown(),
+            known,
+            prefix: setting.prefix(known).unwrap_or_default(),
+            is_javas: client == "java",
+            decides,
+        };
+        let of_row = |row: &'static Client| choice(row.name, name_of(row), Decides::of_row(row));
         if let Some(partitioner) = self.dropped_in(setting) {
-            return Some(Choice::Partitioner(partitioner.name()));
+            return Some(choice("", "", Decides::of_name(partitioner.name())));
         }
-        if let Some(fact) = self.fact(setting, None) {
-            return match (fact.effect, fact.gives) {
-                (Effect::Ignored | Effect::Refused, _) => None,
-                (_, "") => self.row(setting).map(Choice::Row),
-                (_, facts::CODE) => Some(Choice::Code),
-                (_, gives) => Some(Choice::Partitioner(gives)),
-            };
+        if self.doubt(setting).is_some() {
+            return None;
         }
-        match self.row(setting) {
-            Some(row) => Some(Choice::Row(row)),
-            None => self.names_partitioner(setting).then_some(Choice::Code),
+        let Some(fact) = self.fact(setting, None) else { return self.row(setting).map(of_row) };
+        let decides = match (fact.effect, fact.gives) {
+            (Effect::Ignored | Effect::Refused, _) => return None,
+            (_, "") => return self.row(setting).map(of_row),
+            (_, facts::CODE) => Decides::default(),
+            (_, gives) => Decides::of_name(gives),
+        };
+        Some(choice(fact.client, fact.setting, decides))
+    }
+
+    /// Says why a known setting may not do what it seems to.
+    fn doubt(&self, setting: &Setting<'_>) -> Option<(Effect, String)> {
+        if self.is_unset(setting) {
+            return None;
         }
+        frameworks::misplaced(self.client, setting).or_else(|| {
+            let text = "its value is filled in later: give the real one as an argument";
+            let is_open = setting.is_placeholder() && self.names_partitioner(setting);
+            let is_replaced =
+                |later: &Setting<'_>| !later.is_placeholder() && setting.is_named(later.shown());
+            (is_open && !self.settings.iter().any(is_replaced))
+                .then(|| (Effect::Unknown, text.into()))
+        })
     }
 
     fn finding(
@@ -133,6 +175,12 @@ impl<'a> Given<'a> {
             let text = "copartition's partitioner; `unassigned` says where unassigned records go";
             return Some(finding(Effect::Used, text, ""));
         }
+        if let Some((effect, text)) = self.doubt(setting) {
+            return Some(finding(effect, &text, ""));
+        }
+        if setting.is_placeholder() && self.names_partitioner(setting) {
+            return Some(finding(Effect::Used, "another setting gives its value", ""));
+        }
         if let Some(fact) = self.fact(setting, partitioner) {
             return Some(finding(fact.effect, fact.text, fact.source));
         }
@@ -147,10 +195,7 @@ impl<'a> Given<'a> {
         if self.names_partitioner(setting) {
             return Some(finding(Effect::Unknown, "unknown value", ""));
         }
-        let name = setting.shown().to_ascii_lowercase();
-        let sounds = name.contains("partit") || name.contains("balancer");
-        let text = "unknown setting; its name suggests that it affects partitioning";
-        sounds.then(|| finding(Effect::Unknown, text, ""))
+        suspicion::of(setting).map(|text| finding(Effect::Unknown, text, ""))
     }
 
     /// The copartition partitioner that a setting installs in the client, written as by
@@ -162,16 +207,17 @@ impl<'a> Given<'a> {
     }
 
     fn row(&self, setting: &Setting<'_>) -> Option<&'static Client> {
-        let own = || self.rows().filter(|row| row.name == self.client);
-        let exact = own().find(|row| setting.is_exactly(row.written));
+        let mut own = self.rows().filter(|row| row.name == self.client);
+        let exact = own.find(|row| setting.is_exactly(row.written));
         exact.or_else(|| self.rows().find(|row| setting.is_written(row)))
     }
 
     /// The client, and its first version that has the setting, if the given version is older.
     fn newer(&self, setting: &Setting<'_>) -> Option<(&'static str, &'static str)> {
-        let row = self.rows_at(None).find(|row| setting.is_written(row))?;
-        let since = row.since.filter(|since| !is_within(self.version, Some(since), None))?;
-        self.version.map(|_| (row.name, since))
+        let row = self.all_rows().find(|row| row.is_current() && setting.is_written(row))?;
+        let version = self.version_of(row.name)?;
+        let since = row.since.filter(|since| !is_within(Some(version), Some(since), None))?;
+        Some((row.name, since))
     }
 
     /// Whether the setting chooses the partitioner. Its value does not matter.
@@ -179,47 +225,59 @@ impl<'a> Given<'a> {
         self.rows().any(|row| setting.has_name_of(row))
     }
 
-    /// Finds the first fact that fits a setting, the longest names first. A binding's own facts
-    /// come before librdkafka's.
+    /// Whether it is what is written for no setting at all, such as `partitioner.class unset`.
+    fn is_unset(&self, setting: &Setting<'_>) -> bool {
+        let is_unset = |row: &Client| row.default || row.written.ends_with(" unset");
+        self.rows().any(|row| is_unset(row) && setting.is_exactly(row.written))
+    }
+
+    /// Finds the first fact that fits a setting, the longest names first. A client's own facts come
+    /// before those of its base.
     fn fact(
         &self,
         setting: &Setting<'_>,
         partitioner: Option<&'static Partitioner>,
     ) -> Option<&'static Fact> {
-        let of_name = |fact: &&Fact| {
-            !fact.setting.is_empty() && self.is(fact.client) && setting.is_named(fact.setting)
-        };
-        // What is written for no setting at all, such as `partitioner.class unset`.
-        if self.rows().any(|row| row.default && setting.is_exactly(row.written)) {
+        if self.is_unset(setting) {
             return None;
         }
-        let longest = FACTS.iter().filter(of_name).map(|fact| fact.setting.len()).max()?;
-        let facts = || FACTS.iter().filter(of_name).filter(|fact| fact.setting.len() == longest);
-        let own = facts().filter(|fact| fact.client == self.client);
-        let mut facts = own.chain(facts().filter(|fact| fact.client != self.client));
-        facts.find(|fact| {
-            self.has(fact, partitioner)
-                && match fact.value {
-                    Value::Any => true,
-                    Value::Is(values) => setting.value_is_one_of(values),
-                    Value::IsNot(values) => !setting.value_is_one_of(values),
-                }
-        })
+        let named = FACTS.iter().filter(|fact| !fact.setting.is_empty() && self.is(fact.client));
+        let named = named.filter_map(|fact| Some((fact, setting.prefix(fact.setting)?)));
+        let mut named: Vec<_> = named
+            .filter(|(fact, prefix)| {
+                fact.client != "java" || frameworks::passes(self.client, prefix, fact.setting)
+            })
+            .collect();
+        let longest = named.iter().map(|(fact, _)| fact.setting.len()).max()?;
+        named.retain(|(fact, _)| fact.setting.len() == longest);
+        named.sort_by_key(|(fact, _)| fact.client != self.client);
+        let found = named.into_iter().find(|(fact, prefix)| {
+            let has_value = match fact.value {
+                Value::Any => true,
+                Value::Is(values) => setting.value_is_one_of(values),
+                Value::IsNot(values) => !setting.value_is_one_of(values),
+            };
+            has_value && self.has(fact, prefix, partitioner)
+        });
+        found.map(|(fact, _)| fact)
     }
 
-    /// Whether a fact is about this client, version and configuration.
-    fn has(&self, fact: &Fact, partitioner: Option<&'static Partitioner>) -> bool {
-        let named = |name| self.settings.iter().find(|setting| setting.is_named(name));
+    /// Whether a fact is about this client, version and configuration. `prefix` is that of its setting.
+    fn has(&self, fact: &Fact, prefix: &str, partitioner: Option<&'static Partitioner>) -> bool {
+        let beside = |name| {
+            let is_beside = |it: &str| are_related(it, prefix);
+            self.settings.iter().rfind(|setting| setting.prefix(name).is_some_and(is_beside))
+        };
         let partitioner_is =
             |names: &[&str]| partitioner.is_some_and(|own| names.contains(&own.name()));
         self.is(fact.client)
-            && is_within(self.version, fact.since, fact.until)
+            && is_within(self.version_of(fact.client), fact.since, fact.until)
             && match fact.when {
                 When::Always => true,
-                When::Given(name) => named(name).is_some(),
-                When::NotGiven(name) => named(name).is_none(),
+                When::Given(name) => beside(name).is_some(),
+                When::NotGiven(name) => !self.settings.iter().any(|setting| setting.is_named(name)),
                 When::GivenAs(name, value) => {
-                    named(name).is_some_and(|setting| setting.value_is_one_of(&[value]))
+                    beside(name).is_some_and(|setting| setting.value_is_one_of(&[value]))
                 }
                 When::By(names) => partitioner_is(names),
                 When::NotBy(names) => partitioner.is_some() && !partitioner_is(names),

@@ -1,14 +1,17 @@
 //! What a client's configuration does.
 
+mod choice;
 mod facts;
+mod frameworks;
 mod given;
 mod setting;
+mod suspicion;
 
 use copartition::version::is_within;
 use copartition::{CLIENTS, EmptyKey, Error, Keyed, NullKey, Partitioner, Usage, resolve};
 use serde::Serialize;
 
-use self::given::Given;
+use self::given::{Given, Understood};
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::clients::{and_later, policy, settings};
 use crate::defaults;
@@ -85,7 +88,7 @@ pub enum Effect {
     Refused,
     /// The client uses it, but a later version no longer has it.
     Deprecated,
-    /// The setting is unknown, but its name suggests that it affects partitions.
+    /// The setting is not understood, but may choose the partitioner. No partitioner is named then.
     Unknown,
 }
 
@@ -185,11 +188,10 @@ impl CheckConfigOptions {
             return Err(Error::key_range("the number of settings", 0, MOST_SETTINGS, given.len()));
         }
         let given = Given::new(client, given)?;
-        let decides = given.decides(resolve(client)?.client);
+        let Understood { decides, findings: settings, not_known, undo } = given.understood();
         let own = decides.partitioner;
-        let (settings, not_known) = given.findings(own);
         let like = resolve(self.like.as_deref().unwrap_or(defaults::PARTITIONER))?.partitioner;
-        let like = own.map(|own| ClientLikeness::new(client, own, like)).transpose()?;
+        let like = own.map(|own| ClientLikeness::new(client, own, like, undo)).transpose()?;
         let defaults = CLIENTS.iter().filter(|row| {
             own.is_some() && row.default && row.usage == Usage::Default && row.name != given.client
         });
@@ -218,8 +220,15 @@ impl CheckConfigOptions {
 }
 
 impl ClientLikeness {
-    fn new(client: &str, own: &Partitioner, like: &'static Partitioner) -> Result<Self, Error> {
+    fn new(
+        client: &str,
+        own: &Partitioner,
+        like: &'static Partitioner,
+        undo: Option<String>,
+    ) -> Result<Self, Error> {
+        let is_like_java = Partitioner::find("java").is_some_and(|java| same_keys(java, like));
         let same_keys = same_keys(own, like);
+        let undo = undo.filter(|_| is_like_java && !same_keys);
         let remedy = if same_keys { None } else { Some(settings(client, like.name())?) };
         let unassigned = |one: NullKey| matches!(one, NullKey::Unassigned(_));
         let empty_unassigned = |one: EmptyKey| matches!(one, EmptyKey::Unassigned(_));
@@ -232,7 +241,7 @@ impl ClientLikeness {
                 || unassigned(own.null_key()) && unassigned(like.null_key()),
             remedy_since: remedy.as_ref().and_then(|remedy| remedy.since),
             hook: remedy.as_ref().and_then(|remedy| remedy.hook),
-            remedy: remedy.and_then(|it| it.written.map(Into::into).or(it.drop_in)),
+            remedy: undo.or(remedy.and_then(|it| it.written.map(Into::into).or(it.drop_in))),
         })
     }
 }
@@ -250,6 +259,10 @@ impl CheckedConfig {
     /// Returns the settings that are ignored, refused or deprecated.
     pub fn wrong(&self) -> impl Iterator<Item = &SettingFinding> {
         self.settings.iter().filter(|setting| setting.effect.is_wrong())
+    }
+
+    fn is_unsure(&self) -> bool {
+        self.settings.iter().any(|setting| setting.effect == Effect::Unknown)
     }
 
     fn verdict(&self) -> String {
@@ -271,6 +284,10 @@ impl CheckedConfig {
                         format!("keys do not decide the partition, and with {other} neither")
                     }
                 }
+            }
+            _ if self.is_unsure() => {
+                "cannot tell where keys go: a setting that may choose the partitioner is not understood"
+                    .into()
             }
             _ => "cannot tell where keys go: your own code or an unknown value decides".into(),
         };
@@ -317,7 +334,11 @@ impl Answer for CheckedConfig {
     fn report(&self, _: &str, _: usize) -> Report {
         let version = self.version.iter().map(|version| format!("@{version}"));
         let name = self.client.to_string() + &version.collect::<String>();
-        let mood = if self.wrong().next().is_some() { Mood::Differs } else { Mood::Fine };
+        let mood = match (self.wrong().next(), self.is_unsure()) {
+            (Some(_), _) => Mood::Differs,
+            (None, true) => Mood::Unsure,
+            (None, false) => Mood::Fine,
+        };
         let title = format!("What the configuration of {name} does");
         let mut report = Report::new(title, self.verdict(), mood).about(&name);
         report.facts(self.settings.iter().map(|finding| {

@@ -6,7 +6,13 @@ use copartition::Client;
 pub(super) struct Setting<'a> {
     text: &'a str,
     name: &'a str,
+    /// The name with a dot between all its levels. An environment variable is in lower case here.
+    path: String,
     value: Option<&'a str>,
+    /// Whether it is an environment variable, which has neither the case nor the signs of a name.
+    is_variable: bool,
+    /// Whether the client also takes `a-name` and `a_name` for `aName`, as Spring does.
+    is_relaxed: bool,
     /// Whether it is set in the topic configuration.
     of_topic: bool,
     /// Whether it is the .NET property, whose enum writes librdkafka's values in CamelCase.
@@ -22,8 +28,22 @@ impl<'a> Setting<'a> {
             Some((name, value)) => (name, Some(value)),
             None => (unquoted(text), None),
         };
-        let is_enum = client == "confluent-kafka-dotnet" && name.rsplit('.').next() == Some(ENUM);
-        Self { text, name, value, of_topic: text.ends_with(" in the topic configuration"), is_enum }
+        // Spring has `properties[a.b]` for a name in a map, and .NET `A__B` for `A:B`.
+        let path = name.replace(".[", ".").replace('[', ".").replace(']', "").replace("__", ".");
+        let (outer, last) = path.split_at(path.rfind('.').map_or(0, |at| at + 1));
+        let is_variable = last.contains('_') && !last.contains(char::is_lowercase);
+        // .NET's configuration ignores case, and librdkafka's own values are in lower case.
+        let is_enum = client == "confluent-kafka-dotnet"
+            && last.eq_ignore_ascii_case(ENUM)
+            && (last != "partitioner" || value.is_some_and(|it| it.contains(char::is_uppercase)));
+        let path = match (is_variable, is_enum) {
+            (true, _) => outer.to_string() + &last.to_ascii_lowercase().replace('_', "."),
+            (_, true) => outer.to_string() + ENUM,
+            _ => path,
+        };
+        let of_topic = text.ends_with(" in the topic configuration");
+        let is_relaxed = client.starts_with("spring-");
+        Self { text, name, path, value, is_variable, is_relaxed, of_topic, is_enum }
     }
 
     /// Returns the name; never the value, which might be a password.
@@ -31,21 +51,56 @@ impl<'a> Setting<'a> {
         self.name
     }
 
-    /// Whether a client's setting of this name is meant. It may have a prefix
-    /// (`producer.partitioner.class`); `NAME.*` stands for all settings of a block.
+    /// Returns all after the name, to look at and never to show.
+    pub(super) fn value(&self) -> &'a str {
+        self.text.split_once(self.name).map_or("", |(_, value)| value)
+    }
+
+    /// Whether a template, the environment or a config provider gives the value.
+    pub(super) fn is_placeholder(&self) -> bool {
+        self.value.is_some_and(|value| value.starts_with('$') || value.contains("{{"))
+    }
+
+    /// Whether a client's setting of this name is meant.
     pub(super) fn is_named(&self, known: &str) -> bool {
+        self.prefix(known).is_some()
+    }
+
+    /// Returns what comes before a client's setting, such as `producer.` before `partitioner.class`;
+    /// `None` if this is another setting. `NAME.*` stands for all settings of a block.
+    pub(super) fn prefix(&self, known: &str) -> Option<&str> {
         if let Some(block) = known.strip_suffix(".*") {
-            let behind = self.name.strip_prefix(block);
-            return behind.is_some_and(|behind| behind.is_empty() || behind.starts_with('.'));
+            return self.before_block(block);
         }
-        self.name == known
-            || ends_behind_dot(self.name, known)
-            || self.of_topic && known.strip_prefix("topic.") == Some(self.name)
+        if self.of_topic && known.strip_prefix("topic.") == Some(self.name) {
+            return Some("");
+        }
+        let has_case = known.contains(char::is_uppercase);
+        let prefix = match self.is_variable || self.is_relaxed && has_case {
+            // Only its program knows what a variable such as APP_PARTITIONER is for.
+            true if !known.contains(['.', '_'])
+                && !known.chars().skip(1).any(char::is_uppercase) =>
+            {
+                return None;
+            }
+            true => before_letters(&self.path, known)?,
+            false => self.path.strip_suffix(known)?,
+        };
+        (prefix.is_empty() || prefix.ends_with('.')).then_some(prefix)
+    }
+
+    fn before_block(&self, block: &str) -> Option<&str> {
+        self.path.match_indices(block).find_map(|(at, _)| {
+            let (before, rest) = self.path.split_at(at);
+            let behind = rest.strip_prefix(block)?;
+            let starts = before.is_empty() || before.ends_with('.');
+            (starts && (behind.is_empty() || behind.starts_with('.'))).then_some(before)
+        })
     }
 
     pub(super) fn value_is_one_of(&self, known: &[&str]) -> bool {
-        let value = self.value.map(bare);
-        known.iter().any(|known| value.as_deref() == Some(bare(known).as_str()))
+        let Some(value) = self.value.map(bare) else { return false };
+        known.iter().any(|known| is_same(&value, &bare(known)))
     }
 
     /// Whether this is the text, such as that of a row.
@@ -64,7 +119,7 @@ impl<'a> Setting<'a> {
         let mut known = known.split(" or ");
         known.any(|known| match row.name {
             // Java finds no class without its package.
-            "java" => value == known,
+            "java" => is_same(value, known),
             _ if self.is_enum => {
                 let value = value.rsplit('.').next().unwrap_or_default();
                 value.eq_ignore_ascii_case(&known.replace('_', ""))
@@ -89,11 +144,29 @@ impl<'a> Setting<'a> {
             // A block, such as Beats' partition.hash.
             None => {
                 let is_block = !row.written.contains(' ') && row.written.contains('.');
-                let behind = self.name.strip_prefix(row.written).filter(|_| is_block);
-                behind.is_some_and(|behind| behind.is_empty() || behind.starts_with('.'))
+                is_block && self.before_block(row.written).is_some()
             }
         }
     }
+}
+
+/// Returns the name of the setting in a row's words.
+pub(super) fn name_of(row: &Client) -> &'static str {
+    row_pair(row).map_or("", |(name, _)| name)
+}
+
+/// Returns what comes before the letters and digits of `end`, whatever their case and the signs between
+/// them.
+fn before_letters<'a>(text: &'a str, end: &str) -> Option<&'a str> {
+    end.chars().rev().filter(char::is_ascii_alphanumeric).try_fold(text, |text, wanted| {
+        let text = text.trim_end_matches(['.', '-', '_']);
+        text.strip_suffix(|c: char| c.eq_ignore_ascii_case(&wanted))
+    })
+}
+
+/// Only `true` and `false` may be in any case.
+fn is_same(value: &str, known: &str) -> bool {
+    value == known || ["true", "false"].contains(&known) && value.eq_ignore_ascii_case(known)
 }
 
 /// .NET's property.

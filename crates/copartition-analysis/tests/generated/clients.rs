@@ -27,7 +27,7 @@ const PAGES: [(&str, &str, &str); 6] = [
     ("go", "Go", "sarama"),
     ("nodejs", "Node.js", "kafkajs"),
     ("python", "Python", "kafka-python"),
-    ("others", "Ruby, Rust, Erlang, Elixir, PHP, C#", "ruby-kafka"),
+    ("others", "Ruby, Rust, Erlang, Elixir, PHP, Lua, C#", "ruby-kafka"),
 ];
 
 /// What people call a client, if its name here is not clear, or a condition.

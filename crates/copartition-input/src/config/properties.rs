@@ -1,11 +1,11 @@
 //! Reads settings from files and arguments.
 
 use std::ffi::OsStr;
-use std::fs::File;
-use std::io::Read;
 
-use copartition_analysis::limits::MOST_SETTINGS;
-use copartition_analysis::{Error, ErrorKind};
+use copartition_analysis::Error;
+
+use super::providers::Providers;
+use super::{lines, text, tls};
 
 /// The settings of a client, from files and single arguments. If a name is set several times, the
 /// last one wins.
@@ -19,7 +19,7 @@ use copartition_analysis::{Error, ErrorKind};
 /// use copartition_input::Properties;
 ///
 /// let mut properties = Properties::default();
-/// properties.add_file("a.properties", "security.protocol=SASL_SSL\nclient.id = a\\\n  udit\n")?;
+/// properties.add_file("a.properties", b"security.protocol=SASL_SSL\nclient.id = a\\\n  udit\n")?;
 /// properties.add_pair("security.protocol=ssl")?;
 /// assert_eq!(properties.get("client.id"), Some("audit"));
 /// assert_eq!(properties.get("security.protocol"), Some("ssl"));
@@ -28,6 +28,8 @@ use copartition_analysis::{Error, ErrorKind};
 #[derive(Clone, Default)]
 pub struct Properties {
     given: Vec<Property>,
+    /// The places in `given` of values that a config provider did not give, each with the reason.
+    unresolved: Vec<(usize, String)>,
 }
 
 /// One setting of a client.
@@ -42,53 +44,44 @@ pub struct Property {
     pub in_file: bool,
 }
 
-/// The most bytes of a file, whose values may be certificates.
-const MOST_FILE_BYTES: u64 = 4 << 20;
-
 impl Properties {
-    /// Reads a file, and adds its settings as [`add_file`](Self::add_file).
+    /// Reads a file, and adds its settings as [`add_file`](Self::add_file). It also reads what they refer
+    /// to: `${file:PATH:NAME}`, `${dir:PATH:FILE}`, `${env:NAME}`, and the type of the keystore.
     ///
     /// # Errors
     ///
     /// As for `add_file`, and a file that cannot be read or is above 4 MiB.
     pub fn read_file(&mut self, path: &OsStr) -> Result<(), Error> {
-        let name = path.to_string_lossy();
-        let mut text = String::new();
-        let read = File::open(path)
-            .and_then(|file| file.take(MOST_FILE_BYTES + 1).read_to_string(&mut text));
-        if read.map_err(|why| Error::of(&name, why))? as u64 > MOST_FILE_BYTES {
-            let why =
-                format_args!("properties must have at most {MOST_FILE_BYTES} bytes, got more");
-            return Err(Error::of(&name, why));
+        let (name, before) = (path.to_string_lossy(), self.given.len());
+        self.add_file(&name, &text::read(path)?)?;
+        let mut providers = Providers::new(self.given.iter().map(|it| (&*it.name, &*it.value)));
+        for (at, given) in self.given.iter_mut().enumerate().skip(before) {
+            match providers.resolved(&given.value) {
+                Ok(value) => given.value = value,
+                Err(why) => self.unresolved.push((at, format!("{name}: {}: {why}", given.name))),
+            }
         }
-        self.add_file(&name, &text)
+        let store = self.get("ssl.keystore.location").unwrap_or_default();
+        let kind = self.get("ssl.keystore.type").unwrap_or(store);
+        if kind.to_ascii_lowercase().ends_with("jks") && tls::is_pkcs12(store) {
+            self.add("ssl.keystore.type", "PKCS12");
+        }
+        Ok(())
     }
 
     /// Adds the settings of a file; `name` is its name in messages.
     ///
-    /// Lines are `name=value` or `name: value`; `#` and `!` start a comment, and a `\` at a line's
-    /// end joins it with the next. For names that only Java has, `\` is an escape character, as in
-    /// Java's files; for others it is a normal character, as in kcat's.
+    /// Lines are `name=value`, `name: value` or `name value`; `#` and `!` start a comment, and a `\` at a
+    /// line's end joins it with the next. With names that only Java has, `\` is an escape character, as
+    /// in Java's files; otherwise it is a normal character, as in kcat's. Java accepts any other line
+    /// too: it is named by its number, like a setting that librdkafka does not have.
     ///
     /// # Errors
     ///
-    /// An invalid line, with its number, and more than [`MOST_SETTINGS`].
-    pub fn add_file(&mut self, name: &str, text: &str) -> Result<(), Error> {
-        let mut pairs = Vec::new();
-        for (number, line) in logical_lines(text) {
-            let pair = split(&line).ok_or_else(|| {
-                Error::at(name, number, "line must be name=value, got something else")
-                    .with_kind(ErrorKind::NotProperties)
-            })?;
-            if pairs.len() == MOST_SETTINGS {
-                let why = format_args!("file must have at most {MOST_SETTINGS} settings, got more");
-                return Err(Error::at(name, number, why));
-            }
-            pairs.push((pair.0.to_string(), pair.1.to_string()));
-        }
-        let is_java = pairs.iter().any(|(name, _)| is_java(name));
-        for (name, value) in pairs {
-            let value = if is_java { unescaped(&value) } else { value };
+    /// More than [`MOST_SETTINGS`](copartition_analysis::limits::MOST_SETTINGS).
+    pub fn add_file(&mut self, name: &str, bytes: &[u8]) -> Result<(), Error> {
+        for lines::Line { number, pair } in lines::parse(name, &text::decoded(bytes))? {
+            let (name, value) = pair.unwrap_or_else(|| (format!("{name}:{number}"), String::new()));
             self.given.push(Property { name, value, in_file: true });
         }
         Ok(())
@@ -127,70 +120,21 @@ impl Properties {
         let is_it = |given: &&Property| given.name == name || given.name == other;
         self.given.iter().rev().find(is_it).map(|given| given.value.as_str())
     }
-}
 
-/// Whether a file with this property is for Java.
-fn is_java(name: &str) -> bool {
-    let ends = ["serializer", ".class", ".classes", ".reporters"];
-    ["sasl.jaas.config", "ssl.keystore.type", "ssl.protocol", "default.api.timeout.ms"]
-        .contains(&name)
-        || name.starts_with("ssl.truststore.")
-        || ends.iter().any(|end| name.ends_with(end))
-}
-
-/// Returns the lines that are not empty, with their numbers. Lines that end with `\` are joined.
-fn logical_lines(text: &str) -> Vec<(u64, String)> {
-    let mut lines = Vec::new();
-    let mut numbered = (1..).zip(text.trim_start_matches('\u{feff}').lines());
-    while let Some((number, line)) = numbered.next() {
-        let mut line = line.trim().to_string();
-        if line.is_empty() || line.starts_with(['#', '!']) {
-            continue;
-        }
-        while (line.len() - line.trim_end_matches('\\').len()) % 2 == 1 {
-            line.pop();
-            match numbered.next() {
-                Some((_, next)) => line.push_str(next.trim()),
-                None => break,
-            }
-        }
-        lines.push((number, line));
+    /// Returns why a config provider did not give the value of a name, unless a later setting replaces
+    /// it. The value is then the reference itself, which must not be sent as a password.
+    pub fn unresolved(&self, name: &str) -> Option<&str> {
+        let last = self.given.iter().rposition(|given| given.name == name)?;
+        self.unresolved.iter().find(|(at, _)| *at == last).map(|(_, why)| why.as_str())
     }
-    lines
 }
 
-fn split(line: &str) -> Option<(&str, &str)> {
-    let (name, value) = line.split_once(['=', ':'])?;
-    let name = name.trim();
-    let is_name = !name.is_empty() && !name.contains(char::is_whitespace);
-    is_name.then_some((name, value.trim()))
-}
-
-/// Returns a value with the escapes of Java's files resolved.
-fn unescaped(value: &str) -> String {
-    let mut text = String::with_capacity(value.len());
-    let mut rest = value.chars();
-    // A \u is a UTF-16 unit, so that a character may need two.
-    let mut units = Vec::new();
-    while let Some(c) = rest.next() {
-        let escaped = if c == '\\' { rest.next() } else { None };
-        if escaped == Some('u') {
-            let digits: String = rest.by_ref().take(4).collect();
-            units.push(u16::from_str_radix(&digits, 16).unwrap_or(0xfffd));
-            continue;
-        }
-        text.push_str(&String::from_utf16_lossy(&units));
-        units.clear();
-        text.push(match escaped {
-            Some('t') => '\t',
-            Some('n') => '\n',
-            Some('r') => '\r',
-            Some('f') => '\u{c}',
-            Some(other) => other,
-            None => c,
-        });
+impl Property {
+    /// Returns whether it decides where to connect, as whom, or what is read, and not only how fast.
+    pub(crate) fn is_essential(&self) -> bool {
+        let words = ["bootstrap.", "broker.list", "isolation.", "sasl.", "security.", "ssl."];
+        words.iter().any(|word| self.name.contains(word))
     }
-    text + &String::from_utf16_lossy(&units)
 }
 
 #[cfg(test)]
@@ -198,14 +142,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_error_for_an_invalid_line_has_only_its_number() {
-        for text in ["a=1\n\\\nsecret\n", "a=1\n\nsecret", "a=1\n#\nsecret x=1", "\n\n=secret"] {
-            let got = Properties::default().add_file("f.properties", text);
-            let got = got.err().map(|why| why.to_string()).unwrap_or_default();
-            let place = got.strip_suffix(": line must be name=value, got something else");
-            assert!(place.is_some_and(|place| place.starts_with("f.properties:")), "{got}");
+    fn a_line_that_is_no_setting_is_named_only_by_its_number() -> Result<(), Error> {
+        for text in ["a=1\n\n\\\nsecret\n", "a=1\n\nsecret", "a=1\n#\nsecret x=1", "a=1\n\n=secret"]
+        {
+            let mut properties = Properties::default();
+            properties.add_file("f", text.as_bytes())?;
+            let names: Vec<_> = properties.given().iter().map(|given| &given.name).collect();
+            assert_eq!(names, ["a", "f:3"]);
         }
         let got = Properties::default().add_pair("secret").err().map(|why| why.to_string());
         assert_eq!(got.as_deref(), Some("property must be name=value, got something else"));
+        Ok(())
     }
 }

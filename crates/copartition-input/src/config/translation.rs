@@ -2,8 +2,8 @@
 
 use copartition_analysis::Error;
 
-use super::jaas::login_module;
 use super::properties::{Properties, Property};
+use super::{login, tls};
 
 impl Properties {
     /// Returns the settings with librdkafka's names, in the order in which they were given.
@@ -22,33 +22,65 @@ impl Properties {
                 self.translate(given, &mut settings)?;
             }
         }
-        let set = |name: &str| settings.iter().any(|setting: &Property| setting.name == name);
-        let mechanism = self.get("sasl.mechanism").or(self.get("sasl.mechanisms"));
-        // librdkafka would wait for a token, but nothing would fetch it.
-        if mechanism.is_some_and(|mechanism| mechanism.eq_ignore_ascii_case("OAUTHBEARER"))
-            && !set("sasl.oauthbearer.method")
-            && !set("enable.sasl.oauthbearer.unsecure.jwt")
-        {
-            return Err(Error::asked(
-                "OAUTHBEARER needs sasl.oauthbearer.token.endpoint.url, got none",
-            ));
+        if self.protocol_has("SASL") {
+            self.check_mechanism(&settings)?;
         }
+        fit_bounds(&mut settings);
         Ok(settings)
     }
 
+    fn check_mechanism(&self, settings: &[Property]) -> Result<(), Error> {
+        let set = |name: &str| settings.iter().any(|setting| setting.name == name);
+        let mechanism = self.get("sasl.mechanism").or(self.get("sasl.mechanisms"));
+        let mechanism = mechanism.unwrap_or_default().to_ascii_uppercase();
+        let handlers = ["sasl.login.callback.handler.class", "sasl.client.callback.handler.class"];
+        let mut handlers = handlers.into_iter().filter_map(|name| self.get(name));
+        if mechanism == "AWS_MSK_IAM" || handlers.any(|class| class.contains(".msk.auth.iam.")) {
+            return Err(login::refused(login::MSK_IAM));
+        }
+        // librdkafka would wait for a token, but nothing would fetch it.
+        if mechanism == "OAUTHBEARER"
+            && !set("sasl.oauthbearer.method")
+            && !set("enable.sasl.oauthbearer.unsecure.jwt")
+        {
+            return Err(login::refused("OAUTHBEARER without sasl.oauthbearer.token.endpoint.url"));
+        }
+        Ok(())
+    }
+
     fn translate(&self, given: &Property, settings: &mut Vec<Property>) -> Result<(), Error> {
-        // kcat's prefix for topic properties. librdkafka accepts these names without it.
-        let name = given.name.strip_prefix("topic.").unwrap_or(&given.name);
+        // kcat's prefix for topic properties. Some global ones have names that start like this too.
+        let name = given.name.strip_prefix("topic.");
+        let name = name.filter(|name| !name.starts_with("metadata.") && *name != "blacklist");
+        let name = name.unwrap_or(&given.name);
         let mut set = |name: &str, value: &str| {
             settings.push(Property { name: name.into(), value: value.into(), ..*given });
         };
+        if let Some(why) = self.unresolved(&given.name) {
+            // The file may also have the secrets of other services.
+            let is_needed = given.is_essential() && !name.contains("registry");
+            return if is_needed { Err(Error::asked(why)) } else { Ok(()) };
+        }
         match name {
-            _ if DECIDED_HERE.contains(&name) => {}
+            _ if DECIDED_HERE.contains(&name) || name.starts_with("config.providers") => {}
+            "bootstrap.servers" => {
+                // Java ignores a listener's name before a server; librdkafka takes it for the protocol.
+                let servers =
+                    given.value.split(',').filter_map(|it| it.trim().rsplit("://").next());
+                set(name, &servers.collect::<Vec<_>>().join(","));
+            }
             "fetch.max.wait.ms" => set("fetch.wait.max.ms", &given.value),
+            "connections.max.idle.ms" if given.value.starts_with('-') => set(name, "0"),
             "ssl.endpoint.identification.algorithm" if given.value.is_empty() => set(name, "none"),
+            "ssl.cipher.suites" => {
+                let ciphers = tls::ciphers(&given.value);
+                if !ciphers.is_empty() {
+                    set(name, &ciphers);
+                }
+            }
             "sasl.jaas.config" => {
                 if self.protocol_has("SASL") {
-                    self.login(&given.value, &mut set)?;
+                    login::settings(&given.value)?.iter().for_each(|(name, it)| set(name, it));
                 }
             }
             "sasl.oauthbearer.token.endpoint.url" => {
@@ -66,7 +98,7 @@ impl Properties {
                     }
                 }
             }
-            "ssl.truststore.certificates" => set("ssl.ca.pem", &given.value),
+            "ssl.truststore.certificates" => set("ssl.ca.pem", &tls::pem(&given.value)),
             "ssl.keystore.location" => {
                 let has_own = ["ssl.certificate.location", "ssl.certificate.pem"];
                 if self.protocol_has("SSL") && !has_own.iter().any(|own| self.has(own)) {
@@ -82,12 +114,12 @@ impl Properties {
                 }
             }
             "ssl.keystore.password" => {
-                if self.get("ssl.keystore.type").is_none_or(|kind| kind != "PEM") {
+                if self.get("ssl.keystore.type").is_none_or(|it| !it.eq_ignore_ascii_case("PEM")) {
                     set(name, &given.value);
                 }
             }
-            "ssl.keystore.certificate.chain" => set("ssl.certificate.pem", &given.value),
-            "ssl.keystore.key" => set("ssl.key.pem", &given.value),
+            "ssl.keystore.certificate.chain" => set("ssl.certificate.pem", &tls::pem(&given.value)),
+            "ssl.keystore.key" => set("ssl.key.pem", &tls::pem(&given.value)),
             "ssl.truststore.type"
             | "ssl.truststore.password"
             | "ssl.keystore.type"
@@ -122,61 +154,33 @@ impl Properties {
         }
         .into()
     }
+}
 
-    fn login(&self, jaas: &str, set: &mut dyn FnMut(&str, &str)) -> Result<(), Error> {
-        let Some((module, options)) = login_module(jaas) else {
-            return Err(Error::asked(
-                "sasl.jaas.config must be a login module, required, its options and a semicolon, \
-                 got something else",
-            ));
-        };
-        let option = |name: &str| {
-            let found = options.iter().find(|(option, _)| option == name);
-            found.map(|(_, value)| value.as_str())
-        };
-        let needed = |name: &str| {
-            option(name).ok_or_else(|| {
-                Error::asked(format_args!("sasl.jaas.config must have the option {name}, got none"))
-            })
-        };
-        match module.rsplit('.').next() {
-            Some("PlainLoginModule" | "ScramLoginModule") => {
-                set("sasl.username", needed("username")?);
-                set("sasl.password", needed("password")?);
-            }
-            Some("OAuthBearerLoginModule") => {
-                let names = [
-                    ("clientId", "client.id"),
-                    ("clientSecret", "client.secret"),
-                    ("scope", "scope"),
-                ];
-                for (java, name) in names {
-                    if let Some(value) = option(java) {
-                        set(&format!("sasl.oauthbearer.{name}"), value);
-                    }
-                }
-                let extensions: Vec<_> = options
-                    .iter()
-                    .filter_map(|(name, value)| {
-                        Some(format!("{}={value}", name.strip_prefix("extension_")?))
-                    })
-                    .collect();
-                if !extensions.is_empty() {
-                    set("sasl.oauthbearer.extensions", &extensions.join(","));
-                }
-                if let Some(principal) = option("unsecuredLoginStringClaim_sub") {
-                    set("enable.sasl.oauthbearer.unsecure.jwt", "true");
-                    set("sasl.oauthbearer.config", &format!("principal={principal}"));
-                }
-            }
-            _ => {
-                return Err(Error::asked(format_args!(
-                    "sasl.jaas.config must be a login module of PLAIN, SCRAM or OAUTHBEARER, got \
-                     {module}"
-                )));
-            }
+/// Pairs of settings, each with its default, of which librdkafka needs the first to be at most the
+/// second. Java does not. The default of `fetch.max.bytes` grows as far as needed.
+const BOUNDS: [[(&str, u64); 2]; 2] = [
+    [("message.max.bytes", 1_000_000), ("fetch.max.bytes", u64::MAX)],
+    [("reconnect.backoff.ms", 100), ("reconnect.backoff.max.ms", 10_000)],
+];
+
+/// Lowers the first setting of each pair to the second.
+fn fit_bounds(settings: &mut Vec<Property>) {
+    const LEAST_MESSAGE_BYTES: u64 = 1000;
+    for pair @ [(lower, _), (upper, _)] in BOUNDS {
+        let given = pair.map(|(name, _)| {
+            settings.iter().rfind(|it| it.name == name).and_then(|it| it.value.parse::<u64>().ok())
+        });
+        let ([low, high], [(_, low_default), (_, high_default)]) = (given, pair);
+        let high = high.unwrap_or(high_default);
+        if low.unwrap_or(low_default) > high {
+            let least = if lower == "message.max.bytes" { LEAST_MESSAGE_BYTES } else { 0 };
+            settings.retain(|setting| ![lower, upper].contains(&setting.name.as_str()));
+            settings.extend([lower, upper].map(|name| Property {
+                name: name.into(),
+                value: high.max(least).to_string(),
+                in_file: true,
+            }));
         }
-        Ok(())
     }
 }
 
@@ -226,7 +230,7 @@ mod tests {
 
     fn file(text: &str) -> Properties {
         let mut properties = Properties::default();
-        properties.add_file("f", text).unwrap_or_default();
+        properties.add_file("f", text.as_bytes()).unwrap_or_default();
         properties
     }
 
@@ -281,6 +285,30 @@ mod tests {
             "key.serializer=x\nssl.key.password=a\\\\b\\u0041\\ud83d\\ude00\\t\\=",
             &[("key.serializer", "x"), ("ssl.key.password", "a\\bA😀\t=")],
         );
+    }
+
+    #[test]
+    fn javas_other_spellings_are_read_as_java_reads_them() {
+        becomes(
+            "# C:\\users\rbootstrap.servers=PLAINTEXT\\://a\\:1, b\\:2\rclient.id \t x=y\racks 1\\",
+            &[("bootstrap.servers", "a:1,b:2"), ("client.id", "x=y"), ("acks", "1")],
+        );
+        becomes(r"sasl.password=a\:b", &[("sasl.password", r"a\:b")]);
+    }
+
+    /// The expected names are those of `openssl ciphers -stdname`.
+    #[test]
+    fn ciphers_get_the_names_of_openssl() {
+        becomes(
+            "ssl.cipher.suites=TLS_AES_128_GCM_SHA256, TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,\
+             TLS_RSA_WITH_AES_128_CBC_SHA,TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
+            &[(
+                "ssl.cipher.suites",
+                "ECDHE-RSA-AES256-GCM-SHA384:AES128-SHA:ECDHE-ECDSA-CHACHA20-POLY1305",
+            )],
+        );
+        becomes("ssl.cipher.suites=TLS_AES_128_GCM_SHA256", &[]);
+        becomes("ssl.cipher.suites=HIGH:!aNULL", &[("ssl.cipher.suites", "HIGH:!aNULL")]);
     }
 
     #[test]
@@ -352,7 +380,7 @@ mod tests {
         let krb = "com.sun.security.auth.module.Krb5LoginModule";
         refused(
             &format!("{protocol}{krb} required useKeyTab=true;"),
-            &format!("must be a login module of PLAIN, SCRAM or OAUTHBEARER, got {krb}"),
+            "got Kerberos (GSSAPI, the default of sasl.mechanism); dump the topic with `kafka-",
         );
         refused(
             &format!("{protocol}{PLAIN} required username=u;"),
@@ -365,10 +393,17 @@ mod tests {
             assert!(!got.contains("secret"), "{got}");
         }
         becomes(&format!("sasl.jaas.config={krb} required;"), &[]);
-        refused(
-            "sasl.mechanism=OAUTHBEARER",
-            "OAUTHBEARER needs sasl.oauthbearer.token.endpoint.url",
-        );
+        let bearer = "security.protocol=SASL_SSL\nsasl.mechanism=OAUTHBEARER\n";
+        refused(bearer, "got OAUTHBEARER without sasl.oauthbearer.token.endpoint.url; dump ");
+        let iam = "software.amazon.msk.auth.iam";
+        for login in [
+            format!("{protocol}{iam}.IAMLoginModule required;"),
+            format!(
+                "{bearer}sasl.login.callback.handler.class={iam}.IAMOAuthBearerLoginCallbackHandler"
+            ),
+        ] {
+            refused(&login, "got MSK IAM; dump the topic with `kafka-");
+        }
     }
 
     #[test]
@@ -388,8 +423,13 @@ mod tests {
             ],
         );
         becomes(
-            "ssl.truststore.certificates=C\nssl.keystore.certificate.chain=D\nssl.keystore.key=K\n",
-            &[("ssl.ca.pem", "C"), ("ssl.certificate.pem", "D"), ("ssl.key.pem", "K")],
+            "ssl.truststore.certificates=-----BEGIN CERTIFICATE----- \\\n  AB \\\n  C= \\\n  \
+             -----END CERTIFICATE-----\nssl.keystore.certificate.chain=D\nssl.keystore.key=K\n",
+            &[
+                ("ssl.ca.pem", "-----BEGIN CERTIFICATE-----\nABC=\n-----END CERTIFICATE-----\n"),
+                ("ssl.certificate.pem", "D\n"),
+                ("ssl.key.pem", "K\n"),
+            ],
         );
         for store in ["me.p12", "me"] {
             becomes(

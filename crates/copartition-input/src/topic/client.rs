@@ -10,7 +10,7 @@ use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_conf_res_t::{RD_KAFKA_CONF_OK, RD_KAFKA_CONF_UNKNOWN};
 use rdkafka_sys::rd_kafka_resp_err_t::{self as ErrorCode, *};
 
-use crate::config::Property;
+use crate::config::{Property, with_way_out};
 
 /// A connection to a cluster, which several topics may share.
 ///
@@ -46,11 +46,15 @@ impl Client {
     ) -> Result<(Rc<Self>, Vec<String>), String> {
         let conf = Conf::new();
         let mut unknown = Vec::new();
-        for Property { name, value, in_file } in settings {
+        for setting @ Property { name, value, in_file } in settings {
             match conf.set(name, value) {
                 Err(None) if *in_file => unknown.push(name.clone()),
                 Err(None) => return Err(format!("librdkafka has no property {name}")),
-                Err(Some(why)) => return Err(why),
+                // Java has other ranges for its sizes and times.
+                Err(Some(_)) if *in_file && !setting.is_essential() => {
+                    unknown.push(format!("{name} with this value"));
+                }
+                Err(Some(why)) => return Err(with_way_out(why)),
                 Ok(()) => {}
             }
         }
@@ -71,7 +75,7 @@ impl Client {
             let kind = librdkafka::rd_kafka_type_t::RD_KAFKA_CONSUMER;
             librdkafka::rd_kafka_new(kind, conf.0, why.as_mut_ptr(), ErrorText::SIZE)
         };
-        let native = NonNull::new(native).ok_or_else(|| why.text())?;
+        let native = NonNull::new(native).ok_or_else(|| with_way_out(why.text()))?;
         std::mem::forget(conf);
         // SAFETY: the client is live. The background thread fetches tokens while we wait in calls that
         // serve no callbacks.

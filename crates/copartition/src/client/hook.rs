@@ -12,6 +12,10 @@ pub static HOOKS: &[(&str, &str)] = &[
     ("kafka-streams", "a StreamPartitioner for the topic, in Produced.streamPartitioner"),
     ("flink", "a FlinkKafkaPartitioner, in KafkaRecordSerializationSchema.setPartitioner"),
     ("spring-cloud-stream", "a PartitionSelectorStrategy bean, in partition-selector-name"),
+    ("spring-kafka", "a Partitioner class, in spring.kafka.producer.properties.partitioner.class"),
+    ("kafka-connect", "a Partitioner class, in producer.override.partitioner.class"),
+    ("quarkus", "a Partitioner class, in mp.messaging.outgoing.CHANNEL.partitioner.class"),
+    ("spark", "a column with the name partition"),
     ("librdkafka", "a callback, by rd_kafka_topic_conf_set_partitioner_cb"),
     ("confluent-kafka", "the argument partition= of each produce()"),
     ("confluent-kafka-go", "TopicPartition.Partition of each message"),
@@ -47,6 +51,7 @@ pub static HOOKS: &[(&str, &str)] = &[
     ("kafka_ex", "a KafkaEx.Partitioner module, in partitioner"),
     ("kaffe", "a function, in partition_strategy"),
     ("phpkafka", "a class that implements PartitionerInterface, by setPartitioner"),
+    ("lua-resty-kafka", "a function of key, count and request number, in partitioner"),
 ];
 
 /// Returns a client's hook; `None` if other code cannot choose its partitions.

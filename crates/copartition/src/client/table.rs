@@ -101,6 +101,35 @@ pub static CLIENTS: &[Client] = &[
         .setting("", "partitionKeyExpression set, no selector")
         .default()
         .run("spring-cloud-stream 5.0.4"),
+    Client::new("spring-cloud-stream", "java")
+        .setting("no_key_expression", "partitionKeyExpression unset")
+        .read("spring-cloud/spring-cloud-stream 472a0faec KafkaMessageChannelBinder", JAVA_DECIDES),
+    Client::new("spring-kafka", "java")
+        .setting("", "spring.kafka.producer.properties.partitioner.class unset")
+        .default()
+        .read("spring-projects/spring-kafka 3f3cf7d88 KafkaTemplate", JAVA_DECIDES),
+    Client::new("kafka-connect", "java")
+        .setting("", "producer.override.partitioner.class unset")
+        .default()
+        .read("apache/kafka 1eb7644349c connect/runtime AbstractWorkerSourceTask, Worker", JAVA_DECIDES),
+    Client::new("ksqldb", "java")
+        .setting("", "ksql.streams.producer.partitioner.class unset")
+        .default()
+        .read("confluentinc/ksql 354e3d1c2d2 SinkBuilder", CLIENT_DECIDES),
+    Client::new("ksqldb", "kafka-streams:windowed")
+        .setting("windowed", "WINDOW TUMBLING or HOPPING")
+        .read("confluentinc/ksql 354e3d1c2d2 SinkBuilder, GenericKeySerDe", CLIENT_DECIDES),
+    Client::new("ksqldb", "kafka-streams:session_windowed")
+        .setting("session_windowed", "WINDOW SESSION")
+        .read("confluentinc/ksql 354e3d1c2d2 SinkBuilder, GenericKeySerDe", CLIENT_DECIDES),
+    Client::new("quarkus", "java")
+        .setting("", "kafka.partitioner.class unset")
+        .default()
+        .read("smallrye/smallrye-reactive-messaging d22275a66 KafkaSink", JAVA_DECIDES),
+    Client::new("spark", "java")
+        .setting("", "kafka.partitioner.class unset")
+        .default()
+        .read("apache/spark 009887c connector/kafka-0-10-sql KafkaWriteTask", JAVA_DECIDES),
     Client::new("maxwell", "maxwell")
         .setting("", "kafka_partition_hash=default")
         .default()
@@ -391,6 +420,37 @@ pub static CLIENTS: &[Client] = &[
         .setting("", "a Kafka target")
         .default()
         .read("xataio/pgstream 1.4.1 pkg/kafka/kafka_writer.go", CLIENT_DECIDES),
+    Client::new("xk6-kafka", "librdkafka:consistent_random")
+        .setting("", "no balancer")
+        .since("2.0.0")
+        .default()
+        .read("mostafa/xk6-kafka 2.0.0, 2.1.0 producer.go", CLIENT_DECIDES),
+    Client::new("xk6-kafka", "kafka-go:least_bytes")
+        .setting("least_bytes", "balancer: BALANCER_LEAST_BYTES")
+        .since("0.13.0")
+        .until("2.0.0")
+        .default()
+        .read("mostafa/xk6-kafka 0.13.0, 1.3.0", CLIENT_DECIDES),
+    Client::new("xk6-kafka", "kafka-go:round_robin")
+        .setting("round_robin", "balancer: BALANCER_ROUND_ROBIN")
+        .since("0.13.0")
+        .until("2.0.0")
+        .read("mostafa/xk6-kafka 0.13.0, 1.3.0", CLIENT_DECIDES),
+    Client::new("xk6-kafka", "kafka-go:hash")
+        .setting("hash", "balancer: BALANCER_HASH")
+        .since("0.13.0")
+        .until("2.0.0")
+        .read("mostafa/xk6-kafka 0.13.0, 1.3.0", CLIENT_DECIDES),
+    Client::new("xk6-kafka", "kafka-go:crc32")
+        .setting("crc32", "balancer: BALANCER_CRC32")
+        .since("0.13.0")
+        .until("2.0.0")
+        .read("mostafa/xk6-kafka 0.13.0, 1.3.0", CLIENT_DECIDES),
+    Client::new("xk6-kafka", "kafka-go:murmur2")
+        .setting("murmur2", "balancer: BALANCER_MURMUR2")
+        .since("0.13.0")
+        .until("2.0.0")
+        .read("mostafa/xk6-kafka 0.13.0, 1.3.0", CLIENT_DECIDES),
     // franz-go.
     Client::new("franz-go", "franz-go")
         .setting("", "no RecordPartitioner: UniformBytesPartitioner")
@@ -435,6 +495,10 @@ pub static CLIENTS: &[Client] = &[
     Client::new("franz-go", "franz-go:manual")
         .setting("manual", "kgo.RecordPartitioner(kgo.ManualPartitioner())")
         .read("twmb/franz-go 1.22.3 pkg/kgo/partitioner.go", CALLER_DECIDES),
+    Client::new("rpk", "franz-go")
+        .setting("", "rpk topic produce, without --partition")
+        .default()
+        .read("redpanda-data/redpanda 091f1b9 src/go/rpk/pkg/cli/topic/produce.go", CLIENT_DECIDES),
     // Shippers written in Go.
     Client::new("beats", "beats")
         .setting("hash", "partition.hash")
@@ -641,6 +705,11 @@ pub static CLIENTS: &[Client] = &[
         .default()
         .retired()
         .read("weiboad/kafka-php c7ab268", PACKAGIST),
+    // Lua.
+    Client::new("lua-resty-kafka", "phpkafka")
+        .setting("", "no partitioner")
+        .default()
+        .read("doujiang24/lua-resty-kafka 6b06270 lib/resty/kafka/producer.lua", UNSERVED),
     // C#.
     Client::new("dekaf", "dekaf")
         .setting("", "PartitionerType.Default")

@@ -1,0 +1,53 @@
+//! Settings in YAML: Spring's `application.yml`, Compose files, manifests of Kubernetes.
+
+use std::collections::HashMap;
+
+use copartition_analysis::Error;
+use saphyr_parser::{Event, Parser, ScalarStyle};
+
+use super::tree::{MOST_LEVELS, Node, Setting, Tree, too_deep};
+
+/// Returns the settings of the file `name`; `None` if YAML takes all of it for one text.
+pub(super) fn parse(name: &str, text: &str) -> Result<Option<Vec<Setting>>, Error> {
+    let (mut tree, mut anchors, mut documents) = (Tree::default(), HashMap::new(), Vec::new());
+    // The anchor and the parts of each list and map that has not ended yet.
+    let mut open: Vec<(usize, Vec<usize>)> = Vec::new();
+    for event in Parser::new_from_str(text) {
+        let (event, span) = event.map_err(|why| {
+            let line = why.marker().line() as u64;
+            Error::at(name, line, format_args!("file must be valid YAML: {}", why.info()))
+        })?;
+        let here = |why: String| Error::at(name, span.start.line() as u64, why);
+        let mut add = |anchor: usize, node| {
+            let at = tree.add(node).map_err(here)?;
+            anchors.insert(anchor, at);
+            Ok::<_, Error>(at)
+        };
+        let at = match event {
+            Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
+                if open.len() == MOST_LEVELS {
+                    return Err(here(too_deep()));
+                }
+                open.push((anchor, Vec::new()));
+                continue;
+            }
+            Event::SequenceEnd | Event::MappingEnd => {
+                let (anchor, parts) = open.pop().unwrap_or_default();
+                let is_map = event == Event::MappingEnd;
+                add(anchor, if is_map { Node::Map(parts) } else { Node::List(parts) })?
+            }
+            Event::Scalar(text, ScalarStyle::Plain, anchor, _)
+                if ["", "~", "null"].contains(&&*text) =>
+            {
+                add(anchor, Node::Null)?
+            }
+            Event::Scalar(text, _, anchor, _) => add(anchor, Node::Text(text.into()))?,
+            Event::Alias(anchor) => *anchors
+                .get(&anchor)
+                .ok_or_else(|| here("an alias must not be inside its own anchor".into()))?,
+            _ => continue,
+        };
+        open.last_mut().map_or(&mut documents, |(_, parts)| parts).push(at);
+    }
+    tree.settings(&documents).map_err(|why| Error::of(name, why))
+}
