@@ -57,7 +57,9 @@ def an_id_as_text_and_as_a_long(new_topic, admin):
 def twenty_wrong_records_in_three_million(new_topic, admin):
     topic = new_topic(12)
     right = b"".join(b"user-%d:\n" % n for n in range(3_000_000))
-    kcat(topic, right, "-K:", "-X", "partitioner=murmur2_random")
+    # Once its queue is full, librdkafka sends a few records per request, which takes ten minutes.
+    room = ("-X", "queue.buffering.max.messages=4000000", "-X", "linger.ms=100")
+    kcat(topic, right, "-K:", "-X", "partitioner=murmur2_random", *room)
     kcat(topic, b"".join(b"user-%d:\n" % n for n in range(20)), "-K:")
     return topic
 
