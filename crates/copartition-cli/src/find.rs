@@ -94,4 +94,6 @@ pub(crate) fn run(args: &Find, out: &mut Out) -> Outcome {
 }
 
 const EXAMPLES: &str = r"Example, with a broker at localhost:9092:
-  $ copartition find user-3 -b localhost:9092 -t orders --all-partitions";
+  $ copartition find user-3 -b localhost:9092 -t orders --all-partitions
+  2 records on partition 5, where java puts it
+  ...";

@@ -73,7 +73,9 @@ def test_the_example_of_its_help_prints_what_it_says(new_topic):
         assert command.count(ours) == 1, command
         command = command.replace(ours, here)
     done = subprocess.run(command, shell=True, capture_output=True, text=True, timeout=SECONDS)
-    assert printed and done.stdout.splitlines() == printed, done.stderr
+    # The rest has the times of the records.
+    assert printed.pop() == "..."
+    assert printed and done.stdout.splitlines()[: len(printed)] == printed, done.stderr
 
 
 def test_a_keys_records_are_found_without_joining_a_group(admin, new_topic):
