@@ -459,13 +459,62 @@ export interface DecidingKey {
 }
 
 /**
- * Ids that are in a topic as two different keys, because their producers use different serializers.
+ * A key in a document: its bytes, and its text where they are UTF-8; or a digest instead of both.
+ */
+export interface ShownKey {
+  /**
+   * The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys are
+   * redacted.
+   */
+  readonly key?: string | null;
+  /**
+   * The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only where
+   * keys are redacted.
+   */
+  readonly keyDigest?: string | null;
+  /**
+   * The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are redacted.
+   */
+  readonly keyHex?: string | null;
+}
+
+/** The keys of a topic that are written in one way. */
+export interface KeysOfForm {
+  /**
+   * The encoding: text, int, long, uuid-bytes, uuid-upper, uuid-hex, json (a string in quotes),
+   * json-object, envelope, struct, schema-id or binary.
+   */
+  readonly encoding: string;
+  /** The id of their schema in its registry; null if they have none. */
+  readonly schemaId: number | null;
+  /** What tells them from the other form, in words. */
+  readonly written: string;
+  /** The time of their first record in milliseconds since 1970; null if the input has no times. */
+  readonly firstTimestamp: number | null;
+  /** The same for their last record. */
+  readonly lastTimestamp: number | null;
+  /** One of the keys, for the same id in both forms; null in an answer that lists no keys. */
+  readonly example: ShownKey | null;
+}
+
+/**
+ * Ids that are in a topic as two different keys, because their serializer or their schema differs.
  */
 export interface TwoEncodings {
-  /** The encoding of the one key: int, long, uuid-bytes or json. The other key is plain text. */
+  /**
+   * The encoding of one key: that of the newer form, or that of the older one if the newer is text.
+   */
   readonly encoding: string;
-  /** How many such ids there are among the keys that were looked at. */
+  /** How many such ids there are. */
   readonly ids: number;
+  /** How many of them have records on more than one partition. */
+  readonly splitIds: number;
+  /** How many of them are deleted under one key, and still exist under the other. */
+  readonly undeadIds: number;
+  /** Whether these numbers are estimated from a sample of the keys. */
+  readonly estimated: boolean;
+  /** The two forms, the older one first. */
+  readonly forms: KeysOfForm[];
 }
 
 /** Which partitioners wrote a topic, since when, and what to set so that all agree. */
@@ -524,8 +573,18 @@ export interface Identified {
   readonly changes: CountChange[];
   /** Keys that would decide between the candidates; empty unless several fit. */
   readonly decidingKeys: DecidingKey[];
-  /** The encodings of ids that are also in the topic as text: each is two keys. */
+  /** The ids that are written in two ways: each is two keys. */
   readonly twoEncodings: TwoEncodings[];
+  /**
+   * In a topic with windowed keys, or another of Kafka's own: the keys inside whose records are on
+   * more than one partition.
+   */
+  readonly splitInnerKeys: number;
+  /**
+   * Whether it is a dead-letter topic whose records keep their source's partition. Then several
+   * partitioners, or another partition count, are no fault.
+   */
+  readonly keepsSourcePartitions: boolean;
   /** @deprecated Use `nullKeyRecords`. */
   readonly missingKeyRecords: number;
 }
@@ -600,8 +659,13 @@ export interface SplitKeys {
   readonly splitKeys: number;
   /** The split keys that were deleted on one partition but still exist on another. */
   readonly undeadKeys: number;
-  /** The encodings of ids that are also in the topic as text: each is two keys. */
+  /** The ids that are written in two ways: each is two keys. */
   readonly twoEncodings: TwoEncodings[];
+  /**
+   * In a topic with windowed keys, or another of Kafka's own: the keys inside whose records are on
+   * more than one partition.
+   */
+  readonly splitInnerKeys: number;
   /** The keys on more than one partition, in ascending order of their bytes. */
   readonly split: SplitKey[];
   /** @deprecated Use `nullKeyRecords`. */
@@ -706,6 +770,12 @@ export interface Verified {
   readonly keys: number;
   /** Whether the number of wrong records is within the limit; null if too few keys were checked. */
   readonly passed: boolean | null;
+  /**
+   * Which bytes were hashed: itself for the whole key, or the form of one of Kafka's own topics.
+   */
+  readonly hashed: string;
+  /** The right records of a dead-letter topic that keep the partition of their source. */
+  readonly forwardedRecords: number;
   /** The first records that are on a wrong partition. */
   readonly mismatches: Mismatch[];
   /** Which partitioner put these records there; null if no record is wrong. */
@@ -715,6 +785,15 @@ export interface Verified {
    * if it is not known which partitioner wrote them.
    */
   readonly fixes: Fix[];
+  /**
+   * The other partitioner that wrote the whole topic, which is then consistent in itself; null if
+   * there is none.
+   */
+  readonly writtenBy: string | null;
+  /**
+   * The ids that are written in two ways, among a sample of the keys. They do not fail the check.
+   */
+  readonly twoEncodings: TwoEncodings[];
   /** @deprecated Use `resolvedTo`. */
   readonly takenFor: string | null;
   /** @deprecated Use `unassignedRecords`. */

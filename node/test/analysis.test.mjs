@@ -133,6 +133,7 @@ test('members are in the order of the document, in camelCase', () => {
     'splitKeys',
     'undeadKeys',
     'twoEncodings',
+    'splitInnerKeys',
     'split',
   ])
   const text = JSON.stringify(identify(keys, java, 12))

@@ -68,13 +68,13 @@ pub use explain::{
 pub use find::{Elsewhere, Find, FindOptions, FoundOn, FoundRecord, Written};
 pub use group::{Coordinator, GroupCoordinator, GroupOptions, GroupPartition};
 pub use identify::{
-    ByHand, CandidateRule, CountBound, CountChange, DecidingKey, HashedForm, Identification,
-    Identified, IdentifyAnalysis, IdentifyOptions, LogPosition, LogSpan, MAX_CHANCE, Part,
-    RecordCounts, SameRule, Verdict, identify,
+    ByHand, CandidateRule, CountBound, CountChange, DecidingKey, Identification, Identified,
+    IdentifyAnalysis, IdentifyOptions, LogPosition, LogSpan, MAX_CHANCE, Part, RecordCounts,
+    SameRule, Verdict, identify,
 };
 pub use key::{
-    KeyReadings, Reading, ShowKey, Shown, ShownKey, TwoEncodings, key_digest, key_hex, key_notes,
-    key_readings,
+    HashedForm, KeyReadings, KeysOfForm, Reading, ShowKey, Shown, ShownKey, TwoEncodings,
+    key_digest, key_hex, key_notes, key_readings,
 };
 pub use key_forms::{
     GivenKey, KeyForm, KeyOptions, KeyQuestion, Keys, PlacedBytes, PlacedForm, PlacedReading,

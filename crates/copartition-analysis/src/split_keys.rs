@@ -7,7 +7,7 @@ use crate::analysis::Analysis;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::deprecated;
 use crate::error::Error;
-use crate::key::{Shown, ShownKey, TwoEncodings};
+use crate::key::{Findings, Shown, ShownKey, TwoEncodings};
 use crate::limits::KEY_MEMORY;
 use crate::records::{Observed, Seen, Source};
 use crate::report::{
@@ -31,6 +31,13 @@ pub struct SplitKeys {
     per_partition: Vec<u64>,
     #[serde(skip)]
     is_memory_full: bool,
+    #[serde(skip)]
+    forms: Findings,
+    #[serde(skip)]
+    is_compacted: Option<bool>,
+    /// Whether all records keep the partition of their source, as their headers say.
+    #[serde(skip)]
+    is_forwarded: bool,
     #[serde(skip)]
     shown: Shown,
 }
@@ -58,8 +65,11 @@ pub struct SplitTotals {
     pub split_keys: usize,
     /// The split keys that were deleted on one partition but still exist on another.
     pub undead_keys: usize,
-    /// The encodings of ids that are also in the topic as text: each is two keys.
+    /// The ids that are written in two ways: each is two keys.
     pub two_encodings: Vec<TwoEncodings>,
+    /// In a topic with windowed keys, or another of Kafka's own: the keys inside whose records are on more
+    /// than one partition.
+    pub split_inner_keys: usize,
 }
 
 /// A key on more than one partition.
@@ -183,6 +193,7 @@ pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
     let keys = observed.keys();
     let split: Vec<SplitKey> =
         keys.iter().filter_map(|(key, seen)| split_key(key, seen, shown)).collect();
+    let forms = Findings::of(observed, Some(shown));
     let totals = SplitTotals {
         partitions: observed.count().get(),
         records: observed.records(),
@@ -196,10 +207,15 @@ pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
         keys: keys.len(),
         split_keys: split.len(),
         undead_keys: split.iter().filter(|key| key.undead).count(),
-        two_encodings: TwoEncodings::find(observed),
+        two_encodings: forms.two_encodings.clone(),
+        split_inner_keys: forms.scattered,
     };
     let per_partition = observed.partition_records().to_vec();
+    let origin = observed.origin();
     SplitKeys {
+        forms,
+        is_compacted: origin.is_compacted,
+        is_forwarded: origin.dead_letters.are_kept() && origin.dead_letters.foreign == 0,
         schema: SCHEMA,
         totals,
         split,
@@ -247,8 +263,8 @@ impl Answer for SplitKeys {
     fn report(&self, name: &str, most: usize) -> Report {
         let SplitTotals { records, keys, split_keys, undead_keys, sampled, .. } = self.totals;
         let misplaced = self.totals.misplaced_records;
-        let encodings = &self.totals.two_encodings;
-        let of_keys = format!("{keys} {}", if keys == 1 { "key" } else { "keys" });
+        let of_sample = if sampled { " of a sample" } else { "" };
+        let of_keys = format!("{keys} {}{of_sample}", if keys == 1 { "key" } else { "keys" });
         let (mood, verdict) = match (keys, split_keys) {
             (0, _) if records == 0 => (Mood::Unsure, "cannot tell: there are no records".into()),
             _ if misplaced == Some(0) => {
@@ -267,17 +283,25 @@ impl Answer for SplitKeys {
                 (Mood::Differs, format!("{split_keys} of {of_keys} are on more than one partition"))
             }
         };
-        let mood = if encodings.is_empty() { mood } else { Mood::Differs };
+        let mood = match mood {
+            _ if self.forms.is_fault() => Mood::Differs,
+            Mood::Differs if self.is_forwarded => Mood::Notable,
+            mood => mood,
+        };
         let title = format!("Keys of {name} on more than one partition");
-        let verdict = verdict + &TwoEncodings::told(encodings);
+        let verdict = verdict + &self.forms.told();
         let mut report = Report::new(title, verdict, mood).about(name);
-        report.facts(TwoEncodings::facts(encodings));
+        report.facts(self.forms.facts());
         if let (0, Some(misplaced @ 1..)) = (split_keys, misplaced) {
             let why = format!("{misplaced} of {records} records; their keys may be split");
             report.facts([("misplaced", why)]);
             report.next("who wrote them, and which setting fixes it", "identify");
         }
-        if split_keys > 0 {
+        if split_keys > 0 && self.is_forwarded {
+            let why = "a dead-letter topic keeps the partitions of its sources: check those";
+            report.facts([("why", why.into())]);
+            self.keys(&mut report, most);
+        } else if split_keys > 0 {
             report.facts([
                 (
                     "effect",
@@ -285,17 +309,15 @@ impl Answer for SplitKeys {
                      compaction keeps a value on each partition"
                         .into(),
                 ),
-                ("why", "two producers use different partitioners, or partitions were added".into()),
                 (
-                    "repair",
-                    "first make the producers agree. Then copy the records to a new topic with such a \
-                     producer, in the order of their times, or wait until Kafka has deleted the old ones (a compacted topic keeps \
-                     them)"
-                        .into(),
+                    "why",
+                    "two producers use different partitioners, or partitions were added".into(),
                 ),
+                ("repair", self.repair()),
                 (
                     "joins",
-                    "if this topic is joined with another one, all producers of both must agree".into(),
+                    "if this topic is joined with another one, all producers of both must agree"
+                        .into(),
                 ),
             ]);
             if undead_keys > 0 {
@@ -363,6 +385,27 @@ impl Answer for SplitKeys {
 }
 
 impl SplitKeys {
+    fn repair(&self) -> String {
+        if self.forms.layout.is_some_and(|layout| layout.is_kept) {
+            return "stop the other producer. Do not copy this topic with a plain producer: Kafka hashes only \
+                    a part of its keys"
+                .into();
+        }
+        let wait = match self.is_compacted {
+            Some(true) => {
+                ". Waiting does not help: this topic is compacted, and keeps the old ones"
+            }
+            Some(false) => {
+                ", or wait until Kafka has deleted the old ones (cleanup.policy is delete)"
+            }
+            None => ", or wait until Kafka has deleted the old ones (a compacted topic keeps them)",
+        };
+        format!(
+            "first make the producers agree. Then copy the records to a new topic with such a producer, in \
+             the order of their times{wait}"
+        )
+    }
+
     /// Each key with its last record on each partition; keys with an ineffective delete come first.
     fn keys(&self, report: &mut Report, most: usize) {
         let mut keys: Vec<&SplitKey> = self.split.iter().collect();

@@ -213,7 +213,7 @@ fn equal_values_in_different_bytes_are_found() -> Outcome {
                 let [one, other] = [1, 21].map(|id| schema_id_prefix(id, &[2, 107, i as u8, 9]));
                 (one, other)
             },
-            "one and other have keys with different schema ids",
+            "one has keys with schema id 1, other with schema id 21",
         ),
         (
             |i| ((i as i32).to_be_bytes().to_vec(), long(i.into()).to_vec()),

@@ -138,6 +138,7 @@ fn documents(shown: &Shown) -> Outcome<Vec<(&'static str, Value)>> {
         ("identify", serde_json::to_value(Identified::new(&both))?),
         ("identify", serde_json::to_value(Identified::new(&grown))?),
         ("identify", serde_json::to_value(Identified::new(&by_number))?),
+        ("split-keys", serde_json::to_value(split_keys(&by_number, shown))?),
         ("split-keys", serde_json::to_value(split_keys(&both, shown))?),
         ("verify", serde_json::to_value(verify.finish()?)?),
         ("keys-for", serde_json::to_value(made)?),
@@ -160,7 +161,7 @@ fn every_document_starts_with_its_schema() -> Outcome {
     for (command, document) in &documents {
         assert_eq!(document["schema"], SCHEMA, "{command}");
     }
-    assert_eq!(documents.len(), 25);
+    assert_eq!(documents.len(), 26);
     Ok(())
 }
 
@@ -200,6 +201,7 @@ fn redacted_documents_hold_no_key() -> Outcome {
             "find",
             "spread",
             "spread",
+            "split-keys",
             "split-keys",
             "verify",
             "compare",

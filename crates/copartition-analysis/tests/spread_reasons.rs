@@ -349,7 +349,7 @@ fn the_cause_comes_with_its_fix() -> Outcome {
             beside_even_keys("NO KEY", null)?,
             "cause  900 records without a key, all on this partition; the records with a key are \
              even\nwhy    probably a producer that hashes null keys, such as librdkafka with \
-             partitioner=murmur2\nfix    partitioner=murmur2_random (librdkafka)\n",
+             partitioner=murmur2; by default also quixstreams\nfix    partitioner=murmur2_random (librdkafka)\n",
         ),
         // No client hashes null keys to this partition.
         (beside_even_keys("NO KEY", null + 1)?, "even\nfix    find the producer that sends no key"),

@@ -104,6 +104,9 @@ const EXAMPLES: &str = r#"Examples:
   expected  java (murmur2)
   found     librdkafka (crc32)
   example   user-3 is on 0, belongs on 11 (examples/data/payments.ndjson:1, 2026-11-30 02:46:06.463Z)
+  note      the topic is consistent: one partitioner wrote all of it. The fix moves the keys of 90.0%
+            of the records, away from their old records. Apply it only if the topic must match java,
+            such as for a join
   fix       set this in the librdkafka producers, to match java:
             partitioner=murmur2_random  (librdkafka, 0.11.4 and later)
             'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
@@ -111,5 +114,5 @@ const EXAMPLES: &str = r#"Examples:
             rdkafka-ruby)
             other clients: copartition settings CLIENT --like java
 
-  next  since when, and who else writes the topic
-        copartition identify examples/data/payments.ndjson -n 12"#;
+  next  to check it by its own partitioner
+        copartition verify -P librdkafka:consistent_random examples/data/payments.ndjson -n 12"#;

@@ -55,6 +55,7 @@ __all__ = [
     "KeyWeight",
     "KeylessLoad",
     "KeysFor",
+    "KeysOfForm",
     "LoadPattern",
     "LogPosition",
     "LogSpan",
@@ -78,6 +79,7 @@ __all__ = [
     "SameHere",
     "SameRule",
     "SettingFinding",
+    "ShownKey",
     "SplitKey",
     "SplitKeys",
     "Spread",
@@ -903,21 +905,112 @@ class DecidingKey(Result):
         return self._given["partitions"]
 
 
+class ShownKey(Result):
+    """A key in a document: its bytes, and its text where they are UTF-8; or a digest instead of
+    both.
+    """
+
+    @property
+    def key(self) -> str | None:
+        """The key's text; null without a key, and where its bytes are not UTF-8. Absent where keys
+        are redacted.
+        """
+        return self._given.get("key")
+
+    @property
+    def key_digest(self) -> str | None:
+        """The first 12 hexadecimal digits of the key's SHA-256; null without a key. Present only
+        where keys are redacted.
+        """
+        return self._given.get("key_digest")
+
+    @property
+    def key_hex(self) -> str | None:
+        """The key's bytes in lower-case hexadecimal; null without a key. Absent where keys are
+        redacted.
+        """
+        return self._given.get("key_hex")
+
+    @property
+    def key_bytes(self) -> bytes | None:
+        """The key's bytes; `None` for no key."""
+        return None if self.key_hex is None else bytes.fromhex(self.key_hex)
+
+
+class KeysOfForm(Result):
+    """The keys of a topic that are written in one way."""
+
+    @property
+    def encoding(self) -> str:
+        """The encoding: text, int, long, uuid-bytes, uuid-upper, uuid-hex, json (a string in
+        quotes), json-object, envelope, struct, schema-id or binary.
+        """
+        return self._given["encoding"]
+
+    @property
+    def schema_id(self) -> int | None:
+        """The id of their schema in its registry; null if they have none."""
+        return self._given["schema_id"]
+
+    @property
+    def written(self) -> str:
+        """What tells them from the other form, in words."""
+        return self._given["written"]
+
+    @property
+    def first_timestamp(self) -> int | None:
+        """The time of their first record in milliseconds since 1970; null if the input has no
+        times.
+        """
+        return self._given["first_timestamp"]
+
+    @property
+    def last_timestamp(self) -> int | None:
+        """The same for their last record."""
+        return self._given["last_timestamp"]
+
+    @property
+    def example(self) -> ShownKey | None:
+        """One of the keys, for the same id in both forms; null in an answer that lists no keys."""
+        return self._made(ShownKey, "example")
+
+
 class TwoEncodings(Result):
-    """Ids that are in a topic as two different keys, because their producers use different
-    serializers.
+    """Ids that are in a topic as two different keys, because their serializer or their schema
+    differs.
     """
 
     @property
     def encoding(self) -> str:
-        """The encoding of the one key: int, long, uuid-bytes or json. The other key is plain text.
+        """The encoding of one key: that of the newer form, or that of the older one if the newer is
+        text.
         """
         return self._given["encoding"]
 
     @property
     def ids(self) -> int:
-        """How many such ids there are among the keys that were looked at."""
+        """How many such ids there are."""
         return self._given["ids"]
+
+    @property
+    def split_ids(self) -> int:
+        """How many of them have records on more than one partition."""
+        return self._given["split_ids"]
+
+    @property
+    def undead_ids(self) -> int:
+        """How many of them are deleted under one key, and still exist under the other."""
+        return self._given["undead_ids"]
+
+    @property
+    def estimated(self) -> bool:
+        """Whether these numbers are estimated from a sample of the keys."""
+        return self._given["estimated"]
+
+    @property
+    def forms(self) -> list[KeysOfForm]:
+        """The two forms, the older one first."""
+        return self._made(KeysOfForm, "forms")
 
 
 class Identified(Answer):
@@ -1028,8 +1121,22 @@ class Identified(Answer):
 
     @property
     def two_encodings(self) -> list[TwoEncodings]:
-        """The encodings of ids that are also in the topic as text: each is two keys."""
+        """The ids that are written in two ways: each is two keys."""
         return self._made(TwoEncodings, "two_encodings")
+
+    @property
+    def split_inner_keys(self) -> int:
+        """In a topic with windowed keys, or another of Kafka's own: the keys inside whose records
+        are on more than one partition.
+        """
+        return self._given["split_inner_keys"]
+
+    @property
+    def keeps_source_partitions(self) -> bool:
+        """Whether it is a dead-letter topic whose records keep their source's partition. Then
+        several partitioners, or another partition count, are no fault.
+        """
+        return self._given["keeps_source_partitions"]
 
     @property
     def missing_key_records(self) -> int:
@@ -1166,8 +1273,15 @@ class SplitKeys(Answer):
 
     @property
     def two_encodings(self) -> list[TwoEncodings]:
-        """The encodings of ids that are also in the topic as text: each is two keys."""
+        """The ids that are written in two ways: each is two keys."""
         return self._made(TwoEncodings, "two_encodings")
+
+    @property
+    def split_inner_keys(self) -> int:
+        """In a topic with windowed keys, or another of Kafka's own: the keys inside whose records
+        are on more than one partition.
+        """
+        return self._given["split_inner_keys"]
 
     @property
     def split(self) -> list[SplitKey]:
@@ -1373,6 +1487,18 @@ class Verified(Answer):
         return self._given["passed"]
 
     @property
+    def hashed(self) -> str:
+        """Which bytes were hashed: itself for the whole key, or the form of one of Kafka's own
+        topics.
+        """
+        return self._given["hashed"]
+
+    @property
+    def forwarded_records(self) -> int:
+        """The right records of a dead-letter topic that keep the partition of their source."""
+        return self._given["forwarded_records"]
+
+    @property
     def mismatches(self) -> list[Mismatch]:
         """The first records that are on a wrong partition."""
         return self._made(Mismatch, "mismatches")
@@ -1388,6 +1514,20 @@ class Verified(Answer):
         wrong, or if it is not known which partitioner wrote them.
         """
         return self._made(Fix, "fixes")
+
+    @property
+    def written_by(self) -> str | None:
+        """The other partitioner that wrote the whole topic, which is then consistent in itself;
+        null if there is none.
+        """
+        return self._given["written_by"]
+
+    @property
+    def two_encodings(self) -> list[TwoEncodings]:
+        """The ids that are written in two ways, among a sample of the keys. They do not fail the
+        check.
+        """
+        return self._made(TwoEncodings, "two_encodings")
 
     @property
     def taken_for(self) -> str | None:

@@ -74,6 +74,15 @@ impl Fix {
         }
     }
 
+    /// Finds the settings with which the producers of all other rules match one of them.
+    pub(crate) fn to_match(like: &Rule, rules: &[&'static Rule]) -> Vec<Self> {
+        let Some(partitioner) = clients_of(like).first().and_then(|it| it.partitioner()) else {
+            return Self::to_agree(rules);
+        };
+        let others = rules.iter().filter(|rule| rule.name() != like.name());
+        others.map(|rule| Self::new(rule, partitioner)).collect()
+    }
+
     fn is_for_the_commonest(&self) -> bool {
         let first = writers(self.rule).first().map(|row| row.name);
         let mut clients = self.settings.iter().flat_map(|setting| &setting.clients);

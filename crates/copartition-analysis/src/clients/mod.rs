@@ -19,7 +19,7 @@ pub use self::by_rule::clients_of;
 pub(crate) use self::by_rule::{names, rule_and_clients, rules, usage_of};
 pub(crate) use self::fix::whose;
 pub use self::fix::{Fix, RemedySetting};
-pub(crate) use self::one_partition::{FIX_OF_EMPTY_KEYS, keys_on, null_keys_on};
+pub(crate) use self::one_partition::{FIX_OF_EMPTY_KEYS, empty_keys_on, keys_on, null_keys_on};
 pub(crate) use self::policy::{is_unassigned, policy};
 pub(crate) use self::settings::and_later;
 pub use self::settings::{PolicyDifference, Settings, settings};

@@ -46,8 +46,61 @@ pub(crate) fn null_keys_on(
         .then(|| ["Sarama with Key: ByteEncoder(nil)", "no Key at all (Sarama)"].map(String::from));
     let (whose, fixes): (Vec<String>, Vec<String>) =
         setting.into_iter().chain(encoder).map(|[whose, fix]| (whose, fix)).unzip();
-    let why = format!("probably a producer that hashes null keys, such as {}", whose.join(", or "));
+    let mut why =
+        format!("probably a producer that hashes null keys, such as {}", whose.join(", or "));
+    let mut defaults = defaults_on(None, partition, n);
+    defaults.retain(|row| is_asked(row));
+    if !defaults.is_empty() {
+        let defaults = listed(&defaults);
+        if whose.is_empty() {
+            let why = format!(
+                "by default, these clients put every null key on this partition: {defaults}"
+            );
+            return Some(told(
+                why,
+                "give the records a key, or use a partitioner that spreads null keys",
+            ));
+        }
+        why += &format!("; by default also {defaults}");
+    }
     (!whose.is_empty()).then(|| told(why, fixes.join(", or ")))
+}
+
+/// Names the clients that put all records with an empty key on this partition.
+pub(crate) fn empty_keys_on(partition: u32, n: PartitionCount) -> WhyAndFix {
+    let defaults = defaults_on(Some(b""), partition, n);
+    let does = |row: &&Client| row.usage == Usage::Setting && puts(row, Some(b""), partition, n);
+    let setting = CLIENTS.iter().find(does).map(|row| format!("{} with {}", row.name, row.written));
+    let whose = (!defaults.is_empty()).then(|| listed(&defaults));
+    let whose: Vec<String> = whose.into_iter().chain(setting).collect();
+    let why = match whose.is_empty() {
+        true => "an empty key is a key: most clients hash it".into(),
+        false => format!(
+            "an empty key is a key. These put it on this partition: {}",
+            whose.join("; also ")
+        ),
+    };
+    told(why, FIX_OF_EMPTY_KEYS)
+}
+
+/// The current clients that put a key on this partition by default.
+fn defaults_on(key: Option<&[u8]>, partition: u32, n: PartitionCount) -> Vec<&'static Client> {
+    CLIENTS.iter().filter(|row| row.default && puts(row, key, partition, n)).collect()
+}
+
+fn puts(row: &Client, key: Option<&[u8]>, partition: u32, n: PartitionCount) -> bool {
+    let placed = row.partitioner().filter(|_| row.is_current()).map(|by| by.place(key, n));
+    placed == Some(Placement::Partition(partition))
+}
+
+/// The first of some clients, and how many there are besides.
+fn listed(rows: &[&Client]) -> String {
+    const FEW: usize = 6;
+    let few = rows.iter().take(FEW).map(|row| row.name).collect::<Vec<_>>().join(", ");
+    match rows.len().saturating_sub(FEW) {
+        0 => few,
+        more => format!("{few} and {more} more"),
+    }
 }
 
 /// Explains why records with different keys are all on this partition.

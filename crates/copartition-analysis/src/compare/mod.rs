@@ -3,12 +3,14 @@
 mod pair;
 mod remedy;
 mod same_values;
+mod side;
 
 use copartition::PartitionCount;
 use serde::Serialize;
 
 use self::pair::Pair;
 pub use self::remedy::Remedy;
+use self::side::Side;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::defaults;
 use crate::deprecated;
@@ -162,6 +164,9 @@ pub struct Comparison {
     /// How many different keys are left out of the list.
     #[serde(skip)]
     more_different_keys: Vec<DifferentKey>,
+    /// Whether the partitions of one topic follow those of a third one.
+    #[serde(skip)]
+    follows_another: bool,
 }
 
 /// The answer of a comparison.
@@ -261,9 +266,10 @@ pub fn compare(topics: &[Topic], shown: &Shown, top: usize) -> Compared {
     let identified: Vec<_> = topics.iter().map(|topic| identify(&topic.observed)).collect();
     let seen: Vec<_> = topics.iter().zip(&identified).collect();
     let comparisons = match seen.split_first() {
-        Some((one, others)) => {
-            others.iter().map(|other| Pair::compare([*one, *other], shown, top)).collect()
-        }
+        Some((one, others)) => others
+            .iter()
+            .map(|other| Pair::compare(&Side::both([*one, *other]), shown, top))
+            .collect(),
         None => Vec::new(),
     };
     let topics = seen.into_iter().map(ComparedTopic::new).collect();
@@ -421,7 +427,8 @@ impl Compared {
                     let what = format!("who wrote which part of {name}");
                     report.next(what, format!("identify {arguments}"));
                 }
-                if topic.partitions < beside.partitions && comparison.remedies.is_empty() {
+                let may_grow = comparison.remedies.is_empty() && !comparison.follows_another;
+                if topic.partitions < beside.partitions && may_grow {
                     let what = format!("what more partitions change for {name}");
                     report.next(what, format!("plan {arguments} --to {}", beside.partitions));
                 }
@@ -436,7 +443,8 @@ impl Compared {
                 let what = format!("what this changes for {topic}, and all steps in their order");
                 report.next(what, format!("plan {arguments} --to-partitioner {like} --details"));
             }
-            if comparison.copartitioned == CoPartitioned::NotTested {
+            let have_keys = [one, other].iter().all(|it| it.keys > 0 || it.records == 0);
+            if comparison.copartitioned == CoPartitioned::NotTested && have_keys {
                 let what = "test keys to send to both: they show who uses which partitioner";
                 report.next(what, format!("probe-keys -n {}", one.partitions));
             }

@@ -1,18 +1,22 @@
 //! Compares two topics: what is the same, what differs, and what can be done.
 
+use std::collections::BTreeSet;
+
 use copartition::Rule;
 
 use super::remedy::Remedy;
-use super::same_values::{SameValues, partitions, same_values};
-use super::{Checked, CoPartitioned, Comparison, ComparisonCheck, DifferentKey, Topic};
-use crate::clients::clients_of;
-use crate::identify::{HashedForm, Identification, MAX_CHANCE, Part, Verdict, which_count};
-use crate::key::{Shown, ShownKey};
+use super::same_values::SameValues;
+use super::side::Side;
+use super::{Checked, CoPartitioned, Comparison, ComparisonCheck, DifferentKey};
+use crate::clients::{Fix, clients_of};
+use crate::identify::{Identification, MAX_CHANCE, Part, Verdict, which_count};
+use crate::key::{HashedForm, Shown, ShownKey};
 use crate::records::{Observed, Seen};
 use crate::report::{percent, shortened, time};
 
 /// Two topics, in the given order, and what their keys show.
 pub(super) struct Pair<'a> {
+    sides: &'a [Side<'a>; 2],
     names: [&'a str; 2],
     /// The partition counts.
     counts: [u32; 2],
@@ -35,18 +39,15 @@ pub(super) struct Pair<'a> {
 
 impl<'a> Pair<'a> {
     /// Compares two topics, key by key. The first `top` different keys come first.
-    pub(super) fn compare(
-        topics: [(&'a Topic, &'a Identification); 2],
-        shown: &Shown,
-        top: usize,
-    ) -> Comparison {
-        let names = topics.map(|(topic, _)| topic.name.as_str());
-        let [one, other] = topics.map(|(topic, _)| &topic.observed);
+    pub(super) fn compare(sides: &'a [Side<'a>; 2], shown: &Shown, top: usize) -> Comparison {
+        let names = sides.each_ref().map(Side::name);
+        let [one, other] = sides.each_ref().map(Side::observed);
         let mut pair = Self {
+            sides,
             names,
             counts: [one, other].map(|of| of.count().get()),
             are_counts_known: [one, other].map(Observed::is_count_known),
-            identified: topics.map(|(_, identified)| identified),
+            identified: sides.each_ref().map(Side::identified),
             keys: [keys_of(one, other), keys_of(other, one)],
             null_key_records: [one, other].map(Observed::null_key_records),
             same_values: None,
@@ -62,10 +63,14 @@ impl<'a> Pair<'a> {
         for (key, seen) in one.keys() {
             pair.add(key, [seen, other.seen(key)], shown);
         }
-        pair.same_values = same_values(one, other, pair.found.shared_keys);
+        pair.same_values = SameValues::find([one, other]);
         pair.found.checks = pair.checks();
         pair.found.copartitioned = pair.verdict();
         pair.found.sentence = pair.sentence();
+        if pair.found.shared_keys > 0 {
+            pair.found.sentence.extend(sides.iter().filter_map(Side::compared_by));
+        }
+        pair.found.follows_another = sides.iter().any(|side| side.own_advice().is_some());
         pair.found.remedies = pair.remedies();
         pair.found.advice = pair.advice();
         pair.found.not_checked = pair.not_checked();
@@ -167,7 +172,10 @@ impl<'a> Pair<'a> {
             CoPartitioned::NotTested => format!(
                 "cannot tell whether {one} and {other} are co-partitioned: {}",
                 match shared {
-                    0 => "they have no key in common".into(),
+                    0 => match self.without_keys() {
+                        Some(name) => format!("no record of {name} has a key"),
+                        None => "they have no key in common".into(),
+                    },
                     1 => "the one shared key may be on the same partition by chance".into(),
                     _ =>
                         format!("the {shared} shared keys may be on the same partitions by chance"),
@@ -188,10 +196,17 @@ impl<'a> Pair<'a> {
         }
     }
 
+    /// A topic that has records, but none with a key.
+    fn without_keys(&self) -> Option<&str> {
+        let is_it = |it: &Observed| it.records() > 0 && it.records() == it.null_key_records();
+        self.sides.iter().find(|side| is_it(side.observed())).map(Side::name)
+    }
+
     /// The settings that help if the topics' keys were placed by two rules; empty otherwise. Those
     /// for the other topic come first, since it is compared with the first one.
     fn remedies(&self) -> Vec<Remedy> {
-        let Some([of_one, of_other]) = self.two_rules() else {
+        let Some([of_one, of_other]) = self.two_rules().filter(|_| !self.found.follows_another)
+        else {
             return Vec::new();
         };
         let [one, other] = self.names;
@@ -206,7 +221,19 @@ impl<'a> Pair<'a> {
     fn advice(&self) -> Vec<String> {
         let mut advice = Vec::new();
         if self.found.copartitioned == CoPartitioned::NotTested {
-            advice.push("read more records, or send the same keys to both".into());
+            advice.push(match self.without_keys() {
+                Some(name) => {
+                    format!("give the records of {name} a key: a join finds none without one")
+                }
+                None => "read more records, or send the same keys to both".into(),
+            });
+        }
+        if self.found.follows_another {
+            if self.found.copartitioned == CoPartitioned::No {
+                advice.extend(self.sides.iter().filter_map(Side::own_advice));
+                advice.extend(self.same_values.as_ref().map(SameValues::advice));
+            }
+            return advice;
         }
         let ([one, other], [of_one, of_other], [n, m]) = (self.names, self.identified, self.counts);
         if let Some(remedy) = self.found.easiest_remedy().filter(|_| n != m) {
@@ -232,19 +259,7 @@ impl<'a> Pair<'a> {
             advice.push("find out who wrote the keys that are on more than one partition".into());
         }
         advice.extend(on_one.into_iter().chain(on_other));
-        if let Some(same) = self.same_values {
-            // Then one serializer wrote both, but the registry gave their schemas two ids.
-            let same = match same.forms {
-                [HashedForm::Payload, HashedForm::Payload] => {
-                    "schema for both topics, since its id is a part of the key bytes"
-                }
-                _ => "serializer for both topics",
-            };
-            advice.push(format!(
-                "use the same key {same}. Old records keep their keys: copy one of the topics into a new \
-                 one with the new keys"
-            ));
-        }
+        advice.extend(self.same_values.as_ref().map(SameValues::advice));
         if let Some(remedy) = self.found.easiest_remedy().filter(|_| advice.is_empty()) {
             let copy = copy(&remedy.topic, remedy.like);
             advice.push(format!("first {copy}: old records stay where they are"));
@@ -287,8 +302,9 @@ impl<'a> Pair<'a> {
                     time(Some(since)),
                     copy(name, like)
                 ),
-                None => match identified.fixes.first().map(|fix| fix.like.name()) {
-                    // As `identify` says, and the same for both topics.
+                None => match Fix::to_agree(&identified.rules()).first().map(|fix| fix.like.name())
+                {
+                    // One that all producers have a setting for, and the same for both topics.
                     Some(most) if most != like => {
                         let other =
                             self.names.into_iter().find(|it| *it != name).unwrap_or_default();
@@ -426,7 +442,7 @@ impl<'a> Pair<'a> {
 
     fn key_bytes(&self) -> (Option<bool>, String) {
         let ([one, other], shared) = (self.names, self.found.shared_keys);
-        let Some(same) = self.same_values else {
+        let Some(same) = &self.same_values else {
             let [n, m] = self.keys;
             let found = match &self.examples {
                 Some([of_one, of_other]) if shared == 0 => format!(
@@ -436,14 +452,13 @@ impl<'a> Pair<'a> {
             };
             return ((shared > 0).then_some(true), found);
         };
-        let found = format!(
-            "{}; {} keys are the same value, and {} of these are on the same partition in both",
-            same.words(self.names),
-            same.keys,
-            same.same_partition_keys
-        );
-        (Some(false), found)
+        (Some(false), same.words(self.names))
     }
+}
+
+/// Where the records of a key are.
+fn partitions(seen: &[Seen]) -> BTreeSet<u32> {
+    seen.iter().map(|seen| seen.partition).collect()
 }
 
 /// A key that is not empty, for people; `None` where no key may be shown.

@@ -3,13 +3,14 @@
 use copartition::{Partitioner, Rule, Usage};
 use serde::Serialize;
 
+use super::dead_letters::Forwarded;
 use super::sentence::one_in;
 use super::{CandidateRule, HashedForm, Identification, LogPosition, Part, Verdict, identify};
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
-use crate::clients::{FIX_OF_EMPTY_KEYS, clients_of, keys_on, names, null_keys_on, usage_of};
+use crate::clients::{Fix, clients_of, empty_keys_on, keys_on, names, null_keys_on, usage_of};
 use crate::deprecated;
-use crate::key::TwoEncodings;
-use crate::records::Observed;
+use crate::key::{Findings, TwoEncodings};
+use crate::records::{Observed, Seen};
 use crate::report::{
     Block, Column, MOST_PARTITIONS, Mood, Report, Row, Stacks, Table, number, partition_bars,
     percent, quoted, shortened, time,
@@ -30,8 +31,24 @@ pub struct Identified {
     /// The answer.
     #[serde(flatten)]
     pub placed: Identification,
-    /// The encodings of ids that are also in the topic as text: each is two keys.
+    /// The ids that are written in two ways: each is two keys.
     pub two_encodings: Vec<TwoEncodings>,
+    /// In a topic with windowed keys, or another of Kafka's own: the keys inside whose records are on more
+    /// than one partition.
+    pub split_inner_keys: usize,
+    /// Whether it is a dead-letter topic whose records keep their source's partition. Then several
+    /// partitioners, or another partition count, are no fault.
+    pub keeps_source_partitions: bool,
+    #[serde(skip)]
+    forms: Findings,
+    #[serde(skip)]
+    forwarded: Option<Forwarded>,
+    /// Whether partitions were added, but no key has two records.
+    #[serde(skip)]
+    is_growth_harmless: bool,
+    /// The partition that all records with an empty key are on.
+    #[serde(skip)]
+    empty_keys_on: Option<u32>,
     /// The names of the records' headers, if they are known, for the report's next question.
     #[serde(skip)]
     pub(super) headers: Vec<String>,
@@ -97,8 +114,21 @@ impl Identified {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub fn new(observed: &Observed) -> Self {
-        let placed = identify(observed);
+        let mut placed = identify(observed);
+        let forms = Findings::of(observed, None);
+        let forwarded = Forwarded::of(observed, &placed);
+        if forwarded.is_some() {
+            // The producers to change, if any, are those of the sources.
+            placed.fixes.clear();
+        }
         Self {
+            two_encodings: forms.two_encodings.clone(),
+            split_inner_keys: forms.scattered,
+            keeps_source_partitions: forwarded.is_some(),
+            forms,
+            forwarded,
+            is_growth_harmless: is_growth_harmless(observed, &placed),
+            empty_keys_on: observed.only_partition_of_empty_keys(),
             schema: SCHEMA,
             partitioner: to_match(&placed),
             records: RecordCounts {
@@ -108,7 +138,6 @@ impl Identified {
                 sampled: observed.is_sampled(),
             },
             placed,
-            two_encodings: TwoEncodings::find(observed),
             headers: Vec::new(),
             time_field: None,
             has_no_start: false,
@@ -126,14 +155,30 @@ impl Identified {
     }
 }
 
+/// Whether one client wrote a topic that grew, and no key has two records. Compaction leaves one record
+/// of a key that has many.
+fn is_growth_harmless(observed: &Observed, placed: &Identification) -> bool {
+    let is_once = |(_, seen): (&[u8], &[Seen])| matches!(seen, [only] if only.records == 1);
+    placed.verdict == Verdict::Mixture
+        && placed.unexplained_share == 0.0
+        && placed.parts.iter().all(|part| part.form == HashedForm::Itself)
+        && placed.rules().len() == 1
+        && observed.origin().is_compacted != Some(true)
+        && !observed.is_sampled()
+        && observed.unsorted_keys().all(is_once)
+}
+
 /// Names the partitioner that places keys as the topic's producers do, or all should.
 fn to_match(placed: &Identification) -> Option<&'static str> {
     if let [fix, ..] = placed.fixes.as_slice() {
         return Some(fix.like.name());
     }
-    let part = placed.parts.first().filter(|part| part.form == HashedForm::Itself)?;
+    let part = placed.parts.first().filter(|part| {
+        part.form == HashedForm::Itself
+            || part.form.is_kafkas() && part.form != HashedForm::Coordinated
+    })?;
     let is_known = match placed.verdict {
-        Verdict::One | Verdict::OtherCount | Verdict::Mixture => true,
+        Verdict::One | Verdict::OtherBytes | Verdict::OtherCount | Verdict::Mixture => true,
         // They are the same with the topic's count.
         Verdict::Several => placed.deciding_keys.is_empty() && !placed.is_disputed(),
         _ => false,
@@ -159,7 +204,10 @@ impl Answer for Identified {
     fn report(&self, name: &str, _most: usize) -> Report {
         let placed = &self.placed;
         let mood = match placed.verdict {
-            _ if !self.two_encodings.is_empty() => Mood::Differs,
+            _ if self.forms.is_fault() => Mood::Differs,
+            _ if self.forwarded.is_some_and(|it| it.foreign > 0) => Mood::Differs,
+            _ if self.forwarded.is_some() => Mood::Fine,
+            _ if self.is_growth_harmless => Mood::Notable,
             Verdict::One if self.only_partition_of_null_keys().is_some() => Mood::Notable,
             Verdict::One | Verdict::OtherCount | Verdict::OtherBytes => Mood::Fine,
             // Whichever it was: all that relies on the partitions holds.
@@ -168,7 +216,11 @@ impl Answer for Identified {
             _ => Mood::Differs,
         };
         let title = format!("Which partitioner wrote {name}");
-        let mut verdict = placed.sentence.clone() + &TwoEncodings::told(&self.two_encodings);
+        let mut verdict = self.forwarded.map_or_else(|| placed.sentence.clone(), Forwarded::told);
+        if self.is_growth_harmless {
+            verdict += "; no key has two records, so none is split";
+        }
+        verdict += &self.forms.told();
         if let Some(partition) = self.only_partition_of_null_keys() {
             let records = self.records.null_key_records;
             verdict +=
@@ -180,6 +232,15 @@ impl Answer for Identified {
             self.parts(&mut report);
         }
         match placed.verdict {
+            _ if self.forwarded.is_some() => {
+                report.facts(self.forwarded.map(Forwarded::fact));
+            }
+            Verdict::Mixture if placed.kafkas_form().is_some() => report.facts([(
+                "fix",
+                "Kafka or Kafka Streams writes this topic, and no setting makes another producer match \
+                 it: stop that producer. If partitions were added, reset the application"
+                    .into(),
+            )]),
             Verdict::None => report.facts([(
                 "perhaps",
                 "explicit partitions, Flink's fixed partitions, a partitioner of the producer's own, a \
@@ -208,7 +269,7 @@ impl Answer for Identified {
             }
             _ => {}
         }
-        if puts_keys_elsewhere_than_java(placed) {
+        if puts_keys_elsewhere_than_java(placed) && placed.kafkas_form().is_none() {
             report.facts([(
                 "note",
                 "Java puts these keys on other partitions. That matters if the topic is joined with one \
@@ -218,7 +279,7 @@ impl Answer for Identified {
             report.next("if it is joined with another topic", "compare OTHER");
         }
         fixes(&mut report, placed);
-        report.facts(TwoEncodings::facts(&self.two_encodings));
+        report.facts(self.forms.facts());
         self.null_keys(&mut report);
         deciding_keys(&mut report, placed);
         labels(&mut report, placed);
@@ -362,6 +423,15 @@ impl Identified {
             let why = null_keys_on(partition, self.placed.count, |_| true);
             report.facts(why.into_iter().flatten());
         }
+        let RecordCounts { records, empty_key_records: empty, .. } = self.records;
+        let is_many = empty >= MANY && empty < records && self.placed.count.get() > 1;
+        if let Some(partition) = self.empty_keys_on.filter(|_| is_many) {
+            let found =
+                format!("{empty} records with an empty key are all on partition {partition}");
+            report.facts(
+                [("found", found)].into_iter().chain(empty_keys_on(partition, self.placed.count)),
+            );
+        }
     }
 
     /// The partition that all records without a key are on, if there are many beside those with a key.
@@ -383,8 +453,7 @@ impl Identified {
         let why = if null_key_records == records {
             null_keys_on(partition, self.placed.count, |_| true)
         } else if empty_key_records == records {
-            let why = "an empty key is a key: most clients hash it".into();
-            Some([("why", why), ("fix", FIX_OF_EMPTY_KEYS.into())])
+            Some(empty_keys_on(partition, self.placed.count))
         } else {
             None
         };
@@ -394,6 +463,12 @@ impl Identified {
 
     fn next(&self, report: &mut Report) {
         let placed = &self.placed;
+        if !self.two_encodings.is_empty() {
+            report.next("a key in both forms", "split-keys");
+        }
+        if self.forwarded.is_some() {
+            return;
+        }
         if placed.split_keys > 0 {
             report.next("which keys are on more than one partition", "split-keys");
         }
@@ -594,6 +669,27 @@ fn fixes(report: &mut Report, placed: &Identification) {
             let rule = fix.rule.name();
             facts.push((String::new(), format!("perhaps that is done: no {rule} since {last}")));
         }
+    }
+    // A setting may exist only for the other way.
+    let usual = Fix::to_agree(&placed.rules());
+    if let ([fix, ..], [other, ..]) = (placed.fixes.as_slice(), usual.as_slice())
+        && fix.like.name() != other.like.name()
+    {
+        let (whose, like) = (other.whose(), other.like.name());
+        let undone =
+            other.settings.first().map(|it| format!("remove {} where it is set; ", it.written));
+        let others =
+            format!("other clients: copartition settings CLIENT --like {}", fix.like.name());
+        facts.retain(|(_, text)| *text != others);
+        facts.push((String::new(), undone.unwrap_or_default() + &others));
+        let setting = other.settings.first().map(|it| format!(" ({})", it.written));
+        let text = format!(
+            "if the topic is joined with one that {like} wrote, change the {whose} producers instead{}. \
+             They wrote {} of the records, and most of their keys then move",
+            setting.unwrap_or_default(),
+            percent(placed.share_of(other.rule))
+        );
+        facts.push(("joins".into(), text));
     }
     if !facts.is_empty() {
         facts.push(("old data".into(), "stays where it is: a setting places new records".into()));

@@ -69,7 +69,9 @@ pub(super) fn keys_for_halves(n: PartitionCount) -> u64 {
     let right = (1.0 + by_accident) / 2.0;
     let surprise = right * (right / by_accident).ln()
         + (1.0 - right) * ((1.0 - right) / (1.0 - by_accident)).ln();
-    let tried = RULES.len() as f64 * HashedForm::ALL.len() as f64 / by_accident;
+    // The keys of a topic have at most two of Kafka's own forms.
+    let forms = HashedForm::ALL.len() - HashedForm::OWN.len() + 2;
+    let tried = RULES.len() as f64 * forms as f64 / by_accident;
     let keys = (tried / MAX_CHANCE_OF_A_PART).ln() / surprise * MARGIN;
     (keys / 10.0).ceil() as u64 * 10
 }

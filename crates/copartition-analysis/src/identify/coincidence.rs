@@ -4,7 +4,7 @@ use copartition::PartitionCount;
 
 use super::homemade_hash::HomemadeHash;
 use super::hypothesis::Hypothesis;
-use super::{HashedForm, Pair, explains, screened};
+use super::{Pair, explains, screened};
 
 /// If a greater share is unexplained, only a common client with the topic's own partition count is named.
 const LITTLE: f64 = 0.2;
@@ -31,8 +31,8 @@ const AS_GOOD: f64 = 0.5;
 /// Whether a homemade hash explains at least half as many keys, without those that fit by chance. Then the
 /// keys are so regular that many hashes agree with their partitions.
 pub(super) fn is_matched(hypothesis: &Hypothesis, pairs: &[&Pair<'_>]) -> bool {
-    // Only the coordinators write such keys.
-    if hypothesis.form == HashedForm::Coordinated {
+    // Only Kafka itself writes such keys.
+    if hypothesis.form.is_kafkas() {
         return false;
     }
     let hashed: Vec<(Vec<u8>, u32)> = pairs

@@ -5,9 +5,12 @@ use std::collections::HashSet;
 
 use copartition::{PartitionCount, Rule, Usage};
 
-use super::hashed_form::{text, window_key};
 use super::{HashedForm, MAX_CHANCE, MAX_CHANCE_OF_A_PART, MAX_CHANCE_OF_A_RARE_ONE, Pair};
 use crate::clients::{rules, usage_of};
+use crate::key::text;
+
+/// What places groups and transactional ids, see [`copartition::group_partition`].
+const COORDINATORS: &str = "java-string-java-abs";
 
 /// One way to place keys.
 #[derive(Clone, Copy, Debug)]
@@ -20,10 +23,7 @@ pub(super) struct Hypothesis {
 impl Hypothesis {
     /// The partition of a key; `None` for a key that has no such form.
     pub(super) fn partition(&self, key: &[u8]) -> Option<u32> {
-        match self.form {
-            HashedForm::Itself => Some(self.rule.partition(key, self.count)),
-            form => form.of(key).map(|key| self.rule.partition(&key, self.count)),
-        }
+        self.form.partition(self.rule, key, self.count)
     }
 
     /// How many different hashes these keys have. A rule that uses only a part of each key may give all of
@@ -41,9 +41,9 @@ impl Hypothesis {
         let is_of = |families: &[&str]| families.iter().any(|it| self.rule.name().starts_with(it));
         let always = is_of(&["java-", "kafka-node", "python2"]);
         match self.form {
-            HashedForm::Itself => always,
             // Only the coordinators write such keys.
             HashedForm::Coordinated => false,
+            form if form == HashedForm::Itself || form.is_kafkas() => always,
             _ => always || is_of(&["crc32", "fnv1a"]),
         }
     }
@@ -51,7 +51,7 @@ impl Hypothesis {
     /// Whether most producers do it: it is a current client's default, with a hash that scatters the digits
     /// of a key.
     pub(super) fn is_common(&self) -> bool {
-        self.form == HashedForm::Itself
+        (self.form == HashedForm::Itself || self.form.is_kafkas())
             && usage_of(self.rule) == Some(Usage::Default)
             && !self.follows_digits()
     }
@@ -74,6 +74,34 @@ pub(super) fn simple(pairs: &[&Pair<'_>], n: PartitionCount) -> Vec<Hypothesis> 
     rules.map(|rule| Hypothesis { rule, form: HashedForm::Itself, count: n }).collect()
 }
 
+/// The clients' defaults over the key inside, for each of Kafka's own forms that all keys have. A changelog
+/// follows whoever wrote the input of its task.
+pub(super) fn of_kafka(pairs: &[&Pair<'_>], n: PartitionCount) -> Vec<Hypothesis> {
+    let is_of_all = |form: &HashedForm| pairs.iter().all(|pair| form.inside(pair.key).is_some());
+    let forms = HashedForm::OWN.into_iter().filter(is_of_all);
+    let all = forms
+        .flat_map(|form| rules().iter().map(move |(rule, _)| Hypothesis { rule, form, count: n }));
+    all.filter(|it| is_tried(it.rule, it.form)).collect()
+}
+
+/// Other bytes and a client that few run: both together are too rare.
+fn is_tried(rule: &Rule, form: HashedForm) -> bool {
+    match form {
+        HashedForm::Itself => true,
+        HashedForm::Coordinated => rule.name() == COORDINATORS,
+        _ => usage_of(rule) == Some(Usage::Default),
+    }
+}
+
+/// The form of the keys that a rule of Kafka Streams cuts its times off.
+pub(super) fn windows_of(rule: &Rule) -> Option<HashedForm> {
+    match rule.name() {
+        "murmur2-windowed" => Some(HashedForm::Inner),
+        "murmur2-session-windowed" => Some(HashedForm::Session),
+        _ => None,
+    }
+}
+
 /// Rules that hash characters. Their clients send only text as keys.
 const OF_TEXT: [&str; 3] = ["java-string", "kafka-node", "crc32-low-bytes"];
 
@@ -83,15 +111,10 @@ fn rules_for<'a>(
     keys: impl Iterator<Item = &'a [u8]> + Clone,
 ) -> impl Iterator<Item = &'static Rule> {
     rules().iter().map(|(rule, _)| *rule).filter(move |rule| {
-        let times = match rule.name() {
-            "murmur2-windowed" => 1,
-            "murmur2-session-windowed" => 2,
-            name if OF_TEXT.iter().any(|family| name.starts_with(family)) => {
-                return keys.clone().any(|key| text(key).is_some());
-            }
-            _ => return true,
-        };
-        keys.clone().all(|key| window_key(key, times).is_some())
+        if OF_TEXT.iter().any(|family| rule.name().starts_with(family)) {
+            return keys.clone().any(|key| text(key).is_some());
+        }
+        windows_of(rule).is_none_or(|form| keys.clone().all(|key| form.inside(key).is_some()))
     })
 }
 
@@ -109,12 +132,12 @@ pub(super) fn ranked(
     for &form in forms {
         let keys: Vec<(Vec<u8>, u32)> =
             seen.iter().filter_map(|&(key, at)| Some((form.of(key)?, at))).collect();
-        if keys.is_empty() {
+        // A few binary keys have one of Kafka's own forms by chance.
+        if keys.is_empty() || form.is_kafkas() && keys.len() * 10 < seen.len() {
             continue;
         }
         for rule in rules_for(keys.iter().map(|(key, _)| key.as_slice())) {
-            // Other bytes and a client that few run: both together are too rare.
-            if form != HashedForm::Itself && usage_of(rule) != Some(Usage::Default) {
+            if !is_tried(rule, form) {
                 continue;
             }
             let hashes: Vec<(Option<u32>, &[u8], u32)> =

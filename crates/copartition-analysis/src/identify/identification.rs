@@ -48,6 +48,12 @@ pub struct Identification {
     /// The partition that all keys are on, if there is only one.
     #[serde(skip)]
     pub only_partition: Option<u32>,
+    /// Whether the keys are a sample.
+    #[serde(skip)]
+    pub(super) is_sampled: bool,
+    /// A common client and its share, if it placed too few of the records to be the answer.
+    #[serde(skip)]
+    pub(super) part_of: Option<(String, f64)>,
 }
 
 /// The kind of answer.

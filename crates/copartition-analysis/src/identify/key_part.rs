@@ -1,6 +1,6 @@
 //! The parts of a key that people hash instead of the whole key.
 
-use super::hashed_form::window_key;
+use crate::key::window_key;
 
 /// What separates the parts of a key.
 const SEPARATORS: &[u8] = b":/-_.|@,;# ";

@@ -5,8 +5,8 @@ mod by_hand;
 mod chance;
 mod change;
 mod coincidence;
+mod dead_letters;
 mod deciding;
-mod hashed_form;
 mod homemade_hash;
 mod hypothesis;
 mod identification;
@@ -31,12 +31,12 @@ use self::coincidence::{is_coincidence, is_matched};
 pub use self::deciding::DecidingKey;
 pub(crate) use self::deciding::keys_that_part;
 use self::deciding::{deciding_keys, parting_count};
-pub use self::hashed_form::HashedForm;
-use self::hypothesis::{Hypothesis, ranked, simple};
+use self::hypothesis::{Hypothesis, of_kafka, ranked, simple, windows_of};
 pub use self::identification::{CandidateRule, Identification, Part, SameRule, Verdict};
 pub use self::question::{IdentifyAnalysis, IdentifyOptions};
 pub use self::spans::{LogPosition, LogSpan};
 use crate::clients::{Fix, usage_of};
+use crate::key::HashedForm;
 use crate::limits::{LONGEST_HASHED_KEY, MOST_HASHED_BYTES};
 use crate::records::{LogEntry, Observed, Seen, digest};
 
@@ -87,6 +87,8 @@ pub fn identify(observed: &Observed) -> Identification {
         chance: 1.0,
         deciding_keys: Vec::new(),
         by_hand: None,
+        is_sampled: observed.is_sampled(),
+        part_of: None,
     };
     if !pairs.is_empty() {
         identified.explain(observed, &pairs);
@@ -118,6 +120,8 @@ impl Identification {
             self.parts = parts(vec![found], pairs, self, observed);
         } else if n.get() == 1 {
             self.verdict = Verdict::TooFew;
+        } else if let Some(found) = self.explain_by_kafka(pairs) {
+            self.parts = parts(vec![found], pairs, self, observed);
         } else if let Some((by_hand, chance)) = ByHand::find(pairs, n) {
             (self.verdict, self.chance, self.by_hand) = (Verdict::ByHand, chance, Some(by_hand));
         } else {
@@ -139,6 +143,26 @@ impl Identification {
         fits
     }
 
+    /// Finds a form of Kafka's own topics in which one rule gives every key's partition.
+    fn explain_by_kafka(&mut self, pairs: &[&Pair<'_>]) -> Option<Found> {
+        let tried = of_kafka(pairs, self.count);
+        let explains_all = |fit: &&Hypothesis| pairs.iter().all(|pair| explains(fit, pair));
+        let mut fits: Vec<Hypothesis> = tried.iter().filter(explains_all).copied().collect();
+        let &first = fits.first()?;
+        fits.retain(|fit| fit.form == first.form);
+        let chance =
+            chance::of_inputs(chance::predictions(&tried, pairs), first.inputs(pairs), self.count);
+        // Only the coordinators write such keys, so that few are enough.
+        let is_enough = chance <= first.max_chance() || first.form == HashedForm::Coordinated;
+        // Keys with a schema id can look like one foreign key, which explains any one partition.
+        if !is_enough && first.form == HashedForm::ForeignKey && first.inputs(pairs) == 1 {
+            return None;
+        }
+        self.chance = chance;
+        self.verdict = if is_enough { Verdict::OtherBytes } else { Verdict::TooFew };
+        Some(Found { hypothesis: first, candidates: candidates(&fits, pairs, self.count) })
+    }
+
     /// Decides whether one rule that fits is the answer.
     fn explain_by_one(
         &mut self,
@@ -147,7 +171,8 @@ impl Identification {
         pairs: &[&Pair<'_>],
     ) {
         let is_enough = self.chance <= first.max_chance();
-        if is_enough {
+        // Inner keys of one length are also the key's first bytes.
+        if is_enough && windows_of(first.rule).is_none() {
             self.by_hand = ByHand::in_place_of_a_client(pairs, self.count);
         }
         let several = (self.by_hand.is_some() && !first.is_common())
@@ -168,6 +193,11 @@ impl Identification {
         let hypotheses: Vec<Hypothesis> = found.iter().map(|found| found.hypothesis).collect();
         self.parts = parts(found, pairs, self, observed);
         if is_coincidence(&hypotheses, pairs, self.count, self.unexplained_share) {
+            let is_likely = |it: &Hypothesis| it.is_common() && it.count == self.count;
+            if matches!(hypotheses.as_slice(), [it] if is_likely(it) && !is_matched(it, &screened(pairs)))
+            {
+                self.part_of = self.parts.first().map(|part| (part.who(), part.share));
+            }
             self.parts.clear();
             self.unexplained_share = 1.0;
             self.changes.clear();
@@ -185,14 +215,40 @@ impl Identification {
             _ => Verdict::Mixture,
         };
         self.by_hand = match (self.verdict, hypotheses.as_slice()) {
+            (_, [client]) if client.form.is_kafkas() => None,
             (Verdict::OtherBytes, [client]) => ByHand::in_place_of_other_bytes(client, pairs),
             (Verdict::Mixture, [client]) => ByHand::in_place_of_a_part(client, pairs),
             _ => None,
         };
     }
 
-    /// The settings that make the producers of a mixture agree. No setting changes which bytes they hash.
+    /// Returns the form of Kafka's own topics that the biggest part has.
+    pub fn kafkas_form(&self) -> Option<HashedForm> {
+        let part = self.parts.first()?;
+        let of_rule = part.candidates.first().and_then(|first| windows_of(first.rule));
+        of_rule.or(Some(part.form)).filter(|form| form.is_kafkas())
+    }
+
+    /// The settings that make the producers of a mixture agree. Whoever wrote nearly all of it stays: a
+    /// change there would move nearly all keys. No setting makes a producer write like Kafka's own.
     fn fixes(&self) -> Vec<Fix> {
+        let rules = self.rules();
+        match rules.first() {
+            _ if self.kafkas_form().is_some() => Vec::new(),
+            Some(most) if self.share_of(most) >= NEARLY_ALL => Fix::to_match(most, &rules),
+            _ => Fix::to_agree(&rules),
+        }
+    }
+
+    /// The share of the keyed records that a rule placed, with any partition count.
+    pub(crate) fn share_of(&self, rule: &Rule) -> f64 {
+        let is_its =
+            |part: &&Part| part.candidates.first().is_some_and(|it| it.rule.name() == rule.name());
+        self.parts.iter().filter(is_its).map(|part| part.share).sum()
+    }
+
+    /// The rules that hashed whole keys, the biggest part first. No setting changes which bytes are hashed.
+    pub(crate) fn rules(&self) -> Vec<&'static Rule> {
         let mut rules: Vec<&'static Rule> = Vec::new();
         for part in self.parts.iter().filter(|part| part.form == HashedForm::Itself) {
             let Some(candidate) = part.candidates.first() else { continue };
@@ -200,9 +256,20 @@ impl Identification {
                 rules.push(candidate.rule);
             }
         }
-        Fix::to_agree(&rules)
+        rules
+    }
+
+    /// Whether clients explain all records, and no key is split. That is all that can be asked of a
+    /// dead-letter topic without its headers: its sources may have any partitioner and any count.
+    pub(crate) fn is_like_dead_letters(&self) -> bool {
+        matches!(self.verdict, Verdict::Mixture | Verdict::OtherCount)
+            && self.unexplained_share == 0.0
+            && self.split_keys == 0
     }
 }
+
+/// The share of a topic from which its producers are not the ones to change.
+pub(crate) const NEARLY_ALL: f64 = 0.75;
 
 /// Why no key was looked at although the topic may have some.
 fn why_no_keys(observed: &Observed) -> Option<&'static str> {
@@ -270,9 +337,6 @@ impl CandidateRule {
     }
 }
 
-/// What places groups and transactional ids, see [`copartition::group_partition`].
-const COORDINATORS: &str = "java-string-java-abs";
-
 /// What explains a part, before the records are shared out.
 struct Found {
     hypothesis: Hypothesis,
@@ -287,20 +351,6 @@ impl Found {
         if let Some(same) = place.and_then(|place| candidate.same_here.get_mut(place)) {
             (candidate.rule, same.rule) = (same.rule, candidate.rule);
             self.hypothesis.rule = rule;
-        }
-    }
-
-    /// Keeps only the coordinators' formula if it fits: nobody else writes their topics.
-    fn keep_coordinators(&mut self) {
-        let Some(formula) = Rule::named(COORDINATORS) else { return };
-        let is_it = |candidate: &CandidateRule| {
-            let mut same = candidate.same_here.iter().map(|same| same.rule);
-            candidate.rule.name() == COORDINATORS || same.any(|same| same.name() == COORDINATORS)
-        };
-        if let Some(place) = self.candidates.iter().position(is_it) {
-            self.candidates.swap(0, place);
-            self.candidates.truncate(1);
-            self.prefer(formula);
         }
     }
 
@@ -354,8 +404,6 @@ fn parts(
     observed: &Observed,
 ) -> Vec<Part> {
     agree(&mut found);
-    let of_coordinators = |found: &&mut Found| found.hypothesis.form == HashedForm::Coordinated;
-    found.iter_mut().filter(of_coordinators).for_each(Found::keep_coordinators);
     let hypotheses: Vec<Hypothesis> = found.iter().map(|found| found.hypothesis).collect();
     let fits = shares::Fits::new(&hypotheses, pairs);
     let shared = fits.shared(pairs, identified.count);

@@ -21,8 +21,10 @@ impl Identification {
 
     fn verdict_in_words(&self) -> String {
         let n = self.count.get();
-        let all =
-            if self.keys == 1 { "the only key".into() } else { format!("all {} keys", self.keys) };
+        let all = match self.keys {
+            1 => format!("the only key{}", self.of_a_sample()),
+            keys => format!("all {keys} keys{}", self.of_a_sample()),
+        };
         let part = self.parts.first();
         let who = part.map(Part::who).unwrap_or_default();
         match self.verdict {
@@ -57,6 +59,12 @@ impl Identification {
                      __transaction_state or a copy of one"
                 )
             }
+            Verdict::OtherBytes
+                if part.is_some_and(|part| part.form.is_kafkas() && part.count == self.count) =>
+            {
+                let form = part.map_or(HashedForm::Itself, |part| part.form).words();
+                format!("placed like {who}, {all}, by {form}, as Kafka Streams does it")
+            }
             Verdict::OtherBytes => {
                 let form = part.map_or(HashedForm::Itself, |part| part.form).words();
                 let over = part.map_or(n, |part| part.count.get());
@@ -79,6 +87,15 @@ impl Identification {
                 .into(),
             Verdict::None => {
                 let text = format!("no known partitioner puts {all} where they are");
+                if let Some(partition) = self.only_partition.filter(|_| self.keys > 1) {
+                    return format!(
+                        "{all} are on partition {partition}, and no known partitioner puts them there"
+                    );
+                }
+                if let Some((who, share)) = &self.part_of {
+                    let share = percent(*share);
+                    return format!("{text}; {share} of the records are placed like {who}");
+                }
                 let enough = chance::keys_for_halves(self.count);
                 match (self.keys as u64) < enough {
                     true => {
@@ -151,9 +168,14 @@ impl Identification {
             0 => text,
             split => {
                 let are = if split == 1 { "is" } else { "are" };
-                text + &format!("; {split} of {} keys {are} on more than one partition", self.keys)
+                let keys = format!("{} keys{}", self.keys, self.of_a_sample());
+                text + &format!("; {split} of {keys} {are} on more than one partition")
             }
         }
+    }
+
+    fn of_a_sample(&self) -> &'static str {
+        if self.is_sampled { " of a sample" } else { "" }
     }
 
     /// Whether code of one's own is as likely as the one client that fits.

@@ -1,86 +1,212 @@
-use copartition::key;
+//! What the forms of a topic's keys show: one entity under two keys, and scattered windows.
+
 use serde::Serialize;
 
+use super::layout::Layout;
+use super::twins::{Group, Twins, twins};
+use super::{Shown, ShownKey};
 use crate::records::Observed;
+use crate::report::{shortened, time};
 
-/// Ids that are in a topic as two different keys, because their producers use different serializers.
+/// Ids that are in a topic as two different keys, because their serializer or their schema differs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct TwoEncodings {
-    /// The encoding of the one key: int, long, uuid-bytes or json. The other key is plain text.
+    /// The encoding of one key: that of the newer form, or that of the older one if the newer is text.
     pub encoding: &'static str,
-    /// How many such ids there are among the keys that were looked at.
+    /// How many such ids there are.
     pub ids: usize,
+    /// How many of them have records on more than one partition.
+    pub split_ids: usize,
+    /// How many of them are deleted under one key, and still exist under the other.
+    pub undead_ids: usize,
+    /// Whether these numbers are estimated from a sample of the keys.
+    pub estimated: bool,
+    /// The two forms, the older one first.
+    pub forms: Vec<KeysOfForm>,
+    #[serde(skip)]
+    are_of_two_schemas: bool,
+}
+
+/// The keys of a topic that are written in one way.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct KeysOfForm {
+    /// The encoding: text, int, long, uuid-bytes, uuid-upper, uuid-hex, json (a string in quotes),
+    /// json-object, envelope, struct, schema-id or binary.
+    pub encoding: &'static str,
+    /// The id of their schema in its registry; null if they have none.
+    pub schema_id: Option<u32>,
+    /// What tells them from the other form, in words.
+    pub written: String,
+    /// The time of their first record in milliseconds since 1970; null if the input has no times.
+    pub first_timestamp: Option<i64>,
+    /// The same for their last record.
+    pub last_timestamp: Option<i64>,
+    /// One of the keys, for the same id in both forms; null in an answer that lists no keys.
+    pub example: Option<ShownKey>,
 }
 
 impl TwoEncodings {
-    /// Finds the encodings in which a topic has ids that it also has as text.
-    pub(crate) fn find(observed: &Observed) -> Vec<Self> {
-        let mut found: Vec<Self> = Vec::new();
-        for (key, _) in observed.keys() {
-            let Some((encoding, text)) = as_text(key) else { continue };
-            if observed.seen(text.as_bytes()).is_empty() {
-                continue;
+    fn new(twins: &Twins, shown: Option<&Shown>) -> Self {
+        let form = |((group, written), key): ((&Group, String), &Vec<u8>)| KeysOfForm {
+            encoding: group.form.name(),
+            schema_id: group.form.schema_id,
+            written,
+            first_timestamp: group.times.map(|[first, _]| first),
+            last_timestamp: group.times.map(|[_, last]| last),
+            example: shown.map(|shown| ShownKey::new(Some(key), shown)),
+        };
+        let forms = twins.groups.iter().zip(twins.words()).zip(&twins.examples);
+        let [older, newer] = twins.groups.each_ref().map(|group| group.form.name());
+        Self {
+            encoding: if newer == "text" { older } else { newer },
+            ids: twins.ids,
+            split_ids: twins.split_ids,
+            undead_ids: twins.undead_ids,
+            estimated: twins.is_estimate,
+            forms: forms.map(form).collect(),
+            are_of_two_schemas: twins.are_of_two_schemas(),
+        }
+    }
+
+    /// `with schema id 2 and with schema id 3`.
+    fn both(&self) -> String {
+        self.forms.iter().map(|form| form.written.as_str()).collect::<Vec<_>>().join(" and ")
+    }
+
+    fn number(&self, ids: usize) -> String {
+        format!("{}{ids}", if self.estimated { "about " } else { "" })
+    }
+
+    /// Both forms, since when, and the effect.
+    fn facts(&self) -> Vec<(&'static str, String)> {
+        let mut facts = Vec::new();
+        for (label, form) in ["written", "and"].into_iter().zip(&self.forms) {
+            let mut text = form.written.clone();
+            if form.first_timestamp.is_some() {
+                text +=
+                    &format!(", {} to {}", time(form.first_timestamp), time(form.last_timestamp));
             }
-            match found.iter_mut().find(|it| it.encoding == encoding) {
-                Some(found) => found.ids += 1,
-                None => found.push(Self { encoding, ids: 1 }),
-            }
+            text.extend(form.example.iter().map(|key| format!(": {}", shortened(key.text()))));
+            facts.push((label, text));
+        }
+        let (split, ids) = (self.number(self.split_ids), self.ids);
+        facts.push((
+            "effect",
+            format!(
+                "Kafka treats them as different keys, also in joins and compaction; on more than one \
+                 partition: {split} of {ids}"
+            ),
+        ));
+        if self.undead_ids > 0 {
+            let why = "a tombstone deletes only a key with the same bytes. Send it in both forms";
+            let undead = self.number(self.undead_ids);
+            facts.push(("deletes", format!("{undead} deleted nothing in the other form: {why}")));
+        }
+        facts
+    }
+}
+
+/// What the forms of a topic's keys show.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Findings {
+    pub(crate) layout: Option<Layout>,
+    pub(crate) two_encodings: Vec<TwoEncodings>,
+    /// Ids in two schemas that may as well be of two types.
+    doubtful: Vec<TwoEncodings>,
+    /// The keys inside a layout whose records are on more than one partition, and all of them.
+    pub(crate) scattered: usize,
+    inner_keys: usize,
+}
+
+/// More pairs of forms are read in JSON.
+const MOST_TOLD: usize = 3;
+
+impl Findings {
+    /// Looks at the keys of a topic. Without `shown`, no key is an example.
+    pub(crate) fn of(observed: &Observed, shown: Option<&Shown>) -> Self {
+        let mut found = Self { layout: Layout::of(observed), ..Self::default() };
+        let inner = found.layout.map(|layout| layout.unwrap(observed));
+        if let Some(inner) = &inner {
+            found.inner_keys = inner.key_count();
+            found.scattered = inner.split_key_count();
+        }
+        for twins in twins(&[inner.as_ref().unwrap_or(observed)]) {
+            let all =
+                if twins.is_doubtful { &mut found.doubtful } else { &mut found.two_encodings };
+            all.push(TwoEncodings::new(&twins, shown));
         }
         found
     }
 
+    /// Whether an entity's records are under several keys.
+    pub(crate) fn is_fault(&self) -> bool {
+        !self.two_encodings.is_empty() || self.scattered > 0
+    }
+
     /// What to add to an answer's sentence.
-    pub(crate) fn told(found: &[Self]) -> String {
-        match found.iter().map(|it| it.ids).sum::<usize>() {
-            0 => String::new(),
-            1 => "; 1 id is written in two ways".into(),
-            ids => format!("; {ids} ids are written in two ways"),
+    pub(crate) fn told(&self) -> String {
+        // With three forms, one id is in three pairs.
+        let most = self.two_encodings.iter().max_by_key(|it| it.ids);
+        let mut text = match most {
+            None => String::new(),
+            Some(it) if it.ids == 1 => "; 1 id is written in two ways".into(),
+            Some(it) => format!("; {} ids are written in two ways", it.number(it.ids)),
+        };
+        if let Some(layout) = self.layout.filter(|_| self.scattered > 0) {
+            let Self { scattered, inner_keys, .. } = self;
+            let what = if layout.form.is_window() { "windows" } else { "records" };
+            text += &format!(
+                "; the {what} of {scattered} of {inner_keys} inner keys are on more than one partition"
+            );
         }
+        text
     }
 
     /// What happened, and how to fix it.
-    pub(crate) fn facts(found: &[Self]) -> Vec<(&'static str, String)> {
-        let all = found.iter().map(|it| match it.encoding {
-            "int" => "as the 4 bytes of an int",
-            "long" => "as the 8 bytes of a long",
-            "json" => "in JSON's quotes",
-            _ => "as the 16 bytes of a UUID",
-        });
-        let all: Vec<&str> = all.collect();
-        match all.is_empty() {
-            true => Vec::new(),
-            false => vec![
-                (
-                    "ids",
-                    format!(
-                        "some are written as text and also {}: these are different keys, mostly on \
-                         different partitions",
-                        all.join(", ")
-                    ),
-                ),
-                ("fix", "use the same key serializer in all producers".into()),
-            ],
+    pub(crate) fn facts(&self) -> Vec<(&'static str, String)> {
+        let all = &self.two_encodings;
+        let mut facts: Vec<_> = all.iter().take(MOST_TOLD).flat_map(TwoEncodings::facts).collect();
+        if !all.is_empty() {
+            let fix = match all.iter().all(|it| it.are_of_two_schemas) {
+                true => {
+                    "use one key schema in all producers, and never change it. With a registry, set \
+                     auto.register.schemas=false"
+                }
+                false => "use the same key serializer, with the same settings, in all producers",
+            };
+            facts.push(("fix", fix.into()));
+            let old =
+                "keeps its keys: to repair it, copy the topic and convert the keys to one form";
+            facts.push(("old data", old.into()));
         }
+        if self.scattered > 0 && self.layout.is_some_and(|layout| !layout.is_kept) {
+            let why = "a producer hashed the whole key with its window, as a plain copy does. Kafka \
+                       Streams hashes only the key inside";
+            let fix = "copy the original topic again, and give each record its old partition";
+            facts.extend([("why", why.into()), ("fix", fix.into())]);
+        }
+        facts.extend(self.doubtful.first().map(|it| {
+            let text = format!(
+                "{} ids occur {}, side by side. That is fine for two types of keys. If they are two \
+                 versions of one schema, each id is two keys",
+                it.number(it.ids),
+                it.both()
+            );
+            ("check", text)
+        }));
+        facts
     }
-}
 
-/// The text of an id that is not written as plain text.
-fn as_text(key: &[u8]) -> Option<(&'static str, String)> {
-    // A short text in quotes may have 4, 8 or 16 bytes too.
-    let quoted = key.strip_prefix(b"\"").and_then(|key| key.strip_suffix(b"\""));
-    if let Some(text) = quoted.and_then(|key| std::str::from_utf8(key).ok()) {
-        return (!text.contains('\\')).then(|| ("json", text.into()));
+    /// The same in one line, for an answer about something else.
+    pub(crate) fn mention(&self) -> Option<String> {
+        let both = self.two_encodings.first().map(|it| format!(" ({})", it.both()));
+        let told = self.told();
+        Some(told.strip_prefix("; ")?.replacen(
+            "two ways",
+            &format!("two ways{}", both.unwrap_or_default()),
+            1,
+        ))
     }
-    if let Ok(bytes) = key.try_into() {
-        return Some(("int", i32::from_be_bytes(bytes).to_string()));
-    }
-    if let Ok(bytes) = key.try_into() {
-        return Some(("long", i64::from_be_bytes(bytes).to_string()));
-    }
-    if let Ok(bytes) = key.try_into() {
-        let text = key::uuid(bytes);
-        return Some(("uuid-bytes", String::from_utf8_lossy(&text).into_owned()));
-    }
-    None
 }

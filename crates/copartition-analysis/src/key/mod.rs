@@ -1,14 +1,31 @@
-//! How the bytes of a key are shown and read.
+//! A key's form: how it is shown, which entity it names, and which of its bytes are hashed.
+//!
+//! | question | where |
+//! |---|---|
+//! | which bytes of one key can be hashed | `hashed_form` |
+//! | which of them are hashed in a topic | `layout` |
+//! | how one key is written, and which entity it names | `form` and `entity` |
+//! | which keys name the same entity | `twins`, and `encodings` for the answer |
 
 mod encodings;
+mod entity;
+mod form;
+mod hashed_form;
+mod layout;
 mod notes;
 mod readings;
 mod shown;
 mod shown_key;
+mod twins;
 
-pub use encodings::TwoEncodings;
+pub(crate) use encodings::Findings;
+pub use encodings::{KeysOfForm, TwoEncodings};
+pub use hashed_form::HashedForm;
+pub(crate) use hashed_form::{text, window_key};
+pub(crate) use layout::{Layout, Votes};
 pub(crate) use notes::NULL_LIKE;
 pub use notes::key_notes;
 pub use readings::{KeyReadings, Reading, key_readings};
 pub use shown::{ShowKey, Shown, key_digest, key_hex};
 pub use shown_key::ShownKey;
+pub(crate) use twins::{Twins, twins};

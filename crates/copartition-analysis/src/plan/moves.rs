@@ -8,8 +8,8 @@ use hashbrown::HashMap;
 use super::{Flow, MovedKey, PlanCounts, partition};
 use crate::clients::clients_of;
 use crate::error::Error;
-use crate::identify::{HashedForm, Identification, Verdict, identify};
-use crate::key::{Shown, ShownKey};
+use crate::identify::{Identification, Verdict, identify};
+use crate::key::{HashedForm, Shown, ShownKey};
 use crate::limits::KEY_MEMORY;
 use crate::records::{
     Batch, HeapBytes, KeyTable, LogEntry, Observed, Record, Source, counted, outside,

@@ -24,6 +24,7 @@ pub struct Batch {
     partitions: Vec<Option<u32>>,
     weights: Vec<u64>,
     log: Vec<LogEntry>,
+    forwarded: Vec<bool>,
 }
 
 /// Lines, each after a line end.
@@ -89,6 +90,7 @@ impl Batch {
             partitions: Vec::new(),
             weights: Vec::new(),
             log: Vec::new(),
+            forwarded: Vec::new(),
         }
     }
 
@@ -180,6 +182,25 @@ impl Batch {
         self.partitions.clear();
         self.weights.clear();
         self.log.clear();
+        self.forwarded.clear();
+    }
+
+    /// Notes that the last record is on the partition that it had in its source, as one of
+    /// [`SOURCE_PARTITION_HEADERS`](super::SOURCE_PARTITION_HEADERS) says.
+    pub fn set_forwarded(&mut self) {
+        self.forwarded.resize(self.len.saturating_sub(1), false);
+        self.forwarded.push(true);
+    }
+
+    /// Returns whether [`set_forwarded`](Self::set_forwarded) was called for a row.
+    #[inline]
+    pub(crate) fn is_forwarded(&self, row: usize) -> bool {
+        self.forwarded.get(row) == Some(&true)
+    }
+
+    /// Returns whether it was called for any row.
+    pub(crate) fn has_forwarded(&self) -> bool {
+        !self.forwarded.is_empty()
     }
 
     /// Reads the next whole lines of an input as keys; `false` at the end. `line` is the number of

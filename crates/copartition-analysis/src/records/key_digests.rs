@@ -28,6 +28,13 @@ impl<V: Default> KeyDigests<V> {
         }
     }
 
+    /// Adds a key, and returns whether it is new and in the sample.
+    pub(crate) fn insert(&mut self, key: &[u8]) -> bool {
+        let before = self.values.len();
+        self.change(key, |_| {});
+        self.values.len() != before
+    }
+
     /// Returns how many keys have such a value: an estimate if the keys are a sample.
     pub(crate) fn count(&self, has: impl Fn(&V) -> bool) -> usize {
         self.values.values().filter(|value| has(value)).count() << self.zeros

@@ -96,6 +96,11 @@ impl<V: Default + HeapBytes> KeyTable<V> {
         self.is_full
     }
 
+    /// Which share of all keys is kept.
+    pub(crate) fn kept_share(&self) -> f64 {
+        self.digest_below as f64 / u64::MAX as f64
+    }
+
     /// Whether a key would be kept.
     pub(crate) fn holds(&self, key: &[u8]) -> bool {
         !self.is_sample() || digest(key) < self.digest_below

@@ -15,6 +15,7 @@ mod key_share;
 mod key_table;
 mod labels;
 mod observed;
+mod origin;
 mod part;
 mod placed;
 mod read_ahead;
@@ -35,6 +36,8 @@ pub(crate) use key_table::{HeapBytes, KeyTable};
 pub use labels::Labels;
 pub use observed::Observed;
 pub(crate) use observed::digest;
+pub use origin::SOURCE_PARTITION_HEADERS;
+pub(crate) use origin::is_dead_letter_name;
 pub use part::Part;
 pub(crate) use placed::Placed;
 pub(crate) use read_ahead::{At, each_batch};
@@ -89,6 +92,11 @@ pub trait Source {
 
     /// Returns the topic's partition count, if the source knows it.
     fn known_partition_count(&self) -> Option<PartitionCount> {
+        None
+    }
+
+    /// Returns whether the topic's `cleanup.policy` has `compact`, if the source knows it.
+    fn is_compacted(&self) -> Option<bool> {
         None
     }
 

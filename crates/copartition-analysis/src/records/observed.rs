@@ -2,6 +2,7 @@ use copartition::{PartitionCount, Rule};
 use hashbrown::HashMap;
 use twox_hash::XxHash3_64;
 
+use super::origin::Origin;
 use super::{Batch, HeapBytes, KeyTable, LogEntry, Record, Seen, Source, counted, outside};
 use crate::error::Error;
 use crate::limits::{IDENTIFIED_KEY_MEMORY, KEY_MEMORY, MOST_COUNTED_PARTITIONS};
@@ -17,6 +18,7 @@ pub struct Observed {
     is_sample: bool,
     /// Whether a source knows that the topic has this count; otherwise a user gave it.
     is_count_known: bool,
+    origin: Origin,
     keys: KeyTable<Places>,
     labels: Vec<String>,
     records: u64,
@@ -93,6 +95,7 @@ impl Observed {
             count,
             is_sample: false,
             is_count_known: false,
+            origin: Origin::default(),
             keys: KeyTable::new(max_keys.max(1), key_memory),
             labels: Vec::new(),
             records: 0,
@@ -155,6 +158,7 @@ impl Observed {
             for label in source.labels().iter().skip(labels.len()) {
                 labels.push(label_index(&mut self.labels, label));
             }
+            self.origin.count(&batch, self.count);
             for record in batch.records() {
                 let label = record.log.label.and_then(|label| labels.get(label as usize).copied());
                 let record = Record { log: LogEntry { label, ..record.log }, ..record };
@@ -162,7 +166,60 @@ impl Observed {
                     .map_err(|why| why.with_place(&source.place(record.line)))?;
             }
         }
+        self.ask(source);
         Ok(())
+    }
+
+    /// Takes what a source knows about its topic, after its records were read.
+    pub(crate) fn ask(&mut self, source: &dyn Source) {
+        self.origin.ask(source);
+    }
+
+    pub(crate) const fn origin(&self) -> &Origin {
+        &self.origin
+    }
+
+    /// Returns the same topic with a part of each key in its place.
+    pub(crate) fn with_keys(&self, part: impl Fn(&[u8]) -> &[u8]) -> Self {
+        let mut other = Self::within(self.count, usize::MAX, IDENTIFIED_KEY_MEMORY);
+        for (key, seen) in self.unsorted_keys() {
+            for seen in seen {
+                other.add_key(Some(part(key)), seen.partition, seen.records, seen.first());
+                other.add_key(Some(part(key)), seen.partition, 0, seen.last());
+            }
+        }
+        Self {
+            is_sample: self.is_sampled(),
+            is_count_known: self.is_count_known,
+            origin: self.origin.clone(),
+            labels: self.labels.clone(),
+            records: other.records.saturating_add(self.null_key_records),
+            null_key_records: self.null_key_records,
+            ..other
+        }
+    }
+
+    /// Returns the keys that were kept, in the order of their first records.
+    pub(crate) fn unsorted_keys(&self) -> impl Iterator<Item = (&[u8], &[Seen])> {
+        self.keys.iter().map(|(key, places)| (key, places.seen.as_slice()))
+    }
+
+    /// Returns how many of these keys are on more than one partition.
+    pub(crate) fn split_key_count(&self) -> usize {
+        self.unsorted_keys().filter(|(_, seen)| Seen::is_split(seen)).count()
+    }
+
+    /// Returns which share of the keys that were added is kept.
+    pub(crate) fn kept_share(&self) -> f64 {
+        self.keys.kept_share()
+    }
+
+    /// Returns the partition that all records with an empty key are on; `None` if they are on several.
+    pub(crate) fn only_partition_of_empty_keys(&self) -> Option<u32> {
+        match self.empty_keys_on {
+            On::One(partition) => Some(partition),
+            On::Nothing | On::Several => None,
+        }
     }
 
     pub(crate) const fn is_count_known(&self) -> bool {

@@ -85,7 +85,7 @@ impl Source for PartOf<'_> {
         }
         let read = self.source.read(&mut self.whole);
         batch.clear();
-        for record in self.whole.records() {
+        for (row, record) in self.whole.records().enumerate() {
             let is_held = self.part.holds(&record);
             if !is_held.map_err(|why| why.with_place(&self.source.place(record.line)))? {
                 continue;
@@ -93,6 +93,9 @@ impl Source for PartOf<'_> {
             batch.next_key().extend_from_slice(record.key.unwrap_or_default());
             let Record { key, partition, weight, line, log } = record;
             batch.push(key.is_some(), partition, weight, line, log);
+            if self.whole.is_forwarded(row) {
+                batch.set_forwarded();
+            }
         }
         read
     }
@@ -111,6 +114,10 @@ impl Source for PartOf<'_> {
 
     fn known_partition_count(&self) -> Option<PartitionCount> {
         self.source.known_partition_count()
+    }
+
+    fn is_compacted(&self) -> Option<bool> {
+        self.source.is_compacted()
     }
 
     fn headers(&self) -> &[String] {

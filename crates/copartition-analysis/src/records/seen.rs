@@ -37,6 +37,11 @@ impl Seen {
         LogEntry { tombstone: self.last_is_tombstone, ..self.entry(self.last) }
     }
 
+    /// Returns whether the records of a key are on more than one partition.
+    pub(crate) fn is_split(all: &[Self]) -> bool {
+        all.iter().any(|seen| all.first().is_some_and(|first| first.partition != seen.partition))
+    }
+
     /// Adds more records of the same key and partition.
     pub(crate) fn merge(&mut self, other: &Self) {
         self.add(other.records, other.first());

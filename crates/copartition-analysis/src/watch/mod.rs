@@ -11,8 +11,8 @@ pub use self::overview::{WatchedTopic, watched};
 use self::writer::Writer;
 use crate::arguments::Era;
 use crate::identify::identify;
-use crate::key::{Shown, ShownKey};
-use crate::records::{Batch, KeyDigests, LogEntry, Observed, Placed};
+use crate::key::{HashedForm, Shown, ShownKey, Votes};
+use crate::records::{Batch, KeyDigests, LogEntry, Observed, Placed, is_dead_letter_name};
 use crate::verify::Mismatch;
 
 /// Counts the records of a live topic, and finds who puts some on a wrong partition.
@@ -48,6 +48,8 @@ pub struct Watch {
     history: Vec<Era>,
     totals: WatchTotals,
     placed: Placed,
+    /// Which bytes of the keys are hashed: in Kafka's own topics, not all.
+    votes: Votes,
     keys: KeyDigests<On>,
     /// Who is known to write to wrong partitions.
     writers: Vec<Writer>,
@@ -154,6 +156,7 @@ impl Watch {
             history: vec![Era { count, until: None }],
             totals: WatchTotals::default(),
             placed: Placed::default(),
+            votes: Votes::default(),
             keys: KeyDigests::new(most_keys),
             writers: Vec::new(),
             waiting: Vec::new(),
@@ -191,7 +194,12 @@ impl Watch {
     /// Counts the records of a batch, all of which must have a partition.
     pub fn add(&mut self, batch: &Batch) {
         let (partitioner, count) = (self.resolved.partitioner, self.partition_count());
-        self.placed.place(batch, partitioner, count);
+        self.votes.add_batch(batch, partitioner, count);
+        let form = self.votes.form();
+        match form {
+            HashedForm::Itself => self.placed.place(batch, partitioner, count),
+            _ => self.placed.forget(),
+        }
         for (row, record) in batch.records().enumerate() {
             let Some(partition) = record.partition else { continue };
             let at = partition as usize;
@@ -208,7 +216,8 @@ impl Watch {
                 self.keys.change(key, |on| on.also(partition));
             }
             let wanted = self.placed.get(row);
-            match wanted.unwrap_or_else(|| partitioner.place(record.key, count)) {
+            match wanted.unwrap_or_else(|| form.place(partitioner, record.key, count)) {
+                _ if batch.is_forwarded(row) => {}
                 Placement::Unassigned => {}
                 Placement::Partition(wanted) if wanted == partition => {}
                 _ => {
@@ -282,7 +291,8 @@ impl Watch {
         let eras = Era::at(&self.history, wrong.log.timestamp);
         let mut counts = eras.iter().map(|era| era.count).chain([self.partition_count()]);
         counts.any(|count| {
-            partitioner.place(wrong.key.as_deref(), count) == Placement::Partition(wrong.partition)
+            self.votes.form().place(partitioner, wrong.key.as_deref(), count)
+                == Placement::Partition(wrong.partition)
         })
     }
 
@@ -290,7 +300,7 @@ impl Watch {
     fn is_explained(&mut self, wrong: &Wrong) -> bool {
         let Some(key) = &wrong.key else { return false };
         let writer = self.writers.iter().find(|writer| writer.puts(key) == Some(wrong.partition));
-        if let Some(writer) = writer {
+        if let Some(writer) = writer.filter(|writer| !writer.is_of_a_source) {
             self.totals.count_wrong(&writer.name(), writer.count);
         }
         writer.is_some()
@@ -302,25 +312,29 @@ impl Watch {
         if found.chance > MAX_CHANCE || found.by_hand.is_some() {
             return Vec::new();
         }
-        let mut findings = Vec::new();
+        let (mut findings, known) = (Vec::new(), self.writers.len());
         for part in &found.parts {
-            let Some(writer) = Writer::new(part) else { continue };
+            let Some(mut writer) = Writer::new(part) else { continue };
+            writer.is_of_a_source = is_dead_letter_name(&self.topic) && part.count != found.count;
             let is_its = |wrong: &&Wrong| {
                 wrong.key.as_ref().is_some_and(|key| writer.puts(key) == Some(wrong.partition))
             };
             let Some(first) = waiting.iter().find(is_its) else { continue };
             let first = self.mismatch(first);
-            findings.push(WatchFinding::wrong(part, self.resolved, &found, first, now));
+            if !writer.is_of_a_source {
+                findings.push(WatchFinding::wrong(part, self.resolved, &found, first, now));
+            }
             self.writers.push(writer);
         }
-        if !findings.is_empty() {
+        if self.writers.len() > known {
             self.unexplained = Observed::new(found.count, MOST_UNEXPLAINED_KEYS);
         }
         findings
     }
 
     fn mismatch(&self, wrong: &Wrong) -> Mismatch {
-        let wanted = self.resolved.partitioner.place(wrong.key.as_deref(), self.partition_count());
+        let (by, count) = (self.resolved.partitioner, self.partition_count());
+        let wanted = self.votes.form().place(by, wrong.key.as_deref(), count);
         Mismatch {
             source: self.topic.clone(),
             line: wrong.log.offset.and_then(|offset| u64::try_from(offset).ok()).unwrap_or(0),

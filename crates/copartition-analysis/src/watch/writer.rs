@@ -1,6 +1,7 @@
 use copartition::{PartitionCount, Rule};
 
-use crate::identify::{HashedForm, Part};
+use crate::identify::Part;
+use crate::key::HashedForm;
 
 /// A way in which records get to a wrong partition.
 #[derive(Clone, Copy)]
@@ -8,17 +9,19 @@ pub(super) struct Writer {
     rule: &'static Rule,
     form: HashedForm,
     pub(super) count: PartitionCount,
+    /// Whether it wrote the source of a dead-letter topic, whose partitions the records rightly keep.
+    pub(super) is_of_a_source: bool,
 }
 
 impl Writer {
     /// A client that hashes the key itself.
     pub(super) fn of(rule: &'static Rule, count: PartitionCount) -> Self {
-        Self { rule, form: HashedForm::Itself, count }
+        Self { rule, form: HashedForm::Itself, count, is_of_a_source: false }
     }
 
     pub(super) fn new(part: &Part) -> Option<Self> {
         let rule = part.candidates.first()?.rule;
-        Some(Self { rule, form: part.form, count: part.count })
+        Some(Self { rule, form: part.form, count: part.count, is_of_a_source: false })
     }
 
     /// The same producers after they learned of another partition count.
@@ -28,10 +31,7 @@ impl Writer {
 
     /// The partition where it puts a key; `None` for a key that it does not write.
     pub(super) fn puts(&self, key: &[u8]) -> Option<u32> {
-        match self.form {
-            HashedForm::Itself => Some(self.rule.partition(key, self.count)),
-            form => form.of(key).map(|key| self.rule.partition(&key, self.count)),
-        }
+        self.form.partition(self.rule, key, self.count)
     }
 
     /// The rule's name, and which bytes are hashed if not the key's own.

@@ -1,22 +1,27 @@
 //! Whether the records of a topic are where a partitioner puts them.
 
+mod report;
+
 use std::collections::HashSet;
 
 use copartition::{PartitionCount, Placement, Resolved};
 use serde::Serialize;
 
 use crate::analysis::Analysis;
-use crate::answer::{Answer, Csv, Rows, SCHEMA};
+use crate::answer::SCHEMA;
 use crate::arguments::{Allowed, Era};
 use crate::clients::Fix;
 use crate::defaults;
 use crate::deprecated;
 use crate::error::Error;
-use crate::identify::{HashedForm, Identification, Verdict, identify};
-use crate::key::{Shown, ShownKey};
+use crate::identify::{Identification, Identified, NEARLY_ALL, Part, Verdict, identify};
+use crate::key::{Findings, HashedForm, Shown, ShownKey, TwoEncodings, Votes};
 use crate::limits::MOST_DIGESTS;
-use crate::records::{Batch, KeyDigests, Observed, Placed, Record, Source, counted, outside};
-use crate::report::{Block, Column, MAX_KEYS, Mood, Report, Row, Table, percent, shortened, time};
+use crate::records::{
+    Batch, KeyDigests, Observed, Placed, Record, Seen, Source, counted, is_dead_letter_name,
+    outside,
+};
+use crate::report::{shortened, time};
 
 /// Whether records are where a partitioner puts them.
 #[derive(Clone, Debug, Serialize)]
@@ -34,6 +39,16 @@ pub struct Verified {
     /// The settings with which their producers match the partitioner; empty if no record is wrong,
     /// or if it is not known which partitioner wrote them.
     pub fixes: Vec<Fix>,
+    /// The other partitioner that wrote the whole topic, which is then consistent in itself; null if there
+    /// is none.
+    pub written_by: Option<&'static str>,
+    /// The ids that are written in two ways, among a sample of the keys. They do not fail the check.
+    pub two_encodings: Vec<TwoEncodings>,
+    #[serde(skip)]
+    forms: Findings,
+    /// The share of the records that other producers wrote, if that is nearly all.
+    #[serde(skip)]
+    share_of_others: Option<f64>,
     /// Why the answer is not known.
     #[serde(skip)]
     cannot_tell: Option<String>,
@@ -75,6 +90,11 @@ pub struct VerifiedTotals {
     pub keys: usize,
     /// Whether the number of wrong records is within the limit; null if too few keys were checked.
     pub passed: Option<bool>,
+    /// Which bytes were hashed: itself for the whole key, or the form of one of Kafka's own topics.
+    #[cfg_attr(feature = "schema", schemars(with = "String"))]
+    pub hashed: HashedForm,
+    /// The right records of a dead-letter topic that keep the partition of their source.
+    pub forwarded_records: u64,
 }
 
 /// A record on a wrong partition.
@@ -102,7 +122,8 @@ pub struct Mismatch {
 
 /// Asks whether the records of a topic are where a partitioner puts them.
 ///
-/// It keeps only one digest per distinct key in memory, and above a million those of a sample.
+/// It keeps one digest per distinct key in memory, above a million those of a sample, and a small sample
+/// of the keys themselves. Kafka's own topics are checked by the bytes that Kafka hashes there.
 ///
 /// ```
 /// use copartition::PartitionCount;
@@ -169,13 +190,37 @@ pub struct Verify {
     totals: VerifiedTotals,
     mismatches: Vec<Mismatch>,
     elsewhere: Option<Observed>,
+    /// The first record of some keys, and all their records once one is wrong.
+    sample: Option<Observed>,
+    votes: Votes,
+    /// The first records, which wait until they show which bytes are hashed; `None` after that.
+    waiting: Option<Waiting>,
+    /// Whether the topic's name is that of dead letters.
+    may_be_forwarded: bool,
 }
+
+/// Records that are not judged yet.
+#[derive(Default)]
+struct Waiting {
+    /// Each with its source and its key, and whether it is forwarded.
+    records: Vec<(String, Option<Vec<u8>>, Record<'static>, bool)>,
+    bytes: usize,
+}
+
+/// The most memory for the keys that wait, and for those of the sample.
+const SAMPLE_MEMORY: usize = 8 << 20;
 
 impl Verify {
     fn new(resolved: Resolved, history: Vec<Era>, options: VerifyOptions) -> Self {
         let elsewhere =
             history.last().map(|now| Observed::new(now.count, Observed::MOST_IDENTIFIED_KEYS));
+        let sample =
+            |now: &Era| Observed::within(now.count, Observed::MOST_IDENTIFIED_KEYS, SAMPLE_MEMORY);
         Self {
+            sample: history.last().map(sample),
+            votes: Votes::default(),
+            waiting: Some(Waiting::default()),
+            may_be_forwarded: false,
             options,
             resolved,
             totals: VerifiedTotals {
@@ -188,6 +233,8 @@ impl Verify {
                 unassigned_records: 0,
                 keys: 0,
                 passed: None,
+                hashed: HashedForm::Itself,
+                forwarded_records: 0,
             },
             history,
             keys: KeyDigests::new(MOST_DIGESTS),
@@ -203,6 +250,7 @@ impl Verify {
         source: &str,
         record: &Record<'_>,
         placed: Option<Placement>,
+        is_forwarded: bool,
     ) -> Result<(), Error> {
         let time = record.log.timestamp;
         if self.options.since.is_some_and(|since| time.is_none_or(|time| time < since)) {
@@ -218,32 +266,80 @@ impl Verify {
             return Err(Error::asked(why));
         }
         self.totals.records = counted(self.totals.records, record.weight).map_err(Error::asked)?;
-        let partitioner = self.resolved.partitioner;
-        let mut wanted = Vec::new();
-        for era in Era::at(&self.history, time) {
-            match placed.unwrap_or_else(|| partitioner.place(record.key, era.count)) {
-                Placement::Unassigned => {
-                    self.totals.unassigned_records += record.weight;
-                    return Ok(());
-                }
-                Placement::Partition(partition) => wanted.push(partition),
-                Placement::Refused => {}
-            }
+        if record.key.is_some() && !self.votes.is_decided() {
+            let (by, eras) = (self.resolved.partitioner, Era::at(&self.history, time));
+            let at = Placement::Partition(partition);
+            self.votes
+                .add(|form| eras.iter().any(|era| form.place(by, record.key, era.count) == at));
+            self.totals.hashed = self.votes.form();
         }
-        if let Some(key) = record.key {
-            self.keys.change(key, |()| {});
-        }
-        if wanted.contains(&partition) {
-            self.totals.right_records += record.weight;
+        let Some(waiting) = &mut self.waiting else {
+            let placed = placed.filter(|_| self.totals.hashed == HashedForm::Itself);
+            self.judge(source, record, placed, is_forwarded);
             return Ok(());
+        };
+        let &Record { key, partition, weight, line, log } = record;
+        let rest = Record { key: None, partition, weight, line, log };
+        waiting.records.push((source.into(), key.map(<[u8]>::to_vec), rest, is_forwarded));
+        waiting.bytes += key.map_or(0, <[u8]>::len);
+        if waiting.records.len() >= Votes::ENOUGH || waiting.bytes >= SAMPLE_MEMORY {
+            self.judge_waiting();
+        }
+        Ok(())
+    }
+
+    fn judge_waiting(&mut self) {
+        for (source, key, rest, is_forwarded) in self.waiting.take().unwrap_or_default().records {
+            self.judge(&source, &Record { key: key.as_deref(), ..rest }, None, is_forwarded);
+        }
+    }
+
+    /// Counts a record that has a valid partition.
+    fn judge(
+        &mut self,
+        source: &str,
+        record: &Record<'_>,
+        placed: Option<Placement>,
+        is_forwarded: bool,
+    ) {
+        let (partition, time) = (record.partition.unwrap_or(0), record.log.timestamp);
+        let (by, form) = (self.resolved.partitioner, self.totals.hashed);
+        let eras = Era::at(&self.history, time);
+        let wanted =
+            eras.iter().map(|era| placed.unwrap_or_else(|| form.place(by, record.key, era.count)));
+        let mut is_right = is_forwarded;
+        for wanted in wanted.clone().filter(|_| !is_forwarded) {
+            if wanted == Placement::Unassigned {
+                self.totals.unassigned_records += record.weight;
+                return;
+            }
+            is_right |= wanted == Placement::Partition(partition);
+        }
+        let is_new = record.key.is_some_and(|key| self.keys.insert(key));
+        let add = |to: &mut Option<Observed>| {
+            if let Some(to) = to.as_mut().filter(|to| partition < to.count().get()) {
+                to.add_key(record.key, partition, record.weight, record.log);
+            }
+        };
+        // The further records of a key add nothing while all are right.
+        if is_new || !is_right || self.totals.wrong_records > 0 {
+            add(&mut self.sample);
+        }
+        if is_right {
+            self.totals.right_records += record.weight;
+            self.totals.forwarded_records += if is_forwarded { record.weight } else { 0 };
+            return;
         }
         self.totals.wrong_records += record.weight;
-        if let Some(elsewhere) = &mut self.elsewhere
-            && partition < elsewhere.count().get()
-        {
-            elsewhere.add_key(record.key, partition, record.weight, record.log);
-        }
-        if self.mismatches.len() < self.options.top.unwrap_or(defaults::TOP) {
+        add(&mut self.elsewhere);
+        // Of dead letters, it is known only in the end which are wrong.
+        let more = if self.may_be_forwarded { MOST_DEAD_LETTERS } else { 0 };
+        if self.mismatches.len() < self.options.top.unwrap_or(defaults::TOP).max(more) {
+            let partition_of = |placed| match placed {
+                Placement::Partition(partition) => Some(partition),
+                _ => None,
+            };
+            let mut wanted: Vec<u32> = wanted.filter_map(partition_of).collect();
             wanted.dedup();
             self.mismatches.push(Mismatch {
                 source: source.to_string(),
@@ -255,9 +351,48 @@ impl Verify {
                 wanted,
             });
         }
-        Ok(())
+    }
+
+    /// In a dead-letter topic without headers, counts the records as right that are where the partitioner
+    /// of one of its sources puts them. One other partitioner with the topic's own count may as well be
+    /// the producer that this check is to find.
+    fn allow_dead_letters(&mut self) {
+        let (Some(sample), Some(elsewhere)) = (&self.sample, &mut self.elsewhere) else { return };
+        let found = identify(sample);
+        if !matches!(found.verdict, Verdict::Mixture | Verdict::OtherCount) {
+            return;
+        }
+        let is_kept = |key: &[u8], partition: u32| {
+            let puts = |part: &Part| {
+                let rule = part.candidates.first().map(|it| it.rule);
+                rule.and_then(|rule| part.form.partition(rule, key, part.count)) == Some(partition)
+            };
+            found.parts.iter().any(puts) && !Seen::is_split(sample.seen(key))
+        };
+        let mut rest = Observed::new(elsewhere.count(), Observed::MOST_IDENTIFIED_KEYS);
+        let mut kept = 0;
+        for (key, seen) in elsewhere.unsorted_keys() {
+            for seen in seen {
+                match is_kept(key, seen.partition) {
+                    true => kept += seen.records,
+                    false => rest.add_key(Some(key), seen.partition, seen.records, seen.first()),
+                }
+            }
+        }
+        if elsewhere.is_sampled() {
+            let wrong = (rest.records() as f64 / elsewhere.kept_share()) as u64;
+            kept = self.totals.wrong_records.saturating_sub(wrong);
+        }
+        *elsewhere = rest;
+        self.totals.wrong_records -= kept;
+        self.totals.right_records += kept;
+        self.totals.forwarded_records += kept;
+        self.mismatches.retain(|it| it.key.bytes().is_none_or(|key| !is_kept(key, it.partition)));
     }
 }
+
+/// How many wrong records of a dead-letter topic are kept until its sources' partitioners are known.
+const MOST_DEAD_LETTERS: usize = 1000;
 
 impl Analysis for Verify {
     type Answer = Verified;
@@ -265,19 +400,29 @@ impl Analysis for Verify {
     fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
         let (mut batch, mut placed) = (Batch::new(), Placed::default());
         while source.read(&mut batch)? {
+            if let Some(sample) = self.sample.as_mut().filter(|_| self.waiting.is_some()) {
+                sample.ask(source);
+                self.may_be_forwarded = is_dead_letter_name(&sample.origin().name);
+            }
             if let [now] = self.history.as_slice() {
                 placed.place(&batch, self.resolved.partitioner, now.count);
             }
             for (row, record) in batch.records().enumerate() {
-                self.check(source.name(), &record, placed.get(row))
+                self.check(source.name(), &record, placed.get(row), batch.is_forwarded(row))
                     .map_err(|why| why.with_place(&source.place(record.line)))?;
             }
         }
         Ok(())
     }
 
-    fn finish(self) -> Result<Verified, Error> {
-        let Self { options, resolved, mut totals, mismatches, .. } = self;
+    fn finish(mut self) -> Result<Verified, Error> {
+        self.judge_waiting();
+        let VerifiedTotals { wrong_records, forwarded_records, .. } = self.totals;
+        if self.may_be_forwarded && wrong_records > 0 && forwarded_records == 0 {
+            self.allow_dead_letters();
+        }
+        let Self { options, resolved, mut totals, mut mismatches, .. } = self;
+        mismatches.truncate(options.top.unwrap_or(defaults::TOP));
         let asked = Asked { resolved, since: options.since, shown: options.shown };
         totals.keys = self.keys.count(|()| true);
         let checked = totals.checked_records();
@@ -299,8 +444,23 @@ impl Analysis for Verify {
         };
         let elsewhere = self.elsewhere.filter(|observed| observed.records() > 0);
         let elsewhere = elsewhere.as_ref().map(identify);
-        let fixes = elsewhere.as_ref().map(|found| fixes(found, &asked.resolved));
+        let is_plain = totals.hashed == HashedForm::Itself && totals.forwarded_records == 0;
+        let fixes = elsewhere.as_ref().filter(|_| is_plain).map(|found| fixes(found, &resolved));
+        let forms =
+            self.sample.as_ref().map(|sample| Findings::of(sample, None)).unwrap_or_default();
+        let whole = self.sample.as_ref().filter(|_| elsewhere.is_some()).map(Identified::new);
+        let is_one = |it: &&Identified| {
+            matches!(it.placed.verdict, Verdict::One | Verdict::Several | Verdict::OtherBytes)
+                && it.partitioner != Some(totals.partitioner)
+                && elsewhere.as_ref().is_some_and(|found| found.verdict != Verdict::Mixture)
+        };
+        let written_by = whole.as_ref().filter(is_one).and_then(|it| it.partitioner);
+        let share = |it: &Identified| Some(it.placed.share_of(fixes.as_ref()?.first()?.rule));
         Ok(Verified {
+            written_by,
+            share_of_others: whole.as_ref().and_then(share).filter(|share| *share >= NEARLY_ALL),
+            two_encodings: forms.two_encodings.clone(),
+            forms,
             schema: SCHEMA,
             totals,
             mismatches,
@@ -334,176 +494,6 @@ pub(crate) fn fixes(found: &Identification, expected: &Resolved) -> Vec<Fix> {
         }
     }
     rules
-}
-
-impl Answer for Verified {
-    fn report(&self, name: &str, most: usize) -> Report {
-        let title =
-            format!("Are the records of {name} where {} puts them?", self.totals.partitioner);
-        let mut report = match self.totals.passed {
-            None => {
-                let why = self.cannot_tell.clone().unwrap_or_default();
-                Report::new(title, why, Mood::Unsure).about(name)
-            }
-            Some(true) => Report::new(title, format!("PASS {}", self.told(name)), Mood::Fine),
-            Some(false) => Report::new(title, format!("FAIL {}", self.told(name)), Mood::Differs),
-        };
-        if let Some(found) = &self.elsewhere {
-            self.compared(&mut report, found);
-            self.next(&mut report, found);
-        }
-        report.details();
-        self.wrong_records(&mut report, most);
-        report.heading("Totals");
-        let VerifiedTotals {
-            records, right_records, wrong_records, unassigned_records, keys, ..
-        } = self.totals;
-        let all = self.totals.checked_records().max(1) as f64;
-        let share = |records: u64| format!("{records} ({})", percent(records as f64 / all));
-        report.facts([
-            ("records", records.to_string()),
-            ("right", share(right_records)),
-            ("wrong", share(wrong_records)),
-            ("unassigned", format!("{unassigned_records} (any partition is right)")),
-            ("keys", keys.to_string()),
-            (
-                "partitioner",
-                self.totals.resolved_to.clone().unwrap_or(self.totals.partitioner.into()),
-            ),
-        ]);
-        report
-    }
-
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
-        for mismatch in &self.mismatches {
-            rows.row("mismatch", mismatch)?;
-        }
-        if let Some(elsewhere) = &self.elsewhere {
-            rows.row("elsewhere", elsewhere)?;
-        }
-        for fix in &self.fixes {
-            rows.row("fix", fix)?;
-        }
-        rows.row("total", &self.totals)
-    }
-
-    fn csv(&self) -> Csv<'_> {
-        let [key, bytes] = self.asked.shown.field_names();
-        let rows = self.mismatches.iter().map(|mismatch| {
-            let [key, bytes] = mismatch.key.fields();
-            vec![
-                mismatch.source.clone(),
-                mismatch.line.to_string(),
-                Csv::cell(mismatch.offset),
-                Csv::cell(mismatch.timestamp),
-                key,
-                bytes,
-                mismatch.partition.to_string(),
-                mismatch.wanted(" "),
-            ]
-        });
-        let header = ["source", "line", "offset", "timestamp", key, bytes, "partition", "wanted"];
-        Csv::new(header, rows).with_hex("source_hex")
-    }
-}
-
-impl Verified {
-    /// `orders since 2026-11-30 02:11:00.000Z: 36 of 40 records are on the wrong partition`.
-    fn told(&self, name: &str) -> String {
-        let since = self.asked.since.map(|since| format!(" since {}", time(Some(since))));
-        let since = since.unwrap_or_default();
-        let (wrong, checked) = (self.totals.wrong_records, self.totals.checked_records());
-        let records = format!("{checked} {}", if checked == 1 { "record" } else { "records" });
-        let found = match wrong {
-            0 if checked == 0 => "there are no records".into(),
-            0 if checked == 1 => "the only record is on the right partition".into(),
-            0 => format!("all {records} are on the right partition"),
-            1 => format!("1 of {records} is on the wrong partition"),
-            _ => format!("{wrong} of {records} are on the wrong partition"),
-        };
-        let allowed =
-            if self.totals.passed == Some(true) && wrong > 0 { ", as allowed" } else { "" };
-        format!("{name}{since}: {found}{allowed}")
-    }
-
-    /// Which partitioner was expected, which one wrote the wrong records, one of them, and the fix.
-    fn compared(&self, report: &mut Report, found: &Identification) {
-        let expected = self.asked.resolved.partitioner;
-        let expected = match expected.rule() {
-            Some(rule) if rule.name() != expected.name() => {
-                format!("{} ({})", expected.name(), rule.name())
-            }
-            _ => expected.name().into(),
-        };
-        let mut facts = vec![("expected".into(), expected)];
-        let found = match (found.verdict, found.parts.as_slice()) {
-            (Verdict::One | Verdict::Several, [part]) if found.by_hand.is_none() => part.who(),
-            _ => found.sentence.clone(),
-        };
-        facts.push(("found".into(), found));
-        if let Some(first) = self.mismatches.first() {
-            facts.push(("example".into(), first.told()));
-        }
-        facts.extend(self.fixes.iter().flat_map(Fix::facts));
-        report.put(Block::Facts(facts));
-    }
-
-    /// If the partitioner is right, the partition count was another one.
-    fn next(&self, report: &mut Report, found: &Identification) {
-        let name = self.totals.partitioner;
-        let own = self.asked.resolved.partitioner.rule().map(|rule| rule.name());
-        let mut counts: Vec<u32> = found
-            .parts
-            .iter()
-            .filter(|part| part.candidates.iter().any(|it| Some(it.rule.name()) == own))
-            .map(|part| part.count.get())
-            .filter(|count| !self.totals.partitions.contains(count))
-            .collect();
-        if !counts.is_empty() && found.verdict != Verdict::TooFew {
-            counts.extend(&self.totals.partitions);
-            counts.sort_unstable();
-            let counts: Vec<String> = counts.iter().map(ToString::to_string).collect();
-            report.next(
-                "if the topic had fewer partitions before, allow them",
-                format!("verify -P {name} --history {}", counts.join(",")),
-            );
-        }
-        report.next("since when, and who else writes the topic", "identify");
-    }
-
-    fn wrong_records(&self, report: &mut Report, most: usize) {
-        let most = most.min(MAX_KEYS);
-        let row = |mismatch: &Mismatch| {
-            let wanted = match mismatch.wanted.as_slice() {
-                [] => "refused".into(),
-                _ => mismatch.wanted("|"),
-            };
-            Row::Cells(vec![
-                mismatch.partition.to_string(),
-                wanted,
-                mismatch.place(),
-                time(mismatch.timestamp),
-                shortened(mismatch.key.text()),
-            ])
-        };
-        let rows: Vec<Row> = self.mismatches.iter().take(most).map(row).collect();
-        if rows.is_empty() {
-            return;
-        }
-        report.heading("Records on a wrong partition");
-        report.put(Block::Table(Table {
-            columns: vec![
-                Column::number("partition"),
-                Column::number("should be"),
-                Column::text("record"),
-                Column::text("time"),
-                Column::key(),
-            ],
-            rows,
-        }));
-        let wrong = usize::try_from(self.totals.wrong_records).unwrap_or(usize::MAX);
-        report.left_out(wrong, most.min(self.mismatches.len()), "records");
-    }
 }
 
 impl Mismatch {

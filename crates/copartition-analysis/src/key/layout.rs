@@ -1,0 +1,136 @@
+//! Finds out whether a topic is one of Kafka's own, in which only a part of each key is hashed.
+//!
+//! The bytes of a key never prove that: many keys only look like a window. So the partitions decide.
+
+use copartition::{PartitionCount, Partitioner, Placement, Usage};
+use hashbrown::HashSet;
+
+use super::hashed_form::{HashedForm, window_key};
+use crate::clients::rules;
+use crate::records::{Batch, Observed};
+
+/// Counts how many records each of Kafka's own forms explains, while they are read.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Votes {
+    records: usize,
+    /// The records that are right by their whole key.
+    whole: usize,
+    /// The same for each of [`HashedForm::OWN`].
+    own: [usize; HashedForm::OWN.len()],
+}
+
+impl Votes {
+    /// So many records decide, so that later ones cost nothing.
+    pub(crate) const ENOUGH: usize = 4096;
+
+    pub(crate) const fn is_decided(&self) -> bool {
+        self.records >= Self::ENOUGH
+    }
+
+    /// Counts a record. `is_right` tells whether it is on the right partition if that form is hashed.
+    pub(crate) fn add(&mut self, is_right: impl Fn(HashedForm) -> bool) {
+        if self.is_decided() {
+            return;
+        }
+        let (whole, own) = (is_right(HashedForm::Itself), HashedForm::OWN.map(&is_right));
+        // One busy key that fits both must not use up the votes.
+        if whole && own.contains(&true) {
+            return;
+        }
+        self.records += 1;
+        self.whole += usize::from(whole);
+        self.own.iter_mut().zip(own).for_each(|(votes, is_right)| *votes += usize::from(is_right));
+    }
+
+    /// Counts the records of a batch.
+    pub(crate) fn add_batch(&mut self, batch: &Batch, by: &Partitioner, n: PartitionCount) {
+        for record in batch.records() {
+            if self.is_decided() {
+                break;
+            }
+            if let (Some(_), Some(at)) = (record.key, record.partition) {
+                self.add(|form| form.place(by, record.key, n) == Placement::Partition(at));
+            }
+        }
+    }
+
+    /// Returns the form that explains most records, or else the whole key.
+    pub(crate) fn form(&self) -> HashedForm {
+        let forms = HashedForm::OWN.into_iter().zip(self.own);
+        let most = forms.rev().max_by_key(|(_, votes)| *votes);
+        let most = most.filter(|(_, votes)| *votes * 2 > self.records && *votes > self.whole);
+        most.map_or(HashedForm::Itself, |(form, _)| form)
+    }
+}
+
+/// What is around the keys of a topic.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Layout {
+    /// One of [`HashedForm::OWN`].
+    pub(crate) form: HashedForm,
+    /// Whether only the key inside is hashed, as Kafka does it. If not, a producer hashed whole windowed
+    /// keys, such as that of a copy.
+    pub(crate) is_kept: bool,
+}
+
+/// So many keys of a topic are enough to see its layout.
+const ASKED_KEYS: usize = 256;
+
+impl Layout {
+    /// Returns the layout of a topic's keys; `None` for plain keys.
+    pub(crate) fn of(observed: &Observed) -> Option<Self> {
+        let step = observed.key_count() / ASKED_KEYS + 1;
+        let asked = observed.unsorted_keys().step_by(step);
+        let asked: Vec<(&[u8], u32)> =
+            asked.filter_map(|(key, seen)| Some((key, seen.first()?.partition))).collect();
+        let is_of_most = |form: &HashedForm| {
+            asked.iter().filter(|(key, _)| form.inside(key).is_some()).count() * 2 > asked.len()
+        };
+        let forms: Vec<HashedForm> = HashedForm::OWN.into_iter().filter(is_of_most).collect();
+        // Schema id 1 and the start of its payload look like a time, always after the same two bytes.
+        let has_keys = |form: &HashedForm| {
+            asked.iter().filter_map(|(key, _)| form.inside(key)).collect::<HashSet<_>>().len() > 2
+        };
+        let n = observed.count();
+        if n.get() == 1 {
+            return forms.into_iter().find(has_keys).map(|form| Self { form, is_kept: true });
+        }
+        let counted = forms.iter().map(|form| (*form, explained(*form, &asked, n)));
+        let (form, most) = counted.rev().max_by_key(|(_, keys)| *keys)?;
+        if most * 2 > asked.len() && most > explained(HashedForm::Itself, &asked, n) {
+            return Some(Self { form, is_kept: true });
+        }
+        let is_window = |form: &HashedForm| match form {
+            // An id and the time of an event look the same, but windows start on whole seconds.
+            HashedForm::Inner => {
+                asked.iter().filter(|(key, _)| starts_on_a_second(key)).count() * 2 > asked.len()
+            }
+            HashedForm::Session | HashedForm::WindowStore => true,
+            _ => false,
+        };
+        let form = forms.into_iter().filter(has_keys).find(is_window)?;
+        // Kafka Streams itself hashes whole windowed keys if it groups by them.
+        let name = &observed.origin().name;
+        let is_internal = name.contains("-repartition") || name.contains("-changelog");
+        (form == HashedForm::WindowStore || !is_internal).then_some(Self { form, is_kept: false })
+    }
+
+    /// Returns the topic with the keys inside in place of its own. Keys of another form stay.
+    pub(crate) fn unwrap(self, observed: &Observed) -> Observed {
+        observed.with_keys(|key| self.form.inside(key).unwrap_or(key))
+    }
+}
+
+/// How many of the keys the best of the clients' defaults explains, if this form is hashed. The
+/// changelog of a task follows whoever wrote the task's input.
+fn explained(form: HashedForm, keys: &[(&[u8], u32)], n: PartitionCount) -> usize {
+    let defaults = rules().iter().filter(|(_, usage)| *usage == Some(Usage::Default));
+    let by =
+        |rule| keys.iter().filter(|(key, at)| form.partition(rule, key, n) == Some(*at)).count();
+    defaults.map(|(rule, _)| by(rule)).max().unwrap_or(0)
+}
+
+fn starts_on_a_second(key: &[u8]) -> bool {
+    let start = window_key(key, 1).and(key.last_chunk());
+    start.is_some_and(|start| i64::from_be_bytes(*start) % 1000 == 0)
+}

@@ -1,0 +1,340 @@
+//! Finds keys that name the same entity in two forms, in one topic or in two.
+//!
+//! Nearly every topic has one form, which costs one look at each distinct key. Only with several forms
+//! are keys decoded: a bounded number of each form is indexed, and all keys are looked up there.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use hashbrown::{HashMap, HashSet};
+
+use super::entity::{Entity, MOST_FIELDS, Named};
+use super::form::{Body, Form, LONGEST_KEY, framed};
+use crate::records::{Observed, Seen};
+
+/// The keys of one form in one topic.
+#[derive(Clone, Debug)]
+pub(crate) struct Group {
+    /// Which of the topics it is in.
+    pub(crate) topic: usize,
+    pub(super) form: Form,
+    pub(super) keys: usize,
+    /// The times of its first and last record.
+    pub(super) times: Option<[i64; 2]>,
+    /// The first and last offset on each partition.
+    offsets: BTreeMap<u32, [i64; 2]>,
+}
+
+/// The entities that are in two groups.
+#[derive(Clone, Debug)]
+pub(crate) struct Twins {
+    /// The groups: by their topics, and then the older one first.
+    pub(crate) groups: [Group; 2],
+    /// A key of each group, for the same entity.
+    pub(super) examples: [Vec<u8>; 2],
+    /// How many entities.
+    pub(crate) ids: usize,
+    /// Those whose records are not all on one partition.
+    pub(crate) split_ids: usize,
+    /// Those that are deleted under one key, and still exist under the other.
+    pub(super) undead_ids: usize,
+    /// Whether these numbers are estimated from a sample.
+    pub(crate) is_estimate: bool,
+    /// Whether one form has a field more.
+    pub(super) has_added_field: bool,
+    /// Whether they may as well be the ids of two types, such as customer 1 and order 1.
+    pub(crate) is_doubtful: bool,
+    /// Whether each topic has both forms. Without twins within a topic, they are two types then.
+    pub(crate) is_of_two_types: bool,
+}
+
+impl Twins {
+    /// Returns how each group is written, such as `with schema id 7`.
+    pub(crate) fn words(&self) -> [String; 2] {
+        let ([one, other], [key, others]) = (&self.groups, &self.examples);
+        [one.form.words(other.form, [key, others]), other.form.words(one.form, [others, key])]
+    }
+
+    /// Returns whether other twins have the same two forms.
+    pub(crate) fn has_forms_of(&self, other: &Self) -> bool {
+        self.groups.iter().all(|group| other.groups.iter().any(|it| it.form == group.form))
+    }
+
+    /// Returns whether the keys differ in their schema, and not in their serializer.
+    pub(crate) fn are_of_two_schemas(&self) -> bool {
+        let [one, other] = self.groups.each_ref().map(|group| group.form);
+        let is_envelope = |form: Form| matches!(form.body, Body::Envelope(_));
+        self.has_added_field
+            || one.schema_id.zip(other.schema_id).is_some_and(|(one, other)| one != other)
+            || is_envelope(one) && is_envelope(other) && one.body != other.body
+    }
+}
+
+/// Keys that have more forms, such as JSON with ids as names, are not of a few producers.
+const MOST_FORMS: usize = 64;
+/// With more ids, the bytes are no schema ids but the start of binary keys.
+const MOST_SCHEMA_IDS: usize = 16;
+/// How many keys are indexed, of all forms together.
+const MOST_INDEXED: usize = 100_000;
+/// How many lengths of payloads are tried for an added field, the shortest first.
+const MOST_LENGTHS: usize = 16;
+
+/// A key, and where its records are.
+type Key<'a> = (&'a [u8], &'a [Seen]);
+
+/// Finds the twins within each topic and between the topics, those with the most entities first.
+pub(crate) fn twins(topics: &[&Observed]) -> Vec<Twins> {
+    let forms: Vec<Forms<'_>> = topics.iter().map(|topic| Forms::new(topic)).collect();
+    let mut counts: HashMap<(usize, Form), usize> = HashMap::new();
+    for (topic, forms) in forms.iter().enumerate() {
+        forms.keys().for_each(|(form, _)| *counts.entry((topic, form)).or_default() += 1);
+    }
+    if counts.keys().map(|(_, form)| form).collect::<HashSet<_>>().len() < 2 {
+        return Vec::new();
+    }
+    let group =
+        |((topic, form), keys)| Group { topic, form, keys, times: None, offsets: [].into() };
+    let mut groups: Vec<Group> = counts.into_iter().map(group).collect();
+    groups.sort_unstable_by_key(|group| (group.keys, group.topic, group.form));
+    groups.drain(..groups.len().saturating_sub(MOST_FORMS));
+    let places: HashMap<(usize, Form), usize> =
+        groups.iter().map(|group| (group.topic, group.form)).zip(0..).collect();
+    let grouped = || {
+        let all = forms.iter().enumerate();
+        let all = all.flat_map(|(topic, forms)| forms.keys().map(move |it| (topic, it)));
+        all.filter_map(|(topic, (form, key))| Some((*places.get(&(topic, form))?, form, key)))
+    };
+    let index = Index::new(&mut groups, grouped());
+    let mut matches = BTreeMap::new();
+    grouped().for_each(|(at, form, key)| index.look_up(&groups, at, form, key, &mut matches));
+    let found = matches.into_iter().filter_map(|((indexed, other, added), found)| {
+        let pair = [groups.get(indexed)?, groups.get(other)?];
+        // Each of the two keys is in a topic's sample by its own chance.
+        let kept: f64 =
+            pair.iter().filter_map(|it| topics.get(it.topic)).map(|it| it.kept_share()).product();
+        let twins = found.twins(pair, added > 0, step(pair[0], groups.len()) as f64 / kept)?;
+        let is_in_both =
+            |it: &&Group| (0..topics.len()).all(|topic| places.contains_key(&(topic, it.form)));
+        Some(Twins { is_of_two_types: pair.iter().all(is_in_both), ..twins })
+    });
+    let mut found: Vec<Twins> = found.collect();
+    found.sort_by_key(|twins| std::cmp::Reverse(twins.ids));
+    // Two groups can match in several ways, of which one is right.
+    let mut told = HashSet::new();
+    found.retain(|twins| told.insert(twins.groups.each_ref().map(|it| (it.topic, it.form))));
+    found
+}
+
+/// The forms of a topic's keys.
+struct Forms<'a> {
+    observed: &'a Observed,
+    /// Whether keys can have a schema id, and whether those of eight bytes can.
+    may_be_framed: [bool; 2],
+}
+
+impl<'a> Forms<'a> {
+    fn new(observed: &'a Observed) -> Self {
+        let (mut ids, mut has_longs) = ([BTreeSet::new(), BTreeSet::new()], false);
+        for (key, _) in observed.unsorted_keys() {
+            let Some((id, payload)) = framed(key) else { continue };
+            let [others, of_eight] = &mut ids;
+            let ids = if key.len() == 8 { of_eight } else { others };
+            if ids.len() <= MOST_SCHEMA_IDS {
+                ids.insert(id);
+            }
+            // A long of 2^24 or more looks like a schema id, but no short payload ends in such a byte.
+            has_longs |= key.len() == 8 && payload.last().is_some_and(|byte| *byte >= 0x80);
+        }
+        let [others, of_eight] = ids.map(|ids| ids.len() <= MOST_SCHEMA_IDS);
+        Self { observed, may_be_framed: [others, of_eight && !has_longs] }
+    }
+
+    fn keys(&self) -> impl Iterator<Item = (Form, Key<'a>)> + use<'a> {
+        let [others, of_eight] = self.may_be_framed;
+        let keys = self.observed.unsorted_keys();
+        let keys = keys.filter(|(key, _)| (1..=LONGEST_KEY).contains(&key.len()));
+        keys.map(move |it| (Form::of(it.0, if it.0.len() == 8 { of_eight } else { others }), it))
+    }
+}
+
+/// One in so many keys of a group is indexed.
+fn step(group: &Group, groups: usize) -> usize {
+    group.keys.div_ceil(MOST_INDEXED / groups).max(1)
+}
+
+/// Some keys of each group, by the entities that they may name.
+struct Index<'a> {
+    /// Each key with its group.
+    keys: Vec<(usize, Key<'a>)>,
+    /// Each entity with its place in `keys`, sorted.
+    entities: Vec<(Entity, usize)>,
+    /// The lengths of the payloads behind schema ids.
+    lengths: Vec<usize>,
+}
+
+/// The matches of an indexed group with another one, by the place of an added field; 0 for none.
+type AllMatches<'a> = BTreeMap<(usize, usize, usize), Matches<'a>>;
+
+impl<'a> Index<'a> {
+    /// Also notes when each group was written.
+    fn new(groups: &mut [Group], all: impl Iterator<Item = (usize, Form, Key<'a>)>) -> Self {
+        let (mut keys, mut entities, mut lengths) = (Vec::new(), Vec::new(), BTreeSet::new());
+        let mut passed = vec![0_usize; groups.len()];
+        let count = groups.len();
+        for (at, form, key @ (bytes, seen)) in all {
+            let (Some(group), Some(passed)) = (groups.get_mut(at), passed.get_mut(at)) else {
+                continue;
+            };
+            seen.iter().for_each(|seen| group.add(seen));
+            if passed.is_multiple_of(step(group, count)) {
+                let named = Named::of(bytes, form, &[]).whole;
+                entities.extend(named.into_iter().map(|entity| (entity, keys.len())));
+                keys.push((at, key));
+                lengths.extend(form.schema_id.and(framed(bytes)).map(|(_, payload)| payload.len()));
+            }
+            *passed += 1;
+        }
+        entities.sort_unstable();
+        Self { keys, entities, lengths: lengths.into_iter().take(MOST_LENGTHS).collect() }
+    }
+
+    /// Matches a key with at most one key of each other group.
+    fn look_up(
+        &self,
+        groups: &[Group],
+        at: usize,
+        form: Form,
+        key: Key<'a>,
+        all: &mut AllMatches<'a>,
+    ) {
+        let Named { whole, before } = Named::of(key.0, form, &self.lengths);
+        let readings = whole.into_iter().map(|it| (0, it)).chain(before);
+        let mut matched = [0_u64; MOST_FIELDS + 1];
+        for (added, entity) in readings {
+            let as_whole = matched[0];
+            let Some(matched) = matched.get_mut(added) else { continue };
+            let first = self.entities.partition_point(|(it, _)| it.digest < entity.digest);
+            let same = self.entities.iter().skip(first).take(MOST_FORMS);
+            for (indexed, place) in same.take_while(|(it, _)| it.digest == entity.digest) {
+                let Some(&(of, twin)) = self.keys.get(*place) else { continue };
+                let (Some(group), Some(own)) = (groups.get(of), groups.get(at)) else { continue };
+                // Two payloads are compared as bytes: two small fields look like one that may be null.
+                let is_guess = group.form.schema_id.and(form.schema_id).is_some()
+                    && (group.form.body, form.body) == (Body::Binary, Body::Binary)
+                    && (entity.is_guess || indexed.is_guess)
+                    && !entity.is_distinctive;
+                // Two topics have different types anyway, and their values are what is joined.
+                let is_other =
+                    group.topic == own.topic && (is_guess || entity.is_other_type(indexed));
+                let is_known = (as_whole | *matched) >> of & 1 == 1;
+                if group.form == form || twin.0 == key.0 || is_other || is_known {
+                    continue;
+                }
+                *matched |= 1 << of;
+                // Equal entities are found from both sides. The smaller group is indexed more fully.
+                if added > 0 || of < at {
+                    let matches = all.entry((of, at, added)).or_default();
+                    matches.add(*place, [twin, key], entity.is_distinctive);
+                }
+            }
+        }
+    }
+}
+
+impl Group {
+    fn add(&mut self, seen: &Seen) {
+        let widened =
+            |[from, to]: [i64; 2], [first, last]: [i64; 2]| [from.min(first), to.max(last)];
+        let (first, last) = (seen.first(), seen.last());
+        if let Some(times) = first.timestamp.zip(last.timestamp).map(<[i64; 2]>::from) {
+            self.times = Some(widened(self.times.unwrap_or(times), times));
+        }
+        if let Some(offsets) = first.offset.zip(last.offset).map(<[i64; 2]>::from) {
+            let known = self.offsets.entry(seen.partition).or_insert(offsets);
+            *known = widened(*known, offsets);
+        }
+    }
+
+    /// Whether two groups of a topic were written side by side for most of the shorter one's time. A
+    /// schema that evolves replaces the old one instead.
+    fn is_beside(&self, other: &Self) -> bool {
+        let on_both =
+            self.offsets.iter().filter_map(|(at, span)| Some((*span, *other.offsets.get(at)?)));
+        let mut spans: Vec<([i64; 2], [i64; 2])> = on_both.collect();
+        if spans.is_empty() {
+            spans.extend(self.times.zip(other.times));
+        }
+        let (mut both, mut shorter) = (0.0, 0.0);
+        for ([from, to], [first, last]) in spans {
+            both += to.min(last).saturating_sub(from.max(first)).max(0) as f64;
+            shorter += to.saturating_sub(from).min(last.saturating_sub(first)) as f64;
+        }
+        both * 2.0 > shorter
+    }
+}
+
+/// The keys of two groups that name the same entities.
+#[derive(Default)]
+struct Matches<'a> {
+    /// The indexed keys that have a twin.
+    ids: HashSet<usize>,
+    /// The keys of the other group that have one.
+    keys: usize,
+    split_ids: usize,
+    undead_ids: usize,
+    distinctive_ids: usize,
+    examples: Option<[&'a [u8]; 2]>,
+}
+
+/// Fewer keys may start with another one by chance.
+const LEAST_WITH_ADDED_FIELD: usize = 3;
+
+impl<'a> Matches<'a> {
+    fn add(&mut self, place: usize, keys: [Key<'a>; 2], is_distinctive: bool) {
+        self.keys += 1;
+        if !self.ids.insert(place) {
+            return;
+        }
+        let mut partitions = keys.iter().flat_map(|(_, seen)| *seen).map(|seen| seen.partition);
+        let first = partitions.next();
+        self.split_ids += usize::from(partitions.any(|at| Some(at) != first));
+        let is_deleted =
+            keys.map(|(_, seen)| seen.iter().all(|it| it.last().tombstone == Some(true)));
+        self.undead_ids += usize::from(is_deleted[0] != is_deleted[1]);
+        self.distinctive_ids += usize::from(is_distinctive);
+        let bytes = keys.map(|(key, _)| key);
+        self.examples = Some(self.examples.map_or(bytes, |known| known.min(bytes)));
+    }
+
+    /// `scale` is for how many entities each match stands.
+    fn twins(self, groups: [&Group; 2], has_added_field: bool, scale: f64) -> Option<Twins> {
+        let ids = self.ids.len();
+        // Several keys with the same start are an entity's children, such as the lines of an order.
+        if has_added_field && (ids < LEAST_WITH_ADDED_FIELD || ids * 10 < self.keys * 9) {
+            return None;
+        }
+        let [one, other] = groups;
+        let scaled = |ids: usize| ((ids as f64 * scale).round() as usize).max(ids);
+        let mut twins = Twins {
+            groups: groups.map(Group::clone),
+            examples: self.examples?.map(<[u8]>::to_vec),
+            ids: scaled(ids),
+            split_ids: scaled(self.split_ids),
+            undead_ids: scaled(self.undead_ids),
+            is_estimate: scale > 1.0,
+            has_added_field,
+            is_doubtful: false,
+            is_of_two_types: false,
+        };
+        let may_be_types = has_added_field || self.distinctive_ids * 2 < ids;
+        twins.is_doubtful = twins.are_of_two_schemas()
+            && may_be_types
+            && one.topic == other.topic
+            && one.is_beside(other);
+        let order = |it: &Group| (it.topic, it.times, it.offsets.values().min().copied(), it.form);
+        if order(other) < order(one) {
+            twins.groups.reverse();
+            twins.examples.reverse();
+        }
+        Some(twins)
+    }
+}

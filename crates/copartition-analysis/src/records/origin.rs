@@ -1,0 +1,70 @@
+//! What is known about a topic besides its keys: its name, its `cleanup.policy`, and whether it is a
+//! dead-letter or retry topic, whose records keep the partition that they had in their source.
+
+use copartition::{PartitionCount, Rule};
+
+use super::{Batch, Source};
+
+/// What the sources of a topic say about it.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Origin {
+    /// The name of the topic, or else of its file without the folder.
+    pub(crate) name: String,
+    pub(crate) is_compacted: Option<bool>,
+    pub(crate) dead_letters: DeadLetters,
+}
+
+impl Origin {
+    pub(super) fn ask(&mut self, source: &dyn Source) {
+        let name = source.topic().unwrap_or(source.name());
+        self.name = name.rsplit(['/', '\\']).next().unwrap_or(name).into();
+        self.is_compacted = source.is_compacted().or(self.is_compacted);
+    }
+
+    /// Counts the dead letters of a batch. Other topics cost nothing.
+    pub(super) fn count(&mut self, batch: &Batch, n: PartitionCount) {
+        let DeadLetters { kept, foreign } = &mut self.dead_letters;
+        if *kept == 0 && !batch.has_forwarded() {
+            return;
+        }
+        let java = Rule::named("murmur2");
+        for (row, record) in batch.records().enumerate() {
+            let by_java = record.key.zip(java).map(|(key, java)| java.partition(key, n));
+            if batch.is_forwarded(row) {
+                *kept = kept.saturating_add(record.weight);
+            } else if by_java.is_some() && by_java != record.partition {
+                *foreign = foreign.saturating_add(record.weight);
+            }
+        }
+    }
+}
+
+/// The headers in which Spring for Apache Kafka writes a record's partition in its source, as four
+/// bytes: for dead-letter topics and for retry topics.
+pub const SOURCE_PARTITION_HEADERS: [&str; 2] =
+    ["kafka_dlt-original-partition", "kafka_original-partition"];
+
+/// What the headers of a topic's records say about their source's partition.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct DeadLetters {
+    /// The records that are on the partition that their header names.
+    pub(crate) kept: u64,
+    /// The other records that are not where Java puts their key either. Spring leaves the partition to
+    /// Java's client if the topic does not have that of the source.
+    pub(crate) foreign: u64,
+}
+
+impl DeadLetters {
+    /// Whether the topic keeps partitions. A producer that only writes the header meets it by chance.
+    pub(crate) const fn are_kept(self) -> bool {
+        self.kept > self.foreign
+    }
+}
+
+/// Whether the name of a topic or of its file is that of dead letters, such as `orders.DLT`.
+pub(crate) fn is_dead_letter_name(name: &str) -> bool {
+    let name = name.to_ascii_lowercase();
+    let words: Vec<&str> = name.split(|c: char| !c.is_ascii_alphabetic()).collect();
+    words.iter().any(|word| matches!(*word, "dlt" | "dlq" | "retry"))
+        || words.concat().contains("deadletter")
+}

@@ -1,0 +1,222 @@
+//! Tells the answer of `verify`.
+
+use super::{Mismatch, Verified, VerifiedTotals};
+use crate::answer::{Answer, Csv, Rows};
+use crate::clients::Fix;
+use crate::identify::{Identification, Verdict};
+use crate::key::HashedForm;
+use crate::report::{Block, Column, MAX_KEYS, Mood, Report, Row, Table, percent, shortened, time};
+
+impl Answer for Verified {
+    fn report(&self, name: &str, most: usize) -> Report {
+        let title =
+            format!("Are the records of {name} where {} puts them?", self.totals.partitioner);
+        let mut report = match self.totals.passed {
+            None => {
+                let why = self.cannot_tell.clone().unwrap_or_default();
+                Report::new(title, why, Mood::Unsure).about(name)
+            }
+            Some(true) => Report::new(title, format!("PASS {}", self.told(name)), Mood::Fine),
+            Some(false) => Report::new(title, format!("FAIL {}", self.told(name)), Mood::Differs),
+        };
+        if let Some(found) = &self.elsewhere {
+            self.compared(&mut report, found);
+            self.next(&mut report, found);
+        } else if let Some(checked) = self.checked_by() {
+            report.facts([("checked", checked)]);
+        }
+        if let Some(forms) = self.forms.mention() {
+            report.facts([("but", forms)]);
+            report.next("what is wrong with the keys", "split-keys");
+        }
+        report.details();
+        self.wrong_records(&mut report, most);
+        report.heading("Totals");
+        let VerifiedTotals {
+            records, right_records, wrong_records, unassigned_records, keys, ..
+        } = self.totals;
+        let all = self.totals.checked_records().max(1) as f64;
+        let share = |records: u64| format!("{records} ({})", percent(records as f64 / all));
+        report.facts([
+            ("records", records.to_string()),
+            ("right", share(right_records)),
+            ("wrong", share(wrong_records)),
+            ("unassigned", format!("{unassigned_records} (any partition is right)")),
+            ("keys", keys.to_string()),
+            (
+                "partitioner",
+                self.totals.resolved_to.clone().unwrap_or(self.totals.partitioner.into()),
+            ),
+        ]);
+        report
+    }
+
+    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
+        for mismatch in &self.mismatches {
+            rows.row("mismatch", mismatch)?;
+        }
+        if let Some(elsewhere) = &self.elsewhere {
+            rows.row("elsewhere", elsewhere)?;
+        }
+        for fix in &self.fixes {
+            rows.row("fix", fix)?;
+        }
+        rows.row("total", &self.totals)
+    }
+
+    fn csv(&self) -> Csv<'_> {
+        let [key, bytes] = self.asked.shown.field_names();
+        let rows = self.mismatches.iter().map(|mismatch| {
+            let [key, bytes] = mismatch.key.fields();
+            vec![
+                mismatch.source.clone(),
+                mismatch.line.to_string(),
+                Csv::cell(mismatch.offset),
+                Csv::cell(mismatch.timestamp),
+                key,
+                bytes,
+                mismatch.partition.to_string(),
+                mismatch.wanted(" "),
+            ]
+        });
+        let header = ["source", "line", "offset", "timestamp", key, bytes, "partition", "wanted"];
+        Csv::new(header, rows).with_hex("source_hex")
+    }
+}
+
+impl Verified {
+    /// `orders since 2026-11-30 02:11:00.000Z: 36 of 40 records are on the wrong partition`.
+    fn told(&self, name: &str) -> String {
+        let since = self.asked.since.map(|since| format!(" since {}", time(Some(since))));
+        let since = since.unwrap_or_default();
+        let (wrong, checked) = (self.totals.wrong_records, self.totals.checked_records());
+        let records = format!("{checked} {}", if checked == 1 { "record" } else { "records" });
+        let found = match wrong {
+            0 if checked == 0 => "there are no records".into(),
+            0 if checked == 1 => "the only record is on the right partition".into(),
+            0 => format!("all {records} are on the right partition"),
+            1 => format!("1 of {records} is on the wrong partition"),
+            _ => format!("{wrong} of {records} are on the wrong partition"),
+        };
+        let allowed =
+            if self.totals.passed == Some(true) && wrong > 0 { ", as allowed" } else { "" };
+        format!("{name}{since}: {found}{allowed}")
+    }
+
+    /// The rule of one of Kafka's own topics, or of a dead-letter topic.
+    fn checked_by(&self) -> Option<String> {
+        match (self.totals.hashed, self.totals.forwarded_records) {
+            (HashedForm::Itself, 0) => None,
+            (HashedForm::Itself, kept) => Some(format!(
+                "as a dead-letter topic: {kept} records keep their source's partition"
+            )),
+            (form, _) => Some(format!("by {}, which is all that Kafka hashes here", form.words())),
+        }
+    }
+
+    /// What the fix would do to a topic that other producers wrote, or nearly all of it.
+    fn warning(&self) -> Option<String> {
+        let (wrong, checked) = (self.totals.wrong_records, self.totals.checked_records());
+        let moved = percent(wrong as f64 / checked.max(1) as f64);
+        let name = self.totals.partitioner;
+        let who = match (self.written_by, self.share_of_others) {
+            (Some(_), _) => "the topic is consistent: one partitioner wrote all of it".into(),
+            (None, Some(share)) => format!("these producers wrote {} of the topic", percent(share)),
+            (None, None) => return None,
+        };
+        Some(format!(
+            "{who}. The fix moves the keys of {moved} of the records, away from their old records. Apply \
+             it only if the topic must match {name}, such as for a join"
+        ))
+    }
+
+    /// Which partitioner was expected, which one wrote the wrong records, one of them, and the fix.
+    fn compared(&self, report: &mut Report, found: &Identification) {
+        let expected = self.asked.resolved.partitioner;
+        let expected = match expected.rule() {
+            Some(rule) if rule.name() != expected.name() => {
+                format!("{} ({})", expected.name(), rule.name())
+            }
+            _ => expected.name().into(),
+        };
+        let mut facts = vec![("expected".into(), expected)];
+        let found = match (found.verdict, found.parts.as_slice()) {
+            (Verdict::One | Verdict::Several, [part]) if found.by_hand.is_none() => part.who(),
+            _ => found.sentence.clone(),
+        };
+        facts.push(("found".into(), found));
+        if let Some(first) = self.mismatches.first() {
+            facts.push(("example".into(), first.told()));
+        }
+        facts.extend(self.checked_by().map(|checked| ("checked".into(), checked)));
+        facts.extend(self.warning().map(|warning| ("note".into(), warning)));
+        facts.extend(self.fixes.iter().flat_map(Fix::facts));
+        if self.totals.hashed != HashedForm::Itself && self.written_by.is_none() {
+            let fix = "Kafka or Kafka Streams writes this topic: stop the other producer";
+            facts.push(("fix".into(), fix.into()));
+        }
+        report.put(Block::Facts(facts));
+    }
+
+    /// If the partitioner is right, the partition count was another one.
+    fn next(&self, report: &mut Report, found: &Identification) {
+        let name = self.totals.partitioner;
+        let own = self.asked.resolved.partitioner.rule().map(|rule| rule.name());
+        let mut counts: Vec<u32> = found
+            .parts
+            .iter()
+            .filter(|part| part.candidates.iter().any(|it| Some(it.rule.name()) == own))
+            .map(|part| part.count.get())
+            .filter(|count| !self.totals.partitions.contains(count))
+            .collect();
+        if !counts.is_empty() && found.verdict != Verdict::TooFew {
+            counts.extend(&self.totals.partitions);
+            counts.sort_unstable();
+            let counts: Vec<String> = counts.iter().map(ToString::to_string).collect();
+            report.next(
+                "if the topic had fewer partitions before, allow them",
+                format!("verify -P {name} --history {}", counts.join(",")),
+            );
+        }
+        match self.written_by {
+            Some(by) => {
+                report.next("to check it by its own partitioner", format!("verify -P {by}"))
+            }
+            None => report.next("since when, and who else writes the topic", "identify"),
+        }
+    }
+
+    fn wrong_records(&self, report: &mut Report, most: usize) {
+        let most = most.min(MAX_KEYS);
+        let row = |mismatch: &Mismatch| {
+            let wanted = match mismatch.wanted.as_slice() {
+                [] => "refused".into(),
+                _ => mismatch.wanted("|"),
+            };
+            Row::Cells(vec![
+                mismatch.partition.to_string(),
+                wanted,
+                mismatch.place(),
+                time(mismatch.timestamp),
+                shortened(mismatch.key.text()),
+            ])
+        };
+        let rows: Vec<Row> = self.mismatches.iter().take(most).map(row).collect();
+        if rows.is_empty() {
+            return;
+        }
+        report.heading("Records on a wrong partition");
+        report.put(Block::Table(Table {
+            columns: vec![
+                Column::number("partition"),
+                Column::number("should be"),
+                Column::text("record"),
+                Column::text("time"),
+                Column::key(),
+            ],
+            rows,
+        }));
+        let wrong = usize::try_from(self.totals.wrong_records).unwrap_or(usize::MAX);
+        report.left_out(wrong, most.min(self.mismatches.len()), "records");
+    }
+}
