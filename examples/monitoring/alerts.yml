@@ -19,3 +19,12 @@ groups:
           severity: warning
         annotations:
           summary: "copartition watch is gone, or too slow for {{ $labels.topic }}"
+      - alert: TopicCannotBeRead
+        # Wrong records are not counted meanwhile, so that the first alert cannot fire.
+        expr: copartition_readable == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "copartition watch cannot read {{ $labels.topic }}"
+          description: Its log has the reason, such as a missing Read ACL or a broker that is down.

@@ -1,6 +1,7 @@
 //! `copartition watch`: what happens in topics from now on.
 
 mod metrics;
+mod topic;
 
 use std::io::{self, IsTerminal};
 use std::net::SocketAddr;
@@ -8,7 +9,7 @@ use std::process::ExitCode;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::sleep;
-use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, Instant};
 
 use clap::{Args, ValueEnum};
 use copartition::resolve;
@@ -22,6 +23,7 @@ use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_shutdown};
 
 use self::metrics::Metrics;
+use self::topic::Topic;
 use crate::args::{Shown, say};
 use crate::failure::{Failure, Outcome};
 use crate::input::Connection;
@@ -30,15 +32,16 @@ use crate::stderr::note;
 
 /// Watch live topics: who puts records on a wrong partition, from now on, with metrics for Prometheus.
 ///
-/// Prints each finding once, and on a terminal the state of all topics. It goes on when a broker restarts
-/// or partitions are added, joins no consumer group, and ends with status 0 on Ctrl-C and SIGTERM.
+/// Prints each finding once, and on a terminal the state of all topics. It goes on when a broker restarts,
+/// partitions are added or a topic is created again, joins no consumer group, and ends with status 0 on Ctrl-C and SIGTERM.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Watch {
     /// A topic, or a regular expression for whole names such as 'payments.*'; may be given several times
     #[arg(id = "topic", short = 't', long, value_name = "NAME", required = true)]
     topics: Vec<String>,
-    /// The partitioner that all records should follow; see `copartition clients`
+    /// The partitioner that all records should follow; see `copartition clients`. With auto, each topic's
+    /// own: the one that placed most of its recent records
     #[arg(
         short = 'P',
         long = "partitioner",
@@ -75,19 +78,25 @@ enum Form {
 const MOST_KEYS: usize = 1_000_000;
 /// How often topics are judged.
 const TICK: Duration = Duration::from_secs(1);
-/// How many of these pass until a topic without wrong records is asked for its partition count.
-const TICKS_PER_COUNT: u32 = 5;
-/// How many pass until new topics are looked for.
-const TICKS_PER_LOOK: u32 = 30;
+/// How often the topics without new records are checked too.
+const CHECK_ALL: Duration = Duration::from_secs(5);
+/// How often new topics are looked for.
+const LOOK: Duration = Duration::from_secs(30);
+/// So many of a topic's recent records are enough to find its own partitioner.
+const RECORDS_TO_LEARN: u32 = 2000;
 
 pub(crate) fn run(args: &Watch, out: &mut Out) -> Outcome {
-    let resolved = resolve(&args.partitioner)?;
-    say(&args.partitioner, &resolved);
+    let is_by_own = args.partitioner == "auto";
+    let resolved = resolve(if is_by_own { defaults::PARTITIONER } else { &args.partitioner })?;
+    if !is_by_own {
+        say(&args.partitioner, &resolved);
+    }
     let since = args.since.as_deref().map(moment_of).transpose()?;
     let mut followed = Followed::open(FollowRequest {
         topics: args.topics.clone(),
         properties: args.connection.properties(None)?,
         since,
+        earlier: if is_by_own { RECORDS_TO_LEARN } else { 0 },
         timeout: args.connection.timeout,
     })?;
     let metrics = args.listen.map(Metrics::serve).transpose()?;
@@ -102,47 +111,47 @@ pub(crate) fn run(args: &Watch, out: &mut Out) -> Outcome {
     let shown = args.shown.get();
     let mut topics: Vec<Topic> = Vec::new();
     let mut screen = Screen::new(out, args);
-    let (ended, mut batch, mut ticks) = (ended()?, Batch::new(), 0);
-    let mut due = Instant::now() + TICK;
+    let (ended, mut batch, mut earlier) = (ended()?, Batch::new(), Batch::new());
+    let [mut tick, mut check_all, mut look] = [TICK, CHECK_ALL, LOOK].map(Every::new);
     while !ended.load(Ordering::Relaxed) {
         for topic in followed.topics().iter().skip(topics.len()) {
             let (name, count) = (topic.name(), topic.partition_count());
             note(&format!("{name}: {} partitions now", count.get()));
-            topics.push(Topic::new(Watched::new(name, resolved, count, most_keys, &shown)));
+            let watch = Watched::new(name, resolved, count, most_keys, &shown);
+            topics.push(Topic::new(if is_by_own { watch.by_own_partitioner() } else { watch }));
         }
         let (mut is_idle, mut is_full) = (true, false);
-        for (live, topic) in followed.topics().iter_mut().zip(&mut topics) {
-            live.read(&mut batch);
+        let pairs = followed.topics().iter_mut().zip(&mut topics);
+        // A topic that is still full could not be checked, and waits until it can.
+        for (live, topic) in pairs.filter(|(_, topic)| !topic.watch.is_full()) {
+            live.read(&mut batch, &mut earlier);
+            topic.watch.learn(&earlier);
             topic.watch.add(&batch);
-            is_idle &= batch.is_empty();
+            is_idle &= batch.is_empty() && earlier.is_empty();
             is_full |= topic.watch.is_full();
         }
-        let is_due = Instant::now() >= due;
+        let is_due = tick.is_due();
         if !is_due && !is_full {
             if is_idle {
                 sleep(Duration::from_millis(20));
             }
             continue;
         }
+        if look.is_due() {
+            followed.find_new_topics();
+            look.restart();
+        }
+        let is_all = check_all.is_due();
+        followed.check(is_all)?;
+        if is_all {
+            check_all.restart();
+        }
         for (live, topic) in followed.topics().iter_mut().zip(&mut topics) {
-            let mut trouble = live.trouble();
-            if topic.watch.has_doubts() || is_due && ticks % TICKS_PER_COUNT == 0 {
-                trouble = live.grow().err().map(|why| why.to_string()).or(trouble);
-            }
-            topic.tell(trouble);
-            for finding in topic.watch.judge(live.partition_count(), now()) {
-                screen.finding(&finding)?;
-            }
-            topic.behind = live.behind();
+            topic.judge(live).iter().try_for_each(|finding| screen.finding(finding))?;
         }
         if is_due {
-            ticks += 1;
-            due = Instant::now() + TICK;
-            topics.iter_mut().for_each(Topic::tick);
-            if ticks % TICKS_PER_LOOK == 0 {
-                // A broker that does not answer is told for its topics.
-                let _ = followed.find_new_topics();
-            }
+            let seconds = tick.restart().as_secs_f64();
+            topics.iter_mut().for_each(|topic| topic.tick(seconds));
             screen.state(&topics)?;
         }
         if let Some(metrics) = &metrics {
@@ -153,32 +162,24 @@ pub(crate) fn run(args: &Watch, out: &mut Out) -> Outcome {
     Ok(ExitCode::SUCCESS)
 }
 
-/// A watched topic, and what was last shown of it.
-struct Topic {
-    watch: Watched,
-    records: u64,
-    per_second: u64,
-    behind: u64,
-    trouble: Option<String>,
+/// Tells when something is due again.
+struct Every {
+    pause: Duration,
+    since: Instant,
 }
 
-impl Topic {
-    fn new(watch: Watched) -> Self {
-        Self { watch, records: 0, per_second: 0, behind: 0, trouble: None }
+impl Every {
+    fn new(pause: Duration) -> Self {
+        Self { pause, since: Instant::now() }
     }
 
-    fn tick(&mut self) {
-        let records = self.watch.totals().records();
-        self.per_second = records - self.records;
-        self.records = records;
+    fn is_due(&self) -> bool {
+        self.since.elapsed() >= self.pause
     }
 
-    /// Prints why a topic cannot be read, once.
-    fn tell(&mut self, trouble: Option<String>) {
-        if let Some(why) = trouble.as_ref().filter(|_| self.trouble.is_none()) {
-            note(&format!("{why}; trying again"));
-        }
-        self.trouble = trouble;
+    /// Starts the next pause, and returns how long the last one took.
+    fn restart(&mut self) -> Duration {
+        std::mem::replace(&mut self.since, Instant::now()).elapsed()
     }
 }
 
@@ -239,6 +240,7 @@ fn report(topics: &[Topic]) -> Report {
         watch: &topic.watch,
         per_second: topic.per_second,
         behind: topic.behind,
+        trouble: topic.trouble.as_deref(),
     });
     watched(&topics.collect::<Vec<_>>())
 }
@@ -253,13 +255,8 @@ fn ended() -> Outcome<Arc<AtomicBool>> {
     Ok(ended)
 }
 
-/// The time in milliseconds since 1970.
-fn now() -> i64 {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    i64::try_from(since.as_millis()).unwrap_or(i64::MAX)
-}
-
 const EXAMPLES: &str = r"Examples:
   $ copartition watch -b localhost:9092 -t orders -t 'payments.*'
   $ copartition watch -F client.properties -t orders --listen 0.0.0.0:9464 --format ndjson
-  $ copartition watch -b localhost:9092 -t orders --since 1h";
+  $ copartition watch -b localhost:9092 -t orders --since 1h
+  $ copartition watch -b localhost:9092 -t '.*' -P auto";

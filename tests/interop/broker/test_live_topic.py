@@ -302,6 +302,19 @@ def test_offsets_choose_a_part_of_each_partition(new_topic):
         assert keys(*offsets, exits=3) == []
 
 
+def test_until_a_time_has_the_records_behind_a_later_one(new_topic):
+    topic = new_topic(1)
+    producer = KafkaProducer(bootstrap_servers=topic.bootstrap_servers)
+    start_ms = 1_764_450_000_000
+    for key, second in enumerate([1, 9, 2, 3]):
+        producer.send(topic.name, b"v", b"%d" % key, timestamp_ms=start_ms + second * 1000)
+    producer.flush(SECONDS)
+    producer.close()
+    until = ["--until", str(start_ms + 5000)]
+    document, _ = spread(topic.name, *until, servers=topic.bootstrap_servers)
+    assert sorted(keys_on(document)) == ["0", "2", "3"]
+
+
 def test_since_a_time_each_partition_has_its_rate(new_topic):
     topic = new_topic(3)
     producer = KafkaProducer(bootstrap_servers=topic.bootstrap_servers)

@@ -16,19 +16,36 @@ from contextlib import contextmanager
 import kafka_broker
 import pytest
 from kafka import KafkaConsumer, KafkaProducer, TopicPartition
-from kafka.admin import KafkaAdminClient, NewPartitions, NewTopic
+from kafka.admin import (
+    ACL,
+    ACLOperation,
+    ACLPermissionType,
+    KafkaAdminClient,
+    NewPartitions,
+    NewTopic,
+    ResourcePattern,
+    ResourceType,
+)
 from kafka_broker import Broker
 from topic import Topic
 
 CLI = os.environ.get("COPARTITION_CLI", str(kafka_broker.TARGET / "stage/bin/copartition"))
 # The issue's promise: a finding comes within 10 seconds. The machine may be slow.
 SECONDS = 30
+RECORDS = "copartition_records_total"
 
 
 @pytest.fixture(scope="module")
 def own():
-    """A separate broker, which a test may stop."""
-    with Broker() as broker:
+    """A separate broker, which a test may stop. Only alice needs ACLs on it."""
+    properties = """\
+authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
+super.users=User:ANONYMOUS
+sasl.enabled.mechanisms=PLAIN
+listener.name.sasl_plaintext.plain.sasl.jaas.config=\\
+  org.apache.kafka.common.security.plain.PlainLoginModule required user_alice="secret";
+"""
+    with Broker(protocols=["SASL_PLAINTEXT"], properties=properties) as broker:
         yield broker
 
 
@@ -45,6 +62,29 @@ def new_topic(broker, admin, name, partitions):
     topic = Topic(broker.bootstrap_servers, name, partitions)
     topic.wait_until_led()
     return topic
+
+
+def as_alice(broker):
+    settings = ["security.protocol=SASL_PLAINTEXT", "sasl.mechanism=PLAIN"]
+    settings += ["sasl.username=alice", "sasl.password=secret"]
+    words = [word for setting in settings for word in ("-X", setting)]
+    return ["-b", f"127.0.0.1:{broker.ports['SASL_PLAINTEXT']}", *words]
+
+
+def allow(admin, operation, kind, name):
+    on = ResourcePattern(kind, name)
+    admin.create_acls([ACL("User:alice", "*", operation, ACLPermissionType.ALLOW, on)])
+
+
+def until_it_works(*arguments):
+    """Returns what a command prints. A broker learns of an ACL after it is created."""
+    deadline = time.monotonic() + SECONDS
+    while True:
+        ran = subprocess.run([CLI, *arguments], capture_output=True, text=True, check=False)
+        if ran.returncode != 2:
+            return ran.stdout
+        assert time.monotonic() < deadline, ran.stderr
+        time.sleep(0.5)
 
 
 class Watch:
@@ -75,12 +115,23 @@ class Watch:
             assert time.monotonic() < deadline, f"{name} is {got}, wanted {value}"
             time.sleep(0.2)
 
+    def wait_for_records(self, count):
+        """Waits until so many records of all topics are read."""
+        deadline = time.monotonic() + SECONDS
+        while True:
+            got = sum(n for name, n in self.metrics().items() if name.startswith(RECORDS))
+            if got == count:
+                return
+            assert time.monotonic() < deadline, f"{got} records are read, wanted {count}"
+            time.sleep(0.2)
+
 
 @contextmanager
 def watching(broker, *arguments):
     """Watches until the block ends, and then ends as a container does."""
     (port,) = kafka_broker.free_ports(1)
-    command = [CLI, "watch", "-b", broker.bootstrap_servers, "--listen", f"127.0.0.1:{port}"]
+    servers = [] if "-b" in arguments else ["-b", broker.bootstrap_servers]
+    command = [CLI, "watch", *servers, "--listen", f"127.0.0.1:{port}"]
     process = subprocess.Popen(
         [*command, "--format", "ndjson", *arguments],
         stdout=subprocess.PIPE,
@@ -157,13 +208,19 @@ def test_a_topic_that_grows_is_no_wrong_producer(own, own_admin):
 
 def test_nothing_is_missed_while_the_broker_restarts(own, own_admin):
     topic = new_topic(own, own_admin, f"restarted-{uuid.uuid4().hex}", 3)
+    readable = f'copartition_readable{{topic="{topic.name}"}}'
     with watching(own, "-t", topic.name) as watch:
+        watch.wait_for(readable, 1)
         producer = KafkaProducer(bootstrap_servers=own.bootstrap_servers, retries=1000)
         for n in range(3000):
             producer.send(topic.name, key=b"%d" % n, value=b"0")
             if n == 1000:
                 own.stop(1)
-                own.start(1)
+                try:
+                    watch.wait_for(readable, 0)
+                    watch.wait_for(readable.replace("readable", "unread_records"), None)
+                finally:
+                    own.start(1)
             time.sleep(0.001)
         producer.flush(timeout=SECONDS)
         producer.close()
@@ -172,7 +229,109 @@ def test_nothing_is_missed_while_the_broker_restarts(own, own_admin):
             records = sum(record.partition == partition for record in written)
             of = f'{{topic="{topic.name}",partition="{partition}"}}'
             watch.wait_for(f"copartition_records_total{of}", records)
+        watch.wait_for(readable, 1)
         assert watch.findings.empty()
+
+
+def test_a_topic_without_a_read_acl_is_not_readable(own, own_admin):
+    topic = new_topic(own, own_admin, f"denied-{uuid.uuid4().hex}", 2)
+    of = f'{{topic="{topic.name}"}}'
+    allow(own_admin, ACLOperation.DESCRIBE, ResourceType.TOPIC, topic.name)
+    until_it_works("spread", "-t", topic.name, *as_alice(own))
+    with watching(own, "-t", topic.name, *as_alice(own)) as watch:
+        assert "Topic authorization failed" in watch.process.stderr.readline()
+        topic.send([b"user-%d" % n for n in range(50)])
+        watch.wait_for(f"copartition_unread_records{of}", 50)
+        assert watch.metrics()[f"copartition_readable{of}"] == 0
+        allow(own_admin, ACLOperation.READ, ResourceType.TOPIC, topic.name)
+        watch.wait_for(f"copartition_readable{of}", 1)
+        watch.wait_for_records(50)
+
+
+def test_a_groups_offsets_need_no_right_on_their_topic(own, own_admin):
+    topic = new_topic(own, own_admin, f"group-{uuid.uuid4().hex}", 1)
+    topic.send([b"a"] * 5)
+    consumer = KafkaConsumer(bootstrap_servers=own.bootstrap_servers, group_id=topic.name)
+    consumer.assign([TopicPartition(topic.name, 0)])
+    consumer.seek(TopicPartition(topic.name, 0), 3)
+    consumer.commit()
+    consumer.close()
+    asked = ["spread", "-t", topic.name, "--format", "json", *as_alice(own)]
+    allow(own_admin, ACLOperation.READ, ResourceType.TOPIC, topic.name)
+    until_it_works(*asked)
+    asked += ["-o", f"group:{topic.name}"]
+    denied = subprocess.run([CLI, *asked], capture_output=True, text=True, check=False)
+    assert denied.returncode == 2 and "authorization failed" in denied.stderr, denied.stderr
+    allow(own_admin, ACLOperation.DESCRIBE, ResourceType.GROUP, topic.name)
+    assert json.loads(until_it_works(*asked))["records"] == 2
+
+
+def test_a_topic_that_is_created_again_is_read_from_its_start(own, own_admin):
+    topic = new_topic(own, own_admin, f"again-{uuid.uuid4().hex}", 6)
+    keys = [b"user-%d" % n for n in range(300)]
+    with watching(own, "-t", topic.name) as watch:
+        topic.send(keys[:100])
+        watch.wait_for_records(100)
+        for partitions, sent, records in (6, keys, 400), (4, keys * 2, 1000):
+            # It must not see that the topic is gone.
+            watch.process.send_signal(signal.SIGSTOP)
+            own_admin.delete_topics([topic.name])
+            new_topic(own, own_admin, topic.name, partitions).send(sent)
+            watch.process.send_signal(signal.SIGCONT)
+            found = watch.finding()
+            assert (found["finding"], found["partitions"]) == ("topic_recreated", partitions)
+            watch.wait_for_records(records)
+        assert watch.metrics()[f'copartition_wrong_records_total{{topic="{topic.name}"}}'] == 0
+        assert watch.findings.empty()
+        own_admin.delete_topics([topic.name])
+        watch.wait_for(f'copartition_readable{{topic="{topic.name}"}}', 0)
+
+
+def test_a_topic_without_a_leader_does_not_stop_the_others():
+    with Broker(racks=("a", "b")) as broker:
+        admin = KafkaAdminClient(bootstrap_servers=broker.bootstrap_servers)
+        names = {"led": 1, "away": 2}
+        admin.create_topics(
+            [NewTopic(name, -1, -1, replica_assignments={0: [at]}) for name, at in names.items()]
+        )
+        admin.close()
+        led, away = (Topic(broker.bootstrap_servers, name, 1) for name in names)
+        away.wait_until_led()
+        away.send([b"before"])
+        broker.stop(2)
+        with watching(broker, "-t", "led|away") as watch:
+            led.send([b"a"] * 3)
+            watch.wait_for_records(3)
+            watch.wait_for('copartition_readable{topic="led"}', 1)
+            assert watch.metrics()['copartition_readable{topic="away"}'] == 0
+            broker.start(2)
+            away.wait_until_led()
+            away.send([b"a"] * 2)
+            watch.wait_for_records(5)
+            watch.wait_for('copartition_readable{topic="away"}', 1)
+
+
+def test_each_topic_can_be_judged_by_its_own_partitioner(own, own_admin):
+    kind = uuid.uuid4().hex
+    old, new = (new_topic(own, own_admin, f"{kind}.{name}", 6) for name in ("old", "new"))
+    keys = [f"user-{n}" for n in range(400)]
+    kcat(old, keys)
+    with watching(own, "-t", f"{kind}[.].*", "-P", "auto") as watch:
+
+        def wait_for(topic, partitioner):
+            of = f'{{topic="{topic.name}",partitioner="{partitioner}"}}'
+            watch.wait_for(f"copartition_expected_partitioner{of}", 1)
+
+        wait_for(old, "librdkafka:consistent_random")
+        wait_for(new, "unknown")
+        kcat(old, keys)
+        new.send([key.encode() for key in keys])
+        wait_for(new, "java")
+        watch.wait_for_records(800)
+        assert watch.findings.empty()
+        old.send([key.encode() for key in keys])
+        found = watch.finding()
+        assert (found["topic"], found["rule"]) == (old.name, "murmur2")
 
 
 def test_a_pattern_names_topics_that_come_later(own, own_admin):

@@ -15,6 +15,10 @@ impl<V: Default> KeyDigests<V> {
         Self { most, values: HashMap::new(), zeros: 0 }
     }
 
+    pub(crate) fn most(&self) -> usize {
+        self.most
+    }
+
     /// Changes the value of a key, at first the default; nothing for a key outside the sample.
     pub(crate) fn change(&mut self, key: &[u8], change: impl FnOnce(&mut V)) {
         let digest = digest(key);

@@ -13,7 +13,7 @@ use crate::verify::{Mismatch, fixes};
 pub struct WatchFinding {
     /// The version of this shape.
     pub schema: u32,
-    /// What was found: wrong_partition or partitions_added.
+    /// What was found: wrong_partition, partitions_added or topic_recreated.
     pub finding: &'static str,
     /// The topic.
     pub topic: String,
@@ -25,7 +25,7 @@ pub struct WatchFinding {
     pub rule: Option<&'static str>,
     /// The partition count with which it did, or that the topic has now.
     pub partitions: u32,
-    /// The first of these records; null if partitions were added.
+    /// The first of these records; null if the finding is about the topic itself.
     pub first: Option<Mismatch>,
     /// The settings with which its producers match the expected partitioner.
     pub fixes: Vec<Fix>,
@@ -123,6 +123,16 @@ impl WatchFinding {
                     ),
                 ),
             ],
+        }
+    }
+
+    /// The topic was deleted and created again.
+    pub(super) fn recreated(topic: &str, count: PartitionCount, now: i64) -> Self {
+        Self {
+            finding: "topic_recreated",
+            sentence: format!("the topic was created again, with {} partitions", count.get()),
+            facts: vec![("effect".into(), "the new topic is read from its start".into())],
+            ..Self::grown(topic, count, count, now)
         }
     }
 

@@ -2,12 +2,14 @@
 
 mod finding;
 mod overview;
+mod own;
 mod writer;
 
 use copartition::{PartitionCount, Placement, Resolved};
 
 pub use self::finding::WatchFinding;
 pub use self::overview::{WatchedTopic, watched};
+use self::own::Search;
 use self::writer::Writer;
 use crate::arguments::Era;
 use crate::identify::identify;
@@ -46,7 +48,13 @@ pub struct Watch {
     shown: Shown,
     /// The partition counts that the topic had since it is watched.
     history: Vec<Era>,
+    counted: WatchTotals,
+    /// The same at the last [`judge`](Self::judge).
     totals: WatchTotals,
+    /// Whether `resolved` is, or will be, the topic's own partitioner.
+    is_by_own: bool,
+    /// `None` if it is known what to expect.
+    search: Option<Search>,
     placed: Placed,
     /// Which bytes of the keys are hashed: in Kafka's own topics, not all.
     votes: Votes,
@@ -154,7 +162,10 @@ impl Watch {
             resolved,
             shown: *shown,
             history: vec![Era { count, until: None }],
+            counted: WatchTotals::default(),
             totals: WatchTotals::default(),
+            is_by_own: false,
+            search: None,
             placed: Placed::default(),
             votes: Votes::default(),
             keys: KeyDigests::new(most_keys),
@@ -164,6 +175,48 @@ impl Watch {
             unexplained: Observed::new(count, MOST_UNEXPLAINED_KEYS),
             is_unknown_told: false,
         }
+    }
+
+    /// Expects the partitioner that placed most of the topic's records instead. No record counts as wrong
+    /// before [`find_own`](Self::find_own) has found it, nor does one with an empty key or none: clients
+    /// with the same hash differ for these.
+    pub fn by_own_partitioner(self) -> Self {
+        let search = Some(Search::new(self.partition_count(), MOST_UNEXPLAINED_KEYS));
+        Self { is_by_own: true, search, ..self }
+    }
+
+    /// Takes older records, only to find the topic's own partitioner.
+    pub fn learn(&mut self, batch: &Batch) {
+        self.search.iter_mut().for_each(|search| search.add(batch));
+    }
+
+    /// Returns the topic's own partitioner once, as soon as the records show it.
+    pub fn find_own(&mut self) -> Option<&'static str> {
+        self.resolved = self.search.as_mut()?.found(MAX_CHANCE)?;
+        self.search = None;
+        // The votes so far were about another partitioner.
+        let (by, count) = (self.resolved.partitioner, self.partition_count());
+        self.votes = Votes::default();
+        for Wrong { key, partition, .. } in &self.waiting {
+            let found = Placement::Partition(*partition);
+            self.votes.add(|form| form.place(by, key.as_deref(), count) == found);
+        }
+        self.expected()
+    }
+
+    /// Returns the partitioner that records are judged by; `None` while the topic's own is not known.
+    pub fn expected(&self) -> Option<&'static str> {
+        self.search.is_none().then(|| self.resolved.partitioner.name())
+    }
+
+    /// Goes on with a new topic of the same name. The records since the last [`judge`](Self::judge) are
+    /// forgotten, since they may be of either topic.
+    pub fn start_again(&mut self, count: PartitionCount, now: i64) -> WatchFinding {
+        let new = Self::new(&self.topic, self.resolved, count, self.keys.most(), &self.shown);
+        let new = if self.is_by_own { new.by_own_partitioner() } else { new };
+        let totals = WatchTotals { split_keys: 0, ..self.totals.clone() };
+        *self = Self { counted: totals.clone(), totals, ..new };
+        WatchFinding::recreated(&self.topic, count, now)
     }
 
     /// Returns the topic's name.
@@ -176,12 +229,7 @@ impl Watch {
         self.unexplained.count()
     }
 
-    /// Returns whether some records seem to be on a wrong partition and wait for [`judge`](Self::judge).
-    pub fn has_doubts(&self) -> bool {
-        !self.waiting.is_empty()
-    }
-
-    /// Returns what was counted.
+    /// Returns what was counted up to the last [`judge`](Self::judge).
     pub fn totals(&self) -> &WatchTotals {
         &self.totals
     }
@@ -193,6 +241,7 @@ impl Watch {
 
     /// Counts the records of a batch, all of which must have a partition.
     pub fn add(&mut self, batch: &Batch) {
+        self.learn(batch);
         let (partitioner, count) = (self.resolved.partitioner, self.partition_count());
         self.votes.add_batch(batch, partitioner, count);
         let form = self.votes.form();
@@ -203,13 +252,13 @@ impl Watch {
         for (row, record) in batch.records().enumerate() {
             let Some(partition) = record.partition else { continue };
             let at = partition as usize;
-            if self.totals.partition_records.len() <= at {
-                self.totals.partition_records.resize(at + 1, 0);
+            if self.counted.partition_records.len() <= at {
+                self.counted.partition_records.resize(at + 1, 0);
             }
-            self.totals.partition_records.iter_mut().skip(at).take(1).for_each(|on| *on += 1);
+            self.counted.partition_records.iter_mut().skip(at).take(1).for_each(|on| *on += 1);
             match record.key {
-                None => self.totals.null_key_records += 1,
-                Some(b"") => self.totals.empty_key_records += 1,
+                None => self.counted.null_key_records += 1,
+                Some(b"") => self.counted.empty_key_records += 1,
                 Some(_) => {}
             }
             if let Some(key) = record.key {
@@ -218,8 +267,9 @@ impl Watch {
             let wanted = self.placed.get(row);
             match wanted.unwrap_or_else(|| form.place(partitioner, record.key, count)) {
                 _ if batch.is_forwarded(row) => {}
+                _ if self.is_by_own && record.key.is_none_or(<[u8]>::is_empty) => {}
                 Placement::Unassigned => {}
-                Placement::Partition(wanted) if wanted == partition => {}
+                Placement::Partition(wanted) if wanted == partition && self.search.is_none() => {}
                 _ => {
                     let key = record.key.map(<[u8]>::to_vec);
                     let wrong = Wrong { key, partition, log: record.log, is_judged: false };
@@ -236,6 +286,19 @@ impl Watch {
         if count != self.partition_count() {
             findings.push(self.grow(count, now));
         }
+        if self.search.is_none() {
+            findings.extend(self.judge_waiting(count, now));
+        } else if self.waiting.len() > MOST_UNEXPLAINED_KEYS {
+            // They wait for the topic's own partitioner, but not every topic has one.
+            self.waiting = Vec::new();
+        }
+        self.counted.split_keys = self.keys.count(|on| matches!(on, On::Several));
+        self.totals.clone_from(&self.counted);
+        findings
+    }
+
+    fn judge_waiting(&mut self, count: PartitionCount, now: i64) -> Vec<WatchFinding> {
+        let mut findings = Vec::new();
         let mut waiting = std::mem::take(&mut self.waiting);
         waiting.retain(|wrong| !self.is_right(wrong) && !self.is_explained(wrong));
         if waiting.iter().any(|wrong| !wrong.is_judged) {
@@ -256,13 +319,12 @@ impl Watch {
                     let first = self.mismatch(first);
                     findings.push(WatchFinding::unknown(found, self.resolved, first, now));
                 }
-                waiting.iter().for_each(|_| self.totals.count_wrong(UNKNOWN, count));
+                waiting.iter().for_each(|_| self.counted.count_wrong(UNKNOWN, count));
             }
         }
         if self.waiting.is_empty() {
             self.waiting_since = None;
         }
-        self.totals.split_keys = self.keys.count(|on| matches!(on, On::Several));
         findings
     }
 
@@ -277,7 +339,9 @@ impl Watch {
         let known = self.writers.iter().filter(|writer| writer.count == before);
         let known: Vec<Writer> = known.map(|writer| writer.with(count)).collect();
         self.writers.extend(known);
-        if let Some(rule) = self.resolved.partitioner.rule() {
+        if let Some(search) = &mut self.search {
+            *search = Search::new(count, MOST_UNEXPLAINED_KEYS);
+        } else if let Some(rule) = self.resolved.partitioner.rule() {
             self.writers.push(Writer::of(rule, before));
         }
         self.keys.clear();
@@ -301,7 +365,7 @@ impl Watch {
         let Some(key) = &wrong.key else { return false };
         let writer = self.writers.iter().find(|writer| writer.puts(key) == Some(wrong.partition));
         if let Some(writer) = writer.filter(|writer| !writer.is_of_a_source) {
-            self.totals.count_wrong(&writer.name(), writer.count);
+            self.counted.count_wrong(&writer.name(), writer.count);
         }
         writer.is_some()
     }

@@ -7,8 +7,10 @@ pub struct WatchedTopic<'a> {
     pub watch: &'a Watch,
     /// How many records were read in the last second.
     pub per_second: u64,
-    /// How many records are written but not read yet.
-    pub behind: u64,
+    /// How many records are written but not read yet; `None` if the cluster does not tell.
+    pub behind: Option<u64>,
+    /// Why the topic, or a part of it, cannot be read.
+    pub trouble: Option<&'a str>,
 }
 
 /// More topics would not fit on a screen.
@@ -19,7 +21,16 @@ pub fn watched(topics: &[WatchedTopic<'_>]) -> Report {
     let wrong = |it: &&WatchedTopic<'_>| it.watch.totals().wrong_records();
     let all: u64 = topics.iter().map(|it| it.watch.totals().records()).sum();
     let all_wrong: u64 = topics.iter().map(|it| wrong(&it)).sum();
+    let unread = topics.iter().filter(|it| it.trouble.is_some()).count();
+    let is_unjudged =
+        |it: &WatchedTopic<'_>| it.watch.expected().is_none() && it.watch.totals().records() > 0;
+    let unjudged = topics.iter().filter(|it| is_unjudged(it)).count();
+    let cannot_tell = |count: usize, why: &str| {
+        (format!("cannot tell: {count} of {} topics {why}", topics.len()), Mood::Unsure)
+    };
     let (verdict, mood) = match all_wrong {
+        0 if unread > 0 => cannot_tell(unread, "cannot be read"),
+        0 if unjudged > 0 => cannot_tell(unjudged, "have no known partitioner yet"),
         0 if all == 0 => {
             ("no new records yet; --since 1h also reads older ones".into(), Mood::Unsure)
         }
@@ -38,15 +49,23 @@ pub fn watched(topics: &[WatchedTopic<'_>]) -> Report {
             wrong(&it),
             *split_keys as u64,
             *null_key_records,
-            it.behind,
         ];
+        let behind = it.behind.map_or("?".into(), |behind| behind.to_string());
         let name = std::iter::once(it.watch.topic().into());
-        Row::Cells(name.chain(numbers.iter().map(ToString::to_string)).collect())
+        let numbers = numbers.iter().map(ToString::to_string).chain([behind]);
+        Row::Cells(name.chain(numbers).collect())
     });
     let numbers =
         ["partitions", "records", "per second", "wrong", "split keys", "no key", "not read yet"];
     let columns = std::iter::once(Column::text("topic")).chain(numbers.map(Column::number));
     report.put(Block::Table(Table { columns: columns.collect(), rows: rows.collect() }));
     report.left_out(topics.len(), MOST_TOPICS, "topics");
+    let reasons = topics.iter().filter_map(|it| {
+        let why = it.trouble.or(is_unjudged(it).then_some("its records show no partitioner yet"))?;
+        Some((it.watch.topic().into(), why.into()))
+    });
+    if unread + unjudged > 0 {
+        report.put(Block::Facts(reasons.take(MOST_TOPICS).collect()));
+    }
     report
 }

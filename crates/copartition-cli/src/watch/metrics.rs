@@ -16,7 +16,7 @@ use prometheus_client::metrics::counter::ConstCounter;
 use prometheus_client::metrics::gauge::ConstGauge;
 use prometheus_client::registry::Registry;
 
-use super::Topic;
+use super::topic::Topic;
 use crate::failure::{Failure, Outcome};
 
 /// What the last request for metrics would be answered with.
@@ -28,7 +28,9 @@ struct OfTopic {
     topic: String,
     partitions: u32,
     totals: WatchTotals,
-    behind: u64,
+    behind: Option<u64>,
+    is_readable: Option<bool>,
+    expected: Option<&'static str>,
 }
 
 /// How long a request may be, and how long it may take: whoever reaches the port must neither take all
@@ -60,6 +62,8 @@ impl Metrics {
             partitions: topic.watch.partition_count().get(),
             totals: topic.watch.totals().clone(),
             behind: topic.behind,
+            is_readable: topic.is_readable,
+            expected: topic.watch.expected(),
         });
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = topics.collect();
     }
@@ -102,7 +106,7 @@ type Value = (Vec<(&'static str, String)>, u64);
 /// A metric's name, its help, its type and its values for a topic.
 type Metric = (&'static str, &'static str, MetricType, fn(&OfTopic) -> Vec<Value>);
 
-const METRICS: [Metric; 8] = [
+const METRICS: [Metric; 10] = [
     ("records", "Records read", MetricType::Counter, |it| {
         let partitions = (0..).zip(&it.totals.partition_records);
         let of = |(at, records): (u32, &u64)| (vec![("partition", at.to_string())], *records);
@@ -141,8 +145,17 @@ const METRICS: [Metric; 8] = [
         vec![(Vec::new(), it.partitions.into())]
     }),
     ("unread_records", "Records written but not read yet", MetricType::Gauge, |it| {
-        vec![(Vec::new(), it.behind)]
+        Vec::from_iter(it.behind.map(|behind| (Vec::new(), behind)))
     }),
+    ("readable", "1 if every partition of the topic is read, 0 if not", MetricType::Gauge, |it| {
+        Vec::from_iter(it.is_readable.map(|is_readable| (Vec::new(), is_readable.into())))
+    }),
+    (
+        "expected_partitioner",
+        "The partitioner that records are judged by",
+        MetricType::Gauge,
+        |it| vec![(vec![("partitioner", it.expected.unwrap_or("unknown").into())], 1)],
+    ),
 ];
 
 impl Collector for Metrics {

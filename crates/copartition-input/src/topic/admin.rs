@@ -8,8 +8,8 @@ use std::time::{Duration, Instant};
 use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_resp_err_t::*;
 
-use super::client::{ErrorText, Unanswered, code, milliseconds, plain, text, told, until};
-use super::connection::OFFSETS;
+use super::client::{Client, ErrorText, Unanswered, code, milliseconds, plain, text, told, until};
+use super::connection::{NO_TOPIC, OFFSETS};
 use super::consumer::{Consumer, END};
 
 impl Consumer {
@@ -39,7 +39,7 @@ impl Consumer {
     ) -> Result<(i32, String), String> {
         let group = CString::new(group).map_err(|_| "group must be text without a NUL")?;
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_DESCRIBECONSUMERGROUPS;
-        let answer = self.ask(operation, until(deadline), |options, queue| {
+        let answer = self.client.ask(operation, until(deadline), |options, queue| {
             // SAFETY: the client and `group` are live, and so is what `ask` gives.
             unsafe {
                 librdkafka::rd_kafka_DescribeConsumerGroups(
@@ -59,7 +59,7 @@ impl Consumer {
     pub(super) fn written_ends(&self, count: i32, deadline: Instant) -> Result<Vec<i64>, String> {
         let list = self.partitions(count, END);
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_LISTOFFSETS;
-        let answer = self.ask(operation, until(deadline), |options, queue| {
+        let answer = self.client.ask(operation, until(deadline), |options, queue| {
             // SAFETY: the client and the list are live, and so is what `ask` gives. Without an option
             // for the isolation, uncommitted records count.
             unsafe {
@@ -83,15 +83,16 @@ impl Consumer {
         deadline: Instant,
     ) -> Result<Vec<Option<i64>>, String> {
         let nothing = || format!("consumer group {group} must have committed offsets, got none");
-        // The broker would create the topic of groups when it is asked for one.
+        // The broker would create the topic of groups when it is asked for one. Most users may not
+        // describe that topic, and need not: only its certain absence is an answer.
         let of_groups = Self::new(&self.client, OFFSETS)?;
-        if !matches!(of_groups.partition_count(deadline), Ok(Ok(_))) {
+        if matches!(of_groups.partition_count(deadline), Ok(Err(why)) if why == NO_TOPIC) {
             return Err(nothing());
         }
         let name = CString::new(group).map_err(|_| "group must be text without a NUL")?;
         let list = self.partitions(count, librdkafka::RD_KAFKA_OFFSET_INVALID.into());
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_LISTCONSUMERGROUPOFFSETS;
-        let answer = self.ask(operation, until(deadline), |options, queue| {
+        let answer = self.client.ask(operation, until(deadline), |options, queue| {
             // SAFETY: the client, the list and `name` are live, and so is what `ask` gives. The request is
             // copied, and ours to destroy.
             unsafe {
@@ -113,42 +114,6 @@ impl Consumer {
             at.into_iter().for_each(|at| *at = (offset >= 0).then_some(offset));
         })?;
         if offsets.iter().all(Option::is_none) { Err(nothing()) } else { Ok(offsets) }
-    }
-
-    /// Sends a request of the admin API, which `send` makes with these options for this queue, and
-    /// waits for its answer.
-    fn ask(
-        &self,
-        operation: librdkafka::rd_kafka_admin_op_t,
-        within: Duration,
-        send: impl FnOnce(*mut librdkafka::rd_kafka_AdminOptions_t, *mut librdkafka::rd_kafka_queue_t),
-    ) -> Result<Answer, String> {
-        let within = milliseconds(within).max(1);
-        let mut why = ErrorText::new();
-        // SAFETY: the client is live; options and queue are ours until we destroy them, after their last
-        // use.
-        unsafe {
-            let options = librdkafka::rd_kafka_AdminOptions_new(self.client.as_ptr(), operation);
-            librdkafka::rd_kafka_AdminOptions_set_request_timeout(
-                options,
-                within,
-                why.as_mut_ptr(),
-                ErrorText::SIZE,
-            );
-            let queue = librdkafka::rd_kafka_queue_new(self.client.as_ptr());
-            send(options, queue);
-            librdkafka::rd_kafka_AdminOptions_destroy(options);
-            let event = NonNull::new(librdkafka::rd_kafka_queue_poll(queue, within)).map(Answer);
-            librdkafka::rd_kafka_queue_destroy(queue);
-            let Some(answer) = event else {
-                return Err(self.client.heard().unwrap_or_default());
-            };
-            if librdkafka::rd_kafka_event_error(answer.0.as_ptr()) != RD_KAFKA_RESP_ERR_NO_ERROR {
-                let why = librdkafka::rd_kafka_event_error_string(answer.0.as_ptr());
-                return Err(plain(&text(why)));
-            }
-            Ok(answer)
-        }
     }
 
     /// The partitions `0 .. count` of the topic, each with this offset.
@@ -234,6 +199,46 @@ impl Consumer {
     }
 }
 
+impl Client {
+    /// Sends a request of the admin API, which `send` makes with these options for this queue, and
+    /// waits for its answer.
+    pub(super) fn ask(
+        &self,
+        operation: librdkafka::rd_kafka_admin_op_t,
+        within: Duration,
+        send: impl FnOnce(*mut librdkafka::rd_kafka_AdminOptions_t, *mut librdkafka::rd_kafka_queue_t),
+    ) -> Result<Answer, String> {
+        let within = milliseconds(within).max(1);
+        let mut why = ErrorText::new();
+        // SAFETY: the client is live; options and queue are ours until we destroy them, after their last
+        // use.
+        unsafe {
+            let options = librdkafka::rd_kafka_AdminOptions_new(self.as_ptr(), operation);
+            librdkafka::rd_kafka_AdminOptions_set_request_timeout(
+                options,
+                within,
+                why.as_mut_ptr(),
+                ErrorText::SIZE,
+            );
+            let queue = librdkafka::rd_kafka_queue_new(self.as_ptr());
+            send(options, queue);
+            librdkafka::rd_kafka_AdminOptions_destroy(options);
+            let event = NonNull::new(librdkafka::rd_kafka_queue_poll(queue, within)).map(Answer);
+            librdkafka::rd_kafka_queue_destroy(queue);
+            let Some(answer) = event else {
+                return Err(self
+                    .heard()
+                    .unwrap_or_else(|| told(RD_KAFKA_RESP_ERR__TIMED_OUT as c_int)));
+            };
+            if librdkafka::rd_kafka_event_error(answer.0.as_ptr()) != RD_KAFKA_RESP_ERR_NO_ERROR {
+                let why = librdkafka::rd_kafka_event_error_string(answer.0.as_ptr());
+                return Err(plain(&text(why)));
+            }
+            Ok(answer)
+        }
+    }
+}
+
 struct List(*mut librdkafka::rd_kafka_topic_partition_list_t);
 
 impl List {
@@ -259,7 +264,7 @@ impl Drop for List {
 }
 
 /// The answer to a request of the admin API.
-struct Answer(NonNull<librdkafka::rd_kafka_event_t>);
+pub(super) struct Answer(pub(super) NonNull<librdkafka::rd_kafka_event_t>);
 
 impl Answer {
     /// Reads the coordinator out of the answer to `DescribeConsumerGroups` about one group.

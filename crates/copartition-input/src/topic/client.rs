@@ -10,6 +10,7 @@ use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_conf_res_t::{RD_KAFKA_CONF_OK, RD_KAFKA_CONF_UNKNOWN};
 use rdkafka_sys::rd_kafka_resp_err_t::{self as ErrorCode, *};
 
+use super::connection::NO_TOPIC;
 use crate::config::{Property, with_way_out};
 
 /// A connection to a cluster, which several topics may share.
@@ -209,7 +210,7 @@ impl Metadata {
             ((*metadata.topics).partition_cnt, code(&raw const (*metadata.topics).err))
         };
         if failed == RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART as c_int {
-            return Err("the topic does not exist".into());
+            return Err(NO_TOPIC.into());
         }
         if failed != RD_KAFKA_RESP_ERR_NO_ERROR as c_int { Err(told(failed)) } else { Ok(count) }
     }

@@ -8,6 +8,8 @@ use crate::config::{Properties, Property};
 
 pub(super) const NO_SERVERS: &str = "the broker must be given, such as -b localhost:9092, got none";
 
+pub(super) const NO_TOPIC: &str = "the topic does not exist";
+
 /// The topic in which brokers keep consumer groups.
 pub(super) const OFFSETS: &str = "__consumer_offsets";
 

@@ -1,17 +1,16 @@
 //! Live topics, followed as they grow.
 
-use std::ops::ControlFlow;
+use std::collections::{HashSet, VecDeque};
 use std::rc::Rc;
-use std::time::{Duration, Instant};
+use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use copartition::PartitionCount;
 use copartition_analysis::Error;
-use copartition_analysis::records::Batch;
-use regex_lite::Regex;
 
 use super::connection::{NO_SERVERS, OWN, fetching, properties_for, within};
-use super::consumer::{Client, Consumer, END, Event, START, Unanswered};
-use super::reader::push;
+use super::consumer::{Client, Consumer, END, Unanswered};
+use super::followed_topic::FollowedTopic;
+use super::names::Names;
 use crate::config::Properties;
 
 /// Which topics to follow, and how.
@@ -24,107 +23,99 @@ pub struct FollowRequest {
     /// The time of the first records to read in milliseconds since 1970; without one, only what is
     /// written from now on is read.
     pub since: Option<i64>,
-    /// How long a broker may take to answer at the start.
+    /// About how many records of each topic before these are read too, to learn from them.
+    pub earlier: u32,
+    /// How long a broker may take to answer.
     pub timeout: Duration,
 }
 
-/// Live topics that are read as they are written, also after a broker was away or partitions were
-/// added.
+/// Live topics that are read as they are written, also after a broker was away, partitions were added
+/// or a topic was created again.
 ///
 /// Read-only: joins no consumer group, and commits, creates and writes nothing.
 pub struct Followed {
-    client: Rc<Client>,
-    patterns: Vec<Regex>,
+    /// A broker answers the requests of a connection in their order, so that questions have a client
+    /// of their own and do not wait behind fetches.
+    asking: Rc<Client>,
+    /// `None` if it must be made again.
+    reading: Option<Rc<Client>>,
+    properties: Properties,
+    names: Names,
     topics: Vec<FollowedTopic>,
+    /// The places in `topics` in the order in which their ends are asked for, and whether each is asked
+    /// alone: one topic without an answer fails a request about many.
+    turns: VecDeque<(usize, bool)>,
     ignored: Vec<String>,
+    /// Where a topic starts that was there at the beginning; `None` for its end.
+    since: Option<i64>,
+    earlier: u32,
+    timeout: Duration,
 }
 
-/// One of them.
-pub struct FollowedTopic {
-    name: String,
-    consumer: Consumer,
-    count: PartitionCount,
-    /// The offset after the last record read of each partition; `None` before the first one.
-    next: Vec<Option<i64>>,
-    trouble: Option<String>,
-}
+/// More properties that the user cannot change.
+const FOLLOWING: [(&str, &str); 2] = [
+    // A partition that was shortened is read from its new start.
+    ("auto.offset.reset", "earliest"),
+    // This proves that a partition without new records is read.
+    ("enable.partition.eof", "true"),
+];
 
-/// Differs from reading up to an end: a partition that was shortened is read from its new start.
-const FOLLOWING: [(&str, &str); 1] = [("auto.offset.reset", "earliest")];
-
-/// How long a broker may take to tell whether something changed; nothing is read meanwhile.
-const PATIENCE: Duration = Duration::from_secs(1);
+/// The most partitions whose ends are asked for in one request.
+const PARTITIONS_AT_ONCE: u32 = 256;
 
 impl Followed {
-    /// Connects, and starts to read.
+    /// Connects, and starts to read. A topic that cannot be read yet is tried again by
+    /// [`check`](Self::check), and is then read from the time of this call.
     ///
     /// # Errors
     ///
     /// As of [`Topic::open`](super::Topic::open); and patterns that no topic matches.
     pub fn open(request: FollowRequest) -> Result<Self, Error> {
-        let FollowRequest { topics, properties, since, timeout } = request;
+        let FollowRequest { topics, properties, since, earlier, timeout } = request;
         let servers = properties.get("bootstrap.servers").unwrap_or_default().to_string();
         if servers.is_empty() {
             return Err(Error::asked(NO_SERVERS));
         }
-        let deadline = Instant::now() + timeout;
-        let unanswered = |why| match why {
-            Unanswered::Ever(why) => Error::of(&servers, why),
-            Unanswered::InTime(why) => Error::of(&servers, format!("{}: {why}", within(timeout))),
-        };
-        let (patterns, mut names): (Vec<String>, Vec<String>) =
-            topics.into_iter().partition(|topic| topic.contains(is_of_a_pattern));
-        let patterns =
-            patterns.iter().map(|pattern| whole(pattern)).collect::<Result<Vec<_>, _>>()?;
-        let own: Vec<_> = OWN.into_iter().chain(FOLLOWING).collect();
-        let settings = properties_for(&properties, &[])?;
-        let (asking, ignored) = Client::new(&settings, &own).map_err(Error::asked)?;
-        if !patterns.is_empty() {
-            let all = asking.topics(deadline).map_err(unanswered)?;
-            let matching = all.into_iter().map(|(name, _)| name);
-            names.extend(matching.filter(|name| patterns.iter().any(|it| it.is_match(name))));
-            if names.is_empty() {
-                return Err(Error::of(&servers, "no topic matches"));
+        let opened = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+        let names = Names::parse(topics)?;
+        let (asking, ignored) = connect(&properties, &[])?;
+        let of_servers = |why| Error::of(&servers, unanswered(why, timeout));
+        let listed = asking.topics(Instant::now() + timeout);
+        let listed = listed.map_err(of_servers)?;
+        let mut listed: Vec<_> = listed.into_iter().filter(|(name, _)| names.has(name)).collect();
+        for name in names.plain() {
+            if listed.iter().all(|(listed, _)| listed != name) {
+                // The cluster tells why it does not list a topic.
+                let deadline = Instant::now() + timeout;
+                let topic = Consumer::new(&asking, name).map_err(Error::asked)?;
+                let count = topic.partition_count(deadline).map_err(of_servers)?;
+                let told = |why: String| Error::of(name, topic.told(&why, &servers, deadline));
+                listed.push((name.into(), count.map_err(told)?));
             }
         }
-        names.sort_unstable();
-        names.dedup();
-        let mut counts = Vec::new();
-        for name in &names {
-            let topic = Consumer::new(&asking, name).map_err(Error::asked)?;
-            let count = topic.partition_count(deadline).map_err(unanswered)?;
-            let count =
-                count.map_err(|why| Error::of(name, topic.told(&why, &servers, deadline)))?;
-            let ends = topic.offsets(count, END, deadline).map_err(|why| Error::of(name, why))?;
-            let since = since.map(|since| topic.offsets(count, since, deadline)).transpose();
-            let starts = since.map_err(|why| Error::of(name, why))?.unwrap_or_default();
-            let starts = starts.into_iter().chain(std::iter::repeat(None));
-            counts.push(starts.zip(ends).map(|(start, end)| start.or(end)).collect::<Vec<_>>());
+        listed.sort_unstable();
+        let mut followed = Self {
+            asking,
+            reading: None,
+            properties,
+            names,
+            topics: Vec::new(),
+            turns: VecDeque::new(),
+            ignored,
+            since,
+            earlier,
+            timeout,
+        };
+        followed.add(listed);
+        if followed.topics.is_empty() {
+            return Err(Error::of(&servers, "no topic matches"));
         }
-        let partitions = counts.iter().map(Vec::len).sum();
-        let settings = properties_for(&properties, &fetching(partitions))?;
-        let (client, _) = Client::new(&settings, &own).map_err(Error::asked)?;
-        let mut followed = Self { client, patterns, topics: Vec::new(), ignored };
-        for (name, starts) in names.into_iter().zip(counts) {
-            followed.follow(name, &starts)?;
-        }
+        followed.check(true)?;
+        followed.since = since.or(i64::try_from(opened.as_millis()).ok());
         Ok(followed)
     }
 
-    fn follow(&mut self, name: String, starts: &[Option<i64>]) -> Result<(), Error> {
-        let of_topic = |why: String| Error::of(&name, why);
-        let count = PartitionCount::try_from(starts.len() as i64)
-            .map_err(|why| of_topic(why.to_string()))?;
-        let mut consumer = Consumer::new(&self.client, &name).map_err(of_topic)?;
-        for (partition, start) in (0..).zip(starts) {
-            consumer.start(partition, start.unwrap_or(START)).map_err(of_topic)?;
-        }
-        let next = vec![None; starts.len()];
-        self.topics.push(FollowedTopic { name, consumer, count, next, trouble: None });
-        Ok(())
-    }
-
-    /// Returns the topics.
+    /// Returns the topics. New ones are added at the end.
     pub fn topics(&mut self) -> &mut [FollowedTopic] {
         &mut self.topics
     }
@@ -134,111 +125,148 @@ impl Followed {
         &self.ignored
     }
 
-    /// Looks for new topics that match a pattern, and follows them from their start.
+    /// Looks for new topics that match a pattern. The next [`check`](Self::check) of all topics follows
+    /// them from their start, or tells that no broker answers.
+    pub fn find_new_topics(&mut self) {
+        let known: HashSet<&str> = self.topics.iter().map(FollowedTopic::name).collect();
+        let deadline = Instant::now() + self.timeout / 2;
+        let listed = self.names.has_patterns().then(|| self.asking.topics(deadline).ok());
+        let mut listed = listed.flatten().unwrap_or_default();
+        listed.retain(|(name, _)| !known.contains(name.as_str()) && self.names.has(name));
+        let before = self.topics.len();
+        self.add(listed);
+        self.topics.iter_mut().skip(before).for_each(FollowedTopic::place_at_beginning);
+    }
+
+    fn add(&mut self, topics: Vec<(String, i32)>) {
+        for (name, count) in topics {
+            let Ok(count) = PartitionCount::try_from(count) else { continue };
+            let is_named = self.names.plain().any(|plain| plain == name);
+            self.turns.push_back((self.topics.len(), false));
+            self.topics.push(FollowedTopic::new(name, count, is_named));
+        }
+    }
+
+    /// Asks the cluster about the topics of which records were read since the last check; with `is_all`,
+    /// about all, and for their ends too. Nothing is read meanwhile. Each topic then tells what was found.
     ///
     /// # Errors
     ///
-    /// No answer from a broker; the next call may succeed.
-    pub fn find_new_topics(&mut self) -> Result<(), Error> {
-        if self.patterns.is_empty() {
-            return Ok(());
+    /// No client can be made.
+    pub fn check(&mut self, is_all: bool) -> Result<(), Error> {
+        self.describe(is_all);
+        if is_all {
+            self.ask_for_ends();
         }
-        let all = self.client.topics(Instant::now() + PATIENCE);
-        let all =
-            all.map_err(|(Unanswered::Ever(why) | Unanswered::InTime(why))| Error::asked(why))?;
-        for (name, count) in all {
-            let is_known = self.topics.iter().any(|topic| topic.name == name);
-            if !is_known && self.patterns.iter().any(|pattern| pattern.is_match(&name)) {
-                self.follow(name, &vec![None; usize::try_from(count).unwrap_or(0)])?;
+        let client = match &self.reading {
+            Some(_) if !is_all => return Ok(()),
+            Some(client) => client,
+            None => {
+                self.topics.iter_mut().for_each(FollowedTopic::stop);
+                let counts = self.topics.iter().map(|it| it.partition_count().get() as usize);
+                self.reading.insert(connect(&self.properties, &fetching(counts.sum()))?.0)
             }
-        }
+        };
+        self.topics.iter_mut().for_each(|topic| topic.start(client));
         Ok(())
     }
-}
 
-impl FollowedTopic {
-    /// Returns the topic's name.
-    pub fn name(&self) -> &str {
-        &self.name
-    }
-
-    /// Returns the partition count that was last seen.
-    pub fn partition_count(&self) -> PartitionCount {
-        self.count
-    }
-
-    /// Asks for the partition count, and starts to read new partitions from their start.
-    ///
-    /// # Errors
-    ///
-    /// No answer from a broker, or a topic that was deleted; the next call may succeed.
-    pub fn grow(&mut self) -> Result<PartitionCount, Error> {
-        let count = match self.consumer.partition_count(Instant::now() + PATIENCE) {
-            Ok(count) => count,
-            Err(Unanswered::Ever(why) | Unanswered::InTime(why)) => Err(why),
-        };
-        let count = count.map_err(|why| Error::of(&self.name, why))?;
-        for partition in i32::try_from(self.next.len()).unwrap_or(i32::MAX)..count {
-            let started = self.consumer.start(partition, START);
-            started.map_err(|why| Error::of(&self.name, why))?;
-            self.next.push(None);
+    fn describe(&mut self, is_all: bool) {
+        let asked = self.topics.iter_mut().filter(|topic| is_all || !topic.is_checked());
+        let asked: Vec<&mut FollowedTopic> = asked.collect();
+        let names: Vec<&str> = asked.iter().map(|topic| topic.name()).collect();
+        if names.is_empty() {
+            return;
         }
-        let count = PartitionCount::try_from(self.next.len() as i64);
-        self.count = count.map_err(|why| Error::of(&self.name, why))?;
-        Ok(self.count)
-    }
-
-    /// Replaces the batch's records with those that have arrived, perhaps none. Never waits.
-    pub fn read(&mut self, batch: &mut Batch) {
-        batch.clear();
-        let Self { consumer, next, trouble, .. } = self;
-        consumer.poll(Duration::ZERO, |event| {
-            match event {
-                Event::Message(message) => {
-                    let at = usize::try_from(message.partition).ok();
-                    if let Some(next) = at.and_then(|at| next.get_mut(at)) {
-                        *next = Some(message.offset + 1);
+        let patience = self.timeout / 2;
+        let ask = |within| self.asking.describe(&names, within);
+        match self.asking.answered(Instant::now() + patience, ask) {
+            Ok(answers) => {
+                for (topic, answer) in asked.into_iter().zip(answers) {
+                    if topic.described(answer) {
+                        self.reading = None;
                     }
-                    push(&message, None, batch);
-                }
-                Event::End { .. } => {}
-                Event::Failed { partition, why } => {
-                    *trouble = Some(format!("partition {partition}: {why}"));
                 }
             }
-            match batch.is_full() {
-                true => ControlFlow::Break(()),
-                false => ControlFlow::Continue(()),
+            Err(why) => {
+                let why = unanswered(why, patience);
+                asked.into_iter().for_each(|topic| topic.unanswered(&why));
             }
-        });
+        }
     }
 
-    /// Returns why a partition could not be read, if that happened since the last call. It is tried
-    /// again.
-    pub fn trouble(&mut self) -> Option<String> {
-        self.trouble.take()
+    /// Gives each topic its turn, as long as there is time. The others come first in the next call.
+    fn ask_for_ends(&mut self) {
+        let deadline = Instant::now() + self.timeout / 2;
+        let mut done = Vec::new();
+        while Instant::now() < deadline && !self.turns.is_empty() {
+            let (mut group, mut partitions) = (Vec::new(), 0);
+            while partitions < PARTITIONS_AT_ONCE
+                && let Some(&(at, is_alone)) = self.turns.front()
+                && (group.is_empty() || !is_alone)
+            {
+                self.turns.pop_front();
+                match self.topics.get(at).filter(|topic| topic.is_led()) {
+                    None => done.push((at, is_alone)),
+                    Some(topic) => {
+                        group.push(at);
+                        partitions += if is_alone {
+                            PARTITIONS_AT_ONCE
+                        } else {
+                            topic.partition_count().get()
+                        };
+                    }
+                }
+            }
+            let is_answered = group.is_empty() || self.ask_group(&group).is_some();
+            match group[..] {
+                _ if is_answered => done.extend(group.iter().map(|at| (*at, false))),
+                [at] => {
+                    self.topics.get_mut(at).into_iter().for_each(|topic| topic.set_ends(None));
+                    done.push((at, true));
+                }
+                _ => self.turns.extend(group.iter().map(|at| (*at, true))),
+            }
+        }
+        self.turns.extend(done);
     }
 
-    /// Returns how many offsets are written and not read yet.
-    pub fn behind(&self) -> u64 {
-        let of = |(partition, next): (i32, &Option<i64>)| {
-            let end = self.consumer.last_known_end(partition)?;
-            u64::try_from(end - (*next)?).ok()
+    /// Asks for the ends of some topics, and for the start of those that have none yet.
+    fn ask_group(&mut self, group: &[usize]) -> Option<()> {
+        let topics: Vec<_> = group.iter().filter_map(|at| self.topics.get(*at)).collect();
+        let counted = topics.iter().map(|it| (it.name(), it.partition_count().get() as i32));
+        let counted: Vec<_> = counted.collect();
+        let at = |time| self.asking.offsets_of(&counted, time, self.timeout / 2);
+        // The ends come first: a record that is written between the two answers is then behind them.
+        let ends = at(END)?;
+        let starts = match self.since.filter(|_| topics.iter().any(|topic| !topic.is_placed())) {
+            Some(since) => at(since)?,
+            None => ends.clone(),
         };
-        (0..).zip(&self.next).filter_map(of).sum()
+        for (at, (starts, ends)) in group.iter().zip(starts.iter().zip(&ends)) {
+            let topic = self.topics.get_mut(*at)?;
+            if !topic.is_placed() {
+                let starts =
+                    starts.iter().zip(ends).map(|(start, end)| start.or(*end).unwrap_or(0));
+                topic.place(starts, self.earlier);
+            }
+            topic.set_ends(Some(ends));
+        }
+        Some(())
     }
 }
 
-/// Whether a character cannot be in a topic's name.
-fn is_of_a_pattern(character: char) -> bool {
-    !character.is_ascii_alphanumeric() && !['.', '_', '-'].contains(&character)
+fn connect(
+    properties: &Properties,
+    defaults: &[(&str, String)],
+) -> Result<(Rc<Client>, Vec<String>), Error> {
+    let own: Vec<_> = OWN.into_iter().chain(FOLLOWING).collect();
+    Client::new(&properties_for(properties, defaults)?, &own).map_err(Error::asked)
 }
 
-/// A regular expression for whole names.
-fn whole(pattern: &str) -> Result<Regex, Error> {
-    Regex::new(&format!("^(?:{pattern})$")).map_err(|why| {
-        Error::asked(format_args!(
-            "topic must be a name or a regular expression, got {pattern:?}: {why}"
-        ))
-    })
+fn unanswered(why: Unanswered, timeout: Duration) -> String {
+    match why {
+        Unanswered::Ever(why) => why,
+        Unanswered::InTime(why) => format!("{}: {why}", within(timeout)),
+    }
 }

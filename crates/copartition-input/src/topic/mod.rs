@@ -8,13 +8,21 @@ mod connection;
 #[cfg_attr(not(feature = "librdkafka"), path = "no_consumer.rs")]
 mod consumer;
 mod coordinator;
+#[cfg(feature = "librdkafka")]
+mod describe;
+mod description;
 mod follow;
+mod followed_topic;
+#[cfg(feature = "librdkafka")]
+mod many_offsets;
+mod names;
 mod offsets;
 mod reader;
 #[cfg(feature = "librdkafka")]
 mod suggestion;
 
 pub use self::coordinator::find_coordinator;
-pub use self::follow::{FollowRequest, Followed, FollowedTopic};
+pub use self::follow::{FollowRequest, Followed};
+pub use self::followed_topic::FollowedTopic;
 pub use self::offsets::Offsets;
 pub use self::reader::{Topic, TopicRequest};

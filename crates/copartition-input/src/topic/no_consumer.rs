@@ -10,6 +10,7 @@ use std::rc::Rc;
 use std::time::{Duration, Instant};
 
 use super::connection::OFFSETS;
+use super::description::Description;
 use crate::config::Property;
 
 pub(super) struct Client {
@@ -52,8 +53,33 @@ impl Client {
         Ok((Rc::new(Self { servers: servers.into() }), Vec::new()))
     }
 
+    pub(super) fn answered<T>(
+        &self,
+        _: Instant,
+        _: impl Fn(Duration) -> Result<T, String>,
+    ) -> Result<T, Unanswered> {
+        Err(Unanswered::Ever(WHY.into()))
+    }
+
+    pub(super) fn describe(
+        &self,
+        _: &[&str],
+        _: Duration,
+    ) -> Result<Vec<Result<Description, String>>, String> {
+        Err(WHY.into())
+    }
+
     pub(super) fn topics(&self, _: Instant) -> Result<Vec<(String, i32)>, Unanswered> {
         Err(Unanswered::Ever(WHY.into()))
+    }
+
+    pub(super) fn offsets_of(
+        &self,
+        _: &[(&str, i32)],
+        _: i64,
+        _: Duration,
+    ) -> Option<Vec<Vec<Option<i64>>>> {
+        None
     }
 }
 

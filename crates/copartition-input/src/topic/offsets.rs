@@ -75,13 +75,15 @@ impl Offsets {
         Ok(offsets)
     }
 
-    /// Reads only what is between these times, where no other start or end was given.
-    pub fn within(self, since: Option<i64>, until: Option<i64>) -> Self {
+    /// Starts at the first record of this time or later, where no other start was given.
+    ///
+    /// An end cannot be found like this: producers set the times, so that earlier ones can follow.
+    pub fn since(self, since: Option<i64>) -> Self {
         let start = match (self.start, since) {
             (Start::Beginning, Some(since)) => Start::Time(since),
             (start, _) => start,
         };
-        Self { start, end: self.end.or(until) }
+        Self { start, ..self }
     }
 
     /// Returns the consumer group whose committed offsets [`range`](Self::range) needs as those of the
@@ -187,12 +189,15 @@ mod tests {
     }
 
     #[test]
-    fn times_of_the_question_hold_where_the_offsets_name_none() -> Result<(), Error> {
+    fn the_start_of_the_question_holds_where_the_offsets_name_none() -> Result<(), Error> {
         let at = [Some(40), Some(60)];
-        for (words, expected) in
-            [(&[][..], 40..60), (&["20"], 20..60), (&["-1h"], 40..60), (&["s@1h", "e@30m"], 40..60)]
-        {
-            let offsets = Offsets::parse(words)?.within(Some(1), Some(2));
+        for (words, expected) in [
+            (&[][..], 40..100),
+            (&["20"], 20..100),
+            (&["-1h"], 40..100),
+            (&["s@1h", "e@30m"], 40..60),
+        ] {
+            let offsets = Offsets::parse(words)?.since(Some(1));
             assert_eq!(offsets.range(LOG, at), expected, "{words:?}");
         }
         Ok(())
