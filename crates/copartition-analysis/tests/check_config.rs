@@ -423,6 +423,8 @@ fn several_settings_together_name_one_partitioner_or_none() -> Outcome {
         ("java", &[KEY], ""),
         ("java", &["partitioner.ignore.keys=True"], "java:ignore_keys"),
         ("java", &["a.partitioner.ignore.keys=${A}"], ""),
+        ("java", &["partitioner.ignore.keys=false", "partitioner.ignore.keys=${A}"], ""),
+        ("debezium", &["publish.via.partition.root=true"], "java"),
         ("java", &["a.partitioner.class=${A}", "partitioner.class unset"], "java"),
         ("java", &["partitioner.ignore.keys=true", "partitioner.ignore.keys=false"], "java"),
         ("java", &["a.partitioner.ignore.keys=true", "b.partitioner.ignore.keys=false"], ""),

@@ -155,8 +155,8 @@ impl<'a> Given<'a> {
             let is_open = setting.is_placeholder() && self.names_partitioner(setting);
             let is_replaced =
                 |later: &Setting<'_>| !later.is_placeholder() && setting.is_named(later.shown());
-            (is_open && !self.settings.iter().any(is_replaced))
-                .then(|| (Effect::Unknown, text.into()))
+            let mut later = self.settings.iter().skip_while(|it| !std::ptr::eq(*it, setting));
+            (is_open && !later.any(is_replaced)).then(|| (Effect::Unknown, text.into()))
         })
     }
 

@@ -2,8 +2,8 @@
 
 use super::setting::Setting;
 
-/// Words that are about a topic, a consumer or a broker, and never choose a record's partition.
-const HARMLESS: [&str; 17] = [
+/// Words that are about a topic, a consumer, a broker or a database, and never choose a record's partition.
+const HARMLESS: [&str; 18] = [
     "partitions",
     "partition.assignment",
     "partition.assignor",
@@ -13,6 +13,7 @@ const HARMLESS: [&str; 17] = [
     "partition.event",
     "partition.fetch",
     "partition.info",
+    "partition.root",
     "partition.verification",
     "partition.wait",
     "partitioned",
