@@ -5,6 +5,7 @@ restarts.
 import json
 import os
 import queue
+import re
 import signal
 import subprocess
 import threading
@@ -32,6 +33,7 @@ from topic import Topic
 CLI = os.environ.get("COPARTITION_CLI", str(kafka_broker.TARGET / "stage/bin/copartition"))
 # The promise: a finding comes within 10 seconds. The machine may be slow.
 SECONDS = 30
+METRICS = kafka_broker.TARGET.parent / "tests/surface/lists/metrics.txt"
 RECORDS = "copartition_records_total"
 
 
@@ -183,6 +185,9 @@ def test_a_wrong_producer_is_found_by_its_client_and_counted(own, own_admin):
         by_rule = f'{{topic="{topic.name}",rule="crc32",partitions="6"}}'
         assert watch.metrics()[f"copartition_wrong_records_by_rule_total{by_rule}"] == split
         assert watch.findings.empty()
+        # Dashboards and alerts use these names and labels, so the list may only grow.
+        series = {re.sub(r'=".*?"', "", name) for name in watch.metrics()}
+        assert series == set(METRICS.read_text("utf-8").splitlines())
 
 
 def test_a_topic_that_grows_is_no_wrong_producer(own, own_admin):
