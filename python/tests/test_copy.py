@@ -175,7 +175,11 @@ def test_properties_cannot_weaken_the_copy_and_errors_show_no_secret(tmp_path: P
         "sasl.password": "a=b",
         "client.id": "2",
     }
-    for pair, message in (("hunter2", "name=value"), ("sasl.jaas.config=hunter2", "sasl.username")):
+    for pair, message in (
+        ("hunter2", "name=value"),
+        ("sasl.jaas.config=hunter2", "sasl.username"),
+        ("sasl.password=${file:hunter2:password}", "config provider"),
+    ):
         with pytest.raises(CopyError, match=message) as raised:
             read_properties([], [pair])
         assert "hunter2" not in str(raised.value)

@@ -34,6 +34,8 @@ def read_properties(files: list[str], pairs: list[str]) -> dict[str, str]:
             raise CopyError(f"{place}: property must be name=value, got something else")
         if name in _JAVA:
             raise CopyError(f"{place}: {name} is for Java; librdkafka needs {_JAVA[name]}")
+        if re.search(r"\$\{\w+:.*\}", value):
+            raise CopyError(f"{place}: {name} has a config provider of Java; write its value")
         # librdkafka accepts a topic's properties with this prefix too.
         plain = name.removeprefix("topic.")
         if _OWN.fullmatch(plain):
