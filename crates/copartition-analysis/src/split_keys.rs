@@ -7,7 +7,7 @@ use crate::analysis::Analysis;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::deprecated;
 use crate::error::Error;
-use crate::key::{Findings, Shown, ShownKey, TwoEncodings};
+use crate::key::{Findings, HashedForm, Layout, Shown, ShownKey, TwoEncodings};
 use crate::limits::KEY_MEMORY;
 use crate::records::{Observed, Seen, Source};
 use crate::report::{
@@ -158,16 +158,18 @@ impl SplitKeys {
 }
 
 /// A rule that fits nearly all keys. It need not be the producers' own: any rule gives a key one partition.
-fn fitting_rule(observed: &Observed) -> Option<&'static Rule> {
+fn fitting_rule(observed: &Observed) -> Option<(&'static Rule, HashedForm)> {
     const TRIED_KEYS: usize = 200;
     const LONGEST_KEY: usize = 4096;
     let keys = observed.keys();
     let tried = keys.iter().step_by(keys.len() / TRIED_KEYS + 1);
     let tried: Vec<_> = tried.filter(|(key, _)| key.len() <= LONGEST_KEY).collect();
-    RULES.iter().copied().find(|rule| {
+    let kept = Layout::of(observed).filter(|layout| layout.is_kept);
+    let form = kept.map_or(HashedForm::Itself, |layout| layout.form);
+    RULES.iter().map(|rule| (*rule, form)).find(|(rule, form)| {
         let fitting = tried.iter().filter(|(key, seen)| {
-            let partition = rule.partition(key, observed.count());
-            seen.iter().any(|seen| seen.partition == partition)
+            let partition = form.partition(rule, key, observed.count());
+            seen.iter().any(|seen| Some(seen.partition) == partition)
         });
         fitting.count() * 10 > tried.len() * 9
     })

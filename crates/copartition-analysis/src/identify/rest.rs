@@ -14,12 +14,13 @@ pub(super) fn to_identify(count: PartitionCount, key_memory: usize) -> Observed 
     Observed::within(count, Observed::MOST_IDENTIFIED_KEYS, key_memory).with_rest(main_rule)
 }
 
-/// The rule that placed most keys.
-fn main_rule(observed: &Observed) -> Option<&'static Rule> {
+/// The rule that placed most keys, and which of their bytes it hashed.
+fn main_rule(observed: &Observed) -> Option<(&'static Rule, HashedForm)> {
     let found = identify(observed);
     let main = found.parts.first()?;
-    let is_most = main.share > 0.5 && main.form == HashedForm::Itself && main.count == found.count;
-    main.candidates.first().filter(|_| is_most).map(|candidate| candidate.rule)
+    let is_usual = main.form == HashedForm::Itself || main.form.is_kafkas();
+    let is_most = main.share > 0.5 && is_usual && main.count == found.count;
+    main.candidates.first().filter(|_| is_most).map(|candidate| (candidate.rule, main.form))
 }
 
 impl Identification {

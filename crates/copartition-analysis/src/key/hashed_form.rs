@@ -154,6 +154,7 @@ impl HashedForm {
     }
 
     /// Returns where a rule puts a key if it hashes this form; `None` for a key that has no such form.
+    #[inline]
     pub(crate) fn partition(self, rule: &Rule, key: &[u8], n: PartitionCount) -> Option<u32> {
         match self {
             Self::Itself => Some(rule.partition(key, n)),

@@ -79,10 +79,19 @@ const ASKED_KEYS: usize = 256;
 impl Layout {
     /// Returns the layout of a topic's keys; `None` for plain keys.
     pub(crate) fn of(observed: &Observed) -> Option<Self> {
-        let step = observed.key_count() / ASKED_KEYS + 1;
-        let asked = observed.unsorted_keys().step_by(step);
-        let asked: Vec<(&[u8], u32)> =
-            asked.filter_map(|(key, seen)| Some((key, seen.first()?.partition))).collect();
+        let keys = observed.unsorted_keys();
+        let keys = keys.filter_map(|(key, seen)| Some((key, seen.first()?.partition)));
+        Self::of_keys(keys, observed.key_count(), observed.count(), &observed.origin().name)
+    }
+
+    /// The same for about `count` distinct keys, each with its partition, of a topic with this name.
+    pub(crate) fn of_keys<'a>(
+        keys: impl Iterator<Item = (&'a [u8], u32)>,
+        count: usize,
+        n: PartitionCount,
+        name: &str,
+    ) -> Option<Self> {
+        let asked: Vec<(&[u8], u32)> = keys.step_by(count / ASKED_KEYS + 1).collect();
         let is_of_most = |form: &HashedForm| {
             asked.iter().filter(|(key, _)| form.inside(key).is_some()).count() * 2 > asked.len()
         };
@@ -91,7 +100,6 @@ impl Layout {
         let has_keys = |form: &HashedForm| {
             asked.iter().filter_map(|(key, _)| form.inside(key)).collect::<HashSet<_>>().len() > 2
         };
-        let n = observed.count();
         if n.get() == 1 {
             return forms.into_iter().find(has_keys).map(|form| Self { form, is_kept: true });
         }
@@ -110,7 +118,6 @@ impl Layout {
         };
         let form = forms.into_iter().filter(has_keys).find(is_window)?;
         // Kafka Streams itself hashes whole windowed keys if it groups by them.
-        let name = &observed.origin().name;
         let is_internal = name.contains("-repartition") || name.contains("-changelog");
         (form == HashedForm::WindowStore || !is_internal).then_some(Self { form, is_kept: false })
     }

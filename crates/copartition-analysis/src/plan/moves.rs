@@ -56,6 +56,8 @@ pub struct Moves {
     pub(super) counted: PlanCounts,
     /// Whether the records told the partitioner before the change.
     pub(super) is_found: bool,
+    /// Which bytes of the keys it hashed: in Kafka's own topics, not all.
+    hashed: HashedForm,
 }
 
 /// The records of a key.
@@ -95,6 +97,7 @@ impl Moves {
             is_counted: false,
             counted: PlanCounts::default(),
             is_found: false,
+            hashed: HashedForm::Itself,
         }
     }
 
@@ -165,7 +168,11 @@ impl Moves {
                 observed.add_key(Some(key), *partition, *records, LogEntry::default());
             }
         }
-        let written_by = written_by(&identify(&observed)).into_iter();
+        let identified = identify(&observed);
+        let own = identified.parts.first().map(|part| part.form).filter(|form| form.is_kafkas());
+        self.hashed =
+            own.filter(|_| identified.verdict == Verdict::OtherBytes).unwrap_or(self.hashed);
+        let written_by = written_by(&identified, self.hashed).into_iter();
         let sides = written_by.map(|resolved| Side { resolved, ..self.from });
         let sides: Vec<Side> = sides.collect();
         let changes = |side: &&Side| is_kept || !side.has_the_rule_of(self.to);
@@ -177,13 +184,17 @@ impl Moves {
         self.is_found = true;
     }
 
+    fn place(&self, side: Side, key: &[u8]) -> Placement {
+        self.hashed.place(side.partitioner(), Some(key), side.count)
+    }
+
     /// Each key with where its records go before and after the change, and how many they are.
     ///
     /// A key comes twice if several partitioners wrote it: only the records of the one that changes
     /// move.
     fn placed(&self) -> impl Iterator<Item = (&[u8], [Placement; 2], u64)> {
         self.keys.iter().flat_map(|(key, records)| {
-            let placed = [self.from, self.to].map(|side| side.place(Some(key)));
+            let placed = [self.from, self.to].map(|side| self.place(side, key));
             let moving = self.moving(records, placed);
             let staying = records.all - moving;
             let moving = (moving > 0 || staying == 0).then_some((key, placed, moving));
@@ -213,13 +224,13 @@ impl Moves {
     /// new one.
     pub(super) fn elsewhere(&self) -> u64 {
         let elsewhere = self.keys.iter().map(|(key, records)| {
-            let Placement::Partition(before) = self.from.place(Some(key)) else {
+            let Placement::Partition(before) = self.place(self.from, key) else {
                 return 0;
             };
             // A change of the count keeps the rule: then no record is where it goes yet.
             let after = match self.from.has_the_rule_of(self.to) {
                 true => None,
-                false => partition(self.to.place(Some(key))),
+                false => partition(self.place(self.to, key)),
             };
             let known = [Some(before), after];
             let others = records.on.iter().filter(|(on, _)| !known.contains(&Some(**on)));
@@ -279,12 +290,16 @@ impl Side {
 
 /// Finds the partitioners that wrote a topic, each by its commonest client, the biggest share first.
 /// Empty where the records do not tell.
-fn written_by(identified: &Identification) -> Vec<Resolved> {
+fn written_by(identified: &Identification, hashed: HashedForm) -> Vec<Resolved> {
     let is_told = matches!(
         identified.verdict,
-        Verdict::One | Verdict::Several | Verdict::OtherCount | Verdict::Mixture
+        Verdict::One
+            | Verdict::Several
+            | Verdict::OtherCount
+            | Verdict::OtherBytes
+            | Verdict::Mixture
     );
-    let parts = identified.parts.iter().filter(|part| is_told && part.form == HashedForm::Itself);
+    let parts = identified.parts.iter().filter(|part| is_told && part.form == hashed);
     let rules = parts.filter_map(|part| part.candidates.first());
     let clients = rules.filter_map(|it| clients_of(it.rule).first().copied());
     clients.filter_map(|client| resolve(client.partitioner).ok()).collect()

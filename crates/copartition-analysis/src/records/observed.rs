@@ -5,6 +5,7 @@ use twox_hash::XxHash3_64;
 use super::origin::Origin;
 use super::{Batch, HeapBytes, KeyTable, LogEntry, Record, Seen, Source, counted, outside};
 use crate::error::Error;
+use crate::key::HashedForm;
 use crate::limits::{IDENTIFIED_KEY_MEMORY, KEY_MEMORY, MOST_COUNTED_PARTITIONS};
 
 /// The distinct keys of a topic, with the partitions and times of their records.
@@ -50,11 +51,11 @@ enum Rest {
     Ignored,
     /// They will be, by the rule that this function finds, before keys must be left out.
     Later(FindRule),
-    Of(&'static Rule, Box<Observed>),
+    Of(&'static Rule, HashedForm, Box<Observed>),
 }
 
-/// Finds the rule that placed most keys.
-pub(crate) type FindRule = fn(&Observed) -> Option<&'static Rule>;
+/// Finds the rule that placed most keys, and which of their bytes it hashed.
+pub(crate) type FindRule = fn(&Observed) -> Option<(&'static Rule, HashedForm)>;
 
 /// The records of one key.
 #[derive(Clone, Default)]
@@ -66,6 +67,9 @@ struct Places {
 
 /// A partition and a label.
 type Place = (u32, Option<u32>);
+
+/// The most memory for the parts of keys, which are kept beside the keys.
+const PARTS_MEMORY: usize = 16 << 20;
 
 /// With more places, an index is faster than a look at each.
 const MOST_LOOKED_AT: usize = 64;
@@ -118,7 +122,7 @@ impl Observed {
     /// if all keys are kept.
     pub(crate) fn rest(&self) -> Option<(&'static Rule, &Self)> {
         match &self.rest {
-            Rest::Of(rule, rest) => Some((rule, rest)),
+            Rest::Of(rule, _, rest) => Some((rule, rest)),
             Rest::Ignored | Rest::Later(_) => None,
         }
     }
@@ -130,16 +134,16 @@ impl Observed {
         if self.keys.is_sample() {
             return;
         }
-        let Some(rule) = find(self) else { return };
+        let Some((rule, form)) = find(self) else { return };
         let mut rest = Self::new(self.count, Self::MOST_IDENTIFIED_KEYS);
         for (key, places) in self.keys.iter().filter(|(key, _)| !key.is_empty()) {
-            let partition = rule.partition(key, self.count);
-            for seen in places.seen.iter().filter(|seen| seen.partition != partition) {
+            let partition = form.partition(rule, key, self.count);
+            for seen in places.seen.iter().filter(|seen| Some(seen.partition) != partition) {
                 rest.add_key(Some(key), seen.partition, seen.records, seen.first());
                 rest.add_key(Some(key), seen.partition, 0, seen.last());
             }
         }
-        self.rest = Rest::Of(rule, Box::new(rest));
+        self.rest = Rest::Of(rule, form, Box::new(rest));
     }
 
     /// Adds every record of a source. A record without a partition is an error.
@@ -181,7 +185,7 @@ impl Observed {
 
     /// Returns the same topic with a part of each key in its place.
     pub(crate) fn with_keys(&self, part: impl Fn(&[u8]) -> &[u8]) -> Self {
-        let mut other = Self::within(self.count, usize::MAX, IDENTIFIED_KEY_MEMORY);
+        let mut other = Self::within(self.count, usize::MAX, PARTS_MEMORY);
         for (key, seen) in self.unsorted_keys() {
             for seen in seen {
                 other.add_key(Some(part(key)), seen.partition, seen.records, seen.first());
@@ -268,8 +272,8 @@ impl Observed {
                     self.start_rest(find);
                 }
             }
-            Rest::Of(rule, rest) => {
-                if !key.is_empty() && rule.partition(key, self.count) != partition {
+            Rest::Of(rule, form, rest) => {
+                if !key.is_empty() && form.partition(rule, key, self.count) != Some(partition) {
                     rest.add_key(Some(key), partition, records, log);
                 }
             }

@@ -1,7 +1,9 @@
+use hashbrown::HashSet;
 use serde::Serialize;
 use statrs::distribution::{Binomial, ChiSquared, ContinuousCDF, DiscreteCDF};
 
 use super::key_counts::{KeyCounts, Partitions};
+use crate::key::HashedForm;
 
 /// Whether chance explains that some partitions have more keys than others.
 ///
@@ -60,11 +62,15 @@ const FEW_SPLIT: f64 = 0.05;
 
 impl HashChance {
     /// Tests the keys, each of which stands for `scale` keys; `None` with one partition, and if no
-    /// key is on a partition.
-    pub(super) fn of(keys: &KeyCounts, n: u32, scale: f64) -> Option<Self> {
+    /// key is on a partition. Keys with the same bytes in the `hashed` form count once.
+    pub(super) fn of(keys: &KeyCounts, hashed: HashedForm, n: u32, scale: f64) -> Option<Self> {
         let mut of_partition = vec![0_u64; n as usize];
         let (mut tested, mut again, mut split) = (0_u64, 0_u64, 0_u64);
+        let mut inner_keys = HashSet::new();
         for key in keys.iter() {
+            if hashed.inside(key.key).is_some_and(|inner| !inner_keys.insert(inner)) {
+                continue;
+            }
             again += u64::from(key.records > 1);
             match key.partitions {
                 Partitions::None => {}

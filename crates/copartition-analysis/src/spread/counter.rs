@@ -13,7 +13,7 @@ use super::survivors::Offsets;
 use super::time_seen::Times;
 use crate::answer::SCHEMA;
 use crate::error::Error;
-use crate::key::{NULL_LIKE, Shown};
+use crate::key::{HashedForm, Layout, NULL_LIKE, Shown};
 use crate::limits::KEY_MEMORY;
 use crate::records::{Batch, Placed, Record, Source};
 
@@ -175,6 +175,7 @@ impl SpreadCounter {
         let once = self.once();
         let survivors = self.survivors(totals.rows, once);
         let (by, n) = (self.records.partitioner(), self.records.partition_count());
+        let hashed = self.hashed();
         let key_health = findings(&Facts {
             n: totals.partitions,
             // The partitioner is not known if the input has the partitions.
@@ -187,7 +188,7 @@ impl SpreadCounter {
             once,
             is_survivors: survivors.is_some(),
             weight: key_weight.as_ref(),
-            forms: self.forms(),
+            forms: self.forms(hashed),
         });
         Spread {
             schema: SCHEMA,
@@ -198,6 +199,7 @@ impl SpreadCounter {
                 keys_exact: self.keys.is_exact(),
                 hash_chance: HashChance::of(
                     self.keys.sample(),
+                    hashed,
                     totals.partitions,
                     self.keys.scale(),
                 ),
@@ -321,11 +323,23 @@ impl SpreadCounter {
         is_so.then_some(gone)
     }
 
-    /// What the bytes of some of the keys look like.
-    fn forms(&self) -> Forms {
+    /// Which bytes of the keys decide their partitions: in Kafka's own topics, not all.
+    fn hashed(&self) -> HashedForm {
+        let (sample, n) = (self.keys.sample(), self.records.partition_count());
+        let keys = sample.iter().filter_map(|it| Some((it.key, it.partitions.iter().next()?)));
+        let layout = Layout::of_keys(keys, sample.len(), n, "").filter(|layout| layout.is_kept);
+        layout.map_or(HashedForm::Itself, |layout| layout.form)
+    }
+
+    /// What the hashed bytes of some of the keys look like.
+    fn forms(&self, hashed: HashedForm) -> Forms {
         let step = self.keys.sample().len().div_ceil(Forms::MOST).max(1);
         let mut forms = Forms::default();
-        self.keys.sample().iter().step_by(step).for_each(|counted| forms.add(counted.key));
+        self.keys
+            .sample()
+            .iter()
+            .step_by(step)
+            .for_each(|it| forms.add(hashed.inside(it.key).unwrap_or(it.key)));
         forms
     }
 }

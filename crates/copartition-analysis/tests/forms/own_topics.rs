@@ -1,10 +1,12 @@
 //! Kafka's own topics and dead-letter topics: healthy, but a foreign record is found.
 
+use std::collections::HashSet;
+
 use copartition::key::schema_id_prefix;
 use copartition::{PartitionCount, Rule, resolve};
 use copartition_analysis::records::{Batch, Source};
 use copartition_analysis::report::Mood;
-use copartition_analysis::{Answer, CoPartitioned, Shown, Watch};
+use copartition_analysis::{Answer, CoPartitioned, Moves, Shown, Side, SpreadOptions, Watch};
 
 use crate::{Outcome, Topic, users};
 
@@ -71,6 +73,36 @@ fn a_foreign_record_in_them_is_found() -> Outcome {
             assert_eq!(watched(&topic)?, 1, "{name}");
         }
     }
+    Ok(())
+}
+
+#[test]
+fn one_foreign_record_is_found_outside_the_sample_of_a_large_changelog() -> Outcome {
+    let java = Rule::named("murmur2").ok_or("no rule")?;
+    let mut topic = Topic::new("changelog", 6)?;
+    for (key, time) in users(0..3_000).cycle().zip(1_790_000_000_000_i64..).take(45_000) {
+        let at = java.partition(&key, topic.count);
+        topic.put(&[key.as_slice(), &time.to_be_bytes(), &[0; 4]].concat(), at);
+    }
+    assert_eq!(topic.identify()?.report("", 10).mood(), Mood::Fine);
+    let identified = topic.send("murmur2", [b"intruder".to_vec()])?.identify()?;
+    assert_eq!(identified.placed.parts.first().map(|part| part.records), Some(45_000));
+    assert_eq!(identified.report("", 10).mood(), Mood::Differs);
+    Ok(())
+}
+
+#[test]
+fn plan_and_spread_count_the_keys_inside() -> Outcome {
+    let topic = Topic::real("shop-window-changelog")?;
+    let spread = topic.ask(SpreadOptions::default().start(topic.count)?)?;
+    let customers: HashSet<_> =
+        topic.records.iter().map(|it| it.0.get(..it.0.len() - 12)).collect();
+    assert_eq!(spread.keys.hash_chance.map(|it| it.keys), Some(customers.len() as u64));
+    let side = |count| Ok::<_, copartition::Error>(Side { resolved: resolve("java")?, count });
+    let mut moves = Moves::new(side(topic.count)?, side(PartitionCount::try_from(12)?)?);
+    moves.add(&mut topic.clone())?;
+    moves.find_partitioner(true);
+    assert!(moves.plan(&Shown::default()).report("", 10).verdict().contains("keys move ("));
     Ok(())
 }
 
