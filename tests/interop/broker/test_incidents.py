@@ -13,7 +13,7 @@ from functools import cache
 import kafka_broker
 import pytest
 from kafka import KafkaProducer
-from kafka.admin import NewPartitions
+from kafka.admin import NewPartitions, NewTopic
 from topic import Topic
 
 CLI = os.environ.get("COPARTITION_CLI", str(kafka_broker.TARGET / "stage/bin/copartition"))
@@ -138,6 +138,47 @@ def test_one_wrong_service_of_three_is_named_with_the_second_when_it_began(new_t
     wrong = re.findall(r"\d+ \S+% (\S+)% \S+% (billing|checkout|refunds)", printed)
     assert sorted(wrong) == [("0.0", "billing"), ("0.0", "checkout"), ("100.0", "refunds")], printed
     assert status == 1
+
+
+def test_a_service_is_named_by_a_field_of_the_value(new_topic):
+    topic = new_topic(12)
+    for service, options in [(b"billing", ["-X", "partitioner=murmur2_random"]), (b"refunds", [])]:
+        value = b'{"service":{"name":"%s"}}' % service
+        kcat(topic, b"".join(b"%s|%s\n" % (user, value) for user in USERS), "-K|", *options)
+
+    _, printed = ask(topic, "identify", "--by", "field:service.name")
+    shares = re.findall(r"\d+ (\S+)% (\S+)% \S+% (billing|refunds)", printed)
+    assert [sorted(it[:2]) for it in shares] == [["0.0", "100.0"]] * 2, printed
+    assert shares[0][0] != shares[1][0]
+
+
+@pytest.mark.parametrize(
+    ("policy", "advice"),
+    [("compact", "Waiting does not help"), ("delete", "(cleanup.policy is delete)")],
+)
+def test_the_repair_depends_on_the_cleanup_policy(broker, admin, policy, advice):
+    topic = Topic(broker.bootstrap_servers, f"split-and-{policy}", 6)
+    admin.create_topics([NewTopic(topic.name, 6, 1, topic_configs={"cleanup.policy": policy})])
+    topic.wait_until_led()
+    for partition in (0, 1):
+        kcat(topic, b"user-1:0\n", "-K:", "-p", str(partition))
+    assert advice in ask(topic, "split-keys")[1]
+
+
+def test_dead_letters_are_checked_by_their_header(new_topic):
+    topic = new_topic(6)
+    producer = KafkaProducer(bootstrap_servers=topic.bootstrap_servers)
+    for number, user in enumerate(USERS[:200]):
+        header = ("kafka_dlt-original-partition", (number % 4).to_bytes(4))
+        producer.send(topic.name, b"0", user, [header], partition=number % 4)
+    producer.flush(timeout=SECONDS)
+    producer.close()
+    assert [ask(topic, command)[0] for command in ("identify", "verify")] == [0, 0]
+
+    # Java puts this key on partition 5.
+    kcat(topic, b"user-3:0\n", "-K:", "-p", "4")
+    assert "1 of 201 records is on the wrong partition" in ask(topic, "verify")[1]
+    assert ask(topic, "identify")[0] == 1
 
 
 @pytest.fixture(scope="module")

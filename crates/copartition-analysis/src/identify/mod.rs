@@ -31,7 +31,7 @@ use self::coincidence::{is_coincidence, is_matched};
 pub use self::deciding::DecidingKey;
 pub(crate) use self::deciding::keys_that_part;
 use self::deciding::{deciding_keys, parting_count};
-use self::hypothesis::{Hypothesis, of_kafka, ranked, simple, windows_of};
+use self::hypothesis::{Hypothesis, of_coordinators, of_kafka, ranked, simple, windows_of};
 pub use self::identification::{CandidateRule, Identification, Part, SameRule, Verdict};
 pub use self::question::{IdentifyAnalysis, IdentifyOptions};
 pub use self::spans::{LogPosition, LogSpan};
@@ -112,7 +112,10 @@ impl Identification {
     /// Finds what explains the pairs: one client, custom code or several clients.
     fn explain(&mut self, observed: &Observed, pairs: &[&Pair<'_>]) {
         let n = self.count;
-        let fits = self.fits(pairs);
+        // One of the many rules fits the few keys of a small cluster by chance.
+        let is_coordinated = n.get() > 1
+            && of_coordinators(n).is_some_and(|it| pairs.iter().all(|pair| explains(&it, pair)));
+        let fits = if is_coordinated { Vec::new() } else { self.fits(pairs) };
         if let Some(first) = fits.first() {
             let candidates = candidates(&fits, pairs, n);
             self.explain_by_one(first, &candidates, pairs);

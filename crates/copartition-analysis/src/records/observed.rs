@@ -170,13 +170,14 @@ impl Observed {
                     .map_err(|why| why.with_place(&source.place(record.line)))?;
             }
         }
-        self.ask(source);
+        self.take_name(source);
+        self.origin.is_compacted = source.is_compacted().or(self.origin.is_compacted);
         Ok(())
     }
 
-    /// Takes what a source knows about its topic, after its records were read.
-    pub(crate) fn ask(&mut self, source: &dyn Source) {
-        self.origin.ask(source);
+    /// Takes the name of a source's topic, after some of its records were read.
+    pub(crate) fn take_name(&mut self, source: &dyn Source) {
+        self.origin.take_name(source);
     }
 
     pub(crate) const fn origin(&self) -> &Origin {

@@ -1,6 +1,8 @@
 //! What is known about a topic besides its keys: its name, its `cleanup.policy`, and whether it is a
 //! dead-letter or retry topic, whose records keep the partition that they had in their source.
 
+use std::ffi::CStr;
+
 use copartition::{PartitionCount, Rule};
 
 use super::{Batch, Source};
@@ -15,10 +17,9 @@ pub(crate) struct Origin {
 }
 
 impl Origin {
-    pub(super) fn ask(&mut self, source: &dyn Source) {
+    pub(super) fn take_name(&mut self, source: &dyn Source) {
         let name = source.topic().unwrap_or(source.name());
         self.name = name.rsplit(['/', '\\']).next().unwrap_or(name).into();
-        self.is_compacted = source.is_compacted().or(self.is_compacted);
     }
 
     /// Counts the dead letters of a batch. Other topics cost nothing.
@@ -41,8 +42,8 @@ impl Origin {
 
 /// The headers in which Spring for Apache Kafka writes a record's partition in its source, as four
 /// bytes: for dead-letter topics and for retry topics.
-pub const SOURCE_PARTITION_HEADERS: [&str; 2] =
-    ["kafka_dlt-original-partition", "kafka_original-partition"];
+pub const SOURCE_PARTITION_HEADERS: [&CStr; 2] =
+    [c"kafka_dlt-original-partition", c"kafka_original-partition"];
 
 /// What the headers of a topic's records say about their source's partition.
 #[derive(Clone, Copy, Debug, Default)]

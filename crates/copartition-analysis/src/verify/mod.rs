@@ -401,7 +401,7 @@ impl Analysis for Verify {
         let (mut batch, mut placed) = (Batch::new(), Placed::default());
         while source.read(&mut batch)? {
             if let Some(sample) = self.sample.as_mut().filter(|_| self.waiting.is_some()) {
-                sample.ask(source);
+                sample.take_name(source);
                 self.may_be_forwarded = is_dead_letter_name(&sample.origin().name);
             }
             if let [now] = self.history.as_slice() {

@@ -1,6 +1,6 @@
 //! Tests the forms of keys: one entity under two keys is a fault, and Kafka's own topics are not.
 //!
-//! `topics.csv` has some records of topics that Kafka 3.9.1, its Streams library and confluent-kafka's
+//! `topics.csv` has some records of topics that Kafka 3.9.1 and 4.1.0, its Streams library and confluent-kafka's
 //! `AvroSerializer` wrote. `out-windowed-2` is `out-windowed` after a copy with a plain producer.
 
 mod advice;

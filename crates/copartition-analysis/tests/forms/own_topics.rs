@@ -10,7 +10,10 @@ use copartition_analysis::{Answer, CoPartitioned, Moves, Shown, Side, SpreadOpti
 
 use crate::{Outcome, Topic, users};
 
-const OWN: [(&str, &str); 7] = [
+const OWN: [(&str, &str); 10] = [
+    ("out-suppressed", "inner"),
+    ("shop-oj-outer-shared-join-store-changelog", "outer-join"),
+    ("shop-grace-Buffer-changelog", "join-buffer"),
     ("out-windowed", "inner"),
     ("shop-session-changelog", "session"),
     ("shop-window-changelog", "window-store"),
@@ -55,6 +58,14 @@ fn kafkas_own_topics_are_healthy() -> Outcome {
 }
 
 #[test]
+fn one_transactional_id_is_enough() -> Outcome {
+    let mut topic = Topic::real("__transaction_state")?;
+    topic.records.truncate(1);
+    assert_eq!(moods(&topic)?, [Mood::Fine; 3]);
+    Ok(())
+}
+
+#[test]
 fn a_foreign_record_in_them_is_found() -> Outcome {
     let java = Rule::named("murmur2").ok_or("no rule")?;
     for (name, _) in OWN {
@@ -80,7 +91,7 @@ fn a_foreign_record_in_them_is_found() -> Outcome {
 fn one_foreign_record_is_found_outside_the_sample_of_a_large_changelog() -> Outcome {
     let java = Rule::named("murmur2").ok_or("no rule")?;
     let mut topic = Topic::new("changelog", 6)?;
-    for (key, time) in users(0..3_000).cycle().zip(1_790_000_000_000_i64..).take(45_000) {
+    for (key, time) in (0..15).flat_map(|_| users(0..3_000)).zip(1_790_000_000_000_i64..) {
         let at = java.partition(&key, topic.count);
         topic.put(&[key.as_slice(), &time.to_be_bytes(), &[0; 4]].concat(), at);
     }

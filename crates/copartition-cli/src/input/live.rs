@@ -322,6 +322,10 @@ impl Source for ReadTopic {
         Some(self.topic.partition_count())
     }
 
+    fn is_compacted(&self) -> Option<bool> {
+        self.topic.is_compacted()
+    }
+
     fn labels(&self) -> &[String] {
         self.topic.labels()
     }

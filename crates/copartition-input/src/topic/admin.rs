@@ -74,6 +74,31 @@ impl Consumer {
         Ok(ends)
     }
 
+    /// Returns the topic's `cleanup.policy`; `None` if the broker does not tell it, such as to a user
+    /// who may not describe configurations.
+    pub(super) fn cleanup_policy(&self, within: Duration) -> Option<String> {
+        let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_DESCRIBECONFIGS;
+        let answer = self.client.ask(operation, within, |options, queue| {
+            // SAFETY: the client and the name are live, and so is what `ask` gives. The resource is
+            // copied, and ours to destroy.
+            unsafe {
+                let mut topic = librdkafka::rd_kafka_ConfigResource_new(
+                    librdkafka::rd_kafka_ResourceType_t::RD_KAFKA_RESOURCE_TOPIC,
+                    self.topic_name.as_ptr(),
+                );
+                librdkafka::rd_kafka_DescribeConfigs(
+                    self.client.as_ptr(),
+                    &mut topic,
+                    1,
+                    options,
+                    queue,
+                );
+                librdkafka::rd_kafka_ConfigResource_destroy(topic);
+            }
+        });
+        answer.ok()?.setting("cleanup.policy")
+    }
+
     /// Returns the offsets that a consumer group has committed for the partitions `0 .. count`; `None`
     /// where it has committed none.
     pub(super) fn committed(
@@ -327,6 +352,27 @@ impl Answer {
                 each((*one).partition, (*one).offset);
             }
             Ok(())
+        }
+    }
+
+    /// Reads a setting out of the answer to `DescribeConfigs` about one topic.
+    fn setting(&self, name: &str) -> Option<String> {
+        // SAFETY: as above. A topic with an error has no entries.
+        unsafe {
+            let answer = librdkafka::rd_kafka_event_DescribeConfigs_result(self.0.as_ptr());
+            let mut count = 0;
+            if answer.is_null() {
+                return None;
+            }
+            let topics = librdkafka::rd_kafka_DescribeConfigs_result_resources(answer, &mut count);
+            if topics.is_null() || count != 1 {
+                return None;
+            }
+            let entries = librdkafka::rd_kafka_ConfigResource_configs(*topics, &mut count);
+            let mut entries = (0..count).map(|at| *entries.add(at));
+            let entry =
+                entries.find(|it| text(librdkafka::rd_kafka_ConfigEntry_name(*it)) == name)?;
+            Some(text(librdkafka::rd_kafka_ConfigEntry_value(entry)))
         }
     }
 

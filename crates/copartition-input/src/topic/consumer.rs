@@ -185,6 +185,12 @@ impl Message<'_> {
         (time >= 0).then_some(time)
     }
 
+    /// Returns the record's value; `None` for a tombstone.
+    pub(super) fn value(&self) -> Option<&[u8]> {
+        // SAFETY: the message is live, and its payload is null or so long.
+        unsafe { bytes(self.native.payload, self.native.len) }
+    }
+
     /// Adds the names of the record's headers that are not there yet.
     pub(super) fn add_header_names(&self, names: &mut Vec<String>) {
         let mut headers = ptr::null_mut();

@@ -20,6 +20,7 @@ mod offsets;
 mod reader;
 #[cfg(feature = "librdkafka")]
 mod suggestion;
+mod value_field;
 
 pub use self::coordinator::find_coordinator;
 pub use self::follow::{FollowRequest, Followed};

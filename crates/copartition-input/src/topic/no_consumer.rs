@@ -127,6 +127,10 @@ impl Consumer {
         match self.0 {}
     }
 
+    pub(super) fn cleanup_policy(&self, _: Duration) -> Option<String> {
+        match self.0 {}
+    }
+
     pub(super) fn last_known_end(&self, _: i32) -> Option<i64> {
         match self.0 {}
     }
@@ -146,6 +150,10 @@ impl Consumer {
 
 impl Message<'_> {
     pub(super) fn timestamp(&self) -> Option<i64> {
+        match self.never {}
+    }
+
+    pub(super) fn value(&self) -> Option<&[u8]> {
         match self.never {}
     }
 

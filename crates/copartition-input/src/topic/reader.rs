@@ -6,11 +6,14 @@ use std::time::{Duration, Instant};
 
 use copartition::PartitionCount;
 use copartition_analysis::Error;
-use copartition_analysis::records::{Batch, By, Labels, LogEntry, Source};
+use copartition_analysis::records::{
+    Batch, By, Labels, LogEntry, SOURCE_PARTITION_HEADERS, Source,
+};
 
 use super::connection::{NO_SERVERS, OWN, fetching, properties_for, within};
 use super::consumer::{Client, Consumer, END, Event, Message, START, Unanswered};
 use super::offsets::{Offsets, shares};
+use super::value_field::value_field;
 use crate::config::Properties;
 
 /// What to read of a topic, and how.
@@ -139,7 +142,7 @@ impl Topic {
         let consumer = Consumer::new(&client, &topic).map_err(Error::asked)?;
         Ok(Self {
             labels: Labels::new(by.as_ref(), &topic, "a live topic", |by| {
-                matches!(by, By::Header(_) | By::Hour)
+                matches!(by, By::Header(_) | By::Hour | By::Field(_))
             })?,
             header: header_name(by, &topic)?,
             name: topic,
@@ -268,7 +271,17 @@ impl Source for Topic {
                         message.add_header_names(names);
                     }
                     let header = header.as_deref().and_then(|header| message.header(header));
-                    push(&message, labels.of(message.timestamp(), header), batch);
+                    let field = match labels.by() {
+                        Some(By::Field(name)) => {
+                            message.value().and_then(|it| value_field(it, name))
+                        }
+                        _ => None,
+                    };
+                    push(
+                        &message,
+                        labels.of(message.timestamp(), header.or(field.as_deref())),
+                        batch,
+                    );
                     partition.is_open = partition.left > 0 && !partition.range.is_empty();
                 }
                 Event::Message(_) => partition.is_open = false,
@@ -306,6 +319,12 @@ impl Source for Topic {
     fn headers(&self) -> &[String] {
         &self.headers.0
     }
+
+    fn is_compacted(&self) -> Option<bool> {
+        // The answer only improves the advice, and is not worth a long wait.
+        let policy = self.consumer.cleanup_policy(self.timeout.min(Duration::from_secs(3)))?;
+        Some(policy.contains("compact"))
+    }
 }
 
 pub(super) fn push(message: &Message<'_>, label: Option<u32>, batch: &mut Batch) {
@@ -319,6 +338,10 @@ pub(super) fn push(message: &Message<'_>, label: Option<u32>, batch: &mut Batch)
     batch.next_key().extend_from_slice(message.key.unwrap_or_default());
     let line = u64::try_from(message.offset).unwrap_or(0);
     batch.push(message.key.is_some(), u32::try_from(message.partition).ok(), 1, line, log);
+    let source = SOURCE_PARTITION_HEADERS.iter().find_map(|name| message.header(name));
+    if source == Some(&message.partition.to_be_bytes()) {
+        batch.set_forwarded();
+    }
 }
 
 fn length(range: &Range<i64>) -> u64 {

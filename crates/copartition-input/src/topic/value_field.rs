@@ -1,0 +1,42 @@
+//! Reads a field of a record's value, for `--by field:NAME`.
+
+use copartition_analysis::records::json_fields;
+
+/// Kafka refuses larger records by default, and the tree of a JSON text takes many times its bytes.
+const MOST_BYTES: usize = 4 << 20;
+
+/// Returns the text of a field such as `service.name`, if the value is a JSON object that has it. The
+/// object may follow a schema id, or be the payload of Connect's envelope.
+pub(super) fn value_field(value: &[u8], name: &str) -> Option<Vec<u8>> {
+    let json = match value {
+        _ if value.len() > MOST_BYTES => return None,
+        [0, _, _, _, _, json @ ..] | json => json,
+    };
+    let mut found = None;
+    json_fields(&serde_json::from_slice(json).ok()?, &mut |path, text| {
+        if path == name || found.is_none() && path.strip_prefix("payload.") == Some(name) {
+            found = Some(text.unwrap_or(b"null").to_vec());
+        }
+    });
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_field_is_found_by_its_path() {
+        for (value, expected) in [
+            (r#"{"service":{"name":"shop"}}"#, Some("shop")),
+            (r#"{"service.name":7}"#, Some("7")),
+            ("\0\0\0\0\x07{\"service\":{\"name\":null}}", Some("null")),
+            (r#"{"schema":{},"payload":{"service":{"name":"shop"}}}"#, Some("shop")),
+            (r#"{"name":"shop"}"#, None),
+            ("shop", None),
+        ] {
+            let found = value_field(value.as_bytes(), "service.name");
+            assert_eq!(found.as_deref(), expected.map(str::as_bytes), "{value}");
+        }
+    }
+}
