@@ -69,13 +69,8 @@ pub(crate) fn null_keys_on(
 /// Names the clients that put all records with an empty key on this partition.
 pub(crate) fn empty_keys_on(partition: u32, n: PartitionCount) -> WhyAndFix {
     let defaults = defaults_on(Some(b""), partition, n);
-    let is_unusual = |row: &Client| {
-        let mut rows = CLIENTS.iter().filter(|it| it.name == row.name && it.is_current());
-        rows.any(|it| it.default && !puts(it, Some(b""), partition, n))
-    };
-    let does = |row: &&Client| {
-        row.usage == Usage::Setting && puts(row, Some(b""), partition, n) && is_unusual(row)
-    };
+    // librdkafka hashes an empty key only with a setting, and is inside many clients.
+    let does = |row: &&Client| row.name == "librdkafka" && puts(row, Some(b""), partition, n);
     let setting = CLIENTS.iter().find(does).map(|row| format!("{} with {}", row.name, row.written));
     let whose = (!defaults.is_empty()).then(|| listed(&defaults));
     let whose: Vec<String> = whose.into_iter().chain(setting).collect();
