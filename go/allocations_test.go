@@ -1,0 +1,25 @@
+//go:build !race
+
+// With the race detector, sync.Pool drops instances at random.
+
+package copartition_test
+
+import (
+	"testing"
+
+	copartition "github.com/copartition/copartition/go"
+)
+
+func TestPlacingAKeyAllocatesNothing(t *testing.T) {
+	java, key := copartition.MustNew("java"), make([]byte, 36)
+	text := string(key)
+	allocations := testing.AllocsPerRun(1000, func() {
+		_, _ = java.Partition(key, 12)
+		_, _ = java.Partition(nil, 12)
+		_, _ = java.PartitionString(text, 12)
+		_, _ = copartition.Partition(key, 12, "java")
+	})
+	if allocations != 0 {
+		t.Errorf("%v allocations", allocations)
+	}
+}

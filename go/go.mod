@@ -1,0 +1,3 @@
+module github.com/copartition/copartition/go
+
+go 1.22

@@ -1,0 +1,127 @@
+package copartition
+
+// Partitioner places keys like one client. It is safe for concurrent use. Make one with [New]: the
+// zero value is not valid.
+type Partitioner struct {
+	name   string
+	handle int32
+
+	leavesNil, leavesEmpty, leavesOthers bool
+	leavesToClient                       bool
+}
+
+// Option is a setting for [New].
+type Option func(*options)
+
+type options struct {
+	unassigned string
+}
+
+// WithUnassigned says where the adapters for Kafka clients send an unassigned record:
+//
+//   - "client", the default: where the client sends records without a key.
+//   - "round_robin": to one partition after the other.
+//   - "sticky": to one partition for 10 milliseconds, then to another.
+//   - "error": nowhere. [Partitioner.Partition] then returns [ErrUnassigned].
+func WithUnassigned(choice string) Option {
+	return func(chosen *options) { chosen.unassigned = choice }
+}
+
+// New finds a partitioner by its name, which is "client[@version][:setting]", an alias or a rule.
+//
+// The errors are [ErrUnknownPartitioner] and [ErrUnknownUnassigned].
+func New(name string, opts ...Option) (*Partitioner, error) {
+	chosen := options{unassigned: "client"}
+	for _, option := range opts {
+		option(&chosen)
+	}
+	core := acquire()
+	p, err := find(core, name, chosen.unassigned)
+	core.release()
+	if err != nil {
+		return nil, err
+	}
+	leaves := func(key []byte) bool {
+		partition, err := p.Partition(key, 1)
+		return partition == Unassigned && err == nil
+	}
+	p.leavesNil, p.leavesEmpty, p.leavesOthers = leaves(nil), leaves([]byte{}), leaves([]byte{0})
+	return p, nil
+}
+
+// MustNew is like [New], but panics after an error. It is for names that are written in the code.
+func MustNew(name string, opts ...Option) *Partitioner {
+	p, err := New(name, opts...)
+	if err != nil {
+		panic(err)
+	}
+	return p
+}
+
+// Name returns the name that always means this partitioner, such as "sarama:hash" for "sarama".
+func (p *Partitioner) Name() string {
+	return p.name
+}
+
+// Partition returns the partition of a key, from 0 to partitions-1, or [Unassigned]. It allocates
+// nothing for keys of up to 32 KiB.
+//
+// The errors are [ErrPartitionCount], [ErrRefused], [ErrUnassigned] and [ErrKeyRange].
+func (p *Partitioner) Partition(key []byte, partitions int) (int, error) {
+	return place(p, key, key != nil, partitions)
+}
+
+// PartitionString is [Partitioner.Partition] for the bytes of a string. "" is the empty key.
+func (p *Partitioner) PartitionString(key string, partitions int) (int, error) {
+	return place(p, key, true, partitions)
+}
+
+// IsUnassigned reports whether [Partitioner.Partition] returns [Unassigned] and no error for this
+// key. It does not hash the key: only whether it is nil, empty or neither matters.
+func (p *Partitioner) IsUnassigned(key []byte) bool {
+	switch {
+	case key == nil:
+		return p.leavesNil
+	case len(key) == 0:
+		return p.leavesEmpty
+	default:
+		return p.leavesOthers
+	}
+}
+
+func find(core *instance, name, choice string) (*Partitioner, error) {
+	if err := write(core, name+choice); err != nil {
+		return nil, err
+	}
+	handle := core.module.Xnamed(core.address, int32(len(name)), int32(len(choice)))
+	if handle == failed {
+		return nil, core.failure()
+	}
+	leavesToClient := core.module.Xleaves_to_client(handle) != 0
+	return &Partitioner{name: core.reply(), handle: handle, leavesToClient: leavesToClient}, nil
+}
+
+func place[Key []byte | string](p *Partitioner, key Key, hasKey bool, partitions int) (int, error) {
+	if p.name == "" {
+		// Its handle would be that of the first partitioner, and nobody has asked for that one.
+		panic("copartition: make a Partitioner with New")
+	}
+	core := acquire()
+	if len(key) <= len(core.input) {
+		copy(core.input, key)
+	} else if err := write(core, key); err != nil {
+		return Unassigned, err
+	}
+	var address int32
+	if hasKey {
+		address = core.address
+	}
+	partition := core.module.Xplace(p.handle, address, int32(len(key)), int64(partitions))
+	if partition == failed {
+		err := core.failure()
+		core.release()
+		return Unassigned, err
+	}
+	core.release()
+	return int(partition), nil
+}

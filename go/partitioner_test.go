@@ -1,0 +1,146 @@
+package copartition_test
+
+import (
+	"bytes"
+	"errors"
+	"hash/crc32"
+	"runtime"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	copartition "github.com/copartition/copartition/go"
+)
+
+// likeLibrdkafka uses Go's own CRC-32, for keys that the vectors do not have.
+func likeLibrdkafka(key []byte, partitions int) int {
+	return int(crc32.ChecksumIEEE(key) % uint32(partitions))
+}
+
+func together(goroutines int, work func(number int)) {
+	var group sync.WaitGroup
+	for number := range goroutines {
+		group.Add(1)
+		go func() {
+			defer group.Done()
+			work(number)
+		}()
+	}
+	group.Wait()
+}
+
+func heap() int64 {
+	runtime.GC()
+	var stats runtime.MemStats
+	runtime.ReadMemStats(&stats)
+	return int64(stats.HeapAlloc)
+}
+
+func TestConcurrentCallsGetTheirOwnAnswersAndErrors(t *testing.T) {
+	librdkafka := copartition.MustNew("librdkafka")
+	together(16, func(number int) {
+		for i := range 200 {
+			key := bytes.Repeat([]byte{byte(number), byte(i)}, 1+i*i)
+			if got, err := librdkafka.Partition(key, 1000); got != likeLibrdkafka(key, 1000) {
+				t.Errorf("a key of %d bytes: got %d, %v", len(key), got, err)
+			}
+			_, err := copartition.Partition(key, -number, "java")
+			if err == nil || !strings.HasSuffix(err.Error(), " "+strconv.Itoa(-number)) {
+				t.Errorf("%d partitions: got %v", -number, err)
+			}
+		}
+	})
+}
+
+func TestConcurrentRoundRobinGivesEachPartitionTheSame(t *testing.T) {
+	assigner := copartition.MustNew("java", copartition.WithUnassigned("round_robin")).NewAssigner()
+	var mutex sync.Mutex
+	var counts [6]int
+	together(8, func(int) {
+		for range 75 {
+			index, _ := assigner.Next(len(counts))
+			mutex.Lock()
+			counts[index]++
+			mutex.Unlock()
+		}
+	})
+	if counts != [6]int{100, 100, 100, 100, 100, 100} {
+		t.Error(counts)
+	}
+	if _, err := assigner.Next(0); !errors.Is(err, copartition.ErrPartitionCount) {
+		t.Errorf("no candidates: got %v", err)
+	}
+}
+
+func TestStickyKeepsAPartitionForTenMilliseconds(t *testing.T) {
+	assigner := copartition.MustNew("java", copartition.WithUnassigned("sticky")).NewAssigner()
+	start, last := time.Now(), -1
+	for choices := 0; choices < 4; {
+		if index, _ := assigner.Next(1 << 20); index != last {
+			last, choices = index, choices+1
+		}
+		if time.Since(start) > time.Minute {
+			t.Fatal("it keeps the partition forever")
+		}
+	}
+	if took := time.Since(start); took < 29*time.Millisecond {
+		t.Errorf("three changes in %v", took)
+	}
+}
+
+func TestKeysAroundTheUsualRoomAreHashedWhole(t *testing.T) {
+	for _, length := range []int{32<<10 - 1, 32 << 10, 32<<10 + 1, 1 << 20, 1} {
+		key := append(make([]byte, length-1), 1)
+		if got, err := copartition.Partition(key, 1<<30, "librdkafka"); got != likeLibrdkafka(key, 1<<30) {
+			t.Errorf("%d bytes: got %d, %v", length, got, err)
+		}
+	}
+}
+
+func TestAKeyOfMoreThanAGibibyteIsAnError(t *testing.T) {
+	if strconv.IntSize == 32 {
+		t.Skip("there is no room for such a key")
+	}
+	// Its pages are never touched, so it takes no memory.
+	_, err := copartition.Partition(make([]byte, 1<<30+1), 6, "java")
+	if !errors.Is(err, copartition.ErrKeyRange) || !strings.HasSuffix(err.Error(), "got 1073741825") {
+		t.Error(err)
+	}
+}
+
+func TestMemoryStaysSmallAfterAHugeKeyAndWithManyGoroutines(t *testing.T) {
+	java, before := copartition.MustNew("java"), heap()
+	if _, err := java.Partition(make([]byte, 64<<20), 6); err != nil {
+		t.Fatal(err)
+	}
+	// One collection does not empty the pool.
+	if grown := heap() - before; grown > 8<<20 {
+		t.Errorf("%d more bytes after a huge key", grown)
+	}
+	var placed sync.WaitGroup
+	placed.Add(2000)
+	together(2000, func(number int) {
+		if got, _ := java.PartitionString("user-3", 6); got != 5 {
+			t.Error(got)
+		}
+		placed.Done()
+		placed.Wait()
+		if number > 0 {
+			return
+		}
+		if grown := heap() - before; grown > int64(16+runtime.GOMAXPROCS(0))<<20 {
+			t.Errorf("%d more bytes with many goroutines", grown)
+		}
+	})
+}
+
+func TestTheZeroValuePlacesNothing(t *testing.T) {
+	defer func() {
+		if recover() == nil {
+			t.Error("no panic")
+		}
+	}()
+	_, _ = new(copartition.Partitioner).PartitionString("user-3", 6)
+}
