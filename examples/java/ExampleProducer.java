@@ -1,0 +1,29 @@
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+import java.util.Properties;
+
+/**
+ * Writes a few records with kafka-clients 3 or 4, placed as kafkajs places them.
+ *
+ * <p>{@code java ExampleProducer BOOTSTRAP TOPIC} prints the partition that each record went to.
+ */
+final class ExampleProducer {
+    public static void main(String[] args) throws Exception {
+        Properties settings = new Properties();
+        settings.put("bootstrap.servers", args[0]);
+        settings.put("partitioner.class", "io.github.copartition.ProducerPartitioner");
+        settings.put("copartition.partitioner", "kafkajs");
+
+        StringSerializer text = new StringSerializer();
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(settings, text, text)) {
+            for (int number = 1; number <= 7; number++) {
+                String key = number <= 6 ? "user-" + number : null;
+                ProducerRecord<String, String> record = new ProducerRecord<>(args[1], key, "hello");
+                int partition = producer.send(record).get().partition();
+                System.out.println((key == null ? "no key" : key) + " -> partition " + partition);
+            }
+        }
+    }
+}

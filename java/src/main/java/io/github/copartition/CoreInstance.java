@@ -1,0 +1,161 @@
+package io.github.copartition;
+
+import io.github.copartition.internal.Core;
+
+import run.endive.runtime.ByteArrayMemory;
+import run.endive.runtime.ExportFunction;
+import run.endive.runtime.Instance;
+import run.endive.runtime.Memory;
+import run.endive.wasm.types.ExportSection;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * One copy of the core, with the functions of {@code crates/copartition-embed}. Every call writes
+ * to its memory, so only one thread at a time may use it.
+ */
+final class CoreInstance {
+    /** The result of a function whose reply is an error. */
+    private static final int FAILED = -2;
+
+    /** The size of the input that an instance has from the start. */
+    private static final int USUAL_ROOM = 32 << 10;
+
+    private static final MethodHandle PLACE = findPlace();
+
+    private final Instance instance =
+            Instance.builder(Core.load())
+                    .withMachineFactory(Core::create)
+                    .withMemoryFactory(ByteArrayMemory::new)
+                    .build();
+    private final Memory memory = instance.memory();
+    private final ExportFunction assign = instance.export("assign");
+
+    private int input;
+    private int room;
+
+    CoreInstance() {
+        reserve(USUAL_ROOM);
+    }
+
+    /** Returns whether it has taken a long key. Its memory cannot shrink after that. */
+    boolean hasGrown() {
+        return room != USUAL_ROOM;
+    }
+
+    int place(int handle, byte[] key, int partitions) {
+        int address = key == null ? 0 : write(key);
+        int length = key == null ? 0 : key.length;
+        int partition;
+        try {
+            partition =
+                    (int)
+                            PLACE.invokeExact(
+                                    handle, address, length, (long) partitions, memory, instance);
+        } catch (RuntimeException | Error unchecked) {
+            throw unchecked;
+        } catch (Throwable checked) {
+            throw new AssertionError(checked);
+        }
+        return checked(partition);
+    }
+
+    /** Returns a handle. The reply is then the partitioner's own name. */
+    int named(String name, String unassigned) {
+        byte[] first = name.getBytes(StandardCharsets.UTF_8);
+        byte[] second = unassigned.getBytes(StandardCharsets.UTF_8);
+        makeRoom(first.length + second.length);
+        memory.write(input, first);
+        memory.write(input + first.length, second);
+        return checked(call("named", input, first.length, second.length));
+    }
+
+    String names() {
+        instance.export("names").apply();
+        return reply();
+    }
+
+    byte[] startAssigner(int handle, int batchSize, int draw) {
+        instance.export("start_assigner").apply(input, handle, batchSize, draw);
+        return memory.readBytes(input, call("assigner_size"));
+    }
+
+    /** Returns an index below {@code candidates}, and updates {@code state}. */
+    int assign(byte[] state, int candidates, int bytes, long now, long draws) {
+        int index = checked((int) assign.apply(write(state), candidates, bytes, now, draws)[0]);
+        System.arraycopy(memory.readBytes(input, state.length), 0, state, 0, state.length);
+        return index;
+    }
+
+    String reply() {
+        return memory.readString(call("reply_address"), call("reply_length"));
+    }
+
+    private int write(byte[] bytes) {
+        makeRoom(bytes.length);
+        memory.write(input, bytes, 0, bytes.length);
+        return input;
+    }
+
+    private void makeRoom(int length) {
+        if (length > room) {
+            reserve(length);
+        }
+    }
+
+    private void reserve(int length) {
+        room = 0;
+        input = call("reserve", length);
+        if (input == 0) {
+            throw failure();
+        }
+        room = length;
+    }
+
+    private int call(String function, long... arguments) {
+        return (int) instance.export(function).apply(arguments)[0];
+    }
+
+    private int checked(int result) {
+        if (result == FAILED) {
+            throw failure();
+        }
+        return result;
+    }
+
+    private CopartitionException failure() {
+        String[] idAndText = reply().split("\n", 2);
+        return new CopartitionException(idAndText[0], idAndText[1]);
+    }
+
+    /**
+     * Finds the static method that Endive has compiled {@code place} to. A call through its export
+     * allocates two arrays, and takes longer than the hash of a short key.
+     */
+    private static MethodHandle findPlace() {
+        ExportSection exports = Core.load().exportSection();
+        int at = 0;
+        while (!exports.getExport(at).name().equals("place")) {
+            at++;
+        }
+        MethodType type =
+                MethodType.methodType(
+                        int.class,
+                        int.class,
+                        int.class,
+                        int.class,
+                        long.class,
+                        Memory.class,
+                        Instance.class);
+        try {
+            Class<?> functions = Class.forName(Core.class.getName() + "MachineFuncGroup_0");
+            return MethodHandles.privateLookupIn(functions, MethodHandles.lookup())
+                    .findStatic(functions, "func_" + exports.getExport(at).index(), type);
+        } catch (ReflectiveOperationException missing) {
+            throw new LinkageError("the jar lacks a part of copartition's core", missing);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.github.copartition;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+
+/**
+ * Places keys like one client. It is immutable and thread-safe.
+ *
+ * <pre>{@code
+ * Partitioner librdkafka = Partitioner.named("librdkafka");
+ * librdkafka.partition("user-3", 6); // 0
+ * }</pre>
+ */
+public final class Partitioner {
+    static final int UNASSIGNED = -1;
+
+    /** The choice with which the Kafka client places unassigned records in its own way. */
+    static final String CLIENT = "client";
+
+    private final int handle;
+    private final String name;
+
+    private Partitioner(int handle, String name) {
+        this.handle = handle;
+        this.name = name;
+    }
+
+    /**
+     * Finds a partitioner. This takes much longer than placing a key, so keep the result.
+     *
+     * @param name {@code client[@version][:setting]}, an alias or a rule
+     * @return the partitioner
+     * @throws CopartitionException {@code unknown_partitioner}, with the names that may be meant
+     */
+    public static Partitioner named(String name) {
+        return named(name, CLIENT);
+    }
+
+    /** Finds a partitioner with a choice for unassigned records. */
+    static Partitioner named(String name, String unassigned) {
+        Objects.requireNonNull(name, "name");
+        return Instances.use(core -> new Partitioner(core.named(name, unassigned), core.reply()));
+    }
+
+    /**
+     * Returns the partition of a serialized key.
+     *
+     * @param key the key's bytes; null is no key, and an empty array is an empty key
+     * @param partitions the topic's partition count
+     * @return a partition from 0 to {@code partitions - 1}, or {@link Copartition#UNASSIGNED}
+     * @throws CopartitionException {@code partition_count}; {@code refused} if the partitioner's
+     *     own client fails with this key too; {@code key_range} for a key of more than 1 GiB
+     */
+    public int partition(byte[] key, int partitions) {
+        return Instances.place(handle, key, partitions);
+    }
+
+    /**
+     * Returns the partition of a text key. It is hashed as UTF-8, which Kafka's {@code
+     * StringSerializer} writes by default.
+     *
+     * @param key the key; null is no key
+     * @param partitions the topic's partition count
+     * @return a partition from 0 to {@code partitions - 1}, or {@link Copartition#UNASSIGNED}
+     * @throws CopartitionException as {@link #partition(byte[], int)} does
+     */
+    public int partition(String key, int partitions) {
+        return partition(key == null ? null : key.getBytes(StandardCharsets.UTF_8), partitions);
+    }
+
+    /**
+     * Returns the name that always means this partitioner.
+     *
+     * @return a name such as {@code sarama:hash}, also if it was found as {@code sarama}
+     */
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+
+    Assigner newAssigner(int batchSize) {
+        return new Assigner(handle, batchSize);
+    }
+}

@@ -1,0 +1,158 @@
+package io.github.copartition;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.zip.CRC32;
+
+final class PartitionerTest {
+    private static final Partitioner LIBRDKAFKA = Partitioner.named("librdkafka");
+    private static final int MANY = 1 << 30;
+
+    @Test
+    void textIsHashedAsStringSerializerWritesIt() {
+        try (StringSerializer serializer = new StringSerializer()) {
+            for (String key : List.of("user-3", "café", "😀", "half \ud83d")) {
+                int wanted = likeLibrdkafka(serializer.serialize("orders", key));
+                assertEquals(wanted, Copartition.partition(key, MANY, "librdkafka"));
+            }
+        }
+        assertEquals(Copartition.UNASSIGNED, Copartition.partition((String) null, 6, "java"));
+    }
+
+    @Test
+    void keysAroundTheUsualRoomAreHashedWhole() {
+        for (int length : new int[] {(32 << 10) - 1, 32 << 10, (32 << 10) + 1, 1 << 20, 1}) {
+            byte[] key = new byte[length];
+            new Random(length).nextBytes(key);
+            assertEquals(likeLibrdkafka(key), LIBRDKAFKA.partition(key, MANY));
+        }
+    }
+
+    @Test
+    void moreThreadsThanSlotsGetTheirOwnAnswersAndErrors() throws Exception {
+        together(
+                80,
+                () -> {
+                    int count = -(int) Thread.currentThread().getId();
+                    placeRandomKeys(2000);
+                    Exception error =
+                            assertThrows(
+                                    CopartitionException.class,
+                                    () -> LIBRDKAFKA.partition("a", count));
+                    assertTrue(error.getMessage().endsWith("got " + count));
+                    return null;
+                });
+    }
+
+    @Test
+    void anInterruptedThreadGetsItsAnswerAndStaysInterrupted() {
+        Thread.currentThread().interrupt();
+        try {
+            assertEquals(5, Partitioner.named("java").partition("user-3", 6));
+        } finally {
+            assertTrue(Thread.interrupted());
+        }
+    }
+
+    @Test
+    void interruptsInTheMiddleOfACallChangeNoAnswer() throws Exception {
+        FutureTask<Void> work =
+                new FutureTask<>(
+                        () -> {
+                            for (int interrupts = 0; interrupts < 200; ) {
+                                placeRandomKeys(10);
+                                interrupts += Thread.interrupted() ? 1 : 0;
+                            }
+                            return null;
+                        });
+        Thread thread = new Thread(work);
+        thread.start();
+        while (!work.isDone()) {
+            thread.interrupt();
+            LockSupport.parkNanos(1_000_000);
+        }
+        work.get();
+    }
+
+    @Test
+    void memoryStaysSmallAfterAHugeKeyAndWithManyThreads() throws Exception {
+        long before = heap();
+        assertTrue(LIBRDKAFKA.partition(new byte[48 << 20], 6) >= 0);
+        assertTrue(heap() - before < 8 << 20, "after a huge key");
+        AtomicLong used = new AtomicLong();
+        CyclicBarrier placed = new CyclicBarrier(400, () -> used.set(heap()));
+        together(
+                placed.getParties(),
+                () -> {
+                    assertEquals(0, LIBRDKAFKA.partition("user-3", 6));
+                    return placed.await();
+                });
+        assertTrue(used.get() - before < 32 << 20, "with many threads");
+    }
+
+    /** HotSpot only interprets a method of more than 8,000 bytes, which is 20 times slower. */
+    @Test
+    void onlyTheLookupOfNamesIsTooLongForHotSpot() {
+        StringWriter listing = new StringWriter();
+        PrintWriter out = new PrintWriter(listing);
+        String name = "internal/CoreMachineFuncGroup_0.class";
+        String file = String.valueOf(Partitioner.class.getResource(name));
+        assertEquals(0, ToolProvider.findFirst("javap").orElseThrow().run(out, out, "-c", file));
+        Pattern pastTheLimit = Pattern.compile("^ +(8\\d{3}|\\d{5}): [a-z]", Pattern.MULTILINE);
+        long tooLong =
+                Pattern.compile(" Code:")
+                        .splitAsStream(listing.toString())
+                        .filter(pastTheLimit.asPredicate())
+                        .count();
+        assertEquals(1, tooLong);
+    }
+
+    static void together(int threads, Callable<?> work) throws Exception {
+        List<FutureTask<?>> tasks = new ArrayList<>();
+        for (int i = 0; i < threads; i++) {
+            tasks.add(new FutureTask<>(work));
+            new Thread(tasks.get(i)).start();
+        }
+        for (FutureTask<?> task : tasks) {
+            task.get();
+        }
+    }
+
+    private static void placeRandomKeys(int keys) {
+        Random random = new Random(Thread.currentThread().getId());
+        for (int i = 0; i < keys; i++) {
+            byte[] key = new byte[1 + random.nextInt(300)];
+            random.nextBytes(key);
+            assertEquals(likeLibrdkafka(key), LIBRDKAFKA.partition(key, MANY));
+        }
+    }
+
+    /** Uses the JDK's own CRC-32, for keys that the vectors do not have. */
+    private static int likeLibrdkafka(byte[] key) {
+        CRC32 crc = new CRC32();
+        crc.update(key);
+        return (int) (crc.getValue() % MANY);
+    }
+
+    private static long heap() {
+        System.gc();
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+}
