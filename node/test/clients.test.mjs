@@ -79,7 +79,9 @@ test('without a setting there is a hook', () => {
     written: null,
     since: null,
     partitioner: null,
-    dropIn: null,
+    dropIn:
+      'partitioner.class=io.github.copartition.ProducerPartitioner\n' +
+      'copartition.partitioner=librdkafka:consistent_random',
     emptyKeyDiffers: null,
     nullKeyDiffers: null,
   })

@@ -69,7 +69,10 @@ def test_without_a_setting_there_is_a_hook() -> None:
     assert (settings.empty_key_differs, settings.null_key_differs) == (None, None)
     assert settings.hook is not None
     assert "partitioner.class" in settings.hook
-    assert settings.drop_in is None
+    assert settings.drop_in == (
+        "partitioner.class=io.github.copartition.ProducerPartitioner\n"
+        "copartition.partitioner=librdkafka:consistent_random"
+    )
     assert copartition.settings("mirrormaker", like="java").hook is None
 
 

@@ -156,15 +156,34 @@ fn check_config_understands_the_drop_in_line() -> Outcome {
     for name in ["java", "librdkafka:consistent_random", "sarama:hash", "kafkajs@1"] {
         for client in CLIENTS.iter().filter(|row| row.default && row.is_current()) {
             let Some(written) = settings(client.name, name)?.drop_in else { continue };
-            let checked = asked(client.name, &[&written])?;
+            let checked = asked(client.name, &written.lines().collect::<Vec<_>>())?;
             assert_eq!(partitioner(&checked), name, "{}: {written}", client.name);
             assert!(effects(&checked).iter().all(|(_, effect)| *effect == "used"), "{written}");
             asked_about += 1;
         }
     }
-    assert_eq!(asked_about, 40);
+    assert_eq!(asked_about, 60);
     let of_another = asked("aiokafka", &["copartition.kafka_python.partitioner(\"java\")"])?;
     assert_eq!(effects(&of_another), [("copartition.kafka_python.partitioner", "unknown")]);
+    Ok(())
+}
+
+#[test]
+fn the_class_for_java_decides_only_with_one_known_name_for_all_topics() -> Outcome {
+    const CLASS: &str = "partitioner.class=io.github.copartition.ProducerPartitioner";
+    const NAME: &str = "copartition.partitioner=sarama";
+    let [class, name] = [CLASS, NAME].map(|it| format!("spring.kafka.producer.properties.{it}"));
+    assert_eq!(asked("spring-kafka", &[&name, &class])?.partitioner, Some("sarama:hash"));
+    let strict = asked("java", &[CLASS, NAME, "copartition.unassigned=error"])?;
+    assert_eq!(strict.partitioner, Some("sarama:hash"));
+    for settings in [
+        &[CLASS][..],
+        &[CLASS, "copartition.partitioner=jaba"],
+        &[CLASS, NAME, "copartition.partitioner.orders=java"],
+        &[CLASS, NAME, "partitioner.class=com.example.Own"],
+    ] {
+        assert_eq!(asked("java", settings)?.partitioner, None, "{settings:?}");
+    }
     Ok(())
 }
 

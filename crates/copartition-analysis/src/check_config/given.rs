@@ -7,6 +7,7 @@ use copartition::{
 
 use super::choice::{Choice, Decides, are_related, deciding, in_force};
 use super::facts::{self, FACTS, Fact, Value, When};
+use super::java_class;
 use super::setting::{Setting, name_of};
 use super::{ClientNote, Effect, SettingFinding, frameworks, suspicion};
 
@@ -139,7 +140,9 @@ impl<'a> Given<'a> {
         let decides = match (fact.effect, fact.gives) {
             (Effect::Ignored | Effect::Refused, _) => return None,
             (_, "") => return self.row(setting).map(of_row),
-            (_, facts::CODE) => Decides::default(),
+            (_, facts::CODE) => {
+                Decides { row: None, partitioner: java_class::partitioner(setting, &self.settings) }
+            }
             (_, gives) => Decides::of_name(gives),
         };
         Some(choice(fact.client, fact.setting, decides))
@@ -171,7 +174,8 @@ impl<'a> Given<'a> {
             text: String::from(text),
             source,
         };
-        if self.dropped_in(setting).is_some() {
+        let is_class = || self.is("java") && java_class::is_part(setting, &self.settings);
+        if self.dropped_in(setting).is_some() || is_class() && self.doubt(setting).is_none() {
             let text = "copartition's partitioner; `unassigned` says where unassigned records go";
             return Some(finding(Effect::Used, text, ""));
         }

@@ -4,6 +4,7 @@ mod choice;
 mod facts;
 mod frameworks;
 mod given;
+mod java_class;
 mod setting;
 mod suspicion;
 

@@ -8,7 +8,7 @@ pub(super) struct Setting<'a> {
     name: &'a str,
     /// The name with a dot between all its levels. An environment variable is in lower case here.
     path: String,
-    value: Option<&'a str>,
+    pub(super) value: Option<&'a str>,
     /// Whether it is an environment variable, which has neither the case nor the signs of a name.
     is_variable: bool,
     /// Whether the client also takes `a-name` and `a_name` for `aName`, as Spring does.

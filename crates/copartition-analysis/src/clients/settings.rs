@@ -216,7 +216,8 @@ impl Answer for Settings {
             let mut report = Report::new(title, verdict, Mood::Differs);
             report.facts(self.hook.map(|hook| ("needs code", hook.into())));
             if let Some(drop_in) = &self.drop_in {
-                report.paragraph("With copartition installed, this line does it:");
+                let what = if drop_in.contains('\n') { "these lines do" } else { "this line does" };
+                report.paragraph(format!("With copartition installed, {what} it:"));
                 report.put(Block::Code(drop_in.clone()));
             }
             let other = resolve(like).ok().and_then(|resolved| resolved.client);
@@ -270,7 +271,9 @@ impl Answer for Settings {
             [
                 self.partitioner.map(|set| ("partitioner", set.into())),
                 self.hook.map(|hook| ("in code", hook.into())),
-                self.drop_in.clone().map(|drop_in| ("with copartition", drop_in)),
+                self.drop_in
+                    .clone()
+                    .map(|drop_in| ("with copartition", drop_in.replace('\n', " and "))),
             ]
             .into_iter()
             .flatten(),

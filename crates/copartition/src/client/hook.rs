@@ -59,9 +59,23 @@ pub fn hook(client: &str) -> Option<&'static str> {
     HOOKS.iter().find(|(name, _)| *name == client).map(|&(_, hook)| hook)
 }
 
-/// How to use a partitioner of this project in a client: the client, and the line in its language,
+/// How to use a partitioner of this project in a client: the client, and the lines in its language,
 /// with `NAME` for the partitioner's name.
 static DROP_INS: &[(&str, &str)] = &[
+    (
+        "java",
+        "partitioner.class=io.github.copartition.ProducerPartitioner\ncopartition.partitioner=NAME",
+    ),
+    (
+        "kafka-streams",
+        "Produced.streamPartitioner(new StreamsPartitioner<>(\"NAME\", keySerializer))",
+    ),
+    (
+        "sarama",
+        "config.Producer.Partitioner = copsarama.Partitioner(copartition.MustNew(\"NAME\"))",
+    ),
+    ("franz-go", "kgo.RecordPartitioner(copfranz.Partitioner(copartition.MustNew(\"NAME\")))"),
+    ("kafka-go", "Balancer: copkafka.Balancer(copartition.MustNew(\"NAME\"))"),
     (
         "librdkafka",
         "cop_rdkafka_partitioner, with a cop_rdkafka_state of cop_partitioner_find(\"NAME\")",
@@ -80,7 +94,7 @@ static DROP_INS: &[(&str, &str)] = &[
     ("faust", "producer_partitioner=copartition.aiokafka.partitioner(\"NAME\")"),
 ];
 
-/// Returns the line that installs a partitioner in a client; `None` if this project does not
+/// Returns the line that installs a partitioner in a client, or for Java two lines; `None` if this project does not
 /// support the client, and if the partitioner does not decide where a key goes.
 ///
 /// ```
