@@ -51,6 +51,10 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 17
       - if: contains(matrix.platform, 'windows')
         run: |
           sudo apt-get update -q

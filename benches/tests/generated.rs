@@ -9,7 +9,7 @@ use libtest_mimic::{Arguments, Failed, Trial};
 use snapbox::Data;
 
 /// The pages with full tables, and the runs that each shows.
-const SECTIONS: [(&str, &[&str]); 7] = [
+const SECTIONS: [(&str, &[&str]); 8] = [
     ("single", &["single"]),
     ("columns", &["batches", "columns"]),
     ("hooks", &["hooks"]),
@@ -17,6 +17,7 @@ const SECTIONS: [(&str, &[&str]); 7] = [
     ("live", &["live"]),
     ("copy", &["copy"]),
     ("wasm", &["wasm"]),
+    ("embedded", &["embedded"]),
 ];
 
 /// The rows of the summary: the task, the peer, and the ratio's run, keys, call, peer and size.

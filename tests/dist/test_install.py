@@ -96,6 +96,21 @@ def test_python(row: dict[str, str], tmp_path: Path) -> None:
     places_like_clients(here, "python", here.add(PLACE / "place.py"), PYTHONPATH="site")
 
 
+def test_java(tmp_path: Path) -> None:
+    jar = released("copartition-*.jar")
+    java = shutil.which("java") or pytest.skip("no java on PATH")
+    here = Machine(tmp_path, [], {"java": [java]})
+    places_like_clients(here, "java", "-cp", here.add(jar), here.add(PLACE / "Place.java"))
+
+
+def test_go(tmp_path: Path) -> None:
+    module = unpack(released("copartition-*-go.tar.gz"), tmp_path)
+    go = shutil.which("go") or pytest.skip("no go on PATH")
+    program = tmp_path / "place.exe"
+    subprocess.run([go, "build", "-o", program, PLACE / "place.go"], cwd=module, check=True)
+    places_like_clients(Machine(tmp_path, [], {"place": [str(program)]}), "place")
+
+
 @EACH
 def test_free_threaded_python_has_a_wheel(row: dict[str, str]) -> None:
     released(f"copartition-*-abi3-*{row['wheel']}*.whl")

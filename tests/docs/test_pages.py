@@ -46,7 +46,7 @@ def read_blocks(page: str) -> Iterator[Block]:
 
 
 BLOCKS = [block for page in PAGES for block in read_blocks(page)]
-SHOWN_ONLY = {"text", "json", "toml", "properties", "make", "cmake", "yaml"}
+SHOWN_ONLY = {"text", "json", "toml", "properties", "make", "cmake", "yaml", "xml"}
 SESSIONS = dict.fromkeys(block.page for block in BLOCKS if block.fence == "python")
 RUN_ALONE = [block for block in BLOCKS if block.fence not in {"python", "rust", *SHOWN_ONLY}]
 
@@ -62,6 +62,10 @@ def test_block_prints_what_it_shows(block: Block, tmp_path: Path) -> None:
             shown, came = console(block.text)
         case ["js"]:
             shown, came = javascript(block.text)
+        case ["java"]:
+            shown, came = java(block.text, tmp_path)
+        case ["go"]:
+            shown, came = go(block.text, tmp_path)
         case ["c"]:
             shown, came = c_program(block.text, tmp_path, "CC", "cc", "c11")
         case ["cpp"]:
@@ -156,6 +160,46 @@ def javascript(text: str) -> tuple[str, str]:
     assert shown, "the block shows no value"
     node = [tool("node"), f"--input-type={kind}"]
     return shown, output(*node, stdin="\n".join(program), cwd=STAGE / "node")
+
+
+def java(text: str, folder: Path) -> tuple[str, str]:
+    """Runs statements, and prints each line `expression; // value` with the value that came."""
+    jar = STAGE / "java/copartition.jar"
+    need(jar.exists(), "target/stage/java (cargo xtask stage, with Java and Maven)")
+    show = (
+        "try {{ System.out.println({start} + ({expression})); }} catch (Exception error) {{"
+        ' System.out.println({start} + "throws " + error.getClass().getSimpleName() + ": "'
+        " + error.getMessage()); }}"
+    )
+    shown, imports, body = statements(text, r"(?!\w+ \w+ = )((\S.*); // ).+", show)
+    program = folder / "Block.java"
+    program.write_text(f"{imports}class Block {{ public static void main(String[] a) {{\n{body}}}}}")
+    return shown, output(tool("java"), "-XX:TieredStopAtLevel=1", "-cp", jar, program)
+
+
+def go(text: str, folder: Path) -> tuple[str, str]:
+    """Runs statements, and prints each line `expression // values` with the values that came."""
+    show = "fmt.Print({start}); fmt.Println({expression})"
+    shown, imports, body = statements(text, r"(([^\s/].*?) +// ).+", show)
+    program = folder / "block.go"
+    program.write_text(f'package main\nimport "fmt"\n{imports}func main() {{\n{body}}}')
+    cache = str(ROOT / "target/tools/go/cache")
+    return shown, output(tool("go"), "run", program, cwd=ROOT / "go", GOCACHE=cache)
+
+
+def statements(text: str, with_value: str, show: str) -> tuple[str, str, str]:
+    """Returns the lines that show a value, the imports, and the statements that print those lines."""
+    shown = imports = body = ""
+    for line in text.splitlines(keepends=True):
+        if line.startswith("import "):
+            imports += line
+        elif found := re.match(with_value, line):
+            shown += line
+            body += show.format(start=json.dumps(found[1]), expression=found[2]) + "\n"
+        else:
+            body += line
+    assert shown, "the block shows no value"
+    return shown, imports, body
 
 
 def c_program(

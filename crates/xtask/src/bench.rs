@@ -1,6 +1,8 @@
 //! Runs the timed programs of `benches/` with the installed packages, and passes the results to
 //! `bench-report`.
 
+mod embedded;
+
 use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
@@ -31,6 +33,8 @@ pub enum Name {
     Overhead,
     /// The npm package with WebAssembly, compared with its native module and plain JavaScript.
     Wasm,
+    /// Java and Go, compared with kafka-clients and Sarama: one key, and a whole producer.
+    Embedded,
     /// Whole files of keys, from the shell.
     Files,
     /// Live topics, compared with kcat.
@@ -44,7 +48,7 @@ pub enum Name {
 type Program = (Name, &'static str, Option<Host>, fn(&Workspace) -> Result<String>);
 
 #[rustfmt::skip]
-const PROGRAMS: [Program; 14] = [
+const PROGRAMS: [Program; 16] = [
     (Name::Single,  "Rust and C", Some(Host::C),    single),
     (Name::Single,  "Python",     Some(Host::Venv), |it| python(it, &peers(it)?, "benches/single.py")),
     (Name::Single,  "Node.js",    Some(Host::Node), |it| node(it, "benches/single.mjs")),
@@ -56,6 +60,8 @@ const PROGRAMS: [Program; 14] = [
     (Name::Overhead, "Python",    Some(Host::Venv), |it| python(it, &peers(it)?, "benches/overhead.py")),
     (Name::Overhead, "Node.js",   Some(Host::Node), |it| node(it, "benches/overhead.mjs")),
     (Name::Wasm,    "Node.js",    Some(Host::Node), |it| stage_wasm(it).and_then(|_| node(it, "benches/wasm.mjs"))),
+    (Name::Embedded, "Java",      None,             embedded::java),
+    (Name::Embedded, "Go",        None,             embedded::go),
     (Name::Files,   "Shell",      Some(Host::Bin),  files),
     (Name::Live,    "Shell",      Some(Host::BinWithTopics), live),
     (Name::Copy,    "Python",     Some(Host::Venv), copy),

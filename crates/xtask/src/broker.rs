@@ -20,6 +20,9 @@ const RELEASES: [(&str, &str); 2] = [
 /// With it kafka-python can read the default compression of some clients.
 const SNAPPY: &str = "python-snappy==0.7.3";
 
+/// Kafka Connect with MirrorMaker 2.
+const CONNECT: &str = "org.apache.kafka:connect-mirror:4.1.0";
+
 /// The program that runs a command beside a broker.
 pub const BROKER: &str = "tests/interop/broker/kafka_broker.py";
 
@@ -27,7 +30,7 @@ pub const BROKER: &str = "tests/interop/broker/kafka_broker.py";
 const LIMIT: [&str; 2] = ["pytest-timeout==2.4.0", "--timeout=300"];
 
 /// Runs the tests in `tests/interop/broker`, which start and stop the broker themselves and count their
-/// cases; with `all`, also the clients that take minutes to build.
+/// cases; with `all`, also the clients that take minutes to build, and Kafka Connect.
 ///
 /// If a client cannot be installed, this is reported after the others have run.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
@@ -40,6 +43,8 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     write_lines(&workspace.target("broker/clients.ndjson"), &senders)?;
     write_lines(&workspace.target("broker/drop_ins.ndjson"), &drop_ins)?;
     workspace.build(&["--package", "copartition", "--example", "obeys"])?;
+    let connect = all.then(|| tools::class_path(workspace, CONNECT)).transpose()?;
+    let connect = connect.map(|jars| ("COPARTITION_CONNECT", jars));
     let mut passed = 0;
     for (release, folder) in RELEASES {
         let release = &clients.newest(release)?.version;
@@ -51,7 +56,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         python::install_wheel(workspace, &python)?;
         let mut pytest = workspace.command(&python);
         pytest.args(["-P", "-m", "pytest", "-p", "no:cacheprovider", LIMIT[1]]);
-        pytest.env("COPARTITION_ALL", all.to_string());
+        pytest.env("COPARTITION_ALL", all.to_string()).envs(connect.clone());
         let tested = tests(pytest.args(["-c", "tests/interop/broker/pytest.ini", folder]));
         passed += failures.unless(tested).unwrap_or(0);
     }

@@ -125,7 +125,7 @@ impl Clients {
                 command.env("PYTHON", tools::any_python()?);
                 Ok(command)
             }
-            Host::Jvm => client.java(workspace, &path),
+            Host::Jvm => client.java(workspace, &path, None),
             Host::Go => {
                 let pinned = format!("{} v{}\n", client.package, client.version);
                 holds(&path.join("go.mod"), &pinned)?;
@@ -241,7 +241,13 @@ impl Client {
     }
 
     /// Compiles a program, and what it shares with others in its folder, against the client's jars.
-    fn java(&self, workspace: &Workspace, program: &Path) -> Result<Command> {
+    /// It runs with `jar` too.
+    pub fn java(
+        &self,
+        workspace: &Workspace,
+        program: &Path,
+        jar: Option<&Path>,
+    ) -> Result<Command> {
         let (jars, pom) = self.pom(workspace)?;
         tools::jars(workspace, &[(jars.clone(), pom)])?;
         let (jars, classes) =
@@ -268,7 +274,8 @@ impl Client {
                 .arg(program)
                 .args(others))?;
         }
-        let class_path = std::env::join_paths([classes, jars]).map_err(|why| why.to_string())?;
+        let class_path = [&*classes, &jars].into_iter().chain(jar);
+        let class_path = std::env::join_paths(class_path).map_err(|why| why.to_string())?;
         let mut command = workspace.command("java");
         // Little room for new objects: it is faster to use memory again than to get more.
         command.args(tools::SHORT_JVM).args(["-Xmn16m", "-cp"]).arg(class_path).arg(class);

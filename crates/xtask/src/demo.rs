@@ -8,7 +8,7 @@ use serde_json::Value;
 use crate::steps::step;
 use crate::suites::Host;
 use crate::workspace::{Result, Workspace, output, pipe};
-use crate::{cli, python, tools};
+use crate::{cli, go, java, python, tools};
 
 /// The keys of the table: a heading for neighboring keys, the key, and the partition count.
 const KEYS: [(&str, &[u8], u32); 13] = [
@@ -58,6 +58,13 @@ pub fn run(workspace: &Workspace) -> Result {
     let wanted = row_of("kafka-python", from_kafka_python(workspace)?)?;
     step(Host::Venv.what(), || Host::Venv.stage(workspace))?;
     answers.push(row_of("Python", placed(workspace, Host::Venv)?)?);
+    // Java and Go are not among the tools that the demo needs.
+    if tools::go_compiler().is_ok() {
+        answers.push(row_of("Go", asked(step("the Go module", || go::place(workspace))?)?)?);
+    }
+    if tools::java().is_ok() {
+        answers.push(row_of("Java", asked(step("the jar", || java::place(workspace))?)?)?);
+    }
     if answers.iter().any(|answers| *answers != wanted) {
         return Err("not every answer is kafka-python's".into());
     }
@@ -133,8 +140,13 @@ fn placed(workspace: &Workspace, host: Host) -> Result<Vec<String>> {
         };
         return KEYS.iter().map(place).collect();
     }
+    asked(program(workspace, host))
+}
+
+/// The answers of a program of `tests/place/`.
+fn asked(mut program: Command) -> Result<Vec<String>> {
     let questions = KEYS.map(|(_, key, n)| format!("java\t{n}\t{}\n", hex(key))).concat();
-    let answers = pipe(&mut program(workspace, host), questions)?;
+    let answers = pipe(&mut program, questions)?;
     Ok(answers.lines().map(str::to_owned).collect())
 }
 

@@ -13,7 +13,7 @@ use crate::clients::Clients;
 use crate::platforms::Platform;
 use crate::steps::step;
 use crate::workspace::{Result, WASM, Workspace, output, remove, run, transcript, write};
-use crate::{c, cli, node, python, tools};
+use crate::{c, cli, go, java, node, python, tools};
 
 /// What is released.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
@@ -26,6 +26,10 @@ pub enum Package {
     Python,
     /// The command: archives with its manual and completions, and packages for pip and npm.
     Cli,
+    /// The jar and its pom, for all platforms.
+    Java,
+    /// The sources of the Go modules, for all platforms.
+    Go,
 }
 
 /// zig, and what packs and installs wheels.
@@ -46,7 +50,7 @@ pub fn make(workspace: &Workspace, packages: &[Package], platforms: &[String]) -
     let packages = if packages.is_empty() { Package::value_variants() } else { packages };
     let zig = step("zig", || tools_of_release(workspace))?;
     let mut failures = Vec::new();
-    for platform in &platforms {
+    for platform in platforms.iter().filter(|it| packages.iter().any(|one| one.is_for(it))) {
         run(workspace.command("rustup").args(["target", "add", &platform.rust]))?;
         let released = workspace.released_for(&platform.rust, &zig);
         for package in packages.iter().filter(|package| package.is_for(platform)) {
@@ -69,6 +73,11 @@ pub fn make(workspace: &Workspace, packages: &[Package], platforms: &[String]) -
                 let all = Platform::named(&[])?;
                 let names = all.iter().filter(|it| package.is_for(it)).map(Platform::npm_system);
                 node::pack_command(workspace, &names.collect::<Vec<_>>(), &dist)
+            })?,
+            Package::Java => step("java", || java::release(workspace, &dist))?,
+            Package::Go => step("go", || {
+                let name = format!("copartition-{VERSION}-go");
+                archive(workspace, &name, |folder| go::install(workspace, folder))
             })?,
             Package::C => {}
         }
@@ -96,7 +105,11 @@ impl Package {
 
     /// Whether there is one for the platform.
     fn is_for(self, platform: &Platform) -> bool {
-        self != Self::Cli || !platform.command.is_empty()
+        match self {
+            Self::Node | Self::C | Self::Python => true,
+            Self::Cli => !platform.command.is_empty(),
+            Self::Java | Self::Go => false,
+        }
     }
 
     /// Makes it for a platform, which `released` builds for. `tools` are those of the release.
@@ -119,6 +132,7 @@ impl Package {
                 cli::wheel(here, platform, &program, tools, dist)?;
                 node::pack_program(here, platform.npm_system(), &program, dist)
             }),
+            Self::Java | Self::Go => Ok(()),
         }
     }
 }
@@ -157,7 +171,7 @@ fn contents(workspace: &Workspace, dist: &Path) -> Result {
     let mut tree = workspace.cargo();
     tree.args(["tree", "--locked", "--prefix=none", "--no-dedupe", "--edges=normal,no-proc-macro"]);
     tree.arg("--target=all");
-    for package in ["cli", "python", "node", "capi"] {
+    for package in ["cli", "python", "node", "capi", "embed"] {
         tree.args(["--package", &format!("copartition-{package}")]);
     }
     let tree = output(tree.args(["--features=copartition-cli/librdkafka", "--format={p}\t{l}"]))?;

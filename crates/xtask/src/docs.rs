@@ -1,10 +1,11 @@
 //! The README and the docs: runs their snippets with the staged packages.
 
 use crate::workspace::{Result, Workspace, tests};
-use crate::{columns, tools};
+use crate::{columns, java, tools};
 
 /// Runs the tests of the pages, once in each environment that they need.
 pub fn test(workspace: &Workspace) -> Result<usize> {
+    java::stage(workspace)?;
     let environments = [
         (workspace.stage("venv/bin/python"), "not docs/columns"),
         (columns::python(workspace)?, "docs/columns and not spark.md"),

@@ -1,10 +1,11 @@
-//! Formatters, linters and type checkers for Python and JavaScript.
+//! Formatters, linters and type checkers for Python and JavaScript, and formatters for Java and Go,
+//! whose linters need a build and so run with their tests.
 
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 
-use crate::workspace::{Result, Workspace, read, run};
+use crate::workspace::{Result, Workspace, output, read, run};
 use crate::{node, python, tools};
 
 /// The list of the files that are older than the linters.
@@ -12,6 +13,9 @@ const UNLINTED: &str = ".ci/unlinted";
 
 const RUFF: &str = "ruff==0.17.8";
 const OXC: [&str; 2] = ["oxlint@1.99.0", "oxfmt@0.83.0"];
+
+/// The last version that runs on Java 17.
+const JAVA_FORMAT: &str = "com.google.googlejavaformat:google-java-format:1.28.0";
 
 const PYTHON: &[&str] = &["py", "pyi"];
 const JAVASCRIPT: &[&str] = &["js", "cjs", "mjs"];
@@ -37,6 +41,12 @@ pub fn scripts(workspace: &Workspace, fix: bool) -> Result<usize> {
     let mut checks = python_checks(workspace, &with_extension(&files, PYTHON), fix)?;
     let scripts = with_extension(&files, &[JAVASCRIPT, TYPESCRIPT].concat());
     checks.extend(javascript_checks(workspace, &scripts, fix)?);
+    if tools::java().is_ok() {
+        checks.extend(java_format(workspace, &with_extension(&files, &["java"]), fix)?);
+    }
+    if tools::go_compiler().is_ok() {
+        failures.extend(go_format(workspace, &with_extension(&files, &["go"]), fix).err());
+    }
     failures.extend(checks.iter_mut().filter_map(|check| run(check).err()));
     if failures.is_empty() { Ok(checks.len()) } else { Err(failures.join("\n")) }
 }
@@ -68,6 +78,26 @@ fn javascript_checks(workspace: &Workspace, files: &[&str], fix: bool) -> Result
         check(workspace, &modules.join(".bin/tsc"), &tsc, &sources(files)),
     ];
     Ok(checks.into_iter().flatten().collect())
+}
+
+fn java_format(workspace: &Workspace, files: &[&str], fix: bool) -> Result<Option<Command>> {
+    let jars = tools::class_path(workspace, JAVA_FORMAT)?.display().to_string();
+    // Like Error Prone, it uses parts of javac that are not exported.
+    let mut options = vec!["@java/.mvn/jvm.config", "-cp", &jars];
+    options.extend(tools::SHORT_JVM);
+    options.extend(["com.google.googlejavaformat.java.Main", "--aosp"]);
+    options.extend(if fix { &["--replace"][..] } else { &["--dry-run", "--set-exit-if-changed"] });
+    Ok(check(workspace, "java".as_ref(), &options, files))
+}
+
+fn go_format(workspace: &Workspace, files: &[&str], fix: bool) -> Result {
+    let root = output(tools::go_command(workspace)?.args(["env", "GOROOT"]))?;
+    let mut gofmt = workspace.command(Path::new(root.trim()).join("bin/gofmt"));
+    let written = files.iter().filter(|file| !file.contains("/generated/"));
+    match output(gofmt.arg(if fix { "-w" } else { "-l" }).args(written))? {
+        unformatted if unformatted.is_empty() => Ok(()),
+        unformatted => Err(format!("gofmt would change these files:\n{unformatted}")),
+    }
 }
 
 /// Returns no command for no files, because the tool would then check the whole checkout.

@@ -14,9 +14,12 @@ mod columns;
 mod demo;
 mod dist;
 mod docs;
+mod embed;
 mod fuzz;
 mod generate;
+mod go;
 mod install;
+mod java;
 mod lint;
 mod node;
 mod oracle;
@@ -65,7 +68,7 @@ enum Task {
         #[arg(long)]
         all: bool,
     },
-    /// Check the format, the lints and the types of Python and JavaScript files.
+    /// Check the format, the lints and the types of Python and JavaScript, and the format of Java and Go.
     Lint {
         /// Format the files, and apply the linters' safe fixes.
         #[arg(long)]
@@ -123,6 +126,12 @@ enum Task {
         #[arg(long)]
         check: bool,
     },
+    /// Compile the core again for Java and Go. It needs Rust's target for WebAssembly, and Go.
+    Embed {
+        /// The folder of a cargo and a rustc that have the target, if the usual ones do not.
+        #[arg(long, value_name = "FOLDER")]
+        toolchain: Option<PathBuf>,
+    },
     /// Make the web site in `target/site`: the page that answers in the browser, and the docs.
     Site,
     /// Take the README's picture of a report, with Chromium.
@@ -154,6 +163,7 @@ fn main() -> ExitCode {
         Task::Fuzz { target, seconds } => fuzz::run_targets(&workspace, &target, seconds),
         Task::Sanitize { part } => sanitize::run_parts(&workspace, &part),
         Task::Generate { check } => generate::run(&workspace, check),
+        Task::Embed { toolchain } => embed::make(&workspace, toolchain.as_deref()),
         Task::Site => site::make(&workspace),
         Task::Picture => picture::take(&workspace),
         Task::Oracle { client, all, write } => oracle::run(&workspace, &client, all, write),

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use crate::clients::{Client, Clients, Failures, Host, described};
 use crate::tools::MISSING;
 use crate::workspace::{self, Result, Workspace, write};
+use crate::{go, java};
 
 /// Runs the named clients, or all; with `write`, rewrites their vectors first. With `all`, adds
 /// clients that take minutes to build, and more keys.
@@ -50,7 +51,10 @@ pub fn hosts(workspace: &Workspace) -> Result<Vec<(&'static str, Command)>> {
     node.arg(workspace.path("tests/place/place.mjs")).current_dir(workspace.stage("node"));
     let c = workspace.command(workspace.target("place/place_c"));
     let cli = workspace.command(workspace.stage("bin/copartition"));
-    Ok(vec![("Rust", rust), ("Python", python), ("Node", node), ("C", c), ("CLI", cli)])
+    let mut hosts =
+        vec![("Rust", rust), ("Python", python), ("Node", node), ("C", c), ("CLI", cli)];
+    hosts.extend([("Java", java::place(workspace)?), ("Go", go::place(workspace)?)]);
+    Ok(hosts)
 }
 
 /// Installs the clients. Returns the programs that compare them, and the clients that could not be

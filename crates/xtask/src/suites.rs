@@ -13,7 +13,8 @@ use crate::steps::step;
 use crate::tools::{self, MISSING};
 use crate::workspace::{Result, Workspace, remove};
 use crate::{
-    broker, c, cli, columns, docs, install, lint, node, oracle, python, rust, surface, web,
+    broker, c, cli, columns, docs, go, install, java, lint, node, oracle, python, rust, surface,
+    web,
 };
 
 /// A package that a suite tests: a folder of `target/stage/`, installed like by a user.
@@ -86,6 +87,10 @@ pub enum Suite {
     Python,
     /// The Node.js package on every Node.js.
     Node,
+    /// The jar, with kafka-clients 3 and 4, and its linters.
+    Java,
+    /// The Go modules, with the race detector and their linters.
+    Go,
     /// Installs with pip, uv, npm and cargo, and of the C library, from a checkout and a git URL.
     Install,
     /// Every snippet of the README and of the docs.
@@ -110,7 +115,8 @@ impl Suite {
             Self::Install => &[tools::git, tools::cmake, tools::pkg_config],
             Self::Shell => &[tools::chromium, tools::groff, tools::fish, tools::zsh],
             Self::Web => &[tools::chromium, tools::wasm],
-            Self::Columns => &[tools::java],
+            Self::Columns | Self::Java => &[tools::java],
+            Self::Go => &[tools::go_compiler, tools::cc],
             Self::Oracle => {
                 &[tools::java, tools::go_compiler, tools::escript, tools::php, tools::ruby]
             }
@@ -121,14 +127,14 @@ impl Suite {
                 tools::pkg_config,
                 tools::librdkafka_dev,
             ],
-            Self::Docs => &[tools::java, tools::pkg_config],
+            Self::Docs => &[tools::java, tools::go_compiler, tools::pkg_config],
         }
     }
 
     /// The packages that it tests.
     fn hosts(self) -> &'static [Host] {
         match self {
-            Self::Lint | Self::Shell => &[],
+            Self::Lint | Self::Shell | Self::Java | Self::Go => &[],
             // Its tests run the command from `target/debug`, which staging would replace meanwhile.
             Self::Rust => &[Host::Bin],
             Self::Web => &[Host::Bin],
@@ -153,6 +159,8 @@ impl Suite {
             Self::Python => python::test(workspace, all),
             Self::Columns => columns::test(workspace, all),
             Self::Node => node::test(workspace, all),
+            Self::Java => java::test(workspace),
+            Self::Go => go::test(workspace, all),
             Self::Oracle => oracle::test(workspace, all),
             Self::Broker => broker::test(workspace, all),
             Self::Install => install::test(workspace, all),
@@ -166,6 +174,9 @@ pub fn stage(workspace: &Workspace) -> Result {
     let staged = Host::ALL.iter().map(|host| step(host.what(), || host.stage(workspace)));
     let mut why: Vec<String> = staged.filter_map(Result::err).collect();
     why.extend(step("clients for `npm test`", || node::peers(workspace, false)).err());
+    if tools::java().is_ok() {
+        why.extend(step("the jar", || java::stage(workspace)).err());
+    }
     if why.is_empty() { Ok(()) } else { Err(why.join("\n")) }
 }
 

@@ -315,28 +315,43 @@ pub fn jars(workspace: &Workspace, poms: &[(PathBuf, String)]) -> Result {
     new.iter().try_for_each(|(folder, _)| write(&folder.join("complete"), ""))
 }
 
-/// Builds the Go module in a folder as `target/INSIDE`; go's caches are in `target/` too. Returns
-/// the program.
-pub fn go(workspace: &Workspace, inside: &str, module: &Path) -> Result<PathBuf> {
-    if !answers(Path::new("go"), &["version"]) {
-        return Err(missing("Go"));
-    }
-    let binary = workspace.target(inside);
-    run(workspace
-        .command("go")
-        // Without optimization and debug information, it builds faster.
-        .args(["build", "-gcflags=all=-N -l -dwarf=false", "-ldflags=-s -w"])
-        // But kafka-go is optimized: its LeastBytes visits every partition for each key.
-        .args(["-gcflags=github.com/segmentio/kafka-go=-dwarf=false", "-o"])
-        .arg(&binary)
-        .arg(".")
-        .current_dir(module)
-        // The compiler collects its garbage less often.
-        .env("GOGC", "400")
+/// Downloads a jar (`group:artifact:version`) with what it needs, once. Returns the class path.
+pub fn class_path(workspace: &Workspace, coordinates: &str) -> Result<PathBuf> {
+    let members = ["groupId", "artifactId", "version"].into_iter().zip(coordinates.split(':'));
+    let dependency: String = members.map(|(tag, it)| format!("<{tag}>{it}</{tag}>")).collect();
+    let name = coordinates.replace(':', "-");
+    let pom = format!(
+        "<project><modelVersion>4.0.0</modelVersion><groupId>copartition</groupId>\
+         <artifactId>{name}</artifactId><version>0</version><packaging>pom</packaging>\
+         <dependencies><dependency>{dependency}</dependency></dependencies></project>"
+    );
+    let folder = workspace.target("tools").join(name);
+    jars(workspace, &[(folder.clone(), pom)]).map(|()| folder.join("*"))
+}
+
+/// Options with which Go builds faster: no optimization and no debug information. Only kafka-go is
+/// optimized, since its LeastBytes visits every partition for each key.
+pub const QUICK_GO: [&str; 2] =
+    ["-gcflags=all=-N -l -dwarf=false", "-gcflags=github.com/segmentio/kafka-go=-dwarf=false"];
+
+/// The command `go`, with its caches in `target/`.
+pub fn go_command(workspace: &Workspace) -> Result<Command> {
+    let mut go = workspace.command(go_compiler()?);
+    // The compiler collects its garbage less often.
+    go.env("GOGC", "400")
         .env("GOFLAGS", "-mod=readonly -modcacherw -buildvcs=false")
         .env("GOTOOLCHAIN", "local")
         .env("GOPATH", workspace.target("tools/go"))
-        .env("GOCACHE", workspace.target("tools/go/cache")))?;
+        .env("GOCACHE", workspace.target("tools/go/cache"));
+    Ok(go)
+}
+
+/// Builds the Go program in a folder as `target/INSIDE`, and returns it.
+pub fn go(workspace: &Workspace, inside: &str, folder: &Path) -> Result<PathBuf> {
+    let binary = workspace.target(inside);
+    let mut go = go_command(workspace)?;
+    go.current_dir(folder).arg("build").args(QUICK_GO);
+    run(go.args(["-ldflags=-s -w", "-o"]).arg(&binary).arg("."))?;
     Ok(binary)
 }
 

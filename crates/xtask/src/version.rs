@@ -4,12 +4,20 @@ use crate::workspace::{Result, Workspace, read, run, write};
 
 /// The files that people read or that tools demand it in. It is on lines that name copartition or
 /// begin with `version`. All other files get it from `Cargo.toml`.
-const FILES: [&str; 5] = [
+const FILES: [&str; 13] = [
     "Cargo.toml",
+    "README.md",
     "docs/c.md",
+    "docs/java.md",
+    "examples/go/go.mod",
+    "go/copfranz/go.mod",
+    "go/copkafka/go.mod",
+    "go/copsarama/go.mod",
+    "java/pom.xml",
     "node/package.json",
     "package.json",
     "tests/c/cmake/CMakeLists.txt",
+    "tests/interop/clients/go/drop_in/go.mod",
 ];
 
 /// Writes another version into all files. What the changelog has under "Unreleased" becomes its section.

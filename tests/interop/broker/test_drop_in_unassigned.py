@@ -13,7 +13,12 @@ N = 6
 KEYS = [b"user-%d" % n for n in range(50)]
 UNASSIGNED = "java assigns no partition to a record without a key"
 # Their callback cannot return a text.
-NO_TEXT = {"librdkafka": "^_UNKNOWN_PARTITION$", "rdkafka": ": UnknownPartition "}
+NO_TEXT = {
+    "librdkafka": "^_UNKNOWN_PARTITION$",
+    "rdkafka": ": UnknownPartition ",
+    "franz-go": "^invalid record partitioning choice of -1 ",
+    "kafka-go": "topic partition not found",
+}
 
 
 @pytest.fixture(scope="module")

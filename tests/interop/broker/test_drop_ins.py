@@ -27,6 +27,9 @@ from drop_in_programs import (
 from installed import installed
 from test_clients import ODD, TEXTS, send
 
+# The first test waits for all programs.
+pytestmark = pytest.mark.timeout(900)
+
 CLI = os.environ.get("COPARTITION_CLI", str(kafka_broker.TARGET / "stage/bin/copartition"))
 SEED = 20261130
 N = 6
@@ -38,6 +41,8 @@ PARTITIONERS = {
     "kafkajs@1": ("kafkajs@1", False),
     "platformatic": ("platformatic", False),
 }
+# They keep a partition for more bytes than all unassigned records have here.
+STICKY_BY_BYTES = {"java", "franz-go"}
 
 
 def drawn_records():
@@ -117,9 +122,11 @@ def test_records_lie_where_the_partitioners_own_client_puts_them(sent, program, 
         assert len(own) == len(KEYS) + 1
         assert [it for it in placed if it["partition"] != own[it["key"]]] == []
     spread = Counter(it["partition"] for it in kinds["missing"])
-    assert len(spread) == N, f"unassigned records lie on {spread}"
-    if empty_is_unassigned:
-        assert len({it["partition"] for it in kinds["empty"]}) > 1
+    if program["name"].partition("@")[0] in STICKY_BY_BYTES:
+        assert len({it["partition"] for it in unassigned}) == 1, f"not sticky: {spread}"
+    else:
+        assert len(spread) == N, f"unassigned records lie on {spread}"
+        assert not empty_is_unassigned or len({it["partition"] for it in kinds["empty"]}) > 1
     document = verify(tmp_path, [*placed, *unassigned], "-P", name)
     assert document["passed"] is True
     assert document["right_records"] == len(placed) == (820 if empty_is_unassigned else 840)

@@ -3,6 +3,7 @@
 kafka-clients reads back what was committed.
 """
 
+import os
 import re
 import time
 from collections import defaultdict
@@ -16,15 +17,22 @@ from situations import DENIED, MISSING, TABLE, Cluster
 # The first test waits for the whole table.
 pytestmark = pytest.mark.timeout(1500)
 
-# Only a worker of faust has transactions, and it begins and ends them by itself.
-WITHOUT_TRANSACTIONS = {"faust-streaming"}
+# Only a worker of faust has transactions, and it begins and ends them by itself. The Writer of
+# kafka-go has none.
+WITHOUT_TRANSACTIONS = {"faust-streaming", "kafka-go"}
+# Their processes make the table much longer.
+ONLY_WITH_ALL = {"java", "sarama", "franz-go", "kafka-go"}
 # Where a drop-in cannot have the plain client's error. The client's page says so.
 OWN_ERRORS = {"node-rdkafka": 'the partition count of topic ".*" is not known'}
+# Where the plain client fails too. The client's page says so.
+FAILING = {("franz-go", "recreated_topic")}
 
 
 def programs_of(run):
     needs_transactions = "TRANSACTIONAL_ID" in run.environment
-    left_out = WITHOUT_TRANSACTIONS if needs_transactions else ()
+    left_out = WITHOUT_TRANSACTIONS if needs_transactions else set()
+    if os.environ.get("COPARTITION_ALL") != "true":
+        left_out = left_out | ONLY_WITH_ALL
     return [program for program in DROP_INS if client_of(program["name"]) not in left_out]
 
 
@@ -82,7 +90,7 @@ def test_only_the_partition_differs(outcome, situation, name, partitioner):
         if not isinstance(line, Record):
             assert ("error" in fate) == ("error" in plain_fate), told
             assert "error" not in fate or situation.startswith("commit_with"), told
-        elif line.topic in (DENIED, MISSING):
+        elif line.topic in (DENIED, MISSING) or (client_of(name), situation) in FAILING:
             assert "error" in fate and "error" in plain_fate, told
             wanted = OWN_ERRORS.get(client_of(name), re.escape(reason(plain_fate)))
             assert re.search(wanted, reason(fate)), told

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::clients::{Client, Clients, DropIn, Failures, Host, described};
 use crate::tools::{self, MISSING};
 use crate::workspace::{Result, Workspace, copy, output, remove, run, write};
-use crate::{cli, python};
+use crate::{cli, java, python};
 
 const FOLDER: &str = "tests/interop/clients";
 
@@ -74,6 +74,8 @@ pub(super) fn drop_ins(
         let Some(drop_in) = &client.drop_in else { continue };
         let started = match client.host {
             Host::Node => of_node(workspace, client, drop_in),
+            Host::Jvm => of_java(workspace, client, drop_in),
+            Host::Go => of_go(workspace, clients, client, drop_in),
             _ => of_python(workspace, client, drop_in),
         };
         let Some((program, example)) = failures.unless(started) else { continue };
@@ -147,6 +149,29 @@ fn of_node(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result<P
         Ok(command)
     };
     Ok((start(&program)?, start(&example)?))
+}
+
+/// Only settings name the jar, so the programs are compiled without it.
+fn of_java(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result<Programs> {
+    let jar = java::stage(workspace)?;
+    let start = |path: &str| client.java(workspace, &workspace.path(path), Some(&jar));
+    let example = format!("examples/java/{}Producer.java", drop_in.program);
+    Ok((start(&format!("{FOLDER}/jvm/DropIn.java"))?, start(&example)?))
+}
+
+/// One program has all clients in it.
+fn of_go(
+    workspace: &Workspace,
+    clients: &Clients,
+    client: &Client,
+    drop_in: &DropIn,
+) -> Result<Programs> {
+    let mut program = clients.start(workspace, client, &format!("{FOLDER}/go/drop_in"))?;
+    program.arg(client.name());
+    let example = format!("{}_producer", drop_in.program);
+    let folder = workspace.path("examples/go").join(&example);
+    let example = tools::go(workspace, &format!("broker/go/{example}"), &folder)?;
+    Ok((program, workspace.command(example)))
 }
 
 /// With the machine's own librdkafka.

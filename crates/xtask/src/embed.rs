@@ -1,0 +1,54 @@
+//! The core as a WebAssembly module for Java, and the same module as Go source. Both are committed,
+//! so that their users need no Rust.
+
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
+
+use crate::steps::step;
+use crate::tools;
+use crate::workspace::{Result, WASM, Workspace, output, run, write};
+
+const MODULE: &str = "java/generated/core.wasm";
+const GO_SOURCE: &str = "go/internal/generated/core.go";
+const WASM2GO: &str = "github.com/ncruces/wasm2go@v0.4.22";
+
+/// Every instance has the whole stack in its memory, and Rust's default is 1 MiB.
+const STACK: &str = "-Clink-arg=-zstack-size=32768";
+
+/// Writes both again. `toolchain` is a folder with `cargo` and `rustc`, for a machine whose usual
+/// ones have no target for WebAssembly.
+pub fn make(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
+    let mut cargo = match toolchain {
+        Some(folder) => {
+            let mut cargo = workspace.command(folder.join("cargo"));
+            cargo.env("RUSTC", folder.join("rustc")).env("CARGO_TARGET_DIR", workspace.target(""));
+            cargo
+        }
+        None => tools::wasm().map(|_| workspace.cargo())?,
+    };
+    let mut go = tools::go_command(workspace)?;
+    cargo.args(["build", "--package", "copartition-embed", "--profile", "embed", "--target", WASM]);
+    step(MODULE, || {
+        run(cargo.env("CARGO_ENCODED_RUSTFLAGS", STACK))?;
+        let built = workspace.target(WASM).join("embed/copartition_embed.wasm");
+        let module = std::fs::read(&built).map_err(|why| format!("{}: {why}", built.display()))?;
+        // The messages of panics name source files, also those of dependencies.
+        if module.windows(14).any(|bytes| bytes == b"/registry/src/") {
+            return Err("the module has a path of this machine: add --remap-path-prefix".into());
+        }
+        write(&workspace.path(MODULE), module)
+    })?;
+    step(GO_SOURCE, || run(go.args(["run", WASM2GO, "-pkg", "generated", "-o", GO_SOURCE, MODULE])))
+}
+
+/// Writes what the native core answers, once, and returns the variable that names the file. With it
+/// the tests of Java and Go fail if the committed files are out of date.
+pub fn native_answers(workspace: &Workspace) -> Result<(&'static str, PathBuf)> {
+    static WRITTEN: OnceLock<Result> = OnceLock::new();
+    let path = workspace.target("embed/answers.tsv");
+    let written = WRITTEN.get_or_init(|| {
+        workspace.build(&["--package", "copartition-embed", "--example", "answers"])?;
+        write(&path, output(&mut workspace.command(workspace.built("examples/answers")))?)
+    });
+    written.clone().map(|()| ("COPARTITION_ANSWERS", path))
+}

@@ -1,0 +1,45 @@
+"""A new Go module uses the library by the README's line: without Rust, cgo or a download."""
+
+import re
+import shutil
+
+import pytest
+from user import KEYS, PARTITIONS, ROOT, TOOLS
+
+PROGRAM = """
+package main
+
+import (
+    "fmt"
+    "os"
+
+    copartition "github.com/copartition/copartition/go"
+)
+
+func main() {
+    for _, key := range os.Args[1:] {
+        partition, _ := copartition.Partition([]byte(key), 6, "java")
+        fmt.Println(partition)
+    }
+}
+"""
+CLIENTS = {"copsarama": "IBM/sarama", "copfranz": "twmb/franz-go", "copkafka": "segmentio/kafka-go"}
+
+
+@pytest.mark.skipif(not shutil.which("go"), reason="needs Go")
+def test_a_new_module_places_the_keys(user, repository):
+    install = re.search(r"^go mod [^#]+", (ROOT / "README.md").read_text(), re.MULTILINE)[0].split()
+    user.keep_only("go")
+    user.env |= {"GOPROXY": "off", "GOCACHE": str(TOOLS / "go/cache")}
+    (user.folder / "main.go").write_text(PROGRAM)
+    user.run("go", "mod", "init", "example.invalid/app")
+    user.run(*[word.replace("CHECKOUT", str(repository)) for word in install])
+    user.run("go", "mod", "tidy")
+    assert user.run("go", "run", ".", *KEYS).split() == PARTITIONS
+    assert len(user.run("go", "list", "-m", "all").splitlines()) == 2
+
+
+@pytest.mark.parametrize("adapter", CLIENTS)
+def test_an_adapter_brings_only_its_own_client(adapter):
+    needed = "".join((ROOT / "go" / adapter / name).read_text() for name in ("go.mod", "go.sum"))
+    assert [client for client in CLIENTS.values() if client in needed] == [CLIENTS[adapter]]
