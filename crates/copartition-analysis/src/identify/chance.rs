@@ -1,6 +1,6 @@
 //! The chance that a fit is a coincidence.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap};
 
 use copartition::{PartitionCount, RULES};
 use statrs::distribution::{Binomial, DiscreteCDF};
@@ -10,12 +10,24 @@ use super::{HashedForm, MAX_CHANCE_OF_A_PART, Pair};
 
 /// How many different predictions the hypotheses make for these keys. Rules that agree on all of them count
 /// once.
+///
+/// Most rules differ from all others after a few keys, and are not asked about the rest.
 pub(super) fn predictions(tried: &[Hypothesis], pairs: &[&Pair<'_>]) -> usize {
-    let predictions: HashSet<Vec<Option<u32>>> = tried
-        .iter()
-        .map(|tried| pairs.iter().map(|pair| tried.partition(pair.key)).collect())
-        .collect();
-    predictions.len()
+    let [first, others @ ..] = tried else { return 0 };
+    if others.is_empty() {
+        return 1;
+    }
+    let mut rest = pairs.iter();
+    let deciding = rest.find(|pair| {
+        let partition = first.partition(pair.key);
+        others.iter().any(|other| other.partition(pair.key) != partition)
+    });
+    let Some(deciding) = deciding else { return 1 };
+    let mut groups: BTreeMap<Option<u32>, Vec<Hypothesis>> = BTreeMap::new();
+    for hypothesis in tried {
+        groups.entry(hypothesis.partition(deciding.key)).or_default().push(*hypothesis);
+    }
+    groups.values().map(|group| predictions(group, rest.as_slice())).sum()
 }
 
 /// The chance that keys fit one of the predictions although none of these rules placed them. There are n^k
