@@ -9,12 +9,13 @@ use libtest_mimic::{Arguments, Failed, Trial};
 use snapbox::Data;
 
 /// The pages with full tables, and the runs that each shows.
-const SECTIONS: [(&str, &[&str]); 8] = [
+const SECTIONS: [(&str, &[&str]); 9] = [
     ("single", &["single"]),
     ("columns", &["batches", "columns"]),
     ("hooks", &["hooks"]),
     ("files", &["files"]),
     ("live", &["live"]),
+    ("scan", &["scan"]),
     ("copy", &["copy"]),
     ("wasm", &["wasm"]),
     ("embedded", &["embedded"]),

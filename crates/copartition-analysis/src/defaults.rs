@@ -22,6 +22,9 @@ pub const KEY_PREFIX: &str = "key-";
 /// The partition count that `choose-key` compares keys for.
 pub const PARTITIONS_TO_CHOOSE_FOR: u32 = 12;
 
+/// The most records that `scan` reads of a topic.
+pub const SCANNED_RECORDS: u64 = 10_000;
+
 /// The brokers in the commands that `where` prints.
 pub const BOOTSTRAP_SERVERS: &str = "localhost:9092";
 

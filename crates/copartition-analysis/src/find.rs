@@ -1,5 +1,7 @@
 //! Finds the records of one key in a topic, and why some are on another partition.
 
+use std::collections::BTreeSet;
+
 use copartition::{CLIENTS, Client, PartitionCount, Partitioner, Placement, Resolved, Usage};
 use serde::Serialize;
 
@@ -7,7 +9,7 @@ use crate::answer::{Alone, Answer, Csv, Rows, SCHEMA, as_json};
 use crate::defaults;
 use crate::deprecated;
 use crate::error::Error;
-use crate::key::{Shown, ShownKey};
+use crate::key::{KeyVersion, SchemaKey, Shown, ShownKey};
 use crate::limits::MOST_LISTED_RECORDS;
 use crate::records::{Batch, LogEntry, Record, Seen, Source};
 use crate::report::{Block, Column, Mood, Report, Row, Table, number, time};
@@ -64,6 +66,13 @@ pub struct Find {
     pub lies_on: Vec<FoundOn>,
     /// Those of these partitions where the partitioner does not put the key.
     pub elsewhere: Vec<Elsewhere>,
+    /// For a value with a schema: its key under each version, the oldest first. The records of all are
+    /// found. `key` and `placed_on` are those of the newest version that has records.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub versions: Vec<KeyVersion>,
+    /// The partitions on which a version has records, each with the version's index.
+    #[serde(skip)]
+    versions_on: BTreeSet<(usize, u32)>,
     #[serde(skip)]
     seen: Vec<Seen>,
     #[serde(skip)]
@@ -88,6 +97,9 @@ pub struct FoundRecord {
     pub value_bytes: Option<u64>,
     /// Whether it has no value, and deletes the key; null where the input does not say it.
     pub tombstone: Option<bool>,
+    /// For a value with a schema: the schema id in this record's key.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub schema_id: Option<u32>,
 }
 
 /// The key's records on one partition.
@@ -125,6 +137,9 @@ pub struct Elsewhere {
     /// The partitioners that put it there with today's count and that clients have by default. One
     /// key proves little: with n partitions, each partitioner puts one key in n there by chance.
     pub partitioners: Vec<&'static str>,
+    /// The id of an older schema, if its key bytes have records here and belong here.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub schema_id: Option<u32>,
 }
 
 /// When records on another partition were written, compared with those on the right one.
@@ -184,11 +199,25 @@ impl FindOptions {
             records: Vec::new(),
             lies_on: Vec::new(),
             elsewhere: Vec::new(),
+            versions: Vec::new(),
+            versions_on: BTreeSet::new(),
             seen: Vec::new(),
             count: n,
             most_records: self.top.unwrap_or(usize::MAX).min(MOST_LISTED_RECORDS),
             shown: self.shown,
         })
+    }
+
+    /// The same for a value with a key under each version of its schema, the oldest first.
+    ///
+    /// # Errors
+    ///
+    /// The same, and no version.
+    pub fn start_versions(self, versions: &[SchemaKey], n: PartitionCount) -> Result<Find, Error> {
+        let mut find = self.start(Some(&SchemaKey::newest(versions)?.key), n)?;
+        find.versions =
+            versions.iter().map(|it| it.placed(find.partitioner, n, &find.shown)).collect();
+        Ok(find)
     }
 }
 
@@ -196,10 +225,15 @@ impl Find {
     /// Returns which partitions to read, one pass after the other. The key's own partition comes
     /// first, so that its records are not delayed by the others.
     pub fn passes(&self) -> impl Iterator<Item = impl Fn(u32) -> bool + use<>> + use<> {
-        let own = self.placed_on;
-        let passes = [own.is_some().then_some(true), self.all_partitions.then_some(false)];
+        let of_versions = self.versions.iter().filter_map(|version| version.partition);
+        let own: Vec<u32> = self.placed_on.into_iter().chain(of_versions).collect();
+        let passes =
+            [self.placed_on.is_some().then_some(true), self.all_partitions.then_some(false)];
         let passes = passes.into_iter().flatten();
-        passes.map(move |is_own| move |partition| (own == Some(partition)) == is_own)
+        passes.map(move |is_own| {
+            let own = own.clone();
+            move |partition| own.contains(&partition) == is_own
+        })
     }
 
     /// Reads a source to its end. `each` is called after each batch, before the list of records is
@@ -217,11 +251,15 @@ impl Find {
         let (mut batch, key) = (Batch::new(), self.key.clone());
         loop {
             let more = source.read(&mut batch)?;
-            for record in batch.records().filter(|record| record.key == key.bytes()) {
+            for record in batch.records() {
+                let version = self.versions.iter().position(|it| it.key.bytes() == record.key);
+                if version.is_none() && record.key != key.bytes() {
+                    continue;
+                }
                 let partition = record
                     .partition
                     .ok_or_else(|| Error::no_partition().with_place(&source.place(record.line)))?;
-                self.see(partition, &record);
+                self.see(partition, &record, version);
             }
             each(self)?;
             self.records.truncate(self.most_records);
@@ -233,7 +271,8 @@ impl Find {
         Ok(())
     }
 
-    fn see(&mut self, partition: u32, record: &Record<'_>) {
+    fn see(&mut self, partition: u32, record: &Record<'_>, version: Option<usize>) {
+        self.versions_on.extend(version.map(|version| (version, partition)));
         let log = LogEntry { label: None, ..record.log };
         self.records.push(FoundRecord {
             partition,
@@ -241,6 +280,7 @@ impl Find {
             timestamp: log.timestamp,
             value_bytes: log.value_bytes,
             tombstone: log.tombstone,
+            schema_id: version.and_then(|at| self.versions.get(at)).map(|it| it.schema_id),
         });
         let once = Seen::new(partition, record.weight, log);
         match self.seen.iter_mut().find(|seen| seen.partition == partition) {
@@ -261,6 +301,9 @@ impl Find {
             last_tombstone: seen.last().tombstone,
         };
         self.lies_on = self.seen.iter().map(on).collect();
+        if let Some(newest) = self.versions_on.last().and_then(|(at, _)| self.versions.get(*at)) {
+            (self.key, self.placed_on) = (newest.key.clone(), newest.partition);
+        }
         let Some(placed_on) = self.placed_on else { return };
         let here = self.seen.iter().find(|on| on.partition == placed_on);
         let others = self.seen.iter().filter(|on| on.partition != placed_on);
@@ -268,7 +311,21 @@ impl Find {
     }
 
     fn why(&self, seen: &Seen, here: Option<&Seen>) -> Elsewhere {
-        let (key, there) = (self.key.bytes(), Placement::Partition(seen.partition));
+        let written = here.map_or(Written::NotKnown, |here| written(seen, here));
+        let of_here = self.versions_on.iter().rev().filter(|(_, on)| *on == seen.partition);
+        let versions: Vec<_> = of_here.filter_map(|(at, _)| self.versions.get(*at)).collect();
+        if let Some(older) = versions.iter().find(|it| it.partition == Some(seen.partition)) {
+            let (counts, partitioners, schema_id) = (Vec::new(), Vec::new(), Some(older.schema_id));
+            return Elsewhere {
+                partition: seen.partition,
+                written,
+                counts,
+                partitioners,
+                schema_id,
+            };
+        }
+        let key = versions.first().map_or(&self.key, |version| &version.key).bytes();
+        let there = Placement::Partition(seen.partition);
         // The partition must exist with this count.
         let counts = (seen.partition.saturating_add(1)..self.partitions).rev();
         let is_there = |count: &u32| {
@@ -286,10 +343,17 @@ impl Find {
         }
         Elsewhere {
             partition: seen.partition,
-            written: here.map_or(Written::NotKnown, |here| written(seen, here)),
+            written,
             counts: counts.filter(is_there).take(10).collect(),
             partitioners,
+            schema_id: None,
         }
+    }
+
+    /// Returns the key of a record, and where the partitioner puts it.
+    fn key_of(&self, record: &FoundRecord) -> (&ShownKey, Option<u32>) {
+        let version = self.versions.iter().find(|it| Some(it.schema_id) == record.schema_id);
+        version.map_or((&self.key, self.placed_on), |it| (&it.key, it.partition))
     }
 }
 
@@ -322,6 +386,7 @@ impl Answer for Find {
             (_, false) => Mood::Differs,
         };
         let mut report = Report::new(title, self.sentence(), mood);
+        KeyVersion::table(&self.versions, &mut report);
         if self.lies_on.is_empty() {
             return report;
         }
@@ -385,7 +450,8 @@ impl Answer for Find {
 
     fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
         self.records.iter().try_for_each(|record| {
-            rows.whole(&Alone::new(&self.key, &Placed { record, placed_on: self.placed_on }))
+            let (key, placed_on) = self.key_of(record);
+            rows.whole(&Alone::new(key, &Placed { record, placed_on }))
         })
     }
 
@@ -393,7 +459,8 @@ impl Answer for Find {
         let [key, bytes] = self.shown.field_names();
         let names = ["partition", "offset", "timestamp", "value_bytes", "tombstone", "placed_on"];
         let rows = self.records.iter().map(|record| {
-            let [key, bytes] = self.key.fields();
+            let (key, placed_on) = self.key_of(record);
+            let [key, bytes] = key.fields();
             vec![
                 key,
                 bytes,
@@ -402,7 +469,7 @@ impl Answer for Find {
                 Csv::cell(record.timestamp),
                 Csv::cell(record.value_bytes),
                 Csv::cell(record.tombstone),
-                Csv::cell(self.placed_on),
+                Csv::cell(placed_on),
             ]
         });
         Csv::new([key, bytes].into_iter().chain(names), rows)
@@ -417,6 +484,12 @@ impl Find {
             records(on.map_or(0, |on| on.records))
         };
         match self.placed_on {
+            _ if self.lies_on.is_empty() && !self.all_partitions && self.versions.len() > 1 => {
+                format!(
+                    "not found where {name} puts the key of any version; --all-partitions looks at the \
+                 other partitions too"
+                )
+            }
             Some(placed_on) if self.lies_on.is_empty() && !self.all_partitions => format!(
                 "not found on partition {placed_on}, where {name} puts it; --all-partitions looks \
                  at the {} others too",
@@ -447,7 +520,13 @@ impl Find {
 
     /// Why the key may be on another partition.
     fn reasons(&self, elsewhere: &Elsewhere) -> String {
-        let Elsewhere { partition, written, counts, partitioners } = elsewhere;
+        let Elsewhere { partition, written, counts, partitioners, schema_id } = elsewhere;
+        if let Some(id) = schema_id {
+            return format!(
+                "Partition {partition}: written with the older schema id {id}. The id is a part of the \
+                 key bytes, so each version of the schema has its own partition."
+            );
+        }
         let written = match written {
             Written::Before => {
                 "written before the others: the topic has grown, or its producer changed"

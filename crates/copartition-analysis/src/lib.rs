@@ -35,6 +35,7 @@ mod plan;
 mod probe_keys;
 pub mod records;
 pub mod report;
+mod scan;
 #[cfg(feature = "schema")]
 mod schemas;
 mod split_keys;
@@ -73,8 +74,8 @@ pub use identify::{
     SameRule, Verdict, identify,
 };
 pub use key::{
-    HashedForm, KeyReadings, KeysOfForm, Reading, ShowKey, Shown, ShownKey, TwoEncodings,
-    key_digest, key_hex, key_notes, key_readings,
+    Decode, Decoder, HashedForm, KeyReadings, KeyVersion, KeysOfForm, Reading, SchemaKey, ShowKey,
+    Shown, ShownKey, TwoEncodings, key_digest, key_hex, key_notes, key_readings,
 };
 pub use key_forms::{
     GivenKey, KeyForm, KeyOptions, KeyQuestion, Keys, PlacedBytes, PlacedForm, PlacedReading,
@@ -87,6 +88,10 @@ pub use plan::{
 };
 pub use probe_keys::{ProbeKeys, probe_keys};
 pub use records::{Observed, Seen};
+pub use scan::{
+    Extent, Sample, Scan, ScanAnalysis, ScanFinding, ScanHint, ScanOptions, ScanState, ScanTotals,
+    ScannedTopic,
+};
 #[cfg(feature = "schema")]
 pub use schemas::schemas;
 pub use split_keys::{

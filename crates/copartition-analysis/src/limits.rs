@@ -18,6 +18,9 @@ pub const LIVE_KEY_MEMORY: usize = 64 << 20;
 /// The same for `identify`, which hashes each key many times.
 pub const IDENTIFIED_KEY_MEMORY: usize = 64 << 20;
 
+/// The same for the keys that `scan` keeps of all topics, to find those that share keys.
+pub const SCANNED_KEY_MEMORY: usize = 32 << 20;
+
 /// The most partitions for which something is counted one by one. Kafka has fewer in a whole cluster.
 pub const MOST_COUNTED_PARTITIONS: u32 = 1 << 20;
 

@@ -12,6 +12,7 @@ use crate::key_forms::Keys;
 use crate::keys_for::KeysFor;
 use crate::plan::Plan;
 use crate::probe_keys::ProbeKeys;
+use crate::scan::Scan;
 use crate::split_keys::SplitKeys;
 use crate::spread::{Spread, SpreadCounts};
 use crate::verify::Verified;
@@ -41,6 +42,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("key", schema::<Keys>()),
         ("find", schema::<Find>()),
         ("group", schema::<GroupPartition>()),
+        ("scan", schema::<Scan>()),
         ("watch", schema::<WatchFinding>()),
     ]
 }

@@ -7,9 +7,11 @@ use clap::{ArgAction, Args, ValueEnum};
 use copartition::key::KeyFormat;
 use copartition::{CLIENTS, Client, Error, PartitionCount, Resolved, resolve};
 use copartition_analysis::report::quoted;
-use copartition_analysis::{self as analysis, ShowKey, defaults, whole_number};
+use copartition_analysis::{self as analysis, SchemaKey, ShowKey, defaults, whole_number};
 
+use crate::failure::Outcome;
 use crate::page::Html;
+use crate::schemas::{Schemas, Subject, needs_a_value};
 use crate::stderr::note;
 
 #[derive(Args)]
@@ -22,6 +24,8 @@ pub(crate) struct Key {
     no_key: bool,
     #[command(flatten)]
     pub(crate) format: KeyFormatArg,
+    #[command(flatten)]
+    subject: Subject,
 }
 
 impl Key {
@@ -38,6 +42,22 @@ impl Key {
         let mut key = Vec::new();
         self.format.key_format.encode(text.as_encoded_bytes(), &mut key)?;
         Ok(Some(key))
+    }
+
+    /// The key's bytes under each version of its schema, the oldest first; `None` without a schema.
+    pub(crate) fn versions(
+        &self,
+        shown: &Shown,
+        topic: Option<&str>,
+    ) -> Outcome<Option<Vec<SchemaKey>>> {
+        let versions = match self.key.as_ref().filter(|_| !self.is_stdin()) {
+            Some(text) => shown.schemas.keys(text, self.format.key_format, &self.subject, topic)?,
+            None => None,
+        };
+        match self.subject.flag() {
+            Some(flag) if versions.is_none() => Err(needs_a_value(flag)),
+            _ => Ok(versions),
+        }
     }
 
     /// The arguments for another command about the same key.
@@ -166,7 +186,7 @@ pub(crate) struct Printed {
 impl Printed {
     /// How a short answer is printed: there is no list to cut.
     pub(crate) fn of_key(format: &Format, html: &Html, shown: &Shown) -> Self {
-        let (format, html, shown) = (*format, html.clone(), *shown);
+        let (format, html, shown) = (*format, html.clone(), shown.clone());
         Self { format, details: false, top: usize::MAX, html, shown }
     }
 }
@@ -196,7 +216,7 @@ impl Plain {
     }
 }
 
-#[derive(Clone, Copy, Default, Args)]
+#[derive(Clone, Default, Args)]
 pub(crate) struct Shown {
     /// How keys are shown; JSON always has the bytes in hexadecimal
     #[arg(long, value_name = "HOW", default_value = "auto", value_parser = named(ShowKey::ALL.map(ShowKey::name), ShowKey::named))]
@@ -204,11 +224,16 @@ pub(crate) struct Shown {
     /// Show a short digest instead of each key
     #[arg(long, action = ArgAction::SetTrue)]
     pub(crate) redact: bool,
+    #[command(flatten)]
+    pub(crate) schemas: Schemas,
 }
 
 impl Shown {
     pub(crate) fn get(&self) -> analysis::Shown {
-        analysis::Shown { show_key: self.show_key, redact: self.redact }
+        let is_decoded = self.show_key == ShowKey::Auto && !self.redact;
+        let decoder = is_decoded.then(|| self.schemas.decoder()).flatten();
+        let show_key = decoder.map_or(self.show_key, ShowKey::Decoded);
+        analysis::Shown { show_key, redact: self.redact }
     }
 }
 

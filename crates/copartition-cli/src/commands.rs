@@ -5,7 +5,7 @@ use std::fmt::Write;
 use clap::builder::styling::Styles;
 use clap::{Parser, Subcommand};
 
-use crate::args::Plain;
+use crate::args::{Plain, Shown};
 use crate::check_config::CheckConfig;
 use crate::choose_key::ChooseKey;
 use crate::clients::Clients;
@@ -20,6 +20,8 @@ use crate::keys_for::{KeysFor, ProbeKeys};
 use crate::man::Man;
 use crate::place::Place;
 use crate::plan::Plan;
+use crate::scan::Scan;
+use crate::schemas::Schemas;
 use crate::settings::Settings;
 use crate::split_keys::SplitKeys;
 use crate::spread::Spread;
@@ -45,6 +47,7 @@ pub(crate) enum Command {
     Key(KeyForms),
     Place(Place),
     Spread(Spread),
+    Scan(Scan),
     Identify(Identify),
     SplitKeys(SplitKeys),
     Verify(Verify),
@@ -69,20 +72,36 @@ impl Arguments {
     /// Whether keys must not be shown, also not in errors.
     pub(crate) fn redacts(&self) -> bool {
         match &self.command {
-            Command::Where(args) => args.shown.redact,
-            Command::Find(args) => args.printed.shown.redact,
-            Command::Explain(args) => args.shown.redact,
             Command::Key(args) => args.redact,
-            Command::Place(args) => args.shown.redact,
-            Command::Spread(args) => args.printed.shown.redact,
-            Command::Identify(args) => args.printed.shown.redact,
-            Command::SplitKeys(args) => args.printed.shown.redact,
-            Command::Verify(args) => args.printed.shown.redact,
-            Command::Watch(args) => args.shown.redact,
-            Command::Compare(args) => args.printed.shown.redact,
-            Command::ChooseKey(args) => args.printed.shown.redact,
-            Command::Plan(args) => args.printed.shown.redact,
-            Command::KeysFor(_)
+            _ => self.shown().is_some_and(|shown| shown.redact),
+        }
+    }
+
+    /// Where the schemas of keys are, for a command that shows keys.
+    pub(crate) fn schemas(&self) -> Option<&Schemas> {
+        match &self.command {
+            Command::Key(args) => Some(&args.schemas),
+            _ => self.shown().map(|shown| &shown.schemas),
+        }
+    }
+
+    fn shown(&self) -> Option<&Shown> {
+        match &self.command {
+            Command::Where(args) => Some(&args.shown),
+            Command::Find(args) => Some(&args.printed.shown),
+            Command::Explain(args) => Some(&args.shown),
+            Command::Place(args) => Some(&args.shown),
+            Command::Spread(args) => Some(&args.printed.shown),
+            Command::Scan(args) => Some(&args.printed.shown),
+            Command::Identify(args) => Some(&args.printed.shown),
+            Command::SplitKeys(args) => Some(&args.printed.shown),
+            Command::Verify(args) => Some(&args.printed.shown),
+            Command::Watch(args) => Some(&args.shown),
+            Command::Compare(args) => Some(&args.printed.shown),
+            Command::ChooseKey(args) => Some(&args.printed.shown),
+            Command::Plan(args) => Some(&args.printed.shown),
+            Command::Key(_)
+            | Command::KeysFor(_)
             | Command::ProbeKeys(_)
             | Command::Group(_)
             | Command::Clients(_)
@@ -90,7 +109,7 @@ impl Arguments {
             | Command::Settings(_)
             | Command::CheckConfig(_)
             | Command::Completions(_)
-            | Command::Man(_) => false,
+            | Command::Man(_) => None,
         }
     }
 }
@@ -100,7 +119,7 @@ const GROUPS: [(&str, &[&str]); 6] = [
     ("Ask about a key", &["where", "explain", "key"]),
     (
         "Ask about a topic",
-        &["identify", "split-keys", "verify", "compare", "spread", "find", "watch"],
+        &["scan", "identify", "split-keys", "verify", "compare", "spread", "find", "watch"],
     ),
     ("Plan a change", &["plan", "choose-key"]),
     ("Clients and configuration", &["settings", "check-config", "clients"]),
@@ -109,7 +128,8 @@ const GROUPS: [(&str, &[&str]); 6] = [
 ];
 
 /// What people see, and the command that tells why.
-const SYMPTOMS: [(&str, &str); 4] = [
+const SYMPTOMS: [(&str, &str); 5] = [
+    ("You do not know which topics are affected", "scan"),
     ("The records of a key are in the wrong order", "identify"),
     ("One consumer has more to do than the others", "spread"),
     ("A join misses records", "compare"),

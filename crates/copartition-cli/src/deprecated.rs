@@ -4,7 +4,7 @@
 use std::ffi::OsString;
 use std::process::ExitCode;
 
-use clap::{Arg, ArgAction, Args, CommandFactory, FromArgMatches};
+use clap::{Arg, ArgAction, ArgMatches, Args, FromArgMatches};
 use copartition::{CLIENTS, Client, PARTITIONERS, Partitioner};
 use copartition_analysis::{Answer, SCHEMA, clients, defaults, deprecated};
 use serde::Serialize;
@@ -16,16 +16,20 @@ use crate::keys_for::ProbeKeys;
 use crate::output::Out;
 
 /// Reads the arguments, in their current or their deprecated spelling.
-pub(crate) fn parse(given: &[OsString]) -> Result<Arguments, clap::Error> {
+pub(crate) fn parse(
+    command: clap::Command,
+    given: &[OsString],
+) -> Result<(Arguments, ArgMatches), clap::Error> {
     let is_moves = given.get(1).is_some_and(|command| command == "moves");
-    let mut command = with_old_names(Arguments::command(), is_moves);
+    let mut command = with_old_names(command, is_moves);
     let matches = command.try_get_matches_from_mut(given)?;
     if let Some(("partitioners", own)) = matches.subcommand() {
-        return Ok(Arguments { command: Command::Partitioners(Plain::from_arg_matches(own)?) });
+        let command = Command::Partitioners(Plain::from_arg_matches(own)?);
+        return Ok((Arguments { command }, matches));
     }
     let mut arguments =
         Arguments::from_arg_matches(&matches).map_err(|why| why.format(&mut command))?;
-    let Some((_, own)) = matches.subcommand() else { return Ok(arguments) };
+    let Some((_, own)) = matches.subcommand() else { return Ok((arguments, matches)) };
     match &mut arguments.command {
         Command::SplitKeys(args) => args.max_keys = own.get_one("most-keys").copied(),
         Command::Compare(args) => args.max_keys = own.get_one("most-keys").copied(),
@@ -38,7 +42,7 @@ pub(crate) fn parse(given: &[OsString]) -> Result<Arguments, clap::Error> {
         }
         _ => {}
     }
-    Ok(arguments)
+    Ok((arguments, matches))
 }
 
 fn with_old_names(command: clap::Command, is_moves: bool) -> clap::Command {

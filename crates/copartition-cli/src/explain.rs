@@ -1,12 +1,13 @@
 //! `copartition explain`: what every client does with a key.
 
 use clap::Args;
-use copartition_analysis::ExplainOptions;
+use copartition_analysis::{ExplainOptions, key_hex};
 
 use crate::args::{Count, Format, Key, Printed, Shown};
 use crate::failure::{Failure, Outcome};
 use crate::output::Out;
 use crate::page::Html;
+use crate::schemas::Login;
 
 /// Show the partition that each client gives a key.
 ///
@@ -29,17 +30,27 @@ pub(crate) struct Explain {
     pub(crate) html: Html,
     #[command(flatten)]
     pub(crate) shown: Shown,
+    #[command(flatten)]
+    login: Login,
 }
 
 pub(crate) fn run(args: &Explain, out: &mut Out) -> Outcome {
     if args.key.is_stdin() {
         return Err(Failure::Error("explain takes one key, got - for stdin".into()));
     }
+    let newest = args.key.versions(&args.shown, None)?.and_then(|mut versions| versions.pop());
+    let (key, again) = match newest {
+        Some(newest) => {
+            let hex = if args.shown.redact { "KEY".into() } else { key_hex(&newest.key) };
+            (Some(newest.key), format!("{hex} --key-format hex"))
+        }
+        None => (args.key.bytes()?, args.key.arguments(args.shown.redact)),
+    };
     let options = ExplainOptions { all: args.all, shown: args.shown.get() };
-    let explained = options.answer(args.key.bytes()?.as_deref(), args.count.get()?);
+    let explained = options.answer(key.as_deref(), args.count.get()?);
     let printed =
         Printed { details: args.all, ..Printed::of_key(&args.format, &args.html, &args.shown) };
-    let again = format!("{} {}", args.key.arguments(args.shown.redact), args.count.argument());
+    let again = format!("{again} {}", args.count.argument());
     out.answer_about(&printed, printed.html.open()?, &explained, "", &again)
 }
 

@@ -43,6 +43,7 @@ pub(crate) fn run(args: &Find, out: &mut Out) -> Outcome {
     let page = args.printed.html.open()?;
     let form = args.printed.format.format;
     let key = args.key.bytes()?;
+    let versions = args.key.versions(&args.printed.shown, Some(&args.topic))?;
     let resolved = args.partitioner.resolve()?;
     if form == Form::Table {
         args.partitioner.say(&resolved);
@@ -61,7 +62,10 @@ pub(crate) fn run(args: &Find, out: &mut Out) -> Outcome {
         top,
         shown: args.printed.shown.get(),
     };
-    let mut find = options.start(key.as_deref(), topic.partition_count())?;
+    let mut find = match &versions {
+        Some(versions) => options.start_versions(versions, topic.partition_count())?,
+        None => options.start(key.as_deref(), topic.partition_count())?,
+    };
     let mut has_header = false;
     let mut each = |find: &analysis::Find| -> Outcome<()> {
         if !is_printed_at_once {

@@ -19,9 +19,9 @@ use copartition_analysis::records::{By, Part, Source};
 use copartition_analysis::report::quoted;
 
 pub(crate) use self::file_names::name_of;
-use self::interrupt::stopped_by_ctrl_c;
+pub(crate) use self::interrupt::stopped_by_ctrl_c;
 pub(crate) use self::left_out::LeftOut;
-pub(crate) use self::live::{Broker, Connection, has_default_broker};
+pub(crate) use self::live::{Broker, Connection, has_default_broker, read_properties};
 pub(crate) use self::reading::Reading;
 use self::reading::of_files_only;
 use self::selection::Selection;

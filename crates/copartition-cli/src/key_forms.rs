@@ -12,12 +12,15 @@ use crate::args::{Form, Format, Partitioner, Printed, Shown, named, partition_co
 use crate::failure::{Failure, Outcome};
 use crate::output::Out;
 use crate::page::Html;
+use crate::schemas::{Login, Schemas, Subject, needs_a_value};
 
 /// Show the key bytes that each serializer writes for a value, and their partition.
 ///
 /// For bytes (`--as hex` or `base64`), it lists all possible values.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
+#[command(mut_arg("schema_id", |arg| arg.help(SCHEMA_ID)))]
+#[command(mut_arg("subject", |arg| arg.help(SUBJECT)))]
 pub(crate) struct KeyForms {
     /// The keys
     #[arg(required = true, value_name = "TEXT", allow_negative_numbers = true)]
@@ -25,12 +28,8 @@ pub(crate) struct KeyForms {
     /// How to convert the text to key bytes, like --key-format of other commands
     #[arg(long = "as", value_name = "FORMAT", default_value = "utf8", value_parser = named(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
     pub(crate) key_format: KeyFormat,
-    /// The id of the key's schema in its registry: adds the key with this id before it; a payload's
-    /// bytes are given with --as hex
-    #[arg(long, value_name = "ID")]
-    schema_id: Option<u32>,
     /// With a schema id: the path to the Protobuf message in its file, such as 0 or 2,1
-    #[arg(long, value_name = "INDEXES", value_delimiter = ',', requires = "schema_id", value_parser = value_parser!(u32).range(..=2_147_483_647))]
+    #[arg(long, value_name = "INDEXES", value_delimiter = ',', requires = "schema_id", conflicts_with_all = ["schema_registry", "key_schema"], value_parser = value_parser!(u32).range(..=2_147_483_647))]
     message_indexes: Option<Vec<u32>>,
     /// The start of a Kafka Streams window, in milliseconds since 1970: adds the windowed key
     #[arg(long, value_name = "MS", allow_negative_numbers = true, value_parser = value_parser!(i64).range(0..))]
@@ -50,7 +49,19 @@ pub(crate) struct KeyForms {
     /// Show a short digest instead of each key
     #[arg(long)]
     pub(crate) redact: bool,
+    #[command(flatten)]
+    pub(crate) schemas: Schemas,
+    #[command(flatten)]
+    subject: Subject,
+    #[command(flatten)]
+    login: Login,
 }
+
+const SCHEMA_ID: &str = "The id of the key's schema. Without a registry or a schema file: adds what Avro \
+                         and JSON Schema write for a string or a number; the bytes of any other \
+                         payload are given with --as hex";
+const SUBJECT: &str = "The subject of the key's schema in the registry, such as orders-key: shows the \
+                       bytes of the value under each version";
 
 impl KeyForms {
     pub(crate) fn count(&self) -> Result<Option<PartitionCount>, Error> {
@@ -59,7 +70,7 @@ impl KeyForms {
 
     pub(crate) fn wrapping(&self) -> Wrapping {
         Wrapping {
-            schema_id: self.schema_id,
+            schema_id: self.subject.schema_id,
             message_indexes: self.message_indexes.clone(),
             window_start: self.window_start,
             window_end: self.window_end,
@@ -72,8 +83,17 @@ pub(crate) fn run(args: &KeyForms, out: &mut Out) -> Outcome {
         return Err(Failure::Error("key takes texts, got - for stdin".into()));
     }
     let (resolved, partitions) = (args.partitioner.resolve()?, args.count()?);
-    let shown = Shown { redact: args.redact, ..Shown::default() };
-    let texts = args.texts.iter().map(|text| text.as_encoded_bytes());
+    let shown = Shown { redact: args.redact, schemas: args.schemas.clone(), ..Shown::default() };
+    let mut encoded = Vec::new();
+    for text in &args.texts {
+        let versions = args.schemas.keys(text, args.key_format, &args.subject, None)?;
+        encoded.extend(versions.map(|versions| (text.as_encoded_bytes(), versions)));
+    }
+    // A schema id alone wraps the key.
+    if let Some(flag) = args.subject.flag().filter(|it| encoded.is_empty() && *it != "--schema-id")
+    {
+        return Err(needs_a_value(flag));
+    }
     let options = KeyOptions {
         partitioner: Some(resolved),
         partitions,
@@ -81,7 +101,10 @@ pub(crate) fn run(args: &KeyForms, out: &mut Out) -> Outcome {
         wrapping: args.wrapping(),
         shown: shown.get(),
     };
-    let answer = options.answer(texts)?;
+    let answer = match encoded.is_empty() {
+        true => options.answer(args.texts.iter().map(|text| text.as_encoded_bytes()))?,
+        false => options.answer_versions(&encoded)?,
+    };
     if args.format.format == Form::Table {
         args.partitioner.say(&resolved);
     }

@@ -26,6 +26,8 @@ mod place;
 mod placements;
 mod plan;
 mod progress;
+mod scan;
+mod schemas;
 mod secret;
 mod settings;
 mod split_keys;
@@ -40,30 +42,34 @@ use std::io::Write;
 use std::path::Path;
 use std::process::ExitCode;
 
-use clap::CommandFactory;
-use clap::builder::StyledStr;
+use clap::builder::{Resettable, StyledStr};
 use clap::error::{ContextKind, ContextValue, ErrorKind};
+use clap::{Arg, ArgMatches, CommandFactory};
 use copartition_analysis::visible;
+use copartition_input::Properties;
 
 use crate::commands::{Arguments, Command};
-use crate::failure::Failure;
-use crate::input::has_default_broker;
+use crate::failure::{Failure, Outcome};
+use crate::input::{has_default_broker, read_properties};
 use crate::output::Out;
 
 /// Does what the arguments say, the first of which is the name of the program. `out` gets the answer;
 /// notes and errors are on stderr.
 pub fn run(given: &[OsString], out: Box<dyn Write>, has_color: bool) -> ExitCode {
-    let arguments = match deprecated::parse(given).or_else(|why| with_a_topic(why, given)) {
-        Ok(arguments) => arguments,
+    let (arguments, matches) = match parse(given).or_else(|why| with_a_topic(why, given)) {
+        Ok(parsed) => parsed,
         Err(why) => return misused(&with_better_tip(why, given), given),
     };
     let mut out = Out::new(out, has_color);
-    let done = match &arguments.command {
+    let opened =
+        arguments.schemas().map_or(Ok(()), |schemas| schemas.open(|| properties(&matches)));
+    let done = opened.and_then(|()| match &arguments.command {
         Command::Where(args) => where_key::run(args, &mut out),
         Command::Explain(args) => explain::run(args, &mut out),
         Command::Key(args) => key_forms::run(args, &mut out),
         Command::Place(args) => place::run(args, &mut out),
         Command::Spread(args) => spread::run(args, &mut out),
+        Command::Scan(args) => scan::run(args, &mut out),
         Command::Identify(args) => identify::run(args, &mut out),
         Command::SplitKeys(args) => split_keys::run(args, &mut out),
         Command::Verify(args) => verify::run(args, &mut out),
@@ -81,7 +87,7 @@ pub fn run(given: &[OsString], out: Box<dyn Write>, has_color: bool) -> ExitCode
         Command::Find(args) => find::run(args, &mut out),
         Command::Completions(args) => completions::run(args, Arguments::command(), &mut out),
         Command::Man(args) => man::run(args, Arguments::command(), &mut out),
-    };
+    });
     let done = done.and_then(|exit| out.flush().map(|()| exit));
     let text = match done {
         Ok(exit) => return exit,
@@ -97,9 +103,33 @@ pub fn run(given: &[OsString], out: Box<dyn Write>, has_color: bool) -> ExitCode
     ExitCode::from(2)
 }
 
+/// Reads the arguments. `-X` and `-F` need a topic, unless they are for a registry.
+fn parse(given: &[OsString]) -> Result<(Arguments, ArgMatches), clap::Error> {
+    let mut command = Arguments::command();
+    if given.iter().any(|word| word.as_encoded_bytes().starts_with(b"--schema-registry")) {
+        let alone = |arg: Arg| match arg.get_id().as_str() {
+            "property" | "command_config" => arg.requires(Resettable::Reset),
+            _ => arg,
+        };
+        command = command.mut_subcommands(|command| command.mut_args(alone));
+    }
+    deprecated::parse(command, given)
+}
+
+/// Reads the properties of `-F` and `-X`, wherever the command has these flags.
+fn properties(matches: &ArgMatches) -> Outcome<Properties> {
+    let matches = matches.subcommand().map_or(matches, |(_, matches)| matches);
+    let file = matches.try_get_one::<OsString>("command_config").ok().flatten();
+    let pairs = matches.try_get_many::<String>("property").ok().flatten();
+    read_properties(file, pairs.into_iter().flatten())
+}
+
 /// Reads the arguments again with `-t` in front of a word that names no file, if a topic is missing or the
 /// partition count, which only files need: `copartition identify orders`.
-fn with_a_topic(why: clap::Error, given: &[OsString]) -> Result<Arguments, clap::Error> {
+fn with_a_topic(
+    why: clap::Error,
+    given: &[OsString],
+) -> Result<(Arguments, ArgMatches), clap::Error> {
     let is_missing = |flag: &str| match why.get(ContextKind::InvalidArg) {
         Some(ContextValue::Strings(missing)) => missing.iter().any(|it| it.starts_with(flag)),
         _ => false,
@@ -116,7 +146,7 @@ fn with_a_topic(why: clap::Error, given: &[OsString]) -> Result<Arguments, clap:
     });
     let mut parsed = topics.filter_map(|at| {
         let (before, after) = given.split_at_checked(at)?;
-        deprecated::parse(&[before, &["-t".into()], after].concat()).ok()
+        parse(&[before, &["-t".into()], after].concat()).ok()
     });
     parsed.next().ok_or(why)
 }

@@ -12,7 +12,7 @@ use copartition_analysis::report::{Report, quoted};
 use copartition_analysis::time_text;
 
 use crate::failure::{Failure, Outcome};
-use crate::secret::hidden;
+use crate::secret::{hidden, split_login};
 
 #[derive(Args, Clone, Default)]
 pub(crate) struct Html {
@@ -110,7 +110,7 @@ fn command(given: &[OsString], redact: bool) -> String {
             Some(property) => format!("-X{}", hidden(property)),
             // A null token is a part of the keys: do not show it.
             None if redact && word.starts_with("--null-token=") => "--null-token=...".into(),
-            None => quoted(&word),
+            None => quoted(&split_login(&word).0),
         };
         hides_next = !hides_next && (word == "-X" || redact && word == "--null-token");
         words.push(shown);
@@ -139,6 +139,10 @@ mod tests {
             ),
             (&["split-keys", "-Xsasl.password=a"], "copartition split-keys -Xsasl.password=..."),
             (&["split-keys", "-X=sasl.password=a"], "copartition split-keys -Xsasl.password=..."),
+            (
+                &["scan", "--schema-registry", "https://a:b@c/d"],
+                "copartition scan --schema-registry https://c/d",
+            ),
             (&["split-keys", "-X", "password"], "copartition split-keys -X ..."),
             (&["split-keys", "-X", "-X", "-t"], "copartition split-keys -X ... -t"),
             (

@@ -7,7 +7,7 @@ use clap::Args;
 use copartition::Placement;
 use copartition::key::KeyFormat;
 use copartition_analysis::records::Batch;
-use copartition_analysis::{Era, WhereOptions, defaults, key_notes};
+use copartition_analysis::{Era, WhereOptions, defaults, is_spelling, key_notes};
 use copartition_input::{Fields, InputFormat, open};
 
 use crate::args::{Form, Format, Key, Partitioner, Printed, Shown, partition_count};
@@ -15,6 +15,7 @@ use crate::failure::{Failure, Outcome};
 use crate::output::Out;
 use crate::page::Html;
 use crate::placements::{Answers, Question};
+use crate::schemas::Login;
 use crate::stderr::note;
 
 /// Print the partition of a key.
@@ -64,6 +65,8 @@ pub(crate) struct Where {
     pub(crate) html: Html,
     #[command(flatten)]
     pub(crate) shown: Shown,
+    #[command(flatten)]
+    login: Login,
 }
 
 impl Where {
@@ -87,6 +90,7 @@ pub(crate) fn run(args: &Where, out: &mut Out) -> Outcome {
     let history = args.history()?;
     let partitions = history.last().map(|era| era.count);
     let partitions = partitions.ok_or_else(|| copartition::Error::partition_count(""))?;
+    let versions = args.key.versions(&args.shown, args.topic.as_deref())?;
     let question =
         Question { resolved: args.partitioner.resolve()?, partitions, shown: args.shown.get() };
     let is_table = args.format.format == Form::Table;
@@ -98,6 +102,9 @@ pub(crate) fn run(args: &Where, out: &mut Out) -> Outcome {
             return Err(Failure::Error(
                 "--history, --topic and --html take one key, got - for stdin".into(),
             ));
+        }
+        if args.shown.schemas.is_given() && !is_spelling(args.key.format.key_format) {
+            return Err(Failure::Error("a schema encodes one key, got - for stdin".into()));
         }
         return answer_stdin(args, &question, out);
     }
@@ -115,12 +122,16 @@ pub(crate) fn run(args: &Where, out: &mut Out) -> Outcome {
         bootstrap_servers: Some(args.bootstrap_server.clone()),
         shown: question.shown,
     };
-    let answer = options.answer(key, partitions)?;
+    let answer = match &versions {
+        Some(versions) => options.answer_versions(versions, partitions)?,
+        None => options.answer(key, partitions)?,
+    };
     if args.topic.is_some() && answer.commands.is_empty() {
         note("no command: such a record can be on any partition");
     }
     // Prints warnings: a shell or a program may have changed the key.
-    if is_table && args.key.format.key_format == KeyFormat::Utf8 && !args.shown.redact {
+    let is_text = args.key.format.key_format == KeyFormat::Utf8 && versions.is_none();
+    if is_table && is_text && !args.shown.redact {
         key_notes(key.unwrap_or_default()).iter().for_each(|odd| note(odd));
     }
     let printed = Printed::of_key(&args.format, &args.html, &args.shown);

@@ -11,5 +11,6 @@ mod topic;
 pub use config::{Properties, Property, read_settings, settings_of};
 pub use formats::{Fields, InputFormat, KeyField, open, open_parquet};
 pub use topic::{
-    FollowRequest, Followed, FollowedTopic, Offsets, Topic, TopicRequest, find_coordinator,
+    FollowRequest, Followed, FollowedTopic, Offsets, SampleRequest, Topic, TopicRequest,
+    TopicSample, TopicSamples, UnreadTopic, find_coordinator,
 };

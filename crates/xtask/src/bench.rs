@@ -39,6 +39,8 @@ pub enum Name {
     Files,
     /// Live topics, compared with kcat.
     Live,
+    /// `scan` of 1,000 topics, compared with `identify` in a loop.
+    Scan,
     /// The copy of a topic, compared with a bare loop that consumes and produces.
     Copy,
 }
@@ -48,7 +50,7 @@ pub enum Name {
 type Program = (Name, &'static str, Option<Host>, fn(&Workspace) -> Result<String>);
 
 #[rustfmt::skip]
-const PROGRAMS: [Program; 16] = [
+const PROGRAMS: [Program; 17] = [
     (Name::Single,  "Rust and C", Some(Host::C),    single),
     (Name::Single,  "Python",     Some(Host::Venv), |it| python(it, &peers(it)?, "benches/single.py")),
     (Name::Single,  "Node.js",    Some(Host::Node), |it| node(it, "benches/single.mjs")),
@@ -64,6 +66,7 @@ const PROGRAMS: [Program; 16] = [
     (Name::Embedded, "Go",        None,             embedded::go),
     (Name::Files,   "Shell",      Some(Host::Bin),  files),
     (Name::Live,    "Shell",      Some(Host::BinWithTopics), live),
+    (Name::Scan,    "Shell",      Some(Host::BinWithTopics), |it| with_broker(it, "benches/scan.py")),
     (Name::Copy,    "Python",     Some(Host::Venv), copy),
 ];
 
@@ -130,11 +133,16 @@ fn files(workspace: &Workspace) -> Result<String> {
 }
 
 fn live(workspace: &Workspace) -> Result<String> {
-    tools::java()?;
     tools::kcat()?;
+    with_broker(workspace, "benches/live.py")
+}
+
+/// Runs a program that times the staged command beside a broker.
+fn with_broker(workspace: &Workspace, program: &str) -> Result<String> {
+    tools::java()?;
     let peers = peers(workspace)?;
     let mut command = workspace.command(&peers);
-    command.args([BROKER, "--run"]).arg(&peers).args(["-P", "benches/live.py"]);
+    command.args([BROKER, "--run"]).arg(&peers).args(["-P", program]);
     output(command.arg(workspace.stage("bin/copartition")))
 }
 

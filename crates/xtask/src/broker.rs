@@ -23,6 +23,9 @@ const SNAPPY: &str = "python-snappy==0.7.3";
 /// Kafka Connect with MirrorMaker 2.
 const CONNECT: &str = "org.apache.kafka:connect-mirror:4.1.0";
 
+/// For the `AvroSerializer` of confluent-kafka.
+const AVRO: &str = "fastavro==1.14.0";
+
 /// The program that runs a command beside a broker.
 pub const BROKER: &str = "tests/interop/broker/kafka_broker.py";
 
@@ -42,6 +45,8 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     // pytest also finds them there by itself.
     write_lines(&workspace.target("broker/clients.ndjson"), &senders)?;
     write_lines(&workspace.target("broker/drop_ins.ndjson"), &drop_ins)?;
+    let streams = Vec::from_iter(failures.unless(programs::streams(workspace, &clients)));
+    write_lines(&workspace.target("broker/streams.ndjson"), &streams)?;
     workspace.build(&["--package", "copartition", "--example", "obeys"])?;
     let connect = all.then(|| tools::class_path(workspace, CONNECT)).transpose()?;
     let connect = connect.map(|jars| ("COPARTITION_CONNECT", jars));
@@ -50,8 +55,10 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         let release = &clients.newest(release)?.version;
         let inside = format!("tools/broker-kafka-python-{release}");
         let client = format!("kafka-python=={release}");
-        let confluent = format!("confluent-kafka=={}", clients.newest("confluent-kafka")?.version);
-        let packages = [&*client, &confluent, SNAPPY, PYTEST, LIMIT[0]];
+        let confluent = clients.newest("confluent-kafka")?;
+        let pinned = format!("confluent-kafka=={}", confluent.version);
+        let mut packages = vec![&*client, &pinned, SNAPPY, AVRO, PYTEST, LIMIT[0]];
+        packages.extend(confluent.with.iter().map(String::as_str));
         let python = tools::venv(workspace, &inside, &interpreter, &packages)?;
         python::install_wheel(workspace, &python)?;
         let mut pytest = workspace.command(&python);

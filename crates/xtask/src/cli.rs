@@ -23,7 +23,7 @@ pub fn stage(workspace: &Workspace) -> Result {
     install(workspace, &[])
 }
 
-/// The same without Parquet, which takes as long to build as all the rest.
+/// The same without Parquet and schemas, which take longer to build than all the rest.
 pub fn stage_quickly(workspace: &Workspace) -> Result {
     install(workspace, &["--no-default-features"])
 }

@@ -29,7 +29,7 @@ pub struct Client {
     #[serde(default)]
     name: String,
     #[serde(default)]
-    with: Vec<String>,
+    pub with: Vec<String>,
     #[serde(default)]
     runtime: String,
     #[serde(default)]

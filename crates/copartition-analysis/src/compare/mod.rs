@@ -467,9 +467,8 @@ impl Comparison {
         let differs = self.checks.iter().filter(|check| check.fine == Some(false));
         // The partitions of the keys are only the consequence.
         let causes = differs.filter(|check| check.check != Checked::SharedKeys);
-        let cause = |it: &ComparisonCheck| format!("{}: {}", it.difference, it.found);
         let mut facts: Vec<(String, String)> =
-            causes.map(|it| ("cause".into(), cause(it))).collect();
+            causes.map(|it| ("cause".into(), it.cause())).collect();
         let key_bytes = self.checks.iter().find(|check| check.check == Checked::KeyBytes);
         if let Some(check) = key_bytes.filter(|it| self.shared_keys == 0 && it.fine.is_none()) {
             facts.push(("keys".into(), check.found.clone()));
@@ -504,6 +503,13 @@ impl Comparison {
             rows: self.all_different_keys().take(most).map(row).collect(),
         }));
         report.left_out(all, most, "keys");
+    }
+}
+
+impl ComparisonCheck {
+    /// What is wrong and what was found, for a condition that is not met.
+    pub(crate) fn cause(&self) -> String {
+        format!("{}: {}", self.difference, self.found)
     }
 }
 

@@ -40,7 +40,7 @@ pub struct Identified {
     /// partitioners, or another partition count, are no fault.
     pub keeps_source_partitions: bool,
     #[serde(skip)]
-    forms: Findings,
+    pub(crate) forms: Findings,
     #[serde(skip)]
     forwarded: Option<Forwarded>,
     /// Whether partitions were added, but no key has two records.

@@ -47,6 +47,13 @@ pub struct IdentifyAnalysis {
     skips_older_records: bool,
 }
 
+impl IdentifyAnalysis {
+    /// Returns the keys that were read so far.
+    pub(crate) const fn observed(&self) -> &Observed {
+        &self.observed
+    }
+}
+
 impl Analysis for IdentifyAnalysis {
     type Answer = Identified;
 

@@ -209,7 +209,7 @@ impl Part {
         }
     }
 
-    fn is_like(&self, other: &Self) -> bool {
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
         let rule = |part: &Self| part.candidates.first().map(|candidate| candidate.rule.name());
         self.form == other.form && rule(self) == rule(other)
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use copartition::key::uuid;
 use serde_json::Value;
 
-use super::form::{Body, Form, STRUCT, framed, uuids};
+use super::form::{Body, Form, LONGEST_KEY, STRUCT, framed, uuids};
 use crate::records::digest;
 
 /// An entity that a key may name. Without the schema, a payload has several readings.
@@ -62,6 +62,12 @@ impl Entity {
             .zip(other.names)
             .any(|(one, other)| one.zip(other).is_some_and(|(a, b)| a != b))
     }
+}
+
+/// Returns a digest of the entity that a key most likely names: the same in each form of the key.
+pub(crate) fn entity_digest(key: &[u8]) -> u64 {
+    let named = (key.len() <= LONGEST_KEY).then(|| Named::of(key, Form::of(key, true), &[]));
+    named.and_then(|named| Some(named.whole.first()?.digest)).unwrap_or_else(|| digest(key))
 }
 
 /// What a key names.

@@ -7,6 +7,7 @@
 //! | how one key is written, and which entity it names | `form` and `entity` |
 //! | which keys name the same entity | `twins`, and `encodings` for the answer |
 
+mod decoder;
 mod encodings;
 mod entity;
 mod form;
@@ -14,18 +15,22 @@ mod hashed_form;
 mod layout;
 mod notes;
 mod readings;
+mod schema_key;
 mod shown;
 mod shown_key;
 mod twins;
 
+pub use decoder::{Decode, Decoder};
 pub(crate) use encodings::Findings;
 pub use encodings::{KeysOfForm, TwoEncodings};
+pub(crate) use entity::entity_digest;
 pub use hashed_form::HashedForm;
 pub(crate) use hashed_form::{text, window_key};
 pub(crate) use layout::{Layout, Votes};
 pub(crate) use notes::NULL_LIKE;
 pub use notes::key_notes;
 pub use readings::{KeyReadings, Reading, key_readings};
+pub use schema_key::{KeyVersion, SchemaKey};
 pub use shown::{ShowKey, Shown, key_digest, key_hex};
 pub use shown_key::ShownKey;
 pub(crate) use twins::{Twins, twins};

@@ -4,6 +4,7 @@ use base64::prelude::{BASE64_STANDARD, Engine as _};
 use copartition::key::candidates;
 use sha2::{Digest, Sha256};
 
+use super::decoder::Decoder;
 use crate::visible::{is_hidden, visible};
 
 /// How key bytes are shown to people.
@@ -34,10 +35,12 @@ pub enum ShowKey {
     Boolean,
     /// 16 bytes as a UUID's text.
     UuidBytes,
+    /// The value and the schema id of a key whose schema is known, and any other key as with `Auto`.
+    Decoded(Decoder),
 }
 
 impl ShowKey {
-    /// Every way, the default first.
+    /// Every way that has no decoder, the default first.
     pub const ALL: [Self; 11] = [
         Self::Auto,
         Self::Utf8,
@@ -67,6 +70,7 @@ impl ShowKey {
             Self::Double => "double",
             Self::Boolean => "boolean",
             Self::UuidBytes => "uuid-bytes",
+            Self::Decoded(_) => "decoded",
         }
     }
 
@@ -92,6 +96,12 @@ impl ShowKey {
             Self::Auto => match std::str::from_utf8(key) {
                 Ok(text) if !text.contains(char::is_control) => visible(text).into_owned(),
                 _ => format!("0x{}", key_hex(key)),
+            },
+            Self::Decoded(Decoder(decoder)) => match (decoder.decode(key), key) {
+                (Some(value), &[0, a, b, c, d, ..]) => {
+                    format!("{} (schema id {})", visible(&value), u32::from_be_bytes([a, b, c, d]))
+                }
+                _ => Self::Auto.text(key),
             },
             Self::Utf8 => escaped(key),
             Self::Hex => key_hex(key),

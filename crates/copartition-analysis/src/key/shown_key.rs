@@ -1,6 +1,6 @@
 use serde::{Serialize, Serializer};
 
-use super::{Shown, key_digest, key_hex};
+use super::{Decoder, ShowKey, Shown, key_digest, key_hex};
 
 /// A key in an answer, and how it may be shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,6 +26,9 @@ struct Written {
     /// keys are redacted.
     #[serde(skip_serializing_if = "Option::is_none")]
     key_digest: Option<Option<String>>,
+    /// The key's value as JSON text. Present only where the command knows the key's schema.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    key_decoded: Option<String>,
 }
 
 impl ShownKey {
@@ -44,6 +47,16 @@ impl ShownKey {
         self.shown.text(self.bytes())
     }
 
+    /// Returns the key's value as JSON, if its schema is known and keys may be shown.
+    pub(crate) fn decoded(&self) -> Option<String> {
+        match self.shown.show_key {
+            ShowKey::Decoded(Decoder(decoder)) if !self.shown.redact => {
+                decoder.decode(self.bytes()?)
+            }
+            _ => None,
+        }
+    }
+
     /// Returns the key's two cells of a table for programs, see [`Shown::fields`].
     pub fn fields(&self) -> [String; 2] {
         self.shown.fields(self.bytes())
@@ -54,13 +67,19 @@ impl Serialize for ShownKey {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let key = self.bytes();
         let written = if self.shown.redact {
-            Written { key: None, key_hex: None, key_digest: Some(key.map(key_digest)) }
+            Written {
+                key: None,
+                key_hex: None,
+                key_digest: Some(key.map(key_digest)),
+                key_decoded: None,
+            }
         } else {
             let text = key.and_then(|key| std::str::from_utf8(key).ok());
             Written {
                 key: Some(text.map(Into::into)),
                 key_hex: Some(key.map(key_hex)),
                 key_digest: None,
+                key_decoded: self.decoded(),
             }
         };
         written.serialize(serializer)

@@ -1,8 +1,8 @@
 //! The forms that a text can take as a key.
 
 use copartition::key::{
-    KeyFormat, schema_id_prefix, schema_id_prefix_protobuf, schema_id_prefix_protobuf_deprecated,
-    session_windowed, time_windowed,
+    KeyFormat, json_string, schema_id_prefix, schema_id_prefix_protobuf,
+    schema_id_prefix_protobuf_deprecated, session_windowed, time_windowed,
 };
 
 /// Key bytes, and every form that results in them.
@@ -79,6 +79,25 @@ impl Wrapping {
     /// ]);
     /// ```
     pub fn forms(&self, key: &[u8]) -> Vec<KeyForm> {
+        self.in_windows(key, self.framed(key))
+    }
+
+    /// The same for a value, where `key` is only the bytes of its text or its number. The serializers
+    /// of a registry do not write these bytes behind the id: they encode the value.
+    pub(super) fn forms_of_value(&self, text: &[u8], key: &[u8]) -> Vec<KeyForm> {
+        let mut forms = Vec::new();
+        if let Some(id) = self.schema_id {
+            for (form, payload) in payloads(text) {
+                push(&mut forms, form.into(), form, schema_id_prefix(id, &payload));
+            }
+        }
+        for KeyForm { names, key, .. } in self.framed(key) {
+            names.into_iter().for_each(|name| push(&mut forms, name, AS_IT_IS, key.clone()));
+        }
+        self.in_windows(key, forms)
+    }
+
+    fn framed(&self, key: &[u8]) -> Vec<KeyForm> {
         let mut forms = Vec::new();
         let mut framed = |form: &'static str, key| push(&mut forms, form.into(), form, key);
         if let Some(id) = self.schema_id {
@@ -90,6 +109,11 @@ impl Wrapping {
                 framed(form, schema_id_prefix_protobuf_deprecated(id, indexes, key));
             }
         }
+        forms
+    }
+
+    /// Adds the key and each of its forms in their windows.
+    pub(super) fn in_windows(&self, key: &[u8], mut forms: Vec<KeyForm>) -> Vec<KeyForm> {
         let Some(start) = self.window_start else {
             return forms;
         };
@@ -108,6 +132,35 @@ impl Wrapping {
     }
 }
 
+/// Stands for the serializer of a key that is not encoded behind its schema id.
+const AS_IT_IS: &str = "as-it-is";
+
+/// Returns what Avro and JSON Schema write for a text whose schema is a plain string or number.
+fn payloads(text: &[u8]) -> Vec<(&'static str, Vec<u8>)> {
+    let Ok(text) = std::str::from_utf8(text) else { return Vec::new() };
+    let length = avro_long(text.len() as i64);
+    let mut payloads = vec![
+        ("avro-string", [&length, text.as_bytes()].concat()),
+        ("json-schema-string", json_string(text).into_bytes()),
+    ];
+    if let Some(number) = text.parse::<i64>().ok().filter(|number| number.to_string() == text) {
+        payloads.extend([("avro-long", avro_long(number)), ("json-schema-integer", text.into())]);
+    }
+    payloads
+}
+
+/// A number in zigzag form, seven bits per byte, the lowest first.
+fn avro_long(number: i64) -> Vec<u8> {
+    let mut rest = ((number << 1) ^ (number >> 63)).cast_unsigned();
+    let mut bytes = Vec::new();
+    while rest >= 0x80 {
+        bytes.push(rest as u8 | 0x80);
+        rest >>= 7;
+    }
+    bytes.push(rest as u8);
+    bytes
+}
+
 /// Returns which serializer writes a form: of a [`KeyFormat`], of a
 /// [`Candidate`](copartition::key::Candidate) or of a [`Wrapping`], by its name; empty for an
 /// unknown name.
@@ -124,6 +177,14 @@ pub fn written_by(form: &str) -> &'static str {
         "boolean" => "Java's BooleanSerializer",
         "uuid" => "Java's UUIDSerializer",
         "uuid-bytes" => "a UUID's 16 bytes: Python's uuid.bytes, Go's uuid[:]",
+        "avro-string" => "Avro with a schema registry, for a string",
+        "avro-long" => "Avro with a schema registry, for an int or a long",
+        "json-schema-string" => "JSON Schema with a schema registry, for a string",
+        "json-schema-integer" => "JSON Schema with a schema registry, for an integer",
+        "avro" => "Avro with a schema registry",
+        "protobuf" => "Protobuf with a schema registry",
+        "json-schema" => "JSON Schema with a schema registry, without spaces",
+        AS_IT_IS => "your own code, which puts the id before bytes that are not encoded",
         "schema-id-prefix" => {
             "Avro and JSON Schema with a schema registry; Protobuf of @platformatic/kafka and \
              @kafkajs/confluent-schema-registry"

@@ -11,7 +11,7 @@ use crate::answer::{Alone, Answer, Csv, Rows, SCHEMA, as_json};
 use crate::defaults;
 use crate::deprecated;
 use crate::error::Error;
-use crate::key::{Reading, Shown, ShownKey, key_hex, key_notes, key_readings};
+use crate::key::{Reading, SchemaKey, Shown, ShownKey, key_hex, key_notes, key_readings};
 use crate::report::{Block, Column, Mood, Report, Row, Table};
 use crate::where_key::{partition_of, placement_kind};
 
@@ -151,6 +151,27 @@ impl KeyOptions {
     /// # Ok::<(), copartition_analysis::Error>(())
     /// ```
     pub fn answer<'a>(&self, texts: impl IntoIterator<Item = &'a [u8]>) -> Result<Keys, Error> {
+        let asked = self.question()?;
+        let keys = texts.into_iter().map(|text| asked.key(text, self.key_format, &self.wrapping));
+        let keys = keys.collect::<Result<_, _>>().map_err(Error::asked)?;
+        Ok(Keys { schema: SCHEMA, asked, keys })
+    }
+
+    /// The same for texts with a key under each version of their schema, the oldest first. The bytes of
+    /// a text are those of the newest version, and its forms are the versions.
+    ///
+    /// # Errors
+    ///
+    /// A text without a version, and a window that ends before it starts.
+    pub fn answer_versions(&self, texts: &[(&[u8], Vec<SchemaKey>)]) -> Result<Keys, Error> {
+        let asked = self.question()?;
+        let keys =
+            texts.iter().map(|(text, versions)| asked.versions(text, versions, &self.wrapping));
+        let keys = keys.collect::<Result<_, _>>()?;
+        Ok(Keys { schema: SCHEMA, asked, keys })
+    }
+
+    fn question(&self) -> Result<KeyQuestion, Error> {
         if let (Some(start), Some(end)) = (self.wrapping.window_start, self.wrapping.window_end)
             && end < start
         {
@@ -158,15 +179,12 @@ impl KeyOptions {
             return Err(Error::asked(why));
         }
         let resolved = defaults::partitioner(self.partitioner)?;
-        let asked = KeyQuestion {
+        Ok(KeyQuestion {
             partitions: self.partitions,
             partitioner: resolved.partitioner,
             resolved_to: resolved.client,
             shown: self.shown,
-        };
-        let keys = texts.into_iter().map(|text| asked.key(text, self.key_format, &self.wrapping));
-        let keys = keys.collect::<Result<_, _>>().map_err(Error::asked)?;
-        Ok(Keys { schema: SCHEMA, asked, keys })
+        })
     }
 }
 
@@ -180,12 +198,9 @@ impl KeyQuestion {
         let mut key = Vec::new();
         format.encode(text, &mut key)?;
         let is_given = is_spelling(format);
-        let mut forms = if is_given { Vec::new() } else { key_forms(text) };
-        forms.extend(wrapping.forms(&key));
-        let placed = |form: KeyForm| PlacedForm {
-            bytes: self.place(&form.key),
-            names: form.names,
-            written_by: form.written_by,
+        let forms = match is_given {
+            true => wrapping.forms(&key),
+            false => [key_forms(text), wrapping.forms_of_value(text, &key)].concat(),
         };
         let read = is_given.then(|| key_readings(&key));
         let shown = std::str::from_utf8(text).ok().filter(|_| !self.shown.redact);
@@ -193,11 +208,39 @@ impl KeyQuestion {
             text: shown.map(Into::into),
             key_format: format.name(),
             bytes: self.place(&key),
-            forms: forms.into_iter().map(placed).collect(),
+            forms: forms.into_iter().map(|form| self.form(form)).collect(),
             ambiguous: read.as_ref().map(|read| read.is_ambiguous()),
             readings: read.map(|read| read.readings.iter().map(|it| self.reading(it)).collect()),
             notes: key_notes(if is_given { &key } else { text }),
         })
+    }
+
+    fn versions(
+        &self,
+        text: &[u8],
+        versions: &[SchemaKey],
+        wrapping: &Wrapping,
+    ) -> Result<GivenKey, Error> {
+        let newest = SchemaKey::newest(versions)?;
+        let forms = versions.iter().map(|SchemaKey { schema_id, version, format, key }| {
+            let version = version.map(|version| format!(", version {version}")).unwrap_or_default();
+            let names = vec![format!("schema id {schema_id}{version}")];
+            KeyForm { names, written_by: vec![written_by(format)], key: key.clone() }
+        });
+        let forms = wrapping.in_windows(&newest.key, forms.collect());
+        Ok(GivenKey {
+            text: std::str::from_utf8(text).ok().filter(|_| !self.shown.redact).map(Into::into),
+            key_format: newest.format,
+            bytes: self.place(&newest.key),
+            forms: forms.into_iter().map(|form| self.form(form)).collect(),
+            ambiguous: None,
+            readings: None,
+            notes: Vec::new(),
+        })
+    }
+
+    fn form(&self, KeyForm { names, written_by, key }: KeyForm) -> PlacedForm {
+        PlacedForm { bytes: self.place(&key), names, written_by }
     }
 
     fn reading(&self, reading: &Reading<'_>) -> PlacedReading {
@@ -247,6 +290,9 @@ impl Answer for Keys {
         for key in &self.keys {
             if self.keys.len() > 1 {
                 report.heading(self.sentence(key));
+            }
+            if key.readings.is_some() && key.bytes.key.decoded().is_some() {
+                report.facts([("decoded", key.bytes.key.text())]);
             }
             self.forms(&mut report, key);
             key.notes.iter().for_each(|note| report.paragraph(note));

@@ -143,6 +143,11 @@ fn written_table(table: &Table) -> String {
                     escaped(key)
                 );
             }
+            Row::Command(command) => {
+                let columns = table.columns.len();
+                text +=
+                    &format!("<td class=\"key\" colspan=\"{columns}\">{}</td>", escaped(command));
+            }
             Row::Cells(cells) => {
                 for (cell, column) in cells.iter().zip(&table.columns) {
                     let class = match column {

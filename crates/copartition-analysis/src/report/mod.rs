@@ -324,6 +324,8 @@ pub(crate) enum Row {
     /// The key that the following rows are about.
     Of(String),
     Cells(Vec<String>),
+    /// A command about the row before, ready to be pasted.
+    Command(String),
 }
 
 /// One line of a flow.

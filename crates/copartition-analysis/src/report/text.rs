@@ -208,22 +208,29 @@ impl Text {
             match row {
                 // Without the word, a number would be read as what the first column has.
                 Row::Of(key) => self.cut("key ", key),
+                // Always in one line: a wrapped command could not be pasted.
+                Row::Command(command) => self.line(&format!("  {command}")),
                 Row::Cells(cells) => {
                     let line = aligned(&mut cells.iter().map(|cell| visible(cell).into_owned()));
                     let is_whole = cells.len() == table.columns.len();
                     let before =
                         widths.iter().rev().skip(1).map(|width| width + GAP).sum::<usize>();
                     let has_room = before + LEAST_TEXT <= self.screen.width;
+                    let is_too_wide = columns(line.trim_end()) > self.screen.width;
                     match (table.columns.last(), cells.split_last()) {
                         (Some(Column::Text(_)), Some((last, before)))
-                            if is_whole
-                                && has_room
-                                && columns(line.trim_end()) > self.screen.width =>
+                            if is_whole && is_too_wide =>
                         {
-                            // A sentence continues below its first line.
                             let before =
                                 aligned(&mut before.iter().map(|cell| visible(cell).into_owned()));
-                            self.wrapped(&(before + "  "), last);
+                            if has_room {
+                                // A sentence continues below its first line.
+                                self.wrapped(&(before + "  "), last);
+                            } else {
+                                // Long names leave no room beside them, so the sentence is below.
+                                self.cut("", &before);
+                                self.wrapped("  ", last);
+                            }
                         }
                         _ => self.cut("", &line),
                     }

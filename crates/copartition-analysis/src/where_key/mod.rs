@@ -11,7 +11,7 @@ use crate::arguments::{Era, time_text};
 use crate::defaults;
 use crate::deprecated;
 use crate::error::Error;
-use crate::key::{Shown, ShownKey};
+use crate::key::{KeyVersion, SchemaKey, Shown, ShownKey};
 use crate::report::{Block, Column, Mood, Report, Row, Table};
 
 /// The partition of a key with one partitioner.
@@ -43,6 +43,10 @@ pub struct WhereKey {
     /// The key's partition with each partition count that the topic had, the oldest first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub history: Vec<KeyThen>,
+    /// For a value with a schema: its key under each version, the oldest first. The other members are
+    /// about the newest one.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub versions: Vec<KeyVersion>,
     /// The commands that read the key's partitions, the current one first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub commands: Vec<ReadCommands>,
@@ -88,9 +92,33 @@ impl WhereOptions {
     ///
     /// A key that the client refuses, and the errors of [`read_commands`].
     pub fn answer(&self, key: Option<&[u8]>, n: PartitionCount) -> Result<WhereKey, Error> {
+        self.answer_with(key, &[], n)
+    }
+
+    /// The same for a value with a key under each version of its schema, the oldest first.
+    ///
+    /// # Errors
+    ///
+    /// The same, and no version.
+    pub fn answer_versions(
+        &self,
+        versions: &[SchemaKey],
+        n: PartitionCount,
+    ) -> Result<WhereKey, Error> {
+        self.answer_with(Some(&SchemaKey::newest(versions)?.key), versions, n)
+    }
+
+    fn answer_with(
+        &self,
+        key: Option<&[u8]>,
+        versions: &[SchemaKey],
+        n: PartitionCount,
+    ) -> Result<WhereKey, Error> {
         let resolved = defaults::partitioner(self.partitioner)?;
         resolved.partitioner.partition(key, n).map_err(Error::asked)?;
         let mut answer = where_key(&resolved, n, key, &self.shown);
+        let placed = |version: &SchemaKey| version.placed(resolved.partitioner, n, &self.shown);
+        answer.versions = versions.iter().map(placed).collect();
         if self.history.len() > 1 {
             answer = answer.with_history(&self.history);
         }
@@ -131,6 +159,7 @@ pub fn where_key(
         placement: placement_kind(placement),
         partition: partition_of(placement),
         history: Vec::new(),
+        versions: Vec::new(),
         commands: Vec::new(),
         shown: *shown,
     }
@@ -172,7 +201,8 @@ impl WhereKey {
     /// the partition.
     fn with_commands(mut self, servers: &str, topic: &str) -> Result<Self, Error> {
         let before = self.history.iter().rev().filter_map(|then| then.partition);
-        for partition in self.partition.into_iter().chain(before) {
+        let older = self.versions.iter().rev().filter_map(|version| version.partition);
+        for partition in self.partition.into_iter().chain(before).chain(older) {
             if self.commands.iter().all(|known| known.partition != partition) {
                 self.commands.push(read_commands(servers, topic, partition)?);
             }
@@ -207,6 +237,7 @@ impl Answer for WhereKey {
         let n = self.partitions;
         let title = format!("Partition of {} with {n} partitions", self.key.text());
         let mut report = Report::new(title, word(self.partition, self.placement), Mood::Fine);
+        KeyVersion::table(&self.versions, &mut report);
         if !self.history.is_empty() {
             let last = self.history.len() - 1;
             let rows = self.history.iter().enumerate().map(|(at, then)| {
@@ -243,7 +274,15 @@ impl Answer for WhereKey {
     }
 
     fn csv(&self) -> Csv<'_> {
-        Csv::new(Self::cell_names(&self.shown), std::iter::once(self.cells().into()))
+        // A row for each version, the newest first.
+        let older =
+            self.versions.iter().rev().skip(1).map(|KeyVersion { key, partition, .. }| {
+                let hash =
+                    self.shown.hash(key.bytes().and_then(|key| self.partitioner.hash(key).ok()));
+                Self { key: key.clone(), hash, partition: *partition, ..self.clone() }.cells()
+            });
+        let rows = std::iter::once(self.cells()).chain(older);
+        Csv::new(Self::cell_names(&self.shown), rows.map(Vec::from))
     }
 }
 

@@ -57,8 +57,20 @@ fn every_client_is_on_a_page() {
 /// `clients`, always count keys, and have no functions for the other questions about one key or a
 /// live topic.
 fn of_hosts() -> Vec<Shape> {
-    const OTHERS: [&str; 8] =
-        ["settings", "clients", "spread --counts-only", "where", "key", "find", "group", "watch"];
+    const OTHERS: [&str; 9] = [
+        "settings",
+        "clients",
+        "spread --counts-only",
+        "where",
+        "key",
+        "find",
+        "group",
+        "scan",
+        "watch",
+    ];
     let documents = schemas().into_iter().filter(|it| !OTHERS.contains(&it.0));
-    shapes(documents.map(|(_, schema)| schema.to_value()))
+    let mut shapes = shapes(documents.map(|(_, schema)| schema.to_value()));
+    // Only the command reads schemas.
+    shapes.iter_mut().for_each(|shape| shape.fields.retain(|field| field.name != "key_decoded"));
+    shapes
 }

@@ -203,10 +203,19 @@ impl Connection {
     /// The flags with which a command reads a topic; `config` is as for
     /// [`properties`](Self::properties).
     pub(crate) fn arguments(&self, topic: &str, config: Option<&OsString>) -> Vec<String> {
+        self.flags(Some(topic), config)
+    }
+
+    /// The same without a topic.
+    pub(crate) fn cluster_arguments(&self) -> Vec<String> {
+        self.flags(None, None)
+    }
+
+    fn flags(&self, topic: Option<&str>, config: Option<&OsString>) -> Vec<String> {
         let Connection { bootstrap_server, property, command_config, .. } = self;
         let server = bootstrap_server.as_deref().filter(|_| config.is_none());
         let file = config.or(command_config.as_ref()).map(|file| file.to_string_lossy());
-        let flags = [("-b", server), ("-F", file.as_deref()), ("-t", Some(topic))];
+        let flags = [("-b", server), ("-F", file.as_deref()), ("-t", topic)];
         let flags = flags.map(|(flag, value)| Some(format!("{flag} {}", quoted(value?))));
         let properties = property.iter().map(|property| format!("-X {}", hidden(property)));
         flags.into_iter().flatten().chain(properties).collect()
@@ -214,19 +223,28 @@ impl Connection {
 
     /// Reads the properties; `config` replaces `--command-config`.
     pub(crate) fn properties(&self, config: Option<&OsString>) -> Outcome<Properties> {
-        let mut properties = of_rpk();
-        let file = config.or(self.command_config.as_ref()).cloned();
-        if let Some(file) = file.or_else(kcat_config).filter(|file| !file.is_empty()) {
-            properties.read_file(&file)?;
-        }
-        for pair in &self.property {
-            properties.add_pair(pair)?;
-        }
+        let mut properties =
+            read_properties(config.or(self.command_config.as_ref()), &self.property)?;
         if let Some(servers) = self.bootstrap_server.as_ref().filter(|_| config.is_none()) {
             properties.add("bootstrap.servers", servers);
         }
         Ok(properties)
     }
+}
+
+/// Reads the properties of the environment, of the file or else of kcat's, and of `NAME=VALUE` pairs.
+pub(crate) fn read_properties<'a>(
+    file: Option<&OsString>,
+    pairs: impl IntoIterator<Item = &'a String>,
+) -> Outcome<Properties> {
+    let mut properties = of_rpk();
+    if let Some(file) = file.cloned().or_else(kcat_config).filter(|file| !file.is_empty()) {
+        properties.read_file(&file)?;
+    }
+    for pair in pairs {
+        properties.add_pair(pair)?;
+    }
+    Ok(properties)
 }
 
 /// The file from which kcat reads its configuration.

@@ -6,8 +6,9 @@ use crate::{checkout, commands, compare, printed, transcript};
 fn every_example_of_the_help_prints_what_it_shows() {
     let commands = commands();
     // Their examples need a program and a broker.
-    let commands =
-        commands.iter().filter(|command| !["man", "find", "watch"].contains(&command.as_str()));
+    let commands = commands
+        .iter()
+        .filter(|command| !["man", "find", "scan", "watch"].contains(&command.as_str()));
     compare(31, commands.flat_map(|command| examples(command)));
 }
 

@@ -62,6 +62,7 @@ impl Properties {
             return if is_needed { Err(Error::asked(why)) } else { Ok(()) };
         }
         match name {
+            _ if OF_THE_REGISTRY.iter().any(|start| name.starts_with(start)) => {}
             _ if DECIDED_HERE.contains(&name) || name.starts_with("config.providers") => {}
             "bootstrap.servers" => {
                 // Java ignores a listener's name before a server; librdkafka takes it for the protocol.
@@ -204,6 +205,9 @@ const DECIDED_HERE: [&str; 17] = [
     "partition.assignment.strategy",
     "session.timeout.ms",
 ];
+
+/// How the names of a Schema Registry's properties start. They are often in the same file.
+const OF_THE_REGISTRY: [&str; 3] = ["schema.registry.", "basic.auth.", "bearer.auth."];
 
 fn truststore_refused(kind: &str) -> Error {
     let remedy = match kind {

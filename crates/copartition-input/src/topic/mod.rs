@@ -13,11 +13,13 @@ mod describe;
 mod description;
 mod follow;
 mod followed_topic;
+mod many;
 #[cfg(feature = "librdkafka")]
 mod many_offsets;
 mod names;
 mod offsets;
 mod reader;
+mod sample;
 #[cfg(feature = "librdkafka")]
 mod suggestion;
 mod value_field;
@@ -25,5 +27,7 @@ mod value_field;
 pub use self::coordinator::find_coordinator;
 pub use self::follow::{FollowRequest, Followed};
 pub use self::followed_topic::FollowedTopic;
+pub use self::many::{SampleRequest, TopicSamples, UnreadTopic};
 pub use self::offsets::Offsets;
 pub use self::reader::{Topic, TopicRequest};
+pub use self::sample::TopicSample;

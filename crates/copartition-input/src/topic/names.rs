@@ -23,6 +23,10 @@ impl Names {
         !self.patterns.is_empty()
     }
 
+    pub(super) fn is_empty(&self) -> bool {
+        self.plain.is_empty() && self.patterns.is_empty()
+    }
+
     /// Returns the names that are not patterns.
     pub(super) fn plain(&self) -> impl Iterator<Item = &str> {
         self.plain.iter().map(String::as_str)

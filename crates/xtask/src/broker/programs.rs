@@ -37,6 +37,12 @@ pub(super) fn senders(
     senders
 }
 
+/// Builds the Kafka Streams application whose topics `scan` reads.
+pub(super) fn streams(workspace: &Workspace, clients: &Clients) -> Result<Value> {
+    let program = format!("{FOLDER}/jvm/StreamsShop.java");
+    Ok(described(&clients.start(workspace, clients.newest("kafka-streams")?, &program)?))
+}
+
 fn sender(name: String, command: &Command, setting: &str) -> Value {
     let mut sender = described(command);
     sender["name"] = name.into();

@@ -1,0 +1,121 @@
+//! The answer of `scan`.
+
+use std::cmp::Ordering;
+
+use serde::Serialize;
+
+use super::finding::{ScanFinding, ScanState};
+
+/// Which topics of a cluster have a problem. Each topic is judged by its own partitioner.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct Scan {
+    /// The version of this shape.
+    pub schema: u32,
+    /// The numbers.
+    #[serde(flatten)]
+    pub totals: ScanTotals,
+    /// Every topic, the worst first.
+    pub topics: Vec<ScannedTopic>,
+    /// Topics that share keys and are not co-partitioned. That matters only if they are joined.
+    pub hints: Vec<ScanHint>,
+}
+
+/// How many topics are in each state, and what was read.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct ScanTotals {
+    /// The topics with a fault.
+    pub faults: usize,
+    /// The topics that could not be read.
+    pub unread: usize,
+    /// The topics without a fault, but with something that deserves attention.
+    pub notices: usize,
+    /// The topics about which the records say too little.
+    pub undecided: usize,
+    /// The healthy topics.
+    pub healthy: usize,
+    /// The records that were read, of all topics.
+    pub records: u64,
+    /// The most records that were read of one topic.
+    pub sample: u64,
+    /// The topics of which only the oldest and the newest records were read.
+    pub sampled_topics: usize,
+    /// The time from which records were read, in milliseconds since 1970; null for all records.
+    pub since: Option<i64>,
+}
+
+/// What was found in one topic.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct ScannedTopic {
+    /// The topic's name.
+    pub topic: String,
+    /// Whether it has a problem.
+    pub state: ScanState,
+    /// What was found.
+    pub finding: ScanFinding,
+    /// What the records show, or why they could not be read, in one sentence.
+    pub evidence: String,
+    /// The command that tells more; null if there is nothing to ask.
+    pub next: Option<String>,
+    /// The topic's partition count; null if it was not read.
+    pub partitions: Option<u32>,
+    /// The partitioner to match, as `identify` names it; null if none is known.
+    pub partitioner: Option<&'static str>,
+    /// The records that were read.
+    pub records: u64,
+    /// The offsets that could be read, in all partitions. Some have no record: compaction removes
+    /// records, and each transaction ends with a marker. Null if the topic was not read.
+    pub offsets: Option<u64>,
+    /// Whether all of them were read. If not, the counts are those of the sample.
+    pub whole: bool,
+    /// The distinct keys that were read, without an empty one.
+    pub keys: usize,
+    /// How many of these keys are on more than one partition.
+    pub split_keys: usize,
+}
+
+/// Two groups of topics that share keys and are not co-partitioned.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct ScanHint {
+    /// Topics that are co-partitioned with each other.
+    pub topics: Vec<String>,
+    /// The largest group of co-partitioned topics with the same keys.
+    pub others: Vec<String>,
+    /// What differs between the first topic of each group, in one sentence.
+    pub evidence: String,
+    /// The command that compares these two.
+    pub next: String,
+}
+
+impl ScanTotals {
+    pub(super) fn of(topics: &[ScannedTopic], sample: u64, since: Option<i64>) -> Self {
+        let count = |state| topics.iter().filter(|topic| topic.state == state).count();
+        Self {
+            faults: count(ScanState::Fault),
+            unread: count(ScanState::Unread),
+            notices: count(ScanState::Notice),
+            undecided: count(ScanState::Undecided),
+            healthy: count(ScanState::Healthy),
+            records: topics.iter().map(|topic| topic.records).sum(),
+            sample,
+            sampled_topics: topics.iter().filter(|topic| topic.is_sample()).count(),
+            since,
+        }
+    }
+}
+
+impl ScannedTopic {
+    pub(super) fn is_sample(&self) -> bool {
+        !self.whole && self.state != ScanState::Unread
+    }
+
+    /// Orders by the finding, and then by the share of the keys that are split.
+    pub(super) fn worst_first(&self, other: &Self) -> Ordering {
+        let split = |topic: &Self| topic.split_keys as f64 / topic.keys.max(1) as f64;
+        let by_split = split(other).total_cmp(&split(self));
+        self.finding.cmp(&other.finding).then(by_split).then_with(|| self.topic.cmp(&other.topic))
+    }
+}

@@ -1,0 +1,153 @@
+//! Which topics of a cluster have a problem.
+//!
+//! It has no rules of its own about keys: `identify` answers for each topic, and `compare` for two.
+
+mod answer;
+mod finding;
+mod report;
+mod shared_keys;
+
+pub use self::answer::{Scan, ScanHint, ScanTotals, ScannedTopic};
+use self::finding::{Repeats, has_grown, judge, repeated_keys};
+pub use self::finding::{ScanFinding, ScanState};
+use self::shared_keys::{KeptKeys, hints};
+use crate::analysis::Analysis;
+use crate::answer::SCHEMA;
+use crate::defaults;
+use crate::error::Error;
+use crate::identify::IdentifyOptions;
+use crate::key::Shown;
+use crate::limits::SCANNED_KEY_MEMORY;
+use crate::records::Source;
+use crate::report::quoted;
+
+/// Asks which topics of a cluster have a problem.
+#[derive(Clone, Debug, Default)]
+pub struct ScanOptions {
+    /// The most records that are read of each topic; [`defaults::SCANNED_RECORDS`] by default.
+    pub sample: Option<u64>,
+    /// The time of the first records that are read, in milliseconds since 1970.
+    pub since: Option<i64>,
+    /// The command-line arguments that connect to the cluster, such as `-b localhost:9092`.
+    pub arguments: String,
+    /// How keys are shown.
+    pub shown: Shown,
+}
+
+/// How much a topic has, and whether all of it was read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Extent {
+    /// The offsets of all its partitions. Some have no record.
+    pub offsets: u64,
+    /// Whether all of them were read.
+    pub is_whole: bool,
+}
+
+/// The records that were read of one topic.
+pub trait Sample: Source {
+    /// Returns how much of the topic was read.
+    fn extent(&self) -> Extent;
+
+    /// Asks whether the topic is known to be compacted. That takes a request, so it is only asked of a
+    /// topic that has grown.
+    fn ask_is_compacted(&self) -> bool;
+}
+
+impl ScanOptions {
+    /// Starts a scan of this many topics.
+    pub fn start(self, topics: usize) -> ScanAnalysis {
+        let key_memory = SCANNED_KEY_MEMORY / topics.max(1);
+        ScanAnalysis { options: self, key_memory, topics: Vec::new(), kept: Vec::new() }
+    }
+
+    /// The command that asks about these topics.
+    fn command(&self, question: &str, topics: &[&str]) -> String {
+        let topics = topics.iter().map(|topic| format!("-t {}", quoted(topic)));
+        let words = ["copartition", question, &self.arguments].map(String::from);
+        let words = words.into_iter().filter(|word| !word.is_empty()).chain(topics);
+        words.collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// Judges the topics for [`ScanOptions`], one after the other. Only a few keys of each are kept.
+pub struct ScanAnalysis {
+    options: ScanOptions,
+    /// The most bytes of keys that are kept of a topic.
+    key_memory: usize,
+    topics: Vec<ScannedTopic>,
+    kept: Vec<KeptKeys>,
+}
+
+impl ScanAnalysis {
+    /// Reads and judges a topic. If that fails, the topic is [unread](Self::add_unread).
+    pub fn add(&mut self, source: &mut impl Sample) {
+        if let Err(why) = self.judge(source) {
+            self.add_unread(source.name(), &why.to_string());
+        }
+    }
+
+    fn judge(&mut self, source: &mut impl Sample) -> Result<(), Error> {
+        let count = source.known_partition_count();
+        let count = count.ok_or_else(|| Error::asked("the partition count is not known"))?;
+        let mut analysis = IdentifyOptions::default().start(count)?;
+        analysis.add(source)?;
+        let (name, extent) = (source.name(), source.extent());
+        let keys = repeated_keys(analysis.observed());
+        let kept = KeptKeys::new(name, analysis.observed(), self.key_memory);
+        let identified = analysis.finish()?;
+        let is_compacted = has_grown(&identified.placed) && source.ask_is_compacted();
+        let (finding, evidence) = judge(&identified, Repeats { keys, is_compacted });
+        let state = finding.state();
+        // The keys of a broken topic would differ from those of every other one.
+        self.kept.extend((state != ScanState::Fault).then_some(kept));
+        self.topics.push(ScannedTopic {
+            topic: name.into(),
+            state,
+            finding,
+            evidence,
+            next: finding.question().map(|question| self.options.command(question, &[name])),
+            partitions: Some(count.get()),
+            partitioner: identified.partitioner,
+            records: identified.records.records,
+            offsets: Some(extent.offsets),
+            whole: extent.is_whole,
+            keys: identified.placed.keys,
+            split_keys: identified.placed.split_keys,
+        });
+        Ok(())
+    }
+
+    /// Adds a topic that could not be read, with the reason.
+    pub fn add_unread(&mut self, name: &str, why: &str) {
+        self.topics.push(ScannedTopic {
+            topic: name.into(),
+            state: ScanState::Unread,
+            finding: ScanFinding::Unread,
+            evidence: why.into(),
+            next: None,
+            partitions: None,
+            partitioner: None,
+            records: 0,
+            offsets: None,
+            whole: false,
+            keys: 0,
+            split_keys: 0,
+        });
+    }
+
+    /// Returns the answer about all topics that were added.
+    pub fn finish(self) -> Scan {
+        let Self { options, mut topics, kept, .. } = self;
+        topics.sort_by(ScannedTopic::worst_first);
+        Scan {
+            schema: SCHEMA,
+            totals: ScanTotals::of(
+                &topics,
+                options.sample.unwrap_or(defaults::SCANNED_RECORDS),
+                options.since,
+            ),
+            topics,
+            hints: hints(kept, &options.shown, |pair| options.command("compare", &pair)),
+        }
+    }
+}

@@ -1,0 +1,169 @@
+//! Keys that have a schema: the flags that name a Schema Registry or a schema file.
+
+#[cfg(feature = "registry")]
+mod avro;
+#[cfg(feature = "registry")]
+mod format;
+#[cfg(feature = "registry")]
+mod json;
+#[cfg_attr(not(feature = "registry"), path = "schemas/no_key_schemas.rs")]
+mod key_schemas;
+#[cfg(feature = "registry")]
+mod login;
+#[cfg(feature = "registry")]
+mod protobuf;
+#[cfg(feature = "registry")]
+mod registry;
+#[cfg(feature = "registry")]
+mod text;
+#[cfg(feature = "registry")]
+mod versions;
+mod wanted;
+
+use std::cell::OnceCell;
+use std::ffi::{OsStr, OsString};
+
+use clap::Args;
+use copartition::key::KeyFormat;
+use copartition_analysis::{Decoder, SchemaKey, is_spelling};
+use copartition_input::Properties;
+
+use self::key_schemas::KeySchemas;
+use self::wanted::Wanted;
+use crate::failure::{Failure, Outcome};
+
+/// Set at each flag: a heading for all would also apply to the flags that follow.
+const SCHEMAS: &str = "Keys with a schema";
+
+/// Where the schemas of keys are.
+#[derive(Args, Clone, Default)]
+pub(crate) struct Schemas {
+    /// Read the keys' schemas from this Schema Registry, and show keys decoded. Login and TLS are
+    /// properties of -F and -X, such as basic.auth.user.info and schema.registry.ssl.ca.location
+    #[arg(help_heading = SCHEMAS, long, value_name = "URL")]
+    schema_registry: Option<String>,
+    /// The same with a schema file: .avsc (Avro), .proto (Protobuf) or .json (JSON Schema)
+    #[arg(help_heading = SCHEMAS, long, value_name = "FILE", conflicts_with = "schema_registry")]
+    key_schema: Option<OsString>,
+    #[arg(skip)]
+    opened: OnceCell<&'static KeySchemas>,
+}
+
+/// Which schemas turn a value into key bytes.
+#[derive(Args)]
+pub(crate) struct Subject {
+    /// The subject of the key's schema in the registry: the key is its value, such as 42 or
+    /// '{"id":42}', under each version [default: TOPIC-key]
+    #[arg(help_heading = SCHEMAS, long, value_name = "NAME", requires = "schema_registry")]
+    subject: Option<String>,
+    /// The id of the key's schema: only this version of the registry, or the id of the schema file
+    #[arg(help_heading = SCHEMAS, long, value_name = "ID", conflicts_with = "subject")]
+    pub(crate) schema_id: Option<u32>,
+    /// The key's Protobuf message [default: the first one of the schema]
+    #[arg(help_heading = SCHEMAS, long, value_name = "NAME")]
+    message: Option<String>,
+}
+
+/// The properties for a registry, in a command that connects to no broker. [`Schemas::open`] gets them
+/// by the ids that they have in the other commands.
+#[derive(Args)]
+pub(crate) struct Login {
+    /// A property for the registry. For a password use -F: other users can see the arguments of a
+    /// command
+    #[arg(help_heading = SCHEMAS, short = 'X', value_name = "NAME=VALUE", requires = "schema_registry")]
+    property: Vec<String>,
+    /// A file with such properties [default: kcat's, which is $KCAT_CONFIG or ~/.config/kcat.conf]
+    #[arg(help_heading = SCHEMAS, short = 'F', long, value_name = "FILE", requires = "schema_registry")]
+    command_config: Option<OsString>,
+}
+
+impl Schemas {
+    pub(crate) fn is_given(&self) -> bool {
+        self.schema_registry.is_some() || self.key_schema.is_some()
+    }
+
+    /// Reads the schema file, or the registry's properties. Connects to nothing yet.
+    pub(crate) fn open(&self, properties: impl FnOnce() -> Outcome<Properties>) -> Outcome<()> {
+        let schemas = match (&self.schema_registry, &self.key_schema) {
+            (Some(url), _) => KeySchemas::of_registry(url, &properties()?),
+            (None, Some(file)) => KeySchemas::of_file(file.as_ref()),
+            (None, None) => return Ok(()),
+        };
+        // Every key of an answer refers to them, until the command ends.
+        let schemas = Box::leak(Box::new(schemas.map_err(Failure::Error)?));
+        self.opened.get_or_init(|| schemas);
+        Ok(())
+    }
+
+    /// Returns what decodes keys. If the registry does not answer, that is printed, and keys are shown
+    /// as bytes.
+    pub(crate) fn decoder(&self) -> Option<Decoder> {
+        let schemas: &'static KeySchemas = self.opened.get()?;
+        schemas.check();
+        Some(Decoder(schemas))
+    }
+
+    /// Returns the key bytes of a value under each version of its schema, the oldest first. `None` if
+    /// there are no schemas, or if the text spells the bytes themselves.
+    pub(crate) fn keys(
+        &self,
+        text: &OsStr,
+        format: KeyFormat,
+        subject: &Subject,
+        topic: Option<&str>,
+    ) -> Outcome<Option<Vec<SchemaKey>>> {
+        let Some(schemas) = self.opened.get().filter(|_| !is_spelling(format)) else {
+            return Ok(None);
+        };
+        let refused = |why: String| Err(Failure::Error(why));
+        if format != KeyFormat::Utf8 {
+            let name = format.name();
+            return refused(format!(
+                "with a schema, key format must be utf8, hex or base64, got {name}"
+            ));
+        }
+        let Some(text) = text.to_str() else {
+            return refused("with a schema, the key must be UTF-8, got other bytes".into());
+        };
+        let wanted = match (subject.schema_id, &subject.subject, topic) {
+            (Some(id), ..) => Wanted::Id(id),
+            _ if self.key_schema.is_some() => {
+                return refused(
+                    "the schema's id is a part of the key bytes: add --schema-id ID. `copartition key \
+                     BYTES --as hex` shows the id in a key of the topic"
+                        .into(),
+                );
+            }
+            (_, Some(subject), _) => Wanted::Subject(subject.clone()),
+            (_, None, Some(topic)) => Wanted::Subject(format!("{topic}-key")),
+            (None, None, None) => {
+                return refused(
+                    "the key's schema must be named, such as --subject orders-key or --schema-id 7, \
+                     got none"
+                        .into(),
+                );
+            }
+        };
+        schemas.keys(text, &wanted, subject.message.as_deref()).map(Some).map_err(Failure::Error)
+    }
+}
+
+impl Subject {
+    /// Returns a flag that was given, and that only works with schemas.
+    pub(crate) fn flag(&self) -> Option<&'static str> {
+        [
+            ("--subject", self.subject.is_some()),
+            ("--message", self.message.is_some()),
+            ("--schema-id", self.schema_id.is_some()),
+        ]
+        .into_iter()
+        .find_map(|(flag, is_given)| is_given.then_some(flag))
+    }
+}
+
+/// The error for a flag of [`Subject`] where no value is encoded.
+pub(crate) fn needs_a_value(flag: &str) -> Failure {
+    Failure::Error(format!(
+        "{flag} needs --schema-registry or --key-schema, and a value such as 42 as the key"
+    ))
+}

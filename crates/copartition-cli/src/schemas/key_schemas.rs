@@ -1,0 +1,141 @@
+//! The schemas of keys, from a registry or a file.
+
+use std::collections::HashMap;
+use std::path::Path;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+
+use copartition::key::{Candidate, candidates};
+use copartition_analysis::{Decode, SchemaKey};
+use copartition_input::Properties;
+
+use super::format::Schema;
+use super::registry::{Refusal, Registry};
+use super::text::SchemaText;
+use super::versions::{Version, keys_of};
+use super::wanted::Wanted;
+use crate::stderr::note;
+
+/// Turns values into key bytes and back.
+pub(super) struct KeySchemas(Mutex<Place>);
+
+enum Place {
+    /// One schema for every id.
+    File(Box<Schema>),
+    Registry(Box<Cached>),
+}
+
+/// A registry, and what it has answered.
+struct Cached {
+    registry: Registry,
+    /// `None` for an id that it does not have, or whose schema cannot be read.
+    schemas: HashMap<u32, Option<Schema>>,
+    is_checked: bool,
+    /// When it last failed to answer.
+    failed: Option<Instant>,
+}
+
+/// The most ids that are asked for. Binary keys without a schema may look like any number of ids.
+const MOST_IDS: usize = 500;
+/// After a failure the registry is left alone for so long: each key would wait for it again.
+const PAUSE: Duration = Duration::from_secs(60);
+
+impl KeySchemas {
+    pub(super) fn of_registry(url: &str, properties: &Properties) -> Result<Self, String> {
+        let registry = Registry::new(url, properties)?;
+        let cached = Cached { registry, schemas: HashMap::new(), is_checked: false, failed: None };
+        Ok(Self(Mutex::new(Place::Registry(Box::new(cached)))))
+    }
+
+    pub(super) fn of_file(file: &Path) -> Result<Self, String> {
+        let schema = SchemaText::of_file(file).and_then(|text| Schema::parse(&text));
+        let schema = schema.map_err(|why| format!("{}: {why}", file.display()))?;
+        Ok(Self(Mutex::new(Place::File(Box::new(schema)))))
+    }
+
+    /// Prints once if the registry does not answer.
+    pub(super) fn check(&self) {
+        if let Place::Registry(cached) = &mut *self.place()
+            && !std::mem::replace(&mut cached.is_checked, true)
+            && let Err(Refusal::Failed(why)) = cached.registry.check()
+        {
+            cached.fail(&why);
+        }
+    }
+
+    /// Returns the key bytes of a value under each of the schemas, the oldest first.
+    pub(super) fn keys(
+        &self,
+        text: &str,
+        wanted: &Wanted,
+        message: Option<&str>,
+    ) -> Result<Vec<SchemaKey>, String> {
+        let versions = match (&mut *self.place(), wanted) {
+            (Place::File(schema), Wanted::Id(id)) => {
+                vec![Version { id: *id, number: None, schema: Schema::clone(schema) }]
+            }
+            (Place::File(_), Wanted::Subject(_)) => Vec::new(),
+            (Place::Registry(cached), wanted) => cached.versions(wanted)?,
+        };
+        keys_of(text, &versions, message)
+    }
+
+    fn place(&self) -> MutexGuard<'_, Place> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Decode for KeySchemas {
+    fn decode(&self, key: &[u8]) -> Option<String> {
+        let id = candidates(key).into_iter().find_map(|candidate| match candidate {
+            Candidate::SchemaIdPrefix { schema_id, .. } => Some(schema_id),
+            _ => None,
+        })?;
+        let value = match &mut *self.place() {
+            Place::File(schema) => schema.decode(key),
+            Place::Registry(cached) => cached.schema(id)?.decode(key),
+        };
+        Some(value?.to_string())
+    }
+}
+
+impl Cached {
+    fn versions(&mut self, wanted: &Wanted) -> Result<Vec<Version>, String> {
+        self.is_checked = true;
+        let texts = match wanted {
+            Wanted::Id(id) => self.registry.schema(*id).map(|text| vec![(*id, None, text)]),
+            Wanted::Subject(subject) => self.registry.versions(subject),
+        };
+        let texts = texts.map_err(|(Refusal::Absent(why) | Refusal::Failed(why))| why)?;
+        let parsed = texts.into_iter().map(|(id, number, text)| {
+            let schema = Schema::parse(&text).map_err(|why| format!("schema id {id}: {why}"))?;
+            self.schemas.insert(id, Some(schema.clone()));
+            Ok(Version { id, number, schema })
+        });
+        parsed.collect()
+    }
+
+    fn schema(&mut self, id: u32) -> Option<&Schema> {
+        let may_ask =
+            self.schemas.len() < MOST_IDS && self.failed.is_none_or(|at| at.elapsed() >= PAUSE);
+        if may_ask && !self.schemas.contains_key(&id) {
+            let told = |why| note(&format!("schema id {id}: {why}; its keys are shown as bytes"));
+            let schema = match self.registry.schema(id) {
+                Ok(text) => Schema::parse(&text).map_err(told).ok(),
+                Err(Refusal::Absent(_)) => None,
+                Err(Refusal::Failed(why)) => {
+                    self.fail(&why);
+                    return None;
+                }
+            };
+            self.schemas.insert(id, schema);
+        }
+        self.schemas.get(&id)?.as_ref()
+    }
+
+    fn fail(&mut self, why: &str) {
+        if self.failed.replace(Instant::now()).is_none() {
+            note(&format!("{why}; keys are shown as bytes"));
+        }
+    }
+}

@@ -1,0 +1,129 @@
+//! The login and the certificates for a registry, from the properties of Confluent's clients.
+
+use std::sync::Arc;
+
+use base64::prelude::{BASE64_STANDARD, Engine as _};
+use copartition_input::Properties;
+use percent_encoding::percent_decode_str;
+use ureq::tls::{Certificate, ClientCert, PemItem, PrivateKey, RootCerts, TlsConfig, parse_pem};
+
+use super::text::read;
+
+/// Returns a property that only the registry has: with the prefix `schema.registry.`, or without.
+fn get<'a>(properties: &'a Properties, name: &str) -> Option<&'a str> {
+    own(properties, name).or(properties.get(name)).filter(|value| !value.is_empty())
+}
+
+/// Returns a property with that prefix. Without it, it would be the broker's.
+fn own<'a>(properties: &'a Properties, name: &str) -> Option<&'a str> {
+    properties.get(&format!("schema.registry.{name}")).filter(|value| !value.is_empty())
+}
+
+/// Returns the headers that log in. `in_url` is the `USER:PASSWORD` of the URL.
+pub(super) fn headers(
+    in_url: Option<&str>,
+    properties: &Properties,
+) -> Result<Vec<(&'static str, String)>, String> {
+    let names = properties.given().iter().map(|given| given.name.as_str());
+    let mut own =
+        names.filter(|name| name.contains("basic.auth.") || name.contains("bearer.auth."));
+    // The reference to a secret must not be sent in its place.
+    if let Some(why) = own.find_map(|name| properties.unresolved(name)) {
+        return Err(why.into());
+    }
+    if let Some(source) = get(properties, "bearer.auth.credentials.source")
+        && source != "STATIC_TOKEN"
+    {
+        return Err(format!(
+            "bearer.auth.credentials.source must be STATIC_TOKEN, with bearer.auth.token, got {source}"
+        ));
+    }
+    let login = match (in_url, get(properties, "basic.auth.credentials.source")) {
+        (Some(login), _) => Some(percent_decode_str(login).decode_utf8_lossy().into_owned()),
+        (None, Some("SASL_INHERIT")) => Some(of_broker(properties)?),
+        (None, _) => get(properties, "basic.auth.user.info").map(String::from),
+    };
+    let basic = login.map(|login| format!("Basic {}", BASE64_STANDARD.encode(login)));
+    let bearer = get(properties, "bearer.auth.token").map(|token| format!("Bearer {token}"));
+    let header = |name| get(properties, name).map(String::from);
+    let headers = [
+        ("Authorization", basic.or(bearer)),
+        ("target-sr-cluster", header("bearer.auth.logical.cluster")),
+        ("Confluent-Identity-Pool-Id", header("bearer.auth.identity.pool.id")),
+    ];
+    Ok(headers.into_iter().filter_map(|(name, value)| Some((name, value?))).collect())
+}
+
+fn of_broker(properties: &Properties) -> Result<String, String> {
+    let settings = properties.for_librdkafka().map_err(|why| why.to_string())?;
+    let value = |name: &str| settings.iter().rfind(|it| it.name == name).map(|it| &it.value);
+    match value("sasl.username").zip(value("sasl.password")) {
+        Some((user, password)) => Ok(format!("{user}:{password}")),
+        None => Err("SASL_INHERIT needs the user and the password for the broker, got none".into()),
+    }
+}
+
+/// Returns whom to trust, and the client's own certificate.
+pub(super) fn tls(properties: &Properties) -> Result<TlsConfig, String> {
+    let first = |names: &[&str]| names.iter().find_map(|name| own(properties, name));
+    let roots = match (
+        first(&["ssl.ca.location", "ssl.truststore.location"]),
+        first(&["ssl.truststore.certificates"]),
+    ) {
+        (Some(file), _) => certificates(file)?,
+        (None, Some(text)) => in_pem(text),
+        (None, None) => {
+            // One authority often signs the certificates of both the brokers and the registry.
+            let of_broker = properties.get("ssl.ca.location").and_then(|it| certificates(it).ok());
+            of_system().into_iter().chain(of_broker.into_iter().flatten()).collect()
+        }
+    };
+    let certificate = first(&["ssl.certificate.location", "ssl.keystore.location"]);
+    let certificate = certificate.map(|file| {
+        let key = first(&["ssl.key.location"]).unwrap_or(file);
+        let text = read(key.as_ref()).map_err(|why| format!("{key}: {why}"))?;
+        let private = PrivateKey::from_pem(text.as_bytes()).map_err(|_| {
+            format!("{key}: the registry's client key must be PEM without a password, got something else")
+        })?;
+        Ok::<_, String>(ClientCert::new_with_certs(&certificates(file)?, private))
+    });
+    #[expect(
+        deprecated,
+        reason = "it lacks post-quantum ciphers, but aws-lc takes minutes to build"
+    )]
+    let ciphers = rustls::crypto::ring::default_provider();
+    Ok(TlsConfig::builder()
+        .unversioned_rustls_crypto_provider(Arc::new(ciphers))
+        .root_certs(RootCerts::new_with_certs(&roots))
+        .client_cert(certificate.transpose()?)
+        .build())
+}
+
+fn certificates(file: &str) -> Result<Vec<Certificate<'static>>, String> {
+    let convert =
+        "a Java store must first be converted: keytool -list -rfc -keystore STORE > ca.pem";
+    match read(file.as_ref()).map(|text| in_pem(&text)) {
+        Ok(certificates) if !certificates.is_empty() => Ok(certificates),
+        Ok(_) => Err(format!("{file}: certificates must be PEM; {convert}")),
+        Err(why) => Err(format!("{file}: certificates must be a PEM file ({why}); {convert}")),
+    }
+}
+
+fn in_pem(text: &str) -> Vec<Certificate<'static>> {
+    let certificate = |item| match item {
+        Ok(PemItem::Certificate(certificate)) => Some(certificate),
+        _ => None,
+    };
+    parse_pem(text.as_bytes()).filter_map(certificate).collect()
+}
+
+#[cfg(not(target_os = "macos"))]
+fn of_system() -> Vec<Certificate<'static>> {
+    let found = rustls_native_certs::load_native_certs().certs;
+    found.iter().map(|certificate| Certificate::from_der(certificate).to_owned()).collect()
+}
+
+#[cfg(target_os = "macos")]
+fn of_system() -> Vec<Certificate<'static>> {
+    certificates("/etc/ssl/cert.pem").unwrap_or_default()
+}

@@ -1,0 +1,183 @@
+//! Asks a Schema Registry, through Confluent's REST interface. It sends only GET requests.
+
+use std::time::Duration;
+
+use copartition_input::Properties;
+use serde::Deserialize;
+use serde::de::{DeserializeOwned, IgnoredAny};
+use ureq::Agent;
+
+use super::login::{headers, tls};
+use super::text::{Language, MOST_BYTES, SchemaText};
+use crate::secret::split_login;
+
+/// How long the registry may take for one answer.
+const TIMEOUT: Duration = Duration::from_secs(10);
+/// The most versions of a subject, and the most schemas that one of them refers to.
+const MOST_VERSIONS: usize = 1000;
+const MOST_REFERENCES: usize = 100;
+
+pub(super) struct Registry {
+    /// Without a login, so that it can be printed.
+    url: String,
+    agent: Agent,
+    headers: Vec<(&'static str, String)>,
+}
+
+/// Why there is no answer, in one line that names the registry.
+pub(super) enum Refusal {
+    /// The registry does not have what was asked for.
+    Absent(String),
+    /// It is down, or refuses the login.
+    Failed(String),
+}
+
+/// The id of a schema, its version if it was found by a subject, and its text.
+pub(super) type Registered = (u32, Option<u32>, SchemaText);
+
+/// The registry's answer about a schema.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Stored {
+    id: Option<u32>,
+    schema: String,
+    schema_type: Option<String>,
+    references: Option<Vec<Reference>>,
+}
+
+#[derive(Deserialize)]
+struct Reference {
+    name: String,
+    subject: String,
+    version: i64,
+}
+
+impl Registry {
+    pub(super) fn new(url: &str, properties: &Properties) -> Result<Self, String> {
+        let (url, login) = split_login(url);
+        let is_encrypted = url.starts_with("https://");
+        if !is_encrypted && !url.starts_with("http://") || url.contains(',') {
+            return Err(format!(
+                "the registry must be one URL, such as http://localhost:8081, got {url}"
+            ));
+        }
+        // A redirect would lead to a host that the user has not named.
+        let mut config = Agent::config_builder()
+            .http_status_as_error(false)
+            .max_redirects(0)
+            .timeout_global(Some(TIMEOUT));
+        if is_encrypted {
+            config = config.tls_config(tls(properties)?);
+        }
+        Ok(Self {
+            url: url.trim_end_matches('/').into(),
+            agent: config.build().into(),
+            headers: headers(login, properties)?,
+        })
+    }
+
+    /// Asks for something small, to see whether the registry answers.
+    pub(super) fn check(&self) -> Result<(), Refusal> {
+        self.get::<IgnoredAny>("schemas/types", "the list of schema types").map(|_| ())
+    }
+
+    pub(super) fn schema(&self, id: u32) -> Result<SchemaText, Refusal> {
+        self.text(self.get(&format!("schemas/ids/{id}"), &format!("schema id {id}"))?)
+    }
+
+    /// Returns all versions of a subject, the oldest first. Deleted ones count too: their records stay.
+    pub(super) fn versions(&self, subject: &str) -> Result<Vec<Registered>, Refusal> {
+        let path = format!("subjects/{}/versions?deleted=true", escaped(subject));
+        let mut numbers: Vec<u32> = self.get(&path, &format!("subject {subject}"))?;
+        if numbers.len() > MOST_VERSIONS {
+            let got = numbers.len();
+            return Err(self.failed(format!(
+                "{subject} must have at most {MOST_VERSIONS} versions, got {got}; use --schema-id"
+            )));
+        }
+        numbers.sort_unstable();
+        let version = |number: u32| {
+            let stored = self.version(subject, number.into())?;
+            let id = stored
+                .id
+                .ok_or_else(|| self.failed(format!("a version of {subject} has no id")))?;
+            Ok((id, Some(number), self.text(stored)?))
+        };
+        numbers.into_iter().map(version).collect()
+    }
+
+    fn version(&self, subject: &str, number: i64) -> Result<Stored, Refusal> {
+        let path = format!("subjects/{}/versions/{number}?deleted=true", escaped(subject));
+        self.get(&path, &format!("version {number} of subject {subject}"))
+    }
+
+    fn text(&self, stored: Stored) -> Result<SchemaText, Refusal> {
+        let language = match stored.schema_type.as_deref() {
+            Some("AVRO") => Language::Avro,
+            Some("PROTOBUF") => Language::Protobuf,
+            Some("JSON") => Language::JsonSchema,
+            // Confluent leaves the type out for Avro, and Apicurio for every version of a subject.
+            _ => Language::of_text(&stored.schema),
+        };
+        let mut references = Vec::new();
+        self.add_references(stored.references, &mut Vec::new(), &mut references)?;
+        Ok(SchemaText { language, text: stored.schema, references, folder: None })
+    }
+
+    /// Adds the text of each reference after those that it refers to itself.
+    fn add_references(
+        &self,
+        references: Option<Vec<Reference>>,
+        asked: &mut Vec<String>,
+        texts: &mut Vec<(String, String)>,
+    ) -> Result<(), Refusal> {
+        for Reference { name, subject, version } in references.into_iter().flatten() {
+            if asked.contains(&name) {
+                continue;
+            }
+            if asked.len() == MOST_REFERENCES {
+                return Err(self.failed(format!(
+                    "a schema must have at most {MOST_REFERENCES} references, got more"
+                )));
+            }
+            asked.push(name.clone());
+            let stored = self.version(&subject, version)?;
+            self.add_references(stored.references, asked, texts)?;
+            texts.push((name, stored.schema));
+        }
+        Ok(())
+    }
+
+    /// `what` names the thing at `path`, for the error if it is not there.
+    fn get<T: DeserializeOwned>(&self, path: &str, what: &str) -> Result<T, Refusal> {
+        let mut request = self.agent.get(format!("{}/{path}", self.url));
+        for (name, value) in &self.headers {
+            request = request.header(*name, value);
+        }
+        let unanswered = |why: ureq::Error| self.failed(format!("no answer: {why}"));
+        let mut response = request.call().map_err(unanswered)?;
+        match response.status().as_u16() {
+            200 => {
+                let body = response.body_mut().with_config().limit(MOST_BYTES).read_to_vec();
+                serde_json::from_slice(&body.map_err(unanswered)?)
+                    .map_err(|_| self.failed("the answer is not that of a Schema Registry".into()))
+            }
+            404 => Err(Refusal::Absent(format!("Schema Registry {}: {what} does not exist", self.url))),
+            401 => Err(self.failed("the login was refused (HTTP 401): set basic.auth.user.info=USER:PASSWORD in the file of -F".into())),
+            403 => Err(Refusal::Absent(format!("Schema Registry {}: this login may not read {what} (HTTP 403)", self.url))),
+            _ => Err(self.failed(format!("it answered HTTP {}", response.status()))),
+        }
+    }
+
+    fn failed(&self, why: String) -> Refusal {
+        Refusal::Failed(format!("Schema Registry {}: {why}", self.url))
+    }
+}
+
+/// A subject as a part of a path: it may have slashes, such as the name of a Protobuf file.
+fn escaped(subject: &str) -> String {
+    percent_encoding::utf8_percent_encode(subject, ESCAPED).to_string()
+}
+
+const ESCAPED: &percent_encoding::AsciiSet =
+    &percent_encoding::NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');

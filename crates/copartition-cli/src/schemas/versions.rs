@@ -1,0 +1,113 @@
+//! Encodes a value, as people write it, under each version of its schema.
+
+use copartition_analysis::SchemaKey;
+
+use super::format::{Field, Schema};
+use super::json::Json;
+use crate::stderr::note;
+
+/// One version of a key's schema.
+pub(super) struct Version {
+    pub(super) id: u32,
+    /// Its number in the subject, if it was found by a subject.
+    pub(super) number: Option<u32>,
+    pub(super) schema: Schema,
+}
+
+/// Returns the key bytes of a text under each version that it fits, and prints the others.
+///
+/// The text is JSON or a plain string. Each version takes the fields that it has, and its own defaults
+/// for the rest. A single value is that of the key's only field.
+pub(super) fn keys_of(
+    text: &str,
+    versions: &[Version],
+    message: Option<&str>,
+) -> Result<Vec<SchemaKey>, String> {
+    if message.is_some() && !versions.iter().any(|it| matches!(it.schema, Schema::Protobuf(_))) {
+        return Err("--message is only for Protobuf, got another schema".into());
+    }
+    let fields: Vec<Vec<Field>> = versions.iter().map(|it| it.schema.fields(message)).collect();
+    let readings = readings(text, &fields)?;
+    let (mut keys, mut unfit) = (Vec::<SchemaKey>::new(), Vec::new());
+    for (Version { id, number, schema }, own) in versions.iter().zip(&fields) {
+        let mut tried =
+            readings.iter().map(|value| schema.encode(*id, &shaped(value, own, &fields), message));
+        let first = tried.next().unwrap_or_else(|| Err(String::new()));
+        match first.or_else(|why| tried.find(Result::is_ok).unwrap_or(Err(why))) {
+            Ok(key) => {
+                // A schema that was deleted and registered again keeps its id.
+                keys.retain(|known| known.schema_id != *id);
+                keys.push(SchemaKey {
+                    schema_id: *id,
+                    version: *number,
+                    format: schema.name(),
+                    key,
+                });
+            }
+            Err(why) => unfit.push((id, why)),
+        }
+    }
+    match unfit.last() {
+        Some((id, why)) if keys.is_empty() => {
+            Err(format!("the key must fit its schema (id {id}), got {text}: {why}"))
+        }
+        None if keys.is_empty() => Err("the key's schema must have a version, got none".into()),
+        _ => {
+            for (id, _) in unfit {
+                note(&format!(
+                    "schema id {id} is left out, since the key does not fit it; --schema-id {id} tells why"
+                ));
+            }
+            Ok(keys)
+        }
+    }
+}
+
+/// Returns what a text may mean, the likeliest first: 42 is a number, or else a string.
+fn readings(text: &str, fields: &[Vec<Field>]) -> Result<Vec<Json>, String> {
+    let string = Json::Scalar(text.into());
+    match serde_json::from_str(text) {
+        Ok(Json::Object(members)) if fields.iter().any(|fields| !fields.is_empty()) => {
+            // A misspelled field would silently get its default.
+            let known = || fields.iter().flatten().map(|field| field.name.as_str());
+            if let Some(unknown) = members.keys().find(|name| known().all(|it| it != *name)) {
+                let mut known: Vec<&str> = known().collect();
+                known.sort_unstable();
+                known.dedup();
+                let known = known.join(", ");
+                return Err(format!("the key's fields must be among {known}, got {unknown}"));
+            }
+            Ok(vec![Json::Object(members)])
+        }
+        Ok(value) => Ok(vec![value, string]),
+        Err(why) if text.starts_with('{') => {
+            Err(format!("a key in braces must be JSON, such as '{{\"id\":42}}', got {text}: {why}"))
+        }
+        Err(_) => Ok(vec![string]),
+    }
+}
+
+/// Gives a value the shape of a version with the fields `own`.
+fn shaped(value: &Json, own: &[Field], all: &[Vec<Field>]) -> Json {
+    let has = |name: &str| own.iter().any(|field| field.name == name);
+    match value {
+        _ if own.is_empty() => value.clone(),
+        Json::Object(members) => {
+            let members = members.iter().filter(|(name, _)| has(name));
+            Json::Object(members.map(|(name, value)| (name.clone(), value.clone())).collect())
+        }
+        _ => {
+            let versions = std::iter::once(own).chain(all.iter().map(Vec::as_slice));
+            match versions.filter_map(only_field).find(|name| has(name)) {
+                Some(name) => Json::Object([(name.into(), value.clone())].into_iter().collect()),
+                None => value.clone(),
+            }
+        }
+    }
+}
+
+/// Returns the only field, or the only one that is required.
+fn only_field(fields: &[Field]) -> Option<&str> {
+    let mut wanted = fields.iter().filter(|field| field.is_required || fields.len() == 1);
+    wanted.next().filter(|_| wanted.next().is_none()).map(|field| field.name.as_str())
+}
