@@ -104,7 +104,8 @@ def test_java(tmp_path: Path) -> None:
 
 
 def test_go(tmp_path: Path) -> None:
-    module = unpack(released("copartition-*-go.tar.gz"), tmp_path)
+    shutil.unpack_archive(released("copartition-*-go.tar.gz"), tmp_path)
+    [module] = tmp_path.iterdir()
     go = shutil.which("go") or pytest.skip("no go on PATH")
     program = tmp_path / "place.exe"
     subprocess.run([go, "build", "-o", program, PLACE / "place.go"], cwd=module, check=True)
