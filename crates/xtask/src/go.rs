@@ -14,10 +14,14 @@ const WRITTEN: [&str; 2] = [".", "./internal/vectors"];
 /// The modules that are programs. The broker's tests run them.
 const PROGRAMS: [&str; 2] = ["examples/go", "tests/interop/clients/go/drop_in"];
 
+/// The other tests have one goroutine, and the vectors would take minutes with the race detector.
+const RACE: [&str; 4] = ["test", "-race", "-run=Concurrent", "."];
+
 const STATICCHECK: &str = "honnef.co/go/tools/cmd/staticcheck@v0.8.2";
 
 /// Runs the tests, `go vet` and the race detector, and returns how many tests passed. `all` adds
-/// staticcheck and the race detector for the adapters, which compile every client again.
+/// staticcheck and the race detector for kafka-go, the one client that calls its adapter concurrently.
+/// Both compile clients again.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let answers = embed::native_answers(workspace)?;
     let go = |module: &str, arguments: &[&str]| -> Result<Command> {
@@ -26,7 +30,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         Ok(go)
     };
     let mut passed = tests(&mut go("go", &["test", "./..."])?)?;
-    passed += tests(&mut go("go", &["test", "-race", "-run=Concurrent", "."])?)?;
+    passed += tests(&mut go("go", &RACE)?)?;
     run(go("go", &["vet"])?.args(WRITTEN))?;
     for module in ADAPTERS {
         passed += tests(go(module, &["test", "-vet=all"])?.args(tools::QUICK_GO).arg("."))?;
@@ -41,10 +45,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     for module in ADAPTERS.into_iter().chain(PROGRAMS) {
         run(&mut go(module, &["run", STATICCHECK, "./..."])?)?;
     }
-    for module in ADAPTERS {
-        passed += tests(&mut go(module, &["test", "-race", "."])?)?;
-    }
-    Ok(passed)
+    Ok(passed + tests(&mut go("go/copkafka", &RACE)?)?)
 }
 
 /// Builds the program of `tests/place/`, and returns the command that starts it.
