@@ -37,6 +37,8 @@ async function show(place, question, file) {
   }
   // The module escapes every text in it.
   place.innerHTML = answer.html
+  const notes = place.id === 'identified' ? (answer.notes ?? []) : []
+  place.append(...notes.map((note) => element('p', {}, element('small', {}, note))))
   for (const code of place.querySelectorAll('pre')) {
     const copy = element('button', { type: 'button', className: 'copy' }, 'Copy')
     copy.onclick = () => copied(code.textContent, copy)

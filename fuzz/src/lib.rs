@@ -20,14 +20,14 @@ use copartition_analysis::{
 };
 use copartition_capi as c;
 use copartition_input::{
-    Fields, InputFormat, KeyField, Properties, open, open_parquet, settings_of,
+    Fields, InputFormat, KeyField, Properties, Purpose, detect, open, open_parquet, settings_of,
 };
 
 /// A target: it gets bytes, and returns.
 pub type Target = fn(&[u8]);
 
 /// Every target, by its name in `fuzz_targets/` and in `corpus/`.
-pub const TARGETS: [(&str, Target); 13] = [
+pub const TARGETS: [(&str, Target); 15] = [
     ("arguments", arguments),
     ("c_functions", c_functions),
     ("columns", columns),
@@ -35,6 +35,8 @@ pub const TARGETS: [(&str, Target); 13] = [
     ("configuration", configuration),
     ("console_consumer", console_consumer),
     ("csv", csv),
+    ("detected", detected),
+    ("dump_log", dump_log),
     ("kcat", kcat),
     ("kernels", kernels),
     ("key_readings", key_bytes),
@@ -63,6 +65,23 @@ pub fn console_consumer(data: &[u8]) {
     read(open(InputFormat::ConsoleConsumer, "in", input(data), &Fields::default()).ok());
 }
 
+/// The output of kafka-dump-log.
+pub fn dump_log(data: &[u8]) {
+    read(open(InputFormat::DumpLog, "in", input(data), &Fields::default()).ok());
+}
+
+/// Any input without options: every encoding, container and tool.
+pub fn detected(data: &[u8]) {
+    for (name, purpose, by) in [
+        ("in", Purpose::Partitions, Some(By::Header("h".into()))),
+        ("in", Purpose::Load, None),
+        ("in.csv", Purpose::Partitions, None),
+    ] {
+        let fields = Fields { purpose, by, ..Fields::default() };
+        read(detect(None, name, input(data), &fields).ok().map(|found| found.source));
+    }
+}
+
 /// Lines: plain, in gzip and in zstd.
 pub fn compressed(data: &[u8]) {
     for name in ["in", "in.gz", "in.zst"] {
@@ -77,7 +96,7 @@ pub fn parquet(data: &[u8]) {
     if fs::write(&path, data).is_ok()
         && let Ok(file) = File::open(&path)
     {
-        read(open_parquet("in", file, &fields(which)).ok());
+        read(open_parquet("in", file, &fields(which)).ok().map(|found| found.source));
     }
     let _ = fs::remove_file(&path);
 }
@@ -332,7 +351,7 @@ fn fields(which: u8) -> Fields {
         value: named(4, "v"),
         by: named(5, "b").map(By::Field),
         null_token: Some(b"NULL".into()),
-        key_format: KeyFormat::Utf8,
+        ..Fields::default()
     }
 }
 

@@ -134,7 +134,7 @@ test('keys with partitions can be pasted', async () => {
   assert.match(await page.textContent('#identified .verdict'), /sarama/)
   await page.fill('#pairs', 'user-3')
   await page.waitForSelector('#identified .error')
-  assert.match(await page.textContent('#identified .error'), /a key and its partition, such as user-3,5, got "user-3"/)
+  assert.match(await page.textContent('#identified .error'), /a key and its partition, such as user-3,5/)
 })
 
 test('every way to write a key is known', async () => {

@@ -30,6 +30,9 @@ pub const MOST_SETTINGS: usize = 1000;
 /// The most records that `find` keeps to list them in one answer.
 pub const MOST_LISTED_RECORDS: usize = 100_000;
 
+/// The most bytes of keys that `verify` keeps to list their records.
+pub const MOST_LISTED_BYTES: usize = 64 << 20;
+
 /// The most digests of keys that `verify` keeps to count them.
 pub const MOST_DIGESTS: usize = 1 << 20;
 

@@ -161,8 +161,7 @@ impl SplitKeys {
 fn fitting_rule(observed: &Observed) -> Option<(&'static Rule, HashedForm)> {
     const TRIED_KEYS: usize = 200;
     const LONGEST_KEY: usize = 4096;
-    let keys = observed.keys();
-    let tried = keys.iter().step_by(keys.len() / TRIED_KEYS + 1);
+    let tried = observed.unsorted_keys().step_by(observed.key_count() / TRIED_KEYS + 1);
     let tried: Vec<_> = tried.filter(|(key, _)| key.len() <= LONGEST_KEY).collect();
     let kept = Layout::of(observed).filter(|layout| layout.is_kept);
     let form = kept.map_or(HashedForm::Itself, |layout| layout.form);
@@ -192,7 +191,7 @@ fn fitting_rule(observed: &Observed) -> Option<(&'static Rule, HashedForm)> {
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
-    let keys = observed.keys();
+    let keys = observed.keys_where(|seen| seen.len() > 1);
     let split: Vec<SplitKey> =
         keys.iter().filter_map(|(key, seen)| split_key(key, seen, shown)).collect();
     let forms = Findings::of(observed, Some(shown));
@@ -206,7 +205,7 @@ pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
             .filter(|_| observed.is_full() && !observed.is_sample_of_source())
             .filter(|_| !observed.is_empty_key_split())
             .map(|(_, rest)| rest.records()),
-        keys: keys.len(),
+        keys: observed.key_count(),
         split_keys: split.len(),
         undead_keys: split.iter().filter(|key| key.undead).count(),
         two_encodings: forms.two_encodings.clone(),

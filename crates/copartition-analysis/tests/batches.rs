@@ -36,7 +36,7 @@ fn texts() -> Vec<Vec<u8>> {
         .collect();
     let long = format!("a\n{}\nb\n{}\n", "x".repeat(300_000), "y".repeat(600_001));
     let not_ended = users(70_000) + "NULL";
-    let texts = ["", "\n", "a", "a\r", "\n\n\na", &users(5), &users(70_000), &mixed, &long];
+    let texts = ["", "\n", "a", "a\r\n", "\n\n\na", &users(5), &users(70_000), &mixed, &long];
     let texts = texts.into_iter().chain([not_ended.as_str()]);
     texts.map(|text| text.as_bytes().to_vec()).chain([vec![b'\n'; 300_000]]).collect()
 }
@@ -56,6 +56,7 @@ fn split<'a>(text: &'a [u8], fields: &Fields) -> Vec<Option<&'a [u8]>> {
     // After the last line end there is no further line.
     lines.pop_if(|last| *last == Some(b""));
     for line in &mut lines {
+        *line = line.map(|line| line.strip_suffix(b"\r").unwrap_or(line));
         *line = line.filter(|line| fields.null_token.as_deref() != Some(*line));
     }
     lines

@@ -9,7 +9,7 @@ use copartition_input::InputFormat;
 
 use crate::args::{Printed, named, partition_count};
 use crate::failure::Outcome;
-use crate::input::{Reading, name_of};
+use crate::input::{Reading, Wanted, name_of};
 use crate::output::Out;
 
 /// Compare the fields of events as keys, and show which one is good.
@@ -35,8 +35,7 @@ pub(crate) struct ChooseKey {
     /// The topic's partition count [default: 12]
     #[arg(short = 'n', long, value_name = "N", allow_negative_numbers = true)]
     partitions: Option<String>,
-    /// The input's format. Only needed if its name does not end in .csv, .tsv, .ndjson, .jsonl
-    /// (each also with .gz or .zst) or .parquet
+    /// The input's format [default: detected]
     #[arg(long, value_name = "FORMAT", value_parser = named(InputFormat::ALL.map(InputFormat::name), InputFormat::named))]
     input: Option<InputFormat>,
     /// The field with the number of records that a row stands for
@@ -61,7 +60,7 @@ pub(crate) fn run(args: &ChooseKey, out: &mut Out) -> Outcome {
     let reading =
         Reading::of_events(args.input, args.weight_field.clone(), args.null_token.clone());
     for file in &args.files {
-        reading.read(file, None, &mut |source| analysis.add(source))?;
+        reading.read(file, &Wanted::default(), &mut |source| analysis.add(source))?;
     }
     let answer = analysis.finish()?;
     let files = args.files.iter().map(|file| quoted(&file.to_string_lossy()));

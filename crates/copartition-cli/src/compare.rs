@@ -1,7 +1,8 @@
 //! `copartition compare`: whether topics are co-partitioned.
 
 use clap::Args;
-use copartition_analysis::{CompareOptions, Topic};
+use copartition_analysis::records::LostKeys;
+use copartition_analysis::{Answer, CompareOptions, Topic};
 
 use crate::args::Printed;
 use crate::failure::Outcome;
@@ -34,20 +35,24 @@ pub(crate) fn run(args: &Compare, out: &mut Out) -> Outcome {
         max_keys: args.max_keys,
         shown: args.printed.shown.get(),
     };
-    let mut topics = Vec::new();
+    let (mut topics, mut lost) = (Vec::new(), None);
     for input in args.inputs.open(args.printed.shown.redact)? {
         let mut topic = Topic {
             input: input.given.clone(),
             arguments: input.arguments.clone(),
             ..options.topic(input.name.clone(), input.count())
         };
-        input.read(|source| topic.add(source))?;
+        lost = LostKeys::sum(lost, input.read(|source| topic.add(source))?);
         if topic.needs_more_memory() {
             args.inputs.say_full(&topic.name);
         }
         topics.push(topic);
     }
     let compared = options.answer(&topics)?;
+    if let Some(lost) = lost {
+        let report = |most| compared.report("", most).without_keys(&lost.to_string(), false);
+        return out.answer_for(&args.printed, page, &compared, &report);
+    }
     // Each topic has a name and arguments of its own.
     out.answer_about(&args.printed, page, &compared, "", "")
 }

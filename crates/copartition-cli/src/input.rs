@@ -15,15 +15,16 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use clap::Args;
 use copartition::PartitionCount;
-use copartition_analysis::records::{By, Part, Source};
+use copartition_analysis::records::{By, LostKeys, Part, Source};
 use copartition_analysis::report::quoted;
+use copartition_input::Purpose;
 
 pub(crate) use self::file_names::name_of;
 pub(crate) use self::interrupt::stopped_by_ctrl_c;
 pub(crate) use self::left_out::LeftOut;
 pub(crate) use self::live::{Broker, Connection, has_default_broker, read_properties};
-pub(crate) use self::reading::Reading;
 use self::reading::of_files_only;
+pub(crate) use self::reading::{Reading, Wanted};
 use self::selection::Selection;
 pub(crate) use self::several::Inputs;
 use crate::args::partition_count;
@@ -70,6 +71,7 @@ pub(crate) struct Opened<'a> {
     input: &'a Input,
     count: PartitionCount,
     by: Option<By>,
+    purpose: Purpose,
     part: Part,
     topic: Option<live::ReadTopic>,
 }
@@ -93,14 +95,14 @@ impl Input {
                 return Err(of_files_only(flag));
             }
         }
-        let part = self.selection.part()?;
+        let (part, purpose) = (self.selection.part()?, Purpose::Partitions);
         if let Some(topic) = self.live.open(given, by.clone(), &part)? {
             let count = given.unwrap_or(topic.partition_count());
-            return Ok(Opened { input: self, count, by, part, topic: Some(topic) });
+            return Ok(Opened { input: self, count, by, purpose, part, topic: Some(topic) });
         }
         // clap requires the count for files.
         let count = given.ok_or_else(|| copartition::Error::partition_count(""))?;
-        Ok(Opened { input: self, count, by, part, topic: None })
+        Ok(Opened { input: self, count, by, purpose, part, topic: None })
     }
 
     /// Whether there is anything to read.
@@ -168,6 +170,11 @@ impl<'a> Opened<'a> {
         self.count
     }
 
+    /// Sets what the records are read for, if the command does not need their partitions.
+    pub(crate) fn read_for(self, purpose: Purpose) -> Self {
+        Self { purpose, ..self }
+    }
+
     /// The time from which records are read, if one was given.
     pub(crate) fn since(&self) -> Option<i64> {
         self.part.since
@@ -192,14 +199,16 @@ impl<'a> Opened<'a> {
             let stopped = stopped.load(Ordering::Relaxed).then_some(LeftOut::Stopped);
             return Ok(WasRead { input, left_out: stopped.or(topic.held_back()) });
         }
-        let mut first: Option<String> = None;
+        let wanted = Wanted { purpose: self.purpose, partitions: Some(self.count), by: self.by };
+        let (mut first, mut lost): (Option<String>, _) = (None, None);
         for path in &input.files {
             let mut topic = None;
-            input.reading.read(path, self.by.as_ref(), &mut |source: &mut dyn Source| {
+            let more = input.reading.read(path, &wanted, &mut |source: &mut dyn Source| {
                 let done = each(source);
                 topic = source.topic().map(String::from);
                 done
             })?;
+            lost = LostKeys::sum(lost, more);
             match (&first, topic) {
                 (Some(first), Some(topic)) if *first != topic => {
                     return Err(two_topics(&input.files, [first, &topic]));
@@ -209,6 +218,6 @@ impl<'a> Opened<'a> {
             }
         }
         let left_out = stopped.load(Ordering::Relaxed).then_some(LeftOut::Stopped);
-        Ok(WasRead { input, left_out })
+        Ok(WasRead { input, left_out: left_out.or(lost.map(LeftOut::Lost)) })
     }
 }

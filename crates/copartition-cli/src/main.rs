@@ -11,6 +11,7 @@ use std::process::ExitCode;
 use libmimalloc_sys as _;
 
 fn main() -> ExitCode {
+    out_of_memory::spare_addresses();
     let stdout = io::stdout().lock();
     let refused = |name, is: fn(&str) -> bool| std::env::var(name).is_ok_and(|value| is(&value));
     let has_color = stdout.is_terminal()

@@ -3,6 +3,22 @@
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::io::{self, Write};
 
+/// glibc reserves 64 MiB of addresses for each thread that allocates. If addresses are limited, as by
+/// `ulimit -v`, all threads share one area instead.
+pub(crate) fn spare_addresses() {
+    #[cfg(all(target_os = "linux", target_env = "gnu"))]
+    {
+        let mut limit = libc::rlimit { rlim_cur: libc::RLIM_INFINITY, rlim_max: 0 };
+        // SAFETY: the pointer is to a limit of this function, and no other thread runs yet.
+        unsafe {
+            libc::getrlimit(libc::RLIMIT_AS, &raw mut limit);
+            if limit.rlim_cur != libc::RLIM_INFINITY {
+                libc::mallopt(libc::M_ARENA_MAX, 1);
+            }
+        }
+    }
+}
+
 /// The system's allocator, which ends the process when there is no memory.
 struct OrEnd;
 

@@ -135,7 +135,7 @@ impl Out {
     }
 
     /// `report` makes the answer's report with at most so many keys.
-    fn answer_for(
+    pub(crate) fn answer_for(
         &mut self,
         args: &Printed,
         page: Option<Page>,

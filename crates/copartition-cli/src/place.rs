@@ -5,6 +5,7 @@ use std::process::ExitCode;
 use clap::Args;
 use copartition::{Placement, UNASSIGNED};
 use copartition_analysis::records::{Batch, Source};
+use copartition_input::Purpose;
 
 use crate::args::{Form, Format, Partitioner, Shown};
 use crate::failure::{Failure, Outcome};
@@ -32,7 +33,7 @@ pub(crate) struct Place {
 
 pub(crate) fn run(args: &Place, out: &mut Out) -> Outcome {
     let resolved = args.partitioner.resolve()?;
-    let input = args.input.open()?;
+    let input = args.input.open()?.read_for(Purpose::EachKey);
     if args.format.format == Form::Table {
         args.partitioner.say(&resolved);
     }

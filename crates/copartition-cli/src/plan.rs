@@ -3,6 +3,7 @@
 use clap::Args;
 use copartition::{Error, PartitionCount, resolve};
 use copartition_analysis::{Analysis, PlanOptions};
+use copartition_input::Purpose;
 
 use crate::args::{Form, Partitioner, Printed, partition_count, say};
 use crate::failure::{Failure, Outcome};
@@ -68,7 +69,7 @@ pub(crate) fn run(args: &Plan, out: &mut Out) -> Outcome {
         let read = WasRead { input: &args.input, left_out: None };
         return out.answer(&args.printed, page, &options.answer(count)?, &read);
     }
-    let input = args.input.open()?;
+    let input = args.input.open()?.read_for(Purpose::Keys);
     let mut analysis = options.start(input.count())?;
     let read = input.read(|source| analysis.add(source))?;
     let plan = analysis.finish()?;

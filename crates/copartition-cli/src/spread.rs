@@ -2,6 +2,7 @@
 
 use clap::Args;
 use copartition_analysis::{Analysis, SimulatedAssigner, SpreadOptions, defaults};
+use copartition_input::Purpose;
 
 use crate::args::{Form, Partitioner, Printed};
 use crate::failure::{Failure, Outcome};
@@ -46,7 +47,7 @@ pub(crate) fn run(args: &Spread, out: &mut Out) -> Outcome {
                 .into(),
         ));
     }
-    let input = args.input.open()?;
+    let input = args.input.open()?.read_for(Purpose::Load);
     if args.printed.format.format == Form::Table {
         args.partitioner.say(&resolved);
     }

@@ -8,7 +8,7 @@ use clap::Args;
 use copartition_analysis::limits::KEY_MEMORY;
 use copartition_analysis::records::Batch;
 use copartition_analysis::{Allowed, Analysis, VerifyOptions};
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{Detected, Fields, InputFormat, Purpose, detect};
 
 use crate::args::{Form, Partitioner, Printed, top};
 use crate::failure::{Failure, Outcome};
@@ -22,6 +22,9 @@ use crate::stderr::note;
 /// partition than --max-mismatch allows, and 3 when fewer keys than --min-keys were checked.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
+#[command(mut_arg("top", |arg| arg
+    .help("How many wrong records to list; with --format csv and ndjson a million by default")
+    .default_value_ifs(["csv", "ndjson"].map(|form| ("format", form, "1000000")))))]
 pub(crate) struct Verify {
     #[command(flatten)]
     pub(crate) input: Input,
@@ -64,7 +67,12 @@ pub(crate) fn run(args: &Verify, out: &mut Out) -> Outcome {
         args.partitioner.say(&resolved);
     }
     let read = input.read(|source| analysis.add(source))?;
-    out.answer(&args.printed, page, &analysis.finish()?, &read)
+    let answer = analysis.finish()?;
+    if answer.is_list_cut && matches!(args.printed.format.format, Form::Csv | Form::Ndjson) {
+        let (listed, wrong) = (answer.mismatches.len(), answer.totals.wrong_records);
+        note(&format!("only {listed} of {wrong} wrong records are listed; --top sets the number"));
+    }
+    out.answer(&args.printed, page, &answer, &read)
 }
 
 /// What a key needs in a set, beside its bytes.
@@ -74,9 +82,13 @@ const BESIDE_A_KEY: usize = 64;
 fn keys_of(path: &OsStr) -> Outcome<HashSet<Vec<u8>>> {
     let name = path.to_string_lossy();
     let file = File::open(path).map_err(|why| Failure::Error(format!("{name}: {why}")))?;
-    let format = InputFormat::of_file(&name).unwrap_or(InputFormat::Lines);
-    let key = (format != InputFormat::Lines).then(|| "key".into());
-    let mut source = open(format, &name, Box::new(file), &Fields { key, ..Fields::default() })?;
+    let format = InputFormat::of_file(&name);
+    let fields = Fields {
+        key: format.map(|_| "key".into()),
+        purpose: Purpose::EachKey,
+        ..Fields::default()
+    };
+    let Detected { mut source, note: detected, .. } = detect(None, &name, Box::new(file), &fields)?;
     let (mut batch, mut keys, mut bytes) = (Batch::new(), HashSet::new(), 0);
     while source.read(&mut batch)? {
         for key in batch.records().filter_map(|record| record.key) {
@@ -91,9 +103,7 @@ fn keys_of(path: &OsStr) -> Outcome<HashSet<Vec<u8>>> {
             return Err(Failure::Error(why));
         }
     }
-    if source.is_perhaps_ndjson() {
-        note(&format!("{name}: looks like NDJSON, but each line was read as a key"));
-    }
+    detected.into_iter().chain(source.warnings()).for_each(|line| note(&line));
     Ok(keys)
 }
 

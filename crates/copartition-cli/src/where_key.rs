@@ -8,7 +8,7 @@ use copartition::Placement;
 use copartition::key::KeyFormat;
 use copartition_analysis::records::Batch;
 use copartition_analysis::{Era, WhereOptions, defaults, is_spelling, key_notes};
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{Fields, InputFormat, Purpose, open};
 
 use crate::args::{Form, Format, Key, Partitioner, Printed, Shown, partition_count};
 use crate::failure::{Failure, Outcome};
@@ -31,6 +31,9 @@ pub(crate) struct Where {
     /// Only with `-` as the key: the line that stands for a null key
     #[arg(long, value_name = "TOKEN")]
     pub(crate) null_token: Option<OsString>,
+    /// On stdin, keep carriage returns and a byte order mark as parts of the keys
+    #[arg(long)]
+    exact_bytes: bool,
     /// The topic's partition count
     #[arg(
         short = 'n',
@@ -143,6 +146,8 @@ fn answer_stdin(args: &Where, question: &Question, out: &mut Out) -> Outcome {
     let fields = Fields {
         null_token: args.null_token.as_ref().map(|token| token.as_encoded_bytes().to_vec()),
         key_format: args.key.format.key_format,
+        exact_bytes: args.exact_bytes,
+        purpose: Purpose::EachKey,
         ..Fields::default()
     };
     let stdin = Box::new(std::io::stdin().lock());

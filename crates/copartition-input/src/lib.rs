@@ -1,7 +1,7 @@
 //! Reads records for the `copartition` command: from files in several formats, and from live
 //! topics.
 //!
-//! [`open`] reads a file or a stream, and [`Topic`] a live topic. Both are a
+//! [`detect()`] reads a file or a stream, and [`Topic`] a live topic. Both are a
 //! [`Source`](copartition_analysis::records::Source) of records, which every question can read.
 
 mod config;
@@ -9,7 +9,9 @@ mod formats;
 mod topic;
 
 pub use config::{Properties, Property, read_settings, settings_of};
-pub use formats::{Fields, InputFormat, KeyField, open, open_parquet};
+pub use formats::{
+    DateOrder, Detected, Fields, InputFormat, KeyField, Purpose, detect, open, open_parquet,
+};
 pub use topic::{
     FollowRequest, Followed, FollowedTopic, Offsets, SampleRequest, Topic, TopicRequest,
     TopicSample, TopicSamples, UnreadTopic, find_coordinator,

@@ -88,16 +88,30 @@ fn keys_stay_bytes_that_are_not_text() {
 }
 
 #[test]
-fn a_carriage_return_is_kept_with_one_warning() -> Result<(), Box<dyn std::error::Error>> {
-    let input = Box::new(&b"a\r\nb\r\nc\n"[..]);
+fn a_list_of_keys_is_text_unless_exact_bytes_are_asked_for() {
+    let input = b"\xef\xbb\xbfa\r\n\xef\xbb\xbfb\r\nc\rd\n";
+    let text = keys(InputFormat::Lines, input, &Fields::default());
+    assert_eq!(text, Ok(some(&[b"a", b"\xef\xbb\xbfb", b"c\rd"])));
+    let exact = keys(InputFormat::Lines, input, &Fields { exact_bytes: true, ..Fields::default() });
+    assert_eq!(exact, Ok(some(&[b"\xef\xbb\xbfa\r", b"\xef\xbb\xbfb\r", b"c\rd"])));
+    assert_eq!(keys(InputFormat::Lines, b"a\rb\r", &Fields::default()), Ok(some(&[b"a", b"b"])));
+}
+
+#[test]
+fn spaces_and_blank_lines_at_the_end_are_kept_with_a_warning()
+-> Result<(), Box<dyn std::error::Error>> {
+    let input = Box::new(&b"a \r\n\r\nb\r\n\r\n\r\n"[..]);
     let mut source = open(InputFormat::Lines, "in", input, &Fields::default())?;
     let mut batch = Batch::new();
     assert!(source.read(&mut batch)?);
     let keys: Vec<_> = batch.records().filter_map(|record| record.key).collect();
-    assert_eq!(keys, [b"a\r".as_slice(), b"b\r", b"c"]);
+    assert_eq!(keys, [b"a ".as_slice(), b"", b"b", b"", b""]);
     assert_eq!(
         source.warnings(),
-        ["in: lines that end in a carriage return, which is kept as a part of the key: 2"]
+        [
+            "in: keys with a space at their end, which is a part of the key: 1",
+            "in: blank lines at the end, read as empty keys: 2"
+        ]
     );
     Ok(())
 }
@@ -275,31 +289,25 @@ fn the_error_for_an_invalid_record_has_its_line_and_value() {
     let csv = |input: &str| ("csv", format!("k,p,w\na,0,1\n{input}"));
     let wanted_key = "key must be text, or fit its --key-format: a whole number for utf8, int or \
                       long, a fraction for double, true or false for boolean";
-    let wanted_line = "line must be a JSON object, got";
+    let wanted_line = "JSON must have an object here, got";
     let once = "in:1: line must have the field F once, got it twice";
     let cases = [
         (ndjson(r#"{"k":4.5,"w":1}"#), format!("in:1: {wanted_key}, got 4.5")),
         (ndjson(r#"{"k":true,"w":1}"#), format!("in:1: {wanted_key}, got true")),
-        (ndjson(r#"{"k":["a"],"w":1}"#), format!("in:1: {wanted_key}, got an array")),
-        (ndjson(r#"{"k":{"a":1},"w":1}"#), format!("in:1: {wanted_key}, got an object")),
         (
             ndjson("{\"k\":\"a\",\"w\":1}\n{\"k\":\"a\""),
-            format!("in:2: {wanted_line} malformed JSON: EOF while parsing an object"),
+            "in:2: JSON must be complete, got the end of the input".into(),
         ),
         (
-            ndjson(r#"{"k":"\ud800","w":1}"#),
-            format!("in:1: {wanted_line} malformed JSON: unexpected end of hex escape"),
+            ndjson(r#"[{"k":"a","w":1}"#),
+            "in:1: JSON must be complete, got the end of the input".into(),
         ),
+        (ndjson(r#"{"k":"a","w":1} x"#), format!("in:1: {wanted_line} \"x\"")),
+        (ndjson("7"), format!("in:1: {wanted_line} \"7\"")),
+        (ndjson("[1]"), format!("in:1: {wanted_line} \"1]\"")),
         (
-            ndjson(r#"{"k":"a","w":1} x"#),
-            format!("in:1: {wanted_line} malformed JSON: trailing characters"),
-        ),
-        (ndjson("7"), format!("in:1: {wanted_line} another JSON value")),
-        (
-            ndjson("[1]"),
-            format!(
-                "in:1: {wanted_line} an array: `jq -c '.[]'` writes each of its objects on a line"
-            ),
+            ndjson("{\n\"k\": \"a\"\n\"w\": 1}"),
+            r#"in:3: JSON must have a comma or a closing bracket here, got "\"w\": 1}""#.into(),
         ),
         (
             ndjson(r#"{"k":"a"}"#),
@@ -313,8 +321,8 @@ fn the_error_for_an_invalid_record_has_its_line_and_value() {
                 .into(),
         ),
         (
-            ndjson(r#"{"k":"a","w":1,"p":"0"}"#),
-            "in:1: partition in field p must be a whole number of 0 or more, got \"0\"".into(),
+            ndjson(r#"{"k":"a","w":1,"p":"0.5"}"#),
+            "in:1: partition in field p must be a whole number of 0 or more, got \"0.5\"".into(),
         ),
         (ndjson(r#"{"k":"a","w":1,"k":"a"}"#), once.replace('F', "k")),
         (ndjson(r#"{"k":"a","w":1,"w":1}"#), once.replace('F', "w")),
@@ -369,7 +377,7 @@ fn fields_that_a_format_lacks_are_named() {
     assert_eq!(
         asked(InputFormat::Csv, &Fields::default()),
         "in: add --key-field NAME for the field with the key, and --partition-field NAME for the one with \
-         the partition, if there is one; the fields are: origin, destination, origin2, twice, twice"
+         the partition, if there is one, got the fields origin, destination, origin2, twice, twice"
     );
     assert_eq!(
         asked(InputFormat::Lines, &fields("k", None, None)),
@@ -397,7 +405,7 @@ fn csv_quotes_are_read_as_rfc_4180_has_them() {
         ("k\n\"\"\n", Ok(vec![row("", 2)])),
         ("k\n\"a\"\"b\"", Ok(vec![row("a\"b", 2)])),
         ("k\r\n\"a\r\n\rb\"\r\nc\n", Ok(vec![row("a\r\n\rb", 2), row("c", 4)])),
-        ("n,k\n\"\",\"\"\"\"\n\n\n,", Ok(vec![row("\"", 2), row("", 5)])),
+        ("n,k\n\"\",\"\"\"\"\n\n\n,", Ok(vec![row("\"", 2)])),
         ("k\na\n\"b\nc\n", Err("in:3: quoted field must end, got the end of the input")),
         ("k\n\"b\"\"", Err("in:2: quoted field must end, got the end of the input")),
         (
@@ -408,24 +416,13 @@ fn csv_quotes_are_read_as_rfc_4180_has_them() {
             "k\n\"a\" \n",
             Err("in:2: quoted field must have a comma or a line end after it, got ' '"),
         ),
-        (
-            "k\na\"b\n",
-            Err("in:2: quote must be at the start of a field or be doubled inside quotes, \
-                 got one inside a field without quotes"),
-        ),
+        ("k\na\"b\n", Ok(vec![row("a\"b", 2)])),
         (
             "k\na\rb\n",
             Err("in:2: carriage return outside quotes must have a line feed after it, got 'b'"),
         ),
-        (
-            "k\na\n\"b\"\r",
-            Err("in:3: carriage return outside quotes must have a line feed after it, \
-                 got the end of the input"),
-        ),
-        (
-            "k\n\r\r\n",
-            Err("in:2: carriage return outside quotes must have a line feed after it, got '\\r'"),
-        ),
+        ("k\na\n\"b\"\r", Ok(vec![row("a", 2), row("b", 3)])),
+        ("k\r\r\na\r\r\n", Ok(vec![row("a", 2)])),
     ];
     let mut checked = 0;
     for (input, expected) in cases {
@@ -471,41 +468,19 @@ fn a_byte_order_mark_is_removed_from_csv_and_json() {
 }
 
 #[test]
-fn a_byte_order_mark_of_lines_is_kept_with_one_warning() -> Result<(), Box<dyn std::error::Error>> {
-    let input = Box::new(&b"\xef\xbb\xbfa\n\xef\xbb\xbfb\n"[..]);
-    let mut source = open(InputFormat::Lines, "in", input, &Fields::default())?;
-    let mut batch = Batch::new();
-    let mut keys = Vec::new();
-    while source.read(&mut batch)? {
-        keys.extend(batch.records().map(|record| record.key.map(<[u8]>::to_vec)));
-    }
-    assert_eq!(keys, some(&[b"\xef\xbb\xbfa", b"\xef\xbb\xbfb"]));
-    assert_eq!(
-        source.warnings(),
-        ["in: the first key starts with a byte order mark, which is kept as a part of the key"]
-    );
-    Ok(())
-}
-
-#[test]
-fn utf_16_is_refused_by_name_in_every_format() {
-    for format in InputFormat::ALL {
-        for mark in [b"\xff\xfek\0\n\0", b"\xfe\xff\0k\0\n"] {
-            let fields = match format {
-                InputFormat::Csv | InputFormat::Tsv | InputFormat::Ndjson => {
-                    fields("k", None, None)
-                }
-                _ => Fields::default(),
-            };
-            for step in [1, usize::MAX] {
-                assert_eq!(
-                    read_by(format, mark, &fields, step),
-                    Err("in: input must be bytes or UTF-8, got the byte order mark of UTF-16"
-                        .into())
-                );
+fn utf_16_is_read_with_and_without_its_mark() {
+    for mark in ["\u{feff}", ""] {
+        for unit in [u16::to_le_bytes, u16::to_be_bytes] {
+            let text = format!("{mark}k\r\né😀\r\n");
+            let input: Vec<u8> = text.encode_utf16().flat_map(unit).collect();
+            for step in [1, 3, usize::MAX] {
+                let read = read_by(InputFormat::Csv, &input, &fields("k", None, None), step);
+                assert_eq!(read, Ok(vec![(Some("é😀".into()), None, 1, 2)]));
             }
         }
     }
+    let cut = keys(InputFormat::Lines, b"\xff\xfek\0\n", &Fields::default());
+    assert_eq!(cut, Err("in: UTF-16 text is incomplete".into()));
 }
 
 #[test]

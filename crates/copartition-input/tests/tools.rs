@@ -5,8 +5,8 @@ use std::fs;
 use std::io::{self, Read, Write};
 
 use copartition::key::KeyFormat;
-use copartition_analysis::records::{Batch, By, LogEntry, Source};
-use copartition_input::{Fields, InputFormat, open};
+use copartition_analysis::records::{Batch, By, LogEntry, LostKeys, Source};
+use copartition_input::{Fields, InputFormat, Purpose, open};
 
 type Result<T, E = Box<dyn std::error::Error>> = std::result::Result<T, E>;
 
@@ -26,6 +26,7 @@ struct Read1 {
     records: Vec<(Sent, LogEntry)>,
     labels: Vec<String>,
     warnings: Vec<String>,
+    lost: Option<LostKeys>,
 }
 
 fn data(name: &str) -> Result<Vec<u8>> {
@@ -74,7 +75,12 @@ fn read_all(mut source: Box<dyn Source>) -> Result<Read1, String> {
             (sent, record.log)
         }));
     }
-    Ok(Read1 { records, labels: source.labels().to_vec(), warnings: source.warnings() })
+    Ok(Read1 {
+        records,
+        labels: source.labels().to_vec(),
+        warnings: source.warnings(),
+        lost: source.lost_keys(),
+    })
 }
 
 fn read(format: InputFormat, input: &[u8], fields: &Fields) -> Result<Read1, String> {
@@ -229,8 +235,9 @@ fn the_console_consumers_other_columns_are_detected() -> Result<()> {
     assert_eq!(tombstones.count(), 2);
     assert_eq!(found.warnings, [""; 0]);
 
+    let load = Fields { purpose: Purpose::Load, ..null.clone() };
     let text =
-        read(InputFormat::ConsoleConsumer, &data("console-consumer-4.1.0-text.txt")?, &null)?;
+        read(InputFormat::ConsoleConsumer, &data("console-consumer-4.1.0-text.txt")?, &load)?;
     assert!(keys(&text).contains(&Some("\u{fffd}\0\u{fffd}".as_bytes())));
     assert_eq!(
         text.warnings,
@@ -297,7 +304,7 @@ fn records_are_grouped_by_what_the_tools_print() -> Result<()> {
     ] {
         let by = Some(by);
         assert_eq!(
-            error(format, b"", &Fields { by, ..Fields::default() }),
+            error(format, &kcat, &Fields { by, ..Fields::default() }),
             format!("in: {expected}")
         );
         refused += 1;
@@ -331,67 +338,50 @@ fn reads_of_any_size_give_the_same_records() -> Result<()> {
 }
 
 #[test]
-fn decoded_keys_are_refused() {
-    let kcat = |members: &str| {
-        let line = format!(r#"{{"topic":"t","partition":0,"offset":0,"ts":1,{members}}}"#);
-        error(InputFormat::Kcat, line.as_bytes(), &Fields::default())
-    };
-    let wanted = "in:1: key must be null or a string of the bytes that were sent, got";
-    let gone = "the bytes are gone, so run kcat without -s";
-    for (members, expected) in [
-        (r#""key":{"id":5}"#, format!("{wanted} an object: {gone}")),
-        (r#""key":[5]"#, format!("{wanted} an array: {gone}")),
-        (r#""key":5"#, format!("{wanted} a number: {gone}")),
-        (r#""key":true"#, format!("{wanted} a boolean: {gone}")),
-        (r#""payload":null"#, format!("{wanted} no such field")),
-        (r#""key":"\ud800""#, format!("{wanted} half of a surrogate pair")),
-        (
-            r#""key_schema_id":7,"key":"a""#,
-            format!(
-                "in:1: key must be the bytes that were sent, got one that a schema decoded (its id is 7): {gone}"
-            ),
-        ),
+fn records_with_decoded_keys_are_left_out_and_counted() -> Result<()> {
+    let (decoded, parsed) = ("they were decoded", "they were parsed as JSON");
+    for (members, why) in [
+        (r#""key":{"id":5}"#, parsed),
+        (r#""key":[5]"#, parsed),
+        (r#""key":5"#, decoded),
+        (r#""key":true"#, decoded),
+        (r#""key":"\ud800""#, "U+FFFD stands for bytes that are not UTF-8"),
+        (r#""key_schema_id":7,"key":"a""#, decoded),
     ] {
-        assert_eq!(kcat(members), expected);
+        let line =
+            |members| format!(r#"{{"topic":"t","partition":0,"offset":0,"ts":1,{members}}}"#);
+        let input = line(members) + &line(r#""key":"b""#);
+        let found = read(InputFormat::Kcat, input.as_bytes(), &Fields::default())?;
+        assert_eq!(keys(&found), [Some(&b"b"[..])], "{members}");
+        assert_eq!(found.lost, Some(LostKeys { lost: 1, of: 2, why }), "{members}");
+        let each = Fields { purpose: Purpose::EachKey, ..Fields::default() };
+        let refused = error(InputFormat::Kcat, input.as_bytes(), &each);
+        assert!(refused.starts_with("in:1: key must be the bytes that were sent"), "{refused}");
     }
     let own = Fields { key: Some("m.key".into()), ..Fields::default() };
     let line = br#"{"m":{"key":"a","keySchemaId":7}}"#;
-    assert_eq!(
-        error(InputFormat::Ndjson, line, &own),
-        "in:1: key must be the bytes that were sent, got one that a schema decoded (its id is 7): the \
-         bytes are gone, read the topic itself"
-    );
+    assert_eq!(read(InputFormat::Ndjson, line, &own)?.lost.map(|it| it.why), Some(decoded));
     let unset = br#"{"m":{"key":"a","keySchemaId":null},"keySchemaId":5}"#;
     assert_eq!(read(InputFormat::Ndjson, unset, &own).map(|read| read.records.len()), Ok(1));
     let hex = Fields { key_format: KeyFormat::Hex, ..own };
     let line = br#"{"m":{"key":"0000000007aa","keySchemaId":7}}"#;
     assert_eq!(read(InputFormat::Ndjson, line, &hex).map(|read| read.records.len()), Ok(1));
+    Ok(())
 }
 
 #[test]
-fn ndjson_without_a_key_field_is_kcats_or_refused() {
-    let needs = "in: add --key-field NAME for the field with the key";
-    let partition = ", and --partition-field NAME for the one with the partition, if there is one";
+fn json_without_a_usual_key_field_or_of_two_topics_is_refused() {
     let fields = Fields::default();
-    let has = |names| format!("{needs}{partition}{names}");
-    let object = b"{\"id\":\"a\",\"p\":1}\n";
-    assert_eq!(error(InputFormat::Ndjson, object, &fields), has("; the fields are: id, p"));
-    let usual = b"{\"key\":\"a\",\"partition\":1}\n";
-    let options = "in: add --key-field key --partition-field partition";
-    assert_eq!(error(InputFormat::Ndjson, usual, &fields), options);
-    let malformed = error(InputFormat::Ndjson, b"{\"key\"", &fields);
-    assert!(
-        malformed.starts_with("in:1: line must be a JSON object, got malformed"),
-        "{malformed}"
+    assert_eq!(
+        error(InputFormat::Ndjson, b"{\"id\":\"a\",\"p\":1}\n", &fields),
+        "in: add --key-field NAME for the field with the key, and --partition-field NAME for the one \
+         with the partition, if there is one, got the fields id, p"
     );
     let named = Fields { partition: Some("p".into()), ..fields.clone() };
-    assert_eq!(error(InputFormat::Ndjson, b"", &named), needs);
-    for format in [InputFormat::Kcat, InputFormat::ConsoleConsumer] {
-        let name = format.name();
-        let wanted = "input format must be csv, tsv, ndjson or parquet to have a field p, got";
-        assert_eq!(error(format, b"", &named), format!("in: {wanted} {name}"));
-        assert!(format.has_own_fields());
-    }
+    assert_eq!(
+        error(InputFormat::ConsoleConsumer, b"", &named),
+        "in: input format must be csv, tsv, ndjson or parquet to have a field p, got console-consumer"
+    );
     let envelope = r#"{"topic":"t","partition":0,"offset":0,"ts":1,"key":"a"}"#;
     let other = envelope.replace("\"t\"", "\"u\"");
     let two = format!("{envelope}\n{other}\n");
@@ -403,7 +393,7 @@ fn ndjson_without_a_key_field_is_kcats_or_refused() {
     let broken = [envelope; 6].join("\n") + "\n{\"topic\":\"t\",\n";
     assert_eq!(
         error(InputFormat::Ndjson, broken.as_bytes(), &fields),
-        "in:7: line must be a JSON object, got malformed JSON: EOF while parsing an object"
+        "in:7: JSON must be complete, got the end of the input"
     );
 }
 
@@ -460,7 +450,7 @@ fn own_fields_say_offset_time_and_value() -> Result<()> {
         assert_eq!(error(InputFormat::Csv, input.as_bytes(), &fields), expected);
     }
     let unseen =
-        read(InputFormat::Ndjson, b"{\"k\":\"a\",\"p\":1,\"o\":1,\"t\":1,\"V\":1}\n", &fields)?;
+        read(InputFormat::Ndjson, b"{\"k\":\"a\",\"p\":1,\"o\":1,\"t\":1,\"w\":1}\n", &fields)?;
     assert_eq!(unseen.warnings, ["in: no record has a field v"]);
     assert_eq!(
         error(InputFormat::Tsv, b"k\tp\to\tt\tv\n\"a\"b\t\t\t\t\n", &fields),
@@ -480,13 +470,14 @@ fn a_dump_of_the_log_tells_keys_by_their_length() -> Result<()> {
     let aborted = "in: transactions that were aborted, whose records are counted too: 1";
     let lost = "in: keys with U+FFFD, which tools print for bytes that are not UTF-8; their partitions \
                 are probably wrong: 1";
+    let load = Fields { purpose: Purpose::Load, ..Fields::default() };
     for version in ["2.8.2", "4.1.0"] {
         let input = data(&format!("dump-log-{version}.txt"))?;
-        let found = read(InputFormat::DumpLog, &input, &Fields::default())?;
+        let found = read(InputFormat::DumpLog, &input, &load)?;
         assert_eq!(sent(&found), expected, "{version}");
         assert_eq!(found.warnings, [aborted, lost], "{version}");
     }
-    let found = read(InputFormat::DumpLog, &data("dump-log-2.3.1.txt")?, &Fields::default())?;
+    let found = read(InputFormat::DumpLog, &data("dump-log-2.3.1.txt")?, &load)?;
     expected.retain(|sent| sent.key.is_none() || sent.value.is_some());
     assert_eq!(sent(&found), expected);
     let unprinted = "in: records left out, since this old kafka-dump-log does not print the key of a \
@@ -502,7 +493,9 @@ fn no_cut_of_a_dump_is_taken_for_a_whole_one() -> Result<()> {
     let mut ends = 0;
     for end in 1..input.len() {
         let cut = input.get(..end).unwrap_or_default();
-        if let Ok(found) = read(InputFormat::DumpLog, cut, &Fields::default()) {
+        if let Ok(found) =
+            read(InputFormat::DumpLog, cut, &Fields { exact_bytes: true, ..Fields::default() })
+        {
             let next = input.get(end..).unwrap_or_default();
             let behind = [&b"baseOffset: "[..], b"\nbaseOffset: ", b"Dumping", b"\nDumping"];
             let count = found.records.len();
@@ -605,7 +598,8 @@ fn a_dumped_key_of_a_million_lines_is_read_in_linear_time() -> Result<()> {
         "]x".repeat(500_000),
         " ".repeat(500_000),
     );
-    let found = read(InputFormat::DumpLog, input.as_bytes(), &Fields::default())?;
+    let exact = Fields { exact_bytes: true, ..Fields::default() };
+    let found = read(InputFormat::DumpLog, input.as_bytes(), &exact)?;
     assert!(keys(&found) == [Some(key.as_bytes())]);
     Ok(())
 }
@@ -647,9 +641,7 @@ fn compressed_files_are_read_whole_or_not_at_all() -> Result<()> {
         for garbage in [&b"plain text\n"[..], b"\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff"] {
             assert!(read(name, garbage).is_err_and(|why| why.starts_with(&format!("{name}: "))));
         }
-        // With another name it is read as another format, and there is a warning.
-        let warnings = read("in", &input)?.warnings;
-        assert!(warnings.first().is_some_and(|it| it.starts_with("in: looks like ")), "{name}");
+        assert_eq!(read("in", &input)?.records.len(), 5000, "{name} with another name");
     }
     assert_eq!(cuts, 20);
     for name in ["in.gz", "in.zst"] {
@@ -676,8 +668,8 @@ fn a_line_of_100_megabytes_is_refused_and_a_key_of_one_is_read() -> Result<()> {
         (InputFormat::Lines, &Fields::default(), "a\n", "line"),
         (InputFormat::Csv, &own, "k\n", "row"),
         (InputFormat::Tsv, &own, "k\n", "row"),
-        (InputFormat::Ndjson, &own, "{\"k\":\"a\"}\n", "line"),
-        (InputFormat::Kcat, &Fields::default(), "\n", "line"),
+        (InputFormat::Ndjson, &own, "{\"k\":\"a\"}\n{\"k\":\"", "record"),
+        (InputFormat::Kcat, &Fields::default(), "{\"key\":null}\n{\"key\":\"", "record"),
         (InputFormat::ConsoleConsumer, &Fields::default(), "a\tb\n", "line"),
     ] {
         let input = start.as_bytes().chain(io::repeat(b'x').take(100_000_000));
@@ -777,7 +769,7 @@ mod parquet {
 
     fn read(path: &str, fields: &Fields) -> Result<Read1, String> {
         let file = File::open(path).map_err(|why| format!("{path}: {why}"))?;
-        read_all(open_parquet("in", file, fields).map_err(|why| why.to_string())?)
+        read_all(open_parquet("in", file, fields).map_err(|why| why.to_string())?.source)
     }
 
     fn path(compression: &str) -> String {
@@ -837,11 +829,39 @@ mod parquet {
                       or long, a fraction for double, true or false for boolean, got";
         for (column, key_format, got) in [
             ("id", KeyFormat::Boolean, "-60"),
-            ("half", KeyFormat::Long, "0e0"),
+            ("half", KeyFormat::Long, "0.0"),
             ("even", KeyFormat::Int, "true"),
-            ("time", KeyFormat::Boolean, "1767225600000000"),
+            ("time", KeyFormat::Boolean, "a time"),
         ] {
             assert_eq!(first(column, key_format), Err(format!("{wanted} {got}")));
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn a_logical_type_is_its_value_and_not_what_is_stored() -> Result<()> {
+        let first = |column: &str, key_format| {
+            let found = read(&path("types"), &Fields { key_format, ..fields(column) })?;
+            Ok::<_, String>(found.records.first().and_then(|(sent, _)| sent.key.clone()))
+        };
+        for (column, text) in [
+            ("wide", "-42"),
+            ("narrow", "42"),
+            ("u32", "4294967295"),
+            ("u64", "18446744073709551615"),
+            ("uuid", "00010203-0405-0607-0809-0a0b0c0d0.0f"),
+            ("date", "2026-01-02"),
+        ] {
+            assert_eq!(first(column, KeyFormat::Utf8)?, Some(text.into()), "{column}");
+        }
+        assert_eq!(first("wide", KeyFormat::Long)?, Some((-42_i64).to_be_bytes().into()));
+        assert_eq!(first("cents", KeyFormat::Double)?, Some(0.05_f64.to_be_bytes().into()));
+        assert_eq!(first("uuid", KeyFormat::UuidBytes)?, Some((0..16).collect()));
+        for column in ["cents", "moment", "clock", "half"] {
+            assert!(
+                first(column, KeyFormat::Utf8).is_err_and(|why| why.contains(" must be ")),
+                "{column}"
+            );
         }
         Ok(())
     }
@@ -851,7 +871,7 @@ mod parquet {
         let error = |fields: &Fields| read(&path("none"), fields).err().unwrap_or_default();
         let columns = "key, text, id, short, half, even, uuid, log.partition, log.offset, time, value, \
                        list.list.element, count";
-        assert_eq!(error(&Fields::default()), "in: add --key-field key");
+        assert_eq!(error(&Fields::default()), "");
         assert_eq!(
             error(&fields("kee")),
             format!("in: file must have a column kee, got {columns}")
@@ -878,7 +898,8 @@ mod parquet {
     fn a_long_value_that_is_stored_once_does_not_take_all_memory() -> Result<()> {
         let file = File::open(path("bomb"))?;
         assert!(file.metadata()?.len() < 1000);
-        let (mut source, mut batch) = (open_parquet("in", file, &fields("key"))?, Batch::new());
+        let (mut source, mut batch) =
+            (open_parquet("in", file, &fields("key"))?.source, Batch::new());
         let why = loop {
             match source.read(&mut batch) {
                 // The value has 4 MB.

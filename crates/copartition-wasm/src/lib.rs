@@ -28,8 +28,6 @@
 //! Elsewhere the three are no symbols of their own: `free` would replace that of C.
 
 mod count;
-#[cfg(feature = "records")]
-mod pairs;
 mod question;
 #[cfg(feature = "records")]
 mod records;

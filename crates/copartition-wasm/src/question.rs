@@ -1,7 +1,7 @@
 use std::error::Error;
 
 use copartition::key::KeyFormat;
-use copartition_analysis::report::Mood;
+use copartition_analysis::report::{Mood, Report};
 use copartition_analysis::{Answer, ExplainOptions, OnePartition, PlanOptions, defaults, settings};
 #[cfg(feature = "records")]
 use copartition_analysis::{IdentifyOptions, KeyOptions, SplitKeysOptions, clients};
@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use crate::count::count;
 #[cfg(feature = "records")]
-use crate::records::Records;
+use crate::records::{Analyzed, Records};
 
 /// A question: JSON such as `{"explain":{"key":"user-3","partitions":6}}`. Each is the command of the
 /// same name.
@@ -85,6 +85,9 @@ struct Reply<'a, A> {
     /// The clients on each partition, where the question is about a key.
     #[serde(skip_serializing_if = "Option::is_none")]
     by_partition: Option<Vec<OnePartition>>,
+    /// What was detected in the records, and warnings about them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    notes: Vec<String>,
 }
 
 /// Why there is no answer.
@@ -128,17 +131,17 @@ fn answered_in_json(question: Question, records: Vec<u8>) -> Result<String, Box<
         #[cfg(feature = "records")]
         Question::PlanTopic { to, topic } => {
             let options = PlanOptions { to: Some(count(&to)?), ..Default::default() };
-            reply(&topic.analyze(records, |n| options.start(n))?, &topic.name, None)
+            reply_about(topic.analyze(records, |n| options.start(n))?, &topic.name)
         }
         #[cfg(feature = "records")]
         Question::Identify(topic) => {
             let options = IdentifyOptions::default();
-            reply(&topic.analyze(records, |n| options.start(n))?, &topic.name, None)
+            reply_about(topic.analyze(records, |n| options.start(n))?, &topic.name)
         }
         #[cfg(feature = "records")]
         Question::SplitKeys(topic) => {
             let options = SplitKeysOptions::default();
-            reply(&topic.analyze(records, |n| options.start(n))?, &topic.name, None)
+            reply_about(topic.analyze(records, |n| options.start(n))?, &topic.name)
         }
         Question::Settings { client, like } => reply(&settings(&client, &like)?, "", None),
         #[cfg(feature = "records")]
@@ -151,7 +154,24 @@ fn reply(
     name: &str,
     by_partition: Option<Vec<OnePartition>>,
 ) -> Result<String, Box<dyn Error>> {
-    let report = answer.report(name, defaults::TOP);
+    reply_with(answer, &answer.report(name, defaults::TOP), by_partition, Vec::new())
+}
+
+#[cfg(feature = "records")]
+fn reply_about(analyzed: Analyzed<impl Answer>, name: &str) -> Result<String, Box<dyn Error>> {
+    let mut report = analyzed.answer.report(name, defaults::TOP);
+    if let Some(keys) = analyzed.lost {
+        report = report.without_keys(&keys.to_string(), keys.lost < keys.of);
+    }
+    reply_with(&analyzed.answer, &report, None, analyzed.notes)
+}
+
+fn reply_with(
+    answer: &impl Answer,
+    report: &Report,
+    by_partition: Option<Vec<OnePartition>>,
+    notes: Vec<String>,
+) -> Result<String, Box<dyn Error>> {
     let mood = match report.mood() {
         Mood::Fine => "fine",
         Mood::Notable => "notable",
@@ -159,7 +179,7 @@ fn reply(
         Mood::Unsure => "unsure",
     };
     let (verdict, html) = (report.verdict(), report.folded());
-    Ok(serde_json::to_string(&Reply { answer, verdict, mood, html, by_partition })?)
+    Ok(serde_json::to_string(&Reply { answer, verdict, mood, html, by_partition, notes })?)
 }
 
 fn bytes(text: &str, key_format: Option<&str>) -> Result<Vec<u8>, Box<dyn Error>> {

@@ -63,6 +63,19 @@ fn records_are_read_in_every_form_that_people_have() {
 }
 
 #[test]
+fn what_was_detected_is_told_and_lost_keys_give_no_answer() {
+    let records =
+        "[{\"Key\": \"\\ufffd\", \"Partition\": 1}, {\"Key\": \"\\ufffd\", \"Partition\": 2}]";
+    let answer = answer(&json!({ "split-keys": { "name": "a" } }), records.as_bytes());
+    assert_eq!(
+        answer["notes"],
+        json!(["a: read as JSON; fields: key in Key, partition in Partition"])
+    );
+    assert_eq!(answer["mood"], "unsure");
+    assert!(answer["verdict"].as_str().unwrap().contains("lost the key bytes of 2 of 2 records"));
+}
+
+#[test]
 fn an_error_says_what_is_wrong() {
     for (question, records, expected) in [
         (
@@ -79,7 +92,7 @@ fn an_error_says_what_is_wrong() {
         (
             json!({ "identify": { "name": "a.txt" } }),
             "user-3,5\nuser-4\n",
-            "a.txt:2: line must be a key and its partition, such as user-3,5, got \"user-4\"",
+            "a.txt:2: line must have the format '%k,%p', got \"user-4\"",
         ),
     ] {
         let answer = answer(&question, records.as_bytes());

@@ -35,7 +35,7 @@ pub enum Name {
     Wasm,
     /// Java and Go, compared with kafka-clients and Sarama: one key, and a whole producer.
     Embedded,
-    /// Whole files of keys, from the shell.
+    /// Whole files of keys, from the shell, compared with DuckDB and others.
     Files,
     /// Live topics, compared with kcat.
     Live,
@@ -127,9 +127,14 @@ fn hooks(workspace: &Workspace) -> Result<String> {
 }
 
 fn files(workspace: &Workspace) -> Result<String> {
-    let mut command = workspace.command(peers(workspace)?);
-    command.args(["-P", "benches/files.py"]).arg(workspace.stage("bin/copartition"));
-    output(command.arg(workspace.target("bench/keys")))
+    let python = peers(workspace)?;
+    let timed = ["benches/duckdb_files.py", "benches/files.py"].map(|program| {
+        let mut command = workspace.command(&python);
+        command.args(["-P", program]).arg(workspace.stage("bin/copartition"));
+        output(command.arg(workspace.target("bench/keys")))
+            .map(|lines| format!("{}\n", lines.trim_end()))
+    });
+    timed.into_iter().collect()
 }
 
 fn live(workspace: &Workspace) -> Result<String> {
@@ -201,6 +206,7 @@ fn peers(workspace: &Workspace) -> Result<PathBuf> {
         &*pinned(workspace, "aiokafka", "==")?,
         &pinned(workspace, "confluent-kafka", "==")?,
         &pinned(workspace, "kafka-python", "==")?,
+        "duckdb==2.0.1",
         "murmurhash2==0.2.10",
         "numpy==2.4.6",
         "pandas==3.1.1",

@@ -3,6 +3,7 @@ use std::ops::Sub;
 use copartition::{Kernel, Keys, Validity};
 
 use super::Blocks;
+use super::key_table::PREFETCHED_KEYS;
 use crate::error::Error;
 
 /// Records in columns: key bytes with offsets and validity, in Arrow's layout.
@@ -146,6 +147,13 @@ impl Batch {
         )
     }
 
+    /// Returns the keys to prefetch before a row: those of the next few rows, once for all of them.
+    #[inline]
+    pub(crate) fn keys_ahead(&self, row: usize) -> Option<impl Iterator<Item = &[u8]>> {
+        let next = row..self.len.min(row + PREFETCHED_KEYS);
+        row.is_multiple_of(PREFETCHED_KEYS).then(|| next.filter_map(|row| self.key(row)))
+    }
+
     /// Returns the key of a row; `None` is a null key.
     #[inline]
     pub(crate) fn key(&self, row: usize) -> Option<&[u8]> {
@@ -230,24 +238,20 @@ impl Batch {
         }
     }
 
-    /// Returns how many of the lines end in a carriage return.
-    pub fn carriage_returns(&self) -> u64 {
-        let bytes = self.block.bytes();
-        if memchr::memchr(b'\r', bytes).is_none() {
-            return 0;
-        }
-        let ends = self.block.separators.iter().skip(1);
-        let is_before = |end: &&i32| bytes.get(**end as usize - 1) == Some(&b'\r');
-        ends.filter(is_before).count() as u64
+    /// Returns the lines that [`take_lines`](Self::take_lines) read, after a line end.
+    pub fn lines_text(&self) -> &[u8] {
+        self.block.bytes()
     }
 
     /// The end of the key column, where the next record's key is written before it is pushed.
+    #[inline]
     pub fn next_key(&mut self) -> &mut Vec<u8> {
         &mut self.bytes
     }
 
     /// Adds a record, whose key was written to [`next_key`](Self::next_key). Unknown data is
     /// `None`, and an unknown weight is 1.
+    #[inline]
     pub fn push(
         &mut self,
         valid: bool,
@@ -288,6 +292,7 @@ impl Batch {
     }
 
     /// Returns whether a source should return the batch before it reads more.
+    #[inline]
     pub fn is_full(&self) -> bool {
         self.len() >= 16 * 1024 || self.bytes.len() >= 256 * 1024
     }

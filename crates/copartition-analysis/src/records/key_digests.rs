@@ -1,6 +1,9 @@
+use std::hint::black_box;
+
 use hashbrown::HashMap;
 
 use super::digest;
+use super::key_table::{CACHED_KEYS, PREFETCHED_KEYS};
 
 /// A value for each distinct key, by a digest of the key. With more than `most` keys, those of a sample.
 pub(crate) struct KeyDigests<V> {
@@ -30,6 +33,22 @@ impl<V: Default> KeyDigests<V> {
             self.zeros += 1;
             self.values.retain(|digest, _| digest.leading_zeros() >= self.zeros);
         }
+    }
+
+    /// Looks up the next few keys, only to bring their entries into the processor's cache. In this
+    /// short loop the waits for memory overlap.
+    pub(crate) fn prefetch<'a>(&self, keys: impl Iterator<Item = &'a [u8]>) {
+        if self.values.len() < CACHED_KEYS {
+            return;
+        }
+        let (mut digests, mut held) = ([0; PREFETCHED_KEYS], 0);
+        for digest in keys.take(PREFETCHED_KEYS).map(digest) {
+            if let Some(place) = digests.get_mut(held) {
+                *place = digest;
+            }
+            held += usize::from(digest.leading_zeros() >= self.zeros);
+        }
+        black_box(digests.iter().take(held).filter(|it| self.values.contains_key(*it)).count());
     }
 
     /// Adds a key, and returns whether it is new and in the sample.

@@ -1,8 +1,7 @@
 use std::borrow::Borrow;
+use std::hint::black_box;
 
-use hashbrown::DefaultHashBuilder;
-use indexmap::IndexMap;
-
+use super::key_index::KeyIndex;
 use super::{TableKey, digest};
 
 /// Keys, and something about each.
@@ -12,7 +11,8 @@ use super::{TableKey, digest};
 #[derive(Clone)]
 pub(crate) struct KeyTable<V> {
     /// A plain hash table would take up to three times the memory of its entries while it grows.
-    keys: IndexMap<TableKey, V, DefaultHashBuilder>,
+    keys: Vec<(TableKey, V)>,
+    index: KeyIndex,
     max_keys: usize,
     max_bytes: usize,
     /// How many bytes the keys and their values take.
@@ -23,20 +23,30 @@ pub(crate) struct KeyTable<V> {
     is_full: bool,
 }
 
+/// How many keys [`KeyTable::prefetch`] takes at once.
+pub(super) const PREFETCHED_KEYS: usize = 64;
+
+/// A table with fewer keys is in the cache anyway.
+pub(super) const CACHED_KEYS: usize = 1 << 15;
+
 /// Has memory besides its own size.
 pub(crate) trait HeapBytes {
+    /// The bytes that an answer needs for each such value, such as its place in a sorted list.
+    const IN_ANSWER: usize = 0;
+
     /// Returns how many bytes.
     fn heap_bytes(&self) -> usize;
 }
 
 impl<V: Default + HeapBytes> KeyTable<V> {
-    /// The bytes of an entry, with its hash and its share of the index.
-    const ENTRY: usize = size_of::<(TableKey, V)>() + 32;
+    /// The bytes of an entry, with its share of the index while that grows.
+    const ENTRY: usize = size_of::<(TableKey, V)>() + 32 + V::IN_ANSWER;
 
     /// Starts without keys, and keeps at most `max_keys` in at most `max_bytes`.
     pub(crate) fn new(max_keys: usize, max_bytes: usize) -> Self {
-        let keys = IndexMap::default();
-        Self { keys, max_keys, max_bytes, bytes: 0, digest_below: u64::MAX, is_full: false }
+        let (keys, index) = Default::default();
+        let max_keys = max_keys.min(KeyIndex::MOST);
+        Self { keys, index, max_keys, max_bytes, bytes: 0, digest_below: u64::MAX, is_full: false }
     }
 
     /// Calls `change` with the value of a key; not if the key is not in the sample.
@@ -44,14 +54,15 @@ impl<V: Default + HeapBytes> KeyTable<V> {
         if !self.holds(key) {
             return;
         }
-        let value = match self.keys.get_mut(key) {
-            Some(value) => value,
-            None => {
-                let key = TableKey::from(key);
-                self.bytes += Self::ENTRY + allocated(key.heap_bytes());
-                self.keys.entry(key).or_default()
-            }
-        };
+        let hash = self.index.hash(key);
+        let at = self.find(hash, key).unwrap_or_else(|| {
+            let key = TableKey::from(key);
+            self.bytes += Self::ENTRY + allocated(key.heap_bytes());
+            self.index.push(hash);
+            self.keys.push((key, V::default()));
+            self.keys.len() - 1
+        });
+        let Some((_, value)) = self.keys.get_mut(at) else { return };
         let before = allocated(value.heap_bytes());
         change(value);
         self.bytes = self.bytes + allocated(value.heap_bytes()) - before;
@@ -59,6 +70,37 @@ impl<V: Default + HeapBytes> KeyTable<V> {
             self.is_full |= self.bytes > self.max_bytes;
             self.keep_fewer();
         }
+    }
+
+    /// Brings the entries of the next few keys into the processor's cache. In a large table each look-up
+    /// waits for memory two or three times, and here these waits overlap.
+    pub(crate) fn prefetch<'a>(&self, keys: impl Iterator<Item = &'a [u8]>) {
+        if self.keys.len() < CACHED_KEYS {
+            return;
+        }
+        let (mut hashes, mut held) = ([0; PREFETCHED_KEYS], 0);
+        for key in keys.take(PREFETCHED_KEYS) {
+            if let Some(hash) = hashes.get_mut(held) {
+                *hash = self.index.hash(key);
+            }
+            held += usize::from(self.holds(key));
+        }
+        let hashes = hashes.get(..held).unwrap_or_default();
+        self.index.prefetch(hashes);
+        let mut entries = [None; PREFETCHED_KEYS];
+        for (entry, hash) in entries.iter_mut().zip(hashes) {
+            *entry = self.index.find(*hash, |_| true).and_then(|at| self.keys.get(at));
+        }
+        for (key, value) in entries.into_iter().flatten() {
+            let key: &[u8] = key.borrow();
+            black_box((key.first().copied(), key.last().copied(), value.heap_bytes()));
+        }
+    }
+
+    #[inline]
+    fn find(&self, hash: u32, key: &[u8]) -> Option<usize> {
+        let is_key = |(other, _): &(TableKey, V)| Borrow::<[u8]>::borrow(other) == key;
+        self.index.find(hash, |at| self.keys.get(at).is_some_and(is_key))
     }
 
     /// Whether it has half of the keys, or of the bytes, that it may have.
@@ -78,11 +120,15 @@ impl<V: Default + HeapBytes> KeyTable<V> {
                 below => below / 2,
             };
             let below = self.digest_below;
-            self.keys.retain(|key, _| digest(key.borrow()) < below);
-            let size = |(key, value): (&TableKey, &V)| {
+            self.keys.retain(|(key, _)| digest(key.borrow()) < below);
+            let size = |(key, value): &(TableKey, V)| {
                 Self::ENTRY + allocated(key.heap_bytes()) + allocated(value.heap_bytes())
             };
             self.bytes = self.keys.iter().map(size).sum();
+        }
+        self.index.clear();
+        for (key, _) in &self.keys {
+            self.index.push(self.index.hash(key.borrow()));
         }
     }
 
@@ -112,10 +158,10 @@ impl<V: Default + HeapBytes> KeyTable<V> {
     }
 
     pub(crate) fn get(&self, key: &[u8]) -> Option<&V> {
-        self.keys.get(key)
+        Some(&self.keys.get(self.find(self.index.hash(key), key)?)?.1)
     }
 
-    /// The keys that were kept, in any order.
+    /// The keys that were kept, in the order in which they were first seen.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&[u8], &V)> {
         self.keys.iter().map(|(key, value)| (key.borrow(), value))
     }

@@ -11,9 +11,11 @@ mod by;
 mod event;
 mod given;
 mod key_digests;
+mod key_index;
 mod key_share;
 mod key_table;
 mod labels;
+mod lost_keys;
 mod observed;
 mod origin;
 mod part;
@@ -34,6 +36,7 @@ pub(crate) use key_digests::KeyDigests;
 pub use key_share::KeyShare;
 pub(crate) use key_table::{HeapBytes, KeyTable};
 pub use labels::Labels;
+pub use lost_keys::LostKeys;
 pub use observed::Observed;
 pub(crate) use observed::digest;
 pub use origin::SOURCE_PARTITION_HEADERS;
@@ -105,10 +108,9 @@ pub trait Source {
         None
     }
 
-    /// Returns whether the records are lines and the first one starts like a JSON object: then the
-    /// input may be NDJSON without the option for the format.
-    fn is_perhaps_ndjson(&self) -> bool {
-        false
+    /// Returns the records that were left out so far, because the input has lost their keys.
+    fn lost_keys(&self) -> Option<LostKeys> {
+        None
     }
 
     /// Returns whether the records are those of a sample of the keys, each key with all its

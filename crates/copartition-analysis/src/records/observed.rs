@@ -3,6 +3,7 @@ use hashbrown::HashMap;
 use twox_hash::XxHash3_64;
 
 use super::origin::Origin;
+use super::seen::SeenList;
 use super::{Batch, HeapBytes, KeyTable, LogEntry, Record, Seen, Source, counted, outside};
 use crate::error::Error;
 use crate::key::HashedForm;
@@ -60,7 +61,7 @@ pub(crate) type FindRule = fn(&Observed) -> Option<(&'static Rule, HashedForm)>;
 /// The records of one key.
 #[derive(Clone, Default)]
 struct Places {
-    seen: Vec<Seen>,
+    seen: SeenList,
     /// Where those of a partition and a label are, if there are many.
     index: Option<Box<HashMap<Place, usize>>>,
 }
@@ -163,7 +164,10 @@ impl Observed {
                 labels.push(label_index(&mut self.labels, label));
             }
             self.origin.count(&batch, self.count);
-            for record in batch.records() {
+            for (row, record) in batch.records().enumerate() {
+                if let Some(keys) = batch.keys_ahead(row) {
+                    self.keys.prefetch(keys);
+                }
                 let label = record.log.label.and_then(|label| labels.get(label as usize).copied());
                 let record = Record { log: LogEntry { label, ..record.log }, ..record };
                 self.add_record(&record)
@@ -253,7 +257,8 @@ impl Observed {
                 *on_partition = on_partition.saturating_add(records);
             }
         }
-        let in_turn = |last: u32| (last + 1) % self.count.get() == partition;
+        let in_turn =
+            |last: u32| partition == if last + 1 == self.count.get() { 0 } else { last + 1 };
         self.in_turn_records += u64::from(self.last_partition.is_some_and(in_turn));
         self.last_partition = Some(partition);
         let Some(key) = key else {
@@ -365,8 +370,12 @@ impl Observed {
 
     /// Returns the keys that were kept, in ascending order.
     pub fn keys(&self) -> Vec<(&[u8], &[Seen])> {
-        let mut keys: Vec<(&[u8], &[Seen])> =
-            self.keys.iter().map(|(key, places)| (key, places.seen.as_slice())).collect();
+        self.keys_where(|_| true)
+    }
+
+    /// Returns some of them, in the same order.
+    pub(crate) fn keys_where(&self, is_wanted: impl Fn(&[Seen]) -> bool) -> Vec<(&[u8], &[Seen])> {
+        let mut keys: Vec<_> = self.unsorted_keys().filter(|(_, seen)| is_wanted(seen)).collect();
         keys.sort_unstable_by_key(|(key, _)| *key);
         keys
     }
@@ -388,13 +397,8 @@ impl Places {
             Some(index) => index.get(&place).copied(),
             None => seen.iter().position(|seen| (seen.partition, seen.label) == place),
         };
-        if let Some(seen) = at.and_then(|at| seen.get_mut(at)) {
+        if let Some(seen) = at.and_then(|at| seen.as_mut_slice().get_mut(at)) {
             return seen.add(records, log);
-        }
-        // Most keys are on one partition. `Vec` would reserve room for four, which would take most of
-        // the memory.
-        if seen.is_empty() {
-            seen.reserve_exact(1);
         }
         seen.push(Seen::new(partition, records, log));
         if let Some(index) = index {
@@ -407,9 +411,11 @@ impl Places {
 }
 
 impl HeapBytes for Places {
+    const IN_ANSWER: usize = size_of::<(&[u8], &[Seen])>();
+
     fn heap_bytes(&self) -> usize {
         let index = self.index.as_ref().map_or(0, |index| index.capacity());
-        self.seen.capacity() * size_of::<Seen>() + index * size_of::<(Place, usize)>()
+        self.seen.heap_bytes() + index * size_of::<(Place, usize)>()
     }
 }
 

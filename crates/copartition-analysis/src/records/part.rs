@@ -2,7 +2,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use copartition::PartitionCount;
 
-use super::{Batch, KeyShare, Record, Source};
+use super::{Batch, KeyShare, LostKeys, Record, Source};
 use crate::error::Error;
 
 /// Which records of a source are read: all by default.
@@ -56,7 +56,7 @@ impl Part {
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
     pub fn read<T>(&self, source: &mut dyn Source, each: impl FnOnce(&mut dyn Source) -> T) -> T {
-        each(&mut PartOf { source, part: *self, whole: Batch::new() })
+        each(&mut PartOf { source, part: *self, whole: Batch::new(), has_read: false })
     }
 }
 
@@ -64,6 +64,7 @@ struct PartOf<'a> {
     source: &'a mut dyn Source,
     part: Part,
     whole: Batch,
+    has_read: bool,
 }
 
 impl Source for PartOf<'_> {
@@ -76,7 +77,8 @@ impl Source for PartOf<'_> {
     }
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
-        if self.is_interrupted() {
+        // A file's first records were read already, to detect its format.
+        if std::mem::replace(&mut self.has_read, true) && self.is_interrupted() {
             batch.clear();
             return Ok(false);
         }
@@ -128,8 +130,8 @@ impl Source for PartOf<'_> {
         self.source.time_field()
     }
 
-    fn is_perhaps_ndjson(&self) -> bool {
-        self.source.is_perhaps_ndjson()
+    fn lost_keys(&self) -> Option<LostKeys> {
+        self.source.lost_keys()
     }
 
     fn is_sample_of_keys(&self) -> bool {

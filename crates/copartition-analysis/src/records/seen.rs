@@ -1,4 +1,5 @@
 use std::num::NonZeroI64;
+use std::ops::Deref;
 
 use super::LogEntry;
 
@@ -63,6 +64,63 @@ impl Seen {
         let read = |number: NonZeroI64| number.get() ^ i64::MIN;
         let (offset, timestamp) = (offset.map(read), timestamp.map(read));
         LogEntry { offset, timestamp, label: self.label, value_bytes: None, tombstone: None }
+    }
+}
+
+/// The [`Seen`] of one key. Most keys have one, which needs no memory of its own.
+#[derive(Clone)]
+pub(super) enum SeenList {
+    One(Seen),
+    Others(Vec<Seen>),
+}
+
+impl SeenList {
+    #[inline]
+    pub(super) fn as_slice(&self) -> &[Seen] {
+        match self {
+            Self::One(one) => std::slice::from_ref(one),
+            Self::Others(all) => all,
+        }
+    }
+
+    #[inline]
+    pub(super) fn as_mut_slice(&mut self) -> &mut [Seen] {
+        match self {
+            Self::One(one) => std::slice::from_mut(one),
+            Self::Others(all) => all,
+        }
+    }
+
+    #[inline]
+    pub(super) fn push(&mut self, seen: Seen) {
+        match self {
+            Self::Others(all) if all.is_empty() => *self = Self::One(seen),
+            Self::Others(all) => all.push(seen),
+            Self::One(first) => *self = Self::Others(vec![*first, seen]),
+        }
+    }
+
+    #[inline]
+    pub(super) fn heap_bytes(&self) -> usize {
+        match self {
+            Self::One(_) => 0,
+            Self::Others(all) => all.capacity() * size_of::<Seen>(),
+        }
+    }
+}
+
+impl Default for SeenList {
+    fn default() -> Self {
+        Self::Others(Vec::new())
+    }
+}
+
+impl Deref for SeenList {
+    type Target = [Seen];
+
+    #[inline]
+    fn deref(&self) -> &[Seen] {
+        self.as_slice()
     }
 }
 

@@ -114,6 +114,19 @@ impl Report {
         self
     }
 
+    /// Says that records were left out since their keys are lost. A difference among the other records
+    /// is still true if it `stands`; any other answer is not known.
+    pub fn without_keys(mut self, lost: &str, stands: bool) -> Self {
+        if stands && self.mood == Mood::Differs {
+            return self.without(lost, false);
+        }
+        self.mood = Mood::Unsure;
+        self.verdict = format!("cannot tell: {lost}");
+        self.blocks.clear();
+        self.details_from = None;
+        self.alone()
+    }
+
     /// Adds the command-line arguments for the input, such as `-b localhost:9092 -t orders`, so
     /// that the suggested commands can be pasted.
     pub fn with_input(mut self, input: impl Into<String>) -> Self {

@@ -16,7 +16,7 @@ use crate::deprecated;
 use crate::error::Error;
 use crate::identify::{Identification, Identified, NEARLY_ALL, Part, Verdict, identify};
 use crate::key::{Findings, HashedForm, Shown, ShownKey, TwoEncodings, Votes};
-use crate::limits::MOST_DIGESTS;
+use crate::limits::{MOST_DIGESTS, MOST_LISTED_BYTES};
 use crate::records::{
     Batch, KeyDigests, Observed, Placed, Record, Seen, Source, counted, is_dead_letter_name,
     outside,
@@ -52,6 +52,9 @@ pub struct Verified {
     /// Why the answer is not known.
     #[serde(skip)]
     cannot_tell: Option<String>,
+    /// Whether `mismatches` leaves out wrong records.
+    #[serde(skip)]
+    pub is_list_cut: bool,
     #[serde(skip)]
     asked: Asked,
 }
@@ -197,6 +200,12 @@ pub struct Verify {
     waiting: Option<Waiting>,
     /// Whether the topic's name is that of dead letters.
     may_be_forwarded: bool,
+    /// Whether a source left out records whose keys it has lost.
+    has_lost_keys: bool,
+    /// The bytes of the keys in `mismatches`.
+    listed_bytes: usize,
+    /// Whether a wrong record is not in there.
+    is_list_cut: bool,
 }
 
 /// Records that are not judged yet.
@@ -221,6 +230,9 @@ impl Verify {
             votes: Votes::default(),
             waiting: Some(Waiting::default()),
             may_be_forwarded: false,
+            has_lost_keys: false,
+            listed_bytes: 0,
+            is_list_cut: false,
             options,
             resolved,
             totals: VerifiedTotals {
@@ -334,7 +346,10 @@ impl Verify {
         add(&mut self.elsewhere);
         // Of dead letters, it is known only in the end which are wrong.
         let more = if self.may_be_forwarded { MOST_DEAD_LETTERS } else { 0 };
-        if self.mismatches.len() < self.options.top.unwrap_or(defaults::TOP).max(more) {
+        let most = self.options.top.unwrap_or(defaults::TOP).max(more);
+        self.is_list_cut = self.mismatches.len() >= most || self.listed_bytes > MOST_LISTED_BYTES;
+        if !self.is_list_cut {
+            self.listed_bytes += record.key.map_or(0, <[u8]>::len);
             let partition_of = |placed| match placed {
                 Placement::Partition(partition) => Some(partition),
                 _ => None,
@@ -408,10 +423,14 @@ impl Analysis for Verify {
                 placed.place(&batch, self.resolved.partitioner, now.count);
             }
             for (row, record) in batch.records().enumerate() {
+                if let Some(keys) = batch.keys_ahead(row) {
+                    self.keys.prefetch(keys);
+                }
                 self.check(source.name(), &record, placed.get(row), batch.is_forwarded(row))
                     .map_err(|why| why.with_place(&source.place(record.line)))?;
             }
         }
+        self.has_lost_keys |= source.lost_keys().is_some();
         Ok(())
     }
 
@@ -422,7 +441,9 @@ impl Analysis for Verify {
             self.allow_dead_letters();
         }
         let Self { options, resolved, mut totals, mut mismatches, .. } = self;
-        mismatches.truncate(options.top.unwrap_or(defaults::TOP));
+        let top = options.top.unwrap_or(defaults::TOP);
+        let is_list_cut = self.is_list_cut && totals.wrong_records > 0 || mismatches.len() > top;
+        mismatches.truncate(top);
         let asked = Asked { resolved, since: options.since, shown: options.shown };
         totals.keys = self.keys.count(|()| true);
         let checked = totals.checked_records();
@@ -432,7 +453,7 @@ impl Analysis for Verify {
         let is_allowed = allowed.allows(totals.wrong_records, checked);
         let is_quiet = asked.since.is_some() && totals.records == 0 && asked_keys.is_none();
         let has_enough = totals.keys >= least && checked > 0 || is_quiet;
-        totals.passed = (!is_allowed || has_enough).then_some(is_allowed);
+        totals.passed = (!is_allowed || has_enough && !self.has_lost_keys).then_some(is_allowed);
         let cannot_tell = match (totals.records, least) {
             _ if totals.passed.is_some() => None,
             (0, _) => Some("cannot tell: there are no such records".into()),
@@ -467,6 +488,7 @@ impl Analysis for Verify {
             elsewhere,
             fixes: fixes.unwrap_or_default(),
             cannot_tell,
+            is_list_cut,
             asked,
         })
     }

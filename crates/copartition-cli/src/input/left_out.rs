@@ -1,3 +1,4 @@
+use copartition_analysis::records::LostKeys;
 use copartition_analysis::report::Report;
 
 /// What was not read of an input.
@@ -7,6 +8,8 @@ pub(crate) enum LeftOut {
     HeldBack { records: u64, of: u64 },
     /// What comes after Ctrl-C.
     Stopped,
+    /// The records whose keys the dump has lost.
+    Lost(LostKeys),
 }
 
 impl LeftOut {
@@ -20,6 +23,7 @@ impl LeftOut {
                 ),
                 records > of / 2,
             ),
+            Self::Lost(keys) => report.without_keys(&keys.to_string(), keys.lost < keys.of),
             Self::Stopped => report.without("the input was not read to its end", true),
         }
     }

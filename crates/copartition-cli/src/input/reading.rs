@@ -2,30 +2,42 @@
 
 use std::ffi::OsString;
 use std::fs::File;
-use std::io::{self, BufRead, BufReader, Read};
+use std::io::{self, Read, Seek};
 
 use clap::Args;
+use copartition::PartitionCount;
+use copartition::key::KeyFormat;
 use copartition_analysis::ErrorKind;
-use copartition_analysis::records::{By, KEY_SEPARATOR, Source};
+use copartition_analysis::records::{By, KEY_SEPARATOR, LostKeys, Source};
 use copartition_analysis::report::quoted;
-use copartition_input::{Fields, InputFormat, KeyField, open};
+use copartition_input::{DateOrder, Detected, Fields, InputFormat, KeyField, Purpose, detect};
 
-use crate::args::{KeyFormatArg, named};
+use crate::args::named;
 use crate::failure::{Failure, Outcome};
 use crate::progress::ReadFile;
 use crate::stderr::note;
 
+/// What a command wants of a file.
+#[derive(Clone, Default)]
+pub(crate) struct Wanted {
+    pub(crate) purpose: Purpose,
+    pub(crate) partitions: Option<PartitionCount>,
+    pub(crate) by: Option<By>,
+}
+
 /// How to read records from files.
 #[derive(Args, Default)]
 pub(crate) struct Reading {
-    /// The input's format. Only needed if its name does not end in .csv, .tsv, .ndjson, .jsonl,
-    /// .json (each also with .gz or .zst) or .parquet. Otherwise the output of kcat -J and of the
-    /// console consumer is recognised [default: one key per line]
+    /// The input's format [default: detected; tables, JSON and the dumps of the usual tools are
+    /// recognised, and anything else is one key per line]
     #[arg(long, value_name = "FORMAT", value_parser = named(InputFormat::ALL.map(InputFormat::name), InputFormat::named))]
     input: Option<InputFormat>,
-    /// The column or JSON field (a.b inside objects) with the key; not needed for the output of
-    /// kcat -J and the console consumer. If it is given more than once, the key is their text with
-    /// a colon between, such as acme:42
+    /// The format of each line, as for kcat -f: such as '%p\t%k' for a partition, a tab and a key
+    #[arg(long, value_name = "FORMAT", conflicts_with = "input")]
+    line_format: Option<String>,
+    /// The column (its number, if there is no header) or JSON field (a.b inside objects) with the key
+    /// [default: found by its name, like the other fields]. If it is given more than once, the key is
+    /// their text with a colon between, such as acme:42
     #[arg(long, value_name = "FIELD")]
     key_field: Vec<String>,
     /// The text between the values of several key fields, instead of the colon
@@ -40,18 +52,27 @@ pub(crate) struct Reading {
     /// The field with the record's offset in its partition
     #[arg(long, value_name = "FIELD")]
     offset_field: Option<String>,
-    /// The field with its timestamp: milliseconds since 1970, or like 2026-11-30T02:10:08, in UTC if
-    /// it has no offset
+    /// The field with its timestamp: seconds or milliseconds since 1970, or a date and a time, in UTC
+    /// if it has no offset
     #[arg(long, value_name = "FIELD")]
     timestamp_field: Option<String>,
+    /// Whether 01/02/2026 has the day or the month first [default: as the first dates show]
+    #[arg(long, value_name = "ORDER", value_parser = named(DateOrder::ALL.map(DateOrder::name), DateOrder::named))]
+    date_order: Option<DateOrder>,
     /// The field with its value, to find tombstones and sizes
     #[arg(long, value_name = "FIELD")]
     value_field: Option<String>,
     /// The text that stands for a null key, and in a value field for no value
     #[arg(long, value_name = "TOKEN")]
     null_token: Option<OsString>,
-    #[command(flatten)]
-    key_format: KeyFormatArg,
+    /// How to convert the text to key bytes: numbers are big-endian, uuid is Java's 36 characters
+    /// and uuid-bytes 16 bytes; see `copartition key` [default: utf8, or as the tool of a dump writes keys]
+    #[arg(long, value_name = "FORMAT", value_parser = named(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
+    key_format: Option<KeyFormat>,
+    /// Hash keys as the file has them: with the carriage returns and the byte order mark of a list
+    /// of keys, and even if a tool seems to have changed them
+    #[arg(long)]
+    exact_bytes: bool,
     /// Whether to read all fields, to choose a key from them.
     #[arg(skip)]
     is_events: bool,
@@ -69,8 +90,7 @@ impl Reading {
 
     /// The flags that were given, with their values.
     pub(crate) fn arguments(&self, redact: bool) -> Vec<String> {
-        let key_format = self.key_format.key_format;
-        let key_format = (key_format != Default::default()).then(|| key_format.name().to_owned());
+        let key_format = self.key_format.map(|format| format.name().to_owned());
         // A null token is a part of the keys: do not show it.
         let null_token = self.null_token.as_ref().map(|token| match redact {
             true => "...".into(),
@@ -87,12 +107,15 @@ impl Reading {
             ("--value-field", self.value_field.clone()),
             ("--null-token", null_token),
             ("--key-format", key_format),
+            ("--line-format", self.line_format.clone()),
+            ("--date-order", self.date_order.map(|order| order.name().into())),
         ];
         input
             .into_iter()
             .chain(key_fields)
             .chain(others)
             .filter_map(|(flag, value)| Some(format!("{flag} {}", quoted(&value?))))
+            .chain(self.exact_bytes.then(|| "--exact-bytes".into()))
             .collect()
     }
 
@@ -108,7 +131,10 @@ impl Reading {
             ("--timestamp-field", self.timestamp_field.is_some()),
             ("--value-field", self.value_field.is_some()),
             ("--null-token", self.null_token.is_some()),
-            ("--key-format", self.key_format.key_format != Default::default()),
+            ("--key-format", self.key_format.is_some_and(|format| format != Default::default())),
+            ("--line-format", self.line_format.is_some()),
+            ("--date-order", self.date_order.is_some()),
+            ("--exact-bytes", self.exact_bytes),
         ]
         .into_iter()
         .find_map(|(flag, is_given)| is_given.then_some(flag))
@@ -136,15 +162,15 @@ impl Reading {
                 "; it was read as one key per line: dump the topic with `kcat -J`, or name another \
                  format with --input"
             }
+            InputFormat::DumpLog => "; dump the files with their folders, such as orders-3/0.log",
             InputFormat::ConsoleConsumer => "; add print.partition=true to the console consumer",
+            InputFormat::Kcat => "; dump the topic again with `kcat -J`, which always writes it",
             _ if self.partition_field.is_none() => "; name its field with --partition-field",
             _ => "",
         }
     }
 
-    fn file(&self, path: &OsString, by: Option<&By>) -> Outcome<(InputFormat, Box<dyn Source>)> {
-        let name = path.to_string_lossy();
-        let format = self.input.or_else(|| InputFormat::of_file(&name));
+    fn file(&self, path: &OsString, wanted: &Wanted) -> Outcome<Detected> {
         let fields = Fields {
             key: self.key()?,
             partition: self.partition_field.clone(),
@@ -152,66 +178,73 @@ impl Reading {
             offset: self.offset_field.clone(),
             timestamp: self.timestamp_field.clone(),
             value: self.value_field.clone(),
-            by: by.cloned(),
+            by: wanted.by.clone(),
             null_token: self.null_token.as_ref().map(|token| token.as_encoded_bytes().to_vec()),
-            key_format: self.key_format.key_format,
+            key_format: self.key_format.unwrap_or_default(),
+            is_key_format_given: self.key_format.is_some(),
+            exact_bytes: self.exact_bytes,
+            line_format: self.line_format.clone(),
+            date_order: self.date_order,
+            partitions: wanted.partitions,
+            purpose: wanted.purpose,
         };
-        let (name, input): (_, Box<dyn Read>) = match &*name {
-            "-" => ("stdin", Box::new(io::stdin().lock())),
-            name => {
-                let opened = File::open(path).and_then(|file| Ok((file.metadata()?.len(), file)));
-                let (length, file) =
-                    opened.map_err(|why| Failure::Error(format!("{name}: {why}")))?;
-                if format == Some(InputFormat::Parquet) {
-                    let source = copartition_input::open_parquet(name, file, &fields)?;
-                    return Ok((InputFormat::Parquet, source));
-                }
-                (name, Box::new(ReadFile::new(name, length, file)))
-            }
+        let name = path.to_string_lossy();
+        if name == "-" {
+            return Ok(detect(self.input, "stdin", Box::new(io::stdin().lock()), &fields)?);
+        }
+        let fail = |why: io::Error| Failure::Error(format!("{name}: {why}"));
+        let mut file = File::open(path).map_err(fail)?;
+        let metadata = file.metadata().map_err(fail)?;
+        let is_parquet = match self.input.or_else(|| InputFormat::of_file(&name)) {
+            Some(format) => format == InputFormat::Parquet,
+            None => metadata.is_file() && starts_like_parquet(&mut file).map_err(fail)?,
         };
-        // Larger reads go past this buffer once it is empty.
-        let mut input = BufReader::with_capacity(4096, input);
-        let format = match format {
-            Some(format) => format,
-            None => {
-                let start = input.fill_buf();
-                let start = start.map_err(|why| Failure::Error(format!("{name}: {why}")))?;
-                InputFormat::of_start(start).unwrap_or(InputFormat::Lines)
-            }
-        };
-        Ok((format, open(format, name, Box::new(input), &fields)?))
+        if is_parquet {
+            return Ok(copartition_input::open_parquet(&name, file, &fields)?);
+        }
+        Ok(detect(
+            self.input,
+            &name,
+            Box::new(ReadFile::new(&name, metadata.len(), file)),
+            &fields,
+        )?)
     }
 
-    /// Returns a file, and prints warnings about it.
+    /// Calls `each` with a file, prints what was detected and warnings, and returns the lost keys.
     pub(crate) fn read<E>(
         &self,
         path: &OsString,
-        by: Option<&By>,
+        wanted: &Wanted,
         each: &mut impl FnMut(&mut dyn Source) -> Result<(), E>,
-    ) -> Outcome<()>
+    ) -> Outcome<Option<LostKeys>>
     where
         Failure: From<E>,
     {
-        let (format, mut source) = self.file(path, by)?;
-        each(source.as_mut()).map_err(|why| match Failure::from(why) {
+        let Detected { mut source, format, note: detected } = self.file(path, wanted)?;
+        detected.inspect(|detected| note(detected));
+        let read = each(source.as_mut());
+        let warn = || source.warnings().iter().for_each(|warning| note(warning));
+        read.map_err(|why| match Failure::from(why) {
             Failure::Analysis(why) if why.kind() == ErrorKind::NoPartition => {
                 Failure::Error(why.to_string() + self.partition_hint(format))
             }
             Failure::Analysis(why) if why.kind() == ErrorKind::NoTime => {
+                // A warning names the cause if the times could not be read.
+                warn();
                 Failure::Error(why.to_string() + "; name its field with --timestamp-field")
             }
             why => why,
         })?;
-        source.warnings().iter().for_each(|warning| note(warning));
-        if self.input.is_none() && source.is_perhaps_ndjson() {
-            note(&format!(
-                "{}: looks like JSON, but each line was read as a key; if the lines are \
-                 objects, use --input ndjson",
-                source.name()
-            ));
-        }
-        Ok(())
+        warn();
+        Ok(source.lost_keys())
     }
+}
+
+fn starts_like_parquet(file: &mut File) -> io::Result<bool> {
+    let mut start = Vec::new();
+    file.take(5).read_to_end(&mut start)?;
+    file.rewind()?;
+    Ok(start == b"PAR1\x15")
 }
 
 pub(super) fn of_files_only(flag: &str) -> Failure {

@@ -6,13 +6,14 @@ use std::path::Path;
 use clap::ArgGroup;
 use clap::Args;
 use copartition::PartitionCount;
-use copartition_analysis::records::{Part, Source};
+use copartition_analysis::records::{LostKeys, Part, Source};
 use copartition_analysis::report::quoted;
 use copartition_analysis::{self as analysis, visible};
+use copartition_input::Purpose;
 
 use super::file_names::file_name;
 use super::live;
-use super::reading::{Reading, of_files_only};
+use super::reading::{Reading, Wanted, of_files_only};
 use super::selection::Selection;
 use crate::args::partition_count;
 use crate::failure::{Failure, Outcome};
@@ -232,12 +233,14 @@ impl OneInput<'_> {
     pub(crate) fn read(
         self,
         mut each: impl FnMut(&mut dyn Source) -> Result<(), analysis::Error>,
-    ) -> Outcome<()> {
+    ) -> Outcome<Option<LostKeys>> {
         let part = self.part;
+        let wanted =
+            Wanted { purpose: Purpose::Partitions, partitions: Some(self.count), by: None };
         let mut each = |source: &mut dyn Source| part.read(source, &mut each);
         match self.from {
-            From::File(path, reading) => reading.read(path, None, &mut each),
-            From::Topic(mut topic) => Ok(each(topic.as_mut())?),
+            From::File(path, reading) => reading.read(path, &wanted, &mut each),
+            From::Topic(mut topic) => Ok(each(topic.as_mut()).map(|()| None)?),
         }
     }
 }

@@ -6,19 +6,48 @@ use flate2::read::MultiGzDecoder;
 use ruzstd::decoding::errors::{FrameDecoderError, ReadFrameHeaderError};
 use ruzstd::decoding::{BlockDecodingStrategy, FrameDecoder};
 
-/// Finds a file's compression from its name.
+/// How an input is compressed.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Compression {
+pub(super) enum Compression {
     Gzip,
     Zstd,
 }
 
-/// Decompresses an input whose name ends in `.gz` or `.zst`; others stay as they are.
+impl Compression {
+    pub(super) fn of_name(name: &str) -> Option<Self> {
+        let extension = Path::new(name).extension()?.to_str()?;
+        match extension.to_ascii_lowercase().as_str() {
+            "gz" => Some(Self::Gzip),
+            "zst" => Some(Self::Zstd),
+            _ => None,
+        }
+    }
+
+    pub(super) fn of_start(start: &[u8]) -> Option<Self> {
+        match start {
+            [0x1f, 0x8b, 0x08, ..] => Some(Self::Gzip),
+            [0x28, 0xb5, 0x2f, 0xfd, ..] => Some(Self::Zstd),
+            _ => None,
+        }
+    }
+
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Self::Gzip => "gzip",
+            Self::Zstd => "zstd",
+        }
+    }
+}
+
+/// Decompresses an input, if it is compressed.
 ///
 /// Several members or frames in a row are one input. An incomplete one is an error, so that counts
 /// are never too small.
-pub(crate) fn decompressed(name: &str, input: Box<dyn Read>) -> Box<dyn Read> {
-    match compression(name) {
+pub(super) fn decompressed(
+    compression: Option<Compression>,
+    input: Box<dyn Read>,
+) -> Box<dyn Read> {
+    match compression {
         Some(Compression::Gzip) => Box::new(Whole { input: MultiGzDecoder::new(input) }),
         Some(Compression::Zstd) => Box::new(Whole { input: ZstdFrames::new(input) }),
         None => input,
@@ -27,18 +56,9 @@ pub(crate) fn decompressed(name: &str, input: Box<dyn Read>) -> Box<dyn Read> {
 
 /// Returns the name without the extension of a compression.
 pub(crate) fn plain_name(name: &str) -> &str {
-    match (compression(name), name.rfind('.')) {
+    match (Compression::of_name(name), name.rfind('.')) {
         (Some(_), Some(dot)) => name.get(..dot).unwrap_or(name),
         _ => name,
-    }
-}
-
-fn compression(name: &str) -> Option<Compression> {
-    let extension = Path::new(name).extension()?.to_str()?;
-    match extension.to_ascii_lowercase().as_str() {
-        "gz" => Some(Compression::Gzip),
-        "zst" => Some(Compression::Zstd),
-        _ => None,
     }
 }
 

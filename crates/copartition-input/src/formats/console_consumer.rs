@@ -1,13 +1,12 @@
-use std::io::Read;
+use copartition_analysis::limits::MOST_LINE_BYTES;
+use copartition_analysis::records::By;
+use copartition_analysis::whole_number;
 
-use copartition_analysis::records::{
-    self, Batch, Blocks, By, Labels, LogEntry, Source, json_fields,
-};
-use copartition_analysis::{Error, whole_number};
-
-use super::fields::{self, Fields, KeyField};
+use super::cell::{Cell, KEY, LABEL, OFFSET, PARTITION, Row, TIME, VALUE};
+use super::container::{At, Container, Sink, read_lines, without_return};
+use super::fields::Fields;
 use super::headers::HeaderNames;
-use super::lost::LostBytes;
+use super::tools::is_notice;
 
 /// The output of kafka-console-consumer with `print.key=true`, and optionally with
 /// `print.timestamp`, `print.partition`, `print.offset` and `print.headers`.
@@ -16,24 +15,18 @@ use super::lost::LostBytes;
 /// optional settings, a line that starts differently continues the value before it. A key with a
 /// tab or a line end is cut there, which cannot be detected. (Tested with the output of 2.8.2,
 /// 4.1.0 and 4.4.0.)
+#[derive(Clone)]
 pub(super) struct ConsoleConsumer {
-    name: String,
-    blocks: Blocks,
-    rows: Rows,
-    line: u64,
-}
-
-struct Rows {
-    fields: Fields,
-    labels: Labels,
+    columns: Columns,
+    by: Option<By>,
     headers: HeaderNames,
-    /// The columns of each record, detected from the first lines.
-    columns: Option<Columns>,
-    /// The last record, whose value may continue.
+    /// The text for a null value.
+    null: Vec<u8>,
+    /// Whether a key is made of the fields of values.
+    keeps_values: bool,
+    /// Whether there was a record, and the last one, whose value may continue.
+    has_records: bool,
     last: Option<Printed>,
-    is_null_said: bool,
-    nulls: u64,
-    lost: LostBytes,
 }
 
 /// Which columns come before the key.
@@ -62,6 +55,7 @@ enum Headers {
 }
 
 /// A record whose value may continue.
+#[derive(Clone, Default)]
 struct Printed {
     line: u64,
     key: Vec<u8>,
@@ -69,86 +63,61 @@ struct Printed {
     value: Vec<u8>,
     value_bytes: u64,
     is_null: bool,
-    partition: Option<u32>,
-    log: LogEntry,
+    timestamp: Option<i64>,
+    partition: Option<Vec<u8>>,
+    offset: Option<Vec<u8>>,
+    header: Option<Vec<u8>>,
 }
 
 const NO_HEADERS: &[u8] = b"NO_HEADERS";
-/// The text for a null key and a null value, unless `null.literal` was set.
-const NULL: &[u8] = b"null";
+
+/// Whether a line starts with one of the columns that only this tool prints.
+pub(super) fn is_record(line: &[u8]) -> bool {
+    let start = Start::of(line);
+    start.is_any() && start.strip(line, &mut Printed::default()).is_some()
+}
 
 impl ConsoleConsumer {
-    pub(super) fn new(name: String, input: Box<dyn Read>, fields: &Fields) -> Result<Self, Error> {
-        let format = "console-consumer";
-        Fields { key: None, ..fields.clone() }.none_named(&name, format)?;
-        let labels = Labels::new(fields.by.as_ref(), &name, format, |by| {
-            matches!(by, By::Header(_) | By::Hour)
-        })?;
-        let is_null_said = fields.null_token.is_some();
-        let mut fields = fields.clone();
-        fields.null_token.get_or_insert_with(|| NULL.to_vec());
-        let rows = Rows {
-            fields,
-            labels,
+    /// Detects the columns from the first lines.
+    pub(super) fn new<'a>(lines: impl Iterator<Item = &'a [u8]> + Clone, fields: &Fields) -> Self {
+        Self {
+            columns: Columns::of(lines),
+            by: fields.by.clone(),
             headers: HeaderNames::default(),
-            columns: None,
+            null: fields.null_token.clone().unwrap_or(b"null".into()),
+            keeps_values: fields.key.is_some(),
+            has_records: false,
             last: None,
-            is_null_said,
-            nulls: 0,
-            lost: LostBytes::default(),
-        };
-        Ok(Self { name, blocks: Blocks::new(input), rows, line: 0 })
+        }
+    }
+
+    pub(super) fn has_partitions(&self) -> bool {
+        self.columns.start.partition
     }
 }
 
-impl Source for ConsoleConsumer {
-    fn name(&self) -> &str {
-        &self.name
-    }
-
-    fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
-        batch.clear();
-        let Self { name, blocks, rows, line } = self;
-        let fail = |(line, why): At| Error::at(name, line, why);
-        // Several lines are needed to detect the columns.
-        let Some(block) = blocks.next(name, *line)? else {
-            let is_last = rows.last.is_some();
-            rows.end(batch).map_err(fail)?;
-            return Ok(is_last);
-        };
-        let columns = *rows.columns.get_or_insert_with(|| Columns::of(block));
-        for text in records::lines(block) {
-            *line += 1;
-            rows.push(columns, text, *line, batch).map_err(fail)?;
+impl Container for ConsoleConsumer {
+    fn read(
+        &mut self,
+        text: &[u8],
+        is_end: bool,
+        line: &mut u64,
+        sink: &mut dyn Sink,
+    ) -> Result<usize, At> {
+        let read = read_lines(text, is_end, line, sink, |text, line, sink| {
+            self.push(without_return(text), line, sink)
+        })?;
+        if is_end && read == text.len() {
+            self.end(sink)?;
         }
-        Ok(true)
-    }
-
-    fn labels(&self) -> &[String] {
-        self.rows.labels.texts()
+        Ok(read)
     }
 
     fn warnings(&self) -> Vec<String> {
-        let mut warnings = Vec::new();
-        let Rows { columns, nulls, is_null_said, .. } = self.rows;
-        if columns.is_some_and(|columns| columns.headers == Headers::Perhaps) {
-            warnings.push(format!(
-                "{}: the text before the key's column was read as headers (print.headers)",
-                self.name
-            ));
-        }
-        if nulls > 0 && !is_null_said {
-            warnings.push(format!(
-                "{}: keys printed as null, read as null keys; a key with the text null looks the \
-                 same (to tell them apart, print with null.literal=X and use --null-token X): \
-                 {nulls}",
-                self.name
-            ));
-        }
-        warnings.extend(self.rows.lost.warning(&self.name));
-        let header = self.rows.headers.warning(&self.name, self.rows.labels.by());
-        warnings.extend(header.filter(|_| self.line > 0));
-        warnings
+        let perhaps = "the text before the key's column was read as headers (print.headers)";
+        let perhaps = (self.columns.headers == Headers::Perhaps).then(|| perhaps.into());
+        let warnings = perhaps.into_iter().chain(self.headers.warning(self.by.as_ref()));
+        warnings.filter(|_| self.has_records).collect()
     }
 }
 
@@ -157,11 +126,9 @@ const WANTED: &str = "line must be a record as kafka-console-consumer prints it 
 const NO_TAB: &str = ", got no tab";
 
 impl Columns {
-    /// Detects the columns from the first lines.
-    fn of(block: &[u8]) -> Self {
-        let start = Start::of(records::lines(block).next().unwrap_or_default());
-        let records =
-            records::lines(block).filter_map(|line| start.strip(line, &mut Printed::new(0)));
+    fn of<'a>(lines: impl Iterator<Item = &'a [u8]> + Clone) -> Self {
+        let start = Start::of(lines.clone().next().unwrap_or_default());
+        let records = lines.filter_map(|line| start.strip(line, &mut Printed::default()));
         let (mut headers, mut all_perhaps) = (Headers::None, true);
         for record in records {
             let (first, rest) = cut(record).unwrap_or_default();
@@ -206,13 +173,13 @@ impl Start {
         if self.timestamp {
             let (column, behind) = cut(rest)?;
             rest = behind;
-            printed.log.timestamp = match column {
+            printed.timestamp = match column {
                 b"NO_TIMESTAMP" => None,
                 column => {
                     let time = column
                         .strip_prefix(b"CreateTime:")
                         .or_else(|| column.strip_prefix(b"LogAppendTime:"))?;
-                    fields::timestamp(time).ok()?
+                    if time == b"-1" { None } else { Some(whole_number(time)?) }
                 }
             };
         }
@@ -220,7 +187,7 @@ impl Start {
             printed.partition = Some(named(&mut rest, b"Partition:")?);
         }
         if self.offset {
-            printed.log.offset = Some(named(&mut rest, b"Offset:")?);
+            printed.offset = Some(named(&mut rest, b"Offset:")?);
         }
         for (is_there, name) in [(self.delivery, &b"Delivery:"[..]), (self.epoch, b"Epoch:")] {
             if is_there {
@@ -233,10 +200,12 @@ impl Start {
     }
 }
 
-fn named<N: std::str::FromStr>(rest: &mut &[u8], name: &[u8]) -> Option<N> {
+/// Takes the digits of a column such as `Partition:3`.
+fn named(rest: &mut &[u8], name: &[u8]) -> Option<Vec<u8>> {
     let (column, behind) = cut(rest)?;
     *rest = behind;
-    whole_number(column.strip_prefix(name)?)
+    let digits = column.strip_prefix(name)?;
+    whole_number::<u64>(digits).map(|_| digits.into())
 }
 
 /// Cuts at the first tab.
@@ -245,36 +214,18 @@ fn cut(line: &[u8]) -> Option<(&[u8], &[u8])> {
     Some((line.get(..at)?, line.get(at + 1..)?))
 }
 
-impl Printed {
-    fn new(line: u64) -> Self {
-        Self {
-            line,
-            key: Vec::new(),
-            value: Vec::new(),
-            value_bytes: 0,
-            is_null: false,
-            partition: None,
-            log: LogEntry::default(),
+impl ConsoleConsumer {
+    fn push(&mut self, line: &[u8], number: u64, sink: &mut dyn Sink) -> Result<(), At> {
+        let columns = self.columns;
+        if is_notice(line) {
+            return Ok(());
         }
-    }
-}
-
-type At = (u64, String);
-
-impl Rows {
-    fn push(
-        &mut self,
-        columns: Columns,
-        line: &[u8],
-        number: u64,
-        batch: &mut Batch,
-    ) -> Result<(), At> {
-        let mut printed = Printed::new(number);
+        let mut printed = Printed { line: number, ..Printed::default() };
         let Some(rest) = columns.start.strip(line, &mut printed) else {
             // Only after a record: the columns are known from the first line.
             if let Some(last) = &mut self.last {
                 last.value_bytes += 1 + line.len() as u64;
-                if self.fields.key.is_some() {
+                if self.keeps_values && last.value.len() < MOST_LINE_BYTES {
                     last.value.push(b'\n');
                     last.value.extend_from_slice(line);
                 }
@@ -282,7 +233,7 @@ impl Rows {
             }
             return Ok(());
         };
-        self.end(batch)?;
+        self.end(sink)?;
         let fail = |why: String| (number, why);
         let (headers, rest) = match columns.headers {
             Headers::None => (None, rest),
@@ -307,7 +258,7 @@ impl Rows {
         if headers.is_none() && key == NO_HEADERS {
             return Err(fail("headers must be printed for each record or none".into()));
         }
-        let value_of = match (self.labels.by(), headers) {
+        let value_of = match (&self.by, headers) {
             (Some(By::Header(_)), None) => {
                 return Err(fail(
                     "headers must be printed (print.headers=true) to group records by them, \
@@ -320,66 +271,37 @@ impl Rows {
             }
             _ => None,
         };
-        printed.log.label = self.labels.of(printed.log.timestamp, value_of);
+        printed.header = value_of.map(Into::into);
         printed.key.extend_from_slice(key);
-        if self.fields.key.is_some() {
+        if self.keeps_values {
             printed.value.extend_from_slice(value);
         }
         printed.value_bytes = value.len() as u64;
-        printed.is_null = self.fields.null_token.as_deref() == Some(value);
-        self.last = Some(printed);
+        printed.is_null = self.null == value;
+        (self.has_records, self.last) = (true, Some(printed));
         Ok(())
     }
 
-    /// Returns the last record, whose value is complete.
-    fn end(&mut self, batch: &mut Batch) -> Result<(), At> {
+    /// Adds the last record, whose value is complete.
+    fn end(&mut self, sink: &mut dyn Sink) -> Result<(), At> {
         let Some(last) = self.last.take() else {
             return Ok(());
         };
-        let valid = match &self.fields.key {
-            None => self.fields.key_into(&last.key, batch),
-            Some(key) => self.key_of_fields(key, &last, batch),
-        };
-        let valid = valid.map_err(|why| (last.line, why.to_string()))?;
-        self.nulls += u64::from(!valid);
-        self.lost.see(&last.key);
-        let log = LogEntry {
-            value_bytes: Some(if last.is_null { 0 } else { last.value_bytes }),
-            tombstone: Some(last.is_null),
-            ..last.log
-        };
-        batch.push(valid, last.partition, 1, last.line, log);
-        Ok(())
-    }
-}
-
-impl Rows {
-    /// Writes the chosen fields as the key: `key` is the record's own one, and `value.a` a field of a
-    /// value that is JSON.
-    fn key_of_fields(
-        &self,
-        key: &KeyField,
-        last: &Printed,
-        batch: &mut Batch,
-    ) -> Result<bool, copartition::Error> {
-        let mut all = vec![("key".to_string(), Some(last.key.clone()))];
-        if let Ok(members) = serde_json::from_slice(&last.value) {
-            json_fields(&members, &mut |name, value| {
-                all.push((format!("value.{name}"), value.map(<[u8]>::to_vec)));
-            });
+        let mut row = Row::new(last.line, 0);
+        row.set(KEY, Cell::Text(&last.key));
+        for (slot, text) in
+            [(PARTITION, &last.partition), (OFFSET, &last.offset), (LABEL, &last.header)]
+        {
+            row.set(slot, text.as_deref().map_or(Cell::Absent, Cell::Text));
         }
-        let separator = match key {
-            KeyField::Event => {
-                for (name, value) in &all {
-                    self.fields.field_into(name, value.as_deref(), batch);
-                }
-                return Ok(true);
-            }
-            KeyField::One(_) => "",
-            KeyField::Joined(_, separator) => separator,
+        row.set(TIME, last.timestamp.map_or(Cell::Absent, Cell::Time));
+        let value = match (last.is_null, self.keeps_values) {
+            (true, _) => Cell::Null,
+            (false, true) => Cell::Text(&last.value),
+            (false, false) => Cell::Length(last.value_bytes),
         };
-        let value = |name: &String| all.iter().find(|(other, _)| other == name)?.1.as_deref();
-        self.fields.joined_into(key.names().iter().map(value), separator, batch)
+        row.set(VALUE, value);
+        sink.add(&row).map_err(|why| (last.line, why))
     }
 }
 

@@ -1,35 +1,24 @@
-use std::io::Read;
-
 use copartition::key::KeyFormat;
 
 use copartition_analysis::limits::MOST_LINE_BYTES;
-use copartition_analysis::records::{Batch, Blocks, By, Labels, LogEntry, Source};
-use copartition_analysis::{Error, whole_number};
+use copartition_analysis::whole_number;
 
-use super::fields::{self, Fields};
-use super::lost::{LostBytes, is_lossy};
+use super::cell::{Cell, KEY, LABEL, OFFSET, PARTITION, Row, TIME, TOPIC, VALUE};
+use super::container::{At, Container, Sink, read_lines, shown};
 
 /// The output of kafka-dump-log with `--print-data-log`.
 ///
 /// The tool prints the length of each key and value, so they may have tabs, line ends and even lines
 /// like its own. It also prints how many records a batch has, which shows a dump that was cut.
 /// (Tested with the output of 2.3.1, 2.8.2, 4.1.0 and 4.4.0.)
+#[derive(Default)]
 pub(super) struct DumpLog {
-    name: String,
-    blocks: Blocks,
-    rows: Rows,
-    line: u64,
-}
-
-struct Rows {
-    fields: Fields,
-    labels: Labels,
+    key_format: KeyFormat,
     topic: Option<Vec<u8>>,
     /// The segment that is being dumped.
     segment: Option<Segment>,
     batch: Option<LogBatch>,
     last: Option<Printed>,
-    lost: LostBytes,
     aborted: u64,
     unprinted: u64,
     /// The tool's message about a segment that does not end with a whole batch.
@@ -66,7 +55,8 @@ struct Printed {
     /// How much of the text was searched for the start of the value.
     searched: usize,
     producer_id: Option<i64>,
-    log: LogEntry,
+    offset: Option<i64>,
+    timestamp: Option<i64>,
 }
 
 struct Value {
@@ -75,88 +65,52 @@ struct Value {
     is_lossy: bool,
 }
 
-impl DumpLog {
-    pub(super) fn new(name: String, input: Box<dyn Read>, fields: &Fields) -> Result<Self, Error> {
-        fields.none_named(&name, "dump-log")?;
-        let labels = Labels::new(fields.by.as_ref(), &name, "dump-log", |by| {
-            matches!(by, By::ProducerId | By::Hour)
-        })?;
-        let rows = Rows {
-            fields: fields.clone(),
-            labels,
-            topic: None,
-            segment: None,
-            batch: None,
-            last: None,
-            lost: LostBytes::default(),
-            aborted: 0,
-            unprinted: 0,
-            invalid_bytes: None,
-        };
-        Ok(Self { name, blocks: Blocks::new(input), rows, line: 0 })
-    }
-}
-
-impl Source for DumpLog {
-    fn name(&self) -> &str {
-        &self.name
-    }
-
-    fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
-        batch.clear();
-        let Self { name, blocks, rows, line } = self;
-        let fail = |(line, why): At| Error::at(name, line, why);
-        if blocks.next_lines(name, line, |text, line| rows.push(text, line, batch).map_err(fail))? {
-            return Ok(true);
+impl Container for DumpLog {
+    fn read(
+        &mut self,
+        text: &[u8],
+        is_end: bool,
+        line: &mut u64,
+        sink: &mut dyn Sink,
+    ) -> Result<usize, At> {
+        let read =
+            read_lines(text, is_end, line, sink, |text, line, sink| self.push(text, line, sink))?;
+        if is_end && read == text.len() {
+            self.end_batch(sink)?;
         }
-        rows.end_batch(batch).map_err(fail)?;
-        Ok(!batch.is_empty())
-    }
-
-    fn topic(&self) -> Option<&str> {
-        self.rows.topic.as_deref().and_then(|topic| std::str::from_utf8(topic).ok())
-    }
-
-    fn labels(&self) -> &[String] {
-        self.rows.labels.texts()
+        Ok(read)
     }
 
     fn warnings(&self) -> Vec<String> {
-        let Rows { aborted, unprinted, .. } = self.rows;
-        let mut warnings = Vec::new();
-        if let Some(said) = &self.rows.invalid_bytes {
-            warnings.push(format!("{}: kafka-dump-log printed: {said}", self.name));
-        }
-        if aborted > 0 {
-            warnings.push(format!(
-                "{}: transactions that were aborted, whose records are counted too: {aborted}",
-                self.name
-            ));
-        }
-        if unprinted > 0 {
-            warnings.push(format!(
-                "{}: records left out, since this old kafka-dump-log does not print the key of a \
-                 record without a value: {unprinted}",
-                self.name
-            ));
-        }
-        warnings.extend(self.rows.lost.warning(&self.name));
-        warnings
+        let counted = [
+            ("transactions that were aborted, whose records are counted too", self.aborted),
+            (
+                "records left out, since this old kafka-dump-log does not print the key of a record \
+                 without a value",
+                self.unprinted,
+            ),
+        ];
+        let counted = counted.into_iter().filter(|(_, count)| *count > 0);
+        let printed =
+            self.invalid_bytes.iter().map(|text| format!("kafka-dump-log printed: {text}"));
+        printed.chain(counted.map(|(what, count)| format!("{what}: {count}"))).collect()
     }
 }
 
-type At = (u64, String);
+impl DumpLog {
+    pub(super) fn new(key_format: KeyFormat) -> Self {
+        Self { key_format, ..Self::default() }
+    }
 
-impl Rows {
-    fn push(&mut self, line: &[u8], number: u64, batch: &mut Batch) -> Result<(), At> {
+    fn push(&mut self, line: &[u8], number: u64, sink: &mut dyn Sink) -> Result<(), At> {
         let fail = |why: String| (number, why);
         if let Some(last) = &mut self.last
-            && last.goes_on(self.fields.key_format)
+            && last.goes_on(self.key_format)
         {
-            return last.add(line, self.fields.key_format).map_err(|why| (last.line, why));
+            return last.add(line, self.key_format).map_err(|why| (last.line, why));
         }
         if let Some(path) = line.strip_prefix(b"Dumping ") {
-            self.end_batch(batch)?;
+            self.end_batch(sink)?;
             return self.start_segment(path.trim_ascii_end()).map_err(fail);
         }
         let Some(segment) = &self.segment else {
@@ -173,16 +127,16 @@ impl Rows {
             return Ok(());
         }
         if line.starts_with(b"baseOffset: ") {
-            self.end_batch(batch)?;
+            self.end_batch(sink)?;
             self.batch = Some(LogBatch::of(line, number).map_err(fail)?);
             return Ok(());
         }
         if is_record(line) {
-            self.end_record(batch)?;
+            self.end_record(sink)?;
             return self.start_record(line, number).map_err(fail);
         }
         if is_summary(line) {
-            self.end_batch(batch)?;
+            self.end_batch(sink)?;
             if line.starts_with(INVALID_BYTES) && self.invalid_bytes.is_none() {
                 self.invalid_bytes = Some(String::from_utf8_lossy(line).into_owned());
             }
@@ -246,7 +200,7 @@ impl Rows {
                 }
                 self.last = Some(printed);
                 if let Some(last) = &mut self.last {
-                    last.start(text, self.fields.key_format)?;
+                    last.start(text, self.key_format)?;
                 }
                 return Ok(());
             }
@@ -266,35 +220,36 @@ impl Rows {
         Ok(())
     }
 
-    /// Adds the last record, which is complete, to the batch.
-    fn end_record(&mut self, batch: &mut Batch) -> Result<(), At> {
-        let Some(mut last) = self.last.take() else {
+    /// Adds the last record, which is complete.
+    fn end_record(&mut self, sink: &mut dyn Sink) -> Result<(), At> {
+        let Some(last) = self.last.take() else {
             return Ok(());
         };
-        if last.goes_on(self.fields.key_format) || last.holds_dump && last.is_too_long() {
+        if last.goes_on(self.key_format) || last.holds_dump && last.is_too_long() {
             return Err((last.line, last.is_cut()));
         }
-        let valid = match last.key_bytes {
-            None => false,
-            Some(_) => {
-                self.lost.see(&last.text);
-                let valid = self.fields.key_into(&last.text, batch);
-                valid.map_err(|why| (last.line, why.to_string()))?
-            }
-        };
-        last.log.value_bytes = Some(last.value_bytes.unwrap_or(0));
-        last.log.tombstone = Some(last.value_bytes.is_none());
-        let producer = last.producer_id.map(|id| id.to_string());
-        last.log.label =
-            self.labels.of(last.log.timestamp, producer.as_ref().map(String::as_bytes));
         let partition = self.segment.as_ref().and_then(|segment| segment.partition);
-        batch.push(valid, partition, 1, last.line, last.log);
-        Ok(())
+        let numbers = [
+            (PARTITION, partition.map(i64::from)),
+            (OFFSET, last.offset),
+            (LABEL, last.producer_id),
+        ];
+        let numbers =
+            numbers.map(|(slot, number)| (slot, number.map(|it| it.to_string().into_bytes())));
+        let mut row = Row::new(last.line, 0);
+        for (slot, number) in &numbers {
+            row.set(*slot, number.as_deref().map_or(Cell::Absent, Cell::Number));
+        }
+        row.set(KEY, last.key_bytes.map_or(Cell::Null, |_| Cell::Text(&last.text)));
+        row.set(TIME, last.timestamp.map_or(Cell::Absent, Cell::Time));
+        row.set(VALUE, last.value_bytes.map_or(Cell::Null, Cell::Length));
+        row.set(TOPIC, self.topic.as_deref().map_or(Cell::Absent, Cell::Text));
+        sink.add(&row).map_err(|why| (last.line, why))
     }
 
     /// Ends the last record and its batch.
-    fn end_batch(&mut self, batch: &mut Batch) -> Result<(), At> {
-        self.end_record(batch)?;
+    fn end_batch(&mut self, sink: &mut dyn Sink) -> Result<(), At> {
+        self.end_record(sink)?;
         match self.batch.take() {
             Some(LogBatch { line, records: Some(wanted), printed, .. }) if printed != wanted => {
                 let remedy = match printed {
@@ -337,7 +292,8 @@ impl Printed {
             is_exact: None,
             searched: 0,
             producer_id: None,
-            log: LogEntry::default(),
+            offset: None,
+            timestamp: None,
         };
         let mut rest = line.strip_prefix(b"| ").unwrap_or(line);
         let mut has_sizes = 0;
@@ -365,10 +321,10 @@ impl Printed {
             rest = behind.get(1..).unwrap_or_default();
             match name {
                 b"offset" => {
-                    printed.log.offset = Some(whole_number(value).ok_or_else(wrong)?);
+                    printed.offset = Some(whole_number(value).ok_or_else(wrong)?);
                 }
                 b"CreateTime" | b"LogAppendTime" => {
-                    printed.log.timestamp = fields::timestamp(value).map_err(|()| wrong())?;
+                    printed.timestamp = size(value).ok_or_else(wrong)?;
                 }
                 b"keySize" | b"keysize" => {
                     has_sizes += 1;
@@ -384,7 +340,7 @@ impl Printed {
                 _ => {}
             }
         };
-        if has_sizes != 2 || printed.log.offset.is_none() {
+        if has_sizes != 2 || printed.offset.is_none() {
             return Err(wrong());
         }
         Ok((printed, end))
@@ -577,8 +533,7 @@ fn topic_partition(folder: &[u8]) -> Option<(&[u8], u32)> {
     Some((folder.get(..dash)?, partition))
 }
 
-fn shown(line: &[u8]) -> String {
-    const MOST: usize = 60;
-    let text = String::from_utf8_lossy(line.get(..MOST).unwrap_or(line)).into_owned();
-    format!("{text:?}{}", if line.len() > MOST { "..." } else { "" })
+/// Whether U+FFFD is in a text.
+fn is_lossy(text: &[u8]) -> bool {
+    memchr::memmem::find(text, "\u{fffd}".as_bytes()).is_some()
 }

@@ -4,17 +4,14 @@ use super::compressed;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum InputFormat {
-    /// One key per line. An empty line is an empty key. A `\r` before `\n` is a part of the key,
-    /// and so is a byte order mark at the start; there is a warning for both.
+    /// One key per line. An empty line is an empty key.
     Lines,
-    /// Comma-separated values with a header line, strictly as in RFC 4180. An empty field is an
-    /// empty key; empty lines are ignored.
+    /// A table in any usual dialect, mostly with commas.
     Csv,
-    /// The same with tabs instead of commas.
+    /// The same, mostly with tabs.
     Tsv,
-    /// One JSON object per line. A null or missing field is a null key. If a named field exists
-    /// twice, that is an error. Empty lines are ignored. Without a key field, it must be the output
-    /// of `kcat -J`.
+    /// JSON objects: one per line, indented or in arrays. A null or missing field is a null key. If a
+    /// wanted field exists twice, that is an error.
     Ndjson,
     /// The output of `kcat -J`: JSON whose keys are bytes.
     Kcat,
@@ -70,22 +67,5 @@ impl InputFormat {
             "parquet" => Some(Self::Parquet),
             _ => None,
         }
-    }
-
-    /// Returns the format of an input that starts like the output of `kcat -J` or of
-    /// kafka-console-consumer.
-    pub fn of_start(start: &[u8]) -> Option<Self> {
-        let has = |text: &str| memchr::memmem::find(start, text.as_bytes()).is_some();
-        if start.starts_with(b"{\"topic\":") && has("\"partition\":") && has("\"offset\":") {
-            return Some(Self::Ndjson);
-        }
-        let columns: [&[u8]; 3] = [b"CreateTime:", b"LogAppendTime:", b"Partition:"];
-        let is_printed = columns.iter().any(|column| start.starts_with(column));
-        is_printed.then_some(Self::ConsoleConsumer)
-    }
-
-    /// Whether the format has fixed fields, including the partition, and accepts no names.
-    pub const fn has_own_fields(self) -> bool {
-        matches!(self, Self::Kcat | Self::ConsoleConsumer | Self::DumpLog)
     }
 }

@@ -1,3 +1,5 @@
+//! A list of keys, one per line.
+
 use std::io::Read;
 
 use copartition::key::KeyFormat;
@@ -5,10 +7,12 @@ use copartition::key::KeyFormat;
 use copartition_analysis::Error;
 use copartition_analysis::records::{Batch, Blocks, LogEntry, Source};
 
-use super::byte_order_mark;
-use super::fields::Fields;
+use super::container::without_return;
+use super::encoding::Start;
+use super::fields::{Fields, KeyField};
+use super::layout::no_fields;
 
-/// One key a line.
+/// Reads lines as keys. Where it can, a batch takes the lines as they were read, without a copy.
 pub(super) struct Lines {
     name: String,
     blocks: Blocks,
@@ -16,31 +20,59 @@ pub(super) struct Lines {
     /// The lines, if each is converted to a key.
     texts: Batch,
     line: u64,
-    carriage_returns: u64,
-    starts_with_mark: bool,
-    starts_with_brace: bool,
-    /// The format of the input, if its first bytes show that it is another one.
-    looks_like: Option<&'static str>,
+    /// What is suspicious about the first lines.
+    doubts: Vec<String>,
+    padded_keys: u64,
+    last_blank_lines: u64,
 }
 
 impl Lines {
-    pub(super) fn new(name: String, input: Box<dyn Read>, fields: &Fields) -> Result<Self, Error> {
-        fields.none_named(&name, "lines")?;
-        if fields.by.is_some() {
-            let why = "one key per line has nothing for --by; name another format with --input";
-            return Err(Error::of(&name, why));
+    pub(super) fn new(start: Start, fields: &Fields, doubt: Option<String>) -> Result<Self, Error> {
+        let name = start.name.clone();
+        let mut named = fields.key.iter().flat_map(KeyField::names).chain(fields.all_named());
+        match named.next() {
+            Some(field) => return Err(no_fields(&name, &format!("a field {field}"), "lines")),
+            None if fields.is_of_events() => return Err(no_fields(&name, "fields", "lines")),
+            None if fields.by.is_some() => {
+                let why = "one key per line has nothing for --by; name another format with --input";
+                return Err(Error::of(&name, why));
+            }
+            None => {}
         }
+        let is_other_text = |line: &[u8]| {
+            std::str::from_utf8(line).is_err() && !line.iter().any(u8::is_ascii_control)
+        };
+        let not_utf8 = start.lines().any(is_other_text) && !fields.exact_bytes;
+        let not_utf8 = not_utf8.then(|| {
+            "keys that are not UTF-8 were hashed as they are; if they are text, save the file as UTF-8".into()
+        });
+        let input: Box<dyn Read> = start.after(0).0;
         Ok(Self {
             name,
             blocks: Blocks::new(input),
             fields: fields.clone(),
             texts: Batch::new(),
             line: 0,
-            carriage_returns: 0,
-            starts_with_mark: false,
-            starts_with_brace: false,
-            looks_like: None,
+            doubts: doubt.into_iter().chain(not_utf8).collect(),
+            padded_keys: 0,
+            last_blank_lines: 0,
         })
+    }
+
+    fn convert(&mut self, batch: &mut Batch) -> Result<(), Error> {
+        let Self { name, fields, texts, .. } = self;
+        batch.clear();
+        for record in texts.records() {
+            let line = record.key.unwrap_or_default();
+            let text = if fields.exact_bytes { line } else { without_return(line) };
+            let is_valid = fields.null_token.as_deref() != Some(text);
+            if is_valid {
+                let written = fields.key_format.encode(text, batch.next_key());
+                written.map_err(|why| Error::at(name, record.line, why))?;
+            }
+            batch.push(is_valid, None, 1, record.line, LogEntry::default());
+        }
+        Ok(())
     }
 }
 
@@ -50,69 +82,48 @@ impl Source for Lines {
     }
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
-        batch.clear();
-        let Self { name, blocks, fields, texts, line, .. } = self;
-        let as_it_is = fields.key_format == KeyFormat::Utf8;
-        let lines = if as_it_is { &mut *batch } else { &mut *texts };
-        if !lines.take_lines(blocks, name, *line)? {
+        if !batch.take_lines(&mut self.blocks, &self.name, self.line)? {
             return Ok(false);
         }
-        if *line == 0 {
-            let first = lines.records().next().and_then(|record| record.key).unwrap_or_default();
-            self.starts_with_mark = first.starts_with(byte_order_mark::UTF8);
-            self.starts_with_brace = first.starts_with(b"{");
-            self.looks_like = looks_like(first);
+        self.line += batch.len() as u64;
+        let text = batch.lines_text();
+        let is_text = !self.fields.exact_bytes;
+        let is_plain = !is_text || memchr::memchr2(b'\r', b' ', text).is_none();
+        if is_text {
+            // The text starts with the line end before its first line.
+            let ends = text.iter().rev().take_while(|byte| b"\r\n".contains(byte));
+            let blank = (ends.filter(|byte| **byte == b'\n').count() as u64).saturating_sub(1);
+            let is_all = blank == batch.len() as u64;
+            self.last_blank_lines = blank + if is_all { self.last_blank_lines } else { 0 };
         }
-        self.carriage_returns += lines.carriage_returns();
-        *line += lines.len() as u64;
-        if as_it_is {
-            if let Some(null_token) = &fields.null_token {
-                batch.forget(null_token);
-            }
-            return Ok(true);
+        if !is_plain {
+            let lines = batch.records().filter_map(|record| record.key);
+            self.padded_keys +=
+                lines.filter(|line| without_return(line).ends_with(b" ")).count() as u64;
         }
-        for record in texts.records() {
-            let key = fields.key_into(record.key.unwrap_or_default(), batch);
-            let valid = key.map_err(|why| Error::at(name, record.line, why))?;
-            batch.push(valid, None, 1, record.line, LogEntry::default());
+        if self.fields.key_format != KeyFormat::Utf8
+            || !is_plain && memchr::memchr(b'\r', text).is_some()
+        {
+            std::mem::swap(batch, &mut self.texts);
+            self.convert(batch)?;
+        } else if let Some(null_token) = &self.fields.null_token {
+            batch.forget(null_token);
         }
         Ok(true)
     }
 
     fn warnings(&self) -> Vec<String> {
-        let mut warnings = Vec::new();
-        if self.starts_with_mark {
-            warnings.push(format!(
-                "{}: the first key starts with a byte order mark, which is kept as a part of the key",
-                self.name
-            ));
-        }
-        if let Some(format) = self.looks_like {
-            warnings.push(format!(
-                "{}: looks like {format}, but each line was read as a key",
-                self.name
-            ));
-        }
-        if self.carriage_returns > 0 {
-            warnings.push(format!(
-                "{}: lines that end in a carriage return, which is kept as a part of the key: {}",
-                self.name, self.carriage_returns
-            ));
-        }
-        warnings
+        let is_null = self.fields.null_token.as_deref() == Some(b"");
+        let counted = [
+            ("keys with a space at their end, which is a part of the key", self.padded_keys),
+            (
+                "blank lines at the end, read as empty keys",
+                if is_null { 0 } else { self.last_blank_lines },
+            ),
+        ];
+        let counted = counted.into_iter().filter(|(_, count)| *count > 0);
+        let counted = counted.map(|(what, count)| format!("{what}: {count}"));
+        let warnings = self.doubts.iter().cloned().chain(counted);
+        warnings.map(|warning| format!("{}: {warning}", self.name)).collect()
     }
-
-    fn is_perhaps_ndjson(&self) -> bool {
-        self.starts_with_brace
-    }
-}
-
-fn looks_like(line: &[u8]) -> Option<&'static str> {
-    const STARTS: [(&[u8], &str); 4] = [
-        (b"\x1f\x8b\x08", "gzip (the file's name must end in .gz)"),
-        (b"\x28\xb5\x2f\xfd", "zstd (the file's name must end in .zst)"),
-        (b"PAR1", "parquet (the file's name must end in .parquet)"),
-        (b"CreateTime:", "the output of kafka-console-consumer (use --input console-consumer)"),
-    ];
-    STARTS.into_iter().find_map(|(start, format)| line.starts_with(start).then_some(format))
 }

@@ -1,70 +1,107 @@
-//! Reads records from files and streams: one file per format, and what the formats share.
+//! Reads records from files and streams.
+//!
+//! `encoding` makes text of the bytes, and `detect` finds its container and its fields, with the help
+//! of the table in `tools`. The container splits the text into rows, and `recorder` makes records of these.
 
-mod byte_order_mark;
+mod cell;
+mod chunks;
 mod compressed;
 mod console_consumer;
-mod csv;
+mod container;
+mod detect;
 mod dump_log;
+mod encoding;
 mod fields;
 mod format;
 mod headers;
-mod json_bytes;
-mod json_line;
-mod kcat;
+mod json;
+mod json_paths;
+mod json_scanner;
+mod json_string;
+mod key_text;
+mod key_writer;
+mod ksql;
+mod layout;
 mod lines;
-mod lost;
-mod ndjson;
+mod names;
 #[cfg_attr(not(feature = "parquet"), path = "no_parquet.rs")]
 mod parquet;
+#[cfg(feature = "parquet")]
+mod parquet_column;
+mod recorder;
+mod table;
+mod template;
+mod time;
+mod tools;
+mod words;
+mod workers;
 
+use std::fs::File;
 use std::io::Read;
 
 use copartition_analysis::Error;
 use copartition_analysis::records::Source;
 
-pub use self::fields::{Fields, KeyField};
+use self::chunks::Chunks;
+use self::encoding::Start;
+pub use self::fields::{Fields, KeyField, Purpose};
 pub use self::format::InputFormat;
+use self::recorder::Recorder;
+pub use self::time::DateOrder;
 
-/// Opens an input; `name` is its name in messages. One that ends in `.gz` or `.zst` is
-/// decompressed.
+/// An input that is ready to be read.
+pub struct Detected {
+    /// Its records.
+    pub source: Box<dyn Source>,
+    /// The format that is nearest to what was found.
+    pub format: InputFormat,
+    /// What was found, in one line; `None` if the options or the input's name say it all.
+    pub note: Option<String>,
+}
+
+/// Opens an input, and finds what `format` and `fields` leave open: its compression, its encoding, what its
+/// records are in, and their fields. `name` is its name in messages.
 ///
 /// # Errors
 ///
-/// Fields that this format does not have, no key field where the format needs one, or an input in
-/// UTF-16.
+/// An input that cannot be read or is ambiguous, and fields that it does not have.
+pub fn detect(
+    format: Option<InputFormat>,
+    name: &str,
+    input: Box<dyn Read>,
+    fields: &Fields,
+) -> Result<Detected, Error> {
+    let said = format.or_else(|| InputFormat::of_file(name));
+    let may_be_lines = said.is_none_or(|format| format == InputFormat::Lines);
+    let is_table = matches!(said, Some(InputFormat::Csv | InputFormat::Tsv));
+    let is_interactive = fields.purpose == Purpose::EachKey;
+    let is_exact = fields.exact_bytes && may_be_lines && fields.key.is_none();
+    let mut start = Start::new(name, input, is_interactive && !is_table, is_exact)?;
+    let found = detect::records(&mut start, format, fields)?;
+    let note = detect::note(&start, found.as_ref());
+    let Some(found) = found else {
+        let doubt = detect::doubt(&start).filter(|_| format.is_none());
+        let source = Box::new(lines::Lines::new(start, fields, doubt)?);
+        return Ok(Detected { source, format: InputFormat::Lines, note });
+    };
+    let (container, recorder) = ((found.container)(), Recorder::new(found.layout));
+    let source =
+        Chunks::new(name, start.after(found.skipped), container, recorder, !is_interactive);
+    Ok(Detected { source: Box::new(source), format: found.format, note })
+}
+
+/// The same for an input of a known format, without the note.
+///
+/// # Errors
+///
+/// As of [`detect()`].
 pub fn open(
     format: InputFormat,
     name: &str,
     input: Box<dyn Read>,
     fields: &Fields,
 ) -> Result<Box<dyn Source>, Error> {
-    let input = compressed::decompressed(name, input);
-    let input = byte_order_mark::checked(format, name, input)?;
-    let name = name.to_string();
-    Ok(match format {
-        InputFormat::Lines => Box::new(lines::Lines::new(name, input, fields)?),
-        InputFormat::Csv => Box::new(csv::Csv::new(name, input, fields, "csv", b',')?),
-        InputFormat::Tsv => Box::new(csv::Csv::new(name, input, fields, "tsv", b'\t')?),
-        InputFormat::Ndjson if fields.key.is_none() => {
-            Box::new(kcat::Kcat::new(name, input, fields, false)?)
-        }
-        // With a key field, the envelopes are read as any other objects.
-        InputFormat::Kcat if fields.key.is_some() => {
-            Box::new(ndjson::Ndjson::new(name, input, fields)?)
-        }
-        InputFormat::Ndjson => Box::new(ndjson::Ndjson::new(name, input, fields)?),
-        InputFormat::Kcat => Box::new(kcat::Kcat::new(name, input, fields, true)?),
-        InputFormat::ConsoleConsumer => {
-            Box::new(console_consumer::ConsoleConsumer::new(name, input, fields)?)
-        }
-        InputFormat::DumpLog => Box::new(dump_log::DumpLog::new(name, input, fields)?),
-        InputFormat::Parquet => {
-            return Err(Error::of(
-                &name,
-                "parquet must be a file that is not compressed, got a stream",
-            ));
-        }
-    })
+    Ok(detect(Some(format), name, input, fields)?.source)
 }
 
 /// Opens a Parquet file, whose lines in messages are its rows from 1; `name` is its name in
@@ -76,10 +113,7 @@ pub fn open(
 /// # Errors
 ///
 /// No key field, a column that does not exist or has lists, or a file that is not Parquet.
-pub fn open_parquet(
-    name: &str,
-    file: std::fs::File,
-    fields: &Fields,
-) -> Result<Box<dyn Source>, Error> {
-    Ok(Box::new(parquet::Parquet::new(name, file, fields)?))
+pub fn open_parquet(name: &str, file: File, fields: &Fields) -> Result<Detected, Error> {
+    let source = parquet::Parquet::new(name, file, fields)?;
+    Ok(Detected { note: source.note(), source: Box::new(source), format: InputFormat::Parquet })
 }

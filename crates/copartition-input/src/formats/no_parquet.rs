@@ -15,6 +15,10 @@ impl Parquet {
         let why = "this build does not read Parquet: build it with `--features parquet`";
         Err(Error::of(name, why))
     }
+
+    pub(super) fn note(&self) -> Option<String> {
+        match self.0 {}
+    }
 }
 
 impl Source for Parquet {

@@ -3,10 +3,12 @@
     python parquet_files.py FOLDER
 
 Writes one table in the ways in which writers differ: compression, version of pages, row groups, and times; and
-a small file with a terabyte of keys: it stores the one long value once.
+a small file with a terabyte of keys: it stores the one long value once. Another has the logical types.
 """
 
 import sys
+from datetime import date
+from decimal import Decimal
 from pathlib import Path
 
 import pyarrow
@@ -44,6 +46,21 @@ for compression, options in {
 }.items():
     path = folder / f"pyarrow-{pyarrow.__version__}-{compression}.parquet"
     parquet.write_table(table, path, compression=compression, data_page_size=200, write_batch_size=20, **options)
+
+types = {
+    "wide": pyarrow.array([Decimal(-42)], pyarrow.decimal128(38, 0)),
+    "narrow": pyarrow.array([Decimal(42)], pyarrow.decimal128(9, 0)),
+    "cents": pyarrow.array([Decimal("0.05")], pyarrow.decimal128(12, 2)),
+    "u32": pyarrow.array([2**32 - 1], pyarrow.uint32()),
+    "u64": pyarrow.array([2**64 - 1], pyarrow.uint64()),
+    "uuid": pyarrow.array([bytes(range(16))], pyarrow.uuid()),
+    "date": pyarrow.array([date(2026, 1, 2)]),
+    "moment": pyarrow.array([START], pyarrow.timestamp("ms")),
+    "clock": pyarrow.array([1], pyarrow.time64("ns")),
+    "half": pyarrow.array([1.0], pyarrow.float32()).cast(pyarrow.float16()),
+}
+path = folder / f"pyarrow-{pyarrow.__version__}-types.parquet"
+parquet.write_table(pyarrow.table(types), path, store_decimal_as_integer=True, store_schema=False)
 
 first = pyarrow.array([0] * 300_000, pyarrow.int32())
 key = pyarrow.DictionaryArray.from_arrays(first, pyarrow.array([b"x" * 4_000_000]))

@@ -1,0 +1,209 @@
+//! The fields of one record, as a container found them.
+
+use std::borrow::Cow;
+use std::fmt;
+
+use super::json_string;
+
+// The places of a record's fields in a row.
+pub(super) const KEY: usize = 0;
+pub(super) const PARTITION: usize = 1;
+pub(super) const WEIGHT: usize = 2;
+pub(super) const OFFSET: usize = 3;
+pub(super) const TIME: usize = 4;
+pub(super) const VALUE: usize = 5;
+pub(super) const LABEL: usize = 6;
+pub(super) const TOPIC: usize = 7;
+/// The id of the schema that decoded the key.
+pub(super) const KEY_SCHEMA: usize = 8;
+/// The length of the key that was sent.
+pub(super) const KEY_SIZE: usize = 9;
+/// The key that was sent, in base64.
+pub(super) const RAW_KEY: usize = 10;
+/// How the tool made text of the key.
+pub(super) const KEY_ENCODING: usize = 11;
+/// The record's headers, as JSON.
+pub(super) const HEADERS: usize = 12;
+/// The places from here on are those of the parts of a key.
+pub(super) const SLOTS: usize = 13;
+
+/// The wanted fields of a record.
+#[derive(Default)]
+pub(super) struct Row<'a> {
+    cells: [Cell<'a>; SLOTS],
+    pub(super) parts: Vec<Cell<'a>>,
+    /// The line where the record starts.
+    pub(super) line: u64,
+}
+
+/// The value of a field.
+#[derive(Clone, Copy, Default)]
+pub(super) enum Cell<'a> {
+    #[default]
+    Absent,
+    Null,
+    Text(&'a [u8]),
+    /// A JSON string with escapes, without its quotes, and the length of its text.
+    Escaped(&'a [u8], u32),
+    /// Bytes that were never text.
+    Bytes(&'a [u8]),
+    /// A number as JSON writes it.
+    Number(&'a [u8]),
+    /// Milliseconds since 1970.
+    Time(i64),
+    Boolean(bool),
+    /// A JSON object or array.
+    Nested(&'a [u8]),
+    /// A value of which only the length is known.
+    Length(u64),
+    /// The text of a key that a schema decoded.
+    Decoded(&'a [u8]),
+}
+
+/// A cell that outlives its record.
+pub(super) struct OwnedCell(Cell<'static>, Vec<u8>);
+
+impl<'a> Row<'a> {
+    #[inline]
+    pub(super) fn new(line: u64, parts: usize) -> Self {
+        let parts = if parts == 0 { Vec::new() } else { vec![Cell::Absent; parts] };
+        Self { cells: [Cell::Absent; SLOTS], parts, line }
+    }
+
+    #[inline]
+    pub(super) fn get(&self, slot: usize) -> Cell<'a> {
+        self.cells.get(slot).or_else(|| self.parts.get(slot - SLOTS)).copied().unwrap_or_default()
+    }
+
+    #[inline]
+    pub(super) fn set(&mut self, slot: usize, cell: Cell<'a>) {
+        if let Some(place) = self.cells.get_mut(slot).or_else(|| self.parts.get_mut(slot - SLOTS)) {
+            *place = cell;
+        }
+    }
+}
+
+impl<'a> Cell<'a> {
+    #[inline]
+    pub(super) const fn is_absent(self) -> bool {
+        matches!(self, Self::Absent)
+    }
+
+    /// Returns the text of the value; `None` if there is no value.
+    pub(super) fn text(self) -> Option<Cow<'a, [u8]>> {
+        Some(match self {
+            Self::Absent | Self::Null | Self::Length(_) => return None,
+            Self::Escaped(escaped, _) => {
+                let mut text = Vec::new();
+                json_string::decode(escaped, &mut text);
+                text.into()
+            }
+            Self::Time(time) => time.to_string().into_bytes().into(),
+            Self::Boolean(flag) => flag.to_string().into_bytes().into(),
+            other => other.bytes().into(),
+        })
+    }
+
+    /// Reads a whole number of 0 or more. Spreadsheets and data frames write 7 as `7.0` or `"7"` too.
+    /// An empty field has no number.
+    #[inline]
+    pub(super) fn whole(self) -> Result<Option<u64>, ()> {
+        match self {
+            Self::Absent | Self::Null => Ok(None),
+            Self::Text(text) | Self::Number(text) | Self::Bytes(text) => match digits(text) {
+                Some(number) => Ok(Some(number)),
+                None => loosely_written(text),
+            },
+            _ => Err(()),
+        }
+    }
+
+    pub(super) fn owned(self) -> OwnedCell {
+        OwnedCell(self.with(b""), self.bytes().to_vec())
+    }
+
+    fn bytes(self) -> &'a [u8] {
+        match self {
+            Self::Text(bytes)
+            | Self::Escaped(bytes, _)
+            | Self::Bytes(bytes)
+            | Self::Number(bytes)
+            | Self::Nested(bytes)
+            | Self::Decoded(bytes) => bytes,
+            _ => b"",
+        }
+    }
+
+    /// Returns the same kind of cell with other bytes.
+    fn with<'b>(self, bytes: &'b [u8]) -> Cell<'b> {
+        match self {
+            Self::Absent => Cell::Absent,
+            Self::Null => Cell::Null,
+            Self::Text(_) => Cell::Text(bytes),
+            Self::Escaped(_, length) => Cell::Escaped(bytes, length),
+            Self::Bytes(_) => Cell::Bytes(bytes),
+            Self::Number(_) => Cell::Number(bytes),
+            Self::Time(time) => Cell::Time(time),
+            Self::Boolean(flag) => Cell::Boolean(flag),
+            Self::Nested(_) => Cell::Nested(bytes),
+            Self::Length(length) => Cell::Length(length),
+            Self::Decoded(_) => Cell::Decoded(bytes),
+        }
+    }
+}
+
+impl OwnedCell {
+    pub(super) fn cell(&self) -> Cell<'_> {
+        self.0.with(&self.1)
+    }
+}
+
+/// Shows the value in an error.
+impl fmt::Display for Cell<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let text = self.text().unwrap_or_default();
+        let text = String::from_utf8_lossy(&text);
+        match self {
+            Self::Absent => f.write_str("no such field"),
+            Self::Null => f.write_str("null"),
+            Self::Nested([b'[', ..]) => f.write_str("an array"),
+            Self::Nested(_) => f.write_str("an object"),
+            Self::Time(_) => f.write_str("a time"),
+            Self::Number(_) | Self::Boolean(_) => f.write_str(&text),
+            _ => write!(f, "{text:?}"),
+        }
+    }
+}
+
+/// Reads a number that has only digits.
+#[inline]
+pub(super) fn digits(text: &[u8]) -> Option<u64> {
+    // Up to 19 digits cannot overflow.
+    if text.is_empty() || text.len() > 19 {
+        return copartition_analysis::whole_number(text);
+    }
+    text.iter().try_fold(0, |number: u64, byte| {
+        let digit = byte.wrapping_sub(b'0');
+        (digit < 10).then(|| number * 10 + u64::from(digit))
+    })
+}
+
+#[cold]
+fn loosely_written(text: &[u8]) -> Result<Option<u64>, ()> {
+    let text = text.trim_ascii();
+    if text.is_empty() {
+        return Ok(None);
+    }
+    if text.iter().any(|byte| b"eE".contains(byte)) {
+        // A large number such as `1.23E+05` has probably been rounded.
+        let number = std::str::from_utf8(text).ok().and_then(|text| text.parse::<f64>().ok());
+        let number = number.filter(|it| (0.0..1000.0).contains(it) && it.fract() == 0.0);
+        return number.map(|number| Some(number as u64)).ok_or(());
+    }
+    let point = text.iter().position(|byte| b".,".contains(byte)).unwrap_or(text.len());
+    let (whole, fraction) = text.split_at(point);
+    let zeros = fraction.get(1..).unwrap_or_default();
+    // `1.000` is one in some countries, and a thousand in others.
+    let is_whole = zeros.iter().all(|byte| *byte == b'0') && (zeros.len() != 3 || whole == b"0");
+    digits(whole).filter(|_| is_whole).map(Some).ok_or(())
+}

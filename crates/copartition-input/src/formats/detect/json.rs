@@ -1,0 +1,160 @@
+//! Finds the records in JSON, and their fields.
+
+use std::collections::HashSet;
+
+use copartition_analysis::Error;
+
+use super::found::Found;
+use super::sample::Sample;
+use crate::formats::cell::{Cell, KEY, OFFSET, PARTITION};
+use crate::formats::encoding::Start;
+use crate::formats::fields::{Fields, Purpose};
+use crate::formats::format::InputFormat;
+use crate::formats::json::Json;
+use crate::formats::json_scanner::Scanner;
+use crate::formats::layout::{Holder, Layout};
+use crate::formats::names;
+use crate::formats::tools::{self, Tool};
+
+/// The fields of the first records, in this member of a document or else at the top.
+struct Objects {
+    wrapper: Option<String>,
+    names: Vec<String>,
+    records: usize,
+    is_malformed: bool,
+}
+
+const MOST_NAMES: usize = 1000;
+const MOST_WRAPPERS: usize = 20;
+
+/// Whether a text starts with an object, perhaps in an array and after comments.
+pub(super) fn is_json(text: &[u8]) -> bool {
+    let mut rest = text.trim_ascii_start();
+    while let [b'#' | b'%', ..] | [b'/', b'/', ..] = rest {
+        let end = memchr::memchr(b'\n', rest).unwrap_or(rest.len());
+        rest = rest.get(end..).unwrap_or_default().trim_ascii_start();
+    }
+    let mut bytes = rest.iter().filter(|byte| !byte.is_ascii_whitespace());
+    matches!(
+        (bytes.next(), bytes.next()),
+        (Some(b'{'), Some(b'"' | b'}') | None) | (Some(b'['), Some(b'{' | b'[' | b']') | None)
+    )
+}
+
+/// Without `is_sure`, lines of JSON that are no records are left to the other formats: they may be keys.
+pub(super) fn find(
+    start: &mut Start,
+    skipped: usize,
+    fields: &Fields,
+    is_sure: bool,
+) -> Result<Option<Found>, Error> {
+    let Objects { wrapper, mut names, records, is_malformed } = loop {
+        let objects =
+            objects(start.text().get(skipped..).unwrap_or_default(), start.is_whole, fields);
+        if objects.records > 0 || objects.is_malformed || !start.grow()? {
+            break objects;
+        }
+    };
+    let is_record = [KEY, PARTITION, OFFSET].iter().any(|slot| has(&names, *slot));
+    let is_needed = fields.key.is_some() || fields.purpose == Purpose::Partitions;
+    let is_one_line =
+        start.lines().next().is_some_and(|line| line.trim_ascii_end().ends_with(b"}"));
+    // A console consumer's line may start with a key that is JSON.
+    let is_other = is_malformed && records <= 1 && start.text().contains(&b'\t');
+    if !is_sure && (is_other || !is_record && !is_needed && (is_one_line || is_malformed)) {
+        return Ok(None);
+    }
+    if records == 0 {
+        // There is no record to read, or its error comes first.
+        names.push("key".into());
+    }
+    let tool = Tool::of_json(&names, wrapper.as_deref());
+    let layout = Layout::of_names(&start.name, (Holder::Json, &names), tool, fields)?;
+    let inside = wrapper.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
+    let like =
+        if tool.name.is_empty() { String::new() } else { format!(" like that of {}", tool.name) };
+    let is_kcat = tool.name == tools::KCAT.name;
+    let slots = layout.names.clone();
+    Ok(Some(Found {
+        format: if is_kcat { InputFormat::Kcat } else { InputFormat::Ndjson },
+        what: format!("JSON{like}{inside}"),
+        is_known: wrapper.is_none() && (is_kcat || is_sure || fields.key.is_some()),
+        skipped,
+        layout,
+        container: Box::new(move || Box::new(Json::new(slots.clone(), wrapper.clone()))),
+    }))
+}
+
+/// Finds the objects that are the records. Headers have a `key` too, but no partition.
+fn objects(text: &[u8], is_whole: bool, fields: &Fields) -> Objects {
+    let has_key = |names: &[String]| match fields.key.as_ref().and_then(|key| key.names().first()) {
+        Some(name) => names.contains(&names::given(names, name)),
+        None => has(names, KEY),
+    };
+    let top = Objects::new(text, is_whole, None);
+    if has_key(&top.names) || has(&top.names, PARTITION) {
+        return top;
+    }
+    let is_records = |inner: &Objects| {
+        let has_events = fields.is_of_events() && top.records == 1 && inner.records > 1;
+        let is_top_read = top.records > 0 || !fields.is_of_events() && inner.records > 100;
+        has(&inner.names, PARTITION) || has_events || is_top_read && has_key(&inner.names)
+    };
+    let wrappers = wrappers(text).into_iter().filter(|name| !name.eq_ignore_ascii_case("headers"));
+    let mut inner = wrappers.map(|name| Objects::new(text, is_whole, Some(name)));
+    inner.find(is_records).unwrap_or(top)
+}
+
+/// Returns the members of the first object that are arrays or objects. It may be incomplete.
+fn wrappers(text: &[u8]) -> Vec<String> {
+    let (mut scanner, mut found) = (Scanner::new(text), Vec::new());
+    while let Ok(b'[') = scanner.peek() {
+        scanner.at += 1;
+    }
+    if let Ok(b'{') = scanner.peek() {
+        let _ = scanner.members(|scanner, name| {
+            if matches!(scanner.peek()?, b'{' | b'[') && found.len() < MOST_WRAPPERS {
+                found.push(String::from_utf8_lossy(name).into());
+            }
+            scanner.value(1).map(drop)
+        });
+    }
+    found
+}
+
+impl Objects {
+    fn new(text: &[u8], is_whole: bool, wrapper: Option<String>) -> Self {
+        let (sample, is_malformed) =
+            Sample::of(&mut Json::new(Vec::new(), wrapper.clone()), text, is_whole);
+        let (mut names, mut known) = (Vec::new(), HashSet::new());
+        for record in sample.keys() {
+            each_name(record, "", &mut |name| {
+                if names.len() < MOST_NAMES && !known.contains(name) {
+                    known.insert(name.to_string());
+                    names.push(name.to_string());
+                }
+            });
+        }
+        Self { wrapper, names, records: sample.len(), is_malformed }
+    }
+}
+
+/// Calls `put` with the names of an object's members, and with the paths of their members.
+fn each_name(object: Cell<'_>, parent: &str, put: &mut dyn FnMut(&str)) {
+    // Each member of an object repeats its name.
+    const LONGEST_PARENT: usize = 100;
+    let Cell::Nested(text @ [b'{', ..]) = object else { return };
+    let _ = Scanner::new(text).members(|scanner, name| {
+        let path = format!("{parent}{}", String::from_utf8_lossy(name));
+        let value = scanner.value(1)?;
+        put(&path);
+        if parent.is_empty() && path.len() <= LONGEST_PARENT {
+            each_name(value, &format!("{path}."), put);
+        }
+        Ok(())
+    });
+}
+
+fn has(names: &[String], slot: usize) -> bool {
+    names::usual(names, slot) != Ok(None)
+}

@@ -1,0 +1,233 @@
+//! Finds the dialect and the header of a table.
+
+use copartition_analysis::Error;
+
+use super::found::Found;
+use crate::formats::cell::{Cell, KEY, PARTITION, SLOTS};
+use crate::formats::encoding::Start;
+use crate::formats::fields::{Fields, KeyField};
+use crate::formats::format::InputFormat;
+use crate::formats::layout::{Holder, Layout};
+use crate::formats::names;
+use crate::formats::table::{Dialect, Shape, Splitter, Table, name_of};
+use crate::formats::tools::{self, Tool};
+
+/// A row that may be the header.
+pub(super) struct Header {
+    dialect: Dialect,
+    fields: Vec<Vec<u8>>,
+    names: Vec<String>,
+    /// Its line, and where the next one starts.
+    line: u64,
+    end: usize,
+    /// The rows with text above it.
+    above: usize,
+    /// How many of the wanted fields it has.
+    wanted: usize,
+    pub(super) has_key: bool,
+    /// Whether the rows after it have as many fields.
+    fits_rows: bool,
+}
+
+/// A header is looked for in this many rows.
+const MOST_ROWS: usize = 50;
+
+impl Header {
+    /// Returns the best of the first rows, with any separator; `usual` wins a tie.
+    pub(super) fn find(start: &Start, usual: u8, fields: &Fields) -> Option<Self> {
+        let first = start.lines().next().unwrap_or_default();
+        // Excel reads the separator from such a line.
+        let named = match first.strip_prefix(b"\"").unwrap_or(first) {
+            [b's' | b'S', b'e' | b'E', b'p' | b'P', b'=', separator, ..] => Some(*separator),
+            _ => None,
+        };
+        let separators =
+            named.map_or(vec![usual, b',', b';', b'\t', b'|', b' '], |named| vec![named]);
+        let all = separators.into_iter().flat_map(|separator| {
+            let dialect = Dialect { separator, has_quotes: true, is_swapped: start.is_swapped };
+            Self::rows(start, dialect, usize::from(named.is_some()), fields)
+        });
+        // Titles have spaces too.
+        let is_plain = |it: &Self| it.wanted == 3 && it.above == 0 && it.fits_rows;
+        let all = all.filter(|it| it.dialect.separator != b' ' || named.is_some() || is_plain(it));
+        // Without a known name, a row of names is wider than a title.
+        let rating = |it: &Self| {
+            let width = it.names.iter().filter(|name| !name.is_empty()).count();
+            (it.wanted, it.fits_rows, if it.wanted == 0 { width } else { 0 })
+        };
+        all.reduce(|best, next| if rating(&next) > rating(&best) { next } else { best })
+    }
+
+    pub(super) fn has_partition(&self) -> bool {
+        self.wanted % 2 == 1
+    }
+
+    pub(super) fn columns(&self) -> usize {
+        self.names.len()
+    }
+
+    /// A small number names a column of a table without a header, unless the header counts the columns.
+    fn may_have_named_key(&self, fields: &Fields) -> bool {
+        let number = |name: &String| name.parse::<usize>().ok();
+        let is_column = |name| number(name).is_some_and(|number| number <= self.columns());
+        let mut pairs =
+            self.names.iter().zip(self.names.iter().skip(1)).filter(|(one, _)| !one.is_empty());
+        let counts = pairs
+            .all(|(one, next)| number(next).is_some_and(|next| next.checked_sub(1) == number(one)));
+        fields
+            .key
+            .as_ref()
+            .is_some_and(|key| !key.names().iter().any(is_column) || counts && self.above == 0)
+    }
+
+    /// Returns the first rows that may be a header, after the first lines.
+    fn rows(start: &Start, dialect: Dialect, skipped: usize, fields: &Fields) -> Vec<Self> {
+        let (mut splitter, mut rows) = (Splitter::new(dialect), Vec::<Self>::new());
+        let (mut end, mut line, mut widths, mut full_width) = (0, 1, Vec::new(), 0);
+        while let Some(rest @ [_, ..]) =
+            start.text().get(end..).filter(|_| widths.len() < MOST_ROWS)
+        {
+            let (length, lines, is_row) = match splitter.split(rest, start.is_whole) {
+                Ok(Some((length, lines))) => (length, lines, true),
+                Ok(None) => break,
+                // A title may have quotes anywhere.
+                Err(_) => (memchr::memchr(b'\n', rest).map_or(rest.len(), |end| end + 1), 1, false),
+            };
+            let cells = || (0..splitter.len()).map(|at| splitter.field(rest, at));
+            end += length;
+            if is_row && line > skipped as u64 && cells().any(|cell| !cell.trim_ascii().is_empty())
+            {
+                let row = Self::new(dialect, cells(), (line, end, widths.len()), fields);
+                // A record may have the word `key` too, but it has a number or is below a row like itself.
+                let is_named = row.may_have_named_key(fields) && (row.has_key || widths.is_empty());
+                let is_in_table =
+                    full_width == row.columns() && row.columns() > 1 && row.wanted < 3;
+                full_width = if cells().any(<[u8]>::is_empty) || rest.starts_with(b"#") {
+                    0
+                } else {
+                    row.columns()
+                };
+                if is_named || !is_in_table && !cells().any(ends_in_number) {
+                    rows.push(row);
+                }
+                widths.push(splitter.len());
+            }
+            line += lines;
+        }
+        for row in &mut rows {
+            let mut after = widths.iter().skip(row.above + 1).take(3);
+            row.fits_rows = after.all(|width| *width == row.columns());
+        }
+        // Only a title or a comment stands above a header without a known name.
+        let is_title = |row: &Self| row.names.iter().skip(1).all(String::is_empty);
+        let is_comment = |row: &Self| row.names.first().is_some_and(|name| name.starts_with('#'));
+        let titles = rows.iter().take_while(|row| is_title(row) || is_comment(row)).count();
+        rows.retain(|row| {
+            row.wanted > 0 || row.above == 0 || row.above <= titles && !is_title(row)
+        });
+        rows
+    }
+
+    fn new<'a>(
+        dialect: Dialect,
+        cells: impl Iterator<Item = &'a [u8]>,
+        (line, end, above): (u64, usize, usize),
+        fields: &Fields,
+    ) -> Self {
+        let cells: Vec<_> = cells.map(<[u8]>::to_vec).collect();
+        let name = |cell: &Vec<u8>| String::from_utf8_lossy(cell).trim().to_string();
+        let names: Vec<_> = cells.iter().map(name).collect();
+        let has = |name: &String| names.contains(&names::given(&names, name));
+        let has_usual = |slot| names::usual(&names, slot) != Ok(None);
+        let has_key = match &fields.key {
+            None => has_usual(KEY),
+            Some(KeyField::Event) => false,
+            Some(key) => key.names().iter().any(has),
+        };
+        let has_partition = fields.partition.as_ref().map_or_else(|| has_usual(PARTITION), has);
+        let wanted = usize::from(has_key) * 2 + usize::from(has_partition);
+        Self { dialect, fields: cells, names, line, end, above, wanted, has_key, fits_rows: false }
+    }
+
+    pub(super) fn found(
+        self,
+        start: &Start,
+        fields: &Fields,
+        format: Option<InputFormat>,
+    ) -> Result<Found, Error> {
+        let Self { mut dialect, names, .. } = self;
+        let (source, tool) = (&start.name, Tool::of_table(&names));
+        // A spreadsheet that saved the tool's file again has added quotes.
+        let has_quotes = memchr::memmem::find(start.text(), b"\"{\"\"").is_some();
+        dialect.has_quotes = tool.shape != tools::Shape::Table || has_quotes;
+        let layout = Layout::of_names(source, (Holder::Table, &names), tool, fields)?;
+        let column = |(slot, name): (usize, &Option<String>)| {
+            let name = name.as_ref()?;
+            if fields.is_of_events() && slot >= SLOTS {
+                return Some(Ok((slot, slot - SLOTS)));
+            }
+            let mut found = (0..).zip(&names).filter(|(_, it)| *it == name);
+            let wanted = match (found.next(), found.next()) {
+                (Some((column, _)), None) => return Some(Ok((slot, column))),
+                (None, _) => "a column",
+                _ => "only one column",
+            };
+            let why = format_args!("header must have {wanted} {name}, got {}", names.join(", "));
+            Some(Err(Error::at(source, self.line, why)))
+        };
+        let slots = layout.names.iter().enumerate().filter_map(column).collect::<Result<_, _>>()?;
+        let shape = Shape { columns: names.len(), header: self.fields, slots };
+        let own = if dialect.separator == b'\t' { InputFormat::Tsv } else { InputFormat::Csv };
+        let mut what = match dialect.separator {
+            b',' => "CSV".into(),
+            b'\t' => "TSV".into(),
+            other => format!("a table with a {} between fields", name_of(other)),
+        };
+        if !tool.name.is_empty() {
+            what += &format!(" like that of {}", tool.name);
+        }
+        if self.above > 0 {
+            what += &format!(", header in line {}", self.line);
+        }
+        Ok(Found {
+            format: own,
+            is_known: format == Some(own) && ["CSV", "TSV"].contains(&&*what),
+            what,
+            skipped: self.end,
+            layout,
+            container: Box::new(move || Box::new(Table::new(dialect, shape.clone()))),
+        })
+    }
+}
+
+/// Whether a field is like `7` or `Partition: 7`.
+fn ends_in_number(field: &[u8]) -> bool {
+    let last = field.rsplit(|byte| b":=".contains(byte)).next().unwrap_or_default();
+    matches!(Cell::Text(last).whole(), Ok(Some(_)))
+}
+
+/// Reads an input without a header that could be found: it is empty, or its first row is malformed.
+pub(super) fn without_rows(
+    start: &Start,
+    separator: u8,
+    fields: &Fields,
+) -> Result<Option<Found>, Error> {
+    let dialect = Dialect { separator, has_quotes: true, is_swapped: start.is_swapped };
+    let split = Splitter::new(dialect).split(start.text(), start.is_whole);
+    split.map_err(|why| Error::at(&start.name, 1, why))?;
+    if !start.text().trim_ascii().is_empty() {
+        return Ok(None);
+    }
+    // An input without a header has no records, so that any column is right.
+    let layout =
+        Layout::of_names(&start.name, (Holder::Table, &["key".into()]), &tools::UNKNOWN, fields)?;
+    let shape = Shape { columns: 0, header: Vec::new(), slots: Vec::new() };
+    Ok(Some(Found {
+        format: InputFormat::Csv,
+        what: "CSV".into(),
+        is_known: true,
+        skipped: start.text().len(),
+        layout,
+        container: Box::new(move || Box::new(Table::new(dialect, shape.clone()))),
+    }))
+}

@@ -1,0 +1,107 @@
+//! Picks fields from a JSON object by their dotted paths.
+
+use super::cell::{Cell, OwnedCell, Row};
+use super::json_scanner::{Scanner, Stop};
+
+/// The wanted members of an object, and of the objects in it.
+#[derive(Clone, Default)]
+pub(super) struct Paths {
+    members: Vec<Member>,
+}
+
+#[derive(Clone, Default)]
+struct Member {
+    name: Vec<u8>,
+    /// The slots that get its value.
+    slots: Vec<usize>,
+    /// One of the slots that it leads to.
+    leads_to: usize,
+    inside: Paths,
+}
+
+/// Each dot of a path may be a part of a name, which doubles the ways to read the path.
+const MOST_DOTS_IN_NAMES: usize = 6;
+
+impl Paths {
+    pub(super) fn add(&mut self, path: &str, slot: usize) {
+        self.member(path, slot).slots.push(slot);
+        let dots = path.match_indices('.');
+        let tried = if dots.clone().count() > MOST_DOTS_IN_NAMES { 1 } else { usize::MAX };
+        for (dot, _) in dots.take(tried) {
+            let (name, rest) = path.split_at(dot);
+            self.member(name, slot).inside.add(rest.get(1..).unwrap_or_default(), slot);
+        }
+    }
+
+    /// Reads the object that starts at the scanner's place. The fields of an object that is written
+    /// as text, such as the payload in the output of `kcat -J`, are added to `in_texts`.
+    pub(super) fn read<'a>(
+        &self,
+        scanner: &mut Scanner<'a>,
+        row: &mut Row<'a>,
+        in_texts: &mut Vec<(usize, OwnedCell)>,
+    ) -> Result<(), Stop> {
+        let mut seen = 0_u64;
+        scanner.members(|scanner, name| {
+            let mut members = self.members.iter().zip(0..);
+            let Some((member, at)) = members.find(|(member, _)| is_same(&member.name, name)) else {
+                return scanner.value(1).map(drop);
+            };
+            let mark = 1_u64.checked_shl(at).unwrap_or(0);
+            if seen & mark != 0 {
+                return Err(Stop::Twice(member.leads_to));
+            }
+            seen |= mark;
+            let cell = match member.inside.members.is_empty() {
+                true => scanner.value(1)?,
+                false => member.inside.read_value(scanner, row, in_texts)?,
+            };
+            for &slot in &member.slots {
+                if !row.get(slot).is_absent() {
+                    return Err(Stop::Twice(slot));
+                }
+                row.set(slot, cell);
+            }
+            Ok(())
+        })
+    }
+
+    #[inline(never)]
+    fn read_value<'a>(
+        &self,
+        scanner: &mut Scanner<'a>,
+        row: &mut Row<'a>,
+        in_texts: &mut Vec<(usize, OwnedCell)>,
+    ) -> Result<Cell<'a>, Stop> {
+        if scanner.peek()? == b'{' {
+            let start = scanner.at;
+            self.read(scanner, row, in_texts)?;
+            return Ok(Cell::Nested(scanner.since(start)));
+        }
+        let cell = scanner.value(1)?;
+        let text = cell.text().unwrap_or_default();
+        let (mut inner, mut found) = (Scanner::new(&text), Row::new(0, row.parts.len()));
+        if matches!(inner.peek(), Ok(b'{')) && self.read(&mut inner, &mut found, in_texts).is_ok() {
+            let cells = (0..super::cell::SLOTS + row.parts.len()).map(|at| (at, found.get(at)));
+            let cells = cells.filter(|(_, cell)| !cell.is_absent());
+            in_texts.extend(cells.map(|(slot, cell)| (slot, cell.owned())));
+        }
+        Ok(cell)
+    }
+
+    #[expect(clippy::indexing_slicing, reason = "the member was found or added just before")]
+    fn member(&mut self, name: &str, slot: usize) -> &mut Member {
+        let found = self.members.iter().position(|member| member.name == name.as_bytes());
+        let at = found.unwrap_or_else(|| {
+            self.members.push(Member { name: name.into(), leads_to: slot, ..Member::default() });
+            self.members.len() - 1
+        });
+        &mut self.members[at]
+    }
+}
+
+/// Names are so short that a call of `memcmp` would take longer than this.
+#[inline(always)]
+fn is_same(one: &[u8], other: &[u8]) -> bool {
+    one.len() == other.len() && one.iter().zip(other).all(|(one, other)| one == other)
+}

@@ -1,0 +1,64 @@
+//! JSON strings as bytes: kcat writes a key's bytes into a string, UTF-8 or not.
+
+/// Appends the bytes of a string that is given without its quotes. Half of a surrogate pair and an
+/// unknown escape become U+FFFD, which marks a key as lost.
+pub(super) fn decode(mut rest: &[u8], bytes: &mut Vec<u8>) {
+    while let Some(at) = memchr::memchr(b'\\', rest) {
+        let (plain, escape) = rest.split_at(at);
+        bytes.extend_from_slice(plain);
+        let (character, length) = escaped(escape);
+        bytes.extend_from_slice(character.encode_utf8(&mut [0; 4]).as_bytes());
+        rest = escape.get(length..).unwrap_or_default();
+    }
+    bytes.extend_from_slice(rest);
+}
+
+/// Returns the character of the escape at the start of a text, and the escape's length.
+#[inline]
+pub(super) fn escaped(text: &[u8]) -> (char, usize) {
+    let character = match text.get(1) {
+        Some(plain @ (b'"' | b'\\' | b'/')) => char::from(*plain),
+        Some(b'b') => '\x08',
+        Some(b'f') => '\x0c',
+        Some(b'n') => '\n',
+        Some(b'r') => '\r',
+        Some(b't') => '\t',
+        _ => return by_number(text),
+    };
+    (character, 2)
+}
+
+fn by_number(text: &[u8]) -> (char, usize) {
+    let unit = |at: usize| {
+        let mut digits = text.get(at..at + 6)?.strip_prefix(b"\\u")?.iter();
+        digits.try_fold(0, |unit, digit| Some(unit << 4 | char::from(*digit).to_digit(16)? as u16))
+    };
+    let Some(first) = unit(0) else { return (char::REPLACEMENT_CHARACTER, 1) };
+    match char::decode_utf16([first, unit(6).unwrap_or(0)]).next() {
+        Some(Ok(character)) => (character, 6 * character.len_utf16()),
+        _ => (char::REPLACEMENT_CHARACTER, 6),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn strings_are_bytes_and_escapes_are_resolved() {
+        let cases: [(&[u8], &[u8]); 7] = [
+            (b"", b""),
+            (b"\xff\\u0000\xfe", b"\xff\0\xfe"),
+            (br#"a\"b\\c\td\ne\rf\/\u001B\b\f"#, b"a\"b\\c\td\ne\rf/\x1b\x08\x0c"),
+            (br"\u00e9\ud83d\ude00", "é😀".as_bytes()),
+            (br"\ud83d\u0041", "\u{fffd}A".as_bytes()),
+            (br"\ude00", "\u{fffd}".as_bytes()),
+            (br"\x41", "\u{fffd}x41".as_bytes()),
+        ];
+        for (string, expected) in cases {
+            let mut bytes = Vec::new();
+            decode(string, &mut bytes);
+            assert_eq!(bytes, expected, "{}", string.escape_ascii());
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! Recovers the bytes of the keys that ksqlDB's PRINT decoded.
+//!
+//! ksqlDB prints a key in the first format that could read all keys so far, and names it in a line
+//! before. So a text of eight bytes may be printed as a number, and a longer one as a windowed key.
+//! (Source: `RecordFormatter.java` of ksqlDB.)
+
+use copartition::key::KeyFormat;
+
+use super::cell::{Cell, KEY, Row, TIME, VALUE};
+use super::container::Sink;
+
+/// The format of the keys that follow, such as `HOPPING(KAFKA_STRING)`; `None` if an option names it.
+#[derive(Clone)]
+pub(super) struct KsqlKeys(Option<String>);
+
+impl KsqlKeys {
+    pub(super) fn new(recovers: bool) -> Self {
+        Self(recovers.then(|| "KAFKA_STRING".into()))
+    }
+
+    pub(super) fn see(&mut self, line: &[u8]) {
+        if let (Some(format), Some(formats)) = (&mut self.0, line.strip_prefix(b"Key format: ")) {
+            let first = formats.split(|byte| *byte == b' ').next().unwrap_or_default();
+            *format = String::from_utf8_lossy(first).into();
+        }
+    }
+
+    pub(super) fn add(&self, row: Row<'_>, sink: &mut dyn Sink) -> Result<(), String> {
+        let mut bytes = Vec::new();
+        let mut row: Row<'_> = row;
+        for slot in [KEY, TIME, VALUE] {
+            if let Cell::Text(b"<null>") = row.get(slot) {
+                row.set(slot, Cell::Null);
+            }
+        }
+        if let Cell::Text(b"N/A") = row.get(TIME) {
+            row.set(TIME, Cell::Null);
+        }
+        if let (Some(format), Cell::Text(text)) = (&self.0, row.get(KEY)) {
+            let key = match recover(format, text, &mut bytes) {
+                Some(()) => Cell::Bytes(&bytes),
+                None => Cell::Decoded(text),
+            };
+            row.set(KEY, key);
+        }
+        sink.add(&row)
+    }
+}
+
+fn recover(format: &str, text: &[u8], key: &mut Vec<u8>) -> Option<()> {
+    let Some((window, inner)) = format.split_once('(') else { return plain(format, text, key) };
+    let text = text.strip_prefix(b"[")?.strip_suffix(b"]")?;
+    let (text, times) = text.split_at(memchr::memrchr(b'@', text)?);
+    let (start, end) = std::str::from_utf8(times.get(1..)?).ok()?.split_once('/')?;
+    plain(inner.strip_suffix(')')?, text, key)?;
+    if window == "SESSION" {
+        KeyFormat::Long.encode(end.as_bytes(), key).ok()?;
+    }
+    KeyFormat::Long.encode(start.as_bytes(), key).ok()
+}
+
+fn plain(format: &str, text: &[u8], key: &mut Vec<u8>) -> Option<()> {
+    let format = match format {
+        "KAFKA_STRING" | "JSON" => KeyFormat::Utf8,
+        "KAFKA_INT" => KeyFormat::Int,
+        "KAFKA_BIGINT" => KeyFormat::Long,
+        "KAFKA_DOUBLE" => KeyFormat::Double,
+        _ => return None,
+    };
+    format.encode(text, key).ok()
+}

@@ -1,0 +1,262 @@
+//! Which field of an input has what: from the options, the tool, and the usual names.
+
+use copartition::key::KeyFormat;
+
+use copartition_analysis::Error;
+use copartition_analysis::records::{By, Labels};
+
+use super::cell::{
+    HEADERS, KEY, KEY_SCHEMA, LABEL, OFFSET, PARTITION, SLOTS, TIME, TOPIC, VALUE, WEIGHT,
+};
+use super::fields::{Fields, KeyField, Purpose};
+use super::key_text::KeyText;
+use super::names;
+use super::time::DateOrder;
+use super::tools::{self, Tool};
+
+/// How to make records of the fields of an input.
+pub(super) struct Layout {
+    pub(super) fields: Fields,
+    pub(super) tool: &'static Tool,
+    /// The field of each slot.
+    pub(super) names: Vec<Option<String>>,
+    pub(super) key: Key,
+    pub(super) text: KeyText,
+    /// The texts that stand for a null key.
+    pub(super) nulls: Vec<Vec<u8>>,
+    /// Whether keys that look like JSON count as decoded.
+    pub(super) doubts_json: bool,
+    /// Whether a spreadsheet may have saved the input.
+    pub(super) is_table: bool,
+    pub(super) date_order: Option<DateOrder>,
+    /// A field that probably has the records' times, if no timestamp is read.
+    pub(super) time_field: Option<String>,
+}
+
+/// What a record's key is made of.
+pub(super) enum Key {
+    /// The key's slot.
+    One,
+    /// The parts, with a separator between them.
+    Joined(String),
+    /// The same for the parts of these names: `key`, and fields of the value such as `value.id`.
+    JoinedOfMessage(Vec<String>, String),
+    /// An event: the parts with their names.
+    Columns,
+    /// An event: the members of the object in the key's slot.
+    Members,
+    /// An event: the key, and the members of the value.
+    Message,
+}
+
+/// What the fields are in.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Holder {
+    Table,
+    Json,
+    #[cfg_attr(not(feature = "parquet"), expect(dead_code, reason = "only Parquet has it"))]
+    Parquet,
+}
+
+impl Layout {
+    /// Finds the fields among those that an input `has`.
+    pub(super) fn of_names(
+        source: &str,
+        (holder, has): (Holder, &[String]),
+        tool: &'static Tool,
+        fields: &Fields,
+    ) -> Result<Self, Error> {
+        let given = |name: &String| names::given(has, name);
+        let usual = |slot: usize| match tool.field(slot) {
+            Some(name) => Ok(Some(name.to_string())),
+            None => names::usual(has, slot).map_err(|why| Error::of(source, why)),
+        };
+        let mut names = vec![None; SLOTS];
+        let (key, name) = match &fields.key {
+            None => (Key::One, Some(usual(KEY)?.ok_or_else(|| no_key(source, has, fields))?)),
+            Some(KeyField::One(name)) => (Key::One, Some(given(name))),
+            Some(KeyField::Joined(parts, separator)) => {
+                names.extend(parts.iter().map(|name| Some(given(name))));
+                (Key::Joined(separator.clone()), None)
+            }
+            Some(KeyField::Event) if holder != Holder::Json => {
+                names.extend(has.iter().cloned().map(Some));
+                (Key::Columns, None)
+            }
+            Some(KeyField::Event) if tool.name.is_empty() => (Key::Members, None),
+            Some(KeyField::Event) => (Key::Message, usual(KEY)?),
+        };
+        let is_of_tool = name.is_some() && name.as_deref() == tool.field(KEY);
+        let tool = if is_of_tool { tool } else { &tools::UNKNOWN };
+        for (slot, found) in names.iter_mut().enumerate().take(SLOTS) {
+            // With a named key, other fields are only read if the command cannot do without them. So
+            // `spread --key-field` shows what another key would do.
+            let is_wanted = match slot {
+                _ if fields.key.is_none() => true,
+                PARTITION => fields.purpose == Purpose::Partitions,
+                VALUE => matches!(key, Key::Message),
+                _ => slot >= KEY_SCHEMA && is_of_tool,
+            };
+            *found = match (slot, fields.named(slot), &fields.by) {
+                (KEY, ..) => name.clone(),
+                (_, Some(name), _) | (LABEL, _, Some(By::Field(name))) => Some(given(name)),
+                (HEADERS, ..) if holder != Holder::Json => None,
+                // The first records of a tool may have no headers.
+                (HEADERS, _, by) if is_wanted || matches!(by, Some(By::Header(_))) => {
+                    let own = if tool.field(KEY) == Some("Key") { "Headers" } else { "headers" };
+                    usual(slot).unwrap_or_default().or(is_of_tool.then(|| own.into()))
+                }
+                (KEY_SCHEMA, ..) if tool.field(slot).is_none() => {
+                    name.as_ref().and_then(|key| names::schema_id(has, key, holder == Holder::Json))
+                }
+                (LABEL | WEIGHT, ..) => None,
+                (PARTITION, ..) if is_wanted => usual(slot)?,
+                _ if is_wanted => usual(slot).unwrap_or_default(),
+                _ => None,
+            };
+        }
+        let mut layout = Self::new(fields, tool, names, key);
+        layout.is_table = holder == Holder::Table;
+        if layout.is_table && tool.name.is_empty() && fields.key.is_none() {
+            layout.guess_nulls();
+        }
+        layout.time_field = names::time_field(has).filter(|_| !layout.has(TIME));
+        let is_kcat = tool.name == tools::KCAT.name;
+        let format = match holder {
+            _ if is_kcat => "kcat",
+            Holder::Table => "csv",
+            Holder::Json => "ndjson",
+            Holder::Parquet => "parquet",
+        };
+        Labels::new(fields.by.as_ref(), source, format, |by| match by {
+            By::Field(name) => {
+                !is_kcat || fields.key.is_some() || name.contains('.') || has.contains(name)
+            }
+            By::Hour => layout.has(TIME),
+            By::Header(_) => layout.has(HEADERS),
+            By::ProducerId => false,
+        })?;
+        Ok(layout)
+    }
+
+    /// The same for a format with fixed fields, in these slots. `has` is what it has for `--by`.
+    pub(super) fn fixed(
+        source: &str,
+        format: &str,
+        (tool, slots): (&'static Tool, &[usize]),
+        fields: &Fields,
+        has: impl FnOnce(&By) -> bool,
+    ) -> Result<Self, Error> {
+        if let Some(field) = fields.all_named().next() {
+            return Err(no_fields(source, &format!("a field {field}"), format));
+        }
+        Labels::new(fields.by.as_ref(), source, format, has)?;
+        let key = match &fields.key {
+            None => Key::One,
+            Some(KeyField::One(name)) if name == "key" => Key::One,
+            Some(KeyField::One(name)) => Key::JoinedOfMessage(vec![name.clone()], String::new()),
+            Some(KeyField::Joined(parts, between)) => {
+                Key::JoinedOfMessage(parts.clone(), between.clone())
+            }
+            Some(KeyField::Event) => Key::Message,
+        };
+        if let Key::JoinedOfMessage(parts, _) = &key
+            && let Some(name) = parts.iter().find(|it| *it != "key" && !it.starts_with("value."))
+        {
+            let why =
+                format_args!("key field must be key or like value.id in {format}, got {name}");
+            return Err(Error::of(source, why));
+        }
+        let name = |slot| slots.contains(&slot).then(|| names::of_slot(slot).to_string());
+        Ok(Self::new(fields, tool, (0..SLOTS).map(name).collect(), key))
+    }
+
+    fn new(fields: &Fields, tool: &'static Tool, names: Vec<Option<String>>, key: Key) -> Self {
+        let null = fields.null_token.clone().or(tool.null.map(Into::into));
+        Self {
+            fields: fields.clone(),
+            tool,
+            names,
+            key,
+            text: KeyText::Format(fields.key_format),
+            nulls: null.into_iter().collect(),
+            doubts_json: false,
+            is_table: false,
+            date_order: fields.date_order,
+            time_field: None,
+        }
+    }
+
+    /// Takes the usual texts for a null key, where the format has none and no option names one.
+    pub(super) fn guess_nulls(&mut self) {
+        if self.fields.null_token.is_none() {
+            self.nulls = ["", "NULL", "null", "\\N"].map(Into::into).into();
+        }
+    }
+
+    #[inline]
+    pub(super) fn name(&self, slot: usize) -> Option<&str> {
+        self.names.get(slot)?.as_deref()
+    }
+
+    #[inline]
+    pub(super) fn has(&self, slot: usize) -> bool {
+        self.name(slot).is_some()
+    }
+
+    /// Whether keys are their text, and no option says so.
+    pub(super) fn may_guess_text(&self) -> bool {
+        matches!(self.key, Key::One) && !self.fields.has_key_format()
+    }
+
+    /// Whether a key's text has all its bytes, even if a schema describes them.
+    pub(super) fn is_encoded(&self) -> bool {
+        matches!(self.text, KeyText::Format(KeyFormat::Hex | KeyFormat::Base64))
+    }
+
+    /// Names the fields that no option named, such as `key in Key`.
+    pub(super) fn told(&self) -> Vec<String> {
+        let is_found = |slot: &usize| match *slot {
+            KEY => self.fields.key.is_none(),
+            slot => self.fields.named(slot).is_none(),
+        };
+        let found = [KEY, PARTITION, OFFSET, TIME, VALUE, TOPIC].into_iter().filter(is_found);
+        let told = |slot| {
+            let (name, what) = (self.name(slot)?, names::of_slot(slot));
+            Some(if name == what { name.into() } else { format!("{what} in {name}") })
+        };
+        found.filter_map(told).collect()
+    }
+}
+
+/// The error for a field of a format that has none.
+pub(super) fn no_fields(source: &str, what: &str, format: &str) -> Error {
+    let wanted = "input format must be csv, tsv, ndjson or parquet to have";
+    Error::of(source, format_args!("{wanted} {what}, got {format}"))
+}
+
+fn no_key(source: &str, has: &[String], fields: &Fields) -> Error {
+    let has_partition = fields.partition.is_some() || names::usual(has, PARTITION) != Ok(None);
+    let partition = match has_partition {
+        false => ", and --partition-field NAME for the one with the partition, if there is one",
+        true => "",
+    };
+    let has = match has {
+        [] => String::new(),
+        [_] if fields.purpose != Purpose::Partitions => {
+            return Error::of(
+                source,
+                format_args!(
+                    "add --key-field NAME for the field with the key, or --input lines if each line \
+                     is a key, got the field {}",
+                    has.concat()
+                ),
+            );
+        }
+        has => format!(", got the fields {}", has.join(", ")),
+    };
+    Error::of(
+        source,
+        format_args!("add --key-field NAME for the field with the key{partition}{has}"),
+    )
+}

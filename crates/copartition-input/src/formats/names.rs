@@ -1,0 +1,83 @@
+//! Finds fields by their names, in any letter case and with any spaces.
+
+use super::cell::{HEADERS, KEY, OFFSET, PARTITION, TIME, TOPIC, VALUE, WEIGHT};
+
+/// The usual names of each slot, the best first.
+const USUAL: [(usize, &[&str]); 8] = [
+    (KEY, &["key"]),
+    (PARTITION, &["partition", "partitionid", "partitionnumber", "partitionno"]),
+    (WEIGHT, &["weight"]),
+    (OFFSET, &["offset"]),
+    (TIME, &["timestamp", "ts", "timestampms", "rowtime", "createtime", "time", "datetime"]),
+    (VALUE, &["value", "payload", "content"]),
+    (HEADERS, &["headers"]),
+    (TOPIC, &["topic"]),
+];
+
+/// What a name may have before one of those, such as `message_key` or `kafka.partition`.
+const PREFIXES: [&str; 8] = ["", "kafka", "message", "record", "msg", "row", "meta", "metadata"];
+
+/// Names a slot in messages.
+pub(super) fn of_slot(slot: usize) -> &'static str {
+    usual_names(slot).first().copied().unwrap_or_default()
+}
+
+/// Returns the field that an option means: the one with its exact name, or else the only similar one.
+pub(super) fn given(has: &[String], name: &str) -> String {
+    let wanted = plain(name);
+    let mut similar = has.iter().filter(|it| plain(it) == wanted && !wanted.is_empty());
+    match (similar.next(), similar.next()) {
+        (Some(only), None) => only.clone(),
+        _ => name.into(),
+    }
+}
+
+/// Returns the field with a usual name for a slot. Two with the same one are an error.
+pub(super) fn usual(has: &[String], slot: usize) -> Result<Option<String>, String> {
+    let rank = |name: &String| {
+        let plain = plain(name);
+        PREFIXES.iter().enumerate().find_map(|(rank, prefix)| {
+            let rest = plain.strip_prefix(prefix)?;
+            let usual = usual_names(slot).iter().position(|usual| *usual == rest)?;
+            Some((rank.min(1), usual, name != rest))
+        })
+    };
+    let mut ranked: Vec<_> = has.iter().filter_map(|name| Some((rank(name)?, name))).collect();
+    ranked.sort_by_key(|(rank, _)| *rank);
+    match ranked.as_slice() {
+        [(rank, one), (next, other), ..] if rank == next && one != other => {
+            let what = of_slot(slot);
+            Err(format!("add --{what}-field NAME: the {what} may be in {one} or in {other}"))
+        }
+        ranked => Ok(ranked.first().map(|(_, name)| (*name).clone())),
+    }
+}
+
+/// Returns the field beside the key that has the id of its schema. In JSON, only later records may have it.
+pub(super) fn schema_id(has: &[String], key: &str, is_json: bool) -> Option<String> {
+    let parent = key.rfind('.').and_then(|dot| key.get(..=dot)).unwrap_or_default();
+    let usual = format!("{parent}{}", if key == "Key" { "keySchemaId" } else { "key_schema_id" });
+    let is_key = plain(key).ends_with("key");
+    let found = has.iter().find(|name| plain(name) == plain(&usual)).cloned();
+    found.or(is_json.then_some(usual)).filter(|_| is_key)
+}
+
+/// Finds a field whose name is usual for a time.
+pub(super) fn time_field(names: &[String]) -> Option<String> {
+    let is_of_time = |name: &&String| {
+        let lower = name.to_ascii_lowercase();
+        let ends = ["time", "timestamp", "date", "_at", "_ts"];
+        lower == "ts" || name.ends_with("At") || ends.iter().any(|end| lower.ends_with(end))
+    };
+    names.iter().find(is_of_time).cloned()
+}
+
+fn usual_names(slot: usize) -> &'static [&'static str] {
+    USUAL.iter().find(|(it, _)| *it == slot).map_or(&[], |(_, names)| names)
+}
+
+/// Leaves only the letters and digits of a name, in lower case, and no remark such as `(UTC)`.
+fn plain(name: &str) -> String {
+    let name = name.split_once(" (").map_or(name, |(name, _)| name);
+    name.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+}

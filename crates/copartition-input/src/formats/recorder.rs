@@ -1,0 +1,345 @@
+//! Makes records of rows, whatever container they come from.
+
+use std::mem;
+use std::sync::Arc;
+
+use copartition::key::KeyFormat;
+
+use copartition_analysis::records::{Batch, By, Labels, LogEntry, LostKeys};
+
+use super::cell::{
+    Cell, HEADERS, KEY, LABEL, OFFSET, PARTITION, Row, SLOTS, TIME, TOPIC, VALUE, WEIGHT,
+};
+use super::container::Sink;
+use super::fields::Purpose;
+use super::headers::{self, HeaderNames};
+use super::key_text::KeyText;
+use super::key_writer::{self, Written};
+use super::layout::Layout;
+use super::tools::{self, Keys};
+use super::{cell, time};
+
+/// Checks the fields of rows, and keeps what is suspicious about them.
+pub(super) struct Recorder {
+    layout: Arc<Layout>,
+    labels: Labels,
+    headers: HeaderNames,
+    topic: Option<String>,
+    tally: Tally,
+    /// The named slots that no row had so far.
+    unseen: Vec<usize>,
+    text: Vec<u8>,
+}
+
+#[derive(Default)]
+struct Tally {
+    rows: u64,
+    keys: u64,
+    lost_keys: u64,
+    why_lost: Option<&'static str>,
+    null_texts: u64,
+    padded_keys: u64,
+    keys_not_utf8: u64,
+    /// The offsets and times that cannot be read, in fields that no option named.
+    unread: u64,
+    first_unread: Option<String>,
+}
+
+/// A recorder with the batch that it fills.
+pub(super) struct BatchSink<'a> {
+    recorder: &'a mut Recorder,
+    batch: &'a mut Batch,
+    has_limit: bool,
+}
+
+impl Recorder {
+    pub(super) fn new(layout: Layout) -> Self {
+        let is_named = |slot: &usize| match *slot {
+            KEY | SLOTS.. => true,
+            LABEL => matches!(layout.fields.by, Some(By::Field(_))),
+            slot => layout.fields.named(slot).is_some(),
+        };
+        let unseen = (0..layout.names.len()).filter(|slot| layout.has(*slot)).filter(is_named);
+        let unseen = unseen.collect();
+        Self::with(Arc::new(layout), None, unseen)
+    }
+
+    fn with(layout: Arc<Layout>, topic: Option<String>, unseen: Vec<usize>) -> Self {
+        let labels = Labels::of_all(layout.fields.by.clone());
+        let (headers, tally) = Default::default();
+        Self { layout, labels, headers, topic, tally, unseen, text: Vec::new() }
+    }
+
+    /// Returns a recorder for another thread. Labels are numbered in their order, and a chunk of
+    /// events could be much larger than its text, so these are read in one thread.
+    pub(super) fn fork(&self) -> Option<Self> {
+        let is_plain = self.labels.by().is_none() && !self.layout.fields.is_of_events();
+        let is_ready = self.topic.is_some() || !self.layout.has(TOPIC);
+        let fork = || Self::with(Arc::clone(&self.layout), self.topic.clone(), self.unseen.clone());
+        (is_plain && is_ready).then(fork)
+    }
+
+    /// Takes the counts of a fork.
+    pub(super) fn merge(&mut self, fork: &mut Self) {
+        let (own, more) = (&mut self.tally, mem::take(&mut fork.tally));
+        own.rows += more.rows;
+        own.keys += more.keys;
+        own.lost_keys += more.lost_keys;
+        own.why_lost = own.why_lost.or(more.why_lost);
+        own.null_texts += more.null_texts;
+        own.padded_keys += more.padded_keys;
+        own.keys_not_utf8 += more.keys_not_utf8;
+        own.unread += more.unread;
+        own.first_unread = own.first_unread.take().or(more.first_unread);
+        self.unseen.retain(|slot| fork.unseen.contains(slot));
+    }
+
+    /// With `has_limit`, the sink is full when the batch is.
+    pub(super) fn sink<'a>(&'a mut self, batch: &'a mut Batch, has_limit: bool) -> BatchSink<'a> {
+        BatchSink { recorder: self, batch, has_limit }
+    }
+
+    pub(super) fn labels(&self) -> &[String] {
+        self.labels.texts()
+    }
+
+    pub(super) fn topic(&self) -> Option<&str> {
+        self.topic.as_deref()
+    }
+
+    pub(super) fn time_field(&self) -> Option<&str> {
+        self.layout.time_field.as_deref()
+    }
+
+    pub(super) fn lost_keys(&self) -> Option<LostKeys> {
+        let Tally { keys, lost_keys, why_lost, .. } = self.tally;
+        let why_lost = why_lost.filter(|_| !self.lost_keys_kept());
+        why_lost.map(|why| LostKeys { lost: lost_keys, of: keys, why })
+    }
+
+    pub(super) fn warnings(&self) -> Vec<String> {
+        let Self { layout, tally, .. } = self;
+        let nulls = match (layout.tool.name == tools::CONSOLE_CONSUMER.name, layout.tool.null) {
+            (true, _) => {
+                "keys printed as null, read as null keys; a key with the text null looks the same (to \
+                 tell them apart, print with null.literal=X and use --null-token X)"
+            }
+            (_, Some("")) => "empty keys, read as null keys; the tool writes both in the same way",
+            (_, Some(_)) => "keys printed as null, read as null keys",
+            (_, None) => {
+                "keys that are empty or NULL, read as null keys (--null-token names another text for these)"
+            }
+        };
+        let kept = match tally.why_lost.unwrap_or_default() {
+            key_writer::REPLACED => {
+                "keys with U+FFFD, which tools print for bytes that are not UTF-8; \
+                                     their partitions are probably wrong"
+                    .into()
+            }
+            why => format!("keys whose bytes the dump has lost ({why}), counted by their text"),
+        };
+        let unread = tally.first_unread.as_deref().unwrap_or_default();
+        let counted = [
+            (nulls, tally.null_texts * u64::from(layout.fields.null_token.is_none())),
+            (&kept, if self.lost_keys_kept() { tally.lost_keys } else { 0 }),
+            (
+                "keys with a space at their start or end, which is a part of the key",
+                tally.padded_keys,
+            ),
+            ("keys that are not UTF-8, hashed as they are", tally.keys_not_utf8),
+            (&format!("{unread}; such fields were not read"), tally.unread),
+        ];
+        let counted = counted.into_iter().filter(|(_, count)| *count > 0);
+        let counted = counted.map(|(what, count)| format!("{what}: {count}"));
+        let unseen = self.unseen.iter().filter_map(|slot| layout.name(*slot));
+        let unseen = unseen.map(|field| format!("no record has a field {field}"));
+        let has_headers = layout.has(HEADERS);
+        let header = self.headers.warning(self.labels.by()).filter(|_| has_headers);
+        counted.chain(unseen).chain(header).filter(|_| tally.rows > 0).collect()
+    }
+
+    /// The load of partitions does not depend on the keys, if the dump has the partitions.
+    fn lost_keys_kept(&self) -> bool {
+        self.layout.fields.purpose == Purpose::Load && self.layout.has(PARTITION)
+    }
+
+    #[inline]
+    fn add(&mut self, row: &Row<'_>, batch: &mut Batch) -> Result<(), String> {
+        self.tally.rows += 1;
+        if !self.unseen.is_empty() {
+            self.unseen.retain(|slot| row.get(*slot).is_absent());
+        }
+        if let Cell::Text(topic @ [_, ..]) = row.get(TOPIC)
+            && self.topic.as_ref().is_none_or(|first| first.as_bytes() != topic)
+        {
+            self.see_topic(topic)?;
+        }
+        let partition = self.number(row, PARTITION, u32::MAX.into())?.map(|number| number as u32);
+        let weight = match self.layout.has(WEIGHT) {
+            true => {
+                self.number(row, WEIGHT, u64::MAX)?.ok_or_else(|| self.no_number(row, WEIGHT))?
+            }
+            false => 1,
+        };
+        let offset = self.number(row, OFFSET, i64::MAX as u64);
+        let offset = offset.or_else(|why| self.unread(OFFSET, row.line, why))?;
+        let timestamp = self.time(row.get(TIME)).or_else(|why| self.unread(TIME, row.line, why))?;
+        let (value_bytes, tombstone) = self.value(row.get(VALUE));
+        let label = self.labels.by().is_some().then(|| self.label(row, timestamp));
+        let start = batch.next_key().len();
+        let written = key_writer::write(&self.layout, row, &mut self.text, batch.next_key())?;
+        let is_valid = !matches!(written, Written::Null | Written::NullText);
+        self.tally.keys += u64::from(is_valid);
+        match written {
+            Written::Key | Written::Null => {}
+            Written::NullText => self.tally.null_texts += 1,
+            Written::Padded => self.tally.padded_keys += 1,
+            Written::NotUtf8 => self.tally.keys_not_utf8 += 1,
+            Written::Lost(why) if self.keeps_lost(why)? => {}
+            Written::Lost(_) => {
+                batch.next_key().truncate(start);
+                return Ok(());
+            }
+        }
+        let (offset, label) = (offset.map(|offset| offset as i64), label.flatten());
+        let log = LogEntry { offset, timestamp, value_bytes, tombstone, label };
+        batch.push(is_valid, partition, weight, row.line, log);
+        if let (Cell::Nested(json), Some(partition)) = (row.get(HEADERS), partition)
+            && headers::name_partition(json, partition, self.layout.tool.has_base64_headers)
+        {
+            batch.set_forwarded();
+        }
+        Ok(())
+    }
+
+    /// Counts a lost key, and returns whether its record is read.
+    #[cold]
+    fn keeps_lost(&mut self, why: &'static str) -> Result<bool, String> {
+        if self.layout.fields.purpose == Purpose::EachKey {
+            return Err(LostKeys::of_one(why));
+        }
+        self.tally.lost_keys += 1;
+        self.tally.why_lost.get_or_insert(why);
+        Ok(self.lost_keys_kept())
+    }
+
+    /// The partitions of two topics must not be mixed.
+    #[cold]
+    fn see_topic(&mut self, topic: &[u8]) -> Result<(), String> {
+        let topic = String::from_utf8_lossy(topic);
+        match self.topic.get_or_insert_with(|| topic.to_string()) {
+            first if *first == topic => Ok(()),
+            first => Err(format!(
+                "all records must be of one topic, got {topic} after {first}: write each topic into a \
+                 file of its own"
+            )),
+        }
+    }
+
+    /// Whether a partition is below the count is checked later, since the count is not known here.
+    #[inline]
+    fn number(&self, row: &Row<'_>, slot: usize, most: u64) -> Result<Option<u64>, String> {
+        let number = row.get(slot).whole().ok().filter(|it| it.is_none_or(|number| number <= most));
+        number.ok_or_else(|| self.no_number(row, slot))
+    }
+
+    #[cold]
+    fn no_number(&self, row: &Row<'_>, slot: usize) -> String {
+        let range = match slot {
+            PARTITION => "of 0 or more".into(),
+            OFFSET => format!("from 0 to {}", i64::MAX),
+            _ => format!("from 0 to {}", u64::MAX),
+        };
+        self.wrong(slot, &format!("be a whole number {range}"), row.get(slot))
+    }
+
+    #[cold]
+    fn wrong(&self, slot: usize, wanted: &str, got: Cell<'_>) -> String {
+        let (what, field) =
+            (super::names::of_slot(slot), self.layout.name(slot).unwrap_or_default());
+        format!("{what} in field {field} must {wanted}, got {got}")
+    }
+
+    /// A field that no option named is not worth an error.
+    #[cold]
+    fn unread<T>(&mut self, slot: usize, line: u64, why: String) -> Result<Option<T>, String> {
+        if self.layout.fields.named(slot).is_some() {
+            return Err(why);
+        }
+        self.tally.unread += 1;
+        // The value is left out, since a warning is printed with `--redact` too.
+        let why = why.split(", got ").next().unwrap_or_default();
+        self.tally.first_unread.get_or_insert_with(|| format!("line {line}: {why}"));
+        Ok(None)
+    }
+
+    #[inline]
+    fn time(&self, cell: Cell<'_>) -> Result<Option<i64>, String> {
+        let order = self.layout.date_order;
+        let read = match cell {
+            Cell::Absent | Cell::Null => return Ok(None),
+            Cell::Time(time) => return Ok(Some(time).filter(|time| *time >= 0)),
+            // kcat's numbers are always milliseconds.
+            Cell::Number(number) if self.layout.tool.keys == Keys::AsStrings => {
+                return Ok(cell::digits(number).and_then(|time| i64::try_from(time).ok()));
+            }
+            Cell::Text(text) | Cell::Number(text) => time::read(text, order),
+            other => time::read(&other.text().unwrap_or_default(), order),
+        };
+        read.map_err(|wanted| self.wrong(TIME, wanted, cell))
+    }
+
+    /// Returns the length of a value, and whether it is a tombstone.
+    #[inline]
+    fn value(&self, cell: Cell<'_>) -> (Option<u64>, Option<bool>) {
+        let Layout { fields, tool, text, .. } = &*self.layout;
+        let null = || {
+            fields
+                .null_token
+                .as_deref()
+                .or(tool.null.filter(|it| !it.is_empty()).map(str::as_bytes))
+        };
+        let bytes = match cell {
+            _ if !self.layout.has(VALUE) => return (None, None),
+            Cell::Absent | Cell::Null => return (Some(0), Some(true)),
+            Cell::Text(value) if Some(value) == null() => return (Some(0), Some(true)),
+            // A tool that writes keys in base64 does that to values too.
+            Cell::Text(value)
+                if *text == KeyText::Format(KeyFormat::Base64)
+                    && tool.texts.first() == Some(text) =>
+            {
+                Some(value.iter().filter(|byte| **byte != b'=').count() as u64 * 3 / 4)
+            }
+            Cell::Text(value) | Cell::Bytes(value) => Some(value.len() as u64),
+            Cell::Escaped(_, length) => Some(length.into()),
+            Cell::Length(length) => Some(length),
+            _ => None,
+        };
+        (bytes, Some(false))
+    }
+
+    fn label(&mut self, row: &Row<'_>, timestamp: Option<i64>) -> Option<u32> {
+        let cell = row.get(LABEL);
+        let text = match (self.labels.by(), cell, row.get(HEADERS)) {
+            (Some(By::Header(name)), _, Cell::Nested(headers)) => {
+                let is_base64 = self.layout.tool.has_base64_headers;
+                self.headers.last_in_json(headers, name, is_base64).map(Into::into)
+            }
+            (Some(By::Field(_)), Cell::Null | Cell::Nested(_), _) => {
+                Some(cell.to_string().into_bytes().into())
+            }
+            _ => cell.text(),
+        };
+        self.labels.of(timestamp, text.as_deref())
+    }
+}
+
+impl Sink for BatchSink<'_> {
+    fn add(&mut self, row: &Row<'_>) -> Result<(), String> {
+        self.recorder.add(row, self.batch)
+    }
+
+    fn is_full(&self) -> bool {
+        self.has_limit && self.batch.is_full()
+    }
+}
