@@ -67,7 +67,7 @@ static FILE: LazyLock<String> = LazyLock::new(|| {
 });
 
 #[test]
-fn a_spread_of_few_keys_takes_at_most_16_mib() {
+fn a_spread_of_few_keys_takes_at_most_5_mib_besides_its_code() {
     let by_assigner = ["-P", "kafka-go:round_robin", "--unassigned", "builtin:16384"];
     for flags in [&[][..], &by_assigner] {
         let arguments = ["spread", "-", "-n", "12", "--format", "json"];
@@ -85,8 +85,12 @@ fn a_spread_of_few_keys_takes_at_most_16_mib() {
         let report: Value =
             serde_json::from_slice(&child.wait_with_output().unwrap().stdout).unwrap();
         assert_eq!((&report["records"], &report["keys"]), (&400_000.into(), &1000.into()));
-        let (_, peak) = status.split_once("VmHWM:").unwrap();
-        let kib: u32 = peak.split_whitespace().next().unwrap().parse().unwrap();
-        assert!(kib <= 16 * 1024, "{arguments:?} {flags:?} took {kib} KiB");
+        let field = |name: &str| -> u32 {
+            let (_, value) = status.split_once(name).unwrap();
+            value.split_whitespace().next().unwrap().parse().unwrap()
+        };
+        // The code of a build for tests takes 14 MiB, whatever the input is.
+        let kib = field("VmHWM:").saturating_sub(field("RssFile:"));
+        assert!(kib <= 5 * 1024, "{arguments:?} {flags:?} took {kib} KiB");
     }
 }
