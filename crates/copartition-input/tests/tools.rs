@@ -293,23 +293,15 @@ fn records_are_grouped_by_what_the_tools_print() -> Result<()> {
     let hours = [("(no timestamp)", 1), ("1970-01-01T00:00Z", 1), ("1970-01-01T01:00Z", 1)];
     is(&labels(Csv, csv, &key, By::Hour)?, &hours);
 
-    let mut refused = 0;
-    for (format, by, expected) in [
-        (Kcat, By::Field("s".into()), "kcat has no columns; for a header use --by header:s"),
-        (
-            InputFormat::Lines,
-            By::Hour,
-            "one key per line has nothing for --by; name another format with --input",
-        ),
-    ] {
-        let by = Some(by);
-        assert_eq!(
-            error(format, &kcat, &Fields { by, ..Fields::default() }),
-            format!("in: {expected}")
-        );
-        refused += 1;
+    let of_value = br#"{"topic":"t","partition":0,"offset":0,"ts":0,"key":"a","payload":"{\"s\":{\"name\":\"x\"}}"}"#;
+    for path in ["s.name", "payload.s.name"] {
+        is(&labels(Kcat, of_value, &none, By::Field(path.into()))?, &[("x", 1)]);
     }
-    assert_eq!(refused, 2);
+
+    assert_eq!(
+        error(InputFormat::Lines, &kcat, &Fields { by: Some(By::Hour), ..Fields::default() }),
+        "in: one key per line has nothing for --by; name another format with --input"
+    );
     let without = b"CreateTime:1\tPartition:0\ta\tb\n";
     assert_eq!(
         error(ConsoleConsumer, without, &Fields { by: Some(service()), ..Fields::default() }),

@@ -88,6 +88,8 @@ impl Layout {
         };
         let is_of_tool = name.is_some() && name.as_deref() == tool.field(KEY);
         let tool = if is_of_tool { tool } else { &tools::UNKNOWN };
+        let is_kcat = tool.name == tools::KCAT.name;
+        let is_member = |path: &str| has.iter().any(|name| path.split('.').next() == Some(name));
         for (slot, found) in names.iter_mut().enumerate().take(SLOTS) {
             // With a named key, other fields are only read if the command cannot do without them. So
             // `spread --key-field` shows what another key would do.
@@ -99,6 +101,10 @@ impl Layout {
             };
             *found = match (slot, fields.named(slot), &fields.by) {
                 (KEY, ..) => name.clone(),
+                // As in a live topic, a field is one of the record's value.
+                (LABEL, _, Some(By::Field(name))) if is_kcat && !is_member(name) => {
+                    Some(format!("payload.{name}"))
+                }
                 (_, Some(name), _) | (LABEL, _, Some(By::Field(name))) => Some(given(name)),
                 (HEADERS, ..) if holder != Holder::Json => None,
                 // The first records of a tool may have no headers.
@@ -121,7 +127,6 @@ impl Layout {
             layout.guess_nulls();
         }
         layout.time_field = names::time_field(has).filter(|_| !layout.has(TIME));
-        let is_kcat = tool.name == tools::KCAT.name;
         let format = match holder {
             _ if is_kcat => "kcat",
             Holder::Table => "csv",
@@ -129,9 +134,7 @@ impl Layout {
             Holder::Parquet => "parquet",
         };
         Labels::new(fields.by.as_ref(), source, format, |by| match by {
-            By::Field(name) => {
-                !is_kcat || fields.key.is_some() || name.contains('.') || has.contains(name)
-            }
+            By::Field(_) => true,
             By::Hour => layout.has(TIME),
             By::Header(_) => layout.has(HEADERS),
             By::ProducerId => false,
