@@ -78,6 +78,10 @@ fn usual_names(slot: usize) -> &'static [&'static str] {
 
 /// Leaves only the letters and digits of a name, in lower case, and no remark such as `(UTC)`.
 fn plain(name: &str) -> String {
+    // A name may have 64 MiB, and is compared many times. So long a name must be given exactly.
+    if name.len() > 1000 {
+        return String::new();
+    }
     let name = name.split_once(" (").map_or(name, |(name, _)| name);
     name.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
