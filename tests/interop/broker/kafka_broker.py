@@ -105,6 +105,7 @@ class Broker:
         On the main thread, as the broker itself.
         """
         self._nodes[node - 1].start()
+        self.pid = self._nodes[0].process.pid
 
     def _start(self, classpath, lock, log, cleanup):
         deadline = time.monotonic() + self.start_within

@@ -25,6 +25,7 @@ from copy_lab import (
 )
 from kafka import KafkaConsumer, TopicPartition
 from kafka_broker import Broker, cluster_at
+from topic import Topic
 
 from copartition.copy._cluster import Cluster
 
@@ -154,6 +155,17 @@ def test_a_copy_in_another_cluster_is_checked(lab, broker):
     other.send(name, numbered(29, 30))
     assert "PASS" in lab.run(*check, other.bootstrap)
     assert "same cluster" in lab.run(*check, lab.bootstrap, status=2)
+
+
+def test_offsets_are_read_after_their_leader_has_changed(lab, own_broker):
+    name = lab.topic(1, [Record(b"key", b"value")])
+    cluster = Cluster(lab.bootstrap, {}, 60)
+    topic = cluster.topic(name)
+    own_broker.stop(1)
+    own_broker.start(1)
+    wait_until(lambda: cluster_at(own_broker.port))
+    Topic(lab.bootstrap, name, 1).wait_until_led()
+    assert cluster.ends(topic) == [1]
 
 
 @pytest.mark.timeout(3600 if IS_FULL else 600)

@@ -59,7 +59,7 @@ class Cluster:
             "allow.auto.create.topics": False,
         }
         try:
-            self._admin = AdminClient(self.config, error_cb=self._errors.append)
+            self._admin = self._new_admin()
         except KafkaException as error:
             raise CopyError(f"librdkafka rejects a property: {error.args[0].str()}") from error
 
@@ -205,6 +205,11 @@ class Cluster:
                 if denied or time.monotonic() > deadline:
                     reasons = "; ".join(it.str() for it in denied[:1] or errors[:2])
                     raise CopyError(f"cannot {action}: {reasons}") from error
+                # The client would keep asking a partition's old leader, or with its old epoch.
+                self._admin = self._new_admin()
+
+    def _new_admin(self) -> AdminClient:
+        return AdminClient(self.config, error_cb=self._errors.append)
 
 
 def _records(
