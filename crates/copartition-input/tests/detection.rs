@@ -334,7 +334,7 @@ fn a_table_in_a_random_dialect_is_read_back() {
     }
 }
 
-/// Chunks are cut at line ends. In the second and the last file, most of these are inside a record.
+/// Chunks are cut at line ends. If records have several lines, many of these are inside a record.
 #[test]
 fn large_inputs_keep_their_order_their_lines_and_their_counts() {
     let records: Vec<_> =
@@ -342,6 +342,8 @@ fn large_inputs_keep_their_order_their_lines_and_their_counts() {
     for (start, record, lines, broken) in [
         ("key,partition\n", "$K,$P\n", 1, "a,x\n"),
         ("key,partition,value\n", "$K,$P,\"\na,1,\n\"\n", 3, "a,x,\n"),
+        // From its second line on, this is a valid table too.
+        ("key,partition,value\n", "$K,$P,\"\n$K,1,\"\n", 2, "a,x,\n"),
         ("\n", "{\"key\":\"$K\",\"partition\":$P}\n", 1, "{]\n"),
         ("\n", "{\n\"key\":\"$K\",\"partition\":$P,\"value\":\n{\"key\":\"a\"}\n}\n", 4, "{]\n"),
     ] {
