@@ -841,7 +841,7 @@ mod parquet {
             ("narrow", "42"),
             ("u32", "4294967295"),
             ("u64", "18446744073709551615"),
-            ("uuid", "00010203-0405-0607-0809-0a0b0c0d0.0f"),
+            ("uuid", "00010203-0405-0607-0809-0a0b0c0d0e0f"),
             ("date", "2026-01-02"),
         ] {
             assert_eq!(first(column, KeyFormat::Utf8)?, Some(text.into()), "{column}");
