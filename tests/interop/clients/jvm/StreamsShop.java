@@ -1,5 +1,3 @@
-import java.time.Duration;
-import java.util.Properties;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
@@ -17,6 +15,9 @@ import org.apache.kafka.streams.kstream.TableJoined;
 import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.WindowedSerdes;
+
+import java.time.Duration;
+import java.util.Properties;
 
 /**
  * A Kafka Streams application with every kind of internal topic, and no partitioner of its own.
@@ -39,14 +40,15 @@ public class StreamsShop {
         settings.put("default.key.serde", Serdes.StringSerde.class);
         settings.put("default.value.serde", Serdes.StringSerde.class);
         settings.put(
-            "dsl.store.suppliers.class",
-            "org.apache.kafka.streams.state.BuiltInDslStoreSuppliers$InMemoryDslStoreSuppliers");
+                "dsl.store.suppliers.class",
+                "org.apache.kafka.streams.state.BuiltInDslStoreSuppliers$InMemoryDslStoreSuppliers");
         try (KafkaStreams streams = new KafkaStreams(topology().build(), settings)) {
-            streams.setUncaughtExceptionHandler(why -> {
-                why.printStackTrace();
-                Runtime.getRuntime().halt(1);
-                return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
-            });
+            streams.setUncaughtExceptionHandler(
+                    why -> {
+                        why.printStackTrace();
+                        Runtime.getRuntime().halt(1);
+                        return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+                    });
             streams.start();
             System.in.readAllBytes();
         }
@@ -60,40 +62,50 @@ public class StreamsShop {
         KTable<String, String> customers = builder.table("customers", Materialized.as("customers"));
         KTable<String, String> invoices = builder.table("invoices", Materialized.as("invoices"));
         Produced<String, Long> counts = Produced.with(Serdes.String(), Serdes.Long());
-        Produced<Windowed<String>, Long> windows = Produced.with(
-            WindowedSerdes.timeWindowedSerdeFrom(String.class, MINUTE.toMillis()), Serdes.Long());
+        Produced<Windowed<String>, Long> windows =
+                Produced.with(
+                        WindowedSerdes.timeWindowedSerdeFrom(String.class, MINUTE.toMillis()),
+                        Serdes.Long());
 
         orders.groupByKey().count(Materialized.as("count")).toStream().to("out-counts", counts);
         orders.groupBy((customer, product) -> product)
-            .count(Materialized.as("product"))
-            .toStream()
-            .to("out-products", counts);
-        KTable<Windowed<String>, Long> perMinute = orders.groupByKey(Grouped.with(Serdes.String(), Serdes.String()))
-            .windowedBy(TimeWindows.ofSizeAndGrace(MINUTE, GRACE))
-            .count(Materialized.as("window"));
+                .count(Materialized.as("product"))
+                .toStream()
+                .to("out-products", counts);
+        KTable<Windowed<String>, Long> perMinute =
+                orders.groupByKey(Grouped.with(Serdes.String(), Serdes.String()))
+                        .windowedBy(TimeWindows.ofSizeAndGrace(MINUTE, GRACE))
+                        .count(Materialized.as("window"));
         perMinute.toStream().to("out-windowed", windows);
-        perMinute.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded()).withName("final"))
-            .toStream()
-            .to("out-suppressed", windows);
+        perMinute
+                .suppress(
+                        Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded())
+                                .withName("final"))
+                .toStream()
+                .to("out-suppressed", windows);
         orders.groupByKey()
-            .windowedBy(SessionWindows.ofInactivityGapAndGrace(MINUTE, GRACE))
-            .count(Materialized.as("session"))
-            .toStream()
-            .to("out-sessions", Produced.with(WindowedSerdes.sessionWindowedSerdeFrom(String.class), Serdes.Long()));
+                .windowedBy(SessionWindows.ofInactivityGapAndGrace(MINUTE, GRACE))
+                .count(Materialized.as("session"))
+                .toStream()
+                .to(
+                        "out-sessions",
+                        Produced.with(
+                                WindowedSerdes.sessionWindowedSerdeFrom(String.class),
+                                Serdes.Long()));
         orders.leftJoin(
-                payments,
-                (order, payment) -> order + payment,
-                JoinWindows.ofTimeDifferenceAndGrace(MINUTE, GRACE),
-                StreamJoined.<String, String, String>as("paid"))
-            .to("out-joined");
+                        payments,
+                        (order, payment) -> order + payment,
+                        JoinWindows.ofTimeDifferenceAndGrace(MINUTE, GRACE),
+                        StreamJoined.<String, String, String>as("paid"))
+                .to("out-joined");
         invoices.join(
-                customers,
-                (String customer) -> customer,
-                (invoice, customer) -> invoice + customer,
-                TableJoined.as("fk"),
-                Materialized.as("billed"))
-            .toStream()
-            .to("out-billed");
+                        customers,
+                        (String customer) -> customer,
+                        (invoice, customer) -> invoice + customer,
+                        TableJoined.as("fk"),
+                        Materialized.as("billed"))
+                .toStream()
+                .to("out-billed");
         return builder;
     }
 }
