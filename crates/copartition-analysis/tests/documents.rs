@@ -9,7 +9,7 @@ use copartition_analysis::{
     RecordCounter, Shown, Side, SimulatedAssigner, SpreadCounter, Topic, VerifyOptions, Watch,
     WhereOptions, clients, compare, probe_keys, settings, split_keys,
 };
-use copartition_analysis::{SCHEMA, ShownKey};
+use copartition_analysis::{Extent, SCHEMA, Sample, ScanOptions, SchemaKey, ShownKey};
 use copartition_input::{Fields, InputFormat, KeyField, open};
 use serde_json::Value;
 
@@ -49,6 +49,37 @@ fn source(csv: &str) -> Outcome<Box<dyn Source>> {
     };
     let data = std::io::Cursor::new(csv.as_bytes().to_vec());
     Ok(open(InputFormat::Csv, "orders.csv", Box::new(data), &fields)?)
+}
+
+/// Records as `scan` gets them from a broker.
+struct WholeTopic {
+    name: &'static str,
+    count: PartitionCount,
+    records: Box<dyn Source>,
+}
+
+impl Source for WholeTopic {
+    fn name(&self) -> &str {
+        self.name
+    }
+
+    fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
+        self.records.read(batch)
+    }
+
+    fn known_partition_count(&self) -> Option<PartitionCount> {
+        Some(self.count)
+    }
+}
+
+impl Sample for WholeTopic {
+    fn extent(&self) -> Extent {
+        Extent { offsets: 41, is_whole: true }
+    }
+
+    fn ask_is_compacted(&self) -> bool {
+        false
+    }
 }
 
 /// Every document, by the command that prints it: of two topics that differ, of one with both, of
@@ -125,8 +156,15 @@ fn documents(shown: &Shown) -> Outcome<Vec<(&'static str, Value)>> {
         shown: *shown,
         ..Default::default()
     };
+    let mut scan = ScanOptions { shown: *shown, ..Default::default() }.start(2);
+    for (name, csv) in [("orders", &java), ("payments", &librdkafka)] {
+        scan.add(&mut WholeTopic { name, count: n, records: source(csv)? });
+    }
+    let framed = b"\0\0\0\0\x07\x14customer-1".to_vec();
+    let versions = [SchemaKey { schema_id: 7, version: Some(1), format: "avro", key: framed }];
     Ok(vec![
         ("where", serde_json::to_value(where_key.answer(key, n)?)?),
+        ("where", serde_json::to_value(where_key.answer_versions(&versions, n)?)?),
         ("explain", serde_json::to_value(explain.answer(key, sixteen))?),
         ("key", serde_json::to_value(forms(b"customer-1", KeyFormat::Utf8)?)?),
         ("key", serde_json::to_value(forms(b"00ff", KeyFormat::Hex)?)?),
@@ -151,6 +189,7 @@ fn documents(shown: &Shown) -> Outcome<Vec<(&'static str, Value)>> {
         ("clients", serde_json::to_value(clients())?),
         ("check-config", serde_json::to_value(config.answer("confluent-kafka")?)?),
         ("check-config", serde_json::to_value(CheckConfigOptions::default().answer("kafkajs")?)?),
+        ("scan", serde_json::to_value(scan.finish())?),
         ("watch", serde_json::to_value(watch.judge(n, 0).first().ok_or("nothing was found")?)?),
     ])
 }
@@ -161,7 +200,7 @@ fn every_document_starts_with_its_schema() -> Outcome {
     for (command, document) in &documents {
         assert_eq!(document["schema"], SCHEMA, "{command}");
     }
-    assert_eq!(documents.len(), 26);
+    assert_eq!(documents.len(), 28);
     Ok(())
 }
 
@@ -195,6 +234,7 @@ fn redacted_documents_hold_no_key() -> Outcome {
     assert_eq!(
         has_keys(&Shown::default())?,
         [
+            "where",
             "where",
             "explain",
             "key",
