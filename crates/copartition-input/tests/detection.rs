@@ -269,6 +269,9 @@ fn times_are_read_in_their_usual_spellings() {
     assert_eq!(Ok(later.times[0]), time("2026-01-02", &named));
     let unnamed = read("in.csv", "key,time\na,01/02/2026\n", &options()).unwrap();
     assert!(unnamed.times == [None] && unnamed.warnings[0].contains("--date-order"), "{unnamed:?}");
+    let days = read("in.csv", "key,time\na,46000\n", &options()).unwrap();
+    assert!(days.times == [None] && days.warnings[0].contains("number of days"), "{days:?}");
+    assert_eq!(time("46000", &named), Ok(Some(46_000)));
 }
 
 #[test]

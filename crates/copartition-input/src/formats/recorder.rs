@@ -286,6 +286,12 @@ impl Recorder {
             Cell::Text(text) | Cell::Number(text) => time::read(text, order),
             other => time::read(&other.text().unwrap_or_default(), order),
         };
+        let is_day = |time| time::SPREADSHEET_DAYS.contains(&time);
+        if read.is_ok_and(|time| time.is_some_and(is_day))
+            && self.layout.fields.named(TIME).is_none()
+        {
+            return Err(self.wrong(TIME, "be a date, not a spreadsheet's number of days", cell));
+        }
         read.map_err(|wanted| self.wrong(TIME, wanted, cell))
     }
 

@@ -4,6 +4,9 @@ use chrono::NaiveDate;
 
 use super::cell::digits;
 
+/// The days of the years 2000 to 2099 as a spreadsheet counts them. As milliseconds they are in 1970.
+pub(super) const SPREADSHEET_DAYS: std::ops::Range<i64> = 36_526..73_051;
+
 /// Which of the first two numbers of a date such as `01/02/2026` is the day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DateOrder {
