@@ -1,31 +1,48 @@
 //! The deprecated members and columns of answers. Programs still read them, so each is written after
 //! the one that replaced it. The schemas, and therefore the docs, leave them out.
 
+use std::convert::identity;
 use std::fmt::Display;
 
 use copartition::Assigner;
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
-use serde_json::Value;
 
 use crate::answer::Csv;
 
+/// A value that its deprecated member has in other words, or in another shape.
+pub(crate) trait Reworded: Serialize {
+    fn as_deprecated(&self) -> impl Serialize;
+}
+
+impl Reworded for String {
+    fn as_deprecated(&self) -> impl Serialize {
+        policy(self)
+    }
+}
+
+impl Reworded for Option<String> {
+    fn as_deprecated(&self) -> impl Serialize {
+        self.as_deref().map(policy)
+    }
+}
+
 /// Defines a function for `#[serde(flatten, serialize_with)]` that writes a member under both names.
 macro_rules! renamed {
-    ($($name:ident, $old:ident = $old_value:expr;)*) => {$(
-        pub(crate) fn $name<S: Serializer>(value: &impl Serialize, to: S) -> Result<S::Ok, S::Error> {
+    ($($name:ident: $kind:ident, $old:ident = $old_value:expr;)*) => {$(
+        pub(crate) fn $name<S: Serializer>(value: &impl $kind, to: S) -> Result<S::Ok, S::Error> {
             both(to, (stringify!($name), value), (stringify!($old), &$old_value(value)))
         }
     )*};
 }
 
 renamed! {
-    checklists, checklist = safest_steps;
-    hash_chance, hash_luck = std::convert::identity;
-    null_key, missing_key = policies;
-    null_key_records, missing_key_records = std::convert::identity;
-    same_null_key, same_missing_key = std::convert::identity;
-    unassigned_records, unkeyed_records = std::convert::identity;
+    checklists: Reworded, checklist = Reworded::as_deprecated;
+    hash_chance: Serialize, hash_luck = identity;
+    null_key: Reworded, missing_key = Reworded::as_deprecated;
+    null_key_records: Serialize, missing_key_records = identity;
+    same_null_key: Serialize, same_missing_key = identity;
+    unassigned_records: Serialize, unkeyed_records = identity;
 }
 
 /// Writes the client that a name was resolved to as its versions and its setting.
@@ -62,10 +79,9 @@ pub(crate) fn columns(Csv { mut header, rows }: Csv<'_>) -> Csv<'_> {
 
 /// Returns what happens to a null key as `missing_key` has it: `unkeyed:sticky` for `sticky`.
 pub fn policy(policy: &str) -> String {
-    match policy {
-        "unassigned" => "unkeyed".into(),
-        _ if Assigner::ALL.iter().any(|it| it.name() == policy) => format!("unkeyed:{policy}"),
-        _ => policy.into(),
+    match Assigner::ALL.iter().any(|it| it.name() == policy) {
+        true => format!("unkeyed:{policy}"),
+        false => policy.into(),
     }
 }
 
@@ -78,24 +94,4 @@ fn both<S: Serializer>(
     members.serialize_entry(name, value)?;
     members.serialize_entry(old_name, old_value)?;
     members.end()
-}
-
-/// A policy, or an object of policies, in the old words.
-fn policies(value: &impl Serialize) -> Value {
-    fn reword(value: &mut Value) {
-        match value {
-            Value::String(text) => *text = policy(text),
-            Value::Object(members) => members.values_mut().for_each(reword),
-            _ => {}
-        }
-    }
-    let mut value = serde_json::to_value(value).unwrap_or_default();
-    reword(&mut value);
-    value
-}
-
-/// The first checklist is safe for every topic.
-fn safest_steps(checklists: &impl Serialize) -> Value {
-    let checklists = serde_json::to_value(checklists).unwrap_or_default();
-    checklists.pointer("/0/steps").cloned().unwrap_or_default()
 }

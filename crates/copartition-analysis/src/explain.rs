@@ -192,9 +192,12 @@ impl Answer for Explanation {
     fn report(&self, _name: &str, _most: usize) -> Report {
         let (key, n) = (self.asked.key.text(), self.asked.partitions);
         let lines = self.lines();
-        let mut partitions: Vec<u32> = lines.iter().filter_map(|line| line.partition).collect();
-        partitions.sort_unstable();
-        partitions.dedup();
+        let mut partitions = Vec::new();
+        for partition in lines.iter().filter_map(|line| line.partition) {
+            if !partitions.contains(&partition) {
+                partitions.push(partition);
+            }
+        }
         let verdict = match partitions.as_slice() {
             _ if n == 1 => "there is only partition 0".into(),
             [] => "each client chooses a partition when it sends".into(),
@@ -410,7 +413,10 @@ impl Explanation {
                 None => facts.push((name, text)),
             }
         }
-        facts.sort_by_key(|(name, _)| !name.ends_with("too"));
+        // Each kind of sort makes the page in the browser larger.
+        let (mut facts, others): (Vec<_>, Vec<_>) =
+            facts.into_iter().partition(|(name, _)| name.ends_with("too"));
+        facts.extend(others);
         if !facts.is_empty() {
             report.put(Block::Facts(facts));
         }

@@ -62,6 +62,13 @@ pub struct PolicyDifference {
     pub differs: Option<bool>,
 }
 
+impl deprecated::Reworded for PolicyDifference {
+    fn as_deprecated(&self) -> impl Serialize {
+        let set = self.set.as_deref().map(deprecated::policy);
+        Self { like: deprecated::policy(&self.like), set, differs: self.differs }
+    }
+}
+
 /// Finds the setting that makes `client` match the partitioner named `like`. `client` is its name,
 /// perhaps with a version: `kafkajs@1`. If only a newer version has such a setting, that one is
 /// returned.

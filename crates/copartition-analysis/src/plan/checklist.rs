@@ -4,6 +4,7 @@ use copartition::Client;
 use serde::Serialize;
 
 use super::Side;
+use crate::deprecated::Reworded;
 
 /// What to do for one kind of topic.
 #[derive(Clone, Debug, Serialize)]
@@ -13,6 +14,13 @@ pub struct Checklist {
     pub topic: &'static str,
     /// The steps, in their order.
     pub steps: Vec<String>,
+}
+
+impl Reworded for Vec<Checklist> {
+    /// The first checklist is safe for every topic.
+    fn as_deprecated(&self) -> impl Serialize {
+        self.first().map(|checklist| &checklist.steps)
+    }
 }
 
 /// Returns the steps for each kind of topic. The first ones are safe for every topic, since someone

@@ -129,6 +129,17 @@ pub struct Policies {
     pub to: PolicyMet,
 }
 
+impl deprecated::Reworded for Policies {
+    fn as_deprecated(&self) -> impl Serialize {
+        let [from, to] = [&self.from, &self.to].map(|met| PolicyMet {
+            policy: deprecated::policy(&met.policy),
+            placement: if met.placement == "unassigned" { "unkeyed" } else { met.placement },
+            partition: met.partition,
+        });
+        Self { from, to }
+    }
+}
+
 /// What a partitioner does with a kind of key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
