@@ -25,6 +25,8 @@ HASHED = 300_000
 SCANS = 30
 LINES = {"1e6": 1_000_000, "1e7": 10_000_000, "1e8": 100_000_000}
 CHUNK = 100_000
+# JSON always has the number of records, which shows that all were read.
+AS_JSON = ["--format", "json"]
 
 
 def main():
@@ -71,7 +73,7 @@ def measure(command, folder, what, keys):
         for name, arguments in commands.items():
             times = {name: [], "kafka-python": []}
             for sample in samples:
-                times[name].append(run([*arguments, "-n", str(PARTITIONS)]) / KEYS)
+                times[name].append(run([*arguments, "-n", str(PARTITIONS), *AS_JSON]) / KEYS)
                 times["kafka-python"].append(hashed(sample) / len(sample))
             show(name, what, times)
         show("spread --counts-only", what, scans(command, plain))
@@ -84,7 +86,7 @@ def measure(command, folder, what, keys):
 def scans(command, path):
     """Times counting against `wc -l`, which reads every byte too, from the page cache."""
     commands = {
-        "spread --counts-only": [command, "spread", path, "-n", str(PARTITIONS), "--counts-only"],
+        "spread --counts-only": [command, "spread", path, "-n", str(PARTITIONS), "--counts-only", *AS_JSON],
         "wc -l": ["wc", "-l", path],
     }
     times = {name: [] for name in commands}
