@@ -67,7 +67,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         let tested = tests(pytest.args(["-c", "tests/interop/broker/pytest.ini", folder]));
         passed += failures.unless(tested).unwrap_or(0);
     }
-    failures.none().map(|()| passed)
+    tools::unless_missing(failures.none()).map(|_| passed)
 }
 
 fn download(workspace: &Workspace) -> Result {

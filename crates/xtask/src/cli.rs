@@ -61,7 +61,20 @@ pub fn linked(platform: &str, libraries: &[String], folders: &[&Path]) -> Vec<St
 
 /// Runs the tests of pages in a browser, of the manual and of completions.
 pub fn test(workspace: &Workspace) -> Result<usize> {
-    tests(workspace.cargo().args(["test", "--test", "command", "--", "--ignored"]))
+    let tests_of: [(tools::Finder, &str); 5] = [
+        (tools::chromium, "pages::"),
+        (tools::fish, "completions::fish"),
+        (tools::groff, "manual::"),
+        (tools::man, "help::"),
+        (tools::zsh, "completions::zsh"),
+    ];
+    let absent = tests_of.into_iter().filter(|(tool, _)| tools::optional(*tool).is_none());
+    let skipped: Vec<[&str; 2]> = absent.map(|(_, names)| ["--skip", names]).collect();
+    if skipped.len() == tests_of.len() {
+        return Ok(0);
+    }
+    let ignored = ["test", "--test", "command", "--", "--ignored"];
+    tests(workspace.cargo().args(ignored).args(skipped.concat()))
 }
 
 fn install(workspace: &Workspace, features: &[&str]) -> Result {

@@ -43,7 +43,10 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         let python = environment(workspace, &inside, &[tool, NUMPY, PYARROW, PYTEST])?;
         passed += test_with(workspace, &python, &format!("python/tests/columns/tools/{tests}"))?;
     }
-    Ok(passed + test_with(workspace, &spark(workspace)?, "python/tests/columns/spark")?)
+    if tools::optional(tools::java).is_some() {
+        passed += test_with(workspace, &spark(workspace)?, "python/tests/columns/spark")?;
+    }
+    Ok(passed)
 }
 
 /// An environment with every tool but Spark, and the staged wheel.

@@ -5,12 +5,18 @@ use crate::{columns, java, tools};
 
 /// Runs the tests of the pages, once in each environment that they need.
 pub fn test(workspace: &Workspace) -> Result<usize> {
-    java::stage(workspace)?;
-    let environments = [
+    let mut environments = vec![
         (workspace.stage("venv/bin/python"), "not docs/columns"),
         (columns::python(workspace)?, "docs/columns and not spark.md"),
-        (columns::spark(workspace)?, "docs/columns/spark.md"),
     ];
+    if tools::optional(tools::java).is_some() {
+        java::stage(workspace)?;
+        environments.push((columns::spark(workspace)?, "docs/columns/spark.md"));
+    }
+    // The tests skip the blocks of these tools by themselves, and the report should say so.
+    for tool in [tools::go_compiler, tools::pkg_config] {
+        tools::optional(tool);
+    }
     let mut passed = 0;
     for (python, pages) in environments {
         let pytest = ["-P", "-m", "pytest", "--quiet", "--tb=short", "-p", "no:cacheprovider"];

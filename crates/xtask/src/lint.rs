@@ -41,10 +41,10 @@ pub fn scripts(workspace: &Workspace, fix: bool) -> Result<usize> {
     let mut checks = python_checks(workspace, &with_extension(&files, PYTHON), fix)?;
     let scripts = with_extension(&files, &[JAVASCRIPT, TYPESCRIPT].concat());
     checks.extend(javascript_checks(workspace, &scripts, fix)?);
-    if tools::java().is_ok() {
+    if tools::optional(tools::java).is_some() {
         checks.extend(java_format(workspace, &with_extension(&files, &["java"]), fix)?);
     }
-    if tools::go_compiler().is_ok() {
+    if tools::optional(tools::go_compiler).is_some() {
         failures.extend(go_format(workspace, &with_extension(&files, &["go"]), fix).err());
     }
     failures.extend(checks.iter_mut().filter_map(|check| run(check).err()));

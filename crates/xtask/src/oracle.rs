@@ -5,7 +5,7 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use crate::clients::{Client, Clients, Failures, Host, described};
-use crate::tools::MISSING;
+use crate::tools::{self, MISSING};
 use crate::workspace::{self, Result, Workspace, write};
 use crate::{go, java};
 
@@ -34,7 +34,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let hosts = hosts(workspace)?.iter().map(|(name, it)| json!([name, described(it)])).collect();
     let (mut comparison, mut failures) = prepared(workspace, &clients, &picked, hosts, all)?;
     let printed = failures.unless(workspace::transcript(&mut comparison)).unwrap_or_default();
-    failures.none()?;
+    tools::unless_missing(failures.none())?;
     // `1234 answers of real clients, 0 differ`, once per kind of answer.
     let totals = printed.lines().filter(|line| line.ends_with(", 0 differ"));
     Ok(totals.filter_map(|line| line.split(' ').next()?.parse::<usize>().ok()).sum())

@@ -1,6 +1,5 @@
 //! The test suites: their tools, the packages that they test, and the report.
 
-use std::path::PathBuf;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{OnceLock, mpsc};
 use std::thread;
@@ -107,27 +106,18 @@ pub enum Suite {
 }
 
 impl Suite {
-    /// The tools that it needs besides those of the README.
-    fn needs(self) -> &'static [fn() -> Result<PathBuf>] {
+    /// The tools that all its tests need, besides those of the README.
+    fn needs(self) -> &'static [tools::Finder] {
         match self {
             Self::Rust | Self::Lint | Self::Python | Self::Node | Self::Surface => &[],
             Self::C => &[tools::valgrind, tools::cmake, tools::pkg_config, tools::librdkafka_dev],
             Self::Install => &[tools::git, tools::cmake, tools::pkg_config],
-            Self::Shell => &[tools::chromium, tools::groff, tools::fish, tools::zsh],
             Self::Web => &[tools::chromium, tools::wasm],
-            Self::Columns | Self::Java => &[tools::java],
+            Self::Java => &[tools::java],
             Self::Go => &[tools::go_compiler, tools::cc],
-            Self::Oracle => {
-                &[tools::java, tools::go_compiler, tools::escript, tools::php, tools::ruby]
-            }
-            Self::Broker => &[
-                tools::java,
-                tools::go_compiler,
-                tools::kcat,
-                tools::pkg_config,
-                tools::librdkafka_dev,
-            ],
-            Self::Docs => &[tools::java, tools::go_compiler, tools::pkg_config],
+            // Go downloads the librdkafka of the command.
+            Self::Broker => &[tools::java, tools::go_compiler],
+            Self::Columns | Self::Docs | Self::Oracle | Self::Shell => &[],
         }
     }
 
@@ -182,7 +172,7 @@ pub fn stage(workspace: &Workspace) -> Result {
 
 /// Stages what the suites need, runs them and reports each as passed, failed or left out.
 ///
-/// A suite without its tools is skipped; with `CI=true` that is a failure.
+/// Tests without their tools are skipped; with `CI=true` that is a failure.
 pub fn run(workspace: &Workspace, only: &[Suite], all: bool) -> Result {
     let suites = if only.is_empty() { Suite::value_variants() } else { only };
     let (mut ready, mut left_out) = (Vec::new(), Vec::new());
@@ -194,16 +184,23 @@ pub fn run(workspace: &Workspace, only: &[Suite], all: bool) -> Result {
     }
     let staged = Staged::new(&ready);
     let run = |suite: Suite| {
-        suite.hosts().iter().try_for_each(|host| staged.get(*host, workspace))?;
-        suite.run(workspace, all)
+        let started = Instant::now();
+        let staging = suite.hosts().iter().try_for_each(|host| staged.get(*host, workspace));
+        let passed = staging.and_then(|()| suite.run(workspace, all));
+        let (seconds, missing) = (started.elapsed().as_secs(), tools::take_missing());
+        Outcome { suite, seconds, passed, missing }
     };
-    let (mut passed, mut failed) = (0, 0);
-    let report = |suite: Suite, seconds, outcome: Result<usize>| {
+    let (mut passed, mut failed, mut is_partial) = (0, 0, false);
+    let report = |Outcome { suite, seconds, passed: outcome, missing }| {
         let name = suite.to_possible_value().map_or(String::new(), |it| it.get_name().to_owned());
         match outcome {
             Ok(tests) => {
                 passed += 1;
                 println!("{seconds:4} s  {name:8} {tests:6} tests passed");
+                if !missing.is_empty() {
+                    is_partial = true;
+                    println!("{:17}others left out, {MISSING}{}", "", missing.join(", "));
+                }
             }
             // Some of its tests need more tools than the suite itself.
             Err(why) if why.starts_with(MISSING) => left_out.push((suite, why)),
@@ -225,10 +222,20 @@ pub fn run(workspace: &Workspace, only: &[Suite], all: bool) -> Result {
         println!("        {:8} left out, {why}", format!("{suite:?}").to_lowercase());
     }
     println!("\n{passed} passed, {failed} failed, {} skipped", left_out.len());
-    match failed > 0 || (tools::is_ci() && !left_out.is_empty()) {
+    match failed > 0 || (tools::is_ci() && (is_partial || !left_out.is_empty())) {
         true => Err("not every suite passed".into()),
         false => Ok(()),
     }
+}
+
+/// How a suite ended.
+struct Outcome {
+    suite: Suite,
+    seconds: u64,
+    /// How many tests passed.
+    passed: Result<usize>,
+    /// The tools for lack of which some of its tests did not run.
+    missing: Vec<String>,
 }
 
 /// The packages that suites test: the first suite that needs one builds it, and others wait.
@@ -258,8 +265,8 @@ impl Staged {
 /// downloads and for Kafka. Reports each when it ends.
 fn side_by_side(
     suites: &[Suite],
-    run: impl Fn(Suite) -> Result<usize> + Sync,
-    mut report: impl FnMut(Suite, u64, Result<usize>),
+    run: impl Fn(Suite) -> Outcome + Sync,
+    report: impl FnMut(Outcome),
 ) {
     let (run, next) = (&run, &AtomicUsize::new(0));
     let (ended, outcomes) = mpsc::channel();
@@ -268,15 +275,11 @@ fn side_by_side(
             let ended = ended.clone();
             threads.spawn(move || {
                 while let Some(suite) = suites.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    let started = Instant::now();
-                    let outcome = run(*suite);
-                    let _ = ended.send((*suite, started.elapsed().as_secs(), outcome));
+                    let _ = ended.send(run(*suite));
                 }
             });
         }
         drop(ended);
-        for (suite, seconds, outcome) in outcomes {
-            report(suite, seconds, outcome);
-        }
+        outcomes.into_iter().for_each(report);
     });
 }

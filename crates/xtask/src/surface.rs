@@ -16,7 +16,7 @@ pub fn test(workspace: &Workspace, action: &str) -> Result<usize> {
     // Documentation needs no librdkafka. The suite `lint` rewrites `target/doc` at the same time.
     doc.args(cli::linked(&workspace.platform()?, &[], &[]));
     run(doc.arg("--target-dir").arg(workspace.target("surface")))?;
-    if tools::java().is_ok() {
+    if tools::optional(tools::java).is_some() {
         java::stage(workspace)?;
     }
     tools::npm(workspace, "tools/surface-node", &[TYPESCRIPT])?;

@@ -1,10 +1,15 @@
 //! Finds the toolchains that suites need, or reports them as missing.
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
 use crate::workspace::{Result, WASM, Workspace, alone, output, remove, run, write};
+
+/// A function that finds a tool, or reports it as missing.
+pub type Finder = fn() -> Result<PathBuf>;
 
 /// The test runner for Python.
 pub const PYTEST: &str = "pytest==9.2.0";
@@ -101,16 +106,6 @@ pub fn go_compiler() -> Result<PathBuf> {
     if answers(&go, &["version"]) { Ok(go) } else { Err(missing("Go")) }
 }
 
-/// Finds Erlang.
-pub fn escript() -> Result<PathBuf> {
-    let escript = PathBuf::from("escript");
-    // It has no `--version`. With an empty script it starts, and then fails.
-    match Command::new(&escript).stdout(Stdio::null()).stderr(Stdio::null()).status() {
-        Ok(_) => Ok(escript),
-        Err(_) => Err(missing("Erlang (Debian: erlang-base)")),
-    }
-}
-
 /// A function that finds a program by running it with `--version`.
 macro_rules! programs {
     ($($name:ident: $program:literal, $what:literal;)*) => {
@@ -129,9 +124,8 @@ programs! {
     fish: "fish", "fish (Debian: fish)";
     git: "git", "git (Debian: git)";
     groff: "groff", "groff (Debian: groff)";
-    php: "php", "PHP (Debian: php-cli)";
+    man: "man", "man (Debian: man-db)";
     pkg_config: "pkg-config", "pkg-config (Debian: pkg-config)";
-    ruby: "ruby", "Ruby with ffi (Debian: ruby, ruby-ffi)";
     valgrind: "valgrind", "valgrind (Debian: valgrind)";
     zsh: "zsh", "zsh (Debian: zsh)";
 }
@@ -160,13 +154,41 @@ fn headers(library: &str, what: &str) -> Result<PathBuf> {
 }
 
 /// Finds all tools, or reports those that are missing.
-pub fn all_of(tools: &[fn() -> Result<PathBuf>]) -> Result {
+pub fn all_of(tools: &[Finder]) -> Result {
     let missing: Vec<String> = tools
         .iter()
         .filter_map(|tool| tool().err())
         .map(|why| why.trim_start_matches(MISSING).to_owned())
         .collect();
     if missing.is_empty() { Ok(()) } else { Err(format!("{MISSING}{}", missing.join(", "))) }
+}
+
+thread_local! {
+    /// The tools that the suite of this thread has done without.
+    static DONE_WITHOUT: RefCell<BTreeSet<String>> = const { RefCell::new(BTreeSet::new()) };
+}
+
+/// Finds a tool that only some tests of a suite need. If it is missing, the suite's report says so.
+pub fn optional(tool: Finder) -> Option<PathBuf> {
+    unless_missing(tool()).ok().flatten()
+}
+
+/// Returns `None` for a part of a suite that lacks a tool, and the suite's report names that tool.
+/// Other errors stay errors.
+pub fn unless_missing<T>(part: Result<T>) -> Result<Option<T>> {
+    match part {
+        Err(why) if why.starts_with(MISSING) => {
+            let tool = why.trim_start_matches(MISSING).to_owned();
+            DONE_WITHOUT.with_borrow_mut(|tools| tools.insert(tool));
+            Ok(None)
+        }
+        other => other.map(Some),
+    }
+}
+
+/// Returns the tools that were missing in this thread since the last call.
+pub fn take_missing() -> Vec<String> {
+    DONE_WITHOUT.take().into_iter().collect()
 }
 
 /// Finds a program by name, or reports it as missing.

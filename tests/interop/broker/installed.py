@@ -8,9 +8,11 @@ see `drop_in_programs.py`. Without the variables, the lists of the last run are 
 
 import json
 import os
+import shutil
 from collections import Counter
 from pathlib import Path
 
+import pytest
 from kafka_broker import TARGET
 
 # Counted by the tests, compared in `conftest.py` when all have run.
@@ -39,6 +41,11 @@ def installed(name):
     ]
     assert found or not versions, f"tests/clients.toml has no {name} that sends"
     return found[0] if found else None
+
+
+def kcat_program():
+    """Returns the program kcat, or skips the test without it."""
+    return shutil.which("kcat") or pytest.skip("needs kcat")
 
 
 def parts(name):

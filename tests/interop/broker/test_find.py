@@ -10,6 +10,7 @@ import subprocess
 import copartition
 import kafka_broker
 import pytest
+from installed import kcat_program
 from kafka import KafkaConsumer, KafkaProducer, TopicPartition
 from kafka.admin import NewPartitions
 from kafka.structs import OffsetAndMetadata
@@ -157,6 +158,7 @@ def test_the_commands_that_where_prints_read_the_keys_partition(new_topic):
     lines = [line.strip() for line in place.stdout.splitlines() if line]
     partition, kcat, console_consumer = lines
     assert partition == "5" and console_consumer.startswith("kafka-console-consumer.sh ")
+    kcat_program()
     read = subprocess.run(["sh", "-c", kcat], capture_output=True, text=True, timeout=SECONDS)
     assert read.returncode == 0, read.stderr
     keys = [line.split("\t")[2] for line in read.stdout.splitlines()]

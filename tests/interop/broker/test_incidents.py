@@ -12,6 +12,7 @@ from functools import cache
 
 import kafka_broker
 import pytest
+from installed import kcat_program
 from kafka import KafkaProducer
 from kafka.admin import NewPartitions, NewTopic
 from topic import Topic
@@ -22,7 +23,7 @@ USERS = [b"user-%d" % n for n in range(2000)]
 
 
 def kcat(topic, lines, *options):
-    command = ["kcat", "-P", "-b", topic.bootstrap_servers, "-t", topic.name, *options]
+    command = [kcat_program(), "-P", "-b", topic.bootstrap_servers, "-t", topic.name, *options]
     subprocess.run(command, input=lines, check=True, timeout=SECONDS)
 
 

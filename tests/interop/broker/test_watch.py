@@ -16,6 +16,7 @@ from contextlib import contextmanager
 
 import kafka_broker
 import pytest
+from installed import kcat_program
 from kafka import KafkaConsumer, KafkaProducer, TopicPartition
 from kafka.admin import (
     ACL,
@@ -156,7 +157,7 @@ def watching(broker, *arguments):
 def kcat(topic, keys):
     """Sends keys with librdkafka, as kcat does by default: by CRC-32."""
     lines = "".join(f"{key}:0\n" for key in keys)
-    command = ["kcat", "-P", "-b", topic.bootstrap_servers, "-t", topic.name, "-K:"]
+    command = [kcat_program(), "-P", "-b", topic.bootstrap_servers, "-t", topic.name, "-K:"]
     subprocess.run(command, input=lines, text=True, check=True, timeout=SECONDS)
 
 
@@ -381,7 +382,7 @@ class Writer(threading.Thread):
 
     def __init__(self, topic, per_second, *options):
         super().__init__()
-        command = ["kcat", "-P", "-b", topic.bootstrap_servers, "-t", topic.name, "-K:"]
+        command = [kcat_program(), "-P", "-b", topic.bootstrap_servers, "-t", topic.name, "-K:"]
         # It goes on while the broker is away, and learns soon that the topic has grown.
         refresh = ["-E", "-X", "topic.metadata.refresh.interval.ms=2000"]
         self.kcat = subprocess.Popen([*command, *refresh, *options], stdin=subprocess.PIPE)
