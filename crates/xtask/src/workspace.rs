@@ -151,6 +151,8 @@ impl Workspace {
         let Some(Cross { target, .. }) = &self.cross else {
             let mut cargo = self.cargo();
             cargo.args(["build", "--profile", self.profile]);
+            // The builds for tests then share their dependencies with each other and with `cargo test`.
+            cargo.args((self.profile == "dev").then_some("--package=workspace-hack"));
             return cargo;
         };
         // zig's linker does not take the list of exported functions that Rust writes for Windows.
