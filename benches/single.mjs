@@ -37,6 +37,7 @@ const CANDIDATES = {
   'C on Node-API': [floor.bound(PARTITIONS), 'f(key)'],
   'Partitioner#partition': [new copartition.Partitioner('java', PARTITIONS), 'f.partition(key)'],
   partition: [copartition.partition, 'f(key, 12)'],
+  'partition with a name': [copartition.partition, "f(key, 12, 'kafkajs@2.2.4')"],
   'murmur2-partitioner': [murmur2Partitioner, 'f(key, 12)'],
   '@platformatic/kafka': [platformatic.murmur2, '(f(key) & 0x7fffffff) % 12'],
   kafkajs: [kafkajs, '(f(key) & 0x7fffffff) % 12'],

@@ -31,6 +31,12 @@ CANDIDATES = {
     "C bound method": (floor_python.Partitioner(PARTITIONS).partition, "f(key)"),
     "Partitioner.partition": (copartition.Partitioner("java", PARTITIONS).partition, "f(key)"),
     "partition": (copartition.partition, "f(key, 12)"),
+    "partition with a name": (copartition.partition, "f(key, 12, 'kafka-python')"),
+    "partition with a version": (copartition.partition, "f(key, 12, 'kafkajs@2.2.4')"),
+    "partition with keywords": (
+        copartition.partition,
+        "f(key, partitions=12, partitioner='librdkafka:murmur2_random')",
+    ),
     "murmurhash2": (murmurhash2, f"(f(KEY, {SEED}) & 0x7fffffff) % 12"),
     "confluent_kafka.murmur2": (confluent_kafka.murmur2, "f(KEY, 12)"),
     "kafka-python": (kafka_python_murmur2, "(f(KEY) & 0x7fffffff) % 12"),

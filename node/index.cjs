@@ -6,8 +6,12 @@
 const native = require('#native')
 const deprecated = require('./runtime/deprecated.cjs')
 const { document } = require('./runtime/document.cjs')
+const { formatted, refuseOptions, withoutOptions } = require('./runtime/options.cjs')
 const { pack } = require('./runtime/pack.cjs')
+const { partition } = require('./runtime/partition.cjs')
 const { random } = require('./runtime/random.cjs')
+
+const analysis = native.identify ? native : require('./runtime/no_analysis.cjs')
 
 // Stored before other code can replace it.
 const { entries } = Object
@@ -22,16 +26,17 @@ class Partitioner {
   // Partitioner, since only that has this private field.
   #handle
 
-  constructor(name, partitions) {
+  constructor(name, partitions, options) {
+    refuseOptions('new Partitioner', options)
     this.#handle = native.open(this, name, partitions)
   }
 
-  partition(key) {
-    return place(key, this.#handle)
+  partition(key, options, next) {
+    return place(options === undefined ? key : formatted(key, options, next), this.#handle)
   }
 
-  hash(key) {
-    return native.hash(key, this.#handle)
+  hash(key, options, next) {
+    return native.hash(formatted(key, options, next), this.#handle)
   }
 
   partitionBatch(keys, options) {
@@ -86,6 +91,8 @@ class StickyCache {
   }
 }
 
+const hashing = (hash) => (key, options, next) => hash(formatted(key, options, next))
+
 const withMissingKey = (row) => deprecated.withMember(row, 'missingKey')
 const partitioners = () => native.partitioners().map(withMissingKey)
 const clients = () => native.clients().map(withMissingKey)
@@ -97,7 +104,7 @@ function identify(keys, observed, partitions, options) {
     const { keys: of, observed: at, ...log } = columns(keys)
     return identify(of, at, observed, { ...log, ...partitions })
   }
-  return document(native.identify(list, keys, observed, partitions, options))
+  return document(analysis.identify(list, keys, observed, partitions, options))
 }
 
 function splitKeys(keys, observed, partitions, options) {
@@ -105,7 +112,7 @@ function splitKeys(keys, observed, partitions, options) {
     const { keys: of, observed: at, ...log } = columns(keys)
     return splitKeys(of, at, observed, { ...log, ...partitions })
   }
-  return document(native.splitKeys(list, keys, observed, partitions, options))
+  return document(analysis.splitKeys(list, keys, observed, partitions, options))
 }
 
 function verify(keys, observed, partitions, partitioner, options) {
@@ -114,40 +121,40 @@ function verify(keys, observed, partitions, partitioner, options) {
     const [by, others] = named(partitions, partitioner)
     return verify(of, at, observed, by, { ...log, ...others })
   }
-  return document(native.verify(list, keys, observed, partitions, ...named(partitioner, options)))
+  return document(analysis.verify(list, keys, observed, partitions, ...named(partitioner, options)))
 }
 
 function spread(keys, partitions, partitioner, options) {
   const [by, others] = named(partitioner, options)
-  return document(native.spread(list, keys, partitions, by, deprecated.withUnassigned(others)))
+  return document(analysis.spread(list, keys, partitions, by, deprecated.withUnassigned(others)))
 }
 
 function compare(topics, options) {
-  return document(native.compare(list, topics, options))
+  return document(analysis.compare(list, topics, options))
 }
 
 function plan(options) {
-  return document(native.plan(list, options))
+  return document(analysis.plan(list, options))
 }
 
 function explain(key, partitions, options) {
-  return document(native.explain(key, partitions, options))
+  return document(analysis.explain(key, partitions, options))
 }
 
 function chooseKey(events, partitions, options) {
-  return document(native.chooseKey(list, list(events)?.map(json) ?? events, partitions, options))
+  return document(analysis.chooseKey(list, list(events)?.map(json) ?? events, partitions, options))
 }
 
 function keysFor(partitions, partitioner, options) {
-  return document(native.keysFor(list, partitions, ...named(partitioner, options)))
+  return document(analysis.keysFor(list, partitions, ...named(partitioner, options)))
 }
 
 function probeKeys(partitions) {
-  return document(native.probeKeys(partitions))
+  return document(analysis.probeKeys(partitions))
 }
 
 function checkConfig(client, settings, like) {
-  return document(native.checkConfig(list, client, written(settings), like))
+  return document(analysis.checkConfig(list, client, written(settings), like))
 }
 
 // Whether a function was called with records and their partition count, not with two columns.
@@ -198,17 +205,34 @@ const written = (settings) =>
     ? entries(settings).map(([name, value]) => `${name}=${value}`)
     : settings
 
+const plain = withoutOptions(
+  { groupPartition: native.groupPartition, partitioners, clients, settings, probeKeys, checkConfig },
+  { groupPartition: 2, partitioners: 0, clients: 0, settings: 2, checkConfig: 3 },
+)
+
+// For `byteBuffer` and `schemaIdPrefixProtobuf`, the count includes their options.
+const key = withoutOptions(native.key, {
+  byteBuffer: 2,
+  schemaIdHeader: 2,
+  schemaIdPrefix: 2,
+  schemaIdPrefixProtobuf: 4,
+  sessionWindowed: 3,
+  timeWindowed: 2,
+})
+
+const { javaPartitionOrder } = withoutOptions(
+  { javaPartitionOrder: native.javaPartitionOrder },
+  { javaPartitionOrder: 3 },
+)
+
 module.exports = {
-  partition: native.partition,
+  partition,
   Partitioner,
-  murmur2: native.murmur2,
-  crc32: native.crc32,
-  fnv1a: native.fnv1a,
-  kafkajsLegacy: native.kafkajsLegacy,
-  groupPartition: native.groupPartition,
-  partitioners,
-  clients,
-  settings,
+  murmur2: hashing(native.murmur2),
+  crc32: hashing(native.crc32),
+  fnv1a: hashing(native.fnv1a),
+  kafkajsLegacy: hashing(native.kafkajsLegacy),
+  ...plain,
   identify,
   splitKeys,
   verify,
@@ -218,10 +242,8 @@ module.exports = {
   explain,
   chooseKey,
   keysFor,
-  probeKeys,
-  checkConfig,
-  key: native.key,
-  assign: { RoundRobin, StickyCache, javaPartitionOrder: native.javaPartitionOrder },
+  key,
+  assign: { RoundRobin, StickyCache, javaPartitionOrder },
   version: native.version(),
-  ...deprecated.functions({ checkConfig, plan, splitKeys }),
+  ...deprecated.functions({ checkConfig: plain.checkConfig, plan, splitKeys }),
 }

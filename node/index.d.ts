@@ -20,7 +20,8 @@
  *   assign}
  * - `input` (`RangeError`): invalid records, with their index, or an invalid question about them
  * - `key_type` (`TypeError`): any other type, text with a lone surrogate, a view whose buffer is
- *   detached or too short
+ *   detached or too short, an option that the function does not have
+ * - `no_analysis` (`Error`): a function about topics, in a package that was built without them
  */
 
 import type {
@@ -48,6 +49,9 @@ export type Key = Data | null | undefined
  */
 export type Data = string | Uint8Array
 
+/** What the option `keyFormat` makes key bytes of. */
+export type KeyValue = Data | number | bigint | boolean
+
 /** Bytes that this package returns: a `Buffer`, if the types of Node.js are installed. */
 export type Bytes = typeof globalThis extends { Buffer: { alloc(size: number): infer Buffer } }
   ? Buffer
@@ -58,7 +62,8 @@ export type Bytes = typeof globalThis extends { Buffer: { alloc(size: number): i
  * does not decide it: then the client or its caller chooses one when it sends.
  *
  * `partitioner` is a name such as `java` (the default), `librdkafka:murmur2` or `kafkajs@1`, or the
- * name of a setting, a class or a rule; {@link partitioners} lists them.
+ * name of a setting, a class or a rule; {@link partitioners} lists them. Java gives every key
+ * but a null key a partition, so with `java` the result's type is `number`.
  *
  * @throws RangeError `partition_count`, `unknown_partitioner` or `refused`
  * @throws TypeError `key_type`; `unknown_partitioner` if `partitioner` is not a string
@@ -68,7 +73,15 @@ export type Bytes = typeof globalThis extends { Buffer: { alloc(size: number): i
  * partition(Buffer.from('user-3'), 6) // 5
  * partition('', 6) // 3
  * partition(null, 6) // null
+ * partition(42, 6, 'java', { keyFormat: 'long' }) // 4
+ * partition('2a', 12, { keyFormat: 'hex' }) // 11
  */
+export function partition(key: Data, partitions: number, partitioner?: 'java', options?: KeyOptions): number
+export function partition(key: KeyValue, partitions: number, partitioner: 'java' | undefined, options: FormatOptions): number
+export function partition(key: KeyValue, partitions: number, options: FormatOptions): number
+export function partition(key: Key | KeyValue, partitions: number, options: FormatOptions): number | null
+export function partition(key: Key | KeyValue, partitions: number, partitioner: string | undefined, options: FormatOptions): number | null
+export function partition(key: Key, partitions: number, partitioner: string | undefined, options: KeyOptions | undefined): number | null
 export function partition(key: Key, partitions: number, partitioner?: string): number | null
 
 /**
@@ -93,6 +106,8 @@ export class Partitioner {
    * @example
    * new Partitioner('java', 3).partition('kunci-1') // 1
    */
+  partition(key: Key | KeyValue, options: FormatOptions): number | null
+  partition(key: Key, options: KeyOptions | undefined): number | null
   partition(key: Key): number | null
 
   /**
@@ -103,6 +118,8 @@ export class Partitioner {
    * @example
    * new Partitioner('java', 3).hash('kunci-1') // 3443998164
    */
+  hash(key: KeyValue, options: FormatOptions): number
+  hash(key: Data, options: KeyOptions | undefined): number
   hash(key: Data): number
 
   /**
@@ -164,8 +181,8 @@ export class Partitioner {
  */
 export type KeyColumn = Iterable<Key> | PackedKeys | ArrowVector | ArrowTable
 
-/** A column of whole numbers. The option `keyFormat` is how they become bytes. */
-export type NumberColumn = Iterable<Key | number | bigint> | KeyColumn
+/** A column of numbers or booleans. The option `keyFormat` is how they become bytes. */
+export type NumberColumn = Iterable<Key | KeyValue> | KeyColumn
 
 /** Contiguous keys: key `i` is the bytes from `offsets[i]` to before `offsets[i + 1]`. */
 export interface PackedKeys {
@@ -193,15 +210,24 @@ export interface ArrowTable {
   getChild(name: string): ArrowVector | null
 }
 
-/** How to read a column. */
-export interface BatchOptions {
-  /** The name of a table's column. */
-  column?: string | undefined
+/** How to read a key. */
+export interface KeyOptions {
   /**
    * How to convert text or numbers to key bytes; the default for text is `utf8`. The formats are
    * those of the command's `--key-format`.
    */
   keyFormat?: KeyFormat | undefined
+}
+
+/** How to read a key that may be a number or a boolean. */
+export interface FormatOptions {
+  keyFormat: KeyFormat
+}
+
+/** How to read a column. */
+export interface BatchOptions extends KeyOptions {
+  /** The name of a table's column. */
+  column?: string | undefined
 }
 
 /** How to read a column of numbers. */
@@ -238,11 +264,15 @@ export interface Counted {
 /**
  * Hashes with Kafka's murmur2, unsigned. `murmur2(data) | 0` is the number that Java prints.
  *
+ * This is only the hash. Java's partition is `(murmur2(key) & 0x7fffffff) % partitions`, and without
+ * the mask half of all keys can get another one: use {@link partition}.
+ *
  * @throws TypeError `key_type`
  * @example
  * murmur2('ab') // 316155434
  * murmur2('21') | 0 // -973932308
  */
+export function murmur2(data: KeyValue, options: FormatOptions): number
 export function murmur2(data: Data): number
 
 /**
@@ -252,6 +282,7 @@ export function murmur2(data: Data): number
  * @example
  * crc32('kafka') // 1539077399
  */
+export function crc32(data: KeyValue, options: FormatOptions): number
 export function crc32(data: Data): number
 
 /**
@@ -261,6 +292,7 @@ export function crc32(data: Data): number
  * @example
  * fnv1a('kafka') // 221496545
  */
+export function fnv1a(data: KeyValue, options: FormatOptions): number
 export function fnv1a(data: Data): number
 
 /**
@@ -270,6 +302,7 @@ export function fnv1a(data: Data): number
  * @example
  * kafkajsLegacy('user-123') // 210305554
  */
+export function kafkajsLegacy(data: KeyValue, options: FormatOptions): number
 export function kafkajsLegacy(data: Data): number
 
 /**
@@ -672,7 +705,7 @@ export interface ExplainOptions {
  * explain('user-3', 6).answers[0].partition // 5
  */
 export function explain(
-  key: Key | number | bigint,
+  key: Key | KeyValue,
   partitions: number,
   options?: ExplainOptions,
 ): Explanation

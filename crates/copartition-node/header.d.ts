@@ -29,11 +29,7 @@ type Uuid = string | Uint8Array
 type MessageIndexes = number[]
 
 // napi does not see the functions in src/raw/.
-export declare function partition(
-  key: Value,
-  partitions: Count,
-  partitioner?: PartitionerName,
-): number | null
+export declare function partition(key: Value, partitions: Count, row: Handle): number | null
 export declare function place(key: Value, handle: Handle): number | null
 export declare function hash(key: Value, handle: Handle): number
 export declare function murmur2(key: Value): number

@@ -91,7 +91,10 @@ def test_key_is_not_decided_where_the_client_ignores_it(key: Any) -> None:
 
 
 FOR_A_NUMBER = ": use copartition.key.long(42) for a Java Long, or str(42) for text"
-FOR_A_FLOAT = ': in pandas, column.astype("Int64") keeps numbers whole if one is missing'
+FOR_A_FLOAT = (
+    ': use key_format="double" for a Java Double; in pandas, column.astype("Int64") keeps numbers'
+    " whole if one is missing"
+)
 FOR_MANY = ": partition_batch and hash_batch of a Partitioner take many keys"
 NO_KEYS: list[tuple[object, str]] = [
     (42, f"int{FOR_A_NUMBER}"),

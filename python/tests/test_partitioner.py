@@ -131,11 +131,11 @@ def test_partition_is_a_method_like_any_other() -> None:
     assert Partitioner.partition.__qualname__ == "Partitioner.partition"
     assert list(map(java.partition, ["user-1", "user-2", "user-3"])) == [2, 2, 5]
     with pytest.raises(TypeError):
-        Partitioner.partition("java", "user-3")  # type: ignore[arg-type]
+        Partitioner.partition("java", "user-3")  # type: ignore[call-overload]
     with pytest.raises(TypeError):
-        java.partition()  # type: ignore[call-arg]
+        java.partition()  # type: ignore[call-overload]
     with pytest.raises(TypeError):
-        java.partition(key="user-3")  # type: ignore[call-arg]
+        java.partition(key="user-3")  # type: ignore[call-overload]
 
 
 def test_a_bound_method_keeps_its_partitioner_alive() -> None:

@@ -47,7 +47,7 @@ def test_threads_that_raise_get_their_own_errors() -> None:
         caught = 0
         for number in range(500):
             try:
-                java.partition([thread, number])  # type: ignore[arg-type]
+                java.partition([thread, number])  # type: ignore[call-overload]
             except copartition.KeyTypeError as error:
                 caught += error.code == "key_type"
         return caught

@@ -29,8 +29,10 @@ from copartition import (
 )
 
 assert_type(copartition.__version__, str)
-assert_type(copartition.partition("user-3", 6), int | None)
-assert_type(copartition.partition(b"user-3", partitions=6, partitioner="java"), int | None)
+assert_type(copartition.partition("user-3", 6), int)
+assert_type(copartition.partition(b"user-3", partitions=6, partitioner="java"), int)
+assert_type(copartition.partition("user-3", 6, "librdkafka"), int | None)
+assert_type(copartition.partition(1.5, 6, key_format="double"), int | None)
 assert_type(copartition.partition(key=None, partitions=6), int | None)
 
 as_long: copartition.KeyFormat = "long"
@@ -149,23 +151,23 @@ if TYPE_CHECKING:
     copartition.partition("user-3", "6")  # type: ignore[call-overload]
     copartition.partition("user-3", 6.0)  # type: ignore[call-overload]
     copartition.partition("user-3")  # type: ignore[call-overload]
-    copartition.murmur2(None)  # type: ignore[arg-type]
-    java.hash(None)  # type: ignore[arg-type]
-    java.partition(key="user-3")  # type: ignore[call-arg]
+    copartition.murmur2(None)  # type: ignore[call-overload]
+    java.hash(None)  # type: ignore[call-overload]
+    java.partition(key="user-3")  # type: ignore[call-overload]
     java.name = "sarama"  # type: ignore[misc]
     assert_type(java.partition_batch(column, column="key"), Column)
     assert_type(java.hash_batch(column).to_list(), list[int | None])
     assert_type((column[0], column[1:]), tuple[int | None, list[int | None]])
     assert_type(next(iter(column)), int | None)
     java.partition_batch(42)  # type: ignore[call-overload]
-    java.partition_batch([4.2])  # type: ignore[list-item]
+    java.partition_batch([4j])  # type: ignore[list-item]
     java.partition_batch(["user-3"], column="key")  # type: ignore[call-overload]
     java.count_batch(["user-3"], key_format=3)  # type: ignore[arg-type]
     copartition.spread([42], 6, key_format="lnog")  # type: ignore[arg-type]
     found.verdict == "oen"  # type: ignore[comparison-overlap]
     int(java.partition("user-3"))  # type: ignore[arg-type]
 
-    copartition.identify([1.5], [5], 6)  # type: ignore[list-item]
+    copartition.identify([1j], [5], 6)  # type: ignore[list-item]
     copartition.identify(["user-3"], ["5"], 6)  # type: ignore[list-item]
     copartition.spread(["user-3"], 6, top="10")  # type: ignore[arg-type]
     copartition.compare(topics[0])  # type: ignore[call-arg]

@@ -1,6 +1,6 @@
 /*
  * The place protocol in C. A line `NAME<TAB>N<TAB>KEY` on stdin, KEY in lower-case hex or `null`,
- * gives a line on stdout: the partition, `unassigned` or `refused`.
+ * gives a line on stdout: the partition, `unassigned` or `refused`. With `hash` for N it is the hash.
  */
 
 #include <copartition.h>
@@ -57,6 +57,15 @@ static const char *place(char *line) {
     partitioner = cop_partitioner_find(line);
     if (partitioner == NULL) {
         return "unknown partitioner";
+    }
+    if (strcmp(partitions, "hash") == 0) {
+        uint32_t hash;
+        status = cop_hash(partitioner, key, (size_t)len, &hash);
+        if (status != COP_STATUS_OK) {
+            return cop_status_message(status);
+        }
+        printf("%lu\n", (unsigned long)hash);
+        return NULL;
     }
     count = strtol(partitions, NULL, 10);
     if (count < 1 || count > INT32_MAX) {

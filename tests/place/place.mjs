@@ -1,6 +1,5 @@
 // Places the keys that stand on stdin, `NAME<TAB>N<TAB>KEY` a line, with the npm package of the
-// project in the current folder. KEY is lower-case hex, empty for the empty key, `null` for no key.
-// Each line is answered by one on stdout: the partition, `unassigned` or `refused`.
+// project in the current folder. The protocol is in tests/README.md.
 
 import { createRequire } from 'node:module'
 import { text } from 'node:stream/consumers'
@@ -19,9 +18,11 @@ function partitioner(name, partitions) {
 
 function place(line) {
   const [name, partitions, key] = line.split('\t')
+  const bytes = key === 'null' ? null : Buffer.from(key.replace('text:', ''), 'hex')
+  const given = key.startsWith('text:') ? bytes.toString() : bytes
+  if (partitions === 'hash') return partitioner(name, 1).hash(given)
   try {
-    const bytes = key === 'null' ? null : Buffer.from(key, 'hex')
-    return partitioner(name, partitions).partition(bytes) ?? 'unassigned'
+    return partitioner(name, partitions).partition(given) ?? 'unassigned'
   } catch (error) {
     if (error.code !== 'refused') throw error
     return 'refused'

@@ -1,7 +1,6 @@
 """Places the keys that stand on stdin, `NAME<TAB>N<TAB>KEY` a line, with the Python package.
 
-KEY is lower-case hex, empty for the empty key, `null` for no key. Each line is answered by one on
-stdout: the partition, `unassigned` or `refused`.
+The protocol is in tests/README.md.
 """
 
 import sys
@@ -17,10 +16,12 @@ def partitioner(name: str, partitions: int) -> Partitioner:
 
 def place(line: str) -> str:
     name, partitions, key = line.rstrip("\n").split("\t")
+    given = None if key == "null" else bytes.fromhex(key.removeprefix("text:"))
+    given = given.decode() if key.startswith("text:") else given
+    if partitions == "hash":
+        return str(partitioner(name, 1).hash(given))
     try:
-        placed = partitioner(name, int(partitions)).partition(
-            None if key == "null" else bytes.fromhex(key)
-        )
+        placed = partitioner(name, int(partitions)).partition(given)
     except Error as error:
         if error.code != "refused":
             raise

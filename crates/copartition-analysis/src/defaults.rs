@@ -1,11 +1,11 @@
 //! The values of options that are not given. They are public, so that help texts can show them.
 
-use copartition::{Resolved, resolve};
+use copartition::{Partitioner, Resolved, resolve};
 
 use crate::error::Error;
 
 /// The partitioner that records are placed with, or that a client is compared with.
-pub const PARTITIONER: &str = "java";
+pub const PARTITIONER: &str = Partitioner::DEFAULT_NAME;
 
 /// How many keys or records an answer lists.
 pub const TOP: usize = 10;

@@ -4,7 +4,7 @@
 use std::convert::identity;
 use std::fmt::Display;
 
-use copartition::Assigner;
+pub use copartition::deprecated_policy as policy;
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 
@@ -75,14 +75,6 @@ pub(crate) fn columns(Csv { mut header, rows }: Csv<'_>) -> Csv<'_> {
         row
     });
     Csv::new(header, rows)
-}
-
-/// Returns what happens to a null key as `missing_key` has it: `unkeyed:sticky` for `sticky`.
-pub fn policy(policy: &str) -> String {
-    match Assigner::ALL.iter().any(|it| it.name() == policy) {
-        true => format!("unkeyed:{policy}"),
-        false => policy.into(),
-    }
 }
 
 fn both<S: Serializer>(

@@ -107,6 +107,30 @@ pub unsafe extern "C" fn cop_partition(
     partitions: i32,
     out: *mut i32,
 ) -> cop_status {
+    // SAFETY: the caller passes NULL or `len` readable bytes, and NULL or a writable int32_t.
+    unsafe {
+        if let Some(partitioner) = partitioner
+            && let Some(key) = bytes(key, len)
+            && let Some(n) = PartitionCount::new(partitions.cast_unsigned())
+            && !out.is_null()
+            && let Some(partition) = partitioner.place_by_murmur2(key, n)
+        {
+            out.write(partition.cast_signed());
+            return cop_status::Ok;
+        }
+        partition_by_any_rule(partitioner, key, len, partitions, out)
+    }
+}
+
+/// It has the signature of [`cop_partition`], so that the call from there is a jump.
+#[inline(never)]
+unsafe extern "C" fn partition_by_any_rule(
+    partitioner: Option<&Partitioner>,
+    key: *const c_void,
+    len: usize,
+    partitions: i32,
+    out: *mut i32,
+) -> cop_status {
     let Some(partitioner) = partitioner else {
         return cop_status::UnknownPartitioner;
     };

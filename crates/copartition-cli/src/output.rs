@@ -183,11 +183,7 @@ impl Out {
             self.flush()?;
             note(report.verdict());
         }
-        Ok(ExitCode::from(match mood {
-            Mood::Fine | Mood::Notable => 0,
-            Mood::Differs => 1,
-            Mood::Unsure => 3,
-        }))
+        Ok(ExitCode::from(mood.exit_status()))
     }
 
     /// Prints an answer that is not about a topic.

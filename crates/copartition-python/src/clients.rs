@@ -3,6 +3,7 @@
 use copartition::{CLIENTS, Client};
 use pyo3::prelude::*;
 
+use crate::pickle::{self, Reduced};
 use crate::settings::shown;
 
 /// Describes one setting of a client over a range of its versions.
@@ -69,6 +70,10 @@ const FIELDS: [&str; 15] = [
 impl ClientInfo {
     fn __repr__(slf: &Bound<'_, Self>) -> PyResult<String> {
         shown("ClientInfo", slf, &FIELDS)
+    }
+
+    fn __reduce__<'py>(slf: &Bound<'py, Self>) -> PyResult<Reduced<'py>> {
+        pickle::row(slf, "clients", &["client", "setting", "since"])
     }
 }
 

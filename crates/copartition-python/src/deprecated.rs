@@ -1,6 +1,6 @@
 //! The deprecated members of the native classes, which programs still use.
 
-use copartition_analysis::deprecated::policy;
+use copartition::deprecated_policy as policy;
 use pyo3::prelude::*;
 
 /// Deprecated: use `null_key`.

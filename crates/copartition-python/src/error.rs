@@ -11,8 +11,9 @@ pyo3::create_exception!(
     "The error of copartition; `code` is its stable id.
 
 The ids are `partition_count`, `unknown_partitioner`, `unknown_client`, `unknown_unassigned`,
-`refused`, `unassigned`, `no_hash`, `key_range`, `offsets` for an invalid column, and
-`input` for records or questions about them that the analysis refuses.
+`refused`, `unassigned`, `no_hash`, `key_range`, `offsets` for an invalid column,
+`input` for records or questions about them that the analysis refuses, and `no_analysis` if the
+package was built without it.
 
 >>> try:
 ...     copartition.partition('user-3', 0)
@@ -47,10 +48,10 @@ pub(crate) fn raise(py: Python<'_>, error: &copartition::Error) -> PyErr {
     }
 }
 
-/// Makes the exception for the analysis' error.
+/// Makes the exception for an invalid option or record, such as the analysis' error.
 #[cold]
-pub(crate) fn raise_input(py: Python<'_>, error: &copartition_analysis::Error) -> PyErr {
-    with_code(py, Error::new_err(error.to_string()), copartition_analysis::Error::ID)
+pub(crate) fn raise_input(py: Python<'_>, why: &impl ToString) -> PyErr {
+    with_code(py, Error::new_err(why.to_string()), "input")
 }
 
 /// Makes the `KeyTypeError` for a value of the wrong type.

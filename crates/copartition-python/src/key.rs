@@ -8,7 +8,8 @@ use pyo3::buffer::{ElementType, PyUntypedBuffer};
 use pyo3::exceptions::{PyBufferError, PyTypeError};
 use pyo3::ffi;
 use pyo3::prelude::*;
-use pyo3::types::{PyByteArray, PyBytes, PyFloat, PyList, PyMemoryView, PyString, PyTuple};
+use pyo3::sync::PyOnceLock;
+use pyo3::types::{PyByteArray, PyBytes, PyFloat, PyList, PyMemoryView, PyString, PyTuple, PyType};
 
 use crate::error::{raise, raise_input, type_name};
 use crate::whole_number::WholeNumber;
@@ -25,6 +26,31 @@ pub(crate) fn read<'a>(key: &'a Bound<'_, PyAny>) -> PyResult<Option<Cow<'a, [u8
         return Ok(None);
     }
     bytes_of(key, "key", KEY).map(Some)
+}
+
+/// Reads the arguments `key` and `key_format` of a function for one key.
+///
+/// # Errors
+///
+/// As [`read_with`] and [`read_format`].
+#[inline]
+pub(crate) fn read_formatted<'a>(
+    key: &'a Bound<'_, PyAny>,
+    key_format: Option<&Bound<'_, PyAny>>,
+) -> PyResult<Option<Cow<'a, [u8]>>> {
+    read_with(key, key_format.map(read_format).transpose()?, || "key".into())
+}
+
+/// The same for a hash function, whose key must not be null.
+#[inline]
+pub(crate) fn read_hashed<'a>(
+    key: &'a Bound<'_, PyAny>,
+    key_format: Option<&Bound<'_, PyAny>>,
+) -> PyResult<Cow<'a, [u8]>> {
+    match key_format {
+        Some(_) if !key.is_none() => Ok(read_formatted(key, key_format)?.unwrap_or_default()),
+        _ => read_data(key),
+    }
 }
 
 /// Reads one of many keys. Its name is only made for errors.
@@ -46,21 +72,41 @@ pub(crate) fn read_as<'a>(
     }
 }
 
-/// Reads one of many keys as the text that a format converts: a whole number is its digits, if the
-/// format accepts one.
+/// Reads one of many keys as the text that a format converts.
 pub(crate) fn read_given<'a>(
     key: &'a Bound<'_, PyAny>,
     format: Option<KeyFormat>,
     name: impl FnOnce() -> String,
 ) -> PyResult<Option<Cow<'a, [u8]>>> {
-    if format.is_some_and(KeyFormat::takes_whole_numbers) && plain_bytes(key).is_none() {
-        match WholeNumber::of(key)? {
-            WholeNumber::Is(number) => return Ok(Some(number.to_string().into_bytes().into())),
-            WholeNumber::TooLarge(number) => return Ok(Some(number.into_bytes().into())),
-            WholeNumber::Not(_) => {}
-        }
+    if let Some(format) = format.filter(|_| plain_bytes(key).is_none())
+        && let Some(text) = text_of_value(key, format)?
+    {
+        return Ok(Some(text.into_bytes().into()));
     }
     read_as(key, name)
+}
+
+/// Writes a number, a `bool` or a `uuid.UUID` as text, if the format is for its type.
+fn text_of_value(value: &Bound<'_, PyAny>, format: KeyFormat) -> PyResult<Option<String>> {
+    if let Ok(number) = value.cast::<PyFloat>() {
+        return Ok(format.text_of_float(number.value()));
+    }
+    Ok(match format {
+        KeyFormat::Boolean => value.extract::<bool>().ok().map(|flag| flag.to_string()),
+        KeyFormat::Uuid | KeyFormat::UuidBytes if is_uuid(value)? => Some(value.str()?.to_string()),
+        _ if format.takes_whole_numbers() => match WholeNumber::of(value)? {
+            WholeNumber::Is(number) => Some(number.to_string()),
+            WholeNumber::TooLarge(number) => Some(number),
+            WholeNumber::Not(_) => None,
+        },
+        _ => None,
+    })
+}
+
+/// Returns whether an object is a `uuid.UUID`.
+pub(crate) fn is_uuid(value: &Bound<'_, PyAny>) -> PyResult<bool> {
+    static UUID: PyOnceLock<Py<PyType>> = PyOnceLock::new();
+    value.is_instance(UUID.import(value.py(), "uuid", "UUID")?)
 }
 
 /// Reads one of many keys, and makes its bytes with a format.
@@ -88,7 +134,7 @@ pub(crate) fn read_format(name: &Bound<'_, PyAny>) -> PyResult<KeyFormat> {
     KeyFormat::named(given).ok_or_else(|| {
         let names = KeyFormat::ALL.map(KeyFormat::name).join(", ");
         let why = format!("key_format must be one of {names}, got {given:?}");
-        raise_input(name.py(), &copartition_analysis::Error::asked(why))
+        raise_input(name.py(), &why)
     })
 }
 
@@ -136,9 +182,12 @@ const FOR_A_NUMBER: &str = ": use copartition.key.long(42) for a Java Long, or s
 pub(crate) const FOR_NUMBERS: &str =
     ": use key_format=\"long\" for Java Longs, or key_format=\"utf8\" for text";
 
-/// The same for a number of pandas, in a column where another number is missing.
-const FOR_A_FLOAT: &str =
-    ": in pandas, column.astype(\"Int64\") keeps numbers whole if one is missing";
+/// The same for a float. pandas also makes one of a whole number, in a column where another is missing.
+const FOR_A_FLOAT: &str = ": use key_format=\"double\" for a Java Double; in pandas, \
+                           column.astype(\"Int64\") keeps numbers whole if one is missing";
+
+const FOR_A_UUID: &str =
+    ": use key_format=\"uuid\" for its text, or \"uuid-bytes\" for its 16 bytes";
 
 const FOR_MANY: &str = ": partition_batch and hash_batch of a Partitioner take many keys";
 
@@ -242,6 +291,7 @@ fn copy_of_buffer(key: &Bound<'_, PyAny>, what: &str, wanted: &str) -> PyResult<
                         "key" if is_number => FOR_A_NUMBER,
                         "key" if key.is_instance_of::<PyFloat>() => FOR_A_FLOAT,
                         "key" if is_many(key)? => FOR_MANY,
+                        name if name.contains("key") && is_uuid(key)? => FOR_A_UUID,
                         column if is_number && column.contains("keys[") => FOR_NUMBERS,
                         _ => "",
                     },

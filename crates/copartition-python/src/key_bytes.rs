@@ -4,11 +4,10 @@ use copartition::Error;
 use copartition::key::{self, ByteBufferSerializer, KeyFormat};
 use pyo3::exceptions::{PyOverflowError, PyTypeError};
 use pyo3::prelude::*;
-use pyo3::sync::PyOnceLock;
-use pyo3::types::{PyBool, PyString, PyType};
+use pyo3::types::{PyBool, PyString};
 
 use crate::error::{raise, type_name};
-use crate::key::{read_bytes, read_part, read_text, read_utf16};
+use crate::key::{is_uuid, read_bytes, read_part, read_text, read_utf16};
 use crate::whole_number;
 
 /// Returns what Java's `StringSerializer` writes: UTF-8, and `?` for each lone surrogate.
@@ -336,7 +335,6 @@ fn too_large(value: &Bound<'_, PyAny>, what: &str, bits: u32) -> PyErr {
 
 fn read_uuid(value: &Bound<'_, PyAny>, what: &str) -> PyResult<[u8; 16]> {
     const WANTED: &str = "uuid.UUID, 36 characters or 16 bytes";
-    static UUID: PyOnceLock<Py<PyType>> = PyOnceLock::new();
     let py = value.py();
     let mut bytes = Vec::with_capacity(16);
     let mut got = String::new();
@@ -346,7 +344,7 @@ fn read_uuid(value: &Bound<'_, PyAny>, what: &str) -> PyResult<[u8; 16]> {
         if KeyFormat::UuidBytes.encode(text.as_bytes(), &mut bytes).is_err() {
             bytes.clear();
         }
-    } else if value.is_instance(UUID.import(py, "uuid", "UUID")?)? {
+    } else if is_uuid(value)? {
         bytes = value.getattr("bytes")?.extract()?;
     } else {
         bytes.extend_from_slice(&read_bytes(value, what, WANTED)?);

@@ -3,22 +3,27 @@
 //! One file per noun: how a [`key`], a [`partition_count`], an assigner's partitions
 //! ([`topic_partitions`]) and other numbers ([`whole_number`]) are read, how an [`error`] is
 //! raised, the classes of [`partitioner`], [`partitioner_info`], [`clients`] and [`settings`], and
-//! [`partition_method`], the call that is made for every record; for `copartition.key`
+//! the [`shortcut`] for the calls that are made for every record, with its [`used_names`]; for `copartition.key`
 //! [`key_bytes`] and [`candidate`], for `copartition.assign` [`round_robin`], [`sticky_cache`] with
 //! its [`draw`], and [`java_partition_order`]; for the clients' modules [`drop_in`]
-//! and [`librdkafka_plugin`]; the questions of [`analysis`], asked of [`columns`]; for
+//! and [`librdkafka_plugin`]; the questions about topics in `analysis`, a cargo feature; for
 //! Polars, which calls without Python, the plugin [`polars`]; for batches the [`given_keys`] from
 //! [`arrow`], [`mod@numpy`] or Python's objects, as [`integers`] or [`encoded_keys`], the functions
 //! of a [`batch`], and the returned [`column`]. Doc comments on `#[pyfunction]` and `#[pyclass]`
 //! items are the docstrings; their examples are run against the installed wheel.
 
+#![cfg_attr(
+    not(feature = "analysis"),
+    allow(dead_code, reason = "only the analysis calls some of the readers of values")
+)]
+
+#[cfg(feature = "analysis")]
 mod analysis;
 mod arrow;
 mod batch;
 mod candidate;
 mod clients;
 mod column;
-mod columns;
 mod deprecated;
 mod draw;
 mod drop_in;
@@ -34,14 +39,16 @@ mod librdkafka_plugin;
 mod numpy;
 mod objects;
 mod partition_count;
-mod partition_method;
 mod partitioner;
 mod partitioner_info;
+mod pickle;
 mod polars;
 mod round_robin;
 mod settings;
+mod shortcut;
 mod sticky_cache;
 mod topic_partitions;
+mod used_names;
 mod whole_number;
 
 /// Kafka partitioners: the partition each client gives a key, bit for bit.
@@ -49,6 +56,7 @@ mod whole_number;
 mod _native {
     use pyo3::prelude::*;
 
+    #[cfg(feature = "analysis")]
     #[pymodule_export]
     use crate::analysis::{
         check_config, choose_key, compare, explain, identify, keys_for, plan, probe_keys,
@@ -122,6 +130,6 @@ mod _native {
     #[pymodule_init]
     fn init(module: &Bound<'_, PyModule>) -> PyResult<()> {
         crate::deprecated::add_members(module)?;
-        Partitioner::add_partition(&module.py().get_type::<Partitioner>())
+        crate::shortcut::install(module)
     }
 }

@@ -1,18 +1,14 @@
 //! `Partitioner`, and the functions that do not need one.
 
-use std::ffi::CStr;
 use std::hash::{Hash, Hasher};
-use std::sync::LazyLock;
 
-use copartition::{ErrorId, PartitionCount, Placement};
-use copartition_analysis::defaults;
+use copartition::{ErrorId, PartitionCount};
 use pyo3::prelude::*;
 use pyo3::types::{PyString, PyType};
 
 use crate::error::{raise, raise_not_text};
 use crate::given_keys::GivenKeys;
-use crate::partition_method::{PlacesKeys, add_to};
-use crate::{batch, key, partition_count};
+use crate::{batch, key, partition_count, used_names};
 
 /// Places keys like one client's partitioner, with a fixed number of partitions.
 ///
@@ -35,7 +31,6 @@ pub(crate) struct Partitioner {
     pub(crate) n: PartitionCount,
 }
 
-// `partition` is added by partition_method.
 #[pymethods]
 impl Partitioner {
     #[new]
@@ -44,16 +39,39 @@ impl Partitioner {
         Ok(Self { partitioner, n: partition_count::read(partitions)? })
     }
 
+    /// Returns the partition of the key, or `None` when the key does not decide it.
+    ///
+    /// `key` is `str` (its UTF-8), a bytes-like object, or `None` for no key; zero bytes are an empty
+    /// key, which is a key. It returns `None` if the client or its caller chooses the partition when it
+    /// sends. `key_format` is as in the function `partition`. Raises `KeyTypeError`, or `Error` with the
+    /// code `refused`.
+    ///
+    /// >>> java = copartition.Partitioner('java', 12)
+    /// >>> java.partition('kafka'), java.partition(b''), java.partition(None)
+    /// (4, 9, None)
+    /// >>> java.partition(42, key_format='long')
+    /// 4
+    #[pyo3(signature = (key, /, *, key_format = None))]
+    fn partition(
+        &self,
+        key: &Bound<'_, PyAny>,
+        key_format: Option<&Bound<'_, PyAny>>,
+    ) -> PyResult<Option<u32>> {
+        let bytes = key::read_formatted(key, key_format)?;
+        let placed = self.partitioner.partition(bytes.as_deref(), self.n);
+        placed.map_err(|error| raise(key.py(), &error))
+    }
+
     /// Returns the 32-bit hash of the key, unsigned.
     ///
-    /// Java prints the same 32 bits signed. Raises `Error` with the code `no_hash` if the client
-    /// ignores keys, or if its hash has more than 32 bits.
+    /// `key_format` is as in `partition`. Java prints the same 32 bits signed. Raises `Error` with the
+    /// code `no_hash` if the client ignores keys, or if its hash has more than 32 bits.
     ///
     /// >>> copartition.Partitioner('java', 12).hash('kafka')
     /// 3496464228
-    #[pyo3(signature = (key, /))]
-    fn hash(&self, key: &Bound<'_, PyAny>) -> PyResult<u32> {
-        let data = key::read_data(key)?;
+    #[pyo3(signature = (key, /, *, key_format = None))]
+    fn hash(&self, key: &Bound<'_, PyAny>, key_format: Option<&Bound<'_, PyAny>>) -> PyResult<u32> {
+        let data = key::read_hashed(key, key_format)?;
         self.partitioner.hash(&data).map_err(|error| raise(key.py(), &error))
     }
 
@@ -186,43 +204,6 @@ impl Partitioner {
     }
 }
 
-impl Partitioner {
-    /// Adds the method `partition`.
-    pub(crate) fn add_partition(class: &Bound<'_, PyType>) -> PyResult<()> {
-        add_to::<Self>(class, DOC)
-    }
-}
-
-const DOC: &CStr = c"partition($self, key, /)
---
-
-Returns the partition of the key, or `None` when the key does not decide it.
-
-`key` is `str` (its UTF-8), a bytes-like object, or `None` for no key; zero bytes are an empty key,
-which is a key. It returns `None` if the client or its caller chooses the partition when it sends.
-Raises `KeyTypeError`, or `Error` with the code `refused`.
-
->>> java = copartition.Partitioner('java', 12)
->>> java.partition('kafka'), java.partition(b''), java.partition(None)
-(4, 9, None)
-";
-
-impl PlacesKeys for Partitioner {
-    #[inline]
-    fn place(&self, key: &[u8]) -> Option<u32> {
-        match self.partitioner.place(Some(key), self.n) {
-            Placement::Partition(partition) => Some(partition),
-            _ => None,
-        }
-    }
-
-    fn place_any(&self, key: &Bound<'_, PyAny>) -> PyResult<Option<u32>> {
-        let bytes = key::read(key)?;
-        let placed = self.partitioner.partition(bytes.as_deref(), self.n);
-        placed.map_err(|error| raise(key.py(), &error))
-    }
-}
-
 impl PartialEq for Partitioner {
     fn eq(&self, other: &Self) -> bool {
         self.n == other.n && self.partitioner.name() == other.partitioner.name()
@@ -236,20 +217,16 @@ impl Hash for Partitioner {
     }
 }
 
-/// It is looked up once, since that takes longer than the hash of a short key.
-static DEFAULT: LazyLock<Result<&copartition::Partitioner, copartition::Error>> =
-    LazyLock::new(|| copartition::Partitioner::named(defaults::PARTITIONER));
-
 /// Returns the partition to which a client sends a key, or `None` if the key does not decide it.
 ///
 /// `key` is `str` (its UTF-8), a bytes-like object, or `None` for no key; zero bytes are an empty
 /// key, which is a key. `partitions` is the topic's partition count, 1 to 2147483647. `partitioner`
 /// is `client[@version][:setting]`, an alias or a rule's name. It returns `None` if the client or
-/// its caller chooses the partition when it sends. `key_format` is how text or a whole number becomes
-/// bytes, as on the command line: `int`, `long`, `hex`, ...; a number needs one.
+/// its caller chooses the partition when it sends. `key_format` is how text, a number, a `bool` or a
+/// `uuid.UUID` becomes bytes: `int`, `long`, `double`, `uuid`, `hex`, ...; all but text need one.
 ///
 /// Raises `KeyTypeError`, or `Error` with the code `partition_count`, `unknown_partitioner` or
-/// `refused`. For many keys use `Partitioner`, which looks the name up only once.
+/// `refused`.
 ///
 /// >>> copartition.partition('user-3', 6)
 /// 5
@@ -273,10 +250,9 @@ pub(crate) fn partition(
     let n = partition_count::read(partitions)?;
     let partitioner = match &partitioner {
         Some(name) => named(name)?,
-        None => *DEFAULT.as_ref().map_err(|error| raise(key.py(), error))?,
+        None => found(key.py(), copartition::Partitioner::DEFAULT_NAME)?,
     };
-    let format = key_format.map(key::read_format).transpose()?;
-    let bytes = key::read_with(key, format, || "key".into())?;
+    let bytes = key::read_formatted(key, key_format)?;
     partitioner.partition(bytes.as_deref(), n).map_err(|error| raise(key.py(), &error))
 }
 
@@ -319,5 +295,10 @@ fn named(name: &Bound<'_, PyAny>) -> PyResult<&'static copartition::Partitioner>
 }
 
 fn found(py: Python<'_>, name: &str) -> PyResult<&'static copartition::Partitioner> {
-    copartition::Partitioner::named(name).map_err(|error| raise(py, &error))
+    let found = match used_names::get(name.as_bytes()) {
+        Some(found) => return Ok(found),
+        None => copartition::Partitioner::named(name).map_err(|error| raise(py, &error))?,
+    };
+    used_names::insert(name.as_bytes(), found);
+    Ok(found)
 }

@@ -4,6 +4,8 @@ use copartition::{CLIENTS, PARTITIONERS};
 use pyo3::prelude::*;
 use pyo3::types::PyTuple;
 
+use crate::pickle::{self, Reduced};
+
 /// Describes a partitioner: its names, its three policies and the clients that use it.
 ///
 /// >>> java = copartition.partitioners()[0]
@@ -55,6 +57,10 @@ impl PartitionerInfo {
 
     fn __repr__(&self) -> String {
         format!("PartitionerInfo('{}')", self.0.name())
+    }
+
+    fn __reduce__<'py>(slf: &Bound<'py, Self>) -> PyResult<Reduced<'py>> {
+        pickle::row(slf, "partitioners", &["name"])
     }
 }
 

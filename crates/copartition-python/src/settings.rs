@@ -1,11 +1,12 @@
 //! The setting that makes one client match another.
 
-use copartition::ErrorId;
-use copartition_analysis::PolicyDifference;
+use copartition::{ErrorId, MatchingSetting, Partitioner, drop_in, hook};
+use pyo3::IntoPyObjectExt;
 use pyo3::prelude::*;
 use pyo3::types::PyString;
 
 use crate::error::{raise, raise_not_text};
+use crate::pickle::Reduced;
 
 /// Describes the setting that makes one client match another, and the remaining differences.
 ///
@@ -65,6 +66,12 @@ impl Settings {
     fn __repr__(slf: &Bound<'_, Self>) -> PyResult<String> {
         shown("Settings", slf, &FIELDS)
     }
+
+    fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<Reduced<'py>> {
+        let version = self.version.as_ref().map(|version| format!("@{version}"));
+        let arguments = (format!("{}{}", self.client, version.unwrap_or_default()), self.like);
+        Ok((py.import("copartition")?.getattr("settings")?, arguments.into_bound_py_any(py)?))
+    }
 }
 
 /// Finds the setting that makes a client match a partitioner.
@@ -89,25 +96,20 @@ impl Settings {
 #[pyfunction]
 pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> PyResult<Settings> {
     let client_name = text(client, ErrorId::UnknownClient)?;
-    let found =
-        copartition_analysis::settings(client_name, text(like, ErrorId::UnknownPartitioner)?);
+    let found = MatchingSetting::find(client_name, text(like, ErrorId::UnknownPartitioner)?);
     let found = found.map_err(|error| raise(client.py(), &error))?;
-    let differs = |policy: PolicyDifference| {
-        let PolicyDifference { like, set, differs } = policy;
-        set.filter(|_| differs == Some(true)).map(|set| (set, like))
-    };
     Ok(Settings {
         client: found.client,
-        version: found.version,
-        like: found.like,
+        version: found.version.map(Into::into),
+        like: found.like.name(),
         possible: found.possible,
-        written: found.written,
+        written: found.row.map(|row| row.written),
         since: found.since,
-        partitioner: found.partitioner,
-        hook: found.hook,
-        drop_in: found.drop_in,
-        empty_key_differs: differs(found.empty_key),
-        null_key_differs: differs(found.null_key),
+        partitioner: found.partitioner().map(Partitioner::name),
+        hook: hook(found.client),
+        drop_in: drop_in(found.client, found.like),
+        empty_key_differs: found.empty_key_differs(),
+        null_key_differs: found.null_key_differs(),
     })
 }
 

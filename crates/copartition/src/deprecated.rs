@@ -2,6 +2,9 @@
 
 #![expect(non_upper_case_globals, non_snake_case, reason = "they stand for variants")]
 
+use alloc::format;
+use alloc::string::String;
+
 use crate::batch::UNASSIGNED;
 use crate::drop_in::{DropIn, Unassigned};
 use crate::error::ErrorId;
@@ -70,5 +73,14 @@ impl DropIn {
     #[deprecated = "use `leaves_null_key`"]
     pub const fn leaves_missing_key(&self) -> bool {
         self.leaves_null_key()
+    }
+}
+
+/// Returns what happens to a null key as `missing_key` has it: `unkeyed:sticky` for `sticky`.
+#[doc(hidden)]
+pub fn deprecated_policy(policy: &str) -> String {
+    match Assigner::ALL.iter().any(|it| it.name() == policy) {
+        true => format!("unkeyed:{policy}"),
+        false => policy.into(),
     }
 }

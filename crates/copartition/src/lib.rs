@@ -56,10 +56,13 @@ mod simd;
 
 pub use batch::UNASSIGNED;
 pub use client::{
-    CLIENTS, Client, HOOKS, Known, Resolved, Usage, client_rows, drop_in, hook, resolve,
+    CLIENTS, Client, HOOKS, Known, MatchingSetting, Resolved, Usage, client_rows, drop_in, hook,
+    resolve,
 };
 #[doc(hidden)]
 pub use client::{parts as client_parts, version};
+#[doc(hidden)]
+pub use deprecated::deprecated_policy;
 #[expect(deprecated, reason = "programs still import them")]
 pub use deprecated::{MissingKey, UNKEYED, Unkeyed};
 pub use drop_in::{DropIn, Unassigned};

@@ -252,7 +252,7 @@ pub fn pack_with_wasm(workspace: &Workspace, platforms: &[Platform], into: &Path
 }
 
 /// Copies the package's own files to `target/INSIDE`, and returns that folder.
-fn scripts(workspace: &Workspace, inside: &str) -> Result<PathBuf> {
+pub fn scripts(workspace: &Workspace, inside: &str) -> Result<PathBuf> {
     let version = evaluated(workspace, "package.json", "of.version")?;
     if version != env!("CARGO_PKG_VERSION") {
         let wanted = env!("CARGO_PKG_VERSION");

@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 use crate::clients::{Client, Clients, Failures, Host, described};
 use crate::tools::{self, MISSING};
 use crate::workspace::{self, Result, Workspace, write};
-use crate::{go, java};
 
 /// Runs the named clients, or all; with `write`, rewrites their vectors first. With `all`, adds
 /// clients that take minutes to build, and more keys.
@@ -20,41 +19,22 @@ pub fn run(workspace: &Workspace, names: &[String], all: bool, write: bool) -> R
             picked.extend(clients.matching(name)?);
         }
     }
-    let (mut comparison, mut failures) = prepared(workspace, &clients, &picked, Vec::new(), all)?;
+    let (mut comparison, mut failures) = prepared(workspace, &clients, &picked, all)?;
     let compared = workspace::show(comparison.args(write.then_some("--write")));
     failures.unless(compared.map_err(|_| "real clients differ; see above".to_owned()));
     failures.none()
 }
 
-/// Runs every client, then compares the staged packages with kafka-python. Returns the number of
-/// compared answers.
+/// Runs every client whose language is installed. Returns the number of compared answers.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let clients = Clients::read(workspace)?;
     let picked: Vec<&Client> = clients.iter().filter(|client| all || !client.slow).collect();
-    let hosts = hosts(workspace)?.iter().map(|(name, it)| json!([name, described(it)])).collect();
-    let (mut comparison, mut failures) = prepared(workspace, &clients, &picked, hosts, all)?;
+    let (mut comparison, mut failures) = prepared(workspace, &clients, &picked, all)?;
     let printed = failures.unless(workspace::transcript(&mut comparison)).unwrap_or_default();
     tools::unless_missing(failures.none())?;
     // `1234 answers of real clients, 0 differ`, once per kind of answer.
     let totals = printed.lines().filter(|line| line.ends_with(", 0 differ"));
     Ok(totals.filter_map(|line| line.split(' ').next()?.parse::<usize>().ok()).sum())
-}
-
-/// Returns the commands that start the program of each language in `tests/place/` with the staged
-/// packages, and the command line.
-pub fn hosts(workspace: &Workspace) -> Result<Vec<(&'static str, Command)>> {
-    workspace.build(&["--package", "copartition", "--example", "place"])?;
-    let rust = workspace.command(workspace.built("examples/place"));
-    let mut python = workspace.command(workspace.stage("venv/bin/python"));
-    python.arg(workspace.path("tests/place/place.py"));
-    let mut node = workspace.command("node");
-    node.arg(workspace.path("tests/place/place.mjs")).current_dir(workspace.stage("node"));
-    let c = workspace.command(workspace.target("place/place_c"));
-    let cli = workspace.command(workspace.stage("bin/copartition"));
-    let mut hosts =
-        vec![("Rust", rust), ("Python", python), ("Node", node), ("C", c), ("CLI", cli)];
-    hosts.extend([("Java", java::place(workspace)?), ("Go", go::place(workspace)?)]);
-    Ok(hosts)
 }
 
 /// Installs the clients. Returns the programs that compare them, and the clients that could not be
@@ -63,7 +43,6 @@ fn prepared(
     workspace: &Workspace,
     clients: &Clients,
     picked: &[&Client],
-    hosts: Vec<Value>,
     all: bool,
 ) -> Result<(Command, Failures)> {
     // Maven takes as long as all others together, and only one at a time can use a repository.
@@ -79,7 +58,7 @@ fn prepared(
     programs.extend(of_jvm);
     failures.extend(failures_of_jvm);
     let path = workspace.target("oracle/programs.json");
-    write(&path, json!({"programs": programs, "hosts": hosts}).to_string())?;
+    write(&path, json!({"programs": programs}).to_string())?;
     let mut comparison = workspace.cargo();
     comparison.args(["run", "--quiet", "--package", "oracle", "--"]).arg(path);
     comparison.args(all.then_some("--all"));

@@ -18,7 +18,7 @@ const NEXT_PYTHON: &str = "3.14";
 pub fn stage(workspace: &Workspace) -> Result {
     let interpreter = tools::any_python()?;
     let staged = environment(workspace, "stage/venv", &interpreter, "kafka-python")?;
-    build_wheel(workspace, &interpreter)?;
+    build_wheel(workspace, &interpreter, &workspace.target("wheels"), &[])?;
     install_wheel(workspace, &staged)
 }
 
@@ -33,7 +33,7 @@ pub fn prepare(workspace: &Workspace) -> Result {
 /// Installs the wheel from `stage` into another environment, without its dependencies. Only once,
 /// since tests may already run there.
 pub fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
-    let wheel = wheel(workspace)?;
+    let wheel = wheel_in(&workspace.target("wheels"))?;
     let built = wheel.metadata().and_then(|file| file.modified()).map_err(|why| why.to_string())?;
     let built = format!("{built:?}");
     let environment = python.ancestors().nth(2).unwrap_or(python);
@@ -114,8 +114,14 @@ pub fn environment(
     tools::venv(workspace, inside, interpreter, &requirements)
 }
 
-fn build_wheel(workspace: &Workspace, interpreter: &Path) -> Result {
-    remove(&workspace.target("wheels"))?;
+/// Builds a wheel as the only file of a folder, with these options of maturin.
+pub fn build_wheel(
+    workspace: &Workspace,
+    interpreter: &Path,
+    folder: &Path,
+    options: &[&str],
+) -> Result {
+    remove(folder)?;
     run(workspace
         .command(maturin(workspace, interpreter)?)
         .current_dir(workspace.path("python"))
@@ -124,7 +130,8 @@ fn build_wheel(workspace: &Workspace, interpreter: &Path) -> Result {
         .arg("--interpreter")
         .arg(interpreter)
         .arg("--out")
-        .arg(workspace.target("wheels")))
+        .arg(folder)
+        .args(options))
 }
 
 /// Makes the wheels for `platform`, which `workspace` builds for: one for every CPython with the GIL, and one
@@ -173,9 +180,9 @@ pub fn pinned_maturin(workspace: &Workspace) -> Result<String> {
     Ok(pinned.ok_or("python/pyproject.toml: maturin==VERSION wanted")?.to_owned())
 }
 
-fn wheel(workspace: &Workspace) -> Result<PathBuf> {
-    let folder = workspace.target("wheels");
-    let wheels: Vec<PathBuf> = std::fs::read_dir(&folder)
+/// Finds the one wheel in a folder.
+pub fn wheel_in(folder: &Path) -> Result<PathBuf> {
+    let wheels: Vec<PathBuf> = std::fs::read_dir(folder)
         .into_iter()
         .flatten()
         .flatten()

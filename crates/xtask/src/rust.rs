@@ -1,8 +1,8 @@
 //! The Rust crates: their tests, lints, and other toolchains.
 
-use crate::cli;
 use crate::tools::{self, MISSING};
 use crate::workspace::{Result, Workspace, output, run, tests};
+use crate::{cli, dependencies};
 
 /// The oldest supported compiler: `rust-version` of the workspace.
 const OLDEST: &str = env!("CARGO_PKG_RUST_VERSION");
@@ -70,18 +70,19 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
 /// `all` adds the oldest compiler.
 pub fn lint(workspace: &Workspace, all: bool) -> Result<usize> {
     run(workspace.cargo().args(["fmt", "--all", "--check"]))?;
-    // The command reads live topics in the first build, if librdkafka is there, and none in the last.
-    let (librdkafka, all_crates) = match tools::go_compiler() {
-        Ok(_) => (
+    // The command reads live topics in the first build, if librdkafka is there, and none in its other one.
+    let (librdkafka, all_crates) = match tools::optional(tools::go_compiler) {
+        Some(_) => (
             cli::ready_librdkafka(workspace)?,
             "--workspace --all-targets --features copartition-cli/librdkafka",
         ),
-        Err(_) => (Vec::new(), "--all-targets"),
+        None => (Vec::new(), "--all-targets"),
     };
     let builds = [
         all_crates,
         "--package copartition --no-default-features",
         "--package copartition-cli --no-default-features",
+        "--package copartition-python --package copartition-node --package workspace-hack --no-default-features",
     ];
     for build in &builds {
         let mut clippy = workspace.cargo();
@@ -91,9 +92,10 @@ pub fn lint(workspace: &Workspace, all: bool) -> Result<usize> {
     let mut doc = workspace.cargo();
     run(doc.args(["doc", "--no-deps"]).env("RUSTDOCFLAGS", "-D warnings"))?;
     no_std(workspace)?;
+    dependencies::check(workspace)?;
     deny(workspace)?;
     workflows(workspace)?;
-    let checks = builds.len() + 5;
+    let checks = builds.len() + 6;
     if !all {
         return Ok(checks);
     }
@@ -103,15 +105,9 @@ pub fn lint(workspace: &Workspace, all: bool) -> Result<usize> {
     }
 }
 
-/// The core without features must have no dependencies. It is also built for a target without a
-/// standard library, if that is installed.
+/// Builds the core without features for a target without a standard library, if that is installed.
 fn no_std(workspace: &Workspace) -> Result {
     let alone = ["--package", "copartition", "--no-default-features"];
-    let tree = ["tree", "--edges", "normal", "--prefix", "none"];
-    let tree = output(workspace.cargo().args(tree).args(alone))?;
-    if tree.lines().count() != 1 {
-        return Err(format!("the core without features has dependencies:\n{tree}"));
-    }
     let targets = output(workspace.command("rustup").args(["target", "list", "--installed"]));
     if targets.is_ok_and(|targets| targets.lines().any(|target| target == BARE)) {
         run(workspace.cargo().arg("build").args(alone).args(["--target", BARE]))?;

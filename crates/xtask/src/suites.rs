@@ -12,8 +12,8 @@ use crate::steps::step;
 use crate::tools::{self, MISSING};
 use crate::workspace::{Result, Workspace, remove};
 use crate::{
-    broker, c, cli, columns, docs, go, install, java, lint, node, oracle, python, rust, surface,
-    web,
+    broker, c, cli, columns, docs, go, install, java, lean, lint, node, oracle, parity, python,
+    rust, surface, web,
 };
 
 /// A package that a suite tests: a folder of `target/stage/`, installed like by a user.
@@ -66,11 +66,13 @@ impl Host {
     }
 }
 
-/// A test suite that can be chosen with `--only`, in the order in which they start: long ones
-/// first, so that none runs alone at the end. `Rust` is not among the first three: it keeps cargo busy for
+/// A test suite that can be chosen with `--only`, in the order in which they start. After `Parity`
+/// the long ones come first, so that none runs alone at the end. `Rust` is not among the first three: it keeps cargo busy for
 /// minutes, and `Broker` would wait for its packages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Suite {
+    /// Every language beside kafka-python, on the same keys. It runs first, and alone.
+    Parity,
     /// Apache Kafka, started here, with real producers and consumers.
     Broker,
     /// The Python package's modules for Polars, DuckDB, pandas and Spark, and recipes for other
@@ -117,14 +119,14 @@ impl Suite {
             Self::Go => &[tools::go_compiler, tools::cc],
             // Go downloads the librdkafka of the command.
             Self::Broker => &[tools::java, tools::go_compiler],
-            Self::Columns | Self::Docs | Self::Oracle | Self::Shell => &[],
+            Self::Columns | Self::Docs | Self::Oracle | Self::Parity | Self::Shell => &[],
         }
     }
 
     /// The packages that it tests.
     fn hosts(self) -> &'static [Host] {
         match self {
-            Self::Lint | Self::Shell | Self::Java | Self::Go => &[],
+            Self::Lint | Self::Shell | Self::Java | Self::Go | Self::Oracle => &[],
             // Its tests run the command from `target/debug`, which staging would replace meanwhile.
             Self::Rust => &[Host::Bin],
             Self::Web => &[Host::Bin],
@@ -132,7 +134,7 @@ impl Suite {
             Self::Surface => &[Host::Bin, Host::C],
             Self::Python | Self::Columns => &[Host::Venv],
             Self::Node | Self::Install => &[Host::Node],
-            Self::Oracle | Self::Docs => Host::ALL,
+            Self::Parity | Self::Docs => Host::ALL,
             Self::Broker => &[Host::BinWithTopics, Host::C, Host::Venv, Host::Node],
         }
     }
@@ -140,15 +142,16 @@ impl Suite {
     /// Returns how many tests passed.
     fn run(self, workspace: &Workspace, all: bool) -> Result<usize> {
         match self {
+            Self::Parity => parity::test(workspace, all),
             Self::Rust => rust::test(workspace, all),
             Self::Lint => Ok(lint::scripts(workspace, false)? + rust::lint(workspace, all)?),
             Self::C => c::test(workspace),
             Self::Shell => cli::test(workspace),
             Self::Surface => surface::test(workspace, "verify"),
             Self::Web => web::test(workspace, all),
-            Self::Python => python::test(workspace, all),
+            Self::Python => Ok(python::test(workspace, all)? + lean::test_python(workspace)?),
             Self::Columns => columns::test(workspace, all),
-            Self::Node => node::test(workspace, all),
+            Self::Node => Ok(node::test(workspace, all)? + lean::test_node(workspace, all)?),
             Self::Java => java::test(workspace),
             Self::Go => go::test(workspace, all),
             Self::Oracle => oracle::test(workspace, all),
@@ -191,7 +194,7 @@ pub fn run(workspace: &Workspace, only: &[Suite], all: bool) -> Result {
         Outcome { suite, seconds, passed, missing }
     };
     let (mut passed, mut failed, mut is_partial) = (0, 0, false);
-    let report = |Outcome { suite, seconds, passed: outcome, missing }| {
+    let mut report = |Outcome { suite, seconds, passed: outcome, missing }| {
         let name = suite.to_possible_value().map_or(String::new(), |it| it.get_name().to_owned());
         match outcome {
             Ok(tests) => {
@@ -216,7 +219,9 @@ pub fn run(workspace: &Workspace, only: &[Suite], all: bool) -> Result {
         if needs_jars {
             threads.spawn(|| clients.download_jars(workspace, all));
         }
-        side_by_side(&ready, run, report);
+        let (first, others): (Vec<_>, Vec<_>) = ready.iter().partition(|it| **it == Suite::Parity);
+        first.into_iter().map(run).for_each(&mut report);
+        side_by_side(&others, run, report);
     });
     for (suite, why) in &left_out {
         println!("        {:8} left out, {why}", format!("{suite:?}").to_lowercase());

@@ -184,9 +184,13 @@ pub fn show(command: &mut Command) -> Result {
 
 /// Runs a test runner and returns how many tests passed. 0 is a failure: the tests were not found.
 pub fn tests(command: &mut Command) -> Result<usize> {
-    let printed = transcript(command)?;
+    passed_in(&transcript(command)?).map_err(|why| format!("{}: {why}", shown(command)))
+}
+
+/// Returns how many tests passed, by what their runner printed. 0 is a failure.
+pub fn passed_in(printed: &str) -> Result<usize> {
     match printed.lines().map(passed).sum() {
-        0 => Err(format!("no test ran: {}\n{printed}", shown(command))),
+        0 => Err(format!("no test ran\n{printed}")),
         count => Ok(count),
     }
 }

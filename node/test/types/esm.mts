@@ -178,3 +178,13 @@ plan({ to: 8 })
 // @ts-expect-error text is no column of numbers
 identify(['a'], ['1'], 6)
 void [label, compared, passed, answers]
+
+// Java places every key that is not null, so the result can be a message's partition.
+const message: { partition?: number } = { partition: partition('a', 6) }
+const formatted: number = partition(42, 6, 'java', { keyFormat: 'long' })
+const mapped: (number | null)[] = ['a'].map(partitioner.partition, partitioner)
+// @ts-expect-error librdkafka does not place an empty key.
+const unsure: number = partition('', 6, 'librdkafka')
+// @ts-expect-error A number needs a format.
+partitioner.partition(42, {})
+void [message, formatted, mapped, unsure, partitioner.partition(42, { keyFormat: 'int' })]

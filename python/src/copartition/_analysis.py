@@ -29,18 +29,19 @@ if TYPE_CHECKING:
     from datetime import datetime
     from typing import SupportsIndex, TypeAlias
 
-    from _typeshed import ReadableBuffer
-
     from copartition._events import Events
     from copartition._native import _Arrow as Arrow
     from copartition._native import _Reported as Reported
+    from copartition._native import _Value as Value
 
-    Key: TypeAlias = str | ReadableBuffer | SupportsIndex
+    Key: TypeAlias = Value
     Keys: TypeAlias = Iterable[Key | None] | Arrow
     Numbers: TypeAlias = Iterable[SupportsIndex | None] | Arrow
     Labels: TypeAlias = Iterable[str | None] | Arrow
+elif not hasattr(_native, "identify"):
+    from copartition import _no_analysis as _native
 
-# How texts and whole numbers become key bytes.
+# How texts, numbers and other values become key bytes.
 KeyFormat: TypeAlias = Literal[
     "utf8",
     "hex",
@@ -56,6 +57,9 @@ KeyFormat: TypeAlias = Literal[
     "json",
     "kafkajs-number",
 ]
+
+# The results that are false unless the command would exit with 0.
+CHECKS = (CheckedConfig, Compared, Identified, SplitKeys, Verified)
 
 AnyAnswer = TypeVar("AnyAnswer", bound=Answer)
 
@@ -437,8 +441,8 @@ def written(value: object) -> str:
 
 def answer(kind: type[AnyAnswer], given: Reported) -> AnyAnswer:
     """Makes an answer from its JSON and its report."""
-    text, report = given
-    return kind(json.loads(text), report)
+    text, report, passed = given
+    return kind(json.loads(text), report, passed or kind not in CHECKS)
 
 
 def columns(

@@ -1,5 +1,6 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, Final, Literal, Protocol, Self, SupportsIndex, TypeAlias, final, overload
+from uuid import UUID
 
 from _typeshed import ReadableBuffer
 from typing_extensions import disjoint_base
@@ -73,7 +74,9 @@ class _PyArrow(Protocol):
     def validate(self, *, full: Any = False) -> Any: ...
 
 _Library: TypeAlias = _NumPy | _Pandas | _Polars | _PyArrow
-_Objects: TypeAlias = Iterable[str | ReadableBuffer | SupportsIndex | None]
+# What a key format makes bytes of.
+_Value: TypeAlias = str | ReadableBuffer | SupportsIndex | float | UUID
+_Objects: TypeAlias = Iterable[_Value | None]
 
 @final
 class Column:
@@ -213,8 +216,9 @@ class Error(ValueError):
     """The error of copartition; `code` is its stable id.
 
     The ids are `partition_count`, `unknown_partitioner`, `unknown_client`, `unknown_unassigned`,
-    `refused`, `unassigned`, `no_hash`, `key_range`, `offsets` for an invalid column, and
-    `input` for records or questions about them that the analysis refuses.
+    `refused`, `unassigned`, `no_hash`, `key_range`, `offsets` for an invalid column,
+    `input` for records or questions about them that the analysis refuses, and `no_analysis` if the
+    package was built without it.
 
     >>> try:
     ...     copartition.partition('user-3', 0)
@@ -268,26 +272,37 @@ class Partitioner:
     Partitioner('librdkafka:consistent_random', 6)
     """
     def __new__(cls, name: str, partitions: SupportsIndex) -> Partitioner: ...
-    def partition(self, key: str | ReadableBuffer | None, /) -> int | None:
+    @overload
+    def partition(
+        self, key: str | ReadableBuffer | None, /, *, key_format: KeyFormat | None = None
+    ) -> int | None:
         """Returns the partition of the key, or `None` when the key does not decide it.
 
-        `key` is `str` (its UTF-8), a bytes-like object, or `None` for no key; zero bytes are an empty key,
-        which is a key. It returns `None` if the client or its caller chooses the partition when it sends.
-        Raises `KeyTypeError`, or `Error` with the code `refused`.
+        `key` is `str` (its UTF-8), a bytes-like object, or `None` for no key; zero bytes are an empty
+        key, which is a key. It returns `None` if the client or its caller chooses the partition when it
+        sends. `key_format` is as in the function `partition`. Raises `KeyTypeError`, or `Error` with the
+        code `refused`.
 
         >>> java = copartition.Partitioner('java', 12)
         >>> java.partition('kafka'), java.partition(b''), java.partition(None)
         (4, 9, None)
+        >>> java.partition(42, key_format='long')
+        4
         """
-    def hash(self, key: str | ReadableBuffer, /) -> int:
+    @overload
+    def partition(self, key: _Value | None, /, *, key_format: KeyFormat) -> int | None: ...
+    @overload
+    def hash(self, key: str | ReadableBuffer, /, *, key_format: KeyFormat | None = None) -> int:
         """Returns the 32-bit hash of the key, unsigned.
 
-        Java prints the same 32 bits signed. Raises `Error` with the code `no_hash` if the client
-        ignores keys, or if its hash has more than 32 bits.
+        `key_format` is as in `partition`. Java prints the same 32 bits signed. Raises `Error` with the
+        code `no_hash` if the client ignores keys, or if its hash has more than 32 bits.
 
         >>> copartition.Partitioner('java', 12).hash('kafka')
         3496464228
         """
+    @overload
+    def hash(self, key: _Value, /, *, key_format: KeyFormat) -> int: ...
     @overload
     def partition_batch(
         self, keys: _Library, /, *, column: str | None = None, key_format: KeyFormat | None = None
@@ -560,22 +575,22 @@ class Settings:
 
 @overload
 def partition(
-    key: str | ReadableBuffer | None,
+    key: str | ReadableBuffer,
     partitions: SupportsIndex,
-    partitioner: str = "java",
+    partitioner: Literal["java"] = "java",
     *,
     key_format: KeyFormat | None = None,
-) -> int | None:
+) -> int:
     """Returns the partition to which a client sends a key, or `None` if the key does not decide it.
 
     `key` is `str` (its UTF-8), a bytes-like object, or `None` for no key; zero bytes are an empty
     key, which is a key. `partitions` is the topic's partition count, 1 to 2147483647. `partitioner`
     is `client[@version][:setting]`, an alias or a rule's name. It returns `None` if the client or
-    its caller chooses the partition when it sends. `key_format` is how text or a whole number becomes
-    bytes, as on the command line: `int`, `long`, `hex`, ...; a number needs one.
+    its caller chooses the partition when it sends. `key_format` is how text, a number, a `bool` or a
+    `uuid.UUID` becomes bytes: `int`, `long`, `double`, `uuid`, `hex`, ...; all but text need one.
 
     Raises `KeyTypeError`, or `Error` with the code `partition_count`, `unknown_partitioner` or
-    `refused`. For many keys use `Partitioner`, which looks the name up only once.
+    `refused`.
 
     >>> copartition.partition('user-3', 6)
     5
@@ -588,48 +603,71 @@ def partition(
     """
 @overload
 def partition(
-    key: SupportsIndex,
+    key: str | ReadableBuffer | None,
+    partitions: SupportsIndex,
+    partitioner: str = "java",
+    *,
+    key_format: KeyFormat | None = None,
+) -> int | None: ...
+@overload
+def partition(
+    key: _Value | None,
     partitions: SupportsIndex,
     partitioner: str = "java",
     *,
     key_format: KeyFormat,
 ) -> int | None: ...
-def murmur2(data: str | ReadableBuffer, /) -> int:
+@overload
+def murmur2(data: str | ReadableBuffer, /, *, key_format: KeyFormat | None = None) -> int:
     """Returns the 32-bit murmur2 hash of Java's client, unsigned.
 
-    `data` is `str` (its UTF-8) or a bytes-like object. Java prints the same 32 bits signed: for
-    2**31 and above, subtract 2**32.
+    `data` is `str` (its UTF-8) or a bytes-like object; `key_format` is as in `partition`. Java prints
+    the same 32 bits signed: for 2**31 and above, subtract 2**32.
+
+    This is only the hash. Java's partition is `(murmur2(key) & 0x7fffffff) % partitions`, and without
+    the mask half of all keys can get another one: use `partition`.
 
     >>> copartition.murmur2('kafka')
     3496464228
     >>> copartition.murmur2('21') - 2**32
     -973932308
     """
-def crc32(data: str | ReadableBuffer, /) -> int:
+@overload
+def murmur2(data: _Value, /, *, key_format: KeyFormat) -> int: ...
+@overload
+def crc32(data: str | ReadableBuffer, /, *, key_format: KeyFormat | None = None) -> int:
     """Returns the CRC-32 (IEEE) of librdkafka's default partitioner, the same as `zlib.crc32`.
 
-    `data` is `str` (its UTF-8) or a bytes-like object.
+    `data` is `str` (its UTF-8) or a bytes-like object; `key_format` is as in `partition`.
 
     >>> copartition.crc32('kafka')
     1539077399
     """
-def fnv1a(data: str | ReadableBuffer, /) -> int:
+@overload
+def crc32(data: _Value, /, *, key_format: KeyFormat) -> int: ...
+@overload
+def fnv1a(data: str | ReadableBuffer, /, *, key_format: KeyFormat | None = None) -> int:
     """Returns the 32-bit FNV-1a hash of Sarama's default partitioner, unsigned.
 
-    `data` is `str` (its UTF-8) or a bytes-like object.
+    `data` is `str` (its UTF-8) or a bytes-like object; `key_format` is as in `partition`.
 
     >>> copartition.fnv1a('kafka')
     221496545
     """
-def kafkajs_legacy(data: str | ReadableBuffer, /) -> int:
+@overload
+def fnv1a(data: _Value, /, *, key_format: KeyFormat) -> int: ...
+@overload
+def kafkajs_legacy(data: str | ReadableBuffer, /, *, key_format: KeyFormat | None = None) -> int:
     """Returns the hash of kafkajs before 2.0.0 (today's `LegacyPartitioner`), unsigned.
 
-    `data` is `str` (its UTF-8) or a bytes-like object. It is murmur2 with two bugs, which change
-    the partitions of keys in kafkajs 1.x.
+    `data` is `str` (its UTF-8) or a bytes-like object; `key_format` is as in `partition`. It is murmur2
+    with two bugs, which change the partitions of keys in kafkajs 1.x.
 
     >>> copartition.kafkajs_legacy('kafka')
     840273835
     """
+@overload
+def kafkajs_legacy(data: _Value, /, *, key_format: KeyFormat) -> int: ...
 def group_partition(group: str, partitions: SupportsIndex = 50) -> int:
     """Returns the partition of `__consumer_offsets` that holds a consumer group.
 
@@ -678,7 +716,7 @@ def settings(client: str, like: str) -> Settings:
 # Only for copartition._analysis: these functions take arguments as mappings, and return JSON and a
 # report: a sentence, text, a part of a page and a page.
 _Asked: TypeAlias = Mapping[str, object]
-_Reported: TypeAlias = tuple[str, tuple[str, str, str, str]]
+_Reported: TypeAlias = tuple[str, tuple[str, str, str, str], bool]
 _Topics: TypeAlias = list[tuple[str, _Asked, SupportsIndex]]
 
 def compare(topics: _Topics, top: SupportsIndex) -> _Reported:

@@ -49,10 +49,13 @@ class Result:
 class Answer(Result):
     """The whole answer of a function. It prints as one sentence; `report` has more."""
 
-    def __init__(self, given: dict[str, Any], texts: tuple[str, str, str, str]) -> None:
+    def __init__(
+        self, given: dict[str, Any], texts: tuple[str, str, str, str], passed: bool = True
+    ) -> None:
         """Takes the report as a sentence, as text, as a part of a page and as a page."""
         super().__init__(given)
         self._texts = texts
+        self._passed = passed
 
     @property
     def report(self) -> str:
@@ -67,12 +70,13 @@ class Answer(Result):
     def __bool__(self) -> bool:
         """Whether a check passed, so that `assert copartition.verify(...)` means what it says.
 
-        Answers that are no checks are true.
+        The results of `verify`, `compare`, `split_keys`, `identify` and `check_config` are true only
+        if the command would exit with 0: "cannot tell" is false. All other results are true.
 
         >>> bool(copartition.verify(['user-1', 'user-3'], [2, 0], 6))
         False
         """
-        return self._given.get("passed", True) is True
+        return self._passed
 
     def to_html(self, path: StrPath) -> None:
         """Writes the report as a page: one file that needs no network.

@@ -14,7 +14,6 @@
 mod assigners;
 mod clients;
 mod comparison;
-mod hosts;
 mod key_bytes;
 #[path = "../../../crates/copartition/tests/key_bytes/form.rs"]
 mod key_form;
@@ -64,6 +63,5 @@ fn run() -> Result<usize> {
     let times = if has("--all") { 10 } else { 1 };
     Ok(partitioners::compare(&clients, &programs, times)?
         + serializers::compare(&clients, &programs, times)?
-        + assigners::compare(&clients, &programs)?
-        + hosts::compare(&clients, &programs)?)
+        + assigners::compare(&clients, &programs)?)
 }

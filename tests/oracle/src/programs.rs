@@ -14,8 +14,6 @@ use crate::{Result, vectors};
 #[derive(Deserialize)]
 pub(crate) struct Programs {
     programs: Vec<OfClient>,
-    /// copartition's own, one for each language, by its name.
-    pub(crate) hosts: Vec<(String, Program)>,
 }
 
 #[derive(Deserialize)]

@@ -1,10 +1,6 @@
 //! The setting that makes one client match another.
 
-use copartition::version::{self, is_within};
-use copartition::{
-    Client, EmptyKey, Error, Keyed, NullKey, Partitioner, client_parts, client_rows, drop_in, hook,
-    resolve,
-};
+use copartition::{Client, Error, MatchingSetting, Partitioner, drop_in, hook, resolve};
 use serde::Serialize;
 
 use super::{is_unassigned, policy};
@@ -69,12 +65,7 @@ impl deprecated::Reworded for PolicyDifference {
     }
 }
 
-/// Finds the setting that makes `client` match the partitioner named `like`. `client` is its name,
-/// perhaps with a version: `kafkajs@1`. If only a newer version has such a setting, that one is
-/// returned.
-///
-/// Of several settings that put every key of one byte or more on the same partition, the one with the
-/// nearest policies for empty and null keys is taken, the client's default first.
+/// Describes the setting that [`MatchingSetting::find`] finds.
 ///
 /// # Errors
 ///
@@ -98,22 +89,17 @@ impl deprecated::Reworded for PolicyDifference {
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn settings(client: &str, like: &str) -> Result<Settings, Error> {
-    let (name, version, _) = client_parts(client);
-    // An error has the whole name.
-    let mut rows = client_rows(name).or_else(|_| client_rows(client))?.peekable();
-    resolve(client)?;
-    let like = resolve(like)?.partitioner;
-    let client = rows.peek().map_or("", |row| row.name);
-    let row = nearest(rows, version, like);
-    let set = row.and_then(Client::partitioner);
+    let found = MatchingSetting::find(client, like)?;
+    let MatchingSetting { client, version, like, row, possible, since, .. } = found;
+    let set = found.partitioner();
     Ok(Settings {
         schema: SCHEMA,
         client,
         version: version.map(Into::into),
         like: like.name(),
-        possible: row.is_some_and(|row| is_within(version, row.since, row.until)),
+        possible,
         written: row.map(|row| row.written),
-        since: row.and_then(|row| since(row, like)),
+        since,
         partitioner: set.map(Partitioner::name),
         hook: hook(client),
         drop_in: drop_in(client, like),
@@ -123,63 +109,9 @@ pub fn settings(client: &str, like: &str) -> Result<Settings, Error> {
     })
 }
 
-/// Finds the row of a client that matches best; if this version has none, the oldest newer one.
-fn nearest(
-    rows: impl Iterator<Item = &'static Client>,
-    version: Option<&str>,
-    like: &Partitioner,
-) -> Option<&'static Client> {
-    let alike = rows.filter_map(|row| Some((row, distance(row.partitioner()?, like)?)));
-    let (here, others): (Vec<_>, Vec<_>) =
-        alike.partition(|(row, _)| is_within(version, row.since, row.until));
-    let here = here.into_iter().min_by_key(|&(row, distance)| (distance, !row.default));
-    let newer = others.into_iter().filter(|(row, _)| row.is_current()).min_by(|one, other| {
-        let [since, bound] = [one, other].map(|(row, _)| row.since.unwrap_or_default());
-        version::order(since, bound).then(one.1.cmp(&other.1))
-    });
-    here.or(newer).map(|(row, _)| row)
-}
-
-/// The first version with which a row matches. A default matches for longer if the one before it put
-/// keys on the same partitions.
-fn since(row: &'static Client, like: &Partitioner) -> Option<&'static str> {
-    let before = earlier_default(row).filter(|_| row.default);
-    let differs =
-        |before: &Client| before.partitioner().is_some_and(|it| distance(it, like).is_none());
-    row.since.filter(|_| !row.default || before.is_some_and(differs))
-}
-
-/// The default that a client had before this row.
-fn earlier_default(row: &Client) -> Option<&'static Client> {
-    let mut rows = client_rows(row.name).ok()?;
-    rows.find(|other| other.default && other.until.is_some() && other.until == row.since)
-}
-
 /// Returns ` (1.50.0 and later)` for the first version that has something.
 pub(crate) fn and_later(since: Option<&str>) -> String {
     since.map_or_else(String::new, |since| format!(" ({since} and later)"))
-}
-
-/// Counts the differences between two partitioners for empty and null keys; `None` if they differ
-/// for other keys.
-fn distance(one: &Partitioner, other: &Partitioner) -> Option<u32> {
-    let is_same = match (one.keyed(), other.keyed()) {
-        (Keyed::Rule(one), Keyed::Rule(other)) => one.name() == other.name(),
-        (Keyed::Ignored(one), Keyed::Ignored(other)) => one == other,
-        (Keyed::Partition0, Keyed::Partition0) | (Keyed::Caller, Keyed::Caller) => true,
-        _ => false,
-    };
-    let empty = match (one.empty_key(), other.empty_key()) {
-        (one, other) if one == other => 0,
-        (EmptyKey::Unassigned(_), EmptyKey::Unassigned(_)) => 1,
-        _ => 4,
-    };
-    let missing = match (one.null_key(), other.null_key()) {
-        (one, other) if one == other => 0,
-        (NullKey::Unassigned(_), NullKey::Unassigned(_)) => 1,
-        _ => 4,
-    };
-    is_same.then_some(empty + missing)
 }
 
 impl PolicyDifference {
@@ -256,7 +188,7 @@ impl Answer for Settings {
             true => report.facts([("the default is", written.into())]),
             false => report.put(Block::Code(written.into())),
         }
-        let earlier = earlier_default(row).filter(|_| row.default && self.since.is_some());
+        let earlier = row.earlier_default().filter(|_| row.default && self.since.is_some());
         if let Some(earlier) = earlier.filter(|_| self.possible) {
             let command = format!("settings {} --like {like}", earlier.full_name());
             report.next(format!("{client} {}", earlier.versions()), command);

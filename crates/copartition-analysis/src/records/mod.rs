@@ -3,7 +3,6 @@
 //! A [`Source`] returns them in batches, so that there is no call and no allocation per record.
 //! Keys stay bytes from the input to the answer.
 
-mod arrow_extension;
 mod batch;
 mod blocks;
 mod bounds;
@@ -24,7 +23,6 @@ mod read_ahead;
 mod seen;
 mod table_key;
 
-pub use arrow_extension::ArrowExtension;
 pub use batch::{Batch, LogEntry, Record};
 pub use blocks::{Blocks, lines};
 pub(crate) use bounds::{counted, outside};

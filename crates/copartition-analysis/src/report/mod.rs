@@ -237,6 +237,17 @@ pub enum Mood {
     Unsure,
 }
 
+impl Mood {
+    /// Returns the exit status of a command with such an answer.
+    pub const fn exit_status(self) -> u8 {
+        match self {
+            Self::Fine | Self::Notable => 0,
+            Self::Differs => 1,
+            Self::Unsure => 3,
+        }
+    }
+}
+
 /// A part of a report.
 #[derive(Clone, Debug)]
 pub(crate) enum Block {

@@ -3,7 +3,7 @@
 use std::ffi::CStr;
 
 use copartition::Error;
-use copartition_analysis::records::ArrowExtension;
+use copartition::key::ArrowExtension;
 use napi::ValueType;
 
 use crate::columns::chunk::{Array, Chunk, Layout};

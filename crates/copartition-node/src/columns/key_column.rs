@@ -6,8 +6,8 @@
 use std::ops::Range;
 
 use copartition::Keys;
+use copartition::key::ArrowExtension;
 use copartition::key::KeyFormat;
-use copartition_analysis::records::ArrowExtension;
 use napi::bindgen_prelude::{FnArgs, JsValue, ValueType};
 
 use crate::columns::arrow;

@@ -1,7 +1,6 @@
-//! Many keys or records at once: arrays, packed bytes and the vectors of apache-arrow.
+//! Many keys at once: arrays, packed bytes and the vectors of apache-arrow.
 
 mod arrow;
 mod chunk;
 pub(crate) mod key_column;
-pub(crate) mod records;
-mod written_keys;
+pub(crate) mod written_keys;

@@ -3,7 +3,6 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use copartition::{Error, ErrorId};
-use copartition_analysis as analysis;
 use napi::bindgen_prelude::panic_to_error;
 use napi::{Env, JsError, JsRangeError, JsTypeError, Status, sys};
 
@@ -12,8 +11,9 @@ use napi::{Env, JsError, JsRangeError, JsTypeError, Status, sys};
 pub(crate) enum Failure {
     /// The core's error, thrown with its id as `.code`.
     Error(Error),
-    /// The analysis' error.
-    Input(analysis::Error),
+    /// The analysis' error: its code and its text.
+    #[cfg(feature = "analysis")]
+    Range(&'static str, String),
     /// A name that is not text: its class, and the error for an unknown name of this kind.
     NotText(ErrorId, &'static str),
     /// Node-API failed, usually because an exception is pending or the worker is ending.
@@ -43,7 +43,8 @@ fn throw(env: Env, failure: Failure) {
             id @ ErrorId::KeyType => of_type(id.as_str(), error.to_string()),
             id => of_range(id.as_str(), error.to_string()),
         },
-        Failure::Input(error) => of_range(analysis::Error::ID, error.to_string()),
+        #[cfg(feature = "analysis")]
+        Failure::Range(code, text) => of_range(code, text),
         Failure::NotText(id, got) => {
             of_type(id.as_str(), Error::not_text(id, "a string", got).to_string())
         }
@@ -71,12 +72,6 @@ pub(crate) fn done(status: sys::napi_status) -> Result<(), Failure> {
 impl From<Error> for Failure {
     fn from(error: Error) -> Self {
         Self::Error(error)
-    }
-}
-
-impl From<analysis::Error> for Failure {
-    fn from(error: analysis::Error) -> Self {
-        Self::Input(error.in_camel_case())
     }
 }
 

@@ -22,6 +22,17 @@ pub(crate) fn partitioner(
     Ok((partitioner, PartitionCount::new(n).ok_or_else(invalid)?))
 }
 
+/// Makes the handle of a partitioner without a count.
+pub(crate) fn of_row(partitioner: &Partitioner) -> f64 {
+    pack(partitioner, 0)
+}
+
+/// Reads the handle of a partitioner without a count.
+#[inline]
+pub(crate) fn row(handle: Value<'_>) -> Result<&'static Partitioner, Failure> {
+    Ok(unpack(handle)?.0)
+}
+
 /// Makes the handle of a drop-in partitioner.
 pub(crate) fn of_drop_in(partitioner: &Partitioner, unassigned: Unassigned) -> f64 {
     pack(partitioner, Unassigned::ALL.iter().take_while(|it| **it != unassigned).count() as u32)

@@ -9,6 +9,7 @@ use crate::convert::key::{self, KeyName};
 use crate::convert::options::Options;
 use crate::convert::text::KeyBuffer;
 use crate::convert::value::Value;
+use crate::convert::whole_number;
 
 /// Reads the option; `None` if it is missing.
 ///
@@ -40,23 +41,43 @@ pub(crate) fn of_numbers(format: Option<KeyFormat>) -> Result<KeyFormat, Error> 
     }
 }
 
-/// Reads a key as the text for a format. Numbers become the text that JavaScript prints.
+/// Reads a key as the text for a format.
 ///
 /// # Errors
 ///
-/// `key_type`, as [`key::read_as`], and for numbers as [`of_numbers`].
+/// `key_type`, as [`key::read_as`], and for numbers as [`of_numbers`]; `key_range` for a number that is
+/// too large to be exact, in the format `long`.
 pub(crate) fn text<'call>(
     value: Value<'call>,
     what: KeyName<'_>,
     format: KeyFormat,
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
-    if !matches!(value.kind()?, ValueType::Number | ValueType::BigInt) {
-        return key::read_as(value, what, buffer);
-    }
-    of_numbers(Some(format))?;
-    buffer.long = value.printed()?.into_bytes();
+    let text = match value.kind()? {
+        ValueType::Number | ValueType::BigInt => {
+            text_of_number(value, what, of_numbers(Some(format))?)?
+        }
+        ValueType::Boolean if format == KeyFormat::Boolean => value.printed()?,
+        _ => return key::read_as(value, what, buffer),
+    };
+    buffer.long = text.into_bytes();
     Ok(Some(&buffer.long))
+}
+
+/// JavaScript's own text of a number has no sign for -0, and rounds the digits of large ones.
+fn text_of_number(
+    value: Value<'_>,
+    what: KeyName<'_>,
+    format: KeyFormat,
+) -> Result<String, Failure> {
+    match value.number()? {
+        Some(number) if format == KeyFormat::Long && number.fract() == 0.0 => {
+            Ok(whole_number::read_long(value, what)?.to_string())
+        }
+        number => {
+            number.and_then(|it| format.text_of_float(it)).map_or_else(|| value.printed(), Ok)
+        }
+    }
 }
 
 /// Reads a key, and makes its bytes in `encoded`; `None` for a null key.

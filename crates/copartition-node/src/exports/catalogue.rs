@@ -74,7 +74,7 @@ fn clients() -> List<ClientInfo> {
 /// Returns a `nullKey` in the words of the deprecated `missingKey`.
 #[napi(catch_unwind)]
 fn deprecated_policy(policy: String) -> String {
-    copartition_analysis::deprecated::policy(&policy)
+    copartition::deprecated_policy(&policy)
 }
 
 #[napi(catch_unwind)]

@@ -3,11 +3,11 @@
 //! Each needs `catch_unwind`, or a panic would end the process. There is no `#[napi]` class and no
 //! `Buffer` argument, since `node/runtime/wasm.cjs` supports neither.
 
-mod analysis;
 mod assign;
 mod batch;
 mod catalogue;
 mod drop_in;
+mod formatted_key;
 mod key;
 mod partitioner;
 mod settings;

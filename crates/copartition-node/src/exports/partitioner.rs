@@ -1,6 +1,6 @@
 //! Makes a `Partitioner`, and places a consumer group.
 
-use copartition::COORDINATOR_PARTITIONS;
+use copartition::{COORDINATOR_PARTITIONS, Partitioner};
 use napi::bindgen_prelude::{Env, PropertyAttributes, Result};
 use napi_derive::napi;
 
@@ -20,6 +20,15 @@ fn open(env: Env, target: Value<'_>, name: PartitionerName, partitions: Count) -
         target.define("emptyKey", partitioner.empty_key().to_string(), read_only)?;
         target.define("nullKey", partitioner.null_key().to_string(), read_only)?;
         Ok(handle::of_partitioner(partitioner, partitions.0))
+    })
+}
+
+/// Returns the handle that `partition` takes for a name.
+#[napi(catch_unwind)]
+fn row(env: Env, name: Optional<PartitionerName>) -> Result<f64> {
+    throwing(env, || {
+        let default = || Partitioner::named(Partitioner::DEFAULT_NAME);
+        Ok(handle::of_row(name.0.map_or_else(default, |name| Ok(name.0.partitioner))?))
     })
 }
 

@@ -1,6 +1,6 @@
 //! `settings(client, like)`: the setting that makes one client match another.
 
-use copartition_analysis::PolicyDifference;
+use copartition::{MatchingSetting, Partitioner, drop_in, hook};
 use napi::{Env, Result};
 use napi_derive::napi;
 
@@ -25,23 +25,19 @@ struct Settings {
 
 #[napi(catch_unwind)]
 fn settings(env: Env, client: ClientName, like: Like) -> Result<Settings> {
-    let found = throwing(env, || Ok(copartition_analysis::settings(&client.0, &like.0)?))?;
+    let found = throwing(env, || Ok(MatchingSetting::find(&client.0, &like.0)?))?;
+    let both = |(set, like)| List(vec![set, like]);
     Ok(Settings {
         client: found.client,
-        version: found.version,
-        like: found.like,
+        version: found.version.map(Into::into),
+        like: found.like.name(),
         possible: found.possible,
-        written: found.written,
+        written: found.row.map(|row| row.written),
         since: found.since,
-        partitioner: found.partitioner,
-        hook: found.hook,
-        drop_in: found.drop_in,
-        empty_key_differs: both(found.empty_key),
-        null_key_differs: both(found.null_key),
+        partitioner: found.partitioner().map(Partitioner::name),
+        hook: hook(found.client),
+        drop_in: drop_in(found.client, found.like),
+        empty_key_differs: found.empty_key_differs().map(both),
+        null_key_differs: found.null_key_differs().map(both),
     })
-}
-
-/// With the setting, and in the other client.
-fn both(policy: PolicyDifference) -> Option<List<String>> {
-    policy.differs?.then_some(List(vec![policy.set?, policy.like]))
 }

@@ -34,17 +34,17 @@ macro_rules! callback {
 
 const FUNCTIONS: [(&str, Callback); 12] = [
     ("partition", callback!(partitioner::partition)),
-    ("place", callback!(|values, _| partitioner::place(values))),
-    ("hash", callback!(|values, _| partitioner::hash(values))),
-    ("murmur2", callback!(|values, _| partitioner::hash_with(values, hash::murmur2))),
-    ("crc32", callback!(|values, _| partitioner::hash_with(values, hash::crc32))),
-    ("fnv1a", callback!(|values, _| partitioner::hash_with(values, hash::fnv1a))),
-    ("kafkajsLegacy", callback!(|values, _| partitioner::hash_with(values, hash::kafkajs_legacy))),
-    ("dropInPartition", callback!(|values, _| drop_in::partition(values))),
-    ("dropInDividend", callback!(|values, _| drop_in::dividend(values))),
-    ("unassignedPartition", callback!(|values, _| drop_in::unassigned_partition(values))),
-    ("randomPartition", callback!(|values, _| drop_in::random_partition(values))),
-    ("givenPartition", callback!(|values, _| drop_in::given_partition(values))),
+    ("place", callback!(partitioner::place)),
+    ("hash", callback!(partitioner::hash)),
+    ("murmur2", callback!(|values| partitioner::hash_with(values, hash::murmur2))),
+    ("crc32", callback!(|values| partitioner::hash_with(values, hash::crc32))),
+    ("fnv1a", callback!(|values| partitioner::hash_with(values, hash::fnv1a))),
+    ("kafkajsLegacy", callback!(|values| partitioner::hash_with(values, hash::kafkajs_legacy))),
+    ("dropInPartition", callback!(drop_in::partition)),
+    ("dropInDividend", callback!(drop_in::dividend)),
+    ("unassignedPartition", callback!(drop_in::unassigned_partition)),
+    ("randomPartition", callback!(drop_in::random_partition)),
+    ("givenPartition", callback!(drop_in::given_partition)),
 ];
 
 /// Adds the functions to the module's exports.
@@ -54,7 +54,7 @@ pub(crate) fn register(env: Env, mut exports: Object<'_>) -> napi::Result<()> {
     })
 }
 
-/// Calls `function` with the arguments and their number, and throws its failure. Missing arguments
+/// Calls `function` with the arguments, and throws its failure. Missing arguments
 /// are undefined.
 ///
 /// # Safety
@@ -64,7 +64,7 @@ pub(crate) fn register(env: Env, mut exports: Object<'_>) -> napi::Result<()> {
 unsafe fn call<'env, const N: usize, T: Into<Option<u32>>>(
     env: sys::napi_env,
     info: sys::napi_callback_info,
-    function: impl FnOnce([Value<'env>; N], usize) -> Result<T, Failure>,
+    function: impl FnOnce([Value<'env>; N]) -> Result<T, Failure>,
 ) -> sys::napi_value {
     let (mut given, mut values) = (N, [ptr::null_mut(); N]);
     let (this, data) = (ptr::null_mut(), ptr::null_mut());
@@ -72,7 +72,7 @@ unsafe fn call<'env, const N: usize, T: Into<Option<u32>>>(
     // fails for null pointers only.
     unsafe { sys::napi_get_cb_info(env, info, &mut given, values.as_mut_ptr(), this, data) };
     let returned = throwing(env.into(), || {
-        let result = function(values.map(|raw| Value::from_raw(env, raw)), given)?;
+        let result = function(values.map(|raw| Value::from_raw(env, raw)))?;
         // napi's own conversion of an `Option` is not inlined.
         Ok(match result.into() {
             Some(number) => Value::new(env.into(), number)?.raw,

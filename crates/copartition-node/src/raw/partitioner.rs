@@ -1,29 +1,14 @@
 //! The partition or the hash of one key.
 
-use std::sync::LazyLock;
-
-use copartition::{Error, Partitioner};
-use copartition_analysis::defaults;
-
 use crate::convert::failure::Failure;
 use crate::convert::text::KeyBuffer;
 use crate::convert::value::Value;
-use crate::convert::{count, handle, key, name};
+use crate::convert::{count, handle, key};
 
-static DEFAULT: LazyLock<Result<&Partitioner, Error>> =
-    LazyLock::new(|| Partitioner::named(defaults::PARTITIONER));
-
-/// `partition(key, partitions, partitioner)`.
+/// `partition(key, partitions, partitioner)`, with the partitioner's row in place of its name.
 #[inline]
-pub(super) fn partition(
-    [key, partitions, name]: [Value<'_>; 3],
-    given: usize,
-) -> Result<Option<u32>, Failure> {
-    let n = count::read(partitions)?;
-    let partitioner = match given < 3 || name.defined()?.is_none() {
-        true => DEFAULT.clone()?,
-        false => name::partitioner(name)?.partitioner,
-    };
+pub(super) fn partition([key, partitions, row]: [Value<'_>; 3]) -> Result<Option<u32>, Failure> {
+    let (n, partitioner) = (count::read(partitions)?, handle::row(row)?);
     Ok(partitioner.partition(key::read(key, &mut KeyBuffer::new())?, n)?)
 }
 

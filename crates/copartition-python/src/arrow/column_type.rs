@@ -1,5 +1,5 @@
 use copartition::Error;
-use copartition_analysis::records::ArrowExtension;
+use copartition::key::ArrowExtension;
 
 use super::c_data::{ArrowSchema, SchemaView, living};
 

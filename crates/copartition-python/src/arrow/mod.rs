@@ -5,7 +5,6 @@
 //! buffers, and in [`copartition::Keys`] each offset and view. The interface does not have the size
 //! of buffers, except of those that views point to. [`Numbers`] is a returned column.
 
-mod blocks;
 pub(crate) mod c_data;
 mod capsule;
 mod column_type;
@@ -13,7 +12,6 @@ mod export;
 mod rows;
 mod stream;
 
-pub(crate) use blocks::{Blocks, Kind};
 pub(crate) use capsule::{Arrays, put};
 pub(crate) use column_type::{ColumnType, one_column};
 pub(crate) use export::Numbers;

@@ -7,6 +7,7 @@ use core::fmt;
 use crate::{Error, ErrorId, PARTITIONERS, Partitioner};
 
 mod hook;
+mod matching;
 mod package;
 mod resemblance;
 mod suggestion;
@@ -17,6 +18,7 @@ use package::client_of;
 use version::{is_version, is_within};
 
 pub use hook::{HOOKS, drop_in, hook};
+pub use matching::MatchingSetting;
 pub use table::CLIENTS;
 
 /// A client, a range of its versions and one of its settings.
@@ -150,6 +152,13 @@ impl Client {
         let setting = self.setting_name().filter(|_| !self.default);
         let setting = setting.map(|setting| format!(":{setting}"));
         format!("{}{}{}", self.name, version.unwrap_or_default(), setting.unwrap_or_default())
+    }
+
+    /// Returns the default that the client had before this row.
+    #[doc(hidden)]
+    pub fn earlier_default(&self) -> Option<&'static Self> {
+        let mut rows = client_rows(self.name).ok()?;
+        rows.find(|other| other.default && other.until.is_some() && other.until == self.since)
     }
 
     fn covers(&self, version: Option<&str>) -> bool {

@@ -2,7 +2,9 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::{boolean, double, float, int, json_string, kafkajs_number, long, short, uuid};
+use super::{
+    boolean, double, float, float_of, int, json_string, kafkajs_number, long, short, uuid,
+};
 use crate::Error;
 
 /// How to convert a key that is given as text to bytes. The user chooses it; it is never guessed
@@ -108,6 +110,23 @@ impl KeyFormat {
                 | Self::Double
                 | Self::KafkajsNumber
         )
+    }
+
+    /// Returns the text for [`encode`](Self::encode) that stands for exactly this floating-point number;
+    /// `None` if the format is not for such numbers. For `float` it is rounded like in Java.
+    ///
+    /// ```
+    /// use copartition::key::KeyFormat;
+    ///
+    /// assert_eq!(KeyFormat::Double.text_of_float(-0.0).as_deref(), Some("-0e0"));
+    /// assert_eq!(KeyFormat::Long.text_of_float(42.0), None);
+    /// ```
+    pub fn text_of_float(self, number: f64) -> Option<String> {
+        match (self, float_of(number)) {
+            (Self::Float, Some(rounded)) => Some(format!("{rounded:e}")),
+            (Self::Float | Self::Double | Self::KafkajsNumber, _) => Some(format!("{number:e}")),
+            _ => None,
+        }
     }
 
     /// Appends the key bytes that `text` stands for to `key`.

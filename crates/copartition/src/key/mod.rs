@@ -18,6 +18,7 @@
 //! Every serializer turns null into a null key. If a serializer returns bytes, even zero bytes,
 //! there is a key.
 
+mod arrow_extension;
 mod candidate;
 mod format;
 mod java;
@@ -25,6 +26,8 @@ mod javascript;
 mod schema_id;
 mod windowed;
 
+#[doc(hidden)]
+pub use arrow_extension::ArrowExtension;
 pub use candidate::{Candidate, candidates};
 pub use format::KeyFormat;
 pub use java::{

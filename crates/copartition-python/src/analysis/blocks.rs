@@ -1,3 +1,5 @@
+//! Reads an Arrow column for the analysis, which takes Python's own objects.
+
 use std::ops::Range;
 
 use copartition::Error;
@@ -5,10 +7,8 @@ use pyo3::exceptions::PyException;
 use pyo3::prelude::*;
 use pyo3::types::{PyBytes, PyList, PyString};
 
-use super::c_data::ArrowArray;
-use super::capsule::Arrays;
-use super::column_type::ColumnType;
-use super::rows::ALL_ROWS;
+use crate::arrow::c_data::ArrowArray;
+use crate::arrow::{ALL_ROWS, Arrays, ColumnType};
 use crate::error::{self, raise};
 
 /// The values of an Arrow column as Python's own objects, a block of them at a time.

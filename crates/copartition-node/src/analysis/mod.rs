@@ -4,6 +4,8 @@
 //! The argument `list` is a function that converts an iterable to an array, and everything else to
 //! undefined.
 
+mod records;
+
 use std::collections::HashSet;
 
 use copartition::key::KeyFormat;
@@ -17,7 +19,7 @@ use napi::{Env, ValueType};
 use napi_derive::napi;
 use serde::Serialize;
 
-use crate::columns::records::{Column, Columns, Records};
+use self::records::{Column, Columns, Records};
 use crate::convert::argument::{ClientName, Count, Like, Optional, PartitionerName};
 use crate::convert::failure::{Failure, throwing};
 use crate::convert::key::{self, KeyName};
@@ -338,4 +340,10 @@ fn key_set(
         bytes.map(<[u8]>::to_vec).ok_or_else(|| type_error(place, key::DATA, key))
     })?;
     Ok(keys.into_iter().collect())
+}
+
+impl From<copartition_analysis::Error> for Failure {
+    fn from(error: copartition_analysis::Error) -> Self {
+        Self::Range(copartition_analysis::Error::ID, error.in_camel_case().to_string())
+    }
 }

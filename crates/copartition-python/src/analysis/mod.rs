@@ -2,6 +2,9 @@
 //!
 //! `copartition._analysis` has the public functions, with their docstrings.
 
+mod blocks;
+mod columns;
+
 use std::collections::HashSet;
 
 use copartition::key::KeyFormat;
@@ -17,15 +20,16 @@ use pyo3::exceptions::PyValueError;
 use pyo3::prelude::*;
 use pyo3::types::{PyDict, PyString};
 
-use crate::columns::Columns;
+use self::columns::Columns;
 use crate::error::{raise, raise_input};
 use crate::objects::iterator;
 use crate::settings::text;
 use crate::whole_number::{self, WholeNumber};
 use crate::{key, partition_count};
 
-/// A document's JSON, and its report: a sentence, text, a part of a page, and a page.
-type Reported = (String, (String, String, String, String));
+/// A document's JSON; its report as a sentence, text, a part of a page, and a page; and whether the
+/// command would exit with 0.
+type Reported = (String, (String, String, String, String), bool);
 
 /// The text of a report has this many columns.
 const SCREEN: Screen = Screen { width: 100, has_color: false, with_details: false };
@@ -127,8 +131,7 @@ pub(crate) fn explain(
     all: bool,
 ) -> PyResult<Reported> {
     let n = partition_count::read(partitions)?;
-    let format = key_format.map(key::read_format).transpose()?;
-    let bytes = key::read_with(key, format, || "key".into())?;
+    let bytes = key::read_formatted(key, key_format)?;
     let options = ExplainOptions { all, ..Default::default() };
     report(key.py(), "", || Ok(options.answer(bytes.as_deref(), n)))
 }
@@ -242,15 +245,15 @@ fn report<A: Answer>(
     name: &str,
     ask: impl FnOnce() -> Result<A, analysis::Error> + Send,
 ) -> PyResult<Reported> {
-    let reported = py.detach(|| {
+    let reported: Result<_, analysis::Error> = py.detach(|| {
         let answer = ask()?;
         let [short, long] =
             [defaults::TOP, usize::MAX].map(|most| answer.report(name, most).alone());
         let report = (long.verdict().to_string(), short.text(SCREEN), long.fragment(), long.page());
-        Ok((serde_json::to_string(&answer), report))
+        Ok((serde_json::to_string(&answer), report, long.mood().exit_status() == 0))
     });
-    let (json, report) = reported.map_err(|why| raise_input(py, &why))?;
-    Ok((json.map_err(|why| PyValueError::new_err(why.to_string()))?, report))
+    let (json, report, passed) = reported.map_err(|why| raise_input(py, &why))?;
+    Ok((json.map_err(|why| PyValueError::new_err(why.to_string()))?, report, passed))
 }
 
 fn resolved(name: &Bound<'_, PyAny>, _what: &str) -> PyResult<Resolved> {

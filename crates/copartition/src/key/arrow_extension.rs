@@ -1,14 +1,16 @@
 //! What the extension type of an Arrow column means for its keys.
 
-use copartition::Error;
-use serde_json::Value;
+use alloc::format;
+use alloc::string::String;
+
+use crate::Error;
 
 /// How to read the values of an Arrow column that has an extension type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArrowExtension {
     /// As they are stored. Arrow asks readers to do this for the types that they do not know.
     Storage,
-    /// The 16 bytes of each value stand for the text that [`copartition::key::uuid`] makes.
+    /// The 16 bytes of each value stand for the text that [`uuid`](super::uuid) makes.
     Uuid,
 }
 
@@ -27,7 +29,7 @@ impl ArrowExtension {
     /// `key_type` for a type whose stored bytes are not what a serializer writes for its values.
     ///
     /// ```
-    /// use copartition_analysis::records::ArrowExtension;
+    /// use copartition::key::ArrowExtension;
     ///
     /// assert_eq!(ArrowExtension::of(b"arrow.uuid", b"", "keys"), Ok(ArrowExtension::Uuid));
     /// assert_eq!(ArrowExtension::of(b"arrow.json", b"", "keys"), Ok(ArrowExtension::Storage));
@@ -38,8 +40,9 @@ impl ArrowExtension {
             b"arrow.uuid" => return Ok(Self::Uuid),
             b"arrow.bool8" => "booleans".into(),
             b"arrow.opaque" => {
-                let metadata: Value = serde_json::from_slice(metadata).unwrap_or_default();
-                let name = metadata.get("type_name").and_then(Value::as_str);
+                // The metadata is JSON, and the name is only wanted for the error's text.
+                let metadata = String::from_utf8_lossy(metadata);
+                let name = metadata.split('"').skip_while(|text| *text != "type_name").nth(2);
                 format!("one of type {:?}", name.unwrap_or("arrow.opaque"))
             }
             _ => return Ok(Self::Storage),

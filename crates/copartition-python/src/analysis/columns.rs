@@ -7,7 +7,7 @@ use copartition_analysis::records::{Given, LogEntry, Rows, Source};
 use pyo3::prelude::*;
 use pyo3::types::{PyIterator, PyList, PyString};
 
-use crate::arrow::{Blocks, Kind};
+use super::blocks::{Blocks, Kind};
 use crate::error::{raise, raise_input, type_name};
 use crate::given_keys::{self, readable};
 use crate::key;

@@ -1,0 +1,131 @@
+//! The setting that makes one client match another.
+
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use super::version::{self, is_within};
+use super::{Client, client_rows, parts, resolve};
+use crate::{EmptyKey, Error, Keyed, NullKey, Partitioner};
+
+/// The setting that makes a client put every key where another partitioner does.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct MatchingSetting<'a> {
+    /// The name of the client to be set.
+    pub client: &'static str,
+    /// The client's version, if one was given.
+    pub version: Option<&'a str>,
+    /// The partitioner to match.
+    pub like: &'static Partitioner,
+    /// The client's row with that setting; `None` if no version of the client has one.
+    pub row: Option<&'static Client>,
+    /// Whether this version has the setting. If only `row` is there, the client must be updated first.
+    pub possible: bool,
+    /// The first version of the client with which this setting matches; `None` if all known ones do.
+    pub since: Option<&'static str>,
+}
+
+impl<'a> MatchingSetting<'a> {
+    /// Finds the setting that makes `client` match the partitioner named `like`. `client` is its name,
+    /// perhaps with a version: `kafkajs@1`. If only a newer version has such a setting, that one is
+    /// returned.
+    ///
+    /// Of several settings that put every key of one byte or more on the same partition, the one with the
+    /// nearest policies for empty and null keys is taken, the client's default first.
+    ///
+    /// # Errors
+    ///
+    /// `unknown_client`, a version that is not known, and `unknown_partitioner`.
+    ///
+    /// ```
+    /// let found = copartition::MatchingSetting::find("librdkafka", "java")?;
+    /// assert_eq!(found.row.unwrap().written, "partitioner=murmur2_random");
+    /// assert_eq!(found.empty_key_differs(), None);
+    /// assert_eq!(found.null_key_differs(), Some(("sticky".into(), "built_in".into())));
+    /// # Ok::<(), copartition::Error>(())
+    /// ```
+    pub fn find(client: &'a str, like: &str) -> Result<Self, Error> {
+        let (name, version, _) = parts(client);
+        // An error has the whole name.
+        let mut rows = client_rows(name).or_else(|_| client_rows(client))?.peekable();
+        resolve(client)?;
+        let like = resolve(like)?.partitioner;
+        let client = rows.peek().map_or("", |row| row.name);
+        let row = nearest(rows, version, like);
+        let possible = row.is_some_and(|row| is_within(version, row.since, row.until));
+        let since = row.and_then(|row| since(row, like));
+        Ok(Self { client, version, like, row, possible, since })
+    }
+
+    /// Returns the partitioner that the setting gives the client.
+    pub fn partitioner(&self) -> Option<&'static Partitioner> {
+        self.row.and_then(Client::partitioner)
+    }
+
+    /// Returns what happens to an empty key with the setting, and with the other partitioner; `None` if
+    /// that is the same, or if there is no such setting.
+    pub fn empty_key_differs(&self) -> Option<(String, String)> {
+        self.difference(Partitioner::empty_key)
+    }
+
+    /// Returns the same for a null key.
+    pub fn null_key_differs(&self) -> Option<(String, String)> {
+        self.difference(Partitioner::null_key)
+    }
+
+    fn difference<P: PartialEq + ToString>(
+        &self,
+        policy: fn(&Partitioner) -> P,
+    ) -> Option<(String, String)> {
+        let (set, like) = (policy(self.partitioner()?), policy(self.like));
+        (set != like).then(|| (set.to_string(), like.to_string()))
+    }
+}
+
+/// Finds the row of a client that matches best; if this version has none, the oldest newer one.
+fn nearest(
+    rows: impl Iterator<Item = &'static Client>,
+    version: Option<&str>,
+    like: &Partitioner,
+) -> Option<&'static Client> {
+    let alike = rows.filter_map(|row| Some((row, distance(row.partitioner()?, like)?)));
+    let (here, others): (Vec<_>, Vec<_>) =
+        alike.partition(|(row, _)| is_within(version, row.since, row.until));
+    let here = here.into_iter().min_by_key(|&(row, distance)| (distance, !row.default));
+    let newer = others.into_iter().filter(|(row, _)| row.is_current()).min_by(|one, other| {
+        let [since, bound] = [one, other].map(|(row, _)| row.since.unwrap_or_default());
+        version::order(since, bound).then(one.1.cmp(&other.1))
+    });
+    here.or(newer).map(|(row, _)| row)
+}
+
+/// The first version with which a row matches. A default matches for longer if the one before it put
+/// keys on the same partitions.
+fn since(row: &'static Client, like: &Partitioner) -> Option<&'static str> {
+    let before = row.earlier_default().filter(|_| row.default);
+    let differs =
+        |before: &Client| before.partitioner().is_some_and(|it| distance(it, like).is_none());
+    row.since.filter(|_| !row.default || before.is_some_and(differs))
+}
+
+/// Counts the differences between two partitioners for empty and null keys; `None` if they differ
+/// for other keys.
+fn distance(one: &Partitioner, other: &Partitioner) -> Option<u32> {
+    let is_same = match (one.keyed(), other.keyed()) {
+        (Keyed::Rule(one), Keyed::Rule(other)) => one.name() == other.name(),
+        (Keyed::Ignored(one), Keyed::Ignored(other)) => one == other,
+        (Keyed::Partition0, Keyed::Partition0) | (Keyed::Caller, Keyed::Caller) => true,
+        _ => false,
+    };
+    let empty = match (one.empty_key(), other.empty_key()) {
+        (one, other) if one == other => 0,
+        (EmptyKey::Unassigned(_), EmptyKey::Unassigned(_)) => 1,
+        _ => 4,
+    };
+    let missing = match (one.null_key(), other.null_key()) {
+        (one, other) if one == other => 0,
+        (NullKey::Unassigned(_), NullKey::Unassigned(_)) => 1,
+        _ => 4,
+    };
+    is_same.then_some(empty + missing)
+}

@@ -1,0 +1,58 @@
+// An option is used or refused, never ignored. tests/parity has the answers for each key format.
+
+import assert from 'node:assert/strict'
+import { Readable } from 'node:stream'
+import { test } from 'node:test'
+import * as copartition from 'copartition'
+
+const { Partitioner, assign, key, murmur2, partition, partitioners } = copartition
+const java = new Partitioner('java', 6)
+const KEYS = ['user-1', 'user-2', 'user-3']
+
+test('an option that a function does not have is refused', () => {
+  const wrong = { keyFromat: 'hex' }
+  const calls = [
+    () => partition('2a', 6, 'java', wrong),
+    () => partition('2a', 6, wrong),
+    () => partition('2a', 6, 'java', 'hex'),
+    () => partition('2a', 6, { keyFormat: 'hex', partitioner: 'sarama' }),
+    () => java.partition('2a', wrong),
+    () => java.partition('2a', 'hex'),
+    () => java.hash('2a', wrong),
+    () => murmur2('2a', wrong),
+    () => new Partitioner('java', 6, { keyFormat: 'hex' }),
+    () => copartition.groupPartition('group', 50, wrong),
+    () => copartition.settings('kafkajs', 'java', wrong),
+    () => copartition.checkConfig('kafkajs', [], 'java', wrong),
+    () => copartition.clients(wrong),
+    () => copartition.probeKeys(6, wrong),
+    () => key.long(42, { littleEndian: true }),
+    () => key.candidates('2a', { keyFormat: 'hex' }),
+    () => key.timeWindowed('2a', 0, { keyFormat: 'hex' }),
+    () => assign.javaPartitionOrder('topic', 6, 6, wrong),
+  ]
+  for (const call of calls) assert.throws(call, TypeError, String(call))
+})
+
+test('functions still work as callbacks', async () => {
+  assert.deepEqual(KEYS.map(java.partition, java), [2, 2, 5])
+  assert.deepEqual(Array.from(KEYS, java.partition, java), [2, 2, 5])
+  assert.deepEqual(await Readable.from(KEYS).map(java.partition.bind(java)).toArray(), [2, 2, 5])
+  assert.doesNotThrow(() => new Set(KEYS).forEach(java.partition, java))
+  assert.deepEqual(['ab'].map(murmur2), [316155434])
+  assert.equal([42].map(key.long)[0].toString('hex'), '000000000000002a')
+})
+
+test('a number that is too large to be exact is no long', () => {
+  assert.throws(() => partition(2 ** 60, 6, { keyFormat: 'long' }), { code: 'key_range' })
+  assert.throws(() => java.partitionBatch([2 ** 60], { keyFormat: 'long' }), { code: 'key_range' })
+})
+
+test('a name gives its own partitioner, also after more names than are kept', () => {
+  const versions = Array.from({ length: 1500 }, (_, patch) => `kafkajs@${1 + (patch % 2)}.0.${patch}`)
+  const names = [...partitioners().map(({ name }) => name), ...versions]
+  for (const name of [...names, ...names]) {
+    assert.equal(partition('user-3', 997, name), new Partitioner(name, 997).partition('user-3'))
+    assert.throws(() => partition('user-3', 997, 'jaba'), { code: 'unknown_partitioner' })
+  }
+})

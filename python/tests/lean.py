@@ -1,0 +1,34 @@
+"""The wheel without the analysis. pytest runs this file only if it is named."""
+
+import pytest
+
+import copartition
+
+RECORDS = (["user-3"], [5], 6)
+CALLS = {
+    "check_config": ("librdkafka",),
+    "choose_key": ([{"id": 1}],),
+    "compare": (copartition.Topic("a", *RECORDS), copartition.Topic("b", *RECORDS)),
+    "doctor": ("librdkafka",),
+    "explain": ("user-3", 6),
+    "identify": RECORDS,
+    "keys_for": (6,),
+    "moves": (6,),
+    "plan": (6,),
+    "probe_keys": (6,),
+    "split": RECORDS,
+    "split_keys": RECORDS,
+    "spread": (["user-3"], 6),
+    "verify": RECORDS,
+}
+
+
+@pytest.mark.parametrize("name", CALLS)
+def test_a_function_of_the_analysis_says_how_to_get_it(name: str) -> None:
+    with pytest.raises(copartition.Error, match="install it again without build-args") as raised:
+        getattr(copartition, name)(*CALLS[name])
+    assert raised.value.code == "no_analysis"
+
+
+def test_every_name_can_still_be_imported() -> None:
+    assert all(hasattr(copartition, name) for name in copartition.__all__)

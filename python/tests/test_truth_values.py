@@ -1,0 +1,34 @@
+"""`assert` of a check fails unless the command would exit with 0."""
+
+import pickle
+
+from kafka.partitioner.default import murmur2  # type: ignore[import-untyped]
+
+import copartition
+from copartition import Topic
+
+KEYS = [f"user-{number}" for number in range(200)]
+JAVA = [(murmur2(key.encode()) & 0x7FFFFFFF) % 6 for key in KEYS]
+OTHER = copartition.Partitioner("librdkafka", 6).partition_batch(KEYS)
+
+
+def test_compare_is_true_only_for_topics_that_are_co_partitioned() -> None:
+    orders = Topic("orders", KEYS, JAVA, 6)
+    assert copartition.compare(orders, Topic("payments", KEYS, JAVA, 6))
+    assert not copartition.compare(orders, Topic("payments", KEYS, OTHER, 6))
+    assert not copartition.compare(orders, Topic("payments", KEYS, JAVA, 12))
+    assert not copartition.compare(orders, Topic("payments", [], [], 6))
+
+
+def test_the_other_checks_are_false_for_two_partitioners() -> None:
+    for check in (copartition.verify, copartition.identify, copartition.split_keys):
+        assert check(KEYS, JAVA, 6)
+        assert not check(KEYS * 2, JAVA + OTHER, 6)
+        assert not pickle.loads(pickle.dumps(check(KEYS * 2, JAVA + OTHER, 6)))
+    assert copartition.check_config("librdkafka", ["partitioner=murmur2_random"])
+    assert not copartition.check_config("librdkafka", ["partitioner=murmur3"])
+
+
+def test_results_that_are_no_checks_are_always_true() -> None:
+    assert copartition.spread([], 6)
+    assert copartition.plan(6, to=12, keys=[])

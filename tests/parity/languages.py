@@ -1,0 +1,70 @@
+"""Starts copartition in each language. `cargo xtask test --only parity` builds and lists them."""
+
+import json
+import os
+import subprocess
+from pathlib import Path
+
+ROOT = Path(__file__).parents[2]
+PROGRAMS = json.loads((ROOT / "target/place/hosts.json").read_text("utf-8"))
+
+COMMAND = "the command"
+REQUIRED = {"Python", "Node.js", "C", "Rust", COMMAND}
+
+# Java and Go have no function for the hash.
+WITH_HASHES = [name for name in PROGRAMS if name in REQUIRED]
+
+# These get text keys as their own strings, and make the bytes themselves.
+WITH_TEXT = ("Python", "Node.js")
+
+
+def run(language, lines, *arguments, program=None):
+    """Runs the language's program of tests/place/, or another `program` with the same packages."""
+    started = PROGRAMS[language]
+    command = [started["command"][0], program] if program else started["command"]
+    return subprocess.run(
+        [*command, *arguments],
+        input="".join(f"{line}\n" for line in lines),
+        cwd=started["folder"],
+        env=os.environ | started["environment"],
+        capture_output=True,
+        encoding="utf-8",
+        check=False,
+    )
+
+
+def ask(language, lines, *arguments, program=None):
+    """Returns the one line that the program answers to each line."""
+    done = run(language, lines, *arguments, program=program)
+    assert done.returncode == 0, done.stderr
+    answers = done.stdout.removesuffix("\n").split("\n")
+    assert len(answers) == len(lines)
+    return answers
+
+
+def place(language, questions):
+    """Answers each question `(key, partitions)` as Java would. For `"hash"` it is the key's hash."""
+    if language == COMMAND:
+        return place_by_command(questions)
+    lines = []
+    for key, partitions in questions:
+        mark = "text:" if isinstance(key, str) and language in WITH_TEXT else ""
+        lines.append(f"java\t{partitions}\t{mark}{encoded(key).hex()}")
+    return [int(answer) for answer in ask(language, lines)]
+
+
+def place_by_command(questions):
+    """`copartition where` takes one partition count for all its keys."""
+    answers = {}
+    for asked in {partitions for _, partitions in questions}:
+        keys = [encoded(key) for key, partitions in questions if partitions == asked]
+        count, member = (1, "hash") if asked == "hash" else (asked, "partition")
+        options = f"where - -n {count} --key-format hex --format ndjson".split()
+        lines = ask(COMMAND, [key.hex() for key in keys], *options)
+        for key, line in zip(keys, lines, strict=True):
+            answers[key, asked] = json.loads(line)[member]
+    return [answers[encoded(key), partitions] for key, partitions in questions]
+
+
+def encoded(key):
+    return key.encode() if isinstance(key, str) else key
