@@ -114,6 +114,18 @@ def test_every_page_is_tested() -> None:
     assert PAGES.keys() - run == {*benchmarks, "docs/platforms.md"}
 
 
+def test_the_pages_of_python_and_node_list_every_public_name() -> None:
+    import copartition
+
+    script = "console.log(...Object.keys(require('copartition')))"
+    of_node = output(tool("node"), "-e", script, cwd=STAGE / "node").split()
+    of_python = [*copartition.__all__, *copartition._MODULES]
+    for page, names in (("docs/python.md", of_python), ("docs/node.md", of_node)):
+        table = PAGES[page].split("## All names")[1].split("##")[0]
+        assert len(names) >= 25
+        assert {it for it in names if f"`{it}`" not in table} == {"doctor", "moves", "split"}
+
+
 def test_rust_blocks_are_doctests_of_the_core_crate() -> None:
     core = (ROOT / "crates/copartition/src/lib.rs").read_text("utf-8")
     included = re.findall(r'#\[doc = include_str!\("../../../(.+)"\)\]', core)
