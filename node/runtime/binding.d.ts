@@ -29,11 +29,7 @@ type Uuid = string | Uint8Array
 type MessageIndexes = number[]
 
 // napi does not see the functions in src/raw/.
-export declare function partition(
-  key: Value,
-  partitions: Count,
-  partitioner?: PartitionerName,
-): number | null
+export declare function partition(key: Value, partitions: Count, row: Handle): number | null
 export declare function place(key: Value, handle: Handle): number | null
 export declare function hash(key: Value, handle: Handle): number
 export declare function murmur2(key: Value): number
@@ -104,6 +100,9 @@ export declare function deprecatedPolicy(policy: string): string
 
 export declare function explain(key: any, partitions: Count, options: any): string
 
+/** Returns the bytes of a key in the format that the options name, or the key itself if they name none. */
+export declare function formattedKey(key: any, options: any): any
+
 export declare function groupPartition(group: KeyText, partitions: Optional<Count>): number
 
 export declare function hashBatch(list: any, pack: any, lend: any, keys: any, options: any, handle: Handle): Uint32Array
@@ -157,6 +156,9 @@ export declare function probeKeys(partitions: Count): string
 export declare function refuseArgument(what: string, wanted: string, value: any): never
 
 export declare function roundRobinPartition(state: any, partitions: Count, options: any): number
+
+/** Returns the handle that `partition` takes for a name. */
+export declare function row(name: Optional<PartitionerName>): number
 
 export declare function settings(client: ClientName, like: Like): Settings
 

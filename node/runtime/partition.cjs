@@ -39,8 +39,7 @@ function partition(key, partitions, partitioner, options) {
 }
 
 /** @param {unknown} value */
-const isOptions = (value) =>
-  typeof value === 'object' && value !== null && 'keyFormat' in value
+const isOptions = (value) => typeof value === 'object' && value !== null && 'keyFormat' in value
 
 /** @param {string | undefined} name */
 function addRow(name) {

@@ -49,7 +49,10 @@ test('a number that is too large to be exact is no long', () => {
 })
 
 test('a name gives its own partitioner, also after more names than are kept', () => {
-  const versions = Array.from({ length: 1500 }, (_, patch) => `kafkajs@${1 + (patch % 2)}.0.${patch}`)
+  const versions = Array.from(
+    { length: 1500 },
+    (_, patch) => `kafkajs@${1 + (patch % 2)}.0.${patch}`,
+  )
   const names = [...partitioners().map(({ name }) => name), ...versions]
   for (const name of [...names, ...names]) {
     assert.equal(partition('user-3', 997, name), new Partitioner(name, 997).partition('user-3'))

@@ -3,7 +3,9 @@
 import { createRequire } from 'node:module'
 import { text } from 'node:stream/consumers'
 
-const { Partitioner, murmur2, partition } = createRequire(`${process.cwd()}/package.json`)('copartition')
+const { Partitioner, murmur2, partition } = createRequire(`${process.cwd()}/package.json`)(
+  'copartition',
+)
 
 const VALUES = {
   null: () => null,

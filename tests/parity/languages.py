@@ -43,7 +43,7 @@ def ask(language, lines, *arguments, program=None):
 
 
 def place(language, questions):
-    """Answers each question `(key, partitions)` as Java would. For `"hash"` it is the key's hash."""
+    """Answers each question `(key, partitions)` as Java would. For `"hash"` it is the hash."""
     if language == COMMAND:
         return place_by_command(questions)
     lines = []

@@ -5,7 +5,7 @@ from random import Random
 # Signed and unsigned arithmetic differ at these hashes.
 EDGES = (0, 1, 0x7FFFFFFE, 0x7FFFFFFF, 0x80000000, 0x80000001, 0x80000002, 0xFFFFFFFF)
 
-# ASCII, and characters of two, three and four bytes. The last is also what a lone surrogate becomes.
+# ASCII, and characters of two, three and four bytes. A lone surrogate would become the last.
 LETTERS = "user-0123 \0\xe9\xdf\u0416\u65e5\u672c\U0001f680\ufffd"
 
 M = 0x5BD1E995

@@ -1,4 +1,4 @@
-"""The same call gives the same answer in every language that has key formats, however it is written.
+"""The same call gives the same answer in every language with key formats, however it is written.
 
 A call is a `key` of a `type`, written as text, and perhaps a `key_format`. It has the `bytes` that
 must be hashed, or the code of an `error`. The table is calls.json, and what real serializers wrote.
