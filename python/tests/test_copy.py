@@ -10,13 +10,14 @@ from pathlib import Path
 
 import pytest
 
+from copartition.copy._absence import Log
 from copartition.copy._backlog import Backlog
-from copartition.copy._comparison import Comparison
+from copartition.copy._comparison import Comparison, Finding
 from copartition.copy._config import read_properties
 from copartition.copy._console import CopyError
 from copartition.copy._keys import key_id, key_text
 from copartition.copy._options import parse
-from copartition.copy._progress import Progress, Stamp, decode
+from copartition.copy._progress import MOST_SKIPS, Progress, Stamp, decode, encode
 from copartition.copy._sorter import Sorter
 from copartition.copy._topic import Record, Topic
 
@@ -47,7 +48,9 @@ def topic(text: str, config: dict[str, str]) -> tuple[Topic, list[Record]]:
 
 
 def findings(old: tuple[Topic, list[Record]], new: tuple[Topic, list[Record]], *flags: str) -> str:
-    comparison = Comparison(old[0], new[0], parse(["b", "old", "new", *flags]), old[0].ends)
+    comparison = Comparison(
+        Log(old[0], None), Log(new[0], None), parse(["b", "old", "new", *flags])
+    )
     comparison.run([old[1]], [new[1]])
     return " ".join(finding.name for finding, keys in comparison.findings.items() if keys.count)
 
@@ -84,7 +87,10 @@ def findings(old: tuple[Topic, list[Record]], new: tuple[Topic, list[Record]], *
         (". a2", "a2 a1", "EXTRA", "STALE"),
         (". a2", "a2 a2", "EXTRA", ""),
         (". . a2", "a1 a1 a2", "", ""),
-        ("a1 b2", ". b2", "MISSING", "MISSING"),
+        ("a1 b2", ". b2", "DROPPED", "MISSING"),
+        ("a1 b3", ". c2", "MISSING DROPPED EXTRA", "MISSING UNDELETED"),
+        ("a1 a2 b3", ". a1 b3", "MISSING", "STALE"),
+        ("a1 | .", "a1 a2x", "EXTRA", "OUTLIVED"),
     ],
 )
 def test_the_check_finds_each_difference(old: str, new: str, whole: str, compacted: str) -> None:
@@ -96,9 +102,55 @@ def test_the_check_ignores_only_what_is_allowed_or_due_for_deletion() -> None:
     old, new = topic("a1", {}), topic("a2h", {})
     assert findings(old, new, "--allow=times") == "MISSING EXTRA"
     assert findings(old, new, "--allow=times", "--allow=headers") == ""
-    for retention, found in ((1000, ""), (int(time.time()) * 2000, "MISSING")):
+    for retention, found in ((1000, ""), (int(time.time()) * 2000, "DROPPED")):
         config = {"retention.ms": str(retention)}
         assert findings(topic("a1 b2", config), topic(". b2", config)) == found
+
+
+def test_without_times_repeated_values_pair_in_the_order_of_a_copy_or_of_a_mirror() -> None:
+    old = topic("a3 a4v | a1 a2v a5", {})
+    assert findings(old, topic("a9 a9v a9 a9v a9", {}), "--allow=times") == ""
+    assert findings(old, topic("a9 a9v | a9 a9v a9", {}), "--allow=times") == ""
+    assert findings(old, topic("a9 a9 a9v a9v a9", {}), "--allow=times") == "SPLIT_ORDER"
+
+
+def test_a_record_that_is_known_to_be_uncopied_is_never_taken_for_a_deleted_one() -> None:
+    (old, olds), (new, news) = topic(". b5", {}), topic("b5 a1", {})
+    for offset, extra in ((2, 0), (1, 1)):
+        back = Progress([offset], [offset], Stamp("", "", 1, 1), is_exact=True)
+        found = Comparison(
+            Log(old, None), Log(new, back), parse(["b", "o", "n", "--allow=expired"])
+        )
+        found.run([olds], [news])
+        assert found.findings[Finding.EXTRA].count == extra
+
+
+def test_a_record_with_an_old_time_is_due_only_after_those_before_it() -> None:
+    config, now = {"retention.ms": "60000"}, int(time.time() * 1000)
+    young: Record = (b"young", b"", None, now, 0, 1)
+    new = topic(". b2", config)[0], [young]
+    for offset, found in ((0, ""), (2, "DROPPED")):
+        records = sorted([young, (b"old", b"", None, 1, 0, offset)], key=lambda it: it[5])
+        assert findings((Topic("t", "id", config, [0], [3]), records), new) == found
+
+
+@pytest.mark.parametrize("seed", range(10))
+def test_progress_has_just_the_ranges_that_were_added_and_can_be_stored(seed: int) -> None:
+    draw, copied = random.Random(seed), set[int]()
+    progress = Progress([0], [0], Stamp("a", "b", 1, 1), deleted=seed)
+    for _ in range(20):
+        start = draw.randrange(60)
+        end = start + draw.randrange(5)
+        progress = progress.including([start], [end])
+        copied.update(range(start, end))
+        assert {offset for offset in range(70) if progress.has(0, offset)} == copied
+        assert decode(encode(progress)) == progress
+
+
+def test_the_most_skips_fit_into_the_metadata_that_a_broker_accepts() -> None:
+    skips = {0: [(2**62 + 2 * it, 2**62 + 2 * it + 1) for it in range(MOST_SKIPS + 1)]}
+    stamp = Stamp("a" * 22, "b" * 22, 9999, 9999, "p" * 80, "f" * 40)
+    assert len(encode(Progress([1], [2**62], stamp, skips))[0][1]) <= 4096
 
 
 @pytest.mark.parametrize("seed", range(30))
@@ -161,11 +213,11 @@ def test_stored_progress_is_read() -> None:
     )
     own, none, stamp = (5, stored), (-1001, ""), Stamp("a", "b", 2, 3, "java", "80")
     assert decode([none]) is None
-    assert decode([own, own, none]) == Progress([5, 5, 0], [9, 9, 0], stamp)
+    assert decode([own, own, none]) == Progress([5, 5, 0], [9, 9, 0], stamp, is_exact=True)
     for other in (none, (5, ""), (6, stored), (5, "[]")):
         assert decode([own, other]) == Progress([5, other[0]], [5, other[0]], None)
     with pytest.raises(CopyError, match="newer version"):
-        decode([(5, '{"copartition": 2}')])
+        decode([(5, '{"copartition": 3}')])
 
 
 def test_properties_cannot_weaken_the_copy_and_errors_show_no_secret(tmp_path: Path) -> None:

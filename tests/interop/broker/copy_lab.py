@@ -25,6 +25,7 @@ from confluent_kafka.admin import (
     OffsetSpec,
 )
 from kafka.partitioner import murmur2
+from kafka_broker import Broker
 from topic import Topic
 
 from copartition.copy.__main__ import main
@@ -40,6 +41,20 @@ class Record(NamedTuple):
     partition: int = 0
     timestamp: int = START
     headers: list | None = None
+
+
+def cleaning_broker():
+    """Returns a broker that compacts and deletes records without delay."""
+    properties = """\
+log.cleaner.backoff.ms=100
+log.initial.task.delay.ms=0
+log.retention.check.interval.ms=500
+log.segment.delete.delay.ms=1000
+log.index.size.max.bytes=65536
+offsets.topic.num.partitions=2
+transaction.state.log.num.partitions=1
+"""
+    return Broker(properties=properties, start_within=180)
 
 
 def java(key, partitions):
@@ -119,16 +134,18 @@ class Lab:
         for done in self.admin.delete_consumer_groups([f"copy-{old}-to-{new}"]).values():
             done.result()
 
-    def set_offsets(self, old, new, offsets):
-        partitions = [TopicPartition(old, *it) for it in enumerate(offsets)]
+    def set_offsets(self, old, new, offsets, metadata=None):
+        texts = metadata or [""] * len(offsets)
+        partitions = [TopicPartition(old, at, it, texts[at]) for at, it in enumerate(offsets)]
         request = ConsumerGroupTopicPartitions(f"copy-{old}-to-{new}", partitions)
         for done in self.admin.alter_consumer_group_offsets([request]).values():
             done.result()
 
+    def starts(self, name):
+        return self._offsets(name, OffsetSpec.earliest())
+
     def ends(self, name):
-        partitions = self._starts(name)
-        asked = self.admin.list_offsets(dict.fromkeys(partitions, OffsetSpec.latest()))
-        return [asked[partition].result().offset for partition in partitions]
+        return self._offsets(name, OffsetSpec.latest())
 
     def send(self, name, records, codec="none", transaction=None):
         """Returns the producer. With a transactional id, the transaction is still open."""
@@ -176,6 +193,11 @@ class Lab:
         printed = self.run(old, new, *arguments, status=2)
         assert self.ends(new) == before
         return printed
+
+    def _offsets(self, name, which):
+        partitions = self._starts(name)
+        asked = self.admin.list_offsets(dict.fromkeys(partitions, which))
+        return [asked[partition].result().offset for partition in partitions]
 
     def _starts(self, name):
         return [TopicPartition(name, number, -2) for number in range(self.partitions[name])]

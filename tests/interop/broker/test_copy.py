@@ -1,14 +1,19 @@
 """`python -m copartition.copy` copies exactly, or refuses before it writes."""
 
+import itertools
+import json
 import random
 import signal
 import subprocess
 import sys
+import threading
 import time
 import zlib
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
+from confluent_kafka import Producer, TopicCollection
 from copy_lab import (
     COMPACT,
     START,
@@ -22,6 +27,8 @@ from copy_lab import (
 )
 from kafka import KafkaProducer
 from test_copy_topic import PROGRAM
+
+from copartition.copy._cluster import Cluster
 
 SMALL_STEPS = ("--transaction-records", "10")
 NOISE = random.Random(1).randbytes(1_500_000)
@@ -253,6 +260,114 @@ def test_a_copy_that_the_first_program_corrupted_fails_the_check_and_is_not_cont
     run_first_program(lab, old, new)
     assert "extra records" in lab.run(old, new, "--check", status=1)
     assert "extra records" in lab.refusal(old, new)
+
+
+def set_first_metadata(lab, old, new, offsets, ends, partitioner=None, rank=""):
+    """Stores progress as the first release of `python -m copartition.copy` wrote it."""
+    found = lab.admin.describe_topics(TopicCollection([old, new]))
+    stamp = {
+        "old_id": str(found[old].result().topic_id),
+        "new_id": str(found[new].result().topic_id),
+        "old_partitions": lab.partitions[old],
+        "new_partitions": lab.partitions[new],
+        "partitioner": partitioner,
+        "rank": rank,
+        "has_aborted": False,
+    }
+    metadata = [
+        json.dumps({"copartition": 1, "stamp": stamp, "offset": offset, "end": end})
+        for offset, end in zip(offsets, ends, strict=True)
+    ]
+    lab.set_offsets(old, new, offsets, metadata)
+
+
+def on_java(records, partitions):
+    return [it._replace(partition=java(it.key, partitions)) for it in records]
+
+
+def test_a_copy_with_the_first_metadata_is_continued_in_both_directions(lab, topics):
+    old, new = topics
+    # That release stored this when it was interrupted after 10 records.
+    lab.send(new, on_java(numbered(0, 10), 3))
+    rank = "8000018bcfe56809000000010000000000000004"
+    set_first_metadata(lab, old, new, [5, 4], [15, 15], "java", rank)
+    set_first_metadata(lab, new, old, lab.ends(new), lab.ends(new))
+    assert "copied 20 records" in lab.run(old, new)
+
+    set_first_metadata(lab, old, new, [15, 15], [15, 15], "java")
+    set_first_metadata(lab, new, old, lab.ends(new), lab.ends(new))
+    lab.send(new, on_java(numbered(30, 40), 3))
+    assert "copied 10 records" in lab.run(new, old, "-P", "java", "--allow=placement")
+    assert sorted(it.value for it in lab.read(old)) == sorted(it.value for it in numbered(0, 40))
+
+
+def test_records_that_the_first_metadata_skips_on_the_way_back_are_found(lab):
+    old, new = lab.topic(2, on_java(numbered(0, 30), 2)), lab.topic(3)
+    lab.run(old, new)
+    late = [Record(b"late", b"x")]
+    lab.send(old, on_java(late, 2))
+    lab.send(new, on_java(numbered(30, 40) + late, 3))
+    set_first_metadata(lab, old, new, lab.ends(old), lab.ends(old), "java")
+    set_first_metadata(lab, new, old, lab.ends(new), lab.ends(new))
+    assert "missing or changed records: 10" in lab.refusal(new, old)
+    assert "copied 10 records" in lab.run(new, old, "--allow=differences")
+    assert by_key(lab.read(old)) == by_key(numbered(0, 40) + late)
+
+
+def test_records_whose_times_were_replaced_are_not_copied_back_again(lab):
+    old = lab.topic(2, on_java(numbered(0, 30), 2))
+    new = lab.topic(3, config={"message.timestamp.type": "LogAppendTime"})
+    lab.run(old, new, "--allow=times")
+    lab.set_offsets(new, old, lab.ends(new))
+    assert "would copy 0" in lab.run(new, old, "--dry-run")
+    lab.configure(new, "message.timestamp.type", "CreateTime")
+    wait_until(lambda: not Cluster(lab.bootstrap, {}, 60).topic(new).replaces_times)
+    assert "add --allow times" in lab.refusal(new, old, "--allow=differences")
+    assert "copied 0" in lab.run(new, old, "--allow=times")
+
+
+def test_a_partition_that_would_outgrow_its_retention_bytes_is_refused(lab):
+    config = {"retention.bytes": "100000"}
+    records = [Record(None, NOISE[:60_000], partition) for partition in (0, 2)]
+    old, new = lab.topic(3, records, config), lab.topic(2, config={"retention.bytes": "150000"})
+    assert "would copy 2" in lab.run(old, new, "--dry-run")
+    lab.send(old, [Record(None, NOISE[:35_000], 0)])
+    assert "with retention.bytes=150000" in lab.refusal(old, new)
+
+
+def test_split_keys_are_repaired_beside_a_live_writer(lab):
+    """This follows docs/tasks/repair-split-keys.md."""
+    keys = [b"user-%d" % number for number in range(12)]
+    old, new = lab.topic(6, config=COMPACT), lab.topic(6, config=COMPACT)
+    lab.send(old, on_java([Record(key, b"first") for key in keys], 6))
+    lab.send(old, [Record(key, b"wrong", zlib.crc32(key) % 6, START + 1) for key in keys])
+    lab.send(old, on_java([Record(keys[0], None, 0, START + 2)], 6))
+    table, stop = dict.fromkeys(keys[1:], b"wrong"), threading.Event()
+
+    def write():
+        producer = Producer(lab.config | {"partitioner": "murmur2", "enable.idempotence": True})
+        for number in itertools.count():
+            key = keys[6 + number % 6]
+            table[key] = b"live %d" % number
+            producer.produce(old, table[key], key)
+            assert producer.flush(120) == 0
+            if stop.wait(0.01):
+                return
+
+    with ThreadPoolExecutor() as pool:
+        writer = pool.submit(write)
+        try:
+            wait_until(lambda: table[keys[6]] != b"wrong")
+            assert "has grown" in lab.run(old, new)
+        finally:
+            stop.set()
+        writer.result()
+    lab.run(old, new)
+    assert "PASS" in lab.run(old, new, "--check")
+    # With each key on one partition, the order in which a consumer reads them does not matter.
+    found = lab.read(new)
+    assert found == on_java(found, 6)
+    assert {it.key: it.value for it in found} == table | {keys[0]: None}
 
 
 def test_a_missing_topic_and_a_missing_folder_are_named(lab, topics, tmp_path):

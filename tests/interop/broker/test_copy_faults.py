@@ -19,12 +19,13 @@ from copy_lab import (
     Record,
     after_first_transaction,
     by_key,
+    cleaning_broker,
     java,
     numbered,
     wait_until,
 )
 from kafka import KafkaConsumer, TopicPartition
-from kafka_broker import Broker, cluster_at
+from kafka_broker import cluster_at
 from topic import Topic
 
 from copartition.copy._cluster import Cluster
@@ -40,9 +41,7 @@ CLEANED_AT_ONCE = COMPACT | {
 
 @pytest.fixture(scope="module")
 def own_broker():
-    properties = "log.cleaner.backoff.ms=100\noffsets.topic.num.partitions=2\n"
-    properties += "transaction.state.log.num.partitions=1\n"
-    with Broker(properties=properties, start_within=180) as broker:
+    with cleaning_broker() as broker:
         yield broker
 
 

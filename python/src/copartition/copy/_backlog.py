@@ -7,6 +7,8 @@ record and the later records of its key on its partition. This has three effects
 - The records of a split key are merged by their own times. Other keys have no influence.
 - Retention and compaction remove a key's earlier records, so they change no rank. A later run can
   therefore continue after the rank that an interrupted one has stored.
+
+A record is late if the new topic has a newer one of its key from another partition or producer.
 """
 
 import marshal
@@ -14,6 +16,7 @@ import struct
 from array import array
 from bisect import bisect_left
 from collections.abc import Callable, Iterator
+from itertools import chain, groupby
 
 from copartition.copy._console import Meter
 from copartition.copy._keys import NULL_KEY, KeyList, key_id
@@ -32,11 +35,16 @@ _CHECKPOINTS = 500
 _MOST_TIMES_PER_KEY = 100_000
 
 
+def sort_time(rank: bytes) -> int:
+    return int(_RANK.unpack(rank)[0]) - _BIAS
+
+
 class Backlog:
     """Takes the records between `starts` and `ends`, and returns them by rank."""
 
     def __init__(self, starts: list[int], ends: list[int], folder: str | None, top: int) -> None:
         self._by_key, self._by_rank, self._large = Sorter(folder), Sorter(folder), Spool(folder)
+        self._written = Sorter(folder)
         self._steps = [
             (end - start) // _CHECKPOINTS for start, end in zip(starts, ends, strict=True)
         ]
@@ -45,6 +53,7 @@ class Backlog:
         # A checkpoint is an offset, with the newest time before it.
         self._checkpoints = [(array("q", [start]), array("q", [-_BIAS])) for start in starts]
         self.split, self.unordered = KeyList(top), KeyList(top)
+        self.late = KeyList(top)
 
     @property
     def read(self) -> int:
@@ -76,8 +85,26 @@ class Backlog:
             entries.append(key_id(key) + pack(partition, ~offset, time) + content)
         self._by_key.extend(entries)
 
-    def sort(self, after: bytes) -> None:
-        """Ranks the records, drops those up to the rank `after`, and finds the split keys."""
+    def add_written(self, records: list[Record], origin: int) -> None:
+        """Adds records that the new topic has.
+
+        With the origin 0 they were copied from their partition, so the records after them on it
+        are never late. Any other origin stands for partitions of its own.
+        """
+        self._written.extend(
+            [
+                key_id(key) + _PLACE.pack(origin << 30 | partition, ~offset, time)
+                for key, _, _, time, partition, offset in records
+                if key is not None
+            ]
+        )
+
+    def sort(self, after: bytes, *, drops_late: bool = False) -> None:
+        """Ranks the records, drops those up to the rank `after`, and finds split and late keys."""
+        written = self._last_written()
+        written_key, written_times = next(written)
+        newer: dict[int, int] | None = None
+        late_key = b""
         unpack, pack, size = _PLACE.unpack_from, _RANK.pack, _PLACE.size
         key, on, earliest, done = NULL_KEY, -1, 0, 0
         is_split = is_unordered = False
@@ -94,6 +121,9 @@ class Backlog:
                         key, on, earliest = entry[:length], partition, time
                         is_split = is_unordered = False
                         partition_at = {time: partition}
+                        while written_key < key:
+                            written_key, written_times = next(written)
+                        newer = written_times if written_key == key else None
                     else:
                         if partition != on:
                             on, earliest, is_split = partition, time, key != NULL_KEY
@@ -106,8 +136,14 @@ class Backlog:
                             or len(partition_at) > _MOST_TIMES_PER_KEY
                         )
                     rank = pack(earliest + _BIAS, partition, ~inverted)
-                    if rank > after:
-                        ranked.append(rank + entry[length + size :])
+                    if rank <= after:
+                        continue
+                    if newer and any(0 <= earliest < at for it, at in newer.items() if it != on):
+                        if late_key != key:
+                            self.late.add(late_key := key)
+                        if drops_late:
+                            continue
+                    ranked.append(rank + entry[length + size :])
                 self._by_rank.extend(ranked)
                 done += len(batch)
                 meter.show(done)
@@ -139,12 +175,24 @@ class Backlog:
 
     def offsets(self, rank: bytes) -> list[int]:
         """Returns an offset per partition before which all records have a lower rank."""
-        time = _RANK.unpack(rank)[0] - _BIAS
+        time = sort_time(rank)
         return [offsets[bisect_left(times, time, 1) - 1] for offsets, times in self._checkpoints]
 
     def close(self) -> None:
-        for file in (self._by_key, self._by_rank, self._large):
+        for file in (self._by_key, self._by_rank, self._large, self._written):
             file.close()
+
+    def _last_written(self) -> Iterator[tuple[bytes, dict[int, int]]]:
+        """Yields each written key, with the time of its last record on each partition."""
+        entries = chain.from_iterable(self._written.batches())
+        for key, found in groupby(entries, lambda it: it[: it[0]]):
+            times: dict[int, int] = {}
+            for entry in found:
+                partition, _, time = _PLACE.unpack_from(entry, len(key))
+                times.setdefault(partition, time)
+            yield key, times
+        # No key's id starts with this byte, so it sorts last.
+        yield b"\xff", {}
 
     def _add_split(self, key: bytes, is_unordered: bool) -> None:
         (self.unordered if is_unordered else self.split).add(key)

@@ -81,6 +81,17 @@ class Cluster:
         """Returns the high watermarks now."""
         return self._offsets(topic.name, topic.partitions, _LATEST)
 
+    def offsets_at(self, topic: Topic, moment: float) -> list[int]:
+        """Returns each partition's first offset with a time from `moment` on, or else its end."""
+        if moment <= 0:
+            return topic.starts
+        which = OffsetSpec.for_timestamp(int(moment))
+        found = self._offsets(topic.name, topic.partitions, which, may_be_absent=True)
+        return [
+            end if at < 0 else min(max(at, start), end)
+            for at, start, end in zip(found, topic.starts, topic.ends, strict=True)
+        ]
+
     def require_unchanged(self, topic: Topic) -> None:
         if self._identity(topic.name) != (topic.id, topic.partitions):
             raise CopyError(
@@ -175,7 +186,9 @@ class Cluster:
         found = self._ask(f"describe {name}", describe)
         return str(found.topic_id), len(found.partitions)
 
-    def _offsets(self, name: str, count: int, which: Any) -> list[int]:
+    def _offsets(
+        self, name: str, count: int, which: Any, *, may_be_absent: bool = False
+    ) -> list[int]:
         partitions = [TopicPartition(name, number) for number in range(count)]
 
         def fetch(wait: float) -> list[int]:
@@ -185,7 +198,7 @@ class Cluster:
                 request_timeout=wait,
             )
             offsets = [asked[partition].result().offset for partition in partitions]
-            if min(offsets) < 0:
+            if min(offsets) < 0 and not may_be_absent:
                 raise KafkaException(KafkaError(KafkaError.OFFSET_NOT_AVAILABLE))
             return offsets
 

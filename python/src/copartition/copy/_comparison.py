@@ -1,122 +1,87 @@
-"""Compares the records of two topics, in bounded memory even if one key has them all.
+"""Judges each key of two topics, from its last record to its first."""
 
-Both sides are sorted by key and content, which pairs equal records. The pairs are then sorted by
-their place in the new topic, and each key is judged from its last record to its first.
-"""
-
-import marshal
 import math
-import struct
-import time
 from collections.abc import Iterable, Iterator
-from contextlib import closing
 from enum import Enum
-from hashlib import blake2b
-from itertools import chain, groupby, islice
-from typing import NamedTuple
 
-from copartition.copy._console import Meter
-from copartition.copy._keys import NULL_KEY, KeyList, key_id
+from copartition.copy._absence import Log
+from copartition.copy._keys import NULL_KEY, KeyList
 from copartition.copy._options import Options
-from copartition.copy._sorter import Sorter
-from copartition.copy._topic import Record, Topic
-
-# This is a partition and an inverted offset, so that the last record sorts first.
-_PLACE_BYTES = 12
-_NOWHERE = struct.pack(">iq", -1, 0)
-_RECORD = struct.Struct(">?iqq?")
-_PAIR = struct.Struct(">iqiqq??")
+from copartition.copy._pairs import Pair, Side, pairs_by_key
+from copartition.copy._topic import Record, is_kept_by_last_value
 
 
 class Finding(Enum):
     """What can be wrong with a key in the new topic."""
 
     MISSING = "keys with missing or changed records"
+    DROPPED = "keys with records that the new topic has deleted, although the old one keeps them"
     EXTRA = "keys with extra records (doubled, aborted, changed or foreign)"
     UNDELETED = "keys that are deleted in the other topic, or were never there"
+    OUTLIVED = "keys whose tombstone is missing in the old topic"
     STALE = "keys with another last value"
     REORDERED = "keys whose records are in another order"
     SCATTERED = "keys that are scattered over several partitions"
     SPLIT_ORDER = "split keys that are not in the order of their times"
 
 
-class _Pair(NamedTuple):
-    """A record's place in both topics. The partition is -1 where it is missing."""
-
-    new_partition: int
-    new_offset: int
-    old_partition: int
-    old_offset: int
-    time: int
-    is_tombstone: bool
-    is_repeated: bool
-
-
 class Comparison:
-    """Finds how `new` differs from `old`. Records from the offsets `copied` on come later."""
+    """Finds how `new` differs from `old`. Uncopied records are differences, whatever their age."""
 
-    def __init__(self, old: Topic, new: Topic, options: Options, copied: list[int]) -> None:
-        self.old, self.new, self._options, self._copied = old, new, options, copied
-        self.by_last_value = old.is_compacted or (new.is_compacted and "retention" in options.allow)
+    def __init__(self, old: Log, new: Log, options: Options) -> None:
+        self.old, self.new, self._options = old, new, options
+        self.by_last_value = is_kept_by_last_value(old.topic, new.topic, options.allow)
         self.findings = {finding: KeyList(options.top) for finding in Finding}
-        self.still_split = KeyList(options.top)
-        self.old_records = self.new_records = self.keys = 0
-        self.expired_in_old = self.expired_in_new = 0
-        self._deleted_in_old, self._deleted_in_new = sum(old.starts), sum(new.starts)
-        # Retention explains a missing record only up to these times.
-        now = time.time() * 1000
-        self._old_horizon = now - old.retention("ms")
-        self._new_horizon = math.inf if "retention" in options.allow else self._old_horizon
+        # These keys are right, but the user must know them.
+        self.still_split, self.outlived = KeyList(options.top), KeyList(options.top)
+        self.keys = 0
 
     def run(self, old: Iterable[list[Record]], new: Iterable[list[Record]]) -> None:
-        folder = self._options.temp_dir
-        with closing(Sorter(folder)) as pairs:
-            with closing(Sorter(folder)) as olds, closing(Sorter(folder)) as news:
-                self._extend_horizon(self._digest(old, olds, self._copied))
-                self._digest(new, news, self.new.ends)
-                self.old_records, self.new_records = olds.count, news.count
-                paired = _pair(_entries(olds, "pairing"), chain.from_iterable(news.batches()))
-                while batch := list(islice(paired, 1000)):
-                    pairs.extend(batch)
-            for key, entries in groupby(_entries(pairs, "comparing"), lambda it: it[: it[0]]):
-                self.keys += key != NULL_KEY
-                by_last_value = self.by_last_value and key != NULL_KEY
-                judge = self._judge_last_value if by_last_value else self._judge_records
-                for finding, pair in judge(key, map(_unpack, entries)).items():
-                    self.findings[finding].add(key, self._place(pair))
+        sides = [
+            Side(log.watch(batches), log.is_uncopied if log.progress else None)
+            for log, batches in ((self.old, old), (self.new, new))
+        ]
+        for key, pairs in pairs_by_key(sides[0], sides[1], self._options):
+            self.keys += key != NULL_KEY
+            for finding, pair in self.judge(key, pairs).items():
+                self.findings[finding].add(key, self.place(pair))
 
-    def _digest(
-        self, batches: Iterable[list[Record]], sorter: Sorter, ends: list[int]
-    ) -> dict[int, int]:
-        """Fills the sorter, and returns the time of each partition's first record."""
-        with_headers, with_times = (it not in self._options.allow for it in ("headers", "times"))
-        first_times: dict[int, int] = {}
-        for records in batches:
-            entries = []
-            for key, value, headers, timestamp, partition, offset in records:
-                first_times.setdefault(partition, timestamp)
-                content = (value, with_headers and (headers or None), with_times and timestamp)
-                # Version 2 has no references, so equal values give equal bytes.
-                digest = blake2b(marshal.dumps(content, 2), digest_size=16).digest()
-                # An equal record that is still to come must not take the pair of a copied one.
-                place = _RECORD.pack(
-                    offset >= ends[partition], partition, ~offset, timestamp, value is None
-                )
-                entries.append(key_id(key) + digest + place)
-            sorter.extend(entries)
-        return first_times
+    def judge(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
+        if self.by_last_value and key != NULL_KEY:
+            return self._judge_last_value(key, pairs)
+        return self._judge_records(key, pairs)
 
-    def _extend_horizon(self, first_times: dict[int, int]) -> None:
-        """Covers what retention.bytes or an operator has deleted from the old topic."""
-        for partition, first in first_times.items():
-            # After compaction the first record can be much newer than a key that was deleted.
-            if self.old.starts[partition] and not self.old.is_compacted:
-                self._old_horizon = max(self._old_horizon, first)
-        if "expired" in self._options.allow:
-            self._old_horizon = math.inf
+    def place(self, pair: Pair) -> str:
+        if pair.new_partition < 0:
+            name, partition, offset = self.old.topic.name, pair.old_partition, pair.old_offset
+        else:
+            name, partition, offset = self.new.topic.name, pair.new_partition, pair.new_offset
+        return f"({name}, partition {partition}, offset {offset})"
 
-    def _judge_records(self, key: bytes, pairs: Iterator[_Pair]) -> dict[Finding, _Pair]:
-        found: dict[Finding, _Pair] = {}
+    def judge_single(self, pair: Pair, *, is_first: bool = True) -> Finding | None:
+        """Judges a record that only one topic has. Retention deletes only a key's first records."""
+        old, new, allow = self.old, self.new, self._options.allow
+        if pair.old_partition < 0:
+            place = pair.new_partition, pair.new_offset
+            if pair.is_repeated or new.is_uncopied(*place):
+                return Finding.EXTRA
+            # If the copy has replaced a record's time, its age is not known.
+            has_any_age = "expired" in allow or (
+                "times" in allow and not old.topic.is_compacted and new.was_copied(*place)
+            )
+            return None if old.excuse(pair, of_any_age=has_any_age) else Finding.EXTRA
+        place = pair.old_partition, pair.old_offset
+        if not is_first or old.is_uncopied(*place):
+            return Finding.MISSING
+        if not new.excuse(pair, of_any_age=old.was_copied(*place)):
+            return Finding.MISSING
+        if old.must_keep(*place) and "retention" not in allow:
+            new.excused -= 1
+            return Finding.DROPPED
+        return None
+
+    def _judge_records(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
+        found: dict[Finding, Pair] = {}
         # For each old partition, these have the offset and the earliest time of the later records.
         offsets: dict[int, int] = {}
         times: dict[int, int] = {}
@@ -125,17 +90,12 @@ class Comparison:
         earliest = math.inf
         for pair in pairs:
             partition = pair.old_partition
-            if partition < 0:
-                if self._has_expired(pair):
+            if partition < 0 or pair.new_partition < 0:
+                is_first = pair.old_offset < offsets.get(partition, math.inf)
+                if finding := self.judge_single(pair, is_first=is_first):
+                    found[finding] = pair
+                elif partition < 0 and "times" not in self._options.allow:
                     expired = pair
-                else:
-                    found[Finding.EXTRA] = pair
-            elif self._is_to_come(pair):
-                if pair.new_partition >= 0:
-                    found[Finding.EXTRA] = pair
-            elif pair.new_partition < 0:
-                if not self._has_expired(pair):
-                    found[Finding.MISSING] = pair
             elif key != NULL_KEY:
                 if pair.old_offset > offsets.get(partition, math.inf):
                     found[Finding.REORDERED] = pair
@@ -163,30 +123,42 @@ class Comparison:
             found[Finding.SPLIT_ORDER] = late
         return found
 
-    def _judge_last_value(self, key: bytes, pairs: Iterator[_Pair]) -> dict[Finding, _Pair]:
-        olds: dict[int, _Pair] = {}
-        news: dict[int, _Pair] = {}
+    def _judge_last_value(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
+        olds: dict[int, Pair] = {}
+        news: dict[int, Pair] = {}
         for pair in pairs:
             if pair.new_partition >= 0:
                 news.setdefault(pair.new_partition, pair)
-            if pair.old_partition >= 0:
-                if self._is_to_come(pair):
-                    return {}
-                if pair.old_offset >= olds.get(pair.old_partition, pair).old_offset:
-                    olds[pair.old_partition] = pair
+            partition = pair.old_partition
+            if partition >= 0 and pair.old_offset >= olds.get(partition, pair).old_offset:
+                olds[partition] = pair
         old, new = (
             max(it.values(), key=lambda it: (it.time, it.old_partition), default=None)
             for it in (olds, news)
         )
-        if old is None or new is None:
-            finding, only = Finding.MISSING if old else Finding.UNDELETED, old or new
-            is_lost = only and not only.is_tombstone and not self._has_expired(only)
-            return {finding: only} if only and is_lost else {}
+        if old is None:
+            is_lost = new and not new.is_tombstone and self.judge_single(new)
+            return {Finding.UNDELETED: new} if new and is_lost else {}
+        if new is None:
+            if old.is_tombstone or self._is_outlived(key, old, None):
+                return {}
+            finding = self.judge_single(old)
+            return {finding: old} if finding else {}
         if not (old.is_tombstone and new.is_tombstone):
-            if new not in olds.values():
+            if new.old_partition < 0 and new.time > old.time and not new.is_repeated:
+                if new.is_tombstone:
+                    return {} if self._is_outlived(key, old, new) else {Finding.OUTLIVED: new}
+                # Retention can delete the newer one of a split key's values first.
+                if self.old.is_trimmed_beside(old.old_partition) and not self.judge_single(new):
+                    return {}
                 return {Finding.STALE: new}
+            if new not in olds.values():
+                return {Finding.STALE: old}
             if new.time < old.time:
-                return {Finding.SPLIT_ORDER if len(news) == 1 else Finding.STALE: new}
+                # The newer value may be compacted away, but it must have been there.
+                place = old.old_partition, old.old_offset
+                is_merged = len(news) == 1 and not self.old.is_uncopied(*place)
+                return {Finding.SPLIT_ORDER: new} if is_merged else {Finding.STALE: old}
         if len(news) > 1:
             for partition, last in news.items():
                 if not last.is_tombstone and olds.get(partition) != last:
@@ -194,55 +166,24 @@ class Comparison:
             self.still_split.add(key)
         return {}
 
-    def _is_to_come(self, pair: _Pair) -> bool:
-        return pair.old_offset >= self._copied[pair.old_partition]
+    def _is_outlived(self, key: bytes, value: Pair, tombstone: Pair | None) -> bool:
+        """Returns whether a split key's tombstone was copied, and has then expired in `old`.
 
-    def _has_expired(self, pair: _Pair) -> bool:
-        """Returns whether retention explains that only one topic has a record, and counts it."""
-        if pair.new_partition < 0:
-            expired = pair.time <= self._new_horizon and self.expired_in_new < self._deleted_in_new
-            self.expired_in_new += expired
+        Compaction leaves the key's value on its other partition. Only the progress can tell that
+        from a tombstone which another producer has sent to `new`, or from a value that was lost.
+        """
+        old, new = self.old, self.new
+        if tombstone:
+            is_explained = new.progress is not None and not new.is_uncopied(
+                tombstone.new_partition, tombstone.new_offset
+            )
         else:
-            expired = pair.time <= self._old_horizon and self.expired_in_old < self._deleted_in_old
-            expired = expired and not pair.is_repeated
-            self.expired_in_old += expired
-        return expired
-
-    def _place(self, pair: _Pair) -> str:
-        if pair.new_partition < 0:
-            return f"({self.old.name}, partition {pair.old_partition}, offset {pair.old_offset})"
-        return f"({self.new.name}, partition {pair.new_partition}, offset {pair.new_offset})"
-
-
-def _entries(sorter: Sorter, step: str) -> Iterator[bytes]:
-    done = 0
-    with Meter(step, sorter.count) as meter:
-        for batch in sorter.batches():
-            yield from batch
-            done += len(batch)
-            meter.show(done)
-
-
-def _pair(olds: Iterator[bytes], news: Iterator[bytes]) -> Iterator[bytes]:
-    """Joins two sorted sides by key and digest. Yields the key's id, followed by a `_PAIR`."""
-    tail, size = _RECORD.size, _RECORD.size - 1
-    # No key's id starts with this byte, so it sorts last.
-    end = b"\xff" * (tail + 1)
-    old, new, matched = next(olds, end), next(news, end), b""
-    while old != end or new != end:
-        if old[:-tail] < new[:-tail]:
-            yield old[: old[0]] + _NOWHERE + old[-size:] + b"\0"
-            old = next(olds, end)
-            continue
-        start = new[: new[0]] + new[-size : _PLACE_BYTES - size]
-        if old[:-tail] == new[:-tail]:
-            yield start + old[-size:] + b"\0"
-            old, matched = next(olds, end), new[:-tail]
-        else:
-            yield start + _NOWHERE + new[_PLACE_BYTES - size :] + bytes([new[:-tail] == matched])
-        new = next(news, end)
-
-
-def _unpack(entry: bytes) -> _Pair:
-    new_partition, new_offset, old_partition, old_offset, *rest = _PAIR.unpack_from(entry, entry[0])
-    return _Pair(new_partition, ~new_offset, old_partition, ~old_offset, *rest)
+            is_explained = new.has_only_compacted_copies()
+        is_outlived = (
+            is_explained
+            and old.was_copied(value.old_partition, value.old_offset)
+            and old.has_holes_beside(value.old_partition)
+        )
+        if is_outlived:
+            self.outlived.add(key, self.place(value._replace(new_partition=-1)))
+        return is_outlived

@@ -1,17 +1,23 @@
 """Copies a topic in rounds. A round reads and checks all its records before it writes one."""
 
+import math
 import time
 from contextlib import closing
 from dataclasses import replace
 
 from copartition import Partitioner
+from copartition.copy._advice import require_no_undeleted, start_again, such_as
 from copartition.copy._backlog import Backlog
 from copartition.copy._cluster import Cluster
 from copartition.copy._config import read_properties
 from copartition.copy._console import CopyError, Meter, counted, note
+from copartition.copy._fit import fit
 from copartition.copy._options import Options
-from copartition.copy._resume import require_copied, resume
+from copartition.copy._progress import Progress
+from copartition.copy._resume import Resumption
+from copartition.copy._retention import Retention
 from copartition.copy._target import COMPRESSION, Target
+from copartition.copy._topic import Record, is_kept_by_last_value
 from copartition.copy._writer import Writer
 
 _TRANSACTION_BYTES = 16 << 20
@@ -33,13 +39,16 @@ class _Copier:
         if self._writer:
             # Another copy may have written until the writer fenced it.
             self._old, self._new = cluster.topic(options.old), self._writer.new
-        self._offsets, self._ends, self._stamp = resume(cluster, self._old, self._new, options)
+        self._progress, self._back = Resumption(cluster, self._old, self._new, options).run()
+        assert self._progress.stamp
+        self._stamp = self._progress.stamp
 
     def run(self) -> None:
-        old, new = self._old, self._new
+        old, new, progress = self._old, self._new, self._progress
         # Ranks depend on a round's ends, so an interrupted round is finished with its own.
-        copied = self._round(self._ends) if self._stamp.rank else 0
-        copied += self._round(old.ends)
+        copied = self._round(progress.offsets, progress.ends) if self._stamp.rank else 0
+        starts = self._progress.offsets if self._writer else progress.moved(progress.ends).offsets
+        copied += self._round(starts, list(map(max, starts, old.ends)))
         print(
             f"{'copied' if self._writer else 'would copy'} {counted(copied, 'record')} "
             f"from {old.name} to {new.name} "
@@ -53,53 +62,98 @@ class _Copier:
         if self._cluster.topic(old.name).ends != old.ends:
             note(f"{old.name} has grown during this run. Stop its producers, and run this again")
 
-    def _round(self, ends: list[int]) -> int:
-        options, starts = self._options, self._offsets if self._stamp.rank else self._ends
+    def _round(self, starts: list[int], ends: list[int]) -> int:
+        old, new, options = self._old, self._new, self._options
+        by_last_value = is_kept_by_last_value(old, new, options.allow)
         with closing(Backlog(starts, ends, options.temp_dir, options.top)) as backlog:
             self._read(backlog, starts, ends)
-            backlog.sort(bytes.fromhex(self._stamp.rank))
+            backlog.sort(bytes.fromhex(self._stamp.rank), drops_late=by_last_value)
+            if backlog.late.count and not by_last_value and "split-order" not in options.allow:
+                raise CopyError(
+                    f"{new.name} has newer records of some keys than those that are still to copy. "
+                    f"Keys: {such_as(backlog.late)}. To write the older records after the newer "
+                    "ones, use --allow split-order. For the right order, stop the producers. "
+                    + start_again(old, new)
+                )
             backlog.split.show("split keys, put in the order of their times")
             backlog.unordered.show("split keys whose order is unknown, as their times do not tell")
-            self._ends, self._stamp = ends, replace(self._stamp, rank="")
+            backlog.late.show(
+                f"keys that keep their newer value in {new.name}"
+                if by_last_value
+                else "keys that get older records after newer ones"
+            )
+            self._stamp = replace(self._stamp, rank="")
             if self._writer:
-                self._write(self._writer, backlog)
+                self._write(self._writer, backlog, ends)
             return backlog.uncopied
 
     def _read(self, backlog: Backlog, starts: list[int], ends: list[int]) -> None:
         cluster, old, new, options = self._cluster, self._old, self._new, self._options
         compression = cluster.config.get("compression.type", COMPRESSION)
         target = Target(old, new, str(self._stamp.partitioner), compression, options.allow)
-        began = time.monotonic()
-        for records in cluster.read(old.name, starts, ends):
-            backlog.add(records, target.place(records), target.check_size)
+        retention = None if "retention" in options.allow else Retention(cluster, old, new)
+        began, count = time.monotonic(), 0
+        for found in cluster.read(old.name, starts, ends):
+            count += len(found)
+            records = self._without_skipped(found, backlog) if self._progress.skips else found
+            targets = target.place(records)
+            backlog.add(records, targets, target.check_size)
+            if retention:
+                retention.add(records, targets)
         milliseconds = (time.monotonic() - began) * 1000
         cluster.require_unchanged(old)
         target.check_records()
-
+        if retention:
+            retention.check()
         # An offset without a record may have been a tombstone.
-        if not old.is_compacted or backlog.read == sum(ends) - sum(starts):
-            return
-        # A value that was read is gone too if its tombstone expired before it was reached.
-        is_slow = milliseconds >= old.limit("delete.retention.ms")
-        if is_slow and sum(map(len, cluster.read(old.name, starts, ends))) != backlog.read:
-            raise CopyError(
-                f"tombstones of {old.name} may have expired during the {milliseconds:,.0f} ms in "
-                "which it was read. Raise its delete.retention.ms, and run this again"
-            )
-        if any(new.ends):
-            problem = f"tombstones of {old.name} may have expired before they were copied"
-            require_copied(cluster, options, self._offsets, problem)
+        if old.is_compacted and count < sum(ends) - sum(starts):
+            # A value that was read is gone too if its tombstone expired before it was reached.
+            is_slow = milliseconds >= old.limit("delete.retention.ms")
+            if is_slow and sum(map(len, cluster.read(old.name, starts, ends))) != count:
+                raise CopyError(
+                    f"tombstones of {old.name} may have expired during the {milliseconds:,.0f} ms "
+                    "in which it was read. Raise its delete.retention.ms, and run this again"
+                )
+            self._require_no_lost_tombstone()
+        if any(new.ends) and target.oldest < math.inf:
+            self._read_newer(backlog, starts, target.oldest)
 
-    def _write(self, writer: Writer, backlog: Backlog) -> None:
-        ends, stamp, done = self._ends, self._stamp, 0
+    def _without_skipped(self, records: list[Record], backlog: Backlog) -> list[Record]:
+        has = self._progress.has
+        backlog.add_written([it for it in records if has(it[4], it[5])], origin=1)
+        return [it for it in records if not has(it[4], it[5])]
+
+    def _read_newer(self, backlog: Backlog, starts: list[int], oldest: float) -> None:
+        """Gives the backlog the records that the new topic has, if some of its own are older."""
+        cluster, old, new, back = self._cluster, self._old, self._new, self._back
+        # Only the old topic tells from which partition a copied record came.
+        if old.partitions > 1:
+            for records in cluster.read(old.name, cluster.offsets_at(old, oldest + 1), starts):
+                backlog.add_written(records, origin=0)
+        for records in cluster.read(new.name, list(map(max, back.offsets, new.starts)), new.ends):
+            backlog.add_written([it for it in records if not back.has(it[4], it[5])], origin=2)
+
+    def _require_no_lost_tombstone(self) -> None:
+        old, new, options = self._old, self._new, self._options
+        if not any(new.ends) or "expired" in options.allow:
+            return
+        back = self._writer.way_back(self._back) if self._writer else self._back
+        require_no_undeleted(fit(self._cluster, options, self._progress, back).undeleted, old, new)
+
+    def _write(self, writer: Writer, backlog: Backlog, ends: list[int]) -> None:
+        stamp, done = self._stamp, 0
+
+        def reached(offsets: list[int], rank: str) -> Progress:
+            return replace(self._progress, ends=ends, stamp=replace(stamp, rank=rank)).moved(
+                offsets
+            )
+
         transactions = backlog.transactions(self._options.transaction_records, _TRANSACTION_BYTES)
         with Meter(f"writing {counted(backlog.uncopied, 'record')}", backlog.uncopied) as meter:
             for contents, rank in transactions:
-                writer.commit(
-                    contents, backlog.offsets(rank), ends, replace(stamp, rank=rank.hex())
-                )
+                writer.commit(contents, reached(backlog.offsets(rank), rank.hex()), self._back)
                 done += len(contents)
                 meter.show(done)
         # Even without new records this is written, since it restarts the offsets' expiry.
-        writer.commit([], ends, ends, stamp)
-        self._offsets = ends
+        self._progress = reached(ends, "")
+        writer.commit([], self._progress, self._back)

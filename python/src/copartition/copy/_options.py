@@ -5,12 +5,12 @@ import re
 from dataclasses import dataclass
 
 ALLOWED = {
-    "differences": "continue although NEW has other records than those copied so far",
-    "expired": "OLD may have deleted any records, even uncopied ones",
+    "differences": "NEW has other records than those copied so far: copy what it lacks",
+    "expired": "OLD may have deleted any records, even uncopied ones and tombstones",
     "headers": "the check ignores headers",
     "placement": "continue although another partitioner has placed keys of NEW",
     "retention": "NEW may delete or compact records that OLD keeps",
-    "split-order": "the check accepts split keys that are not in the order of their times",
+    "split-order": "a key from two partitions or producers may be out of the order of its times",
     "times": "times may change, and the check ignores them",
     "windowed": "place keys by all their bytes, although they look windowed",
 }

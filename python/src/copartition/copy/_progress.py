@@ -1,11 +1,16 @@
 """How far a copy is: the offsets of the group `copy-OLD-to-NEW`, and JSON in their metadata."""
 
 import json
-from dataclasses import asdict, dataclass
+from bisect import bisect_left
+from dataclasses import asdict, dataclass, field, replace
 
 from copartition.copy._console import CopyError
 
-_VERSION = 1
+# A broker accepts 4,096 bytes of metadata by default.
+MOST_SKIPS = 64
+
+# Each range has its first offset and the one after its last. They ascend, and do not touch.
+Ranges = list[tuple[int, int]]
 
 
 @dataclass(frozen=True)
@@ -25,27 +30,72 @@ class Stamp:
 
 @dataclass(frozen=True)
 class Progress:
-    """Records before `offsets` are copied. From there to `ends`, those up to the stamp's rank are.
+    """Which records of the old topic the new one has got.
 
-    Offsets that another program has set have no stamp. A missing offset is negative.
+    These are the records before `offsets`, those in `skips`, and from `offsets` to `ends` those up
+    to the stamp's rank. Offsets that another program has set have no stamp. A missing offset is
+    negative.
     """
 
     offsets: list[int]
     ends: list[int]
     stamp: Stamp | None
+    # By partition. A copy in the other direction leaves them if it writes after uncopied records.
+    skips: dict[int, Ranges] = field(default_factory=dict)
+    # Without this, the offsets are only a claim, and a run first compares both topics.
+    is_exact: bool = False
+    # So many offsets had the new topic deleted when a run last found that nothing is lost.
+    deleted: int = 0
+    # It is certain that no run has copied in this direction.
+    is_unused: bool = False
+
+    def has(self, partition: int, offset: int) -> bool:
+        """Returns whether a record is copied, apart from the rank."""
+        if partition < len(self.offsets) and offset < self.offsets[partition]:
+            return True
+        ranges = self.skips.get(partition, [])
+        after = bisect_left(ranges, (offset + 1,))
+        return after > 0 and offset < ranges[after - 1][1]
+
+    def moved(self, offsets: list[int]) -> "Progress":
+        """Returns the progress if the records before `offsets` are copied too."""
+        return self.including([0] * len(offsets), offsets)
+
+    def including(self, starts: list[int], ends: list[int]) -> "Progress":
+        """Returns the progress if the records between `starts` and `ends` are copied too."""
+        offsets, skips = [], {}
+        for partition, added in enumerate(zip(starts, ends, strict=True)):
+            ranges = [(0, max(self.offsets[partition], 0))]
+            for start, end in sorted([*self.skips.get(partition, []), added]):
+                if start <= ranges[-1][1]:
+                    ranges[-1] = (ranges[-1][0], max(end, ranges[-1][1]))
+                elif start < end:
+                    ranges.append((start, end))
+            offsets.append(ranges[0][1])
+            if ranges[1:]:
+                skips[partition] = ranges[1:]
+        return replace(self, offsets=offsets, ends=list(map(max, self.ends, offsets)), skips=skips)
 
 
 def group(old: str, new: str) -> str:
     return f"copy-{old}-to-{new}"
 
 
-def encode(offsets: list[int], ends: list[int], stamp: Stamp) -> list[tuple[int, str]]:
+def encode(progress: Progress) -> list[tuple[int, str]]:
     """Returns the offset and the metadata of each partition."""
-    shared = {"copartition": _VERSION, "stamp": asdict(stamp)}
-    return [
-        (offset, json.dumps(shared | {"offset": offset, "end": end}))
-        for offset, end in zip(offsets, ends, strict=True)
-    ]
+    shared = {
+        # A program that knows only version 1 would ignore the skips, and double their records.
+        "copartition": 2 if progress.skips else 1,
+        "stamp": progress.stamp and asdict(progress.stamp),
+        "is_exact": progress.is_exact,
+        "deleted": progress.deleted,
+        "is_unused": progress.is_unused,
+    }
+    encoded = []
+    for partition, (offset, end) in enumerate(zip(progress.offsets, progress.ends, strict=True)):
+        own = {"offset": offset, "end": end, "skips": progress.skips.get(partition, [])}
+        encoded.append((offset, json.dumps(shared | own)))
+    return encoded
 
 
 def decode(committed: list[tuple[int, str]]) -> Progress | None:
@@ -53,20 +103,31 @@ def decode(committed: list[tuple[int, str]]) -> Progress | None:
     offsets = [offset for offset, _ in committed]
     if max(offsets) < 0:
         return None
-    stamps, ends = zip(*(_metadata(*partition) for partition in committed), strict=True)
-    if stamp := stamps[0]:
-        count = stamp.old_partitions
-        if stamps[:count] == (stamp,) * count and all(it < 0 for it in offsets[count:]):
+    parts = [_partition(*it) for it in committed]
+    if (first := parts[0]) and first.stamp:
+        count = first.stamp.old_partitions
+        own = [it for it in parts[:count] if it and it.stamp == first.stamp]
+        if len(own) == count and all(it < 0 for it in offsets[count:]):
             added = [0] * (len(offsets) - count)
-            return Progress(offsets[:count] + added, [*ends[:count], *added], stamp)
+            ends = [it.ends[0] for it in own]
+            skips = {number: it.skips[0] for number, it in enumerate(own) if it.skips[0]}
+            return replace(first, offsets=offsets[:count] + added, ends=ends + added, skips=skips)
     return Progress(offsets, offsets, None)
 
 
-def _metadata(offset: int, text: str) -> tuple[Stamp | None, int]:
+def _partition(offset: int, text: str) -> Progress | None:
+    """Returns the progress of one partition, or None if another program has set its offset."""
     try:
         found = json.loads(text)
-        if found["copartition"] != _VERSION:
+        if found["copartition"] not in (1, 2):
             raise CopyError("a newer version of copartition began this copy: continue with it")
-        return Stamp(**found["stamp"]) if found["offset"] == offset else None, found["end"]
+        if found["offset"] != offset:
+            return None
+        stamp = Stamp(**found["stamp"])
+        skips = {0: [(start, end) for start, end in found.get("skips", [])]}
+        is_unused = found.get("is_unused", stamp.partitioner is None)
+        # Programs that did not store this could move the way back past uncopied records.
+        is_exact, deleted = found.get("is_exact", not is_unused), found.get("deleted", 0)
+        return Progress([offset], [found["end"]], stamp, skips, is_exact, deleted, is_unused)
     except (ValueError, KeyError, TypeError):
-        return None, offset
+        return None

@@ -43,7 +43,7 @@ class Target:
         stored = new.config.get("compression.type", "producer")
         self._is_gzip = compression == "gzip" and stored in ("producer", "gzip")
         self._too_large = 0 if self._limit >= _SMALLEST_LIMIT else _SMALLEST_LIMIT
-        self._oldest, self._newest = math.inf, -math.inf
+        self.oldest, self._newest = math.inf, -math.inf
         self._sample: dict[bytes, int] = {}
         self._check_settings()
 
@@ -82,10 +82,10 @@ class Target:
                 f"{new.name} accepts {self._limit:,} bytes, which is too little for the largest "
                 f"record. Set its max.message.bytes and segment.bytes to {self._too_large} or more"
             )
-        age, lead = now - self._oldest, self._newest - now
+        age, lead = now - self.oldest, self._newest - now
         for side, distance in (("before", age), ("after", lead), ("difference", max(age, lead))):
             setting = f"message.timestamp.{side}.max.ms"
-            if distance > new.limit(setting) and not self._replaces_times():
+            if distance > new.limit(setting) and not new.replaces_times:
                 raise CopyError(
                     f"{new.name} would reject a record whose time is {distance:,.0f} ms from now. "
                     f"Set its {setting}={2**63 - 1} until the copy is done"
@@ -107,14 +107,11 @@ class Target:
                 "With --allow times it gets the time 1 ms"
             )
         if times:
-            self._oldest, self._newest = min(self._oldest, *times), max(self._newest, *times)
-
-    def _replaces_times(self) -> bool:
-        return self._new.config.get("message.timestamp.type") == "LogAppendTime"
+            self.oldest, self._newest = min(self.oldest, *times), max(self._newest, *times)
 
     def _check_settings(self) -> None:
         old, new = self._old, self._new
-        if self._replaces_times() and "times" not in self._allow:
+        if new.replaces_times and "times" not in self._allow:
             raise CopyError(
                 f"{new.name} has message.timestamp.type=LogAppendTime, which replaces all times. "
                 "Set it to CreateTime until the copy is done, or use --allow times"

@@ -25,6 +25,10 @@ class Topic:
     def is_compacted(self) -> bool:
         return "compact" in self.config.get("cleanup.policy", "")
 
+    @property
+    def replaces_times(self) -> bool:
+        return self.config.get("message.timestamp.type") == "LogAppendTime"
+
     def limit(self, name: str) -> float:
         """Returns a numeric setting; infinity if it sets no limit."""
         value = int(self.config.get(name, -1))
@@ -34,3 +38,16 @@ class Topic:
         """Returns how much a partition keeps, in `ms` or `bytes`."""
         deletes = "delete" in self.config.get("cleanup.policy", "delete")
         return self.limit(f"retention.{unit}") if deletes else math.inf
+
+    def young_since(self, now: float) -> float:
+        """Returns the time from which records are surely kept, also a moment after `now`.
+
+        Times are never quite in order. Without the margin, some record at the limit of the
+        retention would always seem to be deleted too early.
+        """
+        return now - self.retention("ms") * 0.99
+
+
+def is_kept_by_last_value(old: Topic, new: Topic, allow: list[str]) -> bool:
+    """Returns whether only the last value of each key matters."""
+    return old.is_compacted or (new.is_compacted and "retention" in allow)

@@ -11,7 +11,7 @@ from confluent_kafka import KafkaError, KafkaException, Producer, TopicPartition
 
 from copartition.copy._cluster import Cluster
 from copartition.copy._console import CopyError
-from copartition.copy._progress import Stamp, encode, group
+from copartition.copy._progress import Progress, encode, group
 from copartition.copy._target import COMPRESSION, GZIP_LEVEL, batch_limit
 from copartition.copy._topic import Topic
 
@@ -21,8 +21,8 @@ _NO_ANSWER = "a broker did not answer within --timeout. It is safe to run this a
 class Writer:
     """The only writer between two topics: making one fences the one before it.
 
-    Each transaction also moves the group of the opposite direction past the records that it wrote.
-    So a copy back takes only newer records, and a record after these offsets is someone else's.
+    Each transaction also adds the records that it wrote to the progress of the opposite direction.
+    So a copy back takes only the other records, which are someone else's.
     """
 
     def __init__(self, cluster: Cluster, old: Topic, new: Topic) -> None:
@@ -58,10 +58,11 @@ class Writer:
         self._ends = self.new.ends
         self._markers = [0] * self.new.partitions
 
-    def commit(
-        self, contents: list[bytes], offsets: list[int], ends: list[int], stamp: Stamp
-    ) -> None:
-        """Writes marshalled records and the progress after them, or neither."""
+    def commit(self, contents: list[bytes], progress: Progress, back: Progress) -> None:
+        """Writes marshalled records and the progress after them, or neither.
+
+        `back` is the progress of the other direction from before this writer's first record.
+        """
         new, produce = self.new.name, self._producer.produce
         counts = [0] * self.new.partitions
         with _uninterrupted(), self._transaction():
@@ -72,10 +73,13 @@ class Writer:
             if self._producer.flush(self._cluster.timeout):
                 raise CopyError(_NO_ANSWER)
             # This fails if a record has failed, and waits for the last transaction's markers.
-            self._send_offsets(self._old, encode(offsets, ends, stamp))
+            self._send_offsets(self._old, encode(progress))
             self._advance(counts)
-            back = Stamp(stamp.new_id, stamp.old_id, stamp.new_partitions, stamp.old_partitions)
-            self._send_offsets(new, encode(self._ends, self._ends, back))
+            self._send_offsets(new, encode(self.way_back(back)))
+
+    def way_back(self, before: Progress) -> Progress:
+        """Returns the progress of the other direction, with the records of this writer."""
+        return before.including(self.new.ends, self._ends)
 
     def _advance(self, counts: list[int]) -> None:
         """Moves to the new topic's ends, if it has grown only by this transaction."""

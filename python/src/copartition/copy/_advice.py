@@ -1,0 +1,32 @@
+"""The ways out that several refusals share."""
+
+from copartition.copy._comparison import Finding
+from copartition.copy._console import CopyError
+from copartition.copy._keys import KeyList
+from copartition.copy._topic import Topic
+
+
+def start_again(old: Topic, new: Topic) -> str:
+    """Returns how to start again without losing what only the new topic knows."""
+    advice = f"Copy to an empty topic. If {new.name} has records of its own, copy them back first"
+    if old.is_compacted:
+        advice += (
+            f". Before that, stop the producers, run --check, and send a tombstone to {old.name} "
+            f"for each of its '{Finding.OUTLIVED.value}'. Otherwise an older value comes back"
+        )
+    return advice
+
+
+def require_no_undeleted(keys: KeyList, old: Topic, new: Topic) -> None:
+    """Takes the keys whose last value only the new topic has."""
+    if keys.count:
+        keys.show(f"keys that {new.name} has, and {old.name} has deleted")
+        raise CopyError(
+            f"tombstones of {old.name} may have expired before they were copied. Raise its "
+            "delete.retention.ms, and stop its producers. If a run then still lists keys, send it "
+            "a tombstone for each of them, and run this again"
+        )
+
+
+def such_as(keys: KeyList) -> str:
+    return f"{keys.count:,}, such as {keys.names[0]}"

@@ -1,0 +1,165 @@
+"""Pairs the equal records of two topics, in bounded memory even if one key has them all.
+
+Both sides are sorted by key and content, which pairs equal records. The pairs are then sorted by
+their place in the new topic.
+"""
+
+import marshal
+import struct
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import closing
+from hashlib import blake2b
+from itertools import chain, groupby, islice
+from typing import NamedTuple
+
+from copartition.copy._console import Meter
+from copartition.copy._keys import key_id
+from copartition.copy._options import Options
+from copartition.copy._sorter import Sorter
+from copartition.copy._topic import Record
+
+_DIGEST_BYTES = 16
+# A place is a partition and an offset. Both are inverted, so that the last record sorts first.
+_PLACE_BYTES = 12
+_NOWHERE = struct.pack(">iq", -1, -1)
+# This has whether the record is uncopied, its inverted sort time, place, time, and tombstone flag.
+_RECORD = struct.Struct(">?Qiqq?")
+_ORDER_BYTES = 9
+_LAST = (1 << 31) - 1
+_PAIR = struct.Struct(">iqiqq??")
+
+
+class Pair(NamedTuple):
+    """A record's place in both topics. The partition is -1 where it is missing."""
+
+    new_partition: int
+    new_offset: int
+    old_partition: int
+    old_offset: int
+    time: int
+    is_tombstone: bool
+    is_repeated: bool
+
+
+class Side(NamedTuple):
+    """The records of a topic, and a test of whether a partition and offset are still uncopied."""
+
+    batches: Iterable[list[Record]]
+    is_uncopied: Callable[[int, int], bool] | None
+
+
+def pairs_by_key(old: Side, new: Side, options: Options) -> Iterator[tuple[bytes, Iterator[Pair]]]:
+    """Yields each key's id with its pairs: from the last one in `new` to those that it lacks."""
+    folder = options.temp_dir
+    with closing(Sorter(folder)) as pairs:
+        with closing(Sorter(folder)) as olds, closing(Sorter(folder)) as news:
+            if "times" in options.allow:
+                _fill_by_sort_time(
+                    _digests(old, options), _digests(new, options), olds, news, folder
+                )
+            else:
+                for side, sorter in ((old, olds), (new, news)):
+                    for entries in _digests(side, options):
+                        sorter.extend(entries)
+            _fill(pairs, _pair(_entries(olds, "pairing"), chain.from_iterable(news.batches())))
+        for key, found in groupby(_entries(pairs, "comparing"), lambda it: it[: it[0]]):
+            yield key, map(_unpack, found)
+
+
+def _digests(side: Side, options: Options) -> Iterator[list[bytes]]:
+    """Yields for each record the key's id, a digest of the content, and a `_RECORD`."""
+    with_headers, with_times = (it not in options.allow for it in ("headers", "times"))
+    is_uncopied, pack = side.is_uncopied, _RECORD.pack
+    for records in side.batches:
+        entries = []
+        for key, value, headers, time, partition, offset in records:
+            content = (value, with_headers and (headers or None), with_times and time)
+            # Version 2 has no references, so equal values give equal bytes.
+            digest = blake2b(marshal.dumps(content, 2), digest_size=_DIGEST_BYTES).digest()
+            # An equal record that is still to come must not take the pair of a copied one.
+            is_later = is_uncopied and is_uncopied(partition, offset)
+            record = pack(is_later, 0, _LAST - partition, ~offset, time, value is None)
+            entries.append(key_id(key) + digest + record)
+        yield entries
+
+
+def _fill_by_sort_time(
+    old: Iterable[list[bytes]],
+    new: Iterable[list[bytes]],
+    olds: Sorter,
+    news: Sorter,
+    folder: str | None,
+) -> None:
+    """Fills both sorters, so that equal values of a split key pair in the order of a copy.
+
+    Without times in the digest, only this order tells the repetitions of a value apart.
+    """
+    start = _ORDER_BYTES - _RECORD.size
+
+    def by_place(entry: bytes, side: bytes) -> bytes:
+        return entry[: entry[0]] + side + entry[start:][:_PLACE_BYTES] + entry[entry[0] :]
+
+    with closing(Sorter(folder)) as both:
+        for entries in old:
+            both.extend([by_place(it, b"\1") for it in entries])
+        for entries in new:
+            news.extend(entries)
+            both.extend([it[: it[0]] + b"\0" + it[start:][:4] for it in entries])
+        _fill(olds, _with_sort_times(_entries(both, "sorting")))
+
+
+def _with_sort_times(entries: Iterator[bytes]) -> Iterator[bytes]:
+    for key, found in groupby(entries, lambda it: it[: it[0]]):
+        new_partitions, on, earliest = set(), -1, 0
+        for entry in found:
+            if not entry[len(key)]:
+                new_partitions.add(entry)
+                continue
+            is_later, _, partition, offset, time, is_null = _RECORD.unpack(entry[-_RECORD.size :])
+            on, earliest = partition, min(earliest, time) if partition == on else time
+            # A key that is still split was not merged by its times.
+            order = (1 << 63) - 1 - earliest if len(new_partitions) < 2 else 0
+            digest = entry[-_RECORD.size - _DIGEST_BYTES : -_RECORD.size]
+            yield key + digest + _RECORD.pack(is_later, order, partition, offset, time, is_null)
+
+
+def _fill(sorter: Sorter, entries: Iterator[bytes]) -> None:
+    while batch := list(islice(entries, 1000)):
+        sorter.extend(batch)
+
+
+def _entries(sorter: Sorter, step: str) -> Iterator[bytes]:
+    done = 0
+    with Meter(step, sorter.count) as meter:
+        for batch in sorter.batches():
+            yield from batch
+            done += len(batch)
+            meter.show(done)
+
+
+def _pair(olds: Iterator[bytes], news: Iterator[bytes]) -> Iterator[bytes]:
+    """Joins two sorted sides by key and digest. Yields the key's id, followed by a `_PAIR`."""
+    tail, size = _RECORD.size, _RECORD.size - _ORDER_BYTES
+    # No key's id starts with this byte, so it sorts last.
+    end = b"\xff" * (tail + 1)
+    old, new, matched = next(olds, end), next(news, end), b""
+    while old != end or new != end:
+        if old[:-tail] < new[:-tail]:
+            yield old[: old[0]] + _NOWHERE + old[-size:] + b"\0"
+            old = next(olds, end)
+            continue
+        start = new[: new[0]] + new[-size : _PLACE_BYTES - size]
+        if old[:-tail] == new[:-tail]:
+            yield start + old[-size:] + b"\0"
+            old, matched = next(olds, end), new[:-tail]
+        else:
+            yield start + _NOWHERE + new[_PLACE_BYTES - size :] + bytes([new[:-tail] == matched])
+        new = next(news, end)
+
+
+def _unpack(entry: bytes) -> Pair:
+    new, new_offset, old, old_offset, time, is_null, is_repeated = _PAIR.unpack_from(
+        entry, entry[0]
+    )
+    new, old = -1 if new < 0 else _LAST - new, -1 if old < 0 else _LAST - old
+    return Pair(new, ~new_offset, old, ~old_offset, time, is_null, is_repeated)

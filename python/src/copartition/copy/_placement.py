@@ -1,0 +1,97 @@
+"""Refuses a partitioner that would split the keys which the new topic has already."""
+
+from collections.abc import Iterable
+from functools import cache
+
+from copartition import Partitioner, identify
+from copartition.copy._advice import start_again
+from copartition.copy._cluster import Cluster
+from copartition.copy._console import CopyError, note
+from copartition.copy._options import Options
+from copartition.copy._progress import Stamp
+from copartition.copy._topic import Record, Topic
+
+_SAMPLE_RECORDS = 1000
+_SAMPLE_BYTES = 16 << 20
+
+_partitioner = cache(Partitioner)
+
+
+def require_same_placement(
+    cluster: Cluster, old: Topic, new: Topic, stamps: tuple[Stamp | None, Stamp], options: Options
+) -> None:
+    """Takes the stamps of the last run and of this one."""
+    last, now = stamps
+    name = str(now.partitioner)
+    if last is None or last.partitioner is None:
+        _require_fitting_sample(cluster, new, name, options)
+        return
+    if (last.partitioner, last.new_partitions) == (name, new.partitions):
+        return
+    batches = cluster.read(new.name, new.starts, new.ends)
+    if not any(_misplaced(records, name, new) for records in batches):
+        return
+    problem = (
+        f"the copy to {new.name} began with {last.partitioner} and {last.new_partitions} "
+        f"partitions, got {name} and {new.partitions}. That would split keys"
+    )
+    if "placement" in options.allow:
+        note(problem)
+    elif last.new_partitions == new.partitions:
+        raise CopyError(f"{problem}. Use -P {last.partitioner}. Or: {start_again(old, new)}")
+    else:
+        raise CopyError(f"{problem}. {start_again(old, new)}")
+
+
+def _require_fitting_sample(cluster: Cluster, new: Topic, name: str, options: Options) -> None:
+    sample = _newest_keys(cluster, new)
+    misplaced = _misplaced(sample, name, new)
+    if not misplaced:
+        return
+    problem = f"{new.name} has keys that are not where {name} puts them"
+    # A key that is split already, and has a record in the right place, comes to no harm.
+    in_place = {it[0] for it in sample if it[4] == _partition(it[0], name, new)}
+    if "placement" in options.allow or (options.partitioner and misplaced <= in_place):
+        note(problem)
+        return
+    found = identify([it[0] for it in sample], [it[4] for it in sample], new.partitions)
+    if found.partitioner and not _misplaced(sample, found.partitioner, new):
+        raise CopyError(
+            f"{problem}, so the copy would split them. Name the partitioner of its producers: "
+            f"-P {found.partitioner} fits its newest records"
+        )
+    raise CopyError(
+        f"{problem}, so the copy would split them. No partitioner fits them all: see copartition "
+        "identify. Name the partitioner that its producers will use with -P, and add "
+        "--allow placement"
+    )
+
+
+def _newest_keys(cluster: Cluster, new: Topic) -> list[Record]:
+    """Returns keys with their partitions. It reads further back until it has enough of them."""
+    found: dict[tuple[bytes, int], Record] = {}
+    ends, step, size = new.ends, _SAMPLE_RECORDS, 0
+    while ends != new.starts and len(found) < _SAMPLE_RECORDS // 10:
+        starts = list(map(max, new.starts, [end - step for end in ends]))
+        for records in cluster.read(new.name, starts, ends):
+            for key, _, _, time, partition, offset in records:
+                if key is not None and (key, partition) not in found and size < _SAMPLE_BYTES:
+                    found[key, partition] = (key, None, None, time, partition, offset)
+                    size += len(key) + 300
+        # A few keys with many records tell all that there is to tell.
+        if found and step > _SAMPLE_RECORDS:
+            break
+        ends, step = starts, step * 8
+    return list(found.values())
+
+
+def _misplaced(records: Iterable[Record], name: str, new: Topic) -> set[bytes | None]:
+    return {it[0] for it in records if _partition(it[0], name, new) not in (it[4], None)}
+
+
+def _partition(key: bytes | None, name: str, new: Topic) -> int | None:
+    """Returns where the copy puts a key, or None if the producers put it anywhere."""
+    partition = _partitioner(name, new.partitions).partition(key)
+    if partition is None and key:
+        return _partitioner("java", new.partitions).partition(key)
+    return None if key is None else partition

@@ -1,0 +1,73 @@
+"""Refuses a copy whose records the new topic would delete while the old one keeps them."""
+
+import math
+import time
+from typing import NamedTuple
+
+from copartition.copy._cluster import Cluster
+from copartition.copy._console import CopyError
+from copartition.copy._topic import Record, Topic
+
+_RECORD_OVERHEAD = 12
+
+
+class _Moment(NamedTuple):
+    """What retention.ms has done to both topics at some time."""
+
+    # The new topic deletes records before this time, unless a younger one precedes them.
+    due: float
+    is_protected: list[bool]
+    # The old topic keeps all records from these offsets on.
+    kept_from: list[int]
+
+
+class Retention:
+    """Equal settings are not enough.
+
+    Kafka deletes a partition from its start, so a record with an old time stays as long as a
+    younger one precedes it. The copy sorts by time, which takes that protection away.
+    """
+
+    def __init__(self, cluster: Cluster, old: Topic, new: Topic) -> None:
+        self._old, self._new, self._now = old, new, time.time() * 1000
+        self._oldest = math.inf
+        self._sizes = [0] * new.partitions
+        self._moments = []
+        span = new.retention("ms")
+        if span < self._now and not new.replaces_times:
+            # The later moment covers records that would be deleted soon after the copy.
+            for moment in (self._now, self._now + span / 2):
+                young = cluster.offsets_at(new, moment - span)
+                is_protected = [at < end for at, end in zip(young, new.ends, strict=True)]
+                kept_from = cluster.offsets_at(old, old.young_since(moment))
+                self._moments.append(_Moment(moment - span, is_protected, kept_from))
+
+    def add(self, records: list[Record], targets: list[int]) -> None:
+        for due, is_protected, kept_from in self._moments:
+            doomed = [
+                it[3]
+                for it, target in zip(records, targets, strict=True)
+                if 0 <= it[3] < due and it[5] >= kept_from[it[4]] and not is_protected[target]
+            ]
+            self._oldest = min([self._oldest, *doomed])
+        if self._new.retention("bytes") < math.inf:
+            for (key, value, headers, *_), target in zip(records, targets, strict=True):
+                parts = [key, value, *(part for header in headers or () for part in header)]
+                self._sizes[target] += sum(len(it) for it in parts if it) + _RECORD_OVERHEAD
+
+    def check(self) -> None:
+        """Judges all records that were added."""
+        new = self._new
+        if self._oldest < math.inf:
+            hours = (self._now - self._oldest) / 3_600_000
+            self._refuse("retention.ms", f"Their times are up to {hours:,.1f} hours old")
+        if max(self._sizes) > new.retention("bytes"):
+            size = max(self._sizes)
+            self._refuse("retention.bytes", f"A partition gets {size:,} bytes before compression")
+
+    def _refuse(self, setting: str, reason: str) -> None:
+        raise CopyError(
+            f"with {setting}={self._new.config.get(setting)}, {self._new.name} can delete records "
+            f"that {self._old.name} keeps. {reason}. Set its {setting}=-1 for as long as you need "
+            "them. If you do not need them, use --allow retention"
+        )
