@@ -163,6 +163,12 @@ class Lab:
         return producer
 
     def read(self, name):
+        return [
+            Record(it.key(), it.value(), it.partition(), it.timestamp()[1], it.headers())
+            for it in self.messages(name)
+        ]
+
+    def messages(self, name):
         with self._consumer() as consumer:
             consumer.assign(self._starts(name))
             records, unread = [], set(range(self.partitions[name]))
@@ -172,11 +178,7 @@ class Lab:
                     assert it.error().code() == KafkaError._PARTITION_EOF
                     unread.discard(it.partition())
                 else:
-                    records.append(
-                        Record(
-                            it.key(), it.value(), it.partition(), it.timestamp()[1], it.headers()
-                        )
-                    )
+                    records.append(it)
             return records
 
     def run(self, *arguments, status=0):

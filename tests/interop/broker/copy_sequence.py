@@ -36,8 +36,8 @@ class Sequence:
         self.truth = Truth(self.lab, self.kind, self._side(4, "librdkafka"), self._side(3, "java"))
         self.delayed, self.is_in_transaction = [], False
         # These say what has happened to the progress.
-        self.has_lost_progress = self.has_set_offsets = False
-        self.trimmed = set()
+        self.has_lost_progress = self.has_set_offsets = self.was_killed = False
+        self.trimmed, self.lasting = set(), set()
         if self.kind == "retention":
             self.witness = self.lab.topic(1, config={"retention.ms": "1"})
 
@@ -136,11 +136,13 @@ class Sequence:
             time.sleep(0.2)
             self.truth.read(side)
             kept = [it for it in side.records if not it.write.key.startswith(b"filler")]
-            has_tombstones = any(it.write.value is None for it in kept)
+            has_tombstones = any(it.write.value is None and it not in self.lasting for it in kept)
             is_compact = len({(it.write.key, it.partition) for it in kept}) == len(kept)
             return is_compact and not (has_tombstones and "delete.retention.ms" in settings)
 
         wait_until(is_clean)
+        # The cleaner fixes a tombstone's expiry when it first sees it.
+        self.lasting.update(it for it in side.records if it.write.value is None)
         for name, (_, value) in settings.items():
             self.lab.configure(side.name, name, value)
         self.truth.accept_resurrections(side, self._other(side))
@@ -177,6 +179,7 @@ class Sequence:
             arguments += [f"--transaction-records={self.draw.choice([6, 15, 1000])}"]
             status, printed = self._run(source, target, arguments, allow, at_event)
             if status is None:
+                self.was_killed = True
                 self._fence_or_continue(source, allow)
                 return
             self._wait_for_retention()
@@ -260,6 +263,8 @@ class Sequence:
                 source, truth.undeleted_keys(source) | truth.undeleted_keys(target)
             )
             return {"differences"}
+        elif says("is unfinished", because=self.was_killed):
+            self.copy(target)
         elif says("from another producer", because=has_own or self.has_set_offsets):
             return {"differences"}
         elif says("Name the partitioner", because=target is truth.old):
@@ -293,6 +298,7 @@ class Sequence:
         if self.kind == "compacted":
             # Without the progress, the user must know which keys were deleted.
             self._send_tombstones(source, truth.undeleted_keys(source))
+            truth.read(source)
         offsets = self.lab.ends(source.name)
         for it in reversed(source.records):
             if it.write not in target.seen:
@@ -312,7 +318,7 @@ class Sequence:
             _, printed = self._run(truth.old, truth.new, ["--check", "--top=1000"], ())
             self._send_tombstones(truth.old, _listed("tombstone is missing", printed))
         self.story.append("  starts again")
-        truth.new = self._side(3, "java")
+        truth.origin, truth.new = truth.old, self._side(3, "java")
         truth.new.given_up = truth.old.seen - truth.old.writes
 
     def _read_and_accept(self, source, target, allow):
@@ -321,6 +327,8 @@ class Sequence:
         truth.read(source)
         late_keys, was_empty = truth.late_keys(source, target), not target.records
         truth.read(target)
+        if was_empty and self.has_lost_progress and target.records:
+            truth.origin = source
         if "split-order" in allow:
             truth.disordered |= late_keys
         if "expired" in allow or was_empty:

@@ -1,4 +1,4 @@
-"""What two topics must have after a copy. It knows every write, and reads with kafka-python.
+"""What two topics must have after a copy. It knows every write, and reads them by itself.
 
 Each write has a time of its own, and these times are the true order.
 """
@@ -73,6 +73,8 @@ class Side:
 class Truth:
     def __init__(self, lab, kind, old, new):
         self.lab, self.kind, self.old, self.new = lab, kind, old, new
+        # The first copy was made from this side.
+        self.origin = old
         self.writes = []
         self.last = {}
         # The user has accepted that these keys are out of order.
@@ -120,7 +122,8 @@ class Truth:
             older, other = source.lasts()[key], target.lasts().get(key)
             is_traceless = other is None or other.time <= older.time
             if self.last[key] not in target.seen and is_traceless:
-                self.last[key] = older
+                known = [older, *(it for it in target.seen if it.key == key)]
+                self.last[key] = max(known, key=lambda it: it.time)
         # Nothing tells that such a tombstone was newer than a write of the target's own producers.
         for key in self.undeleted_keys(target):
             other = target.lasts()[key]
@@ -146,7 +149,7 @@ class Truth:
         lost = (source.writes | (source.seen - target.seen)) - target.writes - target.given_up
         if self.kind == "retention":
             lost -= source.overdue()
-        if target is self.old and target.records:
+        if target is self.origin and target.records:
             # Going back does not restore what the old topic has deleted.
             lost -= target.seen
         assert not lost, f"lost: {len(lost)}, such as {min(lost, key=lambda it: it.time)}"
@@ -162,7 +165,7 @@ class Truth:
         only_old, only_new = old.writes - new.writes, new.writes - old.writes
         excused = old.writes if "retention" in allow else set()
         excused = (excused | (old.overdue() if self.kind == "retention" else set())) & new.seen
-        found = (only_old - excused) | (only_new - old.seen)
+        found = (only_old - excused) | (only_new - old.seen - old.given_up)
         if "split-order" not in allow:
             both = Side("", 0, "", [it for it in new.records if it.write in old.writes])
             found |= self._reordered(both) - self._reordered(old)
@@ -205,6 +208,12 @@ class Truth:
         ]
 
     def _fetch(self, side):
+        # kafka-python fails at a transaction's marker that compaction has emptied.
+        if self.kind == "compacted":
+            for it in self.lab.messages(side.name):
+                write = Write(it.timestamp()[1], it.key(), it.value())
+                yield Stored(write, it.partition(), it.offset())
+            return
         consumer, deadline = self._consumer, time.monotonic() + 180
         ends = {
             TopicPartition(side.name, at): end for at, end in enumerate(self.lab.ends(side.name))

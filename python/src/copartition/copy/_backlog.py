@@ -54,6 +54,8 @@ class Backlog:
         self._checkpoints = [(array("q", [start]), array("q", [-_BIAS])) for start in starts]
         self.split, self.unordered = KeyList(top), KeyList(top)
         self.late = KeyList(top)
+        # This is the most by which a record's time is behind an earlier record of its partition.
+        self.lag = 0
 
     @property
     def read(self) -> int:
@@ -78,6 +80,8 @@ class Backlog:
                 times.append(newest[partition])
             if time > newest[partition]:
                 newest[partition] = time
+            elif time < newest[partition] - self.lag:
+                self.lag = newest[partition] - time
             content = dumps((key, value, headers, time, target), 2)
             if len(content) > _INLINE_BYTES:
                 check_size(content)

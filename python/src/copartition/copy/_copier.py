@@ -142,6 +142,8 @@ class _Copier:
 
     def _write(self, writer: Writer, backlog: Backlog, ends: list[int]) -> None:
         stamp, done = self._stamp, 0
+        if self._progress.lag is not None:
+            self._progress = replace(self._progress, lag=max(self._progress.lag, backlog.lag))
 
         def reached(offsets: list[int], rank: str) -> Progress:
             return replace(self._progress, ends=ends, stamp=replace(stamp, rank=rank)).moved(

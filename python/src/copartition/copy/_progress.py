@@ -48,6 +48,8 @@ class Progress:
     deleted: int = 0
     # It is certain that no run has copied in this direction.
     is_unused: bool = False
+    # No copied record's time is more than this behind one before it. None stands for unknown.
+    lag: int | None = None
 
     def has(self, partition: int, offset: int) -> bool:
         """Returns whether a record is copied, apart from the rank."""
@@ -90,6 +92,7 @@ def encode(progress: Progress) -> list[tuple[int, str]]:
         "is_exact": progress.is_exact,
         "deleted": progress.deleted,
         "is_unused": progress.is_unused,
+        "lag": progress.lag,
     }
     encoded = []
     for partition, (offset, end) in enumerate(zip(progress.offsets, progress.ends, strict=True)):
@@ -128,6 +131,7 @@ def _partition(offset: int, text: str) -> Progress | None:
         is_unused = found.get("is_unused", stamp.partitioner is None)
         # Programs that did not store this could move the way back past uncopied records.
         is_exact, deleted = found.get("is_exact", not is_unused), found.get("deleted", 0)
-        return Progress([offset], [found["end"]], stamp, skips, is_exact, deleted, is_unused)
+        ends, lag = [found["end"]], found.get("lag")
+        return Progress([offset], ends, stamp, skips, is_exact, deleted, is_unused, lag)
     except (ValueError, KeyError, TypeError):
         return None

@@ -1,6 +1,5 @@
 """Decides where a run starts, and refuses if the stored progress does not fit the topics."""
 
-import math
 import time
 from contextlib import closing
 from dataclasses import replace
@@ -47,8 +46,9 @@ class Resumption:
             if progress:
                 note(f"{new.name} is empty, so the copy starts from the beginning")
             has_aborted = cluster.has_records(new, new.starts, uncommitted=True)
-            progress = Progress(old.starts, old.starts, replace(stamp, has_aborted=has_aborted))
-            back = replace(self._way_back(new.ends), deleted=sum(old.starts), is_unused=True)
+            stamp = replace(stamp, has_aborted=has_aborted)
+            progress = Progress(old.starts, old.starts, stamp, lag=0)
+            back = replace(self._way_back(new.ends), deleted=sum(old.starts), is_unused=True, lag=0)
             return self._settled(progress), back
         if progress is None:
             raise CopyError(
@@ -119,6 +119,11 @@ class Resumption:
             for it in records
         )
         if has_foreign and "differences" not in self._options.allow:
+            if stamp and stamp.rank:
+                raise CopyError(
+                    f"the copy from {new.name} to {old.name} is unfinished, so {new.name} may have "
+                    f"records that are not in {old.name}. Finish that copy first"
+                )
             raise CopyError(
                 f"{new.name} has records from another producer that are not in {old.name}. If they "
                 f"belong there, use --allow differences: a copy from {new.name} to {old.name} "
@@ -143,7 +148,7 @@ class Resumption:
         options = self._options
         may_have_lost = self._may_have_lost(progress)
         rank = bytes.fromhex(progress.stamp.rank if progress.stamp else "")
-        if may_have_lost and rank and sort_time(rank) >= self._old.young_since(time.time() * 1000):
+        if may_have_lost and rank and sort_time(rank) >= self._due_before(progress):
             # Which records an unfinished round has written is known only after sorting them.
             raise self._lost("some may be from the unfinished copy")
         if progress.is_exact and back and not may_have_lost:
@@ -196,17 +201,21 @@ class Resumption:
 
     def _may_have_lost(self, progress: Progress) -> bool:
         """Returns whether the new topic can have deleted copied records that the old one keeps."""
-        cluster, old, new = self._cluster, self._old, self._new
+        cluster, new = self._cluster, self._new
         if "retention" in self._options.allow or sum(new.starts) <= progress.deleted:
             return False
         if progress.is_unused:
             # The topic has deleted only its own records. That is its business, unless all are gone.
             return new.starts == new.ends
-        if old.retention("ms") == math.inf:
+        if progress.lag is None:
             return True
         # The copy writes by time, so all before a record that is due was due too.
-        young = cluster.offsets_at(new, old.young_since(time.time() * 1000))
+        young = cluster.offsets_at(new, self._due_before(progress))
         return any(0 < start >= at for start, at in zip(new.starts, young, strict=True))
+
+    def _due_before(self, progress: Progress) -> float:
+        """Returns the time before which the old topic need not keep a copied record."""
+        return self._old.young_since(time.time() * 1000) - (progress.lag or 0)
 
     def _lost(self, what: str) -> CopyError:
         return CopyError(
