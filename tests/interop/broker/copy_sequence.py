@@ -329,6 +329,8 @@ class Sequence:
         truth.read(target)
         if was_empty and self.has_lost_progress and target.records:
             truth.origin = source
+            # Without the progress, nothing tells what the emptied topic had.
+            source.given_up |= target.seen - target.writes - source.seen
         if "split-order" in allow:
             truth.disordered |= late_keys
         if "expired" in allow or was_empty:
