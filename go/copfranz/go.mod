@@ -1,16 +1,16 @@
 module github.com/copartition/copartition/go/copfranz
 
-go 1.26.0
+go 1.22
 
 require (
 	github.com/copartition/copartition/go v0.1.0
-	github.com/twmb/franz-go v1.22.3
+	github.com/twmb/franz-go v1.6.0
 )
 
 require (
-	github.com/klauspost/compress v1.20.3 // indirect
-	github.com/pierrec/lz4/v4 v4.1.33 // indirect
-	github.com/twmb/franz-go/pkg/kmsg v1.15.1 // indirect
+	github.com/klauspost/compress v1.15.9 // indirect
+	github.com/pierrec/lz4/v4 v4.1.15 // indirect
+	github.com/twmb/franz-go/pkg/kmsg v1.2.0 // indirect
 )
 
 replace github.com/copartition/copartition/go => ../

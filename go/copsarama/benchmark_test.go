@@ -1,3 +1,7 @@
+//go:build benchmark && go1.25
+
+// This file needs a later Go and Sarama than go.mod requires, so xtask builds it from examples/go.
+
 package copsarama_test
 
 import (

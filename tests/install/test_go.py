@@ -43,3 +43,14 @@ def test_a_new_module_places_the_keys(user, repository):
 def test_an_adapter_brings_only_its_own_client(adapter):
     needed = "".join((ROOT / "go" / adapter / name).read_text() for name in ("go.mod", "go.sum"))
     assert [client for client in CLIENTS.values() if client in needed] == [CLIENTS[adapter]]
+
+
+@pytest.mark.parametrize("adapter", CLIENTS)
+def test_an_adapter_requires_only_the_versions_that_the_docs_name(adapter):
+    """`go get` raises them without a word, and they would then be forced on every application."""
+    required = (ROOT / "go" / adapter / "go.mod").read_text()
+    go = re.search(r"^go (\S+)", required, re.MULTILINE)[1]
+    client = re.search(rf"{CLIENTS[adapter]} v(\S+)", required)[1]
+    page = (ROOT / "docs/drop-in/go.md").read_text().lower()
+    assert f"requires only go {go} " in page
+    assert f"{CLIENTS[adapter].partition('/')[2]} {client}" in page

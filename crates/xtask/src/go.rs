@@ -1,27 +1,42 @@
 //! The modules in `go/`: tests and packs them.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::workspace::{Result, Workspace, copy, run, transcript};
 use crate::{embed, tools};
 
-const ADAPTERS: [&str; 3] = ["go/copsarama", "go/copfranz", "go/copkafka"];
+/// The folder of each adapter and of its example. An adapter's `go.mod` requires the oldest client
+/// that works, so that it makes no application upgrade.
+const ADAPTERS: [(&str, &str); 3] = [
+    ("go/copsarama", "sarama_producer"),
+    ("go/copfranz", "franz_go_producer"),
+    ("go/copkafka", "kafka_go_producer"),
+];
+
+/// The module that has the adapters with the newest clients. Other suites compile these clients too.
+const NEWEST: &str = "examples/go";
+
+/// The first release of the Go that the modules require. `go` downloads it from the module proxy.
+const OLDEST_GO: &str = "go1.22.0";
+
+/// Adds the benchmark, which only compiles with the newest Sarama.
+const WITH_BENCHMARK: &str = "-tags=benchmark";
 
 /// The packages of `go/` itself that are written by hand.
 const WRITTEN: [&str; 2] = [".", "./internal/vectors"];
 
 /// The modules that are programs. The broker's tests run them.
-const PROGRAMS: [&str; 2] = ["examples/go", "tests/interop/clients/go/drop_in"];
+const PROGRAMS: [&str; 2] = [NEWEST, "tests/interop/clients/go/drop_in"];
 
 /// The other tests have one goroutine, and the vectors would take minutes with the race detector.
-const RACE: [&str; 4] = ["test", "-race", "-run=Concurrent", "."];
+const RACE: [&str; 3] = ["test", "-race", "-run=Concurrent"];
 
 const STATICCHECK: &str = "honnef.co/go/tools/cmd/staticcheck@v0.8.2";
 
-/// Runs the tests, `go vet` and the race detector, and returns how many tests passed. `all` adds
-/// staticcheck and the race detector for kafka-go, the one client that calls its adapter concurrently.
-/// Both compile clients again.
+/// Runs the tests with the newest clients, `go vet` and the race detector, and returns how many tests
+/// passed. `all` adds the oldest Go with the oldest clients, staticcheck, and the race detector for
+/// kafka-go, the one client that calls its adapter concurrently. Each of these compiles clients again.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let answers = embed::native_answers(workspace)?;
     let go = |module: &str, arguments: &[&str]| -> Result<Command> {
@@ -30,10 +45,11 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         Ok(go)
     };
     let mut passed = tests(&mut go("go", &["test", "./..."])?)?;
-    passed += tests(&mut go("go", &RACE)?)?;
+    passed += tests(go("go", &RACE)?.arg("."))?;
     run(go("go", &["vet"])?.args(WRITTEN))?;
-    for module in ADAPTERS {
-        passed += tests(go(module, &["test", "-vet=all"])?.args(tools::QUICK_GO).arg("."))?;
+    for (adapter, _) in ADAPTERS {
+        let mut test = go(NEWEST, &["test", "-vet=all", WITH_BENCHMARK])?;
+        passed += tests(test.args(tools::QUICK_GO).arg(package(adapter)))?;
     }
     for module in PROGRAMS {
         run(go(module, &["vet"])?.args(tools::QUICK_GO).arg("./..."))?;
@@ -41,11 +57,36 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     if !all {
         return Ok(passed);
     }
+    for module in ADAPTERS.map(|(adapter, _)| adapter).into_iter().chain(["go"]) {
+        passed += tests(with_oldest(workspace, module, "test")?.arg(".").envs([answers.clone()]))?;
+    }
     run(go("go", &["run", STATICCHECK])?.args(WRITTEN))?;
-    for module in ADAPTERS.into_iter().chain(PROGRAMS) {
+    let adapters = ADAPTERS.map(|(adapter, _)| package(adapter));
+    run(go(NEWEST, &["run", STATICCHECK, WITH_BENCHMARK])?.args(adapters))?;
+    for module in PROGRAMS {
         run(&mut go(module, &["run", STATICCHECK, "./..."])?)?;
     }
-    Ok(passed + tests(&mut go("go/copkafka", &RACE)?)?)
+    Ok(passed + tests(go(NEWEST, &RACE)?.arg(package("go/copkafka")))?)
+}
+
+/// Builds each example with the oldest Go and the oldest client, and returns the programs.
+pub fn oldest_examples(workspace: &Workspace) -> Result<Vec<PathBuf>> {
+    let build = |(adapter, example): (&str, &str)| {
+        let program = workspace.target("broker/oldest-go").join(example);
+        // A file, unlike a package, is built with the modules of the current folder.
+        let source = workspace.path(NEWEST).join(example).join("main.go");
+        run(with_oldest(workspace, adapter, "build")?.arg("-o").arg(&program).arg(source))?;
+        Ok(program)
+    };
+    ADAPTERS.into_iter().map(build).collect()
+}
+
+/// Builds the optimized benchmark of the adapter for Sarama, and returns the program.
+pub fn benchmark(workspace: &Workspace) -> Result<PathBuf> {
+    let program = workspace.target("bench/copsarama.test");
+    let mut go = tools::go_command(workspace)?;
+    go.current_dir(workspace.path(NEWEST)).args(["test", WITH_BENCHMARK, "-c", "-o"]).arg(&program);
+    run(go.arg(package("go/copsarama"))).map(|()| program)
 }
 
 /// Builds the program of `tests/place/`, and returns the command that starts it.
@@ -62,6 +103,18 @@ pub fn install(workspace: &Workspace, folder: &Path) -> Result {
     let mut git = workspace.command(tools::git()?);
     let files = transcript(git.current_dir(workspace.path("go")).arg("ls-files"))?;
     files.lines().try_for_each(|file| copy(&workspace.path("go").join(file), &folder.join(file)))
+}
+
+/// Returns `go ACTION` of the oldest Go, in a module's own folder.
+fn with_oldest(workspace: &Workspace, module: &str, action: &str) -> Result<Command> {
+    let mut go = tools::go_command(workspace)?;
+    go.env("GOTOOLCHAIN", OLDEST_GO).current_dir(workspace.path(module));
+    go.arg(action).args(tools::QUICK_GO);
+    Ok(go)
+}
+
+fn package(folder: &str) -> String {
+    format!("github.com/copartition/copartition/{folder}")
 }
 
 fn tests(go: &mut Command) -> Result<usize> {

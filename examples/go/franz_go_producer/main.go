@@ -38,5 +38,6 @@ func main() {
 		key := fmt.Sprint("user-", number)
 		send(key, []byte(key))
 	}
+	send("empty key", []byte{})
 	send("no key", nil)
 }

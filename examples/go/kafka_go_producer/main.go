@@ -27,7 +27,7 @@ func main() {
 	writer.Completion = report
 	defer writer.Close()
 
-	messages := []kafka.Message{{Value: []byte("hello")}}
+	messages := []kafka.Message{{Value: []byte("hello")}, {Key: []byte{}, Value: []byte("hello")}}
 	for number := 1; number <= 6; number++ {
 		messages = append(messages, kafka.Message{Key: fmt.Append(nil, "user-", number), Value: []byte("hello")})
 	}
@@ -44,6 +44,8 @@ func report(messages []kafka.Message, err error) {
 		label := string(message.Key)
 		if message.Key == nil {
 			label = "no key"
+		} else if label == "" {
+			label = "empty key"
 		}
 		fmt.Println(label, "-> partition", message.Partition)
 	}

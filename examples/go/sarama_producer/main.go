@@ -38,5 +38,6 @@ func main() {
 		key := fmt.Sprint("user-", number)
 		send(key, sarama.StringEncoder(key))
 	}
+	send("empty key", sarama.StringEncoder(""))
 	send("no key", nil)
 }

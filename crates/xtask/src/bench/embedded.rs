@@ -7,7 +7,7 @@ use std::process::Command;
 use crate::broker::BROKER;
 use crate::clients::Clients;
 use crate::workspace::{Result, Workspace, output, remove, run};
-use crate::{java, tools};
+use crate::{go, java, tools};
 
 const JMH: &str = "org.openjdk.jmh:jmh-generator-annprocess:1.37";
 
@@ -33,9 +33,7 @@ pub(super) fn java(workspace: &Workspace) -> Result<String> {
 }
 
 pub(super) fn go(workspace: &Workspace) -> Result<String> {
-    let program = workspace.target("bench/copsarama.test");
-    let mut go = tools::go_command(workspace)?;
-    run(go.current_dir(workspace.path("go/copsarama")).args(["test", "-c", "-o"]).arg(&program))?;
+    let program = go::benchmark(workspace)?;
     let printed = output(beside_a_broker(workspace, "sh")?.args(["-c", ROUNDS]).arg(program))?;
     // A line is `BenchmarkNAME/KEYS/SIZE/CALL-PROCESSORS RUNS TIME ns/op ...`.
     let mut cells: BTreeMap<String, Vec<&str>> = BTreeMap::new();
