@@ -20,6 +20,9 @@
     <output>${project.basedir}/target</output>
     <maven.compiler.release>11</maven.compiler.release>
     <maven.compiler.testRelease>17</maven.compiler.testRelease>
+    <!-- The tests need Java 17, so -DskipTests must not even compile them on Java 11. -->
+    <skipTests>false</skipTests>
+    <maven.test.skip>${skipTests}</maven.test.skip>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- With a fixed time, the jar has the same bytes each time. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -196,6 +199,8 @@
                   <excludes>
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
+                    <!-- It lists only Endive's own modules. Their licence is in META-INF/endive. -->
+                    <exclude>THIRD-PARTY.txt</exclude>
                   </excludes>
                 </filter>
               </filters>

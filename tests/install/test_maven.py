@@ -9,6 +9,7 @@ import zipfile
 import pytest
 from user import KEYS, PARTITIONS, ROOT, TOOLS
 
+CLASS_VERSION_OF_JAVA_11 = 55
 PROGRAM = """
 public class App {
     public static void main(String[] keys) {
@@ -55,3 +56,14 @@ def test_a_new_project_gets_one_jar_that_places_the_keys(user, repository):
     with zipfile.ZipFile(jar) as opened:
         classes = [name for name in opened.namelist() if name.endswith(".class")]
     assert [name for name in classes if not name.startswith("io/github/copartition/")] == []
+    assert_is_for_java_11_and_has_the_licence_of_its_runtime(jar, repository)
+
+
+def assert_is_for_java_11_and_has_the_licence_of_its_runtime(jar, repository):
+    # The tests need Java 17, so Java 11 fails if the README's command compiles them.
+    assert list(repository.glob("java/target/test-classes/**/*.class")) == []
+    with zipfile.ZipFile(jar) as opened:
+        classes = [opened.read(name) for name in opened.namelist() if name.endswith(".class")]
+        assert max(int.from_bytes(it[6:8]) for it in classes) == CLASS_VERSION_OF_JAVA_11
+        assert b"Apache License" in opened.read("META-INF/endive/LICENSE")
+        assert b"The Bytecode Alliance" in opened.read("META-INF/endive/NOTICE")

@@ -18,7 +18,7 @@ pub fn stage(workspace: &Workspace) -> Result<PathBuf> {
         remove(&workspace.stage("java"))?;
         let output = workspace.target("java/package");
         let _alone = alone(&workspace.target(tools::MAVEN_REPOSITORY))?;
-        run(maven(workspace, &output)?.args(["-Dmaven.test.skip", "package"]))?;
+        run(maven(workspace, &output)?.args(["-DskipTests", "package"]))?;
         copy(&output.join(format!("copartition-{VERSION}.jar")), &jar)?;
         copy(&output.join("shaded-pom.xml"), &jar.with_extension("pom"))
     });
