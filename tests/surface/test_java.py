@@ -22,4 +22,9 @@ def offered():
 
 @pytest.mark.skipif(not shutil.which("mvn"), reason="needs Java and Maven")
 def test_java_keeps_its_classes_and_methods():
-    assert_only_grows("java", offered())
+    lines = list(offered())
+
+    def has_gained_interfaces(old):
+        return any(line.startswith((f"{old} implements ", f"{old}, ")) for line in lines)
+
+    assert_only_grows("java", lines, has_gained_interfaces)

@@ -1,23 +1,30 @@
 package io.github.copartition;
 
+import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * Places keys like one client. It is immutable and thread-safe.
+ * Places keys like one client. It is immutable and thread-safe. It is serializable too, so a
+ * function of Flink or Spark can keep it in a field.
  *
  * <pre>{@code
  * Partitioner librdkafka = Partitioner.named("librdkafka");
  * librdkafka.partition("user-3", 6); // 0
  * }</pre>
  */
-public final class Partitioner {
+public final class Partitioner implements Serializable {
+    private static final long serialVersionUID = 1L;
+
     static final int UNASSIGNED = -1;
 
     /** The choice with which the Kafka client places unassigned records in its own way. */
     static final String CLIENT = "client";
 
-    private final int handle;
+    /** An address in the core, which differs between releases. */
+    private final transient int handle;
+
+    /** The partitioner's own name, which is all that is serialized. */
     private final String name;
 
     private Partitioner(int handle, String name) {
@@ -82,7 +89,29 @@ public final class Partitioner {
         return name;
     }
 
+    /** Gives an unassigned key the partition of Java's client. Only a null key can get none. */
+    int partitionOrLikeJava(byte[] key, int partitions) {
+        int partition = partition(key, partitions);
+        return partition == UNASSIGNED && key != null
+                ? Java.PARTITIONER.partition(key, partitions)
+                : partition;
+    }
+
+    /** Finds Java's partitioner at its first use. */
+    private static final class Java {
+        static final Partitioner PARTITIONER = named("java");
+    }
+
     Assigner newAssigner(int batchSize) {
         return new Assigner(handle, batchSize);
+    }
+
+    /**
+     * Finds a deserialized partitioner again.
+     *
+     * @return the partitioner of this release with the same name
+     */
+    private Object readResolve() {
+        return named(name);
     }
 }

@@ -37,7 +37,7 @@ public final class ProducerPartitioner implements org.apache.kafka.clients.produ
      */
     public static final String UNASSIGNED_CONFIG = "copartition.unassigned";
 
-    private static final String FOR_TOPIC = PARTITIONER_CONFIG + ".";
+    static final String FOR_TOPIC = PARTITIONER_CONFIG + ".";
 
     /** A record in a batch has about so many bytes besides its key, value and headers. */
     private static final int RECORD_OVERHEAD = 9;
@@ -47,25 +47,9 @@ public final class ProducerPartitioner implements org.apache.kafka.clients.produ
             Arrays.stream(org.apache.kafka.clients.producer.Partitioner.class.getMethods())
                     .anyMatch(method -> method.getName().equals("onNewBatch"));
 
-    /** The last unassigned record of a thread. */
-    private static final class Turn {
-        final Assigner assigner;
-        final int bytes;
-        final int partition;
-        boolean needsNewBatch;
-
-        Turn(Assigner assigner, int bytes, int partition) {
-            this.assigner = assigner;
-            this.bytes = bytes;
-            this.partition = partition;
-        }
-    }
-
-    private static final ThreadLocal<Turn> LAST_TURN = new ThreadLocal<>();
-
+    private final LastTurn lastTurn = new LastTurn();
     private final Map<String, Assigner> assigners = new ConcurrentHashMap<>();
-    private final Map<String, Partitioner> byTopic = new HashMap<>();
-    private Partitioner forOtherTopics;
+    private TopicPartitioners partitioners;
     private int batchSize;
 
     /** Makes a partitioner that needs {@link #configure}. The producer calls both. */
@@ -79,7 +63,7 @@ public final class ProducerPartitioner implements org.apache.kafka.clients.produ
     @Override
     public void configure(Map<String, ?> settings) {
         String unassigned = text(settings, UNASSIGNED_CONFIG, Partitioner.CLIENT);
-        byTopic.clear();
+        Map<String, Partitioner> byTopic = new HashMap<>();
         for (String setting : settings.keySet()) {
             if (setting.startsWith(FOR_TOPIC)) {
                 Partitioner named = named(setting, text(settings, setting, ""), unassigned);
@@ -100,7 +84,7 @@ public final class ProducerPartitioner implements org.apache.kafka.clients.produ
                             + " sarama");
         }
         String name = text(settings, PARTITIONER_CONFIG, "java");
-        forOtherTopics = named(PARTITIONER_CONFIG, name, unassigned);
+        partitioners = new TopicPartitioners(byTopic, named(PARTITIONER_CONFIG, name, unassigned));
         batchSize = batchSize(settings);
     }
 
@@ -108,6 +92,8 @@ public final class ProducerPartitioner implements org.apache.kafka.clients.produ
      * Returns the partition of a record. The producer's {@code send} throws what this throws.
      *
      * @throws CopartitionException {@code refused} or {@code unassigned}
+     * @throws ConfigException if a setting has the topic's name only in the spelling of an
+     *     environment variable, such as {@code my.orders} for {@code my-orders}
      */
     @Override
     public int partition(
@@ -117,12 +103,12 @@ public final class ProducerPartitioner implements org.apache.kafka.clients.produ
             Object value,
             byte[] valueBytes,
             Cluster cluster) {
-        Partitioner partitioner = byTopic.getOrDefault(topic, forOtherTopics);
+        Partitioner partitioner = partitioners.of(topic);
         int partitions = cluster.partitionsForTopic(topic).size();
         int partition = partitioner.partition(keyBytes, partitions);
         if (partition != Partitioner.UNASSIGNED) {
             if (ASKS_TWICE) {
-                LAST_TURN.set(null);
+                lastTurn.forget();
             }
             return partition;
         }
@@ -131,14 +117,9 @@ public final class ProducerPartitioner implements org.apache.kafka.clients.produ
             assigner = assigners.computeIfAbsent(topic, it -> partitioner.newAssigner(batchSize));
         }
         int bytes = RECORD_OVERHEAD + length(keyBytes) + length(valueBytes);
-        Turn last = ASKS_TWICE ? LAST_TURN.get() : null;
-        if (last != null
-                && last.needsNewBatch
-                && last.assigner == assigner
-                && last.bytes == bytes) {
-            LAST_TURN.set(null);
+        if (ASKS_TWICE && lastTurn.isAskedAgain(topic, bytes)) {
             // The topic can have been made again since a record that had its own partition.
-            return last.partition % partitions;
+            return lastTurn.take() % partitions;
         }
         List<PartitionInfo> available = cluster.availablePartitionsForTopic(topic);
         partition =
@@ -146,7 +127,7 @@ public final class ProducerPartitioner implements org.apache.kafka.clients.produ
                         ? assigner.next(partitions, bytes)
                         : available.get(assigner.next(available.size(), bytes)).partition();
         if (ASKS_TWICE) {
-            LAST_TURN.set(new Turn(assigner, bytes, partition));
+            lastTurn.remember(topic, bytes, partition);
         }
         return partition;
     }
@@ -160,11 +141,7 @@ public final class ProducerPartitioner implements org.apache.kafka.clients.produ
      * @param partition the partition that needs a new batch
      */
     public void onNewBatch(String topic, Cluster cluster, int partition) {
-        Turn last = LAST_TURN.get();
-        // It is also called for a record that has its own partition, which never comes here.
-        if (last != null) {
-            last.needsNewBatch = last.partition == partition;
-        }
+        lastTurn.noteNewBatch(partition);
     }
 
     @Override

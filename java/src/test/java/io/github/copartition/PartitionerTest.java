@@ -7,9 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -34,6 +39,31 @@ final class PartitionerTest {
             }
         }
         assertEquals(Copartition.UNASSIGNED, Copartition.partition((String) null, 6, "java"));
+    }
+
+    @Test
+    void everyPartitionerCanBeSerialized() throws Exception {
+        String key = "a key that is longer than a window";
+        for (String name : Copartition.names()) {
+            Partitioner original = Partitioner.named(name);
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+                out.writeObject(original);
+            }
+            Partitioner read = deserialize(bytes.toByteArray());
+            assertEquals(name, read.name());
+            assertEquals(original.partition(key, 1000), read.partition(key, 1000), name);
+        }
+    }
+
+    /** Flink keeps such bytes in a job's graph. */
+    @Test
+    void theSerializedFormIsOnlyTheName() throws Exception {
+        String stored =
+                "rO0ABXNyACFpby5naXRodWIuY29wYXJ0aXRpb24uUGFydGl0aW9uZXIAAAAAAAAAAQIAAU"
+                        + "wABG5hbWV0ABJMamF2YS9sYW5nL1N0cmluZzt4cHQAC3NhcmFtYTpoYXNo";
+        assertEquals(
+                6, deserialize(Base64.getDecoder().decode(stored)).partition("customer-2", 12));
     }
 
     @Test
@@ -132,6 +162,12 @@ final class PartitionerTest {
         }
         for (FutureTask<?> task : tasks) {
             task.get();
+        }
+    }
+
+    private static Partitioner deserialize(byte[] bytes) throws Exception {
+        try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes))) {
+            return (Partitioner) in.readObject();
         }
     }
 

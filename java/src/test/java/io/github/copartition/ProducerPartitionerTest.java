@@ -1,6 +1,7 @@
 package io.github.copartition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -18,8 +19,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,12 +31,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Tests with the tag {@code kafka} run with version 4 and with version 3. */
 @Tag("kafka")
 final class ProducerPartitionerTest {
     private static final String VERSION = System.getProperty("kafka.version");
     private static final byte[] KEY = "user-3".getBytes(UTF_8);
+    private static final String MIXED = "eu.My-Orders_2";
     private static final Cluster SIX = cluster(6, Set.of());
 
     @Test
@@ -57,6 +63,50 @@ final class ProducerPartitionerTest {
                 configured("partitioner", "librdkafka", "partitioner.orders", "java");
         assertEquals(0, place(both, "eu.payments", KEY, SIX));
         assertEquals(5, place(both, "orders", KEY, SIX));
+    }
+
+    @Test
+    void aTopicIsRefusedIfOnlyItsRespelledNameHasASetting() {
+        for (String spelling : List.of("eu.my.orders.2", "eu.myorders2", "eu.my-orders_2")) {
+            ProducerPartitioner respelled = configured("partitioner." + spelling, "librdkafka");
+            for (int record = 0; record < 2; record++) {
+                Exception refused =
+                        assertThrows(
+                                ConfigException.class, () -> place(respelled, MIXED, KEY, SIX));
+                assertTrue(
+                        refused.getMessage()
+                                .contains("set copartition.partitioner." + MIXED + " in"));
+            }
+            assertEquals(5, place(respelled, "orders", KEY, SIX));
+        }
+    }
+
+    @Test
+    void aSimilarNameIsAcceptedIfNothingIsInDoubt() {
+        String respelled = "partitioner.eu.my.orders.2";
+        assertEquals(
+                5,
+                place(
+                        configured(respelled, "librdkafka", "partitioner." + MIXED, "java"),
+                        MIXED,
+                        KEY,
+                        SIX));
+        assertEquals(
+                0,
+                place(
+                        configured(respelled, "librdkafka", "partitioner", "librdkafka"),
+                        MIXED,
+                        KEY,
+                        SIX));
+        for (String other : List.of("eu-payments", "eupayments", "EU.payments", "eu.payments.2")) {
+            assertEquals(
+                    5,
+                    place(
+                            configured("partitioner." + other, "librdkafka"),
+                            "eu.payments",
+                            KEY,
+                            SIX));
+        }
     }
 
     @Test
@@ -113,6 +163,16 @@ final class ProducerPartitionerTest {
         }
     }
 
+    /** The threads of an application server outlive its applications. */
+    @Test
+    void aThreadThatHasSentDoesNotKeepTheClassLoaderAlive() throws Exception {
+        WeakReference<ClassLoader> loader = sendWithOwnClassLoader();
+        for (int collections = 0; collections < 20 && loader.get() != null; collections++) {
+            System.gc();
+        }
+        assertNull(loader.get());
+    }
+
     @Test
     void aForbiddenRecordIsAnError() {
         ProducerPartitioner strict = configured("partitioner", "java", "unassigned", "error");
@@ -154,6 +214,36 @@ final class ProducerPartitionerTest {
                     assertThrows(
                             KafkaException.class, () -> new KafkaProducer<>(settings, text, text));
             assertTrue(failed.getCause().getMessage().endsWith("did you mean java?"));
+        }
+    }
+
+    private static WeakReference<ClassLoader> sendWithOwnClassLoader() throws Exception {
+        URL[] jar =
+                Stream.of(
+                                Partitioner.class,
+                                run.endive.runtime.Instance.class,
+                                run.endive.wasm.WasmModule.class)
+                        .map(it -> it.getProtectionDomain().getCodeSource().getLocation())
+                        .toArray(URL[]::new);
+        ClassLoader onlyKafka =
+                new ClassLoader(ClassLoader.getPlatformClassLoader()) {
+                    @Override
+                    protected Class<?> findClass(String name) throws ClassNotFoundException {
+                        return name.startsWith("org.")
+                                ? Class.forName(name)
+                                : super.findClass(name);
+                    }
+                };
+        try (URLClassLoader loader = new URLClassLoader(jar, onlyKafka);
+                var partitioner =
+                        loader.loadClass(ProducerPartitioner.class.getName())
+                                .asSubclass(org.apache.kafka.clients.producer.Partitioner.class)
+                                .getConstructor()
+                                .newInstance()) {
+            partitioner.configure(Map.of("copartition.partitioner", "java"));
+            assertEquals(5, partitioner.partition("orders", KEY, KEY, null, null, SIX));
+            assertTrue(partitioner.partition("orders", null, null, null, null, SIX) >= 0);
+            return new WeakReference<>(loader);
         }
     }
 
@@ -208,7 +298,7 @@ final class ProducerPartitionerTest {
     private static Cluster cluster(int partitions, Set<Integer> leaderless) {
         Node node = new Node(1, "broker.invalid", 9092);
         List<PartitionInfo> all = new ArrayList<>();
-        for (String topic : List.of("orders", "eu.payments")) {
+        for (String topic : List.of("orders", "eu.payments", MIXED)) {
             for (int i = partitions - 1; i >= 0; i--) {
                 Node leader = leaderless.contains(i) ? null : node;
                 all.add(new PartitionInfo(topic, i, leader, new Node[0], new Node[0]));
