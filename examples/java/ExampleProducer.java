@@ -16,13 +16,14 @@ final class ExampleProducer {
         settings.put("partitioner.class", "io.github.copartition.ProducerPartitioner");
         settings.put("copartition.partitioner", "kafkajs");
 
+        String[] keys = {"user-1", "user-2", "user-3", "user-4", "user-5", "user-6", "", null};
         StringSerializer text = new StringSerializer();
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(settings, text, text)) {
-            for (int number = 1; number <= 7; number++) {
-                String key = number <= 6 ? "user-" + number : null;
+            for (String key : keys) {
                 ProducerRecord<String, String> record = new ProducerRecord<>(args[1], key, "hello");
                 int partition = producer.send(record).get().partition();
-                System.out.println((key == null ? "no key" : key) + " -> partition " + partition);
+                String label = key == null ? "no key" : key.isEmpty() ? "empty key" : key;
+                System.out.println(label + " -> partition " + partition);
             }
         }
     }

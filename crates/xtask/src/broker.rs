@@ -1,15 +1,16 @@
 //! Apache Kafka on this machine, with real producers and consumers.
 
+mod frameworks;
 mod programs;
 
 use std::path::Path;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::clients::{Clients, Failures};
 use crate::tools::PYTEST;
 use crate::workspace::{Result, Workspace, alone, run, tests, write};
-use crate::{python, tools};
+use crate::{go, python, tools};
 
 /// The releases of kafka-python and what each runs; only its own tests need more than one.
 const RELEASES: [(&str, &str); 2] = [
@@ -19,9 +20,6 @@ const RELEASES: [(&str, &str); 2] = [
 
 /// With it kafka-python can read the default compression of some clients.
 const SNAPPY: &str = "python-snappy==0.7.3";
-
-/// Kafka Connect with MirrorMaker 2.
-const CONNECT: &str = "org.apache.kafka:connect-mirror:4.1.0";
 
 /// For the `AvroSerializer` of confluent-kafka.
 const AVRO: &str = "fastavro==1.14.0";
@@ -33,7 +31,7 @@ pub const BROKER: &str = "tests/interop/broker/kafka_broker.py";
 const LIMIT: [&str; 2] = ["pytest-timeout==2.4.0", "--timeout=300"];
 
 /// Runs the tests in `tests/interop/broker`, which start and stop the broker themselves and count their
-/// cases; with `all`, also the clients that take minutes to build, and Kafka Connect.
+/// cases; with `all`, also the clients that take minutes to build, and the large frameworks.
 ///
 /// If a client cannot be installed, this is reported after the others have run.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
@@ -48,8 +46,11 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let streams = Vec::from_iter(failures.unless(programs::streams(workspace, &clients)));
     write_lines(&workspace.target("broker/streams.ndjson"), &streams)?;
     workspace.build(&["--package", "copartition", "--example", "obeys"])?;
-    let connect = all.then(|| tools::class_path(workspace, CONNECT)).transpose()?;
-    let connect = connect.map(|jars| ("COPARTITION_CONNECT", jars));
+    let frameworks = failures.unless(frameworks::download(workspace, &clients, all));
+    write_lines(&workspace.target("broker/frameworks.ndjson"), &frameworks.unwrap_or_default())?;
+    let oldest_go = all.then(|| failures.unless(go::oldest_examples(workspace))).flatten();
+    let oldest_go = Vec::from_iter(oldest_go.into_iter().flatten().map(|program| json!(program)));
+    write_lines(&workspace.target("broker/oldest_go.ndjson"), &oldest_go)?;
     let mut passed = 0;
     for (release, folder) in RELEASES {
         let release = &clients.newest(release)?.version;
@@ -63,7 +64,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         python::install_wheel(workspace, &python)?;
         let mut pytest = workspace.command(&python);
         pytest.args(["-P", "-m", "pytest", "-p", "no:cacheprovider", LIMIT[1]]);
-        pytest.env("COPARTITION_ALL", all.to_string()).envs(connect.clone());
+        pytest.env("COPARTITION_ALL", all.to_string());
         let tested = tests(pytest.args(["-c", "tests/interop/broker/pytest.ini", folder]));
         passed += failures.unless(tested).unwrap_or(0);
     }

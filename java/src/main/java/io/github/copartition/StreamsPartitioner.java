@@ -1,7 +1,10 @@
 package io.github.copartition;
 
 import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.streams.kstream.Windowed;
+import org.apache.kafka.streams.kstream.internals.WindowedSerializer;
 import org.apache.kafka.streams.processor.StreamPartitioner;
 
 import java.util.Objects;
@@ -12,14 +15,29 @@ import java.util.Set;
  * Lets Kafka Streams 3 or 4 place records like any other Kafka client. It is thread-safe if its
  * serializer is.
  *
- * <p>The producer chooses the partition of an unassigned record, with adaptive partitioning.
+ * <p>With a serializer of {@code WindowedSerdes}, it hashes only the key inside a windowed key, as
+ * Streams does. If the partitioner assigns no partition, a key goes where Java's client puts it,
+ * and the producer chooses the partition of a null key.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values, which it ignores
  */
 public final class StreamsPartitioner<K, V> implements StreamPartitioner<K, V> {
+    /**
+     * The partition of a key that cannot be serialized, which no topic has.
+     *
+     * <p>Streams serializes the key again, and only then asks the application's handler whether to
+     * skip the record. An exception from here would bypass that handler. With no partition, the
+     * producer would place the key by murmur2 if the serializer works again by then.
+     */
+    private static final int NOWHERE = Integer.MAX_VALUE;
+
+    /** A record that is sent to {@link #NOWHERE} blocks its task, so one failure is not enough. */
+    private static final int ATTEMPTS = 2;
+
     private final Partitioner partitioner;
     private final Serializer<? super K> keySerializer;
+    private final boolean isWindowed;
 
     /**
      * Makes a partitioner.
@@ -30,14 +48,18 @@ public final class StreamsPartitioner<K, V> implements StreamPartitioner<K, V> {
      * @throws CopartitionException {@code unknown_partitioner}
      */
     public StreamsPartitioner(String name, Serializer<? super K> keySerializer) {
-        this.partitioner = Partitioner.named(name);
         this.keySerializer = Objects.requireNonNull(keySerializer, "keySerializer");
+        isWindowed = keySerializer instanceof WindowedSerializer;
+        Partitioner named = Partitioner.named(name);
+        // These are Java's partitioner for the inner key, and would cut off a window a second time.
+        boolean cutsOffWindow = named.name().endsWith("windowed");
+        partitioner = isWindowed && cutsOffWindow ? Partitioner.named("java") : named;
     }
 
     @Override
     public Optional<Set<Integer>> partitions(
             String topic, K key, V value, Headers headers, int partitions) {
-        return asSet(place(keySerializer.serialize(topic, headers, key), partitions));
+        return asSet(place(topic, key, headers, partitions));
     }
 
     // Before 4.4, Streams calls this one.
@@ -54,15 +76,53 @@ public final class StreamsPartitioner<K, V> implements StreamPartitioner<K, V> {
      * @param key the record's key
      * @param value the record's value
      * @param partitions the topic's partition count
-     * @return the partition, or null if the record is unassigned
+     * @return the partition; null for an unassigned null key; {@link Integer#MAX_VALUE} for a key
+     *     that cannot be serialized
      */
     public Integer partition(String topic, K key, V value, int partitions) {
-        return place(keySerializer.serialize(topic, key), partitions);
+        return place(topic, key, null, partitions);
     }
 
-    private Integer place(byte[] key, int partitions) {
-        int partition = partitioner.partition(key, partitions);
-        return partition == Partitioner.UNASSIGNED ? null : partition;
+    private Integer place(String topic, K key, Headers headers, int partitions) {
+        for (int attempt = 1; ; attempt++) {
+            byte[] hashed;
+            try {
+                hashed = hashedBytes(topic, key, headers);
+            } catch (ClassCastException wrongSerializer) {
+                // Streams does not give this one to the handler either.
+                throw wrongSerializer;
+            } catch (Exception failure) {
+                // Serializers in Kotlin or Scala throw checked exceptions too.
+                if (attempt < ATTEMPTS) {
+                    continue;
+                }
+                System.getLogger(StreamsPartitioner.class.getName())
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "cannot serialize a key for the topic {0}, so it gets the partition"
+                                        + " {1}, which does not exist: {2}",
+                                topic,
+                                String.valueOf(NOWHERE),
+                                failure);
+                return NOWHERE;
+            }
+            int partition = partitioner.partitionOrLikeJava(hashed, partitions);
+            return partition == Partitioner.UNASSIGNED ? null : partition;
+        }
+    }
+
+    /** The headers are null if Streams passes none. It still writes the key with headers then. */
+    @SuppressWarnings("unchecked")
+    private byte[] hashedBytes(String topic, K key, Headers headers) {
+        if (!isWindowed || key == null) {
+            return keySerializer.serialize(
+                    topic, headers == null ? new RecordHeaders() : headers, key);
+        }
+        WindowedSerializer<Object> windowed = (WindowedSerializer<Object>) keySerializer;
+        // Older versions do not have the method with headers.
+        return headers == null
+                ? windowed.serializeBaseKey(topic, (Windowed<Object>) key)
+                : windowed.serializeBaseKey(topic, headers, (Windowed<Object>) key);
     }
 
     /** An unassigned record gets no set, because Streams drops a record with an empty one. */
