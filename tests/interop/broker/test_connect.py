@@ -1,97 +1,57 @@
-"""MirrorMaker 2 copies a topic with copartition's transformation, on a worker of Kafka Connect in
-distributed mode that is killed on the way. The connector is that of the docs.
+"""The recipes of the docs for Kafka Connect, on a real worker. Only `--all` runs them.
 
-COPARTITION_CONNECT is the worker's class path. `cargo xtask test --all` sets it.
+MirrorMaker 2 copies a topic with copartition's transformation and the connector of `examples/`.
 """
 
-import contextlib
 import json
-import os
-import shutil
-import subprocess
-import time
-import urllib.error
-import urllib.request
+import random
 
 import pytest
+from connect_worker import CONNECTOR, Worker
 from copy_lab import START, Lab, Record, by_key, java
-from kafka_broker import JARS, JVM_OPTIONS, TARGET, Broker, _die_with, free_ports
+from frameworks import JAR, compiled, shown_settings, versions_of
+from kafka_broker import TARGET, Broker
 
-CLASS_PATH = os.environ.get("COPARTITION_CONNECT")
-CONNECTOR = json.loads((TARGET.parent / "examples/connect/copy-orders.json").read_text())
+EXAMPLE = json.loads((TARGET.parent / "examples/connect/copy-orders.json").read_text())
 OLD, NEW = 5, 12
 KEYS = [b"key-%d" % number for number in range(1000)]
+LARGE_RECORDS = {"max.message.bytes": "3000000"}
 
-pytestmark = [
-    pytest.mark.skipif(not CLASS_PATH, reason="only with cargo xtask test --all"),
-    pytest.mark.timeout(900),
-]
+pytestmark = pytest.mark.timeout(900)
 
 
-class Worker:
-    def __init__(self, bootstrap, folder):
-        [self.port], self.folder, self.process = free_ports(1), folder, None
-        (folder / "plugins").mkdir()
-        shutil.copy(TARGET / "stage/java/copartition.jar", folder / "plugins")
-        settings = {
-            "bootstrap.servers": bootstrap,
-            "group.id": "connect",
-            "listeners": f"http://127.0.0.1:{self.port}",
-            "key.converter": "org.apache.kafka.connect.json.JsonConverter",
-            "value.converter": "org.apache.kafka.connect.json.JsonConverter",
-            "plugin.path": folder / "plugins",
-            "plugin.discovery": "service_load",
-            "exactly.once.source.support": "enabled",
-            "scheduled.rebalance.max.delay.ms": 0,
-            "offset.storage.partitions": 1,
-        }
-        for kind in ("config", "offset", "status"):
-            settings[f"{kind}.storage.topic"] = f"connect-{kind}"
-            settings[f"{kind}.storage.replication.factor"] = 1
-        lines = [f"{name}={value}\n" for name, value in settings.items()]
-        (folder / "worker.properties").write_text("".join(lines))
+@pytest.fixture(params=versions_of("connect"))
+def class_path(request):
+    return request.param
 
-    @contextlib.contextmanager
-    def running(self):
-        """Starts the worker, and kills it at the end."""
-        class_path = os.pathsep.join([CLASS_PATH, *map(str, JARS.glob("slf4j-simple*"))])
-        main = ["org.apache.kafka.connect.cli.ConnectDistributed", "worker.properties"]
-        self.process = subprocess.Popen(
-            ["java", *JVM_OPTIONS, "-cp", class_path, *main],
-            cwd=self.folder,
-            preexec_fn=_die_with(os.getpid()),
-        )
-        try:
-            self.wait_until(lambda: self.ask("GET", "health")[0] == 200)
-            yield
-        finally:
-            self.process.kill()
-            self.process.wait()
 
-    def ask(self, method, path, body=None):
-        """Returns the status and the text of the answer."""
-        request = urllib.request.Request(
-            f"http://127.0.0.1:{self.port}/{path}",
-            body and json.dumps(body).encode(),
-            {"Content-Type": "application/json"},
-            method=method,
-        )
-        direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        try:
-            with direct.open(request, timeout=120) as answer:
-                return answer.status, answer.read().decode()
-        except urllib.error.HTTPError as error:
-            return error.code, error.read().decode()
-        except OSError as error:
-            return None, str(error)
+@pytest.fixture
+def broker():
+    """Each test has its own broker, because the example has fixed names of topics."""
+    with Broker(properties="transaction.state.log.num.partitions=1\n") as broker:
+        yield broker
 
-    def wait_until(self, has_happened):
-        deadline = time.monotonic() + 300
-        while not has_happened():
-            status = self.ask("GET", "connectors/copy-orders/status")[1]
-            assert self.process.poll() is None and "FAILED" not in status, status
-            assert time.monotonic() < deadline, status
-            time.sleep(0.5)
+
+@pytest.fixture
+def lab(broker):
+    """The cluster has the topics of another MirrorMaker, which every MirrorMaker wants to copy."""
+    lab = Lab(broker.bootstrap_servers)
+    for topic in ("heartbeats", "east.heartbeats"):
+        lab.topic(1, [Record(b"beat-%d" % number, b"") for number in range(20)], name=topic)
+    return lab
+
+
+@pytest.fixture
+def worker(lab, tmp_path, class_path):
+    return Worker(lab.bootstrap, tmp_path, class_path)
+
+
+def example(lab, **of_transformation):
+    settings = {
+        name: lab.bootstrap if name.endswith("bootstrap.servers") else value
+        for name, value in EXAMPLE.items()
+    }
+    return settings | {f"transforms.place.{name}": it for name, it in of_transformation.items()}
 
 
 def records(start, end):
@@ -107,38 +67,123 @@ def records(start, end):
     return made
 
 
-def test_the_copy_has_each_record_once_where_the_named_client_puts_it(tmp_path):
-    with Broker(properties="transaction.state.log.num.partitions=1\n") as broker:
-        lab, worker = Lab(broker.bootstrap_servers), Worker(broker.bootstrap_servers, tmp_path)
-        lab.topic(OLD, records(0, 60_000), name="orders")
-        lab.send("orders", [Record(b"aborted", b"")], transaction="aborts").abort_transaction(120)
-        lab.topic(NEW, name="orders-2")
-        connector = {
-            name: lab.bootstrap if name.endswith("bootstrap.servers") else value
-            for name, value in CONNECTOR.items()
-        }
+def like_librdkafka(lab):
+    """Returns the partition of each key in a new topic. An empty key is where Java puts it."""
+    unplaced = [Record(key, b"", partition=-1) for key in KEYS]
+    right = {it.key: it.partition for it in lab.read(lab.topic(NEW, unplaced))}
+    return right | {b"": java(b"", NEW)}
 
-        def create(partitioner):
-            named = connector | {"transforms.place.partitioner": partitioner}
-            return worker.ask("PUT", "connectors/copy-orders/config", named)
 
-        with worker.running():
-            status, text = create("librdkafk")
-            assert status == 400 and "did you mean librdkafka?" in text, text
-            status, text = create("librdkafka")
-            assert status == 201, text
-            worker.wait_until(lambda: sum(lab.ends("orders-2")) > 1000)
-        lab.send("orders", records(60_000, 70_000))
-        with worker.running():
-            worker.wait_until(lambda: len(lab.read("orders-2")) >= 70_000)
+def misplaced(copied, right):
+    return [it for it in copied if it.key is not None and it.partition != right[it.key]]
 
+
+def test_the_copy_has_each_record_once_where_the_named_client_puts_it(lab, worker):
+    lab.topic(OLD, records(0, 60_000), name="orders")
+    lab.send("orders", [Record(b"aborted", b"")], transaction="aborts").abort_transaction(120)
+    lab.topic(NEW, name="orders-2")
+    with worker.running():
+        worker.start_connector(example(lab, partitioner="librdkafka"))
+        worker.wait_until(lambda: sum(lab.ends("orders-2")) > 1000)
+    lab.send("orders", records(60_000, 70_000))
+    with worker.running():
+        worker.wait_until(lambda: len(lab.read("orders-2")) >= 70_000)
         assert "PASS" in lab.run("orders", "orders-2", "--check")
-        copied, wanted = lab.read("orders-2"), by_key(records(0, 70_000))
-        got = by_key(copied)
-        assert sorted(got.pop(None), key=str) == sorted(wanted.pop(None), key=str)
-        assert got == wanted
-        unplaced = [Record(key, b"", partition=-1) for key in KEYS]
-        right = {it.key: it.partition for it in lab.read(lab.topic(NEW, unplaced))}
-        right[b""] = java(b"", NEW)
-        assert [it for it in copied if it.key is not None and it.partition != right[it.key]] == []
-        assert all(it.partition == (it.timestamp - START) % OLD for it in copied if it.key is None)
+        worker.remove_connector()
+
+    copied, wanted = lab.read("orders-2"), by_key(records(0, 70_000))
+    got = by_key(copied)
+    assert sorted(got.pop(None), key=str) == sorted(wanted.pop(None), key=str)
+    assert got == wanted
+    assert misplaced(copied, like_librdkafka(lab)) == []
+    assert all(it.partition == (it.timestamp - START) % OLD for it in copied if it.key is None)
+    # Kafka 3.9 creates a topic for each topic of heartbeats too.
+    created = {name for name in lab.admin.list_topics(timeout=60).topics if name.startswith("old.")}
+    assert created - {"old.heartbeats", "old.east.heartbeats"} == {"old.orders"}
+    for topic in created:
+        lab.partitions[topic] = OLD if topic == "old.orders" else 1
+        assert lab.read(topic) == []
+
+
+def test_a_compressed_topic_with_a_large_record_is_copied_also_a_second_time(broker, lab, worker):
+    order = b'{"customer":"%s","number":%d,"text":"' + b"the usual words of an order, " * 10 + b'"}'
+    written = [
+        it._replace(value=order % (it.key or b"", n)) for n, it in enumerate(records(0, 30_000))
+    ]
+    lab.topic(OLD, config=LARGE_RECORDS, name="orders")
+    lab.send("orders", written, codec="zstd")
+    large = random.Random(1).randbytes(1_600_000)
+    lab.send("orders", [Record(b"large", large, java(b"large", OLD))])
+    lab.topic(NEW, config=LARGE_RECORDS, name="orders-2")
+
+    def copy_and_check():
+        worker.start_connector(example(lab))
+        worker.wait_until(lambda: len(lab.read("orders-2")) > len(written))
+        assert "PASS" in lab.run("orders", "orders-2", "--check")
+        worker.remove_connector()
+
+    def size_of_the_small_records(topic):
+        files = broker.folder.glob(f"data-1/{topic}-*/*.log")
+        logs = [file for file in files if file.parent.name.rpartition("-")[0] == topic]
+        return sum(log.stat().st_size for log in logs) - len(large)
+
+    with worker.running():
+        copy_and_check()
+        assert 0 < size_of_the_small_records("orders-2") < 2 * size_of_the_small_records("orders")
+        lab.recreate("orders-2")
+        lab.configure("orders-2", "max.message.bytes", LARGE_RECORDS["max.message.bytes"])
+        copy_and_check()
+
+
+def test_a_wrong_configuration_fails_before_anything_is_written(lab, worker):
+    # With the same count in both topics, the producer itself would accept each record.
+    lab.topic(NEW, records(0, 100), name="orders")
+    lab.topic(NEW, name="orders-2")
+    wrong = {
+        "partitions is 13, but the topic orders-2 has 12": example(lab, partitions="13"),
+        "partitions is 11, but the topic orders-2 has 12": example(lab, partitions="11"),
+        "cannot count the partitions of the topic orders-3": example(lab, topic="orders-3"),
+        "a record is for the topic old.orders, not for orders-2": example(lab)
+        | {"transforms.rename.regex": "old[.]order"},
+    }
+    with worker.running():
+        status, text = worker.ask("PUT", f"{CONNECTOR}/config", example(lab, partitioner="jaba"))
+        assert status == 400 and "did you mean java?" in text, text
+        for error, settings in wrong.items():
+            worker.start_connector(settings)
+            assert error in worker.failure()
+            worker.remove_connector()
+        assert sum(lab.ends("orders-2")) == 0
+
+        # Without the admin client, only the producer's time limit shows a missing partition.
+        unchecked = example(lab, partitions="100") | {"producer.override.max.block.ms": "10000"}
+        del unchecked["transforms.place.admin.bootstrap.servers"]
+        worker.start_connector(unchecked)
+        assert "with partition count 12 is not present in metadata" in worker.failure()
+
+
+def test_a_source_connector_takes_the_partitioner_of_the_producer(
+    lab, worker, class_path, tmp_path
+):
+    classes = tmp_path / "classes"
+    compiled(class_path, classes, "ClearPartition")
+    services = classes / "META-INF/services"
+    services.mkdir(parents=True)
+    (services / "org.apache.kafka.connect.transforms.Transformation").write_text("ClearPartition")
+    written = records(0, len(KEYS) + 2)
+    lab.topic(OLD, written, name="input")
+    lab.topic(NEW, name="orders")
+    settings = {name: it for name, it in example(lab).items() if ".place." not in name}
+    settings |= {
+        "topics": "input",
+        "transforms.rename.regex": "old[.]input",
+        "transforms.rename.replacement": "orders",
+        "transforms.place.type": "ClearPartition",
+    }
+    with worker.running(JAR, classes):
+        worker.start_connector(settings | shown_settings("producer.override."))
+        worker.wait_until(lambda: len(lab.read("orders")) >= len(written))
+    copied = lab.read("orders")
+    assert by_key(copied) == by_key(written)
+    # librdkafka assigns no partition to an empty key, so any is right.
+    assert misplaced([it for it in copied if it.key], like_librdkafka(lab)) == []

@@ -54,6 +54,33 @@ final class PartitionByKeyTest {
         assertThrows(ConfigException.class, () -> apply("java", 0, null));
     }
 
+    @Test
+    void aRecordForAnotherTopicIsAnError() {
+        try (PartitionByKey<SourceRecord> transformation = new PartitionByKey<>()) {
+            transformation.configure(
+                    Map.of("partitioner", "java", "partitions", 6, "topic", "orders"));
+            assertEquals(5, transformation.apply(record(KEY, 3)).kafkaPartition());
+            transformation.configure(
+                    Map.of("partitioner", "java", "partitions", 6, "topic", "orders-2"));
+            Exception other =
+                    assertThrows(DataException.class, () -> transformation.apply(record(KEY, 3)));
+            assertTrue(
+                    other.getMessage()
+                            .startsWith("a record is for the topic orders, not for orders-2: "));
+        }
+    }
+
+    @Test
+    void anAdminClientNeedsTheTopic() {
+        Map<String, ?> settings =
+                Map.of("partitioner", "java", "partitions", 6, "admin.client.id", "copy");
+        try (PartitionByKey<SourceRecord> transformation = new PartitionByKey<>()) {
+            Exception missing =
+                    assertThrows(ConfigException.class, () -> transformation.configure(settings));
+            assertTrue(missing.getMessage().startsWith("topic is not set: "));
+        }
+    }
+
     private static SourceRecord apply(String name, int partitions, SourceRecord record) {
         try (PartitionByKey<SourceRecord> transformation = new PartitionByKey<>()) {
             transformation.configure(Map.of("partitioner", name, "partitions", partitions));
