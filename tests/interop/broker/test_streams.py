@@ -3,7 +3,6 @@
 The right partition of a key is the one that librdkafka or the plain Kafka Streams gives it.
 """
 
-import json
 import subprocess
 import time
 from typing import NamedTuple
@@ -15,6 +14,8 @@ from kafka_broker import TARGET, Broker
 
 N = 6
 BY_LIBRDKAFKA = -1
+# The partition of a key that cannot be serialized.
+NOWHERE = 2**31 - 1
 CUSTOMERS = [b"customer-%d" % number for number in range(30)]
 WINDOWS = 5
 # How many bytes follow the inner key.
@@ -85,7 +86,7 @@ def run(request, tmp_path_factory):
         assert streams.returncode == 0
         error, *partitions = printed.decode().splitlines()
         topics = {topic: lab.read(topic) for topic in [*written, *counts]}
-    return Run(topics, dict(zip(asked, map(json.loads, partitions), strict=True)), error)
+    return Run(topics, dict(zip(asked, map(int, partitions), strict=True)), error)
 
 
 def wait_for_records(lab, streams, topic, count):
@@ -130,7 +131,7 @@ def test_each_join_of_the_docs_finds_every_customer(run, topic):
 
 
 def test_a_query_finds_the_partition_of_each_key_also_of_the_empty_one(run):
-    assert run.queried == dict(placed(run.topics["customers"])) | {b"poison": None}
+    assert run.queried == dict(placed(run.topics["customers"])) | {b"poison": NOWHERE}
 
 
 def test_the_handler_decides_about_a_key_that_cannot_be_serialized(run):

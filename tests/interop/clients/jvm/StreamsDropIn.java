@@ -93,7 +93,7 @@ public class StreamsDropIn {
         var keys = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String key; (key = keys.readLine()) != null; ) {
             KeyQueryMetadata found = streams.queryMetadataForKey("customers", key, partitioner);
-            System.out.println(found == null ? null : found.partition());
+            System.out.println(found.partition());
         }
         Runtime.getRuntime().halt(0);
     }
