@@ -14,36 +14,51 @@ use std::{mem, ptr, slice};
 use copartition::assign::UnassignedTopics;
 use copartition::{PartitionCount, Placement, Unassigned};
 use pyo3::prelude::*;
+use pyo3::types::PyType;
 
 use crate::drop_in::{DropIn, now_ms};
 
 /// The partitioner callback of one producer, which keeps this object as long as it lives.
-///
-/// `find` returns the address of a function of the client's librdkafka, by its name.
 #[pyclass(frozen, module = "copartition._native")]
 pub(crate) struct LibrdkafkaPlugin(&'static State);
 
 #[pymethods]
 impl LibrdkafkaPlugin {
-    #[new]
-    fn new(drop_in: &DropIn, find: &Bound<'_, PyAny>) -> PyResult<Self> {
-        let (drop_in, librdkafka) = (*drop_in.get(), Librdkafka::find(find)?);
+    /// Calls `create`, which makes a producer with this file in `plugin.library.paths`. Returns
+    /// `None` if librdkafka did not load the plugin.
+    ///
+    /// `find` returns the address of a function of the client's librdkafka. Its arguments are the
+    /// function's name and the return addresses on the stack while librdkafka loads the plugin.
+    #[classmethod]
+    fn install(
+        _class: &Bound<'_, PyType>,
+        drop_in: &DropIn,
+        find: Py<PyAny>,
+        create: &Bound<'_, PyAny>,
+    ) -> PyResult<Option<Self>> {
+        let outer = OFFER.replace(Some(Offer::Open { drop_in: *drop_in.get(), find }));
+        let created = create.call0();
+        let offer = OFFER.replace(outer);
+        created?;
+        match offer {
+            Some(Offer::Taken(plugin)) => plugin.map(Some),
+            _ => Ok(None),
+        }
+    }
+}
+
+impl LibrdkafkaPlugin {
+    fn new(drop_in: copartition::DropIn, librdkafka: Librdkafka) -> Self {
         let names = |of: copartition::DropIn| (of.partitioner().name(), of.unassigned());
+        let fits = |state: &&State| {
+            names(state.drop_in) == names(drop_in) && state.librdkafka.is_same_as(&librdkafka)
+        };
         let mut unused = UNUSED.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(at) = unused.iter().position(|state| names(state.drop_in) == names(drop_in)) {
-            return Ok(Self(unused.swap_remove(at)));
+        if let Some(at) = unused.iter().position(fits) {
+            return Self(unused.swap_remove(at));
         }
         let topics = Mutex::new(UnassignedTopics::new(drop_in.unassigned()));
-        Ok(Self(Box::leak(Box::new(State { drop_in, librdkafka, topics }))))
-    }
-
-    /// Calls `create`, which makes a producer with this file in `plugin.library.paths`. Returns
-    /// whether that producer got the callback.
-    fn install(&self, create: &Bound<'_, PyAny>) -> PyResult<bool> {
-        let outer = OFFERED.replace(Some(self.0));
-        let created = create.call0();
-        let is_taken = OFFERED.replace(outer).is_none();
-        created.map(|_| is_taken)
+        Self(Box::leak(Box::new(State { drop_in, librdkafka, topics })))
     }
 }
 
@@ -61,7 +76,13 @@ static UNUSED: Mutex<Vec<&'static State>> = Mutex::new(Vec::new());
 
 thread_local! {
     /// `conf_init` takes no argument of ours, but it runs in the thread that makes the producer.
-    static OFFERED: Cell<Option<&'static State>> = const { Cell::new(None) };
+    static OFFER: Cell<Option<Offer>> = const { Cell::new(None) };
+}
+
+/// What `install` passes to `conf_init`, and what it gets back.
+enum Offer {
+    Open { drop_in: copartition::DropIn, find: Py<PyAny> },
+    Taken(PyResult<LibrdkafkaPlugin>),
 }
 
 struct State {
@@ -73,7 +94,8 @@ struct State {
 type Handle = *mut c_void;
 type Callback = unsafe extern "C" fn(Handle, *const u8, usize, i32, Handle, Handle) -> i32;
 
-/// The client brings its own librdkafka, so these functions cannot be linked.
+/// The functions of the librdkafka that loads the plugin. A process can have several copies of the
+/// library, and their structures differ, so the functions of another copy would corrupt memory.
 struct Librdkafka {
     topic_conf_new: unsafe extern "C" fn() -> Handle,
     topic_conf_set_opaque: unsafe extern "C" fn(Handle, *const State),
@@ -86,8 +108,10 @@ struct Librdkafka {
 impl Librdkafka {
     #[expect(clippy::missing_transmute_annotations, reason = "the fields have the types")]
     fn find(find: &Bound<'_, PyAny>) -> PyResult<Self> {
+        let stack = return_addresses();
         let at = |name: &str| -> PyResult<*const c_void> {
-            let address: NonZeroUsize = find.call1((format!("rd_kafka_{name}"),))?.extract()?;
+            let found = find.call1((format!("rd_kafka_{name}"), &stack))?;
+            let address: NonZeroUsize = found.extract()?;
             Ok(ptr::with_exposed_provenance(address.get()))
         };
         // SAFETY: `_librdkafka.py` returns the functions with these names, of a library that stays
@@ -103,6 +127,41 @@ impl Librdkafka {
             })
         }
     }
+
+    fn is_same_as(&self, other: &Self) -> bool {
+        ptr::fn_addr_eq(self.topic_conf_new, other.topic_conf_new)
+    }
+}
+
+/// Returns the innermost return addresses of this thread's stack, from the system's unwinder.
+#[cfg(all(unix, not(target_vendor = "apple"), not(target_arch = "arm")))]
+fn return_addresses() -> Vec<usize> {
+    /// Far more than this library has on the stack below its caller, also without inlining.
+    const FRAMES: usize = 32;
+    type Visit = unsafe extern "C" fn(Handle, Handle) -> c_int;
+    unsafe extern "C" {
+        fn _Unwind_Backtrace(visit: Visit, argument: Handle) -> c_int;
+        fn _Unwind_GetIP(frame: Handle) -> usize;
+    }
+    unsafe extern "C" fn visit(frame: Handle, addresses: Handle) -> c_int {
+        // SAFETY: the unwinder passes a valid frame, and the only reference to the vector below.
+        let (address, addresses) =
+            unsafe { (_Unwind_GetIP(frame), &mut *addresses.cast::<Vec<usize>>()) };
+        addresses.push(address);
+        // Any result except 0 ends the walk.
+        c_int::from(addresses.len() == FRAMES)
+    }
+    let mut addresses = Vec::new();
+    // SAFETY: the types are those in unwind.h, and the unwinder only passes the argument on.
+    unsafe { _Unwind_Backtrace(visit, (&raw mut addresses).cast()) };
+    addresses
+}
+
+/// On Windows and macOS a module calls the library that it was linked with, so no stack is needed.
+/// The unwinder of 32-bit ARM lacks `_Unwind_GetIP`, so there `find` refuses.
+#[cfg(not(all(unix, not(target_vendor = "apple"), not(target_arch = "arm"))))]
+fn return_addresses() -> Vec<usize> {
+    Vec::new()
 }
 
 /// Sets the callback. The client applies its plugins before any topic setting, so none is lost.
@@ -112,17 +171,28 @@ impl Librdkafka {
 /// librdkafka calls it, with a valid `rd_kafka_conf_t`.
 #[unsafe(no_mangle)]
 unsafe extern "C" fn conf_init(conf: Handle, _: *mut Handle, _: *mut c_char, _: usize) -> c_int {
-    if let Some(state) = OFFERED.take() {
+    let (drop_in, find) = match OFFER.take() {
+        Some(Offer::Open { drop_in, find }) => (drop_in, find),
+        other => {
+            OFFER.set(other);
+            return 0;
+        }
+    };
+    let librdkafka = Python::attach(|py| Librdkafka::find(&find.into_bound(py)));
+    let plugin = librdkafka.map(|librdkafka| LibrdkafkaPlugin::new(drop_in, librdkafka));
+    if let Ok(LibrdkafkaPlugin(state)) = &plugin {
         let librdkafka = &state.librdkafka;
         // SAFETY: `conf` is valid and takes over the new topic configuration. The state is never
         // freed.
         unsafe {
             let topic_conf = (librdkafka.topic_conf_new)();
-            (librdkafka.topic_conf_set_opaque)(topic_conf, state);
+            (librdkafka.topic_conf_set_opaque)(topic_conf, *state);
             (librdkafka.topic_conf_set_partitioner_cb)(topic_conf, partition);
             (librdkafka.conf_set_default_topic_conf)(conf, topic_conf);
         }
     }
+    // `install` raises an error itself, with its own type.
+    OFFER.set(Some(Offer::Taken(plugin)));
     0
 }
 

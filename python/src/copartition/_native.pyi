@@ -243,14 +243,16 @@ class KeyTypeError(TypeError):
 
 @final
 class LibrdkafkaPlugin:
-    """The partitioner callback of one producer, which keeps this object as long as it lives.
-
-    `find` returns the address of a function of the client's librdkafka, by its name.
-    """
-    def __new__(cls, drop_in: DropIn, find: Callable[[str], int]) -> LibrdkafkaPlugin: ...
-    def install(self, create: Callable[[], object]) -> bool:
+    """The partitioner callback of one producer, which keeps this object as long as it lives."""
+    @classmethod
+    def install(
+        cls, drop_in: DropIn, find: Callable[[str, list[int]], int], create: Callable[[], object]
+    ) -> LibrdkafkaPlugin | None:
         """Calls `create`, which makes a producer with this file in `plugin.library.paths`. Returns
-        whether that producer got the callback.
+        `None` if librdkafka did not load the plugin.
+
+        `find` returns the address of a function of the client's librdkafka. Its arguments are the
+        function's name and the return addresses on the stack while librdkafka loads the plugin.
         """
 
 @final
