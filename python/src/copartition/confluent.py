@@ -11,8 +11,8 @@ with a native callback. So queues, metadata, transactions and waiting are the cl
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Mapping
-from itertools import groupby
 from typing import TYPE_CHECKING, Any, Generic
 
 try:
@@ -22,6 +22,7 @@ except ImportError:
         "copartition.confluent needs confluent-kafka: pip install confluent-kafka"
     ) from None
 
+from copartition._confluent_batch import UNASSIGNED, partition_of, produce_in_runs
 from copartition._deprecated.keywords import takes_unkeyed
 from copartition._librdkafka import create_with
 from copartition._native import DropIn, Error
@@ -44,8 +45,6 @@ else:
 
 
 __all__ = ["Producer", "SerializingProducer"]
-
-_UNASSIGNED = -1
 
 
 @takes_unkeyed
@@ -86,6 +85,10 @@ class Producer(confluent_kafka.Producer):
                 f"conf must be without partitioner, got {theirs!r}: "
                 "pass partitioner= besides conf, such as partitioner='librdkafka:murmur2_random'"
             )
+        if (theirs := settings.pop("topic.partitioner", None)) is not None:
+            # This spelling is no error, since released versions accepted it.
+            ignored = f"topic.partitioner={theirs!r} has no effect beside {partitioner=}"
+            warnings.warn(f"{ignored}: remove it from conf", stacklevel=3)
         self._drop_in, self._can_refuse = drop_in, _can_refuse(drop_in)
         self._plugin = create_with(drop_in, settings, super().__init__)
         if self._can_refuse:
@@ -96,14 +99,15 @@ class Producer(confluent_kafka.Producer):
         self,
         topic: str,
         messages: list[dict[str, Any]],
-        partition: int = _UNASSIGNED,
+        partition: int = UNASSIGNED,
         *arguments: Any,
         **more: Any,
     ) -> int:
         """Produces many records like the client's `produce_batch`, to the partitions of their keys.
 
         The `partition` of the batch, or else that of a record, is used unchanged. If a message has
-        an `_error` from an earlier call, it is removed. Raises the same as `produce`.
+        an `_error` from an earlier call, it is removed. Raises the same as `produce`, and then no
+        record of the batch is sent.
 
         >>> conf = {'bootstrap.servers': 'none', 'test.mock.num.brokers': 1}
         >>> producer = copartition.confluent.Producer(conf, partitioner='java')
@@ -114,19 +118,17 @@ class Producer(confluent_kafka.Producer):
         """
         produce = super().produce_batch
         is_valid = isinstance(messages, list) and all(isinstance(it, dict) for it in messages)
-        if partition != _UNASSIGNED or not is_valid:
+        if partition != UNASSIGNED or not is_valid:
             return produce(topic, messages, partition, *arguments, **more)
+        # An empty batch lets the client check the other arguments.
+        produce(topic, [], partition, *arguments, **more)
         for message in messages:
             message.pop("_error", None)
-            if self._can_refuse and _partition(message) == _UNASSIGNED:
+            if self._can_refuse and partition_of(message) == UNASSIGNED:
                 self._drop_in.partition_of(message.get("key"), 1)
-        # The client only uses the partition of the batch, not those of messages (2.16.2).
-        runs = groupby(messages, _partition)
-        return sum(produce(topic, list(run), given, *arguments, **more) for given, run in runs)
-
-
-def _partition(message: dict[str, Any]) -> Any:
-    return message.get("partition", _UNASSIGNED)
+        return produce_in_runs(
+            lambda run, given: produce(topic, run, given, *arguments, **more), messages
+        )
 
 
 def _can_refuse(drop_in: DropIn) -> bool:
@@ -149,11 +151,11 @@ class _Refusing(confluent_kafka.Producer):
         topic: str,
         value: Any = None,
         key: Any = None,
-        partition: int = _UNASSIGNED,
+        partition: int = UNASSIGNED,
         *arguments: Any,
         **more: Any,
     ) -> None:
-        if partition == _UNASSIGNED:
+        if partition == UNASSIGNED:
             # Whether a key is refused does not depend on the count.
             self._drop_in.partition_of(key, 1)
         super().produce(topic, value, key, partition, *arguments, **more)
