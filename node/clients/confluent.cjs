@@ -4,6 +4,7 @@
 // option for one, so that the producer is wrapped and each record gets its partition.
 
 const native = require('#native')
+const { ConfluentAdmin } = require('./confluent_admin.cjs')
 const { HeldRecords } = require('./held_records.cjs')
 const { CODES, clientError, requestCount } = require('./librdkafka_client.cjs')
 const { LibrdkafkaPlacement } = require('./librdkafka_placement.cjs')
@@ -32,7 +33,9 @@ function partitioned(producer, partitioner, options) {
   const limits = () => placement.limits(inner())
   const counts = new PartitionCounts(request, limits)
   const held = new HeldRecords((topic, isWanted) => counts.fetch(topic, isWanted), limits)
-  let admin
+  const admin = new ConfluentAdmin(producer)
+  // Whether librdkafka places the records, once there is an inner client to ask.
+  let isLeftToClient
   let received = 0
   let serializes = false
   // The error of a held record of this transaction. librdkafka has never seen that record.
@@ -40,11 +43,7 @@ function partitioned(producer, partitioner, options) {
 
   async function request(topic, timeout) {
     const count = isStandIn ? 0 : await requestCount(inner(), topic, timeout)
-    if (count > 0) return count
-    // Only the admin client tells a denied topic from a missing one.
-    admin ??= await connected(producer.dependentAdmin())
-    const [{ partitions }] = await admin.fetchTopicMetadata({ topics: [topic], timeout })
-    return partitions.length
+    return count > 0 ? count : admin.requestCount(topic, timeout)
   }
 
   const needsCount = ({ partition, key }) => placement.needsCount(partition, key)
@@ -86,12 +85,16 @@ function partitioned(producer, partitioner, options) {
   function sendToClient(options) {
     const client = inner()
     // Without an inner client the producer is not connected, and says so.
-    if (!client || placement.isSetIn(client.globalConfig)) return producer.send(options)
+    if (!client) return producer.send(options)
+    isLeftToClient ??= placement.isSetIn(client.globalConfig)
+    if (isLeftToClient) return producer.send(options)
     divert(client)
     for (const message of options.messages) {
       // No serializer changes a null key. If it is refused, nothing of the call is sent.
       if ((message.key ?? null) === null && needsCount(message)) placement.checkNullKey()
-      message.partition = new Diversion(message.partition, receive)
+      // The client replaces null and a missing partition. Its inner client would use its default.
+      const given = 'partition' in message && message.partition !== null ? message.partition : -1
+      message.partition = new Diversion(given, receive)
     }
     const expected = received + options.messages.length
     const sent = producer.send(options)
@@ -133,12 +136,18 @@ function partitioned(producer, partitioner, options) {
       throw clientError(CODES.INCONSISTENT, message, { abortable: true, cause: lostInTransaction })
     }
     if (name === 'disconnect' && inner()?.isConnected()) counts.stop()
-    const done = await producer[name](...given)
+    const call = producer[name](...given)
+    const done = await (name === 'flush' || name === 'disconnect' ? admin.during(call) : call)
     if (name === 'abort' || name === 'transaction') lostInTransaction = undefined
     return done === producer ? wrapped : done
   }
 
-  const own = { __proto__: null, send: (options) => send(options), sendBatch }
+  function setSaslCredentials(credentials) {
+    producer.setSaslCredentials(credentials)
+    admin.setSaslCredentials(credentials)
+  }
+
+  const own = { __proto__: null, send: (options) => send(options), sendBatch, setSaslCredentials }
   const wrapped = new Proxy(producer, {
     get(target, name) {
       if (name in own) return own[name]
@@ -149,11 +158,6 @@ function partitioned(producer, partitioner, options) {
     },
   })
   return wrapped
-}
-
-async function connected(admin) {
-  await admin.connect()
-  return admin
 }
 
 // The client also reads these three from a prototype.

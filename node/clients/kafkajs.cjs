@@ -27,11 +27,19 @@ function partitionerOf(handle) {
       complete.add(partitionMetadata)
     }
     if (message.partition !== null && message.partition !== undefined) {
-      return native.givenPartition(message.partition, partitions)
+      return native.givenPartition(named(message.partition), partitions)
     }
     const placed = native.dropInPartition(written(message.key), handle, partitions)
     return placed ?? unassignedPartition(topic, partitions, available(partitionMetadata))
   }
+}
+
+// kafkajs uses a partition as the name of a property, so `'2'` and `2n` mean 2. With other text, such
+// as `'02'`, it does not find the records again: kafkajs 2.2.4 src/producer/createTopicData.js.
+function named(partition) {
+  if (typeof partition === 'number') return partition
+  const name = String(partition)
+  return /^(0|[1-9]\d*)$/.test(name) ? Number(name) : partition
 }
 
 // Every other value is written as text, also a Uint8Array that is not a Buffer: kafkajs 2.2.4

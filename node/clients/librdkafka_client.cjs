@@ -27,21 +27,50 @@ const CODES = {
   TRANSPORT: -195,
 }
 
+// Only the settings that are read here are listed.
+const ALIASES = new Map([['delivery.timeout.ms', 'message.timeout.ms']])
+const OF_TOPICS = ['partitioner', 'message.timeout.ms', 'delivery.timeout.ms']
+
+/**
+ * Returns the settings as librdkafka reads them: a topic setting may start with `topic.`, a value
+ * may start with spaces, and of several names for one setting the last one counts.
+ *
+ * @param {(Config | undefined)[]} configs
+ */
+function settingsOf(...configs) {
+  /** @type {Map<string, string>} */
+  const settings = new Map()
+  for (const [given, value] of configs.flatMap((config) => Object.entries(config ?? {}))) {
+    const name = OF_TOPICS.find((known) => given === `topic.${known}`) ?? given
+    if (typeof value !== 'function') settings.set(ALIASES.get(name) ?? name, `${value}`.trimStart())
+  }
+  return settings
+}
+
+/**
+ * Returns the partitioner that librdkafka uses with this configuration.
+ *
+ * @param {Config} config
+ */
+const partitionerIn = (config) => settingsOf(config).get('partitioner') ?? 'consistent_random'
+
 /**
  * Returns the client's limits, with librdkafka's defaults. Times are in milliseconds.
  *
  * @param {Client | null | undefined} client
  */
 function limitsOf(client) {
-  const config = { ...client?.globalConfig, ...client?.topicConfig }
-  const inTransactions = config['transactional.id'] && (config['transaction.timeout.ms'] ?? 60_000)
-  const delivery = config['message.timeout.ms'] ?? config['delivery.timeout.ms'] ?? inTransactions
+  const settings = settingsOf(client?.globalConfig, client?.topicConfig)
+  /** @type {(name: string, byDefault: number) => number} */
+  const read = (name, byDefault) => integerOf(settings.get(name)) ?? byDefault
+  const isTransactional = Boolean(settings.get('transactional.id'))
+  const delivery = isTransactional ? read('transaction.timeout.ms', 60_000) : 300_000
   return {
-    refresh: limit(config['topic.metadata.refresh.interval.ms'] ?? 300_000),
-    propagation: Number(config['topic.metadata.propagation.max.ms'] ?? 30_000),
-    delivery: limit(delivery ?? 300_000),
-    records: limit(config['queue.buffering.max.messages'] ?? 100_000),
-    bytes: limit(config['queue.buffering.max.kbytes'] ?? 1_048_576) * 1024,
+    refresh: limit(read('topic.metadata.refresh.interval.ms', 300_000)),
+    propagation: read('topic.metadata.propagation.max.ms', 30_000),
+    delivery: limit(read('message.timeout.ms', delivery)),
+    records: limit(read('queue.buffering.max.messages', 100_000)),
+    bytes: limit(read('queue.buffering.max.kbytes', 1_048_576)) * 1024,
   }
 }
 
@@ -73,7 +102,17 @@ function requestCount(client, topic, timeout) {
  */
 const clientError = (code, message, members) => Object.assign(new Error(message), { code }, members)
 
-/** @param {unknown} setting For librdkafka, 0 and -1 mean that there is no limit. */
-const limit = (setting) => (Number(setting) > 0 ? Number(setting) : Infinity)
+/**
+ * Reads an integer like C's `strtol` with base 0, as librdkafka does: `0x10` is 16, `010` is 8, and
+ * text behind the digits is ignored.
+ *
+ * @param {string | undefined} text
+ */
+function integerOf(text) {
+  return text === undefined ? undefined : parseInt(text, /^[+-]?0\d/.test(text) ? 8 : undefined)
+}
 
-module.exports = { CODES, clientError, limitsOf, requestCount }
+/** @param {number} setting For librdkafka, 0 and -1 mean that there is no limit. */
+const limit = (setting) => (setting > 0 ? setting : Infinity)
+
+module.exports = { CODES, clientError, limitsOf, partitionerIn, requestCount }

@@ -4,7 +4,7 @@
 
 const native = require('#native')
 const { random } = require('../runtime/random.cjs')
-const { limitsOf } = require('./librdkafka_client.cjs')
+const { limitsOf, partitionerIn } = require('./librdkafka_client.cjs')
 const { openDropIn } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
@@ -15,6 +15,8 @@ class LibrdkafkaPlacement {
   #leavesNullKey
   #setting
   #refreshInterval
+  // Kept for each client, since every held record needs them and reading the settings is slow.
+  #limits = new WeakMap()
 
   constructor(partitioner, options) {
     const [handle, unassigned, , refreshInterval, leavesNullKey, setting] = openDropIn(
@@ -32,13 +34,18 @@ class LibrdkafkaPlacement {
 
   // The client's limits, with the option `refreshInterval` if it was given.
   limits(client) {
-    const own = limitsOf(client)
-    return { ...own, refresh: this.#refreshInterval ?? own.refresh }
+    let limits = this.#limits.get(client)
+    if (limits === undefined) {
+      limits = limitsOf(client)
+      limits.refresh = this.#refreshInterval ?? limits.refresh
+      if (client) this.#limits.set(client, limits)
+    }
+    return limits
   }
 
   // Whether librdkafka does the same by itself with this configuration.
   isSetIn(config) {
-    return Boolean(config) && (config.partitioner ?? 'consistent_random') === this.#setting
+    return Boolean(config) && partitionerIn(config) === this.#setting
   }
 
   // Whether the record's partition is chosen here.
@@ -62,8 +69,10 @@ class LibrdkafkaPlacement {
   }
 }
 
-// Whether the record has its own partition, as these clients read it.
-const isGiven = (partition) => partition !== null && partition !== undefined && !(partition < 0)
+// Whether the record has its own partition. These clients convert it to 32 bits, and leave the record
+// to librdkafka's partitioner if the result is negative.
+const isGiven = (partition) =>
+  partition !== null && partition !== undefined && (Number(partition) | 0) >= 0
 
 // The key as these clients pass it to librdkafka: null for a view without memory, an empty key for
 // an empty part of memory, and text up to its first NUL.

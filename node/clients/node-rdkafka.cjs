@@ -26,6 +26,9 @@ function partitioned(producer, partitioner, options) {
   const isLeftToClient = placement.isSetIn(producer.topicConfig)
   // The topics whose records failed here in this transaction. librdkafka has never seen those.
   const uncounted = new Set()
+  // The setting `partition` replaces null. Only in node-rdkafka, which lacks this method of
+  // Confluent's client, it replaces undefined too.
+  const defaultsUndefined = producer.setPollInBackground === undefined
 
   async function fetchPartitionCount(topic) {
     const until = performance.now() + WAIT
@@ -35,7 +38,8 @@ function partitioned(producer, partitioner, options) {
   }
 
   function partitionOf(topic, partition, key) {
-    const given = partition ?? producer.defaultPartition
+    const isDefault = partition === null || (partition === undefined && defaultsUndefined)
+    const given = isDefault ? producer.defaultPartition : partition
     if (isLeftToClient || !placement.needsCount(given, key)) return given
     const partitions = counts.known(topic)
     if (partitions === undefined) {

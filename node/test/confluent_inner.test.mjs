@@ -2,6 +2,7 @@
 // serializers. The broker's table of situations runs the real one.
 
 import assert from 'node:assert/strict'
+import { EventEmitter, once } from 'node:events'
 import { test } from 'node:test'
 import { setTimeout } from 'node:timers/promises'
 import { partitioned } from 'copartition/confluent'
@@ -29,6 +30,9 @@ test('a client that is set to the same partitioner does the work', async () => {
   for (const [config, name, unassigned, asked] of [
     [{ partitioner: 'murmur2_random' }, 'java', 'client', 0],
     [{}, 'librdkafka', 'client', 0],
+    [{ 'topic.partitioner': 'murmur2_random' }, 'java', 'client', 0],
+    [{ 'topic.partitioner': 'murmur2_random' }, 'librdkafka', 'client', 1],
+    [{ partitioner: 'murmur2_random', 'topic.partitioner': 'fnv1a' }, 'java', 'client', 1],
     [{ partitioner: 'murmur2_random' }, 'java', 'sticky', 1],
     [{ partitioner: 'murmur2_random' }, 'kafkajs@1', 'client', 1],
   ]) {
@@ -112,6 +116,77 @@ test('held records have the limits of the client', async () => {
   assert.deepEqual(own.partitions(), [5])
 })
 
+test('limits are read in each spelling that librdkafka accepts', async () => {
+  for (const timeout of [
+    { 'topic.message.timeout.ms': 20 },
+    { 'topic.delivery.timeout.ms': '20 ms' },
+    { 'message.timeout.ms': 0, 'delivery.timeout.ms': '0x14' },
+  ]) {
+    const own = new Producer({ 'queue.buffering.max.messages': '010', ...timeout })
+    own.fails = AWAY
+    const producer = partitioned(own, 'java')
+    const codes = Array.from({ length: 9 }, () =>
+      producer.send(to('orders')).catch(({ code }) => code),
+    )
+    assert.deepEqual(await Promise.all(codes), [...Array(8).fill(-192), -184])
+  }
+})
+
+test('the admin client has its own connection, which ends with the producer', async () => {
+  const config = { 'transactional.id': 'a', 'sasl.username': 'old', 'client.id': 'shop' }
+  const own = new Producer(config)
+  const connected = []
+  const events = new EventEmitter()
+  class Admin {
+    constructor(settings) {
+      this.settings = settings
+    }
+    connect = async () => void connected.push(this.settings)
+    disconnect = async () => void events.emit('disconnect')
+    fetchTopicMetadata = () => Promise.reject(DENIED)
+  }
+  Object.assign(own, { dependentAdmin: () => new Admin(), setSaslCredentials() {} })
+  const producer = partitioned(own, 'java')
+  producer.setSaslCredentials({ username: 'new', password: 'secret' })
+  await assert.rejects(producer.send(to('denied')), DENIED)
+  await assert.rejects(producer.send(to('denied')), DENIED)
+  const login = { 'sasl.username': 'new', 'sasl.password': 'secret' }
+  const silent = { log_level: 0, 'statistics.interval.ms': 0 }
+  assert.deepEqual(connected, [{ 'client.id': 'shop', ...login, ...silent }])
+  own._getInternalClient().emit('disconnected')
+  // The wrapper's timer alone does not keep the process alive.
+  const alive = setInterval(() => {}, 1_000)
+  await once(events, 'disconnect')
+  clearInterval(alive)
+})
+
+test('if only the admin client gets no answer, the topic counts as missing', async () => {
+  const own = new Producer({ 'topic.metadata.propagation.max.ms': 0 })
+  class Admin {
+    async connect() {}
+    async disconnect() {}
+    fetchTopicMetadata = () => Promise.reject(AWAY)
+  }
+  own.dependentAdmin = () => new Admin()
+  await assert.rejects(partitioned(own, 'java').send(to('denied')), { code: 3, cause: AWAY })
+})
+
+test('a dependent admin client does not connect during a flush', async () => {
+  const own = new Producer()
+  const admin = {
+    connect: () => own.calls.push('connect'),
+    fetchTopicMetadata: () => Promise.reject(DENIED),
+  }
+  own.dependentAdmin = () => admin
+  own.flush = async () => {
+    await setTimeout(20)
+    own.calls.push('flushed')
+  }
+  const producer = partitioned(own, 'java')
+  await Promise.all([producer.flush(), assert.rejects(producer.send(to('denied')), DENIED)])
+  assert.deepEqual(own.calls, ['flushed', 'connect'])
+})
+
 test('abort and disconnect fail the records that are still held', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
   for (const name of ['abort', 'disconnect']) {
@@ -136,7 +211,7 @@ class Producer {
 
   constructor(globalConfig = {}) {
     let running = 0
-    this.#inner = {
+    this.#inner = Object.assign(new EventEmitter(), {
       globalConfig,
       isConnected: () => true,
       produce: (topic, partition, value, key, timestamp, opaque, headers) => {
@@ -152,7 +227,7 @@ class Producer {
           done(this.fails, { topics: [{ name, partitions }] })
         })
       },
-    }
+    })
     for (const name of ['flush', 'commit', 'abort', 'disconnect']) {
       this[name] = async () => void this.calls.push(name)
     }

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { inspect } from 'node:util'
 import { partition } from 'copartition'
 import { createPartitioner } from 'copartition/kafkajs'
 import { answers, releases } from './real_clients.mjs'
@@ -92,7 +93,8 @@ for (const [version, require] of RELEASES) {
       [6, 'key_range', 'partition must be a whole number from 0 to 5, got 6'],
       [-1, 'key_range', 'partition must be a whole number from 0 to 5, got -1'],
       [1.5, 'key_range', 'partition must be a whole number from 0 to 5, got 1.5'],
-      ['3', 'key_type', 'partition must be a number, got string'],
+      ['6', 'key_range', 'partition must be a whole number from 0 to 5, got 6'],
+      ['03', 'key_type', 'partition must be a number, got string'],
     ]) {
       const sending = producer.send({
         topic,
@@ -106,6 +108,29 @@ for (const [version, require] of RELEASES) {
       sent.map(({ partition }) => partition),
       [0],
     )
+  })
+
+  test(`kafkajs ${version} reads each form of a partition as without the partitioner`, async () => {
+    const Cluster = require('kafkajs/src/cluster')
+    const fate = async (createdBy, partition) => {
+      const { producer, sent, cluster } = await connected(require, { createPartitioner: createdBy }, 6)
+      cluster.findLeaderForPartitions = Cluster.prototype.findLeaderForPartitions
+      const sending = producer.send({ topic, messages: [{ key: 'user-3', value: 'v', partition }] })
+      return sending.then(() => sent[0]?.partition ?? 'dropped', () => 'rejected')
+    }
+    const { Partitioners } = require('kafkajs')
+    const own = Partitioners.JavaCompatiblePartitioner
+    const valid = [null, undefined, 0, -0, 2, '2', '0', 2n, [2], new Number(2), { toString: () => '2' }]
+    const invalid = [6, '6', -1, '-1', 1.5, '02', '2.0', ' 2', '2a', '', NaN, true, {}, 2 ** 32 + 2]
+    for (const partition of valid) {
+      const wanted = await fate(own, partition)
+      assert.equal(typeof wanted, 'number')
+      assert.equal(await fate(createPartitioner('java'), partition), wanted, inspect(partition))
+    }
+    for (const partition of invalid) {
+      assert.match(await fate(own, partition), /dropped|rejected/)
+      assert.equal(await fate(createPartitioner('java'), partition), 'rejected', inspect(partition))
+    }
   })
 
   test(`kafkajs ${version} rejects keyless records when unassigned is error`, async () => {
@@ -276,7 +301,7 @@ async function connected(require, options, partitions) {
   const retry = { retries: 0 }
   const producer = require('kafkajs/src/producer')({ cluster, logger: silent, retry, ...options })
   await producer.connect()
-  return { producer, sent }
+  return { producer, sent, cluster }
 }
 
 function keyAsSent(require, key) {

@@ -213,6 +213,27 @@ test('a client that is set to the same partitioner needs no count', () => {
   assert.throws(() => other.produce(topic, null, value, 'user-3'), { code: 'count_unknown' })
 })
 
+test('the setting is read in each spelling that librdkafka accepts', () => {
+  for (const [topicConfig, used, notUsed] of [
+    [{ 'topic.partitioner': 'murmur2_random' }, 'java', 'librdkafka'],
+    [{ partitioner: ' murmur2_random' }, 'java', 'librdkafka'],
+    [{ partitioner: 'consistent_random', 'topic.partitioner': 'murmur2_random' }, 'java', 'librdkafka'],
+    [{ 'topic.partitioner': 'murmur2_random', partitioner: 'consistent_random' }, 'librdkafka', 'java'],
+  ]) {
+    const own = Object.assign(new Recording(6), { topicConfig })
+    partitioned(own, used).produce(topic, null, value, 'user-3')
+    assert.deepEqual(own.partitions(), [-1])
+    const other = partitioned(own, notUsed)
+    assert.throws(() => other.produce(topic, null, value, 'user-3'), { code: 'count_unknown' })
+  }
+})
+
+test('a partition that the client reads as negative is no partition', async () => {
+  const [own, producer] = await counted(6)
+  for (const given of ['-1', 2 ** 31, 2 ** 32 - 1, -0.5]) producer.produce(topic, given, value, 'user-3')
+  assert.deepEqual(own.partitions(), [5, 5, 5, -0.5])
+})
+
 test('a transaction is not committed while a record is missing for want of a count', async () => {
   const own = Object.assign(new Recording(6), { commitTransaction: (done) => done(null) })
   const producer = partitioned(own, 'java')

@@ -61,6 +61,17 @@ for (const [version, require] of RELEASES) {
     }
   })
 
+  test(`${version} reads each form of a partition as with its own partitioner`, async () => {
+    const { compatibilityPartitioner } = await import(pathToFileURL(require.resolve('@platformatic/kafka')))
+    const own = await producer(require, { partitioner: compatibilityPartitioner }, 7)
+    const hook = await producer(require, { partitioner: partitioner('java') }, 7)
+    const fate = (send, given) => send(['user-3'], [given]).catch(({ message }) => message)
+    for (const given of [undefined, null, 0, 2, 9, -1, 2.5, '2', 2n, true]) {
+      assert.deepEqual(await fate(hook, given), await fate(own, given), String(given))
+    }
+    assert.deepEqual(await fate(hook, 2), [2])
+  })
+
   test(`${version} sends keyless records in turns, as without a partitioner`, async () => {
     const hook = await producer(require, { partitioner: partitioner('java') }, 3)
     const own = await producer(require, {}, 3)

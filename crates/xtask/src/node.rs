@@ -107,6 +107,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
             "--test",
             "--test-reporter=spec",
             "test/librdkafka_clients.mjs",
+            "test/librdkafka_beside_plain.mjs",
         ]))?;
         types_beside_hold(workspace, &samples, "hooks_librdkafka.mts", &packages)?;
     }
