@@ -29,7 +29,11 @@ impl ProducerContext for Reports {
                 record
             }
         };
-        let key = record.key().map_or("no key".into(), String::from_utf8_lossy);
+        let key = match record.key() {
+            None => "no key".into(),
+            Some([]) => "empty key".into(),
+            Some(key) => String::from_utf8_lossy(key),
+        };
         println!("{key} -> partition {}", record.partition());
     }
 }
@@ -48,6 +52,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
         producer.send(BaseRecord::to(&topic).key(&key).payload("hello")).map_err(|(why, _)| why)?;
     }
     producer.send(BaseRecord::<str, _>::to(&topic).payload("hello")).map_err(|(why, _)| why)?;
+    producer.send(BaseRecord::to(&topic).key("").payload("hello")).map_err(|(why, _)| why)?;
 
     producer.flush(Duration::from_secs(30))?;
     match producer.context().inner().failed.load(Ordering::Relaxed) {

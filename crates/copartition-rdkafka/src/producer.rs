@@ -70,11 +70,28 @@ fn settings(config: &ClientConfig, partitioner: &Partitioner) -> KafkaResult<Cli
         )));
     }
     let mut config = config.clone();
-    if config.get("compression.level").is_none() {
+    // librdkafka accepts a topic property under both names, and the crate sets them in any order.
+    if ["compression.level", "topic.compression.level"].iter().all(|it| config.get(it).is_none()) {
         config.set("compression.level", "-1");
     }
     if partitioner.places_null_keys() {
         config.set("sticky.partitioning.linger.ms", "0");
     }
     Ok(config)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_users_compression_level_is_the_only_one_under_either_name() {
+        for name in ["compression.level", "topic.compression.level"] {
+            let java = Partitioner::named("java", "client").expect("a known name");
+            let mut config = ClientConfig::new();
+            config.set(name, "3");
+            let config = settings(&config, &java).expect("no partitioner is set");
+            assert_eq!(Vec::from_iter(config.config_map()), [(name, "3")]);
+        }
+    }
 }

@@ -3,21 +3,26 @@
 #![expect(clippy::unwrap_used, reason = "what goes wrong here fails the test")]
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::future::{self, Ready};
+use std::pin::pin;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::task::{self, Poll, Waker};
 use std::thread;
 use std::time::Duration;
 
 use copartition::PartitionCount;
 use copartition_rdkafka::{Context, Partitioner, base_producer, threaded_producer};
+use rdkafka::client::DefaultClientContext;
 use rdkafka::error::KafkaError;
 use rdkafka::message::Message;
 use rdkafka::mocking::MockCluster;
 use rdkafka::producer::{
-    BaseRecord, DefaultProducerContext, DeliveryResult, FutureRecord, Producer, ProducerContext,
-    ThreadedProducer,
+    BaseRecord, DefaultProducerContext, DeliveryResult, FutureProducer, FutureRecord, Producer,
+    ProducerContext, ThreadedProducer,
 };
 use rdkafka::types::RDKafkaErrorCode;
+use rdkafka::util::AsyncRuntime;
 use rdkafka::{ClientConfig, ClientContext};
 use serde_json::Value;
 
@@ -135,20 +140,31 @@ fn an_explicit_partition_is_kept() {
 }
 
 #[test]
-fn the_plain_form_gives_a_record_its_partition() -> Result<(), Box<dyn std::error::Error>> {
+fn a_future_producer_sends_to_computed_partitions() -> Result<(), Box<dyn std::error::Error>> {
     let cluster = Cluster::start();
-    let producer = cluster.producer(Partitioner::named("java", "client")?);
-    let topic = &cluster.topic(6);
+    let producer: FutureProducer<DefaultClientContext, NoRuntime> = cluster.config().create()?;
+    let topic = &cluster.topic(12);
 
     let metadata = producer.client().fetch_metadata(Some(topic), Duration::from_secs(10))?;
     let [orders] = metadata.topics() else { return Err("no such topic".into()) };
     let n = PartitionCount::try_from(i32::try_from(orders.partitions().len())?)?;
-
     let java = copartition::Partitioner::named("java")?;
-    let mut record = FutureRecord::to(topic).key("user-3").payload("hello");
-    record.partition = java.partition(Some(b"user-3"), n)?.map(u32::cast_signed);
 
-    assert_eq!(record.partition, Some(5));
+    let rows = vectors("java", "java", 12);
+    let mut deliveries = Vec::new();
+    for key in rows.iter().map(|(key, _)| key.as_deref()) {
+        let mut record = FutureRecord::to(topic).payload("hello");
+        record.key = key;
+        record.partition = java.partition(key, n)?.map(u32::cast_signed);
+        deliveries.push(producer.send_result(record).map_err(|(why, _)| why)?);
+    }
+    producer.flush(Duration::from_secs(20))?;
+
+    assert!([None, Some(Vec::new())].iter().all(|key| rows.iter().any(|row| row.0 == *key)));
+    for ((key, wanted), delivery) in rows.into_iter().zip(deliveries) {
+        let partition = block_on(delivery)?.map_err(|(why, _)| why)?.partition;
+        assert!(wanted.map_or((0..12).contains(&partition), |it| it == partition), "{key:?}");
+    }
     Ok(())
 }
 
@@ -185,7 +201,10 @@ fn many_threads_share_a_producer() {
 fn no_setting_of_topics_is_needed_and_those_of_the_user_stay() {
     let cluster = Cluster::start();
     let topic = &cluster.topic(6);
-    for (setting, value) in [("client.id", "x"), ("compression.level", "3"), ("acks", "1")] {
+    // The other spelling of `partitioner` must not replace the callback.
+    let spelling = ("topic.partitioner", "fnv1a");
+    let settings = [("client.id", "x"), ("compression.level", "3"), ("acks", "1"), spelling];
+    for (setting, value) in settings {
         let java = Partitioner::named("java", "client").unwrap();
         let mut config = cluster.config();
         config.set(setting, value);
@@ -201,6 +220,33 @@ fn no_setting_of_topics_is_needed_and_those_of_the_user_stay() {
     config.set("acks", "1").set("enable.idempotence", "true");
     let refused = threaded_producer(&config, DefaultProducerContext, java).err();
     assert!(refused.unwrap().to_string().contains("acks"), "the user's own mistake is reported");
+}
+
+/// `FutureProducer` needs a runtime, but `send_result` does not use it.
+struct NoRuntime;
+
+impl AsyncRuntime for NoRuntime {
+    type Delay = Ready<()>;
+
+    fn spawn<T: Future<Output = ()> + Send + 'static>(task: T) {
+        thread::spawn(|| block_on(task));
+    }
+
+    fn delay_for(duration: Duration) -> Self::Delay {
+        thread::sleep(duration);
+        future::ready(())
+    }
+}
+
+/// Waits for a delivery without an async runtime.
+fn block_on<F: Future>(future: F) -> F::Output {
+    let (mut future, mut context) = (pin!(future), task::Context::from_waker(Waker::noop()));
+    loop {
+        match future.as_mut().poll(&mut context) {
+            Poll::Ready(output) => return output,
+            Poll::Pending => thread::yield_now(),
+        }
+    }
 }
 
 /// The result for each record, by its number.
