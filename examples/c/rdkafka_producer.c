@@ -15,8 +15,12 @@ static void on_delivery(rd_kafka_t *producer, const rd_kafka_message_t *message,
         fprintf(stderr, "%s\n", rd_kafka_message_errstr(message));
         failed++;
     }
-    const char *key = message->key == NULL ? "no key" : message->key;
-    int len = (int)(message->key == NULL ? strlen(key) : message->key_len);
+    const char *key = message->key;
+    int len = (int)message->key_len;
+    if (len == 0) {
+        key = key == NULL ? "no key" : "empty key";
+        len = (int)strlen(key);
+    }
     printf("%.*s -> partition %d\n", len, key, (int)message->partition);
 }
 
@@ -74,6 +78,7 @@ int main(int argc, char **argv) {
         produce(producer, argv[2], key);
     }
     produce(producer, argv[2], NULL);
+    produce(producer, argv[2], "");
 
     if (rd_kafka_flush(producer, 30000)) {
         fprintf(stderr, "records are left after 30 s\n");

@@ -9,8 +9,8 @@ const kafka = new confluent.KafkaJS.Kafka({ 'bootstrap.servers': bootstrap, log_
 const producer = partitioned(kafka.producer(), 'java')
 
 await producer.connect()
-for (const key of ['user-1', 'user-2', 'user-3', 'user-4', 'user-5', 'user-6', null]) {
+for (const key of ['user-1', 'user-2', 'user-3', 'user-4', 'user-5', 'user-6', null, '']) {
   const [{ partition }] = await producer.send({ topic, messages: [{ key, value: 'paid' }] })
-  console.log(`${key ?? 'no key'} -> partition ${partition}`)
+  console.log(`${key === '' ? 'empty key' : (key ?? 'no key')} -> partition ${partition}`)
 }
 await producer.disconnect()

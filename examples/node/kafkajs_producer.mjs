@@ -8,8 +8,8 @@ const kafka = new kafkajs.Kafka({ brokers: [bootstrap], logLevel: kafkajs.logLev
 const producer = kafka.producer({ createPartitioner: createPartitioner('java') })
 
 await producer.connect()
-for (const key of ['user-1', 'user-2', 'user-3', 'user-4', 'user-5', 'user-6', null]) {
+for (const key of ['user-1', 'user-2', 'user-3', 'user-4', 'user-5', 'user-6', null, '']) {
   const [{ partition }] = await producer.send({ topic, messages: [{ key, value: 'paid' }] })
-  console.log(`${key ?? 'no key'} -> partition ${partition}`)
+  console.log(`${key === '' ? 'empty key' : (key ?? 'no key')} -> partition ${partition}`)
 }
 await producer.disconnect()

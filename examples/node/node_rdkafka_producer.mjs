@@ -13,10 +13,10 @@ producer.setPollInterval(10)
 producer.connect()
 await once(producer, 'ready')
 await producer.fetchPartitionCount(topic)
-for (const key of ['user-1', 'user-2', 'user-3', 'user-4', 'user-5', 'user-6', null]) {
+for (const key of ['user-1', 'user-2', 'user-3', 'user-4', 'user-5', 'user-6', null, '']) {
   producer.produce(topic, null, Buffer.from('paid'), key)
   const [error, { partition }] = await once(producer, 'delivery-report')
   if (error) throw error
-  console.log(`${key ?? 'no key'} -> partition ${partition}`)
+  console.log(`${key === '' ? 'empty key' : (key ?? 'no key')} -> partition ${partition}`)
 }
 producer.disconnect()

@@ -11,8 +11,8 @@ const producer = new Producer({
   partitioner: partitioner('java'),
 })
 
-for (const key of ['user-1', 'user-2', 'user-3', 'user-4', 'user-5', 'user-6', undefined]) {
+for (const key of ['user-1', 'user-2', 'user-3', 'user-4', 'user-5', 'user-6', undefined, '']) {
   const { offsets } = await producer.send({ messages: [{ topic, key, value: 'paid' }] })
-  console.log(`${key ?? 'no key'} -> partition ${offsets[0].partition}`)
+  console.log(`${key === '' ? 'empty key' : (key ?? 'no key')} -> partition ${offsets[0].partition}`)
 }
 await producer.close()

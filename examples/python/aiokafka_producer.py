@@ -23,6 +23,8 @@ async def main(bootstrap: str, topic: str) -> None:
             print(f"{key} -> partition {sent.partition}")
         sent = await producer.send_and_wait(topic, b"hello")
         print(f"no key -> partition {sent.partition}")
+        sent = await producer.send_and_wait(topic, b"hello", key=b"")
+        print(f"empty key -> partition {sent.partition}")
 
 
 asyncio.run(main(*sys.argv[1:3]))

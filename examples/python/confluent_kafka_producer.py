@@ -15,7 +15,7 @@ failed = []
 
 def delivered(error: KafkaError | None, message: Message) -> None:
     key = message.key()
-    name = "no key" if key is None else key.decode()
+    name = "no key" if key is None else key.decode() or "empty key"
     if error is None:
         print(f"{name} -> partition {message.partition()}")
     else:
@@ -26,5 +26,6 @@ producer = copartition.confluent.Producer({"bootstrap.servers": bootstrap}, part
 for number in range(1, 7):
     producer.produce(topic, value="hello", key=f"user-{number}", on_delivery=delivered)
 producer.produce(topic, value="hello", on_delivery=delivered)
+producer.produce(topic, value="hello", key="", on_delivery=delivered)
 producer.flush(30)
 sys.exit("\n".join(failed) or int(len(producer) > 0))

@@ -28,6 +28,8 @@ async def main() -> None:
         print(f"{key} -> partition {sent.partition}")
     sent = await (await records.send(value=b"hello"))
     print(f"no key -> partition {sent.partition}")
+    sent = await (await records.send(key=b"", value=b"hello"))
+    print(f"empty key -> partition {sent.partition}")
     await producer.stop()
 
 

@@ -18,6 +18,7 @@ producer = KafkaProducer(
 keys = [f"user-{number}" for number in range(1, 7)]
 sent = {key: producer.send(topic, key=key.encode(), value=b"hello") for key in keys}
 sent["no key"] = producer.send(topic, value=b"hello")
+sent["empty key"] = producer.send(topic, key=b"", value=b"hello")
 for key, future in sent.items():
     print(f"{key} -> partition {future.get(timeout=30).partition}")
 producer.close()

@@ -5,23 +5,42 @@ put it, and they print that.
 import os
 import re
 import subprocess
+from collections import Counter
 
 import pytest
-from drop_in_programs import DROP_INS, JAVA, SECONDS, Record, run, went_through
+from drop_in_programs import DROP_INS, JAVA, SECONDS, Record, read_by_java, run, went_through
 
 LIES = {"user-1": 2, "user-2": 2, "user-3": 5, "user-4": 1, "user-5": 4, "user-6": 5}
+EMPTY = 3
+WITHOUT_EMPTY_KEY = {"java", "sarama", "franz-go", "kafka-go"}
 
 
 @pytest.fixture(scope="module")
 def java_agrees(new_topic):
-    fates = run(JAVA, new_topic(6), [Record(key.encode(), key) for key in LIES])
-    assert {key: fate["partition"] for key, fate in fates.items()} == LIES
+    wanted = LIES | {"": EMPTY}
+    fates = run(JAVA, new_topic(6), [Record(key.encode(), f"to {key}") for key in wanted])
+    assert {key: fates[f"to {key}"]["partition"] for key in wanted} == wanted
 
 
 @pytest.mark.usefixtures("java_agrees")
 @pytest.mark.parametrize("program", DROP_INS, ids=lambda program: program["name"])
 def test_an_example_sends_and_prints_where_its_records_lie(new_topic, program):
+    check(program, new_topic(6))
+    went_through("example", program)
+
+
+@pytest.mark.usefixtures("java_agrees")
+def test_the_example_for_aio_producer_sends_each_record_once(new_topic):
+    newest = next(it for it in DROP_INS if it["name"].startswith("confluent-kafka@"))
+    python, example = newest["example"]
     topic = new_topic(6)
+    check(newest | {"example": [python, example.replace("_producer.", "_aio_producer.")]}, topic)
+    keys = [it["key"] for it in read_by_java(topic.bootstrap_servers, [topic.name])[topic.name]]
+    assert Counter(keys) == Counter([None, "", *(key.encode().hex() for key in LIES)])
+
+
+def check(program, topic):
+    """Runs an example, and checks the partitions that it prints."""
     done = subprocess.run(
         [*program["example"], topic.bootstrap_servers, topic.name],
         cwd=program["folder"],
@@ -31,9 +50,10 @@ def test_an_example_sends_and_prints_where_its_records_lie(new_topic, program):
         check=True,
         timeout=SECONDS,
     )
-    lines = re.findall(r"^(\S+|no key) -> partition (\d+)\b", done.stdout, re.MULTILINE)
-    assert len(lines) == len(LIES) + 1, done.stdout
+    lines = re.findall(r"^(\S+|no key|empty key) -> partition (\d+)\b", done.stdout, re.MULTILINE)
     printed = {key: int(partition) for key, partition in lines}
+    assert len(lines) == len(printed), done.stdout
     assert printed.pop("no key") in range(6)
+    if "empty key" in printed or program["name"].partition("@")[0] not in WITHOUT_EMPTY_KEY:
+        assert printed.pop("empty key") == EMPTY
     assert printed == LIES
-    went_through("example", program)
