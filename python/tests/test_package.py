@@ -14,6 +14,8 @@ def test_the_wheel_holds_the_licenses_and_names_no_folder_of_its_build() -> None
     files = metadata.files("copartition") or []
     paths = [Path(file.locate()) for file in files if ".dist-info" in str(file)]
     assert {path.name for path in paths} >= {"LICENSE-APACHE", "LICENSE-MIT", "METADATA"}
+    [notices] = (path for path in paths if path.name == "LICENSE-THIRD-PARTY")
+    assert "Crate: pyo3 " in notices.read_text("utf-8")
     assert not [path for path in paths if "sboms" in path.parts]
 
 

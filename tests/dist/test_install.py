@@ -181,6 +181,16 @@ def test_c(row: dict[str, str], linked: str, tmp_path: Path) -> None:
 
 
 @EACH
+def test_c_has_its_notices_and_on_linux_exports_only_its_own(row: dict[str, str], tmp_path: Path) -> None:
+    prefix = unpack(released(f"libcopartition-*-{row['rust']}.tar.gz"), tmp_path)
+    assert "Crate: twox-hash " in (prefix / "share/doc/copartition/LICENSE-THIRD-PARTY").read_text()
+    if "linux" in row["rust"]:
+        nm = ["nm", "--extern-only", "--defined-only", prefix / "lib/libcopartition.a"]
+        symbols = subprocess.check_output(nm, text=True).splitlines()
+        assert {line.split()[2][:4] for line in symbols if " " in line} == {"cop_"}
+
+
+@EACH
 def test_command(row: dict[str, str], tmp_path: Path) -> None:
     """On Linux in a root that has no other file."""
     archive = released(f"copartition-*-{row['rust']}.tar.gz")

@@ -8,10 +8,21 @@ use std::path::Path;
 use crate::clients::Clients;
 use crate::steps::step;
 use crate::templates::with_version;
-use crate::workspace::{Result, Workspace, copy, output, read, run, tests, write};
-use crate::{cli, tools};
+use crate::workspace::{Result, Workspace, copy, read, run, tests, write};
+use crate::{cli, notices, tools};
 
 use system::System;
+
+/// Each tool, and the word in the names of the tests of the prefix that need it.
+const OPTIONAL_TOOLS: [(tools::Finder, &str); 7] = [
+    (tools::cmake, "cmake"),
+    (tools::cxx, "cpp"),
+    (tools::librdkafka_dev, "librdkafka"),
+    (tools::make, "cmake"),
+    (tools::make, "makefile"),
+    (tools::pkg_config, "pkg_config"),
+    (tools::valgrind, "valgrind"),
+];
 
 /// Builds the library and installs it into `target/stage/c`, and the place program beside it.
 pub fn stage(workspace: &Workspace) -> Result {
@@ -36,16 +47,11 @@ pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
     workspace.build(&["--package", "copartition-capi"])?;
     let system = System::of(target);
     let lib = prefix.join("lib");
-    for license in ["LICENSE-APACHE", "LICENSE-MIT"] {
-        copy(&workspace.path(license), &prefix.join("share/doc/copartition").join(license))?;
-    }
+    notices::C.ship(workspace, &prefix.join("share/doc/copartition"))?;
     for header in ["copartition.h", "copartition.hpp"] {
         copy(&workspace.path("include").join(header), &prefix.join("include").join(header))?;
     }
-    copy(&workspace.built("libcopartition_capi.a"), &lib.join("libcopartition.a"))?;
-    if !target.contains("windows") && !target.contains("darwin") {
-        shrink(workspace, &lib.join("libcopartition.a"))?;
-    }
+    install_static(workspace, target, &lib)?;
     // Programs that use an earlier install would crash if its file were overwritten. If it cannot be
     // removed, the next steps report that.
     for earlier in [system.shared, system.linked] {
@@ -75,21 +81,17 @@ pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
     Ok(())
 }
 
-/// Removes what no C linker uses: most of a static library is the standard library in LLVM's own
-/// format, and debug information.
-fn shrink(workspace: &Workspace, library: &Path) -> Result {
-    let asked = output(workspace.command("rustc").args(["--print", "target-libdir"]))?;
-    let tools = Path::new(asked.trim()).with_file_name("bin");
-    // A distribution's Rust may come without this tool. The library is then only larger.
-    if !tools.join("rust-objcopy").exists() {
-        return Ok(());
+/// Installs the static library. Only for ELF files does Rust have the tools that hide its runtime.
+fn install_static(workspace: &Workspace, target: &str, lib: &Path) -> Result {
+    let (built, installed) =
+        (workspace.built("libcopartition_capi.a"), lib.join("libcopartition.a"));
+    if target.contains("windows") || target.contains("darwin") {
+        return copy(&built, &installed);
     }
-    let sysroot = tools.ancestors().nth(3).unwrap_or(&tools);
     run(workspace
-        .command(tools.join("rust-objcopy"))
-        .env("LD_LIBRARY_PATH", sysroot)
-        .args(["--strip-debug", "--remove-section=.llvmbc", "--remove-section=.llvmcmd"])
-        .arg(library))
+        .command("sh")
+        .args(["crates/copartition-capi/package/static_library.sh", "include/copartition.h"])
+        .args([built, installed]))
 }
 
 fn compile_place(workspace: &Workspace, prefix: &Path) -> Result {
@@ -109,17 +111,24 @@ fn compile_place(workspace: &Workspace, prefix: &Path) -> Result {
 /// Tests the staged prefix, and the callbacks of librdkafka: of this machine's and of a current one,
 /// from C and from Rust.
 pub fn test(workspace: &Workspace) -> Result<usize> {
-    let librdkafka = Clients::read(workspace)?.librdkafka(workspace)?;
-    let prefix = tests(
-        workspace
-            .cargo()
-            .args(["test", "--test", "prefix", "--", "--ignored"])
-            .env("COPARTITION_PREFIX", workspace.stage("c"))
-            .env("COPARTITION_LIBRDKAFKA", librdkafka),
-    )?;
+    let mut prefix = workspace.cargo();
+    prefix.args(["test", "--test", "prefix", "--", "--ignored"]);
+    prefix.env("COPARTITION_PREFIX", workspace.stage("c"));
+    for (tool, word) in OPTIONAL_TOOLS {
+        if tools::optional(tool).is_none() {
+            prefix.args(["--skip", word]);
+        }
+    }
+    if tools::librdkafka_dev().is_ok() {
+        prefix.env("COPARTITION_LIBRDKAFKA", Clients::read(workspace)?.librdkafka(workspace)?);
+    }
+    let passed = tests(&mut prefix)?;
+    // Go downloads the librdkafka that the tests in Rust link.
+    let Some(options) = tools::unless_missing(cli::ready_librdkafka(workspace))? else {
+        return Ok(passed);
+    };
     let mut rust = workspace.cargo();
-    rust.args(["test", "--package", "copartition-rdkafka"]).args(cli::ready_librdkafka(workspace)?);
-    Ok(prefix + tests(&mut rust)?)
+    Ok(passed + tests(rust.args(["test", "--package", "copartition-rdkafka"]).args(options))?)
 }
 
 fn link(to: &str, at: &Path) -> Result {

@@ -4,7 +4,7 @@
 use crate::clients::Failures;
 use crate::steps::step;
 use crate::workspace::{Result, Workspace, tests};
-use crate::{binding_types, c, cli, surface, tools};
+use crate::{binding_types, c, cli, notices, surface, tools};
 
 /// Each step, with its arguments for `cargo test`.
 const STEPS: [(&str, &str); 3] = [
@@ -27,6 +27,7 @@ pub fn run(workspace: &Workspace, check: bool) -> Result {
     for (what, arguments) in STEPS {
         failures.unless(test(what, arguments));
     }
+    failures.unless(step("the license notices", || notices::generate(workspace, check)));
     failures.unless(step("the types of the native module for Node.js", || {
         binding_types::generate(workspace, check)
     }));

@@ -24,6 +24,7 @@ mod java;
 mod lean;
 mod lint;
 mod node;
+mod notices;
 mod oracle;
 mod parity;
 mod picture;

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::clients::Clients;
 use crate::platforms::Platform;
 use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
-use crate::{binding_types, tools};
+use crate::{binding_types, notices, tools};
 
 /// The Node.js releases beside the machine's own that the tests run on in CI.
 const RELEASES: [&str; 2] = ["22.23.3", "24.21.0"];
@@ -163,7 +163,10 @@ pub fn pack_native(workspace: &Workspace, platform: &str, into: &Path) -> Result
         _ => "libcopartition_node.so",
     };
     let built = workspace.built(built);
-    pack_for_platform(workspace, "@copartition/", platform, (&built, "copartition.node"), into)
+    let folder =
+        platform_package(workspace, "@copartition/", platform, &built, "copartition.node")?;
+    notices::NODE.ship(workspace, &folder)?;
+    npm_pack(workspace, &folder, into)
 }
 
 /// With GNU's linker, napi insists on a `libnode.dll`, which Node.js does not come with. The module
@@ -179,17 +182,18 @@ fn build_for_windows(workspace: &Workspace) -> Result {
 /// Makes the npm package of the command's program for a platform.
 pub fn pack_program(workspace: &Workspace, platform: &str, program: &Path, into: &Path) -> Result {
     let name = program.file_name().unwrap_or_default().to_string_lossy();
-    pack_for_platform(workspace, "@copartition/cli-", platform, (program, &name), into)
+    let folder = platform_package(workspace, "@copartition/cli-", platform, program, &name)?;
+    npm_pack(workspace, &folder, into)
 }
 
-/// Makes a package with one file, which npm installs only on its platform.
-fn pack_for_platform(
+/// Writes a package with one file, which npm installs only on its platform. Returns its folder.
+fn platform_package(
     workspace: &Workspace,
     prefix: &str,
     platform: &str,
-    (built, main): (&Path, &str),
-    into: &Path,
-) -> Result {
+    built: &Path,
+    main: &str,
+) -> Result<PathBuf> {
     let name = format!("{prefix}{platform}");
     let folder = workspace.path("node/node_modules").join(&name);
     remove(&folder)?;
@@ -208,7 +212,7 @@ fn pack_for_platform(
         manifest["libc"] = json!([libc]);
     }
     write(&folder.join("package.json"), format!("{manifest:#}\n"))?;
-    npm_pack(workspace, &folder, into)
+    Ok(folder)
 }
 
 /// Makes the npm package for `npx copartition-cli`, which runs the program of its platform.

@@ -92,7 +92,7 @@ pub enum Suite {
     Java,
     /// The Go modules, with the race detector and their linters.
     Go,
-    /// Installs with pip, uv, npm and cargo, and of the C library, from a checkout and a git URL.
+    /// Installs with each language's package managers and with CMake, from a checkout and a git URL.
     Install,
     /// Every snippet of the README and of the docs.
     Docs,
@@ -112,8 +112,7 @@ impl Suite {
     fn needs(self) -> &'static [tools::Finder] {
         match self {
             Self::Rust | Self::Lint | Self::Python | Self::Node | Self::Surface => &[],
-            Self::C => &[tools::valgrind, tools::cmake, tools::pkg_config, tools::librdkafka_dev],
-            Self::Install => &[tools::git, tools::cmake, tools::pkg_config],
+            Self::C | Self::Install => &[],
             Self::Web => &[tools::chromium, tools::wasm],
             Self::Java => &[tools::java],
             Self::Go => &[tools::go_compiler, tools::cc],

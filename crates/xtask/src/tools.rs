@@ -94,6 +94,11 @@ pub fn cc() -> Result<PathBuf> {
     found(&std::env::var("CC").unwrap_or_else(|_| "cc".into()), "a C compiler (Debian: gcc)")
 }
 
+/// Finds a C++ compiler: `$CXX`, else `c++`.
+pub fn cxx() -> Result<PathBuf> {
+    found(&std::env::var("CXX").unwrap_or_else(|_| "c++".into()), "a C++ compiler (Debian: g++)")
+}
+
 /// Finds kcat.
 pub fn kcat() -> Result<PathBuf> {
     let kcat = PathBuf::from("kcat");
@@ -124,6 +129,7 @@ programs! {
     fish: "fish", "fish (Debian: fish)";
     git: "git", "git (Debian: git)";
     groff: "groff", "groff (Debian: groff)";
+    make: "make", "make (Debian: make)";
     man: "man", "man (Debian: man-db)";
     pkg_config: "pkg-config", "pkg-config (Debian: pkg-config)";
     valgrind: "valgrind", "valgrind (Debian: valgrind)";

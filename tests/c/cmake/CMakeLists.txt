@@ -1,9 +1,17 @@
-# A user's project: the installed package found, and both libraries linked.
+# A user's project: it gets the library in one of three ways, and links both kinds.
 
 cmake_minimum_required(VERSION 3.16)
 project(place_key C)
 
-find_package(copartition 0.1.0 CONFIG REQUIRED)
+if(CHECKOUT)
+  add_subdirectory("${CHECKOUT}" copartition)
+elseif(URL)
+  include(FetchContent)
+  FetchContent_Declare(copartition GIT_REPOSITORY "${URL}" GIT_TAG "${COMMIT}")
+  FetchContent_MakeAvailable(copartition)
+else()
+  find_package(copartition 0.1.0 CONFIG REQUIRED)
+endif()
 
 add_executable(place_key_shared ../../../examples/c/place_key.c)
 target_link_libraries(place_key_shared PRIVATE copartition::copartition)

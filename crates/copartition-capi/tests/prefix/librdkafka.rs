@@ -1,40 +1,61 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::{Linkage, compile, run, scratch, tool, valgrind};
+use crate::{Linkage, compile, run, scratch, valgrind};
 
 #[test]
-#[ignore = "needs the staged C library, librdkafka's headers, pkg-config and valgrind"]
+#[ignore = "needs the staged C library and librdkafka's headers"]
 fn the_callback_places_inside_the_librdkafka_of_this_machine() {
-    places_inside("librdkafka", &["-lrdkafka"]);
+    places_inside("librdkafka", &["-lrdkafka".into()]);
+}
+
+#[test]
+#[ignore = "needs the staged C library, librdkafka's headers and COPARTITION_LIBRDKAFKA"]
+fn the_callback_places_inside_a_current_librdkafka() {
+    places_inside("librdkafka-current", &current());
+}
+
+#[test]
+#[ignore = "needs the staged C library, librdkafka's headers and valgrind"]
+fn valgrind_finds_no_fault_with_the_librdkafka_of_this_machine() {
+    passes_valgrind("librdkafka-valgrind", &["-lrdkafka".into()]);
 }
 
 #[test]
 #[ignore = "needs the staged C library, librdkafka's headers, valgrind and COPARTITION_LIBRDKAFKA"]
-fn the_callback_places_inside_a_current_librdkafka() {
+fn valgrind_finds_no_fault_with_a_current_librdkafka() {
+    passes_valgrind("librdkafka-current-valgrind", &current());
+}
+
+/// Returns the options that link a current librdkafka.
+fn current() -> [String; 2] {
     let library = std::env::var_os("COPARTITION_LIBRDKAFKA").map(PathBuf::from);
     let library = library.expect(
         "COPARTITION_LIBRDKAFKA must name a shared librdkafka, such as the one that the Python \
          package confluent-kafka brings along",
     );
-    let found_at_run_time = format!("-Wl,-rpath,{}", library.parent().unwrap().display());
-    places_inside("librdkafka-current", &[library.to_str().unwrap(), &found_at_run_time]);
+    [library.display().to_string(), format!("-Wl,-rpath,{}", library.parent().unwrap().display())]
 }
 
-/// Linked statically and dynamically, each with and without valgrind, and once more with the
-/// sanitizers.
-fn places_inside(name: &str, librdkafka: &[&str]) {
-    let has_headers = tool("pkg-config", "pkg-config").args(["--exists", "rdkafka"]).status();
-    assert!(has_headers.unwrap().success(), "no headers of librdkafka (Debian: librdkafka-dev)");
-    // Some linkers drop a library that is named before the program that needs it.
-    let options = [&["-std=c99", "-O1", "-Wl,--no-as-needed"], librdkafka].concat();
+/// Linked statically and dynamically, and once more with the sanitizers.
+fn places_inside(name: &str, librdkafka: &[String]) {
     for linkage in Linkage::BOTH {
-        let program = compile("c/test_rdkafka.c", linkage, &options, &scratch(name));
-        run(&mut Command::new(&program));
-        valgrind::check(&program);
+        run(&mut Command::new(program(name, linkage, librdkafka)));
     }
-    let sanitize = ["-fsanitize=address,undefined", "-fno-sanitize-recover=all"];
-    let (options, folder) =
-        ([&options[..], &sanitize].concat(), scratch(&format!("{name}-sanitized")));
-    run(&mut Command::new(compile("c/test_rdkafka.c", Linkage::Static, &options, &folder)));
+    let sanitize = ["-fsanitize=address,undefined".into(), "-fno-sanitize-recover=all".into()];
+    let options = [librdkafka, &sanitize].concat();
+    run(&mut Command::new(program(&format!("{name}-sanitized"), Linkage::Static, &options)));
+}
+
+fn passes_valgrind(name: &str, librdkafka: &[String]) {
+    for linkage in Linkage::BOTH {
+        valgrind::check(&program(name, linkage, librdkafka));
+    }
+}
+
+fn program(name: &str, linkage: Linkage, more: &[String]) -> PathBuf {
+    // Some linkers drop a library that is named before the program that needs it.
+    let mut options = vec!["-std=c99", "-O1", "-Wl,--no-as-needed"];
+    options.extend(more.iter().map(String::as_str));
+    compile("c/test_rdkafka.c", linkage, &options, &scratch(name))
 }

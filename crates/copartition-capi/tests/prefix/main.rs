@@ -2,8 +2,8 @@
 //! `tests/place/` and `examples/c/` are used.
 //!
 //! `cargo xtask stage` installs it into `target/stage/c`; `COPARTITION_PREFIX` names another
-//! folder. Each module has the name of the tool that its tests need: with only a C compiler, run
-//! `-- --ignored compiler::`.
+//! folder. A test that needs more than a C compiler has each tool in its name, so that
+//! `-- --ignored --skip valgrind` runs all that need no valgrind.
 
 #![cfg(unix)]
 #![expect(clippy::unwrap_used, reason = "a test must stop if it cannot start its program")]
@@ -11,6 +11,7 @@
 mod compiler;
 mod librdkafka;
 mod packages;
+mod symbols;
 mod valgrind;
 
 use std::path::{Path, PathBuf};

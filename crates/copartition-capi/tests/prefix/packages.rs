@@ -1,40 +1,13 @@
+use std::path::Path;
 use std::process::Command;
 
 use crate::{checkout, prefix, run, scratch, tool};
 
 #[test]
-#[ignore = "needs the staged C library and binutils"]
-fn the_shared_library_exports_exactly_the_header() {
-    let shared = prefix("lib/libcopartition.so");
-    let dynamic = run(tool("readelf", "binutils").arg("-d").arg(&shared));
-    assert!(dynamic.contains("Library soname: [libcopartition.so.0]"), "{dynamic}");
-
-    let symbols = run(tool("nm", "binutils").args(["-D", "--defined-only"]).arg(&shared));
-    let mut exported: Vec<&str> =
-        symbols.lines().filter_map(|line| line.split_whitespace().last()).collect();
-    exported.sort_unstable();
-    let header = std::fs::read_to_string(prefix("include/copartition.h")).unwrap();
-    let mut declared: Vec<&str> = header
-        .lines()
-        .filter(|line| !line.starts_with([' ', '/', '#']) && !line.starts_with("typedef"))
-        .filter_map(|line| line.split_once('(')?.0.rsplit([' ', '*']).next())
-        .collect();
-    declared.sort_unstable();
-    assert_eq!(exported, declared);
-    assert!(declared.len() > 30, "only {declared:?}");
-}
-
-#[test]
-#[ignore = "needs the staged C library, make, pkg-config and librdkafka's headers"]
-fn make_finds_the_library_by_pkg_config() {
+#[ignore = "needs the staged C library, make and pkg-config"]
+fn the_makefile_finds_the_library_by_pkg_config() {
     let (packages, out) = (prefix("lib/pkgconfig"), scratch("make"));
-    run(tool("make", "make")
-        .args(["--no-print-directory", "--always-make", "-C"])
-        .arg(checkout("examples/c"))
-        .arg(format!("PKG_CONFIG_PATH={}", packages.display()))
-        .arg(format!("OUT={}", out.display()))
-        .arg("all")
-        .arg(out.join("rdkafka_producer")));
+    run(make(&out).arg("all"));
     let prints = |program: &str, arguments: &[&str], wanted: &str| {
         let mut command = Command::new(out.join(program));
         command.args(arguments);
@@ -48,6 +21,13 @@ fn make_finds_the_library_by_pkg_config() {
     let mut asked = tool("pkg-config", "pkg-config");
     asked.args(["--modversion", "copartition"]).env("PKG_CONFIG_PATH", &packages);
     assert_eq!(run(&mut asked).trim_end(), env!("CARGO_PKG_VERSION"));
+}
+
+#[test]
+#[ignore = "needs the staged C library, make, pkg-config and librdkafka's headers"]
+fn the_makefile_finds_librdkafka_by_pkg_config() {
+    let out = scratch("make-librdkafka");
+    run(make(&out).arg(out.join("rdkafka_producer")));
 }
 
 #[test]
@@ -71,7 +51,7 @@ fn cmake_finds_the_package() {
 
 #[test]
 #[ignore = "needs the staged C library and pkg-config"]
-fn a_program_links_without_any_shared_library() {
+fn pkg_config_links_a_program_without_any_shared_library() {
     let mut asked = tool("pkg-config", "pkg-config");
     asked.args(["--static", "--cflags", "--libs", "copartition"]);
     let flags = run(asked.env("PKG_CONFIG_PATH", prefix("lib/pkgconfig")));
@@ -80,4 +60,13 @@ fn a_program_links_without_any_shared_library() {
     cc.args(["-static", "-o"]).arg(&program).arg(checkout("examples/c/place_key.c"));
     run(cc.args(flags.split_whitespace()));
     assert_eq!(run(Command::new(program).args(["user-3", "6"])), "5\n");
+}
+
+/// Returns `make` for the examples, which writes the programs into `out`.
+fn make(out: &Path) -> Command {
+    let mut make = tool("make", "make");
+    make.args(["--no-print-directory", "--always-make", "-C"]).arg(checkout("examples/c"));
+    make.arg(format!("PKG_CONFIG_PATH={}", prefix("lib/pkgconfig").display()));
+    make.arg(format!("OUT={}", out.display()));
+    make
 }

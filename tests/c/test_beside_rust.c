@@ -1,0 +1,16 @@
+/* A program with two static libraries in Rust: ours, and that of other_library.rs. */
+
+#include <copartition.h>
+#include <stdbool.h>
+
+#include "check.h"
+
+bool cop_test_catches_a_panic(void);
+
+int main(void) {
+    int32_t partition = 0;
+    CHECK(cop_partition(cop_partitioner_find("java"), "user-3", 6, 6, &partition) == COP_STATUS_OK);
+    CHECK(partition == 5);
+    CHECK(cop_test_catches_a_panic());
+    return checked("beside another Rust library", 3);
+}
