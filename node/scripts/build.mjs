@@ -1,5 +1,5 @@
 // @ts-check
-// Builds the package into `dist/`. npm runs this when it installs from a checkout or a git URL.
+// Builds the package into `dist/`. Package managers run this for a checkout or a git URL.
 // npm only links a checkout, so the package is a copy: in `node/`, the tests' unoptimized module and
 // this one would replace each other.
 
@@ -8,6 +8,12 @@ import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { fileURLToPath } from 'node:url'
 
 const NO_WASM = 'copartition was built without WebAssembly: install it with COPARTITION_WASM=1'
+
+// An empty variable counts as not set, as in a shell.
+const analysis = process.env.COPARTITION_ANALYSIS || 'on'
+if (analysis !== 'on' && analysis !== 'off') {
+  fail(`COPARTITION_ANALYSIS must be on or off, got ${JSON.stringify(analysis)}`)
+}
 
 process.chdir(fileURLToPath(new URL('../..', import.meta.url)))
 
@@ -23,6 +29,7 @@ const entries = readdirSync('node').filter((name) => name.startsWith('index.'))
 for (const name of [...entries, 'clients', 'runtime']) {
   cpSync(`node/${name}`, `dist/${name}`, { recursive: true })
 }
+cpSync('node/LICENSE-THIRD-PARTY', 'dist/LICENSE-THIRD-PARTY')
 cpSync(native, 'dist/runtime/copartition.node')
 if (wasm) cpSync(wasm, 'dist/runtime/copartition.wasm')
 writeFileSync(
@@ -37,6 +44,7 @@ writeFileSync(
  */
 function compile(options) {
   const build = ['build', '--locked', '--package=copartition-node', ...options]
+  if (analysis === 'off') build.push('--no-default-features')
   const cargo = spawnSync('cargo', [...build, '--message-format=json-render-diagnostics'], {
     encoding: 'utf8',
     maxBuffer: Infinity,

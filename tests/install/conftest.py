@@ -1,8 +1,6 @@
-import shutil
-import subprocess
-
 import pytest
-from user import ROOT, User
+from npm_project import native_module, node_project, quick_cargo  # noqa: F401
+from user import User, copy_checkout
 
 
 @pytest.fixture
@@ -12,11 +10,4 @@ def user(tmp_path):
 
 @pytest.fixture(scope="session")
 def repository(tmp_path_factory):
-    """A git repository of the files as they are now, committed or not."""
-    folder = tmp_path_factory.mktemp("source") / "copartition"
-    built = shutil.ignore_patterns(".git", ".venv", "dist", "node_modules", "target")
-    shutil.copytree(ROOT, folder, symlinks=True, ignore=built)
-    author = ["-c", "user.name=test", "-c", "user.email=test@example.invalid"]
-    for step in (["init"], ["add", "."], ["commit", "--no-gpg-sign", "-m", "test"]):
-        subprocess.run(["git", *author, *step], cwd=folder, check=True, capture_output=True)
-    return folder
+    return copy_checkout(tmp_path_factory.mktemp("source"))

@@ -1,36 +1,100 @@
-"""The C library installs into a prefix, where pkg-config and CMake find it."""
+"""The C library installs into a prefix, or is built as a part of a CMake project."""
 
 import shlex
 
 import pytest
-from user import KEYS, PARTITIONS, ROOT
+from user import KEYS, NO_RUST, PARTITIONS, ROOT
+
+EXAMPLE = ROOT / "examples/c/place_key.c"
+CONFIGURE = ["cmake", "-S", ROOT / "tests/c/cmake", "-B", "."]
 
 
-def places_the_keys(user, prefix):
-    user.env["PKG_CONFIG_PATH"] = str(prefix / "lib/pkgconfig")
-    flags = shlex.split(user.run("pkg-config", "--cflags", "--libs", "copartition"))
-    user.run("cc", ROOT / "examples/c/place_key.c", *flags, f"-Wl,-rpath,{prefix}/lib")
-    user.run("cmake", "-S", ROOT / "tests/c/cmake", "-B", ".", f"-DCMAKE_PREFIX_PATH={prefix}")
-    user.run("cmake", "--build", ".")
-    for program in ("./a.out", "./place_key_shared", "./place_key_static"):
+@pytest.fixture
+def prefix(user):
+    """A prefix that was moved after the install."""
+    user.run(ROOT / "target/debug/xtask", "install-c", "--prefix", "prefix")
+    return (user.folder / "prefix").rename(user.home / "moved")
+
+
+def places_the_keys(user, *programs):
+    for program in programs:
         assert [user.run(program, key, "6").strip() for key in KEYS] == PARTITIONS
 
 
-def test_a_prefix_keeps_its_files_and_can_be_updated_and_moved(user):
-    prefix = user.folder / "prefix"
-    (prefix / "lib").mkdir(parents=True)
+def cmake_builds_programs(user, *options):
+    user.run(*CONFIGURE, *options)
+    user.run("cmake", "--build", ".", "--parallel", "2")
+    places_the_keys(user, "./place_key_shared", "./place_key_static")
+
+
+def links_beside_another_rust_library(user, static):
+    symbols = user.run("nm", "--extern-only", "--defined-only", static).splitlines()
+    assert {line.split()[2][:4] for line in symbols if " " in line} == {"cop_"}
+    other = ROOT / "tests/c/other_library.rs"
+    user.run("rustc", "--edition=2024", "--crate-type=staticlib", "-Clto", other, "-o", "other.a")
+    program = [f"-I{ROOT}/include", ROOT / "tests/c/test_beside_rust.c"]
+    user.run("cc", *program, static, "other.a", "-lpthread", "-ldl", "-lm")
+    user.run("./a.out")
+
+
+def test_a_prefix_keeps_its_files_and_can_be_updated(user, prefix):
     (prefix / "lib/other").write_text("kept")
-    for _ in range(2):
-        user.run(ROOT / "target/debug/xtask", "install-c", "--prefix", "prefix")
+    user.run(ROOT / "target/debug/xtask", "install-c", "--prefix", prefix)
     assert (prefix / "lib/other").read_text() == "kept"
     optimized = ROOT / "target/published/libcopartition_capi.so"
     assert (prefix / "lib/libcopartition.so").read_bytes() == optimized.read_bytes()
-    places_the_keys(user, prefix.rename(user.home / "moved"))
+    assert "Crate: twox-hash " in (prefix / "share/doc/copartition/LICENSE-THIRD-PARTY").read_text()
+    links_beside_another_rust_library(user, prefix / "lib/libcopartition.a")
 
 
+@pytest.mark.pkg_config
+def test_pkg_config_finds_a_prefix(user, prefix):
+    user.env["PKG_CONFIG_PATH"] = str(prefix / "lib/pkgconfig")
+    flags = shlex.split(user.run("pkg-config", "--cflags", "--libs", "copartition"))
+    user.run("cc", EXAMPLE, *flags, f"-Wl,-rpath,{prefix}/lib")
+    places_the_keys(user, "./a.out")
+
+
+@pytest.mark.cmake
+def test_cmake_finds_a_prefix(user, prefix):
+    cmake_builds_programs(user, f"-DCMAKE_PREFIX_PATH={prefix}")
+
+
+@pytest.mark.cmake
+def test_cmake_adds_a_checkout_as_a_subdirectory(user):
+    # The tests above have compiled it there.
+    user.env["CARGO_TARGET_DIR"] = str(ROOT / "target")
+    cmake_builds_programs(user, f"-DCHECKOUT={ROOT}")
+    links_beside_another_rust_library(user, "copartition/lib/libcopartition.a")
+    assert "Linking" not in user.run("cmake", "--build", ".")
+
+
+@pytest.mark.cmake
+@pytest.mark.git
+def test_cmake_fetches_a_git_url_and_writes_nothing_into_the_sources(user, repository):
+    del user.env["CARGO_TARGET_DIR"]
+    # To optimize takes several times as long, and the test above has that build.
+    user.env |= {"CARGO_PROFILE_PUBLISHED_OPT_LEVEL": "0", "CARGO_PROFILE_PUBLISHED_LTO": "off"}
+    commit = user.run("git", "rev-parse", "HEAD", cwd=repository).strip()
+    cmake_builds_programs(user, f"-DURL={repository.as_uri()}", f"-DCOMMIT={commit}")
+    sources = user.folder / "_deps/copartition-src"
+    assert user.run("git", "status", "--short", "--ignored", cwd=sources) == ""
+
+
+@pytest.mark.cmake
+def test_cmake_names_a_missing_rust(user):
+    user.keep_only("cmake", "make", "cc", "as", "ld")
+    # CMake would also find a distribution's cargo outside of PATH.
+    printed = user.fail(*CONFIGURE, f"-DCHECKOUT={ROOT}", "-DCMAKE_FIND_USE_CMAKE_SYSTEM_PATH=OFF")
+    assert NO_RUST in " ".join(printed.split())
+
+
+@pytest.mark.git
 @pytest.mark.slow
 def test_from_a_git_url(user, repository):
     prefix = user.home / "prefix"
     user.run("git", "clone", repository.as_uri())
     user.run("cargo", "xtask", "install-c", "--prefix", prefix, cwd=user.folder / "copartition")
-    places_the_keys(user, prefix)
+    library = [f"-L{prefix}/lib", "-lcopartition", f"-Wl,-rpath,{prefix}/lib"]
+    user.run("cc", EXAMPLE, f"-I{prefix}/include", *library)
+    places_the_keys(user, "./a.out")

@@ -46,6 +46,7 @@ def test_our_crates_depend_on_each_other_by_path(user, repository):
     assert [it["name"] for it in ours if "path" not in it] == []
 
 
+@pytest.mark.git
 def test_the_crate_from_a_git_url(user, url):
     the_crate_places_the_keys(user, "--git", url)
 
@@ -60,6 +61,7 @@ def test_the_crate_from_its_package(user, repository):
     the_crate_places_the_keys(user, "--path", user.home / package.stem)
 
 
+@pytest.mark.git
 @pytest.mark.slow
 def test_the_command_from_a_git_url(user, url):
     user.run("cargo", "install", "--locked", "--git", url, "copartition-cli")

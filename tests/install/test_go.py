@@ -1,7 +1,6 @@
 """A new Go module uses the library by the README's line: without Rust, cgo or a download."""
 
 import re
-import shutil
 
 import pytest
 from user import KEYS, PARTITIONS, ROOT, TOOLS
@@ -26,7 +25,7 @@ func main() {
 CLIENTS = {"copsarama": "IBM/sarama", "copfranz": "twmb/franz-go", "copkafka": "segmentio/kafka-go"}
 
 
-@pytest.mark.skipif(not shutil.which("go"), reason="needs Go")
+@pytest.mark.go
 def test_a_new_module_places_the_keys(user, repository):
     install = re.search(r"^go mod [^#]+", (ROOT / "README.md").read_text(), re.MULTILINE)[0].split()
     user.keep_only("go")
@@ -37,6 +36,9 @@ def test_a_new_module_places_the_keys(user, repository):
     user.run("go", "mod", "tidy")
     assert user.run("go", "run", ".", *KEYS).split() == PARTITIONS
     assert len(user.run("go", "list", "-m", "all").splitlines()) == 2
+    user.run("go", "mod", "vendor")
+    [notices] = user.folder.glob("vendor/**/LICENSE-THIRD-PARTY")
+    assert "Crate: twox-hash " in notices.read_text()
 
 
 @pytest.mark.parametrize("adapter", CLIENTS)

@@ -34,7 +34,7 @@ POM = """
 """
 
 
-@pytest.mark.skipif(not shutil.which("mvn"), reason="needs Maven")
+@pytest.mark.java
 def test_a_new_project_gets_one_jar_that_places_the_keys(user, repository):
     readme = (ROOT / "README.md").read_text()
     install = re.search(r"^mvn [^#]+", readme, re.MULTILINE)[0].split()
@@ -55,6 +55,7 @@ def test_a_new_project_gets_one_jar_that_places_the_keys(user, repository):
     assert user.run("java", "-cp", f"target/classes:{jar}", "App", *KEYS).split() == PARTITIONS
     with zipfile.ZipFile(jar) as opened:
         classes = [name for name in opened.namelist() if name.endswith(".class")]
+        assert b"Crate: twox-hash " in opened.read("META-INF/LICENSE-THIRD-PARTY")
     assert [name for name in classes if not name.startswith("io/github/copartition/")] == []
     assert_is_for_java_11_and_has_the_licence_of_its_runtime(jar, repository)
 

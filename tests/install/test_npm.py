@@ -1,73 +1,34 @@
 """npm installs the package without Python, and asks its registry for nothing."""
 
-import json
-import shlex
-import shutil
-import threading
-from http.server import BaseHTTPRequestHandler, HTTPServer
-
 import pytest
-from user import KEYS, NO_RUST, PARTITIONS, ROOT, TOOLS
+from npm_project import BASICS, CHECKOUT_AND_GIT, NPM, places_the_keys
+from user import NO_RUST, ROOT, has_analysis
 
-NPM = {major: TOOLS / f"npm-{major}/node_modules/.bin/npm" for major in (10, 11)}
-BASICS = ["git", "node", "sh", "basename", "sed", "uname"]
-PROGRAM = f"""
-import {{ partition }} from 'copartition'
-import 'copartition/kafkajs'
-console.log({KEYS}.map((key) => partition(key, 6)).join(' '))
-"""
-
-
-@pytest.fixture(autouse=True)
-def project_with_an_empty_registry(user, repository):
-    requests = []
-
-    class Registry(BaseHTTPRequestHandler):
-        def do_GET(self):
-            requests.append(self.path)
-            self.send_error(404)
-
-    shutil.rmtree(repository / "dist", ignore_errors=True)
-    (user.folder / "package.json").write_text("{}")
-    (user.folder / "place.mjs").write_text(PROGRAM)
-    with HTTPServer(("127.0.0.1", 0), Registry) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        user.env |= {
-            "npm_config_registry": f"http://127.0.0.1:{server.server_port}",
-            "npm_config_noproxy": "127.0.0.1",
-            "npm_config_cache": str(user.home / "cache"),
-            "npm_config_ignore_scripts": "false",
-            "npm_config_update_notifier": "false",
-            "npm_config_audit": "false",
-        }
-        yield
-        server.shutdown()
-    assert requests == []
-
-
-@pytest.fixture
-def quick_cargo(user):
-    """Replaces cargo by a script that names the staged module. The slow tests really compile."""
-    [staged] = ROOT.glob("target/stage/node/node_modules/@copartition/*/copartition.node")
-    module = shutil.copy(staged, user.home / "libcopartition_node.dylib")
-    message = json.dumps({"target": {"name": "copartition_node"}, "filenames": [str(module)]})
-    cargo = user.keep_only(*BASICS) / "cargo"
-    cargo.write_text(f'#!/bin/sh\necho "$@" > "$0.log"\necho {shlex.quote(message)}\n')
-    cargo.chmod(0o755)
-    return cargo
-
-
-def places_the_keys(user, *options):
-    done = user.attempt("node", *options, "place.mjs")
-    assert (done.stdout.split(), done.stderr) == (PARTITIONS, "")
+pytestmark = pytest.mark.usefixtures("node_project")
 
 
 @pytest.mark.parametrize("major", NPM)
-@pytest.mark.parametrize("scheme", ["", "git+file://"], ids=["checkout", "git"])
+@CHECKOUT_AND_GIT
 def test_npm_builds_and_installs(user, repository, quick_cargo, major, scheme):
     user.run(NPM[major], "install", f"{scheme}{repository}")
-    assert "--profile=published" in quick_cargo.with_suffix(".log").read_text()
+    options = quick_cargo.with_suffix(".log").read_text().split()
+    assert "--profile=published" in options
+    assert "--no-default-features" not in options
     places_the_keys(user)
+
+
+@CHECKOUT_AND_GIT
+def test_a_variable_leaves_out_the_analysis(user, repository, quick_cargo, scheme):
+    user.env["COPARTITION_ANALYSIS"] = "off"
+    user.run(NPM[11], "install", f"{scheme}{repository}")
+    assert "--no-default-features" in quick_cargo.with_suffix(".log").read_text().split()
+
+
+def test_another_value_of_that_variable_is_refused(user, repository, quick_cargo):
+    user.env["COPARTITION_ANALYSIS"] = "0"
+    printed = user.fail(NPM[11], "install", repository)
+    assert 'COPARTITION_ANALYSIS must be on or off, got "0"' in printed
+    assert not quick_cargo.with_suffix(".log").exists()
 
 
 def test_a_packed_package_installs_without_rust(user, repository, quick_cargo):
@@ -75,8 +36,19 @@ def test_a_packed_package_installs_without_rust(user, repository, quick_cargo):
     quick_cargo.unlink()
     user.run(NPM[11], "install", *user.folder.glob("*.tgz"))
     places_the_keys(user)
+    notices = user.folder / "node_modules/copartition/dist/LICENSE-THIRD-PARTY"
+    assert "Crate: napi " in notices.read_text()
+    assert (user.folder / "node_modules/copartition/LICENSE-MIT").exists()
     browser = "node_modules/copartition/dist/runtime/wasm_browser.cjs"
     assert "install it with COPARTITION_WASM=1" in user.fail("node", browser)
+
+
+def test_the_packages_of_a_release_have_the_licenses():
+    modules = ROOT / "target/stage/node/node_modules"
+    [native] = modules.glob("@copartition/*")
+    for package in (modules / "copartition", native):
+        assert (package / "LICENSE-APACHE").exists() and (package / "LICENSE-MIT").exists()
+        assert "Crate: napi " in (package / "LICENSE-THIRD-PARTY").read_text()
 
 
 def test_a_missing_rust_is_named(user, repository):
@@ -84,11 +56,17 @@ def test_a_missing_rust_is_named(user, repository):
     assert NO_RUST in user.fail(NPM[11], "install", repository)
 
 
+@pytest.mark.git
 @pytest.mark.slow
-def test_compiled_from_a_git_url_without_python(user, repository):
+@pytest.mark.parametrize("analysis", ["on", "off"])
+def test_compiled_from_a_git_url_without_python(user, repository, analysis):
+    user.env["COPARTITION_ANALYSIS"] = analysis
     user.keep_only(*BASICS, "cargo", "rustc", "cc", "as", "ld")
     user.run(NPM[10], "install", f"git+{repository.as_uri()}")
     places_the_keys(user)
+    has_analysis(
+        user.attempt("node", "-e", "require('copartition').probeKeys(6)"), analysis == "on"
+    )
 
 
 @pytest.mark.slow

@@ -3,13 +3,31 @@
 use crate::workspace::{Result, Workspace, run, tests};
 use crate::{python, tools};
 
-/// The releases of npm that come with the supported releases of Node.js.
-const NPM: [(&str, &str); 2] = [("tools/npm-10", "npm@10.8.2"), ("tools/npm-11", "npm@11.19.1")];
+/// The package managers for Node.js. Those of npm come with the supported releases of Node.js.
+const PACKAGE_MANAGERS: [(&str, &str); 7] = [
+    ("tools/bun", "bun@1.5.0"),
+    ("tools/npm-10", "npm@10.8.2"),
+    ("tools/npm-11", "npm@11.19.1"),
+    ("tools/pnpm-10", "pnpm@10.34.10"),
+    ("tools/pnpm-12", "pnpm@12.30.1"),
+    ("tools/yarn-1", "yarn@1.22.22"),
+    ("tools/yarn-4", "@yarnpkg/cli-dist@4.19.0"),
+];
+
+/// Each tool, and the marker of the tests that need it.
+const OPTIONAL_TOOLS: [(tools::Finder, &str); 6] = [
+    (tools::cmake, "cmake"),
+    (tools::git, "git"),
+    (tools::go_compiler, "go"),
+    (tools::java, "java"),
+    (tools::make, "cmake"),
+    (tools::pkg_config, "pkg_config"),
+];
 
 /// Runs `tests/install`. `all` adds the installs that compile for minutes.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
-    for (folder, npm) in NPM {
-        tools::npm(workspace, folder, &[npm])?;
+    for (folder, package) in PACKAGE_MANAGERS {
+        tools::npm(workspace, folder, &[package])?;
     }
     let packages = [tools::PYTEST, "pip==25.3", &format!("uv=={}", tools::UV)];
     let python = tools::venv(workspace, "tools/installers", &tools::any_python()?, &packages)?;
@@ -19,7 +37,9 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         .command(&python)
         .args(["-m", "pip", "download", &python::pinned_maturin(workspace)?, "--dest"])
         .arg(workspace.target("tools/installers/wheels")))?;
-    let mut pytest = workspace.command(python);
-    pytest.args(["-m", "pytest", "--quiet", "tests/install"]);
-    tests(if all { &mut pytest } else { pytest.args(["-m", "not slow"]) })
+    let absent = OPTIONAL_TOOLS.into_iter().filter(|(tool, _)| tools::optional(*tool).is_none());
+    let left_out = absent.map(|(_, marker)| marker).chain((!all).then_some("slow"));
+    let chosen: Vec<String> = left_out.map(|marker| format!("not {marker}")).collect();
+    let pytest = ["-m", "pytest", "--quiet", "tests/install", "-m", &chosen.join(" and ")];
+    tests(workspace.command(python).args(pytest))
 }
