@@ -11,6 +11,7 @@ def __getattr__(name: str) -> NoReturn:
     error = Error(
         f"copartition.{name} needs the analysis, and this copartition was built without it: install"
         " it again without build-args=--no-default-features, and with --force-reinstall"
+        " --no-cache-dir"
     )
     error.code = "no_analysis"
     raise error
