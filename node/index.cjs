@@ -6,7 +6,7 @@
 const native = require('#native')
 const deprecated = require('./runtime/deprecated.cjs')
 const { document } = require('./runtime/document.cjs')
-const { formatted, refuseOptions, withoutOptions } = require('./runtime/options.cjs')
+const { formatted, refuseOptions, withoutOptions, withoutStrayFormat } = require('./runtime/options.cjs')
 const { pack } = require('./runtime/pack.cjs')
 const { partition } = require('./runtime/partition.cjs')
 const { random } = require('./runtime/random.cjs')
@@ -40,15 +40,15 @@ class Partitioner {
   }
 
   partitionBatch(keys, options) {
-    return native.placeBatch(list, pack, int32s, keys, options, this.#handle)
+    return native.placeBatch(list, pack, int32s, withoutStrayFormat(keys), options, this.#handle)
   }
 
   hashBatch(keys, options) {
-    return native.hashBatch(list, pack, uint32s, keys, options, this.#handle)
+    return native.hashBatch(list, pack, uint32s, withoutStrayFormat(keys), options, this.#handle)
   }
 
   countBatch(keys, options) {
-    const counted = native.countBatch(list, pack, float64s, keys, options, this.#handle)
+    const counted = native.countBatch(list, pack, float64s, withoutStrayFormat(keys), options, this.#handle)
     return deprecated.withMember(counted, 'unkeyed')
   }
 
@@ -130,7 +130,8 @@ function spread(keys, partitions, partitioner, options) {
 }
 
 function compare(topics, options) {
-  return document(analysis.compare(list, topics, options))
+  const checked = list(topics)?.map((topic) => withoutStrayFormat(topic, 'keyFormat'))
+  return document(analysis.compare(list, checked ?? topics, options))
 }
 
 function plan(options) {
@@ -210,6 +211,12 @@ const plain = withoutOptions(
   { groupPartition: 2, partitioners: 0, clients: 0, settings: 2, checkConfig: 3 },
 )
 
+// The counts include the options.
+const checks = withoutOptions(
+  { identify, splitKeys, verify, spread, compare, plan, explain, chooseKey, keysFor },
+  { identify: 4, splitKeys: 4, verify: 5, spread: 4, compare: 2, explain: 3, chooseKey: 3, keysFor: 3 },
+)
+
 // For `byteBuffer` and `schemaIdPrefixProtobuf`, the count includes their options.
 const key = withoutOptions(native.key, {
   byteBuffer: 2,
@@ -233,15 +240,7 @@ module.exports = {
   fnv1a: hashing(native.fnv1a),
   kafkajsLegacy: hashing(native.kafkajsLegacy),
   ...plain,
-  identify,
-  splitKeys,
-  verify,
-  spread,
-  compare,
-  plan,
-  explain,
-  chooseKey,
-  keysFor,
+  ...checks,
   key,
   assign: { RoundRobin, StickyCache, javaPartitionOrder },
   version: native.version(),

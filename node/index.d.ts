@@ -437,14 +437,14 @@ export function settings(client: string, like: string): Settings
  * The keys of records: an array, or any iterable, which is read once; or a column of text or bytes,
  * which is copied. Numbers need the option `keyFormat`.
  */
-export type Keys = Iterable<Key | number | bigint> | PackedKeys | ArrowVector
+export type Keys = Iterable<Key | KeyValue> | PackedKeys | ArrowVector
 
 /**
  * A record as a consumer delivers it. {@link identify}, {@link splitKeys} and {@link verify} take
  * either records, or their keys and partitions as two columns.
  */
 export interface TopicRecord {
-  readonly key?: Key | number | bigint
+  readonly key?: Key | KeyValue
   /** The partition that it is on. */
   readonly partition: number
   /** Its offset in the partition; kafkajs has it as text. */
@@ -545,7 +545,7 @@ export interface VerifyOptions {
   /** The partition counts that the topic had, the oldest first: `'12,24@TIME'`. */
   history?: string | undefined
   /** Only check these keys; default all. */
-  only?: Iterable<Data | number | bigint> | undefined
+  only?: Iterable<KeyValue> | undefined
   /** How many records may be on a wrong partition: a number or `'0.5%'`; default 0. */
   maxMismatch?: number | string | undefined
   /** How many keys must be checked; default 1, or as many as in `only`. */

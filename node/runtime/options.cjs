@@ -30,7 +30,7 @@ const formatted = (key, options, next) =>
   areOptions(options, next) ? native.formattedKey(key, options) : key
 
 /**
- * Throws if a function that takes no options got some after its arguments.
+ * Throws if a function got options after its last argument.
  *
  * @param {string} name
  * @param {unknown} argument
@@ -38,12 +38,16 @@ const formatted = (key, options, next) =>
  */
 function refuseOptions(name, argument, next) {
   if (areOptions(argument, next)) {
-    native.refuseArgument('options', `left out, since ${name} takes none`, argument)
+    native.refuseArgument(
+      'options',
+      `left out here, since ${name} takes no further argument`,
+      argument,
+    )
   }
 }
 
 /**
- * Returns functions that refuse options.
+ * Returns functions that refuse options after their last argument.
  *
  * @param {Record<string, Function>} functions
  * @param {Record<string, number>} counts How many arguments each function takes, if not one.
@@ -63,4 +67,21 @@ function withoutOptions(functions, counts) {
   return Object.assign({}, ...strict)
 }
 
-module.exports = { formatted, refuseOptions, withoutOptions }
+/**
+ * Returns a topic or packed keys. Such an object may have members of the caller's own, but a key
+ * format that is misspelled or in the wrong place would silently give other partitions.
+ *
+ * @template T
+ * @param {T} object
+ * @param {string} [allowed] The spelling with which this object has a key format.
+ */
+function withoutStrayFormat(object, allowed) {
+  const isPlain = object instanceof Object && !(Symbol.iterator in object)
+  const names = isPlain ? Object.keys(object) : []
+  const stray = names.find((name) => /^key_?f/i.test(name) && name !== allowed)
+  if (stray === undefined) return object
+  const wayOut = allowed ? `write ${allowed}` : 'pass { keyFormat } as the options'
+  throw Object.assign(new TypeError(`${stray} has no effect here: ${wayOut}`), { code: 'key_type' })
+}
+
+module.exports = { formatted, refuseOptions, withoutStrayFormat, withoutOptions }

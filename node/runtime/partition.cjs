@@ -39,7 +39,8 @@ function partition(key, partitions, partitioner, options) {
 }
 
 /** @param {unknown} value */
-const isOptions = (value) => typeof value === 'object' && value !== null && 'keyFormat' in value
+const isOptions = (value) =>
+  value instanceof Object && Object.keys(value).some((name) => /^key/i.test(name))
 
 /** @param {string | undefined} name */
 function addRow(name) {

@@ -20,6 +20,12 @@ def test_compare_is_true_only_for_topics_that_are_co_partitioned() -> None:
     assert not copartition.compare(orders, Topic("payments", [], [], 6))
 
 
+def test_each_comparison_of_two_topics_is_true_only_if_they_are_co_partitioned() -> None:
+    orders = Topic("orders", KEYS, JAVA, 6)
+    assert all(copartition.compare(orders, Topic("payments", KEYS, JAVA, 6)).comparisons)
+    assert not any(copartition.compare(orders, Topic("payments", KEYS, OTHER, 6)).comparisons)
+
+
 def test_the_other_checks_are_false_for_two_partitioners() -> None:
     for check in (copartition.verify, copartition.identify, copartition.split_keys):
         assert check(KEYS, JAVA, 6)
@@ -27,6 +33,7 @@ def test_the_other_checks_are_false_for_two_partitioners() -> None:
         assert not pickle.loads(pickle.dumps(check(KEYS * 2, JAVA + OTHER, 6)))
     assert copartition.check_config("librdkafka", ["partitioner=murmur2_random"])
     assert not copartition.check_config("librdkafka", ["partitioner=murmur3"])
+    assert not copartition.check_config("librdkafka", like="java")
 
 
 def test_results_that_are_no_checks_are_always_true() -> None:

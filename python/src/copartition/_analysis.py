@@ -442,7 +442,10 @@ def written(value: object) -> str:
 def answer(kind: type[AnyAnswer], given: Reported) -> AnyAnswer:
     """Makes an answer from its JSON and its report."""
     text, report, passed = given
-    return kind(json.loads(text), report, passed or kind not in CHECKS)
+    document = json.loads(text)
+    if kind is CheckedConfig and document["like"]:
+        passed = passed and document["like"]["same_keys"]
+    return kind(document, report, passed or kind not in CHECKS)
 
 
 def columns(

@@ -36,6 +36,10 @@ class Result:
             made[name] = [kind(it) for it in given] if is_list else given and kind(given)
         return made[name]
 
+    def __bool__(self) -> bool:
+        """False for the comparison of two topics, unless they are co-partitioned."""
+        return bool(self._given.get("copartitioned", "yes") == "yes")
+
     def __eq__(self, other: object) -> bool:
         return type(self) is type(other) and vars(other)["_given"] == self._given
 
@@ -71,7 +75,8 @@ class Answer(Result):
         """Whether a check passed, so that `assert copartition.verify(...)` means what it says.
 
         The results of `verify`, `compare`, `split_keys`, `identify` and `check_config` are true only
-        if the command would exit with 0: "cannot tell" is false. All other results are true.
+        if the command would exit with 0: "cannot tell" is false. That of `check_config` is also false
+        if keys go to other partitions than with `like`. All other results are true.
 
         >>> bool(copartition.verify(['user-1', 'user-3'], [2, 0], 6))
         False

@@ -22,7 +22,8 @@ except ImportError:
         "copartition.confluent needs confluent-kafka: pip install confluent-kafka"
     ) from None
 
-from copartition._confluent_batch import UNASSIGNED, partition_of, produce_in_runs
+from copartition._confluent_batch import UNASSIGNED as _UNASSIGNED
+from copartition._confluent_batch import partition_of, produce_in_runs
 from copartition._deprecated.keywords import takes_unkeyed
 from copartition._librdkafka import create_with
 from copartition._native import DropIn, Error
@@ -99,7 +100,7 @@ class Producer(confluent_kafka.Producer):
         self,
         topic: str,
         messages: list[dict[str, Any]],
-        partition: int = UNASSIGNED,
+        partition: int = _UNASSIGNED,
         *arguments: Any,
         **more: Any,
     ) -> int:
@@ -118,13 +119,13 @@ class Producer(confluent_kafka.Producer):
         """
         produce = super().produce_batch
         is_valid = isinstance(messages, list) and all(isinstance(it, dict) for it in messages)
-        if partition != UNASSIGNED or not is_valid:
+        if partition != _UNASSIGNED or not is_valid:
             return produce(topic, messages, partition, *arguments, **more)
         # An empty batch lets the client check the other arguments.
         produce(topic, [], partition, *arguments, **more)
         for message in messages:
             message.pop("_error", None)
-            if self._can_refuse and partition_of(message) == UNASSIGNED:
+            if self._can_refuse and partition_of(message) == _UNASSIGNED:
                 self._drop_in.partition_of(message.get("key"), 1)
         return produce_in_runs(
             lambda run, given: produce(topic, run, given, *arguments, **more), messages
@@ -151,11 +152,11 @@ class _Refusing(confluent_kafka.Producer):
         topic: str,
         value: Any = None,
         key: Any = None,
-        partition: int = UNASSIGNED,
+        partition: int = _UNASSIGNED,
         *arguments: Any,
         **more: Any,
     ) -> None:
-        if partition == UNASSIGNED:
+        if partition == _UNASSIGNED:
             # Whether a key is refused does not depend on the count.
             self._drop_in.partition_of(key, 1)
         super().produce(topic, value, key, partition, *arguments, **more)
