@@ -374,3 +374,37 @@ def test_a_missing_topic_and_a_missing_folder_are_named(lab, topics, tmp_path):
     old, new = topics
     assert "the topic absent does not exist" in lab.run(old, "absent", status=2)
     assert "--temp-dir" in lab.refusal(old, new, "--temp-dir", str(tmp_path / "absent"))
+
+
+def test_restored_offsets_do_not_bring_back_what_the_old_topic_has_deleted(lab):
+    old, new = lab.topic(1, [Record(b"k", b"%d" % n) for n in range(4)]), lab.topic(2)
+    lab.run(old, new)
+    saved = lab.ends(new)
+    lab.send(new, [Record(b"k", b"newer", java(b"k", 2), START + 1)])
+    lab.delete_before(old, 0, 4)
+    lab.forget(old, new)
+    lab.set_offsets(new, old, saved)
+    assert "If the offsets are right, --allow retention" in lab.refusal(new, old)
+    lab.run(new, old, "--allow", "retention")
+    assert [it.value for it in lab.read(old)] == [b"newer"]
+
+
+def test_a_tombstone_after_the_newest_value_is_copied_although_its_time_is_older(lab):
+    values = [Record(b"k", b"older", 0, START + 10), Record(b"k", b"newest", 1, START + 20)]
+    old, new = lab.topic(2, values, COMPACT), lab.topic(3, config=COMPACT)
+    lab.run(old, new)
+    lab.send(old, [Record(b"k", None, 1, START)])
+    lab.run(old, new)
+    assert lab.read(new)[-1].value is None
+
+
+def test_a_time_in_the_future_excuses_no_record_of_another_producer(lab):
+    now = int(time.time() * 1000)
+    records = [Record(b"gone", b"0", 0, now - 60_000), Record(b"ahead", b"1", 0, now + 1_800_000)]
+    old, new = lab.topic(1, records), lab.topic(2)
+    lab.delete_before(old, 0, 1)
+    lab.run(old, new, "-X", "delivery.report.only.error=true")
+    lab.send(new, [Record(b"foreign", b"x", 0, now)])
+    lab.forget(old, new)
+    lab.forget(new, old)
+    assert "keys with extra records" in lab.run(old, new, "--check", status=1)

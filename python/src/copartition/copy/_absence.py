@@ -18,6 +18,7 @@ class Log:
         self.excused = 0
         self._deleted = sum(topic.starts)
         now = time.time() * 1000
+        self._now = now
         self._due, self._young = now - topic.retention("ms"), topic.young_since(now)
         self._counts = [0] * topic.partitions
         self._first_times: dict[int, int] = {}
@@ -31,10 +32,11 @@ class Log:
             self.records += len(records)
             for _, _, _, timestamp, partition, offset in records:
                 counts[partition] += 1
-                if partition not in kept_from:
-                    first_times.setdefault(partition, timestamp)
-                    if timestamp >= self._young or timestamp < 0:
-                        kept_from[partition] = offset
+                # A time in the future comes from a wrong clock, and tells nothing of deleted ages.
+                if partition not in first_times and timestamp <= self._now:
+                    first_times[partition] = timestamp
+                if partition not in kept_from and (timestamp >= self._young or timestamp < 0):
+                    kept_from[partition] = offset
             yield records
         # This covers what retention.bytes or an operator has deleted. But after compaction the
         # first record can be much newer than a key that was deleted.
@@ -66,6 +68,11 @@ class Log:
         return self.topic.is_compacted and any(
             at != partition and count < end - start for at, (count, start, end) in enumerate(spans)
         )
+
+    def has_emptied_partition(self) -> bool:
+        """Returns whether a partition has deleted all its records, whose ages are then unknown."""
+        spans = zip(self._counts, self.topic.starts, strict=True)
+        return any(start and not count for count, start in spans)
 
     def is_trimmed_beside(self, partition: int) -> bool:
         return self._deleted > self.topic.starts[partition]

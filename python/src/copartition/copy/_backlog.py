@@ -142,7 +142,9 @@ class Backlog:
                     rank = pack(earliest + _BIAS, partition, ~inverted)
                     if rank <= after:
                         continue
-                    if newer and any(0 <= earliest < at for it, at in newer.items() if it != on):
+                    # A record that follows the key's newest value on its partition replaces it.
+                    age = max(earliest, newer.get(on, -1)) if newer and drops_late else earliest
+                    if newer and earliest >= 0 and any(age < newer[it] for it in newer if it != on):
                         if late_key != key:
                             self.late.add(late_key := key)
                         if drops_late:

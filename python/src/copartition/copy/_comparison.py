@@ -73,12 +73,15 @@ class Comparison:
         place = pair.old_partition, pair.old_offset
         if not is_first or old.is_uncopied(*place):
             return Finding.MISSING
-        if not new.excuse(pair, of_any_age=old.was_copied(*place)):
+        if not new.excuse(pair, of_any_age=self._counts_as_copied(*place)):
             return Finding.MISSING
         if old.must_keep(*place) and "retention" not in allow:
             new.excused -= 1
             return Finding.DROPPED
         return None
+
+    def _counts_as_copied(self, partition: int, offset: int) -> bool:
+        return self.old.was_copied(partition, offset)
 
     def _judge_records(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
         found: dict[Finding, Pair] = {}

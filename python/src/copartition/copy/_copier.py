@@ -74,6 +74,9 @@ class _Copier:
                     f"Keys: {such_as(backlog.late)}. To write the older records after the newer "
                     "ones, use --allow split-order. For the right order, stop the producers. "
                     + start_again(old, new)
+                    + ". If that copy back is refused for the same reason, no copy can give the "
+                    "right order: use --allow split-order, and then send the latest value of each "
+                    "listed key again"
                 )
             backlog.split.show("split keys, put in the order of their times")
             backlog.unordered.show("split keys whose order is unknown, as their times do not tell")

@@ -31,6 +31,9 @@ class Fit(Comparison):
     def __init__(self, old: Log, new: Log, options: Options, marks: Sorter | None) -> None:
         super().__init__(old, new, options)
         self._marks = marks
+        # Only the user can tell whether offsets from another program are right, if the records
+        # that they count as copied can have been deleted.
+        self._is_claim = old.progress is not None and old.progress.stamp is None
         # The new topic lacks records that count as copied, or has some that count as uncopied.
         self.lacking, self.early = KeyList(options.top), KeyList(options.top)
         self.dropped = KeyList(options.top)
@@ -134,6 +137,14 @@ class Fit(Comparison):
                 self._add(key, (self.lacking, pair))
                 self._mark(pair, is_done=False)
         self._add(key, (self.early, early))
+
+    def cannot_tell_deleted(self) -> bool:
+        """Returns whether a lacking record can also have been copied, and then deleted."""
+        return self._is_claim and self.new.has_emptied_partition()
+
+    def _counts_as_copied(self, partition: int, offset: int) -> bool:
+        is_trusted = "retention" in self._options.allow and self.cannot_tell_deleted()
+        return is_trusted or super()._counts_as_copied(partition, offset)
 
     def _is_foreign(self, pair: Pair) -> bool:
         return self.new.is_uncopied(pair.new_partition, pair.new_offset)

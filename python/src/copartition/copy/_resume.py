@@ -187,6 +187,13 @@ class Resumption:
             if corrected := found.corrected(progress):
                 return corrected
             raise CopyError(f"{problem}, in too many places. {start_again(old, new)}")
+        if found.lacking.count and found.cannot_tell_deleted():
+            raise CopyError(
+                f"cannot tell whether the offsets of the group {self._group} are right. {new.name} "
+                f"has keys with missing or changed records: {such_as(found.lacking)}. It may have "
+                "deleted them. If the offsets are right, --allow retention continues without these "
+                "records. With --allow differences they are copied, so consumers can get them twice"
+            )
         for keys, kind in (
             (found.lacking, "missing or changed records"),
             (found.early, "extra records, which would be doubled"),

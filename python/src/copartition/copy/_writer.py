@@ -37,6 +37,8 @@ class Writer:
             "queue.buffering.max.messages": 2**31 - 1,
             "queue.buffering.max.kbytes": 2**31 - 1,
             "compression.level": GZIP_LEVEL,
+            # confluent-kafka refuses this setting with a TypeError unless it is a bool.
+            "delivery.report.only.error": False,
         }
         defaults: dict[str, object] = {
             "compression.type": COMPRESSION,
