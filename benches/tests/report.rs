@@ -60,7 +60,7 @@ fn a_kernel_that_the_machine_lacks_is_not_measured_rather_than_missed() -> Resul
 #[test]
 fn a_host_that_was_not_measured_counts_as_neither_met_nor_missed() -> Result {
     let run = Run::new(&bars("single")?, "host\tNode.js\nnot measured\tmissing: Node.js\n")?;
-    assert_eq!(run.summary(), "0 bars met, 0 missed, 4 not measured");
+    assert_eq!(run.summary(), "0 bars met, 0 missed, 5 not measured");
     assert!(tables(&run).contains("not measured: missing: Node.js"));
     assert!(run.is_partial() && !run.is_missed());
     Ok(())

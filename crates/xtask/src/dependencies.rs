@@ -39,7 +39,8 @@ pub fn check(workspace: &Workspace) -> Result {
     if of_c.len() > MOST_CRATES_OF_C {
         return Err(format!("the C library may have {MOST_CRATES_OF_C} crates, got {of_c:?}"));
     }
-    let users = "--workspace --exclude workspace-hack --all-features";
+    // The crate `oracle` is a test, and in no package.
+    let users = "--workspace --exclude workspace-hack --exclude oracle --all-features";
     match crates(workspace, users)?.contains("workspace-hack") {
         true => Err("workspace-hack may only be in [dev-dependencies]".into()),
         false => Ok(()),

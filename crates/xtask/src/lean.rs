@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use crate::workspace::{Result, Workspace, copy, run, tests};
+use crate::workspace::{Result, Workspace, copy, run, tests, write};
 use crate::{node, python, tools};
 
 /// The files of `python/tests/` that must pass without the analysis.
@@ -39,6 +39,8 @@ pub fn test_node(workspace: &Workspace, all: bool) -> Result<usize> {
     let module = format!("libcopartition_node{}", std::env::consts::DLL_SUFFIX);
     copy(&workspace.built(&module), &package.join("runtime/copartition.node"))?;
     let project = workspace.stage("node-lean");
+    // Without its own manifest, the project would import the checkout's package of the same name.
+    write(&project.join("package.json"), "{\"private\":true}\n")?;
     node::prepare_tests(workspace, &project, all)?;
     let mut node = workspace.command(tools::node()?);
     node.current_dir(project).env("COPARTITION_CHECKOUT", workspace.path(""));
