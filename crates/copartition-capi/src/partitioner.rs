@@ -113,7 +113,7 @@ pub unsafe extern "C" fn cop_partition(
             && let Some(key) = bytes(key, len)
             && let Some(n) = PartitionCount::new(partitions.cast_unsigned())
             && !out.is_null()
-            && let Some(partition) = partitioner.place_by_murmur2(key, n)
+            && let Some(partition) = partitioner.place_inline(key, n)
         {
             out.write(partition.cast_signed());
             return cop_status::Ok;

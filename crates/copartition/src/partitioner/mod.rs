@@ -2,8 +2,8 @@
 
 use core::{fmt, ptr};
 
-use crate::hash::murmur2;
-use crate::rule::MURMUR2;
+use crate::hash::{fnv1a, murmur2};
+use crate::rule::{FNV1A_ABS, MURMUR2};
 use crate::{Error, PartitionCount, Reduction, Rule, client, resolve};
 
 mod table;
@@ -166,15 +166,18 @@ impl Partitioner {
         }
     }
 
-    /// Returns the partition if the rule is Java's and the key is not empty, and otherwise `None`.
+    /// Returns the partition if the rule is Java's or Sarama's and the key is not empty, and otherwise `None`.
     ///
     /// Unlike [`place`](Self::place) it calls no function, so the caller saves no registers. For a
-    /// short key that takes a fifth of the time.
+    /// short key, that would be a large part of the time.
     #[doc(hidden)]
     #[inline(always)]
-    pub fn place_by_murmur2(&self, key: &[u8], n: PartitionCount) -> Option<u32> {
-        let is_murmur2 = self.rule().is_some_and(|rule| ptr::eq(rule, &MURMUR2));
-        (is_murmur2 && !key.is_empty()).then(|| Reduction::Mask.partition(murmur2(key), n))
+    pub fn place_inline(&self, key: &[u8], n: PartitionCount) -> Option<u32> {
+        match self.rule().filter(|_| !key.is_empty())? {
+            rule if ptr::eq(rule, &MURMUR2) => Some(Reduction::Mask.partition(murmur2(key), n)),
+            rule if ptr::eq(rule, &FNV1A_ABS) => Some(Reduction::Abs.partition(fnv1a(key), n)),
+            _ => None,
+        }
     }
 
     #[cold]
