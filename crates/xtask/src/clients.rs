@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::OnceLock;
 
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
@@ -248,6 +249,9 @@ impl Client {
         program: &Path,
         jar: Option<&Path>,
     ) -> Result<Command> {
+        // Jars and classes of an earlier run can be here although Java is gone.
+        static JAVA: OnceLock<Result<PathBuf>> = OnceLock::new();
+        JAVA.get_or_init(tools::java).clone()?;
         let (jars, pom) = self.pom(workspace)?;
         tools::jars(workspace, &[(jars.clone(), pom)])?;
         let (jars, classes) =
