@@ -36,11 +36,12 @@ function runFromPath() {
     .find((file) => !tried.includes(file) && isAnotherProgram(file))
   if (!command) fail('the command is installed separately: see docs/install.md in its repository')
   const env = { ...process.env, [TRIED]: [...tried, command].join(delimiter) }
-  const child = spawn(command, process.argv.slice(2), { stdio: 'inherit', env })
-  // Otherwise `watch` would go on after this process was stopped.
+  // Otherwise `watch` would go on after this process was stopped. The handlers come first, since a
+  // signal can arrive as soon as the command has started.
   for (const signal of /** @type {const} */ (['SIGHUP', 'SIGINT', 'SIGTERM'])) {
     process.on(signal, () => child.kill(signal))
   }
+  const child = spawn(command, process.argv.slice(2), { stdio: 'inherit', env })
   child.on('error', ({ message }) => fail(`cannot run ${command}: ${message}`))
   child.on('exit', (status, signal) => {
     if (signal) process.removeAllListeners(signal).kill(process.pid, signal)
