@@ -8,13 +8,13 @@ use crate::error::Error;
 /// An error in a record, and its line.
 pub(crate) struct At {
     line: u64,
-    why: String,
+    why: Error,
 }
 
 impl At {
     /// Adds the line to an error.
-    pub(crate) fn line<W: ToString>(line: u64) -> impl Fn(W) -> Self {
-        move |why| Self { line, why: why.to_string() }
+    pub(crate) fn line<W: Into<Error>>(line: u64) -> impl Fn(W) -> Self {
+        move |why| Self { line, why: why.into() }
     }
 }
 
@@ -24,7 +24,7 @@ const AHEAD: usize = 4;
 
 /// Calls `each` with every batch of a source in turn, while the next one is read.
 ///
-/// `each` runs in another thread and should not allocate: glibc would request that thread's memory
+/// `each` runs in another thread and should rarely allocate: glibc would request that thread's memory
 /// from the system and return it again and again. The source stays in this thread; an input of one
 /// batch needs no second one. There are at most [`AHEAD`] + 2 batches at a time.
 pub(crate) fn each_batch(

@@ -15,7 +15,7 @@ use crate::answer::SCHEMA;
 use crate::error::Error;
 use crate::key::{HashedForm, KeyLayout, NULL_LIKE, Shown};
 use crate::limits::KEY_MEMORY;
-use crate::records::{Batch, Placed, Record, Source};
+use crate::records::{At, Placed, Record, Source, each_batch};
 
 /// Compaction does not touch the newest records: this share of the keys may have several records.
 const SURVIVE_ONCE: f64 = 0.95;
@@ -119,12 +119,11 @@ impl SpreadCounter {
     /// What the source finds malformed, a partition outside `0 .. n`, weights that add up to 2^64
     /// or more, and a record that the client refuses, with its line number.
     pub fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
-        let (mut batch, mut placed) = (Batch::new(), Placed::default());
-        let (mut hashes, mut hints) = (Vec::new(), Vec::new());
-        while source.read(&mut batch)? {
-            self.records.require_inputs(&batch, source)?;
+        let (mut placed, mut hashes, mut hints) = (Placed::default(), Vec::new(), Vec::new());
+        each_batch(source, |batch| {
+            self.records.require_inputs(batch)?;
             match batch.is_keys_alone() {
-                true => self.records.place(&batch, &mut placed),
+                true => self.records.place(batch, &mut placed),
                 false => placed.forget(),
             }
             let mut records = batch.records().enumerate();
@@ -136,11 +135,11 @@ impl SpreadCounter {
                 let hashes = hashes.iter().zip(&hints);
                 for ((&hash, &hint), (row, record)) in hashes.zip(&mut records) {
                     self.count(&record, placed.get(row), hash, hint)
-                        .map_err(|why| Error::of(&source.place(record.line), why))?;
+                        .map_err(At::line(record.line))?;
                 }
             }
-        }
-        Ok(())
+            Ok(())
+        })
     }
 
     /// Returns the answer so far, with the `top` keys that have the most records.

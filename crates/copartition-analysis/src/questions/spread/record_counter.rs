@@ -82,10 +82,8 @@ impl RecordCounter {
     /// What the source finds malformed, a partition outside `0 .. n`, weights that add up to 2^64
     /// or more, and a record that the client refuses, with its line number.
     pub fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
-        if self.partitioner.hashed_input() != HashedInput::Key {
-            return self.add_by_another_input(source);
-        }
         each_batch(source, |batch| {
+            self.require_inputs(batch)?;
             if self.count_keys(batch) {
                 return Ok(());
             }
@@ -96,34 +94,23 @@ impl RecordCounter {
         })
     }
 
-    fn add_by_another_input(&mut self, source: &mut dyn Source) -> Result<(), Error> {
-        let mut batch = Batch::new();
-        while source.read(&mut batch)? {
-            self.require_inputs(&batch, source)?;
-            for record in batch.records() {
-                self.count(&record, None, |_, _, _| {})
-                    .map_err(|why| Error::of(&source.place(record.line), why))?;
-            }
-        }
-        Ok(())
-    }
-
     /// Fails for a record without a partition whose key lacks what the partitioner hashes.
-    pub(super) fn require_inputs(&self, batch: &Batch, source: &dyn Source) -> Result<(), Error> {
+    pub(super) fn require_inputs(&self, batch: &Batch) -> Result<(), At> {
         let by = self.partitioner;
         let mut to_place = batch.records().filter(|record| record.partition.is_none());
         let missing = match by.hashed_input() {
             HashedInput::Key => None,
             _ => to_place.find(|record| RuleInput::of(by, record.key) == RuleInput::Missing),
         };
-        missing.map_or(Ok(()), |it| Err(missing_input(by).with_place(&source.place(it.line))))
+        missing.map_or(Ok(()), |it| Err(At::line(it.line)(missing_input(by))))
     }
 
     /// Counts a batch of plain keys at once; returns `false` and counts nothing if they must be
     /// counted one by one.
     fn count_keys(&mut self, batch: &Batch) -> bool {
         let Self { partitioner, count, partition_records, totals, .. } = self;
-        if totals.assigner != SimulatedAssigner::Apart || !batch.is_keys_alone() {
+        let is_key_hashed = partitioner.hashed_input() == HashedInput::Key;
+        if totals.assigner != SimulatedAssigner::Apart || !batch.is_keys_alone() || !is_key_hashed {
             return false;
         }
         let rows = batch.len() as u64;
