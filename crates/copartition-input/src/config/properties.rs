@@ -78,12 +78,20 @@ impl Properties {
     ///
     /// # Errors
     ///
-    /// More than [`MOST_SETTINGS`](copartition_analysis::limits::MOST_SETTINGS).
+    /// More than [`MOST_SETTINGS`](copartition_analysis::limits::MOST_SETTINGS), and several settings
+    /// in one line, as for [`add_pair`](Self::add_pair).
     pub fn add_file(&mut self, name: &str, bytes: &[u8]) -> Result<(), Error> {
         for lines::Line { number, pair } in lines::parse(name, &text::decoded(bytes))? {
             let pair = pair.filter(|(name, value)| !may_be_base64(name, value));
-            let (name, value) = pair.unwrap_or_else(|| (format!("{name}:{number}"), String::new()));
-            self.given.push(Property { name, value, in_file: true });
+            let (own, value) = pair.unwrap_or_else(|| (format!("{name}:{number}"), String::new()));
+            let property = Property { name: own, value, in_file: true };
+            // The value of any other property is in no message, and may be for another program.
+            if property.is_essential() && has_more_settings(&property.name, &property.value) {
+                let why =
+                    "line must be one name=value, got several: write each in a line of its own";
+                return Err(Error::at(name, number, why));
+            }
+            self.given.push(property);
         }
         Ok(())
     }
@@ -174,7 +182,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn several_settings_in_one_pair_are_refused() {
+    fn several_settings_in_one_pair_or_line_are_refused() {
         for (pair, is_one) in [
             ("security.protocol=SASL_PLAINTEXT sasl.password=a", false),
             ("sasl.mechanism=PLAIN,sasl.password=a", false),
@@ -188,6 +196,8 @@ mod tests {
             ("sasl.oauthbearer.token.endpoint.url=https://a.b/token?c.d=e", true),
         ] {
             assert_eq!(Properties::default().add_pair(pair).is_ok(), is_one, "{pair}");
+            let as_line = Properties::default().add_file("f", pair.as_bytes());
+            assert_eq!(as_line.is_ok(), is_one, "{pair}");
         }
     }
 
