@@ -393,3 +393,19 @@ fn keys_of_several_parts_stay_whole_lines() {
         assert_eq!(read("keys.txt", &*text, &keys).unwrap().records, lines, "{pattern}");
     }
 }
+
+#[test]
+fn a_log_or_yaml_is_read_as_keys_only_with_a_warning() {
+    let log = "2026-03-01 10:00:00 INFO started\n2026-03-01 10:00:02 WARN slow\n";
+    for (text, looks_like) in [
+        (log, Some("looks like a log")),
+        ("users:\n  - ann\n  - bob\n", Some("looks like YAML")),
+        ("tenant:1\n-7\nINFO\n", None),
+    ] {
+        let found = read("in", text, &Fields::default()).unwrap();
+        assert_eq!(found.records.len(), text.lines().count());
+        let warning =
+            found.warnings.first().and_then(|it| it.strip_prefix("in: ")?.split(',').next());
+        assert_eq!(warning, looks_like, "{text}");
+    }
+}

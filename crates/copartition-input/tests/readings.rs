@@ -203,6 +203,7 @@ fn a_notation_gives_the_bytes_back() {
     for (key, spelled) in [
         ("$N", "$N.0"),
         ("u$N", "75 3$N"),
+        ("CORP\\u\t$N", r"CORP\\u\t$N"),
         ("\0\t\n\r\\é$N", r"b'\x00\t\n\r\\\xc3\xa9$N'"),
         ("'$N", r#"b"'$N""#),
         ("'\"$N", r#"bytearray(b'\'"$N')"#),

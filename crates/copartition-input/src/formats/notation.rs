@@ -27,7 +27,7 @@ enum Inside {
     /// Text with `\x00` for other bytes.
     HexEscapes,
     /// The same, and `\\`, `\'`, `\t`, `\n` and `\r`.
-    PythonEscapes,
+    BackslashEscapes,
 }
 
 /// Spark's `show()`.
@@ -65,9 +65,17 @@ pub(super) const ESCAPED: Notation = Notation {
 /// Python's `repr`, and so pandas.
 pub(super) const PYTHON_BYTES: Notation = Notation {
     ends: &[("b'", "'"), ("b\"", "\""), ("bytearray(b'", "')"), ("bytearray(b\"", "\")")],
-    inside: Inside::PythonEscapes,
+    inside: Inside::BackslashEscapes,
     told: "keys as Python prints bytes",
     wanted: "bytes such as b'us', as the first keys are",
+};
+
+/// PostgreSQL's `COPY` and MySQL's `INTO OUTFILE`.
+pub(super) const BACKSLASHED: Notation = Notation {
+    ends: &[("", "")],
+    inside: Inside::BackslashEscapes,
+    told: "keys with a backslash before each backslash and tab",
+    wanted: "text with two backslashes for each one, as the first keys are",
 };
 
 /// pandas, for a column of whole numbers with a gap in it.
@@ -123,7 +131,7 @@ impl Inside {
                 [high, low] | [high, low, b' '] => KeyFormat::Hex.encode(&[*high, *low], key).ok(),
                 _ => None,
             }),
-            Self::HexEscapes | Self::PythonEscapes => self.unescape(text, key),
+            Self::HexEscapes | Self::BackslashEscapes => self.unescape(text, key),
         }
     }
 
@@ -135,7 +143,7 @@ impl Inside {
                     KeyFormat::Hex.encode(&[*high, *low], key).ok()?;
                     rest
                 }
-                [b'\\', letter, rest @ ..] if self == Self::PythonEscapes => {
+                [b'\\', letter, rest @ ..] if self == Self::BackslashEscapes => {
                     key.push(match letter {
                         b't' => b'\t',
                         b'n' => b'\n',

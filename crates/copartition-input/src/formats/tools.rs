@@ -73,6 +73,7 @@ const PRINTED_TEXTS: &[KeyText] = &[
     HEX,
     Written(&notation::PREFIXED_HEX),
     Written(&notation::ESCAPED),
+    Written(&notation::BACKSLASHED),
     Written(&notation::SPACED_HEX),
     Written(&notation::PYTHON_BYTES),
     Written(&notation::AS_FRACTION),

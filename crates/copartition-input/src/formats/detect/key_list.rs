@@ -12,7 +12,7 @@ use crate::formats::container::shown;
 use crate::formats::encoding::Start;
 use crate::formats::fields::{Fields, Purpose};
 use crate::formats::printed_table::is_border;
-
+use crate::formats::tools::is_notice;
 use crate::formats::{console_consumer, names};
 
 const MOST_LINES: usize = 100;
@@ -22,6 +22,7 @@ const LONGEST_LINE: usize = 500;
 const SPACED_SEPARATORS: [&str; 7] = [": ", " | ", " - ", " = ", " -> ", " => ", "  "];
 
 const EXPORT: &str = "export it as CSV, JSON or Parquet";
+const IF_KEYS: &str = "--input lines says that this is right";
 const UNPACK: &str = "unpack it";
 const LINE_FORMAT: &str = "name their fields as for kcat -f, such as --line-format '%k\\t%s'";
 
@@ -176,12 +177,19 @@ pub(in crate::formats) fn doubt(start: &Start) -> Option<String> {
     };
     let is_in_all =
         |text: &&str| records(start).all(|line| memmem::find(line, text.as_bytes()).is_some());
+    let is_yaml = |line: &[u8]| {
+        line.trim_ascii_start().starts_with(b"- ")
+            || line.ends_with(b":")
+            || memmem::find(line, b": ").is_some()
+    };
     let (looks_like, way_out) = match records(start).next()? {
-        _ if is_binary(start.text()) => ("binary data", "--input lines says that this is right"),
+        _ if is_binary(start.text()) => ("binary data", IF_KEYS),
+        _ if records(start).all(is_notice) => ("a log", IF_KEYS),
         [b'{', ..] => ("JSON", "if the lines are objects, use --input ndjson"),
         _ if sign_of_records(start).is_some() || SPACED_SEPARATORS.iter().any(is_in_all) => {
             ("records", "--line-format names their fields")
         }
+        _ if records(start).all(is_yaml) => ("YAML", IF_KEYS),
         _ if records(start).count() > 1 && b",;".iter().any(is_table) => {
             ("a table", "if they have several fields, use --input csv")
         }
