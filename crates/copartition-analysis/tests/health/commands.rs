@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use crate::Outcome;
 use crate::history::{History, TODAY, start_of};
-use crate::topic::{Topic, fill};
+use crate::topic::{Reader, Topic, fill};
 
 /// A command's exit status and JSON document.
 pub(crate) struct Output {
@@ -58,8 +58,12 @@ pub(crate) fn stop_the_clock() {
 }
 
 pub(crate) fn scan(topic: &Topic) -> Outcome<Output> {
-    let mut scan = ScanOptions::default().start(1);
-    scan.add(&mut topic.reader());
+    scan_all(vec![topic.reader()])
+}
+
+pub(crate) fn scan_all(topics: Vec<Reader<'_>>) -> Outcome<Output> {
+    let mut scan = ScanOptions::default().start(topics.len());
+    topics.into_iter().for_each(|mut topic| scan.add(&mut topic));
     Output::of(&scan.finish())
 }
 

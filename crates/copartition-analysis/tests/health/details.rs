@@ -8,6 +8,7 @@ use crate::commands::{self, Output};
 use crate::history::Placing::{Custom, Random, Rule};
 use crate::history::{DAY, Growth, History, Producer, START, TODAY, partition_by, start_of};
 use crate::key_form::KeyForm::*;
+use crate::topic::Topic;
 
 pub(crate) const JAVA: Producer = Producer::new(Rule("murmur2"));
 pub(crate) const LIBRDKAFKA: Producer = Producer::new(Rule("crc32"));
@@ -64,6 +65,45 @@ fn a_few_shared_keys_bring_no_fix_for_a_producer_with_keys_of_its_own() -> Outco
         assert!(identified.number("/split_keys")? > 0);
         assert_eq!(identified.length("/fixes")?, 0);
         assert_says(&commands::identify_text(&history.topic()?)?, "have keys of their own");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_producer_with_keys_of_its_own_gets_no_fix_while_others_share_keys() -> Outcome {
+    let own = LIBRDKAFKA.family("report");
+    let identified = identify(&History { records: 3000, ..History::of([JAVA, LIBRDKAFKA, own]) })?;
+    assert!(identified.number("/split_keys")? > 0);
+    assert_eq!(identified.length("/fixes")?, 0);
+    Ok(())
+}
+
+#[test]
+fn scan_lists_a_fault_that_goes_on_before_one_that_has_ended() -> Outcome {
+    let mut topics = Vec::new();
+    for (name, producers) in [
+        ("a-healthy", vec![JAVA]),
+        ("b-ended", vec![JAVA, LIBRDKAFKA.days(0..10)]),
+        ("c-going-on", vec![JAVA, JAVA.stale(6)]),
+    ] {
+        topics.push(History { name, ..History::of(producers) }.topic()?);
+    }
+    let scanned = commands::scan_all(topics.iter().map(Topic::reader).collect())?;
+    assert_eq!(scanned.each("/topics", "topic")?, ["c-going-on", "b-ended", "a-healthy"]);
+    Ok(())
+}
+
+#[test]
+fn without_the_newest_records_no_topic_is_healthy_and_no_fault_has_ended() -> Outcome {
+    for (producers, status, state) in
+        [(vec![JAVA], 3, "unread"), (vec![JAVA, LIBRDKAFKA.days(0..10)], 1, "fault")]
+    {
+        let topic = History::of(producers).topic()?;
+        let mut reader = topic.reader();
+        reader.behind_transaction = 5000;
+        let scanned = commands::scan_all(vec![reader])?;
+        assert_eq!((scanned.status, &*scanned.text("/topics/0/state")?), (status, state));
+        assert_eq!(scanned.text("/topics/0/findings/0/until")?, "null");
     }
     Ok(())
 }

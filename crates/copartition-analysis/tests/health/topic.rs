@@ -31,11 +31,13 @@ pub(crate) struct Record {
 pub(crate) struct Reader<'a> {
     topic: &'a Topic,
     batches: std::slice::Chunks<'a, Record>,
+    /// The offsets after the topic's records that an open transaction hides.
+    pub(crate) behind_transaction: u64,
 }
 
 impl Topic {
     pub(crate) fn reader(&self) -> Reader<'_> {
-        Reader { topic: self, batches: self.records.chunks(250) }
+        Reader { topic: self, batches: self.records.chunks(250), behind_transaction: 0 }
     }
 }
 
@@ -77,6 +79,7 @@ impl Source for Reader<'_> {
 
 impl Sample for Reader<'_> {
     fn extent(&self) -> Extent {
-        Extent { offsets: self.topic.records.len() as u64, ..Extent::default() }
+        let offsets = self.topic.records.len() as u64;
+        Extent { offsets, behind_transaction: self.behind_transaction, ..Extent::default() }
     }
 }
