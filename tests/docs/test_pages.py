@@ -1,6 +1,6 @@
 """Each block of README.md and docs/ prints what it shows, and each link leads to a heading.
 
-Pages are picked by name: `pytest tests/docs -k docs/columns/polars`. With `SNAPSHOTS=overwrite` in
+Pages are picked by name: `pytest tests/docs -k docs/columns/spark`. With `SNAPSHOTS=overwrite` in
 front, what commands print now is written into the pages.
 """
 
