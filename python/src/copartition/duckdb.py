@@ -111,10 +111,11 @@ def _by_row(
     function: Callable[..., Any], keys: Any, given: tuple[Any, ...], returns: pyarrow.DataType
 ) -> pyarrow.Array:
     """Calls the function once for all keys with the same arguments. Usually these are all keys."""
-    columns = [column for column in given if column is not None]
-    values = [column.unique().to_pylist() for column in columns]
-    if all(len(value) == 1 and value[0] is not None for value in values):
-        return function(keys, *(value[0] for value in values)).chunk(0)
+    keys = _array(keys)
+    columns = [_array(column) for column in given if column is not None]
+    constants = [_constant(column) for column in columns]
+    if None not in constants:
+        return function(keys, *constants)
     rows: dict[tuple[Any, ...], list[int]] = {}
     for row, arguments in enumerate(zip(*(column.to_pylist() for column in columns), strict=True)):
         rows.setdefault(arguments, []).append(row)
@@ -125,3 +126,17 @@ def _by_row(
             for row, answer in zip(asked, answered, strict=True):
                 answers[row] = answer
     return pyarrow.array(answers, returns)
+
+
+def _array(column: pyarrow.ChunkedArray) -> pyarrow.Array:
+    """Unwraps a column. `combine_chunks` alone would copy the one array that DuckDB passes."""
+    return column.chunk(0) if column.num_chunks == 1 else column.combine_chunks()
+
+
+def _constant(column: pyarrow.Array) -> Any:
+    """Returns the value that all rows have, or `None` if they differ or are NULL."""
+    # DuckDB repeats a constant in every row. Comparing each row with the next one is much faster
+    # than `unique`, which takes longer than placing the keys.
+    if len(column) > 0 and column.slice(1).equals(column.slice(0, len(column) - 1)):
+        return column[0].as_py()
+    return None

@@ -94,6 +94,22 @@ def test_rows_may_have_different_counts_and_partitioners(
     assert placed.fetchall() == [(len(rows),)]
 
 
+@pytest.mark.parametrize("odd", [0, 1, 1000, 2047, 2048])
+def test_one_row_with_other_arguments_is_placed_by_its_own(
+    con: duckdb.DuckDBPyConnection, odd: int
+) -> None:
+    # DuckDB passes 2048 rows in one call, so the last row has a call of its own.
+    rows = range(2049)
+    for arguments, usual, other in (
+        (f"'sku-1042', if(row = {odd}, 8, 6)", 5, 1),
+        (f"'sku-1042', if(row = {odd}, NULL, 6)", 5, None),
+        (f"'user-3', 6, if(row = {odd}, 'librdkafka', 'java')", 5, 0),
+        (f"'user-3', 6, if(row = {odd}, 'librdkafka', 'java')::ENUM('java', 'librdkafka')", 5, 0),
+    ):
+        query = f"SELECT kafka_partition({arguments}) FROM range({len(rows)}) t(row) ORDER BY row"
+        assert answers(con, query) == [other if row == odd else usual for row in rows], arguments
+
+
 def test_null_is_a_null_key_and_placed_like_by_the_client(con: duckdb.DuckDBPyConnection) -> None:
     for null in ("NULL", "NULL::VARCHAR", "NULL::BLOB"):
         assert answers(con, f"SELECT kafka_partition({null}, 6)") == [None]
