@@ -1,4 +1,4 @@
-// Times a batch of keys in Node.js: copartition's columns, and murmur2-partitioner in a loop.
+// Times a batch of keys in Node.js: copartition's columns, and its peers in a loop.
 //
 // `node batches.mjs STAGE PEERS FLOOR`: the npm projects that copartition and the peers are
 // installed in, and floor_node.node. Prints one line per version, and one per cell: the key type,
@@ -7,6 +7,7 @@
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join, resolve } from 'node:path'
+import { partition as plainPartition } from './plain_murmur2.mjs'
 
 const PARTITIONS = 12
 const KEYS = 65_536
@@ -33,6 +34,11 @@ const CANDIDATES = {
   'Partitioner#partition': keys => {
     const out = new Int32Array(keys.length)
     for (let index = 0; index < keys.length; index++) out[index] = partitioner.partition(keys[index])
+    return out
+  },
+  'plain JavaScript': keys => {
+    const out = new Int32Array(keys.length)
+    for (let index = 0; index < keys.length; index++) out[index] = plainPartition(keys[index], PARTITIONS)
     return out
   },
   'murmur2-partitioner': keys => {

@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { partition as plainPartition } from './plain_murmur2.mjs'
 import { loop, measure } from './rounds.mjs'
 
 const PARTITIONS = 12
@@ -38,6 +39,7 @@ const CANDIDATES = {
   'Partitioner#partition': [new copartition.Partitioner('java', PARTITIONS), 'f.partition(key)'],
   partition: [copartition.partition, 'f(key, 12)'],
   'partition with a name': [copartition.partition, "f(key, 12, 'kafkajs@2.2.4')"],
+  'plain JavaScript': [plainPartition, 'f(key, 12)'],
   'murmur2-partitioner': [murmur2Partitioner, 'f(key, 12)'],
   '@platformatic/kafka': [platformatic.murmur2, '(f(key) & 0x7fffffff) % 12'],
   kafkajs: [kafkajs, '(f(key) & 0x7fffffff) % 12'],

@@ -24,7 +24,7 @@ pub enum Name {
     Single,
     /// Columns of keys in Rust: every kernel of this machine.
     Batches,
-    /// Columns of keys in Python and Node.js.
+    /// Columns of keys in Python, Node.js and DuckDB.
     Columns,
     /// The drop-in partitioners for clients: Python, Node.js.
     Hooks,
@@ -50,13 +50,14 @@ pub enum Name {
 type Program = (Name, &'static str, Option<Host>, fn(&Workspace) -> Result<String>);
 
 #[rustfmt::skip]
-const PROGRAMS: [Program; 17] = [
+const PROGRAMS: [Program; 18] = [
     (Name::Single,  "Rust and C", Some(Host::C),    single),
     (Name::Single,  "Python",     Some(Host::Venv), |it| python(it, &peers(it)?, "benches/single.py")),
     (Name::Single,  "Node.js",    Some(Host::Node), |it| node(it, "benches/single.mjs")),
     (Name::Batches, "Rust and C", None,             |it| rust(it, "bench-batches", &[])),
     (Name::Columns, "Python",     Some(Host::Venv), |it| python(it, &peers(it)?, "benches/batches.py")),
     (Name::Columns, "Node.js",    Some(Host::Node), |it| node(it, "benches/batches.mjs")),
+    (Name::Columns, "DuckDB",     Some(Host::Venv), |it| python(it, &peers(it)?, "benches/duckdb_functions.py")),
     (Name::Hooks,   "Python",     Some(Host::Venv), hooks),
     (Name::Hooks,   "Node.js",    Some(Host::Node), |it| node(it, "benches/hooks.mjs")),
     (Name::Overhead, "Python",    Some(Host::Venv), |it| python(it, &peers(it)?, "benches/overhead.py")),
