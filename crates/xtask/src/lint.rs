@@ -1,15 +1,12 @@
-//! Formatters, linters and type checkers for Python and JavaScript, and formatters for Java and Go,
-//! whose linters need a build and so run with their tests.
+//! Formatters, linters and type checkers for Rust, Python and JavaScript. Java and Go only have their
+//! formatters here: their linters need a build, so they run with the tests.
 
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 
 use crate::workspace::{Result, Workspace, output, read, run};
-use crate::{node, python, tools};
-
-/// The list of the files that are older than the linters.
-const UNLINTED: &str = ".ci/unlinted";
+use crate::{node, python, rust, tools, unlinted};
 
 const RUFF: &str = "ruff==0.17.8";
 const OXC: [&str; 2] = ["oxlint@1.99.0", "oxfmt@0.83.0"];
@@ -21,19 +18,23 @@ const PYTHON: &[&str] = &["py", "pyi"];
 const JAVASCRIPT: &[&str] = &["js", "cjs", "mjs"];
 const TYPESCRIPT: &[&str] = &["ts", "cts", "mts"];
 
+/// Runs [`sources`], and names the tools that are missing.
+pub fn task(workspace: &Workspace, fix: bool, all: bool) -> Result {
+    let checked = sources(workspace, fix, all);
+    for tool in tools::take_missing() {
+        println!("some checks were left out, {}{tool}", tools::MISSING);
+    }
+    checked.map(drop)
+}
+
 /// Runs every tool, also after one has failed, and returns how many ran. With `fix`, the tools
-/// rewrite what they can.
-pub fn scripts(workspace: &Workspace, fix: bool) -> Result<usize> {
+/// rewrite what they can. `all` adds Clippy for WebAssembly.
+pub fn sources(workspace: &Workspace, fix: bool, all: bool) -> Result<usize> {
     let mut files = BTreeSet::new();
     find_files(workspace, "", &mut files)?;
-    let mut failures = Vec::new();
-    for old in read(&workspace.path(UNLINTED))?.lines().filter(|line| !line.starts_with('#')) {
-        if !files.remove(old) {
-            failures.push(format!("{UNLINTED}: {old} does not exist: change or delete its line"));
-        }
-    }
+    let mut failures = unlinted::skip(workspace, &mut files)?;
     // tsc's `checkJs` would also report the older files that a new one imports.
-    for file in sources(&with_extension(&files, JAVASCRIPT)) {
+    for file in without_tests(&with_extension(&files, JAVASCRIPT)) {
         if !read(&workspace.path(file))?.lines().take(2).any(|line| line == "// @ts-check") {
             failures.push(format!("{file}: tsc skips this file: begin it with `// @ts-check`"));
         }
@@ -47,6 +48,7 @@ pub fn scripts(workspace: &Workspace, fix: bool) -> Result<usize> {
     if tools::optional(tools::go_compiler).is_some() {
         failures.extend(go_format(workspace, &with_extension(&files, &["go"]), fix).err());
     }
+    checks.extend(rust::checks(workspace, fix, all)?);
     failures.extend(checks.iter_mut().filter_map(|check| run(check).err()));
     if failures.is_empty() { Ok(checks.len()) } else { Err(failures.join("\n")) }
 }
@@ -62,7 +64,7 @@ fn python_checks(workspace: &Workspace, files: &[&str], fix: bool) -> Result<Vec
         steps.iter().filter_map(|options| check(workspace, &ruff, options, files)).collect();
     // This environment has the Kafka clients, so calls of them are checked too.
     let python = python::environment(workspace, "tools/mypy", &interpreter, "kafka-python")?;
-    checks.extend(check(workspace, &python, &["-m", "mypy"], &sources(files)));
+    checks.extend(check(workspace, &python, &["-m", "mypy"], &without_tests(files)));
     Ok(checks)
 }
 
@@ -75,7 +77,7 @@ fn javascript_checks(workspace: &Workspace, files: &[&str], fix: bool) -> Result
     let checks = [
         check(workspace, &oxc.join("oxlint"), if fix { &["--fix"] } else { &[] }, files),
         check(workspace, &oxc.join("oxfmt"), if fix { &[] } else { &["--check"] }, files),
-        check(workspace, &modules.join(".bin/tsc"), &tsc, &sources(files)),
+        check(workspace, &modules.join(".bin/tsc"), &tsc, &without_tests(files)),
     ];
     Ok(checks.into_iter().flatten().collect())
 }
@@ -113,7 +115,7 @@ fn with_extension<'a>(files: &'a BTreeSet<String>, extensions: &[&str]) -> Vec<&
 }
 
 /// Leaves out the tests, which need no types.
-fn sources<'a>(files: &[&'a str]) -> Vec<&'a str> {
+fn without_tests<'a>(files: &[&'a str]) -> Vec<&'a str> {
     let is_test = |file: &str| file.split('/').any(|part| matches!(part, "test" | "tests"));
     files.iter().copied().filter(|file| !is_test(file)).collect()
 }

@@ -39,6 +39,7 @@ mod surface;
 #[path = "../../copartition-capi/package/templates.rs"]
 mod templates;
 mod tools;
+mod unlinted;
 mod version;
 mod web;
 mod workspace;
@@ -72,11 +73,15 @@ enum Task {
         #[arg(long)]
         all: bool,
     },
-    /// Check the format, the lints and the types of Python and JavaScript, and the format of Java and Go.
+    /// Check the format of every language, the lints of Rust, Python and JavaScript, and the types of
+    /// Python and JavaScript.
     Lint {
         /// Format the files, and apply the linters' safe fixes.
         #[arg(long)]
         fix: bool,
+        /// Also run Clippy on the builds for WebAssembly. It needs Rust's target for WebAssembly.
+        #[arg(long)]
+        all: bool,
     },
     /// Build the C library, optimized, and install it with its files for pkg-config and CMake.
     InstallC {
@@ -158,7 +163,7 @@ fn main() -> ExitCode {
     let done = match Arguments::parse().task {
         Task::Demo => demo::run(&workspace),
         Task::Test { only, all } => suites::run(&workspace, &only, all),
-        Task::Lint { fix } => lint::scripts(&workspace, fix).map(drop),
+        Task::Lint { fix, all } => lint::task(&workspace, fix, all),
         Task::InstallC { prefix } => c::install_here(&workspace, &prefix),
         Task::Stage => suites::stage(&workspace),
         Task::Dist { package, platform } => dist::make(&workspace, &package, &platform),

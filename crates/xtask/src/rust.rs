@@ -1,7 +1,9 @@
 //! The Rust crates: their tests, lints, and other toolchains.
 
+use std::process::Command;
+
 use crate::tools::{self, MISSING};
-use crate::workspace::{Result, Workspace, output, run, tests};
+use crate::workspace::{Result, WASM, Workspace, output, run, tests};
 use crate::{cli, dependencies};
 
 /// The oldest supported compiler: `rust-version` of the workspace.
@@ -9,6 +11,23 @@ const OLDEST: &str = env!("CARGO_PKG_RUST_VERSION");
 const OLDEST_NAME: &str = concat!("Rust ", env!("CARGO_PKG_RUST_VERSION"));
 /// A target without a standard library, to test `no_std`.
 const BARE: &str = "thumbv7em-none-eabihf";
+
+/// The builds without the default features, which leave out code.
+const SMALLER_BUILDS: [&str; 3] = [
+    "--package copartition --no-default-features",
+    "--package copartition-cli --no-default-features",
+    "--package copartition-python --package copartition-node --package workspace-hack --no-default-features",
+];
+
+/// The modules of the page, the npm package, and Java and Go. Each is checked separately, because
+/// cargo would otherwise give each module the features of the others.
+const WASM_BUILDS: [&str; 5] = [
+    "--package copartition-wasm --profile web",
+    "--package copartition-wasm --profile web --no-default-features",
+    "--package copartition-node --profile web",
+    "--package copartition-node --profile web --no-default-features",
+    "--package copartition-embed --profile embed",
+];
 
 /// A processor that qemu emulates. The core's tests run on it too.
 struct Foreign {
@@ -64,12 +83,10 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     if absent.is_empty() { Ok(passed) } else { Err(format!("{MISSING}{}", absent.join(", "))) }
 }
 
-/// Checks the format, the warnings of every build, and the documentation. Returns the number of
-/// checks.
+/// Returns the commands of rustfmt, and of Clippy for every build, in the order in which they must run.
 ///
-/// `all` adds the oldest compiler.
-pub fn lint(workspace: &Workspace, all: bool) -> Result<usize> {
-    run(workspace.cargo().args(["fmt", "--all", "--check"]))?;
+/// With `fix`, the first commands rewrite what they can. `all` adds the builds for WebAssembly.
+pub fn checks(workspace: &Workspace, fix: bool, all: bool) -> Result<Vec<Command>> {
     // The command reads live topics in the first build, if librdkafka is there, and none in its other one.
     let (librdkafka, all_crates) = match tools::optional(tools::go_compiler) {
         Some(_) => (
@@ -78,24 +95,41 @@ pub fn lint(workspace: &Workspace, all: bool) -> Result<usize> {
         ),
         None => (Vec::new(), "--all-targets"),
     };
-    let builds = [
-        all_crates,
-        "--package copartition --no-default-features",
-        "--package copartition-cli --no-default-features",
-        "--package copartition-python --package copartition-node --package workspace-hack --no-default-features",
-    ];
-    for build in &builds {
+    let clippy = |build: &str, lints: &[&str]| {
         let mut clippy = workspace.cargo();
-        clippy.arg("clippy").args(&librdkafka).args(build.split_whitespace());
-        run(clippy.args(["--", "-D", "warnings"]))?;
+        clippy.arg("clippy").args(&librdkafka).args(build.split(' ')).arg("--").args(lints);
+        clippy
+    };
+    let mut checks = Vec::new();
+    if fix {
+        // Only the build with all features: a fix for a smaller build could remove code that it needs.
+        let fixed = format!("{all_crates} --fix --allow-dirty --allow-staged --allow-no-vcs");
+        checks.push(clippy(&fixed, &["--cap-lints", "warn"]));
     }
+    let mut rustfmt = workspace.cargo();
+    rustfmt.args(["fmt", "--all"]).args((!fix).then_some("--check"));
+    checks.push(rustfmt);
+    let mut builds = vec![all_crates.to_owned()];
+    builds.extend(SMALLER_BUILDS.map(str::to_owned));
+    if all && tools::optional(tools::wasm).is_some() {
+        builds.extend(WASM_BUILDS.map(|build| format!("{build} --target {WASM}")));
+    }
+    checks.extend(builds.iter().map(|build| clippy(build, &["-D", "warnings"])));
+    Ok(checks)
+}
+
+/// Checks the documentation, the core without its standard library, the dependencies and the
+/// workflows. Returns the number of checks.
+///
+/// `all` adds the oldest compiler.
+pub fn audit(workspace: &Workspace, all: bool) -> Result<usize> {
     let mut doc = workspace.cargo();
     run(doc.args(["doc", "--no-deps"]).env("RUSTDOCFLAGS", "-D warnings"))?;
     no_std(workspace)?;
     dependencies::check(workspace)?;
     deny(workspace)?;
     workflows(workspace)?;
-    let checks = builds.len() + 6;
+    let checks = 5;
     if !all {
         return Ok(checks);
     }

@@ -82,7 +82,8 @@ pub enum Suite {
     Oracle,
     /// `cargo test`: every crate, the generated files, the recorded outputs of the command.
     Rust,
-    /// Format, warnings, documentation, and the core without its standard library.
+    /// `cargo xtask lint`, then documentation, dependencies, workflows, and the core without its
+    /// standard library.
     Lint,
     /// The Python package on every CPython found.
     Python,
@@ -143,7 +144,7 @@ impl Suite {
         match self {
             Self::Parity => parity::test(workspace, all),
             Self::Rust => rust::test(workspace, all),
-            Self::Lint => Ok(lint::scripts(workspace, false)? + rust::lint(workspace, all)?),
+            Self::Lint => Ok(lint::sources(workspace, false, all)? + rust::audit(workspace, all)?),
             Self::C => c::test(workspace),
             Self::Shell => cli::test(workspace),
             Self::Surface => surface::test(workspace, "verify"),
