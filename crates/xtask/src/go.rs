@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::clients::Failures;
 use crate::workspace::{Result, Workspace, copy, run, transcript};
 use crate::{embed, tools};
 
@@ -35,8 +36,10 @@ const RACE: [&str; 3] = ["test", "-race", "-run=Concurrent"];
 const STATICCHECK: &str = "honnef.co/go/tools/cmd/staticcheck@v0.8.2";
 
 /// Runs the tests with the newest clients, `go vet` and the race detector, and returns how many tests
-/// passed. `all` adds the oldest Go with the oldest clients, staticcheck, and the race detector for
-/// kafka-go, the one client that calls its adapter concurrently. Each of these compiles clients again.
+/// passed. CI adds staticcheck.
+///
+/// `all` adds staticcheck, the oldest Go with the oldest clients, and the race detector for kafka-go,
+/// the one client that calls its adapter concurrently. The last two compile clients again.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let answers = embed::native_answers(workspace)?;
     let go = |module: &str, arguments: &[&str]| -> Result<Command> {
@@ -54,17 +57,14 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     for module in PROGRAMS {
         run(go(module, &["vet"])?.args(tools::QUICK_GO).arg("./..."))?;
     }
+    if all || tools::is_ci() {
+        staticcheck(workspace)?;
+    }
     if !all {
         return Ok(passed);
     }
     for module in ADAPTERS.map(|(adapter, _)| adapter).into_iter().chain(["go"]) {
         passed += tests(with_oldest(workspace, module, "test")?.arg(".").envs([answers.clone()]))?;
-    }
-    run(go("go", &["run", STATICCHECK])?.args(WRITTEN))?;
-    let adapters = ADAPTERS.map(|(adapter, _)| package(adapter));
-    run(go(NEWEST, &["run", STATICCHECK, WITH_BENCHMARK])?.args(adapters))?;
-    for module in PROGRAMS {
-        run(&mut go(module, &["run", STATICCHECK, "./..."])?)?;
     }
     Ok(passed + tests(go(NEWEST, &RACE)?.arg(package("go/copkafka")))?)
 }
@@ -103,6 +103,29 @@ pub fn install(workspace: &Workspace, folder: &Path) -> Result {
     let mut git = workspace.command(tools::git()?);
     let files = transcript(git.current_dir(workspace.path("go")).arg("ls-files"))?;
     files.lines().try_for_each(|file| copy(&workspace.path("go").join(file), &folder.join(file)))
+}
+
+/// Runs staticcheck on every module, also after one has failed.
+fn staticcheck(workspace: &Workspace) -> Result {
+    let (mut go, folder) = (tools::go_command(workspace)?, workspace.target("tools/staticcheck"));
+    run(go.args(["install", STATICCHECK]).env("GOBIN", &folder))?;
+    // staticcheck has `go` compile the clients. With the options of the tests, they are in Go's cache.
+    let flags = format!("{} '{}'", tools::GO_FLAGS, tools::QUICK_GO.join("' '"));
+    let check = |module: &str| {
+        let mut check = workspace.command(folder.join("staticcheck"));
+        check.envs(go.get_envs().filter_map(|(name, value)| Some((name, value?))));
+        check.env("GOFLAGS", &flags).env("STATICCHECK_CACHE", folder.join("cache"));
+        check.current_dir(workspace.path(module));
+        check
+    };
+    let adapters = ADAPTERS.map(|(adapter, _)| package(adapter));
+    let mut failures = Failures::default();
+    failures.unless(run(check("go").args(WRITTEN)));
+    failures.unless(run(check(NEWEST).arg(WITH_BENCHMARK).args(adapters)));
+    for module in PROGRAMS {
+        failures.unless(run(check(module).arg("./...")));
+    }
+    failures.none()
 }
 
 /// Returns `go ACTION` of the oldest Go, in a module's own folder.

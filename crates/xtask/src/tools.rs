@@ -364,12 +364,15 @@ pub fn class_path(workspace: &Workspace, coordinates: &str) -> Result<PathBuf> {
 pub const QUICK_GO: [&str; 2] =
     ["-gcflags=all=-N -l -dwarf=false", "-gcflags=github.com/segmentio/kafka-go=-dwarf=false"];
 
+/// The options of every call of `go`.
+pub const GO_FLAGS: &str = "-mod=readonly -modcacherw -buildvcs=false";
+
 /// The command `go`, with its caches in `target/`.
 pub fn go_command(workspace: &Workspace) -> Result<Command> {
     let mut go = workspace.command(go_compiler()?);
     // The compiler collects its garbage less often.
     go.env("GOGC", "400")
-        .env("GOFLAGS", "-mod=readonly -modcacherw -buildvcs=false")
+        .env("GOFLAGS", GO_FLAGS)
         .env("GOTOOLCHAIN", "local")
         .env("GOPATH", workspace.target("tools/go"))
         .env("GOCACHE", workspace.target("tools/go/cache"));
