@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 
 use crate::platforms::Platform;
 use crate::templates::with_version;
-use crate::tools;
 use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
+use crate::{notices, tools};
 
 /// The folders of `share` in which shells search for a command's completions.
 const COMPLETIONS: [(&str, &str); 3] = [
@@ -120,12 +120,14 @@ pub fn install_for(
     copy(&released.built(name), &program)?;
     here.build(&["--package", "copartition-cli", "--no-default-features"])?;
     describe(here, &here.built("copartition"), &prefix.join("share"))?;
-    let doc = prefix.join("share/doc/copartition");
-    for file in ["LICENSE-APACHE", "LICENSE-MIT"] {
-        copy(&here.path(file), &doc.join(file))?;
-    }
-    copy(&folder.join("LICENSES.txt"), &doc.join("LICENSES-librdkafka.txt"))?;
+    ship_licenses(here, &prefix.join("share/doc/copartition"))?;
     Ok(program)
+}
+
+/// Copies our own licenses, and those of the crates and of librdkafka in the program, into a folder.
+pub fn ship_licenses(workspace: &Workspace, into: &Path) -> Result {
+    notices::COMMAND.ship(workspace, into)?;
+    copy(&librdkafka(workspace)?.join("LICENSES.txt"), &into.join("LICENSES-librdkafka.txt"))
 }
 
 /// The folder with librdkafka for every platform, as its authors build it: one file each, with
@@ -157,9 +159,7 @@ pub fn wheel(
     let scripts = folder.join(format!("{name}.data/scripts"));
     copy(program, &scripts.join(program.file_name().unwrap_or_default()))?;
     let about = folder.join(format!("{name}.dist-info"));
-    for file in ["LICENSE-APACHE", "LICENSE-MIT"] {
-        copy(&workspace.path(file), &about.join("licenses").join(file))?;
-    }
+    ship_licenses(workspace, &about.join("licenses"))?;
     let package = workspace.path("crates/copartition-cli/package");
     let metadata = with_version(&read(&package.join("METADATA.in"))?);
     write(&about.join("METADATA"), metadata + &read(&package.join("README.md"))?)?;

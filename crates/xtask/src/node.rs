@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::clients::Clients;
 use crate::platforms::Platform;
 use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
-use crate::{binding_types, notices, tools};
+use crate::{binding_types, cli, notices, tools};
 
 /// The Node.js releases beside the machine's own that the tests run on in CI.
 const RELEASES: [&str; 2] = ["22.23.3", "24.21.0"];
@@ -183,6 +183,7 @@ fn build_for_windows(workspace: &Workspace) -> Result {
 pub fn pack_program(workspace: &Workspace, platform: &str, program: &Path, into: &Path) -> Result {
     let name = program.file_name().unwrap_or_default().to_string_lossy();
     let folder = platform_package(workspace, "@copartition/cli-", platform, program, &name)?;
+    cli::ship_licenses(workspace, &folder)?;
     npm_pack(workspace, &folder, into)
 }
 

@@ -14,20 +14,26 @@ use crate::workspace::{Result, Workspace, copy, output, read, run, write};
 pub struct Package {
     /// The crate that is compiled into it.
     library: &'static str,
+    /// The features that a release has besides the default ones.
+    features: &'static str,
     /// The folder of its committed file.
     folder: &'static str,
 }
 
-pub const C: Package =
-    Package { library: "copartition-capi", folder: "crates/copartition-capi/package" };
-pub const NODE: Package = Package { library: "copartition-node", folder: "node" };
+pub const C: Package = Package::of("copartition-capi", "crates/copartition-capi/package");
+pub const COMMAND: Package = Package {
+    features: "librdkafka",
+    ..Package::of("copartition-cli", "crates/copartition-cli/package")
+};
+pub const NODE: Package = Package::of("copartition-node", "node");
 
-const ALL: [Package; 5] = [
+const ALL: [Package; 6] = [
     C,
-    Package { library: "copartition-embed", folder: "go" },
-    Package { library: "copartition-embed", folder: "java" },
+    COMMAND,
+    Package::of("copartition-embed", "go"),
+    Package::of("copartition-embed", "java"),
     NODE,
-    Package { library: "copartition-python", folder: "python" },
+    Package::of("copartition-python", "python"),
 ];
 
 /// Maven, Go and npm pack it with the other files whose names start with `LICENSE`.
@@ -35,6 +41,17 @@ const FILE: &str = "LICENSE-THIRD-PARTY";
 
 const TOOL: &str = "cargo-bundle-licenses";
 const TOOL_VERSION: &str = "5.0.0";
+
+/// The licenses of code that a crate has taken from other projects. The tool does not find these files.
+const BUNDLED: [(&str, &str); 7] = [
+    ("libmimalloc-sys", "mimalloc/LICENSE"),
+    ("ring", "LICENSE-BoringSSL"),
+    ("ring", "LICENSE-other-bits"),
+    ("ring", "src/polyfill/once_cell/LICENSE-MIT"),
+    ("ring", "third_party/fiat/LICENSE"),
+    ("zstd-sys", "LICENSE.BSD-2-Clause"),
+    ("zstd-sys", "zstd/LICENSE"),
+];
 
 const INTRODUCTION: &str = "\
 Third-party licenses. Written by `cargo xtask generate`, with cargo-bundle-licenses.
@@ -77,6 +94,10 @@ pub fn generate(workspace: &Workspace, check: bool) -> Result {
 }
 
 impl Package {
+    const fn of(library: &'static str, folder: &'static str) -> Self {
+        Self { library, features: "", folder }
+    }
+
     /// Copies our own licenses and the notices into a folder.
     pub fn ship(&self, workspace: &Workspace, into: &Path) -> Result {
         for license in ["LICENSE-APACHE", "LICENSE-MIT"] {
@@ -89,6 +110,7 @@ impl Package {
     fn crates(&self, workspace: &Workspace) -> Result<BTreeSet<String>> {
         let mut tree = workspace.cargo();
         tree.args(["tree", "--locked", "--prefix=none", "--no-dedupe", "--target=all"]);
+        tree.args(["--features", self.features]);
         let tree = output(tree.args(["--edges=normal,no-proc-macro", "--package", self.library]))?;
         // Our own crates have their folder behind the version.
         let others = tree.lines().filter(|line| !line.contains(" ("));
@@ -126,7 +148,8 @@ fn texts(workspace: &Workspace) -> Result<BTreeMap<String, Vec<String>>> {
             .find(|package| package["name"] == *name && package["version"] == *version)
             .ok_or_else(|| format!("cargo does not know {name} {version}"))?;
         let licenses = items(&library["licenses"]).map(|license| license_text(license, manifest));
-        let all = licenses.chain(notice(manifest)).map(|it| it.replace("\r\n", "\n"));
+        let all = licenses.chain(bundled(manifest)?).chain(notice(manifest));
+        let all = all.map(|it| it.replace("\r\n", "\n"));
         texts.insert(format!("{} {}", text(name), text(version)), all.collect());
     }
     Ok(texts)
@@ -143,6 +166,15 @@ fn license_text(license: &Value, manifest: &Value) -> String {
         terms => terms.trim_matches(['\r', '\n']).to_owned(),
     };
     format!("License: {}\n\n{terms}", text(&license["license"]))
+}
+
+fn bundled(manifest: &Value) -> Result<Vec<String>> {
+    let files = BUNDLED.iter().filter(|(name, _)| manifest["name"] == *name);
+    let license = |(_, file): &(&str, &str)| {
+        let terms = read(&Path::new(text(&manifest["manifest_path"])).with_file_name(file))?;
+        Ok(format!("File: {file}\n\n{}", terms.trim_matches(['\r', '\n'])))
+    };
+    files.map(license).collect()
 }
 
 /// Returns a crate's file `NOTICE`. Apache-2.0 requires passing it on, and the tool does not read it.
