@@ -536,22 +536,19 @@ test('shared memory that another thread writes gives partitions or an error, not
   const workerData = { data, offsets, wide, validity }
   const worker = new Worker(source, { eval: true, workerData })
   await new Promise((resolve) => worker.once('message', resolve))
-  let [placed, refused] = [0, 0]
+  // A slow machine needs more than a second for enough rounds.
   const until = Date.now() + 1000
-  while (Date.now() < until) {
+  for (let round = 0; round < 100 || Date.now() < until; round += 1) {
     for (const column of given) {
       try {
         const partitions = java.partitionBatch(column)
         assert.ok(partitions.every((partition) => partition >= -1 && partition < 6))
-        placed += 1
       } catch (error) {
         assert.equal(error.code, 'offsets', error.message)
-        refused += 1
       }
     }
   }
   await worker.terminate()
-  assert.ok(placed + refused > 100, `only ${placed} and ${refused}`)
 })
 
 test('without enough memory it throws, and the process continues', () => {

@@ -3,9 +3,10 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { setTimeout } from 'node:timers/promises'
+import { setImmediate } from 'node:timers/promises'
 import { partition } from 'copartition'
 import { partitioned } from 'copartition/confluent'
+import { until } from './until.mjs'
 
 const topic = 'orders'
 
@@ -223,7 +224,7 @@ test('the count is asked for again after the interval, the old one serves meanwh
   assert.equal(own.asked, 1)
   now = 1_000
   await send()
-  await setTimeout(20)
+  await until(() => own.answered === 2)
   await send()
   assert.equal(own.asked, 2)
   const [under6, under8] = [6, 8].map((n) => partition('user-2', n))
@@ -247,7 +248,7 @@ test('an unknown partition is reason to ask for the count again', async () => {
   own.rejects = Object.assign(new Error('Local: Unknown partition'), { code: -190 })
   await assert.rejects(send(), { code: -190 })
   own.rejects = undefined
-  await setTimeout(20)
+  await until(() => own.answered === 2)
   await send()
   assert.equal(own.partitions().at(-1), partition('user-2', 6))
 })
@@ -268,7 +269,7 @@ test('a topic that its first record creates is waited for, and so are brokers', 
     const own = new Recording(6)
     own.fails = Object.assign(new Error('not yet'), { code })
     const sent = partitioned(own, 'java').send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
-    await setTimeout(20)
+    await until(() => own.answered > 0)
     own.fails = undefined
     await sent
     assert.deepEqual(own.partitions(), [5])
@@ -286,7 +287,7 @@ test('another error does not use up the time for which a topic is waited for', a
   now = 40_000
   own.fails = Object.assign(new Error('Unknown topic or partition'), { code: 3 })
   const sent = send()
-  await setTimeout(20)
+  await until(() => own.answered > 1)
   own.fails = undefined
   await sent
   assert.deepEqual(own.partitions(), [5])
@@ -363,6 +364,7 @@ class Recording {
   name = 'own'
   sent = []
   asked = 0
+  answered = 0
   fails
   rejects
 
@@ -399,14 +401,13 @@ class Recording {
   dependentAdmin() {
     return {
       connect: async () => {},
-      fetchTopicMetadata: ({ topics: [name] }) => {
+      fetchTopicMetadata: async ({ topics: [name] }) => {
         this.asked += 1
         const { count, fails } = this
-        this.answered = setTimeout(5).then(() => {
-          if (fails) throw fails
-          return [{ name, partitions: Array(count).fill({}) }]
-        })
-        return this.answered
+        await setImmediate()
+        this.answered += 1
+        if (fails) throw fails
+        return [{ name, partitions: Array(count).fill({}) }]
       },
     }
   }

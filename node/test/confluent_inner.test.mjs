@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict'
 import { EventEmitter, once } from 'node:events'
 import { test } from 'node:test'
-import { setTimeout } from 'node:timers/promises'
 import { partitioned } from 'copartition/confluent'
+import { until } from './until.mjs'
 
 const AWAY = Object.assign(new Error('Local: Broker transport failure'), { code: -195 })
 const DENIED = Object.assign(new Error('Broker: Topic authorization failed'), { code: 29 })
@@ -65,17 +65,26 @@ test('a transaction with a failed record can only be aborted', async () => {
   }
 })
 
-test('an idle producer follows a topic at the interval of its client, until it disconnects', async () => {
+test('an idle producer follows a topic at the interval of its client, until it disconnects', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] })
+  t.mock.method(performance, 'now', () => 0)
   const own = new Producer({ 'topic.metadata.refresh.interval.ms': 5 })
   const producer = partitioned(own, 'java')
   await producer.send(to('orders'))
+  const afterInterval = () => {
+    t.mock.timers.tick(5)
+    return new Promise(setImmediate)
+  }
   own.count = 12
-  for (let turns = 0; turns < 100 && own.asked < 3; turns += 1) await setTimeout(5)
+  await afterInterval()
+  await afterInterval()
+  assert.equal(own.asked, 3)
   await producer.send(to('orders'))
   assert.deepEqual(own.partitions(), [5, 11])
   await producer.disconnect()
   const { asked } = own
-  await setTimeout(30)
+  await afterInterval()
+  await afterInterval()
   assert.equal(own.asked, asked)
 })
 
@@ -171,15 +180,16 @@ test('if only the admin client gets no answer, the topic counts as missing', asy
   await assert.rejects(partitioned(own, 'java').send(to('denied')), { code: 3, cause: AWAY })
 })
 
-test('a dependent admin client does not connect during a flush', async () => {
+test('a dependent admin client does not connect during a flush', async (t) => {
   const own = new Producer()
   const admin = {
     connect: () => own.calls.push('connect'),
     fetchTopicMetadata: () => Promise.reject(DENIED),
   }
-  own.dependentAdmin = () => admin
+  own.dependentAdmin = t.mock.fn(() => admin)
   own.flush = async () => {
-    await setTimeout(20)
+    // Without its wait for the flush, the wrapper would connect as soon as it has the admin client.
+    await until(() => own.dependentAdmin.mock.callCount() > 0)
     own.calls.push('flushed')
   }
   const producer = partitioned(own, 'java')

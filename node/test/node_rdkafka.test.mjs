@@ -4,9 +4,9 @@
 import assert from 'node:assert/strict'
 import { EventEmitter } from 'node:events'
 import { test } from 'node:test'
-import { setTimeout } from 'node:timers/promises'
 import { partition } from 'copartition'
 import { partitioned } from 'copartition/node-rdkafka'
+import { until } from './until.mjs'
 
 const topic = 'orders'
 const value = Buffer.from('v')
@@ -74,10 +74,10 @@ test('a topic that is not there is waited for, and has no count', async (t) => {
     .finally(() => {
       isOver = true
     })
-  while (!isOver) {
-    await setTimeout(1)
+  await until(() => {
     t.mock.timers.tick(100)
-  }
+    return isOver
+  })
   await refused
   assert.equal(own.asked, 1 + 1 + 30, 'for 30 seconds, however many answers that are')
 })
@@ -85,7 +85,7 @@ test('a topic that is not there is waited for, and has no count', async (t) => {
 test('a topic that is being created is waited for until it has partitions', async () => {
   const own = new Recording(0)
   const counted = partitioned(own, 'java').fetchPartitionCount(topic)
-  await setTimeout(20)
+  await until(() => own.asked === 1)
   own.count = 6
   assert.equal(await counted, 6)
   assert.equal(own.asked, 2)
@@ -142,7 +142,7 @@ test('the count is asked for again after the interval, the old one serves meanwh
   assert.equal(own.asked, 1)
   now = 1_000
   send()
-  await setTimeout(20)
+  await until(() => own.answered === 2)
   send()
   assert.equal(own.asked, 2)
   const [under6, under8] = [6, 8].map((n) => partition('user-2', n))
@@ -152,7 +152,7 @@ test('the count is asked for again after the interval, the old one serves meanwh
   own.fails = new Error('no broker answers')
   now = 5_000
   send()
-  await setTimeout(20)
+  await until(() => own.answered === 3)
   send()
   assert.deepEqual(own.partitions().slice(3), [under8, under8])
   assert.equal(own.asked, 3)
@@ -165,7 +165,7 @@ test('an unknown partition is reason to ask for the count again', async () => {
   own.throws = Object.assign(new Error('Local: Unknown partition'), { code: -190 })
   assert.throws(() => producer.produce(topic, null, value, 'user-2'), { code: -190 })
   own.throws = undefined
-  await setTimeout(20)
+  await until(() => own.answered === 2)
   producer.produce(topic, null, value, 'user-2')
   assert.equal(own.partitions().at(-1), partition('user-2', 6))
 })
@@ -178,10 +178,10 @@ test('the key of a HighLevelProducer is placed as it was serialized', async () =
   const done = []
   for (const key of [1, 2, 3, 4, 5, 6])
     producer.produce(topic, null, value, key, null, (e) => done.push(e))
-  await setTimeout(5)
+  await until(() => done.length === 6)
   assert.deepEqual(own.partitions(), [2, 2, 5, 1, 4, 5])
   producer.produce('none', null, value, 1, null, (error) => done.push(error.code))
-  await setTimeout(5)
+  await until(() => done.length === 7)
   assert.deepEqual(done, [null, null, null, null, null, null, 'count_unknown'])
 })
 
@@ -278,6 +278,7 @@ class Recording extends EventEmitter {
   connected = true
   sent = []
   asked = 0
+  answered = 0
 
   constructor(count) {
     super()
@@ -304,7 +305,10 @@ class Recording extends EventEmitter {
     this.asked += 1
     const { count, fails } = this
     const partitions = asked === topic ? Array(count).fill({}) : []
-    setTimeout(5).then(() => callback(fails ?? null, { topics: [{ name: asked, partitions }] }))
+    setImmediate(() => {
+      this.answered += 1
+      callback(fails ?? null, { topics: [{ name: asked, partitions }] })
+    })
   }
 }
 
