@@ -56,6 +56,7 @@ class Broker:
         start_within: float = 60,
         protocols: tuple[str, ...] = (),
         properties: str = "",
+        logs_requests: bool = False,
     ):
         """Takes the rack of each node, from node 1 on, and the seconds that they may take until
         all answer. Port and process are those of node 1, which tells clients of the others; it
@@ -68,6 +69,8 @@ class Broker:
         self.port = self.pid = self.folder = None
         self.ports = {}
         self.java_options = [f"-XX:SharedArchiveFile={CLASSES}"] if CLASSES.exists() else []
+        if logs_requests:
+            self.java_options.append("-Dorg.slf4j.simpleLogger.log.kafka.request.logger=debug")
         self._nodes = []
 
     @property
@@ -106,6 +109,11 @@ class Broker:
         """
         self._nodes[node - 1].start()
         self.pid = self._nodes[0].process.pid
+
+    def fetches(self, client_id: str) -> int:
+        """Counts the fetch requests of a client that were answered. Needs `logs_requests`."""
+        lines = (self.folder / "log").read_text(errors="replace").splitlines()
+        return sum(f'"clientId":"{client_id}"' in it and '"FETCH"' in it for it in lines)
 
     def _start(self, classpath, lock, log, cleanup):
         deadline = time.monotonic() + self.start_within

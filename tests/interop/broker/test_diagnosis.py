@@ -19,7 +19,7 @@ from kafka import KafkaProducer
 from kafka.admin import KafkaAdminClient, NewPartitions, NewTopic
 from kafka_broker import Broker
 from test_clients import CLIENTS
-from test_live_topic import SLOWLY
+from test_live_topic import NEVER, PATIENTLY, SLOWLY, ended, wait_until_reading
 from topic import Topic
 
 CLI = os.environ.get("COPARTITION_CLI", str(kafka_broker.TARGET / "stage/bin/copartition"))
@@ -385,7 +385,7 @@ def test_keys_of_a_topic_that_grew_lie_where_they_were_too(grown, tmp_path):
 
 
 def test_no_command_prints_a_part_of_a_topic_whose_broker_stops():
-    with Broker() as broker:
+    with Broker(logs_requests=True) as broker:
         admin = KafkaAdminClient(bootstrap_servers=broker.bootstrap_servers)
         admin.create_topics([NewTopic("slow", 1, 1)])
         admin.close()
@@ -395,21 +395,29 @@ def test_no_command_prints_a_part_of_a_topic_whose_broker_stops():
         for n in range(300):
             producer.send(topic.name, b"v", b"%d" % n).get(timeout=SECONDS)
         producer.close()
-        how = ["-b", topic.bootstrap_servers, "-t", topic.name, "--timeout", "2", *SLOWLY]
+        how = ["-b", topic.bootstrap_servers, "-t", topic.name, *SLOWLY, *PATIENTLY]
         asked = ["split-keys"], ["identify"], ["verify"], ["plan", "--to", "2"], ["find", "299"]
-        running = [start(*command, *how) for command in (*asked, ["compare", "-t", topic.name])]
-        for process in running:
+        running = [
+            start(*command, *how, "--timeout", "2", "-X", f"client.id={command[0]}")
+            for command in (*asked, ["compare", "-t", topic.name])
+        ]
+        # This command would also give up if --timeout did not decide.
+        waiting = start("spread", *how, "--format=json", "--timeout", NEVER, "-X", "client.id=spread")
+        for process in (*running, waiting):
             assert process.stderr.readline() == "copartition: slow: 1 partition now\n"
-        time.sleep(0.5)
+            wait_until_reading(broker, process, process.args[1])
         os.kill(broker.pid, signal.SIGSTOP)
-        stopped = time.monotonic()
         for process in running:
-            stdout, stderr = process.communicate(timeout=SECONDS)
+            stdout, stderr = ended(process)
             assert (process.returncode, stdout) == (2, ""), (process.args, stdout, stderr)
             *_, said = stderr.splitlines()
             assert said.startswith("copartition: slow: partition 0 was read to offset "), said
             assert said.endswith("broker must answer within 2 s: Local: Timed out"), said
-        assert time.monotonic() - stopped < 10 and len(running) == 6
+        assert waiting.poll() is None and len(running) == 6
+        os.kill(broker.pid, signal.SIGCONT)
+        stdout, stderr = ended(waiting)
+        assert waiting.returncode == 0, stderr
+        assert json.loads(stdout)["records"] == 300
 
 
 def hour(timestamp):

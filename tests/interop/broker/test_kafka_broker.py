@@ -6,6 +6,7 @@ import subprocess
 import sys
 import time
 from pathlib import Path
+from types import SimpleNamespace
 
 import kafka_broker
 import pytest
@@ -97,9 +98,16 @@ def test_exception_stops_the_broker_and_removes_its_files(broker):
 
 
 def test_broker_that_is_too_slow_is_reported_with_its_log_and_stopped(monkeypatch):
-    monkeypatch.setattr(kafka_broker, "cluster_at", lambda *asked: time.sleep(1))
-    late = Broker(start_within=5)
-    with pytest.raises(BrokerError, match=r"did not answer within 5 s\n.*metadata"), late:
+    late = Broker(start_within=SECONDS)
+    clock = SimpleNamespace(monotonic=lambda: 0, sleep=time.sleep)
+
+    def no_answer(*asked):
+        # The time ends at the first request, however long the steps before it have taken.
+        clock.monotonic = lambda: SECONDS + 1
+
+    monkeypatch.setattr(kafka_broker, "time", clock)
+    monkeypatch.setattr(kafka_broker, "cluster_at", no_answer)
+    with pytest.raises(BrokerError, match=rf"did not answer within {SECONDS} s\n.*metadata"), late:
         pass
     assert not lives(late.pid)
     assert not answers(late.port)

@@ -24,6 +24,8 @@ from topic import Topic
 
 CLI = os.environ.get("COPARTITION_CLI", str(kafka_broker.TARGET / "stage/bin/copartition"))
 SECONDS = 150
+# A value of --timeout that is longer than any test waits.
+NEVER = "3600"
 LOGIN = "org.apache.kafka.common.security"
 USER = {"username": "alice", "password": "alice-secret"}
 
@@ -50,12 +52,21 @@ def spread(topic, *arguments, exits=0, **more):
     return json.loads(stdout), stderr
 
 
-def refused(topic, *arguments, within=12, **more):
-    """The one line with the reason why nothing was read."""
-    started = time.monotonic()
-    process = start("-t", topic, *arguments, **more)
-    stdout, stderr = process.communicate(timeout=SECONDS)
-    assert time.monotonic() - started < within
+def ended(process):
+    """Returns stdout and stderr. A command that does not end is killed, and fails the test."""
+    try:
+        return process.communicate(timeout=SECONDS)
+    finally:
+        process.kill()
+
+
+def refused(topic, *arguments, timeout=NEVER, **more):
+    """The one line with the reason why nothing was read.
+
+    By default the timeout never ends, so the command must find the reason without waiting for it.
+    """
+    process = start("-t", topic, "--timeout", timeout, *arguments, **more)
+    stdout, stderr = ended(process)
     assert (process.returncode, stdout) == (2, ""), stderr
     assert stderr.count("\n") == 1 and stderr.startswith("copartition: "), stderr
     return stderr.removeprefix("copartition: ").rstrip("\n")
@@ -102,7 +113,8 @@ ssl.truststore.location={folder / "ca.pem"}
 ssl.client.auth=requested
 log.cleaner.backoff.ms=200
 """
-    with Broker(protocols=["SASL_PLAINTEXT", "SSL", "SASL_SSL"], properties=properties) as broker:
+    protocols = ["SASL_PLAINTEXT", "SSL", "SASL_SSL"]
+    with Broker(protocols=protocols, properties=properties, logs_requests=True) as broker:
         broker.certificate = folder / "ca.pem"
         yield broker
 
@@ -400,14 +412,30 @@ def test_each_connection_error_is_one_line(new_topic, own):
     )
 
 
+# librdkafka's own timeouts are then longer than any test waits, so only --timeout can end a wait.
+PATIENTLY = options(
+    {
+        "api.version.request.timeout.ms": "300000",
+        "socket.connection.setup.timeout.ms": "300000",
+        "socket.timeout.ms": "300000",
+    }
+)
+
+
 def test_a_broker_that_does_not_answer_is_given_up_in_time(own_topic, own):
-    topic = own_topic(1)
+    topic, servers = own_topic(1), own.bootstrap_servers
+    topic.send([b"a"])
     os.kill(own.pid, signal.SIGSTOP)
     try:
-        got = refused(topic.name, "--timeout", "2", servers=own.bootstrap_servers, within=5)
+        # This command starts first, so it would also give up if --timeout did not decide.
+        waiting = start("-t", topic.name, "--timeout", NEVER, *PATIENTLY, servers=servers)
+        got = refused(topic.name, *PATIENTLY, servers=servers, timeout="2")
     finally:
         os.kill(own.pid, signal.SIGCONT)
-    assert got.startswith(f"{own.bootstrap_servers}: broker must answer within 2 s: ")
+    assert got.startswith(f"{servers}: broker must answer within 2 s: ")
+    stdout, stderr = ended(waiting)
+    assert waiting.returncode == 0, stderr
+    assert records(json.loads(stdout)) == [1]
 
 
 def test_a_user_with_read_rights_can_read(own_topic, own, tmp_path):
@@ -534,12 +562,22 @@ SLOWLY = options(
 )
 
 
-def interrupted(topic, act):
+def wait_until_reading(broker, process, client_id):
+    """Waits until a client has its first record, which its second request for records shows."""
+    deadline = time.monotonic() + SECONDS
+    while broker.fetches(client_id) < 2:
+        assert process.poll() is None, process.communicate()
+        assert time.monotonic() < deadline, f"{client_id} has read no record"
+        time.sleep(0.05)
+
+
+def interrupted(broker, topic, act):
     """The error for a topic when `act` happens between two of its records."""
-    process = start("-t", topic.name, "--timeout", "2", *SLOWLY, servers=topic.bootstrap_servers)
+    how = ["--timeout", "2", *SLOWLY, "-X", f"client.id={topic.name}"]
+    process = start("-t", topic.name, *how, servers=topic.bootstrap_servers)
     first = process.stderr.readline()
     assert first == f"copartition: {topic.name}: 1 partition now\n"
-    time.sleep(0.5)
+    wait_until_reading(broker, process, topic.name)
     act()
     stdout, stderr = process.communicate(timeout=SECONDS)
     assert (process.returncode, stdout) == (2, ""), stderr
@@ -547,9 +585,9 @@ def interrupted(topic, act):
     return stderr
 
 
-def test_records_that_are_deleted_meanwhile_are_an_error(own_topic, slow_topic):
+def test_records_that_are_deleted_meanwhile_are_an_error(own, own_topic, slow_topic):
     deleted = {TopicPartition(slow_topic.name, 0): 299}
-    said = interrupted(slow_topic, lambda: own_topic.admin.delete_records(deleted))
+    said = interrupted(own, slow_topic, lambda: own_topic.admin.delete_records(deleted))
     assert f"{slow_topic.name}: partition 0: " in said and "ffset" in said
 
 
@@ -559,7 +597,7 @@ def test_a_broker_that_stops_in_the_middle_is_an_error_and_never_a_shorter_count
     own, slow_topic, number
 ):
     try:
-        said = interrupted(slow_topic, lambda: os.kill(own.pid, number))
+        said = interrupted(own, slow_topic, lambda: os.kill(own.pid, number))
     finally:
         os.kill(own.pid, signal.SIGCONT)
     read = f"copartition: {slow_topic.name}: partition 0 was read to offset "
