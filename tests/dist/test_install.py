@@ -35,6 +35,9 @@ LOAD_DYLIB = 0xC
 
 EACH = pytest.mark.parametrize("row", PLATFORMS, ids=[row["rust"] for row in PLATFORMS])
 
+# `cargo xtask dist` names the program of each supported CPython, or null if the machine lacks it.
+PYTHONS = json.loads(os.environ.get("COPARTITION_PYTHONS", "{}")) or {"this": sys.executable}
+
 
 def released(pattern: str) -> Path:
     """The file that the pattern names."""
@@ -48,7 +51,9 @@ def released(pattern: str) -> Path:
 def unpack(archive: Path, folder: Path) -> Path:
     """The folder that an archive has everything in."""
     with tarfile.open(archive) as opened:
-        opened.extractall(folder, filter="data")
+        # CPython has no filters before 3.11.4, and Debian 12 has 3.11.2.
+        opened.extraction_filter = getattr(tarfile, "data_filter", None)
+        opened.extractall(folder)
     return folder / archive.name.removesuffix(".tar.gz")
 
 
@@ -96,6 +101,22 @@ def test_python(row: dict[str, str], tmp_path: Path) -> None:
     places_like_clients(here, "python", here.add(PLACE / "place.py"), PYTHONPATH="site")
 
 
+@pytest.mark.parametrize("version", PYTHONS)
+@pytest.mark.parametrize("package", ["library", "command"])
+def test_wheel_on_each_cpython(package: str, version: str, tmp_path: Path) -> None:
+    """Each CPython installs the wheel with the pip that it comes with."""
+    library = f"copartition-*-abi3-*{PLATFORMS[0]['wheel']}*.whl"
+    wheel = released(library if package == "library" else "copartition_cli-*musllinux*x86_64.whl")
+    python = PYTHONS[version] or pytest.skip(f"no CPython {version}")
+    subprocess.run([python, "-m", "venv", tmp_path], check=True)
+    here = Machine(tmp_path, [], {})
+    here.run("bin/pip", "install", "--no-index", here.add(wheel))
+    if package == "library":
+        places_like_clients(here, "bin/python", here.add(PLACE / "place.py"))
+    else:
+        assert here.run("bin/copartition", "where", "user-3", "-n", "6") == "5\n"
+
+
 def test_java(tmp_path: Path) -> None:
     jar = released("copartition-*.jar")
     java = shutil.which("java") or pytest.skip("no java on PATH")
@@ -104,8 +125,7 @@ def test_java(tmp_path: Path) -> None:
 
 
 def test_go(tmp_path: Path) -> None:
-    shutil.unpack_archive(released("copartition-*-go.tar.gz"), tmp_path)
-    [module] = tmp_path.iterdir()
+    module = unpack(released("copartition-*-go.tar.gz"), tmp_path)
     go = shutil.which("go") or pytest.skip("no go on PATH")
     program = tmp_path / "place.exe"
     subprocess.run([go, "build", "-o", program, PLACE / "place.go"], cwd=module, check=True)
@@ -207,6 +227,31 @@ def test_command(row: dict[str, str], tmp_path: Path) -> None:
     here.answered()
 
 
+@pytest.mark.parametrize("package", ["archive", "wheel", "npm"])
+@pytest.mark.parametrize("row", [it for it in PLATFORMS if "command" in it], ids=lambda it: it["rust"])
+def test_command_has_its_notices(row: dict[str, str], package: str) -> None:
+    pattern, folder = {
+        "archive": (f"copartition-*-{row['rust']}.tar.gz", "/share/doc/copartition"),
+        "wheel": (f"copartition_cli-*{row['wheel']}*.whl", ".dist-info/licenses"),
+        "npm": (f"copartition-cli-{row['npm'].removesuffix('-musl')}-*.tgz", "package"),
+    }[package]
+    inside = dict(members(released(pattern)))
+    wanted = {
+        "LICENSE-APACHE": [b"Apache License"],
+        "LICENSE-MIT": [b"Permission is hereby granted"],
+        # The crates for the arguments, for TLS and for live topics.
+        "LICENSE-THIRD-PARTY": [b"Crate: clap ", b"Crate: ring ", b"Crate: rdkafka-sys "],
+        "LICENSES-librdkafka.txt": [b"librdkafka - Apache Kafka C driver library"],
+    }
+    for file, texts in wanted.items():
+        found = [text for name, text in inside.items() if name.endswith(f"{folder}/{file}")]
+        assert len(found) == 1, f"{file} is not in {folder}"
+        assert all(text in found[0] for text in texts), file
+    if package == "wheel":
+        [metadata] = (text for name, text in inside.items() if name.endswith("/METADATA"))
+        assert re.findall(r"^License-File: (.+)", metadata.decode(), re.MULTILINE) == list(wanted)
+
+
 def test_command_reads_live_topics(tmp_path: Path) -> None:
     """The static program passes all tests of live topics, with TLS, SCRAM and each codec."""
     if not (shutil.which("java") and shutil.which("mvn") and find_spec("kafka")):
@@ -243,14 +288,18 @@ def test_npm_knows_each_platform() -> None:
 
 def files() -> Iterator[tuple[str, bytes]]:
     """The files in all packages, with the packages' names."""
-    for file in DIST.iterdir():
-        if file.suffix == ".whl":
-            with zipfile.ZipFile(file) as wheel:
-                yield from ((file.name, wheel.read(name)) for name in wheel.namelist())
-        elif file.suffix in (".tgz", ".gz"):
-            with tarfile.open(file) as archive:
-                opened = (archive.extractfile(member) for member in archive if member.isfile())
-                yield from ((file.name, member.read()) for member in opened if member)
+    for package in DIST.iterdir():
+        yield from ((package.name, file) for _, file in members(package))
+
+
+def members(package: Path) -> Iterator[tuple[str, bytes]]:
+    """The files in a wheel or an archive, with their paths."""
+    if package.suffix == ".whl":
+        with zipfile.ZipFile(package) as wheel:
+            yield from ((name, wheel.read(name)) for name in wheel.namelist())
+    elif package.suffix in (".tgz", ".gz"):
+        with tarfile.open(package) as archive:
+            yield from ((it.name, archive.extractfile(it).read()) for it in archive if it.isfile())
 
 
 def test_old_distributions_have_the_glibc_that_is_needed() -> None:

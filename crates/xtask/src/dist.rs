@@ -86,7 +86,9 @@ pub fn make(workspace: &Workspace, packages: &[Package], platforms: &[String]) -
     checksums(workspace, &dist)?;
     let pytest = ["-P", "-m", "pytest", "--quiet", "-rs", "-p", "no:cacheprovider", "tests/dist"];
     let tested = step("each installed, and asked", || {
-        transcript(workspace.command(zig.join("python")).args(pytest))
+        let mut python = workspace.command(zig.join("python"));
+        python.env("COPARTITION_PYTHONS", json!(python::interpreters()).to_string());
+        transcript(python.args(pytest))
     });
     match tested {
         Ok(printed) => {

@@ -1,5 +1,6 @@
 //! The Python package: its wheel, staged, and its tests on every CPython found.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use crate::clients::Clients;
@@ -73,6 +74,12 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         }
         _ => Ok(passed),
     }
+}
+
+/// Returns each supported CPython and the next one, with its program if this machine has it.
+pub fn interpreters() -> BTreeMap<&'static str, Option<PathBuf>> {
+    let versions = PYTHONS.map(|(version, _)| version).into_iter().chain([NEXT_PYTHON]);
+    versions.map(|version| (version, tools::python(version))).collect()
 }
 
 /// Checks the typed sample with pyright, as the tests do with mypy.
