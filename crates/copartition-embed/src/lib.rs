@@ -6,11 +6,14 @@
 //!
 //! Every call can write to the instance's memory, so only one thread at a time may use an instance.
 //! Handles and assigners are valid in every instance, so the host can replace one between calls.
+//! Only [`place_by_shortcut`] needs no instance.
 
 mod assigner;
 mod memory;
 mod partitioner;
+mod shortcut;
 
 pub use assigner::{assign, assigner_size, start_assigner};
 pub use memory::{reply_address, reply_length, reserve};
 pub use partitioner::{hashed_input, leaves_to_client, named, names, place, version_note};
+pub use shortcut::{place_by_shortcut, shortcut};

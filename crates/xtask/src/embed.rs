@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 
 use crate::steps::step;
 use crate::tools;
-use crate::workspace::{Result, WASM, Workspace, output, run, write};
+use crate::workspace::{Result, WASM, Workspace, output, read, run, write};
 
 const MODULE: &str = "java/generated/core.wasm";
 const GO_SOURCE: &str = "go/internal/generated/core.go";
@@ -14,6 +14,18 @@ const WASM2GO: &str = "github.com/ncruces/wasm2go@v0.4.22";
 
 /// Every instance has the whole stack in its memory, and Rust's default is 1 MiB.
 const STACK: &str = "-Clink-arg=-zstack-size=32768";
+
+/// Unrolled, murmur2 is too long for HotSpot to inline, and every call in Java then allocates.
+const NO_UNROLLING: &str = "-Cllvm-args=-unroll-runtime=false";
+
+/// The module's memory is private to its package. If another package set it through a pointer, Go
+/// would move the memory to the heap.
+const WITH_MEMORY: &str = "
+// WithMemory returns a module that has only this memory. It can only run Xplace_by_shortcut.
+func WithMemory(memory []byte) Module {
+\treturn Module{wasmMemory: wasmMemory{memory}}
+}
+";
 
 /// Writes both again. `toolchain` is a folder with `cargo` and `rustc`, for a machine whose usual
 /// ones have no target for WebAssembly.
@@ -29,7 +41,7 @@ pub fn make(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
     let mut go = tools::go_command(workspace)?;
     cargo.args(["build", "--package", "copartition-embed", "--profile", "embed", "--target", WASM]);
     step(MODULE, || {
-        run(cargo.env("CARGO_ENCODED_RUSTFLAGS", STACK))?;
+        run(cargo.env("CARGO_ENCODED_RUSTFLAGS", [STACK, NO_UNROLLING].join("\x1f")))?;
         let built = workspace.target(WASM).join("embed/copartition_embed.wasm");
         let module = std::fs::read(&built).map_err(|why| format!("{}: {why}", built.display()))?;
         // The messages of panics name source files, also those of dependencies.
@@ -38,7 +50,11 @@ pub fn make(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
         }
         write(&workspace.path(MODULE), module)
     })?;
-    step(GO_SOURCE, || run(go.args(["run", WASM2GO, "-pkg", "generated", "-o", GO_SOURCE, MODULE])))
+    step(GO_SOURCE, || {
+        run(go.args(["run", WASM2GO, "-pkg", "generated", "-o", GO_SOURCE, MODULE]))?;
+        let source = workspace.path(GO_SOURCE);
+        write(&source, read(&source)? + WITH_MEMORY)
+    })
 }
 
 /// Writes what the native core answers, once, and returns the variable that names the file. With it

@@ -19,15 +19,15 @@ type Module struct {
 
 func New() *Module {
 	m := new(Module)
-	m.t0 = make([]any, 110)
+	m.t0 = make([]any, 98)
 	m.memory = make([]byte, 0x20000)
-	m.elements = [][]any{{m.fn5, m.fn6, m.fn7, m.fn182, m.fn181, m.fn36, m.fn34, m.fn191, m.fn167, m.fn192, m.fn64, m.fn173, m.fn172, m.fn189, m.fn190, m.fn39, m.fn3, m.fn1, m.fn38, m.fn0, m.fn72, m.fn73, m.fn74, m.fn75, m.fn71, m.fn175, m.fn176, m.fn177, m.fn127, m.fn128, m.fn130, m.fn126, m.fn121, m.fn122, m.fn82, m.fn83, m.fn89, m.fn90, m.fn100, m.fn101, m.fn78, m.fn80, m.fn84, m.fn85, m.fn88, m.fn87, m.fn119, m.fn120, m.fn125, m.fn123, m.fn124, m.fn91, m.fn103, m.fn104, m.fn105, m.fn106, m.fn102, m.fn97, m.fn96, m.fn98, m.fn134, m.fn135, m.fn137, m.fn144, m.fn145, m.fn131, m.fn132, m.fn139, m.fn140, m.fn115, m.fn116, m.fn141, m.fn86, m.fn142, m.fn143, m.fn76, m.fn117, m.fn138, m.fn109, m.fn110, m.fn92, m.fn93, m.fn107, m.fn108, m.fn146, m.fn118, m.fn99, m.fn111, m.fn112, m.fn113, m.fn114, m.fn129, m.fn94, m.fn95, m.fn136, m.fn209, m.fn210, m.fn211, m.fn212, m.fn213, m.fn214, m.fn215, m.fn202, m.fn203, m.fn204, m.fn205, m.fn197, m.fn198, m.fn208}}
+	m.elements = [][]any{{m.fn5, m.fn6, m.fn7, m.fn188, m.fn187, m.fn39, m.fn34, m.fn197, m.fn173, m.fn198, m.fn69, m.fn179, m.fn178, m.fn195, m.fn196, m.fn205, m.fn199, m.fn42, m.fn3, m.fn1, m.fn41, m.fn0, m.fn79, m.fn80, m.fn81, m.fn82, m.fn78, m.fn181, m.fn182, m.fn183, m.fn134, m.fn135, m.fn137, m.fn133, m.fn128, m.fn129, m.fn89, m.fn90, m.fn96, m.fn97, m.fn107, m.fn108, m.fn85, m.fn87, m.fn91, m.fn92, m.fn95, m.fn94, m.fn126, m.fn127, m.fn132, m.fn130, m.fn131, m.fn98, m.fn110, m.fn111, m.fn112, m.fn113, m.fn109, m.fn104, m.fn103, m.fn105, m.fn141, m.fn142, m.fn144, m.fn151, m.fn152, m.fn138, m.fn139, m.fn146, m.fn147, m.fn122, m.fn123, m.fn148, m.fn93, m.fn149, m.fn150, m.fn83, m.fn124, m.fn145, m.fn116, m.fn117, m.fn99, m.fn100, m.fn114, m.fn115, m.fn153, m.fn125, m.fn106, m.fn118, m.fn119, m.fn120, m.fn121, m.fn136, m.fn101, m.fn102, m.fn143}}
 	table_init(m.t0, m.elements[0], i32(1), 0, len(m.elements[0]))
 	m.elements[0] = nil
 	memory_init(m.memory, data0, uint32(i32(0x8000)), 0, len(data0))
 	m.g0 = i32(0x8000)
-	m.g1 = i32(109225)
-	m.g2 = i32(109232)
+	m.g1 = i32(108865)
+	m.g2 = i32(108880)
 	return m
 }
 
@@ -52,7 +52,7 @@ func (m *Module) fn0(v0, v1 int32) int32 {
 	t0 := int32(load32(mem, uint32(v1)))
 	t1 := int32(load32(mem, uint64(uint32(v1))+4))
 	t2 := int32(load32(mem, uint64(uint32(t1))+12))
-	t3 := m.t0[uint(t2)].(func(int32, int32, int32) int32)(t0, i32(35708), i32(5))
+	t3 := m.t0[uint(t2)].(func(int32, int32, int32) int32)(t0, i32(35812), i32(5))
 	return t3
 }
 func (m *Module) fn1(v0, v1 int32) int32 {
@@ -153,7 +153,7 @@ l0:
 		p7 = v2
 	}
 	v2 = p7
-	m.fn45(t2, t4, t3, v2)
+	m.fn48(t2, t4, t3, v2)
 	mem = m.memory
 	{
 		t8 := int32(load32(mem, uint64(uint32(v3))+4))
@@ -213,7 +213,7 @@ func (m *Module) fn4(v0 int32, v1 int64) {
 	m.g0 = v2
 	mem := m.memory
 	store32(mem, uint64(uint32(v2))+8, uint32(i32(19)))
-	store32(mem, uint64(uint32(v2))+4, uint32(i32(35288)))
+	store32(mem, uint64(uint32(v2))+4, uint32(i32(35168)))
 	store32(mem, uint64(uint32(v2))+12, uint32(i32(0)))
 	store64(mem, uint64(uint32(v2))+16, uint64(i64(0x40000000)))
 	store64(mem, uint64(uint32(v2))+24, uint64(v1))
@@ -223,7 +223,7 @@ func (m *Module) fn4(v0 int32, v1 int64) {
 	store64(mem, uint64(uint32(v2))+64, uint64(v1|int64(uint32(v2+i32(16)))))
 	store64(mem, uint64(uint32(v2))+56, uint64(int64(uint32(i32(2)))<<32|int64(uint32(v2+i32(12)))))
 	store64(mem, uint64(uint32(v2))+48, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v2+i32(4)))))
-	m.fn8(v2+i32(36), i32(32807), v2+i32(48))
+	m.fn8(v2+i32(36), i32(33101), v2+i32(48))
 	mem = m.memory
 	t2 := int32(load32(mem, uint64(uint32(v2))+40))
 	v3 = t2
@@ -250,14 +250,14 @@ func (m *Module) fn4(v0 int32, v1 int64) {
 				p8 = i32(4)
 			}
 			if uint32(t7) < uint32(p8+v4) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				panic("unreachable")
 			}
 			if v6 == 0 {
 				goto l3
 			}
 			if uint32(v7) > uint32(v4+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				panic("unreachable")
 			}
 		l3:
@@ -312,9 +312,9 @@ func (m *Module) fn5(v0, v1 int32) int32 {
 			v7 = int32(t5 - v6*i64(10000))
 			t6 := int32(uint32(v7&i32(0xffff)) / uint32(i32(100)))
 			v8 = t6
-			t7 := int32(load16(mem, uint64(uint32(v8<<1))+105763))
+			t7 := int32(load16(mem, uint64(uint32(v8<<1))+105872))
 			store16(mem, uint32(t3), uint16(t7))
-			t8 := int32(load16(mem, uint64(uint32((v7-v8*i32(100))&i32(0xffff)<<1))+105763))
+			t8 := int32(load16(mem, uint64(uint32((v7-v8*i32(100))&i32(0xffff)<<1))+105872))
 			store16(mem, uint32(v0+i32(-2)), uint16(t8))
 			v3 = v3 + i32(-4)
 			if uint64(v5) > uint64(i64(9999999)) {
@@ -334,7 +334,7 @@ l0:
 		t11 := int32(uint32(v0&i32(0xffff)) / uint32(i32(100)))
 		t12 := v0
 		v0 = t11
-		t13 := int32(load16(mem, uint64(uint32((t12-v0*i32(100))&i32(0xffff)<<1))+105763))
+		t13 := int32(load16(mem, uint64(uint32((t12-v0*i32(100))&i32(0xffff)<<1))+105872))
 		store16(mem, uint32(t10), uint16(t13))
 		v6 = int64(uint32(v0))
 	}
@@ -349,7 +349,7 @@ l2:
 	l3:
 		t14 := v2 + i32(12)
 		v3 = v3 + i32(-1)
-		t15 := int32(mem[uint64(uint32(int32(v6)<<1))+105764])
+		t15 := int32(mem[uint64(uint32(int32(v6)<<1))+105873])
 		mem[uint32(t14+v3)] = byte(t15)
 	}
 l4:
@@ -358,7 +358,7 @@ l4:
 	if v4 > i64(-1) {
 		p17 = 1
 	}
-	t18 := m.fn184(t16, p17, i32(1), i32(0), v2+i32(12)+v3, i32(20)-v3)
+	t18 := m.fn190(t16, p17, i32(1), i32(0), v2+i32(12)+v3, i32(20)-v3)
 	v3 = t18
 	m.g0 = v2 + i32(32)
 	return v3
@@ -391,9 +391,9 @@ func (m *Module) fn6(v0, v1 int32) int32 {
 			v7 = t5 - v5*i32(10000)
 			t6 := int32(uint32(v7&i32(0xffff)) / uint32(i32(100)))
 			v8 = t6
-			t7 := int32(load16(mem, uint64(uint32(v8<<1))+105763))
+			t7 := int32(load16(mem, uint64(uint32(v8<<1))+105872))
 			store16(mem, uint32(t3), uint16(t7))
-			t8 := int32(load16(mem, uint64(uint32((v7-v8*i32(100))&i32(0xffff)<<1))+105763))
+			t8 := int32(load16(mem, uint64(uint32((v7-v8*i32(100))&i32(0xffff)<<1))+105872))
 			store16(mem, uint32(v6+i32(-2)), uint16(t8))
 			v3 = v3 + i32(-4)
 			if uint32(v0) > uint32(i32(9999999)) {
@@ -415,7 +415,7 @@ l0:
 		t11 := t9 + v3
 		t12 := v5
 		v0 = t10
-		t13 := int32(load16(mem, uint64(uint32((t12-v0*i32(100))&i32(0xffff)<<1))+105763))
+		t13 := int32(load16(mem, uint64(uint32((t12-v0*i32(100))&i32(0xffff)<<1))+105872))
 		store16(mem, uint32(t11), uint16(t13))
 	}
 l3:
@@ -429,11 +429,11 @@ l3:
 	l4:
 		t14 := v2 + i32(6)
 		v3 = v3 + i32(-1)
-		t15 := int32(mem[uint64(uint32(v0<<1))+105764])
+		t15 := int32(mem[uint64(uint32(v0<<1))+105873])
 		mem[uint32(t14+v3)] = byte(t15)
 	}
 l5:
-	t16 := m.fn184(v1, int32(uint32(v4^i32(-1))>>31), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
+	t16 := m.fn190(v1, int32(uint32(v4^i32(-1))>>31), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
 	v3 = t16
 	m.g0 = v2 + i32(16)
 	return v3
@@ -442,7 +442,7 @@ func (m *Module) fn7(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := int32(load32(mem, uint64(uint32(v0))+4))
-	t2 := m.fn147(v1, t0, t1)
+	t2 := m.fn38(v1, t0, t1)
 	return t2
 }
 func (m *Module) fn8(v0, v1, v2 int32) {
@@ -518,7 +518,7 @@ func (m *Module) fn8(v0, v1, v2 int32) {
 				}
 				v4 = v5 << 1
 				if v4 <= i32(-1) {
-					m.fn43()
+					m.fn46()
 					mem = m.memory
 					panic("unreachable")
 				}
@@ -532,7 +532,7 @@ func (m *Module) fn8(v0, v1, v2 int32) {
 			v4 = i32(0)
 			goto l9
 		l8:
-			t10 := m.fn42(v4)
+			t10 := m.fn45(v4)
 			mem = m.memory
 			v6 = t10
 			if v6 == 0 {
@@ -545,12 +545,12 @@ func (m *Module) fn8(v0, v1, v2 int32) {
 		store32(mem, uint64(uint32(v3))+8, uint32(i32(0)))
 		store32(mem, uint64(uint32(v3))+4, uint32(v6))
 		store32(mem, uint32(v3), uint32(v4))
-		t11 := m.fn37(v3, i32(35548), v1, v2)
+		t11 := m.fn40(v3, i32(35652), v1, v2)
 		mem = m.memory
 		if t11 == 0 {
 			goto l11
 		}
-		m.fn23(i32(35588), i32(86), v3+i32(15), i32(35572), i32(35676))
+		m.fn23(i32(35692), i32(86), v3+i32(15), i32(35676), i32(35780))
 		mem = m.memory
 		panic("unreachable")
 	}
@@ -583,7 +583,7 @@ func (m *Module) fn9(v0 int32) {
 			v0 = v2 + v0
 			{
 				v1 = v1 - v2
-				t3 := int32(load32(mem, uint64(uint32(i32(0)))+109196))
+				t3 := int32(load32(mem, uint64(uint32(i32(0)))+108836))
 				if v1 != t3 {
 					goto l2
 				}
@@ -591,7 +591,7 @@ func (m *Module) fn9(v0 int32) {
 				if t4&i32(3) != i32(3) {
 					goto l0
 				}
-				store32(mem, uint64(uint32(i32(0)))+109188, uint32(v0))
+				store32(mem, uint64(uint32(i32(0)))+108828, uint32(v0))
 				t5 := int32(load32(mem, uint64(uint32(v3))+4))
 				store32(mem, uint64(uint32(v3))+4, uint32(t5&i32(-2)))
 				store32(mem, uint64(uint32(v1))+4, uint32(v0|i32(1)))
@@ -599,7 +599,7 @@ func (m *Module) fn9(v0 int32) {
 				return
 			}
 		l2:
-			m.fn193(v1, v2)
+			m.fn71(v1, v2)
 			mem = m.memory
 		}
 	l0:
@@ -609,39 +609,39 @@ func (m *Module) fn9(v0 int32) {
 			if v2&i32(2) != 0 {
 				goto l3
 			}
-			t7 := int32(load32(mem, uint64(uint32(i32(0)))+109200))
+			t7 := int32(load32(mem, uint64(uint32(i32(0)))+108840))
 			if v3 == t7 {
-				store32(mem, uint64(uint32(i32(0)))+109200, uint32(v1))
-				t12 := int32(load32(mem, uint64(uint32(i32(0)))+0x1aa88))
+				store32(mem, uint64(uint32(i32(0)))+108840, uint32(v1))
+				t12 := int32(load32(mem, uint64(uint32(i32(0)))+108832))
 				v0 = t12 + v0
-				store32(mem, uint64(uint32(i32(0)))+0x1aa88, uint32(v0))
+				store32(mem, uint64(uint32(i32(0)))+108832, uint32(v0))
 				store32(mem, uint64(uint32(v1))+4, uint32(v0|i32(1)))
 				{
-					t13 := int32(load32(mem, uint64(uint32(i32(0)))+109196))
+					t13 := int32(load32(mem, uint64(uint32(i32(0)))+108836))
 					if v1 != t13 {
 						goto l10
 					}
-					store32(mem, uint64(uint32(i32(0)))+109188, uint32(i32(0)))
-					store32(mem, uint64(uint32(i32(0)))+109196, uint32(i32(0)))
+					store32(mem, uint64(uint32(i32(0)))+108828, uint32(i32(0)))
+					store32(mem, uint64(uint32(i32(0)))+108836, uint32(i32(0)))
 				}
 			l10:
-				t14 := int32(load32(mem, uint64(uint32(i32(0)))+109212))
+				t14 := int32(load32(mem, uint64(uint32(i32(0)))+108852))
 				t15 := v0
 				v2 = t14
 				if uint32(t15) <= uint32(v2) {
 					return
 				}
-				t16 := int32(load32(mem, uint64(uint32(i32(0)))+109200))
+				t16 := int32(load32(mem, uint64(uint32(i32(0)))+108840))
 				v0 = t16
 				if v0 == 0 {
 					return
 				}
-				t17 := int32(load32(mem, uint64(uint32(i32(0)))+0x1aa88))
+				t17 := int32(load32(mem, uint64(uint32(i32(0)))+108832))
 				v4 = t17
 				if uint32(v4) < uint32(i32(41)) {
 					goto l11
 				}
-				v1 = i32(108900)
+				v1 = i32(108540)
 			l13:
 				{
 					{
@@ -661,29 +661,29 @@ func (m *Module) fn9(v0 int32) {
 					goto l13
 				}
 			}
-			t8 := int32(load32(mem, uint64(uint32(i32(0)))+109196))
+			t8 := int32(load32(mem, uint64(uint32(i32(0)))+108836))
 			if v3 == t8 {
-				store32(mem, uint64(uint32(i32(0)))+109196, uint32(v1))
-				t21 := int32(load32(mem, uint64(uint32(i32(0)))+109188))
+				store32(mem, uint64(uint32(i32(0)))+108836, uint32(v1))
+				t21 := int32(load32(mem, uint64(uint32(i32(0)))+108828))
 				v0 = t21 + v0
-				store32(mem, uint64(uint32(i32(0)))+109188, uint32(v0))
+				store32(mem, uint64(uint32(i32(0)))+108828, uint32(v0))
 				store32(mem, uint64(uint32(v1))+4, uint32(v0|i32(1)))
 				store32(mem, uint32(v1+v0), uint32(v0))
 				return
 			}
 			t9 := v3
 			v2 = v2 & i32(-8)
-			m.fn193(t9, v2)
+			m.fn71(t9, v2)
 			mem = m.memory
 			t10 := v1
 			v0 = v2 + v0
 			store32(mem, uint64(uint32(t10))+4, uint32(v0|i32(1)))
 			store32(mem, uint32(v1+v0), uint32(v0))
-			t11 := int32(load32(mem, uint64(uint32(i32(0)))+109196))
+			t11 := int32(load32(mem, uint64(uint32(i32(0)))+108836))
 			if v1 != t11 {
 				goto l6
 			}
-			store32(mem, uint64(uint32(i32(0)))+109188, uint32(v0))
+			store32(mem, uint64(uint32(i32(0)))+108828, uint32(v0))
 			return
 		}
 	l3:
@@ -694,22 +694,22 @@ func (m *Module) fn9(v0 int32) {
 		if uint32(v0) < uint32(i32(256)) {
 			{
 				{
-					t22 := int32(load32(mem, uint64(uint32(i32(0)))+109180))
+					t22 := int32(load32(mem, uint64(uint32(i32(0)))+108820))
 					v3 = t22
 					t23 := v3
 					v2 = i32_shl(i32(1), int32(uint32(v0)>>3))
 					if t23&v2 != 0 {
 						goto l14
 					}
-					store32(mem, uint64(uint32(i32(0)))+109180, uint32(v3|v2))
-					v0 = v0&i32(248) + i32(108916)
+					store32(mem, uint64(uint32(i32(0)))+108820, uint32(v3|v2))
+					v0 = v0&i32(248) + i32(108556)
 					v3 = v0
 					goto l15
 				}
 			l14:
 				v0 = v0 & i32(248)
-				v3 = v0 + i32(108916)
-				t24 := int32(load32(mem, uint32(v0+i32(108924))))
+				v3 = v0 + i32(108556)
+				t24 := int32(load32(mem, uint32(v0+i32(108564))))
 				v0 = t24
 			}
 		l15:
@@ -730,7 +730,7 @@ func (m *Module) fn9(v0 int32) {
 	l11:
 		{
 			{
-				t26 := int32(load32(mem, uint64(uint32(i32(0)))+108908))
+				t26 := int32(load32(mem, uint64(uint32(i32(0)))+108548))
 				v0 = t26
 				if v0 != 0 {
 					goto l16
@@ -756,18 +756,18 @@ func (m *Module) fn9(v0 int32) {
 			v1 = p28
 		}
 	l17:
-		store32(mem, uint64(uint32(i32(0)))+109220, uint32(v1))
+		store32(mem, uint64(uint32(i32(0)))+108860, uint32(v1))
 		if uint32(v4) <= uint32(v2) {
 			return
 		}
-		store32(mem, uint64(uint32(i32(0)))+109212, uint32(i32(-1)))
+		store32(mem, uint64(uint32(i32(0)))+108852, uint32(i32(-1)))
 		return
 	l9:
 		store64(mem, uint64(uint32(v1))+16, uint64(i64(0)))
 		store32(mem, uint64(uint32(v1))+28, uint32(v3))
-		v2 = v3<<2 + i32(108772)
+		v2 = v3<<2 + i32(108412)
 		{
-			t29 := int32(load32(mem, uint64(uint32(i32(0)))+109184))
+			t29 := int32(load32(mem, uint64(uint32(i32(0)))+108824))
 			v4 = i32_shl(i32(1), v3)
 			if t29&v4 != 0 {
 				goto l19
@@ -776,8 +776,8 @@ func (m *Module) fn9(v0 int32) {
 			store32(mem, uint64(uint32(v1))+24, uint32(v2))
 			store32(mem, uint64(uint32(v1))+12, uint32(v1))
 			store32(mem, uint64(uint32(v1))+8, uint32(v1))
-			t30 := int32(load32(mem, uint64(uint32(i32(0)))+109184))
-			store32(mem, uint64(uint32(i32(0)))+109184, uint32(t30|v4))
+			t30 := int32(load32(mem, uint64(uint32(i32(0)))+108824))
+			store32(mem, uint64(uint32(i32(0)))+108824, uint32(t30|v4))
 			goto l20
 		}
 	l19:
@@ -832,15 +832,15 @@ func (m *Module) fn9(v0 int32) {
 		store32(mem, uint64(uint32(v1))+12, uint32(v1))
 		store32(mem, uint64(uint32(v1))+8, uint32(v1))
 	l20:
-		t38 := int32(load32(mem, uint64(uint32(i32(0)))+109220))
+		t38 := int32(load32(mem, uint64(uint32(i32(0)))+108860))
 		v1 = t38 + i32(-1)
-		store32(mem, uint64(uint32(i32(0)))+109220, uint32(v1))
+		store32(mem, uint64(uint32(i32(0)))+108860, uint32(v1))
 		if v1 != 0 {
 			return
 		}
 		{
 			{
-				t39 := int32(load32(mem, uint64(uint32(i32(0)))+108908))
+				t39 := int32(load32(mem, uint64(uint32(i32(0)))+108548))
 				v0 = t39
 				if v0 != 0 {
 					goto l25
@@ -866,7 +866,7 @@ func (m *Module) fn9(v0 int32) {
 			v1 = p41
 		}
 	l26:
-		store32(mem, uint64(uint32(i32(0)))+109220, uint32(v1))
+		store32(mem, uint64(uint32(i32(0)))+108860, uint32(v1))
 		return
 	}
 }
@@ -887,7 +887,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 					p2 = i32(4)
 				}
 				if uint32(t1) < uint32(p2+v1) {
-					m.fn11(i32(108156), i32(46), i32(108204))
+					m.fn11(i32(108152), i32(46), i32(108200))
 					mem = m.memory
 					panic("unreachable")
 				}
@@ -895,7 +895,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 					goto l1
 				}
 				if uint32(v6) > uint32(v1+i32(39)) {
-					m.fn11(i32(108220), i32(46), i32(108268))
+					m.fn11(i32(108216), i32(46), i32(108264))
 					mem = m.memory
 					panic("unreachable")
 				}
@@ -923,13 +923,13 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 							store32(mem, uint64(uint32(v5))+4, uint32(v6|i32(3)))
 							t14 := int32(load32(mem, uint64(uint32(v7))+4))
 							store32(mem, uint64(uint32(v7))+4, uint32(t14|i32(1)))
-							m.fn194(v5, v6)
+							m.fn72(v5, v6)
 							mem = m.memory
 							goto l10
 						}
-						t4 := int32(load32(mem, uint64(uint32(i32(0)))+109200))
+						t4 := int32(load32(mem, uint64(uint32(i32(0)))+108840))
 						if v7 == t4 {
-							t15 := int32(load32(mem, uint64(uint32(i32(0)))+0x1aa88))
+							t15 := int32(load32(mem, uint64(uint32(i32(0)))+108832))
 							v6 = t15 + v6
 							if uint32(v6) > uint32(v8) {
 								goto l13
@@ -937,9 +937,9 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 							goto l5
 						}
 						{
-							t5 := int32(load32(mem, uint64(uint32(i32(0)))+109196))
+							t5 := int32(load32(mem, uint64(uint32(i32(0)))+108836))
 							if v7 == t5 {
-								t11 := int32(load32(mem, uint64(uint32(i32(0)))+109188))
+								t11 := int32(load32(mem, uint64(uint32(i32(0)))+108828))
 								v6 = t11 + v6
 								if uint32(v6) < uint32(v8) {
 									goto l5
@@ -968,8 +968,8 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 									store32(mem, uint64(uint32(v6))+4, uint32(t13&i32(-2)))
 								}
 							l12:
-								store32(mem, uint64(uint32(i32(0)))+109196, uint32(v5))
-								store32(mem, uint64(uint32(i32(0)))+109188, uint32(v7))
+								store32(mem, uint64(uint32(i32(0)))+108836, uint32(v5))
+								store32(mem, uint64(uint32(i32(0)))+108828, uint32(v7))
 								goto l10
 							}
 							t6 := int32(load32(mem, uint64(uint32(v7))+4))
@@ -982,7 +982,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 							if uint32(v6) < uint32(v8) {
 								goto l5
 							}
-							m.fn193(v7, v5)
+							m.fn71(v7, v5)
 							mem = m.memory
 							{
 								v7 = v6 - v8
@@ -1001,7 +1001,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 								v6 = v9 + v6
 								t8 := int32(load32(mem, uint64(uint32(v6))+4))
 								store32(mem, uint64(uint32(v6))+4, uint32(t8|i32(1)))
-								m.fn194(v5, v7)
+								m.fn72(v5, v7)
 								mem = m.memory
 								goto l10
 							}
@@ -1028,8 +1028,8 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 			t16 := v7
 			v6 = v6 - v8
 			store32(mem, uint64(uint32(t16))+4, uint32(v6|i32(1)))
-			store32(mem, uint64(uint32(i32(0)))+0x1aa88, uint32(v6))
-			store32(mem, uint64(uint32(i32(0)))+109200, uint32(v7))
+			store32(mem, uint64(uint32(i32(0)))+108832, uint32(v6))
+			store32(mem, uint64(uint32(i32(0)))+108840, uint32(v7))
 		}
 	l10:
 		if v9 == 0 {
@@ -1037,7 +1037,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 		}
 		return v0
 	l5:
-		t17 := m.fn42(v3)
+		t17 := m.fn45(v3)
 		mem = m.memory
 		v6 = t17
 		if v6 == 0 {
@@ -1070,1402 +1070,1397 @@ l3:
 	return v1
 }
 func (m *Module) fn11(v0, v1, v2 int32) {
-	m.fn44(v0, v1<<1|i32(1), v2)
+	m.fn47(v0, v1<<1|i32(1), v2)
 	panic("unreachable")
 }
 func (m *Module) fn12(v0, v1 int32) {
 	if v0 == 0 {
-		m.fn43()
+		m.fn46()
 		panic("unreachable")
 	}
-	m.fn66(v0, v1)
+	m.fn73(v0, v1)
 	panic("unreachable")
 }
 func (m *Module) fn13(v0, v1, v2 int32) {
-	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13 int32
-	var v14, v15 int64
-	var v16, v17, v18, v19, v20, v21, v22, v23, v24, v25 int32
+	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21, v22 int32
+	var v23 int64
+	var v24 int32
 	t0 := m.g0
-	v3 = t0 - i32(256)
+	v3 = t0 - i32(224)
 	m.g0 = v3
 	mem := m.memory
 	{
 		{
 			{
+				t1 := m.fn14(v1, v2)
+				mem = m.memory
+				v4 = t1
+				if v4 != 0 {
+					goto l0
+				}
+				v5 = i32(0)
 				{
-					t1 := m.fn14(v1, v2)
-					mem = m.memory
-					v4 = t1
-					if v4 != 0 {
-						goto l0
-					}
-					v5 = i32(0)
+				l7:
 					{
-						{
-						l7:
-							{
-								t2 := int32(load32(mem, uint64(uint32(v5))+40180))
-								v6 = t2
-								if v6 != v2 {
-									goto l1
-								}
-								t3 := int32(load32(mem, uint32(v5+i32(40176))))
-								v7 = t3
-								t4 := m.fn218(v7, v1, v2)
-								mem = m.memory
-								if t4 != 0 {
-									goto l1
-								}
-								v6 = v2
-								goto l2
-							}
-						l1:
-							{
-								t5 := int32(load32(mem, uint32(v5+i32(40188))))
-								v8 = t5
-								if v8 == 0 {
-									goto l3
-								}
-								v9 = v8 << 3
-								t6 := int32(load32(mem, uint32(v5+i32(40184))))
-								v8 = t6
-							l6:
-								{
-									t7 := int32(load32(mem, uint32(v8+i32(4))))
-									if t7 != v2 {
-										goto l4
-									}
-									t8 := int32(load32(mem, uint32(v8)))
-									t9 := m.fn218(t8, v1, v2)
-									mem = m.memory
-									if t9 == 0 {
-										goto l5
-									}
-								}
-							l4:
-								v8 = v8 + i32(8)
-								v9 = v9 + i32(-8)
-								if v9 != 0 {
-									goto l6
-								}
-							}
-						l3:
-							v5 = v5 + i32(44)
-							if v5 != i32(7304) {
-								goto l7
-							}
-							m.fn15(v3+i32(160), v1, v2)
-							mem = m.memory
-							t10 := int64(load64(mem, uint64(uint32(v3))+168))
-							store64(mem, uint64(uint32(v3))+88, uint64(t10))
-							t11 := int32(load32(mem, uint64(uint32(v3))+176))
-							store32(mem, uint64(uint32(v3))+96, uint32(t11))
-							goto l8
+						t2 := int32(load32(mem, uint64(uint32(v5))+40284))
+						v6 = t2
+						if v6 != v2 {
+							goto l1
 						}
-					l5:
-						t12 := int32(load32(mem, uint32(v5+i32(40176))))
-						v7 = t12
+						t3 := int32(load32(mem, uint32(v5+i32(40280))))
+						v7 = t3
+						t4 := m.fn208(v7, v1, v2)
+						mem = m.memory
+						if t4 != 0 {
+							goto l1
+						}
+						v6 = v2
+						goto l2
 					}
-				l2:
-					switch v2 {
-					case 0:
-						v8 = i32(-25168)
-					l14:
+				l1:
+					{
+						t5 := int32(load32(mem, uint32(v5+i32(40292))))
+						v8 = t5
+						if v8 == 0 {
+							goto l3
+						}
+						v7 = v8 << 3
+						t6 := int32(load32(mem, uint32(v5+i32(40288))))
+						v8 = t6
+					l6:
 						{
-							t13 := int32(load32(mem, uint32(v8+i32(103516))))
-							if t13 != v6 {
-								goto l12
+							t7 := int32(load32(mem, uint32(v8+i32(4))))
+							if t7 != v2 {
+								goto l4
 							}
-							t14 := int32(load32(mem, uint32(v8+i32(103512))))
-							t15 := m.fn218(t14, v7, v6)
+							t8 := int32(load32(mem, uint32(v8)))
+							t9 := m.fn208(t8, v1, v2)
 							mem = m.memory
-							if t15 == 0 {
+							if t9 == 0 {
+								goto l5
+							}
+						}
+					l4:
+						v8 = v8 + i32(8)
+						v7 = v7 + i32(-8)
+						if v7 != 0 {
+							goto l6
+						}
+					}
+				l3:
+					v5 = v5 + i32(44)
+					if v5 != i32(7304) {
+						goto l7
+					}
+					m.fn15(v3+i32(128), v1, v2)
+					mem = m.memory
+					goto l8
+				l5:
+					t10 := int32(load32(mem, uint32(v5+i32(40280))))
+					v7 = t10
+				}
+			l2:
+				switch v2 {
+				case 0:
+					v8 = i32(-25168)
+				l14:
+					{
+						t11 := int32(load32(mem, uint32(v8+i32(103620))))
+						if t11 != v6 {
+							goto l12
+						}
+						t12 := int32(load32(mem, uint32(v8+i32(103616))))
+						t13 := m.fn208(t12, v7, v6)
+						mem = m.memory
+						if t13 == 0 {
+							goto l13
+						}
+					}
+				l12:
+					v8 = v8 + i32(88)
+					if v8 != 0 {
+						goto l14
+					}
+					goto l15
+				case 1:
+					v8 = i32(0)
+				l29:
+					{
+						t14 := int32(load32(mem, uint64(uint32(v8))+78452))
+						if t14 != v6 {
+							goto l16
+						}
+						t15 := int32(load32(mem, uint32(v8+i32(78448))))
+						t16 := m.fn208(t15, v7, v6)
+						mem = m.memory
+						if t16 != 0 {
+							goto l16
+						}
+						t17 := int32(load32(mem, uint32(v8+i32(78440))))
+						v9 = t17
+						{
+							t18 := int32(load32(mem, uint32(v8+i32(78444))))
+							v10 = t18
+							if uint32(v10) > uint32(i32(1)) {
+								goto l17
+							}
+							if v10 != i32(1) {
+								goto l16
+							}
+							t19 := int32(mem[uint32(v1)])
+							t20 := int32(mem[uint32(v9)])
+							if t19-t20 == 0 {
 								goto l13
 							}
+							goto l16
 						}
-					l12:
-						v8 = v8 + i32(88)
-						if v8 != 0 {
-							goto l14
-						}
-						goto l13
-					case 1:
-						v8 = i32(0)
 					l17:
-						v9 = v8
-						v8 = v9 + i32(88)
+						t21 := int32(mem[uint32(v1)])
+						v11 = t21
 						{
-							t16 := int32(load32(mem, uint64(uint32(v9))+78348))
-							if t16 != v6 {
-								goto l15
+							if uint32(v10) < uint32(i32(8)) {
+								v13 = i32(5)
+								t25 := int32(mem[uint32(v9)])
+								if t25 == v11 {
+									goto l24
+								}
+								t26 := int32(mem[uint64(uint32(v9))+1])
+								if t26 == v11 {
+									goto l24
+								}
+								if v10 == i32(2) {
+									goto l16
+								}
+								t27 := int32(mem[uint64(uint32(v9))+2])
+								if t27 == v11 {
+									goto l24
+								}
+								if v10 == i32(3) {
+									goto l16
+								}
+								t28 := int32(mem[uint64(uint32(v9))+3])
+								if t28 == v11 {
+									goto l24
+								}
+								if v10 == i32(4) {
+									goto l16
+								}
+								t29 := int32(mem[uint64(uint32(v9))+4])
+								if t29 == v11 {
+									goto l24
+								}
+								if v10 == i32(5) {
+									goto l16
+								}
+								t30 := int32(mem[uint64(uint32(v9))+5])
+								if t30 == v11 {
+									goto l24
+								}
+								if v10 == i32(6) {
+									goto l16
+								}
+								t31 := int32(mem[uint64(uint32(v9))+6])
+								if t31 == v11 {
+									goto l25
+								}
+								goto l16
 							}
-							t17 := int32(load32(mem, uint32(v9+i32(78344))))
-							t18 := m.fn218(t17, v7, v6)
-							mem = m.memory
-							if t18 != 0 {
-								goto l15
+							v2 = (v9 + i32(3)) & i32(-4)
+							if v2 == v9 {
+								goto l19
 							}
-							t19 := int32(load32(mem, uint32(v9+i32(78336))))
-							v2 = t19
+							v2 = v2 - v9
+							v5 = i32(0)
+						l21:
 							{
-								t20 := int32(load32(mem, uint32(v9+i32(78340))))
-								v10 = t20
-								if uint32(v10) > uint32(i32(1)) {
-									t23 := int32(mem[uint32(v1)])
-									v11 = t23
-									{
-										if uint32(v10) < uint32(i32(8)) {
-											t27 := int32(mem[uint32(v2)])
-											if t27 == v11 {
-												goto l13
-											}
-											t28 := int32(mem[uint64(uint32(v2))+1])
-											if t28 == v11 {
-												goto l13
-											}
-											if v10 == i32(2) {
-												goto l15
-											}
-											t29 := int32(mem[uint64(uint32(v2))+2])
-											if t29 == v11 {
-												goto l13
-											}
-											if v10 == i32(3) {
-												goto l15
-											}
-											t30 := int32(mem[uint64(uint32(v2))+3])
-											if t30 == v11 {
-												goto l13
-											}
-											if v10 == i32(4) {
-												goto l15
-											}
-											t31 := int32(mem[uint64(uint32(v2))+4])
-											if t31 == v11 {
-												goto l13
-											}
-											if v10 == i32(5) {
-												goto l15
-											}
-											t32 := int32(mem[uint64(uint32(v2))+5])
-											if t32 == v11 {
-												goto l13
-											}
-											if v10 == i32(6) {
-												goto l15
-											}
-											t33 := int32(mem[uint64(uint32(v2))+6])
-											if t33 == v11 {
-												goto l13
-											}
-											if v8 != i32(25168) {
-												goto l17
-											}
-											goto l13
-										}
-										v9 = (v2 + i32(3)) & i32(-4)
-										if v9 == v2 {
-											goto l19
-										}
-										v9 = v9 - v2
-										v5 = i32(0)
-									l21:
-										{
-											t24 := int32(mem[uint32(v2+v5)])
-											if t24 == v11 {
-												goto l20
-											}
-											t25 := v9
-											v5 = v5 + i32(1)
-											if t25 != v5 {
-												goto l21
-											}
-										}
-										t26 := v9
-										v12 = v10 + i32(-8)
-										if uint32(t26) > uint32(v12) {
-											goto l22
-										}
-										goto l23
-									}
+								t22 := int32(mem[uint32(v9+v5)])
+								if t22 == v11 {
+									goto l20
 								}
-								if v10 != i32(1) {
-									goto l15
+								t23 := v2
+								v5 = v5 + i32(1)
+								if t23 != v5 {
+									goto l21
 								}
-								t21 := int32(mem[uint32(v1)])
-								t22 := int32(mem[uint32(v2)])
-								if t21-t22 == 0 {
-									goto l13
-								}
-								if v8 != i32(25168) {
-									goto l17
-								}
-								goto l13
 							}
-						}
-					l15:
-						if v8 != i32(25168) {
-							goto l17
-						}
-						goto l13
-					l19:
-						v12 = v10 + i32(-8)
-						v9 = i32(0)
-					l23:
-						v5 = v11 * i32(16843009)
-					l24:
-						{
-							v4 = v2 + v9
-							t34 := int32(load32(mem, uint32(v4)))
-							v13 = t34 ^ v5
-							t35 := int32(load32(mem, uint32(v4+i32(4))))
-							t36 := i32(16843008) - v13 | v13
-							v4 = t35 ^ v5
-							if t36&(i32(16843008)-v4|v4)&i32(-2139062144) != i32(-2139062144) {
+							t24 := v2
+							v12 = v10 + i32(-8)
+							if uint32(t24) > uint32(v12) {
 								goto l22
 							}
-							v9 = v9 + i32(8)
-							if uint32(v9) <= uint32(v12) {
-								goto l24
+							goto l23
+						}
+					l19:
+						v12 = v10 + i32(-8)
+						v2 = i32(0)
+					l23:
+						v5 = v11 * i32(16843009)
+					l26:
+						{
+							v13 = v9 + v2
+							t32 := int32(load32(mem, uint32(v13)))
+							v14 = t32 ^ v5
+							t33 := int32(load32(mem, uint32(v13+i32(4))))
+							t34 := i32(16843008) - v14 | v14
+							v13 = t33 ^ v5
+							if t34&(i32(16843008)-v13|v13)&i32(-2139062144) != i32(-2139062144) {
+								goto l22
+							}
+							v2 = v2 + i32(8)
+							if uint32(v2) <= uint32(v12) {
+								goto l26
 							}
 						}
 					l22:
-						if v10 != v9 {
-							v5 = v10 - v9
-							v2 = v2 + v9
-							v9 = i32(0)
-						l27:
+						if v10 != v2 {
+							v13 = v10 - v2
+							v5 = v9 + v2
+							v2 = i32(0)
+						l28:
 							{
-								t37 := int32(mem[uint32(v2+v9)])
-								if t37 == v11 {
+								t35 := int32(mem[uint32(v5+v2)])
+								if t35 == v11 {
 									goto l20
 								}
-								t38 := v5
-								v9 = v9 + i32(1)
-								if t38 != v9 {
-									goto l27
+								t36 := v13
+								v2 = v2 + i32(1)
+								if t36 != v2 {
+									goto l28
 								}
 							}
-							v9 = i32(0)
-							goto l26
+							if i32(0) != 0 {
+								goto l13
+							}
+							goto l16
 						}
-						v9 = i32(0)
-						goto l26
+						if i32(0) != 0 {
+							goto l13
+						}
+						goto l16
 					l20:
-						v9 = i32(1)
-					l26:
-						if v9 != 0 {
+						if i32(1) != 0 {
 							goto l13
 						}
-						if v8 != i32(25168) {
-							goto l17
-						}
-						goto l13
-					default:
-						v8 = i32(-25080)
-					l31:
-						{
-							t39 := int32(load32(mem, uint32(v8+i32(103428))))
-							if t39 != v6 {
-								goto l28
-							}
-							t40 := int32(load32(mem, uint32(v8+i32(103424))))
-							t41 := m.fn218(t40, v7, v6)
-							mem = m.memory
-							if t41 != 0 {
-								goto l28
-							}
-							t42 := int32(load32(mem, uint32(v8+i32(103416))))
-							v5 = t42
-							{
-								t43 := int32(load32(mem, uint32(v8+i32(103420))))
-								t44 := v2
-								v9 = t43
-								if uint32(t44) >= uint32(v9) {
-									goto l29
-								}
-								m.fn16(v3+i32(160), v5, v9, v1, v2)
-								mem = m.memory
-								m.fn17(v3+i32(104), v3+i32(160))
-								mem = m.memory
-								t45 := int32(load32(mem, uint64(uint32(v3))+104))
-								if t45 != 0 {
-									goto l13
-								}
-								if v8 != 0 {
-									goto l30
-								}
-								goto l13
-							}
-						l29:
-							if v2 != v9 {
-								goto l28
-							}
-							t46 := m.fn218(v1, v5, v2)
-							mem = m.memory
-							if t46 == 0 {
-								goto l13
-							}
-						}
-					l28:
-						if v8 == 0 {
-							goto l13
-						}
-					l30:
-						v8 = v8 + i32(88)
-						goto l31
 					}
-				l13:
-					v8 = v3 + i32(80)
-					goto l32
+				l16:
+					v8 = v8 + i32(88)
+					if v8 != i32(25168) {
+						goto l29
+					}
+					goto l15
+				default:
+					v8 = i32(-25168)
+				l32:
+					{
+						t37 := int32(load32(mem, uint32(v8+i32(103620))))
+						if t37 != v6 {
+							goto l30
+						}
+						t38 := int32(load32(mem, uint32(v8+i32(103616))))
+						t39 := m.fn208(t38, v7, v6)
+						mem = m.memory
+						if t39 != 0 {
+							goto l30
+						}
+						t40 := int32(load32(mem, uint32(v8+i32(103608))))
+						v9 = t40
+						{
+							t41 := int32(load32(mem, uint32(v8+i32(103612))))
+							t42 := v2
+							v5 = t41
+							if uint32(t42) >= uint32(v5) {
+								goto l31
+							}
+							m.fn16(v3+i32(128), v9, v5, v1, v2)
+							mem = m.memory
+							m.fn17(v3+i32(72), v3+i32(128))
+							mem = m.memory
+							t43 := int32(load32(mem, uint64(uint32(v3))+72))
+							if t43 != 0 {
+								goto l13
+							}
+							goto l30
+						}
+					l31:
+						if v2 != v5 {
+							goto l30
+						}
+						t44 := m.fn208(v1, v9, v2)
+						mem = m.memory
+						if t44 == 0 {
+							goto l13
+						}
+					}
+				l30:
+					v8 = v8 + i32(88)
+					if v8 != 0 {
+						goto l32
+					}
 				}
-			l0:
-				t47 := int32(load32(mem, uint64(uint32(v4))+72))
-				v6 = t47
-				t48 := int32(load32(mem, uint64(uint32(v4))+76))
-				v9 = t48
-				v8 = i32(-7304)
+			l15:
+				v8 = i32(-25080)
 			l35:
 				{
-					t49 := int32(load32(mem, uint32(v8+i32(47484))))
-					if t49 != v9 {
+					t45 := int32(load32(mem, uint32(v8+i32(103532))))
+					if t45 != v6 {
 						goto l33
 					}
-					t50 := int32(load32(mem, uint32(v8+i32(47480))))
-					t51 := m.fn218(t50, v6, v9)
+					t46 := int32(load32(mem, uint32(v8+i32(103528))))
+					t47 := m.fn208(t46, v7, v6)
+					mem = m.memory
+					if t47 != 0 {
+						goto l33
+					}
+					t48 := int32(load32(mem, uint32(v8+i32(103508))))
+					t49 := v6
+					v2 = t48
+					if uint32(t49) < uint32(v2) {
+						goto l33
+					}
+					v13 = i32(5)
+					t50 := int32(load32(mem, uint32(v8+i32(103504))))
+					t51 := m.fn208(t50, v7, v2)
 					mem = m.memory
 					if t51 == 0 {
+						goto l24
+					}
+					if v8 != 0 {
 						goto l34
 					}
+					goto l25
 				}
 			l33:
-				v8 = v8 + i32(44)
-				if v8 != 0 {
-					goto l35
+				if v8 == 0 {
+					goto l13
 				}
-				m.fn15(v3+i32(160), v1, v2)
-				mem = m.memory
-				t52 := int64(load64(mem, uint64(uint32(v3))+168))
-				store64(mem, uint64(uint32(v3))+88, uint64(t52))
-				t53 := int32(load32(mem, uint64(uint32(v3))+176))
-				store32(mem, uint64(uint32(v3))+96, uint32(t53))
+			l34:
+				v8 = v8 + i32(88)
+				goto l35
+			l24:
+				goto l25
 			}
-		l8:
-			t54 := int32(load32(mem, uint64(uint32(v3))+160))
-			v8 = t54
-			t55 := int32(load32(mem, uint64(uint32(v3))+164))
-			store32(mem, uint64(uint32(v3))+84, uint32(t55))
-			store32(mem, uint64(uint32(v3))+80, uint32(v8))
-			t56 := int64(load64(mem, uint64(uint32(v3))+88))
-			t57 := v3
-			v14 = t56
-			store64(mem, uint64(uint32(t57))+168, uint64(v14))
-			t58 := int64(load64(mem, uint64(uint32(v3))+80))
-			t59 := v3
-			v15 = t58
-			store64(mem, uint64(uint32(t59))+160, uint64(v15))
-			t60 := int32(load32(mem, uint64(uint32(v3))+96))
-			v8 = t60
-			store64(mem, uint64(uint32(v0))+12, uint64(v14))
-			store64(mem, uint64(uint32(v0))+4, uint64(v15))
-			store32(mem, uint64(uint32(v0))+20, uint32(v8))
-			v8 = i32(1)
-			goto l36
-		}
-	l34:
-		store32(mem, uint64(uint32(v3))+176, uint32(v2))
-		v12 = i32(0)
-		store32(mem, uint64(uint32(v3))+172, uint32(i32(0)))
-		store32(mem, uint64(uint32(v3))+168, uint32(v2))
-		store32(mem, uint64(uint32(v3))+164, uint32(v1))
-		mem[uint64(uint32(v3))+184] = byte(i32(1))
-		store32(mem, uint64(uint32(v3))+160, uint32(i32(58)))
-		store32(mem, uint64(uint32(v3))+180, uint32(i32(58)))
-		m.fn18(v3+i32(104), v3+i32(160))
-		mem = m.memory
-		{
+		l0:
+			t52 := int32(load32(mem, uint64(uint32(v4))+72))
+			v6 = t52
+			t53 := int32(load32(mem, uint64(uint32(v4))+76))
+			v7 = t53
+			v8 = i32(-7304)
+		l38:
 			{
-				t61 := int32(load32(mem, uint64(uint32(v3))+104))
-				if t61 != 0 {
+				t54 := int32(load32(mem, uint32(v8+i32(47588))))
+				if t54 != v7 {
+					goto l36
+				}
+				t55 := int32(load32(mem, uint32(v8+i32(47584))))
+				t56 := m.fn208(t55, v6, v7)
+				mem = m.memory
+				if t56 == 0 {
 					goto l37
 				}
-				v8 = v2
+			}
+		l36:
+			v8 = v8 + i32(44)
+			if v8 != 0 {
 				goto l38
 			}
-		l37:
-			t62 := int32(load32(mem, uint64(uint32(v3))+112))
-			t63 := v1
-			v8 = t62
-			v12 = t63 + v8
-			v16 = v2 - v8
-			t64 := int32(load32(mem, uint64(uint32(v3))+108))
-			v8 = t64
+			m.fn15(v3+i32(128), v1, v2)
+			mem = m.memory
 		}
-	l38:
-		store32(mem, uint64(uint32(v3))+176, uint32(v8))
-		store32(mem, uint64(uint32(v3))+172, uint32(i32(0)))
-		store32(mem, uint64(uint32(v3))+168, uint32(v8))
-		store32(mem, uint64(uint32(v3))+164, uint32(v1))
-		mem[uint64(uint32(v3))+184] = byte(i32(1))
-		store32(mem, uint64(uint32(v3))+160, uint32(i32(64)))
-		store32(mem, uint64(uint32(v3))+180, uint32(i32(64)))
-		m.fn19(v3+i32(104), v3+i32(160))
+	l8:
+		t57 := int32(load32(mem, uint64(uint32(v3))+140))
+		v8 = t57
+		t58 := int32(load32(mem, uint64(uint32(v3))+136))
+		v7 = t58
+		t59 := int32(load32(mem, uint64(uint32(v3))+132))
+		v2 = t59
+		t60 := int32(load32(mem, uint64(uint32(v3))+128))
+		v6 = t60
+		t61 := int32(load32(mem, uint64(uint32(v3))+144))
+		store32(mem, uint64(uint32(v0))+20, uint32(t61))
+		store32(mem, uint64(uint32(v0))+16, uint32(v8))
+		store32(mem, uint64(uint32(v0))+12, uint32(v7))
+		store32(mem, uint64(uint32(v0))+8, uint32(v2))
+		store32(mem, uint64(uint32(v0))+4, uint32(v6))
+		v8 = i32(1)
+		goto l39
+	}
+l37:
+	store32(mem, uint64(uint32(v3))+144, uint32(v2))
+	v10 = i32(0)
+	store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
+	store32(mem, uint64(uint32(v3))+136, uint32(v2))
+	store32(mem, uint64(uint32(v3))+132, uint32(v1))
+	mem[uint64(uint32(v3))+152] = byte(i32(1))
+	store32(mem, uint64(uint32(v3))+128, uint32(i32(58)))
+	store32(mem, uint64(uint32(v3))+148, uint32(i32(58)))
+	m.fn18(v3+i32(72), v3+i32(128))
+	mem = m.memory
+	{
+		{
+			t62 := int32(load32(mem, uint64(uint32(v3))+72))
+			if t62 != 0 {
+				goto l40
+			}
+			v8 = v2
+			goto l41
+		}
+	l40:
+		t63 := int32(load32(mem, uint64(uint32(v3))+80))
+		t64 := v1
+		v8 = t63
+		v10 = t64 + v8
+		v15 = v2 - v8
+		t65 := int32(load32(mem, uint64(uint32(v3))+76))
+		v8 = t65
+	}
+l41:
+	store32(mem, uint64(uint32(v3))+144, uint32(v8))
+	store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
+	store32(mem, uint64(uint32(v3))+136, uint32(v8))
+	store32(mem, uint64(uint32(v3))+132, uint32(v1))
+	mem[uint64(uint32(v3))+152] = byte(i32(1))
+	store32(mem, uint64(uint32(v3))+128, uint32(i32(64)))
+	store32(mem, uint64(uint32(v3))+148, uint32(i32(64)))
+	m.fn19(v3+i32(72), v3+i32(128))
+	mem = m.memory
+	{
+		{
+			t66 := int32(load32(mem, uint64(uint32(v3))+72))
+			if t66 != 0 {
+				goto l42
+			}
+			v13 = i32(4)
+			goto l43
+		}
+	l42:
+		v13 = i32(4)
+		{
+			t67 := int32(load32(mem, uint64(uint32(v3))+76))
+			v16 = t67
+			if v16 != 0 {
+				goto l44
+			}
+			goto l43
+		}
+	l44:
+		t68 := int32(load32(mem, uint64(uint32(v3))+80))
+		t69 := v3 + i32(64)
+		t70 := v1
+		v5 = t68
+		m.fn20(t69, t70+v5, v8-v5)
 		mem = m.memory
 		{
-			{
-				t65 := int32(load32(mem, uint64(uint32(v3))+104))
-				if t65 != 0 {
-					goto l39
-				}
-				v7 = i32(4)
-				goto l40
+			t71 := int32(load32(mem, uint64(uint32(v3))+64))
+			v17 = t71
+			if v17 != 0 {
+				goto l45
 			}
-		l39:
-			v7 = i32(4)
-			{
-				t66 := int32(load32(mem, uint64(uint32(v3))+108))
-				v17 = t66
-				if v17 != 0 {
-					goto l41
-				}
-				goto l40
+			goto l43
+		}
+	l45:
+		t72 := int32(load32(mem, uint64(uint32(v3))+68))
+		v18 = t72
+		v14 = i32(0)
+		v13 = i32(0)
+		{
+			t73 := int32(load32(mem, uint64(uint32(v4))+16))
+			v5 = t73
+			if v5 == 0 {
+				goto l46
 			}
-		l41:
-			t67 := int32(load32(mem, uint64(uint32(v3))+112))
-			t68 := v3 + i32(64)
-			t69 := v1
-			v5 = t67
-			m.fn20(t68, t69+v5, v8-v5)
-			mem = m.memory
+			t74 := int32(load32(mem, uint64(uint32(v4))+28))
+			v11 = t74
+			t75 := int32(load32(mem, uint64(uint32(v4))+24))
+			v12 = t75
+			t76 := int32(load32(mem, uint64(uint32(v4))+20))
+			v8 = t76
+			store64(mem, uint64(uint32(v3))+208, uint64(i64(0)))
+			store16(mem, uint64(uint32(v3))+204, uint16(i32(1)))
+			store32(mem, uint64(uint32(v3))+200, uint32(v8))
+			store32(mem, uint64(uint32(v3))+196, uint32(i32(0)))
+			mem[uint64(uint32(v3))+192] = byte(i32(1))
+			store32(mem, uint64(uint32(v3))+188, uint32(i32(46)))
+			store32(mem, uint64(uint32(v3))+184, uint32(v8))
+			store32(mem, uint64(uint32(v3))+180, uint32(i32(0)))
+			store32(mem, uint64(uint32(v3))+176, uint32(v8))
+			store32(mem, uint64(uint32(v3))+172, uint32(v5))
+			store32(mem, uint64(uint32(v3))+168, uint32(i32(46)))
+			store16(mem, uint64(uint32(v3))+164, uint16(i32(1)))
+			store32(mem, uint64(uint32(v3))+160, uint32(v18))
+			store32(mem, uint64(uint32(v3))+156, uint32(i32(0)))
+			mem[uint64(uint32(v3))+152] = byte(i32(1))
+			store32(mem, uint64(uint32(v3))+148, uint32(i32(46)))
+			store32(mem, uint64(uint32(v3))+144, uint32(v18))
+			store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
+			store32(mem, uint64(uint32(v3))+136, uint32(v18))
+			store32(mem, uint64(uint32(v3))+132, uint32(v17))
+			store32(mem, uint64(uint32(v3))+128, uint32(i32(46)))
+			v5 = v3 + i32(168)
+		l48:
 			{
-				t70 := int32(load32(mem, uint64(uint32(v3))+64))
-				v18 = t70
-				if v18 != 0 {
-					goto l42
-				}
-				goto l40
-			}
-		l42:
-			t71 := int32(load32(mem, uint64(uint32(v3))+68))
-			v19 = t71
-			v11 = i32(0)
-			v7 = i32(0)
-			{
-				t72 := int32(load32(mem, uint64(uint32(v4))+16))
-				v5 = t72
-				if v5 == 0 {
-					goto l43
-				}
-				t73 := int32(load32(mem, uint64(uint32(v4))+28))
-				v10 = t73
-				t74 := int32(load32(mem, uint64(uint32(v4))+24))
-				v20 = t74
-				t75 := int32(load32(mem, uint64(uint32(v4))+20))
-				v8 = t75
-				store64(mem, uint64(uint32(v3))+240, uint64(i64(0)))
-				store16(mem, uint64(uint32(v3))+236, uint16(i32(1)))
-				store32(mem, uint64(uint32(v3))+232, uint32(v8))
-				store32(mem, uint64(uint32(v3))+228, uint32(i32(0)))
-				mem[uint64(uint32(v3))+224] = byte(i32(1))
-				store32(mem, uint64(uint32(v3))+220, uint32(i32(46)))
-				store32(mem, uint64(uint32(v3))+216, uint32(v8))
-				store32(mem, uint64(uint32(v3))+212, uint32(i32(0)))
-				store32(mem, uint64(uint32(v3))+208, uint32(v8))
-				store32(mem, uint64(uint32(v3))+204, uint32(v5))
-				store32(mem, uint64(uint32(v3))+200, uint32(i32(46)))
-				store16(mem, uint64(uint32(v3))+196, uint16(i32(1)))
-				store32(mem, uint64(uint32(v3))+192, uint32(v19))
-				store32(mem, uint64(uint32(v3))+188, uint32(i32(0)))
-				mem[uint64(uint32(v3))+184] = byte(i32(1))
-				store32(mem, uint64(uint32(v3))+180, uint32(i32(46)))
-				store32(mem, uint64(uint32(v3))+176, uint32(v19))
-				store32(mem, uint64(uint32(v3))+172, uint32(i32(0)))
-				store32(mem, uint64(uint32(v3))+168, uint32(v19))
-				store32(mem, uint64(uint32(v3))+164, uint32(v18))
-				store32(mem, uint64(uint32(v3))+160, uint32(i32(46)))
-				v5 = v3 + i32(200)
-			l45:
-				{
-					m.fn21(v3+i32(56), v3+i32(160))
-					mem = m.memory
-					t76 := int32(load32(mem, uint64(uint32(v3))+56))
-					if t76 != i32(1) {
-						goto l44
-					}
-					t77 := int32(load32(mem, uint64(uint32(v3))+60))
-					v8 = t77
-					m.fn21(v3+i32(48), v5)
-					mem = m.memory
-					t78 := int32(load32(mem, uint64(uint32(v3))+48))
-					if t78 != i32(1) {
-						goto l44
-					}
-					t79 := int32(load32(mem, uint64(uint32(v3))+52))
-					t80 := v8
-					v13 = t79
-					if t80 == v13 {
-						goto l45
-					}
-				}
-				v7 = i32(0)
-				if uint32(v8) < uint32(v13) {
-					goto l43
-				}
-			l44:
-				store64(mem, uint64(uint32(v3))+240, uint64(i64(0)))
-				store16(mem, uint64(uint32(v3))+236, uint16(i32(1)))
-				store32(mem, uint64(uint32(v3))+232, uint32(v10))
-				store32(mem, uint64(uint32(v3))+228, uint32(i32(0)))
-				mem[uint64(uint32(v3))+224] = byte(i32(1))
-				store32(mem, uint64(uint32(v3))+220, uint32(i32(46)))
-				store32(mem, uint64(uint32(v3))+216, uint32(v10))
-				store32(mem, uint64(uint32(v3))+212, uint32(i32(0)))
-				store32(mem, uint64(uint32(v3))+208, uint32(v10))
-				store32(mem, uint64(uint32(v3))+204, uint32(v20))
-				store32(mem, uint64(uint32(v3))+200, uint32(i32(46)))
-				store16(mem, uint64(uint32(v3))+196, uint16(i32(1)))
-				store32(mem, uint64(uint32(v3))+192, uint32(v19))
-				store32(mem, uint64(uint32(v3))+188, uint32(i32(0)))
-				mem[uint64(uint32(v3))+184] = byte(i32(1))
-				store32(mem, uint64(uint32(v3))+180, uint32(i32(46)))
-				store32(mem, uint64(uint32(v3))+176, uint32(v19))
-				store32(mem, uint64(uint32(v3))+172, uint32(i32(0)))
-				store32(mem, uint64(uint32(v3))+168, uint32(v19))
-				store32(mem, uint64(uint32(v3))+164, uint32(v18))
-				store32(mem, uint64(uint32(v3))+160, uint32(i32(46)))
-				v5 = v3 + i32(200)
-			l46:
-				{
-					m.fn21(v3+i32(40), v3+i32(160))
-					mem = m.memory
-					v7 = i32(4)
-					t81 := int32(load32(mem, uint64(uint32(v3))+40))
-					if t81 != i32(1) {
-						goto l43
-					}
-					t82 := int32(load32(mem, uint64(uint32(v3))+44))
-					v8 = t82
-					m.fn21(v3+i32(32), v5)
-					mem = m.memory
-					t83 := int32(load32(mem, uint64(uint32(v3))+32))
-					if t83 != i32(1) {
-						goto l43
-					}
-					t84 := int32(load32(mem, uint64(uint32(v3))+36))
-					t85 := v8
-					v7 = t84
-					if t85 == v7 {
-						goto l46
-					}
-				}
-				p86 := i32(4)
-				if uint32(v8) > uint32(v7) {
-					p86 = i32(0)
-				}
-				v7 = p86
-			}
-		l43:
-			t87 := int32(load32(mem, uint64(uint32(v4))+48))
-			v20 = t87
-			{
-				t88 := int32(load32(mem, uint64(uint32(v4))+52))
-				v5 = t88
-				if uint32(v5) < uint32(i32(2)) {
+				m.fn21(v3+i32(56), v3+i32(128))
+				mem = m.memory
+				t77 := int32(load32(mem, uint64(uint32(v3))+56))
+				if t77 != i32(1) {
 					goto l47
 				}
-				t89 := int32(mem[uint32(v20)])
-				t90 := int32(mem[uint32(v20+v5+i32(-1))])
-				v11 = (t89*i32(31) + v5 + t90*i32(7)) & i32(255)
-			}
-		l47:
-			{
-				v8 = v11 << 2
-				t91 := int32(load16(mem, uint64(uint32(v8))+59884))
-				v13 = t91
-				t92 := int32(load16(mem, uint64(uint32(v8))+59882))
-				t93 := v13
-				v8 = t92
-				t94 := (t93 - v8) * i32(88)
-				var p95 int32
-				if uint32(v13) < uint32(v8) {
-					p95 = 1
+				t78 := int32(load32(mem, uint64(uint32(v3))+60))
+				v8 = t78
+				m.fn21(v3+i32(48), v5)
+				mem = m.memory
+				t79 := int32(load32(mem, uint64(uint32(v3))+48))
+				if t79 != i32(1) {
+					goto l47
 				}
-				v13 = p95
-				p96 := t94
-				if v13 != 0 {
-					p96 = i32(0)
-				}
-				v11 = p96
-				if v11 == 0 {
+				t80 := int32(load32(mem, uint64(uint32(v3))+52))
+				t81 := v8
+				v9 = t80
+				if t81 == v9 {
 					goto l48
 				}
-				p97 := v8*i32(88) + i32(78272)
-				if v13 != 0 {
-					p97 = i32(4)
+			}
+			v13 = i32(0)
+			if uint32(v8) < uint32(v9) {
+				goto l46
+			}
+		l47:
+			store64(mem, uint64(uint32(v3))+208, uint64(i64(0)))
+			store16(mem, uint64(uint32(v3))+204, uint16(i32(1)))
+			store32(mem, uint64(uint32(v3))+200, uint32(v11))
+			store32(mem, uint64(uint32(v3))+196, uint32(i32(0)))
+			mem[uint64(uint32(v3))+192] = byte(i32(1))
+			store32(mem, uint64(uint32(v3))+188, uint32(i32(46)))
+			store32(mem, uint64(uint32(v3))+184, uint32(v11))
+			store32(mem, uint64(uint32(v3))+180, uint32(i32(0)))
+			store32(mem, uint64(uint32(v3))+176, uint32(v11))
+			store32(mem, uint64(uint32(v3))+172, uint32(v12))
+			store32(mem, uint64(uint32(v3))+168, uint32(i32(46)))
+			store16(mem, uint64(uint32(v3))+164, uint16(i32(1)))
+			store32(mem, uint64(uint32(v3))+160, uint32(v18))
+			store32(mem, uint64(uint32(v3))+156, uint32(i32(0)))
+			mem[uint64(uint32(v3))+152] = byte(i32(1))
+			store32(mem, uint64(uint32(v3))+148, uint32(i32(46)))
+			store32(mem, uint64(uint32(v3))+144, uint32(v18))
+			store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
+			store32(mem, uint64(uint32(v3))+136, uint32(v18))
+			store32(mem, uint64(uint32(v3))+132, uint32(v17))
+			store32(mem, uint64(uint32(v3))+128, uint32(i32(46)))
+			v5 = v3 + i32(168)
+		l49:
+			{
+				m.fn21(v3+i32(40), v3+i32(128))
+				mem = m.memory
+				v13 = i32(4)
+				t82 := int32(load32(mem, uint64(uint32(v3))+40))
+				if t82 != i32(1) {
+					goto l46
 				}
-				v8 = p97
-				v11 = v8 + v11
-				v21 = v3 + i32(200)
-			l101:
+				t83 := int32(load32(mem, uint64(uint32(v3))+44))
+				v8 = t83
+				m.fn21(v3+i32(32), v5)
+				mem = m.memory
+				t84 := int32(load32(mem, uint64(uint32(v3))+32))
+				if t84 != i32(1) {
+					goto l46
+				}
+				t85 := int32(load32(mem, uint64(uint32(v3))+36))
+				t86 := v8
+				v9 = t85
+				if t86 == v9 {
+					goto l49
+				}
+			}
+			p87 := i32(4)
+			if uint32(v8) > uint32(v9) {
+				p87 = i32(0)
+			}
+			v13 = p87
+		}
+	l46:
+		t88 := int32(load32(mem, uint64(uint32(v4))+48))
+		v12 = t88
+		{
+			t89 := int32(load32(mem, uint64(uint32(v4))+52))
+			v8 = t89
+			if uint32(v8) < uint32(i32(2)) {
+				goto l50
+			}
+			t90 := int32(mem[uint32(v12)])
+			t91 := int32(mem[uint32(v12+v8+i32(-1))])
+			v14 = (t90*i32(31) + v8 + t91*i32(7)) & i32(255)
+		}
+	l50:
+		{
+			v5 = v14 << 2
+			t92 := int32(load16(mem, uint64(uint32(v5))+59988))
+			v9 = t92
+			t93 := int32(load16(mem, uint64(uint32(v5))+59986))
+			t94 := v9
+			v5 = t93
+			t95 := (t94 - v5) * i32(88)
+			var p96 int32
+			if uint32(v9) < uint32(v5) {
+				p96 = 1
+			}
+			v9 = p96
+			p97 := t95
+			if v9 != 0 {
+				p97 = i32(0)
+			}
+			v14 = p97
+			if v14 == 0 {
+				goto l51
+			}
+			p98 := v5*i32(88) + i32(78376)
+			if v9 != 0 {
+				p98 = i32(4)
+			}
+			v5 = p98
+			v14 = v5 + v14
+			v19 = v3 + i32(168)
+		l104:
+			{
+				t99 := int32(load32(mem, uint64(uint32(v5))+52))
+				if t99 != v8 {
+					goto l52
+				}
+				t100 := int32(load32(mem, uint64(uint32(v5))+48))
+				t101 := m.fn208(t100, v12, v8)
+				mem = m.memory
+				if t101 != 0 {
+					goto l52
+				}
 				{
-					t98 := int32(load32(mem, uint64(uint32(v8))+52))
-					if t98 != v5 {
-						goto l49
-					}
-					t99 := int32(load32(mem, uint64(uint32(v8))+48))
-					t100 := m.fn218(t99, v20, v5)
-					mem = m.memory
-					if t100 != 0 {
-						goto l49
-					}
 					{
-						{
-							if v12 == 0 {
-								goto l50
-							}
-							t101 := int32(load32(mem, uint64(uint32(v8))+60))
-							if t101 != v16 {
-								goto l49
-							}
-							t102 := int32(load32(mem, uint64(uint32(v8))+56))
-							t103 := m.fn218(t102, v12, v16)
-							mem = m.memory
-							if t103 != 0 {
-								goto l49
-							}
-							if v16 == 0 {
-								goto l49
-							}
-							goto l51
-						}
-					l50:
-						t104 := int32(mem[uint64(uint32(v8))+81])
-						if t104 == 0 {
-							goto l49
-						}
-					}
-				l51:
-					t105 := int32(load32(mem, uint64(uint32(v8))+40))
-					v22 = t105
-					if v22 == 0 {
-						goto l49
-					}
-					t106 := int32(load32(mem, uint64(uint32(v8))+44))
-					v10 = t106
-					store16(mem, uint64(uint32(v3))+196, uint16(i32(1)))
-					store32(mem, uint64(uint32(v3))+192, uint32(v19))
-					v13 = i32(0)
-					store32(mem, uint64(uint32(v3))+188, uint32(i32(0)))
-					mem[uint64(uint32(v3))+184] = byte(i32(1))
-					store32(mem, uint64(uint32(v3))+180, uint32(i32(46)))
-					store32(mem, uint64(uint32(v3))+176, uint32(v19))
-					store32(mem, uint64(uint32(v3))+172, uint32(i32(0)))
-					store32(mem, uint64(uint32(v3))+168, uint32(v19))
-					store32(mem, uint64(uint32(v3))+164, uint32(v18))
-					store32(mem, uint64(uint32(v3))+160, uint32(i32(46)))
-				l55:
-					{
-						m.fn18(v3+i32(148), v3+i32(160))
-						mem = m.memory
-						{
-							t107 := int32(load32(mem, uint64(uint32(v3))+148))
-							if t107 != 0 {
-								goto l52
-							}
-							t108 := int32(mem[uint64(uint32(v3))+197])
-							if t108 != 0 {
-								goto l53
-							}
-							{
-								t109 := int32(mem[uint64(uint32(v3))+196])
-								if t109 != 0 {
-									goto l54
-								}
-								t110 := int32(load32(mem, uint64(uint32(v3))+192))
-								t111 := int32(load32(mem, uint64(uint32(v3))+188))
-								if t110 == t111 {
-									goto l53
-								}
-							}
-						l54:
-							v13 = v13 + i32(1)
+						if v10 == 0 {
 							goto l53
 						}
-					l52:
-						t112 := int32(load32(mem, uint64(uint32(v3))+156))
-						store32(mem, uint64(uint32(v3))+188, uint32(t112))
-						v13 = v13 + i32(1)
-						t113 := int32(mem[uint64(uint32(v3))+197])
-						if t113 != i32(1) {
-							goto l55
+						t102 := int32(load32(mem, uint64(uint32(v5))+60))
+						if t102 != v15 {
+							goto l52
 						}
+						t103 := int32(load32(mem, uint64(uint32(v5))+56))
+						t104 := m.fn208(t103, v10, v15)
+						mem = m.memory
+						if t104 != 0 {
+							goto l52
+						}
+						if v15 == 0 {
+							goto l52
+						}
+						goto l54
 					}
 				l53:
-					store32(mem, uint64(uint32(v3))+144, uint32(v13))
-					store16(mem, uint64(uint32(v3))+140, uint16(i32(1)))
-					store32(mem, uint64(uint32(v3))+136, uint32(v10))
-					store32(mem, uint64(uint32(v3))+132, uint32(i32(0)))
-					mem[uint64(uint32(v3))+128] = byte(i32(1))
-					store32(mem, uint64(uint32(v3))+124, uint32(i32(46)))
-					store32(mem, uint64(uint32(v3))+120, uint32(v10))
-					store32(mem, uint64(uint32(v3))+116, uint32(i32(0)))
-					store32(mem, uint64(uint32(v3))+112, uint32(v10))
-					store32(mem, uint64(uint32(v3))+108, uint32(v22))
-					store32(mem, uint64(uint32(v3))+104, uint32(i32(46)))
-					store64(mem, uint64(uint32(v3))+240, uint64(i64(0)))
-					store16(mem, uint64(uint32(v3))+236, uint16(i32(1)))
-					store32(mem, uint64(uint32(v3))+232, uint32(v10))
-					store32(mem, uint64(uint32(v3))+228, uint32(i32(0)))
-					mem[uint64(uint32(v3))+224] = byte(i32(1))
-					store32(mem, uint64(uint32(v3))+220, uint32(i32(46)))
-					store32(mem, uint64(uint32(v3))+216, uint32(v10))
-					store32(mem, uint64(uint32(v3))+212, uint32(i32(0)))
-					store32(mem, uint64(uint32(v3))+208, uint32(v10))
-					store32(mem, uint64(uint32(v3))+204, uint32(v22))
-					store32(mem, uint64(uint32(v3))+200, uint32(i32(46)))
-					store16(mem, uint64(uint32(v3))+196, uint16(i32(1)))
-					store32(mem, uint64(uint32(v3))+192, uint32(v19))
-					store32(mem, uint64(uint32(v3))+188, uint32(i32(0)))
-					mem[uint64(uint32(v3))+184] = byte(i32(1))
-					store32(mem, uint64(uint32(v3))+180, uint32(i32(46)))
-					store32(mem, uint64(uint32(v3))+176, uint32(v19))
-					store32(mem, uint64(uint32(v3))+172, uint32(i32(0)))
-					store32(mem, uint64(uint32(v3))+168, uint32(v19))
-					store32(mem, uint64(uint32(v3))+164, uint32(v18))
-					store32(mem, uint64(uint32(v3))+160, uint32(i32(46)))
-				l57:
+					t105 := int32(mem[uint64(uint32(v5))+81])
+					if t105 == 0 {
+						goto l52
+					}
+				}
+			l54:
+				t106 := int32(load32(mem, uint64(uint32(v5))+40))
+				v20 = t106
+				if v20 == 0 {
+					goto l52
+				}
+				t107 := int32(load32(mem, uint64(uint32(v5))+44))
+				v11 = t107
+				store16(mem, uint64(uint32(v3))+164, uint16(i32(1)))
+				store32(mem, uint64(uint32(v3))+160, uint32(v18))
+				v9 = i32(0)
+				store32(mem, uint64(uint32(v3))+156, uint32(i32(0)))
+				mem[uint64(uint32(v3))+152] = byte(i32(1))
+				store32(mem, uint64(uint32(v3))+148, uint32(i32(46)))
+				store32(mem, uint64(uint32(v3))+144, uint32(v18))
+				store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
+				store32(mem, uint64(uint32(v3))+136, uint32(v18))
+				store32(mem, uint64(uint32(v3))+132, uint32(v17))
+				store32(mem, uint64(uint32(v3))+128, uint32(i32(46)))
+			l58:
+				{
+					m.fn18(v3+i32(116), v3+i32(128))
+					mem = m.memory
 					{
-						m.fn21(v3+i32(24), v3+i32(160))
-						mem = m.memory
-						t114 := int32(load32(mem, uint64(uint32(v3))+24))
-						if t114 != i32(1) {
+						t108 := int32(load32(mem, uint64(uint32(v3))+116))
+						if t108 != 0 {
+							goto l55
+						}
+						t109 := int32(mem[uint64(uint32(v3))+165])
+						if t109 != 0 {
 							goto l56
 						}
-						t115 := int32(load32(mem, uint64(uint32(v3))+28))
-						v10 = t115
-						m.fn21(v3+i32(16), v21)
-						mem = m.memory
-						t116 := int32(load32(mem, uint64(uint32(v3))+16))
-						if t116 != i32(1) {
-							goto l56
-						}
-						t117 := int32(load32(mem, uint64(uint32(v3))+20))
-						if v10 == t117 {
-							goto l57
-						}
-						goto l49
-					}
-				l56:
-					store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
-					{
-						if v13 == 0 {
-							goto l81
-						}
-						v13 = v13 + i32(-1)
-						if v13 == 0 {
-							goto l59
-						}
-					l62:
 						{
-							t118 := int32(mem[uint64(uint32(v3))+141])
-							if t118 != 0 {
-								goto l49
+							t110 := int32(mem[uint64(uint32(v3))+164])
+							if t110 != 0 {
+								goto l57
 							}
-							m.fn18(v3+i32(160), v3+i32(104))
-							mem = m.memory
-							{
-								{
-									t119 := int32(load32(mem, uint64(uint32(v3))+160))
-									if t119 != i32(1) {
-										goto l60
-									}
-									t120 := int32(load32(mem, uint64(uint32(v3))+168))
-									store32(mem, uint64(uint32(v3))+132, uint32(t120))
-									goto l61
-								}
-							l60:
-								t121 := int32(mem[uint64(uint32(v3))+141])
-								if t121 != 0 {
-									goto l49
-								}
-								mem[uint64(uint32(v3))+141] = byte(i32(1))
-								t122 := int32(mem[uint64(uint32(v3))+140])
-								if t122 != 0 {
-									goto l61
-								}
-								t123 := int32(load32(mem, uint64(uint32(v3))+136))
-								t124 := int32(load32(mem, uint64(uint32(v3))+132))
-								if t123 == t124 {
-									goto l49
-								}
-							}
-						l61:
-							v13 = v13 + i32(-1)
-							if v13 != 0 {
-								goto l62
+							t111 := int32(load32(mem, uint64(uint32(v3))+160))
+							t112 := int32(load32(mem, uint64(uint32(v3))+156))
+							if t111 == t112 {
+								goto l56
 							}
 						}
-					l59:
-						m.fn21(v3+i32(8), v3+i32(104))
-						mem = m.memory
-						t125 := int32(load32(mem, uint64(uint32(v3))+8))
-						if t125 != i32(1) {
-							goto l49
-						}
+					l57:
+						v9 = v9 + i32(1)
+						goto l56
 					}
-				l81:
+				l55:
+					t113 := int32(load32(mem, uint64(uint32(v3))+124))
+					store32(mem, uint64(uint32(v3))+156, uint32(t113))
+					v9 = v9 + i32(1)
+					t114 := int32(mem[uint64(uint32(v3))+165])
+					if t114 != i32(1) {
+						goto l58
+					}
+				}
+			l56:
+				store32(mem, uint64(uint32(v3))+112, uint32(v9))
+				store16(mem, uint64(uint32(v3))+108, uint16(i32(1)))
+				store32(mem, uint64(uint32(v3))+104, uint32(v11))
+				store32(mem, uint64(uint32(v3))+100, uint32(i32(0)))
+				mem[uint64(uint32(v3))+96] = byte(i32(1))
+				store32(mem, uint64(uint32(v3))+92, uint32(i32(46)))
+				store32(mem, uint64(uint32(v3))+88, uint32(v11))
+				store32(mem, uint64(uint32(v3))+84, uint32(i32(0)))
+				store32(mem, uint64(uint32(v3))+80, uint32(v11))
+				store32(mem, uint64(uint32(v3))+76, uint32(v20))
+				store32(mem, uint64(uint32(v3))+72, uint32(i32(46)))
+				store64(mem, uint64(uint32(v3))+208, uint64(i64(0)))
+				store16(mem, uint64(uint32(v3))+204, uint16(i32(1)))
+				store32(mem, uint64(uint32(v3))+200, uint32(v11))
+				store32(mem, uint64(uint32(v3))+196, uint32(i32(0)))
+				mem[uint64(uint32(v3))+192] = byte(i32(1))
+				store32(mem, uint64(uint32(v3))+188, uint32(i32(46)))
+				store32(mem, uint64(uint32(v3))+184, uint32(v11))
+				store32(mem, uint64(uint32(v3))+180, uint32(i32(0)))
+				store32(mem, uint64(uint32(v3))+176, uint32(v11))
+				store32(mem, uint64(uint32(v3))+172, uint32(v20))
+				store32(mem, uint64(uint32(v3))+168, uint32(i32(46)))
+				store16(mem, uint64(uint32(v3))+164, uint16(i32(1)))
+				store32(mem, uint64(uint32(v3))+160, uint32(v18))
+				store32(mem, uint64(uint32(v3))+156, uint32(i32(0)))
+				mem[uint64(uint32(v3))+152] = byte(i32(1))
+				store32(mem, uint64(uint32(v3))+148, uint32(i32(46)))
+				store32(mem, uint64(uint32(v3))+144, uint32(v18))
+				store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
+				store32(mem, uint64(uint32(v3))+136, uint32(v18))
+				store32(mem, uint64(uint32(v3))+132, uint32(v17))
+				store32(mem, uint64(uint32(v3))+128, uint32(i32(46)))
+			l60:
+				{
+					m.fn21(v3+i32(24), v3+i32(128))
+					mem = m.memory
+					t115 := int32(load32(mem, uint64(uint32(v3))+24))
+					if t115 != i32(1) {
+						goto l59
+					}
+					t116 := int32(load32(mem, uint64(uint32(v3))+28))
+					v11 = t116
+					m.fn21(v3+i32(16), v19)
+					mem = m.memory
+					t117 := int32(load32(mem, uint64(uint32(v3))+16))
+					if t117 != i32(1) {
+						goto l59
+					}
+					t118 := int32(load32(mem, uint64(uint32(v3))+20))
+					if v11 == t118 {
+						goto l60
+					}
+					goto l52
+				}
+			l59:
+				store32(mem, uint64(uint32(v3))+112, uint32(i32(0)))
+				{
+					if v9 == 0 {
+						goto l84
+					}
+					v9 = v9 + i32(-1)
+					if v9 == 0 {
+						goto l62
+					}
+				l65:
 					{
-						t126 := int32(mem[uint64(uint32(v3))+141])
-						if t126 != 0 {
-							goto l49
+						t119 := int32(mem[uint64(uint32(v3))+109])
+						if t119 != 0 {
+							goto l52
 						}
-						t127 := int32(load32(mem, uint64(uint32(v3))+108))
-						v13 = t127
-						m.fn18(v3+i32(160), v3+i32(104))
+						m.fn18(v3+i32(128), v3+i32(72))
 						mem = m.memory
 						{
 							{
-								t128 := int32(load32(mem, uint64(uint32(v3))+160))
-								if t128 != i32(1) {
+								t120 := int32(load32(mem, uint64(uint32(v3))+128))
+								if t120 != i32(1) {
 									goto l63
 								}
-								t129 := int32(load32(mem, uint64(uint32(v3))+132))
-								v10 = t129
-								t130 := int32(load32(mem, uint64(uint32(v3))+168))
-								store32(mem, uint64(uint32(v3))+132, uint32(t130))
-								v22 = v13 + v10
-								t131 := int32(load32(mem, uint64(uint32(v3))+164))
-								v13 = t131 - v10
+								t121 := int32(load32(mem, uint64(uint32(v3))+136))
+								store32(mem, uint64(uint32(v3))+100, uint32(t121))
 								goto l64
 							}
 						l63:
-							t132 := int32(mem[uint64(uint32(v3))+141])
-							if t132 != 0 {
-								goto l49
+							t122 := int32(mem[uint64(uint32(v3))+109])
+							if t122 != 0 {
+								goto l52
 							}
-							mem[uint64(uint32(v3))+141] = byte(i32(1))
-							{
-								{
-									t133 := int32(mem[uint64(uint32(v3))+140])
-									if t133 != i32(1) {
-										goto l65
-									}
-									t134 := int32(load32(mem, uint64(uint32(v3))+136))
-									v10 = t134
-									t135 := int32(load32(mem, uint64(uint32(v3))+132))
-									v13 = t135
-									goto l66
-								}
-							l65:
-								t136 := int32(load32(mem, uint64(uint32(v3))+136))
-								v10 = t136
-								t137 := int32(load32(mem, uint64(uint32(v3))+132))
-								t138 := v10
-								v13 = t137
-								if t138 == v13 {
-									goto l49
-								}
+							mem[uint64(uint32(v3))+109] = byte(i32(1))
+							t123 := int32(mem[uint64(uint32(v3))+108])
+							if t123 != 0 {
+								goto l64
 							}
-						l66:
-							t139 := int32(load32(mem, uint64(uint32(v3))+108))
-							v22 = t139 + v13
-							v13 = v10 - v13
+							t124 := int32(load32(mem, uint64(uint32(v3))+104))
+							t125 := int32(load32(mem, uint64(uint32(v3))+100))
+							if t124 == t125 {
+								goto l52
+							}
 						}
 					l64:
-						v10 = v13
+						v9 = v9 + i32(-1)
+						if v9 != 0 {
+							goto l65
+						}
+					}
+				l62:
+					m.fn21(v3+i32(8), v3+i32(72))
+					mem = m.memory
+					t126 := int32(load32(mem, uint64(uint32(v3))+8))
+					if t126 != i32(1) {
+						goto l52
+					}
+				}
+			l84:
+				{
+					t127 := int32(mem[uint64(uint32(v3))+109])
+					if t127 != 0 {
+						goto l52
+					}
+					t128 := int32(load32(mem, uint64(uint32(v3))+76))
+					v9 = t128
+					m.fn18(v3+i32(128), v3+i32(72))
+					mem = m.memory
+					{
 						{
-							switch v13 {
-							case 0:
-								goto l67
-							case 1:
-								v10 = i32(0)
-								t140 := int32(mem[uint32(v22)])
-								v23 = t140
-								switch v23 + i32(-43) {
-								case 0, 2:
-									goto l67
-								default:
-									goto l70
+							t129 := int32(load32(mem, uint64(uint32(v3))+128))
+							if t129 != i32(1) {
+								goto l66
+							}
+							t130 := int32(load32(mem, uint64(uint32(v3))+100))
+							v11 = t130
+							t131 := int32(load32(mem, uint64(uint32(v3))+136))
+							store32(mem, uint64(uint32(v3))+100, uint32(t131))
+							v20 = v9 + v11
+							t132 := int32(load32(mem, uint64(uint32(v3))+132))
+							v9 = t132 - v11
+							goto l67
+						}
+					l66:
+						t133 := int32(mem[uint64(uint32(v3))+109])
+						if t133 != 0 {
+							goto l52
+						}
+						mem[uint64(uint32(v3))+109] = byte(i32(1))
+						{
+							{
+								t134 := int32(mem[uint64(uint32(v3))+108])
+								if t134 != i32(1) {
+									goto l68
 								}
+								t135 := int32(load32(mem, uint64(uint32(v3))+104))
+								v11 = t135
+								t136 := int32(load32(mem, uint64(uint32(v3))+100))
+								v9 = t136
+								goto l69
+							}
+						l68:
+							t137 := int32(load32(mem, uint64(uint32(v3))+104))
+							v11 = t137
+							t138 := int32(load32(mem, uint64(uint32(v3))+100))
+							t139 := v11
+							v9 = t138
+							if t139 == v9 {
+								goto l52
+							}
+						}
+					l69:
+						t140 := int32(load32(mem, uint64(uint32(v3))+76))
+						v20 = t140 + v9
+						v9 = v11 - v9
+					}
+				l67:
+					v11 = v9
+					{
+						switch v9 {
+						case 0:
+							goto l70
+						case 1:
+							v11 = i32(0)
+							t141 := int32(mem[uint32(v20)])
+							v21 = t141
+							switch v21 + i32(-43) {
+							case 0, 2:
+								goto l70
 							default:
-								t141 := int32(mem[uint32(v22)])
-								v23 = t141
+								goto l73
 							}
-						l70:
-							t142 := v22
-							var p143 int32
-							if v23&i32(255) == i32(43) {
-								p143 = 1
+						default:
+							t142 := int32(mem[uint32(v20)])
+							v21 = t142
+						}
+					l73:
+						t143 := v20
+						var p144 int32
+						if v21&i32(255) == i32(43) {
+							p144 = 1
+						}
+						v11 = p144
+						v20 = t143 + v11
+						v9 = v9 - v11
+						if uint32(v9) < uint32(i32(9)) {
+							goto l74
+						}
+						v22 = i32(0)
+					l76:
+						if v9 != 0 {
+							v11 = i32(0)
+							v23 = int64(uint32(v22)) * i64(10)
+							if int32(int64(uint64(v23)>>32)) != 0 {
+								goto l70
 							}
-							v10 = p143
-							v22 = t142 + v10
-							v13 = v13 - v10
-							if uint32(v13) < uint32(i32(9)) {
-								goto l71
+							t145 := int32(mem[uint32(v20)])
+							v21 = t145 + i32(-48)
+							if uint32(v21) > uint32(i32(9)) {
+								goto l70
 							}
-							v24 = i32(0)
-						l73:
-							if v13 != 0 {
-								v10 = i32(0)
-								v14 = int64(uint32(v24)) * i64(10)
-								if int32(int64(uint64(v14)>>32)) != 0 {
-									goto l67
-								}
-								t144 := int32(mem[uint32(v22)])
-								v23 = t144 + i32(-48)
-								if uint32(v23) > uint32(i32(9)) {
-									goto l67
-								}
-								v22 = v22 + i32(1)
-								v13 = v13 + i32(-1)
-								v24 = v23 + int32(v14)
-								if uint32(v24) >= uint32(v23) {
-									goto l73
-								}
-								goto l67
-							}
-							v10 = v24
-							goto l67
-						l71:
-							v10 = i32(0)
-							if v13 == 0 {
-								goto l67
-							}
-							t145 := int32(mem[uint32(v22)])
-							v23 = t145 + i32(-48)
-							if uint32(v23) > uint32(i32(9)) {
-								goto l67
-							}
-							if v13 != i32(1) {
-								goto l74
-							}
-							v10 = v23
-							goto l67
-						l74:
-							t146 := int32(mem[uint64(uint32(v22))+1])
-							v24 = t146 + i32(-48)
-							if uint32(v24) > uint32(i32(9)) {
-								goto l67
-							}
-							v23 = v24 + v23*i32(10)
-							if v13 != i32(2) {
-								goto l75
-							}
-							v10 = v23
-							goto l67
-						l75:
-							t147 := int32(mem[uint64(uint32(v22))+2])
-							v24 = t147 + i32(-48)
-							if uint32(v24) > uint32(i32(9)) {
-								goto l67
-							}
-							v23 = v24 + v23*i32(10)
-							if v13 != i32(3) {
+							v20 = v20 + i32(1)
+							v9 = v9 + i32(-1)
+							v22 = v21 + int32(v23)
+							if uint32(v22) >= uint32(v21) {
 								goto l76
 							}
-							v10 = v23
-							goto l67
-						l76:
-							t148 := int32(mem[uint64(uint32(v22))+3])
-							v24 = t148 + i32(-48)
-							if uint32(v24) > uint32(i32(9)) {
-								goto l67
-							}
-							v23 = v24 + v23*i32(10)
-							if v13 != i32(4) {
-								goto l77
-							}
-							v10 = v23
-							goto l67
-						l77:
-							t149 := int32(mem[uint64(uint32(v22))+4])
-							v24 = t149 + i32(-48)
-							if uint32(v24) > uint32(i32(9)) {
-								goto l67
-							}
-							v23 = v24 + v23*i32(10)
-							if v13 != i32(5) {
-								goto l78
-							}
-							v10 = v23
-							goto l67
-						l78:
-							t150 := int32(mem[uint64(uint32(v22))+5])
-							v24 = t150 + i32(-48)
-							if uint32(v24) > uint32(i32(9)) {
-								goto l67
-							}
-							v23 = v24 + v23*i32(10)
-							if v13 != i32(6) {
-								goto l79
-							}
-							v10 = v23
-							goto l67
-						l79:
-							t151 := int32(mem[uint64(uint32(v22))+6])
-							v24 = t151 + i32(-48)
-							if uint32(v24) > uint32(i32(9)) {
-								goto l67
-							}
-							v23 = v24 + v23*i32(10)
-							if v13 != i32(7) {
-								goto l80
-							}
-							v10 = v23
-							goto l67
-						l80:
-							t152 := int32(mem[uint64(uint32(v22))+7])
-							v13 = t152 + i32(-48)
-							if uint32(v13) > uint32(i32(9)) {
-								goto l67
-							}
-							v10 = v13 + v23*i32(10)
+							goto l70
 						}
-					l67:
-						if v10 == 0 {
+						v11 = v22
+						goto l70
+					l74:
+						v11 = i32(0)
+						if v9 == 0 {
+							goto l70
+						}
+						t146 := int32(mem[uint32(v20)])
+						v21 = t146 + i32(-48)
+						if uint32(v21) > uint32(i32(9)) {
+							goto l70
+						}
+						if v9 != i32(1) {
+							goto l77
+						}
+						v11 = v21
+						goto l70
+					l77:
+						t147 := int32(mem[uint64(uint32(v20))+1])
+						v22 = t147 + i32(-48)
+						if uint32(v22) > uint32(i32(9)) {
+							goto l70
+						}
+						v21 = v22 + v21*i32(10)
+						if v9 != i32(2) {
+							goto l78
+						}
+						v11 = v21
+						goto l70
+					l78:
+						t148 := int32(mem[uint64(uint32(v20))+2])
+						v22 = t148 + i32(-48)
+						if uint32(v22) > uint32(i32(9)) {
+							goto l70
+						}
+						v21 = v22 + v21*i32(10)
+						if v9 != i32(3) {
+							goto l79
+						}
+						v11 = v21
+						goto l70
+					l79:
+						t149 := int32(mem[uint64(uint32(v20))+3])
+						v22 = t149 + i32(-48)
+						if uint32(v22) > uint32(i32(9)) {
+							goto l70
+						}
+						v21 = v22 + v21*i32(10)
+						if v9 != i32(4) {
+							goto l80
+						}
+						v11 = v21
+						goto l70
+					l80:
+						t150 := int32(mem[uint64(uint32(v20))+4])
+						v22 = t150 + i32(-48)
+						if uint32(v22) > uint32(i32(9)) {
+							goto l70
+						}
+						v21 = v22 + v21*i32(10)
+						if v9 != i32(5) {
 							goto l81
 						}
-					}
-					t153 := int32(load32(mem, uint64(uint32(v8))+72))
-					v22 = t153
-					t154 := int32(load32(mem, uint64(uint32(v8))+76))
-					v10 = t154
-					v13 = i32(0)
-					{
-					l84:
-						{
-							t155 := int32(load32(mem, uint32(v13+i32(40180))))
-							if t155 != v10 {
-								goto l82
-							}
-							t156 := int32(load32(mem, uint32(v13+i32(40176))))
-							t157 := m.fn218(t156, v22, v10)
-							mem = m.memory
-							if t157 == 0 {
-								goto l83
-							}
+						v11 = v21
+						goto l70
+					l81:
+						t151 := int32(mem[uint64(uint32(v20))+5])
+						v22 = t151 + i32(-48)
+						if uint32(v22) > uint32(i32(9)) {
+							goto l70
 						}
+						v21 = v22 + v21*i32(10)
+						if v9 != i32(6) {
+							goto l82
+						}
+						v11 = v21
+						goto l70
 					l82:
-						v13 = v13 + i32(44)
-						if v13 != i32(7304) {
-							goto l84
+						t152 := int32(mem[uint64(uint32(v20))+6])
+						v22 = t152 + i32(-48)
+						if uint32(v22) > uint32(i32(9)) {
+							goto l70
 						}
-						v10 = i32(-0x80000000)
-						goto l85
+						v21 = v22 + v21*i32(10)
+						if v9 != i32(7) {
+							goto l83
+						}
+						v11 = v21
+						goto l70
 					l83:
-						t158 := int64(load64(mem, uint32(v13+i32(40160))))
-						store64(mem, uint64(uint32(v3))+104, uint64(t158))
-						store32(mem, uint64(uint32(v3))+168, uint32(i32(0)))
-						store64(mem, uint64(uint32(v3))+160, uint64(i64(0x100000000)))
-						t159 := m.fn22(v3+i32(104), v3+i32(160))
-						mem = m.memory
-						if t159 != 0 {
-							m.fn23(i32(104576), i32(55), v3+i32(255), i32(104560), i32(104632))
-							mem = m.memory
-							panic("unreachable")
+						t153 := int32(mem[uint64(uint32(v20))+7])
+						v9 = t153 + i32(-48)
+						if uint32(v9) > uint32(i32(9)) {
+							goto l70
 						}
-						t160 := int32(load32(mem, uint64(uint32(v3))+168))
-						v25 = t160
-						t161 := int32(load32(mem, uint64(uint32(v3))+164))
-						v23 = t161
-						t162 := int32(load32(mem, uint64(uint32(v3))+160))
-						v10 = t162
+						v11 = v9 + v21*i32(10)
+					}
+				l70:
+					if v11 == 0 {
+						goto l84
+					}
+				}
+				t154 := int32(load32(mem, uint64(uint32(v5))+72))
+				v20 = t154
+				t155 := int32(load32(mem, uint64(uint32(v5))+76))
+				v11 = t155
+				v9 = i32(0)
+				{
+				l87:
+					{
+						t156 := int32(load32(mem, uint32(v9+i32(40284))))
+						if t156 != v11 {
+							goto l85
+						}
+						t157 := int32(load32(mem, uint32(v9+i32(40280))))
+						t158 := m.fn208(t157, v20, v11)
+						mem = m.memory
+						if t158 == 0 {
+							goto l86
+						}
 					}
 				l85:
-					v13 = i32(0)
+					v9 = v9 + i32(44)
+					if v9 != i32(7304) {
+						goto l87
+					}
+					v11 = i32(-0x80000000)
+					goto l88
+				l86:
+					t159 := int64(load64(mem, uint32(v9+i32(40264))))
+					store64(mem, uint64(uint32(v3))+72, uint64(t159))
+					store32(mem, uint64(uint32(v3))+136, uint32(i32(0)))
+					store64(mem, uint64(uint32(v3))+128, uint64(i64(0x100000000)))
+					t160 := m.fn22(v3+i32(72), v3+i32(128))
+					mem = m.memory
+					if t160 != 0 {
+						m.fn23(i32(104680), i32(55), v3+i32(223), i32(104664), i32(104736))
+						mem = m.memory
+						panic("unreachable")
+					}
+					t161 := int32(load32(mem, uint64(uint32(v3))+136))
+					v24 = t161
+					t162 := int32(load32(mem, uint64(uint32(v3))+132))
+					v21 = t162
+					t163 := int32(load32(mem, uint64(uint32(v3))+128))
+					v11 = t163
+				}
+			l88:
+				v9 = i32(0)
+				{
+				l92:
 					{
-					l89:
-						{
-							t163 := int32(load32(mem, uint32(v13+i32(40180))))
-							if t163 != v9 {
-								goto l87
-							}
-							t164 := int32(load32(mem, uint32(v13+i32(40176))))
-							t165 := m.fn218(t164, v6, v9)
-							mem = m.memory
-							if t165 == 0 {
-								t166 := int64(load64(mem, uint32(v13+i32(40160))))
-								store64(mem, uint64(uint32(v3))+104, uint64(t166))
-								store32(mem, uint64(uint32(v3))+168, uint32(i32(0)))
-								store64(mem, uint64(uint32(v3))+160, uint64(i64(0x100000000)))
-								t167 := m.fn22(v3+i32(104), v3+i32(160))
-								mem = m.memory
-								if t167 != 0 {
-									m.fn23(i32(104576), i32(55), v3+i32(255), i32(104560), i32(104632))
-									mem = m.memory
-									panic("unreachable")
-								}
-								t168 := int32(load32(mem, uint64(uint32(v3))+164))
-								v24 = t168
-								t169 := int32(load32(mem, uint64(uint32(v3))+160))
-								v13 = t169
-								if v10 == i32(-0x80000000) {
-									goto l90
-								}
-								if v13 != i32(-0x80000000) {
-									v22 = i32(0)
-									t171 := int32(load32(mem, uint64(uint32(v3))+168))
-									if v25 != t171 {
-										goto l94
-									}
-									t172 := m.fn218(v23, v24, v25)
-									mem = m.memory
-									var p173 int32
-									if t172 == 0 {
-										p173 = 1
-									}
-									v22 = p173
-									goto l94
-								}
-								v22 = i32(1)
-								goto l91
-							}
-						}
-					l87:
-						v13 = v13 + i32(44)
-						if v13 != i32(7304) {
-							goto l89
-						}
-						v13 = i32(-0x80000000)
-						if v10 == i32(-0x80000000) {
+						t164 := int32(load32(mem, uint32(v9+i32(40284))))
+						if t164 != v7 {
 							goto l90
 						}
-						v22 = i32(1)
-						goto l91
-					l90:
-						;
-						var p170 int32
-						if v13 == i32(-0x80000000) {
-							p170 = 1
+						t165 := int32(load32(mem, uint32(v9+i32(40280))))
+						t166 := m.fn208(t165, v6, v7)
+						mem = m.memory
+						if t166 == 0 {
+							t167 := int64(load64(mem, uint32(v9+i32(40264))))
+							store64(mem, uint64(uint32(v3))+72, uint64(t167))
+							store32(mem, uint64(uint32(v3))+136, uint32(i32(0)))
+							store64(mem, uint64(uint32(v3))+128, uint64(i64(0x100000000)))
+							t168 := m.fn22(v3+i32(72), v3+i32(128))
+							mem = m.memory
+							if t168 != 0 {
+								m.fn23(i32(104680), i32(55), v3+i32(223), i32(104664), i32(104736))
+								mem = m.memory
+								panic("unreachable")
+							}
+							t169 := int32(load32(mem, uint64(uint32(v3))+132))
+							v22 = t169
+							t170 := int32(load32(mem, uint64(uint32(v3))+128))
+							v9 = t170
+							if v11 == i32(-0x80000000) {
+								goto l93
+							}
+							if v9 != i32(-0x80000000) {
+								v20 = i32(0)
+								t172 := int32(load32(mem, uint64(uint32(v3))+136))
+								if v24 != t172 {
+									goto l97
+								}
+								t173 := m.fn208(v21, v22, v24)
+								mem = m.memory
+								var p174 int32
+								if t173 == 0 {
+									p174 = 1
+								}
+								v20 = p174
+								goto l97
+							}
+							v20 = i32(1)
+							goto l94
 						}
-						v22 = p170
-						goto l94
 					}
-				l94:
-					v22 = v22 ^ i32(1)
-					if v13|i32(-0x80000000) == i32(-0x80000000) {
-						goto l91
+				l90:
+					v9 = v9 + i32(44)
+					if v9 != i32(7304) {
+						goto l92
 					}
-					m.fn24(v24, v13, i32(1))
-					mem = m.memory
-				l91:
-					if v10|i32(-0x80000000) == i32(-0x80000000) {
-						goto l95
+					v9 = i32(-0x80000000)
+					if v11 == i32(-0x80000000) {
+						goto l93
 					}
-					m.fn24(v23, v10, i32(1))
-					mem = m.memory
-					if v22&i32(1) != 0 {
-						goto l96
+					v20 = i32(1)
+					goto l94
+				l93:
+					;
+					var p171 int32
+					if v9 == i32(-0x80000000) {
+						p171 = 1
 					}
-					goto l49
-				l95:
-					if v22&i32(1) == 0 {
-						goto l49
-					}
-				l96:
-					switch v17 + i32(-7) {
-					default:
-						goto l98
-					case 0:
-						v7 = i32(3)
-						t174 := int32(load32(mem, uint32(v1)))
-						t175 := int32(load32(mem, uint32(v1+i32(3))))
-						if t174^i32(1634885995)|(t175^i32(0x616b6661)) == 0 {
-							goto l40
-						}
-						goto l98
-					case 14:
-						t176 := int64(load64(mem, uint32(v1)))
-						t177 := int64(load64(mem, uint32(v1+i32(8))))
-						t178 := int64(load64(mem, uint32(v1+i32(13))))
-						if !(t176^i64(7526466555046489964)|(t177^i64(3275371954855833389))|(t178^i64(0x616b66616b2d7475)) == 0) {
-							goto l98
-						}
-						v7 = i32(3)
-						goto l40
-					case 2:
-						t179 := int64(load64(mem, uint32(v1)))
-						t180 := int64(mem[uint32(v1+i32(8))])
-						if !(t179^i64(0x6f72647265746177)|(t180^i64(112)) == 0) {
-							goto l98
-						}
-						v7 = i32(3)
-						goto l40
-					}
+					v20 = p171
+					goto l97
 				}
-			l49:
-				v8 = v8 + i32(88)
-				if v8 != v11 {
+			l97:
+				v20 = v20 ^ i32(1)
+				if v9|i32(-0x80000000) == i32(-0x80000000) {
+					goto l94
+				}
+				m.fn24(v22, v9, i32(1))
+				mem = m.memory
+			l94:
+				if v11|i32(-0x80000000) == i32(-0x80000000) {
+					goto l98
+				}
+				m.fn24(v21, v11, i32(1))
+				mem = m.memory
+				if v20&i32(1) != 0 {
+					goto l99
+				}
+				goto l52
+			l98:
+				if v20&i32(1) == 0 {
+					goto l52
+				}
+			l99:
+				switch v16 + i32(-7) {
+				default:
 					goto l101
+				case 0:
+					v13 = i32(3)
+					t175 := int32(load32(mem, uint32(v1)))
+					t176 := int32(load32(mem, uint32(v1+i32(3))))
+					if t175^i32(1634885995)|(t176^i32(0x616b6661)) == 0 {
+						goto l43
+					}
+					goto l101
+				case 14:
+					t177 := int64(load64(mem, uint32(v1)))
+					t178 := int64(load64(mem, uint32(v1+i32(8))))
+					t179 := int64(load64(mem, uint32(v1+i32(13))))
+					if !(t177^i64(7526466555046489964)|(t178^i64(3275371954855833389))|(t179^i64(0x616b66616b2d7475)) == 0) {
+						goto l101
+					}
+					v13 = i32(3)
+					goto l43
+				case 2:
+					t180 := int64(load64(mem, uint32(v1)))
+					t181 := int64(mem[uint32(v1+i32(8))])
+					if !(t180^i64(0x6f72647265746177)|(t181^i64(112)) == 0) {
+						goto l101
+					}
+					v13 = i32(3)
+					goto l43
 				}
 			}
-		l48:
-			switch v17 + i32(-7) {
-			case 0:
-				t186 := int32(load32(mem, uint32(v1)))
-				t187 := int32(load32(mem, uint32(v1+i32(3))))
-				if t186^i32(1634885995)|(t187^i32(0x616b6661)) != 0 {
-					goto l103
-				}
-				v8 = i32(0)
-				v7 = i32(3)
-				goto l40
-			default:
-				goto l103
-			case 2:
-				t181 := int64(load64(mem, uint32(v1)))
-				t182 := int64(mem[uint32(v1+i32(8))])
-				if t181^i64(0x6f72647265746177)|(t182^i64(112)) == 0 {
-					goto l106
-				}
-				goto l103
-			case 14:
-				t183 := int64(load64(mem, uint32(v1)))
-				t184 := int64(load64(mem, uint32(v1+i32(8))))
-				t185 := int64(load64(mem, uint32(v1+i32(13))))
-				if !(t183^i64(7526466555046489964)|(t184^i64(3275371954855833389))|(t185^i64(0x616b66616b2d7475)) == 0) {
-					goto l103
-				}
+		l52:
+			v5 = v5 + i32(88)
+			if v5 != v14 {
+				goto l104
 			}
-		l106:
-			v7 = i32(3)
-			v8 = i32(0)
-			goto l40
-		l103:
-			{
-				t188 := int32(load32(mem, uint64(uint32(v4))+32))
-				v8 = t188
-				if v8 == 0 {
-					goto l107
-				}
-				t189 := int32(load32(mem, uint64(uint32(v4))+36))
-				t190 := m.fn25(v18, v19, v8, t189)
-				mem = m.memory
-				if t190&i32(255) != i32(255) {
-					goto l107
-				}
-				v7 = i32(1)
-			}
-		l107:
-			v8 = i32(0)
-			goto l40
-		l98:
-			{
-				t191 := int32(load32(mem, uint64(uint32(v4))+32))
-				v9 = t191
-				if v9 == 0 {
-					goto l108
-				}
-				t192 := int32(load32(mem, uint64(uint32(v4))+36))
-				t193 := m.fn25(v18, v19, v9, t192)
-				mem = m.memory
-				if t193&i32(255) != i32(255) {
-					goto l108
-				}
-				v7 = i32(1)
-				goto l40
-			}
-		l108:
-			v7 = i32(2)
 		}
-	l40:
-		m.fn26(v3+i32(160), v1, v2)
-		mem = m.memory
-		{
-			t194 := int32(load32(mem, uint64(uint32(v3))+176))
-			if t194 != 0 {
+	l51:
+		switch v16 + i32(-7) {
+		case 0:
+			t187 := int32(load32(mem, uint32(v1)))
+			t188 := int32(load32(mem, uint32(v1+i32(3))))
+			if t187^i32(1634885995)|(t188^i32(0x616b6661)) != 0 {
+				goto l106
+			}
+			v5 = i32(0)
+			v13 = i32(3)
+			goto l43
+		default:
+			goto l106
+		case 2:
+			t182 := int64(load64(mem, uint32(v1)))
+			t183 := int64(mem[uint32(v1+i32(8))])
+			if t182^i64(0x6f72647265746177)|(t183^i64(112)) == 0 {
 				goto l109
 			}
-			t195 := int32(load32(mem, uint64(uint32(v3))+160))
-			v9 = t195
-			{
-				t196 := int32(load32(mem, uint64(uint32(v3))+164))
-				switch t196 + i32(-5) {
-				default:
-					goto l109
-				case 0:
-					t197 := int32(load32(mem, uint32(v9)))
-					t198 := int32(mem[uint32(v9+i32(4))])
-					if t197^i32(1634623843)|(t198^i32(108)) != 0 {
-						goto l109
-					}
-					v2 = i32(104468)
-					goto l115
-				case 5:
-					t199 := int64(load64(mem, uint32(v9)))
-					t200 := int64(load16(mem, uint32(v9+i32(8))))
-					if !(t199^i64(0x65722d616b66616b)|(t200^i64(29811)) == 0) {
-						goto l109
-					}
-					v2 = i32(104484)
-					goto l115
-				case 6:
-					t201 := int64(load64(mem, uint32(v9)))
-					t202 := int64(load64(mem, uint32(v9+i32(3))))
-					if !(t201^i64(7809639168886464877)|(t202^i64(7312272859201106533)) == 0) {
-						goto l109
-					}
-					v2 = i32(104500)
-					goto l115
-				case 11:
-					t203 := int64(load64(mem, uint32(v9)))
-					t204 := int64(load64(mem, uint32(v9+i32(8))))
-					if !(t203^i64(7017855484126586226)|(t204^i64(8386658456067597101)) == 0) {
-						goto l109
-					}
-					v2 = i32(104516)
-					goto l115
-				case 15:
-					t205 := int64(load64(mem, uint32(v9)))
-					t206 := int64(load64(mem, uint32(v9+i32(8))))
-					t207 := int64(load32(mem, uint32(v9+i32(16))))
-					if t205^i64(3272281214600508531)|(t206^i64(0x72622d616b66616b))|(t207^i64(1701274729)) != i64(0) {
-						goto l109
-					}
-					v2 = i32(104532)
-				}
+			goto l106
+		case 14:
+			t184 := int64(load64(mem, uint32(v1)))
+			t185 := int64(load64(mem, uint32(v1+i32(8))))
+			t186 := int64(load64(mem, uint32(v1+i32(13))))
+			if !(t184^i64(7526466555046489964)|(t185^i64(3275371954855833389))|(t186^i64(0x616b66616b2d7475)) == 0) {
+				goto l106
 			}
-		l115:
-			t208 := int32(load32(mem, uint64(uint32(v2))+12))
-			v9 = t208
-			t209 := int32(load32(mem, uint64(uint32(v2))+8))
-			v2 = t209
-			goto l116
 		}
 	l109:
-		if v7 == i32(4) {
-			goto l117
+		v13 = i32(3)
+		v5 = i32(0)
+		goto l43
+	l106:
+		{
+			t189 := int32(load32(mem, uint64(uint32(v4))+32))
+			v8 = t189
+			if v8 == 0 {
+				goto l110
+			}
+			t190 := int32(load32(mem, uint64(uint32(v4))+36))
+			t191 := m.fn25(v17, v18, v8, t190)
+			mem = m.memory
+			if t191&i32(255) != i32(255) {
+				goto l110
+			}
+			v13 = i32(1)
 		}
-		v2 = i32(0)
-		goto l116
-	l117:
-		v8 = v3 + i32(76) + i32(4)
-	l32:
-		v7 = i32(5)
-		goto l118
-	l116:
-		store32(mem, uint64(uint32(v3))+92, uint32(v9))
-		store32(mem, uint64(uint32(v3))+88, uint32(v2))
-		store32(mem, uint64(uint32(v3))+84, uint32(v4))
-		store32(mem, uint64(uint32(v3))+80, uint32(v8))
-		v8 = v3 + i32(80)
-	l118:
-		t210 := int64(load64(mem, uint64(uint32(v8))+8))
-		t211 := v3
-		v14 = t210
-		store64(mem, uint64(uint32(t211))+168, uint64(v14))
-		t212 := int64(load64(mem, uint32(v8)))
-		t213 := v3
-		v15 = t212
-		store64(mem, uint64(uint32(t213))+160, uint64(v15))
-		store64(mem, uint64(uint32(v0))+16, uint64(v14))
-		store64(mem, uint64(uint32(v0))+8, uint64(v15))
-		store32(mem, uint64(uint32(v0))+4, uint32(v7))
-		v8 = i32(0)
+	l110:
+		v5 = i32(0)
+		goto l43
+	l101:
+		{
+			t192 := int32(load32(mem, uint64(uint32(v4))+32))
+			v8 = t192
+			if v8 == 0 {
+				goto l111
+			}
+			t193 := int32(load32(mem, uint64(uint32(v4))+36))
+			t194 := m.fn25(v17, v18, v8, t193)
+			mem = m.memory
+			if t194&i32(255) != i32(255) {
+				goto l111
+			}
+			v13 = i32(1)
+			goto l43
+		}
+	l111:
+		v13 = i32(2)
 	}
-l36:
+l43:
+	m.fn26(v3+i32(128), v1, v2)
+	mem = m.memory
+	{
+		t195 := int32(load32(mem, uint64(uint32(v3))+144))
+		if t195 != 0 {
+			goto l112
+		}
+		t196 := int32(load32(mem, uint64(uint32(v3))+128))
+		v8 = t196
+		{
+			t197 := int32(load32(mem, uint64(uint32(v3))+132))
+			switch t197 + i32(-5) {
+			default:
+				goto l112
+			case 0:
+				t198 := int32(load32(mem, uint32(v8)))
+				t199 := int32(mem[uint32(v8+i32(4))])
+				if t198^i32(1634623843)|(t199^i32(108)) != 0 {
+					goto l112
+				}
+				v8 = i32(104572)
+				goto l118
+			case 5:
+				t200 := int64(load64(mem, uint32(v8)))
+				t201 := int64(load16(mem, uint32(v8+i32(8))))
+				if !(t200^i64(0x65722d616b66616b)|(t201^i64(29811)) == 0) {
+					goto l112
+				}
+				v8 = i32(104588)
+				goto l118
+			case 6:
+				t202 := int64(load64(mem, uint32(v8)))
+				t203 := int64(load64(mem, uint32(v8+i32(3))))
+				if !(t202^i64(7809639168886464877)|(t203^i64(7312272859201106533)) == 0) {
+					goto l112
+				}
+				v8 = i32(104604)
+				goto l118
+			case 11:
+				t204 := int64(load64(mem, uint32(v8)))
+				t205 := int64(load64(mem, uint32(v8+i32(8))))
+				if !(t204^i64(7017855484126586226)|(t205^i64(8386658456067597101)) == 0) {
+					goto l112
+				}
+				v8 = i32(104620)
+				goto l118
+			case 15:
+				t206 := int64(load64(mem, uint32(v8)))
+				t207 := int64(load64(mem, uint32(v8+i32(8))))
+				t208 := int64(load32(mem, uint32(v8+i32(16))))
+				if t206^i64(3272281214600508531)|(t207^i64(0x72622d616b66616b))|(t208^i64(1701274729)) != i64(0) {
+					goto l112
+				}
+				v8 = i32(104636)
+			}
+		}
+	l118:
+		t209 := int32(load32(mem, uint64(uint32(v8))+12))
+		v2 = t209
+		t210 := int32(load32(mem, uint64(uint32(v8))+8))
+		v14 = t210
+		goto l25
+	}
+l112:
+	v14 = i32(0)
+	if v13 != i32(4) {
+		goto l25
+	}
+l13:
+	v13 = i32(5)
+l25:
+	store32(mem, uint64(uint32(v0))+20, uint32(v2))
+	store32(mem, uint64(uint32(v0))+16, uint32(v14))
+	store32(mem, uint64(uint32(v0))+12, uint32(v4))
+	store32(mem, uint64(uint32(v0))+8, uint32(v5))
+	store32(mem, uint64(uint32(v0))+4, uint32(v13))
+	v8 = i32(0)
+l39:
 	store32(mem, uint32(v0), uint32(v8))
-	m.g0 = v3 + i32(256)
+	m.g0 = v3 + i32(224)
 }
 func (m *Module) fn14(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13 int32
@@ -2486,9 +2481,9 @@ l0:
 	{
 		{
 			v3 = v3 << 2
-			t3 := int32(load16(mem, uint64(uint32(v3))+59884))
+			t3 := int32(load16(mem, uint64(uint32(v3))+59988))
 			v4 = t3
-			t4 := int32(load16(mem, uint64(uint32(v3))+59882))
+			t4 := int32(load16(mem, uint64(uint32(v3))+59986))
 			t5 := v4
 			v3 = t4
 			t6 := (t5 - v3) * i32(88)
@@ -2505,7 +2500,7 @@ l0:
 			if v4 == 0 {
 				goto l1
 			}
-			p9 := v3*i32(88) + i32(78272)
+			p9 := v3*i32(88) + i32(78376)
 			if v5 != 0 {
 				p9 = i32(4)
 			}
@@ -2517,7 +2512,7 @@ l0:
 					goto l2
 				}
 				t11 := int32(load32(mem, uint32(v3+i32(48))))
-				t12 := m.fn218(t11, v0, v1)
+				t12 := m.fn208(t11, v0, v1)
 				mem = m.memory
 				if t12 != 0 {
 					goto l2
@@ -2578,9 +2573,9 @@ l0:
 		l7:
 			{
 				v3 = v3 << 2
-				t24 := int32(load16(mem, uint64(uint32(v3))+59884))
+				t24 := int32(load16(mem, uint64(uint32(v3))+59988))
 				v1 = t24
-				t25 := int32(load16(mem, uint64(uint32(v3))+59882))
+				t25 := int32(load16(mem, uint64(uint32(v3))+59986))
 				t26 := v1
 				v3 = t25
 				t27 := (t26 - v3) * i32(88)
@@ -2597,7 +2592,7 @@ l0:
 				if v5 == 0 {
 					goto l8
 				}
-				p30 := v3*i32(88) + i32(78272)
+				p30 := v3*i32(88) + i32(78376)
 				if v1 != 0 {
 					p30 = i32(4)
 				}
@@ -2615,7 +2610,7 @@ l0:
 							goto l10
 						}
 						t32 := int32(load32(mem, uint32(v3+i32(48))))
-						t33 := m.fn218(t32, v9, v4)
+						t33 := m.fn208(t32, v9, v4)
 						mem = m.memory
 						if t33 != 0 {
 							goto l10
@@ -2630,7 +2625,7 @@ l0:
 									goto l10
 								}
 								t35 := int32(load32(mem, uint32(v3+i32(56))))
-								t36 := m.fn218(t35, v7, v6)
+								t36 := m.fn208(t35, v7, v6)
 								mem = m.memory
 								if t36 != 0 {
 									goto l10
@@ -2696,7 +2691,7 @@ l0:
 							goto l16
 						}
 						t46 := int32(load32(mem, uint32(v3+i32(48))))
-						t47 := m.fn218(t46, v9, v4)
+						t47 := m.fn208(t46, v9, v4)
 						mem = m.memory
 						if t47 != 0 {
 							goto l16
@@ -2706,7 +2701,7 @@ l0:
 							goto l16
 						}
 						t49 := int32(load32(mem, uint32(v3+i32(56))))
-						t50 := m.fn218(t49, v7, v6)
+						t50 := m.fn208(t49, v7, v6)
 						mem = m.memory
 						if t50 != 0 {
 							goto l16
@@ -2734,7 +2729,7 @@ l0:
 						goto l18
 					}
 					t54 := int32(load32(mem, uint32(v0+i32(48))))
-					t55 := m.fn218(t54, v9, v4)
+					t55 := m.fn208(t54, v9, v4)
 					mem = m.memory
 					if t55 != 0 {
 						goto l18
@@ -2770,9 +2765,9 @@ l0:
 			}
 		l20:
 			v1 = v1 << 2
-			t60 := int32(load16(mem, uint64(uint32(v1))+59884))
+			t60 := int32(load16(mem, uint64(uint32(v1))+59988))
 			v0 = t60
-			t61 := int32(load16(mem, uint64(uint32(v1))+59882))
+			t61 := int32(load16(mem, uint64(uint32(v1))+59986))
 			t62 := v0
 			v1 = t61
 			t63 := (t62 - v1) * i32(88)
@@ -2789,7 +2784,7 @@ l0:
 			if v12 == 0 {
 				goto l3
 			}
-			p66 := v1*i32(88) + i32(78272)
+			p66 := v1*i32(88) + i32(78376)
 			if v0 != 0 {
 				p66 = i32(4)
 			}
@@ -2808,7 +2803,7 @@ l0:
 						goto l22
 					}
 					t68 := int32(load32(mem, uint32(v3+i32(48))))
-					t69 := m.fn218(t68, v9, v4)
+					t69 := m.fn208(t68, v9, v4)
 					mem = m.memory
 					if t69 != 0 {
 						goto l22
@@ -2823,7 +2818,7 @@ l0:
 								goto l22
 							}
 							t71 := int32(load32(mem, uint32(v3+i32(56))))
-							t72 := m.fn218(t71, v7, v6)
+							t72 := m.fn208(t71, v7, v6)
 							mem = m.memory
 							if t72 != 0 {
 								goto l22
@@ -2881,7 +2876,7 @@ l0:
 						goto l27
 					}
 					t80 := int32(load32(mem, uint32(v3+i32(48))))
-					t81 := m.fn218(t80, v9, v4)
+					t81 := m.fn208(t80, v9, v4)
 					mem = m.memory
 					if t81 != 0 {
 						goto l27
@@ -2896,7 +2891,7 @@ l0:
 								goto l27
 							}
 							t83 := int32(load32(mem, uint32(v3+i32(56))))
-							t84 := m.fn218(t83, v7, v6)
+							t84 := m.fn208(t83, v7, v6)
 							mem = m.memory
 							if t84 != 0 {
 								goto l27
@@ -2942,7 +2937,7 @@ func (m *Module) fn15(v0, v1, v2 int32) {
 	t0 := m.g0
 	v3 = t0 - i32(16)
 	m.g0 = v3
-	m.fn152(v3+i32(4), v1, v2)
+	m.fn158(v3+i32(4), v1, v2)
 	mem := m.memory
 	t1 := int32(load32(mem, uint64(uint32(v3))+8))
 	t2 := v0
@@ -2950,7 +2945,7 @@ func (m *Module) fn15(v0, v1, v2 int32) {
 	t4 := v2
 	v4 = t1
 	t5 := int32(load32(mem, uint64(uint32(v3))+12))
-	m.fn153(t2, t3, t4, v4, t5)
+	m.fn159(t2, t3, t4, v4, t5)
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(v3))+4))
@@ -2968,14 +2963,14 @@ func (m *Module) fn15(v0, v1, v2 int32) {
 			p9 = i32(4)
 		}
 		if uint32(t8) < uint32(p9+v2) {
-			m.fn11(i32(108156), i32(46), i32(108204))
+			m.fn11(i32(108152), i32(46), i32(108200))
 			panic("unreachable")
 		}
 		if v1 == 0 {
 			goto l2
 		}
 		if uint32(v0) > uint32(v2+i32(39)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
+			m.fn11(i32(108216), i32(46), i32(108264))
 			panic("unreachable")
 		}
 	l2:
@@ -3005,7 +3000,7 @@ func (m *Module) fn16(v0, v1, v2, v3, v4 int32) {
 	l6:
 		v12 = v6 + v11
 		if uint32(v12) >= uint32(v4) {
-			m.fn32(v12, v4, i32(105640))
+			m.fn32(v12, v4, i32(105744))
 			mem = m.memory
 			panic("unreachable")
 		}
@@ -3061,7 +3056,7 @@ func (m *Module) fn16(v0, v1, v2, v3, v4 int32) {
 		{
 			v12 = v7 + v11
 			if uint32(v12) >= uint32(v4) {
-				m.fn32(v12, v4, i32(105640))
+				m.fn32(v12, v4, i32(105744))
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -3124,7 +3119,7 @@ func (m *Module) fn16(v0, v1, v2, v3, v4 int32) {
 			}
 			v13 = p18
 			if uint32(t14) < uint32(v13) {
-				m.fn150(i32(0), v13, v4, i32(105704))
+				m.fn156(i32(0), v13, v4, i32(105808))
 				panic("unreachable")
 			}
 			p19 := v8
@@ -3141,62 +3136,34 @@ func (m *Module) fn16(v0, v1, v2, v3, v4 int32) {
 			}
 			{
 				{
-					t20 := m.fn218(v3, v3+v10, v13)
+					t20 := m.fn208(v3, v3+v10, v13)
 					mem = m.memory
 					if t20 == 0 {
 						goto l14
 					}
-					v10 = v4 & i32(3)
-					if uint32(v4) >= uint32(i32(4)) {
-						goto l15
-					}
 					v14 = i64(0)
-					v9 = i32(0)
-					goto l16
+					v11 = v3
+					v10 = v4
 				l15:
-					v12 = v4 & i32(-4)
-					v14 = i64(0)
-					v9 = i32(0)
-				l17:
 					{
-						v11 = v3 + v9
-						t21 := int64(mem[uint32(v11+i32(3))])
-						t22 := int64(mem[uint32(v11+i32(2))])
-						t23 := int64(mem[uint32(v11+i32(1))])
-						t24 := int64(mem[uint32(v11)])
-						v14 = i64_shl(i64(1), t21) | (i64_shl(i64(1), t22) | (i64_shl(i64(1), t23) | (i64_shl(i64(1), t24) | v14)))
-						t25 := v12
-						v9 = v9 + i32(4)
-						if t25 != v9 {
-							goto l17
-						}
-					}
-					if v10 == 0 {
-						goto l18
-					}
-				l16:
-					v11 = v3 + v9
-				l19:
-					{
-						t26 := int64(mem[uint32(v11)])
-						v14 = i64_shl(i64(1), t26) | v14
+						t21 := int64(mem[uint32(v11)])
+						v14 = i64_shl(i64(1), t21) | v14
 						v11 = v11 + i32(1)
 						v10 = v10 + i32(-1)
 						if v10 != 0 {
-							goto l19
+							goto l15
 						}
 					}
-				l18:
 					v11 = v4 - v13
-					p27 := v13
+					p22 := v13
 					if uint32(v11) > uint32(v13) {
-						p27 = v11
+						p22 = v11
 					}
-					v10 = p27 + i32(1)
-					v11 = i32(-1)
-					v7 = v13
+					v10 = p22 + i32(1)
 					v9 = i32(-1)
-					goto l20
+					v12 = v13
+					v11 = i32(-1)
+					goto l16
 				}
 			l14:
 				v7 = v4 + i32(-1)
@@ -3204,209 +3171,181 @@ func (m *Module) fn16(v0, v1, v2, v3, v4 int32) {
 				v11 = i32(0)
 				v12 = i32(1)
 				v8 = i32(0)
-			l27:
+			l23:
 				v9 = v12
 				v15 = v9 + v11
 				if uint32(v15) >= uint32(v4) {
-					goto l21
+					goto l17
 				}
 				v12 = v4 - v11 + (v9 ^ i32(-1))
 				if uint32(v12) >= uint32(v4) {
-					m.fn32(v12, v4, i32(105656))
+					m.fn32(v12, v4, i32(105760))
 					panic("unreachable")
 				}
 				v5 = v7 - (v11 + v8)
 				if uint32(v5) >= uint32(v4) {
-					m.fn32(v5, v4, i32(105672))
+					m.fn32(v5, v4, i32(105776))
 					panic("unreachable")
 				}
 				{
 					{
-						t28 := int32(mem[uint32(v3+v12)])
-						v12 = t28 & i32(255)
-						t29 := int32(mem[uint32(v3+v5)])
-						t30 := v12
-						v5 = t29
-						if uint32(t30) < uint32(v5) {
+						t23 := int32(mem[uint32(v3+v12)])
+						v12 = t23 & i32(255)
+						t24 := int32(mem[uint32(v3+v5)])
+						t25 := v12
+						v5 = t24
+						if uint32(t25) < uint32(v5) {
 							v12 = v15 + i32(1)
 							v6 = v12 - v8
 							v11 = i32(0)
-							goto l26
+							goto l22
 						}
 						if v12 == v5 {
-							goto l25
+							goto l21
 						}
 						v12 = v9 + i32(1)
 						v11 = i32(0)
 						v6 = i32(1)
 						v8 = v9
-						goto l26
+						goto l22
 					}
-				l25:
+				l21:
 					v12 = v11 + i32(1)
-					t31 := v12
-					var p32 int32
+					t26 := v12
+					var p27 int32
 					if v12 == v6 {
-						p32 = 1
+						p27 = 1
 					}
-					v5 = p32
-					p33 := t31
+					v5 = p27
+					p28 := t26
 					if v5 != 0 {
-						p33 = i32(0)
+						p28 = i32(0)
 					}
-					v11 = p33
-					p34 := i32(0)
+					v11 = p28
+					p29 := i32(0)
 					if v5 != 0 {
-						p34 = v12
+						p29 = v12
 					}
-					v12 = p34 + v9
+					v12 = p29 + v9
 				}
-			l26:
+			l22:
 				if v6 != v10 {
-					goto l27
+					goto l23
 				}
-			l21:
+			l17:
 				v6 = i32(1)
 				v11 = i32(0)
 				v12 = i32(1)
 				v15 = i32(0)
-			l34:
+			l30:
 				v9 = v12
 				v16 = v9 + v11
 				if uint32(v16) >= uint32(v4) {
-					goto l28
+					goto l24
 				}
 				v12 = v4 - v11 + (v9 ^ i32(-1))
 				if uint32(v12) >= uint32(v4) {
-					m.fn32(v12, v4, i32(105656))
+					m.fn32(v12, v4, i32(105760))
 					panic("unreachable")
 				}
 				v5 = v7 - (v11 + v15)
 				if uint32(v5) >= uint32(v4) {
-					m.fn32(v5, v4, i32(105672))
+					m.fn32(v5, v4, i32(105776))
 					panic("unreachable")
 				}
 				{
 					{
-						t35 := int32(mem[uint32(v3+v12)])
-						v12 = t35 & i32(255)
-						t36 := int32(mem[uint32(v3+v5)])
-						t37 := v12
-						v5 = t36
-						if uint32(t37) > uint32(v5) {
+						t30 := int32(mem[uint32(v3+v12)])
+						v12 = t30 & i32(255)
+						t31 := int32(mem[uint32(v3+v5)])
+						t32 := v12
+						v5 = t31
+						if uint32(t32) > uint32(v5) {
 							v12 = v16 + i32(1)
 							v6 = v12 - v15
 							v11 = i32(0)
-							goto l33
+							goto l29
 						}
 						if v12 == v5 {
-							goto l32
+							goto l28
 						}
 						v12 = v9 + i32(1)
 						v11 = i32(0)
 						v6 = i32(1)
 						v15 = v9
+						goto l29
+					}
+				l28:
+					v12 = v11 + i32(1)
+					t33 := v12
+					var p34 int32
+					if v12 == v6 {
+						p34 = 1
+					}
+					v5 = p34
+					p35 := t33
+					if v5 != 0 {
+						p35 = i32(0)
+					}
+					v11 = p35
+					p36 := i32(0)
+					if v5 != 0 {
+						p36 = v12
+					}
+					v12 = p36 + v9
+				}
+			l29:
+				if v6 != v10 {
+					goto l30
+				}
+			l24:
+				t38 := v4
+				p37 := v8
+				if uint32(v15) > uint32(v8) {
+					p37 = v15
+				}
+				v12 = t38 - p37
+				v14 = i64(0)
+				if v10 != 0 {
+					goto l31
+				}
+				v10 = i32(0)
+				v9 = i32(0)
+				goto l32
+			l31:
+				v9 = i32(0)
+				v11 = i32(0)
+			l33:
+				{
+					t39 := int64(mem[uint32(v3+v11)])
+					v14 = i64_shl(i64(1), t39) | v14
+					t40 := v10
+					v11 = v11 + i32(1)
+					if t40 != v11 {
 						goto l33
 					}
-				l32:
-					v12 = v11 + i32(1)
-					t38 := v12
-					var p39 int32
-					if v12 == v6 {
-						p39 = 1
-					}
-					v5 = p39
-					p40 := t38
-					if v5 != 0 {
-						p40 = i32(0)
-					}
-					v11 = p40
-					p41 := i32(0)
-					if v5 != 0 {
-						p41 = v12
-					}
-					v12 = p41 + v9
 				}
-			l33:
-				if v6 != v10 {
-					goto l34
-				}
-			l28:
-				t43 := v4
-				p42 := v8
-				if uint32(v15) > uint32(v8) {
-					p42 = v15
-				}
-				v7 = t43 - p42
-				if v10 != 0 {
-					goto l35
-				}
-				v14 = i64(0)
-				v10 = i32(0)
-				goto l36
-			l35:
-				v9 = v10 & i32(3)
-				if uint32(v10) >= uint32(i32(4)) {
-					goto l37
-				}
-				v14 = i64(0)
-				v12 = i32(0)
-				goto l38
-			l37:
-				v6 = v10 & i32(-4)
-				v14 = i64(0)
-				v12 = i32(0)
-			l39:
-				{
-					v11 = v3 + v12
-					t44 := int64(mem[uint32(v11+i32(3))])
-					t45 := int64(mem[uint32(v11+i32(2))])
-					t46 := int64(mem[uint32(v11+i32(1))])
-					t47 := int64(mem[uint32(v11)])
-					v14 = i64_shl(i64(1), t44) | (i64_shl(i64(1), t45) | (i64_shl(i64(1), t46) | (i64_shl(i64(1), t47) | v14)))
-					t48 := v6
-					v12 = v12 + i32(4)
-					if t48 != v12 {
-						goto l39
-					}
-				}
-				if v9 == 0 {
-					goto l36
-				}
-			l38:
-				v11 = v3 + v12
-			l40:
-				{
-					t49 := int64(mem[uint32(v11)])
-					v14 = i64_shl(i64(1), t49) | v14
-					v11 = v11 + i32(1)
-					v9 = v9 + i32(-1)
-					if v9 != 0 {
-						goto l40
-					}
-				}
-			l36:
-				v11 = i32(0)
-				v9 = v4
+			l32:
+				v11 = v4
 			}
-		l20:
+		l16:
 			store32(mem, uint64(uint32(v0))+60, uint32(v4))
 			store32(mem, uint64(uint32(v0))+56, uint32(v3))
 			store32(mem, uint64(uint32(v0))+52, uint32(v2))
 			store32(mem, uint64(uint32(v0))+48, uint32(v1))
-			store32(mem, uint64(uint32(v0))+40, uint32(v9))
-			store32(mem, uint64(uint32(v0))+36, uint32(v11))
+			store32(mem, uint64(uint32(v0))+40, uint32(v11))
+			store32(mem, uint64(uint32(v0))+36, uint32(v9))
 			store32(mem, uint64(uint32(v0))+32, uint32(v2))
 			store32(mem, uint64(uint32(v0))+28, uint32(i32(0)))
 			store32(mem, uint64(uint32(v0))+24, uint32(v10))
-			store32(mem, uint64(uint32(v0))+20, uint32(v7))
+			store32(mem, uint64(uint32(v0))+20, uint32(v12))
 			store32(mem, uint64(uint32(v0))+16, uint32(v13))
 			store64(mem, uint64(uint32(v0))+8, uint64(v14))
 			store32(mem, uint32(v0), uint32(i32(1)))
 			return
 		}
 	l13:
-		m.fn150(v10, v11, v4, i32(105688))
+		m.fn156(v10, v11, v4, i32(105792))
 		panic("unreachable")
 	}
 	store32(mem, uint64(uint32(v0))+60, uint32(i32(0)))
@@ -3436,11 +3375,11 @@ func (m *Module) fn17(v0, v1 int32) {
 			{
 				t20 := int32(load32(mem, uint64(uint32(v1))+36))
 				if t20 == i32(-1) {
-					m.fn174(v0, v5, v3, v2, v4, v7, i32(1))
+					m.fn180(v0, v5, v3, v2, v4, v7, i32(1))
 					mem = m.memory
 					return
 				}
-				m.fn174(v0, v5, v3, v2, v4, v7, i32(0))
+				m.fn180(v0, v5, v3, v2, v4, v7, i32(0))
 				mem = m.memory
 				return
 			}
@@ -3577,7 +3516,7 @@ l14:
 	v2 = i32(1)
 l4:
 	mem[uint64(uint32(v1))+12] = byte((v2 ^ i32(-1)) & i32(1))
-	m.fn148(v4, v3, v5, v3, i32(35732))
+	m.fn154(v4, v3, v5, v3, i32(35836))
 	mem = m.memory
 	panic("unreachable")
 l10:
@@ -3776,7 +3715,7 @@ func (m *Module) fn18(v0, v1 int32) {
 					}
 					t38 := v7
 					v14 = v5 - v9
-					t39 := m.fn218(t38+v14, v8, v9)
+					t39 := m.fn208(t38+v14, v8, v9)
 					mem = m.memory
 					if t39 == 0 {
 						goto l32
@@ -3882,7 +3821,7 @@ func (m *Module) fn18(v0, v1 int32) {
 				v14 = i32(0)
 				goto l4
 			l2:
-				m.fn149(v2+i32(8), v10, v11, v12)
+				m.fn155(v2+i32(8), v10, v11, v12)
 				mem = m.memory
 				t19 := int32(load32(mem, uint64(uint32(v2))+12))
 				v13 = t19
@@ -3909,7 +3848,7 @@ func (m *Module) fn18(v0, v1 int32) {
 			goto l0
 		l14:
 		}
-		m.fn150(i32(0), v9, i32(4), i32(35716))
+		m.fn156(i32(0), v9, i32(4), i32(35820))
 		mem = m.memory
 		panic("unreachable")
 	l12:
@@ -3954,7 +3893,7 @@ func (m *Module) fn19(v0, v1 int32) {
 		l7:
 			{
 				t12 := int32(mem[uint32(v10)])
-				m.fn151(v2, t12, v12, v4-v5)
+				m.fn157(v2, t12, v12, v4-v5)
 				mem = m.memory
 				t13 := int32(load32(mem, uint32(v2)))
 				if t13 != i32(1) {
@@ -3974,7 +3913,7 @@ func (m *Module) fn19(v0, v1 int32) {
 					if uint32(v14) > uint32(v6) {
 						goto l5
 					}
-					t15 := m.fn218(v11+v13, v7, v8)
+					t15 := m.fn208(v11+v13, v7, v8)
 					mem = m.memory
 					if t15 == 0 {
 						goto l6
@@ -3994,7 +3933,7 @@ func (m *Module) fn19(v0, v1 int32) {
 	l4:
 		{
 			t9 := int32(mem[uint32(v10)])
-			m.fn151(v2+i32(8), t9, v12, v4-v5)
+			m.fn157(v2+i32(8), t9, v12, v4-v5)
 			mem = m.memory
 			t10 := int32(load32(mem, uint64(uint32(v2))+8))
 			if t10 != i32(1) {
@@ -4014,7 +3953,7 @@ func (m *Module) fn19(v0, v1 int32) {
 				if uint32(v14) > uint32(v6) {
 					goto l3
 				}
-				m.fn150(i32(0), v8, i32(4), i32(35692))
+				m.fn156(i32(0), v8, i32(4), i32(35796))
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -4513,7 +4452,7 @@ l20:
 	m.g0 = v3 + i32(64)
 	return
 l16:
-	m.fn148(v8, v9, i32(0), v1, i32(47488))
+	m.fn154(v8, v9, i32(0), v1, i32(47592))
 	panic("unreachable")
 }
 func (m *Module) fn21(v0, v1 int32) {
@@ -4782,7 +4721,7 @@ func (m *Module) fn22(v0, v1 int32) int32 {
 					if uint32(t7) <= uint32(t5-v4) {
 						goto l4
 					}
-					m.fn154(v1, v4, v0, i32(1), i32(1))
+					m.fn160(v1, v4, v0, i32(1), i32(1))
 					mem = m.memory
 					t8 := int32(load32(mem, uint64(uint32(v1))+8))
 					v4 = t8
@@ -4807,12 +4746,12 @@ func (m *Module) fn22(v0, v1 int32) int32 {
 			t10 := int32(mem[uint64(uint32(v0))+1])
 			t11 := v2
 			v0 = t10 << 2
-			t12 := int32(load32(mem, uint64(uint32(v0))+108704))
+			t12 := int32(load32(mem, uint64(uint32(v0))+108344))
 			store32(mem, uint64(uint32(t11))+4, uint32(t12))
-			t13 := int32(load32(mem, uint64(uint32(v0))+0x1a888))
+			t13 := int32(load32(mem, uint64(uint32(v0))+108320))
 			store32(mem, uint32(v2), uint32(t13))
 			store64(mem, uint64(uint32(v2))+8, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v2))))
-			t14 := m.fn37(v1, i32(47464), i32(32792), v2+i32(8))
+			t14 := m.fn40(v1, i32(47568), i32(33086), v2+i32(8))
 			mem = m.memory
 			v0 = t14
 			goto l7
@@ -4824,7 +4763,7 @@ func (m *Module) fn22(v0, v1 int32) int32 {
 				if uint32(t15-v4) > uint32(i32(18)) {
 					goto l8
 				}
-				m.fn154(v1, v4, i32(19), i32(1), i32(1))
+				m.fn160(v1, v4, i32(19), i32(1), i32(1))
 				mem = m.memory
 				t17 := int32(load32(mem, uint64(uint32(v1))+8))
 				v4 = t17
@@ -4834,11 +4773,11 @@ func (m *Module) fn22(v0, v1 int32) int32 {
 			v0 = i32(0)
 			t18 := int32(load32(mem, uint64(uint32(v1))+4))
 			v1 = t18 + v4
-			t19 := int64(load64(mem, uint64(uint32(i32(0)))+104836))
+			t19 := int64(load64(mem, uint64(uint32(i32(0)))+104940))
 			store64(mem, uint32(v1), uint64(t19))
-			t20 := int64(load64(mem, uint64(uint32(i32(0)))+104844))
+			t20 := int64(load64(mem, uint64(uint32(i32(0)))+104948))
 			store64(mem, uint64(uint32(v1))+8, uint64(t20))
-			t21 := int32(load32(mem, uint64(uint32(i32(0)))+0x19993))
+			t21 := int32(load32(mem, uint64(uint32(i32(0)))+104955))
 			store32(mem, uint64(uint32(v1))+15, uint32(t21))
 			goto l7
 		case 3:
@@ -4849,7 +4788,7 @@ func (m *Module) fn22(v0, v1 int32) int32 {
 				if uint32(t22-v4) > uint32(i32(5)) {
 					goto l9
 				}
-				m.fn154(v1, v4, i32(6), i32(1), i32(1))
+				m.fn160(v1, v4, i32(6), i32(1), i32(1))
 				mem = m.memory
 				t24 := int32(load32(mem, uint64(uint32(v1))+8))
 				v4 = t24
@@ -4859,9 +4798,9 @@ func (m *Module) fn22(v0, v1 int32) int32 {
 			v0 = i32(0)
 			t25 := int32(load32(mem, uint64(uint32(v1))+4))
 			v1 = t25 + v4
-			t26 := int32(load32(mem, uint64(uint32(i32(0)))+35787))
+			t26 := int32(load32(mem, uint64(uint32(i32(0)))+35891))
 			store32(mem, uint32(v1), uint32(t26))
-			t27 := int32(load16(mem, uint64(uint32(i32(0)))+35791))
+			t27 := int32(load16(mem, uint64(uint32(i32(0)))+35895))
 			store16(mem, uint64(uint32(v1))+4, uint16(t27))
 		}
 	}
@@ -4881,7 +4820,7 @@ func (m *Module) fn23(v0, v1, v2, v3, v4 int32) {
 	store32(mem, uint64(uint32(v5))+8, uint32(v2))
 	store64(mem, uint64(uint32(v5))+24, uint64(int64(uint32(i32(4)))<<32|int64(uint32(v5+i32(8)))))
 	store64(mem, uint64(uint32(v5))+16, uint64(int64(uint32(i32(5)))<<32|int64(uint32(v5))))
-	m.fn44(i32(33335), v5+i32(16), v4)
+	m.fn47(i32(33470), v5+i32(16), v4)
 	panic("unreachable")
 }
 func (m *Module) fn24(v0, v1, v2 int32) {
@@ -4897,14 +4836,14 @@ func (m *Module) fn24(v0, v1, v2 int32) {
 			p2 = i32(4)
 		}
 		if uint32(t1) < uint32(p2+v1) {
-			m.fn11(i32(108156), i32(46), i32(108204))
+			m.fn11(i32(108152), i32(46), i32(108200))
 			panic("unreachable")
 		}
 		if v3 == 0 {
 			goto l1
 		}
 		if uint32(v4) > uint32(v1+i32(39)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
+			m.fn11(i32(108216), i32(46), i32(108264))
 			panic("unreachable")
 		}
 	l1:
@@ -5635,9 +5574,9 @@ l9:
 	{
 		{
 			v8 = v8 << 2
-			t22 := int32(load16(mem, uint64(uint32(v8))+59884))
+			t22 := int32(load16(mem, uint64(uint32(v8))+59988))
 			v9 = t22
-			t23 := int32(load16(mem, uint64(uint32(v8))+59882))
+			t23 := int32(load16(mem, uint64(uint32(v8))+59986))
 			t24 := v9
 			v8 = t23
 			t25 := (t24 - v8) * i32(88)
@@ -5654,7 +5593,7 @@ l9:
 			if v9 == 0 {
 				goto l10
 			}
-			p28 := v8*i32(88) + i32(78272)
+			p28 := v8*i32(88) + i32(78376)
 			if v11 != 0 {
 				p28 = i32(4)
 			}
@@ -5666,7 +5605,7 @@ l9:
 					goto l11
 				}
 				t30 := int32(load32(mem, uint32(v8)))
-				t31 := m.fn218(t30, v1, v5)
+				t31 := m.fn208(t30, v1, v5)
 				mem = m.memory
 				if t31 == 0 {
 					goto l12
@@ -5683,12 +5622,12 @@ l9:
 		{
 		l16:
 			{
-				t32 := int32(load32(mem, uint32(v2+i32(58576))))
+				t32 := int32(load32(mem, uint32(v2+i32(58680))))
 				if t32 != v5 {
 					goto l14
 				}
-				t33 := int32(load32(mem, uint32(v2+i32(58572))))
-				t34 := m.fn218(t33, v1, v5)
+				t33 := int32(load32(mem, uint32(v2+i32(58676))))
+				t34 := m.fn208(t33, v1, v5)
 				mem = m.memory
 				if t34 == 0 {
 					goto l15
@@ -5709,7 +5648,7 @@ l9:
 				if t35^i32(1634885995)|(t36^i32(0x616b6661)) != 0 {
 					goto l18
 				}
-				v2 = i32(59648)
+				v2 = i32(59752)
 				goto l21
 			case 14:
 				t37 := int64(load64(mem, uint32(v1)))
@@ -5718,7 +5657,7 @@ l9:
 				if !(t37^i64(7526466555046489964)|(t38^i64(3275371954855833389))|(t39^i64(0x616b66616b2d7475)) == 0) {
 					goto l18
 				}
-				v2 = i32(59664)
+				v2 = i32(59768)
 				goto l21
 			case 2:
 				t40 := int64(load64(mem, uint32(v1)))
@@ -5726,11 +5665,11 @@ l9:
 				if !(t40^i64(0x6f72647265746177)|(t41^i64(112)) == 0) {
 					goto l18
 				}
-				v2 = i32(59680)
+				v2 = i32(59784)
 				goto l21
 			}
 		l15:
-			v2 = v2 + i32(58572)
+			v2 = v2 + i32(58676)
 		l21:
 			t42 := int32(load32(mem, uint64(uint32(v2))+12))
 			v8 = t42
@@ -5796,20 +5735,20 @@ func (m *Module) fn27(v0, v1, v2 int32, v3 int64) int32 {
 		l1:
 			v6 = int32(uint32(v0) >> 2)
 			if uint32(v0) >= uint32(i32(664)) {
-				m.fn32(v6, i32(166), i32(35116))
+				m.fn32(v6, i32(166), i32(34996))
 				mem = m.memory
 				panic("unreachable")
 			}
 			v6 = v6 * i32(44)
-			v7 = v6 + i32(40160)
-			t3 := int32(mem[uint64(uint32(v0&i32(3)))+35132])
+			v7 = v6 + i32(40264)
+			t3 := int32(mem[uint64(uint32(v0&i32(3)))+35012])
 			v8 = t3
 			{
 				{
 					{
 						{
 							{
-								t4 := int32(mem[uint64(uint32(v6))+40160])
+								t4 := int32(mem[uint64(uint32(v6))+40264])
 								v0 = t4
 								if v0 != 0 {
 									goto l4
@@ -5817,7 +5756,7 @@ func (m *Module) fn27(v0, v1, v2 int32, v3 int64) int32 {
 								if v1 == 0 {
 									goto l5
 								}
-								t5 := int32(load32(mem, uint64(uint32(v6))+40164))
+								t5 := int32(load32(mem, uint64(uint32(v6))+40268))
 								v6 = t5
 								{
 									if v2 != 0 {
@@ -5862,7 +5801,7 @@ func (m *Module) fn27(v0, v1, v2 int32, v3 int64) int32 {
 					if uint32(v0&i32(255)) > uint32(i32(5)) {
 						p12 = v0 + i32(-6)
 					}
-					t13 := int32(load32(mem, uint64(uint32(p12&i32(255)<<2))+108416))
+					t13 := int32(load32(mem, uint64(uint32(p12&i32(255)<<2))+35392))
 					v0 = t13
 					goto l11
 				}
@@ -5893,11 +5832,11 @@ func (m *Module) fn27(v0, v1, v2 int32, v3 int64) int32 {
 				if v1 == 0 {
 					goto l16
 				}
-				m.fn30(v4+i32(56), v6, v0, i32(35793), i32(12))
+				m.fn30(v4+i32(56), v6, v0, i32(35897), i32(12))
 				mem = m.memory
 				goto l15
 			l16:
-				m.fn30(v4+i32(56), v6, v0, i32(35805), i32(22))
+				m.fn30(v4+i32(56), v6, v0, i32(35909), i32(22))
 				mem = m.memory
 			}
 		l15:
@@ -5971,10 +5910,10 @@ func (m *Module) fn28(v0 int32, v1 int64) {
 	mem := m.memory
 	store64(mem, uint32(v2), uint64(v1))
 	store32(mem, uint64(uint32(v2))+28, uint32(i32(59)))
-	store32(mem, uint64(uint32(v2))+24, uint32(i32(57148)))
+	store32(mem, uint64(uint32(v2))+24, uint32(i32(57252)))
 	store64(mem, uint64(uint32(v2))+40, uint64(int64(uint32(i32(1)))<<32|int64(uint32(v2))))
 	store64(mem, uint64(uint32(v2))+32, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v2+i32(24)))))
-	m.fn8(v2+i32(12), i32(32844), v2+i32(32))
+	m.fn8(v2+i32(12), i32(33138), v2+i32(32))
 	mem = m.memory
 	t1 := int32(load32(mem, uint64(uint32(v2))+16))
 	v3 = t1
@@ -6001,14 +5940,14 @@ func (m *Module) fn28(v0 int32, v1 int64) {
 				p7 = i32(4)
 			}
 			if uint32(t6) < uint32(p7+v4) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				panic("unreachable")
 			}
 			if v6 == 0 {
 				goto l3
 			}
 			if uint32(v7) > uint32(v4+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				panic("unreachable")
 			}
 		l3:
@@ -6044,9 +5983,9 @@ func (m *Module) fn29(v0, v1, v2 int32) {
 				t1 := int32(mem[uint32(v1)])
 				if t1 != 0 {
 					v1 = v3 << 2
-					t7 := int32(load32(mem, uint64(uint32(v1))+108660))
+					t7 := int32(load32(mem, uint64(uint32(v1))+108300))
 					v6 = t7
-					t8 := int32(load32(mem, uint64(uint32(v1))+108640))
+					t8 := int32(load32(mem, uint64(uint32(v1))+108280))
 					v5 = t8
 					goto l4
 				}
@@ -6123,7 +6062,7 @@ func (m *Module) fn30(v0, v1, v2, v3, v4 int32) {
 	v6 = int64(uint32(i32(3))) << 32
 	store64(mem, uint64(uint32(t1))+40, uint64(v6|int64(uint32(v5+i32(12)))))
 	store64(mem, uint64(uint32(v5))+32, uint64(v6|int64(uint32(v5+i32(4)))))
-	m.fn8(v5+i32(20), i32(32988), v5+i32(32))
+	m.fn8(v5+i32(20), i32(33243), v5+i32(32))
 	mem = m.memory
 	t2 := int32(load32(mem, uint64(uint32(v5))+24))
 	v2 = t2
@@ -6150,14 +6089,14 @@ func (m *Module) fn30(v0, v1, v2, v3, v4 int32) {
 				p8 = i32(4)
 			}
 			if uint32(t7) < uint32(p8+v4) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				panic("unreachable")
 			}
 			if v3 == 0 {
 				goto l3
 			}
 			if uint32(v7) > uint32(v4+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				panic("unreachable")
 			}
 		l3:
@@ -6191,11 +6130,11 @@ func (m *Module) fn31(v0, v1, v2, v3, v4 int32) {
 		t0 := int32(load32(mem, uint64(uint32(v1))+16))
 		t1 := int32(load32(mem, uint64(uint32(v1))+20))
 		t3 := v0
-		p2 := i32(35793)
+		p2 := i32(35897)
 		if v4 != 0 {
-			p2 = i32(104552)
+			p2 = i32(104656)
 		}
-		p4 := i32(35805)
+		p4 := i32(35909)
 		if v3 != 0 {
 			p4 = p2
 		}
@@ -6207,7 +6146,7 @@ func (m *Module) fn31(v0, v1, v2, v3, v4 int32) {
 		if v3 != 0 {
 			p6 = p5
 		}
-		m.fn180(t3, t0, t1, p4, p6)
+		m.fn186(t3, t0, t1, p4, p6)
 		mem = m.memory
 		return
 	}
@@ -6227,7 +6166,7 @@ func (m *Module) fn32(v0, v1, v2 int32) {
 	v4 = int64(uint32(i32(6))) << 32
 	store64(mem, uint64(uint32(t1))+24, uint64(v4|int64(uint32(v3+i32(8)))))
 	store64(mem, uint64(uint32(v3))+16, uint64(v4|int64(uint32(v3+i32(12)))))
-	m.fn44(i32(32933), v3+i32(16), v2)
+	m.fn47(i32(33188), v3+i32(16), v2)
 	panic("unreachable")
 }
 func (m *Module) fn33(v0 int32) {
@@ -6240,28 +6179,28 @@ func (m *Module) fn33(v0 int32) {
 	t1 := int32(mem[uint64(uint32(v0))+16])
 	t2 := v1
 	v0 = t1 << 2
-	t3 := int32(load32(mem, uint64(uint32(v0))+108484))
+	t3 := int32(load32(mem, uint64(uint32(v0))+35460))
 	store32(mem, uint64(uint32(t2))+28, uint32(t3))
-	t4 := int32(load32(mem, uint64(uint32(v0))+108432))
+	t4 := int32(load32(mem, uint64(uint32(v0))+35408))
 	store32(mem, uint64(uint32(v1))+24, uint32(t4))
 	store64(mem, uint64(uint32(v1))+40, uint64(int64(uint32(i32(7)))<<32|int64(uint32(v1+i32(8)))))
 	store64(mem, uint64(uint32(v1))+32, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v1+i32(24)))))
-	m.fn8(v1+i32(12), i32(33380), v1+i32(32))
+	m.fn8(v1+i32(12), i32(33515), v1+i32(32))
 	mem = m.memory
 	{
-		t5 := int32(load32(mem, uint64(uint32(i32(0)))+108732))
+		t5 := int32(load32(mem, uint64(uint32(i32(0)))+108372))
 		if t5 != 0 {
-			m.fn35(i32(35340))
+			m.fn35(i32(35220))
 			panic("unreachable")
 		}
-		store32(mem, uint64(uint32(i32(0)))+108732, uint32(i32(-1)))
+		store32(mem, uint64(uint32(i32(0)))+108372, uint32(i32(-1)))
 		{
-			t6 := int32(load32(mem, uint64(uint32(i32(0)))+108736))
+			t6 := int32(load32(mem, uint64(uint32(i32(0)))+108376))
 			v0 = t6
 			if v0 == 0 {
 				goto l1
 			}
-			t7 := int32(load32(mem, uint64(uint32(i32(0)))+108740))
+			t7 := int32(load32(mem, uint64(uint32(i32(0)))+108380))
 			v2 = t7
 			t8 := int32(load32(mem, uint32(v2+i32(-4))))
 			v3 = t8
@@ -6273,14 +6212,14 @@ func (m *Module) fn33(v0 int32) {
 				p10 = i32(4)
 			}
 			if uint32(t9) < uint32(p10+v0) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				panic("unreachable")
 			}
 			if v3 == 0 {
 				goto l3
 			}
 			if uint32(v4) > uint32(v0+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				panic("unreachable")
 			}
 		l3:
@@ -6289,10 +6228,10 @@ func (m *Module) fn33(v0 int32) {
 		}
 	l1:
 		t11 := int32(load32(mem, uint64(uint32(v1))+20))
-		store32(mem, uint64(uint32(i32(0)))+108744, uint32(t11))
+		store32(mem, uint64(uint32(i32(0)))+108384, uint32(t11))
 		t12 := int64(load64(mem, uint64(uint32(v1))+12))
-		store64(mem, uint64(uint32(i32(0)))+108736, uint64(t12))
-		store32(mem, uint64(uint32(i32(0)))+108732, uint32(i32(0)))
+		store64(mem, uint64(uint32(i32(0)))+108376, uint64(t12))
+		store32(mem, uint64(uint32(i32(0)))+108372, uint32(i32(0)))
 		m.g0 = v1 + i32(48)
 		return
 	}
@@ -6336,7 +6275,7 @@ func (m *Module) fn34(v0, v1 int32) int32 {
 		t10 := int32(load32(mem, uint64(uint32(v0))+4))
 		store32(mem, uint64(uint32(v2))+4, uint32(t10))
 		store64(mem, uint64(uint32(v2))+8, uint64(int64(uint32(i32(6)))<<32|int64(uint32(v2+i32(4)))))
-		t11 := m.fn37(v3, v1, i32(34827), v2+i32(8))
+		t11 := m.fn40(v3, v1, i32(34868), v2+i32(8))
 		v1 = t11
 	}
 l1:
@@ -6349,10 +6288,248 @@ func (m *Module) fn35(v0 int32) {
 	v1 = t0 - i32(16)
 	m.g0 = v1
 	store64(m.memory, uint32(v1), uint64(int64(uint32(i32(8)))<<32|int64(uint32(v1+i32(15)))))
-	m.fn44(i32(33383), v1, v0)
+	m.fn47(i32(33518), v1, v0)
 	panic("unreachable")
 }
-func (m *Module) fn36(v0, v1 int32) int32 {
+func (m *Module) fn36(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7 int32
+	v3 = v1 & i32(3)
+	v4 = v1 ^ i32(-1756908916)
+	v5 = v1 & i32(0x7ffffffc)
+	mem := m.memory
+	{
+		if uint32(v1) < uint32(i32(4)) {
+			goto l0
+		}
+		v6 = v0
+	l1:
+		{
+			t0 := int32(load32(mem, uint32(v6)))
+			v7 = t0 * i32(1540483477)
+			v4 = (int32(uint32(v7)>>24)^v7)*i32(1540483477) ^ v4*i32(1540483477)
+			v6 = v6 + i32(4)
+			v5 = v5 + i32(-4)
+			if v5 != 0 {
+				goto l1
+			}
+		}
+		if v3 == 0 {
+			goto l2
+		}
+		t1 := int32(load32(mem, uint32(v0+v1+i32(-4))))
+		v6 = i32_shr_u(t1, v3*i32(24))
+		goto l3
+	}
+l0:
+	v6 = v0 + v5
+	switch v3 {
+	default:
+		goto l2
+	case 2:
+		t2 := int32(load16(mem, uint32(v6)))
+		v6 = t2
+		goto l3
+	case 3:
+		t3 := int32(load16(mem, uint32(v6)))
+		t4 := int32(mem[uint64(uint32(v6))+2])
+		v6 = t3 | t4<<16
+		goto l3
+	case 1:
+		t5 := int32(mem[uint32(v6)])
+		v6 = t5
+	}
+l3:
+	v4 = (v6 ^ v4) * i32(1540483477)
+l2:
+	v6 = (int32(uint32(v4)>>13) ^ v4) * i32(1540483477)
+	t6 := int32(uint32(int32(uint32(v6)>>15)^v6&i32(0x7fffffff)) % uint32(v2))
+	return t6
+}
+func (m *Module) fn37(v0, v1, v2 int32) int32 {
+	var v3 int32
+	v3 = i32(-2128831035)
+	mem := m.memory
+l0:
+	{
+		t0 := int32(mem[uint32(v0)])
+		v3 = (v3 ^ t0) * i32(16777619)
+		v0 = v0 + i32(1)
+		v1 = v1 + i32(-1)
+		if v1 != 0 {
+			goto l0
+		}
+	}
+	t1 := v3
+	v0 = v3 >> 31
+	t2 := int32(uint32(t1^v0-v0) % uint32(v2))
+	return t2
+}
+func (m *Module) fn38(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7, v8, v9 int32
+	mem := m.memory
+	{
+		{
+			t0 := int32(load32(mem, uint64(uint32(v0))+8))
+			v3 = t0
+			if v3&i32(0x18000000) == 0 {
+				goto l0
+			}
+			{
+				if v3&i32(0x10000000) == 0 {
+					if uint32(v2) < uint32(i32(16)) {
+						v5 = i32(0)
+						if v2 == 0 {
+							goto l5
+						}
+						v6 = v1
+						v7 = v2
+					l6:
+						{
+							t3 := int32(int8(mem[uint32(v6)]))
+							t4 := v5
+							var p5 int32
+							if t3 > i32(-65) {
+								p5 = 1
+							}
+							v5 = t4 + p5
+							v6 = v6 + i32(1)
+							v7 = v7 + i32(-1)
+							if v7 != 0 {
+								goto l6
+							}
+							goto l5
+						}
+					}
+					t2 := m.fn140(v1, v2)
+					mem = m.memory
+					v5 = t2
+					goto l5
+				}
+				t1 := int32(load16(mem, uint64(uint32(v0))+14))
+				v4 = t1
+				if v4 != 0 {
+					goto l2
+				}
+				v2 = i32(0)
+				goto l3
+			}
+		l2:
+			v8 = v1 + v2
+			v2 = i32(0)
+			v5 = v1
+			v7 = v4
+		l11:
+			v6 = v5
+			if v6 == v8 {
+				goto l7
+			}
+			{
+				{
+					t6 := int32(int8(mem[uint32(v6)]))
+					v5 = t6
+					if v5 <= i32(-1) {
+						goto l8
+					}
+					v5 = v6 + i32(1)
+					goto l9
+				}
+			l8:
+				if uint32(v5) >= uint32(i32(-32)) {
+					goto l10
+				}
+				v5 = v6 + i32(2)
+				goto l9
+			l10:
+				t8 := v6
+				p7 := i32(3)
+				if uint32(v5) > uint32(i32(-17)) {
+					p7 = i32(4)
+				}
+				v5 = t8 + p7
+			}
+		l9:
+			v2 = v5 - v6 + v2
+			v7 = v7 + i32(-1)
+			if v7 != 0 {
+				goto l11
+			}
+		l3:
+			v7 = i32(0)
+		l7:
+			v5 = v4 - v7
+		l5:
+			t9 := int32(load16(mem, uint64(uint32(v0))+12))
+			t10 := v5
+			v6 = t9
+			if uint32(t10) >= uint32(v6) {
+				goto l0
+			}
+			v9 = v6 - v5
+			v6 = i32(0)
+			v4 = i32(0)
+			switch int32(uint32(v3)>>29) & i32(3) {
+			default:
+				goto l12
+			case 1:
+				v4 = v9
+				goto l12
+			case 2:
+				v4 = int32(uint32(v9&i32(65534)) >> 1)
+			}
+		l12:
+			v8 = v3 & i32(0x1fffff)
+			t11 := int32(load32(mem, uint64(uint32(v0))+4))
+			v7 = t11
+			t12 := int32(load32(mem, uint32(v0)))
+			v0 = t12
+		l17:
+			{
+				if uint32(v6&i32(0xffff)) >= uint32(v4&i32(0xffff)) {
+					v5 = i32(1)
+					t15 := int32(load32(mem, uint64(uint32(v7))+12))
+					t16 := m.t0[uint(t15)].(func(int32, int32, int32) int32)(v0, v1, v2)
+					mem = m.memory
+					if t16 != 0 {
+						goto l16
+					}
+					v2 = (v9 - v4) & i32(0xffff)
+					v6 = i32(0)
+				l19:
+					if uint32(v6&i32(0xffff)) < uint32(v2) {
+						v5 = i32(1)
+						v6 = v6 + i32(1)
+						t17 := int32(load32(mem, uint64(uint32(v7))+16))
+						t18 := m.t0[uint(t17)].(func(int32, int32) int32)(v0, v8)
+						mem = m.memory
+						if t18 != 0 {
+							goto l16
+						}
+						goto l19
+					}
+					return i32(0)
+				}
+				v5 = i32(1)
+				v6 = v6 + i32(1)
+				t13 := int32(load32(mem, uint64(uint32(v7))+16))
+				t14 := m.t0[uint(t13)].(func(int32, int32) int32)(v0, v8)
+				mem = m.memory
+				if t14 != 0 {
+					goto l16
+				}
+				goto l17
+			}
+		}
+	l0:
+		t19 := int32(load32(mem, uint32(v0)))
+		t20 := int32(load32(mem, uint64(uint32(v0))+4))
+		t21 := int32(load32(mem, uint64(uint32(t20))+12))
+		t22 := m.t0[uint(t21)].(func(int32, int32, int32) int32)(t19, v1, v2)
+		v5 = t22
+	}
+l16:
+	return v5
+}
+func (m *Module) fn39(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -6378,9 +6555,9 @@ l1:
 		v7 = t4 - v5*i32(10000)
 		t5 := int32(uint32(v7&i32(0xffff)) / uint32(i32(100)))
 		v8 = t5
-		t6 := int32(load16(mem, uint64(uint32(v8<<1))+105763))
+		t6 := int32(load16(mem, uint64(uint32(v8<<1))+105872))
 		store16(mem, uint32(t2), uint16(t6))
-		t7 := int32(load16(mem, uint64(uint32((v7-v8*i32(100))&i32(0xffff)<<1))+105763))
+		t7 := int32(load16(mem, uint64(uint32((v7-v8*i32(100))&i32(0xffff)<<1))+105872))
 		store16(mem, uint32(v6+i32(-2)), uint16(t7))
 		v3 = v3 + i32(-4)
 		if uint32(v0) > uint32(i32(9999999)) {
@@ -6401,7 +6578,7 @@ l0:
 		t10 := t8 + v3
 		t11 := v5
 		v0 = t9
-		t12 := int32(load16(mem, uint64(uint32((t11-v0*i32(100))&i32(0xffff)<<1))+105763))
+		t12 := int32(load16(mem, uint64(uint32((t11-v0*i32(100))&i32(0xffff)<<1))+105872))
 		store16(mem, uint32(t10), uint16(t12))
 	}
 l3:
@@ -6415,16 +6592,16 @@ l3:
 	l4:
 		t13 := v2 + i32(6)
 		v3 = v3 + i32(-1)
-		t14 := int32(mem[uint64(uint32(v0<<1))+105764])
+		t14 := int32(mem[uint64(uint32(v0<<1))+105873])
 		mem[uint32(t13+v3)] = byte(t14)
 	}
 l5:
-	t15 := m.fn184(v1, i32(1), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
+	t15 := m.fn190(v1, i32(1), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
 	v3 = t15
 	m.g0 = v2 + i32(16)
 	return v3
 }
-func (m *Module) fn37(v0, v1, v2, v3 int32) int32 {
+func (m *Module) fn40(v0, v1, v2, v3 int32) int32 {
 	var v4, v5, v6, v7, v8, v9, v10, v11 int32
 	t0 := m.g0
 	v4 = t0 - i32(16)
@@ -6600,11 +6777,11 @@ l2:
 	m.g0 = v4 + i32(16)
 	return v5
 }
-func (m *Module) fn38(v0, v1, v2 int32) int32 {
-	t0 := m.fn37(v0, i32(35356), v1, v2)
+func (m *Module) fn41(v0, v1, v2 int32) int32 {
+	t0 := m.fn40(v0, i32(35236), v1, v2)
 	return t0
 }
-func (m *Module) fn39(v0 int32) {
+func (m *Module) fn42(v0 int32) {
 	var v1, v2, v3 int32
 	mem := m.memory
 	{
@@ -6625,21 +6802,21 @@ func (m *Module) fn39(v0 int32) {
 			p4 = i32(4)
 		}
 		if uint32(t3) < uint32(p4+v1) {
-			m.fn11(i32(108156), i32(46), i32(108204))
+			m.fn11(i32(108152), i32(46), i32(108200))
 			panic("unreachable")
 		}
 		if v0 == 0 {
 			goto l2
 		}
 		if uint32(v3) > uint32(v1+i32(39)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
+			m.fn11(i32(108216), i32(46), i32(108264))
 			panic("unreachable")
 		}
 	l2:
 		m.fn9(v2)
 	}
 }
-func (m *Module) fn40(v0, v1, v2 int32) {
+func (m *Module) fn43(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -6654,10 +6831,10 @@ l1:
 	{
 		if v2 == 0 {
 			if v5 <= i32(-1) {
-				m.fn43()
+				m.fn46()
 				panic("unreachable")
 			}
-			t3 := m.fn42(v5)
+			t3 := m.fn45(v5)
 			mem = m.memory
 			v7 = t3
 			if v7 == 0 {
@@ -6702,7 +6879,7 @@ l1:
 		l10:
 			{
 				if v7 == 0 {
-					m.fn44(i32(104696), i32(19), i32(104748))
+					m.fn47(i32(104800), i32(19), i32(0x19994))
 					panic("unreachable")
 				}
 				t9 := int32(load32(mem, uint32(v6+i32(4))))
@@ -6712,7 +6889,7 @@ l1:
 				mem[uint32(v1)] = byte(i32(10))
 				v7 = v7 + i32(-1)
 				if uint32(v7) < uint32(v2) {
-					m.fn44(i32(104696), i32(19), i32(104748))
+					m.fn47(i32(104800), i32(19), i32(0x19994))
 					panic("unreachable")
 				}
 				v1 = v1 + i32(1)
@@ -6744,23 +6921,23 @@ l1:
 			goto l1
 		}
 	}
-	m.fn41(i32(104764), i32(53), i32(104820))
+	m.fn44(i32(104868), i32(104924))
 	mem = m.memory
 	panic("unreachable")
 }
-func (m *Module) fn41(v0, v1, v2 int32) {
-	var v3 int32
+func (m *Module) fn44(v0, v1 int32) {
+	var v2 int32
 	t0 := m.g0
-	v3 = t0 - i32(16)
-	m.g0 = v3
+	v2 = t0 - i32(16)
+	m.g0 = v2
 	mem := m.memory
-	store32(mem, uint64(uint32(v3))+4, uint32(v1))
-	store32(mem, uint32(v3), uint32(v0))
-	store64(mem, uint64(uint32(v3))+8, uint64(int64(uint32(i32(5)))<<32|int64(uint32(v3))))
-	m.fn44(i32(33383), v3+i32(8), v2)
+	store32(mem, uint64(uint32(v2))+4, uint32(i32(53)))
+	store32(mem, uint32(v2), uint32(v0))
+	store64(mem, uint64(uint32(v2))+8, uint64(int64(uint32(i32(5)))<<32|int64(uint32(v2))))
+	m.fn47(i32(33518), v2+i32(8), v1)
 	panic("unreachable")
 }
-func (m *Module) fn42(v0 int32) int32 {
+func (m *Module) fn45(v0 int32) int32 {
 	var v1, v2, v3, v4, v5, v6, v7, v8 int32
 	var v9 int64
 	mem := m.memory
@@ -6770,7 +6947,7 @@ func (m *Module) fn42(v0 int32) int32 {
 				{
 					{
 						{
-							t2 := int32(load32(mem, uint64(uint32(i32(0)))+109180))
+							t2 := int32(load32(mem, uint64(uint32(i32(0)))+108820))
 							v5 = t2
 							t4 := v5
 							p3 := (v0 + i32(11)) & i32(504)
@@ -6781,7 +6958,7 @@ func (m *Module) fn42(v0 int32) int32 {
 							v1 = int32(uint32(v2) >> 3)
 							v0 = i32_shr_u(t4, v1)
 							if v0&i32(3) == 0 {
-								t8 := int32(load32(mem, uint64(uint32(i32(0)))+109188))
+								t8 := int32(load32(mem, uint64(uint32(i32(0)))+108828))
 								if uint32(v2) <= uint32(t8) {
 									goto l2
 								}
@@ -6791,8 +6968,8 @@ func (m *Module) fn42(v0 int32) int32 {
 										v0 = i32_shl(i32(2), v1)
 										v8 = int32(bits.TrailingZeros32(uint32(t42 & (v0 | (i32(0) - v0)))))
 										v1 = v8 << 3
-										v7 = v1 + i32(108916)
-										t43 := int32(load32(mem, uint32(v1+i32(108924))))
+										v7 = v1 + i32(108556)
+										t43 := int32(load32(mem, uint32(v1+i32(108564))))
 										t44 := v7
 										v0 = t43
 										t45 := int32(load32(mem, uint64(uint32(v0))+8))
@@ -6805,7 +6982,7 @@ func (m *Module) fn42(v0 int32) int32 {
 										goto l21
 									}
 								l20:
-									store32(mem, uint64(uint32(i32(0)))+109180, uint32(v5&i32_rotl(i32(-2), v8)))
+									store32(mem, uint64(uint32(i32(0)))+108820, uint32(v5&i32_rotl(i32(-2), v8)))
 								l21:
 									store32(mem, uint64(uint32(v0))+4, uint32(v2|i32(3)))
 									v5 = v0 + v2
@@ -6814,31 +6991,31 @@ func (m *Module) fn42(v0 int32) int32 {
 									store32(mem, uint64(uint32(t46))+4, uint32(v7|i32(1)))
 									store32(mem, uint32(v0+v1), uint32(v7))
 									{
-										t47 := int32(load32(mem, uint64(uint32(i32(0)))+109188))
+										t47 := int32(load32(mem, uint64(uint32(i32(0)))+108828))
 										v1 = t47
 										if v1 == 0 {
 											goto l22
 										}
-										t48 := int32(load32(mem, uint64(uint32(i32(0)))+109196))
+										t48 := int32(load32(mem, uint64(uint32(i32(0)))+108836))
 										v2 = t48
 										{
 											{
-												t49 := int32(load32(mem, uint64(uint32(i32(0)))+109180))
+												t49 := int32(load32(mem, uint64(uint32(i32(0)))+108820))
 												v6 = t49
 												t50 := v6
 												v8 = i32_shl(i32(1), int32(uint32(v1)>>3))
 												if t50&v8 != 0 {
 													goto l23
 												}
-												store32(mem, uint64(uint32(i32(0)))+109180, uint32(v6|v8))
-												v1 = v1&i32(-8) + i32(108916)
+												store32(mem, uint64(uint32(i32(0)))+108820, uint32(v6|v8))
+												v1 = v1&i32(-8) + i32(108556)
 												v6 = v1
 												goto l24
 											}
 										l23:
 											v1 = v1 & i32(-8)
-											v6 = v1 + i32(108916)
-											t51 := int32(load32(mem, uint32(v1+i32(108924))))
+											v6 = v1 + i32(108556)
+											t51 := int32(load32(mem, uint32(v1+i32(108564))))
 											v1 = t51
 										}
 									l24:
@@ -6848,16 +7025,16 @@ func (m *Module) fn42(v0 int32) int32 {
 										store32(mem, uint64(uint32(v2))+8, uint32(v1))
 									}
 								l22:
-									store32(mem, uint64(uint32(i32(0)))+109196, uint32(v5))
-									store32(mem, uint64(uint32(i32(0)))+109188, uint32(v7))
+									store32(mem, uint64(uint32(i32(0)))+108836, uint32(v5))
+									store32(mem, uint64(uint32(i32(0)))+108828, uint32(v7))
 									return v0 + i32(8)
 								}
-								t9 := int32(load32(mem, uint64(uint32(i32(0)))+109184))
+								t9 := int32(load32(mem, uint64(uint32(i32(0)))+108824))
 								v0 = t9
 								if v0 == 0 {
 									goto l2
 								}
-								t10 := int32(load32(mem, uint32(int32(bits.TrailingZeros32(uint32(v0)))<<2+i32(108772))))
+								t10 := int32(load32(mem, uint32(int32(bits.TrailingZeros32(uint32(v0)))<<2+i32(108412))))
 								v7 = t10
 								t11 := int32(load32(mem, uint64(uint32(v7))+4))
 								v1 = t11&i32(-8) - v2
@@ -6942,7 +7119,7 @@ func (m *Module) fn42(v0 int32) int32 {
 										{
 											t29 := int32(load32(mem, uint64(uint32(v5))+28))
 											t30 := v5
-											v7 = t29<<2 + i32(108772)
+											v7 = t29<<2 + i32(108412)
 											t31 := int32(load32(mem, uint32(v7)))
 											if t30 == t31 {
 												goto l14
@@ -7015,8 +7192,8 @@ func (m *Module) fn42(v0 int32) int32 {
 							}
 							v6 = (v0^i32(-1))&i32(1) + v1
 							v0 = v6 << 3
-							v1 = v0 + i32(108916)
-							t5 := int32(load32(mem, uint32(v0+i32(108924))))
+							v1 = v0 + i32(108556)
+							t5 := int32(load32(mem, uint32(v0+i32(108564))))
 							t6 := v1
 							v2 = t5
 							t7 := int32(load32(mem, uint64(uint32(v2))+8))
@@ -7029,7 +7206,7 @@ func (m *Module) fn42(v0 int32) int32 {
 							goto l6
 						}
 					l5:
-						store32(mem, uint64(uint32(i32(0)))+109180, uint32(v5&i32_rotl(i32(-2), v6)))
+						store32(mem, uint64(uint32(i32(0)))+108820, uint32(v5&i32_rotl(i32(-2), v6)))
 					l6:
 						store32(mem, uint64(uint32(v2))+4, uint32(v0|i32(3)))
 						v0 = v2 + v0
@@ -7038,9 +7215,9 @@ func (m *Module) fn42(v0 int32) int32 {
 						return v2 + i32(8)
 					}
 				l17:
-					t52 := int32(load32(mem, uint64(uint32(i32(0)))+109184))
+					t52 := int32(load32(mem, uint64(uint32(i32(0)))+108824))
 					t53 := int32(load32(mem, uint64(uint32(v5))+28))
-					store32(mem, uint64(uint32(i32(0)))+109184, uint32(t52&i32_rotl(i32(-2), t53)))
+					store32(mem, uint64(uint32(i32(0)))+108824, uint32(t52&i32_rotl(i32(-2), t53)))
 				}
 			l13:
 				{
@@ -7057,31 +7234,31 @@ func (m *Module) fn42(v0 int32) int32 {
 					v7 = v5 + v2
 					store32(mem, uint64(uint32(v7))+4, uint32(v1|i32(1)))
 					store32(mem, uint32(v7+v1), uint32(v1))
-					t54 := int32(load32(mem, uint64(uint32(i32(0)))+109188))
+					t54 := int32(load32(mem, uint64(uint32(i32(0)))+108828))
 					v6 = t54
 					if v6 == 0 {
 						goto l26
 					}
-					t55 := int32(load32(mem, uint64(uint32(i32(0)))+109196))
+					t55 := int32(load32(mem, uint64(uint32(i32(0)))+108836))
 					v0 = t55
 					{
 						{
-							t56 := int32(load32(mem, uint64(uint32(i32(0)))+109180))
+							t56 := int32(load32(mem, uint64(uint32(i32(0)))+108820))
 							v8 = t56
 							t57 := v8
 							v4 = i32_shl(i32(1), int32(uint32(v6)>>3))
 							if t57&v4 != 0 {
 								goto l27
 							}
-							store32(mem, uint64(uint32(i32(0)))+109180, uint32(v8|v4))
-							v6 = v6&i32(-8) + i32(108916)
+							store32(mem, uint64(uint32(i32(0)))+108820, uint32(v8|v4))
+							v6 = v6&i32(-8) + i32(108556)
 							v8 = v6
 							goto l28
 						}
 					l27:
 						v6 = v6 & i32(-8)
-						v8 = v6 + i32(108916)
-						t58 := int32(load32(mem, uint32(v6+i32(108924))))
+						v8 = v6 + i32(108556)
+						t58 := int32(load32(mem, uint32(v6+i32(108564))))
 						v6 = t58
 					}
 				l28:
@@ -7092,8 +7269,8 @@ func (m *Module) fn42(v0 int32) int32 {
 					goto l26
 				}
 			l26:
-				store32(mem, uint64(uint32(i32(0)))+109196, uint32(v7))
-				store32(mem, uint64(uint32(i32(0)))+109188, uint32(v1))
+				store32(mem, uint64(uint32(i32(0)))+108836, uint32(v7))
+				store32(mem, uint64(uint32(i32(0)))+108828, uint32(v1))
 			l29:
 				v0 = v5 + i32(8)
 				if v0 == 0 {
@@ -7104,7 +7281,7 @@ func (m *Module) fn42(v0 int32) int32 {
 			if uint32(v0) <= uint32(i32(-65588)) {
 				v1 = v0 + i32(11)
 				v2 = v1 & i32(-8)
-				t0 := int32(load32(mem, uint64(uint32(i32(0)))+109184))
+				t0 := int32(load32(mem, uint64(uint32(i32(0)))+108824))
 				v3 = t0
 				if v3 == 0 {
 					goto l2
@@ -7123,7 +7300,7 @@ func (m *Module) fn42(v0 int32) int32 {
 			v1 = i32(0) - v2
 			{
 				{
-					t61 := int32(load32(mem, uint32(v4<<2+i32(108772))))
+					t61 := int32(load32(mem, uint32(v4<<2+i32(108412))))
 					v5 = t61
 					if v5 != 0 {
 						goto l31
@@ -7197,7 +7374,7 @@ func (m *Module) fn42(v0 int32) int32 {
 				if v0 == 0 {
 					goto l2
 				}
-				t72 := int32(load32(mem, uint32(int32(bits.TrailingZeros32(uint32(v0)))<<2+i32(108772))))
+				t72 := int32(load32(mem, uint32(int32(bits.TrailingZeros32(uint32(v0)))<<2+i32(108412))))
 				v0 = t72
 			}
 		l36:
@@ -7261,7 +7438,7 @@ func (m *Module) fn42(v0 int32) int32 {
 				goto l2
 			}
 			{
-				t84 := int32(load32(mem, uint64(uint32(i32(0)))+109188))
+				t84 := int32(load32(mem, uint64(uint32(i32(0)))+108828))
 				v0 = t84
 				if uint32(v0) < uint32(v2) {
 					goto l40
@@ -7340,7 +7517,7 @@ func (m *Module) fn42(v0 int32) int32 {
 					{
 						t100 := int32(load32(mem, uint64(uint32(v7))+28))
 						t101 := v7
-						v5 = t100<<2 + i32(108772)
+						v5 = t100<<2 + i32(108412)
 						t102 := int32(load32(mem, uint32(v5)))
 						if t101 == t102 {
 							goto l46
@@ -7388,9 +7565,9 @@ func (m *Module) fn42(v0 int32) int32 {
 					goto l45
 				}
 			l49:
-				t106 := int32(load32(mem, uint64(uint32(i32(0)))+109184))
+				t106 := int32(load32(mem, uint64(uint32(i32(0)))+108824))
 				t107 := int32(load32(mem, uint64(uint32(v7))+28))
-				store32(mem, uint64(uint32(i32(0)))+109184, uint32(t106&i32_rotl(i32(-2), t107)))
+				store32(mem, uint64(uint32(i32(0)))+108824, uint32(t106&i32_rotl(i32(-2), t107)))
 			}
 		l45:
 			{
@@ -7404,22 +7581,22 @@ func (m *Module) fn42(v0 int32) int32 {
 				if uint32(v1) < uint32(i32(256)) {
 					{
 						{
-							t108 := int32(load32(mem, uint64(uint32(i32(0)))+109180))
+							t108 := int32(load32(mem, uint64(uint32(i32(0)))+108820))
 							v5 = t108
 							t109 := v5
 							v6 = i32_shl(i32(1), int32(uint32(v1)>>3))
 							if t109&v6 != 0 {
 								goto l54
 							}
-							store32(mem, uint64(uint32(i32(0)))+109180, uint32(v5|v6))
-							v1 = v1&i32(248) + i32(108916)
+							store32(mem, uint64(uint32(i32(0)))+108820, uint32(v5|v6))
+							v1 = v1&i32(248) + i32(108556)
 							v5 = v1
 							goto l55
 						}
 					l54:
 						v1 = v1 & i32(248)
-						v5 = v1 + i32(108916)
-						t110 := int32(load32(mem, uint32(v1+i32(108924))))
+						v5 = v1 + i32(108556)
+						t110 := int32(load32(mem, uint32(v1+i32(108564))))
 						v1 = t110
 					}
 				l55:
@@ -7429,7 +7606,7 @@ func (m *Module) fn42(v0 int32) int32 {
 					store32(mem, uint64(uint32(v0))+8, uint32(v1))
 					goto l53
 				}
-				m.fn216(v0, v1)
+				m.fn206(v0, v1)
 				mem = m.memory
 				goto l53
 			l51:
@@ -7449,18 +7626,18 @@ func (m *Module) fn42(v0 int32) int32 {
 	l2:
 		{
 			{
-				t113 := int32(load32(mem, uint64(uint32(i32(0)))+109188))
+				t113 := int32(load32(mem, uint64(uint32(i32(0)))+108828))
 				v0 = t113
 				if uint32(v0) >= uint32(v2) {
-					t157 := int32(load32(mem, uint64(uint32(i32(0)))+109196))
+					t157 := int32(load32(mem, uint64(uint32(i32(0)))+108836))
 					v1 = t157
 					{
 						v7 = v0 - v2
 						if uint32(v7) > uint32(i32(15)) {
 							goto l85
 						}
-						store32(mem, uint64(uint32(i32(0)))+109196, uint32(i32(0)))
-						store32(mem, uint64(uint32(i32(0)))+109188, uint32(i32(0)))
+						store32(mem, uint64(uint32(i32(0)))+108836, uint32(i32(0)))
+						store32(mem, uint64(uint32(i32(0)))+108828, uint32(i32(0)))
 						store32(mem, uint64(uint32(v1))+4, uint32(v0|i32(3)))
 						v0 = v1 + v0
 						t158 := int32(load32(mem, uint64(uint32(v0))+4))
@@ -7468,9 +7645,9 @@ func (m *Module) fn42(v0 int32) int32 {
 						goto l86
 					}
 				l85:
-					store32(mem, uint64(uint32(i32(0)))+109188, uint32(v7))
+					store32(mem, uint64(uint32(i32(0)))+108828, uint32(v7))
 					v5 = v1 + v2
-					store32(mem, uint64(uint32(i32(0)))+109196, uint32(v5))
+					store32(mem, uint64(uint32(i32(0)))+108836, uint32(v5))
 					store32(mem, uint64(uint32(v5))+4, uint32(v7|i32(1)))
 					store32(mem, uint32(v1+v0), uint32(v7))
 					store32(mem, uint64(uint32(v1))+4, uint32(v2|i32(3)))
@@ -7478,15 +7655,15 @@ func (m *Module) fn42(v0 int32) int32 {
 					return v1 + i32(8)
 				}
 				{
-					t114 := int32(load32(mem, uint64(uint32(i32(0)))+0x1aa88))
+					t114 := int32(load32(mem, uint64(uint32(i32(0)))+108832))
 					v0 = t114
 					if uint32(v0) > uint32(v2) {
 						v1 = v0 - v2
-						store32(mem, uint64(uint32(i32(0)))+0x1aa88, uint32(v1))
-						t156 := int32(load32(mem, uint64(uint32(i32(0)))+109200))
+						store32(mem, uint64(uint32(i32(0)))+108832, uint32(v1))
+						t156 := int32(load32(mem, uint64(uint32(i32(0)))+108840))
 						v0 = t156
 						v7 = v0 + v2
-						store32(mem, uint64(uint32(i32(0)))+109200, uint32(v7))
+						store32(mem, uint64(uint32(i32(0)))+108840, uint32(v7))
 						store32(mem, uint64(uint32(v7))+4, uint32(v1|i32(1)))
 						store32(mem, uint64(uint32(v0))+4, uint32(v2|i32(3)))
 						v0 = v0 + i32(8)
@@ -7503,7 +7680,7 @@ func (m *Module) fn42(v0 int32) int32 {
 							if v5 == 0 {
 								goto l30
 							}
-							t116 := int32(load32(mem, uint64(uint32(i32(0)))+109204))
+							t116 := int32(load32(mem, uint64(uint32(i32(0)))+108844))
 							v0 = v7 & i32(-65536)
 							p117 := v0
 							if v5 == i32(0)-v0 {
@@ -7511,22 +7688,22 @@ func (m *Module) fn42(v0 int32) int32 {
 							}
 							v8 = p117
 							v0 = t116 + v8
-							store32(mem, uint64(uint32(i32(0)))+109204, uint32(v0))
-							t118 := int32(load32(mem, uint64(uint32(i32(0)))+109208))
+							store32(mem, uint64(uint32(i32(0)))+108844, uint32(v0))
+							t118 := int32(load32(mem, uint64(uint32(i32(0)))+108848))
 							t119 := v0
 							v1 = t118
 							p120 := v1
 							if uint32(v0) > uint32(v1) {
 								p120 = t119
 							}
-							store32(mem, uint64(uint32(i32(0)))+109208, uint32(p120))
+							store32(mem, uint64(uint32(i32(0)))+108848, uint32(p120))
 							{
 								{
-									t121 := int32(load32(mem, uint64(uint32(i32(0)))+109200))
+									t121 := int32(load32(mem, uint64(uint32(i32(0)))+108840))
 									v1 = t121
 									if v1 == 0 {
 										{
-											t126 := int32(load32(mem, uint64(uint32(i32(0)))+0x1aaa0))
+											t126 := int32(load32(mem, uint64(uint32(i32(0)))+108856))
 											v0 = t126
 											if v0 == 0 {
 												goto l63
@@ -7536,85 +7713,85 @@ func (m *Module) fn42(v0 int32) int32 {
 											}
 										}
 									l63:
-										store32(mem, uint64(uint32(i32(0)))+0x1aaa0, uint32(v5))
+										store32(mem, uint64(uint32(i32(0)))+108856, uint32(v5))
 									l64:
-										store32(mem, uint64(uint32(i32(0)))+109220, uint32(i32(0xfff)))
-										store32(mem, uint64(uint32(i32(0)))+108904, uint32(v8))
-										store32(mem, uint64(uint32(i32(0)))+108900, uint32(v5))
-										store32(mem, uint64(uint32(i32(0)))+108928, uint32(i32(108916)))
-										store32(mem, uint64(uint32(i32(0)))+108936, uint32(i32(108924)))
-										store32(mem, uint64(uint32(i32(0)))+108924, uint32(i32(108916)))
-										store32(mem, uint64(uint32(i32(0)))+108944, uint32(i32(108932)))
-										store32(mem, uint64(uint32(i32(0)))+108932, uint32(i32(108924)))
-										store32(mem, uint64(uint32(i32(0)))+108952, uint32(i32(108940)))
-										store32(mem, uint64(uint32(i32(0)))+108940, uint32(i32(108932)))
-										store32(mem, uint64(uint32(i32(0)))+108960, uint32(i32(108948)))
-										store32(mem, uint64(uint32(i32(0)))+108948, uint32(i32(108940)))
-										store32(mem, uint64(uint32(i32(0)))+108968, uint32(i32(108956)))
-										store32(mem, uint64(uint32(i32(0)))+108956, uint32(i32(108948)))
-										store32(mem, uint64(uint32(i32(0)))+108976, uint32(i32(108964)))
-										store32(mem, uint64(uint32(i32(0)))+108964, uint32(i32(108956)))
-										store32(mem, uint64(uint32(i32(0)))+108984, uint32(i32(108972)))
-										store32(mem, uint64(uint32(i32(0)))+108972, uint32(i32(108964)))
-										store32(mem, uint64(uint32(i32(0)))+108912, uint32(i32(0)))
-										store32(mem, uint64(uint32(i32(0)))+108992, uint32(i32(108980)))
-										store32(mem, uint64(uint32(i32(0)))+108980, uint32(i32(108972)))
-										store32(mem, uint64(uint32(i32(0)))+108988, uint32(i32(108980)))
-										store32(mem, uint64(uint32(i32(0)))+109000, uint32(i32(108988)))
-										store32(mem, uint64(uint32(i32(0)))+108996, uint32(i32(108988)))
-										store32(mem, uint64(uint32(i32(0)))+109008, uint32(i32(108996)))
-										store32(mem, uint64(uint32(i32(0)))+109004, uint32(i32(108996)))
-										store32(mem, uint64(uint32(i32(0)))+109016, uint32(i32(109004)))
-										store32(mem, uint64(uint32(i32(0)))+109012, uint32(i32(109004)))
-										store32(mem, uint64(uint32(i32(0)))+109024, uint32(i32(109012)))
-										store32(mem, uint64(uint32(i32(0)))+109020, uint32(i32(109012)))
-										store32(mem, uint64(uint32(i32(0)))+109032, uint32(i32(109020)))
-										store32(mem, uint64(uint32(i32(0)))+109028, uint32(i32(109020)))
-										store32(mem, uint64(uint32(i32(0)))+109040, uint32(i32(109028)))
-										store32(mem, uint64(uint32(i32(0)))+109036, uint32(i32(109028)))
-										store32(mem, uint64(uint32(i32(0)))+109048, uint32(i32(109036)))
-										store32(mem, uint64(uint32(i32(0)))+109044, uint32(i32(109036)))
-										store32(mem, uint64(uint32(i32(0)))+0x1aa00, uint32(i32(109044)))
-										store32(mem, uint64(uint32(i32(0)))+109064, uint32(i32(109052)))
-										store32(mem, uint64(uint32(i32(0)))+109052, uint32(i32(109044)))
-										store32(mem, uint64(uint32(i32(0)))+109072, uint32(i32(109060)))
-										store32(mem, uint64(uint32(i32(0)))+109060, uint32(i32(109052)))
-										store32(mem, uint64(uint32(i32(0)))+109080, uint32(i32(109068)))
-										store32(mem, uint64(uint32(i32(0)))+109068, uint32(i32(109060)))
-										store32(mem, uint64(uint32(i32(0)))+109088, uint32(i32(109076)))
-										store32(mem, uint64(uint32(i32(0)))+109076, uint32(i32(109068)))
-										store32(mem, uint64(uint32(i32(0)))+109096, uint32(i32(109084)))
-										store32(mem, uint64(uint32(i32(0)))+109084, uint32(i32(109076)))
-										store32(mem, uint64(uint32(i32(0)))+109104, uint32(i32(109092)))
-										store32(mem, uint64(uint32(i32(0)))+109092, uint32(i32(109084)))
-										store32(mem, uint64(uint32(i32(0)))+109112, uint32(i32(109100)))
-										store32(mem, uint64(uint32(i32(0)))+109100, uint32(i32(109092)))
-										store32(mem, uint64(uint32(i32(0)))+109120, uint32(i32(109108)))
-										store32(mem, uint64(uint32(i32(0)))+109108, uint32(i32(109100)))
-										store32(mem, uint64(uint32(i32(0)))+109128, uint32(i32(109116)))
-										store32(mem, uint64(uint32(i32(0)))+109116, uint32(i32(109108)))
-										store32(mem, uint64(uint32(i32(0)))+109136, uint32(i32(0x1aa44)))
-										store32(mem, uint64(uint32(i32(0)))+0x1aa44, uint32(i32(109116)))
-										store32(mem, uint64(uint32(i32(0)))+109144, uint32(i32(109132)))
-										store32(mem, uint64(uint32(i32(0)))+109132, uint32(i32(0x1aa44)))
-										store32(mem, uint64(uint32(i32(0)))+109152, uint32(i32(109140)))
-										store32(mem, uint64(uint32(i32(0)))+109140, uint32(i32(109132)))
-										store32(mem, uint64(uint32(i32(0)))+109160, uint32(i32(109148)))
-										store32(mem, uint64(uint32(i32(0)))+109148, uint32(i32(109140)))
-										store32(mem, uint64(uint32(i32(0)))+109168, uint32(i32(109156)))
-										store32(mem, uint64(uint32(i32(0)))+109156, uint32(i32(109148)))
-										store32(mem, uint64(uint32(i32(0)))+109176, uint32(i32(109164)))
-										store32(mem, uint64(uint32(i32(0)))+109164, uint32(i32(109156)))
-										store32(mem, uint64(uint32(i32(0)))+109200, uint32(v5))
-										store32(mem, uint64(uint32(i32(0)))+109172, uint32(i32(109164)))
+										store32(mem, uint64(uint32(i32(0)))+108860, uint32(i32(0xfff)))
+										store32(mem, uint64(uint32(i32(0)))+108544, uint32(v8))
+										store32(mem, uint64(uint32(i32(0)))+108540, uint32(v5))
+										store32(mem, uint64(uint32(i32(0)))+108568, uint32(i32(108556)))
+										store32(mem, uint64(uint32(i32(0)))+108576, uint32(i32(108564)))
+										store32(mem, uint64(uint32(i32(0)))+108564, uint32(i32(108556)))
+										store32(mem, uint64(uint32(i32(0)))+108584, uint32(i32(108572)))
+										store32(mem, uint64(uint32(i32(0)))+108572, uint32(i32(108564)))
+										store32(mem, uint64(uint32(i32(0)))+108592, uint32(i32(108580)))
+										store32(mem, uint64(uint32(i32(0)))+108580, uint32(i32(108572)))
+										store32(mem, uint64(uint32(i32(0)))+108600, uint32(i32(108588)))
+										store32(mem, uint64(uint32(i32(0)))+108588, uint32(i32(108580)))
+										store32(mem, uint64(uint32(i32(0)))+108608, uint32(i32(108596)))
+										store32(mem, uint64(uint32(i32(0)))+108596, uint32(i32(108588)))
+										store32(mem, uint64(uint32(i32(0)))+108616, uint32(i32(108604)))
+										store32(mem, uint64(uint32(i32(0)))+108604, uint32(i32(108596)))
+										store32(mem, uint64(uint32(i32(0)))+108624, uint32(i32(108612)))
+										store32(mem, uint64(uint32(i32(0)))+108612, uint32(i32(108604)))
+										store32(mem, uint64(uint32(i32(0)))+108552, uint32(i32(0)))
+										store32(mem, uint64(uint32(i32(0)))+108632, uint32(i32(108620)))
+										store32(mem, uint64(uint32(i32(0)))+108620, uint32(i32(108612)))
+										store32(mem, uint64(uint32(i32(0)))+108628, uint32(i32(108620)))
+										store32(mem, uint64(uint32(i32(0)))+108640, uint32(i32(108628)))
+										store32(mem, uint64(uint32(i32(0)))+108636, uint32(i32(108628)))
+										store32(mem, uint64(uint32(i32(0)))+108648, uint32(i32(108636)))
+										store32(mem, uint64(uint32(i32(0)))+108644, uint32(i32(108636)))
+										store32(mem, uint64(uint32(i32(0)))+108656, uint32(i32(108644)))
+										store32(mem, uint64(uint32(i32(0)))+108652, uint32(i32(108644)))
+										store32(mem, uint64(uint32(i32(0)))+108664, uint32(i32(108652)))
+										store32(mem, uint64(uint32(i32(0)))+108660, uint32(i32(108652)))
+										store32(mem, uint64(uint32(i32(0)))+108672, uint32(i32(108660)))
+										store32(mem, uint64(uint32(i32(0)))+108668, uint32(i32(108660)))
+										store32(mem, uint64(uint32(i32(0)))+0x1a888, uint32(i32(108668)))
+										store32(mem, uint64(uint32(i32(0)))+108676, uint32(i32(108668)))
+										store32(mem, uint64(uint32(i32(0)))+108688, uint32(i32(108676)))
+										store32(mem, uint64(uint32(i32(0)))+108684, uint32(i32(108676)))
+										store32(mem, uint64(uint32(i32(0)))+108696, uint32(i32(108684)))
+										store32(mem, uint64(uint32(i32(0)))+108704, uint32(i32(108692)))
+										store32(mem, uint64(uint32(i32(0)))+108692, uint32(i32(108684)))
+										store32(mem, uint64(uint32(i32(0)))+108712, uint32(i32(108700)))
+										store32(mem, uint64(uint32(i32(0)))+108700, uint32(i32(108692)))
+										store32(mem, uint64(uint32(i32(0)))+108720, uint32(i32(108708)))
+										store32(mem, uint64(uint32(i32(0)))+108708, uint32(i32(108700)))
+										store32(mem, uint64(uint32(i32(0)))+108728, uint32(i32(108716)))
+										store32(mem, uint64(uint32(i32(0)))+108716, uint32(i32(108708)))
+										store32(mem, uint64(uint32(i32(0)))+108736, uint32(i32(108724)))
+										store32(mem, uint64(uint32(i32(0)))+108724, uint32(i32(108716)))
+										store32(mem, uint64(uint32(i32(0)))+108744, uint32(i32(108732)))
+										store32(mem, uint64(uint32(i32(0)))+108732, uint32(i32(108724)))
+										store32(mem, uint64(uint32(i32(0)))+108752, uint32(i32(108740)))
+										store32(mem, uint64(uint32(i32(0)))+108740, uint32(i32(108732)))
+										store32(mem, uint64(uint32(i32(0)))+108760, uint32(i32(108748)))
+										store32(mem, uint64(uint32(i32(0)))+108748, uint32(i32(108740)))
+										store32(mem, uint64(uint32(i32(0)))+108768, uint32(i32(108756)))
+										store32(mem, uint64(uint32(i32(0)))+108756, uint32(i32(108748)))
+										store32(mem, uint64(uint32(i32(0)))+108776, uint32(i32(108764)))
+										store32(mem, uint64(uint32(i32(0)))+108764, uint32(i32(108756)))
+										store32(mem, uint64(uint32(i32(0)))+108784, uint32(i32(108772)))
+										store32(mem, uint64(uint32(i32(0)))+108772, uint32(i32(108764)))
+										store32(mem, uint64(uint32(i32(0)))+108792, uint32(i32(108780)))
+										store32(mem, uint64(uint32(i32(0)))+108780, uint32(i32(108772)))
+										store32(mem, uint64(uint32(i32(0)))+108800, uint32(i32(108788)))
+										store32(mem, uint64(uint32(i32(0)))+108788, uint32(i32(108780)))
+										store32(mem, uint64(uint32(i32(0)))+108808, uint32(i32(108796)))
+										store32(mem, uint64(uint32(i32(0)))+108796, uint32(i32(108788)))
+										store32(mem, uint64(uint32(i32(0)))+108816, uint32(i32(108804)))
+										store32(mem, uint64(uint32(i32(0)))+108804, uint32(i32(108796)))
+										store32(mem, uint64(uint32(i32(0)))+108840, uint32(v5))
+										store32(mem, uint64(uint32(i32(0)))+108812, uint32(i32(108804)))
 										v0 = v8 + i32(-40)
-										store32(mem, uint64(uint32(i32(0)))+0x1aa88, uint32(v0))
+										store32(mem, uint64(uint32(i32(0)))+108832, uint32(v0))
 										store32(mem, uint64(uint32(v5))+4, uint32(v0|i32(1)))
 										store32(mem, uint64(uint32(v5+v0))+4, uint32(i32(40)))
-										store32(mem, uint64(uint32(i32(0)))+109212, uint32(i32(0x200000)))
+										store32(mem, uint64(uint32(i32(0)))+108852, uint32(i32(0x200000)))
 										goto l65
 									}
-									v0 = i32(108900)
+									v0 = i32(108540)
 								l61:
 									{
 										t122 := int32(load32(mem, uint32(v0)))
@@ -7643,32 +7820,32 @@ func (m *Module) fn42(v0 int32) int32 {
 								t127 := int32(load32(mem, uint64(uint32(v0))+12))
 								if t127 == 0 {
 									store32(mem, uint64(uint32(v0))+4, uint32(v6+v8))
-									t159 := int32(load32(mem, uint64(uint32(i32(0)))+109200))
+									t159 := int32(load32(mem, uint64(uint32(i32(0)))+108840))
 									v0 = t159
 									v1 = (v0 + i32(15)) & i32(-8)
 									v7 = v1 + i32(-8)
-									store32(mem, uint64(uint32(i32(0)))+109200, uint32(v7))
-									t160 := int32(load32(mem, uint64(uint32(i32(0)))+0x1aa88))
+									store32(mem, uint64(uint32(i32(0)))+108840, uint32(v7))
+									t160 := int32(load32(mem, uint64(uint32(i32(0)))+108832))
 									t161 := v0 - v1
 									v1 = t160 + v8
 									v5 = t161 + v1 + i32(8)
-									store32(mem, uint64(uint32(i32(0)))+0x1aa88, uint32(v5))
+									store32(mem, uint64(uint32(i32(0)))+108832, uint32(v5))
 									store32(mem, uint64(uint32(v7))+4, uint32(v5|i32(1)))
 									store32(mem, uint64(uint32(v0+v1))+4, uint32(i32(40)))
-									store32(mem, uint64(uint32(i32(0)))+109212, uint32(i32(0x200000)))
+									store32(mem, uint64(uint32(i32(0)))+108852, uint32(i32(0x200000)))
 									goto l65
 								}
 							}
 						l62:
-							t128 := int32(load32(mem, uint64(uint32(i32(0)))+0x1aaa0))
+							t128 := int32(load32(mem, uint64(uint32(i32(0)))+108856))
 							v0 = t128
 							p129 := v5
 							if uint32(v0) < uint32(v5) {
 								p129 = v0
 							}
-							store32(mem, uint64(uint32(i32(0)))+0x1aaa0, uint32(p129))
+							store32(mem, uint64(uint32(i32(0)))+108856, uint32(p129))
 							v7 = v5 + v8
-							v0 = i32(108900)
+							v0 = i32(108540)
 							{
 							l68:
 								{
@@ -7695,16 +7872,16 @@ func (m *Module) fn42(v0 int32) int32 {
 									t147 := v1
 									v0 = v5 + v2
 									v2 = t147 - v0
-									t148 := int32(load32(mem, uint64(uint32(i32(0)))+109200))
+									t148 := int32(load32(mem, uint64(uint32(i32(0)))+108840))
 									if v1 == t148 {
-										store32(mem, uint64(uint32(i32(0)))+109200, uint32(v0))
-										t162 := int32(load32(mem, uint64(uint32(i32(0)))+0x1aa88))
+										store32(mem, uint64(uint32(i32(0)))+108840, uint32(v0))
+										t162 := int32(load32(mem, uint64(uint32(i32(0)))+108832))
 										v2 = t162 + v2
-										store32(mem, uint64(uint32(i32(0)))+0x1aa88, uint32(v2))
+										store32(mem, uint64(uint32(i32(0)))+108832, uint32(v2))
 										store32(mem, uint64(uint32(v0))+4, uint32(v2|i32(1)))
 										goto l82
 									}
-									t149 := int32(load32(mem, uint64(uint32(i32(0)))+109196))
+									t149 := int32(load32(mem, uint64(uint32(i32(0)))+108836))
 									if v1 == t149 {
 										goto l79
 									}
@@ -7716,7 +7893,7 @@ func (m *Module) fn42(v0 int32) int32 {
 										}
 										t151 := v1
 										v7 = v7 & i32(-8)
-										m.fn193(t151, v7)
+										m.fn71(t151, v7)
 										mem = m.memory
 										v2 = v7 + v2
 										v1 = v1 + v7
@@ -7730,22 +7907,22 @@ func (m *Module) fn42(v0 int32) int32 {
 									if uint32(v2) < uint32(i32(256)) {
 										{
 											{
-												t153 := int32(load32(mem, uint64(uint32(i32(0)))+109180))
+												t153 := int32(load32(mem, uint64(uint32(i32(0)))+108820))
 												v1 = t153
 												t154 := v1
 												v7 = i32_shl(i32(1), int32(uint32(v2)>>3))
 												if t154&v7 != 0 {
 													goto l83
 												}
-												store32(mem, uint64(uint32(i32(0)))+109180, uint32(v1|v7))
-												v2 = v2&i32(248) + i32(108916)
+												store32(mem, uint64(uint32(i32(0)))+108820, uint32(v1|v7))
+												v2 = v2&i32(248) + i32(108556)
 												v1 = v2
 												goto l84
 											}
 										l83:
 											v2 = v2 & i32(248)
-											v1 = v2 + i32(108916)
-											t155 := int32(load32(mem, uint32(v2+i32(108924))))
+											v1 = v2 + i32(108556)
+											t155 := int32(load32(mem, uint32(v2+i32(108564))))
 											v2 = t155
 										}
 									l84:
@@ -7755,13 +7932,13 @@ func (m *Module) fn42(v0 int32) int32 {
 										store32(mem, uint64(uint32(v0))+8, uint32(v2))
 										goto l82
 									}
-									m.fn216(v0, v2)
+									m.fn206(v0, v2)
 									mem = m.memory
 									goto l82
 								}
 							}
 						l69:
-							v0 = i32(108900)
+							v0 = i32(108540)
 						l73:
 							{
 								{
@@ -7774,12 +7951,12 @@ func (m *Module) fn42(v0 int32) int32 {
 									t135 := v1
 									v7 = v7 + t134
 									if uint32(t135) < uint32(v7) {
-										store32(mem, uint64(uint32(i32(0)))+109200, uint32(v5))
+										store32(mem, uint64(uint32(i32(0)))+108840, uint32(v5))
 										v0 = v8 + i32(-40)
-										store32(mem, uint64(uint32(i32(0)))+0x1aa88, uint32(v0))
+										store32(mem, uint64(uint32(i32(0)))+108832, uint32(v0))
 										store32(mem, uint64(uint32(v5))+4, uint32(v0|i32(1)))
 										store32(mem, uint64(uint32(v5+v0))+4, uint32(i32(40)))
-										store32(mem, uint64(uint32(i32(0)))+109212, uint32(i32(0x200000)))
+										store32(mem, uint64(uint32(i32(0)))+108852, uint32(i32(0x200000)))
 										t137 := v1
 										v0 = (v7+i32(-32))&i32(-8) + i32(-8)
 										p138 := v0
@@ -7788,16 +7965,16 @@ func (m *Module) fn42(v0 int32) int32 {
 										}
 										v6 = p138
 										store32(mem, uint64(uint32(v6))+4, uint32(i32(27)))
-										t139 := int64(load64(mem, uint64(uint32(i32(0)))+108900))
+										t139 := int64(load64(mem, uint64(uint32(i32(0)))+108540))
 										v9 = t139
-										t140 := int64(load64(mem, uint64(uint32(i32(0)))+108908))
+										t140 := int64(load64(mem, uint64(uint32(i32(0)))+108548))
 										store64(mem, uint32(v6+i32(16)), uint64(t140))
 										v0 = v6 + i32(8)
 										store64(mem, uint32(v0), uint64(v9))
-										store32(mem, uint64(uint32(i32(0)))+108904, uint32(v8))
-										store32(mem, uint64(uint32(i32(0)))+108900, uint32(v5))
-										store32(mem, uint64(uint32(i32(0)))+108908, uint32(v0))
-										store32(mem, uint64(uint32(i32(0)))+108912, uint32(i32(0)))
+										store32(mem, uint64(uint32(i32(0)))+108544, uint32(v8))
+										store32(mem, uint64(uint32(i32(0)))+108540, uint32(v5))
+										store32(mem, uint64(uint32(i32(0)))+108548, uint32(v0))
+										store32(mem, uint64(uint32(i32(0)))+108552, uint32(i32(0)))
 										v0 = v6 + i32(28)
 									l74:
 										store32(mem, uint32(v0), uint32(i32(7)))
@@ -7817,22 +7994,22 @@ func (m *Module) fn42(v0 int32) int32 {
 										if uint32(v0) < uint32(i32(256)) {
 											{
 												{
-													t143 := int32(load32(mem, uint64(uint32(i32(0)))+109180))
+													t143 := int32(load32(mem, uint64(uint32(i32(0)))+108820))
 													v7 = t143
 													t144 := v7
 													v5 = i32_shl(i32(1), int32(uint32(v0)>>3))
 													if t144&v5 != 0 {
 														goto l76
 													}
-													store32(mem, uint64(uint32(i32(0)))+109180, uint32(v7|v5))
-													v0 = v0&i32(248) + i32(108916)
+													store32(mem, uint64(uint32(i32(0)))+108820, uint32(v7|v5))
+													v0 = v0&i32(248) + i32(108556)
 													v7 = v0
 													goto l77
 												}
 											l76:
 												v0 = v0 & i32(248)
-												v7 = v0 + i32(108916)
-												t145 := int32(load32(mem, uint32(v0+i32(108924))))
+												v7 = v0 + i32(108556)
+												t145 := int32(load32(mem, uint32(v0+i32(108564))))
 												v0 = t145
 											}
 										l77:
@@ -7842,7 +8019,7 @@ func (m *Module) fn42(v0 int32) int32 {
 											store32(mem, uint64(uint32(v1))+8, uint32(v0))
 											goto l65
 										}
-										m.fn216(v1, v0)
+										m.fn206(v1, v0)
 										mem = m.memory
 										goto l65
 									}
@@ -7858,10 +8035,10 @@ func (m *Module) fn42(v0 int32) int32 {
 				}
 			}
 		l79:
-			store32(mem, uint64(uint32(i32(0)))+109196, uint32(v0))
-			t163 := int32(load32(mem, uint64(uint32(i32(0)))+109188))
+			store32(mem, uint64(uint32(i32(0)))+108836, uint32(v0))
+			t163 := int32(load32(mem, uint64(uint32(i32(0)))+108828))
 			v2 = t163 + v2
-			store32(mem, uint64(uint32(i32(0)))+109188, uint32(v2))
+			store32(mem, uint64(uint32(i32(0)))+108828, uint32(v2))
 			store32(mem, uint64(uint32(v0))+4, uint32(v2|i32(1)))
 			store32(mem, uint32(v0+v2), uint32(v2))
 		}
@@ -7869,17 +8046,17 @@ func (m *Module) fn42(v0 int32) int32 {
 		return v5 + i32(8)
 	l65:
 		v0 = i32(0)
-		t164 := int32(load32(mem, uint64(uint32(i32(0)))+0x1aa88))
+		t164 := int32(load32(mem, uint64(uint32(i32(0)))+108832))
 		v1 = t164
 		if uint32(v1) <= uint32(v2) {
 			goto l30
 		}
 		v1 = v1 - v2
-		store32(mem, uint64(uint32(i32(0)))+0x1aa88, uint32(v1))
-		t165 := int32(load32(mem, uint64(uint32(i32(0)))+109200))
+		store32(mem, uint64(uint32(i32(0)))+108832, uint32(v1))
+		t165 := int32(load32(mem, uint64(uint32(i32(0)))+108840))
 		v0 = t165
 		v7 = v0 + v2
-		store32(mem, uint64(uint32(i32(0)))+109200, uint32(v7))
+		store32(mem, uint64(uint32(i32(0)))+108840, uint32(v7))
 		store32(mem, uint64(uint32(v7))+4, uint32(v1|i32(1)))
 		store32(mem, uint64(uint32(v0))+4, uint32(v2|i32(3)))
 		return v0 + i32(8)
@@ -7887,11 +8064,11 @@ func (m *Module) fn42(v0 int32) int32 {
 l30:
 	return v0
 }
-func (m *Module) fn43() {
-	m.fn44(i32(35515), i32(35), i32(35532))
+func (m *Module) fn46() {
+	m.fn47(i32(35619), i32(35), i32(35636))
 	panic("unreachable")
 }
-func (m *Module) fn44(v0, v1, v2 int32) {
+func (m *Module) fn47(v0, v1, v2 int32) {
 	var v3 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
@@ -7902,10 +8079,10 @@ func (m *Module) fn44(v0, v1, v2 int32) {
 	store16(mem, uint64(uint32(v3))+28, uint16(i32(1)))
 	store32(mem, uint64(uint32(v3))+24, uint32(v2))
 	store32(mem, uint64(uint32(v3))+20, uint32(v3+i32(12)))
-	m.fn183(v3 + i32(20))
+	m.fn189(v3 + i32(20))
 	panic("unreachable")
 }
-func (m *Module) fn45(v0, v1, v2, v3 int32) {
+func (m *Module) fn48(v0, v1, v2, v3 int32) {
 	mem := m.memory
 	if v3 >= i32(0) {
 		goto l0
@@ -7932,7 +8109,7 @@ l0:
 		v1 = i32(1)
 		goto l5
 	l4:
-		t1 := m.fn42(v3)
+		t1 := m.fn45(v3)
 		mem = m.memory
 		v1 = t1
 	}
@@ -8093,7 +8270,7 @@ func (m *Module) Xassign(v0 int32, v1 int64, v2 int32, v3, v4 int64) int32 {
 						if t30 == i32(-0x80000000) {
 							goto l12
 						}
-						m.fn47(v5+i32(32), v5+i32(64), v7)
+						m.fn50(v5+i32(32), v5+i32(64), v7)
 						mem = m.memory
 						t31 := int32(load32(mem, uint64(uint32(v5))+32))
 						if t31&i32(1) == 0 {
@@ -8107,7 +8284,7 @@ func (m *Module) Xassign(v0 int32, v1 int64, v2 int32, v3, v4 int64) int32 {
 					store32(mem, uint64(uint32(v5))+120, uint32(i32(0)))
 					store64(mem, uint64(uint32(v5))+112, uint64(i64(4)))
 					store32(mem, uint64(uint32(v5))+108, uint32(v6))
-					m.fn48(v5+i32(24), v5+i32(108), v7)
+					m.fn51(v5+i32(24), v5+i32(108), v7)
 					mem = m.memory
 					{
 						t33 := int32(load32(mem, uint64(uint32(v5))+24))
@@ -8155,7 +8332,7 @@ func (m *Module) Xassign(v0 int32, v1 int64, v2 int32, v3, v4 int64) int32 {
 						if t42 == i32(-0x80000000) {
 							goto l16
 						}
-						m.fn47(v5+i32(16), v5+i32(64), v7)
+						m.fn50(v5+i32(16), v5+i32(64), v7)
 						mem = m.memory
 						t43 := int32(load32(mem, uint64(uint32(v5))+16))
 						if t43&i32(1) == 0 {
@@ -8169,7 +8346,7 @@ func (m *Module) Xassign(v0 int32, v1 int64, v2 int32, v3, v4 int64) int32 {
 					store32(mem, uint64(uint32(v5))+120, uint32(i32(0)))
 					store64(mem, uint64(uint32(v5))+112, uint64(i64(4)))
 					store32(mem, uint64(uint32(v5))+108, uint32(v6))
-					m.fn48(v5+i32(8), v5+i32(108), v7)
+					m.fn51(v5+i32(8), v5+i32(108), v7)
 					mem = m.memory
 					{
 						t45 := int32(load32(mem, uint64(uint32(v5))+8))
@@ -8220,7 +8397,7 @@ l8:
 	m.g0 = v5 + i32(128)
 	return v7
 }
-func (m *Module) fn47(v0, v1, v2 int32) {
+func (m *Module) fn50(v0, v1, v2 int32) {
 	var v3, v4 int32
 	var v5 int64
 	var v6, v7, v8, v9 int32
@@ -8344,10 +8521,10 @@ l6:
 	store32(mem, uint32(v0), uint32(v1))
 	return
 l1:
-	m.fn178()
+	m.fn184()
 	panic("unreachable")
 }
-func (m *Module) fn48(v0, v1, v2 int32) {
+func (m *Module) fn51(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -8870,7 +9047,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 					t80 := int32(load32(mem, uint32(v8)))
 					t81 := v3 + i32(8)
 					v1 = t80
-					t82 := m.fn179(t81, v1)
+					t82 := m.fn185(t81, v1)
 					mem = m.memory
 					if t82 != 0 {
 						goto l34
@@ -8891,7 +9068,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 				}
 			l37:
 				{
-					t84 := m.fn179(v3+i32(8), v17)
+					t84 := m.fn185(v3+i32(8), v17)
 					mem = m.memory
 					if t84 != 0 {
 						goto l36
@@ -8932,18 +9109,18 @@ func (m *Module) Xhashed_input(v0 int32) {
 	{
 		{
 			if uint32(v0) > uint32(i32(663)) {
-				m.fn32(v2, i32(166), i32(35116))
+				m.fn32(v2, i32(166), i32(34996))
 				mem = m.memory
 				panic("unreachable")
 			}
 			v0 = v2 * i32(44)
-			t1 := int32(mem[uint64(uint32(v0))+40201])
+			t1 := int32(mem[uint64(uint32(v0))+40305])
 			v2 = t1 << 2
-			t2 := int32(load32(mem, uint64(uint32(v2))+108588))
+			t2 := int32(load32(mem, uint64(uint32(v2))+35564))
 			v3 = t2
-			t3 := int32(load32(mem, uint64(uint32(v2))+108536))
+			t3 := int32(load32(mem, uint64(uint32(v2))+35512))
 			v4 = t3
-			t4 := int32(load32(mem, uint64(uint32(v0))+40192))
+			t4 := int32(load32(mem, uint64(uint32(v0))+40296))
 			v2 = t4
 			if v2 != 0 {
 				goto l1
@@ -8953,7 +9130,7 @@ func (m *Module) Xhashed_input(v0 int32) {
 			goto l2
 		}
 	l1:
-		t5 := int32(load32(mem, uint64(uint32(v0+i32(40160)))+36))
+		t5 := int32(load32(mem, uint64(uint32(v0+i32(40264)))+36))
 		v0 = t5
 	}
 l2:
@@ -8961,22 +9138,22 @@ l2:
 	store32(mem, uint64(uint32(v1))+24, uint32(v2))
 	store32(mem, uint64(uint32(v1))+20, uint32(v4))
 	store32(mem, uint64(uint32(v1))+16, uint32(v3))
-	m.fn40(v1+i32(4), v1+i32(16), i32(2))
+	m.fn43(v1+i32(4), v1+i32(16), i32(2))
 	mem = m.memory
 	{
-		t6 := int32(load32(mem, uint64(uint32(i32(0)))+108732))
+		t6 := int32(load32(mem, uint64(uint32(i32(0)))+108372))
 		if t6 != 0 {
-			m.fn35(i32(35340))
+			m.fn35(i32(35220))
 			panic("unreachable")
 		}
-		store32(mem, uint64(uint32(i32(0)))+108732, uint32(i32(-1)))
+		store32(mem, uint64(uint32(i32(0)))+108372, uint32(i32(-1)))
 		{
-			t7 := int32(load32(mem, uint64(uint32(i32(0)))+108736))
+			t7 := int32(load32(mem, uint64(uint32(i32(0)))+108376))
 			v0 = t7
 			if v0 == 0 {
 				goto l4
 			}
-			t8 := int32(load32(mem, uint64(uint32(i32(0)))+108740))
+			t8 := int32(load32(mem, uint64(uint32(i32(0)))+108380))
 			v3 = t8
 			t9 := int32(load32(mem, uint32(v3+i32(-4))))
 			v2 = t9
@@ -8988,14 +9165,14 @@ l2:
 				p11 = i32(4)
 			}
 			if uint32(t10) < uint32(p11+v0) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				panic("unreachable")
 			}
 			if v2 == 0 {
 				goto l6
 			}
 			if uint32(v4) > uint32(v0+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				panic("unreachable")
 			}
 		l6:
@@ -9004,10 +9181,10 @@ l2:
 		}
 	l4:
 		t12 := int32(load32(mem, uint64(uint32(v1))+12))
-		store32(mem, uint64(uint32(i32(0)))+108744, uint32(t12))
+		store32(mem, uint64(uint32(i32(0)))+108384, uint32(t12))
 		t13 := int64(load64(mem, uint64(uint32(v1))+4))
-		store64(mem, uint64(uint32(i32(0)))+108736, uint64(t13))
-		store32(mem, uint64(uint32(i32(0)))+108732, uint32(i32(0)))
+		store64(mem, uint64(uint32(i32(0)))+108376, uint64(t13))
+		store32(mem, uint64(uint32(i32(0)))+108372, uint32(i32(0)))
 		m.g0 = v1 + i32(32)
 		return
 	}
@@ -9020,7 +9197,7 @@ func (m *Module) Xleaves_to_client(v0 int32) int32 {
 		}
 		return p0
 	}
-	m.fn32(int32(uint32(v0)>>2), i32(166), i32(35116))
+	m.fn32(int32(uint32(v0)>>2), i32(166), i32(34996))
 	panic("unreachable")
 }
 func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
@@ -9038,11 +9215,11 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 					{
 						{
 							if uint32(v2) > uint32(v1^i32(-1)) {
-								m.fn44(i32(104696), i32(19), i32(35496))
+								m.fn47(i32(104800), i32(19), i32(35376))
 								mem = m.memory
 								panic("unreachable")
 							}
-							m.fn53(v3+i32(20), v0, v1)
+							m.fn56(v3+i32(20), v0, v1)
 							mem = m.memory
 							t1 := int32(load32(mem, uint64(uint32(v3))+20))
 							v4 = t1
@@ -9050,7 +9227,7 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 							v5 = t2
 							t3 := int32(load32(mem, uint64(uint32(v3))+24))
 							v6 = t3
-							m.fn53(v3+i32(32), v0+v1, v2)
+							m.fn56(v3+i32(32), v0+v1, v2)
 							mem = m.memory
 							t4 := int32(load32(mem, uint64(uint32(v3))+40))
 							v1 = t4
@@ -9059,7 +9236,7 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 							t6 := int32(load32(mem, uint64(uint32(v3))+32))
 							v8 = t6
 							{
-								t7 := m.fn54(v6, v5)
+								t7 := m.fn57(v6, v5)
 								mem = m.memory
 								v2 = t7
 								if v2 != 0 {
@@ -9203,7 +9380,7 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 				v5 = i32(0)
 				goto l13
 			l5:
-				m.fn55(v3+i32(44), v7, v1)
+				m.fn58(v3+i32(44), v7, v1)
 				mem = m.memory
 				t24 := int32(mem[uint64(uint32(v3))+48])
 				v5 = t24
@@ -9250,14 +9427,14 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 			t35 := int32(load32(mem, uint64(uint32(v2))+20))
 			v0 = t35
 			if v0 <= i32(-1) {
-				m.fn43()
+				m.fn46()
 				mem = m.memory
 				panic("unreachable")
 			}
 			if v0 != 0 {
 				t36 := int32(load32(mem, uint64(uint32(v2))+16))
 				v1 = t36
-				t37 := m.fn42(v0)
+				t37 := m.fn45(v0)
 				mem = m.memory
 				v9 = t37
 				if v9 == 0 {
@@ -9275,19 +9452,19 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 			goto l21
 		}
 	l21:
-		t38 := int32(load32(mem, uint64(uint32(i32(0)))+108732))
+		t38 := int32(load32(mem, uint64(uint32(i32(0)))+108372))
 		if t38 != 0 {
-			m.fn35(i32(35340))
+			m.fn35(i32(35220))
 			panic("unreachable")
 		}
-		store32(mem, uint64(uint32(i32(0)))+108732, uint32(i32(-1)))
+		store32(mem, uint64(uint32(i32(0)))+108372, uint32(i32(-1)))
 		{
-			t39 := int32(load32(mem, uint64(uint32(i32(0)))+108736))
+			t39 := int32(load32(mem, uint64(uint32(i32(0)))+108376))
 			v1 = t39
 			if v1 == 0 {
 				goto l24
 			}
-			t40 := int32(load32(mem, uint64(uint32(i32(0)))+108740))
+			t40 := int32(load32(mem, uint64(uint32(i32(0)))+108380))
 			v12 = t40
 			t41 := int32(load32(mem, uint32(v12+i32(-4))))
 			v13 = t41
@@ -9299,14 +9476,14 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 				p43 = i32(4)
 			}
 			if uint32(t42) < uint32(p43+v1) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				panic("unreachable")
 			}
 			if v13 == 0 {
 				goto l26
 			}
 			if uint32(v14) > uint32(v1+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				panic("unreachable")
 			}
 		l26:
@@ -9315,17 +9492,17 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 		}
 	l24:
 		v1 = i32(0)
-		store32(mem, uint64(uint32(i32(0)))+108744, uint32(v0))
-		store32(mem, uint64(uint32(i32(0)))+108740, uint32(v9))
-		store32(mem, uint64(uint32(i32(0)))+108736, uint32(v0))
-		store32(mem, uint64(uint32(i32(0)))+108732, uint32(i32(0)))
+		store32(mem, uint64(uint32(i32(0)))+108384, uint32(v0))
+		store32(mem, uint64(uint32(i32(0)))+108380, uint32(v9))
+		store32(mem, uint64(uint32(i32(0)))+108376, uint32(v0))
+		store32(mem, uint64(uint32(i32(0)))+108372, uint32(i32(0)))
 		v0 = i32(0)
 	l31:
 		{
-			if v0*i32(44)+i32(40160) != v2 {
+			if v0*i32(44)+i32(40264) != v2 {
 				goto l28
 			}
-			t44 := int32(mem[uint64(uint32(v1&i32(3)))+35132])
+			t44 := int32(mem[uint64(uint32(v1&i32(3)))+35012])
 			if t44 == v5 {
 				goto l18
 			}
@@ -9333,10 +9510,10 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 	l28:
 		{
 			v0 = v1 + i32(1)
-			if int32(uint32(v0)>>2)*i32(44)+i32(40160) != v2 {
+			if int32(uint32(v0)>>2)*i32(44)+i32(40264) != v2 {
 				goto l29
 			}
-			t45 := int32(mem[uint64(uint32(v0&i32(3)))+35132])
+			t45 := int32(mem[uint64(uint32(v0&i32(3)))+35012])
 			if t45 == v5 {
 				goto l30
 			}
@@ -9347,7 +9524,7 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 		if v1 != i32(664) {
 			goto l31
 		}
-		m.fn32(v0, i32(166), i32(35116))
+		m.fn32(v0, i32(166), i32(34996))
 		mem = m.memory
 		panic("unreachable")
 	l30:
@@ -9368,14 +9545,14 @@ l18:
 			p48 = i32(4)
 		}
 		if uint32(t47) < uint32(p48+v8) {
-			m.fn11(i32(108156), i32(46), i32(108204))
+			m.fn11(i32(108152), i32(46), i32(108200))
 			panic("unreachable")
 		}
 		if v2 == 0 {
 			goto l34
 		}
 		if uint32(v0) > uint32(v8+i32(39)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
+			m.fn11(i32(108216), i32(46), i32(108264))
 			panic("unreachable")
 		}
 	l34:
@@ -9397,14 +9574,14 @@ l32:
 			p51 = i32(4)
 		}
 		if uint32(t50) < uint32(p51+v4) {
-			m.fn11(i32(108156), i32(46), i32(108204))
+			m.fn11(i32(108152), i32(46), i32(108200))
 			panic("unreachable")
 		}
 		if v2 == 0 {
 			goto l38
 		}
 		if uint32(v0) > uint32(v4+i32(39)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
+			m.fn11(i32(108216), i32(46), i32(108264))
 			panic("unreachable")
 		}
 	l38:
@@ -9414,7 +9591,7 @@ l36:
 	m.g0 = v3 + i32(64)
 	return v1
 }
-func (m *Module) fn53(v0, v1, v2 int32) {
+func (m *Module) fn56(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v3 = t0 - i32(48)
@@ -9422,7 +9599,7 @@ func (m *Module) fn53(v0, v1, v2 int32) {
 	mem := m.memory
 	store32(mem, uint64(uint32(v3))+8, uint32(v2))
 	store32(mem, uint64(uint32(v3))+4, uint32(v1))
-	m.fn70(v3+i32(32), v3+i32(4))
+	m.fn77(v3+i32(32), v3+i32(4))
 	mem = m.memory
 	{
 		t1 := int32(load32(mem, uint64(uint32(v3))+32))
@@ -9444,7 +9621,7 @@ func (m *Module) fn53(v0, v1, v2 int32) {
 				v5 = i32(1)
 				goto l3
 			l2:
-				t4 := m.fn42(v2)
+				t4 := m.fn45(v2)
 				mem = m.memory
 				v5 = t4
 				if v5 == 0 {
@@ -9462,7 +9639,7 @@ func (m *Module) fn53(v0, v1, v2 int32) {
 				if uint32(v1) <= uint32(v2) {
 					goto l5
 				}
-				m.fn67(v3+i32(12), i32(0), v1)
+				m.fn74(v3+i32(12), i32(0), v1)
 				mem = m.memory
 				t5 := int32(load32(mem, uint64(uint32(v3))+12))
 				v2 = t5
@@ -9489,7 +9666,7 @@ func (m *Module) fn53(v0, v1, v2 int32) {
 				if uint32(v2-v1) > uint32(i32(2)) {
 					goto l8
 				}
-				m.fn67(v3+i32(12), v1, i32(3))
+				m.fn74(v3+i32(12), v1, i32(3))
 				mem = m.memory
 				t9 := int32(load32(mem, uint64(uint32(v3))+16))
 				v5 = t9
@@ -9498,11 +9675,11 @@ func (m *Module) fn53(v0, v1, v2 int32) {
 			}
 		l8:
 			v2 = v5 + v1
-			t11 := int32(mem[uint64(uint32(i32(0)))+35514])
+			t11 := int32(mem[uint64(uint32(i32(0)))+35618])
 			t12 := v2
 			v7 = t11
 			mem[uint64(uint32(t12))+2] = byte(v7)
-			t13 := int32(load16(mem, uint64(uint32(i32(0)))+35512))
+			t13 := int32(load16(mem, uint64(uint32(i32(0)))+35616))
 			t14 := v2
 			v8 = t13
 			store16(mem, uint32(t14), uint16(v8))
@@ -9513,7 +9690,7 @@ func (m *Module) fn53(v0, v1, v2 int32) {
 			store64(mem, uint64(uint32(v3))+24, uint64(t16))
 		l13:
 			{
-				m.fn70(v3+i32(32), v3+i32(24))
+				m.fn77(v3+i32(32), v3+i32(24))
 				mem = m.memory
 				t17 := int32(load32(mem, uint64(uint32(v3))+32))
 				v6 = t17
@@ -9533,7 +9710,7 @@ func (m *Module) fn53(v0, v1, v2 int32) {
 					if uint32(v1) <= uint32(t20-v2) {
 						goto l10
 					}
-					m.fn67(v3+i32(12), v2, v1)
+					m.fn74(v3+i32(12), v2, v1)
 					mem = m.memory
 					t21 := int32(load32(mem, uint64(uint32(v3))+16))
 					v5 = t21
@@ -9562,7 +9739,7 @@ func (m *Module) fn53(v0, v1, v2 int32) {
 					if uint32(t24-v2) > uint32(i32(2)) {
 						goto l14
 					}
-					m.fn67(v3+i32(12), v2, i32(3))
+					m.fn74(v3+i32(12), v2, i32(3))
 					mem = m.memory
 					t25 := int32(load32(mem, uint64(uint32(v3))+16))
 					v5 = t25
@@ -9590,7 +9767,7 @@ l1:
 l15:
 	m.g0 = v3 + i32(48)
 }
-func (m *Module) fn54(v0, v1 int32) int32 {
+func (m *Module) fn57(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	mem := m.memory
 	{
@@ -9603,14 +9780,14 @@ func (m *Module) fn54(v0, v1 int32) int32 {
 			}
 			v3 = i32(0)
 		l6:
-			v4 = v3 + i32(40160)
+			v4 = v3 + i32(40264)
 			{
-				t1 := int32(load32(mem, uint64(uint32(v3))+40180))
+				t1 := int32(load32(mem, uint64(uint32(v3))+40284))
 				if t1 != v1 {
 					goto l1
 				}
 				t2 := int32(load32(mem, uint64(uint32(v4))+16))
-				t3 := m.fn218(t2, v0, v1)
+				t3 := m.fn208(t2, v0, v1)
 				mem = m.memory
 				if t3 == 0 {
 					goto l2
@@ -9633,7 +9810,7 @@ func (m *Module) fn54(v0, v1 int32) int32 {
 						goto l4
 					}
 					t7 := int32(load32(mem, uint32(v2)))
-					t8 := m.fn218(t7, v0, v1)
+					t8 := m.fn208(t7, v0, v1)
 					mem = m.memory
 					if t8 == 0 {
 						goto l2
@@ -9661,12 +9838,12 @@ func (m *Module) fn54(v0, v1 int32) int32 {
 		v2 = i32(0)
 	l9:
 		{
-			t11 := int32(load32(mem, uint32(v2+i32(40180))))
+			t11 := int32(load32(mem, uint32(v2+i32(40284))))
 			if t11 != v5 {
 				goto l7
 			}
-			t12 := int32(load32(mem, uint32(v2+i32(40176))))
-			t13 := m.fn218(t12, v1, v5)
+			t12 := int32(load32(mem, uint32(v2+i32(40280))))
+			t13 := m.fn208(t12, v1, v5)
 			mem = m.memory
 			if t13 == 0 {
 				goto l8
@@ -9679,24 +9856,24 @@ func (m *Module) fn54(v0, v1 int32) int32 {
 		}
 		return i32(0)
 	l8:
-		v4 = v2 + i32(40160)
+		v4 = v2 + i32(40264)
 	}
 l2:
 	return v4
 }
-func (m *Module) fn55(v0, v1, v2 int32) {
+func (m *Module) fn58(v0, v1, v2 int32) {
 	var v3, v4, v5, v6 int32
 	t0 := m.g0
 	v3 = t0 - i32(64)
 	m.g0 = v3
 	mem := m.memory
 	store32(mem, uint64(uint32(v3))+20, uint32(i32(55)))
-	store32(mem, uint64(uint32(v3))+16, uint32(i32(57207)))
+	store32(mem, uint64(uint32(v3))+16, uint32(i32(57311)))
 	store32(mem, uint64(uint32(v3))+48, uint32(i32(0)))
 	store64(mem, uint64(uint32(v3))+40, uint64(i64(0x100000000)))
 	store32(mem, uint64(uint32(v3))+56, uint32(v1))
 	store32(mem, uint64(uint32(v3))+60, uint32(v1+v2))
-	m.fn166(v3+i32(40), v3+i32(56))
+	m.fn172(v3+i32(40), v3+i32(56))
 	mem = m.memory
 	{
 		t1 := int32(load32(mem, uint64(uint32(v3))+56))
@@ -9725,7 +9902,7 @@ func (m *Module) fn55(v0, v1, v2 int32) {
 			if uint32(t5-v1) > uint32(i32(2)) {
 				goto l2
 			}
-			m.fn154(v3+i32(40), v1, i32(3), i32(1), i32(1))
+			m.fn160(v3+i32(40), v1, i32(3), i32(1), i32(1))
 			mem = m.memory
 			t7 := int32(load32(mem, uint64(uint32(v3))+48))
 			v1 = t7
@@ -9744,7 +9921,7 @@ l0:
 	store64(mem, uint64(uint32(v3))+24, uint64(t10))
 	store64(mem, uint64(uint32(v3))+48, uint64(int64(uint32(i32(9)))<<32|int64(uint32(v3+i32(24)))))
 	store64(mem, uint64(uint32(v3))+40, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v3+i32(16)))))
-	m.fn8(v3+i32(4), i32(32844), v3+i32(40))
+	m.fn8(v3+i32(4), i32(33138), v3+i32(40))
 	mem = m.memory
 	{
 		{
@@ -9765,14 +9942,14 @@ l0:
 				p15 = i32(4)
 			}
 			if uint32(t14) < uint32(p15+v1) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				panic("unreachable")
 			}
 			if v2 == 0 {
 				goto l5
 			}
 			if uint32(v5) > uint32(v1+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				panic("unreachable")
 			}
 		l5:
@@ -9805,14 +9982,14 @@ l0:
 					p22 = i32(4)
 				}
 				if uint32(t21) < uint32(p22+v4) {
-					m.fn11(i32(108156), i32(46), i32(108204))
+					m.fn11(i32(108152), i32(46), i32(108200))
 					panic("unreachable")
 				}
 				if v5 == 0 {
 					goto l10
 				}
 				if uint32(v6) > uint32(v4+i32(39)) {
-					m.fn11(i32(108220), i32(46), i32(108268))
+					m.fn11(i32(108216), i32(46), i32(108264))
 					panic("unreachable")
 				}
 			l10:
@@ -9846,7 +10023,7 @@ func (m *Module) Xnames() {
 	m.g0 = v0
 	mem := m.memory
 	{
-		t1 := m.fn42(i32(1328))
+		t1 := m.fn45(i32(1328))
 		mem = m.memory
 		v1 = t1
 		if v1 == 0 {
@@ -9858,9 +10035,9 @@ func (m *Module) Xnames() {
 	l1:
 		{
 			v4 = v1 + v3
-			t2 := int64(load64(mem, uint32(v2+i32(47524))))
+			t2 := int64(load64(mem, uint32(v2+i32(47628))))
 			store64(mem, uint32(v4+i32(8)), uint64(t2))
-			t3 := int64(load64(mem, uint32(v2+i32(47480))))
+			t3 := int64(load64(mem, uint32(v2+i32(47584))))
 			store64(mem, uint32(v4), uint64(t3))
 			v3 = v3 + i32(16)
 			v2 = v2 + i32(88)
@@ -9868,21 +10045,21 @@ func (m *Module) Xnames() {
 				goto l1
 			}
 		}
-		m.fn40(v0+i32(4), v1, i32(166))
+		m.fn43(v0+i32(4), v1, i32(166))
 		mem = m.memory
-		t4 := int32(load32(mem, uint64(uint32(i32(0)))+108732))
+		t4 := int32(load32(mem, uint64(uint32(i32(0)))+108372))
 		if t4 != 0 {
-			m.fn35(i32(35340))
+			m.fn35(i32(35220))
 			panic("unreachable")
 		}
-		store32(mem, uint64(uint32(i32(0)))+108732, uint32(i32(-1)))
+		store32(mem, uint64(uint32(i32(0)))+108372, uint32(i32(-1)))
 		{
-			t5 := int32(load32(mem, uint64(uint32(i32(0)))+108736))
+			t5 := int32(load32(mem, uint64(uint32(i32(0)))+108376))
 			v2 = t5
 			if v2 == 0 {
 				goto l3
 			}
-			t6 := int32(load32(mem, uint64(uint32(i32(0)))+108740))
+			t6 := int32(load32(mem, uint64(uint32(i32(0)))+108380))
 			v4 = t6
 			t7 := int32(load32(mem, uint32(v4+i32(-4))))
 			v3 = t7
@@ -9894,14 +10071,14 @@ func (m *Module) Xnames() {
 				p9 = i32(4)
 			}
 			if uint32(t8) < uint32(p9+v2) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				panic("unreachable")
 			}
 			if v3 == 0 {
 				goto l5
 			}
 			if uint32(v5) > uint32(v2+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				panic("unreachable")
 			}
 		l5:
@@ -9910,10 +10087,10 @@ func (m *Module) Xnames() {
 		}
 	l3:
 		t10 := int32(load32(mem, uint64(uint32(v0))+12))
-		store32(mem, uint64(uint32(i32(0)))+108744, uint32(t10))
+		store32(mem, uint64(uint32(i32(0)))+108384, uint32(t10))
 		t11 := int64(load64(mem, uint64(uint32(v0))+4))
-		store64(mem, uint64(uint32(i32(0)))+108736, uint64(t11))
-		store32(mem, uint64(uint32(i32(0)))+108732, uint32(i32(0)))
+		store64(mem, uint64(uint32(i32(0)))+108376, uint64(t11))
+		store32(mem, uint64(uint32(i32(0)))+108372, uint32(i32(0)))
 		t12 := int32(load32(mem, uint32(v1+i32(-4))))
 		v2 = t12
 		t13 := v2 & i32(-8)
@@ -9923,14 +10100,14 @@ func (m *Module) Xnames() {
 			p14 = i32(1332)
 		}
 		if uint32(t13) < uint32(p14) {
-			m.fn11(i32(108156), i32(46), i32(108204))
+			m.fn11(i32(108152), i32(46), i32(108200))
 			panic("unreachable")
 		}
 		if v3 == 0 {
 			goto l8
 		}
 		if uint32(v2) >= uint32(i32(1368)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
+			m.fn11(i32(108216), i32(46), i32(108264))
 			panic("unreachable")
 		}
 	l8:
@@ -9947,7 +10124,7 @@ func (m *Module) Xplace(v0, v1, v2 int32, v3 int64) int32 {
 			goto l0
 		}
 		v4 = int32(uint32(v0)>>2) * i32(44)
-		t0 := int32(mem[uint64(uint32(v4))+40160])
+		t0 := int32(mem[uint64(uint32(v4))+40264])
 		if t0 != 0 {
 			goto l0
 		}
@@ -9967,7 +10144,7 @@ func (m *Module) Xplace(v0, v1, v2 int32, v3 int64) int32 {
 		if v2 == 0 {
 			goto l0
 		}
-		t1 := int32(load32(mem, uint64(uint32(v4+i32(40160)))+4))
+		t1 := int32(load32(mem, uint64(uint32(v4+i32(40264)))+4))
 		t2 := int32(load32(mem, uint64(uint32(t1))+8))
 		t3 := m.t0[uint(t2)].(func(int32, int32, int32) int32)(v1, v2, v5)
 		return t3
@@ -9976,31 +10153,61 @@ l0:
 	t4 := m.fn27(v0, v1, v2, v3)
 	return t4
 }
+func (m *Module) Xplace_by_shortcut(v0, v1, v2 int32, v3 int64) int32 {
+	var v4, v5 int32
+	v4 = i32(-1)
+	if uint64(v3) > uint64(i64(0xffffffff)) {
+		goto l0
+	}
+	if v2 == 0 {
+		goto l0
+	}
+	if v3 == 0 {
+		goto l0
+	}
+	v5 = int32(v3)
+	if v5 < i32(0) {
+		goto l0
+	}
+	v4 = i32(-1)
+	switch v0 + i32(-1) {
+	default:
+		goto l0
+	case 0:
+		t0 := m.fn36(v1, v2, v5)
+		return t0
+	case 1:
+		t1 := m.fn37(v1, v2, v5)
+		v4 = t1
+	}
+l0:
+	return v4
+}
 func (m *Module) Xreply_address() int32 {
-	t0 := int32(load32(m.memory, uint64(uint32(i32(0)))+108732))
+	t0 := int32(load32(m.memory, uint64(uint32(i32(0)))+108372))
 	if uint32(t0) < uint32(i32(0x7fffffff)) {
-		t1 := int32(load32(m.memory, uint64(uint32(i32(0)))+108740))
+		t1 := int32(load32(m.memory, uint64(uint32(i32(0)))+108380))
 		return t1
 	}
-	m.fn59()
+	m.fn63()
 	panic("unreachable")
 }
-func (m *Module) fn59() {
+func (m *Module) fn63() {
 	var v0 int32
 	t0 := m.g0
 	v0 = t0 - i32(16)
 	m.g0 = v0
 	store64(m.memory, uint32(v0), uint64(int64(uint32(i32(10)))<<32|int64(uint32(v0+i32(15)))))
-	m.fn44(i32(33383), v0, i32(35308))
+	m.fn47(i32(33518), v0, i32(35188))
 	panic("unreachable")
 }
 func (m *Module) Xreply_length() int32 {
-	t0 := int32(load32(m.memory, uint64(uint32(i32(0)))+108732))
+	t0 := int32(load32(m.memory, uint64(uint32(i32(0)))+108372))
 	if uint32(t0) < uint32(i32(0x7fffffff)) {
-		t1 := int32(load32(m.memory, uint64(uint32(i32(0)))+108744))
+		t1 := int32(load32(m.memory, uint64(uint32(i32(0)))+108384))
 		return t1
 	}
-	m.fn59()
+	m.fn63()
 	panic("unreachable")
 }
 func (m *Module) Xreserve(v0 int64) int32 {
@@ -10010,20 +10217,20 @@ func (m *Module) Xreserve(v0 int64) int32 {
 	m.g0 = v1
 	mem := m.memory
 	{
-		t1 := int32(load32(mem, uint64(uint32(i32(0)))+108748))
+		t1 := int32(load32(mem, uint64(uint32(i32(0)))+108388))
 		if t1 != 0 {
-			m.fn35(i32(35324))
+			m.fn35(i32(35204))
 			mem = m.memory
 			panic("unreachable")
 		}
-		store32(mem, uint64(uint32(i32(0)))+108748, uint32(i32(-1)))
+		store32(mem, uint64(uint32(i32(0)))+108388, uint32(i32(-1)))
 		{
-			t2 := int32(load32(mem, uint64(uint32(i32(0)))+108752))
+			t2 := int32(load32(mem, uint64(uint32(i32(0)))+108392))
 			v2 = t2
 			if v2 == 0 {
 				goto l1
 			}
-			t3 := int32(load32(mem, uint64(uint32(i32(0)))+108728))
+			t3 := int32(load32(mem, uint64(uint32(i32(0)))+108368))
 			v3 = t3
 			t4 := int32(load32(mem, uint32(v3+i32(-4))))
 			v4 = t4
@@ -10035,7 +10242,7 @@ func (m *Module) Xreserve(v0 int64) int32 {
 				p6 = i32(4)
 			}
 			if uint32(t5) < uint32(p6+v2) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -10043,7 +10250,7 @@ func (m *Module) Xreserve(v0 int64) int32 {
 				goto l3
 			}
 			if uint32(v5) > uint32(v2+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -10053,8 +10260,8 @@ func (m *Module) Xreserve(v0 int64) int32 {
 		}
 	l1:
 		v2 = i32(1)
-		store32(mem, uint64(uint32(i32(0)))+108728, uint32(i32(1)))
-		store32(mem, uint64(uint32(i32(0)))+108752, uint32(i32(0)))
+		store32(mem, uint64(uint32(i32(0)))+108368, uint32(i32(1)))
+		store32(mem, uint64(uint32(i32(0)))+108392, uint32(i32(0)))
 		if uint64(v0) >= uint64(i64(0x40000001)) {
 			goto l5
 		}
@@ -10062,14 +10269,14 @@ func (m *Module) Xreserve(v0 int64) int32 {
 			goto l6
 		}
 		v4 = int32(v0)
-		t7 := m.fn42(v4)
+		t7 := m.fn45(v4)
 		mem = m.memory
 		v2 = t7
 		if v2 == 0 {
 			goto l5
 		}
-		store32(mem, uint64(uint32(i32(0)))+108752, uint32(v4))
-		store32(mem, uint64(uint32(i32(0)))+108728, uint32(v2))
+		store32(mem, uint64(uint32(i32(0)))+108392, uint32(v4))
+		store32(mem, uint64(uint32(i32(0)))+108368, uint32(v2))
 		goto l6
 	}
 l5:
@@ -10090,23 +10297,69 @@ l5:
 l7:
 	v2 = i32(0)
 l6:
-	t10 := int32(load32(mem, uint64(uint32(i32(0)))+108748))
-	store32(mem, uint64(uint32(i32(0)))+108748, uint32(t10+i32(1)))
+	t10 := int32(load32(mem, uint64(uint32(i32(0)))+108388))
+	store32(mem, uint64(uint32(i32(0)))+108388, uint32(t10+i32(1)))
 	m.g0 = v1 + i32(32)
 	return v2
+}
+func (m *Module) Xshortcut(v0 int32) int32 {
+	var v1, v2 int32
+	v1 = int32(uint32(v0) >> 2)
+	mem := m.memory
+	if uint32(v0) > uint32(i32(663)) {
+		m.fn32(v1, i32(166), i32(34996))
+		panic("unreachable")
+	}
+	v0 = i32(0)
+	{
+		v1 = v1 * i32(44)
+		t0 := int32(mem[uint64(uint32(v1))+40264])
+		if t0 != 0 {
+			goto l1
+		}
+		t1 := int32(load32(mem, uint64(uint32(v1+i32(40264)))+4))
+		v2 = t1
+		t2 := int32(load32(mem, uint32(v2)))
+		v1 = t2
+		{
+			t3 := int32(load32(mem, uint64(uint32(v2))+4))
+			switch t3 + i32(-7) {
+			default:
+				goto l1
+			case 0:
+				t4 := int32(load32(mem, uint32(v1)))
+				t5 := int32(load32(mem, uint32(v1+i32(3))))
+				var p6 int32
+				if t4^i32(1836217709)|(t5^i32(846361965)) == 0 {
+					p6 = 1
+				}
+				return p6
+			case 2:
+				t7 := int64(load64(mem, uint32(v1)))
+				t8 := int64(mem[uint32(v1+i32(8))])
+				p9 := i32(0)
+				if t7^i64(7088997183922794086)|(t8^i64(115)) == 0 {
+					p9 = i32(2)
+				}
+				v0 = p9
+			}
+		}
+	}
+l1:
+	return v0
 }
 func (m *Module) Xstart_assigner(v0, v1, v2, v3 int32) {
 	var v4 int32
 	var v5 int64
 	mem := m.memory
 	if uint32(v1) >= uint32(i32(664)) {
-		m.fn32(int32(uint32(v1)>>2), i32(166), i32(35116))
+		m.fn32(int32(uint32(v1)>>2), i32(166), i32(34996))
 		panic("unreachable")
 	}
 	{
 		{
 			v4 = v1 & i32(3)
-			t0 := int32(mem[uint64(uint32(v4))+35132])
+			t0 := int32(mem[uint64(uint32(v4))+35012])
 			v1 = t0
 			if uint32((v1+i32(-1))&i32(255)) > uint32(i32(1)) {
 				goto l1
@@ -10146,7 +10399,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 	t0 := m.g0
 	v2 = t0 - i32(128)
 	m.g0 = v2
-	m.fn53(v2+i32(44), v0, v1)
+	m.fn56(v2+i32(44), v0, v1)
 	mem := m.memory
 	t1 := int32(load32(mem, uint64(uint32(v2))+44))
 	v1 = t1
@@ -10240,13 +10493,13 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 											if v6 != v11 {
 												goto l7
 											}
-											t22 := m.fn218(v9, v10, v6)
+											t22 := m.fn208(v9, v10, v6)
 											mem = m.memory
 											if t22 != 0 {
 												goto l7
 											}
 											if v6 <= i32(-1) {
-												m.fn43()
+												m.fn46()
 												mem = m.memory
 												panic("unreachable")
 											}
@@ -10257,7 +10510,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 												v10 = i32(1)
 												goto l10
 											l9:
-												t23 := m.fn42(v6)
+												t23 := m.fn45(v6)
 												mem = m.memory
 												v10 = t23
 												if v10 == 0 {
@@ -10280,7 +10533,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 										v12 = int64(uint32(i32(3))) << 32
 										store64(mem, uint64(uint32(t24))+64, uint64(v12|int64(uint32(v2+i32(116)))))
 										store64(mem, uint64(uint32(v2))+56, uint64(v12|int64(uint32(v2+i32(108)))))
-										m.fn8(v2+i32(96), i32(33001), v2+i32(56))
+										m.fn8(v2+i32(96), i32(33256), v2+i32(56))
 										mem = m.memory
 										t25 := int32(load32(mem, uint64(uint32(v2))+96))
 										v6 = t25
@@ -10299,7 +10552,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 											v12 = int64(uint32(i32(3))) << 32
 											v13 = v12 | int64(uint32(v2+i32(88)))
 											store64(mem, uint64(uint32(t27))+56, uint64(v13))
-											t28 := m.fn37(v2+i32(76), i32(35356), i32(0x8822), v2+i32(56))
+											t28 := m.fn40(v2+i32(76), i32(35236), i32(34891), v2+i32(56))
 											mem = m.memory
 											if t28 == 0 {
 												goto l17
@@ -10327,7 +10580,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 											t36 := v2
 											v13 = v12 | int64(uint32(v2+i32(88)))
 											store64(mem, uint64(uint32(t36))+56, uint64(v13))
-											t37 := m.fn37(v2+i32(76), i32(35356), i32(34566), v2+i32(56))
+											t37 := m.fn40(v2+i32(76), i32(35236), i32(34607), v2+i32(56))
 											mem = m.memory
 											if t37 == 0 {
 												goto l17
@@ -10347,7 +10600,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 											v12 = int64(uint32(i32(3))) << 32
 											v13 = v12 | int64(uint32(v2+i32(88)))
 											store64(mem, uint64(uint32(t39))+56, uint64(v13))
-											t40 := m.fn37(v2+i32(76), i32(35356), i32(33497), v2+i32(56))
+											t40 := m.fn40(v2+i32(76), i32(35236), i32(33632), v2+i32(56))
 											mem = m.memory
 											if t40 != 0 {
 												goto l18
@@ -10367,7 +10620,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 									t43 := v2
 									v13 = v12 | int64(uint32(v2+i32(88)))
 									store64(mem, uint64(uint32(t43))+56, uint64(v13))
-									t44 := m.fn37(v2+i32(76), i32(35356), i32(34711), v2+i32(56))
+									t44 := m.fn40(v2+i32(76), i32(35236), i32(34752), v2+i32(56))
 									mem = m.memory
 									if t44 == 0 {
 										goto l17
@@ -10376,7 +10629,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 								}
 							l6:
 								store64(mem, uint64(uint32(v2))+56, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v2+i32(88)))))
-								t45 := m.fn37(v2+i32(76), i32(35356), i32(34659), v2+i32(56))
+								t45 := m.fn40(v2+i32(76), i32(35236), i32(34700), v2+i32(56))
 								mem = m.memory
 								if t45 != 0 {
 									goto l21
@@ -10386,7 +10639,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 						l17:
 							store64(mem, uint64(uint32(v2))+56, uint64(v13))
 							store64(mem, uint64(uint32(v2))+64, uint64(int64(uint32(i32(11)))<<32|int64(uint32(v2+i32(96)))))
-							t46 := m.fn37(v2+i32(76), i32(35356), i32(33350), v2+i32(56))
+							t46 := m.fn40(v2+i32(76), i32(35236), i32(33485), v2+i32(56))
 							mem = m.memory
 							if t46 == 0 {
 								goto l23
@@ -10410,14 +10663,14 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 							p51 = i32(4)
 						}
 						if uint32(t50) < uint32(p51+v1) {
-							m.fn11(i32(108156), i32(46), i32(108204))
+							m.fn11(i32(108152), i32(46), i32(108200))
 							panic("unreachable")
 						}
 						if v0 == 0 {
 							goto l25
 						}
 						if uint32(v6) > uint32(v1+i32(39)) {
-							m.fn11(i32(108220), i32(46), i32(108268))
+							m.fn11(i32(108216), i32(46), i32(108264))
 							panic("unreachable")
 						}
 					l25:
@@ -10428,7 +10681,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 				l23:
 					t52 := int32(load32(mem, uint32(v0+i32(48))))
 					t53 := int32(load32(mem, uint32(v0+i32(52))))
-					m.fn65(v2+i32(8), t52, t53)
+					m.fn70(v2+i32(8), t52, t53)
 					mem = m.memory
 					{
 						{
@@ -10446,7 +10699,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 						store32(mem, uint64(uint32(v2))+116, uint32(v0))
 						store32(mem, uint64(uint32(v2))+120, uint32(v6))
 						store64(mem, uint64(uint32(v2))+56, uint64(v12|int64(uint32(v2+i32(116)))))
-						t56 := m.fn37(v2+i32(76), i32(35356), i32(35090), v2+i32(56))
+						t56 := m.fn40(v2+i32(76), i32(35236), i32(0x8899), v2+i32(56))
 						mem = m.memory
 						v0 = t56
 					}
@@ -10469,14 +10722,14 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 							p61 = i32(4)
 						}
 						if uint32(t60) < uint32(p61+v6) {
-							m.fn11(i32(108156), i32(46), i32(108204))
+							m.fn11(i32(108152), i32(46), i32(108200))
 							panic("unreachable")
 						}
 						if v4 == 0 {
 							goto l31
 						}
 						if uint32(v9) > uint32(v6+i32(39)) {
-							m.fn11(i32(108220), i32(46), i32(108268))
+							m.fn11(i32(108216), i32(46), i32(108264))
 							panic("unreachable")
 						}
 					l31:
@@ -10490,7 +10743,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 				}
 			l22:
 				v6 = i32(2)
-				v0 = i32(57442)
+				v0 = i32(57546)
 			}
 		l5:
 			store32(mem, uint64(uint32(v2))+120, uint32(v6))
@@ -10505,7 +10758,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 				v12 = int64(uint32(i32(3))) << 32
 				store64(mem, uint64(uint32(t62))+64, uint64(v12|int64(uint32(v2+i32(96)))))
 				store64(mem, uint64(uint32(v2))+56, uint64(v12|int64(uint32(v2+i32(116)))))
-				t63 := m.fn37(v2+i32(76), i32(35356), i32(32789), v2+i32(56))
+				t63 := m.fn40(v2+i32(76), i32(35236), i32(32789), v2+i32(56))
 				mem = m.memory
 				if t63 != 0 {
 					goto l21
@@ -10520,20 +10773,20 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 			v6 = t66
 		}
 	l3:
-		t67 := int32(load32(mem, uint64(uint32(i32(0)))+108732))
+		t67 := int32(load32(mem, uint64(uint32(i32(0)))+108372))
 		if t67 != 0 {
-			m.fn35(i32(35340))
+			m.fn35(i32(35220))
 			panic("unreachable")
 		}
 		v4 = i32(0)
-		store32(mem, uint64(uint32(i32(0)))+108732, uint32(i32(-1)))
+		store32(mem, uint64(uint32(i32(0)))+108372, uint32(i32(-1)))
 		{
-			t68 := int32(load32(mem, uint64(uint32(i32(0)))+108736))
+			t68 := int32(load32(mem, uint64(uint32(i32(0)))+108376))
 			v7 = t68
 			if v7 == 0 {
 				goto l35
 			}
-			t69 := int32(load32(mem, uint64(uint32(i32(0)))+108740))
+			t69 := int32(load32(mem, uint64(uint32(i32(0)))+108380))
 			v9 = t69
 			t70 := int32(load32(mem, uint32(v9+i32(-4))))
 			v8 = t70
@@ -10545,14 +10798,14 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 				p72 = i32(4)
 			}
 			if uint32(t71) < uint32(p72+v7) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				panic("unreachable")
 			}
 			if v8 == 0 {
 				goto l37
 			}
 			if uint32(v10) > uint32(v7+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				panic("unreachable")
 			}
 		l37:
@@ -10560,10 +10813,10 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 			mem = m.memory
 		}
 	l35:
-		store32(mem, uint64(uint32(i32(0)))+108744, uint32(v5))
-		store32(mem, uint64(uint32(i32(0)))+108740, uint32(v0))
-		store32(mem, uint64(uint32(i32(0)))+108736, uint32(v6))
-		store32(mem, uint64(uint32(i32(0)))+108732, uint32(i32(0)))
+		store32(mem, uint64(uint32(i32(0)))+108384, uint32(v5))
+		store32(mem, uint64(uint32(i32(0)))+108380, uint32(v0))
+		store32(mem, uint64(uint32(i32(0)))+108376, uint32(v6))
+		store32(mem, uint64(uint32(i32(0)))+108372, uint32(i32(0)))
 	}
 l2:
 	{
@@ -10580,14 +10833,14 @@ l2:
 			p75 = i32(4)
 		}
 		if uint32(t74) < uint32(p75+v1) {
-			m.fn11(i32(108156), i32(46), i32(108204))
+			m.fn11(i32(108152), i32(46), i32(108200))
 			panic("unreachable")
 		}
 		if v0 == 0 {
 			goto l41
 		}
 		if uint32(v5) > uint32(v1+i32(39)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
+			m.fn11(i32(108216), i32(46), i32(108264))
 			panic("unreachable")
 		}
 	l41:
@@ -10597,17 +10850,17 @@ l39:
 	m.g0 = v2 + i32(128)
 	return v4
 l21:
-	m.fn23(i32(104576), i32(55), v2+i32(127), i32(35380), i32(104632))
+	m.fn23(i32(104680), i32(55), v2+i32(127), i32(35260), i32(104736))
 	panic("unreachable")
 }
-func (m *Module) fn64(v0, v1 int32) int32 {
+func (m *Module) fn69(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v0))+4))
 	t1 := int32(load32(mem, uint64(uint32(v0))+8))
-	t2 := m.fn147(v1, t0, t1)
+	t2 := m.fn38(v1, t0, t1)
 	return t2
 }
-func (m *Module) fn65(v0, v1, v2 int32) {
+func (m *Module) fn70(v0, v1, v2 int32) {
 	var v3, v4 int32
 	v3 = i32(0)
 	mem := m.memory
@@ -10621,7 +10874,7 @@ func (m *Module) fn65(v0, v1, v2 int32) {
 				if t0 != i32(0x6176616a) {
 					goto l5
 				}
-				v1 = i32(103800)
+				v1 = i32(103904)
 				goto l9
 			case 9:
 				t1 := int64(load64(mem, uint32(v1)))
@@ -10634,10 +10887,10 @@ func (m *Module) fn65(v0, v1, v2 int32) {
 					if !(t4^i64(0x6f632d616b66616b)|(t5^i64(8386658456067597101)) == 0) {
 						goto l5
 					}
-					v1 = i32(103832)
+					v1 = i32(103936)
 					goto l9
 				}
-				v1 = i32(103816)
+				v1 = i32(103920)
 				goto l9
 			case 7:
 				t6 := int64(load64(mem, uint32(v1)))
@@ -10645,7 +10898,7 @@ func (m *Module) fn65(v0, v1, v2 int32) {
 				if !(t6^i64(7020393217127508333)|(t7^i64(8243112759163776882)) == 0) {
 					goto l5
 				}
-				v1 = i32(103848)
+				v1 = i32(103952)
 				goto l9
 			case 1:
 				t8 := int32(load32(mem, uint32(v1)))
@@ -10655,14 +10908,14 @@ func (m *Module) fn65(v0, v1, v2 int32) {
 				if t9|(t10^i32(107)) != 0 {
 					goto l11
 				}
-				v1 = i32(103864)
+				v1 = i32(103968)
 				goto l9
 			case 4:
 				t11 := int64(load64(mem, uint32(v1)))
 				if t11 != i64(7526466555046489964) {
 					goto l5
 				}
-				v1 = i32(103880)
+				v1 = i32(103984)
 				goto l9
 			case 2:
 				t12 := int32(load32(mem, uint32(v1)))
@@ -10670,7 +10923,7 @@ func (m *Module) fn65(v0, v1, v2 int32) {
 				if t12^i32(1819374443)|(t13^i32(25188)) != 0 {
 					goto l5
 				}
-				v1 = i32(103896)
+				v1 = i32(104000)
 				goto l9
 			case 3:
 				t14 := int32(load32(mem, uint32(v1)))
@@ -10678,7 +10931,7 @@ func (m *Module) fn65(v0, v1, v2 int32) {
 				if t14^i32(0x65756c66)|(t15^i32(1685352037)) != 0 {
 					goto l5
 				}
-				v1 = i32(103912)
+				v1 = i32(104016)
 				goto l9
 			case 12:
 				t16 := int64(load64(mem, uint32(v1)))
@@ -10686,7 +10939,7 @@ func (m *Module) fn65(v0, v1, v2 int32) {
 				if !(t16^i64(7017855484126586226)|(t17^i64(8386658456067597101)) == 0) {
 					goto l5
 				}
-				v1 = i32(103928)
+				v1 = i32(104032)
 				goto l9
 			}
 		l11:
@@ -10695,7 +10948,7 @@ func (m *Module) fn65(v0, v1, v2 int32) {
 			if t18^i32(0x73756166)|(t19^i32(116)) != 0 {
 				goto l5
 			}
-			v1 = i32(103944)
+			v1 = i32(104048)
 		}
 	l9:
 		t20 := int32(load32(mem, uint64(uint32(v1))+12))
@@ -10707,11 +10960,340 @@ l5:
 	store32(mem, uint64(uint32(v0))+4, uint32(v4))
 	store32(mem, uint32(v0), uint32(v3))
 }
-func (m *Module) fn66(v0, v1 int32) {
-	m.fn69(v1, v0)
+func (m *Module) fn71(v0, v1 int32) {
+	var v2, v3, v4, v5 int32
+	mem := m.memory
+	t0 := int32(load32(mem, uint64(uint32(v0))+12))
+	v2 = t0
+	{
+		{
+			if uint32(v1) < uint32(i32(256)) {
+				t19 := int32(load32(mem, uint64(uint32(v0))+8))
+				t20 := v2
+				v4 = t19
+				if t20 == v4 {
+					t21 := int32(load32(mem, uint64(uint32(i32(0)))+108820))
+					store32(mem, uint64(uint32(i32(0)))+108820, uint32(t21&i32_rotl(i32(-2), int32(uint32(v1)>>3))))
+					return
+				}
+				store32(mem, uint64(uint32(v4))+12, uint32(v2))
+				store32(mem, uint64(uint32(v2))+8, uint32(v4))
+				return
+			}
+			t1 := int32(load32(mem, uint64(uint32(v0))+24))
+			v3 = t1
+			{
+				{
+					if v2 != v0 {
+						t6 := int32(load32(mem, uint64(uint32(v0))+8))
+						v1 = t6
+						store32(mem, uint64(uint32(v1))+12, uint32(v2))
+						store32(mem, uint64(uint32(v2))+8, uint32(v1))
+						goto l3
+					}
+					t2 := int32(load32(mem, uint64(uint32(v0))+20))
+					t3 := v0
+					v2 = t2
+					p4 := i32(16)
+					if v2 != 0 {
+						p4 = i32(20)
+					}
+					t5 := int32(load32(mem, uint32(t3+p4)))
+					v1 = t5
+					if v1 != 0 {
+						goto l2
+					}
+					v2 = i32(0)
+					goto l3
+				}
+			l2:
+				p7 := v0 + i32(16)
+				if v2 != 0 {
+					p7 = v0 + i32(20)
+				}
+				v4 = p7
+			l4:
+				{
+					v5 = v4
+					v2 = v1
+					t8 := int32(load32(mem, uint64(uint32(v2))+20))
+					t9 := v2 + i32(20)
+					t10 := v2 + i32(16)
+					v1 = t8
+					p11 := t10
+					if v1 != 0 {
+						p11 = t9
+					}
+					v4 = p11
+					t13 := v2
+					p12 := i32(16)
+					if v1 != 0 {
+						p12 = i32(20)
+					}
+					t14 := int32(load32(mem, uint32(t13+p12)))
+					v1 = t14
+					if v1 != 0 {
+						goto l4
+					}
+				}
+				store32(mem, uint32(v5), uint32(i32(0)))
+			}
+		l3:
+			if v3 == 0 {
+				return
+			}
+			{
+				t15 := int32(load32(mem, uint64(uint32(v0))+28))
+				t16 := v0
+				v1 = t15<<2 + i32(108412)
+				t17 := int32(load32(mem, uint32(v1)))
+				if t16 == t17 {
+					store32(mem, uint32(v1), uint32(v2))
+					if v2 == 0 {
+						goto l9
+					}
+					goto l8
+				}
+				t18 := int32(load32(mem, uint64(uint32(v3))+16))
+				if t18 == v0 {
+					store32(mem, uint64(uint32(v3))+16, uint32(v2))
+					if v2 != 0 {
+						goto l8
+					}
+					return
+				}
+				store32(mem, uint64(uint32(v3))+20, uint32(v2))
+				if v2 != 0 {
+					goto l8
+				}
+				return
+			}
+		}
+	l8:
+		store32(mem, uint64(uint32(v2))+24, uint32(v3))
+		{
+			t22 := int32(load32(mem, uint64(uint32(v0))+16))
+			v1 = t22
+			if v1 == 0 {
+				goto l11
+			}
+			store32(mem, uint64(uint32(v2))+16, uint32(v1))
+			store32(mem, uint64(uint32(v1))+24, uint32(v2))
+		}
+	l11:
+		t23 := int32(load32(mem, uint64(uint32(v0))+20))
+		v1 = t23
+		if v1 == 0 {
+			return
+		}
+		store32(mem, uint64(uint32(v2))+20, uint32(v1))
+		store32(mem, uint64(uint32(v1))+24, uint32(v2))
+		return
+	}
+	return
+l9:
+	t24 := int32(load32(mem, uint64(uint32(i32(0)))+108824))
+	t25 := int32(load32(mem, uint64(uint32(v0))+28))
+	store32(mem, uint64(uint32(i32(0)))+108824, uint32(t24&i32_rotl(i32(-2), t25)))
+}
+func (m *Module) fn72(v0, v1 int32) {
+	var v2, v3, v4, v5 int32
+	v2 = v0 + v1
+	mem := m.memory
+	{
+		t0 := int32(load32(mem, uint64(uint32(v0))+4))
+		v3 = t0
+		if v3&i32(1) != 0 {
+			goto l0
+		}
+		if v3&i32(2) == 0 {
+			return
+		}
+		t1 := int32(load32(mem, uint32(v0)))
+		v3 = t1
+		v1 = v3 + v1
+		{
+			v0 = v0 - v3
+			t2 := int32(load32(mem, uint64(uint32(i32(0)))+108836))
+			if v0 != t2 {
+				goto l2
+			}
+			t3 := int32(load32(mem, uint64(uint32(v2))+4))
+			if t3&i32(3) != i32(3) {
+				goto l0
+			}
+			store32(mem, uint64(uint32(i32(0)))+108828, uint32(v1))
+			t4 := int32(load32(mem, uint64(uint32(v2))+4))
+			store32(mem, uint64(uint32(v2))+4, uint32(t4&i32(-2)))
+			store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
+			store32(mem, uint32(v2), uint32(v1))
+			return
+		}
+	l2:
+		m.fn71(v0, v3)
+		mem = m.memory
+	}
+l0:
+	{
+		{
+			t5 := int32(load32(mem, uint64(uint32(v2))+4))
+			v3 = t5
+			if v3&i32(2) != 0 {
+				goto l3
+			}
+			t6 := int32(load32(mem, uint64(uint32(i32(0)))+108840))
+			if v2 == t6 {
+				store32(mem, uint64(uint32(i32(0)))+108840, uint32(v0))
+				t14 := int32(load32(mem, uint64(uint32(i32(0)))+108832))
+				v1 = t14 + v1
+				store32(mem, uint64(uint32(i32(0)))+108832, uint32(v1))
+				store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
+				t15 := int32(load32(mem, uint64(uint32(i32(0)))+108836))
+				if v0 != t15 {
+					return
+				}
+				store32(mem, uint64(uint32(i32(0)))+108828, uint32(i32(0)))
+				store32(mem, uint64(uint32(i32(0)))+108836, uint32(i32(0)))
+				return
+			}
+			t7 := int32(load32(mem, uint64(uint32(i32(0)))+108836))
+			if v2 == t7 {
+				store32(mem, uint64(uint32(i32(0)))+108836, uint32(v0))
+				t16 := int32(load32(mem, uint64(uint32(i32(0)))+108828))
+				v1 = t16 + v1
+				store32(mem, uint64(uint32(i32(0)))+108828, uint32(v1))
+				store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
+				store32(mem, uint32(v0+v1), uint32(v1))
+				return
+			}
+			t8 := v2
+			v3 = v3 & i32(-8)
+			m.fn71(t8, v3)
+			mem = m.memory
+			t9 := v0
+			v1 = v3 + v1
+			store32(mem, uint64(uint32(t9))+4, uint32(v1|i32(1)))
+			store32(mem, uint32(v0+v1), uint32(v1))
+			t10 := int32(load32(mem, uint64(uint32(i32(0)))+108836))
+			if v0 != t10 {
+				goto l6
+			}
+			store32(mem, uint64(uint32(i32(0)))+108828, uint32(v1))
+			return
+		}
+	l3:
+		store32(mem, uint64(uint32(v2))+4, uint32(v3&i32(-2)))
+		store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
+		store32(mem, uint32(v0+v1), uint32(v1))
+	l6:
+		if uint32(v1) < uint32(i32(256)) {
+			{
+				{
+					t11 := int32(load32(mem, uint64(uint32(i32(0)))+108820))
+					v2 = t11
+					t12 := v2
+					v3 = i32_shl(i32(1), int32(uint32(v1)>>3))
+					if t12&v3 != 0 {
+						goto l10
+					}
+					store32(mem, uint64(uint32(i32(0)))+108820, uint32(v2|v3))
+					v1 = v1&i32(248) + i32(108556)
+					v2 = v1
+					goto l11
+				}
+			l10:
+				v1 = v1 & i32(248)
+				v2 = v1 + i32(108556)
+				t13 := int32(load32(mem, uint32(v1+i32(108564))))
+				v1 = t13
+			}
+		l11:
+			store32(mem, uint64(uint32(v2))+8, uint32(v0))
+			store32(mem, uint64(uint32(v1))+12, uint32(v0))
+			store32(mem, uint64(uint32(v0))+12, uint32(v2))
+			store32(mem, uint64(uint32(v0))+8, uint32(v1))
+			return
+		}
+		v2 = i32(31)
+		if uint32(v1) < uint32(i32(0x1000000)) {
+			goto l8
+		}
+		goto l9
+	l8:
+		t17 := v1
+		v2 = int32(bits.LeadingZeros32(uint32(int32(uint32(v1) >> 8))))
+		v2 = i32_shr_u(t17, i32(38)-v2)&i32(1) | v2<<1 ^ i32(62)
+	}
+l9:
+	store64(mem, uint64(uint32(v0))+16, uint64(i64(0)))
+	store32(mem, uint64(uint32(v0))+28, uint32(v2))
+	v3 = v2<<2 + i32(108412)
+	{
+		t18 := int32(load32(mem, uint64(uint32(i32(0)))+108824))
+		v4 = i32_shl(i32(1), v2)
+		if t18&v4 != 0 {
+			{
+				{
+					t20 := int32(load32(mem, uint32(v3)))
+					v4 = t20
+					t21 := int32(load32(mem, uint64(uint32(v4))+4))
+					if t21&i32(-8) != v1 {
+						goto l13
+					}
+					v2 = v4
+					goto l14
+				}
+			l13:
+				t23 := v1
+				p22 := i32(25) - int32(uint32(v2)>>1)
+				if v2 == i32(31) {
+					p22 = i32(0)
+				}
+				v3 = i32_shl(t23, p22)
+			l16:
+				{
+					v5 = v4 + int32(uint32(v3)>>29)&i32(4)
+					t24 := int32(load32(mem, uint64(uint32(v5))+16))
+					v2 = t24
+					if v2 == 0 {
+						store32(mem, uint32(v5+i32(16)), uint32(v0))
+						store32(mem, uint64(uint32(v0))+24, uint32(v4))
+						store32(mem, uint64(uint32(v0))+12, uint32(v0))
+						store32(mem, uint64(uint32(v0))+8, uint32(v0))
+						return
+					}
+					v3 = v3 << 1
+					v4 = v2
+					t25 := int32(load32(mem, uint64(uint32(v2))+4))
+					if t25&i32(-8) != v1 {
+						goto l16
+					}
+				}
+			}
+		l14:
+			t26 := int32(load32(mem, uint64(uint32(v2))+8))
+			v1 = t26
+			store32(mem, uint64(uint32(v1))+12, uint32(v0))
+			store32(mem, uint64(uint32(v2))+8, uint32(v0))
+			store32(mem, uint64(uint32(v0))+24, uint32(i32(0)))
+			store32(mem, uint64(uint32(v0))+12, uint32(v2))
+			store32(mem, uint64(uint32(v0))+8, uint32(v1))
+			return
+		}
+		store32(mem, uint32(v3), uint32(v0))
+		store32(mem, uint64(uint32(v0))+24, uint32(v3))
+		store32(mem, uint64(uint32(v0))+12, uint32(v0))
+		store32(mem, uint64(uint32(v0))+8, uint32(v0))
+		t19 := int32(load32(mem, uint64(uint32(i32(0)))+108824))
+		store32(mem, uint64(uint32(i32(0)))+108824, uint32(t19|v4))
+		return
+	}
+}
+func (m *Module) fn73(v0, v1 int32) {
+	m.fn76(v1, v0)
 	panic("unreachable")
 }
-func (m *Module) fn67(v0, v1, v2 int32) {
+func (m *Module) fn74(v0, v1, v2 int32) {
 	var v3 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -10741,7 +11323,7 @@ l0:
 		p7 = v2
 	}
 	v2 = p7
-	m.fn68(t2, t4, t3, v2)
+	m.fn75(t2, t4, t3, v2)
 	mem = m.memory
 	{
 		t8 := int32(load32(mem, uint64(uint32(v3))+4))
@@ -10761,7 +11343,7 @@ l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v1))
 	m.g0 = v3 + i32(16)
 }
-func (m *Module) fn68(v0, v1, v2, v3 int32) {
+func (m *Module) fn75(v0, v1, v2, v3 int32) {
 	var v4 int32
 	v4 = i32(0)
 	mem := m.memory
@@ -10783,7 +11365,7 @@ l0:
 			goto l3
 		}
 	l2:
-		t1 := m.fn42(v3)
+		t1 := m.fn45(v3)
 		mem = m.memory
 		v4 = t1
 	}
@@ -10804,11 +11386,11 @@ l1:
 	store32(mem, uint32(v0+v2), uint32(v4))
 	store32(mem, uint32(v0), uint32(v1))
 }
-func (m *Module) fn69(v0, v1 int32) {
-	m.fn217(v1, v0)
+func (m *Module) fn76(v0, v1 int32) {
+	m.fn207(v1, v0)
 	panic("unreachable")
 }
-func (m *Module) fn70(v0, v1 int32) {
+func (m *Module) fn77(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8 int32
 	mem := m.memory
 	{
@@ -10836,12 +11418,12 @@ func (m *Module) fn70(v0, v1 int32) {
 		l1:
 			{
 				{
-					t3 := int32(mem[uint64(uint32(v6))+105963])
+					t3 := int32(mem[uint64(uint32(v6))+106072])
 					switch t3 + i32(-2) {
 					default:
 						goto l6
 					case 0:
-						p4 := i32(35113)
+						p4 := i32(34992)
 						if uint32(v5) < uint32(v2) {
 							p4 = v3 + v5
 						}
@@ -10852,7 +11434,7 @@ func (m *Module) fn70(v0, v1 int32) {
 						v4 = v4 + i32(2)
 						goto l2
 					case 1:
-						p6 := i32(35113)
+						p6 := i32(34992)
 						if uint32(v5) < uint32(v2) {
 							p6 = v3 + v5
 						}
@@ -10885,7 +11467,7 @@ func (m *Module) fn70(v0, v1 int32) {
 							goto l13
 						}
 					case 2:
-						p8 := i32(35113)
+						p8 := i32(34992)
 						if uint32(v5) < uint32(v2) {
 							p8 = v3 + v5
 						}
@@ -10917,7 +11499,7 @@ func (m *Module) fn70(v0, v1 int32) {
 			l15:
 				t10 := v3
 				v5 = v4 + i32(2)
-				p11 := i32(35113)
+				p11 := i32(34992)
 				if uint32(v5) < uint32(v2) {
 					p11 = t10 + v5
 				}
@@ -10927,7 +11509,7 @@ func (m *Module) fn70(v0, v1 int32) {
 				}
 				t13 := v3
 				v5 = v4 + i32(3)
-				p14 := i32(35113)
+				p14 := i32(34992)
 				if uint32(v5) < uint32(v2) {
 					p14 = t13 + v5
 				}
@@ -10941,7 +11523,7 @@ func (m *Module) fn70(v0, v1 int32) {
 		l13:
 			t16 := v3
 			v5 = v4 + i32(2)
-			p17 := i32(35113)
+			p17 := i32(34992)
 			if uint32(v5) < uint32(v2) {
 				p17 = t16 + v5
 			}
@@ -10968,15 +11550,15 @@ func (m *Module) fn70(v0, v1 int32) {
 l0:
 	store32(mem, uint32(v0), uint32(i32(0)))
 }
-func (m *Module) fn71(v0, v1 int32) int32 {
+func (m *Module) fn78(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v1)))
 	t1 := int32(load32(mem, uint64(uint32(v1))+4))
 	t2 := int32(load32(mem, uint64(uint32(t1))+12))
-	t3 := m.t0[uint(t2)].(func(int32, int32, int32) int32)(t0, i32(35708), i32(5))
+	t3 := m.t0[uint(t2)].(func(int32, int32, int32) int32)(t0, i32(35812), i32(5))
 	return t3
 }
-func (m *Module) fn72(v0 int32) {
+func (m *Module) fn79(v0 int32) {
 	var v1, v2, v3 int32
 	mem := m.memory
 	{
@@ -10997,21 +11579,21 @@ func (m *Module) fn72(v0 int32) {
 			p4 = i32(4)
 		}
 		if uint32(t3) < uint32(p4+v1) {
-			m.fn11(i32(108156), i32(46), i32(108204))
+			m.fn11(i32(108152), i32(46), i32(108200))
 			panic("unreachable")
 		}
 		if v0 == 0 {
 			goto l2
 		}
 		if uint32(v3) > uint32(v1+i32(39)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
+			m.fn11(i32(108216), i32(46), i32(108264))
 			panic("unreachable")
 		}
 	l2:
 		m.fn9(v2)
 	}
 }
-func (m *Module) fn73(v0, v1, v2 int32) int32 {
+func (m *Module) fn80(v0, v1, v2 int32) int32 {
 	var v3 int32
 	mem := m.memory
 	{
@@ -11023,7 +11605,7 @@ func (m *Module) fn73(v0, v1, v2 int32) int32 {
 			if uint32(t2) <= uint32(t0-v3) {
 				goto l0
 			}
-			m.fn67(v0, v3, v2)
+			m.fn74(v0, v3, v2)
 			mem = m.memory
 			t3 := int32(load32(mem, uint64(uint32(v0))+8))
 			v3 = t3
@@ -11044,7 +11626,7 @@ l2:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn74(v0, v1 int32) int32 {
+func (m *Module) fn81(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v0))+8))
@@ -11075,7 +11657,7 @@ l1:
 		if uint32(v3) <= uint32(t2-v2) {
 			goto l3
 		}
-		m.fn67(v0, v2, v3)
+		m.fn74(v0, v2, v3)
 		mem = m.memory
 		t3 := int32(load32(mem, uint64(uint32(v0))+8))
 		v4 = t3
@@ -11112,11 +11694,11 @@ l6:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn75(v0, v1, v2 int32) int32 {
-	t0 := m.fn37(v0, i32(35548), v1, v2)
+func (m *Module) fn82(v0, v1, v2 int32) int32 {
+	t0 := m.fn40(v0, i32(35652), v1, v2)
 	return t0
 }
-func (m *Module) fn76(v0, v1, v2 int32) int32 {
+func (m *Module) fn83(v0, v1, v2 int32) int32 {
 	var v3, v4, v5 int32
 	var v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17 int64
 	t0 := m.g0
@@ -11125,9 +11707,9 @@ func (m *Module) fn76(v0, v1, v2 int32) int32 {
 	mem := m.memory
 	store64(mem, uint64(uint32(v3))+80, uint64(i64(0)))
 	mem[uint64(uint32(v3))+63] = byte(i32(0))
-	t1 := int64(load64(mem, uint64(uint32(i32(0)))+104720))
+	t1 := int64(load64(mem, uint64(uint32(i32(0)))+104824))
 	store64(mem, uint64(uint32(v3))+72, uint64(t1))
-	t2 := int64(load64(mem, uint64(uint32(i32(0)))+104712))
+	t2 := int64(load64(mem, uint64(uint32(i32(0)))+104816))
 	store64(mem, uint64(uint32(v3))+64, uint64(t2))
 	v4 = v3 + i32(64)
 	{
@@ -11145,7 +11727,7 @@ func (m *Module) fn76(v0, v1, v2 int32) int32 {
 		t3 := v3
 		v5 = int32(uint32(v1) >> 6)
 		store64(mem, uint64(uint32(t3))+80, uint64(uint32(v5)))
-		m.fn77(v4, v0, v5)
+		m.fn84(v4, v0, v5)
 		mem = m.memory
 		t4 := v3
 		v5 = v1 & i32(63)
@@ -11195,7 +11777,7 @@ l3:
 		store64(mem, uint64(uint32(v3))+200, uint64(t16))
 		t17 := int64(load64(mem, uint64(uint32(v3))+88))
 		store64(mem, uint64(uint32(v3))+192, uint64(t17))
-		m.fn77(v3+i32(176), v3+i32(192), i32(1))
+		m.fn84(v3+i32(176), v3+i32(192), i32(1))
 		mem = m.memory
 		store64(mem, uint64(uint32(v3))+88, uint64(i64(0)))
 		store64(mem, uint64(uint32(v3))+96, uint64(i64(0)))
@@ -11224,7 +11806,7 @@ l4:
 	store64(mem, uint64(uint32(v3))+200, uint64(t24))
 	t25 := int64(load64(mem, uint64(uint32(v3))+88))
 	store64(mem, uint64(uint32(v3))+192, uint64(t25))
-	m.fn77(v3+i32(176), v3+i32(192), i32(1))
+	m.fn84(v3+i32(176), v3+i32(192), i32(1))
 	mem = m.memory
 	t26 := int32(mem[uint64(uint32(v3))+176])
 	v1 = t26
@@ -11290,7 +11872,7 @@ l4:
 	t69 := int64(uint64(t46|t68<<8) % uint64(v6))
 	return int32(t69)
 }
-func (m *Module) fn77(v0, v1, v2 int32) {
+func (m *Module) fn84(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21, v22, v23, v24, v25, v26, v27 int32
 	v3 = v1 + v2<<6
 	mem := m.memory
@@ -11494,19 +12076,19 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v2))
 	store32(mem, uint32(v0), uint32(v6))
 }
-func (m *Module) fn78(v0, v1, v2 int32) int32 {
+func (m *Module) fn85(v0, v1, v2 int32) int32 {
 	var v3 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
 	m.g0 = v3
-	m.fn79(v3+i32(12), v0, v1)
+	m.fn86(v3+i32(12), v0, v1)
 	t1 := int32(load32(m.memory, uint64(uint32(v3))+12))
 	v1 = t1
 	m.g0 = v3 + i32(32)
 	t2 := int32(uint32(i32_rotr(v1&i32(0xff00ff), i32(8))|i32_rotr(v1, i32(24))&i32(0xff00ff)) % uint32(v2))
 	return t2
 }
-func (m *Module) fn79(v0, v1, v2 int32) {
+func (m *Module) fn86(v0, v1, v2 int32) {
 	var v3, v4, v5 int32
 	var v6, v7, v8 int64
 	var v9 int32
@@ -11516,11 +12098,11 @@ func (m *Module) fn79(v0, v1, v2 int32) {
 	mem := m.memory
 	store64(mem, uint64(uint32(v3))+72, uint64(i64(0)))
 	mem[uint64(uint32(v3))+71] = byte(i32(0))
-	t1 := int64(load64(mem, uint64(uint32(i32(0)))+104728))
+	t1 := int64(load64(mem, uint64(uint32(i32(0)))+104832))
 	store64(mem, uint64(uint32(v3))+80, uint64(t1))
-	t2 := int64(load64(mem, uint64(uint32(i32(0)))+104736))
+	t2 := int64(load64(mem, uint64(uint32(i32(0)))+0x19988))
 	store64(mem, uint64(uint32(v3))+88, uint64(t2))
-	t3 := int32(load32(mem, uint64(uint32(i32(0)))+104744))
+	t3 := int32(load32(mem, uint64(uint32(i32(0)))+0x19990))
 	store32(mem, uint64(uint32(v3))+96, uint32(t3))
 	v4 = v3 + i32(80)
 	{
@@ -11538,7 +12120,7 @@ func (m *Module) fn79(v0, v1, v2 int32) {
 		t4 := v3
 		v5 = int32(uint32(v2) >> 6)
 		store64(mem, uint64(uint32(t4))+72, uint64(uint32(v5)))
-		m.fn81(v4, v1, v5)
+		m.fn88(v4, v1, v5)
 		mem = m.memory
 		t5 := v3
 		v5 = v2 & i32(63)
@@ -11590,7 +12172,7 @@ l3:
 		store64(mem, uint64(uint32(v3))+232, uint64(t18))
 		t19 := int64(load64(mem, uint64(uint32(v3))+104))
 		store64(mem, uint64(uint32(v3))+224, uint64(t19))
-		m.fn81(v3+i32(200), v3+i32(224), i32(1))
+		m.fn88(v3+i32(200), v3+i32(224), i32(1))
 		mem = m.memory
 		store64(mem, uint64(uint32(v3))+104, uint64(i64(0)))
 		store64(mem, uint64(uint32(v3))+112, uint64(i64(0)))
@@ -11622,7 +12204,7 @@ l4:
 	store64(mem, uint64(uint32(v3))+232, uint64(t27))
 	t28 := int64(load64(mem, uint64(uint32(v3))+104))
 	store64(mem, uint64(uint32(v3))+224, uint64(t28))
-	m.fn81(v3+i32(200), v3+i32(224), i32(1))
+	m.fn88(v3+i32(200), v3+i32(224), i32(1))
 	mem = m.memory
 	t29 := int32(load32(mem, uint64(uint32(v3))+200))
 	v2 = t29
@@ -11642,18 +12224,18 @@ l4:
 	store32(mem, uint32(v0), uint32(i32_rotr(v2&i32(0xff00ff), i32(8))|i32_rotr(v2, i32(24))&i32(0xff00ff)))
 	m.g0 = v3 + i32(288)
 }
-func (m *Module) fn80(v0, v1 int32) int32 {
+func (m *Module) fn87(v0, v1 int32) int32 {
 	var v2 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
 	m.g0 = v2
-	m.fn79(v2+i32(12), v0, v1)
+	m.fn86(v2+i32(12), v0, v1)
 	t1 := int32(load32(m.memory, uint64(uint32(v2))+12))
 	v1 = t1
 	m.g0 = v2 + i32(32)
 	return i32_rotr(v1&i32(0xff00ff), i32(8)) | i32_rotr(v1, i32(24))&i32(0xff00ff)
 }
-func (m *Module) fn81(v0, v1, v2 int32) {
+func (m *Module) fn88(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21, v22, v23, v24, v25, v26, v27, v28, v29, v30, v31, v32, v33, v34, v35, v36, v37, v38, v39, v40, v41, v42, v43, v44, v45, v46, v47, v48, v49, v50, v51, v52, v53, v54, v55, v56, v57, v58, v59, v60, v61, v62, v63, v64, v65, v66, v67, v68, v69, v70, v71, v72, v73, v74, v75, v76, v77, v78, v79, v80, v81, v82, v83, v84 int32
 	v3 = v1 + v2<<6
 	mem := m.memory
@@ -12153,12 +12735,12 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v6))
 	store32(mem, uint32(v0), uint32(v7))
 }
-func (m *Module) fn82(v0, v1, v2 int32) int32 {
-	t0 := m.fn83(v0, v1)
+func (m *Module) fn89(v0, v1, v2 int32) int32 {
+	t0 := m.fn90(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn83(v0, v1 int32) int32 {
+func (m *Module) fn90(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	var v5, v6 int64
 	t0 := m.g0
@@ -12167,9 +12749,9 @@ func (m *Module) fn83(v0, v1 int32) int32 {
 	mem := m.memory
 	store64(mem, uint64(uint32(v2))+80, uint64(i64(0)))
 	mem[uint64(uint32(v2))+63] = byte(i32(0))
-	t1 := int64(load64(mem, uint64(uint32(i32(0)))+104720))
+	t1 := int64(load64(mem, uint64(uint32(i32(0)))+104824))
 	store64(mem, uint64(uint32(v2))+72, uint64(t1))
-	t2 := int64(load64(mem, uint64(uint32(i32(0)))+104712))
+	t2 := int64(load64(mem, uint64(uint32(i32(0)))+104816))
 	store64(mem, uint64(uint32(v2))+64, uint64(t2))
 	v3 = v2 + i32(64)
 	{
@@ -12187,7 +12769,7 @@ func (m *Module) fn83(v0, v1 int32) int32 {
 		t3 := v2
 		v4 = int32(uint32(v1) >> 6)
 		store64(mem, uint64(uint32(t3))+80, uint64(uint32(v4)))
-		m.fn77(v3, v0, v4)
+		m.fn84(v3, v0, v4)
 		mem = m.memory
 		t4 := v2
 		v4 = v1 & i32(63)
@@ -12237,7 +12819,7 @@ l3:
 		store64(mem, uint64(uint32(v2))+200, uint64(t16))
 		t17 := int64(load64(mem, uint64(uint32(v2))+88))
 		store64(mem, uint64(uint32(v2))+192, uint64(t17))
-		m.fn77(v2+i32(176), v2+i32(192), i32(1))
+		m.fn84(v2+i32(176), v2+i32(192), i32(1))
 		mem = m.memory
 		store64(mem, uint64(uint32(v2))+88, uint64(i64(0)))
 		store64(mem, uint64(uint32(v2))+96, uint64(i64(0)))
@@ -12266,590 +12848,405 @@ l4:
 	store64(mem, uint64(uint32(v2))+200, uint64(t24))
 	t25 := int64(load64(mem, uint64(uint32(v2))+88))
 	store64(mem, uint64(uint32(v2))+192, uint64(t25))
-	m.fn77(v2+i32(176), v2+i32(192), i32(1))
+	m.fn84(v2+i32(176), v2+i32(192), i32(1))
 	mem = m.memory
 	t26 := int32(load32(mem, uint64(uint32(v2))+176))
 	v1 = t26
 	m.g0 = v2 + i32(256)
 	return i32_rotr(v1&i32(0xff00ff), i32(8)) | i32_rotr(v1, i32(24))&i32(0xff00ff)
 }
-func (m *Module) fn84(v0, v1, v2 int32) int32 {
-	var v3, v4, v5, v6, v7, v8, v9 int32
+func (m *Module) fn91(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7, v8 int32
 	v3 = v1 & i32(3)
 	v4 = i32(0)
 	v5 = i32(0)
 	mem := m.memory
+	v6 = v1 & i32(0x7ffffffc)
+	if v6 == 0 {
+		goto l0
+	}
+	v5 = i32(0)
+	v7 = v6
+	v8 = v0
+l1:
 	{
-		v6 = v1 & i32(0x7ffffffc)
-		if v6 == 0 {
-			goto l0
-		}
-		v7 = int32(uint32(v1+i32(-4)) >> 2)
+		t0 := int32(load32(mem, uint32(v8)))
+		v5 = i32_rotl(i32_rotl(t0*i32(-862048943), i32(15))*i32(461845907)^v5, i32(13))*i32(5) + i32(-430675100)
+		v8 = v8 + i32(4)
+		v7 = v7 + i32(-4)
 		if v7 != 0 {
 			goto l1
 		}
-		v5 = i32(0)
-		v7 = v0
-		goto l2
-	l1:
-		v7 = v7 + i32(1)
-		v8 = v7 & i32(1)
-		v9 = v7 & i32(0x7ffffffe)
-		v5 = i32(0)
-		v7 = v0
-	l3:
-		{
-			t0 := int32(load32(mem, uint32(v7+i32(4))))
-			t1 := int32(load32(mem, uint32(v7)))
-			v5 = i32_rotl(i32_rotl(t0*i32(-862048943), i32(15))*i32(461845907)^(i32_rotl(i32_rotl(t1*i32(-862048943), i32(15))*i32(461845907)^v5, i32(13))*i32(5)+i32(-430675100)), i32(13))*i32(5) + i32(-430675100)
-			v7 = v7 + i32(8)
-			v9 = v9 + i32(-2)
-			if v9 != 0 {
-				goto l3
-			}
-		}
-		if v8 == 0 {
-			goto l0
-		}
-	l2:
-		t2 := int32(load32(mem, uint32(v7)))
-		v5 = i32_rotl(i32_rotl(t2*i32(-862048943), i32(15))*i32(461845907)^v5, i32(13))*i32(5) + i32(-430675100)
 	}
 l0:
 	{
 		if v3 == 0 {
-			goto l4
+			goto l2
 		}
-		t3 := v0 + v6
-		v9 = v3 + i32(-1)
-		v4 = t3 + v9
-		t4 := int32(mem[uint32(v4)])
-		v7 = t4
+		t1 := v0 + v6
+		v7 = v3 + i32(-1)
+		v4 = t1 + v7
+		t2 := int32(mem[uint32(v4)])
+		v8 = t2
 		{
-			if v9 == 0 {
-				goto l5
+			if v7 == 0 {
+				goto l3
 			}
-			t5 := int32(mem[uint32(v4+i32(-1))])
-			v7 = v7<<8 | t5
+			t3 := int32(mem[uint32(v4+i32(-1))])
+			v8 = v8<<8 | t3
 			if v3 == i32(2) {
-				goto l5
+				goto l3
 			}
-			t6 := int32(mem[uint32(v4+i32(-2))])
-			v7 = v7<<8 | t6
+			t4 := int32(mem[uint32(v4+i32(-2))])
+			v8 = v8<<8 | t4
 		}
-	l5:
-		v4 = i32_rotl(v7*i32(-862048943), i32(15)) * i32(461845907)
+	l3:
+		v4 = i32_rotl(v8*i32(-862048943), i32(15)) * i32(461845907)
 	}
-l4:
-	v7 = v5 ^ v4 ^ v1
-	v7 = (int32(uint32(v7)>>16) ^ v7) * i32(-2048144789)
-	v7 = (int32(uint32(v7)>>13) ^ v7) * i32(-1028477387)
-	t7 := int32(uint32(int32(uint32(v7)>>16)^v7&i32(0x7fffffff)) % uint32(v2))
-	return t7
+l2:
+	v8 = v5 ^ v4 ^ v1
+	v8 = (int32(uint32(v8)>>16) ^ v8) * i32(-2048144789)
+	v8 = (int32(uint32(v8)>>13) ^ v8) * i32(-1028477387)
+	t5 := int32(uint32(int32(uint32(v8)>>16)^v8&i32(0x7fffffff)) % uint32(v2))
+	return t5
 }
-func (m *Module) fn85(v0, v1 int32) int32 {
-	var v2, v3, v4, v5, v6, v7, v8 int32
+func (m *Module) fn92(v0, v1 int32) int32 {
+	var v2, v3, v4, v5, v6, v7 int32
 	v2 = v1 & i32(3)
 	v3 = i32(0)
 	v4 = i32(0)
 	mem := m.memory
+	v5 = v1 & i32(0x7ffffffc)
+	if v5 == 0 {
+		goto l0
+	}
+	v4 = i32(0)
+	v6 = v5
+	v7 = v0
+l1:
 	{
-		v5 = v1 & i32(0x7ffffffc)
-		if v5 == 0 {
-			goto l0
-		}
-		v6 = int32(uint32(v1+i32(-4)) >> 2)
+		t0 := int32(load32(mem, uint32(v7)))
+		v4 = i32_rotl(i32_rotl(t0*i32(-862048943), i32(15))*i32(461845907)^v4, i32(13))*i32(5) + i32(-430675100)
+		v7 = v7 + i32(4)
+		v6 = v6 + i32(-4)
 		if v6 != 0 {
 			goto l1
 		}
-		v4 = i32(0)
-		v6 = v0
-		goto l2
-	l1:
-		v6 = v6 + i32(1)
-		v7 = v6 & i32(1)
-		v8 = v6 & i32(0x7ffffffe)
-		v4 = i32(0)
-		v6 = v0
-	l3:
-		{
-			t0 := int32(load32(mem, uint32(v6+i32(4))))
-			t1 := int32(load32(mem, uint32(v6)))
-			v4 = i32_rotl(i32_rotl(t0*i32(-862048943), i32(15))*i32(461845907)^(i32_rotl(i32_rotl(t1*i32(-862048943), i32(15))*i32(461845907)^v4, i32(13))*i32(5)+i32(-430675100)), i32(13))*i32(5) + i32(-430675100)
-			v6 = v6 + i32(8)
-			v8 = v8 + i32(-2)
-			if v8 != 0 {
-				goto l3
-			}
-		}
-		if v7 == 0 {
-			goto l0
-		}
-	l2:
-		t2 := int32(load32(mem, uint32(v6)))
-		v4 = i32_rotl(i32_rotl(t2*i32(-862048943), i32(15))*i32(461845907)^v4, i32(13))*i32(5) + i32(-430675100)
 	}
 l0:
 	{
 		if v2 == 0 {
-			goto l4
+			goto l2
 		}
-		t3 := v0 + v5
-		v8 = v2 + i32(-1)
-		v3 = t3 + v8
-		t4 := int32(mem[uint32(v3)])
-		v6 = t4
+		t1 := v0 + v5
+		v6 = v2 + i32(-1)
+		v3 = t1 + v6
+		t2 := int32(mem[uint32(v3)])
+		v7 = t2
 		{
-			if v8 == 0 {
-				goto l5
+			if v6 == 0 {
+				goto l3
 			}
-			t5 := int32(mem[uint32(v3+i32(-1))])
-			v6 = v6<<8 | t5
+			t3 := int32(mem[uint32(v3+i32(-1))])
+			v7 = v7<<8 | t3
 			if v2 == i32(2) {
+				goto l3
+			}
+			t4 := int32(mem[uint32(v3+i32(-2))])
+			v7 = v7<<8 | t4
+		}
+	l3:
+		v3 = i32_rotl(v7*i32(-862048943), i32(15)) * i32(461845907)
+	}
+l2:
+	v7 = v4 ^ v3 ^ v1
+	v7 = (int32(uint32(v7)>>16) ^ v7) * i32(-2048144789)
+	v7 = (int32(uint32(v7)>>13) ^ v7) * i32(-1028477387)
+	return int32(uint32(v7)>>16) ^ v7
+}
+func (m *Module) fn93(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7 int32
+	v3 = v1 & i32(3)
+	v4 = v1 & i32(0x7ffffffc)
+	mem := m.memory
+	{
+		if uint32(v1) < uint32(i32(4)) {
+			v6 = v0 + v4
+			switch v3 {
+			case 1:
+				t2 := int32(mem[uint32(v6)])
+				v6 = t2
+				v5 = v1
+				goto l7
+			case 2:
 				goto l5
-			}
-			t6 := int32(mem[uint32(v3+i32(-2))])
-			v6 = v6<<8 | t6
-		}
-	l5:
-		v3 = i32_rotl(v6*i32(-862048943), i32(15)) * i32(461845907)
-	}
-l4:
-	v6 = v4 ^ v3 ^ v1
-	v6 = (int32(uint32(v6)>>16) ^ v6) * i32(-2048144789)
-	v6 = (int32(uint32(v6)>>13) ^ v6) * i32(-1028477387)
-	return int32(uint32(v6)>>16) ^ v6
-}
-func (m *Module) fn86(v0, v1, v2 int32) int32 {
-	var v3, v4, v5, v6, v7, v8, v9 int32
-	v3 = v1 & i32(3)
-	v4 = v0 + v1&i32(0x7ffffffc)
-	mem := m.memory
-	{
-		if uint32(v1) < uint32(i32(4)) {
-			switch v3 {
-			case 1:
-				t9 := int32(mem[uint32(v4)])
-				v5 = t9
-				v6 = v1
-				goto l10
-			case 2:
-				goto l8
 			case 3:
-				t10 := int32(load16(mem, uint32(v4)))
-				t11 := int32(mem[uint64(uint32(v4))+2])
-				v5 = t10 | t11<<16
-				v6 = v1
-				goto l10
-			default:
-				goto l6
-			}
-		}
-		v5 = v0
-		v6 = v1
-		v7 = v1 + i32(-4)
-		if v7&i32(12) == i32(12) {
-			goto l4
-		}
-		v8 = (int32(uint32(v7)>>2) + i32(1)) & i32(3)
-		v6 = v1
-		v5 = v0
-	l2:
-		{
-			t0 := int32(load32(mem, uint32(v5)))
-			v9 = t0 * i32(1540483477)
-			v6 = (int32(uint32(v9)>>24)^v9)*i32(1540483477) ^ v6*i32(1540483477)
-			v5 = v5 + i32(4)
-			v8 = v8 + i32(-1)
-			if v8 != 0 {
-				goto l2
-			}
-		}
-		if uint32(v7) < uint32(i32(12)) {
-			goto l3
-		}
-	l4:
-		{
-			t1 := int32(load32(mem, uint32(v5+i32(12))))
-			v8 = t1 * i32(1540483477)
-			t2 := int32(load32(mem, uint32(v5+i32(8))))
-			t3 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t2 * i32(1540483477)
-			t4 := int32(load32(mem, uint32(v5+i32(4))))
-			t5 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t4 * i32(1540483477)
-			t6 := int32(load32(mem, uint32(v5)))
-			t7 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t6 * i32(1540483477)
-			v6 = t3 ^ (t5^(t7^((int32(uint32(v8)>>24)^v8)*i32(1540483477)^v6*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-			v5 = v5 + i32(16)
-			if v5 != v4 {
-				goto l4
-			}
-		}
-	l3:
-		if v3 != 0 {
-			t8 := int32(load32(mem, uint32(v0+v1+i32(-4))))
-			v5 = i32_shr_u(t8, v3*i32(24))
-			goto l10
-		}
-		v1 = v6
-		goto l6
-	l8:
-		t12 := int32(load16(mem, uint32(v4)))
-		v5 = t12
-		v6 = v1
-	}
-l10:
-	v1 = (v5 ^ v6) * i32(1540483477)
-l6:
-	v5 = (int32(uint32(v1)>>13) ^ v1) * i32(1540483477)
-	t13 := int32(uint32(int32(uint32(v5)>>15)^v5) % uint32(v2))
-	return t13
-}
-func (m *Module) fn87(v0, v1 int32) int32 {
-	var v2, v3, v4, v5, v6, v7, v8 int32
-	v2 = v1 & i32(3)
-	v3 = v0 + v1&i32(0x7ffffffc)
-	mem := m.memory
-	{
-		if uint32(v1) < uint32(i32(4)) {
-			switch v2 {
-			case 1:
-				t9 := int32(mem[uint32(v3)])
-				v4 = t9
+				t3 := int32(load16(mem, uint32(v6)))
+				t4 := int32(mem[uint64(uint32(v6))+2])
+				v6 = t3 | t4<<16
 				v5 = v1
-				goto l10
-			case 2:
-				goto l8
-			case 3:
-				t10 := int32(load16(mem, uint32(v3)))
-				t11 := int32(mem[uint64(uint32(v3))+2])
-				v4 = t10 | t11<<16
-				v5 = v1
-				goto l10
+				goto l7
 			default:
-				goto l6
-			}
-		}
-		v4 = v0
-		v5 = v1
-		v6 = v1 + i32(-4)
-		if v6&i32(12) == i32(12) {
-			goto l4
-		}
-		v7 = (int32(uint32(v6)>>2) + i32(1)) & i32(3)
-		v5 = v1
-		v4 = v0
-	l2:
-		{
-			t0 := int32(load32(mem, uint32(v4)))
-			v8 = t0 * i32(1540483477)
-			v5 = (int32(uint32(v8)>>24)^v8)*i32(1540483477) ^ v5*i32(1540483477)
-			v4 = v4 + i32(4)
-			v7 = v7 + i32(-1)
-			if v7 != 0 {
-				goto l2
-			}
-		}
-		if uint32(v6) < uint32(i32(12)) {
-			goto l3
-		}
-	l4:
-		{
-			t1 := int32(load32(mem, uint32(v4+i32(12))))
-			v7 = t1 * i32(1540483477)
-			t2 := int32(load32(mem, uint32(v4+i32(8))))
-			t3 := (int32(uint32(v7)>>24) ^ v7) * i32(1540483477)
-			v7 = t2 * i32(1540483477)
-			t4 := int32(load32(mem, uint32(v4+i32(4))))
-			t5 := (int32(uint32(v7)>>24) ^ v7) * i32(1540483477)
-			v7 = t4 * i32(1540483477)
-			t6 := int32(load32(mem, uint32(v4)))
-			t7 := (int32(uint32(v7)>>24) ^ v7) * i32(1540483477)
-			v7 = t6 * i32(1540483477)
-			v5 = t3 ^ (t5^(t7^((int32(uint32(v7)>>24)^v7)*i32(1540483477)^v5*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-			v4 = v4 + i32(16)
-			if v4 != v3 {
-				goto l4
-			}
-		}
-	l3:
-		if v2 != 0 {
-			t8 := int32(load32(mem, uint32(v0+v1+i32(-4))))
-			v4 = i32_shr_u(t8, v2*i32(24))
-			goto l10
-		}
-		v1 = v5
-		goto l6
-	l8:
-		t12 := int32(load16(mem, uint32(v3)))
-		v4 = t12
-		v5 = v1
-	}
-l10:
-	v1 = (v4 ^ v5) * i32(1540483477)
-l6:
-	v4 = (int32(uint32(v1)>>13) ^ v1) * i32(1540483477)
-	return int32(uint32(v4)>>15) ^ v4
-}
-func (m *Module) fn88(v0, v1, v2 int32) int32 {
-	var v3, v4, v5, v6, v7, v8, v9 int32
-	v3 = v1 & i32(3)
-	v4 = v0 + v1&i32(0x7ffffffc)
-	mem := m.memory
-	{
-		if uint32(v1) < uint32(i32(4)) {
-			switch v3 {
-			case 1:
-				t9 := int32(mem[uint32(v4)])
-				v5 = t9
-				v6 = v1
-				goto l10
-			case 2:
-				goto l8
-			case 3:
-				t10 := int32(load16(mem, uint32(v4)))
-				t11 := int32(mem[uint64(uint32(v4))+2])
-				v5 = t10 | t11<<16
-				v6 = v1
-				goto l10
-			default:
-				goto l6
-			}
-		}
-		v5 = v0
-		v6 = v1
-		v7 = v1 + i32(-4)
-		if v7&i32(12) == i32(12) {
-			goto l4
-		}
-		v8 = (int32(uint32(v7)>>2) + i32(1)) & i32(3)
-		v6 = v1
-		v5 = v0
-	l2:
-		{
-			t0 := int32(load32(mem, uint32(v5)))
-			v9 = t0 * i32(1540483477)
-			v6 = (int32(uint32(v9)>>24)^v9)*i32(1540483477) ^ v6*i32(1540483477)
-			v5 = v5 + i32(4)
-			v8 = v8 + i32(-1)
-			if v8 != 0 {
-				goto l2
-			}
-		}
-		if uint32(v7) < uint32(i32(12)) {
-			goto l3
-		}
-	l4:
-		{
-			t1 := int32(load32(mem, uint32(v5+i32(12))))
-			v8 = t1 * i32(1540483477)
-			t2 := int32(load32(mem, uint32(v5+i32(8))))
-			t3 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t2 * i32(1540483477)
-			t4 := int32(load32(mem, uint32(v5+i32(4))))
-			t5 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t4 * i32(1540483477)
-			t6 := int32(load32(mem, uint32(v5)))
-			t7 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t6 * i32(1540483477)
-			v6 = t3 ^ (t5^(t7^((int32(uint32(v8)>>24)^v8)*i32(1540483477)^v6*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-			v5 = v5 + i32(16)
-			if v5 != v4 {
-				goto l4
-			}
-		}
-	l3:
-		if v3 != 0 {
-			t8 := int32(load32(mem, uint32(v0+v1+i32(-4))))
-			v5 = i32_shr_u(t8, v3*i32(24))
-			goto l10
-		}
-		v1 = v6
-		goto l6
-	l8:
-		t12 := int32(load16(mem, uint32(v4)))
-		v5 = t12
-		v6 = v1
-	}
-l10:
-	v1 = (v5 ^ v6) * i32(1540483477)
-l6:
-	v5 = (int32(uint32(v1)>>13) ^ v1) * i32(1540483477)
-	t13 := int32(uint32(int32(uint32(v5)>>15)^v5&i32(0x7fffffff)) % uint32(v2))
-	return t13
-}
-func (m *Module) fn89(v0, v1, v2 int32) int32 {
-	var v3, v4, v5, v6, v7, v8, v9 int32
-	v3 = v1 & i32(3)
-	v4 = v1 ^ i32(-1756908916)
-	v5 = v0 + v1&i32(0x7ffffffc)
-	mem := m.memory
-	{
-		if uint32(v1) < uint32(i32(4)) {
-			goto l0
-		}
-		v6 = v1 + i32(-4)
-		if v6&i32(12) != i32(12) {
-			goto l1
-		}
-		v7 = v0
-		goto l5
-	l1:
-		v8 = (int32(uint32(v6)>>2) + i32(1)) & i32(3)
-		v7 = v0
-	l3:
-		{
-			t0 := int32(load32(mem, uint32(v7)))
-			v9 = t0 * i32(1540483477)
-			v4 = (int32(uint32(v9)>>24)^v9)*i32(1540483477) ^ v4*i32(1540483477)
-			v7 = v7 + i32(4)
-			v8 = v8 + i32(-1)
-			if v8 != 0 {
 				goto l3
 			}
 		}
-		if uint32(v6) < uint32(i32(12)) {
-			goto l4
-		}
-	l5:
-		{
-			t1 := int32(load32(mem, uint32(v7+i32(12))))
-			v8 = t1 * i32(1540483477)
-			t2 := int32(load32(mem, uint32(v7+i32(8))))
-			t3 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t2 * i32(1540483477)
-			t4 := int32(load32(mem, uint32(v7+i32(4))))
-			t5 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t4 * i32(1540483477)
-			t6 := int32(load32(mem, uint32(v7)))
-			t7 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t6 * i32(1540483477)
-			v4 = t3 ^ (t5^(t7^((int32(uint32(v8)>>24)^v8)*i32(1540483477)^v4*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-			v7 = v7 + i32(16)
-			if v7 != v5 {
-				goto l5
-			}
-		}
-	l4:
-		if v3 == 0 {
-			goto l6
-		}
-		t8 := int32(load32(mem, uint32(v0+v1+i32(-4))))
-		v7 = i32_shr_u(t8, v3*i32(24))
-		goto l7
-	}
-l0:
-	switch v3 {
-	default:
-		goto l6
-	case 2:
-		t9 := int32(load16(mem, uint32(v5)))
-		v7 = t9
-		goto l7
-	case 3:
-		t10 := int32(load16(mem, uint32(v5)))
-		t11 := int32(mem[uint64(uint32(v5))+2])
-		v7 = t10 | t11<<16
-		goto l7
-	case 1:
-		t12 := int32(mem[uint32(v5)])
-		v7 = t12
-	}
-l7:
-	v4 = (v7 ^ v4) * i32(1540483477)
-l6:
-	v7 = (int32(uint32(v4)>>13) ^ v4) * i32(1540483477)
-	t13 := int32(uint32(v7)>>15) ^ v7
-	v7 = v7 >> 31
-	t14 := int32(uint32(t13^v7-v7) % uint32(v2))
-	return t14
-}
-func (m *Module) fn90(v0, v1 int32) int32 {
-	var v2, v3, v4, v5, v6, v7, v8 int32
-	v2 = v1 & i32(3)
-	v3 = v1 ^ i32(-1756908916)
-	v4 = v0 + v1&i32(0x7ffffffc)
-	mem := m.memory
-	{
-		if uint32(v1) < uint32(i32(4)) {
-			goto l0
-		}
-		v5 = v1 + i32(-4)
-		if v5&i32(12) != i32(12) {
-			goto l1
-		}
+		v5 = v1
 		v6 = v0
-		goto l5
 	l1:
-		v7 = (int32(uint32(v5)>>2) + i32(1)) & i32(3)
-		v6 = v0
-	l3:
 		{
 			t0 := int32(load32(mem, uint32(v6)))
-			v8 = t0 * i32(1540483477)
-			v3 = (int32(uint32(v8)>>24)^v8)*i32(1540483477) ^ v3*i32(1540483477)
+			v7 = t0 * i32(1540483477)
+			v5 = (int32(uint32(v7)>>24)^v7)*i32(1540483477) ^ v5*i32(1540483477)
 			v6 = v6 + i32(4)
-			v7 = v7 + i32(-1)
-			if v7 != 0 {
+			v4 = v4 + i32(-4)
+			if v4 != 0 {
+				goto l1
+			}
+		}
+		if v3 != 0 {
+			t1 := int32(load32(mem, uint32(v0+v1+i32(-4))))
+			v6 = i32_shr_u(t1, v3*i32(24))
+			goto l7
+		}
+		v1 = v5
+		goto l3
+	l5:
+		t5 := int32(load16(mem, uint32(v6)))
+		v6 = t5
+		v5 = v1
+	}
+l7:
+	v1 = (v6 ^ v5) * i32(1540483477)
+l3:
+	v6 = (int32(uint32(v1)>>13) ^ v1) * i32(1540483477)
+	t6 := int32(uint32(int32(uint32(v6)>>15)^v6) % uint32(v2))
+	return t6
+}
+func (m *Module) fn94(v0, v1 int32) int32 {
+	var v2, v3, v4, v5, v6 int32
+	v2 = v1 & i32(3)
+	v3 = v1 & i32(0x7ffffffc)
+	mem := m.memory
+	{
+		if uint32(v1) < uint32(i32(4)) {
+			v5 = v0 + v3
+			switch v2 {
+			case 1:
+				t2 := int32(mem[uint32(v5)])
+				v5 = t2
+				v4 = v1
+				goto l7
+			case 2:
+				goto l5
+			case 3:
+				t3 := int32(load16(mem, uint32(v5)))
+				t4 := int32(mem[uint64(uint32(v5))+2])
+				v5 = t3 | t4<<16
+				v4 = v1
+				goto l7
+			default:
 				goto l3
 			}
 		}
-		if uint32(v5) < uint32(i32(12)) {
-			goto l4
-		}
-	l5:
+		v4 = v1
+		v5 = v0
+	l1:
 		{
-			t1 := int32(load32(mem, uint32(v6+i32(12))))
-			v7 = t1 * i32(1540483477)
-			t2 := int32(load32(mem, uint32(v6+i32(8))))
-			t3 := (int32(uint32(v7)>>24) ^ v7) * i32(1540483477)
-			v7 = t2 * i32(1540483477)
-			t4 := int32(load32(mem, uint32(v6+i32(4))))
-			t5 := (int32(uint32(v7)>>24) ^ v7) * i32(1540483477)
-			v7 = t4 * i32(1540483477)
-			t6 := int32(load32(mem, uint32(v6)))
-			t7 := (int32(uint32(v7)>>24) ^ v7) * i32(1540483477)
-			v7 = t6 * i32(1540483477)
-			v3 = t3 ^ (t5^(t7^((int32(uint32(v7)>>24)^v7)*i32(1540483477)^v3*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-			v6 = v6 + i32(16)
-			if v6 != v4 {
-				goto l5
+			t0 := int32(load32(mem, uint32(v5)))
+			v6 = t0 * i32(1540483477)
+			v4 = (int32(uint32(v6)>>24)^v6)*i32(1540483477) ^ v4*i32(1540483477)
+			v5 = v5 + i32(4)
+			v3 = v3 + i32(-4)
+			if v3 != 0 {
+				goto l1
 			}
 		}
-	l4:
-		if v2 == 0 {
-			goto l6
+		if v2 != 0 {
+			t1 := int32(load32(mem, uint32(v0+v1+i32(-4))))
+			v5 = i32_shr_u(t1, v2*i32(24))
+			goto l7
 		}
-		t8 := int32(load32(mem, uint32(v0+v1+i32(-4))))
-		v6 = i32_shr_u(t8, v2*i32(24))
-		goto l7
-	}
-l0:
-	switch v2 {
-	default:
-		goto l6
-	case 2:
-		t9 := int32(load16(mem, uint32(v4)))
-		v6 = t9
-		goto l7
-	case 3:
-		t10 := int32(load16(mem, uint32(v4)))
-		t11 := int32(mem[uint64(uint32(v4))+2])
-		v6 = t10 | t11<<16
-		goto l7
-	case 1:
-		t12 := int32(mem[uint32(v4)])
-		v6 = t12
+		v1 = v4
+		goto l3
+	l5:
+		t5 := int32(load16(mem, uint32(v5)))
+		v5 = t5
+		v4 = v1
 	}
 l7:
-	v3 = (v6 ^ v3) * i32(1540483477)
-l6:
-	v6 = (int32(uint32(v3)>>13) ^ v3) * i32(1540483477)
-	return int32(uint32(v6)>>15) ^ v6
+	v1 = (v5 ^ v4) * i32(1540483477)
+l3:
+	v5 = (int32(uint32(v1)>>13) ^ v1) * i32(1540483477)
+	return int32(uint32(v5)>>15) ^ v5
 }
-func (m *Module) fn91(v0, v1, v2 int32) int32 {
+func (m *Module) fn95(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7 int32
+	v3 = v1 & i32(3)
+	v4 = v1 & i32(0x7ffffffc)
+	mem := m.memory
+	{
+		if uint32(v1) < uint32(i32(4)) {
+			v6 = v0 + v4
+			switch v3 {
+			case 1:
+				t2 := int32(mem[uint32(v6)])
+				v6 = t2
+				v5 = v1
+				goto l7
+			case 2:
+				goto l5
+			case 3:
+				t3 := int32(load16(mem, uint32(v6)))
+				t4 := int32(mem[uint64(uint32(v6))+2])
+				v6 = t3 | t4<<16
+				v5 = v1
+				goto l7
+			default:
+				goto l3
+			}
+		}
+		v5 = v1
+		v6 = v0
+	l1:
+		{
+			t0 := int32(load32(mem, uint32(v6)))
+			v7 = t0 * i32(1540483477)
+			v5 = (int32(uint32(v7)>>24)^v7)*i32(1540483477) ^ v5*i32(1540483477)
+			v6 = v6 + i32(4)
+			v4 = v4 + i32(-4)
+			if v4 != 0 {
+				goto l1
+			}
+		}
+		if v3 != 0 {
+			t1 := int32(load32(mem, uint32(v0+v1+i32(-4))))
+			v6 = i32_shr_u(t1, v3*i32(24))
+			goto l7
+		}
+		v1 = v5
+		goto l3
+	l5:
+		t5 := int32(load16(mem, uint32(v6)))
+		v6 = t5
+		v5 = v1
+	}
+l7:
+	v1 = (v6 ^ v5) * i32(1540483477)
+l3:
+	v6 = (int32(uint32(v1)>>13) ^ v1) * i32(1540483477)
+	t6 := int32(uint32(int32(uint32(v6)>>15)^v6&i32(0x7fffffff)) % uint32(v2))
+	return t6
+}
+func (m *Module) fn96(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7 int32
+	v3 = v1 & i32(3)
+	v4 = v1 ^ i32(-1756908916)
+	v5 = v1 & i32(0x7ffffffc)
+	mem := m.memory
+	{
+		if uint32(v1) < uint32(i32(4)) {
+			goto l0
+		}
+		v6 = v0
+	l1:
+		{
+			t0 := int32(load32(mem, uint32(v6)))
+			v7 = t0 * i32(1540483477)
+			v4 = (int32(uint32(v7)>>24)^v7)*i32(1540483477) ^ v4*i32(1540483477)
+			v6 = v6 + i32(4)
+			v5 = v5 + i32(-4)
+			if v5 != 0 {
+				goto l1
+			}
+		}
+		if v3 == 0 {
+			goto l2
+		}
+		t1 := int32(load32(mem, uint32(v0+v1+i32(-4))))
+		v6 = i32_shr_u(t1, v3*i32(24))
+		goto l3
+	}
+l0:
+	v6 = v0 + v5
+	switch v3 {
+	default:
+		goto l2
+	case 2:
+		t2 := int32(load16(mem, uint32(v6)))
+		v6 = t2
+		goto l3
+	case 3:
+		t3 := int32(load16(mem, uint32(v6)))
+		t4 := int32(mem[uint64(uint32(v6))+2])
+		v6 = t3 | t4<<16
+		goto l3
+	case 1:
+		t5 := int32(mem[uint32(v6)])
+		v6 = t5
+	}
+l3:
+	v4 = (v6 ^ v4) * i32(1540483477)
+l2:
+	v6 = (int32(uint32(v4)>>13) ^ v4) * i32(1540483477)
+	t6 := int32(uint32(v6)>>15) ^ v6
+	v6 = v6 >> 31
+	t7 := int32(uint32(t6^v6-v6) % uint32(v2))
+	return t7
+}
+func (m *Module) fn97(v0, v1 int32) int32 {
+	var v2, v3, v4, v5, v6 int32
+	v2 = v1 & i32(3)
+	v3 = v1 ^ i32(-1756908916)
+	v4 = v1 & i32(0x7ffffffc)
+	mem := m.memory
+	{
+		if uint32(v1) < uint32(i32(4)) {
+			goto l0
+		}
+		v5 = v0
+	l1:
+		{
+			t0 := int32(load32(mem, uint32(v5)))
+			v6 = t0 * i32(1540483477)
+			v3 = (int32(uint32(v6)>>24)^v6)*i32(1540483477) ^ v3*i32(1540483477)
+			v5 = v5 + i32(4)
+			v4 = v4 + i32(-4)
+			if v4 != 0 {
+				goto l1
+			}
+		}
+		if v2 == 0 {
+			goto l2
+		}
+		t1 := int32(load32(mem, uint32(v0+v1+i32(-4))))
+		v5 = i32_shr_u(t1, v2*i32(24))
+		goto l3
+	}
+l0:
+	v5 = v0 + v4
+	switch v2 {
+	default:
+		goto l2
+	case 2:
+		t2 := int32(load16(mem, uint32(v5)))
+		v5 = t2
+		goto l3
+	case 3:
+		t3 := int32(load16(mem, uint32(v5)))
+		t4 := int32(mem[uint64(uint32(v5))+2])
+		v5 = t3 | t4<<16
+		goto l3
+	case 1:
+		t5 := int32(mem[uint32(v5)])
+		v5 = t5
+	}
+l3:
+	v3 = (v5 ^ v3) * i32(1540483477)
+l2:
+	v5 = (int32(uint32(v3)>>13) ^ v3) * i32(1540483477)
+	return int32(uint32(v5)>>15) ^ v5
+}
+func (m *Module) fn98(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	var v8 int64
 	var v9, v10, v11, v12, v13, v14 int32
@@ -12868,7 +13265,7 @@ func (m *Module) fn91(v0, v1, v2 int32) int32 {
 	v0 = i32(0)
 l7:
 	{
-		m.fn70(v3+i32(44), v3+i32(80))
+		m.fn77(v3+i32(44), v3+i32(80))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v3))+44))
 		v1 = t1
@@ -12973,7 +13370,7 @@ l7:
 										if t22 == 0 {
 											goto l18
 										}
-										m.fn70(v3+i32(80), v4)
+										m.fn77(v3+i32(80), v4)
 										mem = m.memory
 										t23 := int32(load32(mem, uint64(uint32(v3))+80))
 										v1 = t23
@@ -13179,15 +13576,15 @@ l7:
 		goto l7
 	}
 }
-func (m *Module) fn92(v0, v1, v2 int32) int32 {
-	t0 := m.fn93(v0, v1)
+func (m *Module) fn99(v0, v1, v2 int32) int32 {
+	t0 := m.fn100(v0, v1)
 	v1 = t0
 	t1 := v1
 	v1 = v1 >> 31
 	t2 := int32(uint32(t1^v1-v1) % uint32(v2))
 	return t2
 }
-func (m *Module) fn93(v0, v1 int32) int32 {
+func (m *Module) fn100(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = i32(0)
 	mem := m.memory
@@ -13346,349 +13743,261 @@ func (m *Module) fn93(v0, v1 int32) int32 {
 l0:
 	return v2
 }
-func (m *Module) fn94(v0, v1, v2 int32) int32 {
-	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13 int32
+func (m *Module) fn101(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7, v8, v9, v10, v11 int32
 	v3 = i32(-1)
 	v4 = i32(0)
 	mem := m.memory
 	{
-	l15:
+	l11:
 		{
-			v5 = v0
-			v6 = v4
 			if v1 == 0 {
-				t23 := int32(uint32(v3^i32(-1)) % uint32(v2))
-				return t23
+				t13 := int32(uint32(v3^i32(-1)) % uint32(v2))
+				return t13
 			}
-			v7 = i32(0)
+			v5 = i32(0)
 			{
 			l2:
 				{
-					v4 = v5 + v7
-					t0 := int32(mem[uint32(v4)])
+					v6 = v0 + v5
+					t0 := int32(mem[uint32(v6)])
 					if t0 == i32(9) {
 						goto l1
 					}
-					v8 = i32(1)
+					v7 = i32(1)
 					t1 := v1
-					v7 = v7 + i32(1)
-					if t1 != v7 {
+					v5 = v5 + i32(1)
+					if t1 != v5 {
 						goto l2
 					}
 				}
-				v9 = i32(0)
-				v7 = v1
-				v0 = v5
+				v8 = i32(0)
+				v5 = v1
+				v9 = v0
 				goto l3
 			l1:
-				v8 = i32(1)
-				t2 := v5
-				v10 = v7 + i32(1)
-				v9 = t2 + v10
+				v7 = i32(1)
+				t2 := v0
+				v10 = v5 + i32(1)
+				v8 = t2 + v10
 				v11 = v1 - v10
 				if v11 != 0 {
 					goto l4
 				}
 				v1 = i32(0)
-				v0 = v9
-				v4 = i32(0)
+				v9 = v8
+				v6 = i32(0)
 				goto l3
 			l4:
-				v10 = v4 + i32(1)
-				v1 = v7 - v1 + i32(1)
-				v4 = i32(0)
+				v10 = v6 + i32(1)
+				v1 = v5 - v1 + i32(1)
+				v6 = i32(0)
 			l6:
 				{
-					t3 := int32(mem[uint32(v10+v4)])
+					t3 := int32(mem[uint32(v10+v6)])
 					if t3 == i32(9) {
 						goto l5
 					}
-					v8 = i32(1)
+					v7 = i32(1)
 					t4 := v1
-					v4 = v4 + i32(1)
-					if t4+v4 != 0 {
+					v6 = v6 + i32(1)
+					if t4+v6 != 0 {
 						goto l6
 					}
 				}
 				v1 = v11
-				v0 = v9
-				v4 = v11
+				v9 = v8
+				v6 = v11
 				goto l3
 			l5:
-				t5 := v9
-				v8 = v4 + i32(1)
-				v0 = t5 + v8
-				v1 = v11 - v8
-				v8 = i32(0)
+				t5 := v8
+				v10 = v6 + i32(1)
+				v9 = t5 + v10
+				v1 = v11 - v10
+				v7 = i32(0)
 			}
 		l3:
 			p6 := i32(0)
-			if v9 != 0 {
-				p6 = v4
+			if v8 != 0 {
+				p6 = v6
 			}
-			v12 = p6
-			{
-				if v7 != 0 {
-					goto l7
-				}
-				v7 = i32(-1)
-				goto l8
-			l7:
-				if v7 != i32(1) {
-					goto l9
-				}
-				v7 = i32(-1)
-				v4 = i32(0)
-				goto l10
-			l9:
-				v13 = v7 & i32(1)
-				v11 = v7 & i32(-2)
-				v7 = i32(-1)
-				v4 = i32(0)
-			l11:
-				{
-					v10 = v5 + v4
-					t7 := int32(mem[uint32(v10+i32(1))])
-					t8 := int32(mem[uint32(v10)])
-					t9 := int32(load32(mem, uint64(uint32((t8^v7)&i32(255)<<2))+47504))
-					v7 = t9 ^ int32(uint32(v7)>>8)
-					t10 := int32(load32(mem, uint64(uint32((t7^v7)&i32(255)<<2))+47504))
-					v7 = t10 ^ int32(uint32(v7)>>8)
-					t11 := v11
-					v4 = v4 + i32(2)
-					if t11 != v4 {
-						goto l11
-					}
-				}
-				if v13 == 0 {
-					goto l8
-				}
-			l10:
-				t12 := int32(mem[uint32(v5+v4)])
-				t13 := int32(load32(mem, uint64(uint32((t12^v7)&i32(255)<<2))+47504))
-				v7 = t13 ^ int32(uint32(v7)>>8)
+			v10 = p6
+			v6 = i32(-1)
+			if v5 == 0 {
+				goto l7
 			}
 		l8:
 			{
-				if v12 == 0 {
-					goto l12
+				t7 := int32(mem[uint32(v0)])
+				t8 := int32(load32(mem, uint64(uint32((t7^v6)&i32(255)<<2))+47608))
+				v6 = t8 ^ int32(uint32(v6)>>8)
+				v0 = v0 + i32(1)
+				v5 = v5 + i32(-1)
+				if v5 != 0 {
+					goto l8
 				}
-				p14 := i32(1)
-				if v9 != 0 {
-					p14 = v9
+			}
+		l7:
+			{
+				if v10 == 0 {
+					goto l9
 				}
-				v10 = p14
-				v4 = i32(0)
-				if v12 == i32(1) {
-					goto l13
+				p9 := i32(1)
+				if v8 != 0 {
+					p9 = v8
 				}
-				v9 = v12 & i32(1)
-				v11 = v12 & i32(-2)
-				v4 = i32(0)
-			l14:
+				v5 = p9
+			l10:
 				{
-					v5 = v10 + v4
-					t15 := int32(mem[uint32(v5+i32(1))])
-					t16 := int32(mem[uint32(v5)])
-					t17 := int32(load32(mem, uint64(uint32((t16^v7)&i32(255)<<2))+47504))
-					v7 = t17 ^ int32(uint32(v7)>>8)
-					t18 := int32(load32(mem, uint64(uint32((t15^v7)&i32(255)<<2))+47504))
-					v7 = t18 ^ int32(uint32(v7)>>8)
-					t19 := v11
-					v4 = v4 + i32(2)
-					if t19 != v4 {
-						goto l14
+					t10 := int32(mem[uint32(v5)])
+					t11 := int32(load32(mem, uint64(uint32((t10^v6)&i32(255)<<2))+47608))
+					v6 = t11 ^ int32(uint32(v6)>>8)
+					v5 = v5 + i32(1)
+					v10 = v10 + i32(-1)
+					if v10 != 0 {
+						goto l10
 					}
 				}
-				if v9 == 0 {
-					goto l12
-				}
-			l13:
-				t20 := int32(mem[uint32(v10+v4)])
-				t21 := int32(load32(mem, uint64(uint32((t20^v7)&i32(255)<<2))+47504))
-				v7 = t21 ^ int32(uint32(v7)>>8)
 			}
-		l12:
-			v4 = v7 ^ v3
-			v3 = v7 ^ v6
-			if v8 == 0 {
-				goto l15
+		l9:
+			v5 = v6 ^ v3
+			v3 = v6 ^ v4
+			v4 = v5
+			v0 = v9
+			if v7 == 0 {
+				goto l11
 			}
 		}
-		t22 := int32(uint32(v4) % uint32(v2))
-		return t22
+		t12 := int32(uint32(v5) % uint32(v2))
+		return t12
 	}
 }
-func (m *Module) fn95(v0, v1 int32) int32 {
-	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12 int32
+func (m *Module) fn102(v0, v1 int32) int32 {
+	var v2, v3, v4, v5, v6, v7, v8, v9, v10 int32
 	v2 = i32(-1)
 	v3 = i32(0)
 	mem := m.memory
-l15:
+l11:
 	{
-		v4 = v0
-		v5 = v3
 		if v1 == 0 {
 			return v2 ^ i32(-1)
 		}
-		v6 = i32(0)
+		v4 = i32(0)
 		{
 		l2:
 			{
-				v3 = v4 + v6
-				t0 := int32(mem[uint32(v3)])
+				v5 = v0 + v4
+				t0 := int32(mem[uint32(v5)])
 				if t0 == i32(9) {
 					goto l1
 				}
-				v7 = i32(1)
+				v6 = i32(1)
 				t1 := v1
-				v6 = v6 + i32(1)
-				if t1 != v6 {
+				v4 = v4 + i32(1)
+				if t1 != v4 {
 					goto l2
 				}
 			}
-			v8 = i32(0)
-			v6 = v1
-			v0 = v4
+			v7 = i32(0)
+			v4 = v1
+			v8 = v0
 			goto l3
 		l1:
-			v7 = i32(1)
-			t2 := v4
-			v9 = v6 + i32(1)
-			v8 = t2 + v9
+			v6 = i32(1)
+			t2 := v0
+			v9 = v4 + i32(1)
+			v7 = t2 + v9
 			v10 = v1 - v9
 			if v10 != 0 {
 				goto l4
 			}
 			v1 = i32(0)
-			v0 = v8
-			v3 = i32(0)
+			v8 = v7
+			v5 = i32(0)
 			goto l3
 		l4:
-			v9 = v3 + i32(1)
-			v1 = v6 - v1 + i32(1)
-			v3 = i32(0)
+			v9 = v5 + i32(1)
+			v1 = v4 - v1 + i32(1)
+			v5 = i32(0)
 		l6:
 			{
-				t3 := int32(mem[uint32(v9+v3)])
+				t3 := int32(mem[uint32(v9+v5)])
 				if t3 == i32(9) {
 					goto l5
 				}
-				v7 = i32(1)
+				v6 = i32(1)
 				t4 := v1
-				v3 = v3 + i32(1)
-				if t4+v3 != 0 {
+				v5 = v5 + i32(1)
+				if t4+v5 != 0 {
 					goto l6
 				}
 			}
 			v1 = v10
-			v0 = v8
-			v3 = v10
+			v8 = v7
+			v5 = v10
 			goto l3
 		l5:
-			t5 := v8
-			v7 = v3 + i32(1)
-			v0 = t5 + v7
-			v1 = v10 - v7
-			v7 = i32(0)
+			t5 := v7
+			v9 = v5 + i32(1)
+			v8 = t5 + v9
+			v1 = v10 - v9
+			v6 = i32(0)
 		}
 	l3:
 		p6 := i32(0)
-		if v8 != 0 {
-			p6 = v3
+		if v7 != 0 {
+			p6 = v5
 		}
-		v11 = p6
-		{
-			if v6 != 0 {
-				goto l7
-			}
-			v6 = i32(-1)
-			goto l8
-		l7:
-			if v6 != i32(1) {
-				goto l9
-			}
-			v6 = i32(-1)
-			v3 = i32(0)
-			goto l10
-		l9:
-			v12 = v6 & i32(1)
-			v10 = v6 & i32(-2)
-			v6 = i32(-1)
-			v3 = i32(0)
-		l11:
-			{
-				v9 = v4 + v3
-				t7 := int32(mem[uint32(v9+i32(1))])
-				t8 := int32(mem[uint32(v9)])
-				t9 := int32(load32(mem, uint64(uint32((t8^v6)&i32(255)<<2))+47504))
-				v6 = t9 ^ int32(uint32(v6)>>8)
-				t10 := int32(load32(mem, uint64(uint32((t7^v6)&i32(255)<<2))+47504))
-				v6 = t10 ^ int32(uint32(v6)>>8)
-				t11 := v10
-				v3 = v3 + i32(2)
-				if t11 != v3 {
-					goto l11
-				}
-			}
-			if v12 == 0 {
-				goto l8
-			}
-		l10:
-			t12 := int32(mem[uint32(v4+v3)])
-			t13 := int32(load32(mem, uint64(uint32((t12^v6)&i32(255)<<2))+47504))
-			v6 = t13 ^ int32(uint32(v6)>>8)
+		v9 = p6
+		v5 = i32(-1)
+		if v4 == 0 {
+			goto l7
 		}
 	l8:
 		{
-			if v11 == 0 {
-				goto l12
+			t7 := int32(mem[uint32(v0)])
+			t8 := int32(load32(mem, uint64(uint32((t7^v5)&i32(255)<<2))+47608))
+			v5 = t8 ^ int32(uint32(v5)>>8)
+			v0 = v0 + i32(1)
+			v4 = v4 + i32(-1)
+			if v4 != 0 {
+				goto l8
 			}
-			p14 := i32(1)
-			if v8 != 0 {
-				p14 = v8
+		}
+	l7:
+		{
+			if v9 == 0 {
+				goto l9
 			}
-			v9 = p14
-			v3 = i32(0)
-			if v11 == i32(1) {
-				goto l13
+			p9 := i32(1)
+			if v7 != 0 {
+				p9 = v7
 			}
-			v8 = v11 & i32(1)
-			v10 = v11 & i32(-2)
-			v3 = i32(0)
-		l14:
+			v4 = p9
+		l10:
 			{
-				v4 = v9 + v3
-				t15 := int32(mem[uint32(v4+i32(1))])
-				t16 := int32(mem[uint32(v4)])
-				t17 := int32(load32(mem, uint64(uint32((t16^v6)&i32(255)<<2))+47504))
-				v6 = t17 ^ int32(uint32(v6)>>8)
-				t18 := int32(load32(mem, uint64(uint32((t15^v6)&i32(255)<<2))+47504))
-				v6 = t18 ^ int32(uint32(v6)>>8)
-				t19 := v10
-				v3 = v3 + i32(2)
-				if t19 != v3 {
-					goto l14
+				t10 := int32(mem[uint32(v4)])
+				t11 := int32(load32(mem, uint64(uint32((t10^v5)&i32(255)<<2))+47608))
+				v5 = t11 ^ int32(uint32(v5)>>8)
+				v4 = v4 + i32(1)
+				v9 = v9 + i32(-1)
+				if v9 != 0 {
+					goto l10
 				}
 			}
-			if v8 == 0 {
-				goto l12
-			}
-		l13:
-			t20 := int32(mem[uint32(v9+v3)])
-			t21 := int32(load32(mem, uint64(uint32((t20^v6)&i32(255)<<2))+47504))
-			v6 = t21 ^ int32(uint32(v6)>>8)
 		}
-	l12:
-		v3 = v2 ^ v6
-		v2 = v5 ^ v6
-		if v7 == 0 {
-			goto l15
+	l9:
+		v4 = v2 ^ v5
+		v2 = v3 ^ v5
+		v3 = v4
+		v0 = v8
+		if v6 == 0 {
+			goto l11
 		}
 	}
-	return v3
+	return v4
 }
-func (m *Module) fn96(v0, v1, v2 int32) int32 {
+func (m *Module) fn103(v0, v1, v2 int32) int32 {
 	var v3, v4, v5 int32
 	if v1 != 0 {
 		goto l0
@@ -13716,7 +14025,7 @@ l5:
 		}
 	l2:
 		v4 = v0 + v1
-		t2 := m.fn97(v0, v5)
+		t2 := m.fn104(v0, v5)
 		v3 = t2 ^ v3
 		t3 := v0
 		v5 = v5 + i32(1)
@@ -13729,14 +14038,14 @@ l5:
 l1:
 	v1 = i32(0)
 l4:
-	t4 := m.fn97(v0, v1)
+	t4 := m.fn104(v0, v1)
 	v5 = t4 ^ v3
 	t5 := v5
 	v5 = v5 >> 31
 	t6 := int32(uint32(t5^v5-v5) % uint32(v2))
 	return t6
 }
-func (m *Module) fn97(v0, v1 int32) int32 {
+func (m *Module) fn104(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
@@ -13748,7 +14057,7 @@ func (m *Module) fn97(v0, v1 int32) int32 {
 	v4 = i32(0)
 l14:
 	{
-		m.fn70(v2+i32(16), v2+i32(8))
+		m.fn77(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v5 = t1
@@ -13870,7 +14179,7 @@ l14:
 		goto l13
 	}
 }
-func (m *Module) fn98(v0, v1 int32) int32 {
+func (m *Module) fn105(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	v2 = i32(0)
 	v3 = i32(0)
@@ -13885,7 +14194,7 @@ l3:
 		{
 			t1 := int32(m.memory[uint32(v0+v4)])
 			if t1 == i32(9) {
-				t4 := m.fn97(v0, v4)
+				t4 := m.fn104(v0, v4)
 				v3 = t4 ^ v3
 				t5 := v0
 				v4 = v4 + i32(1)
@@ -13901,15 +14210,15 @@ l3:
 		}
 		v2 = v1
 	l0:
-		t3 := m.fn97(v0, v2)
+		t3 := m.fn104(v0, v2)
 		return t3 ^ v3
 	}
 }
-func (m *Module) fn99(v0, v1, v2 int32) int32 {
+func (m *Module) fn106(v0, v1, v2 int32) int32 {
 	var v3 int64
 	var v4 int32
 	var v5, v6, v7 int64
-	var v8, v9, v10, v11, v12, v13, v14, v15, v16, v17 int32
+	var v8, v9, v10, v11, v12, v13, v14, v15 int32
 	v3 = i64(1511402585362633601)
 	t0 := m.g0
 	v4 = t0 - i32(32)
@@ -13926,280 +14235,203 @@ func (m *Module) fn99(v0, v1, v2 int32) int32 {
 			goto l0
 		}
 		v8 = v1
-	l6:
+	l4:
 		{
+			v9 = v0 + i32(-1)
 			p1 := i32(32)
 			if uint32(v8) < uint32(i32(32)) {
 				p1 = v8
 			}
-			v9 = p1
-			v10 = int32(uint32(v9+i32(7)) >> 3)
-			v11 = i32(0)
-			v12 = v9
-		l5:
+			v10 = p1
+			v11 = int32(uint32(v10+i32(7)) >> 3)
+			v12 = i32(0)
+			v13 = v10
+		l3:
 			{
 				t2 := v4
-				v13 = v11 << 3
-				v14 = t2 + v13
+				v14 = v12 << 3
+				v15 = t2 + v14
 				v3 = i64(0)
 				{
-					if v9 == v13 {
+					if v10 == v14 {
 						goto l1
 					}
 					p3 := i32(8)
-					if uint32(v12) < uint32(i32(8)) {
-						p3 = v12
-					}
-					v15 = p3
-					t4 := v0 + v13
-					v13 = v9 - v13
-					p5 := i32(8)
 					if uint32(v13) < uint32(i32(8)) {
-						p5 = v13
+						p3 = v13
 					}
-					v16 = p5
-					v13 = t4 + v16
+					v14 = p3
 					v3 = i64(0)
-					if uint32(v16+i32(-1)) < uint32(i32(3)) {
-						goto l2
-					}
-					v17 = v15 & i32(12)
-					v16 = v16 & i32(3)
-					v3 = i64(0)
-				l3:
-					{
-						t6 := int64(mem[uint32(v13+i32(-1))])
-						t7 := int64(mem[uint32(v13+i32(-2))])
-						t8 := int64(mem[uint32(v13+i32(-3))])
-						t9 := (v3<<16|t6<<8|t7)<<16 | t8<<8
-						v13 = v13 + i32(-4)
-						t10 := int64(mem[uint32(v13)])
-						v3 = t9 | t10
-						v17 = v17 + i32(-4)
-						if v17 != 0 {
-							goto l3
-						}
-					}
-					if v16 == 0 {
-						goto l1
-					}
 				l2:
-					v17 = v15 & i32(3)
-					v13 = v13 + i32(-1)
-				l4:
 					{
-						t11 := int64(mem[uint32(v13)])
-						v3 = v3<<8 | t11
-						v13 = v13 + i32(-1)
-						v17 = v17 + i32(-1)
-						if v17 != 0 {
-							goto l4
+						t4 := int64(mem[uint32(v9+v14)])
+						v3 = v3<<8 | t4
+						v14 = v14 + i32(-1)
+						if v14 != 0 {
+							goto l2
 						}
 					}
 				}
 			l1:
-				t12 := int64(load64(mem, uint32(v14)))
-				t13 := v14
-				v3 = (t12 ^ v3) * i64(0x6eed0e9da4d94a4f)
-				store64(mem, uint32(t13), uint64((i64_shr_u(int64(uint64(v3)>>32), int64(uint64(v3)>>60))^v3)*i64(0x6eed0e9da4d94a4f)))
-				v12 = v12 + i32(-8)
-				v11 = v11 + i32(1)
-				if v11 != v10 {
-					goto l5
+				t5 := int64(load64(mem, uint32(v15)))
+				t6 := v15
+				v3 = (t5 ^ v3) * i64(0x6eed0e9da4d94a4f)
+				store64(mem, uint32(t6), uint64((i64_shr_u(int64(uint64(v3)>>32), int64(uint64(v3)>>60))^v3)*i64(0x6eed0e9da4d94a4f)))
+				v9 = v9 + i32(8)
+				v13 = v13 + i32(-8)
+				v12 = v12 + i32(1)
+				if v12 != v11 {
+					goto l3
 				}
 			}
-			v0 = v0 + v9
-			v8 = v8 - v9
+			v0 = v0 + v10
+			v8 = v8 - v10
 			if v8 != 0 {
-				goto l6
+				goto l4
 			}
 		}
-		t14 := int64(load64(mem, uint64(uint32(v4))+24))
-		v3 = t14
-		t15 := int64(load64(mem, uint64(uint32(v4))+16))
-		v5 = t15
-		t16 := int64(load64(mem, uint64(uint32(v4))+8))
-		v6 = t16
-		t17 := int64(load64(mem, uint32(v4)))
-		v7 = t17
+		t7 := int64(load64(mem, uint64(uint32(v4))+24))
+		v3 = t7
+		t8 := int64(load64(mem, uint64(uint32(v4))+16))
+		v5 = t8
+		t9 := int64(load64(mem, uint64(uint32(v4))+8))
+		v6 = t9
+		t10 := int64(load64(mem, uint32(v4)))
+		v7 = t10
 	}
 l0:
 	v3 = (v3 ^ (v5 ^ (v6 ^ (v7 ^ int64(uint32(v1)))))) * i64(0x6eed0e9da4d94a4f)
-	t18 := int64(uint64((i64_shr_u(int64(uint64(v3)>>32), int64(uint64(v3)>>60))^v3)*i64(0x6eed0e9da4d94a4f)) % uint64(uint32(v2)))
-	return int32(t18)
+	t11 := int64(uint64((i64_shr_u(int64(uint64(v3)>>32), int64(uint64(v3)>>60))^v3)*i64(0x6eed0e9da4d94a4f)) % uint64(uint32(v2)))
+	return int32(t11)
 }
-func (m *Module) fn100(v0, v1, v2 int32) int32 {
-	var v3, v4, v5, v6, v7, v8 int32
+func (m *Module) fn107(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
+	v4 = i32(25342)
 	mem := m.memory
+	v5 = v1 & i32(0x7ffffffc)
+	if v5 == 0 {
+		goto l0
+	}
+	v6 = v5
+	v7 = v0
+l1:
 	{
-		v4 = v1 & i32(0x7ffffffc)
-		if v4 != 0 {
-			goto l0
-		}
-		v5 = i32(25342)
-		goto l1
-	l0:
-		v6 = int32(uint32(v1+i32(-4)) >> 2)
+		t0 := int32(load32(mem, uint32(v7)))
+		v4 = i32_rotl(i32_rotl(t0*i32(-862048943), i32(15))*i32(461845907)^v4, i32(13))*i32(5) + i32(-430675100)
+		v7 = v7 + i32(4)
+		v6 = v6 + i32(-4)
 		if v6 != 0 {
-			goto l2
-		}
-		v5 = i32(25342)
-		v6 = v0
-		goto l3
-	l2:
-		v6 = v6 + i32(1)
-		v7 = v6 & i32(1)
-		v8 = v6 & i32(0x7ffffffe)
-		v5 = i32(25342)
-		v6 = v0
-	l4:
-		{
-			t0 := int32(load32(mem, uint32(v6+i32(4))))
-			t1 := int32(load32(mem, uint32(v6)))
-			v5 = i32_rotl(i32_rotl(t0*i32(-862048943), i32(15))*i32(461845907)^(i32_rotl(i32_rotl(t1*i32(-862048943), i32(15))*i32(461845907)^v5, i32(13))*i32(5)+i32(-430675100)), i32(13))*i32(5) + i32(-430675100)
-			v6 = v6 + i32(8)
-			v8 = v8 + i32(-2)
-			if v8 != 0 {
-				goto l4
-			}
-		}
-		if v7 == 0 {
 			goto l1
 		}
-	l3:
-		t2 := int32(load32(mem, uint32(v6)))
-		v5 = i32_rotl(i32_rotl(t2*i32(-862048943), i32(15))*i32(461845907)^v5, i32(13))*i32(5) + i32(-430675100)
 	}
-l1:
+l0:
 	{
 		if v3 != 0 {
-			goto l5
+			goto l2
 		}
-		v6 = i32(0)
-		goto l6
-	l5:
-		t3 := v0 + v4
-		v8 = v3 + i32(-1)
-		v0 = t3 + v8
-		t4 := int32(mem[uint32(v0)])
-		v6 = t4
+		v7 = i32(0)
+		goto l3
+	l2:
+		t1 := v0 + v5
+		v6 = v3 + i32(-1)
+		v0 = t1 + v6
+		t2 := int32(mem[uint32(v0)])
+		v7 = t2
 		{
-			if v8 == 0 {
-				goto l7
+			if v6 == 0 {
+				goto l4
 			}
-			t5 := int32(mem[uint32(v0+i32(-1))])
-			v6 = v6<<8 | t5
+			t3 := int32(mem[uint32(v0+i32(-1))])
+			v7 = v7<<8 | t3
 			if v3 == i32(2) {
-				goto l7
-			}
-			t6 := int32(mem[uint32(v0+i32(-2))])
-			v6 = v6<<8 | t6
-		}
-	l7:
-		v6 = i32_rotl(v6*i32(-862048943), i32(15)) * i32(461845907)
-	}
-l6:
-	v6 = v5 ^ v6 ^ v1
-	v6 = (int32(uint32(v6)>>16) ^ v6) * i32(-2048144789)
-	v6 = (int32(uint32(v6)>>13) ^ v6) * i32(-1028477387)
-	v6 = int32(uint32(v6)>>16) ^ v6
-	t7 := v6
-	v6 = v6 >> 31
-	t8 := int32(uint32(t7^v6-v6) % uint32(v2))
-	return t8
-}
-func (m *Module) fn101(v0, v1 int32) int32 {
-	var v2, v3, v4, v5, v6, v7 int32
-	v2 = v1 & i32(3)
-	mem := m.memory
-	{
-		v3 = v1 & i32(0x7ffffffc)
-		if v3 != 0 {
-			goto l0
-		}
-		v4 = i32(25342)
-		goto l1
-	l0:
-		v5 = int32(uint32(v1+i32(-4)) >> 2)
-		if v5 != 0 {
-			goto l2
-		}
-		v4 = i32(25342)
-		v5 = v0
-		goto l3
-	l2:
-		v5 = v5 + i32(1)
-		v6 = v5 & i32(1)
-		v7 = v5 & i32(0x7ffffffe)
-		v4 = i32(25342)
-		v5 = v0
-	l4:
-		{
-			t0 := int32(load32(mem, uint32(v5+i32(4))))
-			t1 := int32(load32(mem, uint32(v5)))
-			v4 = i32_rotl(i32_rotl(t0*i32(-862048943), i32(15))*i32(461845907)^(i32_rotl(i32_rotl(t1*i32(-862048943), i32(15))*i32(461845907)^v4, i32(13))*i32(5)+i32(-430675100)), i32(13))*i32(5) + i32(-430675100)
-			v5 = v5 + i32(8)
-			v7 = v7 + i32(-2)
-			if v7 != 0 {
 				goto l4
 			}
+			t4 := int32(mem[uint32(v0+i32(-2))])
+			v7 = v7<<8 | t4
 		}
-		if v6 == 0 {
+	l4:
+		v7 = i32_rotl(v7*i32(-862048943), i32(15)) * i32(461845907)
+	}
+l3:
+	v7 = v4 ^ v7 ^ v1
+	v7 = (int32(uint32(v7)>>16) ^ v7) * i32(-2048144789)
+	v7 = (int32(uint32(v7)>>13) ^ v7) * i32(-1028477387)
+	v7 = int32(uint32(v7)>>16) ^ v7
+	t5 := v7
+	v7 = v7 >> 31
+	t6 := int32(uint32(t5^v7-v7) % uint32(v2))
+	return t6
+}
+func (m *Module) fn108(v0, v1 int32) int32 {
+	var v2, v3, v4, v5, v6 int32
+	v2 = v1 & i32(3)
+	v3 = i32(25342)
+	mem := m.memory
+	v4 = v1 & i32(0x7ffffffc)
+	if v4 == 0 {
+		goto l0
+	}
+	v5 = v4
+	v6 = v0
+l1:
+	{
+		t0 := int32(load32(mem, uint32(v6)))
+		v3 = i32_rotl(i32_rotl(t0*i32(-862048943), i32(15))*i32(461845907)^v3, i32(13))*i32(5) + i32(-430675100)
+		v6 = v6 + i32(4)
+		v5 = v5 + i32(-4)
+		if v5 != 0 {
 			goto l1
 		}
-	l3:
-		t2 := int32(load32(mem, uint32(v5)))
-		v4 = i32_rotl(i32_rotl(t2*i32(-862048943), i32(15))*i32(461845907)^v4, i32(13))*i32(5) + i32(-430675100)
 	}
-l1:
+l0:
 	{
 		if v2 != 0 {
-			goto l5
+			goto l2
 		}
-		v5 = i32(0)
-		goto l6
-	l5:
-		t3 := v0 + v3
-		v7 = v2 + i32(-1)
-		v0 = t3 + v7
-		t4 := int32(mem[uint32(v0)])
-		v5 = t4
+		v6 = i32(0)
+		goto l3
+	l2:
+		t1 := v0 + v4
+		v5 = v2 + i32(-1)
+		v0 = t1 + v5
+		t2 := int32(mem[uint32(v0)])
+		v6 = t2
 		{
-			if v7 == 0 {
-				goto l7
+			if v5 == 0 {
+				goto l4
 			}
-			t5 := int32(mem[uint32(v0+i32(-1))])
-			v5 = v5<<8 | t5
+			t3 := int32(mem[uint32(v0+i32(-1))])
+			v6 = v6<<8 | t3
 			if v2 == i32(2) {
-				goto l7
+				goto l4
 			}
-			t6 := int32(mem[uint32(v0+i32(-2))])
-			v5 = v5<<8 | t6
+			t4 := int32(mem[uint32(v0+i32(-2))])
+			v6 = v6<<8 | t4
 		}
-	l7:
-		v5 = i32_rotl(v5*i32(-862048943), i32(15)) * i32(461845907)
+	l4:
+		v6 = i32_rotl(v6*i32(-862048943), i32(15)) * i32(461845907)
 	}
-l6:
-	v5 = v4 ^ v5 ^ v1
-	v5 = (int32(uint32(v5)>>16) ^ v5) * i32(-2048144789)
-	v5 = (int32(uint32(v5)>>13) ^ v5) * i32(-1028477387)
-	return int32(uint32(v5)>>16) ^ v5
+l3:
+	v6 = v3 ^ v6 ^ v1
+	v6 = (int32(uint32(v6)>>16) ^ v6) * i32(-2048144789)
+	v6 = (int32(uint32(v6)>>13) ^ v6) * i32(-1028477387)
+	return int32(uint32(v6)>>16) ^ v6
 }
-func (m *Module) fn102(v0, v1, v2 int32) int32 {
-	t0 := m.fn97(v0, v1)
+func (m *Module) fn109(v0, v1, v2 int32) int32 {
+	t0 := m.fn104(v0, v1)
 	v1 = t0
 	t1 := v1
 	v1 = v1 >> 31
 	t2 := int32(uint32(t1^v1-v1) % uint32(v2))
 	return t2
 }
-func (m *Module) fn103(v0, v1, v2 int32) int32 {
-	t0 := m.fn104(v0, v1)
+func (m *Module) fn110(v0, v1, v2 int32) int32 {
+	t0 := m.fn111(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn104(v0, v1 int32) int32 {
+func (m *Module) fn111(v0, v1 int32) int32 {
 	var v2, v3 int32
 	var v4, v5, v6, v7 int64
 	var v8, v9 int32
@@ -14346,8 +14578,8 @@ l3:
 	}
 	return p20
 }
-func (m *Module) fn105(v0, v1, v2 int32) int32 {
-	t0 := m.fn97(v0, v1)
+func (m *Module) fn112(v0, v1, v2 int32) int32 {
+	t0 := m.fn104(v0, v1)
 	v1 = t0 & i32(0x7fffffff)
 	p1 := v1
 	if v1 == i32(0x7fffffff) {
@@ -14356,8 +14588,8 @@ func (m *Module) fn105(v0, v1, v2 int32) int32 {
 	t2 := int32(uint32(p1) % uint32(v2))
 	return t2
 }
-func (m *Module) fn106(v0, v1 int32) int32 {
-	t0 := m.fn97(v0, v1)
+func (m *Module) fn113(v0, v1 int32) int32 {
+	t0 := m.fn104(v0, v1)
 	v1 = t0 & i32(0x7fffffff)
 	p1 := v1
 	if v1 == i32(0x7fffffff) {
@@ -14365,12 +14597,12 @@ func (m *Module) fn106(v0, v1 int32) int32 {
 	}
 	return p1
 }
-func (m *Module) fn107(v0, v1, v2 int32) int32 {
-	t0 := m.fn108(v0, v1)
+func (m *Module) fn114(v0, v1, v2 int32) int32 {
+	t0 := m.fn115(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn108(v0, v1 int32) int32 {
+func (m *Module) fn115(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	var v5, v6 int64
 	var v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18 int32
@@ -14380,9 +14612,9 @@ func (m *Module) fn108(v0, v1 int32) int32 {
 	mem := m.memory
 	store64(mem, uint64(uint32(v2))+80, uint64(i64(0)))
 	mem[uint64(uint32(v2))+63] = byte(i32(0))
-	t1 := int64(load64(mem, uint64(uint32(i32(0)))+104720))
+	t1 := int64(load64(mem, uint64(uint32(i32(0)))+104824))
 	store64(mem, uint64(uint32(v2))+72, uint64(t1))
-	t2 := int64(load64(mem, uint64(uint32(i32(0)))+104712))
+	t2 := int64(load64(mem, uint64(uint32(i32(0)))+104816))
 	store64(mem, uint64(uint32(v2))+64, uint64(t2))
 	v3 = v2 + i32(64)
 	{
@@ -14400,7 +14632,7 @@ func (m *Module) fn108(v0, v1 int32) int32 {
 		t3 := v2
 		v4 = int32(uint32(v1) >> 6)
 		store64(mem, uint64(uint32(t3))+80, uint64(uint32(v4)))
-		m.fn77(v3, v0, v4)
+		m.fn84(v3, v0, v4)
 		mem = m.memory
 		t4 := v2
 		v4 = v1 & i32(63)
@@ -14450,7 +14682,7 @@ l3:
 		store64(mem, uint64(uint32(v2))+200, uint64(t16))
 		t17 := int64(load64(mem, uint64(uint32(v2))+88))
 		store64(mem, uint64(uint32(v2))+192, uint64(t17))
-		m.fn77(v2+i32(176), v2+i32(192), i32(1))
+		m.fn84(v2+i32(176), v2+i32(192), i32(1))
 		mem = m.memory
 		store64(mem, uint64(uint32(v2))+88, uint64(i64(0)))
 		store64(mem, uint64(uint32(v2))+96, uint64(i64(0)))
@@ -14479,7 +14711,7 @@ l4:
 	store64(mem, uint64(uint32(v2))+200, uint64(t24))
 	t25 := int64(load64(mem, uint64(uint32(v2))+88))
 	store64(mem, uint64(uint32(v2))+192, uint64(t25))
-	m.fn77(v2+i32(176), v2+i32(192), i32(1))
+	m.fn84(v2+i32(176), v2+i32(192), i32(1))
 	mem = m.memory
 	t26 := int32(mem[uint64(uint32(v2))+177])
 	v1 = t26
@@ -14516,12 +14748,12 @@ l4:
 	m.g0 = v2 + i32(256)
 	return v18 + (v17 + (v16 + (v15 + (v14 + (v13 + (v12 + (v11 + (v10 + (v9 + (v8 + (v7 + (v4 + (v0 + (v3 + v1))))))))))))))
 }
-func (m *Module) fn109(v0, v1, v2 int32) int32 {
-	t0 := m.fn110(v0, v1)
+func (m *Module) fn116(v0, v1, v2 int32) int32 {
+	t0 := m.fn117(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn110(v0, v1 int32) int32 {
+func (m *Module) fn117(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -14643,12 +14875,12 @@ func (m *Module) fn110(v0, v1 int32) int32 {
 	}
 	return i32(13708901)
 }
-func (m *Module) fn111(v0, v1, v2 int32) int32 {
-	t0 := m.fn112(v0, v1)
+func (m *Module) fn118(v0, v1, v2 int32) int32 {
+	t0 := m.fn119(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn112(v0, v1 int32) int32 {
+func (m *Module) fn119(v0, v1 int32) int32 {
 	var v2, v3 int32
 	var v4 int64
 	var v5 int32
@@ -14808,12 +15040,12 @@ l5:
 	v7 = v7 + v6
 	return int32(t34 ^ int64(uint64(v7)>>32) ^ v7)
 }
-func (m *Module) fn113(v0, v1, v2 int32) int32 {
-	t0 := m.fn114(v0, v1)
+func (m *Module) fn120(v0, v1, v2 int32) int32 {
+	t0 := m.fn121(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn114(v0, v1 int32) int32 {
+func (m *Module) fn121(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	v2 = i32(374761393)
 	mem := m.memory
@@ -14847,230 +15079,146 @@ l2:
 	}
 	v2 = i32_rotl(v5, i32(12)) + i32_rotl(v6, i32(18)) + i32_rotl(v7, i32(7)) + i32_rotl(v4, i32(1))
 l1:
-	v4 = v2 + v1
-	if uint32(v3) >= uint32(i32(4)) {
+	v2 = v2 + v1
+	if uint32(v3) < uint32(i32(4)) {
 		goto l3
 	}
-	v5 = v3
-	v2 = v0
-	goto l4
-l3:
+l4:
 	{
-		v5 = v3 + i32(-4)
-		if v5&i32(4) == 0 {
-			goto l5
-		}
-		v5 = v3
-		v2 = v0
-		goto l7
-	l5:
-		v2 = v0 + i32(4)
-		t4 := int32(load32(mem, uint32(v0)))
-		v4 = i32_rotl(t4*i32(-1028477379)+v4, i32(17)) * i32(668265263)
-		if uint32(v5) < uint32(i32(4)) {
+		v4 = v0
+		v0 = v4 + i32(4)
+		t4 := int32(load32(mem, uint32(v4)))
+		v2 = i32_rotl(t4*i32(-1028477379)+v2, i32(17)) * i32(668265263)
+		v3 = v3 + i32(-4)
+		if uint32(v3) > uint32(i32(3)) {
 			goto l4
 		}
 	}
-l7:
+l3:
+	if v3 == 0 {
+		goto l5
+	}
+l6:
 	{
-		t5 := int32(load32(mem, uint32(v2+i32(4))))
-		t6 := int32(load32(mem, uint32(v2)))
-		v4 = i32_rotl(t5*i32(-1028477379)+i32_rotl(t6*i32(-1028477379)+v4, i32(17))*i32(668265263), i32(17)) * i32(668265263)
-		v2 = v2 + i32(8)
-		v5 = v5 + i32(-8)
-		if uint32(v5) > uint32(i32(3)) {
-			goto l7
+		t5 := int32(mem[uint32(v0)])
+		v2 = i32_rotl(t5*i32(374761393)+v2, i32(11)) * i32(-0x61c8864f)
+		v0 = v0 + i32(1)
+		v3 = v3 + i32(-1)
+		if v3 != 0 {
+			goto l6
 		}
 	}
-l4:
-	if v5 == 0 {
-		goto l8
-	}
-	{
-		if v5&i32(1) != 0 {
-			goto l9
-		}
-		v3 = v2
-		goto l10
-	l9:
-		v3 = v2 + i32(1)
-		t7 := int32(mem[uint32(v2)])
-		v4 = i32_rotl(t7*i32(374761393)+v4, i32(11)) * i32(-0x61c8864f)
-	}
-l10:
-	if v5 == i32(1) {
-		goto l8
-	}
-	v2 = v2 + v5
-l11:
-	{
-		t8 := int32(mem[uint32(v3+i32(1))])
-		t9 := int32(mem[uint32(v3)])
-		v4 = i32_rotl(t8*i32(374761393)+i32_rotl(t9*i32(374761393)+v4, i32(11))*i32(-0x61c8864f), i32(11)) * i32(-0x61c8864f)
-		v3 = v3 + i32(2)
-		if v3 != v2 {
-			goto l11
-		}
-	}
-l8:
-	v2 = (int32(uint32(v4)>>15) ^ v4) * i32(-2048144777)
-	v2 = (int32(uint32(v2)>>13) ^ v2) * i32(-1028477379)
-	return int32(uint32(v2)>>16) ^ v2
+l5:
+	v0 = (int32(uint32(v2)>>15) ^ v2) * i32(-2048144777)
+	v0 = (int32(uint32(v0)>>13) ^ v0) * i32(-1028477379)
+	return int32(uint32(v0)>>16) ^ v0
 }
-func (m *Module) fn115(v0, v1, v2 int32) int32 {
+func (m *Module) fn122(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 ^ i32(-1756908916)
 	v4 = v1 & i32(3)
-	v5 = v0 + v1&i32(0x7ffffffc)
+	v5 = v1 & i32(0x7ffffffc)
 	mem := m.memory
 	if uint32(v1) < uint32(i32(4)) {
 		goto l0
 	}
-	v6 = v1 + i32(-4)
-	if v6&i32(12) == i32(12) {
-		goto l3
-	}
-	v1 = (int32(uint32(v6)>>2) + i32(1)) & i32(3)
-l2:
+	v6 = v5
+	v1 = v0
+l1:
 	{
-		t0 := int32(load32(mem, uint32(v0)))
+		t0 := int32(load32(mem, uint32(v1)))
 		v7 = t0 * i32(1540483477)
 		v3 = (int32(uint32(v7)>>24)^v7)*i32(1540483477) ^ v3*i32(1540483477)
-		v0 = v0 + i32(4)
-		v1 = v1 + i32(-1)
-		if v1 != 0 {
-			goto l2
-		}
-	}
-	if uint32(v6) < uint32(i32(12)) {
-		goto l0
-	}
-l3:
-	{
-		t1 := int32(load32(mem, uint32(v0+i32(12))))
-		v1 = t1 * i32(1540483477)
-		t2 := int32(load32(mem, uint32(v0+i32(8))))
-		t3 := (int32(uint32(v1)>>24) ^ v1) * i32(1540483477)
-		v1 = t2 * i32(1540483477)
-		t4 := int32(load32(mem, uint32(v0+i32(4))))
-		t5 := (int32(uint32(v1)>>24) ^ v1) * i32(1540483477)
-		v1 = t4 * i32(1540483477)
-		t6 := int32(load32(mem, uint32(v0)))
-		t7 := (int32(uint32(v1)>>24) ^ v1) * i32(1540483477)
-		v1 = t6 * i32(1540483477)
-		v3 = t3 ^ (t5^(t7^((int32(uint32(v1)>>24)^v1)*i32(1540483477)^v3*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-		v0 = v0 + i32(16)
-		if v0 != v5 {
-			goto l3
+		v1 = v1 + i32(4)
+		v6 = v6 + i32(-4)
+		if v6 != 0 {
+			goto l1
 		}
 	}
 l0:
 	{
 		if v4 == 0 {
-			goto l4
+			goto l2
 		}
-		t8 := int32(int8(mem[uint32(v5)]))
-		v0 = t8
+		v6 = v0 + v5
+		t1 := int32(int8(mem[uint32(v6)]))
+		v1 = t1
 		{
 			if v4 == i32(1) {
-				goto l5
+				goto l3
 			}
-			t9 := int32(int8(mem[uint64(uint32(v5))+1]))
-			v0 = t9<<8 ^ v0
+			t2 := int32(int8(mem[uint64(uint32(v6))+1]))
+			v1 = t2<<8 ^ v1
 			if v4 == i32(2) {
-				goto l5
+				goto l3
 			}
-			t10 := int32(int8(mem[uint64(uint32(v5))+2]))
-			v0 = t10<<16 ^ v0
+			t3 := int32(int8(mem[uint64(uint32(v6))+2]))
+			v1 = t3<<16 ^ v1
 		}
-	l5:
-		v3 = (v0 ^ v3) * i32(1540483477)
+	l3:
+		v3 = (v1 ^ v3) * i32(1540483477)
 	}
-l4:
-	v0 = (int32(uint32(v3)>>13) ^ v3) * i32(1540483477)
-	t11 := int32(uint32(int32(uint32(v0)>>15)^v0&i32(0x7fffffff)) % uint32(v2))
-	return t11
+l2:
+	v1 = (int32(uint32(v3)>>13) ^ v3) * i32(1540483477)
+	t4 := int32(uint32(int32(uint32(v1)>>15)^v1&i32(0x7fffffff)) % uint32(v2))
+	return t4
 }
-func (m *Module) fn116(v0, v1 int32) int32 {
+func (m *Module) fn123(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = v1 ^ i32(-1756908916)
 	v3 = v1 & i32(3)
-	v4 = v0 + v1&i32(0x7ffffffc)
+	v4 = v1 & i32(0x7ffffffc)
 	mem := m.memory
 	if uint32(v1) < uint32(i32(4)) {
 		goto l0
 	}
-	v5 = v1 + i32(-4)
-	if v5&i32(12) == i32(12) {
-		goto l3
-	}
-	v1 = (int32(uint32(v5)>>2) + i32(1)) & i32(3)
-l2:
+	v5 = v4
+	v1 = v0
+l1:
 	{
-		t0 := int32(load32(mem, uint32(v0)))
+		t0 := int32(load32(mem, uint32(v1)))
 		v6 = t0 * i32(1540483477)
 		v2 = (int32(uint32(v6)>>24)^v6)*i32(1540483477) ^ v2*i32(1540483477)
-		v0 = v0 + i32(4)
-		v1 = v1 + i32(-1)
-		if v1 != 0 {
-			goto l2
-		}
-	}
-	if uint32(v5) < uint32(i32(12)) {
-		goto l0
-	}
-l3:
-	{
-		t1 := int32(load32(mem, uint32(v0+i32(12))))
-		v1 = t1 * i32(1540483477)
-		t2 := int32(load32(mem, uint32(v0+i32(8))))
-		t3 := (int32(uint32(v1)>>24) ^ v1) * i32(1540483477)
-		v1 = t2 * i32(1540483477)
-		t4 := int32(load32(mem, uint32(v0+i32(4))))
-		t5 := (int32(uint32(v1)>>24) ^ v1) * i32(1540483477)
-		v1 = t4 * i32(1540483477)
-		t6 := int32(load32(mem, uint32(v0)))
-		t7 := (int32(uint32(v1)>>24) ^ v1) * i32(1540483477)
-		v1 = t6 * i32(1540483477)
-		v2 = t3 ^ (t5^(t7^((int32(uint32(v1)>>24)^v1)*i32(1540483477)^v2*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-		v0 = v0 + i32(16)
-		if v0 != v4 {
-			goto l3
+		v1 = v1 + i32(4)
+		v5 = v5 + i32(-4)
+		if v5 != 0 {
+			goto l1
 		}
 	}
 l0:
 	{
 		if v3 == 0 {
-			goto l4
+			goto l2
 		}
-		t8 := int32(int8(mem[uint32(v4)]))
-		v0 = t8
+		v5 = v0 + v4
+		t1 := int32(int8(mem[uint32(v5)]))
+		v1 = t1
 		{
 			if v3 == i32(1) {
-				goto l5
+				goto l3
 			}
-			t9 := int32(int8(mem[uint64(uint32(v4))+1]))
-			v0 = t9<<8 ^ v0
+			t2 := int32(int8(mem[uint64(uint32(v5))+1]))
+			v1 = t2<<8 ^ v1
 			if v3 == i32(2) {
-				goto l5
+				goto l3
 			}
-			t10 := int32(int8(mem[uint64(uint32(v4))+2]))
-			v0 = t10<<16 ^ v0
+			t3 := int32(int8(mem[uint64(uint32(v5))+2]))
+			v1 = t3<<16 ^ v1
 		}
-	l5:
-		v2 = (v0 ^ v2) * i32(1540483477)
+	l3:
+		v2 = (v1 ^ v2) * i32(1540483477)
 	}
-l4:
-	v0 = (int32(uint32(v2)>>13) ^ v2) * i32(1540483477)
-	return int32(uint32(v0)>>15) ^ v0
+l2:
+	v1 = (int32(uint32(v2)>>13) ^ v2) * i32(1540483477)
+	return int32(uint32(v1)>>15) ^ v1
 }
-func (m *Module) fn117(v0, v1, v2 int32) int32 {
+func (m *Module) fn124(v0, v1, v2 int32) int32 {
 	var v3, v4, v5 int32
 	var v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21 int64
 	t0 := m.g0
 	v3 = t0 - i32(32)
 	m.g0 = v3
-	m.fn79(v3+i32(12), v0, v1)
+	m.fn86(v3+i32(12), v0, v1)
 	mem := m.memory
 	t1 := int32(mem[uint64(uint32(v3))+12])
 	v1 = t1
@@ -15152,74 +15300,46 @@ func (m *Module) fn117(v0, v1, v2 int32) int32 {
 	t56 := int64(uint64(t25|t55<<8) % uint64(v6))
 	return int32(t56)
 }
-func (m *Module) fn118(v0, v1, v2 int32) int32 {
-	var v3 int32
-	var v4 int64
-	var v5, v6, v7 int32
-	var v8 int64
+func (m *Module) fn125(v0, v1, v2 int32) int32 {
+	var v3 int64
+	var v4 int32
+	var v5 int64
 	if v1 != 0 {
-		v3 = v1 & i32(3)
 		mem := m.memory
 		t0 := int64(mem[uint32(v0)])
-		v4 = t0 << 7
-		v5 = i32(0)
-		if uint32(v1) < uint32(i32(4)) {
-			goto l1
-		}
-		v6 = v1 & i32(0x7ffffffc)
-		v5 = i32(0)
-	l2:
-		{
-			t1 := v4 * i64(1000003)
-			v7 = v0 + v5
-			t2 := int64(mem[uint32(v7)])
-			t3 := int64(mem[uint32(v7+i32(1))])
-			t4 := int64(mem[uint32(v7+i32(2))])
-			t5 := int64(mem[uint32(v7+i32(3))])
-			v4 = (((t1^t2)*i64(1000003)^t3)*i64(1000003)^t4)*i64(1000003) ^ t5
-			t6 := v6
-			v5 = v5 + i32(4)
-			if t6 != v5 {
-				goto l2
-			}
-		}
-		if v3 == 0 {
-			goto l3
-		}
+		v3 = t0 << 7
+		v4 = v1
 	l1:
-		v7 = v0 + v5
-	l4:
 		{
-			t7 := int64(mem[uint32(v7)])
-			v4 = v4*i64(1000003) ^ t7
-			v7 = v7 + i32(1)
-			v3 = v3 + i32(-1)
-			if v3 != 0 {
-				goto l4
+			t1 := int64(mem[uint32(v0)])
+			v3 = v3*i64(1000003) ^ t1
+			v0 = v0 + i32(1)
+			v4 = v4 + i32(-1)
+			if v4 != 0 {
+				goto l1
 			}
 		}
-	l3:
-		v4 = v4 ^ int64(uint32(v1))
-		p8 := i64(-2)
-		if uint64(v4) < uint64(i64(-2)) {
-			p8 = v4
+		v3 = v3 ^ int64(uint32(v1))
+		p2 := i64(-2)
+		if uint64(v3) < uint64(i64(-2)) {
+			p2 = v3
 		}
-		v4 = int64(uint32(v2))
-		t9 := p8 % v4
-		v8 = t9
-		return int32(v8>>63&v4 + v8)
+		v3 = int64(uint32(v2))
+		t3 := p2 % v3
+		v5 = t3
+		return int32(v5>>63&v3 + v5)
 	}
 	return i32(0)
 }
-func (m *Module) fn119(v0, v1, v2 int32) int32 {
-	t0 := m.fn120(v0, v1)
+func (m *Module) fn126(v0, v1, v2 int32) int32 {
+	t0 := m.fn127(v0, v1)
 	v1 = t0
 	t1 := v1
 	v1 = v1 >> 31
 	t2 := int32(uint32(t1^v1-v1) % uint32(v2))
 	return t2
 }
-func (m *Module) fn120(v0, v1 int32) int32 {
+func (m *Module) fn127(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
@@ -15230,7 +15350,7 @@ func (m *Module) fn120(v0, v1 int32) int32 {
 	v0 = i32(-1)
 l10:
 	{
-		m.fn70(v2+i32(16), v2+i32(8))
+		m.fn77(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v3 = t1
@@ -15256,7 +15376,7 @@ l10:
 					if v5 == 0 {
 						goto l10
 					}
-					t9 := int32(load32(mem, uint64(uint32((v0&i32(255)^i32(253))<<2))+47504))
+					t9 := int32(load32(mem, uint64(uint32((v0&i32(255)^i32(253))<<2))+47608))
 					v0 = t9 ^ int32(uint32(v0)>>8)
 					goto l10
 				}
@@ -15308,19 +15428,19 @@ l10:
 				v1 = int32(uint32(v1+i32(0xff0000)) >> 10)
 			}
 		l2:
-			t8 := int32(load32(mem, uint32((v0^v1)&i32(255)<<2+i32(47504))))
+			t8 := int32(load32(mem, uint32((v0^v1)&i32(255)<<2+i32(47608))))
 			v0 = t8 ^ int32(uint32(v0)>>8)
 			v1 = v6
 			goto l9
 		}
 	}
 }
-func (m *Module) fn121(v0, v1, v2 int32) int32 {
-	t0 := m.fn122(v0, v1)
+func (m *Module) fn128(v0, v1, v2 int32) int32 {
+	t0 := m.fn129(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn122(v0, v1 int32) int32 {
+func (m *Module) fn129(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
@@ -15331,7 +15451,7 @@ func (m *Module) fn122(v0, v1 int32) int32 {
 	v0 = i32(0)
 l10:
 	{
-		m.fn70(v2+i32(16), v2+i32(8))
+		m.fn77(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v3 = t1
@@ -15418,12 +15538,12 @@ l10:
 		goto l9
 	}
 }
-func (m *Module) fn123(v0, v1, v2 int32) int32 {
-	t0 := m.fn124(v0, v1)
+func (m *Module) fn130(v0, v1, v2 int32) int32 {
+	t0 := m.fn131(v0, v1)
 	t1 := int32(uint32(t0&i32(0x7fffffff)) % uint32(v2))
 	return t1
 }
-func (m *Module) fn124(v0, v1 int32) int32 {
+func (m *Module) fn131(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = v1 & i32(3)
 	v3 = v1 ^ i32(-1756908916)
@@ -15473,95 +15593,48 @@ l2:
 	v1 = int32(i64_trunc_sat_f64_s(float64(float64(int32(uint32(v3)>>13)^v3) * float64(1.540483477e+09))))
 	return int32(uint32(v1)>>15) ^ v1
 }
-func (m *Module) fn125(v0, v1, v2 int32) int32 {
-	var v3, v4 int32
+func (m *Module) fn132(v0, v1, v2 int32) int32 {
+	var v3 int32
+	v3 = i32(-2128831035)
+	mem := m.memory
+	if v1 == 0 {
+		goto l0
+	}
+l1:
 	{
+		t0 := int32(mem[uint32(v0)])
+		v3 = (v3 ^ t0) * i32(16777619)
+		v0 = v0 + i32(1)
+		v1 = v1 + i32(-1)
 		if v1 != 0 {
-			v3 = v1 & i32(3)
-			v4 = i32(-2128831035)
-			mem := m.memory
-			if uint32(v1) < uint32(i32(4)) {
-				goto l4
-			}
-			v1 = v1 & i32(0x7ffffffc)
-			v4 = i32(-2128831035)
-		l2:
-			{
-				t1 := int32(mem[uint32(v0)])
-				t2 := int32(mem[uint32(v0+i32(1))])
-				t3 := int32(mem[uint32(v0+i32(2))])
-				t4 := int32(mem[uint32(v0+i32(3))])
-				v4 = ((((v4^t1)*i32(16777619)^t2)*i32(16777619)^t3)*i32(16777619) ^ t4) * i32(16777619)
-				v0 = v0 + i32(4)
-				v1 = v1 + i32(-4)
-				if v1 != 0 {
-					goto l2
-				}
-			}
-			if v3 == 0 {
-				goto l3
-			}
-		l4:
-			{
-				t5 := int32(mem[uint32(v0)])
-				v4 = (v4 ^ t5) * i32(16777619)
-				v0 = v0 + i32(1)
-				v3 = v3 + i32(-1)
-				if v3 != 0 {
-					goto l4
-				}
-			}
-		l3:
-			t6 := int32(uint32(v4) % uint32(v2))
-			return t6
+			goto l1
 		}
-		t0 := int32(uint32(i32(-2128831035)) % uint32(v2))
-		return t0
 	}
+l0:
+	t1 := int32(uint32(v3) % uint32(v2))
+	return t1
 }
-func (m *Module) fn126(v0, v1 int32) int32 {
-	var v2, v3 int32
-	if v1 != 0 {
-		v2 = v1 & i32(3)
-		v3 = i32(-2128831035)
-		mem := m.memory
-		if uint32(v1) < uint32(i32(4)) {
-			goto l4
-		}
-		v1 = v1 & i32(0x7ffffffc)
-		v3 = i32(-2128831035)
-	l2:
-		{
-			t0 := int32(mem[uint32(v0)])
-			t1 := int32(mem[uint32(v0+i32(1))])
-			t2 := int32(mem[uint32(v0+i32(2))])
-			t3 := int32(mem[uint32(v0+i32(3))])
-			v3 = ((((v3^t0)*i32(16777619)^t1)*i32(16777619)^t2)*i32(16777619) ^ t3) * i32(16777619)
-			v0 = v0 + i32(4)
-			v1 = v1 + i32(-4)
-			if v1 != 0 {
-				goto l2
-			}
-		}
-		if v2 == 0 {
-			goto l3
-		}
-	l4:
-		{
-			t4 := int32(mem[uint32(v0)])
-			v3 = (v3 ^ t4) * i32(16777619)
-			v0 = v0 + i32(1)
-			v2 = v2 + i32(-1)
-			if v2 != 0 {
-				goto l4
-			}
-		}
-	l3:
-		return v3
+func (m *Module) fn133(v0, v1 int32) int32 {
+	var v2 int32
+	v2 = i32(-2128831035)
+	mem := m.memory
+	if v1 == 0 {
+		goto l0
 	}
-	return i32(-2128831035)
+l1:
+	{
+		t0 := int32(mem[uint32(v0)])
+		v2 = (v2 ^ t0) * i32(16777619)
+		v0 = v0 + i32(1)
+		v1 = v1 + i32(-1)
+		if v1 != 0 {
+			goto l1
+		}
+	}
+l0:
+	return v2
 }
-func (m *Module) fn127(v0, v1, v2 int32) int32 {
+func (m *Module) fn134(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6 int32
 	var v7 int64
 	v3 = v1 & i32(7)
@@ -15579,14 +15652,14 @@ l1:
 		t1 := v4
 		v7 = t0
 		v4 = t1 ^ int32(v7)
-		t2 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>6)&i32(1020)))+53648))
-		t3 := int32(load32(mem, uint64(uint32(v4&i32(255)<<2))+54672))
-		t4 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>14)&i32(1020)))+52624))
-		t5 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>22)&i32(1020)))+51600))
-		t6 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>32))&i32(255)<<2))+50576))
-		t7 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>40))&i32(255)<<2))+49552))
-		t8 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>48))&i32(255)<<2))+48528))
-		t9 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>56))<<2))+47504))
+		t2 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>6)&i32(1020)))+53752))
+		t3 := int32(load32(mem, uint64(uint32(v4&i32(255)<<2))+54776))
+		t4 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>14)&i32(1020)))+52728))
+		t5 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>22)&i32(1020)))+51704))
+		t6 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>32))&i32(255)<<2))+50680))
+		t7 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>40))&i32(255)<<2))+49656))
+		t8 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>48))&i32(255)<<2))+48632))
+		t9 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>56))<<2))+47608))
 		v4 = t2 ^ t3 ^ t4 ^ t5 ^ t6 ^ t7 ^ t8 ^ t9
 		v1 = v1 + i32(8)
 		v6 = v6 + i32(-8)
@@ -15601,50 +15674,50 @@ l0:
 		}
 		v1 = v0 + v5
 		t10 := int32(mem[uint32(v1)])
-		t11 := int32(load32(mem, uint64(uint32((t10^v4)&i32(255)<<2))+47504))
+		t11 := int32(load32(mem, uint64(uint32((t10^v4)&i32(255)<<2))+47608))
 		v4 = t11 ^ int32(uint32(v4)>>8)
 		if v3 == i32(1) {
 			goto l2
 		}
 		t12 := int32(mem[uint64(uint32(v1))+1])
-		t13 := int32(load32(mem, uint64(uint32((t12^v4)&i32(255)<<2))+47504))
+		t13 := int32(load32(mem, uint64(uint32((t12^v4)&i32(255)<<2))+47608))
 		v4 = t13 ^ int32(uint32(v4)>>8)
 		if v3 == i32(2) {
 			goto l2
 		}
 		t14 := int32(mem[uint64(uint32(v1))+2])
-		t15 := int32(load32(mem, uint64(uint32((t14^v4)&i32(255)<<2))+47504))
+		t15 := int32(load32(mem, uint64(uint32((t14^v4)&i32(255)<<2))+47608))
 		v4 = t15 ^ int32(uint32(v4)>>8)
 		if v3 == i32(3) {
 			goto l2
 		}
 		t16 := int32(mem[uint64(uint32(v1))+3])
-		t17 := int32(load32(mem, uint64(uint32((t16^v4)&i32(255)<<2))+47504))
+		t17 := int32(load32(mem, uint64(uint32((t16^v4)&i32(255)<<2))+47608))
 		v4 = t17 ^ int32(uint32(v4)>>8)
 		if v3 == i32(4) {
 			goto l2
 		}
 		t18 := int32(mem[uint64(uint32(v1))+4])
-		t19 := int32(load32(mem, uint64(uint32((t18^v4)&i32(255)<<2))+47504))
+		t19 := int32(load32(mem, uint64(uint32((t18^v4)&i32(255)<<2))+47608))
 		v4 = t19 ^ int32(uint32(v4)>>8)
 		if v3 == i32(5) {
 			goto l2
 		}
 		t20 := int32(mem[uint64(uint32(v1))+5])
-		t21 := int32(load32(mem, uint64(uint32((t20^v4)&i32(255)<<2))+47504))
+		t21 := int32(load32(mem, uint64(uint32((t20^v4)&i32(255)<<2))+47608))
 		v4 = t21 ^ int32(uint32(v4)>>8)
 		if v3 == i32(6) {
 			goto l2
 		}
 		t22 := int32(mem[uint64(uint32(v1))+6])
-		t23 := int32(load32(mem, uint64(uint32((t22^v4)&i32(255)<<2))+47504))
+		t23 := int32(load32(mem, uint64(uint32((t22^v4)&i32(255)<<2))+47608))
 		v4 = t23 ^ int32(uint32(v4)>>8)
 	}
 l2:
 	t24 := int32(uint32((v4^i32(-1))&i32(0x7fffffff)) % uint32(v2))
 	return t24
 }
-func (m *Module) fn128(v0, v1 int32) int32 {
+func (m *Module) fn135(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	var v6 int64
 	v2 = v1 & i32(7)
@@ -15662,14 +15735,14 @@ l1:
 		t1 := v3
 		v6 = t0
 		v3 = t1 ^ int32(v6)
-		t2 := int32(load32(mem, uint64(uint32(int32(uint32(v3)>>6)&i32(1020)))+53648))
-		t3 := int32(load32(mem, uint64(uint32(v3&i32(255)<<2))+54672))
-		t4 := int32(load32(mem, uint64(uint32(int32(uint32(v3)>>14)&i32(1020)))+52624))
-		t5 := int32(load32(mem, uint64(uint32(int32(uint32(v3)>>22)&i32(1020)))+51600))
-		t6 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v6)>>32))&i32(255)<<2))+50576))
-		t7 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v6)>>40))&i32(255)<<2))+49552))
-		t8 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v6)>>48))&i32(255)<<2))+48528))
-		t9 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v6)>>56))<<2))+47504))
+		t2 := int32(load32(mem, uint64(uint32(int32(uint32(v3)>>6)&i32(1020)))+53752))
+		t3 := int32(load32(mem, uint64(uint32(v3&i32(255)<<2))+54776))
+		t4 := int32(load32(mem, uint64(uint32(int32(uint32(v3)>>14)&i32(1020)))+52728))
+		t5 := int32(load32(mem, uint64(uint32(int32(uint32(v3)>>22)&i32(1020)))+51704))
+		t6 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v6)>>32))&i32(255)<<2))+50680))
+		t7 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v6)>>40))&i32(255)<<2))+49656))
+		t8 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v6)>>48))&i32(255)<<2))+48632))
+		t9 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v6)>>56))<<2))+47608))
 		v3 = t2 ^ t3 ^ t4 ^ t5 ^ t6 ^ t7 ^ t8 ^ t9
 		v1 = v1 + i32(8)
 		v5 = v5 + i32(-8)
@@ -15684,49 +15757,49 @@ l0:
 		}
 		v1 = v0 + v4
 		t10 := int32(mem[uint32(v1)])
-		t11 := int32(load32(mem, uint64(uint32((t10^v3)&i32(255)<<2))+47504))
+		t11 := int32(load32(mem, uint64(uint32((t10^v3)&i32(255)<<2))+47608))
 		v3 = t11 ^ int32(uint32(v3)>>8)
 		if v2 == i32(1) {
 			goto l2
 		}
 		t12 := int32(mem[uint64(uint32(v1))+1])
-		t13 := int32(load32(mem, uint64(uint32((t12^v3)&i32(255)<<2))+47504))
+		t13 := int32(load32(mem, uint64(uint32((t12^v3)&i32(255)<<2))+47608))
 		v3 = t13 ^ int32(uint32(v3)>>8)
 		if v2 == i32(2) {
 			goto l2
 		}
 		t14 := int32(mem[uint64(uint32(v1))+2])
-		t15 := int32(load32(mem, uint64(uint32((t14^v3)&i32(255)<<2))+47504))
+		t15 := int32(load32(mem, uint64(uint32((t14^v3)&i32(255)<<2))+47608))
 		v3 = t15 ^ int32(uint32(v3)>>8)
 		if v2 == i32(3) {
 			goto l2
 		}
 		t16 := int32(mem[uint64(uint32(v1))+3])
-		t17 := int32(load32(mem, uint64(uint32((t16^v3)&i32(255)<<2))+47504))
+		t17 := int32(load32(mem, uint64(uint32((t16^v3)&i32(255)<<2))+47608))
 		v3 = t17 ^ int32(uint32(v3)>>8)
 		if v2 == i32(4) {
 			goto l2
 		}
 		t18 := int32(mem[uint64(uint32(v1))+4])
-		t19 := int32(load32(mem, uint64(uint32((t18^v3)&i32(255)<<2))+47504))
+		t19 := int32(load32(mem, uint64(uint32((t18^v3)&i32(255)<<2))+47608))
 		v3 = t19 ^ int32(uint32(v3)>>8)
 		if v2 == i32(5) {
 			goto l2
 		}
 		t20 := int32(mem[uint64(uint32(v1))+5])
-		t21 := int32(load32(mem, uint64(uint32((t20^v3)&i32(255)<<2))+47504))
+		t21 := int32(load32(mem, uint64(uint32((t20^v3)&i32(255)<<2))+47608))
 		v3 = t21 ^ int32(uint32(v3)>>8)
 		if v2 == i32(6) {
 			goto l2
 		}
 		t22 := int32(mem[uint64(uint32(v1))+6])
-		t23 := int32(load32(mem, uint64(uint32((t22^v3)&i32(255)<<2))+47504))
+		t23 := int32(load32(mem, uint64(uint32((t22^v3)&i32(255)<<2))+47608))
 		v3 = t23 ^ int32(uint32(v3)>>8)
 	}
 l2:
 	return v3 ^ i32(-1)
 }
-func (m *Module) fn129(v0, v1, v2 int32) int32 {
+func (m *Module) fn136(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6 int32
 	var v7 int64
 	v3 = v1 & i32(7)
@@ -15744,14 +15817,14 @@ l1:
 		t1 := v4
 		v7 = t0
 		v4 = t1 ^ int32(v7)
-		t2 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>6)&i32(1020)))+53648))
-		t3 := int32(load32(mem, uint64(uint32(v4&i32(255)<<2))+54672))
-		t4 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>14)&i32(1020)))+52624))
-		t5 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>22)&i32(1020)))+51600))
-		t6 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>32))&i32(255)<<2))+50576))
-		t7 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>40))&i32(255)<<2))+49552))
-		t8 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>48))&i32(255)<<2))+48528))
-		t9 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>56))<<2))+47504))
+		t2 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>6)&i32(1020)))+53752))
+		t3 := int32(load32(mem, uint64(uint32(v4&i32(255)<<2))+54776))
+		t4 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>14)&i32(1020)))+52728))
+		t5 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>22)&i32(1020)))+51704))
+		t6 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>32))&i32(255)<<2))+50680))
+		t7 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>40))&i32(255)<<2))+49656))
+		t8 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>48))&i32(255)<<2))+48632))
+		t9 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>56))<<2))+47608))
 		v4 = t2 ^ t3 ^ t4 ^ t5 ^ t6 ^ t7 ^ t8 ^ t9
 		v1 = v1 + i32(8)
 		v6 = v6 + i32(-8)
@@ -15766,43 +15839,43 @@ l0:
 		}
 		v1 = v0 + v5
 		t10 := int32(mem[uint32(v1)])
-		t11 := int32(load32(mem, uint64(uint32((t10^v4)&i32(255)<<2))+47504))
+		t11 := int32(load32(mem, uint64(uint32((t10^v4)&i32(255)<<2))+47608))
 		v4 = t11 ^ int32(uint32(v4)>>8)
 		if v3 == i32(1) {
 			goto l2
 		}
 		t12 := int32(mem[uint64(uint32(v1))+1])
-		t13 := int32(load32(mem, uint64(uint32((t12^v4)&i32(255)<<2))+47504))
+		t13 := int32(load32(mem, uint64(uint32((t12^v4)&i32(255)<<2))+47608))
 		v4 = t13 ^ int32(uint32(v4)>>8)
 		if v3 == i32(2) {
 			goto l2
 		}
 		t14 := int32(mem[uint64(uint32(v1))+2])
-		t15 := int32(load32(mem, uint64(uint32((t14^v4)&i32(255)<<2))+47504))
+		t15 := int32(load32(mem, uint64(uint32((t14^v4)&i32(255)<<2))+47608))
 		v4 = t15 ^ int32(uint32(v4)>>8)
 		if v3 == i32(3) {
 			goto l2
 		}
 		t16 := int32(mem[uint64(uint32(v1))+3])
-		t17 := int32(load32(mem, uint64(uint32((t16^v4)&i32(255)<<2))+47504))
+		t17 := int32(load32(mem, uint64(uint32((t16^v4)&i32(255)<<2))+47608))
 		v4 = t17 ^ int32(uint32(v4)>>8)
 		if v3 == i32(4) {
 			goto l2
 		}
 		t18 := int32(mem[uint64(uint32(v1))+4])
-		t19 := int32(load32(mem, uint64(uint32((t18^v4)&i32(255)<<2))+47504))
+		t19 := int32(load32(mem, uint64(uint32((t18^v4)&i32(255)<<2))+47608))
 		v4 = t19 ^ int32(uint32(v4)>>8)
 		if v3 == i32(5) {
 			goto l2
 		}
 		t20 := int32(mem[uint64(uint32(v1))+5])
-		t21 := int32(load32(mem, uint64(uint32((t20^v4)&i32(255)<<2))+47504))
+		t21 := int32(load32(mem, uint64(uint32((t20^v4)&i32(255)<<2))+47608))
 		v4 = t21 ^ int32(uint32(v4)>>8)
 		if v3 == i32(6) {
 			goto l2
 		}
 		t22 := int32(mem[uint64(uint32(v1))+6])
-		t23 := int32(load32(mem, uint64(uint32((t22^v4)&i32(255)<<2))+47504))
+		t23 := int32(load32(mem, uint64(uint32((t22^v4)&i32(255)<<2))+47608))
 		v4 = t23 ^ int32(uint32(v4)>>8)
 	}
 l2:
@@ -15812,59 +15885,36 @@ l2:
 	t25 := int32(uint32(t24^v4-v4) % uint32(v2))
 	return t25
 }
-func (m *Module) fn130(v0, v1, v2 int32) int32 {
-	var v3, v4 int32
+func (m *Module) fn137(v0, v1, v2 int32) int32 {
+	var v3 int32
 	{
 		if v1 != 0 {
-			v3 = v1 & i32(3)
-			v4 = i32(-2128831035)
+			v3 = i32(-2128831035)
 			mem := m.memory
-			if uint32(v1) < uint32(i32(4)) {
-				goto l4
-			}
-			v1 = v1 & i32(0x7ffffffc)
-			v4 = i32(-2128831035)
-		l2:
+		l1:
 			{
 				t1 := int32(mem[uint32(v0)])
-				t2 := int32(mem[uint32(v0+i32(1))])
-				t3 := int32(mem[uint32(v0+i32(2))])
-				t4 := int32(mem[uint32(v0+i32(3))])
-				v4 = ((((v4^t1)*i32(16777619)^t2)*i32(16777619)^t3)*i32(16777619) ^ t4) * i32(16777619)
-				v0 = v0 + i32(4)
-				v1 = v1 + i32(-4)
-				if v1 != 0 {
-					goto l2
-				}
-			}
-			if v3 == 0 {
-				goto l3
-			}
-		l4:
-			{
-				t5 := int32(mem[uint32(v0)])
-				v4 = (v4 ^ t5) * i32(16777619)
+				v3 = (v3 ^ t1) * i32(16777619)
 				v0 = v0 + i32(1)
-				v3 = v3 + i32(-1)
-				if v3 != 0 {
-					goto l4
+				v1 = v1 + i32(-1)
+				if v1 != 0 {
+					goto l1
 				}
 			}
-		l3:
-			t6 := int32(uint32(v4&i32(0x7fffffff)) % uint32(v2))
-			return t6
+			t2 := int32(uint32(v3&i32(0x7fffffff)) % uint32(v2))
+			return t2
 		}
 		t0 := int32(uint32(i32(18652613)) % uint32(v2))
 		return t0
 	}
 }
-func (m *Module) fn131(v0, v1, v2 int32) int32 {
-	t0 := m.fn132(v0, v1)
+func (m *Module) fn138(v0, v1, v2 int32) int32 {
+	t0 := m.fn139(v0, v1)
 	t1 := int32(uint32(t0&i32(0x7fffffff)) % uint32(v2))
 	return t1
 }
-func (m *Module) fn132(v0, v1 int32) int32 {
-	var v2, v3, v4, v5, v6, v7, v8, v9, v10 int32
+func (m *Module) fn139(v0, v1 int32) int32 {
+	var v2, v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
 	m.g0 = v2
@@ -15872,98 +15922,68 @@ func (m *Module) fn132(v0, v1 int32) int32 {
 	store32(mem, uint64(uint32(v2))+12, uint32(v1))
 	store32(mem, uint64(uint32(v2))+8, uint32(v0))
 	v3 = i32(0)
-l7:
+l4:
 	{
-		m.fn70(v2+i32(16), v2+i32(8))
+		m.fn77(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v4 = t1
 		if v4 == 0 {
-			p21 := v1
+			p8 := v1
 			if uint32(v3) < uint32(v1) {
-				p21 = v3
+				p8 = v3
 			}
-			v10 = p21
-			v3 = v10 & i32(3)
-			v6 = v10 ^ i32(-1756908916)
-			v4 = v0 + v10&i32(0x7ffffffc)
+			v5 = p8
+			v1 = v5 & i32(3)
+			v6 = v5 ^ i32(-1756908916)
+			v7 = v5 & i32(0x7ffffffc)
 			{
-				if uint32(v10) < uint32(i32(4)) {
-					goto l8
+				if uint32(v5) < uint32(i32(4)) {
+					goto l5
 				}
-				v5 = v10 + i32(-4)
-				if v5&i32(12) != i32(12) {
-					goto l9
-				}
-				v7 = v0
-				goto l13
-			l9:
-				v8 = i32(0) - (int32(uint32(v5)>>2)+i32(1))&i32(3)
-				v7 = v0
-			l11:
+				v4 = v0
+			l6:
 				{
-					t22 := int32(load32(mem, uint32(v7)))
-					v9 = t22 * i32(1540483477)
-					v6 = (int32(uint32(v9)>>24)^v9)*i32(1540483477) ^ v6*i32(1540483477)
-					v7 = v7 + i32(4)
-					v8 = v8 + i32(1)
-					if v8 != 0 {
-						goto l11
+					t9 := int32(load32(mem, uint32(v4)))
+					v3 = t9 * i32(1540483477)
+					v6 = (int32(uint32(v3)>>24)^v3)*i32(1540483477) ^ v6*i32(1540483477)
+					v4 = v4 + i32(4)
+					v7 = v7 + i32(-4)
+					if v7 != 0 {
+						goto l6
 					}
 				}
-				if uint32(v5) < uint32(i32(12)) {
-					goto l12
+				if v1 == 0 {
+					goto l7
 				}
-			l13:
-				{
-					t23 := int32(load32(mem, uint32(v7+i32(12))))
-					v8 = t23 * i32(1540483477)
-					t24 := int32(load32(mem, uint32(v7+i32(8))))
-					t25 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-					v8 = t24 * i32(1540483477)
-					t26 := int32(load32(mem, uint32(v7+i32(4))))
-					t27 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-					v8 = t26 * i32(1540483477)
-					t28 := int32(load32(mem, uint32(v7)))
-					t29 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-					v8 = t28 * i32(1540483477)
-					v6 = t25 ^ (t27^(t29^((int32(uint32(v8)>>24)^v8)*i32(1540483477)^v6*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-					v7 = v7 + i32(16)
-					if v7 != v4 {
-						goto l13
-					}
-				}
-			l12:
-				if v3 == 0 {
-					goto l14
-				}
-				t30 := int32(load32(mem, uint32(v0+v10+i32(-4))))
-				v7 = i32_shr_u(t30, v3*i32(24))
-				goto l15
+				t10 := int32(load32(mem, uint32(v0+v5+i32(-4))))
+				v4 = i32_shr_u(t10, v1*i32(24))
+				goto l8
+			}
+		l5:
+			v4 = v0 + v7
+			switch v1 {
+			default:
+				goto l7
+			case 2:
+				t11 := int32(load16(mem, uint32(v4)))
+				v4 = t11
+				goto l8
+			case 3:
+				t12 := int32(load16(mem, uint32(v4)))
+				t13 := int32(mem[uint64(uint32(v4))+2])
+				v4 = t12 | t13<<16
+				goto l8
+			case 1:
+				t14 := int32(mem[uint32(v4)])
+				v4 = t14
 			}
 		l8:
-			switch v3 {
-			default:
-				goto l14
-			case 2:
-				t31 := int32(load16(mem, uint32(v4)))
-				v7 = t31
-				goto l15
-			case 3:
-				t32 := int32(load16(mem, uint32(v4)))
-				t33 := int32(mem[uint64(uint32(v4))+2])
-				v7 = t32 | t33<<16
-				goto l15
-			case 1:
-				t34 := int32(mem[uint32(v4)])
-				v7 = t34
-			}
-		l15:
-			v6 = (v7 ^ v6) * i32(1540483477)
-		l14:
+			v6 = (v4 ^ v6) * i32(1540483477)
+		l7:
 			m.g0 = v2 + i32(32)
-			v7 = (int32(uint32(v6)>>13) ^ v6) * i32(1540483477)
-			return int32(uint32(v7)>>15) ^ v7
+			v4 = (int32(uint32(v6)>>13) ^ v6) * i32(1540483477)
+			return int32(uint32(v4)>>15) ^ v4
 		}
 		t2 := int32(load32(mem, uint64(uint32(v2))+28))
 		v5 = t2
@@ -15973,87 +15993,37 @@ l7:
 			if uint32(v6) < uint32(i32(16)) {
 				goto l1
 			}
-			t4 := m.fn133(v4, v6)
+			t4 := m.fn140(v4, v6)
 			mem = m.memory
 			v7 = t4
 			goto l2
 		}
 	l1:
-		if v6 != 0 {
-			goto l3
-		}
 		v7 = i32(0)
-		goto l2
-	l3:
-		v8 = v6 & i32(3)
-		v9 = i32(0)
-		v7 = i32(0)
-		if uint32(v6) < uint32(i32(4)) {
-			goto l4
-		}
-		v10 = v6 & i32(12)
-		v9 = i32(0)
-		v7 = i32(0)
-	l5:
-		{
-			t5 := v7
-			v6 = v4 + v9
-			t6 := int32(int8(mem[uint32(v6)]))
-			var p7 int32
-			if t6 > i32(-65) {
-				p7 = 1
-			}
-			t8 := int32(int8(mem[uint32(v6+i32(1))]))
-			t9 := t5 + p7
-			var p10 int32
-			if t8 > i32(-65) {
-				p10 = 1
-			}
-			t11 := int32(int8(mem[uint32(v6+i32(2))]))
-			t12 := t9 + p10
-			var p13 int32
-			if t11 > i32(-65) {
-				p13 = 1
-			}
-			t14 := int32(int8(mem[uint32(v6+i32(3))]))
-			t15 := t12 + p13
-			var p16 int32
-			if t14 > i32(-65) {
-				p16 = 1
-			}
-			v7 = t15 + p16
-			t17 := v10
-			v9 = v9 + i32(4)
-			if t17 != v9 {
-				goto l5
-			}
-		}
-		if v8 == 0 {
+		if v6 == 0 {
 			goto l2
 		}
-	l4:
-		v6 = v4 + v9
-	l6:
+	l3:
 		{
-			t18 := int32(int8(mem[uint32(v6)]))
-			t19 := v7
-			var p20 int32
-			if t18 > i32(-65) {
-				p20 = 1
+			t5 := int32(int8(mem[uint32(v4)]))
+			t6 := v7
+			var p7 int32
+			if t5 > i32(-65) {
+				p7 = 1
 			}
-			v7 = t19 + p20
-			v6 = v6 + i32(1)
-			v8 = v8 + i32(-1)
-			if v8 != 0 {
-				goto l6
+			v7 = t6 + p7
+			v4 = v4 + i32(1)
+			v6 = v6 + i32(-1)
+			if v6 != 0 {
+				goto l3
 			}
 		}
 	l2:
 		v3 = v5 + v3 + v7
-		goto l7
+		goto l4
 	}
 }
-func (m *Module) fn133(v0, v1 int32) int32 {
+func (m *Module) fn140(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9 int32
 	t0 := v1
 	t1 := v0
@@ -16067,182 +16037,141 @@ func (m *Module) fn133(v0, v1 int32) int32 {
 	if v0 == v2 {
 		goto l0
 	}
-	v7 = i32(0)
 	v1 = i32(0)
-	if uint32(v3) > uint32(i32(-4)) {
-		goto l1
-	}
-	v7 = i32(0)
-	v1 = i32(0)
-l2:
+l1:
 	{
-		t2 := v1
-		v8 = v0 + v7
-		t3 := int32(int8(mem[uint32(v8)]))
+		t2 := int32(int8(mem[uint32(v0)]))
+		t3 := v1
 		var p4 int32
-		if t3 > i32(-65) {
+		if t2 > i32(-65) {
 			p4 = 1
 		}
-		t5 := int32(int8(mem[uint32(v8+i32(1))]))
-		t6 := t2 + p4
-		var p7 int32
-		if t5 > i32(-65) {
-			p7 = 1
-		}
-		t8 := int32(int8(mem[uint32(v8+i32(2))]))
-		t9 := t6 + p7
-		var p10 int32
-		if t8 > i32(-65) {
-			p10 = 1
-		}
-		t11 := int32(int8(mem[uint32(v8+i32(3))]))
-		t12 := t9 + p10
-		var p13 int32
-		if t11 > i32(-65) {
-			p13 = 1
-		}
-		v1 = t12 + p13
-		v7 = v7 + i32(4)
-		if v7 != 0 {
-			goto l2
-		}
-	}
-l1:
-	v8 = v0 + v7
-l3:
-	{
-		t14 := int32(int8(mem[uint32(v8)]))
-		t15 := v1
-		var p16 int32
-		if t14 > i32(-65) {
-			p16 = 1
-		}
-		v1 = t15 + p16
-		v8 = v8 + i32(1)
+		v1 = t3 + p4
+		v0 = v0 + i32(1)
 		v3 = v3 + i32(1)
 		if v3 != 0 {
-			goto l3
+			goto l1
 		}
 	}
 l0:
 	{
 		if v5 == 0 {
-			goto l4
+			goto l2
 		}
-		v8 = v2 + v4&i32(0x7ffffffc)
-		t17 := int32(int8(mem[uint32(v8)]))
-		var p18 int32
-		if t17 > i32(-65) {
-			p18 = 1
+		v0 = v2 + v4&i32(0x7ffffffc)
+		t5 := int32(int8(mem[uint32(v0)]))
+		var p6 int32
+		if t5 > i32(-65) {
+			p6 = 1
 		}
-		v6 = p18
+		v6 = p6
 		if v5 == i32(1) {
-			goto l4
+			goto l2
 		}
-		t19 := int32(int8(mem[uint64(uint32(v8))+1]))
-		t20 := v6
-		var p21 int32
-		if t19 > i32(-65) {
-			p21 = 1
+		t7 := int32(int8(mem[uint64(uint32(v0))+1]))
+		t8 := v6
+		var p9 int32
+		if t7 > i32(-65) {
+			p9 = 1
 		}
-		v6 = t20 + p21
+		v6 = t8 + p9
 		if v5 == i32(2) {
-			goto l4
+			goto l2
 		}
-		t22 := int32(int8(mem[uint64(uint32(v8))+2]))
-		t23 := v6
-		var p24 int32
-		if t22 > i32(-65) {
-			p24 = 1
+		t10 := int32(int8(mem[uint64(uint32(v0))+2]))
+		t11 := v6
+		var p12 int32
+		if t10 > i32(-65) {
+			p12 = 1
 		}
-		v6 = t23 + p24
+		v6 = t11 + p12
 	}
-l4:
-	v7 = int32(uint32(v4) >> 2)
-	v5 = v6 + v1
+l2:
+	v5 = int32(uint32(v4) >> 2)
+	v7 = v6 + v1
 	{
-	l9:
+	l7:
 		{
-			v0 = v2
-			if v7 == 0 {
-				goto l5
+			v6 = v2
+			if v5 == 0 {
+				goto l3
 			}
-			p25 := i32(192)
-			if uint32(v7) < uint32(i32(192)) {
-				p25 = v7
+			p13 := i32(192)
+			if uint32(v5) < uint32(i32(192)) {
+				p13 = v5
 			}
-			v6 = p25
-			v4 = v6 & i32(3)
-			v9 = v6 << 2
-			v1 = v9 & i32(1008)
-			if v1 != 0 {
-				goto l6
+			v4 = p13
+			v8 = v4 & i32(3)
+			v9 = v4 << 2
+			v0 = v9 & i32(1008)
+			if v0 != 0 {
+				goto l4
 			}
-			v8 = i32(0)
-			goto l7
+			v1 = i32(0)
+			goto l5
+		l4:
+			v3 = v6 + v0
+			v1 = i32(0)
+			v0 = v6
 		l6:
-			v3 = v0 + v1
-			v8 = i32(0)
-			v1 = v0
-		l8:
 			{
-				t26 := int32(load32(mem, uint32(v1+i32(12))))
-				v2 = t26
-				t27 := int32(load32(mem, uint32(v1+i32(8))))
-				t28 := (int32(uint32(v2^i32(-1))>>7) | int32(uint32(v2)>>6)) & i32(16843009)
-				v2 = t27
-				t29 := int32(load32(mem, uint32(v1+i32(4))))
-				t30 := (int32(uint32(v2^i32(-1))>>7) | int32(uint32(v2)>>6)) & i32(16843009)
-				v2 = t29
-				t31 := int32(load32(mem, uint32(v1)))
-				t32 := (int32(uint32(v2^i32(-1))>>7) | int32(uint32(v2)>>6)) & i32(16843009)
-				v2 = t31
-				v8 = t28 + (t30 + (t32 + ((int32(uint32(v2^i32(-1))>>7)|int32(uint32(v2)>>6))&i32(16843009) + v8)))
-				v1 = v1 + i32(16)
-				if v1 != v3 {
-					goto l8
+				t14 := int32(load32(mem, uint32(v0+i32(12))))
+				v2 = t14
+				t15 := int32(load32(mem, uint32(v0+i32(8))))
+				t16 := (int32(uint32(v2^i32(-1))>>7) | int32(uint32(v2)>>6)) & i32(16843009)
+				v2 = t15
+				t17 := int32(load32(mem, uint32(v0+i32(4))))
+				t18 := (int32(uint32(v2^i32(-1))>>7) | int32(uint32(v2)>>6)) & i32(16843009)
+				v2 = t17
+				t19 := int32(load32(mem, uint32(v0)))
+				t20 := (int32(uint32(v2^i32(-1))>>7) | int32(uint32(v2)>>6)) & i32(16843009)
+				v2 = t19
+				v1 = t16 + (t18 + (t20 + ((int32(uint32(v2^i32(-1))>>7)|int32(uint32(v2)>>6))&i32(16843009) + v1)))
+				v0 = v0 + i32(16)
+				if v0 != v3 {
+					goto l6
 				}
 			}
-		l7:
-			v7 = v7 - v6
-			v2 = v0 + v9
-			v5 = int32(uint32((int32(uint32(v8)>>8)&i32(0xff00ff)+v8&i32(0xff00ff))*i32(65537))>>16) + v5
-			if v4 == 0 {
-				goto l9
+		l5:
+			v5 = v5 - v4
+			v2 = v6 + v9
+			v7 = int32(uint32((int32(uint32(v1)>>8)&i32(0xff00ff)+v1&i32(0xff00ff))*i32(65537))>>16) + v7
+			if v8 == 0 {
+				goto l7
 			}
 		}
-		v8 = v0 + v6&i32(252)<<2
-		t33 := int32(load32(mem, uint32(v8)))
-		v1 = t33
-		v1 = (int32(uint32(v1^i32(-1))>>7) | int32(uint32(v1)>>6)) & i32(16843009)
+		v1 = v6 + v4&i32(252)<<2
+		t21 := int32(load32(mem, uint32(v1)))
+		v0 = t21
+		v0 = (int32(uint32(v0^i32(-1))>>7) | int32(uint32(v0)>>6)) & i32(16843009)
 		{
-			if v4 == i32(1) {
-				goto l10
+			if v8 == i32(1) {
+				goto l8
 			}
-			t34 := int32(load32(mem, uint64(uint32(v8))+4))
-			v2 = t34
-			v1 = (int32(uint32(v2^i32(-1))>>7)|int32(uint32(v2)>>6))&i32(16843009) + v1
-			if v4 == i32(2) {
-				goto l10
+			t22 := int32(load32(mem, uint64(uint32(v1))+4))
+			v2 = t22
+			v0 = (int32(uint32(v2^i32(-1))>>7)|int32(uint32(v2)>>6))&i32(16843009) + v0
+			if v8 == i32(2) {
+				goto l8
 			}
-			t35 := int32(load32(mem, uint64(uint32(v8))+8))
-			v8 = t35
-			v1 = (int32(uint32(v8^i32(-1))>>7)|int32(uint32(v8)>>6))&i32(16843009) + v1
+			t23 := int32(load32(mem, uint64(uint32(v1))+8))
+			v1 = t23
+			v0 = (int32(uint32(v1^i32(-1))>>7)|int32(uint32(v1)>>6))&i32(16843009) + v0
 		}
-	l10:
-		v5 = int32(uint32((int32(uint32(v1)>>8)&i32(459007)+v1&i32(0xff00ff))*i32(65537))>>16) + v5
+	l8:
+		v7 = int32(uint32((int32(uint32(v0)>>8)&i32(459007)+v0&i32(0xff00ff))*i32(65537))>>16) + v7
 	}
-l5:
-	return v5
+l3:
+	return v7
 }
-func (m *Module) fn134(v0, v1, v2 int32) int32 {
-	t0 := m.fn135(v0, v1)
+func (m *Module) fn141(v0, v1, v2 int32) int32 {
+	t0 := m.fn142(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn135(v0, v1 int32) int32 {
-	var v2, v3, v4, v5, v6, v7, v8, v9, v10 int32
-	var v11 int64
+func (m *Module) fn142(v0, v1 int32) int32 {
+	var v2, v3, v4, v5, v6, v7 int32
+	var v8 int64
 	t0 := m.g0
 	v2 = t0 - i32(32)
 	m.g0 = v2
@@ -16250,96 +16179,96 @@ func (m *Module) fn135(v0, v1 int32) int32 {
 	store32(mem, uint64(uint32(v2))+12, uint32(v1))
 	store32(mem, uint64(uint32(v2))+8, uint32(v0))
 	v3 = i32(0)
-l7:
+l4:
 	{
-		m.fn70(v2+i32(16), v2+i32(8))
+		m.fn77(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v4 = t1
 		if v4 == 0 {
-			p21 := v1
+			p8 := v1
 			if uint32(v3) < uint32(v1) {
-				p21 = v3
+				p8 = v3
 			}
-			v6 = p21
-			v9 = v6 & i32(7)
-			v7 = i32(-1)
-			v4 = v6 & i32(0x7ffffff8)
-			if v4 == 0 {
-				goto l8
+			v6 = p8
+			v3 = v6 & i32(7)
+			v4 = i32(-1)
+			v5 = v6 & i32(0x7ffffff8)
+			if v5 == 0 {
+				goto l5
 			}
-			v8 = v4
+			v7 = v5
 			v6 = v0
-		l9:
+		l6:
 			{
-				t22 := int64(load64(mem, uint32(v6)))
-				t23 := v7
-				v11 = t22
-				v7 = t23 ^ int32(v11)
-				t24 := int32(load32(mem, uint64(uint32(int32(uint32(v7)>>6)&i32(1020)))+53648))
-				t25 := int32(load32(mem, uint64(uint32(v7&i32(255)<<2))+54672))
-				t26 := int32(load32(mem, uint64(uint32(int32(uint32(v7)>>14)&i32(1020)))+52624))
-				t27 := int32(load32(mem, uint64(uint32(int32(uint32(v7)>>22)&i32(1020)))+51600))
-				t28 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v11)>>32))&i32(255)<<2))+50576))
-				t29 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v11)>>40))&i32(255)<<2))+49552))
-				t30 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v11)>>48))&i32(255)<<2))+48528))
-				t31 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v11)>>56))<<2))+47504))
-				v7 = t24 ^ t25 ^ t26 ^ t27 ^ t28 ^ t29 ^ t30 ^ t31
+				t9 := int64(load64(mem, uint32(v6)))
+				t10 := v4
+				v8 = t9
+				v4 = t10 ^ int32(v8)
+				t11 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>6)&i32(1020)))+53752))
+				t12 := int32(load32(mem, uint64(uint32(v4&i32(255)<<2))+54776))
+				t13 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>14)&i32(1020)))+52728))
+				t14 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>22)&i32(1020)))+51704))
+				t15 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v8)>>32))&i32(255)<<2))+50680))
+				t16 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v8)>>40))&i32(255)<<2))+49656))
+				t17 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v8)>>48))&i32(255)<<2))+48632))
+				t18 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v8)>>56))<<2))+47608))
+				v4 = t11 ^ t12 ^ t13 ^ t14 ^ t15 ^ t16 ^ t17 ^ t18
 				v6 = v6 + i32(8)
-				v8 = v8 + i32(-8)
-				if v8 != 0 {
-					goto l9
+				v7 = v7 + i32(-8)
+				if v7 != 0 {
+					goto l6
 				}
 			}
-		l8:
+		l5:
 			{
-				if v9 == 0 {
-					goto l10
+				if v3 == 0 {
+					goto l7
 				}
-				v6 = v0 + v4
-				t32 := int32(mem[uint32(v6)])
-				t33 := int32(load32(mem, uint64(uint32((t32^v7)&i32(255)<<2))+47504))
-				v7 = t33 ^ int32(uint32(v7)>>8)
-				if v9 == i32(1) {
-					goto l10
+				v6 = v0 + v5
+				t19 := int32(mem[uint32(v6)])
+				t20 := int32(load32(mem, uint64(uint32((t19^v4)&i32(255)<<2))+47608))
+				v4 = t20 ^ int32(uint32(v4)>>8)
+				if v3 == i32(1) {
+					goto l7
 				}
-				t34 := int32(mem[uint64(uint32(v6))+1])
-				t35 := int32(load32(mem, uint64(uint32((t34^v7)&i32(255)<<2))+47504))
-				v7 = t35 ^ int32(uint32(v7)>>8)
-				if v9 == i32(2) {
-					goto l10
+				t21 := int32(mem[uint64(uint32(v6))+1])
+				t22 := int32(load32(mem, uint64(uint32((t21^v4)&i32(255)<<2))+47608))
+				v4 = t22 ^ int32(uint32(v4)>>8)
+				if v3 == i32(2) {
+					goto l7
 				}
-				t36 := int32(mem[uint64(uint32(v6))+2])
-				t37 := int32(load32(mem, uint64(uint32((t36^v7)&i32(255)<<2))+47504))
-				v7 = t37 ^ int32(uint32(v7)>>8)
-				if v9 == i32(3) {
-					goto l10
+				t23 := int32(mem[uint64(uint32(v6))+2])
+				t24 := int32(load32(mem, uint64(uint32((t23^v4)&i32(255)<<2))+47608))
+				v4 = t24 ^ int32(uint32(v4)>>8)
+				if v3 == i32(3) {
+					goto l7
 				}
-				t38 := int32(mem[uint64(uint32(v6))+3])
-				t39 := int32(load32(mem, uint64(uint32((t38^v7)&i32(255)<<2))+47504))
-				v7 = t39 ^ int32(uint32(v7)>>8)
-				if v9 == i32(4) {
-					goto l10
+				t25 := int32(mem[uint64(uint32(v6))+3])
+				t26 := int32(load32(mem, uint64(uint32((t25^v4)&i32(255)<<2))+47608))
+				v4 = t26 ^ int32(uint32(v4)>>8)
+				if v3 == i32(4) {
+					goto l7
 				}
-				t40 := int32(mem[uint64(uint32(v6))+4])
-				t41 := int32(load32(mem, uint64(uint32((t40^v7)&i32(255)<<2))+47504))
-				v7 = t41 ^ int32(uint32(v7)>>8)
-				if v9 == i32(5) {
-					goto l10
+				t27 := int32(mem[uint64(uint32(v6))+4])
+				t28 := int32(load32(mem, uint64(uint32((t27^v4)&i32(255)<<2))+47608))
+				v4 = t28 ^ int32(uint32(v4)>>8)
+				if v3 == i32(5) {
+					goto l7
 				}
-				t42 := int32(mem[uint64(uint32(v6))+5])
-				t43 := int32(load32(mem, uint64(uint32((t42^v7)&i32(255)<<2))+47504))
-				v7 = t43 ^ int32(uint32(v7)>>8)
-				if v9 == i32(6) {
-					goto l10
+				t29 := int32(mem[uint64(uint32(v6))+5])
+				t30 := int32(load32(mem, uint64(uint32((t29^v4)&i32(255)<<2))+47608))
+				v4 = t30 ^ int32(uint32(v4)>>8)
+				if v3 == i32(6) {
+					goto l7
 				}
-				t44 := int32(mem[uint64(uint32(v6))+6])
-				t45 := int32(load32(mem, uint64(uint32((t44^v7)&i32(255)<<2))+47504))
-				v7 = t45 ^ int32(uint32(v7)>>8)
+				t31 := int32(mem[uint64(uint32(v6))+6])
+				t32 := int32(load32(mem, uint64(uint32((t31^v4)&i32(255)<<2))+47608))
+				v4 = t32 ^ int32(uint32(v4)>>8)
 			}
-		l10:
+		l7:
 			m.g0 = v2 + i32(32)
-			return v7 ^ i32(-1)
+			return v4 ^ i32(-1)
 		}
 		t2 := int32(load32(mem, uint64(uint32(v2))+28))
 		v5 = t2
@@ -16349,219 +16278,116 @@ l7:
 			if uint32(v6) < uint32(i32(16)) {
 				goto l1
 			}
-			t4 := m.fn133(v4, v6)
+			t4 := m.fn140(v4, v6)
 			mem = m.memory
 			v7 = t4
 			goto l2
 		}
 	l1:
-		if v6 != 0 {
-			goto l3
-		}
 		v7 = i32(0)
-		goto l2
-	l3:
-		v8 = v6 & i32(3)
-		v9 = i32(0)
-		v7 = i32(0)
-		if uint32(v6) < uint32(i32(4)) {
-			goto l4
-		}
-		v10 = v6 & i32(12)
-		v9 = i32(0)
-		v7 = i32(0)
-	l5:
-		{
-			t5 := v7
-			v6 = v4 + v9
-			t6 := int32(int8(mem[uint32(v6)]))
-			var p7 int32
-			if t6 > i32(-65) {
-				p7 = 1
-			}
-			t8 := int32(int8(mem[uint32(v6+i32(1))]))
-			t9 := t5 + p7
-			var p10 int32
-			if t8 > i32(-65) {
-				p10 = 1
-			}
-			t11 := int32(int8(mem[uint32(v6+i32(2))]))
-			t12 := t9 + p10
-			var p13 int32
-			if t11 > i32(-65) {
-				p13 = 1
-			}
-			t14 := int32(int8(mem[uint32(v6+i32(3))]))
-			t15 := t12 + p13
-			var p16 int32
-			if t14 > i32(-65) {
-				p16 = 1
-			}
-			v7 = t15 + p16
-			t17 := v10
-			v9 = v9 + i32(4)
-			if t17 != v9 {
-				goto l5
-			}
-		}
-		if v8 == 0 {
+		if v6 == 0 {
 			goto l2
 		}
-	l4:
-		v6 = v4 + v9
-	l6:
+	l3:
 		{
-			t18 := int32(int8(mem[uint32(v6)]))
-			t19 := v7
-			var p20 int32
-			if t18 > i32(-65) {
-				p20 = 1
+			t5 := int32(int8(mem[uint32(v4)]))
+			t6 := v7
+			var p7 int32
+			if t5 > i32(-65) {
+				p7 = 1
 			}
-			v7 = t19 + p20
-			v6 = v6 + i32(1)
-			v8 = v8 + i32(-1)
-			if v8 != 0 {
-				goto l6
+			v7 = t6 + p7
+			v4 = v4 + i32(1)
+			v6 = v6 + i32(-1)
+			if v6 != 0 {
+				goto l3
 			}
 		}
 	l2:
 		v3 = v5 + v3 + v7
-		goto l7
+		goto l4
 	}
 }
-func (m *Module) fn136(v0, v1, v2 int32) int32 {
-	var v3, v4 int32
+func (m *Module) fn143(v0, v1, v2 int32) int32 {
+	var v3 int32
 	{
 		if v1 != 0 {
-			v3 = v1 & i32(3)
-			v4 = i32(-2128831035)
+			v3 = i32(-2128831035)
 			mem := m.memory
-			if uint32(v1) < uint32(i32(4)) {
-				goto l4
-			}
-			v1 = v1 & i32(0x7ffffffc)
-			v4 = i32(-2128831035)
-		l2:
+		l1:
 			{
 				t1 := int32(mem[uint32(v0)])
-				t2 := int32(mem[uint32(v0+i32(1))])
-				t3 := int32(mem[uint32(v0+i32(2))])
-				t4 := int32(mem[uint32(v0+i32(3))])
-				v4 = ((((v4^t1)*i32(16777619)^t2)*i32(16777619)^t3)*i32(16777619) ^ t4) * i32(16777619)
-				v0 = v0 + i32(4)
-				v1 = v1 + i32(-4)
-				if v1 != 0 {
-					goto l2
-				}
-			}
-			if v3 == 0 {
-				goto l3
-			}
-		l4:
-			{
-				t5 := int32(mem[uint32(v0)])
-				v4 = (v4 ^ t5) * i32(16777619)
+				v3 = (v3 ^ t1) * i32(16777619)
 				v0 = v0 + i32(1)
-				v3 = v3 + i32(-1)
-				if v3 != 0 {
-					goto l4
+				v1 = v1 + i32(-1)
+				if v1 != 0 {
+					goto l1
 				}
 			}
-		l3:
-			t6 := v4
-			v0 = v4 >> 31
-			t7 := int32(uint32(t6^v0-v0) % uint32(v2))
-			return t7
+			t2 := v3
+			v0 = v3 >> 31
+			t3 := int32(uint32(t2^v0-v0) % uint32(v2))
+			return t3
 		}
 		t0 := int32(uint32(i32(2128831035)) % uint32(v2))
 		return t0
 	}
 }
-func (m *Module) fn137(v0, v1, v2 int32) int32 {
-	var v3, v4, v5, v6, v7, v8, v9 int32
+func (m *Module) fn144(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = v1 ^ i32(-1756908916)
-	v5 = v0 + v1&i32(0x7ffffffc)
+	v5 = v1 & i32(0x7ffffffc)
 	mem := m.memory
 	{
 		if uint32(v1) < uint32(i32(4)) {
 			goto l0
 		}
-		v6 = v1 + i32(-4)
-		if v6&i32(12) != i32(12) {
-			goto l1
-		}
-		v7 = v0
-		goto l5
+		v6 = v0
 	l1:
-		v8 = (int32(uint32(v6)>>2) + i32(1)) & i32(3)
-		v7 = v0
-	l3:
 		{
-			t0 := int32(load32(mem, uint32(v7)))
-			v9 = t0 * i32(1540483477)
-			v4 = (int32(uint32(v9)>>24)^v9)*i32(1540483477) ^ v4*i32(1540483477)
-			v7 = v7 + i32(4)
-			v8 = v8 + i32(-1)
-			if v8 != 0 {
-				goto l3
+			t0 := int32(load32(mem, uint32(v6)))
+			v7 = t0 * i32(1540483477)
+			v4 = (int32(uint32(v7)>>24)^v7)*i32(1540483477) ^ v4*i32(1540483477)
+			v6 = v6 + i32(4)
+			v5 = v5 + i32(-4)
+			if v5 != 0 {
+				goto l1
 			}
 		}
-		if uint32(v6) < uint32(i32(12)) {
-			goto l4
-		}
-	l5:
-		{
-			t1 := int32(load32(mem, uint32(v7+i32(12))))
-			v8 = t1 * i32(1540483477)
-			t2 := int32(load32(mem, uint32(v7+i32(8))))
-			t3 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t2 * i32(1540483477)
-			t4 := int32(load32(mem, uint32(v7+i32(4))))
-			t5 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t4 * i32(1540483477)
-			t6 := int32(load32(mem, uint32(v7)))
-			t7 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t6 * i32(1540483477)
-			v4 = t3 ^ (t5^(t7^((int32(uint32(v8)>>24)^v8)*i32(1540483477)^v4*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-			v7 = v7 + i32(16)
-			if v7 != v5 {
-				goto l5
-			}
-		}
-	l4:
 		if v3 == 0 {
-			goto l6
+			goto l2
 		}
-		t8 := int32(load32(mem, uint32(v0+v1+i32(-4))))
-		v7 = i32_shr_u(t8, v3*i32(24))
-		goto l7
+		t1 := int32(load32(mem, uint32(v0+v1+i32(-4))))
+		v6 = i32_shr_u(t1, v3*i32(24))
+		goto l3
 	}
 l0:
+	v6 = v0 + v5
 	switch v3 {
 	default:
-		goto l6
+		goto l2
 	case 2:
-		t9 := int32(load16(mem, uint32(v5)))
-		v7 = t9
-		goto l7
+		t2 := int32(load16(mem, uint32(v6)))
+		v6 = t2
+		goto l3
 	case 3:
-		t10 := int32(load16(mem, uint32(v5)))
-		t11 := int32(mem[uint64(uint32(v5))+2])
-		v7 = t10 | t11<<16
-		goto l7
+		t3 := int32(load16(mem, uint32(v6)))
+		t4 := int32(mem[uint64(uint32(v6))+2])
+		v6 = t3 | t4<<16
+		goto l3
 	case 1:
-		t12 := int32(mem[uint32(v5)])
-		v7 = t12
+		t5 := int32(mem[uint32(v6)])
+		v6 = t5
 	}
-l7:
-	v4 = (v7 ^ v4) * i32(1540483477)
-l6:
-	v7 = (int32(uint32(v4)>>13) ^ v4) * i32(1540483477)
-	t13 := int32(uint32(int32(uint32(v7)>>15)^v7) % uint32(v2))
-	return t13
+l3:
+	v4 = (v6 ^ v4) * i32(1540483477)
+l2:
+	v6 = (int32(uint32(v4)>>13) ^ v4) * i32(1540483477)
+	t6 := int32(uint32(int32(uint32(v6)>>15)^v6) % uint32(v2))
+	return t6
 }
-func (m *Module) fn138(v0, v1, v2 int32) int32 {
+func (m *Module) fn145(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6 int32
 	var v7 int64
 	v3 = v1 & i32(7)
@@ -16579,14 +16405,14 @@ l1:
 		t1 := v4
 		v7 = t0
 		v4 = t1 ^ int32(v7)
-		t2 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>6)&i32(1020)))+53648))
-		t3 := int32(load32(mem, uint64(uint32(v4&i32(255)<<2))+54672))
-		t4 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>14)&i32(1020)))+52624))
-		t5 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>22)&i32(1020)))+51600))
-		t6 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>32))&i32(255)<<2))+50576))
-		t7 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>40))&i32(255)<<2))+49552))
-		t8 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>48))&i32(255)<<2))+48528))
-		t9 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>56))<<2))+47504))
+		t2 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>6)&i32(1020)))+53752))
+		t3 := int32(load32(mem, uint64(uint32(v4&i32(255)<<2))+54776))
+		t4 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>14)&i32(1020)))+52728))
+		t5 := int32(load32(mem, uint64(uint32(int32(uint32(v4)>>22)&i32(1020)))+51704))
+		t6 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>32))&i32(255)<<2))+50680))
+		t7 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>40))&i32(255)<<2))+49656))
+		t8 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>48))&i32(255)<<2))+48632))
+		t9 := int32(load32(mem, uint64(uint32(int32(int64(uint64(v7)>>56))<<2))+47608))
 		v4 = t2 ^ t3 ^ t4 ^ t5 ^ t6 ^ t7 ^ t8 ^ t9
 		v1 = v1 + i32(8)
 		v6 = v6 + i32(-8)
@@ -16601,161 +16427,103 @@ l0:
 		}
 		v1 = v0 + v5
 		t10 := int32(mem[uint32(v1)])
-		t11 := int32(load32(mem, uint64(uint32((t10^v4)&i32(255)<<2))+47504))
+		t11 := int32(load32(mem, uint64(uint32((t10^v4)&i32(255)<<2))+47608))
 		v4 = t11 ^ int32(uint32(v4)>>8)
 		if v3 == i32(1) {
 			goto l2
 		}
 		t12 := int32(mem[uint64(uint32(v1))+1])
-		t13 := int32(load32(mem, uint64(uint32((t12^v4)&i32(255)<<2))+47504))
+		t13 := int32(load32(mem, uint64(uint32((t12^v4)&i32(255)<<2))+47608))
 		v4 = t13 ^ int32(uint32(v4)>>8)
 		if v3 == i32(2) {
 			goto l2
 		}
 		t14 := int32(mem[uint64(uint32(v1))+2])
-		t15 := int32(load32(mem, uint64(uint32((t14^v4)&i32(255)<<2))+47504))
+		t15 := int32(load32(mem, uint64(uint32((t14^v4)&i32(255)<<2))+47608))
 		v4 = t15 ^ int32(uint32(v4)>>8)
 		if v3 == i32(3) {
 			goto l2
 		}
 		t16 := int32(mem[uint64(uint32(v1))+3])
-		t17 := int32(load32(mem, uint64(uint32((t16^v4)&i32(255)<<2))+47504))
+		t17 := int32(load32(mem, uint64(uint32((t16^v4)&i32(255)<<2))+47608))
 		v4 = t17 ^ int32(uint32(v4)>>8)
 		if v3 == i32(4) {
 			goto l2
 		}
 		t18 := int32(mem[uint64(uint32(v1))+4])
-		t19 := int32(load32(mem, uint64(uint32((t18^v4)&i32(255)<<2))+47504))
+		t19 := int32(load32(mem, uint64(uint32((t18^v4)&i32(255)<<2))+47608))
 		v4 = t19 ^ int32(uint32(v4)>>8)
 		if v3 == i32(5) {
 			goto l2
 		}
 		t20 := int32(mem[uint64(uint32(v1))+5])
-		t21 := int32(load32(mem, uint64(uint32((t20^v4)&i32(255)<<2))+47504))
+		t21 := int32(load32(mem, uint64(uint32((t20^v4)&i32(255)<<2))+47608))
 		v4 = t21 ^ int32(uint32(v4)>>8)
 		if v3 == i32(6) {
 			goto l2
 		}
 		t22 := int32(mem[uint64(uint32(v1))+6])
-		t23 := int32(load32(mem, uint64(uint32((t22^v4)&i32(255)<<2))+47504))
+		t23 := int32(load32(mem, uint64(uint32((t22^v4)&i32(255)<<2))+47608))
 		v4 = t23 ^ int32(uint32(v4)>>8)
 	}
 l2:
 	t24 := int32(uint32(v4^i32(-1)) % uint32(v2))
 	return t24
 }
-func (m *Module) fn139(v0, v1, v2 int32) int32 {
-	var v3, v4, v5 int32
+func (m *Module) fn146(v0, v1, v2 int32) int32 {
+	var v3 int32
 	{
 		if v1 != 0 {
-			v3 = v1 & i32(3)
-			v4 = i32(0)
-			v5 = i32(1)
+			v3 = i32(1)
 			mem := m.memory
-			if uint32(v1) < uint32(i32(4)) {
-				goto l1
-			}
-			v1 = v1 & i32(0x7ffffffc)
-			v4 = i32(0)
-			v5 = i32(1)
-		l2:
-			{
-				t1 := v5 * i32(31)
-				v5 = v0 + v4
-				t2 := int32(int8(mem[uint32(v5)]))
-				t3 := int32(int8(mem[uint32(v5+i32(1))]))
-				t4 := int32(int8(mem[uint32(v5+i32(2))]))
-				t5 := int32(int8(mem[uint32(v5+i32(3))]))
-				v5 = (((t1+t2)*i32(31)+t3)*i32(31)+t4)*i32(31) + t5
-				t6 := v1
-				v4 = v4 + i32(4)
-				if t6 != v4 {
-					goto l2
-				}
-			}
-			if v3 == 0 {
-				goto l3
-			}
 		l1:
-			v4 = v0 + v4
-		l4:
 			{
-				t7 := int32(int8(mem[uint32(v4)]))
-				v5 = v5*i32(31) + t7
-				v4 = v4 + i32(1)
-				v3 = v3 + i32(-1)
-				if v3 != 0 {
-					goto l4
+				t1 := int32(int8(mem[uint32(v0)]))
+				v3 = v3*i32(31) + t1
+				v0 = v0 + i32(1)
+				v1 = v1 + i32(-1)
+				if v1 != 0 {
+					goto l1
 				}
 			}
-		l3:
-			t8 := v5
-			v4 = v5 >> 31
-			t9 := int32(uint32((t8^v4-v4)&i32(0x7fffffff)) % uint32(v2))
-			return t9
+			t2 := v3
+			v0 = v3 >> 31
+			t3 := int32(uint32((t2^v0-v0)&i32(0x7fffffff)) % uint32(v2))
+			return t3
 		}
 		t0 := int32(uint32(i32(1)) % uint32(v2))
 		return t0
 	}
 }
-func (m *Module) fn140(v0, v1 int32) int32 {
-	var v2, v3, v4 int32
+func (m *Module) fn147(v0, v1 int32) int32 {
+	var v2 int32
 	if v1 != 0 {
-		v2 = v1 & i32(3)
-		v3 = i32(0)
-		v4 = i32(1)
+		v2 = i32(1)
 		mem := m.memory
-		if uint32(v1) < uint32(i32(4)) {
-			goto l1
-		}
-		v1 = v1 & i32(0x7ffffffc)
-		v3 = i32(0)
-		v4 = i32(1)
-	l2:
-		{
-			t0 := v4 * i32(31)
-			v4 = v0 + v3
-			t1 := int32(int8(mem[uint32(v4)]))
-			t2 := int32(int8(mem[uint32(v4+i32(1))]))
-			t3 := int32(int8(mem[uint32(v4+i32(2))]))
-			t4 := int32(int8(mem[uint32(v4+i32(3))]))
-			v4 = (((t0+t1)*i32(31)+t2)*i32(31)+t3)*i32(31) + t4
-			t5 := v1
-			v3 = v3 + i32(4)
-			if t5 != v3 {
-				goto l2
-			}
-		}
-		if v2 == 0 {
-			goto l3
-		}
 	l1:
-		v3 = v0 + v3
-	l4:
 		{
-			t6 := int32(int8(mem[uint32(v3)]))
-			v4 = v4*i32(31) + t6
-			v3 = v3 + i32(1)
-			v2 = v2 + i32(-1)
-			if v2 != 0 {
-				goto l4
+			t0 := int32(int8(mem[uint32(v0)]))
+			v2 = v2*i32(31) + t0
+			v0 = v0 + i32(1)
+			v1 = v1 + i32(-1)
+			if v1 != 0 {
+				goto l1
 			}
 		}
-	l3:
-		return v4
+		return v2
 	}
 	return i32(1)
 }
-func (m *Module) fn141(v0, v1, v2 int32) int32 {
-	t0 := m.fn97(v0, v1)
+func (m *Module) fn148(v0, v1, v2 int32) int32 {
+	t0 := m.fn104(v0, v1)
 	v1 = t0
 	t1 := v1
 	v1 = v1 >> 31
 	t2 := int32(uint32((t1^v1-v1)&i32(0x7fffffff)) % uint32(v2))
 	return t2
 }
-func (m *Module) fn142(v0, v1, v2 int32) int32 {
-	var v3, v4, v5, v6, v7, v8, v9 int32
+func (m *Module) fn149(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7 int32
 	p0 := v1 + i32(-16)
 	if uint32(v1) < uint32(i32(16)) {
 		p0 = v1
@@ -16763,91 +16531,58 @@ func (m *Module) fn142(v0, v1, v2 int32) int32 {
 	v3 = p0
 	v4 = v3 & i32(3)
 	v5 = v3 ^ i32(-1756908916)
-	t1 := v0
-	v1 = v3 & i32(0x7ffffffc)
-	v6 = t1 + v1
+	v6 = v3 & i32(0x7ffffffc)
 	mem := m.memory
 	{
 		if uint32(v3) < uint32(i32(4)) {
 			goto l0
 		}
-		v7 = v1 + i32(-4)
-		if v7&i32(12) != i32(12) {
-			goto l1
-		}
 		v1 = v0
-		goto l2
 	l1:
-		v8 = (int32(uint32(v7)>>2) + i32(1)) & i32(3)
-		v1 = v0
-	l3:
 		{
-			t2 := int32(load32(mem, uint32(v1)))
-			v9 = t2 * i32(1540483477)
-			v5 = (int32(uint32(v9)>>24)^v9)*i32(1540483477) ^ v5*i32(1540483477)
+			t1 := int32(load32(mem, uint32(v1)))
+			v7 = t1 * i32(1540483477)
+			v5 = (int32(uint32(v7)>>24)^v7)*i32(1540483477) ^ v5*i32(1540483477)
 			v1 = v1 + i32(4)
-			v8 = v8 + i32(-1)
-			if v8 != 0 {
-				goto l3
+			v6 = v6 + i32(-4)
+			if v6 != 0 {
+				goto l1
 			}
 		}
-	l2:
-		if uint32(v7) < uint32(i32(12)) {
-			goto l4
-		}
-	l5:
-		{
-			t3 := int32(load32(mem, uint32(v1+i32(12))))
-			v8 = t3 * i32(1540483477)
-			t4 := int32(load32(mem, uint32(v1+i32(8))))
-			t5 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t4 * i32(1540483477)
-			t6 := int32(load32(mem, uint32(v1+i32(4))))
-			t7 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t6 * i32(1540483477)
-			t8 := int32(load32(mem, uint32(v1)))
-			t9 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t8 * i32(1540483477)
-			v5 = t5 ^ (t7^(t9^((int32(uint32(v8)>>24)^v8)*i32(1540483477)^v5*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-			v1 = v1 + i32(16)
-			if v1 != v6 {
-				goto l5
-			}
-		}
-	l4:
 		if v4 == 0 {
-			goto l6
+			goto l2
 		}
-		t10 := int32(load32(mem, uint32(v0+v3+i32(-4))))
-		v1 = i32_shr_u(t10, v4*i32(24))
-		goto l7
+		t2 := int32(load32(mem, uint32(v0+v3+i32(-4))))
+		v1 = i32_shr_u(t2, v4*i32(24))
+		goto l3
 	}
 l0:
+	v1 = v0 + v6
 	switch v4 {
 	default:
-		goto l6
+		goto l2
 	case 2:
-		t11 := int32(load16(mem, uint32(v6)))
-		v1 = t11
-		goto l7
+		t3 := int32(load16(mem, uint32(v1)))
+		v1 = t3
+		goto l3
 	case 3:
-		t12 := int32(load16(mem, uint32(v6)))
-		t13 := int32(mem[uint64(uint32(v6))+2])
-		v1 = t12 | t13<<16
-		goto l7
+		t4 := int32(load16(mem, uint32(v1)))
+		t5 := int32(mem[uint64(uint32(v1))+2])
+		v1 = t4 | t5<<16
+		goto l3
 	case 1:
-		t14 := int32(mem[uint32(v6)])
-		v1 = t14
+		t6 := int32(mem[uint32(v1)])
+		v1 = t6
 	}
-l7:
+l3:
 	v5 = (v1 ^ v5) * i32(1540483477)
-l6:
+l2:
 	v1 = (int32(uint32(v5)>>13) ^ v5) * i32(1540483477)
-	t15 := int32(uint32(int32(uint32(v1)>>15)^v1&i32(0x7fffffff)) % uint32(v2))
-	return t15
+	t7 := int32(uint32(int32(uint32(v1)>>15)^v1&i32(0x7fffffff)) % uint32(v2))
+	return t7
 }
-func (m *Module) fn143(v0, v1 int32) int32 {
-	var v2, v3, v4, v5, v6, v7, v8 int32
+func (m *Module) fn150(v0, v1 int32) int32 {
+	var v2, v3, v4, v5, v6 int32
 	p0 := v1 + i32(-16)
 	if uint32(v1) < uint32(i32(16)) {
 		p0 = v1
@@ -16855,90 +16590,57 @@ func (m *Module) fn143(v0, v1 int32) int32 {
 	v2 = p0
 	v3 = v2 & i32(3)
 	v4 = v2 ^ i32(-1756908916)
-	t1 := v0
-	v1 = v2 & i32(0x7ffffffc)
-	v5 = t1 + v1
+	v5 = v2 & i32(0x7ffffffc)
 	mem := m.memory
 	{
 		if uint32(v2) < uint32(i32(4)) {
 			goto l0
 		}
-		v6 = v1 + i32(-4)
-		if v6&i32(12) != i32(12) {
-			goto l1
-		}
 		v1 = v0
-		goto l2
 	l1:
-		v7 = (int32(uint32(v6)>>2) + i32(1)) & i32(3)
-		v1 = v0
-	l3:
 		{
-			t2 := int32(load32(mem, uint32(v1)))
-			v8 = t2 * i32(1540483477)
-			v4 = (int32(uint32(v8)>>24)^v8)*i32(1540483477) ^ v4*i32(1540483477)
+			t1 := int32(load32(mem, uint32(v1)))
+			v6 = t1 * i32(1540483477)
+			v4 = (int32(uint32(v6)>>24)^v6)*i32(1540483477) ^ v4*i32(1540483477)
 			v1 = v1 + i32(4)
-			v7 = v7 + i32(-1)
-			if v7 != 0 {
-				goto l3
+			v5 = v5 + i32(-4)
+			if v5 != 0 {
+				goto l1
 			}
 		}
-	l2:
-		if uint32(v6) < uint32(i32(12)) {
-			goto l4
-		}
-	l5:
-		{
-			t3 := int32(load32(mem, uint32(v1+i32(12))))
-			v7 = t3 * i32(1540483477)
-			t4 := int32(load32(mem, uint32(v1+i32(8))))
-			t5 := (int32(uint32(v7)>>24) ^ v7) * i32(1540483477)
-			v7 = t4 * i32(1540483477)
-			t6 := int32(load32(mem, uint32(v1+i32(4))))
-			t7 := (int32(uint32(v7)>>24) ^ v7) * i32(1540483477)
-			v7 = t6 * i32(1540483477)
-			t8 := int32(load32(mem, uint32(v1)))
-			t9 := (int32(uint32(v7)>>24) ^ v7) * i32(1540483477)
-			v7 = t8 * i32(1540483477)
-			v4 = t5 ^ (t7^(t9^((int32(uint32(v7)>>24)^v7)*i32(1540483477)^v4*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-			v1 = v1 + i32(16)
-			if v1 != v5 {
-				goto l5
-			}
-		}
-	l4:
 		if v3 == 0 {
-			goto l6
+			goto l2
 		}
-		t10 := int32(load32(mem, uint32(v0+v2+i32(-4))))
-		v1 = i32_shr_u(t10, v3*i32(24))
-		goto l7
+		t2 := int32(load32(mem, uint32(v0+v2+i32(-4))))
+		v1 = i32_shr_u(t2, v3*i32(24))
+		goto l3
 	}
 l0:
+	v1 = v0 + v5
 	switch v3 {
 	default:
-		goto l6
+		goto l2
 	case 2:
-		t11 := int32(load16(mem, uint32(v5)))
-		v1 = t11
-		goto l7
+		t3 := int32(load16(mem, uint32(v1)))
+		v1 = t3
+		goto l3
 	case 3:
-		t12 := int32(load16(mem, uint32(v5)))
-		t13 := int32(mem[uint64(uint32(v5))+2])
-		v1 = t12 | t13<<16
-		goto l7
+		t4 := int32(load16(mem, uint32(v1)))
+		t5 := int32(mem[uint64(uint32(v1))+2])
+		v1 = t4 | t5<<16
+		goto l3
 	case 1:
-		t14 := int32(mem[uint32(v5)])
-		v1 = t14
+		t6 := int32(mem[uint32(v1)])
+		v1 = t6
 	}
-l7:
+l3:
 	v4 = (v1 ^ v4) * i32(1540483477)
-l6:
+l2:
 	v1 = (int32(uint32(v4)>>13) ^ v4) * i32(1540483477)
 	return int32(uint32(v1)>>15) ^ v1
 }
-func (m *Module) fn144(v0, v1, v2 int32) int32 {
-	var v3, v4, v5, v6, v7, v8, v9 int32
+func (m *Module) fn151(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7 int32
 	p0 := v1 + i32(-8)
 	if uint32(v1) < uint32(i32(8)) {
 		p0 = v1
@@ -16946,91 +16648,58 @@ func (m *Module) fn144(v0, v1, v2 int32) int32 {
 	v3 = p0
 	v4 = v3 & i32(3)
 	v5 = v3 ^ i32(-1756908916)
-	t1 := v0
-	v1 = v3 & i32(0x7ffffffc)
-	v6 = t1 + v1
+	v6 = v3 & i32(0x7ffffffc)
 	mem := m.memory
 	{
 		if uint32(v3) < uint32(i32(4)) {
 			goto l0
 		}
-		v7 = v1 + i32(-4)
-		if v7&i32(12) != i32(12) {
-			goto l1
-		}
 		v1 = v0
-		goto l2
 	l1:
-		v8 = (int32(uint32(v7)>>2) + i32(1)) & i32(3)
-		v1 = v0
-	l3:
 		{
-			t2 := int32(load32(mem, uint32(v1)))
-			v9 = t2 * i32(1540483477)
-			v5 = (int32(uint32(v9)>>24)^v9)*i32(1540483477) ^ v5*i32(1540483477)
+			t1 := int32(load32(mem, uint32(v1)))
+			v7 = t1 * i32(1540483477)
+			v5 = (int32(uint32(v7)>>24)^v7)*i32(1540483477) ^ v5*i32(1540483477)
 			v1 = v1 + i32(4)
-			v8 = v8 + i32(-1)
-			if v8 != 0 {
-				goto l3
+			v6 = v6 + i32(-4)
+			if v6 != 0 {
+				goto l1
 			}
 		}
-	l2:
-		if uint32(v7) < uint32(i32(12)) {
-			goto l4
-		}
-	l5:
-		{
-			t3 := int32(load32(mem, uint32(v1+i32(12))))
-			v8 = t3 * i32(1540483477)
-			t4 := int32(load32(mem, uint32(v1+i32(8))))
-			t5 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t4 * i32(1540483477)
-			t6 := int32(load32(mem, uint32(v1+i32(4))))
-			t7 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t6 * i32(1540483477)
-			t8 := int32(load32(mem, uint32(v1)))
-			t9 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t8 * i32(1540483477)
-			v5 = t5 ^ (t7^(t9^((int32(uint32(v8)>>24)^v8)*i32(1540483477)^v5*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-			v1 = v1 + i32(16)
-			if v1 != v6 {
-				goto l5
-			}
-		}
-	l4:
 		if v4 == 0 {
-			goto l6
+			goto l2
 		}
-		t10 := int32(load32(mem, uint32(v0+v3+i32(-4))))
-		v1 = i32_shr_u(t10, v4*i32(24))
-		goto l7
+		t2 := int32(load32(mem, uint32(v0+v3+i32(-4))))
+		v1 = i32_shr_u(t2, v4*i32(24))
+		goto l3
 	}
 l0:
+	v1 = v0 + v6
 	switch v4 {
 	default:
-		goto l6
+		goto l2
 	case 2:
-		t11 := int32(load16(mem, uint32(v6)))
-		v1 = t11
-		goto l7
+		t3 := int32(load16(mem, uint32(v1)))
+		v1 = t3
+		goto l3
 	case 3:
-		t12 := int32(load16(mem, uint32(v6)))
-		t13 := int32(mem[uint64(uint32(v6))+2])
-		v1 = t12 | t13<<16
-		goto l7
+		t4 := int32(load16(mem, uint32(v1)))
+		t5 := int32(mem[uint64(uint32(v1))+2])
+		v1 = t4 | t5<<16
+		goto l3
 	case 1:
-		t14 := int32(mem[uint32(v6)])
-		v1 = t14
+		t6 := int32(mem[uint32(v1)])
+		v1 = t6
 	}
-l7:
+l3:
 	v5 = (v1 ^ v5) * i32(1540483477)
-l6:
+l2:
 	v1 = (int32(uint32(v5)>>13) ^ v5) * i32(1540483477)
-	t15 := int32(uint32(int32(uint32(v1)>>15)^v1&i32(0x7fffffff)) % uint32(v2))
-	return t15
+	t7 := int32(uint32(int32(uint32(v1)>>15)^v1&i32(0x7fffffff)) % uint32(v2))
+	return t7
 }
-func (m *Module) fn145(v0, v1 int32) int32 {
-	var v2, v3, v4, v5, v6, v7, v8 int32
+func (m *Module) fn152(v0, v1 int32) int32 {
+	var v2, v3, v4, v5, v6 int32
 	p0 := v1 + i32(-8)
 	if uint32(v1) < uint32(i32(8)) {
 		p0 = v1
@@ -17038,388 +16707,114 @@ func (m *Module) fn145(v0, v1 int32) int32 {
 	v2 = p0
 	v3 = v2 & i32(3)
 	v4 = v2 ^ i32(-1756908916)
-	t1 := v0
-	v1 = v2 & i32(0x7ffffffc)
-	v5 = t1 + v1
+	v5 = v2 & i32(0x7ffffffc)
 	mem := m.memory
 	{
 		if uint32(v2) < uint32(i32(4)) {
 			goto l0
 		}
-		v6 = v1 + i32(-4)
-		if v6&i32(12) != i32(12) {
-			goto l1
-		}
 		v1 = v0
-		goto l2
 	l1:
-		v7 = (int32(uint32(v6)>>2) + i32(1)) & i32(3)
-		v1 = v0
-	l3:
 		{
-			t2 := int32(load32(mem, uint32(v1)))
-			v8 = t2 * i32(1540483477)
-			v4 = (int32(uint32(v8)>>24)^v8)*i32(1540483477) ^ v4*i32(1540483477)
+			t1 := int32(load32(mem, uint32(v1)))
+			v6 = t1 * i32(1540483477)
+			v4 = (int32(uint32(v6)>>24)^v6)*i32(1540483477) ^ v4*i32(1540483477)
 			v1 = v1 + i32(4)
-			v7 = v7 + i32(-1)
-			if v7 != 0 {
-				goto l3
+			v5 = v5 + i32(-4)
+			if v5 != 0 {
+				goto l1
 			}
 		}
-	l2:
-		if uint32(v6) < uint32(i32(12)) {
-			goto l4
-		}
-	l5:
-		{
-			t3 := int32(load32(mem, uint32(v1+i32(12))))
-			v7 = t3 * i32(1540483477)
-			t4 := int32(load32(mem, uint32(v1+i32(8))))
-			t5 := (int32(uint32(v7)>>24) ^ v7) * i32(1540483477)
-			v7 = t4 * i32(1540483477)
-			t6 := int32(load32(mem, uint32(v1+i32(4))))
-			t7 := (int32(uint32(v7)>>24) ^ v7) * i32(1540483477)
-			v7 = t6 * i32(1540483477)
-			t8 := int32(load32(mem, uint32(v1)))
-			t9 := (int32(uint32(v7)>>24) ^ v7) * i32(1540483477)
-			v7 = t8 * i32(1540483477)
-			v4 = t5 ^ (t7^(t9^((int32(uint32(v7)>>24)^v7)*i32(1540483477)^v4*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-			v1 = v1 + i32(16)
-			if v1 != v5 {
-				goto l5
-			}
-		}
-	l4:
 		if v3 == 0 {
-			goto l6
+			goto l2
 		}
-		t10 := int32(load32(mem, uint32(v0+v2+i32(-4))))
-		v1 = i32_shr_u(t10, v3*i32(24))
-		goto l7
+		t2 := int32(load32(mem, uint32(v0+v2+i32(-4))))
+		v1 = i32_shr_u(t2, v3*i32(24))
+		goto l3
 	}
 l0:
+	v1 = v0 + v5
 	switch v3 {
 	default:
-		goto l6
+		goto l2
 	case 2:
-		t11 := int32(load16(mem, uint32(v5)))
-		v1 = t11
-		goto l7
+		t3 := int32(load16(mem, uint32(v1)))
+		v1 = t3
+		goto l3
 	case 3:
-		t12 := int32(load16(mem, uint32(v5)))
-		t13 := int32(mem[uint64(uint32(v5))+2])
-		v1 = t12 | t13<<16
-		goto l7
+		t4 := int32(load16(mem, uint32(v1)))
+		t5 := int32(mem[uint64(uint32(v1))+2])
+		v1 = t4 | t5<<16
+		goto l3
 	case 1:
-		t14 := int32(mem[uint32(v5)])
-		v1 = t14
+		t6 := int32(mem[uint32(v1)])
+		v1 = t6
 	}
-l7:
+l3:
 	v4 = (v1 ^ v4) * i32(1540483477)
-l6:
+l2:
 	v1 = (int32(uint32(v4)>>13) ^ v4) * i32(1540483477)
 	return int32(uint32(v1)>>15) ^ v1
 }
-func (m *Module) fn146(v0, v1, v2 int32) int32 {
-	var v3, v4, v5, v6, v7, v8, v9 int32
+func (m *Module) fn153(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = v1 ^ i32(-1756908916)
-	v5 = v0 + v1&i32(0x7ffffffc)
+	v5 = v1 & i32(0x7ffffffc)
 	mem := m.memory
 	{
 		if uint32(v1) < uint32(i32(4)) {
 			goto l0
 		}
-		v6 = v1 + i32(-4)
-		if v6&i32(12) != i32(12) {
-			goto l1
-		}
-		v7 = v0
-		goto l5
+		v6 = v0
 	l1:
-		v8 = (int32(uint32(v6)>>2) + i32(1)) & i32(3)
-		v7 = v0
-	l3:
 		{
-			t0 := int32(load32(mem, uint32(v7)))
-			v9 = t0 * i32(1540483477)
-			v4 = (int32(uint32(v9)>>24)^v9)*i32(1540483477) ^ v4*i32(1540483477)
-			v7 = v7 + i32(4)
-			v8 = v8 + i32(-1)
-			if v8 != 0 {
-				goto l3
+			t0 := int32(load32(mem, uint32(v6)))
+			v7 = t0 * i32(1540483477)
+			v4 = (int32(uint32(v7)>>24)^v7)*i32(1540483477) ^ v4*i32(1540483477)
+			v6 = v6 + i32(4)
+			v5 = v5 + i32(-4)
+			if v5 != 0 {
+				goto l1
 			}
 		}
-		if uint32(v6) < uint32(i32(12)) {
-			goto l4
-		}
-	l5:
-		{
-			t1 := int32(load32(mem, uint32(v7+i32(12))))
-			v8 = t1 * i32(1540483477)
-			t2 := int32(load32(mem, uint32(v7+i32(8))))
-			t3 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t2 * i32(1540483477)
-			t4 := int32(load32(mem, uint32(v7+i32(4))))
-			t5 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t4 * i32(1540483477)
-			t6 := int32(load32(mem, uint32(v7)))
-			t7 := (int32(uint32(v8)>>24) ^ v8) * i32(1540483477)
-			v8 = t6 * i32(1540483477)
-			v4 = t3 ^ (t5^(t7^((int32(uint32(v8)>>24)^v8)*i32(1540483477)^v4*i32(1540483477))*i32(1540483477))*i32(1540483477))*i32(1540483477)
-			v7 = v7 + i32(16)
-			if v7 != v5 {
-				goto l5
-			}
-		}
-	l4:
 		if v3 == 0 {
-			goto l6
+			goto l2
 		}
-		t8 := int32(load32(mem, uint32(v0+v1+i32(-4))))
-		v7 = i32_shr_u(t8, v3*i32(24))
-		goto l7
+		t1 := int32(load32(mem, uint32(v0+v1+i32(-4))))
+		v6 = i32_shr_u(t1, v3*i32(24))
+		goto l3
 	}
 l0:
+	v6 = v0 + v5
 	switch v3 {
 	default:
-		goto l6
+		goto l2
 	case 2:
-		t9 := int32(load16(mem, uint32(v5)))
-		v7 = t9
-		goto l7
+		t2 := int32(load16(mem, uint32(v6)))
+		v6 = t2
+		goto l3
 	case 3:
-		t10 := int32(load16(mem, uint32(v5)))
-		t11 := int32(mem[uint64(uint32(v5))+2])
-		v7 = t10 | t11<<16
-		goto l7
+		t3 := int32(load16(mem, uint32(v6)))
+		t4 := int32(mem[uint64(uint32(v6))+2])
+		v6 = t3 | t4<<16
+		goto l3
 	case 1:
-		t12 := int32(mem[uint32(v5)])
-		v7 = t12
+		t5 := int32(mem[uint32(v6)])
+		v6 = t5
 	}
-l7:
-	v4 = (v7 ^ v4) * i32(1540483477)
-l6:
-	v7 = (int32(uint32(v4)>>13) ^ v4) * i32(1540483477)
-	t13 := int32(uint32(int32(uint32(v7)>>15)^v7&i32(0x7fffffff)) % uint32(v2))
-	return t13
+l3:
+	v4 = (v6 ^ v4) * i32(1540483477)
+l2:
+	v6 = (int32(uint32(v4)>>13) ^ v4) * i32(1540483477)
+	t6 := int32(uint32(int32(uint32(v6)>>15)^v6&i32(0x7fffffff)) % uint32(v2))
+	return t6
 }
-func (m *Module) fn147(v0, v1, v2 int32) int32 {
-	var v3, v4, v5, v6, v7, v8, v9 int32
-	mem := m.memory
-	{
-		{
-			t0 := int32(load32(mem, uint64(uint32(v0))+8))
-			v3 = t0
-			if v3&i32(0x18000000) == 0 {
-				goto l0
-			}
-			{
-				if v3&i32(0x10000000) == 0 {
-					if uint32(v2) < uint32(i32(16)) {
-						if v2 != 0 {
-							v6 = v2 & i32(3)
-							v7 = i32(0)
-							v5 = i32(0)
-							if uint32(v2) < uint32(i32(4)) {
-								goto l7
-							}
-							v4 = v2 & i32(12)
-							v5 = i32(0)
-							v7 = i32(0)
-						l8:
-							{
-								t3 := v5
-								v8 = v1 + v7
-								t4 := int32(int8(mem[uint32(v8)]))
-								var p5 int32
-								if t4 > i32(-65) {
-									p5 = 1
-								}
-								t6 := int32(int8(mem[uint32(v8+i32(1))]))
-								t7 := t3 + p5
-								var p8 int32
-								if t6 > i32(-65) {
-									p8 = 1
-								}
-								t9 := int32(int8(mem[uint32(v8+i32(2))]))
-								t10 := t7 + p8
-								var p11 int32
-								if t9 > i32(-65) {
-									p11 = 1
-								}
-								t12 := int32(int8(mem[uint32(v8+i32(3))]))
-								t13 := t10 + p11
-								var p14 int32
-								if t12 > i32(-65) {
-									p14 = 1
-								}
-								v5 = t13 + p14
-								t15 := v4
-								v7 = v7 + i32(4)
-								if t15 != v7 {
-									goto l8
-								}
-							}
-							if v6 == 0 {
-								goto l5
-							}
-						l7:
-							v8 = v1 + v7
-						l9:
-							{
-								t16 := int32(int8(mem[uint32(v8)]))
-								t17 := v5
-								var p18 int32
-								if t16 > i32(-65) {
-									p18 = 1
-								}
-								v5 = t17 + p18
-								v8 = v8 + i32(1)
-								v6 = v6 + i32(-1)
-								if v6 != 0 {
-									goto l9
-								}
-								goto l5
-							}
-						}
-						v5 = i32(0)
-						goto l5
-					}
-					t2 := m.fn133(v1, v2)
-					mem = m.memory
-					v5 = t2
-					goto l5
-				}
-				t1 := int32(load16(mem, uint64(uint32(v0))+14))
-				v4 = t1
-				if v4 != 0 {
-					goto l2
-				}
-				v2 = i32(0)
-				goto l3
-			}
-		l2:
-			v7 = v1 + v2
-			v2 = i32(0)
-			v8 = v1
-			v6 = v4
-		l14:
-			v5 = v8
-			if v5 == v7 {
-				goto l10
-			}
-			{
-				{
-					t19 := int32(int8(mem[uint32(v5)]))
-					v8 = t19
-					if v8 <= i32(-1) {
-						goto l11
-					}
-					v8 = v5 + i32(1)
-					goto l12
-				}
-			l11:
-				if uint32(v8) >= uint32(i32(-32)) {
-					goto l13
-				}
-				v8 = v5 + i32(2)
-				goto l12
-			l13:
-				t21 := v5
-				p20 := i32(3)
-				if uint32(v8) > uint32(i32(-17)) {
-					p20 = i32(4)
-				}
-				v8 = t21 + p20
-			}
-		l12:
-			v2 = v8 - v5 + v2
-			v6 = v6 + i32(-1)
-			if v6 != 0 {
-				goto l14
-			}
-		l3:
-			v6 = i32(0)
-		l10:
-			v5 = v4 - v6
-		l5:
-			t22 := int32(load16(mem, uint64(uint32(v0))+12))
-			t23 := v5
-			v8 = t22
-			if uint32(t23) >= uint32(v8) {
-				goto l0
-			}
-			v9 = v8 - v5
-			v5 = i32(0)
-			v4 = i32(0)
-			switch int32(uint32(v3)>>29) & i32(3) {
-			default:
-				goto l15
-			case 1:
-				v4 = v9
-				goto l15
-			case 2:
-				v4 = int32(uint32(v9&i32(65534)) >> 1)
-			}
-		l15:
-			v7 = v3 & i32(0x1fffff)
-			t24 := int32(load32(mem, uint64(uint32(v0))+4))
-			v6 = t24
-			t25 := int32(load32(mem, uint32(v0)))
-			v0 = t25
-		l20:
-			{
-				if uint32(v5&i32(0xffff)) >= uint32(v4&i32(0xffff)) {
-					v8 = i32(1)
-					t28 := int32(load32(mem, uint64(uint32(v6))+12))
-					t29 := m.t0[uint(t28)].(func(int32, int32, int32) int32)(v0, v1, v2)
-					mem = m.memory
-					if t29 != 0 {
-						goto l19
-					}
-					v2 = (v9 - v4) & i32(0xffff)
-					v5 = i32(0)
-				l22:
-					if uint32(v5&i32(0xffff)) < uint32(v2) {
-						v8 = i32(1)
-						v5 = v5 + i32(1)
-						t30 := int32(load32(mem, uint64(uint32(v6))+16))
-						t31 := m.t0[uint(t30)].(func(int32, int32) int32)(v0, v7)
-						mem = m.memory
-						if t31 != 0 {
-							goto l19
-						}
-						goto l22
-					}
-					return i32(0)
-				}
-				v8 = i32(1)
-				v5 = v5 + i32(1)
-				t26 := int32(load32(mem, uint64(uint32(v6))+16))
-				t27 := m.t0[uint(t26)].(func(int32, int32) int32)(v0, v7)
-				mem = m.memory
-				if t27 != 0 {
-					goto l19
-				}
-				goto l20
-			}
-		}
-	l0:
-		t32 := int32(load32(mem, uint32(v0)))
-		t33 := int32(load32(mem, uint64(uint32(v0))+4))
-		t34 := int32(load32(mem, uint64(uint32(t33))+12))
-		t35 := m.t0[uint(t34)].(func(int32, int32, int32) int32)(t32, v1, v2)
-		v8 = t35
-	}
-l19:
-	return v8
-}
-func (m *Module) fn148(v0, v1, v2, v3, v4 int32) {
-	m.fn188(v0, v1, v2, v3, v4)
+func (m *Module) fn154(v0, v1, v2, v3, v4 int32) {
+	m.fn194(v0, v1, v2, v3, v4)
 	panic("unreachable")
 }
-func (m *Module) fn149(v0, v1, v2, v3 int32) {
+func (m *Module) fn155(v0, v1, v2, v3 int32) {
 	var v4, v5, v6, v7, v8 int32
 	mem := m.memory
 	{
@@ -17500,7 +16895,7 @@ l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v5))
 	store32(mem, uint32(v0), uint32(v7))
 }
-func (m *Module) fn150(v0, v1, v2, v3 int32) {
+func (m *Module) fn156(v0, v1, v2, v3 int32) {
 	var v4 int32
 	var v5 int64
 	t0 := m.g0
@@ -17514,7 +16909,7 @@ func (m *Module) fn150(v0, v1, v2, v3 int32) {
 		v5 = int64(uint32(i32(6))) << 32
 		store64(mem, uint64(uint32(t1))+24, uint64(v5|int64(uint32(v4+i32(12)))))
 		store64(mem, uint64(uint32(v4))+16, uint64(v5|int64(uint32(v4+i32(8)))))
-		m.fn44(i32(33129), v4+i32(16), v3)
+		m.fn47(i32(33264), v4+i32(16), v3)
 		mem = m.memory
 		panic("unreachable")
 	}
@@ -17525,7 +16920,7 @@ func (m *Module) fn150(v0, v1, v2, v3 int32) {
 		v5 = int64(uint32(i32(6))) << 32
 		store64(mem, uint64(uint32(t2))+24, uint64(v5|int64(uint32(v4+i32(12)))))
 		store64(mem, uint64(uint32(v4))+16, uint64(v5|int64(uint32(v4+i32(8)))))
-		m.fn44(i32(33186), v4+i32(16), v3)
+		m.fn47(i32(33321), v4+i32(16), v3)
 		mem = m.memory
 		panic("unreachable")
 	}
@@ -17535,18 +16930,18 @@ func (m *Module) fn150(v0, v1, v2, v3 int32) {
 		store32(mem, uint64(uint32(v4))+12, uint32(v2))
 		store64(mem, uint64(uint32(v4))+24, uint64(v5|int64(uint32(v4+i32(12)))))
 		store64(mem, uint64(uint32(v4))+16, uint64(v5|int64(uint32(v4+i32(8)))))
-		m.fn44(i32(33186), v4+i32(16), v3)
+		m.fn47(i32(33321), v4+i32(16), v3)
 		panic("unreachable")
 	}
 	store32(mem, uint64(uint32(v4))+8, uint32(v0))
 	store32(mem, uint64(uint32(v4))+12, uint32(v1))
 	store64(mem, uint64(uint32(v4))+24, uint64(v5|int64(uint32(v4+i32(12)))))
 	store64(mem, uint64(uint32(v4))+16, uint64(v5|int64(uint32(v4+i32(8)))))
-	m.fn44(i32(32854), v4+i32(16), v3)
+	m.fn47(i32(33148), v4+i32(16), v3)
 	mem = m.memory
 	panic("unreachable")
 }
-func (m *Module) fn151(v0, v1, v2, v3 int32) {
+func (m *Module) fn157(v0, v1, v2, v3 int32) {
 	var v4, v5, v6, v7, v8, v9 int32
 	v4 = v3
 	v5 = v3
@@ -17561,7 +16956,7 @@ func (m *Module) fn151(v0, v1, v2, v3 int32) {
 		v7 = (v3 - v6) & i32(7)
 		v4 = t1 - v7
 		if uint32(v3) < uint32(v7) {
-			m.fn150(v4, v3, v3, i32(106236))
+			m.fn156(v4, v3, v3, i32(106344))
 			mem = m.memory
 			panic("unreachable")
 		}
@@ -17594,7 +16989,7 @@ l3:
 			}
 		l5:
 			if uint32(v6) > uint32(v3) {
-				m.fn150(i32(0), v6, v3, i32(106220))
+				m.fn156(i32(0), v6, v3, i32(106328))
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -17629,7 +17024,7 @@ l9:
 	store32(mem, uint64(uint32(v0))+4, uint32(v6))
 	store32(mem, uint32(v0), uint32(v7))
 }
-func (m *Module) fn152(v0, v1, v2 int32) {
+func (m *Module) fn158(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17 int32
 	var v18 int64
 	var v19, v20, v21, v22, v23, v24, v25, v26, v27, v28, v29, v30, v31 int32
@@ -17649,11 +17044,11 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 		v7 = v6
 		v6 = v7 + i32(88)
 		{
-			t3 := int32(mem[uint64(uint32(v7))+78353])
+			t3 := int32(mem[uint64(uint32(v7))+78457])
 			if t3 != i32(1) {
 				goto l0
 			}
-			t4 := int32(load32(mem, uint64(uint32(v7))+78312))
+			t4 := int32(load32(mem, uint64(uint32(v7))+78416))
 			if t4 != 0 {
 				goto l0
 			}
@@ -17661,12 +17056,12 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 			mem[uint64(uint32(v3))+296] = byte(i32(1))
 			store32(mem, uint64(uint32(v3))+272, uint32(i32(46)))
 			store32(mem, uint64(uint32(v3))+292, uint32(i32(46)))
-			t5 := int32(load32(mem, uint32(v7+i32(78324))))
+			t5 := int32(load32(mem, uint32(v7+i32(78428))))
 			t6 := v3
 			v8 = t5
 			store32(mem, uint64(uint32(t6))+288, uint32(v8))
 			store32(mem, uint64(uint32(v3))+280, uint32(v8))
-			t7 := int32(load32(mem, uint32(v7+i32(78320))))
+			t7 := int32(load32(mem, uint32(v7+i32(78424))))
 			t8 := v3
 			v9 = t7
 			store32(mem, uint64(uint32(t8))+276, uint32(v9))
@@ -17684,7 +17079,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 		l2:
 			{
 				if v4 == v7 {
-					t16 := m.fn42(i32(32))
+					t16 := m.fn45(i32(32))
 					mem = m.memory
 					v12 = t16
 					if v12 == 0 {
@@ -17711,17 +17106,17 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							v7 = v6
 							v6 = v7 + i32(88)
 							{
-								t17 := int32(mem[uint64(uint32(v7))+78353])
+								t17 := int32(mem[uint64(uint32(v7))+78457])
 								if t17 != i32(1) {
 									goto l8
 								}
-								t18 := int32(load32(mem, uint64(uint32(v7))+78312))
+								t18 := int32(load32(mem, uint64(uint32(v7))+78416))
 								if t18 != 0 {
 									goto l8
 								}
-								t19 := int32(load32(mem, uint32(v7+i32(78324))))
+								t19 := int32(load32(mem, uint32(v7+i32(78428))))
 								v14 = t19
-								t20 := int32(load32(mem, uint32(v7+i32(78320))))
+								t20 := int32(load32(mem, uint32(v7+i32(78424))))
 								v15 = t20
 								v16 = i32(0)
 							l26:
@@ -17928,7 +17323,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 								if v13 != t44 {
 									goto l31
 								}
-								m.fn154(v3+i32(360), v13, i32(1), i32(4), i32(8))
+								m.fn160(v3+i32(360), v13, i32(1), i32(4), i32(8))
 								mem = m.memory
 								t45 := int32(load32(mem, uint64(uint32(v3))+364))
 								v12 = t45
@@ -17951,10 +17346,10 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 						v7 = t48
 					}
 				l7:
-					m.fn155(v3+i32(272), v12, v13, i32(104548), i32(4))
+					m.fn161(v3+i32(272), v12, v13, i32(104652), i32(4))
 					mem = m.memory
 					store64(mem, uint64(uint32(v3))+360, uint64(int64(uint32(i32(11)))<<32|int64(uint32(v3+i32(272)))))
-					m.fn8(v3+i32(144), i32(33266), v3+i32(360))
+					m.fn8(v3+i32(144), i32(33401), v3+i32(360))
 					mem = m.memory
 					{
 						{
@@ -17975,7 +17370,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 								p53 = i32(4)
 							}
 							if uint32(t52) < uint32(p53+v10) {
-								m.fn11(i32(108156), i32(46), i32(108204))
+								m.fn11(i32(108152), i32(46), i32(108200))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -17983,7 +17378,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 								goto l34
 							}
 							if uint32(v8) > uint32(v10+i32(39)) {
-								m.fn11(i32(108220), i32(46), i32(108268))
+								m.fn11(i32(108216), i32(46), i32(108264))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -18011,7 +17406,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							}
 							v7 = v7 << 3
 							if uint32(t57) < uint32(p58+v7) {
-								m.fn11(i32(108156), i32(46), i32(108204))
+								m.fn11(i32(108152), i32(46), i32(108200))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -18019,7 +17414,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 								goto l38
 							}
 							if uint32(v9) > uint32(v7+i32(39)) {
-								m.fn11(i32(108220), i32(46), i32(108268))
+								m.fn11(i32(108216), i32(46), i32(108264))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -18084,9 +17479,9 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 		{
 			{
 				v7 = v7 << 2
-				t64 := int32(load16(mem, uint64(uint32(v7))+59884))
+				t64 := int32(load16(mem, uint64(uint32(v7))+59988))
 				v11 = t64
-				t65 := int32(load16(mem, uint64(uint32(v7))+59882))
+				t65 := int32(load16(mem, uint64(uint32(v7))+59986))
 				t66 := v11
 				v7 = t65
 				t67 := (t66 - v7) * i32(88)
@@ -18109,7 +17504,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 				v4 = t71
 				t72 := int32(load32(mem, uint64(uint32(v3))+280))
 				v15 = t72
-				p73 := v7*i32(88) + i32(78272)
+				p73 := v7*i32(88) + i32(78376)
 				if v9 != 0 {
 					p73 = i32(4)
 				}
@@ -18122,7 +17517,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 					}
 					t75 := int32(load32(mem, uint32(v7)))
 					v9 = t75
-					t76 := m.fn218(v9, v8, v10)
+					t76 := m.fn208(v9, v8, v10)
 					mem = m.memory
 					if t76 == 0 {
 						store32(mem, uint64(uint32(v3))+60, uint32(v10))
@@ -18137,7 +17532,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							if t298 == 0 {
 								store32(mem, uint64(uint32(v3))+276, uint32(v10))
 								store32(mem, uint64(uint32(v3))+272, uint32(v9))
-								m.fn161(v0, v3+i32(272), i32(1))
+								m.fn167(v0, v3+i32(272), i32(1))
 								mem = m.memory
 								goto l40
 							}
@@ -18152,9 +17547,9 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							}
 						l229:
 							v7 = v7 << 2
-							t301 := int32(load16(mem, uint64(uint32(v7))+59884))
+							t301 := int32(load16(mem, uint64(uint32(v7))+59988))
 							v11 = t301
-							t302 := int32(load16(mem, uint64(uint32(v7))+59882))
+							t302 := int32(load16(mem, uint64(uint32(v7))+59986))
 							t303 := v11
 							v7 = t302
 							t304 := (t303 - v7) * i32(88)
@@ -18171,7 +17566,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							if v16 == 0 {
 								goto l227
 							}
-							p307 := v7*i32(88) + i32(78272)
+							p307 := v7*i32(88) + i32(78376)
 							if v11 != 0 {
 								p307 = i32(4)
 							}
@@ -18187,7 +17582,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 										goto l230
 									}
 									t309 := int32(load32(mem, uint32(v11+i32(48))))
-									t310 := m.fn218(t309, v9, v10)
+									t310 := m.fn208(t309, v9, v10)
 									mem = m.memory
 									if t310 != 0 {
 										goto l230
@@ -18201,7 +17596,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 											goto l230
 										}
 										t312 := int32(load32(mem, uint32(v11+i32(56))))
-										t313 := m.fn218(t312, v19, v14)
+										t313 := m.fn208(t312, v19, v14)
 										mem = m.memory
 										var p314 int32
 										if t313 == 0 {
@@ -18236,7 +17631,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							v8 = v11 + i32(88)
 						l232:
 							{
-								t318 := m.fn42(i32(16))
+								t318 := m.fn45(i32(16))
 								mem = m.memory
 								v17 = t318
 								if v17 == 0 {
@@ -18270,7 +17665,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 												goto l242
 											}
 											t328 := int32(load32(mem, uint32(v8+i32(48))))
-											t329 := m.fn218(t328, v9, v10)
+											t329 := m.fn208(t328, v9, v10)
 											mem = m.memory
 											if t329 != 0 {
 												goto l242
@@ -18297,7 +17692,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 											goto l238
 										}
 										t321 := int32(load32(mem, uint32(v7+i32(48))))
-										t322 := m.fn218(t321, v9, v10)
+										t322 := m.fn208(t321, v9, v10)
 										mem = m.memory
 										if t322 != 0 {
 											goto l238
@@ -18307,7 +17702,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 											goto l238
 										}
 										t324 := int32(load32(mem, uint32(v7+i32(56))))
-										t325 := m.fn218(t324, v19, v14)
+										t325 := m.fn208(t324, v19, v14)
 										mem = m.memory
 										var p326 int32
 										if t325 == 0 {
@@ -18331,7 +17726,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 										if v15 != t331 {
 											goto l246
 										}
-										m.fn154(v3+i32(272), v15, i32(1), i32(4), i32(4))
+										m.fn160(v3+i32(272), v15, i32(1), i32(4), i32(4))
 										mem = m.memory
 										t332 := int32(load32(mem, uint64(uint32(v3))+276))
 										v17 = t332
@@ -18359,7 +17754,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 						}
 					l248:
 						{
-							t336 := m.fn42(v7)
+							t336 := m.fn45(v7)
 							mem = m.memory
 							v4 = t336
 							if v4 == 0 {
@@ -18390,7 +17785,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									v6 = t342
 									if v6 == 0 {
 										if v9 == 0 {
-											t344 := m.fn42(i32(13))
+											t344 := m.fn45(i32(13))
 											mem = m.memory
 											v10 = t344
 											if v10 == 0 {
@@ -18398,9 +17793,9 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 												mem = m.memory
 												panic("unreachable")
 											}
-											t345 := int64(load64(mem, uint64(uint32(i32(0)))+103445))
+											t345 := int64(load64(mem, uint64(uint32(i32(0)))+103549))
 											store64(mem, uint64(uint32(v10))+5, uint64(t345))
-											t346 := int64(load64(mem, uint64(uint32(i32(0)))+103440))
+											t346 := int64(load64(mem, uint64(uint32(i32(0)))+103544))
 											store64(mem, uint32(v10), uint64(t346))
 											store32(mem, uint64(uint32(v3))+152, uint32(i32(13)))
 											store32(mem, uint64(uint32(v3))+148, uint32(v10))
@@ -18410,7 +17805,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 										store32(mem, uint64(uint32(v3))+364, uint32(v16))
 										store32(mem, uint64(uint32(v3))+360, uint32(v9))
 										store64(mem, uint64(uint32(v3))+272, uint64(v18))
-										m.fn8(v3+i32(144), i32(33256), v3+i32(272))
+										m.fn8(v3+i32(144), i32(33391), v3+i32(272))
 										mem = m.memory
 										goto l252
 									}
@@ -18425,7 +17820,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									store32(mem, uint64(uint32(v3))+360, uint32(v9))
 									store64(mem, uint64(uint32(v3))+280, uint64(v18))
 									store64(mem, uint64(uint32(v3))+272, uint64(v35))
-									m.fn8(v3+i32(144), i32(33241), v3+i32(272))
+									m.fn8(v3+i32(144), i32(33376), v3+i32(272))
 									mem = m.memory
 									goto l252
 								}
@@ -18433,7 +17828,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 								store32(mem, uint64(uint32(v3))+364, uint32(v10))
 								store32(mem, uint64(uint32(v3))+360, uint32(v6))
 								store64(mem, uint64(uint32(v3))+272, uint64(v18))
-								m.fn8(v3+i32(144), i32(34646), v3+i32(272))
+								m.fn8(v3+i32(144), i32(34687), v3+i32(272))
 								mem = m.memory
 							l252:
 								t347 := int32(load32(mem, uint64(uint32(v3))+152))
@@ -18453,7 +17848,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							store32(mem, uint64(uint32(v3))+148, uint32(v14))
 							store32(mem, uint64(uint32(v3))+144, uint32(v19))
 							store64(mem, uint64(uint32(v3))+272, uint64(v32|int64(uint32(v3+i32(144)))))
-							m.fn8(v3+i32(248), i32(32803), v3+i32(272))
+							m.fn8(v3+i32(248), i32(33097), v3+i32(272))
 							mem = m.memory
 							goto l257
 						l256:
@@ -18465,7 +17860,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							v7 = t349
 							t351 := int32(load32(mem, uint32(v7+i32(48))))
 							t352 := int32(load32(mem, uint32(v7+i32(52))))
-							m.fn65(t350, t351, t352)
+							m.fn70(t350, t351, t352)
 							mem = m.memory
 							{
 								{
@@ -18483,7 +17878,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 								store32(mem, uint64(uint32(v3))+364, uint32(t354))
 								store32(mem, uint64(uint32(v3))+360, uint32(v7))
 								store64(mem, uint64(uint32(v3))+144, uint64(v18))
-								m.fn8(v3+i32(272), i32(35090), v3+i32(144))
+								m.fn8(v3+i32(272), i32(0x8899), v3+i32(144))
 								mem = m.memory
 								t355 := int32(load32(mem, uint64(uint32(v3))+272))
 								v7 = t355
@@ -18491,7 +17886,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 								v18 = t356
 							}
 						l259:
-							m.fn162(v3+i32(272), v4, v15)
+							m.fn168(v3+i32(272), v4, v15)
 							mem = m.memory
 							t357 := int32(load32(mem, uint64(uint32(v3))+280))
 							t358 := v3
@@ -18567,7 +17962,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									p372 = i32(4)
 								}
 								if uint32(t371) < uint32(p372+v11) {
-									m.fn11(i32(108156), i32(46), i32(108204))
+									m.fn11(i32(108152), i32(46), i32(108200))
 									mem = m.memory
 									panic("unreachable")
 								}
@@ -18575,7 +17970,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									goto l265
 								}
 								if uint32(v16) > uint32(v11+i32(39)) {
-									m.fn11(i32(108220), i32(46), i32(108268))
+									m.fn11(i32(108216), i32(46), i32(108264))
 									mem = m.memory
 									panic("unreachable")
 								}
@@ -18613,9 +18008,9 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 					l268:
 						{
 							v7 = v7 << 2
-							t375 := int32(load16(mem, uint64(uint32(v7))+59884))
+							t375 := int32(load16(mem, uint64(uint32(v7))+59988))
 							v11 = t375
-							t376 := int32(load16(mem, uint64(uint32(v7))+59882))
+							t376 := int32(load16(mem, uint64(uint32(v7))+59986))
 							t377 := v11
 							v7 = t376
 							t378 := (t377 - v7) * i32(88)
@@ -18632,7 +18027,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							if v11 == 0 {
 								goto l269
 							}
-							p381 := v7*i32(88) + i32(78272)
+							p381 := v7*i32(88) + i32(78376)
 							if v8 != 0 {
 								p381 = i32(4)
 							}
@@ -18644,7 +18039,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									goto l270
 								}
 								t383 := int32(load32(mem, uint32(v7+i32(48))))
-								t384 := m.fn218(t383, v9, v10)
+								t384 := m.fn208(t383, v9, v10)
 								mem = m.memory
 								if t384 != 0 {
 									goto l270
@@ -18662,15 +18057,15 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									v7 = i32(0)
 								l275:
 									{
-										t389 := int32(load32(mem, uint32(v7+i32(40180))))
+										t389 := int32(load32(mem, uint32(v7+i32(40284))))
 										if t389 != v11 {
 											goto l273
 										}
-										t390 := int32(load32(mem, uint32(v7+i32(40176))))
-										t391 := m.fn218(t390, v8, v11)
+										t390 := int32(load32(mem, uint32(v7+i32(40280))))
+										t391 := m.fn208(t390, v8, v11)
 										mem = m.memory
 										if t391 == 0 {
-											v8 = v7 + i32(40160)
+											v8 = v7 + i32(40264)
 											t392 := int32(mem[uint32(v8)])
 											if t392 == 0 {
 												t393 := int32(load32(mem, uint64(uint32(v8))+4))
@@ -18727,10 +18122,10 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 						v9 = i32(4)
 						t398 := v3
 						v11 = v11 << 2
-						t399 := int32(load16(mem, uint64(uint32(v11))+59882))
+						t399 := int32(load16(mem, uint64(uint32(v11))+59986))
 						v10 = t399
-						t400 := int32(load16(mem, uint64(uint32(v11))+59884))
-						t401 := v10*i32(88) + i32(78272)
+						t400 := int32(load16(mem, uint64(uint32(v11))+59988))
+						t401 := v10*i32(88) + i32(78376)
 						v11 = t400
 						var p402 int32
 						if uint32(v11) < uint32(v10) {
@@ -18750,7 +18145,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							p404 = i32(0)
 						}
 						store32(mem, uint64(uint32(t405))+116, uint32(t406+p404*i32(88)))
-						m.fn163(v3+i32(100), v3+i32(112))
+						m.fn169(v3+i32(100), v3+i32(112))
 						mem = m.memory
 						{
 							if v16 != 0 {
@@ -18796,15 +18191,15 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 						store32(mem, uint64(uint32(v3))+200, uint32(v17))
 						store32(mem, uint64(uint32(v3))+196, uint32(v6))
 						store32(mem, uint64(uint32(v3))+192, uint32(i32(7)))
-						store32(mem, uint64(uint32(v3))+188, uint32(i32(59696)))
+						store32(mem, uint64(uint32(v3))+188, uint32(i32(59800)))
 						store32(mem, uint64(uint32(v3))+184, uint32(i32(2)))
 						store64(mem, uint64(uint32(v3))+176, uint64(i64(1)))
 						t415 := int32(load32(mem, uint64(uint32(v3))+104))
 						t416 := v3
 						v7 = t415
 						store32(mem, uint64(uint32(t416))+164, uint32(v7))
-						store32(mem, uint64(uint32(v3))+152, uint32(i32(47464)))
-						store32(mem, uint64(uint32(v3))+148, uint32(i32(40160)))
+						store32(mem, uint64(uint32(v3))+152, uint32(i32(47568)))
+						store32(mem, uint64(uint32(v3))+148, uint32(i32(40264)))
 						store32(mem, uint64(uint32(v3))+144, uint32(i32(1)))
 						t417 := int32(load32(mem, uint64(uint32(v3))+108))
 						store32(mem, uint64(uint32(v3))+168, uint32(v7+t417<<3))
@@ -18812,7 +18207,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 						store32(mem, uint64(uint32(v3))+172, uint32(v3+i32(92)))
 						store32(mem, uint64(uint32(v3))+160, uint32(v3+i32(100)))
 						store32(mem, uint64(uint32(v3))+156, uint32(v3+i32(128)))
-						m.fn164(v3+i32(248), v3+i32(144))
+						m.fn170(v3+i32(248), v3+i32(144))
 						mem = m.memory
 						v7 = i32(0)
 						{
@@ -18846,7 +18241,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 								v7 = v10 * i32(24)
 							}
 						l282:
-							t423 := m.fn42(v7)
+							t423 := m.fn45(v7)
 							mem = m.memory
 							v9 = t423
 							if v9 == 0 {
@@ -18868,7 +18263,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							v7 = i32(1)
 						l288:
 							{
-								m.fn164(v3+i32(360), v3+i32(272))
+								m.fn170(v3+i32(360), v3+i32(272))
 								mem = m.memory
 								t427 := int32(load32(mem, uint64(uint32(v3))+360))
 								if t427 == 0 {
@@ -18907,7 +18302,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 										v11 = int32(uint32(t433-v9) >> 3)
 									}
 								l286:
-									m.fn154(v3+i32(236), v7, v11+i32(1), i32(4), i32(24))
+									m.fn160(v3+i32(236), v7, v11+i32(1), i32(4), i32(24))
 									mem = m.memory
 									t434 := int32(load32(mem, uint64(uint32(v3))+240))
 									v9 = t434
@@ -18950,7 +18345,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							}
 							v10 = v10 << 3
 							if uint32(t443) < uint32(p444+v10) {
-								m.fn11(i32(108156), i32(46), i32(108204))
+								m.fn11(i32(108152), i32(46), i32(108200))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -18958,7 +18353,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 								goto l291
 							}
 							if uint32(v16) > uint32(v10+i32(39)) {
-								m.fn11(i32(108220), i32(46), i32(108268))
+								m.fn11(i32(108216), i32(46), i32(108264))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -18976,7 +18371,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 						if v19 != 0 {
 							p447 = v14
 						}
-						m.fn156(t446, p445, p447)
+						m.fn162(t446, p445, p447)
 						mem = m.memory
 						v16 = i32(0)
 						store32(mem, uint64(uint32(v3))+152, uint32(i32(0)))
@@ -19009,7 +18404,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							t454 := int32(load32(mem, uint32(v7+i32(20))))
 							v5 = t454
 							t455 := int32(load32(mem, uint32(v7+i32(4))))
-							m.fn156(v3+i32(272), v10, t455)
+							m.fn162(v3+i32(272), v10, t455)
 							mem = m.memory
 							t456 := int32(load32(mem, uint64(uint32(v3))+276))
 							t457 := v3 + i32(32)
@@ -19017,7 +18412,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							t459 := v14
 							v10 = t456
 							t460 := int32(load32(mem, uint64(uint32(v3))+280))
-							m.fn158(t457, t458, t459, v10, t460)
+							m.fn164(t457, t458, t459, v10, t460)
 							mem = m.memory
 							{
 								{
@@ -19039,7 +18434,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 												p467 = i32(4)
 											}
 											if uint32(t466) < uint32(p467+v11) {
-												m.fn11(i32(108156), i32(46), i32(108204))
+												m.fn11(i32(108152), i32(46), i32(108200))
 												mem = m.memory
 												panic("unreachable")
 											}
@@ -19047,7 +18442,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 												goto l300
 											}
 											if uint32(v5) > uint32(v11+i32(39)) {
-												m.fn11(i32(108220), i32(46), i32(108268))
+												m.fn11(i32(108216), i32(46), i32(108264))
 												mem = m.memory
 												panic("unreachable")
 											}
@@ -19106,7 +18501,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 											goto l305
 										}
 										t469 := int32(load32(mem, uint32(v28)))
-										t470 := m.fn218(t469, v8, v11)
+										t470 := m.fn208(t469, v8, v11)
 										mem = m.memory
 										if t470 != 0 {
 											goto l305
@@ -19116,7 +18511,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 											goto l305
 										}
 										t472 := int32(load32(mem, uint32(v28+i32(8))))
-										t473 := m.fn218(t472, v12, v5)
+										t473 := m.fn208(t472, v12, v5)
 										mem = m.memory
 										if t473 == 0 {
 											goto l303
@@ -19135,7 +18530,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									if v16 != t475 {
 										goto l307
 									}
-									m.fn165(v3 + i32(144))
+									m.fn171(v3 + i32(144))
 									mem = m.memory
 									t476 := int32(load32(mem, uint64(uint32(v3))+148))
 									v31 = t476
@@ -19232,12 +18627,12 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 				v7 = v10
 			}
 		l49:
-			m.fn156(v3+i32(360), v1, v7)
+			m.fn162(v3+i32(360), v1, v7)
 			mem = m.memory
 			store32(mem, uint64(uint32(v3))+152, uint32(i32(0)))
 			store64(mem, uint64(uint32(v3))+144, uint64(i64(0x400000000)))
-			v10 = i32(58572)
-			v11 = i32(78272)
+			v10 = i32(58676)
+			v11 = i32(78376)
 			t85 := int32(load32(mem, uint64(uint32(v3))+368))
 			v24 = t85
 			t86 := int32(load32(mem, uint64(uint32(v3))+364))
@@ -19256,7 +18651,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							if v11 == 0 {
 								goto l51
 							}
-							if v11 == i32(103440) {
+							if v11 == i32(103544) {
 								goto l51
 							}
 						l54:
@@ -19277,14 +18672,14 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							}
 						l52:
 							v11 = v7
-							if v7 != i32(103440) {
+							if v7 != i32(103544) {
 								goto l54
 							}
 						l51:
 							if v10 == 0 {
 								goto l55
 							}
-							if v10 == i32(59596) {
+							if v10 == i32(59700) {
 								goto l55
 							}
 							v13 = v10 + i32(16)
@@ -19314,7 +18709,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 										p95 = i32(4)
 									}
 									if uint32(t94) < uint32(p95+v7) {
-										m.fn11(i32(108156), i32(46), i32(108204))
+										m.fn11(i32(108152), i32(46), i32(108200))
 										mem = m.memory
 										panic("unreachable")
 									}
@@ -19322,7 +18717,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 										goto l61
 									}
 									if uint32(v9) > uint32(v7+i32(39)) {
-										m.fn11(i32(108220), i32(46), i32(108268))
+										m.fn11(i32(108216), i32(46), i32(108264))
 										mem = m.memory
 										panic("unreachable")
 									}
@@ -19342,7 +18737,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									v15 = i32(0)
 									goto l64
 								l63:
-									t96 := m.fn42(v6)
+									t96 := m.fn45(v6)
 									mem = m.memory
 									v14 = t96
 									if v14 == 0 {
@@ -19385,7 +18780,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 													}
 													t104 := int32(load32(mem, uint64(uint32(v3))+144))
 													t105 := int32(load32(mem, uint64(uint32(v3))+272))
-													t106 := m.fn218(t104, t105, v11)
+													t106 := m.fn208(t104, t105, v11)
 													mem = m.memory
 													if t106 == 0 {
 														goto l68
@@ -19405,7 +18800,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 												goto l70
 											}
 											t109 := int32(load32(mem, uint32(v10)))
-											t110 := m.fn218(t109, v8, v9)
+											t110 := m.fn208(t109, v8, v9)
 											mem = m.memory
 											if t110 == 0 {
 												goto l71
@@ -19445,7 +18840,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 														}
 														t118 := int32(load32(mem, uint64(uint32(v3))+144))
 														t119 := int32(load32(mem, uint64(uint32(v3))+272))
-														t120 := m.fn218(t118, t119, v11)
+														t120 := m.fn208(t118, t119, v11)
 														mem = m.memory
 														if t120 == 0 {
 															goto l74
@@ -19465,7 +18860,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 													goto l76
 												}
 												t122 := int32(load32(mem, uint32(v7)))
-												t123 := m.fn218(t122, v8, v9)
+												t123 := m.fn208(t122, v8, v9)
 												mem = m.memory
 												if t123 != 0 {
 													goto l76
@@ -19501,7 +18896,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									goto l64
 								l80:
 									v7 = v17 * i32(12)
-									t125 := m.fn42(v7)
+									t125 := m.fn45(v7)
 									mem = m.memory
 									v12 = t125
 									if v12 == 0 {
@@ -19519,7 +18914,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									{
 										t127 := int32(load32(mem, uint32(v10)))
 										t128 := int32(load32(mem, uint32(v10+i32(4))))
-										m.fn157(v3+i32(272), t127, t128, v22, v23, v20, v21)
+										m.fn163(v3+i32(272), t127, t128, v22, v23, v20, v21)
 										mem = m.memory
 										t129 := int32(load32(mem, uint64(uint32(v3))+280))
 										store32(mem, uint64(uint32(v7))+8, uint32(t129))
@@ -19548,7 +18943,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									}
 									v11 = v13 << 3
 									if uint32(t132) < uint32(p133+v11) {
-										m.fn11(i32(108156), i32(46), i32(108204))
+										m.fn11(i32(108152), i32(46), i32(108200))
 										mem = m.memory
 										panic("unreachable")
 									}
@@ -19556,7 +18951,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 										goto l85
 									}
 									if uint32(v10) > uint32(v11+i32(39)) {
-										m.fn11(i32(108220), i32(46), i32(108268))
+										m.fn11(i32(108216), i32(46), i32(108264))
 										mem = m.memory
 										panic("unreachable")
 									}
@@ -19579,7 +18974,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 										p136 = i32(4)
 									}
 									if uint32(t135) < uint32(p136+v6) {
-										m.fn11(i32(108156), i32(46), i32(108204))
+										m.fn11(i32(108152), i32(46), i32(108200))
 										mem = m.memory
 										panic("unreachable")
 									}
@@ -19587,7 +18982,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 										goto l89
 									}
 									if uint32(v10) > uint32(v6+i32(39)) {
-										m.fn11(i32(108220), i32(46), i32(108268))
+										m.fn11(i32(108216), i32(46), i32(108264))
 										mem = m.memory
 										panic("unreachable")
 									}
@@ -19606,18 +19001,18 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									t240 := int32(load32(mem, uint64(uint32(v12))+8))
 									t241 := v7
 									v10 = t240
-									t242 := m.fn54(t241, v10)
+									t242 := m.fn57(t241, v10)
 									mem = m.memory
 									if t242 != 0 {
 										goto l93
 									}
-									m.fn152(v0, v7, v10)
+									m.fn158(v0, v7, v10)
 									mem = m.memory
 									goto l173
 								default:
 									goto l93
 								case 0:
-									m.fn156(v3+i32(360), v1, v2)
+									m.fn162(v3+i32(360), v1, v2)
 									mem = m.memory
 									v13 = i32(0)
 									store32(mem, uint64(uint32(v3))+152, uint32(i32(0)))
@@ -19678,11 +19073,11 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 														{
 															v14 = v6
 															v6 = v14 + i32(44)
-															t142 := int32(load32(mem, uint64(uint32(v14))+40176))
+															t142 := int32(load32(mem, uint64(uint32(v14))+40280))
 															v10 = t142
 															{
 																{
-																	t143 := int32(load32(mem, uint64(uint32(v14))+40180))
+																	t143 := int32(load32(mem, uint64(uint32(v14))+40284))
 																	v8 = t143
 																	if uint32(v8) > uint32(i32(7)) {
 																		v11 = (v10 + i32(3)) & i32(-4)
@@ -19809,7 +19204,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 																}
 																v7 = v8
 															l100:
-																v9 = v14 + i32(40160)
+																v9 = v14 + i32(40264)
 																t158 := int32(load32(mem, uint64(uint32(v9))+24))
 																v8 = t158
 																t159 := int32(load32(mem, uint64(uint32(v9))+28))
@@ -19833,7 +19228,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 														v27 = t160
 														t161 := int32(load32(mem, uint64(uint32(v9))+16))
 														v29 = t161
-														m.fn156(v3+i32(272), v11, v16)
+														m.fn162(v3+i32(272), v11, v16)
 														mem = m.memory
 														t162 := int32(load32(mem, uint64(uint32(v3))+276))
 														t163 := v3 + i32(8)
@@ -19841,7 +19236,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 														t165 := v5
 														v11 = t162
 														t166 := int32(load32(mem, uint64(uint32(v3))+280))
-														m.fn158(t163, t164, t165, v11, t166)
+														m.fn164(t163, t164, t165, v11, t166)
 														mem = m.memory
 														t167 := int32(load32(mem, uint64(uint32(v3))+8))
 														if t167&i32(1) == 0 {
@@ -19861,7 +19256,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 																	p180 = i32(4)
 																}
 																if uint32(t179) < uint32(p180+v16) {
-																	m.fn11(i32(108156), i32(46), i32(108204))
+																	m.fn11(i32(108152), i32(46), i32(108200))
 																	mem = m.memory
 																	panic("unreachable")
 																}
@@ -19869,7 +19264,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 																	goto l123
 																}
 																if uint32(v29) > uint32(v16+i32(39)) {
-																	m.fn11(i32(108220), i32(46), i32(108268))
+																	m.fn11(i32(108216), i32(46), i32(108264))
 																	mem = m.memory
 																	panic("unreachable")
 																}
@@ -19924,7 +19319,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 															p176 = i32(4)
 														}
 														if uint32(t175) < uint32(p176+v7) {
-															m.fn11(i32(108156), i32(46), i32(108204))
+															m.fn11(i32(108152), i32(46), i32(108200))
 															mem = m.memory
 															panic("unreachable")
 														}
@@ -19932,7 +19327,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 															goto l117
 														}
 														if uint32(v9) > uint32(v7+i32(39)) {
-															m.fn11(i32(108220), i32(46), i32(108268))
+															m.fn11(i32(108216), i32(46), i32(108264))
 															mem = m.memory
 															panic("unreachable")
 														}
@@ -19942,7 +19337,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 													}
 												l115:
 													if v13 == 0 {
-														m.fn156(v3+i32(360), v1, v2)
+														m.fn162(v3+i32(360), v1, v2)
 														mem = m.memory
 														v13 = i32(0)
 														store32(mem, uint64(uint32(v3))+152, uint32(i32(0)))
@@ -19958,10 +19353,10 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 														{
 															v7 = v5
 															v5 = v7 + i32(44)
-															t189 := int32(load32(mem, uint64(uint32(v7))+40176))
+															t189 := int32(load32(mem, uint64(uint32(v7))+40280))
 															v14 = t189
 															{
-																t190 := int32(load32(mem, uint64(uint32(v7))+40180))
+																t190 := int32(load32(mem, uint64(uint32(v7))+40284))
 																v6 = t190
 																if uint32(v6) > uint32(i32(7)) {
 																	goto l131
@@ -20235,7 +19630,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 																}
 																t219 := int32(mem[uint32(v11+v10)])
 																if t219 == i32(58) {
-																	m.fn156(v3+i32(272), v14+v16, v6-v16)
+																	m.fn162(v3+i32(272), v14+v16, v6-v16)
 																	mem = m.memory
 																	t220 := int32(load32(mem, uint64(uint32(v3))+276))
 																	t221 := v3
@@ -20243,7 +19638,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 																	t223 := v24
 																	v7 = t220
 																	t224 := int32(load32(mem, uint64(uint32(v3))+280))
-																	m.fn158(t221, t222, t223, v7, t224)
+																	m.fn164(t221, t222, t223, v7, t224)
 																	mem = m.memory
 																	{
 																		t225 := int32(load32(mem, uint32(v3)))
@@ -20292,7 +19687,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 																							goto l170
 																						}
 																						t233 := int32(load32(mem, uint32(v10)))
-																						t234 := m.fn218(t233, v14, v6)
+																						t234 := m.fn208(t233, v14, v6)
 																						mem = m.memory
 																						if t234 == 0 {
 																							goto l168
@@ -20311,7 +19706,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 																					if v13 != t236 {
 																						goto l172
 																					}
-																					m.fn159(v3 + i32(144))
+																					m.fn165(v3 + i32(144))
 																					mem = m.memory
 																					t237 := int32(load32(mem, uint64(uint32(v3))+148))
 																					v27 = t237
@@ -20346,7 +19741,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 																				p229 = i32(4)
 																			}
 																			if uint32(t228) < uint32(p229+v10) {
-																				m.fn11(i32(108156), i32(46), i32(108204))
+																				m.fn11(i32(108152), i32(46), i32(108200))
 																				mem = m.memory
 																				panic("unreachable")
 																			}
@@ -20354,7 +19749,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 																				goto l163
 																			}
 																			if uint32(v9) > uint32(v10+i32(39)) {
-																				m.fn11(i32(108220), i32(46), i32(108268))
+																				m.fn11(i32(108216), i32(46), i32(108264))
 																				mem = m.memory
 																				panic("unreachable")
 																			}
@@ -20409,7 +19804,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 													}
 													v11 = i32(0)
 													t182 := int32(load32(mem, uint32(v16)))
-													t183 := m.fn218(t182, v29, v27)
+													t183 := m.fn208(t182, v29, v27)
 													mem = m.memory
 													if t183 == 0 {
 														goto l125
@@ -20428,7 +19823,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 												if v13 != t184 {
 													goto l129
 												}
-												m.fn159(v3 + i32(144))
+												m.fn165(v3 + i32(144))
 												mem = m.memory
 												t185 := int32(load32(mem, uint64(uint32(v3))+148))
 												v24 = t185
@@ -20446,7 +19841,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									}
 								}
 							}
-							v9 = v28 + i32(59648)
+							v9 = v28 + i32(59752)
 							v28 = v28 + i32(16)
 							v13 = i32(0)
 						l56:
@@ -20454,7 +19849,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							v11 = i32(0)
 							goto l58
 						l93:
-							m.fn160(v0, v12, v15)
+							m.fn166(v0, v12, v15)
 							mem = m.memory
 							goto l173
 						l159:
@@ -20480,7 +19875,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									p249 = i32(4)
 								}
 								if uint32(t248) < uint32(p249+v11) {
-									m.fn11(i32(108156), i32(46), i32(108204))
+									m.fn11(i32(108152), i32(46), i32(108200))
 									mem = m.memory
 									panic("unreachable")
 								}
@@ -20488,7 +19883,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									goto l176
 								}
 								if uint32(v16) > uint32(v11+i32(39)) {
-									m.fn11(i32(108220), i32(46), i32(108268))
+									m.fn11(i32(108216), i32(46), i32(108264))
 									mem = m.memory
 									panic("unreachable")
 								}
@@ -20511,7 +19906,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							}
 							v8 = v31 << 3
 							if uint32(t251) < uint32(p252+v8) {
-								m.fn11(i32(108156), i32(46), i32(108204))
+								m.fn11(i32(108152), i32(46), i32(108200))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -20519,7 +19914,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 								goto l179
 							}
 							if uint32(v9) > uint32(v8+i32(39)) {
-								m.fn11(i32(108220), i32(46), i32(108268))
+								m.fn11(i32(108216), i32(46), i32(108264))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -20528,7 +19923,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							mem = m.memory
 						}
 					l120:
-						m.fn161(v0, v7, v13)
+						m.fn167(v0, v7, v13)
 						mem = m.memory
 						{
 							if v10 == 0 {
@@ -20545,7 +19940,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							}
 							v10 = v10 << 3
 							if uint32(t254) < uint32(p255+v10) {
-								m.fn11(i32(108156), i32(46), i32(108204))
+								m.fn11(i32(108152), i32(46), i32(108200))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -20553,7 +19948,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 								goto l183
 							}
 							if uint32(v9) > uint32(v10+i32(39)) {
-								m.fn11(i32(108220), i32(46), i32(108268))
+								m.fn11(i32(108216), i32(46), i32(108264))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -20586,7 +19981,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 								p260 = i32(4)
 							}
 							if uint32(t259) < uint32(p260+v10) {
-								m.fn11(i32(108156), i32(46), i32(108204))
+								m.fn11(i32(108152), i32(46), i32(108200))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -20594,7 +19989,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 								goto l188
 							}
 							if uint32(v8) > uint32(v10+i32(39)) {
-								m.fn11(i32(108220), i32(46), i32(108268))
+								m.fn11(i32(108216), i32(46), i32(108264))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -20623,7 +20018,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 						}
 						v11 = v17 * i32(12)
 						if uint32(t262) < uint32(p263+v11) {
-							m.fn11(i32(108156), i32(46), i32(108204))
+							m.fn11(i32(108152), i32(46), i32(108200))
 							mem = m.memory
 							panic("unreachable")
 						}
@@ -20631,7 +20026,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							goto l192
 						}
 						if uint32(v10) > uint32(v11+i32(39)) {
-							m.fn11(i32(108220), i32(46), i32(108268))
+							m.fn11(i32(108216), i32(46), i32(108264))
 							mem = m.memory
 							panic("unreachable")
 						}
@@ -20743,7 +20138,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									if uint32(v8) <= uint32(t273-v9) {
 										goto l205
 									}
-									m.fn154(v3+i32(272), v9, v8, i32(1), i32(1))
+									m.fn160(v3+i32(272), v9, v8, i32(1), i32(1))
 									mem = m.memory
 									t274 := int32(load32(mem, uint64(uint32(v3))+276))
 									v15 = t274
@@ -20798,7 +20193,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							t280 := v25
 							t281 := v24
 							v8 = t278
-							m.fn158(t279, t280, t281, v8, v9)
+							m.fn164(t279, t280, t281, v8, v9)
 							mem = m.memory
 							{
 								t282 := int32(load32(mem, uint64(uint32(v3))+24))
@@ -20817,7 +20212,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 										p289 = i32(4)
 									}
 									if uint32(t288) < uint32(p289+v7) {
-										m.fn11(i32(108156), i32(46), i32(108204))
+										m.fn11(i32(108152), i32(46), i32(108200))
 										mem = m.memory
 										panic("unreachable")
 									}
@@ -20825,7 +20220,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 										goto l218
 									}
 									if uint32(v9) > uint32(v7+i32(39)) {
-										m.fn11(i32(108220), i32(46), i32(108268))
+										m.fn11(i32(108216), i32(46), i32(108264))
 										mem = m.memory
 										panic("unreachable")
 									}
@@ -20850,7 +20245,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									p286 = i32(4)
 								}
 								if uint32(t285) < uint32(p286+v7) {
-									m.fn11(i32(108156), i32(46), i32(108204))
+									m.fn11(i32(108152), i32(46), i32(108200))
 									mem = m.memory
 									panic("unreachable")
 								}
@@ -20858,7 +20253,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 									goto l214
 								}
 								if uint32(v16) > uint32(v7+i32(39)) {
-									m.fn11(i32(108220), i32(46), i32(108268))
+									m.fn11(i32(108216), i32(46), i32(108264))
 									mem = m.memory
 									panic("unreachable")
 								}
@@ -20869,7 +20264,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							}
 						}
 					l194:
-						m.fn158(v3+i32(16), v25, v24, i32(1), i32(0))
+						m.fn164(v3+i32(16), v25, v24, i32(1), i32(0))
 						mem = m.memory
 						v10 = v13
 						t290 := int32(load32(mem, uint64(uint32(v3))+16))
@@ -20911,7 +20306,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 							goto l223
 						}
 						t293 := int32(load32(mem, uint32(v7)))
-						t294 := m.fn218(t293, v31, v12)
+						t294 := m.fn208(t293, v31, v12)
 						mem = m.memory
 						if t294 != 0 {
 							goto l223
@@ -20932,7 +20327,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 					if v27 != t295 {
 						goto l225
 					}
-					m.fn159(v3 + i32(144))
+					m.fn165(v3 + i32(144))
 					mem = m.memory
 					t296 := int32(load32(mem, uint64(uint32(v3))+148))
 					v26 = t296
@@ -20949,7 +20344,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 			}
 		}
 	l79:
-		m.fn43()
+		m.fn46()
 		mem = m.memory
 		panic("unreachable")
 	l293:
@@ -20969,14 +20364,14 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 				}
 				v11 = v13 * i32(24)
 				if uint32(t479) < uint32(p480+v11) {
-					m.fn11(i32(108156), i32(46), i32(108204))
+					m.fn11(i32(108152), i32(46), i32(108200))
 					panic("unreachable")
 				}
 				if v7 == 0 {
 					goto l310
 				}
 				if uint32(v10) > uint32(v11+i32(39)) {
-					m.fn11(i32(108220), i32(46), i32(108268))
+					m.fn11(i32(108216), i32(46), i32(108264))
 					panic("unreachable")
 				}
 			l310:
@@ -21008,14 +20403,14 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 					p488 = i32(4)
 				}
 				if uint32(t487) < uint32(p488+v10) {
-					m.fn11(i32(108156), i32(46), i32(108204))
+					m.fn11(i32(108152), i32(46), i32(108200))
 					panic("unreachable")
 				}
 				if v11 == 0 {
 					goto l314
 				}
 				if uint32(v8) > uint32(v10+i32(39)) {
-					m.fn11(i32(108220), i32(46), i32(108268))
+					m.fn11(i32(108216), i32(46), i32(108264))
 					panic("unreachable")
 				}
 			l314:
@@ -21051,7 +20446,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 					}
 					v8 = v15
 					t494 := int32(load32(mem, uint64(uint32(v3))+56))
-					t495 := m.fn218(v14, t494, v9)
+					t495 := m.fn208(v14, t494, v9)
 					mem = m.memory
 					if t495 == 0 {
 						goto l317
@@ -21069,7 +20464,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 				if v11 != 0 {
 					p496 = v17
 				}
-				m.fn157(t497, t498, t499, t500, t501, p496, v11)
+				m.fn163(t497, t498, t499, t500, t501, p496, v11)
 				mem = m.memory
 				t502 := int32(load32(mem, uint64(uint32(v3))+280))
 				store32(mem, uint64(uint32(v10))+8, uint32(t502))
@@ -21097,7 +20492,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 				if v5 != 0 {
 					goto l320
 				}
-				m.fn66(i32(4), v14)
+				m.fn73(i32(4), v14)
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -21120,10 +20515,10 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 			store32(mem, uint64(uint32(v3))+84, uint32(v7))
 			t511 := v3
 			v10 = v11 << 2
-			t512 := int32(load16(mem, uint64(uint32(v10))+59882))
+			t512 := int32(load16(mem, uint64(uint32(v10))+59986))
 			v7 = t512
-			t513 := int32(load16(mem, uint64(uint32(v10))+59884))
-			t514 := v7*i32(88) + i32(78272)
+			t513 := int32(load16(mem, uint64(uint32(v10))+59988))
+			t514 := v7*i32(88) + i32(78376)
 			v10 = t513
 			var p515 int32
 			if uint32(v10) < uint32(v7) {
@@ -21143,11 +20538,11 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 				p517 = i32(0)
 			}
 			store32(mem, uint64(uint32(t518))+80, uint32(t519+p517*i32(88)))
-			m.fn163(v3+i32(360), v3+i32(76))
+			m.fn169(v3+i32(360), v3+i32(76))
 			mem = m.memory
 			{
 				if v16 != 0 {
-					m.fn160(v0, v5, v16)
+					m.fn166(v0, v5, v16)
 					mem = m.memory
 					goto l324
 				}
@@ -21157,11 +20552,11 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 					goto l323
 				}
 				t521 := int32(load32(mem, uint64(uint32(v3))+364))
-				m.fn155(v3+i32(144), t521, v7, i32(57440), i32(2))
+				m.fn161(v3+i32(144), t521, v7, i32(57544), i32(2))
 				mem = m.memory
 				store64(mem, uint64(uint32(v3))+280, uint64(int64(uint32(i32(11)))<<32|int64(uint32(v3+i32(144)))))
 				store64(mem, uint64(uint32(v3))+272, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v3+i32(56)))))
-				m.fn8(v0, i32(33322), v3+i32(272))
+				m.fn8(v0, i32(33457), v3+i32(272))
 				mem = m.memory
 				t522 := int32(load32(mem, uint64(uint32(v3))+144))
 				v7 = t522
@@ -21175,7 +20570,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 			}
 		l323:
 			store64(mem, uint64(uint32(v3))+272, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v3+i32(56)))))
-			m.fn8(v0, i32(33385), v3+i32(272))
+			m.fn8(v0, i32(33520), v3+i32(272))
 			mem = m.memory
 		l324:
 			{
@@ -21197,14 +20592,14 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 				}
 				v7 = v7 << 3
 				if uint32(t527) < uint32(p528+v7) {
-					m.fn11(i32(108156), i32(46), i32(108204))
+					m.fn11(i32(108152), i32(46), i32(108200))
 					panic("unreachable")
 				}
 				if v10 == 0 {
 					goto l327
 				}
 				if uint32(v9) > uint32(v7+i32(39)) {
-					m.fn11(i32(108220), i32(46), i32(108268))
+					m.fn11(i32(108216), i32(46), i32(108264))
 					panic("unreachable")
 				}
 			l327:
@@ -21235,14 +20630,14 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 					p533 = i32(4)
 				}
 				if uint32(t532) < uint32(p533+v10) {
-					m.fn11(i32(108156), i32(46), i32(108204))
+					m.fn11(i32(108152), i32(46), i32(108200))
 					panic("unreachable")
 				}
 				if v11 == 0 {
 					goto l332
 				}
 				if uint32(v8) > uint32(v10+i32(39)) {
-					m.fn11(i32(108220), i32(46), i32(108268))
+					m.fn11(i32(108216), i32(46), i32(108264))
 					panic("unreachable")
 				}
 			l332:
@@ -21269,14 +20664,14 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 				p536 = i32(4)
 			}
 			if uint32(t535) < uint32(p536+v14) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				panic("unreachable")
 			}
 			if v7 == 0 {
 				goto l336
 			}
 			if uint32(v10) > uint32(v14+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				panic("unreachable")
 			}
 		l336:
@@ -21287,7 +20682,7 @@ func (m *Module) fn152(v0, v1, v2 int32) {
 l40:
 	m.g0 = v3 + i32(384)
 }
-func (m *Module) fn153(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn159(v0, v1, v2, v3, v4 int32) {
 	var v5 int32
 	var v6 int64
 	var v7 int32
@@ -21298,12 +20693,12 @@ func (m *Module) fn153(v0, v1, v2, v3, v4 int32) {
 	store32(mem, uint64(uint32(v5))+8, uint32(v4))
 	store32(mem, uint64(uint32(v5))+4, uint32(v3))
 	store32(mem, uint64(uint32(v5))+28, uint32(i32(19)))
-	store32(mem, uint64(uint32(v5))+24, uint32(i32(57262)))
+	store32(mem, uint64(uint32(v5))+24, uint32(i32(57366)))
 	store32(mem, uint64(uint32(v5))+56, uint32(i32(0)))
 	store64(mem, uint64(uint32(v5))+48, uint64(i64(0x100000000)))
 	store32(mem, uint64(uint32(v5))+72, uint32(v1))
 	store32(mem, uint64(uint32(v5))+76, uint32(v1+v2))
-	m.fn166(v5+i32(48), v5+i32(72))
+	m.fn172(v5+i32(48), v5+i32(72))
 	mem = m.memory
 	{
 		t1 := int32(load32(mem, uint64(uint32(v5))+72))
@@ -21332,7 +20727,7 @@ func (m *Module) fn153(v0, v1, v2, v3, v4 int32) {
 			if uint32(t5-v1) > uint32(i32(2)) {
 				goto l2
 			}
-			m.fn154(v5+i32(48), v1, i32(3), i32(1), i32(1))
+			m.fn160(v5+i32(48), v1, i32(3), i32(1), i32(1))
 			mem = m.memory
 			t7 := int32(load32(mem, uint64(uint32(v5))+56))
 			v1 = t7
@@ -21354,7 +20749,7 @@ l0:
 	store64(mem, uint64(uint32(t11))+64, uint64(v6|int64(uint32(v5+i32(4)))))
 	store64(mem, uint64(uint32(v5))+56, uint64(int64(uint32(i32(9)))<<32|int64(uint32(v5+i32(32)))))
 	store64(mem, uint64(uint32(v5))+48, uint64(v6|int64(uint32(v5+i32(24)))))
-	m.fn8(v5+i32(12), i32(33341), v5+i32(48))
+	m.fn8(v5+i32(12), i32(33476), v5+i32(48))
 	mem = m.memory
 	{
 		{
@@ -21375,14 +20770,14 @@ l0:
 				p16 = i32(4)
 			}
 			if uint32(t15) < uint32(p16+v1) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				panic("unreachable")
 			}
 			if v4 == 0 {
 				goto l5
 			}
 			if uint32(v2) > uint32(v1+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				panic("unreachable")
 			}
 		l5:
@@ -21415,14 +20810,14 @@ l0:
 					p23 = i32(4)
 				}
 				if uint32(t22) < uint32(p23+v3) {
-					m.fn11(i32(108156), i32(46), i32(108204))
+					m.fn11(i32(108152), i32(46), i32(108200))
 					panic("unreachable")
 				}
 				if v2 == 0 {
 					goto l10
 				}
 				if uint32(v7) > uint32(v3+i32(39)) {
-					m.fn11(i32(108220), i32(46), i32(108268))
+					m.fn11(i32(108216), i32(46), i32(108264))
 					panic("unreachable")
 				}
 			l10:
@@ -21449,7 +20844,7 @@ l0:
 		return
 	}
 }
-func (m *Module) fn154(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn160(v0, v1, v2, v3, v4 int32) {
 	var v5 int32
 	t0 := m.g0
 	v5 = t0 - i32(16)
@@ -21485,7 +20880,7 @@ l0:
 		p9 = t8
 	}
 	v2 = p9
-	m.fn168(t2, t4, t3, v2, v3, v4)
+	m.fn174(t2, t4, t3, v2, v3, v4)
 	mem = m.memory
 	{
 		t10 := int32(load32(mem, uint64(uint32(v5))+4))
@@ -21505,7 +20900,7 @@ l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v4))
 	m.g0 = v5 + i32(16)
 }
-func (m *Module) fn155(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 	var v5, v6, v7, v8, v9, v10, v11 int32
 	t0 := m.g0
 	v5 = t0 - i32(16)
@@ -21528,7 +20923,7 @@ func (m *Module) fn155(v0, v1, v2, v3, v4 int32) {
 			{
 				if v6 == 0 {
 					if v9 <= i32(-1) {
-						m.fn43()
+						m.fn46()
 						mem = m.memory
 						panic("unreachable")
 					}
@@ -21539,7 +20934,7 @@ func (m *Module) fn155(v0, v1, v2, v3, v4 int32) {
 						v11 = i32(1)
 						goto l5
 					l4:
-						t3 := m.fn42(v9)
+						t3 := m.fn45(v9)
 						mem = m.memory
 						v11 = t3
 						if v11 == 0 {
@@ -21561,7 +20956,7 @@ func (m *Module) fn155(v0, v1, v2, v3, v4 int32) {
 						if uint32(v6) <= uint32(v9) {
 							goto l7
 						}
-						m.fn154(v5+i32(4), i32(0), v6, i32(1), i32(1))
+						m.fn160(v5+i32(4), i32(0), v6, i32(1), i32(1))
 						mem = m.memory
 						t6 := int32(load32(mem, uint64(uint32(v5))+8))
 						v11 = t6
@@ -21591,7 +20986,7 @@ func (m *Module) fn155(v0, v1, v2, v3, v4 int32) {
 					l17:
 						{
 							if uint32(v10) <= uint32(i32(1)) {
-								m.fn44(i32(104696), i32(19), i32(104748))
+								m.fn47(i32(104800), i32(19), i32(0x19994))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -21603,7 +20998,7 @@ func (m *Module) fn155(v0, v1, v2, v3, v4 int32) {
 							store16(mem, uint32(v6), uint16(t11))
 							v10 = v10 + i32(-2)
 							if uint32(v10) < uint32(v11) {
-								m.fn44(i32(104696), i32(19), i32(104748))
+								m.fn47(i32(104800), i32(19), i32(0x19994))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -21628,7 +21023,7 @@ func (m *Module) fn155(v0, v1, v2, v3, v4 int32) {
 					l21:
 						{
 							if uint32(v10) <= uint32(i32(2)) {
-								m.fn44(i32(104696), i32(19), i32(104748))
+								m.fn47(i32(104800), i32(19), i32(0x19994))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -21642,7 +21037,7 @@ func (m *Module) fn155(v0, v1, v2, v3, v4 int32) {
 							store16(mem, uint32(v6), uint16(t15))
 							v10 = v10 + i32(-3)
 							if uint32(v10) < uint32(v11) {
-								m.fn44(i32(104696), i32(19), i32(104748))
+								m.fn47(i32(104800), i32(19), i32(0x19994))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -21667,7 +21062,7 @@ func (m *Module) fn155(v0, v1, v2, v3, v4 int32) {
 					l25:
 						{
 							if uint32(v10) <= uint32(i32(3)) {
-								m.fn44(i32(104696), i32(19), i32(104748))
+								m.fn47(i32(104800), i32(19), i32(0x19994))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -21679,7 +21074,7 @@ func (m *Module) fn155(v0, v1, v2, v3, v4 int32) {
 							store32(mem, uint32(v6), uint32(t18))
 							v10 = v10 + i32(-4)
 							if uint32(v10) < uint32(v11) {
-								m.fn44(i32(104696), i32(19), i32(104748))
+								m.fn47(i32(104800), i32(19), i32(0x19994))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -21709,7 +21104,7 @@ func (m *Module) fn155(v0, v1, v2, v3, v4 int32) {
 					goto l2
 				}
 			}
-			m.fn41(i32(104764), i32(53), i32(104820))
+			m.fn44(i32(104868), i32(104924))
 			mem = m.memory
 			panic("unreachable")
 		}
@@ -21721,7 +21116,7 @@ func (m *Module) fn155(v0, v1, v2, v3, v4 int32) {
 l26:
 	m.g0 = v5 + i32(16)
 }
-func (m *Module) fn156(v0, v1, v2 int32) {
+func (m *Module) fn162(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -21822,7 +21217,7 @@ l2:
 			if uint32(v8) <= uint32(t8-v4) {
 				goto l10
 			}
-			m.fn154(v3+i32(4), v4, v8, i32(1), i32(1))
+			m.fn160(v3+i32(4), v4, v8, i32(1), i32(1))
 			mem = m.memory
 			t9 := int32(load32(mem, uint64(uint32(v3))+8))
 			v7 = t9
@@ -21876,7 +21271,7 @@ l0:
 	store64(mem, uint32(v0), uint64(t13))
 	m.g0 = v3 + i32(16)
 }
-func (m *Module) fn157(v0, v1, v2, v3, v4, v5, v6 int32) {
+func (m *Module) fn163(v0, v1, v2, v3, v4, v5, v6 int32) {
 	var v7 int32
 	var v8 int64
 	t0 := m.g0
@@ -21979,14 +21374,14 @@ l7:
 			p9 = i32(4)
 		}
 		if uint32(t8) < uint32(p9+v2) {
-			m.fn11(i32(108156), i32(46), i32(108204))
+			m.fn11(i32(108152), i32(46), i32(108200))
 			panic("unreachable")
 		}
 		if v1 == 0 {
 			goto l10
 		}
 		if uint32(v4) > uint32(v2+i32(39)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
+			m.fn11(i32(108216), i32(46), i32(108264))
 			panic("unreachable")
 		}
 	l10:
@@ -22012,14 +21407,14 @@ l8:
 			p14 = i32(4)
 		}
 		if uint32(t13) < uint32(p14+v2) {
-			m.fn11(i32(108156), i32(46), i32(108204))
+			m.fn11(i32(108152), i32(46), i32(108200))
 			panic("unreachable")
 		}
 		if v1 == 0 {
 			goto l14
 		}
 		if uint32(v4) > uint32(v2+i32(39)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
+			m.fn11(i32(108216), i32(46), i32(108264))
 			panic("unreachable")
 		}
 	l14:
@@ -22028,7 +21423,7 @@ l8:
 l12:
 	m.g0 = v7 + i32(80)
 }
-func (m *Module) fn158(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn164(v0, v1, v2, v3, v4 int32) {
 	var v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15 int32
 	t0 := m.g0
 	v5 = t0 - i32(112)
@@ -22038,7 +21433,7 @@ func (m *Module) fn158(v0, v1, v2, v3, v4 int32) {
 		if v2 != v4 {
 			goto l0
 		}
-		t1 := m.fn218(v1, v3, v2)
+		t1 := m.fn208(v1, v3, v2)
 		mem = m.memory
 		if t1 != 0 {
 			goto l0
@@ -22110,7 +21505,7 @@ l0:
 											}
 										}
 									l8:
-										m.fn16(v5+i32(24), v1, v2, i32(59729), i32(5))
+										m.fn16(v5+i32(24), v1, v2, i32(59833), i32(5))
 										mem = m.memory
 										m.fn17(v5+i32(100), v5+i32(24))
 										mem = m.memory
@@ -22136,7 +21531,7 @@ l0:
 											goto l14
 										}
 									l13:
-										m.fn16(v5+i32(24), v3, v4, i32(59729), i32(5))
+										m.fn16(v5+i32(24), v3, v4, i32(59833), i32(5))
 										mem = m.memory
 										m.fn17(v5+i32(100), v5+i32(24))
 										mem = m.memory
@@ -22162,7 +21557,7 @@ l0:
 										goto l7
 									}
 									{
-										t22 := m.fn42(i32(32))
+										t22 := m.fn45(i32(32))
 										mem = m.memory
 										v7 = t22
 										if v7 == 0 {
@@ -22172,7 +21567,7 @@ l0:
 										store32(mem, uint64(uint32(v5))+20, uint32(i32(0)))
 										store32(mem, uint64(uint32(v5))+16, uint32(v7))
 										store32(mem, uint64(uint32(v5))+12, uint32(i32(32)))
-										m.fn16(v5+i32(24), v1, v2, i32(59729), i32(5))
+										m.fn16(v5+i32(24), v1, v2, i32(59833), i32(5))
 										mem = m.memory
 										v8 = i32(0)
 										v9 = i32(1)
@@ -22200,7 +21595,7 @@ l0:
 												if uint32(v9) <= uint32(t26-v6) {
 													goto l18
 												}
-												m.fn154(v5+i32(12), v6, v9, i32(1), i32(1))
+												m.fn160(v5+i32(12), v6, v9, i32(1), i32(1))
 												mem = m.memory
 												t27 := int32(load32(mem, uint64(uint32(v5))+16))
 												v7 = t27
@@ -22237,7 +21632,7 @@ l0:
 											if uint32(t32) <= uint32(v11-v6) {
 												goto l22
 											}
-											m.fn154(v5+i32(12), v6, v9, i32(1), i32(1))
+											m.fn160(v5+i32(12), v6, v9, i32(1), i32(1))
 											mem = m.memory
 											t33 := int32(load32(mem, uint64(uint32(v5))+12))
 											v11 = t33
@@ -22257,7 +21652,7 @@ l0:
 										}
 										memory_copy(mem, uint32(v7+v6), uint32(v1+v10), uint32(v9))
 									l24:
-										t36 := m.fn42(i32(32))
+										t36 := m.fn45(i32(32))
 										mem = m.memory
 										v8 = t36
 										if v8 == 0 {
@@ -22268,7 +21663,7 @@ l0:
 										store32(mem, uint64(uint32(v5))+20, uint32(i32(0)))
 										store32(mem, uint64(uint32(v5))+16, uint32(v8))
 										store32(mem, uint64(uint32(v5))+12, uint32(i32(32)))
-										m.fn16(v5+i32(24), v3, v4, i32(59729), i32(5))
+										m.fn16(v5+i32(24), v3, v4, i32(59833), i32(5))
 										mem = m.memory
 										v6 = i32(0)
 										v9 = i32(1)
@@ -22303,7 +21698,7 @@ l0:
 													goto l29
 												}
 											l27:
-												m.fn154(v5+i32(12), v1, v9, i32(1), i32(1))
+												m.fn160(v5+i32(12), v1, v9, i32(1), i32(1))
 												mem = m.memory
 												t41 := int32(load32(mem, uint64(uint32(v5))+16))
 												v8 = t41
@@ -22342,7 +21737,7 @@ l0:
 												goto l33
 											}
 										l31:
-											m.fn154(v5+i32(12), v1, v6, i32(1), i32(1))
+											m.fn160(v5+i32(12), v1, v6, i32(1), i32(1))
 											mem = m.memory
 											t47 := int32(load32(mem, uint64(uint32(v5))+12))
 											v12 = t47
@@ -22368,7 +21763,7 @@ l0:
 									panic("unreachable")
 								}
 							l6:
-								t50 := m.fn42(v2)
+								t50 := m.fn45(v2)
 								mem = m.memory
 								v7 = t50
 								if v7 == 0 {
@@ -22391,7 +21786,7 @@ l0:
 								store64(mem, uint64(uint32(v5))+12, uint64(i64(0x100000000)))
 								goto l37
 							l36:
-								t51 := m.fn42(v4)
+								t51 := m.fn45(v4)
 								mem = m.memory
 								v1 = t51
 								if v1 == 0 {
@@ -22568,9 +21963,9 @@ l0:
 			t68 := int32(mem[uint32(v14)])
 			v1 = t68
 			t69 := int32(mem[uint32(v13)])
-			m.fn170(v5+i32(100), t69)
+			m.fn176(v5+i32(100), t69)
 			mem = m.memory
-			m.fn170(v5+i32(24), v1)
+			m.fn176(v5+i32(24), v1)
 			mem = m.memory
 			{
 				t70 := int32(load32(mem, uint64(uint32(v5))+100))
@@ -22622,7 +22017,7 @@ l0:
 			t82 := v8
 			t83 := v3
 			v1 = v1 + i32(1)
-			t84 := m.fn171(t80, t81, t82, t83, v1)
+			t84 := m.fn177(t80, t81, t82, t83, v1)
 			mem = m.memory
 			if t84 == 0 {
 				goto l63
@@ -22630,7 +22025,7 @@ l0:
 			goto l43
 		}
 	l62:
-		t85 := m.fn171(v7, v2, v8, v3, v10)
+		t85 := m.fn177(v7, v2, v8, v3, v10)
 		mem = m.memory
 		v6 = t85
 		v1 = v10
@@ -22651,7 +22046,7 @@ l43:
 				p88 = i32(4)
 			}
 			if uint32(t87) < uint32(p88+v4) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -22659,7 +22054,7 @@ l43:
 				goto l66
 			}
 			if uint32(v3) > uint32(v4+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -22681,7 +22076,7 @@ l43:
 			p91 = i32(4)
 		}
 		if uint32(t90) < uint32(p91+v11) {
-			m.fn11(i32(108156), i32(46), i32(108204))
+			m.fn11(i32(108152), i32(46), i32(108200))
 			mem = m.memory
 			panic("unreachable")
 		}
@@ -22689,7 +22084,7 @@ l43:
 			goto l69
 		}
 		if uint32(v3) > uint32(v11+i32(39)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
+			m.fn11(i32(108216), i32(46), i32(108264))
 			mem = m.memory
 			panic("unreachable")
 		}
@@ -22705,7 +22100,7 @@ l1:
 	store32(mem, uint32(v0), uint32(v6))
 	m.g0 = v5 + i32(112)
 }
-func (m *Module) fn159(v0 int32) {
+func (m *Module) fn165(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -22722,7 +22117,7 @@ func (m *Module) fn159(v0 int32) {
 		p5 = v2
 	}
 	v2 = p5
-	m.fn168(t2, t4, t3, v2, i32(4), i32(8))
+	m.fn174(t2, t4, t3, v2, i32(4), i32(8))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -22742,322 +22137,253 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	m.g0 = v1 + i32(16)
 }
-func (m *Module) fn160(v0, v1, v2 int32) {
-	var v3, v4, v5, v6, v7, v8, v9, v10, v11 int32
+func (m *Module) fn166(v0, v1, v2 int32) {
+	var v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
 	m.g0 = v3
 	mem := m.memory
 	{
 		{
-			{
-				if v2 == 0 {
-					t9 := m.fn42(i32(140))
-					mem = m.memory
-					v10 = t9
-					if v10 == 0 {
-						m.fn12(i32(1), i32(140))
-						mem = m.memory
-						panic("unreachable")
-					}
-					memory_copy(mem, uint32(v10), uint32(i32(57300)), uint32(i32(140)))
-					store32(mem, uint64(uint32(v0))+8, uint32(i32(140)))
-					store32(mem, uint64(uint32(v0))+4, uint32(v10))
-					store32(mem, uint32(v0), uint32(i32(140)))
-					goto l8
-				}
-				v4 = v2 << 3
-				t1 := m.fn42(v4)
+			if v2 == 0 {
+				t4 := m.fn45(i32(140))
 				mem = m.memory
-				v5 = t1
-				if v5 == 0 {
-					m.fn12(i32(4), v4)
+				v1 = t4
+				if v1 == 0 {
+					m.fn12(i32(1), i32(140))
 					mem = m.memory
 					panic("unreachable")
 				}
-				v6 = v2 & i32(3)
-				v7 = i32(0)
-				if uint32(v2) < uint32(i32(4)) {
+				memory_copy(mem, uint32(v1), uint32(i32(57404)), uint32(i32(140)))
+				store32(mem, uint64(uint32(v0))+8, uint32(i32(140)))
+				store32(mem, uint64(uint32(v0))+4, uint32(v1))
+				store32(mem, uint32(v0), uint32(i32(140)))
+				goto l6
+			}
+			v4 = v2 << 3
+			t1 := m.fn45(v4)
+			mem = m.memory
+			v5 = t1
+			if v5 == 0 {
+				m.fn12(i32(4), v4)
+				mem = m.memory
+				panic("unreachable")
+			}
+			v1 = v1 + i32(8)
+			v6 = v2 << 3
+			v7 = i32(0)
+		l2:
+			{
+				t2 := int64(load64(mem, uint32(v1+i32(-4))))
+				store64(mem, uint32(v5+v7), uint64(t2))
+				v1 = v1 + i32(12)
+				t3 := v6
+				v7 = v7 + i32(8)
+				if t3 != v7 {
 					goto l2
 				}
-				v7 = v2 & i32(-4)
-				v8 = int32(uint32(v2)>>2) * i32(48)
-				v9 = i32(0)
-				v10 = v5
-			l3:
-				{
-					t2 := v10
-					v11 = v1 + v9
-					t3 := int64(load64(mem, uint32(v11+i32(4))))
-					store64(mem, uint32(t2), uint64(t3))
-					t4 := int64(load64(mem, uint32(v11+i32(16))))
-					store64(mem, uint32(v10+i32(8)), uint64(t4))
-					t5 := int64(load64(mem, uint32(v11+i32(28))))
-					store64(mem, uint32(v10+i32(16)), uint64(t5))
-					t6 := int64(load64(mem, uint32(v11+i32(40))))
-					store64(mem, uint32(v10+i32(24)), uint64(t6))
-					v10 = v10 + i32(32)
-					t7 := v8
-					v9 = v9 + i32(48)
-					if t7 != v9 {
-						goto l3
-					}
-				}
-				if v6 == 0 {
+			}
+			if v2 != i32(1) {
+				t5 := v3
+				t6 := v5
+				v1 = v2 + i32(-1)
+				store32(mem, uint32(t5), uint32(t6+v1<<3))
+				m.fn161(v3+i32(4), v5, v1, i32(57544), i32(2))
+				mem = m.memory
+				store64(mem, uint64(uint32(v3))+24, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v3))))
+				store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(11)))<<32|int64(uint32(v3+i32(4)))))
+				m.fn8(v0, i32(34927), v3+i32(16))
+				mem = m.memory
+				t7 := int32(load32(mem, uint64(uint32(v3))+4))
+				v1 = t7
+				if v1 == 0 {
 					goto l4
 				}
-			l2:
-				v10 = v5 + v7<<3
-				v11 = v7*i32(12) + v1 + i32(8)
-			l5:
-				{
-					t8 := int64(load64(mem, uint32(v11+i32(-4))))
-					store64(mem, uint32(v10), uint64(t8))
-					v11 = v11 + i32(12)
-					v10 = v10 + i32(8)
-					v6 = v6 + i32(-1)
-					if v6 != 0 {
-						goto l5
-					}
+				t8 := int32(load32(mem, uint64(uint32(v3))+8))
+				v6 = t8
+				t9 := int32(load32(mem, uint32(v6+i32(-4))))
+				v7 = t9
+				v2 = v7 & i32(-8)
+				t10 := v2
+				v7 = v7 & i32(3)
+				p11 := i32(8)
+				if v7 != 0 {
+					p11 = i32(4)
 				}
-				if v2 != i32(1) {
-					goto l4
+				if uint32(t10) < uint32(p11+v1) {
+					m.fn11(i32(108152), i32(46), i32(108200))
+					mem = m.memory
+					panic("unreachable")
 				}
-				store32(mem, uint64(uint32(v3))+4, uint32(v5))
-				store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v3+i32(4)))))
-				m.fn8(v0, i32(34910), v3+i32(16))
+				if v7 == 0 {
+					goto l8
+				}
+				if uint32(v2) > uint32(v1+i32(39)) {
+					m.fn11(i32(108216), i32(46), i32(108264))
+					mem = m.memory
+					panic("unreachable")
+				}
+			l8:
+				m.fn9(v6)
 				mem = m.memory
-				goto l6
+				goto l4
 			}
-		l4:
-			t10 := v3
-			t11 := v5
-			v10 = v2 + i32(-1)
-			store32(mem, uint32(t10), uint32(t11+v10<<3))
-			m.fn155(v3+i32(4), v5, v10, i32(57440), i32(2))
+			store32(mem, uint64(uint32(v3))+4, uint32(v5))
+			store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v3+i32(4)))))
+			m.fn8(v0, i32(0x8887), v3+i32(16))
 			mem = m.memory
-			store64(mem, uint64(uint32(v3))+24, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v3))))
-			store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(11)))<<32|int64(uint32(v3+i32(4)))))
-			m.fn8(v0, i32(34886), v3+i32(16))
-			mem = m.memory
-			t12 := int32(load32(mem, uint64(uint32(v3))+4))
-			v10 = t12
-			if v10 == 0 {
-				goto l6
-			}
-			t13 := int32(load32(mem, uint64(uint32(v3))+8))
-			v6 = t13
-			t14 := int32(load32(mem, uint32(v6+i32(-4))))
-			v11 = t14
-			v9 = v11 & i32(-8)
-			t15 := v9
-			v11 = v11 & i32(3)
-			p16 := i32(8)
-			if v11 != 0 {
-				p16 = i32(4)
-			}
-			if uint32(t15) < uint32(p16+v10) {
-				m.fn11(i32(108156), i32(46), i32(108204))
-				mem = m.memory
-				panic("unreachable")
-			}
-			if v11 == 0 {
-				goto l10
-			}
-			if uint32(v9) > uint32(v10+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
-				mem = m.memory
-				panic("unreachable")
-			}
-		l10:
-			m.fn9(v6)
-			mem = m.memory
-			goto l6
+			goto l4
 		}
-	l6:
-		t17 := int32(load32(mem, uint32(v5+i32(-4))))
-		v10 = t17
-		v11 = v10 & i32(-8)
-		t18 := v11
-		v10 = v10 & i32(3)
-		p19 := i32(8)
-		if v10 != 0 {
-			p19 = i32(4)
+	l4:
+		t12 := int32(load32(mem, uint32(v5+i32(-4))))
+		v1 = t12
+		v7 = v1 & i32(-8)
+		t13 := v7
+		v1 = v1 & i32(3)
+		p14 := i32(8)
+		if v1 != 0 {
+			p14 = i32(4)
 		}
-		if uint32(t18) < uint32(p19+v4) {
-			m.fn11(i32(108156), i32(46), i32(108204))
+		if uint32(t13) < uint32(p14+v4) {
+			m.fn11(i32(108152), i32(46), i32(108200))
 			panic("unreachable")
 		}
-		if v10 == 0 {
-			goto l13
+		if v1 == 0 {
+			goto l11
 		}
-		if uint32(v11) > uint32(v4+i32(39)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
+		if uint32(v7) > uint32(v4+i32(39)) {
+			m.fn11(i32(108216), i32(46), i32(108264))
 			panic("unreachable")
 		}
-	l13:
+	l11:
 		m.fn9(v5)
 	}
-l8:
+l6:
 	m.g0 = v3 + i32(32)
 }
-func (m *Module) fn161(v0, v1, v2 int32) {
-	var v3, v4, v5, v6, v7, v8, v9, v10, v11 int32
+func (m *Module) fn167(v0, v1, v2 int32) {
+	var v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
 	m.g0 = v3
 	mem := m.memory
 	{
 		{
-			{
-				if v2 == 0 {
-					t9 := m.fn42(i32(140))
-					mem = m.memory
-					v9 = t9
-					if v9 == 0 {
-						m.fn12(i32(1), i32(140))
-						mem = m.memory
-						panic("unreachable")
-					}
-					memory_copy(mem, uint32(v9), uint32(i32(57300)), uint32(i32(140)))
-					store32(mem, uint64(uint32(v0))+8, uint32(i32(140)))
-					store32(mem, uint64(uint32(v0))+4, uint32(v9))
-					store32(mem, uint32(v0), uint32(i32(140)))
-					goto l8
-				}
-				v4 = v2 << 3
-				t1 := m.fn42(v4)
+			if v2 == 0 {
+				t4 := m.fn45(i32(140))
 				mem = m.memory
-				v5 = t1
-				if v5 == 0 {
-					m.fn12(i32(4), v4)
+				v7 = t4
+				if v7 == 0 {
+					m.fn12(i32(1), i32(140))
 					mem = m.memory
 					panic("unreachable")
 				}
-				v6 = v2 & i32(3)
-				v7 = i32(0)
-				if uint32(v2) < uint32(i32(4)) {
+				memory_copy(mem, uint32(v7), uint32(i32(57404)), uint32(i32(140)))
+				store32(mem, uint64(uint32(v0))+8, uint32(i32(140)))
+				store32(mem, uint64(uint32(v0))+4, uint32(v7))
+				store32(mem, uint32(v0), uint32(i32(140)))
+				goto l6
+			}
+			v4 = v2 << 3
+			t1 := m.fn45(v4)
+			mem = m.memory
+			v5 = t1
+			if v5 == 0 {
+				m.fn12(i32(4), v4)
+				mem = m.memory
+				panic("unreachable")
+			}
+			v6 = v2 << 3
+			v7 = i32(0)
+		l2:
+			{
+				t2 := int64(load64(mem, uint32(v1+v7)))
+				store64(mem, uint32(v5+v7), uint64(t2))
+				t3 := v6
+				v7 = v7 + i32(8)
+				if t3 != v7 {
 					goto l2
 				}
-				v7 = v2 & i32(-4)
-				v8 = v2 << 3 & i32(-32)
-				v9 = i32(0)
-			l3:
-				{
-					v10 = v5 + v9
-					t2 := v10
-					v11 = v1 + v9
-					t3 := int64(load64(mem, uint32(v11)))
-					store64(mem, uint32(t2), uint64(t3))
-					t4 := int64(load64(mem, uint32(v11+i32(8))))
-					store64(mem, uint32(v10+i32(8)), uint64(t4))
-					t5 := int64(load64(mem, uint32(v11+i32(16))))
-					store64(mem, uint32(v10+i32(16)), uint64(t5))
-					t6 := int64(load64(mem, uint32(v11+i32(24))))
-					store64(mem, uint32(v10+i32(24)), uint64(t6))
-					t7 := v8
-					v9 = v9 + i32(32)
-					if t7 != v9 {
-						goto l3
-					}
-				}
-				if v6 == 0 {
+			}
+			if v2 != i32(1) {
+				t5 := v3
+				t6 := v5
+				v7 = v2 + i32(-1)
+				store32(mem, uint32(t5), uint32(t6+v7<<3))
+				m.fn161(v3+i32(4), v5, v7, i32(57544), i32(2))
+				mem = m.memory
+				store64(mem, uint64(uint32(v3))+24, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v3))))
+				store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(11)))<<32|int64(uint32(v3+i32(4)))))
+				m.fn8(v0, i32(34927), v3+i32(16))
+				mem = m.memory
+				t7 := int32(load32(mem, uint64(uint32(v3))+4))
+				v7 = t7
+				if v7 == 0 {
 					goto l4
 				}
-			l2:
-				v9 = v7 << 3
-			l5:
-				{
-					t8 := int64(load64(mem, uint32(v1+v9)))
-					store64(mem, uint32(v5+v9), uint64(t8))
-					v9 = v9 + i32(8)
-					v6 = v6 + i32(-1)
-					if v6 != 0 {
-						goto l5
-					}
+				t8 := int32(load32(mem, uint64(uint32(v3))+8))
+				v6 = t8
+				t9 := int32(load32(mem, uint32(v6+i32(-4))))
+				v1 = t9
+				v2 = v1 & i32(-8)
+				t10 := v2
+				v1 = v1 & i32(3)
+				p11 := i32(8)
+				if v1 != 0 {
+					p11 = i32(4)
 				}
-				if v2 != i32(1) {
-					goto l4
+				if uint32(t10) < uint32(p11+v7) {
+					m.fn11(i32(108152), i32(46), i32(108200))
+					mem = m.memory
+					panic("unreachable")
 				}
-				store32(mem, uint64(uint32(v3))+4, uint32(v5))
-				store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v3+i32(4)))))
-				m.fn8(v0, i32(34910), v3+i32(16))
+				if v1 == 0 {
+					goto l8
+				}
+				if uint32(v2) > uint32(v7+i32(39)) {
+					m.fn11(i32(108216), i32(46), i32(108264))
+					mem = m.memory
+					panic("unreachable")
+				}
+			l8:
+				m.fn9(v6)
 				mem = m.memory
-				goto l6
+				goto l4
 			}
-		l4:
-			t10 := v3
-			t11 := v5
-			v9 = v2 + i32(-1)
-			store32(mem, uint32(t10), uint32(t11+v9<<3))
-			m.fn155(v3+i32(4), v5, v9, i32(57440), i32(2))
+			store32(mem, uint64(uint32(v3))+4, uint32(v5))
+			store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v3+i32(4)))))
+			m.fn8(v0, i32(0x8887), v3+i32(16))
 			mem = m.memory
-			store64(mem, uint64(uint32(v3))+24, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v3))))
-			store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(11)))<<32|int64(uint32(v3+i32(4)))))
-			m.fn8(v0, i32(34886), v3+i32(16))
-			mem = m.memory
-			t12 := int32(load32(mem, uint64(uint32(v3))+4))
-			v9 = t12
-			if v9 == 0 {
-				goto l6
-			}
-			t13 := int32(load32(mem, uint64(uint32(v3))+8))
-			v11 = t13
-			t14 := int32(load32(mem, uint32(v11+i32(-4))))
-			v10 = t14
-			v6 = v10 & i32(-8)
-			t15 := v6
-			v10 = v10 & i32(3)
-			p16 := i32(8)
-			if v10 != 0 {
-				p16 = i32(4)
-			}
-			if uint32(t15) < uint32(p16+v9) {
-				m.fn11(i32(108156), i32(46), i32(108204))
-				mem = m.memory
-				panic("unreachable")
-			}
-			if v10 == 0 {
-				goto l10
-			}
-			if uint32(v6) > uint32(v9+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
-				mem = m.memory
-				panic("unreachable")
-			}
-		l10:
-			m.fn9(v11)
-			mem = m.memory
-			goto l6
+			goto l4
 		}
-	l6:
-		t17 := int32(load32(mem, uint32(v5+i32(-4))))
-		v9 = t17
-		v10 = v9 & i32(-8)
-		t18 := v10
-		v9 = v9 & i32(3)
-		p19 := i32(8)
-		if v9 != 0 {
-			p19 = i32(4)
+	l4:
+		t12 := int32(load32(mem, uint32(v5+i32(-4))))
+		v7 = t12
+		v1 = v7 & i32(-8)
+		t13 := v1
+		v7 = v7 & i32(3)
+		p14 := i32(8)
+		if v7 != 0 {
+			p14 = i32(4)
 		}
-		if uint32(t18) < uint32(p19+v4) {
-			m.fn11(i32(108156), i32(46), i32(108204))
+		if uint32(t13) < uint32(p14+v4) {
+			m.fn11(i32(108152), i32(46), i32(108200))
 			panic("unreachable")
 		}
-		if v9 == 0 {
-			goto l13
+		if v7 == 0 {
+			goto l11
 		}
-		if uint32(v10) > uint32(v4+i32(39)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
+		if uint32(v1) > uint32(v4+i32(39)) {
+			m.fn11(i32(108216), i32(46), i32(108264))
 			panic("unreachable")
 		}
-	l13:
+	l11:
 		m.fn9(v5)
 	}
-l8:
+l6:
 	m.g0 = v3 + i32(32)
 }
-func (m *Module) fn162(v0, v1, v2 int32) {
+func (m *Module) fn168(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -23072,7 +22398,7 @@ l1:
 	{
 		if v6 == 0 {
 			if v5 <= i32(-1) {
-				m.fn43()
+				m.fn46()
 				panic("unreachable")
 			}
 			{
@@ -23082,7 +22408,7 @@ l1:
 				v9 = i32(1)
 				goto l4
 			l3:
-				t3 := m.fn42(v5)
+				t3 := m.fn45(v5)
 				mem = m.memory
 				v9 = t3
 				if v9 == 0 {
@@ -23103,7 +22429,7 @@ l1:
 				if uint32(v6) <= uint32(v5) {
 					goto l6
 				}
-				m.fn154(v3+i32(4), i32(0), v6, i32(1), i32(1))
+				m.fn160(v3+i32(4), i32(0), v6, i32(1), i32(1))
 				mem = m.memory
 				t6 := int32(load32(mem, uint64(uint32(v3))+8))
 				v9 = t6
@@ -23133,7 +22459,7 @@ l1:
 		l13:
 			{
 				if uint32(v8) <= uint32(i32(1)) {
-					m.fn44(i32(104696), i32(19), i32(104748))
+					m.fn47(i32(104800), i32(19), i32(0x19994))
 					panic("unreachable")
 				}
 				t9 := int32(load32(mem, uint32(v7+i32(-4))))
@@ -23143,7 +22469,7 @@ l1:
 				store16(mem, uint32(v1), uint16(i32(8251)))
 				v8 = v8 + i32(-2)
 				if uint32(v8) < uint32(v6) {
-					m.fn44(i32(104696), i32(19), i32(104748))
+					m.fn47(i32(104800), i32(19), i32(0x19994))
 					panic("unreachable")
 				}
 				v1 = v1 + i32(2)
@@ -23177,11 +22503,11 @@ l1:
 			goto l1
 		}
 	}
-	m.fn41(i32(104764), i32(53), i32(104820))
+	m.fn44(i32(104868), i32(104924))
 	mem = m.memory
 	panic("unreachable")
 }
-func (m *Module) fn163(v0, v1 int32) {
+func (m *Module) fn169(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -23207,7 +22533,7 @@ func (m *Module) fn163(v0, v1 int32) {
 				goto l1
 			}
 			t6 := int32(load32(mem, uint32(v3+i32(-40))))
-			t7 := m.fn218(t6, v4, v5)
+			t7 := m.fn208(t6, v4, v5)
 			mem = m.memory
 			if t7 != 0 {
 				goto l1
@@ -23221,7 +22547,7 @@ func (m *Module) fn163(v0, v1 int32) {
 			if v7 != 0 {
 				t10 := int32(load32(mem, uint32(v3+i32(-32))))
 				v8 = t10
-				t11 := m.fn42(i32(32))
+				t11 := m.fn45(i32(32))
 				mem = m.memory
 				v1 = t11
 				if v1 == 0 {
@@ -23248,7 +22574,7 @@ func (m *Module) fn163(v0, v1 int32) {
 						goto l6
 					}
 					t13 := int32(load32(mem, uint32(v3+i32(48))))
-					t14 := m.fn218(t13, v4, v5)
+					t14 := m.fn208(t13, v4, v5)
 					mem = m.memory
 					if t14 != 0 {
 						goto l6
@@ -23267,7 +22593,7 @@ func (m *Module) fn163(v0, v1 int32) {
 							if v8 != t18 {
 								goto l9
 							}
-							m.fn154(v2+i32(4), v8, i32(1), i32(4), i32(8))
+							m.fn160(v2+i32(4), v8, i32(1), i32(4), i32(8))
 							mem = m.memory
 							t19 := int32(load32(mem, uint64(uint32(v2))+8))
 							v1 = t19
@@ -23298,7 +22624,7 @@ l0:
 l10:
 	m.g0 = v2 + i32(16)
 }
-func (m *Module) fn164(v0, v1 int32) {
+func (m *Module) fn170(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12 int32
 	t0 := m.g0
 	v2 = t0 - i32(48)
@@ -23378,7 +22704,7 @@ func (m *Module) fn164(v0, v1 int32) {
 							}
 							t17 := int32(load32(mem, uint64(uint32(v2))+16))
 							v11 = t17
-							t18 := m.fn218(v8, v9, v10)
+							t18 := m.fn208(v8, v9, v10)
 							mem = m.memory
 							if t18 != 0 {
 								goto l4
@@ -23400,7 +22726,7 @@ func (m *Module) fn164(v0, v1 int32) {
 									goto l6
 								}
 								t22 := int32(load32(mem, uint32(v3)))
-								t23 := m.fn218(t22, v12, v11)
+								t23 := m.fn208(t22, v12, v11)
 								mem = m.memory
 								if t23 == 0 {
 									goto l4
@@ -23493,7 +22819,7 @@ l9:
 l12:
 	m.g0 = v2 + i32(48)
 }
-func (m *Module) fn165(v0 int32) {
+func (m *Module) fn171(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -23510,7 +22836,7 @@ func (m *Module) fn165(v0 int32) {
 		p5 = v2
 	}
 	v2 = p5
-	m.fn168(t2, t4, t3, v2, i32(4), i32(16))
+	m.fn174(t2, t4, t3, v2, i32(4), i32(16))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -23530,7 +22856,7 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	m.g0 = v1 + i32(16)
 }
-func (m *Module) fn166(v0, v1 int32) {
+func (m *Module) fn172(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11 int32
 	mem := m.memory
 	{
@@ -23558,7 +22884,7 @@ func (m *Module) fn166(v0, v1 int32) {
 		if uint32(t8) <= uint32(t6-v5) {
 			goto l0
 		}
-		m.fn154(v0, v5, v4, i32(1), i32(1))
+		m.fn160(v0, v5, v4, i32(1), i32(1))
 		mem = m.memory
 	}
 l0:
@@ -23650,7 +22976,7 @@ l14:
 			if uint32(v7) <= uint32(t20-v5) {
 				goto l9
 			}
-			m.fn154(v0, v5, v7, i32(1), i32(1))
+			m.fn160(v0, v5, v7, i32(1), i32(1))
 			mem = m.memory
 			t21 := int32(load32(mem, uint64(uint32(v0))+8))
 			v8 = t21
@@ -23691,7 +23017,7 @@ l14:
 		}
 	}
 }
-func (m *Module) fn167(v0, v1 int32) int32 {
+func (m *Module) fn173(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -23790,7 +23116,7 @@ func (m *Module) fn167(v0, v1 int32) int32 {
 			}
 		l7:
 			v0 = v0 + v10
-			m.fn169(v2, v1, i32(65537))
+			m.fn175(v2, v1, i32(65537))
 			mem = m.memory
 			{
 				t14 := int32(mem[uint64(uint32(v2))+13])
@@ -23889,7 +23215,7 @@ func (m *Module) fn167(v0, v1 int32) int32 {
 					goto l17
 				}
 			l11:
-				m.fn148(v4, v3, v9, v0, i32(107956))
+				m.fn154(v4, v3, v9, v0, i32(108064))
 				mem = m.memory
 				panic("unreachable")
 			l17:
@@ -23983,14 +23309,14 @@ func (m *Module) fn167(v0, v1 int32) int32 {
 			goto l0
 		}
 	l26:
-		m.fn148(v4, v3, v9, v10, i32(107972))
+		m.fn154(v4, v3, v9, v10, i32(108080))
 		panic("unreachable")
 	}
 l0:
 	m.g0 = v2 + i32(16)
 	return v5
 }
-func (m *Module) fn168(v0, v1, v2, v3, v4, v5 int32) {
+func (m *Module) fn174(v0, v1, v2, v3, v4, v5 int32) {
 	var v6, v7 int32
 	var v8 int64
 	v6 = i32(1)
@@ -24027,7 +23353,7 @@ l2:
 		v7 = v4
 		goto l6
 	l5:
-		t1 := m.fn42(v3)
+		t1 := m.fn45(v3)
 		mem = m.memory
 		v7 = t1
 	}
@@ -24046,7 +23372,7 @@ l1:
 	store32(mem, uint32(v0+v7), uint32(v3))
 	store32(mem, uint32(v0), uint32(v6))
 }
-func (m *Module) fn169(v0, v1, v2 int32) {
+func (m *Module) fn175(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
@@ -24071,26 +23397,26 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 			}
 			fallthrough
 		case 1, 2, 3, 4, 5, 6, 7, 8, 11, 12, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32, 33, 35, 36, 37, 38:
-			if uint32(v1) < uint32(i32(768)) {
+			if v2&i32(1) == 0 {
 				goto l9
 			}
-			if v2&i32(1) != 0 {
-				t1 := m.fn186(v1)
+			if uint32(v1) > uint32(i32(767)) {
+				t1 := m.fn192(v1)
 				mem = m.memory
 				if t1 == 0 {
 					goto l13
 				}
 				mem[uint64(uint32(v3))+14] = byte(i32(0))
 				store16(mem, uint64(uint32(v3))+12, uint16(i32(0)))
-				t2 := int32(mem[uint64(uint32(int32(uint32(v1)>>20)))+105622])
+				t2 := int32(mem[uint64(uint32(int32(uint32(v1)>>20)))+105726])
 				mem[uint64(uint32(v3))+15] = byte(t2)
-				t3 := int32(mem[uint64(uint32(int32(uint32(v1)>>4)&i32(15)))+105622])
+				t3 := int32(mem[uint64(uint32(int32(uint32(v1)>>4)&i32(15)))+105726])
 				mem[uint64(uint32(v3))+19] = byte(t3)
-				t4 := int32(mem[uint64(uint32(int32(uint32(v1)>>8)&i32(15)))+105622])
+				t4 := int32(mem[uint64(uint32(int32(uint32(v1)>>8)&i32(15)))+105726])
 				mem[uint64(uint32(v3))+18] = byte(t4)
-				t5 := int32(mem[uint64(uint32(int32(uint32(v1)>>12)&i32(15)))+105622])
+				t5 := int32(mem[uint64(uint32(int32(uint32(v1)>>12)&i32(15)))+105726])
 				mem[uint64(uint32(v3))+17] = byte(t5)
-				t6 := int32(mem[uint64(uint32(int32(uint32(v1)>>16)&i32(15)))+105622])
+				t6 := int32(mem[uint64(uint32(int32(uint32(v1)>>16)&i32(15)))+105726])
 				mem[uint64(uint32(v3))+16] = byte(t6)
 				t7 := v3 + i32(12)
 				v2 = int32(uint32(int32(bits.LeadingZeros32(uint32(v1|i32(1))))) >> 2)
@@ -24103,7 +23429,7 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 				t9 := int64(load64(mem, uint64(uint32(v3))+12))
 				store64(mem, uint32(v0), uint64(t9))
 				mem[uint64(uint32(v3))+21] = byte(i32(125))
-				t10 := int32(mem[uint64(uint32(v1&i32(15)))+105622])
+				t10 := int32(mem[uint64(uint32(v1&i32(15)))+105726])
 				mem[uint64(uint32(v3))+20] = byte(t10)
 				t11 := int32(load16(mem, uint64(uint32(v3))+20))
 				store16(mem, uint64(uint32(v0))+8, uint16(t11))
@@ -24152,12 +23478,12 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 		l21:
 			{
 				v7 = v2 + i32(2)
-				t12 := int32(mem[uint64(uint32(v2))+107061])
+				t12 := int32(mem[uint64(uint32(v2))+107169])
 				t13 := v5
 				v4 = t12
 				v8 = t13 + v4
 				{
-					t14 := int32(mem[uint64(uint32(v2))+107060])
+					t14 := int32(mem[uint64(uint32(v2))+107168])
 					v2 = t14
 					if v2 == v6 {
 						if uint32(v8) < uint32(v5) {
@@ -24169,10 +23495,10 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 						if v4 == 0 {
 							goto l23
 						}
-						v2 = v5 + i32(107136)
+						v2 = v5 + i32(107244)
 						goto l25
 					l22:
-						m.fn150(v5, v8, i32(284), i32(107712))
+						m.fn156(v5, v8, i32(284), i32(107820))
 						mem = m.memory
 						panic("unreachable")
 					l25:
@@ -24214,12 +23540,12 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 		l28:
 			{
 				v7 = v2 + i32(2)
-				t16 := int32(mem[uint64(uint32(v2))+106253])
+				t16 := int32(mem[uint64(uint32(v2))+106361])
 				t17 := v5
 				v4 = t16
 				v8 = t17 + v4
 				{
-					t18 := int32(mem[uint64(uint32(v2))+106252])
+					t18 := int32(mem[uint64(uint32(v2))+106360])
 					v2 = t18
 					if v2 == v6 {
 						goto l26
@@ -24244,10 +23570,10 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 				if v4 == 0 {
 					goto l30
 				}
-				v2 = v5 + i32(106344)
+				v2 = v5 + i32(106452)
 				goto l32
 			l29:
-				m.fn150(v5, v8, i32(212), i32(107712))
+				m.fn156(v5, v8, i32(212), i32(107820))
 				mem = m.memory
 				panic("unreachable")
 			l32:
@@ -24276,15 +23602,15 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 		l37:
 			v7 = v2 + i32(1)
 			{
-				t20 := int32(int8(mem[uint64(uint32(v2))+106556]))
+				t20 := int32(int8(mem[uint64(uint32(v2))+106664]))
 				v8 = t20
 				if v8 < i32(0) {
 					if v7 == i32(504) {
-						m.fn187(i32(107728))
+						m.fn193(i32(107836))
 						mem = m.memory
 						panic("unreachable")
 					}
-					t21 := int32(mem[uint32(v2+i32(106557))])
+					t21 := int32(mem[uint32(v2+i32(106665))])
 					v8 = v8&i32(127)<<8 | t21
 					v2 = v2 + i32(2)
 					goto l34
@@ -24339,15 +23665,15 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 	l41:
 		v7 = v2 + i32(1)
 		{
-			t22 := int32(int8(mem[uint64(uint32(v2))+107420]))
+			t22 := int32(int8(mem[uint64(uint32(v2))+107528]))
 			v8 = t22
 			if v8 < i32(0) {
 				if v7 == i32(292) {
-					m.fn187(i32(107728))
+					m.fn193(i32(107836))
 					mem = m.memory
 					panic("unreachable")
 				}
-				t23 := int32(mem[uint32(v2+i32(107421))])
+				t23 := int32(mem[uint32(v2+i32(107529))])
 				v8 = v8&i32(127)<<8 | t23
 				v2 = v2 + i32(2)
 				goto l39
@@ -24376,15 +23702,15 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 	l11:
 		mem[uint64(uint32(v3))+24] = byte(i32(0))
 		store16(mem, uint64(uint32(v3))+22, uint16(i32(0)))
-		t24 := int32(mem[uint64(uint32(int32(uint32(v1)>>20)))+105622])
+		t24 := int32(mem[uint64(uint32(int32(uint32(v1)>>20)))+105726])
 		mem[uint64(uint32(v3))+25] = byte(t24)
-		t25 := int32(mem[uint64(uint32(int32(uint32(v1)>>4)&i32(15)))+105622])
+		t25 := int32(mem[uint64(uint32(int32(uint32(v1)>>4)&i32(15)))+105726])
 		mem[uint64(uint32(v3))+29] = byte(t25)
-		t26 := int32(mem[uint64(uint32(int32(uint32(v1)>>8)&i32(15)))+105622])
+		t26 := int32(mem[uint64(uint32(int32(uint32(v1)>>8)&i32(15)))+105726])
 		mem[uint64(uint32(v3))+28] = byte(t26)
-		t27 := int32(mem[uint64(uint32(int32(uint32(v1)>>12)&i32(15)))+105622])
+		t27 := int32(mem[uint64(uint32(int32(uint32(v1)>>12)&i32(15)))+105726])
 		mem[uint64(uint32(v3))+27] = byte(t27)
-		t28 := int32(mem[uint64(uint32(int32(uint32(v1)>>16)&i32(15)))+105622])
+		t28 := int32(mem[uint64(uint32(int32(uint32(v1)>>16)&i32(15)))+105726])
 		mem[uint64(uint32(v3))+26] = byte(t28)
 		t29 := v3 + i32(22)
 		v2 = int32(uint32(int32(bits.LeadingZeros32(uint32(v1|i32(1))))) >> 2)
@@ -24397,7 +23723,7 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 		t31 := int64(load64(mem, uint64(uint32(v3))+22))
 		store64(mem, uint32(v0), uint64(t31))
 		mem[uint64(uint32(v3))+31] = byte(i32(125))
-		t32 := int32(mem[uint64(uint32(v1&i32(15)))+105622])
+		t32 := int32(mem[uint64(uint32(v1&i32(15)))+105726])
 		mem[uint64(uint32(v3))+30] = byte(t32)
 		t33 := int32(load16(mem, uint64(uint32(v3))+30))
 		store16(mem, uint64(uint32(v0))+8, uint16(t33))
@@ -24409,7 +23735,7 @@ l16:
 	mem[uint64(uint32(v0))+12] = byte(v2)
 	m.g0 = v3 + i32(32)
 }
-func (m *Module) fn170(v0, v1 int32) {
+func (m *Module) fn176(v0, v1 int32) {
 	var v2, v3, v4 int32
 	t0 := m.g0
 	v2 = t0 - i32(48)
@@ -24417,7 +23743,7 @@ func (m *Module) fn170(v0, v1 int32) {
 	mem := m.memory
 	store32(mem, uint64(uint32(v2))+36, uint32(i32(10)))
 	store64(mem, uint64(uint32(v2))+28, uint64(i64(10)))
-	store32(mem, uint64(uint32(v2))+24, uint32(i32(59703)))
+	store32(mem, uint64(uint32(v2))+24, uint32(i32(59807)))
 	t1 := v2
 	v3 = v1 & i32(255)
 	store32(mem, uint64(uint32(t1))+20, uint32(v3))
@@ -24440,7 +23766,7 @@ func (m *Module) fn170(v0, v1 int32) {
 					}
 					store32(mem, uint64(uint32(v2))+36, uint32(i32(9)))
 					store64(mem, uint64(uint32(v2))+28, uint64(i64(9)))
-					store32(mem, uint64(uint32(v2))+24, uint32(i32(59713)))
+					store32(mem, uint64(uint32(v2))+24, uint32(i32(59817)))
 					mem[uint64(uint32(v2))+44] = byte(i32(2))
 					store32(mem, uint64(uint32(v2))+20, uint32(v3))
 					store32(mem, uint64(uint32(v2))+40, uint32(v4))
@@ -24463,7 +23789,7 @@ func (m *Module) fn170(v0, v1 int32) {
 				if t5 == 0 {
 					store32(mem, uint64(uint32(v2))+36, uint32(i32(9)))
 					store64(mem, uint64(uint32(v2))+28, uint64(i64(9)))
-					store32(mem, uint64(uint32(v2))+24, uint32(i32(59713)))
+					store32(mem, uint64(uint32(v2))+24, uint32(i32(59817)))
 					mem[uint64(uint32(v2))+44] = byte(i32(1))
 					store32(mem, uint64(uint32(v2))+20, uint32(v3))
 					store32(mem, uint64(uint32(v2))+40, uint32(v3))
@@ -24475,7 +23801,7 @@ func (m *Module) fn170(v0, v1 int32) {
 					}
 					store32(mem, uint64(uint32(v2))+36, uint32(i32(7)))
 					store64(mem, uint64(uint32(v2))+28, uint64(i64(7)))
-					store32(mem, uint64(uint32(v2))+24, uint32(i32(59722)))
+					store32(mem, uint64(uint32(v2))+24, uint32(i32(59826)))
 					mem[uint64(uint32(v2))+44] = byte(i32(1))
 					store32(mem, uint64(uint32(v2))+20, uint32(v3))
 					store32(mem, uint64(uint32(v2))+40, uint32(v3))
@@ -24495,7 +23821,7 @@ func (m *Module) fn170(v0, v1 int32) {
 		l2:
 			store32(mem, uint64(uint32(v2))+36, uint32(i32(7)))
 			store64(mem, uint64(uint32(v2))+28, uint64(i64(7)))
-			store32(mem, uint64(uint32(v2))+24, uint32(i32(59722)))
+			store32(mem, uint64(uint32(v2))+24, uint32(i32(59826)))
 			v1 = i32(2)
 			mem[uint64(uint32(v2))+44] = byte(i32(2))
 			store32(mem, uint64(uint32(v2))+20, uint32(v3))
@@ -24520,7 +23846,7 @@ l6:
 	store32(mem, uint32(v0), uint32(v3))
 	m.g0 = v2 + i32(48)
 }
-func (m *Module) fn171(v0, v1, v2, v3, v4 int32) int32 {
+func (m *Module) fn177(v0, v1, v2, v3, v4 int32) int32 {
 	var v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16 int32
 	mem := m.memory
 l8:
@@ -24637,17 +23963,17 @@ l8:
 		t16 := v2
 		t17 := v15
 		v4 = v4 + i32(-1)
-		t18 := m.fn171(t14, t15, t16, t17, v4)
+		t18 := m.fn177(t14, t15, t16, t17, v4)
 		mem = m.memory
 		if t18 != 0 {
 			goto l2
 		}
-		t19 := m.fn171(v12, v10, v6, v5, v4)
+		t19 := m.fn177(v12, v10, v6, v5, v4)
 		mem = m.memory
 		if t19 != 0 {
 			goto l2
 		}
-		t20 := m.fn171(v11, v9, v6, v5, v4)
+		t20 := m.fn177(v11, v9, v6, v5, v4)
 		mem = m.memory
 		if t20 != 0 {
 			goto l2
@@ -24661,17 +23987,17 @@ l8:
 l2:
 	return v7
 }
-func (m *Module) fn172(v0, v1 int32) int32 {
+func (m *Module) fn178(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := v1
 	v0 = t0
 	t2 := int32(load32(mem, uint32(v0)))
 	t3 := int32(load32(mem, uint64(uint32(v0))+4))
-	t4 := m.fn147(t1, t2, t3)
+	t4 := m.fn38(t1, t2, t3)
 	return t4
 }
-func (m *Module) fn173(v0, v1 int32) int32 {
+func (m *Module) fn179(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -24725,14 +24051,14 @@ func (m *Module) fn173(v0, v1 int32) int32 {
 		mem[uint64(uint32(v2))+12] = byte(v0)
 		v0 = i32(1)
 	l4:
-		t7 := m.fn147(v1, v2+i32(12), v0)
+		t7 := m.fn38(v1, v2+i32(12), v0)
 		v0 = t7
 	}
 l1:
 	m.g0 = v2 + i32(16)
 	return v0
 }
-func (m *Module) fn174(v0, v1, v2, v3, v4, v5, v6 int32) {
+func (m *Module) fn180(v0, v1, v2, v3, v4, v5, v6 int32) {
 	var v7, v8, v9, v10, v11, v12, v13 int32
 	var v14 int64
 	var v15, v16, v17, v18, v19, v20 int32
@@ -24811,13 +24137,13 @@ func (m *Module) fn174(v0, v1, v2, v3, v4, v5, v6 int32) {
 						l5:
 							v9 = v9 + i32(-1)
 							if uint32(v9) >= uint32(v5) {
-								m.fn32(v9, v5, i32(104648))
+								m.fn32(v9, v5, i32(104752))
 								mem = m.memory
 								panic("unreachable")
 							}
 							v19 = v9 + v8
 							if uint32(v19) >= uint32(v3) {
-								m.fn32(v19, v3, i32(104664))
+								m.fn32(v19, v3, i32(104768))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -24845,7 +24171,7 @@ func (m *Module) fn174(v0, v1, v2, v3, v4, v5, v6 int32) {
 						if uint32(v3) > uint32(v9) {
 							p21 = t20
 						}
-						m.fn32(p21, v3, i32(104680))
+						m.fn32(p21, v3, i32(104784))
 						mem = m.memory
 						panic("unreachable")
 					}
@@ -24887,7 +24213,7 @@ l0:
 	store32(mem, uint64(uint32(v1))+20, uint32(v3))
 	store32(mem, uint32(v0), uint32(i32(0)))
 }
-func (m *Module) fn175(v0, v1, v2 int32) int32 {
+func (m *Module) fn181(v0, v1, v2 int32) int32 {
 	var v3 int32
 	mem := m.memory
 	{
@@ -24899,7 +24225,7 @@ func (m *Module) fn175(v0, v1, v2 int32) int32 {
 			if uint32(t2) <= uint32(t0-v3) {
 				goto l0
 			}
-			m.fn154(v0, v3, v2, i32(1), i32(1))
+			m.fn160(v0, v3, v2, i32(1), i32(1))
 			mem = m.memory
 			t3 := int32(load32(mem, uint64(uint32(v0))+8))
 			v3 = t3
@@ -24920,7 +24246,7 @@ l2:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn176(v0, v1 int32) int32 {
+func (m *Module) fn182(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v0))+8))
@@ -24951,7 +24277,7 @@ l1:
 		if uint32(v3) <= uint32(t2-v2) {
 			goto l3
 		}
-		m.fn154(v0, v2, v3, i32(1), i32(1))
+		m.fn160(v0, v2, v3, i32(1), i32(1))
 		mem = m.memory
 		t3 := int32(load32(mem, uint64(uint32(v0))+8))
 		v4 = t3
@@ -24988,15 +24314,15 @@ l6:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn177(v0, v1, v2 int32) int32 {
-	t0 := m.fn37(v0, i32(47464), v1, v2)
+func (m *Module) fn183(v0, v1, v2 int32) int32 {
+	t0 := m.fn40(v0, i32(47568), v1, v2)
 	return t0
 }
-func (m *Module) fn178() {
-	m.fn44(i32(107744), i32(115), i32(57284))
+func (m *Module) fn184() {
+	m.fn47(i32(107852), i32(115), i32(57388))
 	panic("unreachable")
 }
-func (m *Module) fn179(v0, v1 int32) int32 {
+func (m *Module) fn185(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0+i32(4))))
@@ -25099,7 +24425,7 @@ l2:
 	}
 	return i32(1)
 }
-func (m *Module) fn180(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn186(v0, v1, v2, v3, v4 int32) {
 	var v5 int32
 	var v6 int64
 	var v7 int32
@@ -25115,7 +24441,7 @@ func (m *Module) fn180(v0, v1, v2, v3, v4 int32) {
 	v6 = int64(uint32(i32(3))) << 32
 	store64(mem, uint64(uint32(t1))+40, uint64(v6|int64(uint32(v5+i32(12)))))
 	store64(mem, uint64(uint32(v5))+32, uint64(v6|int64(uint32(v5+i32(4)))))
-	m.fn8(v5+i32(20), i32(33432), v5+i32(32))
+	m.fn8(v5+i32(20), i32(33567), v5+i32(32))
 	mem = m.memory
 	t2 := int32(load32(mem, uint64(uint32(v5))+24))
 	v2 = t2
@@ -25142,14 +24468,14 @@ func (m *Module) fn180(v0, v1, v2, v3, v4 int32) {
 				p8 = i32(4)
 			}
 			if uint32(t7) < uint32(p8+v4) {
-				m.fn11(i32(108156), i32(46), i32(108204))
+				m.fn11(i32(108152), i32(46), i32(108200))
 				panic("unreachable")
 			}
 			if v3 == 0 {
 				goto l3
 			}
 			if uint32(v7) > uint32(v4+i32(39)) {
-				m.fn11(i32(108220), i32(46), i32(108268))
+				m.fn11(i32(108216), i32(46), i32(108264))
 				panic("unreachable")
 			}
 		l3:
@@ -25174,14 +24500,14 @@ l0:
 	store32(mem, uint32(v0), uint32(i32(0)))
 	m.g0 = v5 + i32(48)
 }
-func (m *Module) fn181(v0, v1 int32) int32 {
+func (m *Module) fn187(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := int32(load32(mem, uint64(uint32(v0))+4))
-	t2 := m.fn147(v1, t0, t1)
+	t2 := m.fn38(v1, t0, t1)
 	return t2
 }
-func (m *Module) fn182(v0, v1 int32) int32 {
+func (m *Module) fn188(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := int32(load32(mem, uint64(uint32(v0))+4))
@@ -25189,7 +24515,7 @@ func (m *Module) fn182(v0, v1 int32) int32 {
 	t3 := m.t0[uint(t2)].(func(int32, int32) int32)(t0, v1)
 	return t3
 }
-func (m *Module) fn183(v0 int32) {
+func (m *Module) fn189(v0 int32) {
 	var v1 int32
 	var v2 int64
 	t0 := m.g0
@@ -25200,10 +24526,10 @@ func (m *Module) fn183(v0 int32) {
 	v2 = t1
 	store32(mem, uint64(uint32(v1))+12, uint32(v0))
 	store64(mem, uint64(uint32(v1))+4, uint64(v2))
-	m.fn200(v1 + i32(4))
+	m.fn203(v1 + i32(4))
 	panic("unreachable")
 }
-func (m *Module) fn184(v0, v1, v2, v3, v4, v5 int32) int32 {
+func (m *Module) fn190(v0, v1, v2, v3, v4, v5 int32) int32 {
 	var v6, v7, v8, v9, v10, v11 int32
 	var v12 int64
 	mem := m.memory
@@ -25278,7 +24604,7 @@ l1:
 					t18 := int32(load32(mem, uint64(uint32(v0))+4))
 					t19 := v8
 					v9 = t18
-					t20 := m.fn185(t19, v9, v10, v2, v3)
+					t20 := m.fn191(t19, v9, v10, v2, v3)
 					mem = m.memory
 					if t20 != 0 {
 						goto l11
@@ -25331,7 +24657,7 @@ l1:
 				{
 					if uint32(v1&i32(0xffff)) >= uint32(v9&i32(0xffff)) {
 						v6 = i32(1)
-						t23 := m.fn185(v0, v7, v10, v2, v3)
+						t23 := m.fn191(v0, v7, v10, v2, v3)
 						mem = m.memory
 						if t23 != 0 {
 							goto l11
@@ -25377,7 +24703,7 @@ l1:
 		t31 := int32(load32(mem, uint64(uint32(v0))+4))
 		t32 := v1
 		v0 = t31
-		t33 := m.fn185(t32, v0, v10, v2, v3)
+		t33 := m.fn191(t32, v0, v10, v2, v3)
 		mem = m.memory
 		if t33 != 0 {
 			goto l11
@@ -25389,7 +24715,7 @@ l1:
 l11:
 	return v6
 }
-func (m *Module) fn185(v0, v1, v2, v3, v4 int32) int32 {
+func (m *Module) fn191(v0, v1, v2, v3, v4 int32) int32 {
 	{
 		if v2 == i32(1114112) {
 			goto l0
@@ -25409,7 +24735,7 @@ l0:
 	}
 	return i32(0)
 }
-func (m *Module) fn186(v0 int32) int32 {
+func (m *Module) fn192(v0 int32) int32 {
 	var v1, v2, v3, v4, v5 int32
 	v1 = i32(0)
 	p0 := i32(16)
@@ -25420,7 +24746,7 @@ func (m *Module) fn186(v0 int32) int32 {
 	t1 := v2
 	v2 = v2 | i32(8)
 	mem := m.memory
-	t2 := int32(load32(mem, uint64(uint32(v2<<2))+107804))
+	t2 := int32(load32(mem, uint64(uint32(v2<<2))+107912))
 	t3 := v2
 	t4 := t2 << 11
 	v2 = v0 << 11
@@ -25431,7 +24757,7 @@ func (m *Module) fn186(v0 int32) int32 {
 	v3 = p5
 	t6 := v3
 	v3 = v3 | i32(4)
-	t7 := int32(load32(mem, uint64(uint32(v3<<2))+107804))
+	t7 := int32(load32(mem, uint64(uint32(v3<<2))+107912))
 	p8 := v3
 	if uint32(t7<<11) > uint32(v2) {
 		p8 = t6
@@ -25439,7 +24765,7 @@ func (m *Module) fn186(v0 int32) int32 {
 	v3 = p8
 	t9 := v3
 	v3 = v3 | i32(2)
-	t10 := int32(load32(mem, uint64(uint32(v3<<2))+107804))
+	t10 := int32(load32(mem, uint64(uint32(v3<<2))+107912))
 	p11 := v3
 	if uint32(t10<<11) > uint32(v2) {
 		p11 = t9
@@ -25447,7 +24773,7 @@ func (m *Module) fn186(v0 int32) int32 {
 	v3 = p11
 	t12 := v3
 	v3 = v3 + i32(1)
-	t13 := int32(load32(mem, uint64(uint32(v3<<2))+107804))
+	t13 := int32(load32(mem, uint64(uint32(v3<<2))+107912))
 	p14 := v3
 	if uint32(t13<<11) > uint32(v2) {
 		p14 = t12
@@ -25455,13 +24781,13 @@ func (m *Module) fn186(v0 int32) int32 {
 	v3 = p14
 	t15 := v3
 	v3 = v3 + i32(1)
-	t16 := int32(load32(mem, uint64(uint32(v3<<2))+107804))
+	t16 := int32(load32(mem, uint64(uint32(v3<<2))+107912))
 	p17 := v3
 	if uint32(t16<<11) > uint32(v2) {
 		p17 = t15
 	}
 	v3 = p17
-	t18 := int32(load32(mem, uint64(uint32(v3<<2))+107804))
+	t18 := int32(load32(mem, uint64(uint32(v3<<2))+107912))
 	v4 = t18 << 11
 	var p19 int32
 	if v4 == v2 {
@@ -25473,8 +24799,8 @@ func (m *Module) fn186(v0 int32) int32 {
 	}
 	v3 = p19 + p20 + v3
 	v2 = v3 << 2
-	v5 = v2 + i32(107804)
-	t21 := int32(load32(mem, uint64(uint32(v2))+107804))
+	v5 = v2 + i32(107912)
+	t21 := int32(load32(mem, uint64(uint32(v2))+107912))
 	v2 = int32(uint32(t21) >> 21)
 	v4 = i32(767)
 	{
@@ -25501,7 +24827,7 @@ l1:
 	v0 = i32(0)
 l3:
 	{
-		t24 := int32(mem[uint32(v2+i32(104855))])
+		t24 := int32(mem[uint32(v2+i32(0x199ff))])
 		v0 = v0 + t24
 		if uint32(v0) > uint32(v3) {
 			goto l2
@@ -25515,310 +24841,391 @@ l3:
 l2:
 	return v2 & i32(1)
 }
-func (m *Module) fn187(v0 int32) {
-	m.fn11(i32(105720), i32(43), v0)
+func (m *Module) fn193(v0 int32) {
+	m.fn11(i32(105829), i32(43), v0)
 	panic("unreachable")
 }
-func (m *Module) fn188(v0, v1, v2, v3, v4 int32) {
-	var v5, v6 int32
-	var v7 int64
+func (m *Module) fn194(v0, v1, v2, v3, v4 int32) {
+	var v5, v6, v7 int32
+	var v8 int64
 	t0 := m.g0
-	v5 = t0 - i32(48)
+	v5 = t0 - i32(80)
 	m.g0 = v5
 	mem := m.memory
-	store32(mem, uint64(uint32(v5))+4, uint32(v3))
-	store32(mem, uint32(v5), uint32(v2))
-	store32(mem, uint64(uint32(v5))+8, uint32(v1))
+	store32(mem, uint64(uint32(v5))+8, uint32(v3))
+	store32(mem, uint64(uint32(v5))+4, uint32(v2))
+	{
+		if uint32(v1) < uint32(i32(257)) {
+			store32(mem, uint64(uint32(v5))+16, uint32(v1))
+			store32(mem, uint64(uint32(v5))+12, uint32(v0))
+			v7 = i32(0)
+			v6 = i32(1)
+			goto l6
+		}
+		v6 = i32(253)
+	l5:
+		{
+			{
+				v7 = v0 + v6
+				t1 := int32(int8(mem[uint32(v7+i32(3))]))
+				if t1 > i32(-65) {
+					v6 = v6 + i32(3)
+					goto l3
+				}
+				t2 := int32(int8(mem[uint32(v7+i32(2))]))
+				if t2 <= i32(-65) {
+					goto l2
+				}
+				v6 = v6 + i32(2)
+				goto l3
+			}
+		l2:
+			t3 := int32(int8(mem[uint32(v7+i32(1))]))
+			if t3 > i32(-65) {
+				goto l4
+			}
+			t4 := int32(int8(mem[uint32(v7)]))
+			if t4 > i32(-65) {
+				goto l3
+			}
+			v6 = v6 + i32(-4)
+			if v6 != i32(-3) {
+				goto l5
+			}
+		}
+		v6 = i32(0)
+		goto l3
+	l4:
+		v6 = v6 + i32(1)
+	l3:
+		store32(mem, uint64(uint32(v5))+12, uint32(v0))
+		store32(mem, uint64(uint32(v5))+16, uint32(v6))
+		var p5 int32
+		if uint32(v6) < uint32(v1) {
+			p5 = 1
+		}
+		v6 = p5
+		p6 := i32(0)
+		if v6 != 0 {
+			p6 = i32(5)
+		}
+		v7 = p6
+		p7 := i32(1)
+		if v6 != 0 {
+			p7 = i32(105824)
+		}
+		v6 = p7
+	}
+l6:
+	store32(mem, uint64(uint32(v5))+24, uint32(v7))
+	store32(mem, uint64(uint32(v5))+20, uint32(v6))
 	{
 		{
 			if uint32(v2) > uint32(v1) {
-				t5 := v5
-				v7 = int64(uint32(i32(6))) << 32
-				store64(mem, uint64(uint32(t5))+32, uint64(v7|int64(uint32(v5+i32(8)))))
-				store64(mem, uint64(uint32(v5))+24, uint64(v7|int64(uint32(v5))))
-				m.fn44(i32(33009), v5+i32(24), v4)
+				t12 := v5
+				v8 = int64(uint32(i32(5))) << 32
+				store64(mem, uint64(uint32(t12))+56, uint64(v8|int64(uint32(v5+i32(20)))))
+				store64(mem, uint64(uint32(v5))+48, uint64(v8|int64(uint32(v5+i32(12)))))
+				store64(mem, uint64(uint32(v5))+40, uint64(int64(uint32(i32(6)))<<32|int64(uint32(v5+i32(4)))))
+				m.fn47(i32(32834), v5+i32(40), v4)
 				mem = m.memory
 				panic("unreachable")
 			}
 			if uint32(v3) > uint32(v1) {
-				t6 := v5
-				v7 = int64(uint32(i32(6))) << 32
-				store64(mem, uint64(uint32(t6))+32, uint64(v7|int64(uint32(v5+i32(8)))))
-				store64(mem, uint64(uint32(v5))+24, uint64(v7|int64(uint32(v5+i32(4)))))
-				m.fn44(i32(33070), v5+i32(24), v4)
+				t13 := v5
+				v8 = int64(uint32(i32(5))) << 32
+				store64(mem, uint64(uint32(t13))+56, uint64(v8|int64(uint32(v5+i32(20)))))
+				store64(mem, uint64(uint32(v5))+48, uint64(v8|int64(uint32(v5+i32(12)))))
+				store64(mem, uint64(uint32(v5))+40, uint64(int64(uint32(i32(6)))<<32|int64(uint32(v5+i32(8)))))
+				m.fn47(i32(32881), v5+i32(40), v4)
 				mem = m.memory
 				panic("unreachable")
 			}
 			if uint32(v2) > uint32(v3) {
-				t7 := v5
-				v7 = int64(uint32(i32(6))) << 32
-				store64(mem, uint64(uint32(t7))+32, uint64(v7|int64(uint32(v5+i32(4)))))
-				store64(mem, uint64(uint32(v5))+24, uint64(v7|int64(uint32(v5))))
-				m.fn44(i32(32894), v5+i32(24), v4)
+				t14 := v5
+				v8 = int64(uint32(i32(5))) << 32
+				store64(mem, uint64(uint32(t14))+64, uint64(v8|int64(uint32(v5+i32(20)))))
+				store64(mem, uint64(uint32(v5))+56, uint64(v8|int64(uint32(v5+i32(12)))))
+				t15 := v5
+				v8 = int64(uint32(i32(6))) << 32
+				store64(mem, uint64(uint32(t15))+48, uint64(v8|int64(uint32(v5+i32(8)))))
+				store64(mem, uint64(uint32(v5))+40, uint64(v8|int64(uint32(v5+i32(4)))))
+				m.fn47(i32(32792), v5+i32(40), v4)
 				mem = m.memory
 				panic("unreachable")
 			}
 			if v2 == 0 {
-				goto l3
+				goto l10
 			}
 			if uint32(v2) >= uint32(v1) {
-				goto l3
+				goto l10
 			}
-			t1 := int32(int8(mem[uint32(v0+v2)]))
-			if t1 > i32(-65) {
-				goto l3
+			t8 := int32(int8(mem[uint32(v0+v2)]))
+			if t8 > i32(-65) {
+				goto l10
 			}
-			v6 = v2
-		l5:
+			v7 = v2
+		l12:
 			{
-				t2 := int32(int8(mem[uint32(v0+v6)]))
-				if t2 > i32(-65) {
-					goto l7
+				t9 := int32(int8(mem[uint32(v0+v7)]))
+				if t9 > i32(-65) {
+					goto l14
 				}
-				v6 = v6 + i32(-1)
-				if v6 != 0 {
-					goto l5
+				v7 = v7 + i32(-1)
+				if v7 != 0 {
+					goto l12
 				}
 			}
-			v6 = i32(0)
-		l7:
+			v7 = i32(0)
+		l14:
 			{
-				t3 := int32(int8(mem[uint32(v0+v2)]))
-				if t3 > i32(-65) {
-					goto l6
+				t10 := int32(int8(mem[uint32(v0+v2)]))
+				if t10 > i32(-65) {
+					goto l13
 				}
-				t4 := v1
+				t11 := v1
 				v2 = v2 + i32(1)
-				if t4 != v2 {
-					goto l7
+				if t11 != v2 {
+					goto l14
 				}
 			}
 			v2 = v1
-			goto l6
-		}
-	l6:
-		store32(mem, uint64(uint32(v5))+12, uint32(v6))
-		store32(mem, uint64(uint32(v5))+16, uint32(v2))
-		if uint32(v6) > uint32(v2) {
-			goto l8
-		}
-		{
-			if v6 == 0 {
-				goto l9
-			}
-			if uint32(v6) < uint32(v1) {
-				goto l10
-			}
-			if v6 == v1 {
-				goto l9
-			}
-			goto l8
-		l10:
-			t8 := int32(int8(mem[uint32(v0+v6)]))
-			if t8 < i32(-64) {
-				goto l8
-			}
-		}
-	l9:
-		{
-			if uint32(v2) < uint32(v1) {
-				goto l11
-			}
-			if v2 != v1 {
-				goto l8
-			}
-			goto l12
-		l11:
-			t9 := int32(int8(mem[uint32(v0+v2)]))
-			if t9 <= i32(-65) {
-				goto l8
-			}
-		}
-	l12:
-		if v6 == v2 {
 			goto l13
 		}
+	l13:
+		store32(mem, uint64(uint32(v5))+28, uint32(v7))
+		store32(mem, uint64(uint32(v5))+32, uint32(v2))
 		{
-			{
-				v0 = v0 + v6
-				t10 := int32(int8(mem[uint32(v0)]))
-				v6 = t10
-				if v6 <= i32(-1) {
-					goto l14
-				}
-				v6 = v6 & i32(255)
+			if uint32(v7) > uint32(v2) {
 				goto l15
 			}
-		l14:
-			t11 := int32(mem[uint64(uint32(v0))+1])
-			v3 = t11 & i32(63)
-			v2 = v6 & i32(31)
-			if uint32(v6) > uint32(i32(-33)) {
-				goto l16
+			{
+				if v7 == 0 {
+					goto l16
+				}
+				if uint32(v7) < uint32(v1) {
+					goto l17
+				}
+				if v7 == v1 {
+					goto l16
+				}
+				goto l15
+			l17:
+				t16 := int32(int8(mem[uint32(v0+v7)]))
+				if t16 < i32(-64) {
+					goto l15
+				}
 			}
-			v6 = v2<<6 | v3
-			goto l15
 		l16:
-			t12 := int32(mem[uint64(uint32(v0))+2])
-			v3 = v3<<6 | t12&i32(63)
-			if uint32(v6) >= uint32(i32(-16)) {
-				goto l17
+			{
+				if uint32(v2) < uint32(v1) {
+					goto l18
+				}
+				if v2 != v1 {
+					goto l15
+				}
+				goto l19
+			l18:
+				t17 := int32(int8(mem[uint32(v0+v2)]))
+				if t17 <= i32(-65) {
+					goto l15
+				}
 			}
-			v6 = v3 | v2<<12
-			goto l15
-		l17:
-			t13 := int32(mem[uint64(uint32(v0))+3])
-			v6 = v3<<6 | t13&i32(63) | v2<<18&i32(0x1c0000)
-		}
-	l15:
-		store32(mem, uint64(uint32(v5))+20, uint32(v6))
-		store64(mem, uint64(uint32(v5))+40, uint64(int64(uint32(i32(14)))<<32|int64(uint32(v5+i32(12)))))
-		store64(mem, uint64(uint32(v5))+32, uint64(int64(uint32(i32(15)))<<32|int64(uint32(v5+i32(20)))))
-		store64(mem, uint64(uint32(v5))+24, uint64(int64(uint32(i32(6)))<<32|int64(uint32(v5))))
-		m.fn44(i32(34928), v5+i32(24), v4)
-		mem = m.memory
-		panic("unreachable")
-	l8:
-		m.fn148(v0, v1, v6, v2, v4)
-		mem = m.memory
-		panic("unreachable")
-	l3:
-		if v3 == 0 {
-			goto l18
-		}
-		if uint32(v3) >= uint32(v1) {
-			goto l18
-		}
-		t14 := int32(int8(mem[uint32(v0+v3)]))
-		if t14 > i32(-65) {
-			goto l18
-		}
-		v6 = v3
-	l20:
-		{
-			t15 := int32(int8(mem[uint32(v0+v6)]))
-			if t15 > i32(-65) {
-				goto l22
-			}
-			v6 = v6 + i32(-1)
-			if v6 != 0 {
+		l19:
+			if v7 == v2 {
 				goto l20
 			}
-		}
-		v6 = i32(0)
-	l22:
-		{
-			t16 := int32(int8(mem[uint32(v0+v3)]))
-			if t16 > i32(-65) {
-				goto l21
-			}
-			t17 := v1
-			v3 = v3 + i32(1)
-			if t17 != v3 {
+			{
+				{
+					v0 = v0 + v7
+					t18 := int32(int8(mem[uint32(v0)]))
+					v7 = t18
+					if v7 <= i32(-1) {
+						goto l21
+					}
+					v7 = v7 & i32(255)
+					goto l22
+				}
+			l21:
+				t19 := int32(mem[uint64(uint32(v0))+1])
+				v6 = t19 & i32(63)
+				v3 = v7 & i32(31)
+				if uint32(v7) > uint32(i32(-33)) {
+					goto l23
+				}
+				v7 = v3<<6 | v6
 				goto l22
+			l23:
+				t20 := int32(mem[uint64(uint32(v0))+2])
+				v6 = v6<<6 | t20&i32(63)
+				if uint32(v7) >= uint32(i32(-16)) {
+					goto l24
+				}
+				v7 = v6 | v3<<12
+				goto l22
+			l24:
+				t21 := int32(mem[uint64(uint32(v0))+3])
+				v7 = v6<<6 | t21&i32(63) | v3<<18&i32(0x1c0000)
+			}
+		l22:
+			store32(mem, uint64(uint32(v5))+36, uint32(v7))
+			t22 := v5
+			v8 = int64(uint32(i32(5))) << 32
+			store64(mem, uint64(uint32(t22))+72, uint64(v8|int64(uint32(v5+i32(20)))))
+			store64(mem, uint64(uint32(v5))+64, uint64(v8|int64(uint32(v5+i32(12)))))
+			store64(mem, uint64(uint32(v5))+56, uint64(int64(uint32(i32(14)))<<32|int64(uint32(v5+i32(28)))))
+			store64(mem, uint64(uint32(v5))+48, uint64(int64(uint32(i32(15)))<<32|int64(uint32(v5+i32(36)))))
+			store64(mem, uint64(uint32(v5))+40, uint64(int64(uint32(i32(6)))<<32|int64(uint32(v5+i32(4)))))
+			m.fn47(i32(32926), v5+i32(40), v4)
+			mem = m.memory
+			panic("unreachable")
+		}
+	l15:
+		m.fn154(v0, v1, v7, v2, v4)
+		mem = m.memory
+		panic("unreachable")
+	l10:
+		if v3 == 0 {
+			goto l25
+		}
+		if uint32(v3) >= uint32(v1) {
+			goto l25
+		}
+		t23 := int32(int8(mem[uint32(v0+v3)]))
+		if t23 > i32(-65) {
+			goto l25
+		}
+		v7 = v3
+	l27:
+		{
+			t24 := int32(int8(mem[uint32(v0+v7)]))
+			if t24 > i32(-65) {
+				goto l29
+			}
+			v7 = v7 + i32(-1)
+			if v7 != 0 {
+				goto l27
+			}
+		}
+		v7 = i32(0)
+	l29:
+		{
+			t25 := int32(int8(mem[uint32(v0+v3)]))
+			if t25 > i32(-65) {
+				goto l28
+			}
+			t26 := v1
+			v3 = v3 + i32(1)
+			if t26 != v3 {
+				goto l29
 			}
 		}
 		v3 = v1
-	l21:
-		store32(mem, uint64(uint32(v5))+12, uint32(v6))
-		store32(mem, uint64(uint32(v5))+16, uint32(v3))
-		if uint32(v6) > uint32(v3) {
-			goto l23
+	l28:
+		store32(mem, uint64(uint32(v5))+28, uint32(v7))
+		store32(mem, uint64(uint32(v5))+32, uint32(v3))
+		if uint32(v7) > uint32(v3) {
+			goto l30
 		}
 		{
-			if v6 == 0 {
-				goto l24
+			if v7 == 0 {
+				goto l31
 			}
-			if uint32(v6) < uint32(v1) {
-				goto l25
+			if uint32(v7) < uint32(v1) {
+				goto l32
 			}
-			if v6 == v1 {
-				goto l24
+			if v7 == v1 {
+				goto l31
 			}
-			goto l23
-		l25:
-			t18 := int32(int8(mem[uint32(v0+v6)]))
-			if t18 < i32(-64) {
-				goto l23
+			goto l30
+		l32:
+			t27 := int32(int8(mem[uint32(v0+v7)]))
+			if t27 < i32(-64) {
+				goto l30
 			}
 		}
-	l24:
+	l31:
 		{
 			if uint32(v3) < uint32(v1) {
-				goto l26
+				goto l33
 			}
 			if v3 != v1 {
-				goto l23
+				goto l30
 			}
-			goto l27
-		l26:
-			t19 := int32(int8(mem[uint32(v0+v3)]))
-			if t19 <= i32(-65) {
-				goto l23
+			goto l34
+		l33:
+			t28 := int32(int8(mem[uint32(v0+v3)]))
+			if t28 <= i32(-65) {
+				goto l30
 			}
 		}
-	l27:
-		if v6 == v3 {
-			goto l13
+	l34:
+		if v7 == v3 {
+			goto l20
 		}
 		{
 			{
-				v0 = v0 + v6
-				t20 := int32(int8(mem[uint32(v0)]))
-				v6 = t20
-				if v6 <= i32(-1) {
-					goto l28
+				v0 = v0 + v7
+				t29 := int32(int8(mem[uint32(v0)]))
+				v7 = t29
+				if v7 <= i32(-1) {
+					goto l35
 				}
-				v6 = v6 & i32(255)
-				goto l29
+				v7 = v7 & i32(255)
+				goto l36
 			}
-		l28:
-			t21 := int32(mem[uint64(uint32(v0))+1])
-			v3 = t21 & i32(63)
-			v2 = v6 & i32(31)
-			if uint32(v6) > uint32(i32(-33)) {
-				goto l30
+		l35:
+			t30 := int32(mem[uint64(uint32(v0))+1])
+			v6 = t30 & i32(63)
+			v3 = v7 & i32(31)
+			if uint32(v7) > uint32(i32(-33)) {
+				goto l37
 			}
-			v6 = v2<<6 | v3
-			goto l29
-		l30:
-			t22 := int32(mem[uint64(uint32(v0))+2])
-			v3 = v3<<6 | t22&i32(63)
-			if uint32(v6) >= uint32(i32(-16)) {
-				goto l31
+			v7 = v3<<6 | v6
+			goto l36
+		l37:
+			t31 := int32(mem[uint64(uint32(v0))+2])
+			v6 = v6<<6 | t31&i32(63)
+			if uint32(v7) >= uint32(i32(-16)) {
+				goto l38
 			}
-			v6 = v3 | v2<<12
-			goto l29
-		l31:
-			t23 := int32(mem[uint64(uint32(v0))+3])
-			v6 = v3<<6 | t23&i32(63) | v2<<18&i32(0x1c0000)
+			v7 = v6 | v3<<12
+			goto l36
+		l38:
+			t32 := int32(mem[uint64(uint32(v0))+3])
+			v7 = v6<<6 | t32&i32(63) | v3<<18&i32(0x1c0000)
 		}
-	l29:
-		store32(mem, uint64(uint32(v5))+20, uint32(v6))
-		store64(mem, uint64(uint32(v5))+40, uint64(int64(uint32(i32(14)))<<32|int64(uint32(v5+i32(12)))))
-		store64(mem, uint64(uint32(v5))+32, uint64(int64(uint32(i32(15)))<<32|int64(uint32(v5+i32(20)))))
-		store64(mem, uint64(uint32(v5))+24, uint64(int64(uint32(i32(6)))<<32|int64(uint32(v5+i32(4)))))
-		m.fn44(i32(35010), v5+i32(24), v4)
+	l36:
+		store32(mem, uint64(uint32(v5))+36, uint32(v7))
+		t33 := v5
+		v8 = int64(uint32(i32(5))) << 32
+		store64(mem, uint64(uint32(t33))+72, uint64(v8|int64(uint32(v5+i32(20)))))
+		store64(mem, uint64(uint32(v5))+64, uint64(v8|int64(uint32(v5+i32(12)))))
+		store64(mem, uint64(uint32(v5))+56, uint64(int64(uint32(i32(14)))<<32|int64(uint32(v5+i32(28)))))
+		store64(mem, uint64(uint32(v5))+48, uint64(int64(uint32(i32(15)))<<32|int64(uint32(v5+i32(36)))))
+		store64(mem, uint64(uint32(v5))+40, uint64(int64(uint32(i32(6)))<<32|int64(uint32(v5+i32(8)))))
+		m.fn47(i32(33007), v5+i32(40), v4)
 		mem = m.memory
 		panic("unreachable")
 	}
-l13:
-	m.fn187(v4)
+l20:
+	m.fn193(v4)
 	mem = m.memory
 	panic("unreachable")
-l23:
-	m.fn148(v0, v1, v6, v3, v4)
+l30:
+	m.fn154(v0, v1, v7, v3, v4)
 	mem = m.memory
 	panic("unreachable")
-l18:
-	t24 := v5
-	v7 = int64(uint32(i32(6))) << 32
-	store64(mem, uint64(uint32(t24))+32, uint64(v7|int64(uint32(v5+i32(8)))))
-	store64(mem, uint64(uint32(v5))+24, uint64(v7|int64(uint32(v5+i32(4)))))
-	m.fn44(i32(33070), v5+i32(24), v4)
+l25:
+	t34 := v5
+	v8 = int64(uint32(i32(5))) << 32
+	store64(mem, uint64(uint32(t34))+56, uint64(v8|int64(uint32(v5+i32(20)))))
+	store64(mem, uint64(uint32(v5))+48, uint64(v8|int64(uint32(v5+i32(12)))))
+	store64(mem, uint64(uint32(v5))+40, uint64(int64(uint32(i32(6)))<<32|int64(uint32(v5+i32(8)))))
+	m.fn47(i32(32881), v5+i32(40), v4)
 	panic("unreachable")
 }
-func (m *Module) fn189(v0, v1 int32) int32 {
+func (m *Module) fn195(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -25835,7 +25242,7 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 					v3 = i32(9)
 				l4:
 					{
-						t4 := int32(mem[uint64(uint32(v4&i32(15)))+105622])
+						t4 := int32(mem[uint64(uint32(v4&i32(15)))+105726])
 						mem[uint32(v2+i32(8)+v3+i32(-2))] = byte(t4)
 						v3 = v3 + i32(-1)
 						v4 = int32(uint32(v4) >> 4)
@@ -25844,7 +25251,7 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 						}
 					}
 					v4 = i32(1)
-					t5 := m.fn184(v1, i32(1), i32(107938), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+					t5 := m.fn190(v1, i32(1), i32(108046), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 					mem = m.memory
 					if t5 == 0 {
 						goto l2
@@ -25854,7 +25261,7 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 				if v3&i32(0x4000000) != 0 {
 					goto l1
 				}
-				t2 := m.fn36(v0, v1)
+				t2 := m.fn39(v0, v1)
 				mem = m.memory
 				if t2 == 0 {
 					goto l2
@@ -25868,7 +25275,7 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 			v3 = i32(9)
 		l5:
 			{
-				t7 := int32(mem[uint64(uint32(v4&i32(15)))+107940])
+				t7 := int32(mem[uint64(uint32(v4&i32(15)))+108048])
 				mem[uint32(v2+i32(8)+v3+i32(-2))] = byte(t7)
 				v3 = v3 + i32(-1)
 				v4 = int32(uint32(v4) >> 4)
@@ -25877,7 +25284,7 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 				}
 			}
 			v4 = i32(1)
-			t8 := m.fn184(v1, i32(1), i32(107938), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+			t8 := m.fn190(v1, i32(1), i32(108046), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 			mem = m.memory
 			if t8 != 0 {
 				goto l3
@@ -25888,7 +25295,7 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 			t9 := int32(load32(mem, uint32(v1)))
 			t10 := int32(load32(mem, uint64(uint32(v1))+4))
 			t11 := int32(load32(mem, uint64(uint32(t10))+12))
-			t12 := m.t0[uint(t11)].(func(int32, int32, int32) int32)(t9, i32(107936), i32(2))
+			t12 := m.t0[uint(t11)].(func(int32, int32, int32) int32)(t9, i32(108044), i32(2))
 			mem = m.memory
 			if t12 == 0 {
 				goto l6
@@ -25907,7 +25314,7 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 				v3 = i32(9)
 			l9:
 				{
-					t16 := int32(mem[uint64(uint32(v4&i32(15)))+105622])
+					t16 := int32(mem[uint64(uint32(v4&i32(15)))+105726])
 					mem[uint32(v2+i32(8)+v3+i32(-2))] = byte(t16)
 					v3 = v3 + i32(-1)
 					v4 = int32(uint32(v4) >> 4)
@@ -25915,7 +25322,7 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 						goto l9
 					}
 				}
-				t17 := m.fn184(v1, i32(1), i32(107938), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+				t17 := m.fn190(v1, i32(1), i32(108046), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 				mem = m.memory
 				v4 = t17
 				goto l3
@@ -25923,7 +25330,7 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 			if v4&i32(0x4000000) != 0 {
 				goto l8
 			}
-			t14 := m.fn36(v3, v1)
+			t14 := m.fn39(v3, v1)
 			mem = m.memory
 			v4 = t14
 			goto l3
@@ -25934,7 +25341,7 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 		v3 = i32(9)
 	l10:
 		{
-			t19 := int32(mem[uint64(uint32(v4&i32(15)))+107940])
+			t19 := int32(mem[uint64(uint32(v4&i32(15)))+108048])
 			mem[uint32(v2+i32(8)+v3+i32(-2))] = byte(t19)
 			v3 = v3 + i32(-1)
 			v4 = int32(uint32(v4) >> 4)
@@ -25942,14 +25349,14 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 				goto l10
 			}
 		}
-		t20 := m.fn184(v1, i32(1), i32(107938), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+		t20 := m.fn190(v1, i32(1), i32(108046), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 		v4 = t20
 	}
 l3:
 	m.g0 = v2 + i32(16)
 	return v4
 }
-func (m *Module) fn190(v0, v1 int32) int32 {
+func (m *Module) fn196(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -25970,7 +25377,7 @@ func (m *Module) fn190(v0, v1 int32) int32 {
 			goto l0
 		}
 		t6 := int32(load32(mem, uint32(v0)))
-		m.fn169(v2, t6, i32(257))
+		m.fn175(v2, t6, i32(257))
 		mem = m.memory
 		{
 			t7 := int32(mem[uint64(uint32(v2))+13])
@@ -26005,415 +25412,64 @@ l0:
 	m.g0 = v2 + i32(16)
 	return v3
 }
-func (m *Module) fn191(v0, v1 int32) int32 {
-	t0 := m.fn147(v1, i32(108020), i32(24))
+func (m *Module) fn197(v0, v1 int32) int32 {
+	t0 := m.fn38(v1, i32(108128), i32(24))
 	return t0
 }
-func (m *Module) fn192(v0, v1 int32) int32 {
-	t0 := m.fn147(v1, i32(107988), i32(32))
+func (m *Module) fn198(v0, v1 int32) int32 {
+	t0 := m.fn38(v1, i32(108096), i32(32))
 	return t0
 }
-func (m *Module) fn193(v0, v1 int32) {
-	var v2, v3, v4, v5 int32
-	mem := m.memory
-	t0 := int32(load32(mem, uint64(uint32(v0))+12))
-	v2 = t0
-	{
-		{
-			if uint32(v1) < uint32(i32(256)) {
-				t19 := int32(load32(mem, uint64(uint32(v0))+8))
-				t20 := v2
-				v4 = t19
-				if t20 == v4 {
-					t21 := int32(load32(mem, uint64(uint32(i32(0)))+109180))
-					store32(mem, uint64(uint32(i32(0)))+109180, uint32(t21&i32_rotl(i32(-2), int32(uint32(v1)>>3))))
-					return
-				}
-				store32(mem, uint64(uint32(v4))+12, uint32(v2))
-				store32(mem, uint64(uint32(v2))+8, uint32(v4))
-				return
-			}
-			t1 := int32(load32(mem, uint64(uint32(v0))+24))
-			v3 = t1
-			{
-				{
-					if v2 != v0 {
-						t6 := int32(load32(mem, uint64(uint32(v0))+8))
-						v1 = t6
-						store32(mem, uint64(uint32(v1))+12, uint32(v2))
-						store32(mem, uint64(uint32(v2))+8, uint32(v1))
-						goto l3
-					}
-					t2 := int32(load32(mem, uint64(uint32(v0))+20))
-					t3 := v0
-					v2 = t2
-					p4 := i32(16)
-					if v2 != 0 {
-						p4 = i32(20)
-					}
-					t5 := int32(load32(mem, uint32(t3+p4)))
-					v1 = t5
-					if v1 != 0 {
-						goto l2
-					}
-					v2 = i32(0)
-					goto l3
-				}
-			l2:
-				p7 := v0 + i32(16)
-				if v2 != 0 {
-					p7 = v0 + i32(20)
-				}
-				v4 = p7
-			l4:
-				{
-					v5 = v4
-					v2 = v1
-					t8 := int32(load32(mem, uint64(uint32(v2))+20))
-					t9 := v2 + i32(20)
-					t10 := v2 + i32(16)
-					v1 = t8
-					p11 := t10
-					if v1 != 0 {
-						p11 = t9
-					}
-					v4 = p11
-					t13 := v2
-					p12 := i32(16)
-					if v1 != 0 {
-						p12 = i32(20)
-					}
-					t14 := int32(load32(mem, uint32(t13+p12)))
-					v1 = t14
-					if v1 != 0 {
-						goto l4
-					}
-				}
-				store32(mem, uint32(v5), uint32(i32(0)))
-			}
-		l3:
-			if v3 == 0 {
-				return
-			}
-			{
-				t15 := int32(load32(mem, uint64(uint32(v0))+28))
-				t16 := v0
-				v1 = t15<<2 + i32(108772)
-				t17 := int32(load32(mem, uint32(v1)))
-				if t16 == t17 {
-					store32(mem, uint32(v1), uint32(v2))
-					if v2 == 0 {
-						goto l9
-					}
-					goto l8
-				}
-				t18 := int32(load32(mem, uint64(uint32(v3))+16))
-				if t18 == v0 {
-					store32(mem, uint64(uint32(v3))+16, uint32(v2))
-					if v2 != 0 {
-						goto l8
-					}
-					return
-				}
-				store32(mem, uint64(uint32(v3))+20, uint32(v2))
-				if v2 != 0 {
-					goto l8
-				}
-				return
-			}
-		}
-	l8:
-		store32(mem, uint64(uint32(v2))+24, uint32(v3))
-		{
-			t22 := int32(load32(mem, uint64(uint32(v0))+16))
-			v1 = t22
-			if v1 == 0 {
-				goto l11
-			}
-			store32(mem, uint64(uint32(v2))+16, uint32(v1))
-			store32(mem, uint64(uint32(v1))+24, uint32(v2))
-		}
-	l11:
-		t23 := int32(load32(mem, uint64(uint32(v0))+20))
-		v1 = t23
-		if v1 == 0 {
-			return
-		}
-		store32(mem, uint64(uint32(v2))+20, uint32(v1))
-		store32(mem, uint64(uint32(v1))+24, uint32(v2))
-		return
-	}
-	return
-l9:
-	t24 := int32(load32(mem, uint64(uint32(i32(0)))+109184))
-	t25 := int32(load32(mem, uint64(uint32(v0))+28))
-	store32(mem, uint64(uint32(i32(0)))+109184, uint32(t24&i32_rotl(i32(-2), t25)))
+func (m *Module) fn199(v0, v1 int32) {
+	store32(m.memory, uint32(v0), uint32(i32(0)))
 }
-func (m *Module) fn194(v0, v1 int32) {
-	var v2, v3, v4, v5 int32
-	v2 = v0 + v1
-	mem := m.memory
-	{
-		t0 := int32(load32(mem, uint64(uint32(v0))+4))
-		v3 = t0
-		if v3&i32(1) != 0 {
-			goto l0
-		}
-		if v3&i32(2) == 0 {
-			return
-		}
-		t1 := int32(load32(mem, uint32(v0)))
-		v3 = t1
-		v1 = v3 + v1
-		{
-			v0 = v0 - v3
-			t2 := int32(load32(mem, uint64(uint32(i32(0)))+109196))
-			if v0 != t2 {
-				goto l2
-			}
-			t3 := int32(load32(mem, uint64(uint32(v2))+4))
-			if t3&i32(3) != i32(3) {
-				goto l0
-			}
-			store32(mem, uint64(uint32(i32(0)))+109188, uint32(v1))
-			t4 := int32(load32(mem, uint64(uint32(v2))+4))
-			store32(mem, uint64(uint32(v2))+4, uint32(t4&i32(-2)))
-			store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
-			store32(mem, uint32(v2), uint32(v1))
-			return
-		}
-	l2:
-		m.fn193(v0, v3)
-		mem = m.memory
-	}
-l0:
-	{
-		{
-			t5 := int32(load32(mem, uint64(uint32(v2))+4))
-			v3 = t5
-			if v3&i32(2) != 0 {
-				goto l3
-			}
-			t6 := int32(load32(mem, uint64(uint32(i32(0)))+109200))
-			if v2 == t6 {
-				store32(mem, uint64(uint32(i32(0)))+109200, uint32(v0))
-				t14 := int32(load32(mem, uint64(uint32(i32(0)))+0x1aa88))
-				v1 = t14 + v1
-				store32(mem, uint64(uint32(i32(0)))+0x1aa88, uint32(v1))
-				store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
-				t15 := int32(load32(mem, uint64(uint32(i32(0)))+109196))
-				if v0 != t15 {
-					return
-				}
-				store32(mem, uint64(uint32(i32(0)))+109188, uint32(i32(0)))
-				store32(mem, uint64(uint32(i32(0)))+109196, uint32(i32(0)))
-				return
-			}
-			t7 := int32(load32(mem, uint64(uint32(i32(0)))+109196))
-			if v2 == t7 {
-				store32(mem, uint64(uint32(i32(0)))+109196, uint32(v0))
-				t16 := int32(load32(mem, uint64(uint32(i32(0)))+109188))
-				v1 = t16 + v1
-				store32(mem, uint64(uint32(i32(0)))+109188, uint32(v1))
-				store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
-				store32(mem, uint32(v0+v1), uint32(v1))
-				return
-			}
-			t8 := v2
-			v3 = v3 & i32(-8)
-			m.fn193(t8, v3)
-			mem = m.memory
-			t9 := v0
-			v1 = v3 + v1
-			store32(mem, uint64(uint32(t9))+4, uint32(v1|i32(1)))
-			store32(mem, uint32(v0+v1), uint32(v1))
-			t10 := int32(load32(mem, uint64(uint32(i32(0)))+109196))
-			if v0 != t10 {
-				goto l6
-			}
-			store32(mem, uint64(uint32(i32(0)))+109188, uint32(v1))
-			return
-		}
-	l3:
-		store32(mem, uint64(uint32(v2))+4, uint32(v3&i32(-2)))
-		store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
-		store32(mem, uint32(v0+v1), uint32(v1))
-	l6:
-		if uint32(v1) < uint32(i32(256)) {
-			{
-				{
-					t11 := int32(load32(mem, uint64(uint32(i32(0)))+109180))
-					v2 = t11
-					t12 := v2
-					v3 = i32_shl(i32(1), int32(uint32(v1)>>3))
-					if t12&v3 != 0 {
-						goto l10
-					}
-					store32(mem, uint64(uint32(i32(0)))+109180, uint32(v2|v3))
-					v1 = v1&i32(248) + i32(108916)
-					v2 = v1
-					goto l11
-				}
-			l10:
-				v1 = v1 & i32(248)
-				v2 = v1 + i32(108916)
-				t13 := int32(load32(mem, uint32(v1+i32(108924))))
-				v1 = t13
-			}
-		l11:
-			store32(mem, uint64(uint32(v2))+8, uint32(v0))
-			store32(mem, uint64(uint32(v1))+12, uint32(v0))
-			store32(mem, uint64(uint32(v0))+12, uint32(v2))
-			store32(mem, uint64(uint32(v0))+8, uint32(v1))
-			return
-		}
-		v2 = i32(31)
-		if uint32(v1) < uint32(i32(0x1000000)) {
-			goto l8
-		}
-		goto l9
-	l8:
-		t17 := v1
-		v2 = int32(bits.LeadingZeros32(uint32(int32(uint32(v1) >> 8))))
-		v2 = i32_shr_u(t17, i32(38)-v2)&i32(1) | v2<<1 ^ i32(62)
-	}
-l9:
-	store64(mem, uint64(uint32(v0))+16, uint64(i64(0)))
-	store32(mem, uint64(uint32(v0))+28, uint32(v2))
-	v3 = v2<<2 + i32(108772)
-	{
-		t18 := int32(load32(mem, uint64(uint32(i32(0)))+109184))
-		v4 = i32_shl(i32(1), v2)
-		if t18&v4 != 0 {
-			{
-				{
-					t20 := int32(load32(mem, uint32(v3)))
-					v4 = t20
-					t21 := int32(load32(mem, uint64(uint32(v4))+4))
-					if t21&i32(-8) != v1 {
-						goto l13
-					}
-					v2 = v4
-					goto l14
-				}
-			l13:
-				t23 := v1
-				p22 := i32(25) - int32(uint32(v2)>>1)
-				if v2 == i32(31) {
-					p22 = i32(0)
-				}
-				v3 = i32_shl(t23, p22)
-			l16:
-				{
-					v5 = v4 + int32(uint32(v3)>>29)&i32(4)
-					t24 := int32(load32(mem, uint64(uint32(v5))+16))
-					v2 = t24
-					if v2 == 0 {
-						store32(mem, uint32(v5+i32(16)), uint32(v0))
-						store32(mem, uint64(uint32(v0))+24, uint32(v4))
-						store32(mem, uint64(uint32(v0))+12, uint32(v0))
-						store32(mem, uint64(uint32(v0))+8, uint32(v0))
-						return
-					}
-					v3 = v3 << 1
-					v4 = v2
-					t25 := int32(load32(mem, uint64(uint32(v2))+4))
-					if t25&i32(-8) != v1 {
-						goto l16
-					}
-				}
-			}
-		l14:
-			t26 := int32(load32(mem, uint64(uint32(v2))+8))
-			v1 = t26
-			store32(mem, uint64(uint32(v1))+12, uint32(v0))
-			store32(mem, uint64(uint32(v2))+8, uint32(v0))
-			store32(mem, uint64(uint32(v0))+24, uint32(i32(0)))
-			store32(mem, uint64(uint32(v0))+12, uint32(v2))
-			store32(mem, uint64(uint32(v0))+8, uint32(v1))
-			return
-		}
-		store32(mem, uint32(v3), uint32(v0))
-		store32(mem, uint64(uint32(v0))+24, uint32(v3))
-		store32(mem, uint64(uint32(v0))+12, uint32(v0))
-		store32(mem, uint64(uint32(v0))+8, uint32(v0))
-		t19 := int32(load32(mem, uint64(uint32(i32(0)))+109184))
-		store32(mem, uint64(uint32(i32(0)))+109184, uint32(t19|v4))
-		return
-	}
-}
-func (m *Module) fn195(v0, v1, v2, v3 int32) {
+func (m *Module) fn200(v0, v1, v2, v3 int32) {
 	var v4, v5 int32
 	t0 := m.g0
 	v4 = t0 - i32(16)
 	m.g0 = v4
 	mem := m.memory
-	t1 := int32(load32(mem, uint64(uint32(i32(0)))+108768))
+	t1 := int32(load32(mem, uint64(uint32(i32(0)))+108408))
 	v5 = t1
-	store32(mem, uint64(uint32(i32(0)))+108768, uint32(v5+i32(1)))
+	store32(mem, uint64(uint32(i32(0)))+108408, uint32(v5+i32(1)))
 	if v5 < i32(0) {
 		goto l0
 	}
 	{
-		t2 := int32(mem[uint64(uint32(i32(0)))+108760])
+		t2 := int32(mem[uint64(uint32(i32(0)))+108400])
 		if t2 != 0 {
-			t5 := int32(load32(mem, uint64(uint32(v1))+24))
-			m.t0[uint(t5)].(func(int32, int32))(v4+i32(8), v0)
+			m.t0[uint(v1)].(func(int32, int32))(v4+i32(8), v0)
 			mem = m.memory
 			panic("unreachable")
 		}
-		mem[uint64(uint32(i32(0)))+108760] = byte(i32(1))
-		t3 := int32(load32(mem, uint64(uint32(i32(0)))+108756))
-		store32(mem, uint64(uint32(i32(0)))+108756, uint32(t3+i32(1)))
-		t4 := int32(load32(mem, uint64(uint32(i32(0)))+108764))
-		v5 = t4
-		if v5 <= i32(-1) {
-			goto l0
+		t3 := int32(load32(mem, uint64(uint32(i32(0)))+108396))
+		store32(mem, uint64(uint32(i32(0)))+108396, uint32(t3+i32(1)))
+		t4 := int32(load32(mem, uint64(uint32(i32(0)))+108404))
+		if t4 > i32(-1) {
+			mem[uint64(uint32(i32(0)))+108400] = byte(i32(0))
+			if v2 == 0 {
+				goto l0
+			}
+			fn201()
+			panic("unreachable")
 		}
-		v1 = v5 + i32(1)
-		if v1 >= v5 {
-			goto l2
-		}
-		m.fn41(i32(108284), i32(28), i32(108312))
-		mem = m.memory
-		panic("unreachable")
-	}
-l2:
-	store32(mem, uint64(uint32(i32(0)))+108764, uint32(v1+i32(-1)))
-	if v1 <= i32(0) {
-		m.fn44(i32(108360), i32(77), i32(108400))
-		panic("unreachable")
-	}
-	mem[uint64(uint32(i32(0)))+108760] = byte(i32(0))
-	if v2 != 0 {
-		fn196()
-		panic("unreachable")
+		goto l0
 	}
 l0:
 	panic("unreachable")
 }
-func fn196() {
+func fn201() {
 	panic("unreachable")
 }
-func (m *Module) fn197(v0, v1 int32) {
-	store32(m.memory, uint32(v0), uint32(i32(0)))
-}
-func (m *Module) fn198(v0, v1 int32) {
-	mem := m.memory
-	t0 := int64(load64(mem, uint64(uint32(i32(0)))+108132))
-	store64(mem, uint64(uint32(v0))+8, uint64(t0))
-	t1 := int64(load64(mem, uint64(uint32(i32(0)))+108124))
-	store64(mem, uint32(v0), uint64(t1))
-}
-func (m *Module) fn199(v0, v1 int32) {
-	m.memory[uint64(uint32(i32(0)))+109224] = byte(i32(1))
+func (m *Module) fn202(v0, v1 int32) {
+	m.memory[uint64(uint32(i32(0)))+108864] = byte(i32(1))
 	panic("unreachable")
 }
-func (m *Module) fn200(v0 int32) {
-	m.fn201(v0)
+func (m *Module) fn203(v0 int32) {
+	m.fn204(v0)
 	panic("unreachable")
 }
-func (m *Module) fn201(v0 int32) {
+func (m *Module) fn204(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -26432,7 +25488,7 @@ func (m *Module) fn201(v0 int32) {
 			v0 = t8
 			t10 := int32(mem[uint64(uint32(v0))+8])
 			t11 := int32(mem[uint64(uint32(v0))+9])
-			m.fn195(t9, i32(108096), t10, t11)
+			m.fn200(t9, i32(17), t10, t11)
 			panic("unreachable")
 		}
 		t3 := int32(load32(mem, uint32(v2)))
@@ -26444,423 +25500,17 @@ func (m *Module) fn201(v0 int32) {
 		v0 = t4
 		t6 := int32(mem[uint64(uint32(v0))+8])
 		t7 := int32(mem[uint64(uint32(v0))+9])
-		m.fn195(t5, i32(108068), t6, t7)
+		m.fn200(t5, i32(16), t6, t7)
 		mem = m.memory
 		panic("unreachable")
 	}
-}
-func (m *Module) fn202(v0 int32) {
-	var v1, v2, v3 int32
-	mem := m.memory
-	{
-		t0 := int32(load32(mem, uint32(v0)))
-		v1 = t0
-		if v1 < i32(1) {
-			return
-		}
-		t1 := int32(load32(mem, uint64(uint32(v0))+4))
-		v2 = t1
-		t2 := int32(load32(mem, uint32(v2+i32(-4))))
-		v0 = t2
-		v3 = v0 & i32(-8)
-		t3 := v3
-		v0 = v0 & i32(3)
-		p4 := i32(8)
-		if v0 != 0 {
-			p4 = i32(4)
-		}
-		if uint32(t3) < uint32(p4+v1) {
-			m.fn11(i32(108156), i32(46), i32(108204))
-			panic("unreachable")
-		}
-		if v0 == 0 {
-			goto l2
-		}
-		if uint32(v3) > uint32(v1+i32(39)) {
-			m.fn11(i32(108220), i32(46), i32(108268))
-			panic("unreachable")
-		}
-	l2:
-		m.fn9(v2)
-	}
-}
-func (m *Module) fn203(v0, v1 int32) int32 {
-	mem := m.memory
-	{
-		t0 := int32(load32(mem, uint32(v0)))
-		if t0 == i32(-0x80000000) {
-			t7 := int32(load32(mem, uint32(v1)))
-			t8 := int32(load32(mem, uint64(uint32(v1))+4))
-			t9 := int32(load32(mem, uint64(uint32(v0))+12))
-			t10 := int32(load32(mem, uint32(t9)))
-			v0 = t10
-			t11 := int32(load32(mem, uint32(v0)))
-			t12 := int32(load32(mem, uint64(uint32(v0))+4))
-			t13 := m.fn37(t7, t8, t11, t12)
-			return t13
-		}
-		t1 := int32(load32(mem, uint32(v1)))
-		t2 := int32(load32(mem, uint64(uint32(v0))+4))
-		t3 := int32(load32(mem, uint64(uint32(v0))+8))
-		t4 := int32(load32(mem, uint64(uint32(v1))+4))
-		t5 := int32(load32(mem, uint64(uint32(t4))+12))
-		t6 := m.t0[uint(t5)].(func(int32, int32, int32) int32)(t1, t2, t3)
-		mem = m.memory
-		return t6
-	}
-}
-func (m *Module) fn204(v0, v1 int32) {
-	var v2, v3 int32
-	var v4 int64
-	t0 := m.g0
-	v2 = t0 - i32(48)
-	m.g0 = v2
-	mem := m.memory
-	{
-		t1 := int32(load32(mem, uint32(v1)))
-		if t1 != i32(-0x80000000) {
-			goto l0
-		}
-		t2 := int32(load32(mem, uint64(uint32(v1))+12))
-		v3 = t2
-		store32(mem, uint64(uint32(v2))+44, uint32(i32(0)))
-		store64(mem, uint64(uint32(v2))+36, uint64(i64(0x100000000)))
-		t3 := int32(load32(mem, uint32(v3)))
-		t4 := v2 + i32(36)
-		v3 = t3
-		t5 := int32(load32(mem, uint32(v3)))
-		t6 := int32(load32(mem, uint64(uint32(v3))+4))
-		_ = m.fn37(t4, i32(108044), t5, t6)
-		mem = m.memory
-		t8 := int32(load32(mem, uint64(uint32(v2))+44))
-		t9 := v2
-		v3 = t8
-		store32(mem, uint64(uint32(t9))+32, uint32(v3))
-		t10 := int64(load64(mem, uint64(uint32(v2))+36))
-		t11 := v2
-		v4 = t10
-		store64(mem, uint64(uint32(t11))+24, uint64(v4))
-		store32(mem, uint64(uint32(v1))+8, uint32(v3))
-		store64(mem, uint32(v1), uint64(v4))
-	}
-l0:
-	t12 := int32(load32(mem, uint64(uint32(v1))+8))
-	v3 = t12
-	store32(mem, uint64(uint32(v1))+8, uint32(i32(0)))
-	t13 := int64(load64(mem, uint32(v1)))
-	v4 = t13
-	store64(mem, uint32(v1), uint64(i64(0x100000000)))
-	store32(mem, uint64(uint32(v2))+16, uint32(v3))
-	store64(mem, uint64(uint32(v2))+8, uint64(v4))
-	{
-		t14 := m.fn42(i32(12))
-		mem = m.memory
-		v1 = t14
-		if v1 != 0 {
-			goto l1
-		}
-		m.fn66(i32(4), i32(12))
-		mem = m.memory
-		panic("unreachable")
-	}
-l1:
-	t15 := int32(load32(mem, uint64(uint32(v2))+16))
-	store32(mem, uint64(uint32(v1))+8, uint32(t15))
-	t16 := int64(load64(mem, uint64(uint32(v2))+8))
-	store64(mem, uint32(v1), uint64(t16))
-	store32(mem, uint64(uint32(v0))+4, uint32(i32(108344)))
-	store32(mem, uint32(v0), uint32(v1))
-	m.g0 = v2 + i32(48)
 }
 func (m *Module) fn205(v0, v1 int32) {
-	var v2, v3 int32
-	var v4 int64
-	t0 := m.g0
-	v2 = t0 - i32(32)
-	m.g0 = v2
-	mem := m.memory
-	{
-		t1 := int32(load32(mem, uint32(v1)))
-		if t1 != i32(-0x80000000) {
-			goto l0
-		}
-		t2 := int32(load32(mem, uint64(uint32(v1))+12))
-		v3 = t2
-		store32(mem, uint64(uint32(v2))+28, uint32(i32(0)))
-		store64(mem, uint64(uint32(v2))+20, uint64(i64(0x100000000)))
-		t3 := int32(load32(mem, uint32(v3)))
-		t4 := v2 + i32(20)
-		v3 = t3
-		t5 := int32(load32(mem, uint32(v3)))
-		t6 := int32(load32(mem, uint64(uint32(v3))+4))
-		_ = m.fn37(t4, i32(108044), t5, t6)
-		mem = m.memory
-		t8 := int32(load32(mem, uint64(uint32(v2))+28))
-		t9 := v2
-		v3 = t8
-		store32(mem, uint64(uint32(t9))+16, uint32(v3))
-		t10 := int64(load64(mem, uint64(uint32(v2))+20))
-		t11 := v2
-		v4 = t10
-		store64(mem, uint64(uint32(t11))+8, uint64(v4))
-		store32(mem, uint64(uint32(v1))+8, uint32(v3))
-		store64(mem, uint32(v1), uint64(v4))
-	}
-l0:
-	store32(mem, uint64(uint32(v0))+4, uint32(i32(108344)))
-	store32(mem, uint32(v0), uint32(v1))
-	m.g0 = v2 + i32(32)
-}
-func (m *Module) fn206(v0, v1, v2 int32) {
-	var v3 int32
-	t0 := m.g0
-	v3 = t0 - i32(16)
-	m.g0 = v3
-	v1 = v2 + v1
-	if uint32(v1) >= uint32(v2) {
-		goto l0
-	}
-	m.fn12(i32(0), i32(0))
-	panic("unreachable")
-l0:
-	mem := m.memory
-	t1 := int32(load32(mem, uint32(v0)))
-	t2 := v3 + i32(4)
-	v2 = t1
-	t3 := int32(load32(mem, uint64(uint32(v0))+4))
-	t4 := v2
-	t5 := v1
-	v2 = v2 << 1
-	p6 := v2
-	if uint32(v1) > uint32(v2) {
-		p6 = t5
-	}
-	v2 = p6
-	p7 := i32(8)
-	if uint32(v2) > uint32(i32(8)) {
-		p7 = v2
-	}
-	v2 = p7
-	m.fn207(t2, t4, t3, v2)
-	mem = m.memory
-	{
-		t8 := int32(load32(mem, uint64(uint32(v3))+4))
-		if t8 != i32(1) {
-			goto l1
-		}
-		t9 := int32(load32(mem, uint64(uint32(v3))+8))
-		t10 := int32(load32(mem, uint64(uint32(v3))+12))
-		m.fn12(t9, t10)
-		mem = m.memory
-		panic("unreachable")
-	}
-l1:
-	t11 := int32(load32(mem, uint64(uint32(v3))+8))
-	v1 = t11
-	store32(mem, uint32(v0), uint32(v2))
-	store32(mem, uint64(uint32(v0))+4, uint32(v1))
-	m.g0 = v3 + i32(16)
-}
-func (m *Module) fn207(v0, v1, v2, v3 int32) {
-	var v4 int32
-	v4 = i32(0)
-	mem := m.memory
-	if v3 >= i32(0) {
-		goto l0
-	}
-	v1 = i32(1)
-	v2 = i32(4)
-	goto l1
-l0:
-	{
-		{
-			if v1 == 0 {
-				goto l2
-			}
-			t0 := m.fn10(v2, v1, i32(1), v3)
-			mem = m.memory
-			v4 = t0
-			goto l3
-		}
-	l2:
-		t1 := m.fn42(v3)
-		mem = m.memory
-		v4 = t1
-	}
-l3:
-	if v4 != 0 {
-		goto l4
-	}
-	v1 = i32(1)
-	store32(mem, uint64(uint32(v0))+4, uint32(i32(1)))
-	goto l5
-l4:
-	store32(mem, uint64(uint32(v0))+4, uint32(v4))
-	v1 = i32(0)
-l5:
-	v2 = i32(8)
-	v4 = v3
-l1:
-	store32(mem, uint32(v0+v2), uint32(v4))
-	store32(mem, uint32(v0), uint32(v1))
-}
-func (m *Module) fn208(v0, v1 int32) {
-	mem := m.memory
-	t0 := int64(load64(mem, uint64(uint32(i32(0)))+108148))
-	store64(mem, uint64(uint32(v0))+8, uint64(t0))
-	t1 := int64(load64(mem, uint64(uint32(i32(0)))+108140))
-	store64(mem, uint32(v0), uint64(t1))
-}
-func (m *Module) fn209(v0, v1, v2 int32) int32 {
-	var v3 int32
-	mem := m.memory
-	{
-		{
-			t0 := int32(load32(mem, uint32(v0)))
-			t1 := int32(load32(mem, uint64(uint32(v0))+8))
-			t2 := v2
-			v3 = t1
-			if uint32(t2) <= uint32(t0-v3) {
-				goto l0
-			}
-			m.fn206(v0, v3, v2)
-			mem = m.memory
-			t3 := int32(load32(mem, uint64(uint32(v0))+8))
-			v3 = t3
-			goto l1
-		}
-	l0:
-		if v2 == 0 {
-			goto l2
-		}
-	l1:
-		if v2 == 0 {
-			goto l2
-		}
-		t4 := int32(load32(mem, uint64(uint32(v0))+4))
-		memory_copy(mem, uint32(t4+v3), uint32(v1), uint32(v2))
-	}
-l2:
-	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
-	return i32(0)
-}
-func (m *Module) fn210(v0, v1 int32) int32 {
-	var v2, v3, v4, v5, v6, v7 int32
-	mem := m.memory
-	t0 := int32(load32(mem, uint64(uint32(v0))+8))
-	v2 = t0
-	{
-		if uint32(v1) >= uint32(i32(128)) {
-			goto l0
-		}
-		v3 = i32(1)
-		goto l1
-	l0:
-		if uint32(v1) >= uint32(i32(2048)) {
-			goto l2
-		}
-		v3 = i32(2)
-		goto l1
-	l2:
-		p1 := i32(4)
-		if uint32(v1) < uint32(i32(65536)) {
-			p1 = i32(3)
-		}
-		v3 = p1
-	}
-l1:
-	v4 = v2
-	{
-		t2 := int32(load32(mem, uint32(v0)))
-		if uint32(v3) <= uint32(t2-v2) {
-			goto l3
-		}
-		m.fn206(v0, v2, v3)
-		mem = m.memory
-		t3 := int32(load32(mem, uint64(uint32(v0))+8))
-		v4 = t3
-	}
-l3:
-	t4 := int32(load32(mem, uint64(uint32(v0))+4))
-	v4 = t4 + v4
-	if uint32(v1) < uint32(i32(128)) {
-		goto l4
-	}
-	v5 = v1&i32(63) | i32(-128)
-	v6 = int32(uint32(v1) >> 6)
-	if uint32(v1) >= uint32(i32(2048)) {
-		v7 = int32(uint32(v1) >> 12)
-		v6 = v6&i32(63) | i32(-128)
-		if uint32(v1) > uint32(i32(0xffff)) {
-			mem[uint64(uint32(v4))+3] = byte(v5)
-			mem[uint64(uint32(v4))+2] = byte(v6)
-			mem[uint64(uint32(v4))+1] = byte(v7&i32(63) | i32(-128))
-			mem[uint32(v4)] = byte(int32(uint32(v1)>>18) | i32(-16))
-			goto l6
-		}
-		mem[uint64(uint32(v4))+2] = byte(v5)
-		mem[uint64(uint32(v4))+1] = byte(v6)
-		mem[uint32(v4)] = byte(v7 | i32(224))
-		goto l6
-	}
-	mem[uint64(uint32(v4))+1] = byte(v5)
-	mem[uint32(v4)] = byte(v6 | i32(192))
-	goto l6
-l4:
-	mem[uint32(v4)] = byte(v1)
-l6:
-	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
-	return i32(0)
-}
-func (m *Module) fn211(v0, v1, v2 int32) int32 {
-	t0 := m.fn37(v0, i32(108044), v1, v2)
-	return t0
-}
-func (m *Module) fn212(v0, v1 int32) int32 {
-	mem := m.memory
-	t0 := int32(load32(mem, uint32(v1)))
-	t1 := int32(load32(mem, uint32(v0)))
-	t2 := int32(load32(mem, uint64(uint32(v0))+4))
-	t3 := int32(load32(mem, uint64(uint32(v1))+4))
-	t4 := int32(load32(mem, uint64(uint32(t3))+12))
-	t5 := m.t0[uint(t4)].(func(int32, int32, int32) int32)(t0, t1, t2)
-	return t5
-}
-func (m *Module) fn213(v0, v1 int32) {
-	var v2, v3 int32
-	mem := m.memory
-	t0 := int32(load32(mem, uint64(uint32(v1))+4))
-	v2 = t0
-	t1 := int32(load32(mem, uint32(v1)))
-	v3 = t1
-	{
-		t2 := m.fn42(i32(8))
-		mem = m.memory
-		v1 = t2
-		if v1 != 0 {
-			goto l0
-		}
-		m.fn66(i32(4), i32(8))
-		mem = m.memory
-		panic("unreachable")
-	}
-l0:
-	store32(mem, uint64(uint32(v1))+4, uint32(v2))
-	store32(mem, uint32(v1), uint32(v3))
-	store32(mem, uint64(uint32(v0))+4, uint32(i32(108328)))
-	store32(mem, uint32(v0), uint32(v1))
-}
-func (m *Module) fn214(v0, v1 int32) {
-	mem := m.memory
-	store32(mem, uint64(uint32(v0))+4, uint32(i32(108328)))
-	store32(mem, uint32(v0), uint32(v1))
-}
-func (m *Module) fn215(v0, v1 int32) {
 	mem := m.memory
 	t0 := int64(load64(mem, uint32(v1)))
 	store64(mem, uint32(v0), uint64(t0))
 }
-func (m *Module) fn216(v0, v1 int32) {
+func (m *Module) fn206(v0, v1 int32) {
 	var v2, v3, v4, v5 int32
 	v2 = i32(31)
 	{
@@ -26875,9 +25525,9 @@ l0:
 	mem := m.memory
 	store64(mem, uint64(uint32(v0))+16, uint64(i64(0)))
 	store32(mem, uint64(uint32(v0))+28, uint32(v2))
-	v3 = v2<<2 + i32(108772)
+	v3 = v2<<2 + i32(108412)
 	{
-		t1 := int32(load32(mem, uint64(uint32(i32(0)))+109184))
+		t1 := int32(load32(mem, uint64(uint32(i32(0)))+108824))
 		v4 = i32_shl(i32(1), v2)
 		if t1&v4 != 0 {
 			goto l1
@@ -26886,8 +25536,8 @@ l0:
 		store32(mem, uint64(uint32(v0))+24, uint32(v3))
 		store32(mem, uint64(uint32(v0))+12, uint32(v0))
 		store32(mem, uint64(uint32(v0))+8, uint32(v0))
-		t2 := int32(load32(mem, uint64(uint32(i32(0)))+109184))
-		store32(mem, uint64(uint32(i32(0)))+109184, uint32(t2|v4))
+		t2 := int32(load32(mem, uint64(uint32(i32(0)))+108824))
+		store32(mem, uint64(uint32(i32(0)))+108824, uint32(t2|v4))
 		return
 	}
 l1:
@@ -26942,11 +25592,11 @@ l4:
 	store32(mem, uint64(uint32(v0))+12, uint32(v0))
 	store32(mem, uint64(uint32(v0))+8, uint32(v0))
 }
-func (m *Module) fn217(v0, v1 int32) {
-	m.fn199(v0, v1)
+func (m *Module) fn207(v0, v1 int32) {
+	m.fn202(v0, v1)
 	panic("unreachable")
 }
-func (m *Module) fn218(v0, v1, v2 int32) int32 {
+func (m *Module) fn208(v0, v1, v2 int32) int32 {
 	var v3, v4, v5 int32
 	v3 = i32(0)
 	mem := m.memory
@@ -27122,4 +25772,9 @@ func table_init[T1, T2, T3 int | int32 | int64](tab, elems []any, dest T1, src T
 	copy(tab[x:y:len(tab)], elems[z:w:len(elems)])
 }
 
-const data0 = "\xc0\xc0\xc0\x00\xc0\xc0\x0e is known at: \xc0\xc0\x00\bignored:\xc0\x00\x01:\xc0\x00\xc0\x1d must be a whole number from \xc0\x04 to \xc0\x06, got \xc0\x00\x16slice index starts at \xc0\r but ends at \xc0\x00\x15byte range starts at \xc0\r but ends at \xc0\x00 index out of bounds: the len is \xc0\x12 but the index is \xc0\x00\xc0\t refuses \xc0\x00\xc0\x04 to \xc0\x00\x11start byte index \xc0' is out of bounds for string of length \xc0\x00\x0fend byte index \xc0' is out of bounds for string of length \xc0\x00\x12range start index \xc0\" out of range for slice of length \xc0\x00\x10range end index \xc0\" out of range for slice of length \xc0\x00\xc0\v to before \xc0\x00\abefore \xc0\x005its back ends put keys on different partitions: name \xc0\x00\fsettings of \xc0\x02: \xc0\x00\xc0\x01 \xc0\x02, \xc0\x00\x18; the result is that of \xc0\x01 \xc0\x00\xc0\x01\n\xc0\x00\x0fno settings of \xc0\x1c are known, only its default\x00\xc0\x19 assigns no partition to \xc0#, and unassigned=error forbids that\x00\x19this package is built on \xc0!, which has other version numbers\x00/rustc/ac68faa20c58cbccd01ee7208bf3b6e93a7d7f96/library/alloc/src/fmt.rs\x00crates/copartition/src/assign/load_stats.rs\x00/rustc/ac68faa20c58cbccd01ee7208bf3b6e93a7d7f96/library/std/src/sys/sync/rwlock/no_threads.rs\x00/rustc/ac68faa20c58cbccd01ee7208bf3b6e93a7d7f96/library/alloc/src/str.rs\x00/rustc/ac68faa20c58cbccd01ee7208bf3b6e93a7d7f96/library/core/src/slice/memchr.rs\x00crates/copartition-embed/src/partitioner.rs\x00/rustc/ac68faa20c58cbccd01ee7208bf3b6e93a7d7f96/library/core/src/str/pattern.rs\x00/rustc/ac68faa20c58cbccd01ee7208bf3b6e93a7d7f96/library/std/src/thread/local.rs\x00/rustc/ac68faa20c58cbccd01ee7208bf3b6e93a7d7f96/library/alloc/src/string.rs\x00/rustc/ac68faa20c58cbccd01ee7208bf3b6e93a7d7f96/library/core/src/unicode/printable.rs\x00/rustc/ac68faa20c58cbccd01ee7208bf3b6e93a7d7f96/library/core/src/fmt/mod.rs\x00/rustc/ac68faa20c58cbccd01ee7208bf3b6e93a7d7f96/library/core/src/str/mod.rs\x00/rustc/ac68faa20c58cbccd01ee7208bf3b6e93a7d7f96/library/alloc/src/raw_vec/mod.rs\x00/rust/deps/dlmalloc-0.2.11/src/dlmalloc.rs\x00\xc0\x15 does this only from \xc06 on, and this version may put keys on other partitions\x00\xc0\n and later\x00\x0eno version of \xc0\" was checked, and yours may differ\x000this version stands for its newest release, but \xc0\b before \xc06 puts keys on other partitions: give the whole version\x00\x06, key \xc0\r of the batch\x00\x10this version of \xc0\x10 was not checked\x00\rdid you mean \xc0\x04 or \xc0\x01?\x00\rdid you mean \xc0\x01?\x00\x11start byte index \xc0& is not a char boundary; it is inside \xc0\b (bytes \xc0\v of string)\x00\x0fend byte index \xc0& is not a char boundary; it is inside \xc0\b (bytes \xc0\v of string)\x00\x13 (the versions are \xc0\x01)\x00\x00\x00\x84\x84\x00\x00+\x00\x00\x00w\x00\x00\x00\x12\x00\x00\x00\x00\x01\x02\x03partition_countunknown_partitionerrefusedno_hashoffsetsoutput_lengthkey_typenull_pointerunknown_clientkey_rangeunknown_unassignedunassignedcount_unknownthe length of a key\x00\x00\x85\x00\x00O\x00\x00\x00\xa1\x02\x00\x00\"\x00\x00\x00\x00\x85\x00\x00O\x00\x00\x00\xc2\x02\x00\x00&\x00\x00\x00\x00\x85\x00\x00O\x00\x00\x00\xe8\x02\x00\x00\x17\x00\x00\x00\x10\x00\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x11\x00\x00\x00\x12\x00\x00\x00\x13\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x14\x00\x00\x00keykey_without_schema_iddatabase_and_tabledatabase_and_columnstable_and_columnstransactionexpression\x84\x84\x00\x00+\x00\x00\x00\x1d\x00\x00\x00\x1f\x00\x00\x00�capacity overflow\x8a\x86\x00\x00P\x00\x00\x00\x1c\x00\x00\x00\x05\x00\x00\x00\x15\x00\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x16\x00\x00\x00\x17\x00\x00\x00\x18\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x19\x00\x00\x00a formatting trait implementation returned an error when the underlying stream did not\x00\x00\x17\x83\x00\x00H\x00\x00\x00\x8f\x02\x00\x00\x0e\x00\x00\x00\xb0\x84\x00\x00O\x00\x00\x00\t\x02\x00\x007\x00\x00\x00Error\x00\x00\x00\xb0\x84\x00\x00O\x00\x00\x00\xcd\x01\x00\x007\x00\x00\x00\xb0\x84\x00\x00O\x00\x00\x00i\x04\x00\x00$\x00\x00\x00randomround_robinstickybalancedbuilt_incalleran empty keya record without a keyjavaBuiltInPartitionerorg.apache.kafka.clients.producer.internals.BuiltInPartitioner\x00\xf7\x8b\x00\x00\x12\x00\x00\x00\t\x8c\x00\x00>\x00\x00\x00java@2.4org.apache.kafka.clients.producer.internals.DefaultPartitioner\x00\x00`\x8c\x00\x00>\x00\x00\x00java@0.8java:ignore_keyspartitioner.ignore.keys\x00\xc0\x8c\x00\x00\x17\x00\x00\x00java:round_robinRoundRobinPartitionerorg.apache.kafka.clients.producer.RoundRobinPartitioner\xf0\x8c\x00\x00\x15\x00\x00\x00\x05\x8d\x00\x007\x00\x00\x00java:uniform_stickyUniformStickyPartitionerorg.apache.kafka.clients.producer.UniformStickyPartitioner\x00\x00\x00_\x8d\x00\x00\x18\x00\x00\x00w\x8d\x00\x00:\x00\x00\x00kafka-streams:windowedWindowedStreamPartitioner\x00ڍ\x00\x00\x19\x00\x00\x00kafka-streams:session_windowedscala-producerkafka.producer.DefaultPartitioner\x00\x00\x00(\x8e\x00\x00!\x00\x00\x00scala-producer:byte_arraykafka.producer.ByteArrayPartitionerByteArrayPartitionerm\x8e\x00\x00#\x00\x00\x00\x90\x8e\x00\x00\x14\x00\x00\x00scala-producer:byte_array_keyslibrdkafka:randomlibrdkafka:consistentconsistent\x00\x00\xf8\x8e\x00\x00\n\x00\x00\x00librdkafka:consistent_randomconsistent_random\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00librdkafka:murmur2librdkafka:murmur2_randommurmur2_random\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00librdkafka@0.11.4:murmur2librdkafka@0.11.4:murmur2_randomlibrdkafka:fnv1afnv1a\x00\x00я\x00\x00\x05\x00\x00\x00librdkafka:fnv1a_randomfnv1a_random\x00\xf7\x8f\x00\x00\f\x00\x00\x00rdkafka-ruby:partition_keypartition_key:rdkafka-ruby:partition_key_murmur2_randomsarama:hashNewHashPartitioner\x00\x00h\x90\x00\x00\x12\x00\x00\x00sarama:reference_hashNewReferenceHashPartitioner\x99\x90\x00\x00\x1b\x00\x00\x00sarama:consistent_crcNewConsistentCRCHashPartitionerѐ\x00\x00\x1f\x00\x00\x00sarama:murmur2NewMurmur2Partitioner\x00\x06\x91\x00\x00\x15\x00\x00\x00sarama:custom_crc32sarama:custom_crc32_abs_firstsarama:custom_hash_unsignedsarama:randomNewRandomPartitioner|\x91\x00\x00\x14\x00\x00\x00sarama:round_robinNewRoundRobinPartitioner\x00\x00\xaa\x91\x00\x00\x18\x00\x00\x00sarama:manualNewManualPartitioner\x00\x00\x00ّ\x00\x00\x14\x00\x00\x00kafka-go:round_robinkafka-go:hashkafka-go@0.2:hashkafka-go:reference_hashReferenceHash\x00\x00A\x92\x00\x00\r\x00\x00\x00kafka-go:crc32CRC32Balancer\x00f\x92\x00\x00\r\x00\x00\x00kafka-go:crc32_consistentkafka-go:murmur2Murmur2Balancer\xa5\x92\x00\x00\x0f\x00\x00\x00kafka-go:murmur2_consistentkafka-go:least_bytesLeastBytes\x00\x00\x00\xeb\x92\x00\x00\n\x00\x00\x00franz-goUniformBytesPartitionerStickyKeyPartitioner\x00\b\x93\x00\x00\x17\x00\x00\x00\x1f\x93\x00\x00\x14\x00\x00\x00franz-go:kafka_hasher_fnv1afranz-go:sarama_hasherSaramaHasher\x00\x00\x00u\x93\x00\x00\f\x00\x00\x00franz-go:sarama_hasher_crc32franz-go:sarama_compat_hasherSaramaCompatHasher\x00œ\x00\x00\x12\x00\x00\x00franz-go:sarama_compat_hasher_crc32franz-go:stickyStickyPartitioner\x00\x12\x94\x00\x00\x11\x00\x00\x00franz-go:round_robinfranz-go:least_backupLeastBackupPartitioner\x00U\x94\x00\x00\x16\x00\x00\x00franz-go:manualManualPartitioner\x83\x94\x00\x00\x11\x00\x00\x00kafkajsJavaCompatiblePartitioner\xa3\x94\x00\x00\x19\x00\x00\x00kafkajs@1LegacyPartitioner\x00\x00͔\x00\x00\x11\x00\x00\x00platformaticplatformatic:compatibilitycompatibilityPartitioner\x00\x00\x0e\x95\x00\x00\x18\x00\x00\x00kafka-nodekafka-node:cyclicCyclicPartitionerK\x95\x00\x00\x11\x00\x00\x00kafka-node:randomkafka-node:keyedKeyedPartitioner\x00\x00\x00\x85\x95\x00\x00\x10\x00\x00\x00no-kafkano-kafka:hash_crc32HashCRC32Partitioner\x00\xbb\x95\x00\x00\x14\x00\x00\x00kafka-tskafka-pythonkafka-python:stickykafka-python@0.8:hashedHashedPartitioner\x00\x16\x96\x00\x00\x11\x00\x00\x00aiokafkapykafka:randompykafka:hashingHashingPartitioner\x00U\x96\x00\x00\x12\x00\x00\x00ruby-kafkaruby-kafka:murmur2ruby-kafka:partition_keykafka-rustkafka-rust@0.5brodbrod:randombrod:hashkafka_exkafka_ex:legacykaffekaffe:randomphpkafkakafka-phpbeatsbeats@7.12.0beats:randombeats:round_robinbeats:fieldspartition.hash.hashbeats@7.12.0:fieldstelegrafotelotel:murmur2redpanda-connect:fnv1a_hashfnv1a_hash\x00\x00\xa0\x97\x00\x00\n\x00\x00\x00redpanda-connect:murmur2_hashmurmur2_hash\x00\x00\x00ї\x00\x00\f\x00\x00\x00flink:fixedFlinkFixedPartitioner\xf3\x97\x00\x00\x15\x00\x00\x00debezium:partition_routingPartitionRouting\x00\x00*\x98\x00\x00\x10\x00\x00\x00partition.payload.fieldsdebezium:partition_routing_murmurmaxwellproducer_partition_bymaxwell:tablemaxwell:primary_keymaxwell:columnmaxwell:transaction_idmaxwell:randommaxwell:murmur3maxwell:murmur3_tablemaxwell:murmur3_primary_keymaxwell:murmur3_columnspring-cloud-streampartitionKeyExpressionmirrormakerflink-cdcall-to-zero}\x99\x00\x00\v\x00\x00\x00risingwavestreamiz:source_partitiondekafcockroachdb:murmur2cockroachdbmaterializePARTITION BYmaterialize:partition_bycanalcanal.mq.partitionHashcanal:no_database_hashcanal:tablecanal:no_partition_hashticdcpartition in sink.dispatchersticdc:index_valueticdc:tsticdc@4event-hubspartitionKeyazure-eventhub:buffered_modepartition_keymurmur2murmur2-unsignedmurmur2-absmurmur2-seed0murmur2-seed0-unsignedmurmur2-signed-tailmurmur2-charactersmurmur2-windowedmurmur2-session-windowedcrc32crc32-abscrc32-maskcrc32-characterscrc32-low-bytes-absfnv1a-absfnv1a-maskfnv1a-unsignedkafkajs-legacyjava-string-absjava-string-debeziummurmur3-debeziumjava-string-java-absjava-bytes-java-abskafka-node-stringmurmur3-maxwell-absmurmur3-maskphash2siphashxxhash32md5-summd5-prefixsha1-prefixpython2md5sha1seahashlookup3-16-abslookup3-16-pythonjava-string-xor-abscrc32-xor\x00\x00\x00\x00P\xde\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00H\x8c\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00X\x8c\x00\x00\b\x00\x00\x00\xa0\x8c\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xa8\x8c\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x04\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\xb0\x8c\x00\x00\x10\x00\x00\x00،\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xe0\x8c\x00\x00\x10\x00\x00\x00<\x8d\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x01\x02\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00L\x8d\x00\x00\x13\x00\x00\x00\xb4\x8d\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x80\xdc\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00č\x00\x00\x16\x00\x00\x00\xf4\x8d\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\t\x00\x00\x00\x00\x00\x00\x00x\xdd\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xfc\x8d\x00\x00\x1e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\t\x00\x00\x00\x00\x00\x00\x00(\xdd\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x1a\x8e\x00\x00\x0e\x00\x00\x00L\x8e\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xdc\xdc\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00T\x8e\x00\x00\x19\x00\x00\x00\xa4\x8e\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xb4\x8e\x00\x00\x1e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00Ҏ\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xcc\xdd\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xe3\x8e\x00\x00\x15\x00\x00\x00\x04\x8f\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xcc\xdd\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00<\x8f\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00D\x8f\x00\x00\x12\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x80\x8f\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00T\xdc\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x88\x8f\x00\x00\x19\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00T\xdc\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa1\x8f\x00\x00 \x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00 \xdf\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xc1\x8f\x00\x00\x10\x00\x00\x00؏\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00 \xdf\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x04\x90\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x008\xdc\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\f\x90\x00\x00\x1a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00&\x90\x00\x00\x0e\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xb4\xdc\x00\x00\x00\x02\x00\x00\x00\x00\x00\x004\x90\x00\x00)\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00&\x90\x00\x00\x0e\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00 \xdf\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00]\x90\x00\x00\v\x00\x00\x00|\x90\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xac\xd9\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x84\x90\x00\x00\x15\x00\x00\x00\xb4\x90\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xcc\xdd\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xbc\x90\x00\x00\x15\x00\x00\x00\xf0\x90\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf8\x90\x00\x00\x0e\x00\x00\x00\x1c\x91\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xdc\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00$\x91\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x90\xd9\x00\x00\x00\x00\x00\x00\x00\x00\x00\x007\x91\x00\x00\x1d\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\f\xdb\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00T\x91\x00\x00\x1b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00o\x91\x00\x00\r\x00\x00\x00\x90\x91\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x98\x91\x00\x00\x12\x00\x00\x00đ\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00̑\x00\x00\r\x00\x00\x00\xf0\x91\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xf8\x91\x00\x00\x14\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00 \xdf\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\f\x92\x00\x00\r\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\f\xdb\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x19\x92\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xac\xd9\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00*\x92\x00\x00\x17\x00\x00\x00P\x92\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xcc\xdd\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00X\x92\x00\x00\x0e\x00\x00\x00t\x92\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xcc\xdd\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00|\x92\x00\x00\x19\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x95\x92\x00\x00\x10\x00\x00\x00\xb4\x92\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xbc\x92\x00\x00\x1b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x03\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00ג\x00\x00\x14\x00\x00\x00\xf8\x92\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x004\x93\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xac\xd9\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00D\x93\x00\x00\x1b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\f\xdb\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00_\x93\x00\x00\x16\x00\x00\x00\x84\x93\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xcc\xdd\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x8c\x93\x00\x00\x1c\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00 \xdf\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xa8\x93\x00\x00\x1d\x00\x00\x00ؓ\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xdc\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xe0\x93\x00\x00#\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x02\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x03\x94\x00\x00\x0f\x00\x00\x00$\x94\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00,\x94\x00\x00\x14\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x01\x03\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00@\x94\x00\x00\x15\x00\x00\x00l\x94\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00t\x94\x00\x00\x0f\x00\x00\x00\x94\x94\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x9c\x94\x00\x00\a\x00\x00\x00\xbc\x94\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x008\xdb\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00Ĕ\x00\x00\t\x00\x00\x00\xe0\x94\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00T\xdc\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xe8\x94\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\xf4\x94\x00\x00\x1a\x00\x00\x00(\x95\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x000\x95\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00:\x95\x00\x00\x11\x00\x00\x00\\\x95\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00d\x95\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd4\xd9\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00u\x95\x00\x00\x10\x00\x00\x00\x98\x95\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xa0\x95\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xf0\xda\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\xa8\x95\x00\x00\x13\x00\x00\x00Е\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00ؕ\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe0\x95\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xec\x95\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00l\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xff\x95\x00\x00\x17\x00\x00\x00(\x96\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\x96\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x008\x96\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb0\xdd\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00F\x96\x00\x00\x0f\x00\x00\x00h\x96\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xcc\xdd\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\x96\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\f\xdd\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00z\x96\x00\x00\x12\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xcc\xdd\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8c\x96\x00\x00\x18\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00&\x90\x00\x00\x0e\x00\x00\x00\x06\x02\x00\x00\x00\x00\x00\x00\xc0\xde\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xa4\x96\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xa4\xde\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xae\x96\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xbc\x96\x00\x00\x04\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc0\x96\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe8\xdd\x00\x00\x02\x00\x00\x00\xf4\x98\xbc\x02˖\x00\x00\t\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Ԗ\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00T\xdc\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00ܖ\x00\x00\x0f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x004\xde\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xeb\x96\x00\x00\x05\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf0\x96\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xcc\xdd\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xfc\x96\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x97\x00\x00\t\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xac\xd9\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00 \xdf\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x12\x97\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1e\x97\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00*\x97\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xac\xd9\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00;\x97\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00G\x97\x00\x00\x13\x00\x00\x00\x06\n\x00\x00\x00\x00\x00\x00 \xdf\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Z\x97\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00G\x97\x00\x00\x13\x00\x00\x00\x06\n\x00\x00\x00\x00\x00\x00 \xdf\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00m\x97\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00 \xdf\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00u\x97\x00\x00\x04\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00y\x97\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00 \xdf\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x85\x97\x00\x00\x1b\x00\x00\x00\xac\x97\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb4\x97\x00\x00\x1d\x00\x00\x00\xe0\x97\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xe8\x97\x00\x00\v\x00\x00\x00\b\x98\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\xac\xdb\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x10\x98\x00\x00\x1a\x00\x00\x00<\x98\x00\x00\x01\x00\x00\x00D\x98\x00\x00\x18\x00\x00\x00\x06\n\x00\x00\x00\x00\x00\x00\x80\xdb\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\\\x98\x00\x00!\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00D\x98\x00\x00\x18\x00\x00\x00\x06\n\x00\x00\x00\x00\x00\x00\xdc\xdb\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x84\x98\x00\x00\x15\x00\x00\x00\x06\x03\x00\x00\x00\x00\x00\x00\xdc\xdb\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x99\x98\x00\x00\r\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x84\x98\x00\x00\x15\x00\x00\x00\x06\x04\x00\x00\x00\x00\x00\x00\xdc\xdb\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xa6\x98\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x84\x98\x00\x00\x15\x00\x00\x00\x06\x06\x00\x00\x00\x00\x00\x00\xdc\xdb\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xb9\x98\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x84\x98\x00\x00\x15\x00\x00\x00\x06\a\x00\x00\x00\x00\x00\x00\xdc\xdb\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00ǘ\x00\x00\x16\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x84\x98\x00\x00\x15\x00\x00\x00\x06\v\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00ݘ\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00D\xda\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xeb\x98\x00\x00\x0f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x84\x98\x00\x00\x15\x00\x00\x00\x06\x03\x00\x00\x00\x00\x00\x00D\xda\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xfa\x98\x00\x00\x15\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x84\x98\x00\x00\x15\x00\x00\x00\x06\x04\x00\x00\x00\x00\x00\x00D\xda\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x0f\x99\x00\x00\x1b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x84\x98\x00\x00\x15\x00\x00\x00\x06\x06\x00\x00\x00\x00\x00\x00D\xda\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00*\x99\x00\x00\x16\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x84\x98\x00\x00\x15\x00\x00\x00\x06\a\x00\x00\x00\x00\x00\x00(\xdd\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00@\x99\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00S\x99\x00\x00\x16\x00\x00\x00\x06\x02\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00i\x99\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00t\x99\x00\x00\t\x00\x00\x00\x88\x99\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\x00\x00\x00\x00\x00\x00\x00\xcc\xdd\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x90\x99\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x9a\x99\x00\x00\x19\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xb3\x99\x00\x00\x05\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xb8\x99\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00 \xdf\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00˙\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x88\xde\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00֙\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xe1\x99\x00\x00\f\x00\x00\x00\x06\x01\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xed\x99\x00\x00\x18\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xe1\x99\x00\x00\f\x00\x00\x00\x05\f\x00\x00\x00\x00\x00\x00\b\xdc\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x05\x9a\x00\x00\x05\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\n\x9a\x00\x00\x16\x00\x00\x00\x06\b\x00\x00\x00\x00\x00\x00\b\xdc\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00 \x9a\x00\x00\x16\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\n\x9a\x00\x00\x16\x00\x00\x00\x06\a\x00\x00\x00\x00\x00\x00\xdc\xdb\x00\x00\x04\x00\x00\x00\x00\x00\x00\x006\x9a\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\n\x9a\x00\x00\x16\x00\x00\x00\x06\x04\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00A\x9a\x00\x00\x17\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\x00\x00\x00\x00\x00\x00\x00\x04\xdf\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00X\x9a\x00\x00\x05\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00]\x9a\x00\x00\x1d\x00\x00\x00\x06\x05\x00\x00\x00\x00\x00\x00\x04\xdf\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00z\x9a\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00]\x9a\x00\x00\x1d\x00\x00\x00\x06\t\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x8b\x9a\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00]\x9a\x00\x00\x1d\x00\x00\x00\x05\v\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x93\x9a\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00]\x9a\x00\x00\x1d\x00\x00\x00\x05\t\x00\x00\x00\x00\x00\x00\x10\xde\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x9a\x9a\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xa4\x9a\x00\x00\f\x00\x00\x00\x06\x02\x00\x00\x00\x00\x00\x00T\xdb\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xb0\x9a\x00\x00\x1c\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00̚\x00\x00\r\x00\x00\x00\x06\x02\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00T\xdc\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xe0\x9a\x00\x00\x10\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x18\xda\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xf0\x9a\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xc4\xda\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xfb\x9a\x00\x00\r\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00D\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\b\x9b\x00\x00\x16\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\f\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x1e\x9b\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb4\xdc\x00\x00\x00\x05\x00\x00\x00\x00\x00\x001\x9b\x00\x00\x12\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x80\xdc\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00C\x9b\x00\x00\x10\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00x\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00S\x9b\x00\x00\x18\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xcc\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00k\x9b\x00\x00\x05\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xdc\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00p\x9b\x00\x00\t\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x90\xd9\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00y\x9b\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x008\xdc\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x83\x9b\x00\x00\x10\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xf0\xda\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x93\x9b\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00 \xdf\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xa6\x9b\x00\x00\t\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xac\xd9\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xaf\x9b\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\f\xdb\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xb9\x9b\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x008\xdb\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00Ǜ\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xdc\xdb\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00՛\x00\x00\x0f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xac\xdb\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xe4\x9b\x00\x00\x14\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x80\xdb\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xf8\x9b\x00\x00\x10\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00(\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\b\x9c\x00\x00\x14\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xdc\xdc\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x1c\x9c\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xd4\xd9\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00/\x9c\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00D\xda\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00@\x9c\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x98\xda\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00S\x9c\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xe8\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00_\x9c\x00\x00\x06\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xa4\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00e\x9c\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xc0\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00l\x9c\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x004\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00t\x9c\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xfc\xd9\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00{\x9c\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00l\xda\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x85\x9c\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00l\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x90\x9c\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x94\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x97\x9c\x00\x00\x03\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb0\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x9a\x9c\x00\x00\x04\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x88\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x9e\x9c\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x10\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xa5\x9c\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00T\xdb\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xb3\x9c\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\b\xdc\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00Ĝ\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x04\xdf\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00ל\x00\x00\t\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x10\x00\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x1a\x00\x00\x00\x1b\x00\x00\x00\x1c\x00\x00\x00>\x86\x00\x00K\x00\x00\x00M\x03\x00\x00\x15\x00\x00\x00\x00\x00\x00\x00\x960\aw,a\x0e\xee\xbaQ\t\x99\x19\xc4m\a\x8f\xf4jp5\xa5c飕d\x9e2\x88\xdb\x0e\xa4\xb8\xdcy\x1e\xe9\xd5\xe0\x88\xd9җ+L\xb6\t\xbd|\xb1~\a-\xb8\xe7\x91\x1d\xbf\x90d\x10\xb7\x1d\xf2 \xb0jHq\xb9\xf3\xdeA\xbe\x84}\xd4\xda\x1a\xeb\xe4\xddmQ\xb5\xd4\xf4ǅӃV\x98l\x13\xc0\xa8kdz\xf9b\xfd\xec\xc9e\x8aO\\\x01\x14\xd9l\x06cc=\x0f\xfa\xf5\r\b\x8d\xc8 n;^\x10iL\xe4A`\xd5rqg\xa2\xd1\xe4\x03<G\xd4\x04K\xfd\x85\r\xd2k\xb5\n\xa5\xfa\xa8\xb55l\x98\xb2B\xd6ɻ\xdb@\xf9\xbc\xac\xe3l\xd82u\\\xdfE\xcf\r\xd6\xdcY=ѫ\xac0\xd9&:\x00\xdeQ\x80Q\xd7\xc8\x16aп\xb5\xf4\xb4!#ĳV\x99\x95\xba\xcf\x0f\xa5\xbd\xb8\x9e\xb8\x02(\b\x88\x05_\xb2\xd9\f\xc6$\xe9\v\xb1\x87|o/\x11LhX\xab\x1da\xc1=-f\xb6\x90A\xdcv\x06q\xdb\x01\xbc Ҙ*\x10\xd5\uf245\xb1q\x1f\xb5\xb6\x06\xa5俟3Ը\xe8\xa2\xc9\ax4\xf9\x00\x0f\x8e\xa8\t\x96\x18\x98\x0e\xe1\xbb\rj\x7f-=m\b\x97ld\x91\x01\\c\xe6\xf4Qkkbal\x1c\xd80e\x85N\x00b\xf2\xed\x95\x06l{\xa5\x01\x1b\xc1\xf4\b\x82W\xc4\x0f\xf5\xc6ٰeP\xe9\xb7\x12긾\x8b|\x88\xb9\xfc\xdf\x1d\xddbI-\xda\x15\xf3|ӌeL\xd4\xfbXa\xb2M\xceQ\xb5:t\x00\xbc\xa3\xe20\xbb\xd4A\xa5\xdfJו\xd8=m\xc4Ѥ\xfb\xf4\xd6\xd3j\xe9iC\xfc\xd9n4F\x88g\xadи`\xdas-\x04D\xe5\x1d\x033_L\n\xaa\xc9|\r\xdd<q\x05P\xaaA\x02'\x10\x10\v\xbe\x86 \f\xc9%\xb5hW\xb3\x85o \t\xd4f\xb9\x9f\xe4a\xce\x0e\xf9\xde^\x98\xc9\xd9)\"\x98а\xb4\xa8\xd7\xc7\x17=\xb3Y\x81\r\xb4.;\\\xbd\xb7\xadl\xba\xc0 \x83\xb8\xed\xb6\xb3\xbf\x9a\f\xe2\xb6\x03\x9aұt9G\xd5\xea\xafwҝ\x15&\xdb\x04\x83\x16\xdcs\x12\vc\xe3\x84;d\x94>jm\r\xa8Zjz\v\xcf\x0e\xe4\x9d\xff\t\x93'\xae\x00\n\xb1\x9e\a}D\x93\x0f\xf0ң\b\x87h\xf2\x01\x1e\xfe\xc2\x06i]Wb\xf7\xcbge\x80q6l\x19\xe7\x06knv\x1b\xd4\xfe\xe0+ӉZz\xda\x10\xccJ\xddgo߹\xf9\xf9ﾎC\xbe\xb7\x17Վ\xb0`\xe8\xa3\xd6\xd6~\x93ѡ\xc4\xc2\xd88R\xf2\xdfO\xf1g\xbb\xd1gW\xbc\xa6\xdd\x06\xb5?K6\xb2H\xda+\r\xd8L\x1b\n\xaf\xf6J\x036`z\x04A\xc3\xef`\xdfU\xdfg\xa8\xef\x8en1y\xbeiF\x8c\xb3a\xcb\x1a\x83f\xbc\xa0\xd2o%6\xe2hR\x95w\f\xcc\x03G\v\xbb\xb9\x16\x02\"/&\x05U\xbe;\xba\xc5(\v\xbd\xb2\x92Z\xb4+\x04j\xb3\\\xa7\xff\xd7\xc21\xcfе\x8b\x9e\xd9,\x1d\xae\xde[\xb0\xc2d\x9b&\xf2c윣ju\n\x93m\x02\xa9\x06\t\x9c?6\x0e\xeb\x85g\ar\x13W\x00\x05\x82J\xbf\x95\x14z\xb8\xe2\xae+\xb1{8\x1b\xb6\f\x9b\x8eҒ\r\xbe\xd5\xe5\xb7\xef\xdc|!\xdf\xdb\v\xd4\xd2ӆB\xe2\xd4\xf1\xf8\xb3\xddhn\x83\xda\x1f\xcd\x16\xbe\x81[&\xb9\xf6\xe1w\xb0owG\xb7\x18\xe6Z\b\x88pj\x0f\xff\xca;\x06f\\\v\x01\x11\xff\x9ee\x8fi\xaeb\xf8\xd3\xffkaE\xcfl\x16x\xe2\n\xa0\xee\xd2\r\xd7T\x83\x04N³\x039a&g\xa7\xf7\x16`\xd0MGiI\xdbwn>JjѮ\xdcZ\xd6\xd9f\v\xdf@\xf0;\xd87S\xae\xbc\xa9Ş\xbb\xde\x7fϲG\xe9\xff\xb50\x1c\U000bdf4aº\xca0\x93\xb3S\xa6\xa3\xb4$\x056к\x93\x06\xd7\xcd)W\xdeT\xbfg\xd9#.zf\xb3\xb8Ja\xc4\x02\x1bh]\x94+o*7\xbe\v\xb4\xa1\x8e\f\xc3\x1b\xdf\x05Z\x8d\xef\x02-\x00\x00\x00\x00A1\x1b\x19\x82b62\xc3S-+\x04\xc5ldE\xf4w}\x86\xa7ZVǖAO\b\x8a\xd9\xc8I\xbb\xc2ъ\xe8\xef\xfa\xcb\xd9\xf4\xe3\fO\xb5\xacM~\xae\xb5\x8e-\x83\x9e\xcf\x1c\x98\x87Q\x12\xc2J\x10#\xd9S\xd3p\xf4x\x92A\xefaU\u05ee.\x14\xe6\xb57\u05f5\x98\x1c\x96\x84\x83\x05Y\x98\x1b\x82\x18\xa9\x00\x9b\xdb\xfa-\xb0\x9a\xcb6\xa9]]w\xe6\x1cll\xff\xdf?AԞ\x0eZ͢$\x84\x95\xe3\x15\x9f\x8c F\xb2\xa7aw\xa9\xbe\xa6\xe1\xe8\xf1\xe7\xd0\xf3\xe8$\x83\xde\xc3e\xb2\xc5ڪ\xae]]\xeb\x9fFD(\xcckoi\xfdpv\xaek19\xefZ* ,\t\a\vm8\x1c\x12\xf36F߲\a]\xc6qTp\xed0ek\xf4\xf7\xf3*\xbb\xb6\xc21\xa2u\x91\x1c\x894\xa0\a\x90\xfb\xbc\x9f\x17\xba\x8d\x84\x0eyީ%8\xef\xb2<\xffy\xf3s\xbeH\xe8j}\x1b\xc5A<*\xdeX\x05Oy\xf0D~b\xe9\x87-O\xc2\xc6\x1cT\xdb\x01\x8a\x15\x94@\xbb\x0e\x8d\x83\xe8#\xa6\xc2\xd98\xbf\rŠ8L\xf4\xbb!\x8f\xa7\x96\nΖ\x8d\x13\t\x00\xcc\\H1\xd7E\x8bb\xfan\xcaS\xe1wT]\xbb\xba\x15l\xa0\xa3\xd6?\x8d\x88\x97\x0e\x96\x91P\x98\xd7\xde\x11\xa9\xcc\xc7\xd2\xfa\xe1\xec\x93\xcb\xfa\xf5\\\xd7br\x1d\xe6yk\u07b5T@\x9f\x84OYX\x12\x0e\x16\x19#\x15\x0f\xdap8$\x9bA#=\xa7k\xfde\xe6Z\xe6|%\t\xcbWd8\xd0N\xa3\xae\x91\x01⟊\x18!̧3`\xfd\xbc*\xaf\xe1$\xad\xee\xd0?\xb4-\x83\x12\x9fl\xb2\t\x86\xab$H\xc9\xea\x15S\xd0)F~\xfbhwe\xe2\xf6y?/\xb7H$6t\x1b\t\x1d5*\x12\x04\xf2\xbcSK\xb3\x8dHRp\xdeey1\xef~`\xfe\xf3\xe6\xe7\xbf\xc2\xfd\xfe|\x91\xd0\xd5=\xa0\xcb\xcc\xfa6\x8a\x83\xbb\a\x91\x9axT\xbc\xb19e\xa7\xa8K\x98\x83;\n\xa9\x98\"\xc9\xfa\xb5\t\x88ˮ\x10O]\xef_\x0el\xf4F\xcd?\xd9m\x8c\x0e\xc2tC\x12Z\xf3\x02#A\xea\xc1pl\xc1\x80Aw\xd8G\xd76\x97\x06\xe6-\x8eŵ\x00\xa5\x84\x84\x1b\xbc\x1a\x8aAq[\xbbZh\x98\xe8wC\xd9\xd9lZ\x1eO-\x15_~6\f\x9c-\x1b'\xdd\x1c\x00>\x12\x00\x98\xb9S1\x83\xa0\x90b\xae\x8b\xd1S\xb5\x92\x16\xc5\xf4\xddW\xf4\xefĔ\xa7\xc2\xefՖ\xd9\xf6\xe9\xbc\a\xae\xa8\x8d\x1c\xb7k\xde1\x9c*\xef*\x85\xedykʬHp\xd3o\x1b]\xf8.*F\xe1\xe16\xdef\xa0\a\xc5\x7fcT\xe8T\"e\xf3M\xe5\xf3\xb2\x02\xa4©\x1bg\x91\x840&\xa0\x9f)\xb8\xae\xc5\xe4\xf9\x9f\xde\xfd:\xcc\xf3\xd6{\xfd\xe8ϼk\xa9\x80\xfdZ\xb2\x99>\t\x9f\xb2\x7f8\x84\xab\xb0$\x1c,\xf1\x15\a52F*\x1esw1\a\xb4\xe1pH\xf5\xd0kQ6\x83Fzw\xb2]cN\xd7\xfa\xcb\x0f\xe6\xe1\xd2̵\xcc\xf9\x8d\x84\xd7\xe0J\x12\x96\xaf\v#\x8d\xb6\xc8p\xa0\x9d\x89A\xbb\x84F]#\x03\al8\x1a\xc4?\x151\x85\x0e\x0e(B\x98Og\x03\xa9T~\xc0\xfayU\x81\xcbbL\x1f\xc58\x81^\xf4#\x98\x9d\xa7\x0e\xb3ܖ\x15\xaa\x1b\x00T\xe5Z1O\xfc\x99bb\xd7\xd8Sy\xce\x17O\xe1IV~\xfaP\x95-\xd7{\xd4\x1c\xccb\x13\x8a\x8d-R\xbb\x964\x91\xe8\xbb\x1f\xd0٠\x06\xec\xf3~^\xad\xc2eGn\x91Hl/\xa0Su\xe86\x12:\xa9\a\t#jT$\b+e?\x11\xe4y\xa7\x96\xa5H\xbc\x8ff\x1b\x91\xa4'*\x8a\xbd\xe0\xbc\xcb\xf2\xa1\x8d\xd0\xebb\xde\xfd\xc0#\xef\xe6ٽ\xe1\xbc\x14\xfcЧ\r?\x83\x8a&~\xb2\x91?\xb9$\xd0p\xf8\x15\xcbi;F\xe6Bzw\xfd[\xb5ke\xdc\xf4Z~\xc57\tS\xeev8H\xf7\xb1\xae\t\xb8\xf0\x9f\x12\xa13\xcc?\x8ar\xfd$\x93\x00\x00\x00\x007j\xc2\x01nԄ\x03Y\xbeF\x02ܨ\t\a\xeb\xc2\xcb\x06\xb2|\x8d\x04\x85\x16O\x05\xb8Q\x13\x0e\x8f;\xd1\x0fօ\x97\r\xe1\xefU\fd\xf9\x1a\tS\x93\xd8\b\n-\x9e\n=G\\\vp\xa3&\x1cG\xc9\xe4\x1d\x1ew\xa2\x1f)\x1d`\x1e\xac\v/\x1b\x9ba\xed\x1a\xc2߫\x18\xf5\xb5i\x19\xc8\xf25\x12\xff\x98\xf7\x13\xa6&\xb1\x11\x91Ls\x10\x14Z<\x15#0\xfe\x14z\x8e\xb8\x16M\xe4z\x17\xe0FM8\xd7,\x8f9\x8e\x92\xc9;\xb9\xf8\v:<\xeeD?\v\x84\x86>R:\xc0<eP\x02=X\x17^6o}\x9c76\xc3\xda5\x01\xa9\x184\x84\xbfW1\xb3Օ0\xeak\xd32\xdd\x01\x113\x90\xe5k$\xa7\x8f\xa9%\xfe1\xef'\xc9[-&LMb#{'\xa0\"\"\x99\xe6 \x15\xf3$!(\xb4x*\x1f\u07ba+F`\xfc)q\n>(\xf4\x1cq-\xc3v\xb3,\x9a\xc8\xf5.\xad\xa27/\xc0\x8d\x9ap\xf7\xe7Xq\xaeY\x1es\x993\xdcr\x1c%\x93w+OQvr\xf1\x17tE\x9b\xd5ux܉~O\xb6K\x7f\x16\b\r}!b\xcf|\xa4t\x80y\x93\x1eBxʠ\x04z\xfd\xca\xc6{\xb0.\xbcl\x87D~m\xde\xfa8o\xe9\x90\xfanl\x86\xb5k[\xecwj\x02R1h58\xf3i\b\x7f\xafb?\x15mcf\xab+aQ\xc1\xe9`\xd4צe\xe3\xbddd\xba\x03\"f\x8di\xe0g \xcb\xd7H\x17\xa1\x15IN\x1fSKyu\x91J\xfcc\xdeO\xcb\t\x1cN\x92\xb7ZL\xa5ݘM\x98\x9a\xc4F\xaf\xf0\x06G\xf6N@E\xc1$\x82DD2\xcdAsX\x0f@*\xe6IB\x1d\x8c\x8bCPh\xf1Tg\x023U>\xbcuW\tַV\x8c\xc0\xf8S\xbb\xaa:R\xe2\x14|P\xd5~\xbeQ\xe89\xe2Z\xdfS [\x86\xedfY\xb1\x87\xa4X4\x91\xeb]\x03\xfb)\\ZEo^m/\xad_\x80\x1b5\xe1\xb7q\xf7\xe0\xeeϱ\xe2٥s\xe3\\\xb3<\xe6k\xd9\xfe\xe72g\xb8\xe5\x05\rz\xe48J&\xef\x0f \xe4\xeeV\x9e\xa2\xeca\xf4`\xed\xe4\xe2/\xe8ӈ\xed\xe9\x8a6\xab\xeb\xbd\\i\xea\xf0\xb8\x13\xfd\xc7\xd2\xd1\xfc\x9el\x97\xfe\xa9\x06U\xff,\x10\x1a\xfa\x1bz\xd8\xfbBĞ\xf9u\xae\\\xf8H\xe9\x00\xf3\x7f\x83\xc2\xf2&=\x84\xf0\x11WF\xf1\x94A\t\xf4\xa3+\xcb\xf5\xfa\x95\x8d\xf7\xcd\xffO\xf6`]x\xd9W7\xba\xd8\x0e\x89\xfc\xda9\xe3>ۼ\xf5qދ\x9f\xb3\xdf\xd2!\xf5\xdd\xe5K7\xdc\xd8\fk\xd7\xeff\xa9ֶ\xd8\xefԁ\xb2-\xd5\x04\xa4b\xd03Π\xd1jp\xe6\xd3]\x1a$\xd2\x10\xfe^\xc5'\x94\x9c\xc4~*\xda\xc6I@\x18\xc7\xccVW\xc2\xfb<\x95â\x82\xd3\xc1\x95\xe8\x11\xc0\xa8\xafM˟ŏ\xca\xc6{\xc9\xc8\xf1\x11\v\xc9t\aD\xccCm\x86\xcd\x1a\xd3\xc0\xcf-\xb9\x02\xce@\x96\xaf\x91w\xfcm\x90.B+\x92\x19(铜>\xa6\x96\xabTd\x97\xf2\xea\"\x95ŀ\xe0\x94\xf8Ǽ\x9fϭ~\x9e\x96\x138\x9c\xa1y\xfa\x9d$o\xb5\x98\x13\x05w\x99J\xbb1\x9b}\xd1\xf3\x9a05\x89\x8d\a_K\x8c^\xe1\r\x8ei\x8bϏ은\x8a\xdb\xf7B\x8b\x82I\x04\x89\xb5#ƈ\x88d\x9a\x83\xbf\x0eX\x82\xe6\xb0\x1e\x80\xd1\xda܁T̓\x84c\xa6Q\x85:\x18\x17\x87\rrՆ\xa0\xd0⩗\xba \xa8\xce\x04f\xaa\xf9n\xa4\xab|x\xeb\xaeK\x12)\xaf\x12\xaco\xad%ƭ\xac\x18\x81\xf1\xa7/\xeb3\xa6vUu\xa4A?\xb7\xa5\xc4)\xf8\xa0\xf3C:\xa1\xaa\xfd|\xa3\x9d\x97\xbe\xa2\xd0sĵ\xe7\x19\x06\xb4\xbe\xa7@\xb6\x89͂\xb7\f\xdbͲ;\xb1\x0f\xb3b\x0fI\xb1Ue\x8b\xb0h\"\u05fb_H\x15\xba\x06\xf6S\xb81\x9c\x91\xb9\xb4\x8a\u07bc\x83\xe0\x1c\xbd\xda^Z\xbf\xed4\x98\xbe\x00\x00\x00\x00eg\xbc\xb8\x8b\xc8\t\xaa\uebf5\x12W\x97b\x8f2\xf0\xde7\xdc_k%\xb98ם\xef(\xb4ŊO\b}d\xe0\xbdo\x01\x87\x01\u05f8\xbf\xd6J\xdd\xd8j\xf23w\xdf\xe0V\x10cX\x9fW\x19P\xfa0\xa5\xe8\x14\x9f\x10\xfaq\xf8\xacB\xc8\xc0{߭\xa7\xc7gC\bru&o\xce\xcdp\x7f\xad\x95\x15\x18\x11-\xfb\xb7\xa4?\x9e\xd0\x18\x87'\xe8\xcf\x1aB\x8fs\xa2\xac ư\xc9Gz\b>\xaf2\xa0[Ȏ\x18\xb5g;\n\xd0\x00\x87\xb2i8P/\f_\xec\x97\xe2\xf0Y\x85\x87\x97\xe5=ч\x86e\xb4\xe0:\xddZO\x8f\xcf?(3w\x86\x10\xe4\xea\xe3wXR\r\xd8\xed@h\xbfQ\xf8\xa1\xf8+\xf0ğ\x97H*0\"ZOW\x9e\xe2\xf6oI\x7f\x93\b\xf5\xc7}\xa7@\xd5\x18\xc0\xfcmNП5+\xb7#\x8d\xc5\x18\x96\x9f\xa0\x7f*'\x19G\xfd\xba| A\x02\x92\x8f\xf4\x10\xf7\xe8H\xa8=X\x14\x9bX?\xa8#\xb6\x90\x1d1\xd3\xf7\xa1\x89j\xcfv\x14\x0f\xa8ʬ\xe1\a\x7f\xbe\x84`\xc3\x06\xd2p\xa0^\xb7\x17\x1c\xe6Y\xb8\xa9\xf4<\xdf\x15L\x85\xe7\xc2\xd1\xe0\x80~i\x0e/\xcb{kHwâ\x0f\r\xcb\xc7h\xb1s)\xc7\x04aL\xa0\xb8\xd9\xf5\x98oD\x90\xff\xd3\xfc~Pf\xee\x1b7\xdaVM'\xb9\x0e(@\x05\xb6\xc6ﰤ\xa3\x88\f\x1c\x1a\xb0ہ\x7f\xd7g9\x91x\xd2+\xf4\x1fn\x93\x03\xf7&;f\x90\x9a\x83\x88?/\x91\xedX\x93)T`D\xb41\a\xf8\fߨM\x1e\xba\xcf\xf1\xa6\xecߒ\xfe\x89\xb8.Fg\x17\x9bT\x02p'\xec\xbbH\xf0q\xde/L\xc90\x80\xf9\xdbU\xe7Ec\x9c\xa0?k\xf9ǃ\xd3\x17h6\xc1r\x0f\x8ay\xcb7]\xe4\xaeP\xe1\\@\xffTN%\x98\xe8\xf6s\x88\x8b\xae\x16\xef7\x16\xf8@\x82\x04\x9d'>\xbc$\x1f\xe9!AxU\x99\xaf\xd7\xe0\x8bʰ\\3;\xb6Y\xed^\xd1\xe5U\xb0~PG\xd5\x19\xec\xffl!;b\tF\x87\xda\xe7\xe92Ȃ\x8e\x8epԞ\xed(\xb1\xf9Q\x90_V\xe4\x82:1X:\x83\t\x8f\xa7\xe6n3\x1f\b\xc1\x86\rm\xa6:\xb5\xa4\xe1@\xbd\xc1\x86\xfc\x05/)I\x17JN\xf5\xaf\xf3v\"2\x96\x11\x9e\x8ax\xbe+\x98\x1dٗ K\xc9\xf4x.\xaeH\xc0\xc0\x01\xfdҥfAj\x1c^\x96\xf7y9*O\x97\x96\x9f]\xf2\xf1#\xe5\x05\x19kM`~\xd7\xf5\x8e\xd1b\xe7\xeb\xb6\xde_R\x8e\t\xc27\xe9\xb5z\xd9F\x00h\xbc!\xbc\xd0\xea1߈\x8fVc0a\xf9\xd6\"\x04\x9ej\x9a\xbd\xa6\xbd\a\xd8\xc1\x01\xbf6n\xb4\xadS\t\b\x15\x9aNr\x1d\xff)Υ\x11\x86{\xb7t\xe1\xc7\x0f\xcd\xd9\x10\x92\xa8\xbe\xac*F\x11\x198#v\xa5\x80uf\xc6\xd8\x10\x01z`\xfe\xae\xcfr\x9b\xc9s\xca\"\xf1\xa4WG\x96\x18\xef\xa99\xad\xfd\xcc^\x11E\x06\xeeMvc\x89\xf1\u038d&D\xdc\xe8A\xf8dQy/\xf94\x1e\x93Aڱ&S\xbf֚\xeb\xe9\xc6\xf9\xb3\x8c\xa1E\vb\x0e\xf0\x19\aiL\xa1\xbeQ\x9b<\xdb6'\x845\x99\x92\x96P\xfe..\x99\xb9T&\xfc\xde\xe8\x9e\x12q]\x8cw\x16\xe14\xce.6\xa9\xabI\x8a\x11E\xe6?\x03 \x81\x83\xbbv\x91\xe0\xe3\x13\xf6\\[\xfdY\xe9I\x98>U\xf1!\x06\x82lDa>Ԫ\u038b\xc6ϩ7~8A\x7f\xd6]&\xc3n\xb3\x89v|\xd6\xee\xca\xc4o\xd6\x1dY\n\xb1\xa1\xe1\xe4\x1e\x14\xf3\x81y\xa8K\xd7i\xcb\x13\xb2\x0ew\xab\\\xa1¹9\xc6~\x01\x80\xfe\xa9\x9c\xe5\x99\x15$\v6\xa06nQ\x1c\x8e\xa7\x16f\x86\xc2q\xda>,\xdeo,I\xb9Ӕ\xf0\x81\x04\t\x95渱{I\r\xa3\x1e.\xb1\x1bH>\xd2C-Yn\xfb\xc3\xf6\xdb馑gQ\x1f\xa9\xb0\xccz\xce\ft\x94a\xb9f\xf1\x06\x05\xde\x00\x00\x00\x00\xb0)`=`S\xc0z\xd0z\xa0G\xc0\xa6\x80\xf5p\x8f\xe0Ƞ\xf5@\x8f\x10\xdc \xb2\xc1Kp0qb\x10\r\xa1\x18\xb0J\x111\xd0w\x01\xed\xf0űĐ\xf8a\xbe0\xbfїP\x82\x82\x97\xe0`2\xbe\x80]\xe2\xc4 \x1aR\xed@'B1`\x95\xf2\x18\x00\xa8\"b\xa0\xef\x92K\xc0\xd2CܐP\xf3\xf5\xf0m#\x8fP*\x93\xa60\x17\x83z\x10\xa53Sp\x98\xe3)\xd0\xdfS\x00\xb0\xe2\x04/\xc1\xc1\xb4\x06\xa1\xfcd|\x01\xbb\xd4Ua\x86ĉA4t\xa0!\t\xa4ځN\x14\xf3\xe1s\xc5d\xb1\xf1uM\xd1̥7q\x8b\x15\x1e\x11\xb6\x05\xc21\x04\xb5\xebQ9e\x91\xf1~ո\x91C\x86\xb8!\xa16\x91A\x9c\xe6\xeb\xe1\xdbV\u0081\xe6F\x1e\xa1T\xf67\xc1i&Ma.\x96d\x01\x13G\xf3Q\x91\xf7\xda1\xac'\xa0\x91뗉\xf1ևU\xd1d7|\xb1Y\xe7\x06\x11\x1eW/q#IX\xf3X\xf9q\x93e)\v3\"\x99\"S\x1f\x89\xfes\xad9\xd7\x13\x90魳\xd7Y\x84\xd3\xea\x88\x13\x83h8:\xe3U\xe8@C\x12Xi#/H\xb5\x03\x9d\xf8\x9cc\xa0(\xe6\xc3\xe7\x98ϣ\xda\xcb\xcf\x138{\xe6s\x05\xab\x9c\xd3B\x1b\xb5\xb3\x7f\vi\x93ͻ@\xf3\xf0k:S\xb7\xdb\x133\x8a\n\x84c\b\xba\xad\x035jףr\xda\xfe\xc3O\xca\"\xe3\xfdz\v\x83\xc0\xaaq#\x87\x1aXC\xbaMw2\x99\xfd^R\xa4-$\xf2\xe3\x9d\r\x92ލѲl=\xf8\xd2Q\xed\x82r\x16]\xab\x12+\x8c<B\xa9<\x15\"\x94\xeco\x82\xd3\\F\xe2\xeeL\x9a\xc2\\\xfc\xb3\xa2a,\xc9\x02&\x9c\xe0b\x1b\xcf\xe0\xd2\xf9\x7fɲį\xb3\x12\x83\x1f\x9ar\xbe\x0fFR\f\xbfo21o\x15\x92v\xdf<\xf2K\x0e\xab\xa2ɾ\x82\xc2\xf4n\xf8b\xb3\xde\xd1\x02\x8e\xce\r\"<~$B\x01\xae^\xe2F\x1ew\x82{\x92\xb0\xe6\xb1\"\x99\x86\x8c\xf2\xe3&\xcbB\xcaF\xf6R\x16fD\xe2?\x06y2E\xa6>\x82l\xc6\x03S\xfb\x96\x81\xe3\xd2\xf6\xbc3\xa8V\xfb\x83\x816Ɠ]\x16t#tvI\xf3\x0e\xd6\x0eC'\xb63\x10'\x06Ѡ\x0ef\xecptƫ\xc0]\xa6\x96Ё\x86$`\xa8\xe6\x19\xb0\xd2F^\x00\xfb&c\xd1lv\xe1aE\x16ܱ?\xb6\x9b\x01\x16֦\x11\xca\xf6\x14\xa1\xe3\x96)q\x996n\xc1\xb0VS\x96\x9f'p&\xb6GM\xf6\xcc\xe7\nF\xe5\x877V9\xa7\x85\xe6\x10Ǹ6jg\xff\x86C\a\xc2W\xd4W@\xe7\xfd7}7\x87\x97:\x87\xae\xf7\a\x97r\u05f5'[\xb7\x88\xf7!\x17\xcfG\bw\xf2\x14\b\xc7\x10\xa4!\xa7-t[\aj\xc4rgWԮG\xe5d\x87'ش\xfd\x87\x9f\x04\xd4\xe7\xa2\xd5C\xb7 ej\xd7\x1d\xb5\x10wZ\x059\x17g\x15\xe57ե\xccW\xe8u\xb6\xf7\xafş\x97\x92\xdb\xe8\x15\xe9k\xc1uԻ\xbbՓ\v\x92\xb5\xae\x1bN\x95\x1c\xabg\xf5!{\x1dUf\xcb45[\x1a\xa3e٪\x8a\x05\xe4z\xf0\xa5\xa3\xca\xd9Ş\xda\x05\xe5,j,\x85\x11\xbaV%V\n\x7fEkY\x7f\xf5\x89\xe9V\x95\xb49,5\xf3\x89\x05UΙ\xd9u|)\xf0\x15A\xf9\x8a\xb5\x06I\xa3\xd5;\x984\x85\xb9(\x1d\xe5\x84\xf8gE\xc3HN%\xfeX\x92\x05L\xe8\xbbeq8\xc1\xc56\x88\xe8\xa5\v\xdf\xc7\xd4(o\xee\xb4\x15\xbf\x94\x14R\x0f\xbdto\x1faTݯH4\xe0\x7f2\x94\xa7\xcf\x1b\xf4\x9a\x1e\x8c\xa4\x18\xae\xa5\xc4%~\xdfdb\xce\xf6\x04_\xde*$\xedn\x03Dоy\xe4\x97\x0eP\x84\xaa]P4H\xedyTu=\x03\xf42\x8d*\x94\x0f\x9d\xf6\xb4\xbd-\xdfԀ\xfd\xa5t\xc7M\x8c\x14\xfa\x9c\x1bDx,2$E\xfcH\x84\x02La\xe4?\\\xbdč씤\xb0<\xee\x04\xf7\x8c\xc7d\xca\x00\x00\x00\x00\xa5\xd3\\\xcb\v\xa1\xc8M\xaer\x94\x86\x16B\x91\x9b\xb3\x91\xcdP\x1d\xe3Yָ0\x05\x1dm\x82S\xec\xc8Q\x0f'f#\x9b\xa1\xc3\xf0\xc7j{\xc0\xc2w\xde\x13\x9e\xbcpa\n:ղV\xf1\x9b\x02\xd6\x03>ъȐ\xa3\x1eN5pB\x85\x8d@G\x98(\x93\x1bS\x86\xe1\x8f\xd5#2\xd3\x1e\xf6\x80\x85\xefSS\xd9$\xfd!M\xa2X\xf2\x11i\xe0\xc2\x14tE\x11H\xbf\xebc\xdc9N\xb0\x80\xf26\x05\xac\a\x93\xd6\xf0\xcc=\xa4dJ\x98w8\x81 G=\x9c\x85\x94aW+\xe6\xf5ю5\xa9\x1a[\x87\xff\xeb\xfeT\xa3 P&7\xa6\xf5\xf5kmM\xc5np\xe8\x162\xbbFd\xa6=\xe3\xb7\xfa\xf6\xad\az\x04\b\xd4&Ϧ\xa6\xb2I\x03u\ue0bbE\xeb\x9f\x1e\x96\xb7T\xb0\xe4#\xd2\x157\x7f\x19\xc0\x85)\xe8eVu#\xcb$\xe1\xa5n\xf7\xbdn\xd6Ǹss\x14\xe4\xb8\xddfp>x\xb5,\xf5l\nX\x0f\xc9\xd9\x04\xc4g\xab\x90B\xc2x̉zHɔߛ\x95_q\xe9\x01\xd9\xd4:]\x12\x01\x88\v\xe3\xa4[W(\n)î\xaf\xfa\x9fe\x17ʚx\xb2\x19Ƴ\x1ckR5\xb9\xb8\x0e\xfe\xf7\b\x8e\fR\xdb\xd2\xc7\xfc\xa9FAYz\x1a\x8a\xe1J\x1f\x97D\x99C\\\xea\xeb\xd7\xdaO8\x8b\x11\x9a\x8a\xdd\xe0?Y\x81+\x91+\x15\xad4\xf8If\x8c\xc8L{)\x1b\x10\xb0\x87i\x846\"\xba\xd8\xfdZ\x0f\xf4\b\xffܨ\xc3Q\xae<E\xf4}`\x8eLMe\x93\xe9\x9e9XG\xec\xad\xde\xe2?\xf1\x157\x8d\xa7\xe4\x92^\xfb/<,o\xa9\x99\xff3b!\xcf6\x7f\x84\x1cj\xb4*n\xfe2\x8f\xbd\xa2\xf9\xc1\r\"\vd\xde~\xc0ʬ\xeaFo\x7f\xb6\x8d\xd7O\xb3\x90r\x9c\xef[\xdc\xee{\xddy='\x16\xac\x8fq\xe7\t\\-,\xa7.\xb9\xaa\x02\xfd\xe5a\xba\xcd\xe0|\x1f\x1e\xbc\xb7\xb1l(1\x14\xbft\xfa\xd8\x14\xb0\x1e}\xc7\xec\xd5ӵxSvf$\x98\xceV!\x85k\x85}N\xc5\xf7\xe9\xc8`$\xb5\x03\xb5\x96\xe3\xf2\x10E\xbf9\xbe7+\xbf\x1b\xe4wt\xa3\xd4ri\x06\a.\xa2\xa8u\xba$\r\xa6\xe6\xefC\x16f\x1d\xe6\xc5:\xd6H\xb7\xaeP\xedd\xf2\x9bUT\xf7\x86\xf0\x87\xabM^\xf5?\xcb\xfb&c\x00.\x945\xf1\x8bGi:%5\xfd\xbc\x80\xe6\xa1w8֤j\x9d\x05\xf8\xa13wl'\x96\xa40\xec\xee\x11\x1c\x19K\xc2@\xd2\xe5\xb0\xd4T@c\x88\x9f\xf8S\x8d\x82]\x80\xd1I\xf3\xf2E\xcfV!\x19\x04\x83\x93O\xf5&@\x13>\x882\x87\xb8-\xe1\xdbs\x95\xd1\xden0\x02\x82\xa5\x9ep\x16#;\xa3J\xe8u\x13\xca\x1a\xd0\xc0\x96\xd1~\xb2\x02W\xdba^\x9ccQ[\x81Ƃ\aJh\xf0\x93\xcc\xcd#\xcf\a\x18\x91\x99\xf6\xbdB\xc5=\x130Q\xbb\xb6\xe3\rp\x0e\xd3\bm\xab\x00T\xa6\x05r\xc0 \xa0\xa1\x9c\xeb\xb4\x1e\xe8\x11\x11ʹڿ\xbf \\\x1al|\x97\xa2\\y\x8a\a\x8f%A\xa9\xfd\xb1\xc7\f.\xed\fٜ\xbb\xfd|O\xe76\xd2=s\xb0w\xee/{\xcf\xde*fj\rv\xad\xc4\x7f\xe2+a\xac\xbe\xe0/\x1c>\x12\x8a\xcfb\xd9$\xbd\xf6_\x81n\xaa\x949^\xaf\x89\x9c\x8d\xf3B2\xffgė,;\x0fB\x9em\xfe\xe7M15I?\xa5\xb3\xec\xec\xf9xT\xdc\xfce\xf1\x0f\xa0\xae_}4(\xfa\xaeh\xe3\x82\x1bD\x16'\xc8\x18݉\xba\x8c[,iА\x94YՍ1\x8a\x89F\x9f\xf8\x1d\xc0:+A\v\xef\x99\x17\xfaJJK1\xe48߷A\xeb\x83|\xf9ۆa\\\bڪ\xf2zN,W\xa9\x12\xe7\x19\x19\x92\x15\xbc\xca\xce\xde\x12\xb8ZX\xb7k\x06\x93\x0f[\x03\x8e\xaa\x88_E\x04\xfa\xcbá)\x97\bt\x9b\xc1\xf9\xd1H\x9d2\x7f:\t\xb4\xda\xe9U\x7fb\xd9Pb\xc7\n\f\xa9ix\x98/̫\xc4\xe4\x00\x00\x00\x00\xb4\vw\xa6)\x11\x9f\x97\x9d\x1a\xe81\x13$O\xf4\xa7/8R:5\xd0c\x8e>\xa7\xc5gN\xef3\xd3E\x98\x95N_p\xa4\xfaT\a\x02tj\xa0\xc7\xc0a\xd7a]{?P\xe9pH\xf6Μ\xdegz\x97\xa9\xc1\xe7\x8dA\xf0S\x866Vݸ\x91\x93i\xb3\xe65\xf4\xa9\x0e\x04@\xa2y\xa2\xa9\xd21T\x1d\xd9F\xf2\x80î\xc34\xc8\xd9e\xba\xf6~\xa0\x0e\xfd\t\x06\x93\xe7\xe17'양\x9c9\xbd\xcf(2\xcai\xb5(\"X\x01#U\xfe\x8f\x1d\xf2;;\x16\x85\x9d\xa6\fm\xac\x12\a\x1a\n\xfbwR\xfcO|%Z\xd2f\xcdkfm\xba\xcd\xe8S\x1d\b\\Xj\xae\xc1B\x82\x9fuI\xf59R\xa5c\xa8\xe6\xae\x14\x0e{\xb4\xfc?Ͽ\x8b\x99A\x81,\\\xf5\x8a[\xfah\x90\xb3\xcbܛ\xc4m5댛\x81\xe0\xfb=\x1c\xfa\x13\f\xa8\xf1d\xaa&\xcf\xc3o\x92Ĵ\xc9\x0f\xde\\\xf8\xbb\xd5+^yu\vD\xcd~|\xe2Pd\x94\xd3\xe4o\xe3ujQD\xb0\xdeZ3\x16C@\xdb'\xf7K\xac\x81\x1e;\xe4w\xaa0\x93\xd17*{\xe0\x83!\fF\r\x1f\xab\x83\xb9\x14\xdc%$\x0e4\x14\x90\x05C\xb2\xb7\xe9\xd5#\x03⢅\x9e\xf8J\xb4*\xf3=\x12\xa4͚\xd7\x10\xc6\xedq\x8d\xdc\x05@9\xd7r\xe6Ч:\x10d\xacM\xb6\xf9\xb6\xa5\x87M\xbd\xd2!Ãu\xe4w\x88\x02B\xea\x92\xeas^\x99\x9d\xd5\xe5L\xb6\x8bQG\xc1-\xcc])\x1cxV^\xba\xf6h\xf9\x7fBc\x8e\xd9\xdfyf\xe8kr\x11N\x82\x02Y\xb86\t.\x1e\xab\x13\xc6/\x1f\x18\xb1\x89\x91&\x16L%-a\xea\xb87\x89\xdb\f<\xfe}+\xd0h\xec\x9f\xdb\x1fJ\x02\xc1\xf7{\xb6ʀ\xdd8\xf4'\x18\x8c\xffP\xbe\x11帏\xa5\xee\xcf)L\x9e\x87\xdf\xf8\x95\xf0ye\x8f\x18Hфo\xee_\xba\xc8+뱿\x8dv\xabW\xbc\u00a0 \x1a\xf2\xea\x16\x88F\xe1a.\xdb\xfb\x89\x1fo\xf0\xfe\xb9\xe1\xceY|U\xc5.\xda\xc8\xdf\xc6\xeb|ԱM\x95\xa4\xf9\xbb!\xaf\x8e\x1d\xbc\xb5f,\b\xbe\x11\x8a\x86\x80\xb6O2\x8b\xc1鯑)\xd8\x1b\x9a^~<v\xc8\xef\x88}\xbfI\x15gWx\xa1l \xde/R\x87\x1b\x9bY\xf0\xbd\x06C\x18\x8c\xb2Ho*[8'\xdc\xef3Pzr)\xb8K\xc6\"\xcf\xedH\x1ch(\xfc\x17\x1f\x8ea\r\xf7\xbf\xd5\x06\x80\x19nӫG\xda\xd8\xdc\xe1G\xc24\xd0\xf3\xc9Cv}\xf7\xe4\xb3\xc9\xfc\x93\x15T\xe6{$\xe0\xed\f\x82\t\x9dDt\xbd\x963\xd2 \x8c\xdb㔇\xacE\x1a\xb9\v\x80\xae\xb2|&3\xa8\x94\x17\x87\xa3㱠Ou \x14D\x02\x86\x89^\xea\xb7=U\x9d\x11\xb3k:\xd4\a`Mr\x9az\xa5C.q\xd2\xe5\xc7\x01\x9a\x13s\n\xed\xb5\xee\x10\x05\x84Z\x1br\"\xd4%\xd5\xe7`.\xa2A\xfd4JpI?=\u058b\x9f\x1d\xcc?\x94jj\xa2\x8e\x82[\x16\x85\xf5\xfd\x98\xbbR8,\xb0%\x9e\xb1\xaaͯ\x05\xa1\xba\t\xec\xd1\xf2\xffXڅY\xc5\xc0mhq\xcb\x1a\xce\xff\xf5\xbd\vK\xfeʭ\xd6\xe4\"\x9cb\xefU:E\x03ë\xf1\b\xb4\rl\x12\\<\xd8\x19+\x9aV'\x8c_\xe2,\xfb\xf9\x7f6\x13\xc8\xcb=dn\"M,\x98\x96F[>\v\\\xb3\x0f\xbfWĩ1icl\x85b\x14\xca\x18x\xfc\xfb\xacs\x8b]\x17\xa6\xa0\x03\xa3\xadץ>\xb7?\x94\x8a\xbcH2\x04\x82\xef\xf7\xb0\x89\x98Q-\x93p`\x99\x98\a\xc6p\xe8O0\xc4\xe38\x96Y\xf9Ч\xed\xf2\xa7\x01c\xcc\x00\xc4\xd7\xc7wbJݟS\xfe\xd6\xe8\xf5\xd9:~dm1\t\xc2\xf0+\xe1\xf3D \x96U\xca\x1e1\x90~\x15F6\xe3\x0f\xae\aW\x04١\xbet\x91W\n\x7f\xe6\xf1\x97e\x0e\xc0#nyf\xadPޣ\x19[\xa9\x05\x84AA40J6\x92\x00\x00\x00\x00\x9e\x00\xaa\xcc}\a%B\xe3\a\x8f\x8e\xfa\x0eJ\x84d\x0e\xe0H\x87\to\xc6\x19\t\xc5\n\xb5\x1b\xe5\xd3+\x1bO\x1f\xc8\x1c\xc0\x91V\x1cj]O\x15\xafW\xd1\x15\x05\x9b2\x12\x8a\x15\xac\x12 \xd9+1\xbb|\xb51\x11\xb0V6\x9e>\xc864\xf2\xd1?\xf1\xf8O?[4\xac8Ժ28~v\x9e*^\xaf\x00*\xf4c\xe3-{\xed}-\xd1!d$\x14+\xfa$\xbe\xe7\x19#1i\x87#\x9b\xa5Vbv\xf9\xc8b\xdc5+eS\xbb\xb5e\xf9w\xacl<}2l\x96\xb1\xd1k\x19?Ok\xb3\xf3\xe3y\x93*}y9\xe6\x9e~\xb6h\x00~\x1c\xa4\x19wٮ\x87wsbdp\xfc\xec\xfapV }Sͅ\xe3SgI\x00T\xe8ǞTB\v\x87]\x87\x01\x19]-\xcd\xfaZ\xa2CdZ\b\x8f\xc8H(VVH\x82\x9a\xb5O\r\x14+O\xa7\xd82FbҬF\xc8\x1eOAG\x90\xd1A\xed\\\xed\u009d)s\xc27\xe5\x90Ÿk\x0e\xc5\x12\xa7\x17\xcc\u05ed\x89\xcc}aj\xcb\xf2\xef\xf4\xcbX#X\xd9x\xfa\xc6\xd9\xd26%\xde]\xb8\xbb\xde\xf7t\xa2\xd72~<ט\xb2\xdf\xd0\x17<Aн\xf0\xc6\xf3&UX\U000cc67b\xf4\x03\x17%\xf4\xa9\xdb<\xfdlѢ\xfd\xc6\x1dA\xfaI\x93\xdf\xfa\xe3_s\xe8Æ\xed\xe8iJ\x0e\xef\xe6Đ\xefL\b\x89\xe6\x89\x02\x17\xe6#\xce\xf4\xe1\xac@j\xe1\x06\x8c\xbb\xa0\xeb\xd0%\xa0A\x1cƧΒX\xa7d^A\xae\xa1T߮\v\x98<\xa9\x84\x16\xa2\xa9.\xda\x0e\xbb\x0e\x03\x90\xbb\xa4\xcfs\xbc+A\xed\xbc\x81\x8d\xf4\xb5D\x87j\xb5\xeeK\x89\xb2a\xc5\x17\xb2\xcb\t\x90\x91P\xac\x0e\x91\xfa`\xed\x96u\xees\x96\xdf\"j\x9f\x1a(\xf4\x9f\xb0\xe4\x17\x98?j\x89\x98\x95\xa6%\x8a\xb5\x7f\xbb\x8a\x1f\xb3X\x8d\x90=ƍ:\xf1߄\xff\xfbA\x84U7\xa2\x83ڹ<\x83puڅ;SD\x85\x91\x9f\xa7\x82\x1e\x119\x82\xb4\xdd \x8bq\u05fe\x8b\xdb\x1b]\x8cT\x95Ì\xfeYo\x9eހ\xf1\x9etL\x12\x99\xfb\u008c\x99Q\x0e\x95\x90\x94\x04\v\x90>\xc8藱Fv\x97\x1b\x8a\xf1\xb4\x80/o\xb4*㌳\xa5m\x12\xb3\x0f\xa1\v\xbaʫ\x95\xba`gv\xbd\xef\xe9\xe8\xbdE%D\xafe\xfcگ\xcf09\xa8@\xbe\xa7\xa8\xear\xbe\xa1/x \xa1\x85\xb4æ\n:]\xa6\xa0\xf6\x8c\xe7M\xaa\x12\xe7\xe7f\xf1\xe0h\xe8o\xe0\xc2$v\xe9\a.\xe8\xe9\xad\xe2\v\xee\"l\x95\ue2209\xfc\xa8y\xa7\xfc\x02\xb5D\xfb\x8d;\xda\xfb'\xf7\xc3\xf2\xe2\xfd]\xf2H1\xbe\xf5ǿ \xf5ms\xa7\xd6\xf6\xd69\xd6\\\x1a\xda\xd1ӔD\xd1yX]ؼR\xc3\xd8\x16\x9e ߙ\x10\xbe\xdf3\xdc\x12\xcd\x13\x05\x8c\u0379\xc9o\xca6G\xf1ʜ\x8b\xe8\xc3Y\x81v\xc3\xf3M\x95\xc4|\xc3\v\xc4\xd6\x0f7G\xa6z\xa9G\f\xb6J@\x838\xd4@)\xf4\xcdI\xec\xfeSIF2\xb0Nɼ.Ncp\x82\\C\xa9\x1c\\\xe9e\xff[f\xeba[\xcc'xR\t-\xe6R\xa3\xe1\x05U,o\x9bU\x86\xa3\x1cv\x1d\x06\x82v\xb7\xcaaq8D\xffq\x92\x88\xe6xW\x82xx\xfdN\x9b\x7fr\xc0\x05\x7f\xd8\f\xa9m\xf8\xd57mR\x19\xd4jݗJjw[Sc\xb2Q\xcdc\x18\x9d.d\x97\x13\xb0d=\xdfa%Ѓ\xff%zO\x1c\"\xf5\xc1\x82\"_\r\x9b+\x9a\a\x05+0\xcb\xe6,\xbfEx,\x15\x89\xd4>5PJ>\x9f\x9c\xa99\x10\x1279\xba\xde.0\x7f\u05300\xd5\x18S7Z\x96\xcd7\xf0ZJ\x14k\xff\xd4\x14\xc137\x13N\xbd\xa9\x13\xe4q\xb0\x1a!{.\x1a\x8b\xb7\xcd\x1d\x049S\x1d\xae\xf5\xff\x0f\x8e,a\x0f$\xe0\x82\b\xabn\x1c\b\x01\xa2\x05\x01Ĩ\x9b\x01ndx\x06\xe1\xea\xe6\x06K&y\x9b\x00\x00\n\x00\x00\x00\x1d\x00\x00\x00k\x9b\x00\x00\x05\x00\x00\x00\x1e\x00\x00\x00\x00\x00\x00\x00\xaf\x9b\x00\x00\n\x00\x00\x00\x1f\x00\x00\x00я\x00\x00\x05\x00\x00\x00 \x00\x00\x00\x00\x00\x00\x00kafka_node\x00\x00/\x9c\x00\x00\x11\x00\x00\x00!\x00\x00\x00\xc8\xd9\x00\x00\n\x00\x00\x00\"\x00\x00\x00\x01\x00\x00\x00md5_prefix\x00\x00{\x9c\x00\x00\n\x00\x00\x00#\x00\x00\x00\xf0\xd9\x00\x00\n\x00\x00\x00$\x00\x00\x00\x01\x00\x00\x00\xf0\x9a\x00\x00\v\x00\x00\x00%\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00&\x00\x00\x00\x02\x00\x00\x00murmur3_maxwell\x00@\x9c\x00\x00\x13\x00\x00\x00'\x00\x00\x004\xda\x00\x00\x0f\x00\x00\x00(\x00\x00\x00\x02\x00\x00\x00sha1_prefix\x00\x85\x9c\x00\x00\v\x00\x00\x00)\x00\x00\x00`\xda\x00\x00\v\x00\x00\x00*\x00\x00\x00\x01\x00\x00\x00murmur3_seed0\x00\x00\x00S\x9c\x00\x00\f\x00\x00\x00+\x00\x00\x00\x88\xda\x00\x00\r\x00\x00\x00,\x00\x00\x00\x00\x00\x00\x00murmur2_seed0\x00\x00\x00\xfb\x9a\x00\x00\r\x00\x00\x00-\x00\x00\x00\xb4\xda\x00\x00\r\x00\x00\x00.\x00\x00\x00\x00\x00\x00\x00no_kafka_crc32\x00\x00\x93\x9b\x00\x00\x13\x00\x00\x00/\x00\x00\x00\xe0\xda\x00\x00\x0e\x00\x00\x000\x00\x00\x00\x02\x00\x00\x00\xb9\x9b\x00\x00\x0e\x00\x00\x001\x00\x00\x00я\x00\x00\x05\x00\x00\x00 \x00\x00\x00\x01\x00\x00\x00kafkajs_legacy\x00\x00Ǜ\x00\x00\x0e\x00\x00\x002\x00\x00\x00(\xdb\x00\x00\x0e\x00\x00\x003\x00\x00\x00\x00\x00\x00\x00\xb3\x9c\x00\x00\x11\x00\x00\x004\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00debezium_murmur\x00\xf8\x9b\x00\x00\x10\x00\x00\x005\x00\x00\x00p\xdb\x00\x00\x0f\x00\x00\x006\x00\x00\x00\x01\x00\x00\x00debezium_string\x00\xe4\x9b\x00\x00\x14\x00\x00\x007\x00\x00\x00\x9c\xdb\x00\x00\x0f\x00\x00\x008\x00\x00\x00\x01\x00\x00\x00java_string_of_bytes՛\x00\x00\x0f\x00\x00\x009\x00\x00\x00\xc8\xdb\x00\x00\x14\x00\x00\x00:\x00\x00\x00\x02\x00\x00\x00java_string_xor\x00Ĝ\x00\x00\x13\x00\x00\x00;\x00\x00\x00\xf8\xdb\x00\x00\x0f\x00\x00\x00<\x00\x00\x00\x02\x00\x00\x00crc32_of_characters\x00\x83\x9b\x00\x00\x10\x00\x00\x00=\x00\x00\x00$\xdc\x00\x00\x13\x00\x00\x00>\x00\x00\x00\x01\x00\x00\x00\xe0\x9a\x00\x00\x10\x00\x00\x00?\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00&\x00\x00\x00\x01\x00\x00\x00murmur2_windowedC\x9b\x00\x00\x10\x00\x00\x00@\x00\x00\x00p\xdc\x00\x00\x10\x00\x00\x00A\x00\x00\x00\x00\x00\x00\x00murmur2_of_characters\x00\x00\x001\x9b\x00\x00\x12\x00\x00\x00B\x00\x00\x00\x9c\xdc\x00\x00\x15\x00\x00\x00C\x00\x00\x00\x00\x00\x00\x00java_bytes\x00\x00\x1c\x9c\x00\x00\x13\x00\x00\x00D\x00\x00\x00\xd0\xdc\x00\x00\n\x00\x00\x00E\x00\x00\x00\x03\x00\x00\x00murmur2_signed_tail\x00\x1e\x9b\x00\x00\x13\x00\x00\x00F\x00\x00\x00\xf8\xdc\x00\x00\x13\x00\x00\x00G\x00\x00\x00\x00\x00\x00\x00\b\x9c\x00\x00\x14\x00\x00\x00H\x00\x00\x00\xc8\xdb\x00\x00\x14\x00\x00\x00:\x00\x00\x00\x03\x00\x00\x00\b\x9b\x00\x00\x16\x00\x00\x00I\x00\x00\x00\xb4\xda\x00\x00\r\x00\x00\x00.\x00\x00\x00\x01\x00\x00\x00murmur2_session_windowedS\x9b\x00\x00\x18\x00\x00\x00J\x00\x00\x00`\xdd\x00\x00\x18\x00\x00\x00K\x00\x00\x00\x00\x00\x00\x00\x97\x9c\x00\x00\x03\x00\x00\x00L\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00\x9a\x9c\x00\x00\x04\x00\x00\x00M\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00k\x9b\x00\x00\x05\x00\x00\x00N\x00\x00\x00k\x9b\x00\x00\x05\x00\x00\x00\x1e\x00\x00\x00\x01\x00\x00\x00_\x9c\x00\x00\x06\x00\x00\x00O\x00\x00\x00_\x9c\x00\x00\x06\x00\x00\x00P\x00\x00\x00\x01\x00\x00\x00lookup3_16\x00\x00\xa5\x9c\x00\x00\x0e\x00\x00\x00Q\x00\x00\x00\x04\xde\x00\x00\n\x00\x00\x00R\x00\x00\x00\x02\x00\x00\x00md5_sum\x00t\x9c\x00\x00\a\x00\x00\x00S\x00\x00\x00,\xde\x00\x00\a\x00\x00\x00T\x00\x00\x00\x01\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00U\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00&\x00\x00\x00\x00\x00\x00\x00\x90\x9c\x00\x00\a\x00\x00\x00V\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00\x9e\x9c\x00\x00\a\x00\x00\x00W\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00e\x9c\x00\x00\a\x00\x00\x00X\x00\x00\x00e\x9c\x00\x00\a\x00\x00\x00Y\x00\x00\x00\x01\x00\x00\x00l\x9c\x00\x00\b\x00\x00\x00Z\x00\x00\x00l\x9c\x00\x00\b\x00\x00\x00[\x00\x00\x00\x01\x00\x00\x00p\x9b\x00\x00\t\x00\x00\x00\\\x00\x00\x00k\x9b\x00\x00\x05\x00\x00\x00\x1e\x00\x00\x00\x02\x00\x00\x00crc32_xor\x00\x00\x00ל\x00\x00\t\x00\x00\x00]\x00\x00\x00\xf8\xde\x00\x00\t\x00\x00\x00^\x00\x00\x00\x01\x00\x00\x00\xa6\x9b\x00\x00\t\x00\x00\x00_\x00\x00\x00я\x00\x00\x05\x00\x00\x00 \x00\x00\x00\x02\x00\x00\x00partition count must be a whole number from 1 to 2147483647unassigned must be client, round_robin, sticky or errorunknown partitioner\x00\x00\x00`\x83\x00\x00+\x00\x00\x002\x00\x00\x00\x18\x00\x00\x00name the Kafka client library that your tool uses, such as java, librdkafka or sarama, or find its partitioner with `copartition probe-keys`, ; @azure/event-hubs@confluentinc/kafka-javascriptconfluent-kafka-javascript@platformatic/kafkaAzure.Messaging.EventHubsConfluent.Kafkaconfluent-kafka-dotnetIBM/saramasaramaShopify/saramaalibaba/canalapache-beambeamapache-kafka-javaapache-nifinifiauditbeatazeventhubsazure-event-hubsazure-eventhubsazure-messaging-eventhubsbeam-sdks-java-io-kafkabenthosredpanda-connectcockroachconfluent-kafka-pythonconfluent-kafkaconfluent-rest-proxykafka-restconfluent_kafkacp-kafka-restelastic-agenteventhubeventhubsfaststream-confluentfaststream.confluentfaststream-kafkafaststream.kafkafaststream[confluent]faststream[kafka]faust-streamingfaustfilebeatflink-connector-kafkaflinkfluent-plugin-kafkafluentdfunctionbeatheartbeatjournalbeatkafka-clientskafka-python-ngkafka-rest-proxykafkacatkcatkafkaexporterlibbeatlogstash-integration-kafkalogstashlonglang/phpkafkalovoo/gokagokametricbeatopentelemetry-collectorotelcolpacketbeatpingcap/ticdcpingcap/tiflowplatformatic/kafkaquixquixstreamsrest-proxyrust-rdkafkardkafkasegmentio/kafka-gokafka-gostrimzi-bridgestrimzi-kafka-bridgetidbtiflowtwmb/franz-goweiboad/kafka-phpwinlogbeatzendesk/maxwell\x00d\xe0\x00\x00\x11\x00\x00\x00\x9a\x9a\x00\x00\n\x00\x00\x00u\xe0\x00\x00\x1e\x00\x00\x00\x93\xe0\x00\x00\x1a\x00\x00\x00\xad\xe0\x00\x00\x13\x00\x00\x00\xe8\x94\x00\x00\f\x00\x00\x00\xc0\xe0\x00\x00\x19\x00\x00\x00\x9a\x9a\x00\x00\n\x00\x00\x00\xd9\xe0\x00\x00\x0f\x00\x00\x00\xe8\xe0\x00\x00\x16\x00\x00\x00\xfe\xe0\x00\x00\n\x00\x00\x00\b\xe1\x00\x00\x06\x00\x00\x00\x0e\xe1\x00\x00\x0e\x00\x00\x00\b\xe1\x00\x00\x06\x00\x00\x00\x1c\xe1\x00\x00\r\x00\x00\x00\x05\x9a\x00\x00\x05\x00\x00\x00)\xe1\x00\x00\v\x00\x00\x004\xe1\x00\x00\x04\x00\x00\x008\xe1\x00\x00\x11\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00I\xe1\x00\x00\v\x00\x00\x00T\xe1\x00\x00\x04\x00\x00\x00X\xe1\x00\x00\t\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00a\xe1\x00\x00\v\x00\x00\x00\x9a\x9a\x00\x00\n\x00\x00\x00l\xe1\x00\x00\x10\x00\x00\x00\x9a\x9a\x00\x00\n\x00\x00\x00|\xe1\x00\x00\x0f\x00\x00\x00\x9a\x9a\x00\x00\n\x00\x00\x00\x8b\xe1\x00\x00\x19\x00\x00\x00\x9a\x9a\x00\x00\n\x00\x00\x00\xa4\xe1\x00\x00\x17\x00\x00\x004\xe1\x00\x00\x04\x00\x00\x00\xbb\xe1\x00\x00\a\x00\x00\x00\xc2\xe1\x00\x00\x10\x00\x00\x00\xd2\xe1\x00\x00\t\x00\x00\x00˙\x00\x00\v\x00\x00\x00\xdb\xe1\x00\x00\x16\x00\x00\x00\xf1\xe1\x00\x00\x0f\x00\x00\x00\x00\xe2\x00\x00\x14\x00\x00\x00\x14\xe2\x00\x00\n\x00\x00\x00\x1e\xe2\x00\x00\x0f\x00\x00\x00\xf1\xe1\x00\x00\x0f\x00\x00\x00-\xe2\x00\x00\r\x00\x00\x00\x14\xe2\x00\x00\n\x00\x00\x00:\xe2\x00\x00\r\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00G\xe2\x00\x00\b\x00\x00\x00\x9a\x9a\x00\x00\n\x00\x00\x00O\xe2\x00\x00\t\x00\x00\x00\x9a\x9a\x00\x00\n\x00\x00\x00X\xe2\x00\x00\x14\x00\x00\x00l\xe2\x00\x00\x14\x00\x00\x00\x80\xe2\x00\x00\x10\x00\x00\x00\x90\xe2\x00\x00\x10\x00\x00\x00\xa0\xe2\x00\x00\x15\x00\x00\x00l\xe2\x00\x00\x14\x00\x00\x00\xb5\xe2\x00\x00\x11\x00\x00\x00\x90\xe2\x00\x00\x10\x00\x00\x00\xc6\xe2\x00\x00\x0f\x00\x00\x00\xd5\xe2\x00\x00\x05\x00\x00\x00\xda\xe2\x00\x00\b\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\xe2\xe2\x00\x00\x15\x00\x00\x00\xf7\xe2\x00\x00\x05\x00\x00\x00\xfc\xe2\x00\x00\x13\x00\x00\x00\x0f\xe3\x00\x00\a\x00\x00\x00\x16\xe3\x00\x00\f\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\"\xe3\x00\x00\t\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00+\xe3\x00\x00\v\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x006\xe3\x00\x00\r\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00C\xe3\x00\x00\x0f\x00\x00\x00\xe0\x95\x00\x00\f\x00\x00\x00R\xe3\x00\x00\x10\x00\x00\x00\x14\xe2\x00\x00\n\x00\x00\x00b\xe3\x00\x00\b\x00\x00\x00j\xe3\x00\x00\x04\x00\x00\x00n\xe3\x00\x00\r\x00\x00\x00u\x97\x00\x00\x04\x00\x00\x00{\xe3\x00\x00\a\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\x82\xe3\x00\x00\x1a\x00\x00\x00\x9c\xe3\x00\x00\b\x00\x00\x00\xa4\xe3\x00\x00\x11\x00\x00\x00\xfc\x96\x00\x00\b\x00\x00\x00\xb5\xe3\x00\x00\n\x00\x00\x00\xbf\xe3\x00\x00\x04\x00\x00\x00\xc3\xe3\x00\x00\n\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\xcd\xe3\x00\x00\x17\x00\x00\x00u\x97\x00\x00\x04\x00\x00\x00\xe4\xe3\x00\x00\a\x00\x00\x00u\x97\x00\x00\x04\x00\x00\x00\xeb\xe3\x00\x00\n\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\xf5\xe3\x00\x00\r\x00\x00\x00X\x9a\x00\x00\x05\x00\x00\x00\x02\xe4\x00\x00\x0e\x00\x00\x00X\x9a\x00\x00\x05\x00\x00\x00\x10\xe4\x00\x00\x12\x00\x00\x00\xe8\x94\x00\x00\f\x00\x00\x00\"\xe4\x00\x00\x04\x00\x00\x00&\xe4\x00\x00\v\x00\x00\x001\xe4\x00\x00\n\x00\x00\x00\x14\xe2\x00\x00\n\x00\x00\x00;\xe4\x00\x00\f\x00\x00\x00G\xe4\x00\x00\a\x00\x00\x00N\xe4\x00\x00\x12\x00\x00\x00`\xe4\x00\x00\b\x00\x00\x00h\xe4\x00\x00\x0e\x00\x00\x00v\xe4\x00\x00\x14\x00\x00\x00\x8a\xe4\x00\x00\x04\x00\x00\x00X\x9a\x00\x00\x05\x00\x00\x00\x8e\xe4\x00\x00\x06\x00\x00\x00X\x9a\x00\x00\x05\x00\x00\x00\x94\xe4\x00\x00\r\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\xa1\xe4\x00\x00\x11\x00\x00\x00\x04\x97\x00\x00\t\x00\x00\x00\xb2\xe4\x00\x00\n\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\xbc\xe4\x00\x00\x0f\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00karafkardkafka-rubylogstash-output-kafkawaterdrop\x00\x00\x00\xcc\xe8\x00\x00\a\x00\x00\x00\xd3\xe8\x00\x00\f\x00\x00\x00\xdf\xe8\x00\x00\x15\x00\x00\x00\x9c\xe3\x00\x00\b\x00\x00\x00\xf4\xe8\x00\x00\t\x00\x00\x00\xd3\xe8\x00\x00\f\x00\x00\x00defaultqwertyuiopasdfghjklzxcvbnmkafkakafka-streamsdebeziumspring-kafkakafka-connectksqldbquarkussparklibrdkafkaconfluent-kafka-gostreamiznode-rdkafkaphp-rdkafkarpkpykafkalua-resty-kafka\x00\x00\x00\x00i\x00\xe7\x00\x00\x00\x00\x00\xe8\x00\xeb\x00\x00\x00\x00\x00l\x00o\x00\xa9\x00\xb3\x00\x00\x00\x00\x00\xc9\x00\xcf\x00\x00\x00\x00\x00\xd6\x00\xda\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x01\a\x01\x00\x00\x00\x00\x00\x00\x00\x00\xed\x00\xee\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\x00X\x00A\x00D\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf3\x00\xf8\x00\x00\x00\x00\x00\x16\x00\x19\x00\x00\x00\x00\x00\xda\x00\xde\x00\xe7\x00\xe8\x00\x00\x00\x00\x00\xa2\x00\xa3\x00s\x00v\x00\x00\x00\x00\x00\x06\x00\n\x00\x00\x00\x00\x00y\x00\x7f\x00\x00\x00\x00\x007\x00\xfa\x00\x00\x00\x00\x00\x8f\x00\x92\x00\x1f\x00<\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x004\x007\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb4\x00\xba\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xee\x00\xf0\x00\\\x00\x05\x01\x00\x00\x00\x00\x00\x00\x00\x00v\x00y\x00X\x00\\\x00\x00\x00\x00\x00\xfd\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00_\x00f\x00\x11\x00\x16\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xde\x00\xe0\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x19\x00\x1c\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xcf\x00\xd6\x00\v\x01\f\x01\xba\x00\xc6\x00\x00\x00\x00\x00\x00\x00\x00\x00\x7f\x00\xec\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\f\x01\x0e\x01o\x00s\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf0\x00\xf3\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xec\x00\xed\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x83\x00\x87\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb3\x00\xb4\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8c\x00\x9d\x00\x92\x00\x93\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfa\x00\xfd\x00\x00\x00\x00\x00\x1e\x00\x1f\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00 \x00%\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00N\x00U\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9f\x00\xa2\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x01\x03\x01\xc6\x00\xc9\x00\x00\x00\x00\x00\x0e\x01\x1e\x01\x00\x00\x00\x00\xe0\x00\xe4\x00\x00\x00\x00\x008\x009\x00D\x00N\x00\xa3\x00\xa9\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00f\x00\b\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00%\x00&\x00\x00\x00\x00\x003\x004\x00\x9d\x00\x9f\x00&\x00\x8c\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\x01\v\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\n\x00\x11\x00\x00\x00\x00\x00<\x00A\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1c\x00\x1e\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00kafka-clients 3.3.2, 3.9.2, 4.1.2, 4.4.03.3.04.4.0partitioner.class unsetkafka-clients 2.4.1, 3.2.32.4.03.2.3partitioner.class unset (DefaultPartitioner)kafka-clients 0.8.2.2, 0.10.2.2, 2.3.10.8.2.02.3.10.8.2ignore_keyspartitioner.ignore.keys=truekafka-clients 2.4.1, 3.9.2, 4.4.0partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitionerkafka-clients 2.4.1, 3.9.23.9.24.0.0uniform_stickypartitioner.class=org.apache.kafka.clients.producer.UniformStickyPartitionerkafka-streams 3.9.2, 4.4.00.10.0.0no StreamPartitionerwindoweda time-windowed key, by its inner key2.0.0session_windoweda session-windowed key, by its inner keyapache/kafka streams SessionKeySerdeit passes the record to the Java producer, which is run0.10.2.01.1.1a session-windowed key, by the whole keylogstash-plugins/logstash-integration-kafka 41f1d0d9.4.5partitioner unsetlogstash-plugins/logstash-output-kafka, joekiller/jruby-kafkait passes the record to a client that is run1.5.01.5.6no setting: the Scala producer7.8.0partitioner => \"round_robin\"logstash-plugins/logstash-integration-kafka v11.8.1010.1.011.8.1012.0.0partitioner => \"default\"logstash-plugins/logstash-integration-kafka, as elastic/logstash bundles it9.5.0partitioner => \"uniform_sticky\"flink-connector-kafka 5.0.0-2.21.14.05.0.0sink.partitioner=default or round-robinfixedsink.partitioner=fixedapache/flink flink-connector-kafka FlinkKafkaProducerit sets the partition of each record itself1.13.6FlinkKafkaProducer without a partitioner argumentby_keyFlinkKafkaProducer with an empty partitioner argument, or a KafkaSerializationSchema3.4.0old_producerdebezium/debezium: a source connector of Kafka Connect0.9.03.6.0no PartitionRoutingdebezium-core 2.7.4, 3.4.32.3.02.2.0partition_routingthe SMT PartitionRouting over one text fieldpartition_routing_murmurPartitionRouting, partition.hash.function=murmurapache/kafka 4.2.0 connect/mirror MirrorSourceTask4.3.1MirrorMaker 2: the source's partitionapache/kafka core/tools MirrorMaker.scala0.9.0.0MirrorMaker 1: by the key3.8.0mm1MirrorMaker 1, kafka-mirror-maker.sh: by the keyspring-cloud-stream 5.0.41.0.05.0.4partitionKeyExpression set, no selectorspring-cloud/spring-cloud-stream 472a0faec KafkaMessageChannelBinder1.1.0no_key_expressionpartitionKeyExpression unsetspring-projects/spring-kafka 3f3cf7d88 KafkaTemplate4.2.1spring.kafka.producer.properties.partitioner.class unsetapache/kafka 1eb7644349c connect/runtime AbstractWorkerSourceTask, Workerproducer.override.partitioner.class unsetconfluentinc/ksql 354e3d1c2d2 SinkBuilder0.28.3.1ksql.streams.producer.partitioner.class unsetconfluentinc/ksql 354e3d1c2d2 SinkBuilder, GenericKeySerDeWINDOW TUMBLING or HOPPING5.2.0WINDOW SESSIONconfluentinc/ksql SchemaKStream, GenericKeySerDe4.1.05.1.00.6.00.29.0smallrye/smallrye-reactive-messaging d22275a66 KafkaSink3.27.0kafka.partitioner.class unsetapache/spark 009887c connector/kafka-0-10-sql KafkaWriteTask2.1.14.2.0maxwell 1.22.60.17.01.45.0kafka_partition_hash=defaultdatabaseproducer_partition_by=databasezendesk/maxwell 1.45.0 AbstractMaxwellPartitionertableproducer_partition_by=tableprimary_keyproducer_partition_by=primary_key1.4.0columnproducer_partition_by=column1.20.0transaction_idproducer_partition_by=transaction_id1.27.0thread_idproducer_partition_by=thread_id1.24.2producer_partition_by=randommurmur3kafka_partition_hash=murmur3apache/flink-cdc 3.2.0 to 3.6.0 PipelineKafkaRecordSerializationSchema3.2.0all_to_zeropartition.strategy: all-to-zeroapache/flink-cdc 3.1.0, 3.1.1 KafkaDataSinkFactory3.1.03.1.1no setting: FlinkFixedPartitioner, and records have no keyhash_by_keypartition.strategy: hash-by-keybeam-sdks-java-io-kafka 2.5.0, 2.70.0 KafkaWriter2.5.02.70.0apache/nifi 2.4.0 to 2.11.0 PublishKafka, Kafka3ConnectionService2.11.0Partitioner Class: DefaultPartitionerapache/nifi 1.12.0 to 2.3.0 PublishKafka_2_6, PublishKafka1.12.0apache/nifi 1.0.0, 1.10.0 PublishKafka_0_101.10.0confluentinc/kafka-rest 1.0 to 8.3.0: each ProducerRecord, KafkaRestConfig8.3.0producer.partitioner.class unsetstrimzi/strimzi-kafka-bridge 0.12.0, 1.1.0: the message converters, KafkaProducerConfig0.12.0kafka.producer.partitioner.class unsetmurmur3_tablekafka_partition_hash=murmur3, producer_partition_by=tablemurmur3_primary_keykafka_partition_hash=murmur3, producer_partition_by=primary_keymurmur3_columnkafka_partition_hash=murmur3, producer_partition_by=columnconnector.core 1.1.71.1.31.1.8canal.mq.partitionHash=TABLES:COLUMNSalibaba/canal 1.1.1, 1.1.2 FlatMessage1.1.2canal.mq.partitionHash=TABLE:COLUMN1.1.5no_database_hashcanal.mq.database.hash=falsecanal.mq.partitionHash=TABLESalibaba/canal 1.1.8 CanalKafkaProducerno_partition_hashcanal.mq.partitionHash unsetkafka_2.11 0.8.2.2partitioner.class unset, String keys0.8.0byte_array_keyspartitioner.class unset, byte[] keysbyte_arraypartitioner.class=kafka.producer.ByteArrayPartitionerlibrdkafka 2.16.02.16.0partitioner=randompartitioner=consistent0.9.1partitioner=consistent_random0.11.5partitioner=murmur2partitioner=murmur2_randompartitioner=fnv1apartitioner=fnv1a_randomconfluentinc/librdkafka src/rdkafka_msg.cits source has a rule that other vectors proveno partitioner callback0.11.4confluent-kafka 2.16.20.11.62.16.2'partitioner': 'random''partitioner': 'consistent'0.9.1.2'partitioner': 'consistent_random''partitioner': 'murmur2''partitioner': 'murmur2_random''partitioner': 'fnv1a''partitioner': 'fnv1a_random'confluent-kafka-go 2.11.10.9.22.16.1\"partitioner\": \"consistent_random\"\"partitioner\": \"murmur2_random\"\"partitioner\": \"fnv1a_random\"@confluentinc/kafka-javascript 1.11.10.2.01.11.1kafkaJS: {...}confluentinc/confluent-kafka-dotnet f96837a90.9.42.15.0Partitioner = Partitioner.ConsistentRandomPartitioner = Partitioner.Murmur2Randomconfluentinc/confluent-kafka-dotnet f96837a9 Config.csconfig.Set(\"partitioner\", \"fnv1a_random\")LGouellec/streamiz 1.8.0-rc1 core/StreamConfig.cs1.8.0LGouellec/streamiz 1.7.1 core/Processors/DefaultStreamPartitioner.cs1.7.01.7.1no partitioner: the source record's partitionLGouellec/streamiz 1.6.0 core/StreamConfig.cs1.6.0LGouellec/streamiz 1.4.2 core/StreamConfig.cs0.1.01.4.2Partitioner unsetLGouellec/streamiz 1.8.0-rc1 core/Processors/DefaultStreamPartitioner.cssource_partitionDefaultPartitionerReshuffleEveryKey = falseconfig.AddConfig(\"producer.partitioner\", \"fnv1a_random\")ClickHouse/ClickHouse 022a885 src/Storages/Kafka/KafkaProducer.cppclickhouse<kafka><partitioner>consistent_random</partitioner></kafka><kafka><partitioner>murmur2_random</partitioner></kafka><kafka><partitioner>fnv1a_random</partitioner></kafka>MaterializeInc/materialize 03467ad src/storage/src/sink/kafka.rsno PARTITION BYpartition_byPARTITION BY = EXPRESSIONMaterializeInc/materialize, issue 26353 and pull request 26423legacya sink from before the stable partitioning of 2024node-rdkafka 3.6.13.6.1'partitioner': 'consistent_random' in the topic configuration'partitioner': 'murmur2_random' in the topic configuration2.9.0'partitioner': 'fnv1a_random' in the topic configurationrdkafka 0.39.00.39.0.set(\"partitioner\", \"consistent_random\")0.18.0.set(\"partitioner\", \"murmur2_random\")0.24.0.set(\"partitioner\", \"fnv1a_random\")fede1024/rust-rdkafka and its librdkafka 0.11.40.16.0kcat 1.7.1-X partitioner=consistent_random-X partitioner=murmur2_randomedenhill/kcat 1.7.1 kcat.c-X partitioner=fnv1a_randomarnaud-lb/php-rdkafka a5ddf706.0.4$conf->set('partitioner', 'consistent_random')3.0.0$conf->set('partitioner', 'murmur2_random')$conf->set('partitioner', 'fnv1a_random')karafka/rdkafka-ruby 81be258f0.4.0karafka/rdkafka-ruby 81be258f, lib/rdkafka/bindings.rbpartition_key: beside or instead of key:partition_key_murmur2_randompartition_key:, \"partitioner\": \"murmur2_random\"karafka/rdkafka-ruby lib/rdkafka/bindings.rb0.11.0vectordotdev/vector src/sinks/kafka/config.rs0.57.0vectorlibrdkafka_options.partitioner = \"consistent_random\"librdkafka_options.partitioner = \"murmur2_random\"vectordotdev/vector src/sinks/kafka.rs0.17.3librdkafka_options.partitioner = \"fnv1a_random\"fluent/fluent-bit plugins/out_kafka0.13.05.1.1fluent-bitrdkafka.partitioner consistent_randomrdkafka.partitioner murmur2_randomfluent/fluent-bit plugins/out_kafka and its librdkafka 0.11.40.14.9rdkafka.partitioner fnv1a_randomquixstreams 3.28.13.28.1\"partitioner\": \"murmur2\" in producer_extra_config2.6.0\"partitioner\": \"murmur2_random\" in producer_extra_config\"partitioner\": \"consistent_random\" in producer_extra_config\"partitioner\": \"fnv1a_random\" in producer_extra_configquixio/quix-streams PublisherConfiguration.cs0.5.00.5.7faststream 0.7.80.7.8partitioner=\"consistent_random\"partitioner=\"murmur2_random\"partitioner=\"fnv1a_random\"bytewax 0.21.10.21.1bytewaxadd_config={\"partitioner\": \"consistent_random\"}add_config={\"partitioner\": \"murmur2_random\"}add_config={\"partitioner\": \"fnv1a_random\"}risingwavelabs/risingwave 1.0.0 to 3.0.3 src/connector/src/sink/kafka.rs3.0.3a sink with connector = 'kafka'IBM/sarama 1.61.11.62.0hashconfig.Producer.Partitioner = sarama.NewHashPartitioner1.18.0reference_hashconfig.Producer.Partitioner = sarama.NewReferenceHashPartitioner1.41.0consistent_crcconfig.Producer.Partitioner = sarama.NewConsistentCRCHashPartitioner1.50.0config.Producer.Partitioner = sarama.NewMurmur2Partitionercustom_crc32config.Producer.Partitioner = sarama.NewCustomHashPartitioner(crc32.NewIEEE as func() hash.Hash32)custom_crc32_abs_firstconfig.Producer.Partitioner = sarama.NewCustomPartitioner(sarama.WithAbsFirst(), sarama.WithCustomHashFunction(crc32))custom_hash_unsignedconfig.Producer.Partitioner = sarama.NewCustomPartitioner(sarama.WithHashUnsigned())config.Producer.Partitioner = sarama.NewRandomPartitionerconfig.Producer.Partitioner = sarama.NewRoundRobinPartitionerIBM/sarama 1.61.1 partitioner.gomanualconfig.Producer.Partitioner = sarama.NewManualPartitionertelegraf 1.37.21.39.3outputs.kafka (sarama's default)influxdata/telegraf plugins/outputs/kafka/kafka.go0.1.71.7.4outputs.kafka: an empty key is hashedcockroachdb/cockroach 0206d41 pkg/ccl/changefeedccl/sink_kafka_v2.go24.2.026.1.0a changefeed into kafka://cockroachdb/cockroach pull request 161265, its backports, and the release notes of 26.125.4.4SET CLUSTER SETTING changefeed.partition_alg.enabled=true; CREATE CHANGEFEED ... WITH partition_alg='murmur2'25.2.1225.3.0lovoo/goka 1.1.161.1.16goka.DefaultHasher()pingcap/tiflow 8.5.7 cdc/sink/dmlsink/mq/dispatcher/partition8.5.7partition = \"default\"pingcap/tiflow 4.0.6, 4.0.16 cdc/sink/dispatcher4.0.64.0.16dispatcher = \"default\": by the unique index if the table has only one, else by the tablepartition = \"table\"index_valuepartition = \"index-value\"7.5.0columnspartition = \"columns\"tspartition = \"ts\"segmentio/kafka-go 0.4.510.4.51Balancer: &kafka.RoundRobin{}0.3.1Balancer: &kafka.Hash{}segmentio/kafka-go 0.3.00.3.00.4.32Balancer: &kafka.ReferenceHash{}Balancer: &kafka.CRC32Balancer{}crc32_consistentBalancer: &kafka.CRC32Balancer{Consistent: true}Balancer: &kafka.Murmur2Balancer{}murmur2_consistentBalancer: &kafka.Murmur2Balancer{Consistent: true}least_bytesBalancer: &kafka.LeastBytes{}segmentio/kafka-go 0.4.1 and 0.4.2 writer.goits round robin is run, at a later version0.4.10.4.20.4.3new_writerkafka.NewWriter, which drops the Balancer of its WriterConfigxataio/pgstream 1.4.1 pkg/kafka/kafka_writer.go1.4.1pgstreama Kafka targetmostafa/xk6-kafka 2.0.0, 2.1.0 producer.go2.1.0xk6-kafkano balancermostafa/xk6-kafka 0.13.0, 1.3.00.0.11.3.0balancer: BALANCER_LEAST_BYTESbalancer: BALANCER_ROUND_ROBIN0.14.0balancer: BALANCER_HASHbalancer: BALANCER_CRC32balancer: BALANCER_MURMUR2twmb/franz-go 1.22.31.22.4no RecordPartitioner: UniformBytesPartitionertwmb/franz-go 1.5.31.5.3no RecordPartitioner: StickyKeyPartitionersticky_keykgo.RecordPartitioner(kgo.StickyKeyPartitioner(nil))kafka_hasher_fnv1akgo.RecordPartitioner(kgo.StickyKeyPartitioner(kgo.KafkaHasher(fnv1a)))sarama_hasherkgo.RecordPartitioner(kgo.StickyKeyPartitioner(kgo.SaramaHasher(fnv1a)))sarama_hasher_crc32kgo.RecordPartitioner(kgo.StickyKeyPartitioner(kgo.SaramaHasher(crc32.ChecksumIEEE)))1.16.0sarama_compat_hasherkgo.RecordPartitioner(kgo.StickyKeyPartitioner(kgo.SaramaCompatHasher(fnv1a)))sarama_compat_hasher_crc32kgo.RecordPartitioner(kgo.StickyKeyPartitioner(kgo.SaramaCompatHasher(crc32.ChecksumIEEE)))kgo.RecordPartitioner(kgo.StickyPartitioner())0.10.2kgo.RecordPartitioner(kgo.RoundRobinPartitioner())0.10.1least_backupkgo.RecordPartitioner(kgo.LeastBackupPartitioner())twmb/franz-go 1.22.3 pkg/kgo/partitioner.go0.8.1kgo.RecordPartitioner(kgo.ManualPartitioner())redpanda-data/redpanda 091f1b9 src/go/rpk/pkg/cli/topic/produce.go21.10.124.3.2rpk topic produce, without --partitionredpanda-data/redpanda src/go/rpk/pkg/cli/cmd/topic/produce.go20.12.521.9.6rpk topic produce: no key is sent as an empty onejvm_partitioner--jvm-partitionerbeats 7.17.07.12.17.17.29partition.hashbeats 7.12.05.6.167.12.0partition.randompartition.round_robin7.17.0fieldspartition.hash.hash: [FIELDS]elastic/beats 7.12.0 libbeat/outputs/kafka/partition.gokafkaexporter 0.165.10.135.00.167.0record_partitioner: {sticky_key: {hasher: sarama_compat}}kafkaexporter 0.126.0, 0.134.00.126.00.134.0no settingkafkaexporter 0.124.1, 0.125.00.124.10.125.00.124.0no setting: a null key is hashed as an empty onekafkaexporter 0.100.0, 0.123.00.27.00.123.0go.opentelemetry.io/collector exporter/kafkaexporter0.25.00.26.00.150.0record_partitioner: {sticky_key: {hasher: murmur2}}benthos 4.27.03.7.04.106.0output kafka, partitioner: fnv1a_hashoutput kafka, partitioner: murmur2_hashredpanda-data/connect 4.39.0, 4.106.0 internal/impl/kafka/franz_writer.go4.39.0redpandaoutput: {redpanda: {partitioner: murmur2_hash}}3.61.0kafka_franzoutput kafka_franz, partitioner: murmur2_hashkafkajs 2.2.42.2.4createPartitioner: Partitioners.DefaultPartitionerkafkajs 1.16.0java_compatiblecreatePartitioner: Partitioners.JavaCompatiblePartitionercreatePartitioner: Partitioners.LegacyPartitioner@platformatic/kafka 1.35.0, 2.15.0no partitioner1.32.0compatibilitypartitioner: compatibilityPartitionerkafka-node 5.0.00.0.4Producer, partitionerType: 0partitionerType: 1cyclicpartitionerType: 2, and HighLevelProducerkeyedpartitionerType: 3no-kafka 3.4.33.4.4DefaultPartitioner3.0.13.4.3hash_crc32partitioner: new Kafka.HashCRC32Partitioner()oleksiyk/kafka lib/producer.js0.2.42.9.2a partition in each messagekafka-ts 1.5.0defaultPartitionerkafka-python 1.4.7, 2.3.3, 3.0.133.0.13partitioner=DefaultPartitioner()kafka-python 3.0.13partitioner=StickyPartitioner()kafka-python 0.9.51.4.7hashedKeyedProducer, HashedPartitioner on Python 2aiokafka 0.15.00.15.0faust-streaming 0.15.30.15.3producer_partitioner unsetpykafka 2.8.02.8.0partitioner=RandomPartitioner()hashingpartitioner=HashingPartitioner()zendesk/ruby-kafka 1.5.1 lib/kafka/partitioner.rb, with Ruby's own Zlib.crc32 run1.5.1Kafka::Partitioner.newzendesk/ruby-kafka 1.5.1 lib/kafka/partitioner.rbKafka::Partitioner.new(hash_function: :murmur2)zendesk/ruby-kafka 1.5.0 lib/kafka/partitioner.rbfluent/fluent-plugin-kafka 0.19.7 out_kafka2.rb0.19.7partitioner_hash_function crc32partitioner_hash_function murmur2fluent/fluent-plugin-kafka 0.9.0 to 0.19.7 out_rdkafka2.rbrdkafka2@type rdkafka2 without rdkafka_optionsrdkafka_options {\"partitioner\": \"murmur2_random\"} in a match of @type rdkafka2rdkafka_options {\"partitioner\": \"fnv1a_random\"} in a match of @type rdkafka2kafka 0.6.2, 0.8.0, 0.10.00.10.0kafka 0.5.0kafka4beam/brod 33075eb1.04.6.2a partition in each call3.7.1Partition = randomerlang:phash2 on OTP 25, as brod 4.6.2 calls itPartition = hashkafkaex/kafka_ex 7f51188partitioner: KafkaEx.Producer.Partitioner.Defaultkafkaex/kafka_ex lib/kafka_ex.expartitioner: KafkaEx.Producer.Partitioner.Legacyspreedly/kaffe 1e0facbpartition_strategy: :md50.1.1partition_strategy: :randomswoole/phpkafka f42bfa7, with PHP's own crc32 run1.2.5swoole/phpkafka src/Producer/Producer.phpno partitioner: partition 0weiboad/kafka-php c7ab2680.2.0.8no partIdweiboad/kafka-php src/Kafka/Produce.php0.1.6doujiang24/lua-resty-kafka 6b06270 lib/resty/kafka/producer.lua0.010.23thomhurst/Dekaf 1.0.2498, 1.13.0 src/Dekaf/Producer/Partitioner.cs1.0.24981.13.0PartitionerType.Defaultthomhurst/Dekaf 1.13.0 src/Dekaf/Producer/Partitioner.csWithPartitioner(PartitionerType.ConsistentRandom)WithPartitioner(PartitionerType.Fnv1ARandom)@azure/event-hubs 6.0.45.8.0a partition key, in Azure's own clientsazure-messaging-eventhubs 5.21.0 PartitionResolver, a port of the service's codeit passes the partition key to the service, which hashes it5.10.05.15.1azure-eventhubpartition_key=, buffered_mode unsetazure-eventhub 5.15.1buffered_modepartition_key=, buffered_mode=Truemurmurhash2 0.2.10portmurmur2_unsignedmurmur2 without the sign maskmurmur2_absabs(murmur2) instead of the maskmurmur2 with seed 0murmur2_seed0_unsignedmurmur2 with seed 0 and without the maskwritten by hand: each hash and each reduction is proven by a client that is runmurmur2_charactersmurmur2 over as many bytes as there are charactersmurmur2 with signed bytes in the tailmmh3 5.3.1murmur3 instead of murmur2Python's zlibcrc32_absabs(crc32)crc32_maskcrc32 with Java's maskfranz-go 1.22.3, whose SaramaHasher is thisfnv1a_unsignedFNV-1a without a sign rulemaxwell 1.22.6, whose default is thisjava_string_absabs(String.hashCode % n)Python's hashlibint(md5(key), 16) % nthe first eight digits of md5(key), as a numberint(sha1(key), 16) % nthe first eight digits of sha1(key), as a numberxxhash 4.1.0xxHash32 % n\x00\x00\x00\x00\x00\x00\x00\xea\xed\x00\x00(\x00\x00\x00\x00\x00\x00\x00\x12\xee\x00\x00\x05\x00\x00\x00\x17\xee\x00\x00\x05\x00\x00\x00\x12\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1c\xee\x00\x00\x17\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x003\xee\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00R\xee\x00\x00\x05\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00\x12\xee\x00\x00\x05\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00W\xee\x00\x00,\x00\x00\x00X\x8c\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x83\xee\x00\x00&\x00\x00\x00\x00\x00\x00\x00\xa9\xee\x00\x00\a\x00\x00\x00\xb0\xee\x00\x00\x05\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00W\xee\x00\x00,\x00\x00\x00\xa8\x8c\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xea\xed\x00\x00(\x00\x00\x00\x00\x00\x00\x00\x12\xee\x00\x00\x05\x00\x00\x00\x17\xee\x00\x00\x05\x00\x00\x00\x12\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\xba\xee\x00\x00\v\x00\x00\x00\xc5\xee\x00\x00\x1c\x00\x00\x00\xb0\x8c\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe1\xee\x00\x00!\x00\x00\x00\x00\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00\x17\xee\x00\x00\x05\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\xaa\x8b\x00\x00\v\x00\x00\x00\x02\xef\x00\x00I\x00\x00\x00\xe0\x8c\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00K\xef\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00e\xef\x00\x00\x05\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00j\xef\x00\x00\x05\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00o\xef\x00\x00\x0e\x00\x00\x00}\xef\x00\x00L\x00\x00\x00L\x8d\x00\x00\x13\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc9\xef\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00\xe3\xef\x00\x00\b\x00\x00\x00\x17\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00V\xe9\x00\x00\r\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xeb\xef\x00\x00\x14\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc9\xef\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00\xe3\xef\x00\x00\b\x00\x00\x00\x17\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00V\xe9\x00\x00\r\x00\x00\x00\xff\xef\x00\x00\b\x00\x00\x00\a\xf0\x00\x00%\x00\x00\x00č\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc9\xef\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x17\xee\x00\x00\x05\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00V\xe9\x00\x00\r\x00\x00\x001\xf0\x00\x00\x10\x00\x00\x00A\xf0\x00\x00(\x00\x00\x00\xfc\x8d\x00\x00\x1e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00i\xf0\x00\x00$\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\xc4\xf0\x00\x00\b\x00\x00\x00\xcc\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00V\xe9\x00\x00\r\x00\x00\x001\xf0\x00\x00\x10\x00\x00\x00\xd1\xf0\x00\x00(\x00\x00\x00\xa8\x8c\x00\x00\b\x00\x00\x00\x02\x00\x00\x00\x01\x00\x00\x00\xf9\xf0\x00\x003\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00,\xf1\x00\x00\x05\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9c\xe3\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x001\xf1\x00\x00\x11\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00B\xf1\x00\x00=\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xab\xf1\x00\x00\x05\x00\x00\x00\xb0\xf1\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x9c\xe3\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb5\xf1\x00\x00\x1e\x00\x00\x00\x1a\x8e\x00\x00\x0e\x00\x00\x00\x02\x01\x00\x00\x01\x00\x00\x00\xf9\xf0\x00\x003\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\xd3\xf1\x00\x00\x05\x00\x00\x00,\xf1\x00\x00\x05\x00\x00\x00\xd3\xf1\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9c\xe3\x00\x00\b\x00\x00\x00\xaa\x8b\x00\x00\v\x00\x00\x00\xd8\xf1\x00\x00\x1c\x00\x00\x00\xe0\x8c\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf4\xf1\x00\x004\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00(\xf2\x00\x00\x06\x00\x00\x00.\xf2\x00\x00\a\x00\x00\x00(\xf2\x00\x00\x06\x00\x00\x005\xf2\x00\x00\x06\x00\x00\x00\x9c\xe3\x00\x00\b\x00\x00\x000\xe9\x00\x00\a\x00\x00\x00;\xf2\x00\x00\x18\x00\x00\x00X\x8c\x00\x00\b\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00S\xf2\x00\x00K\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\xd3\xf1\x00\x00\x05\x00\x00\x00,\xf1\x00\x00\x05\x00\x00\x00\xd3\xf1\x00\x00\x05\x00\x00\x00\x9e\xf2\x00\x00\x05\x00\x00\x00\x9c\xe3\x00\x00\b\x00\x00\x000\xe9\x00\x00\a\x00\x00\x00;\xf2\x00\x00\x18\x00\x00\x00X\x8c\x00\x00\b\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\xf4\xf1\x00\x004\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00(\xf2\x00\x00\x06\x00\x00\x00.\xf2\x00\x00\a\x00\x00\x00(\xf2\x00\x00\x06\x00\x00\x005\xf2\x00\x00\x06\x00\x00\x00\x9c\xe3\x00\x00\b\x00\x00\x00o\xef\x00\x00\x0e\x00\x00\x00\xa3\xf2\x00\x00\x1f\x00\x00\x00L\x8d\x00\x00\x13\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00S\xf2\x00\x00K\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\xd3\xf1\x00\x00\x05\x00\x00\x00,\xf1\x00\x00\x05\x00\x00\x00\xd3\xf1\x00\x00\x05\x00\x00\x00\x9e\xf2\x00\x00\x05\x00\x00\x00\x9c\xe3\x00\x00\b\x00\x00\x00o\xef\x00\x00\x0e\x00\x00\x00\xa3\xf2\x00\x00\x1f\x00\x00\x00L\x8d\x00\x00\x13\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc2\xf2\x00\x00\x1f\x00\x00\x00\x00\x00\x00\x00\xe1\xf2\x00\x00\x06\x00\x00\x00\xe7\xf2\x00\x00\x05\x00\x00\x00\xe1\xf2\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf7\xe2\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xec\xf2\x00\x00'\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc2\xf2\x00\x00\x1f\x00\x00\x00\x00\x00\x00\x00\xab\xf1\x00\x00\x05\x00\x00\x00\xe7\xf2\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf7\xe2\x00\x00\x05\x00\x00\x00\x13\xf3\x00\x00\x05\x00\x00\x00\x18\xf3\x00\x00\x16\x00\x00\x00\xe8\x97\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00.\xf3\x00\x005\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\xab\xf1\x00\x00\x05\x00\x00\x00\x8e\xf3\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe1\xf2\x00\x00\x06\x00\x00\x00\xf7\xe2\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x94\xf3\x00\x001\x00\x00\x00\xe8\x97\x00\x00\v\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00.\xf3\x00\x005\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\xab\xf1\x00\x00\x05\x00\x00\x00\x8e\xf3\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe1\xf2\x00\x00\x06\x00\x00\x00\xf7\xe2\x00\x00\x05\x00\x00\x00\xc5\xf3\x00\x00\x06\x00\x00\x00\xcb\xf3\x00\x00T\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00.\xf3\x00\x005\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\xe1\xf2\x00\x00\x06\x00\x00\x00\x1f\xf4\x00\x00\x05\x00\x00\x00\xe1\xf2\x00\x00\x06\x00\x00\x00j\xef\x00\x00\x05\x00\x00\x00\xf7\xe2\x00\x00\x05\x00\x00\x00$\xf4\x00\x00\f\x00\x00\x00\x94\xf3\x00\x001\x00\x00\x00\xe8\x97\x00\x00\v\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x000\xf4\x00\x006\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00f\xf4\x00\x00\x05\x00\x00\x00k\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00c\xe9\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00p\xf4\x00\x00\x13\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x83\xf4\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00\x9d\xf4\x00\x00\x05\x00\x00\x00k\xf4\x00\x00\x05\x00\x00\x00\xa2\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00c\xe9\x00\x00\b\x00\x00\x00\xa7\xf4\x00\x00\x11\x00\x00\x00\xb8\xf4\x00\x00,\x00\x00\x00\x10\x98\x00\x00\x1a\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x83\xf4\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00\x9d\xf4\x00\x00\x05\x00\x00\x00k\xf4\x00\x00\x05\x00\x00\x00\x9d\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00c\xe9\x00\x00\b\x00\x00\x00\xe4\xf4\x00\x00\x18\x00\x00\x00\xfc\xf4\x00\x000\x00\x00\x00\\\x98\x00\x00!\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00,\xf5\x00\x002\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00^\xf5\x00\x00\x05\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00i\x99\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00c\xf5\x00\x00%\x00\x00\x00i\x99\x00\x00\v\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x88\xf5\x00\x00)\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\xb1\xf5\x00\x00\a\x00\x00\x00\xb0\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00i\x99\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb8\xf5\x00\x00\x19\x00\x00\x00\xa8\x8c\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x88\xf5\x00\x00)\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00\xd1\xf5\x00\x00\x05\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00j\xef\x00\x00\x05\x00\x00\x00i\x99\x00\x00\v\x00\x00\x00\xd6\xf5\x00\x00\x03\x00\x00\x00\xd9\xf5\x00\x000\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\t\xf6\x00\x00\x19\x00\x00\x00\x00\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00'\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00@\x99\x00\x00\x13\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00,\xf6\x00\x00'\x00\x00\x00@\x99\x00\x00\x13\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00S\xf6\x00\x00D\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\x97\xf6\x00\x00\x05\x00\x00\x00\xe7\xf2\x00\x00\x05\x00\x00\x00\x97\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00@\x99\x00\x00\x13\x00\x00\x00\x9c\xf6\x00\x00\x11\x00\x00\x00\xad\xf6\x00\x00\x1c\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\xc9\xf6\x00\x004\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\xfd\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00k\xe9\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02\xf7\x00\x008\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00:\xf7\x00\x00I\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\xb1\xf5\x00\x00\a\x00\x00\x00^\xf5\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00w\xe9\x00\x00\r\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x83\xf7\x00\x00)\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xac\xf7\x00\x00)\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xd5\xf7\x00\x00\x03\x00\x00\x00\xd8\xf7\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x84\xe9\x00\x00\x06\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xdd\xf7\x00\x00-\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\n\xf8\x00\x00:\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xd5\xf7\x00\x00\x03\x00\x00\x00\xd8\xf7\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x84\xe9\x00\x00\x06\x00\x00\x00\xff\xef\x00\x00\b\x00\x00\x00D\xf8\x00\x00\x1a\x00\x00\x00č\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\n\xf8\x00\x00:\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00^\xf8\x00\x00\x05\x00\x00\x00\xd8\xf7\x00\x00\x05\x00\x00\x00^\xf8\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x84\xe9\x00\x00\x06\x00\x00\x001\xf0\x00\x00\x10\x00\x00\x00c\xf8\x00\x00\x0e\x00\x00\x00\xfc\x8d\x00\x00\x1e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00q\xf8\x00\x000\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xa1\xf8\x00\x00\x05\x00\x00\x00\xa6\xf8\x00\x00\x05\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00^\xf8\x00\x00\x05\x00\x00\x00\x84\xe9\x00\x00\x06\x00\x00\x001\xf0\x00\x00\x10\x00\x00\x00c\xf8\x00\x00\x0e\x00\x00\x00č\x00\x00\x16\x00\x00\x00\x02\x00\x00\x00\x01\x00\x00\x00q\xf8\x00\x000\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xab\xf8\x00\x00\x05\x00\x00\x00\xb0\xf8\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\x84\xe9\x00\x00\x06\x00\x00\x001\xf0\x00\x00\x10\x00\x00\x00c\xf8\x00\x00\x0e\x00\x00\x00\xfc\x8d\x00\x00\x1e\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\xb6\xf8\x00\x008\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\xee\xf8\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8a\xe9\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf4\xf8\x00\x00\x1d\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x11\xf9\x00\x00<\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00M\xf9\x00\x00\x05\x00\x00\x00R\xf9\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x91\xe9\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf4\xf8\x00\x00\x1d\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00W\xf9\x00\x00\x0e\x00\x00\x00\x00\x00\x00\x00e\xf9\x00\x00\x06\x00\x00\x00k\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00q\xf9\x00\x00\x1c\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00W\xf9\x00\x00\x0e\x00\x00\x00\x00\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00k\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00\x8d\xf9\x00\x00\b\x00\x00\x00\x95\xf9\x00\x00\x1e\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb3\xf9\x00\x001\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00k\xf9\x00\x00\x06\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00\xe4\xf9\x00\x00\x05\x00\x00\x00\xe9\xf9\x00\x00\x1b\x00\x00\x00\x99\x98\x00\x00\r\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb3\xf9\x00\x001\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00k\xf9\x00\x00\x06\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00\x04\xfa\x00\x00\v\x00\x00\x00\x0f\xfa\x00\x00!\x00\x00\x00\xa6\x98\x00\x00\x13\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb3\xf9\x00\x001\x00\x00\x00c\xf3\x00\x00+\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00k\xf9\x00\x00\x06\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00}\x98\x00\x00\a\x00\x00\x005\xfa\x00\x00\x06\x00\x00\x00;\xfa\x00\x00\x1c\x00\x00\x00\xb9\x98\x00\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb3\xf9\x00\x001\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00W\xfa\x00\x00\x06\x00\x00\x00k\xf9\x00\x00\x06\x00\x00\x00W\xfa\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00]\xfa\x00\x00\x0e\x00\x00\x00k\xfa\x00\x00$\x00\x00\x00ǘ\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb3\xf9\x00\x001\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\x8f\xfa\x00\x00\x06\x00\x00\x00k\xf9\x00\x00\x06\x00\x00\x00\x8f\xfa\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00\x95\xfa\x00\x00\t\x00\x00\x00\x9e\xfa\x00\x00\x1f\x00\x00\x00ǘ\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb3\xf9\x00\x001\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\xbd\xfa\x00\x00\x06\x00\x00\x00k\xf9\x00\x00\x06\x00\x00\x00\xbd\xfa\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00\xa4\x8b\x00\x00\x06\x00\x00\x00\xc3\xfa\x00\x00\x1c\x00\x00\x00ݘ\x00\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00W\xf9\x00\x00\x0e\x00\x00\x00\x00\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00k\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00\xdf\xfa\x00\x00\a\x00\x00\x00\xe6\xfa\x00\x00\x1c\x00\x00\x00\xeb\x98\x00\x00\x0f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02\xfb\x00\x00F\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00H\xfb\x00\x00\x05\x00\x00\x00k\xf4\x00\x00\x05\x00\x00\x00H\xfb\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00t\x99\x00\x00\t\x00\x00\x00M\xfb\x00\x00\v\x00\x00\x00X\xfb\x00\x00\x1f\x00\x00\x00t\x99\x00\x00\t\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00w\xfb\x00\x002\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\xa9\xfb\x00\x00\x05\x00\x00\x00\xae\xfb\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00H\xfb\x00\x00\x05\x00\x00\x00t\x99\x00\x00\t\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb3\xfb\x00\x00:\x00\x00\x00\xe8\x97\x00\x00\v\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x02\xfb\x00\x00F\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00H\xfb\x00\x00\x05\x00\x00\x00k\xf4\x00\x00\x05\x00\x00\x00H\xfb\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00t\x99\x00\x00\t\x00\x00\x00\xed\xfb\x00\x00\v\x00\x00\x00\xf8\xfb\x00\x00\x1f\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x17\xfc\x00\x001\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00H\xfc\x00\x00\x05\x00\x00\x00M\xfc\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x004\xe1\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1c\xee\x00\x00\x17\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00S\xfc\x00\x00A\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00\x94\xfc\x00\x00\x06\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00T\xe1\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x9a\xfc\x00\x00%\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xbf\xfc\x00\x00:\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\xf9\xfc\x00\x00\x06\x00\x00\x00\x9d\xf4\x00\x00\x05\x00\x00\x00\xf9\xfc\x00\x00\x06\x00\x00\x00M\xee\x00\x00\x05\x00\x00\x00T\xe1\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x9a\xfc\x00\x00%\x00\x00\x00X\x8c\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\xff\xfc\x00\x00+\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00*\xfd\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf9\xfc\x00\x00\x06\x00\x00\x00T\xe1\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x9a\xfc\x00\x00%\x00\x00\x00\xa8\x8c\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x000\xfd\x00\x00J\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00z\xfd\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x14\xe2\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x7f\xfd\x00\x00 \x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x9f\xfd\x00\x00W\x00\x00\x00\x8d\xf0\x00\x007\x00\x00\x00\xf6\xfd\x00\x00\x06\x00\x00\x00\x97\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00v\xe4\x00\x00\x14\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xfc\xfd\x00\x00&\x00\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xb3\xf9\x00\x001\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00k\xf9\x00\x00\x06\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00\"\xfe\x00\x00\r\x00\x00\x00/\xfe\x00\x009\x00\x00\x00\xfa\x98\x00\x00\x15\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb3\xf9\x00\x001\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00k\xf9\x00\x00\x06\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00h\xfe\x00\x00\x13\x00\x00\x00{\xfe\x00\x00?\x00\x00\x00\x0f\x99\x00\x00\x1b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb3\xf9\x00\x001\x00\x00\x00c\xf3\x00\x00+\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00k\xf9\x00\x00\x06\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00}\x98\x00\x00\a\x00\x00\x00\xba\xfe\x00\x00\x0e\x00\x00\x00\xc8\xfe\x00\x00:\x00\x00\x00*\x99\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\xff\x00\x00\x14\x00\x00\x00\x00\x00\x00\x00\x16\xff\x00\x00\x05\x00\x00\x00\x1b\xff\x00\x00\x05\x00\x00\x00\x16\xff\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x9a\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00 \xff\x00\x00%\x00\x00\x00\x05\x9a\x00\x00\x05\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00E\xff\x00\x00&\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\xcc\xf0\x00\x00\x05\x00\x00\x00k\xff\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x16\xff\x00\x00\x05\x00\x00\x00\x05\x9a\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00p\xff\x00\x00#\x00\x00\x00 \x9a\x00\x00\x16\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\xff\x00\x00\x14\x00\x00\x00\x00\x00\x00\x00\x93\xff\x00\x00\x05\x00\x00\x00\x1b\xff\x00\x00\x05\x00\x00\x00\x93\xff\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x9a\x00\x00\x05\x00\x00\x00\x98\xff\x00\x00\x10\x00\x00\x00\xa8\xff\x00\x00\x1c\x00\x00\x00 \x9a\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\xff\x00\x00\x14\x00\x00\x00\x00\x00\x00\x00\x16\xff\x00\x00\x05\x00\x00\x00\x1b\xff\x00\x00\x05\x00\x00\x00\x16\xff\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x9a\x00\x00\x05\x00\x00\x00\xe4\xf9\x00\x00\x05\x00\x00\x00\xc4\xff\x00\x00\x1d\x00\x00\x006\x9a\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xe1\xff\x00\x00&\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\x1b\xff\x00\x00\x05\x00\x00\x00\x1b\xff\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x9a\x00\x00\x05\x00\x00\x00\a\x00\x01\x00\x11\x00\x00\x00\x18\x00\x01\x00\x1c\x00\x00\x00A\x9a\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x004\x00\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\xa9\xee\x00\x00\a\x00\x00\x00\xcc\xf0\x00\x00\x05\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1a\x8e\x00\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00F\x00\x01\x00$\x00\x00\x00\x1a\x8e\x00\x00\x0e\x00\x00\x00\x02\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x004\x00\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00j\x00\x01\x00\x05\x00\x00\x00\xcc\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1a\x8e\x00\x00\x0e\x00\x00\x00o\x00\x01\x00\x0f\x00\x00\x00~\x00\x01\x00$\x00\x00\x00\xb4\x8e\x00\x00\x1e\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x004\x00\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\xa9\xee\x00\x00\a\x00\x00\x00\xcc\xf0\x00\x00\x05\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1a\x8e\x00\x00\x0e\x00\x00\x00\xa2\x00\x01\x00\n\x00\x00\x00\xac\x00\x01\x005\x00\x00\x00T\x8e\x00\x00\x19\x00\x00\x00\x02\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe1\x00\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00j\x00\x01\x00\x05\x00\x00\x00\xf2\x00\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\xe9\x00\x00\n\x00\x00\x00\xa4\x8b\x00\x00\x06\x00\x00\x00\xf8\x00\x01\x00\x12\x00\x00\x00Ҏ\x00\x00\x11\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe1\x00\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00f\xf4\x00\x00\x05\x00\x00\x00\xf2\x00\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\xe9\x00\x00\n\x00\x00\x00\xf8\x8e\x00\x00\n\x00\x00\x00\n\x01\x01\x00\x16\x00\x00\x00\xe3\x8e\x00\x00\x15\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe1\x00\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00 \x01\x01\x00\x05\x00\x00\x00\xf2\x00\x01\x00\x06\x00\x00\x00 \x01\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\xe9\x00\x00\n\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00%\x01\x01\x00\x1d\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe1\x00\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00B\x01\x01\x00\x06\x00\x00\x00\xf2\x00\x01\x00\x06\x00\x00\x00B\x01\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\xe9\x00\x00\n\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00H\x01\x01\x00\x13\x00\x00\x00D\x8f\x00\x00\x12\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe1\x00\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00B\x01\x01\x00\x06\x00\x00\x00\xf2\x00\x01\x00\x06\x00\x00\x00B\x01\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\xe9\x00\x00\n\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00[\x01\x01\x00\x1a\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe1\x00\x01\x00\x11\x00\x00\x00\x00\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00\xf2\x00\x01\x00\x06\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\xe9\x00\x00\n\x00\x00\x00я\x00\x00\x05\x00\x00\x00u\x01\x01\x00\x11\x00\x00\x00\xc1\x8f\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe1\x00\x01\x00\x11\x00\x00\x00\x00\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00\xf2\x00\x01\x00\x06\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\xe9\x00\x00\n\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00\x86\x01\x01\x00\x18\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x9e\x01\x01\x00)\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00j\x00\x01\x00\x05\x00\x00\x00f\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00 \x01\x01\x00\x05\x00\x00\x00\x96\xe9\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf5\x01\x01\x00\x17\x00\x00\x00Ҏ\x00\x00\x11\x00\x00\x00\x02\x01\x00\x00\x01\x00\x00\x00\x9e\x01\x01\x00)\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\f\x02\x01\x00\x06\x00\x00\x00\f\x02\x01\x00\x06\x00\x00\x00\f\x02\x01\x00\x06\x00\x00\x00B\x01\x01\x00\x06\x00\x00\x00\x96\xe9\x00\x00\n\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00H\x01\x01\x00\x13\x00\x00\x00\x88\x8f\x00\x00\x19\x00\x00\x00\x02\x00\x00\x00\x01\x00\x00\x00\x9e\x01\x01\x00)\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\f\x02\x01\x00\x06\x00\x00\x00\f\x02\x01\x00\x06\x00\x00\x00\f\x02\x01\x00\x06\x00\x00\x00B\x01\x01\x00\x06\x00\x00\x00\x96\xe9\x00\x00\n\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00[\x01\x01\x00\x1a\x00\x00\x00\xa1\x8f\x00\x00 \x00\x00\x00\x02\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x12\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00(\x02\x01\x00\x06\x00\x00\x00.\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf1\xe1\x00\x00\x0f\x00\x00\x00\xa4\x8b\x00\x00\x06\x00\x00\x004\x02\x01\x00\x17\x00\x00\x00Ҏ\x00\x00\x11\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x12\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00(\x02\x01\x00\x06\x00\x00\x00.\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf1\xe1\x00\x00\x0f\x00\x00\x00\xf8\x8e\x00\x00\n\x00\x00\x00K\x02\x01\x00\x1b\x00\x00\x00\xe3\x8e\x00\x00\x15\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x12\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00f\x02\x01\x00\a\x00\x00\x00.\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf1\xe1\x00\x00\x0f\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00m\x02\x01\x00\"\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x12\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00(\x02\x01\x00\x06\x00\x00\x00.\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf1\xe1\x00\x00\x0f\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00\x8f\x02\x01\x00\x18\x00\x00\x00D\x8f\x00\x00\x12\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x12\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00(\x02\x01\x00\x06\x00\x00\x00.\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf1\xe1\x00\x00\x0f\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00\xa7\x02\x01\x00\x1f\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x12\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00.\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf1\xe1\x00\x00\x0f\x00\x00\x00я\x00\x00\x05\x00\x00\x00\xc6\x02\x01\x00\x16\x00\x00\x00\xc1\x8f\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x12\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00.\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf1\xe1\x00\x00\x0f\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00\xdc\x02\x01\x00\x1d\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf9\x02\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x12\x03\x01\x00\x05\x00\x00\x00\x17\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa0\xe9\x00\x00\x12\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00\x1d\x03\x01\x00\"\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf9\x02\x01\x00\x19\x00\x00\x00\x00\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00\x17\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa0\xe9\x00\x00\x12\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00?\x03\x01\x00\x1f\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf9\x02\x01\x00\x19\x00\x00\x00\x00\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00\x17\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa0\xe9\x00\x00\x12\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00^\x03\x01\x00\x1d\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00{\x03\x01\x00%\x00\x00\x00\x00\x00\x00\x00\xa0\x03\x01\x00\x05\x00\x00\x00\xa5\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\xe0\x00\x00\x1a\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00m\x02\x01\x00\"\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00{\x03\x01\x00%\x00\x00\x00\x00\x00\x00\x00\xa0\x03\x01\x00\x05\x00\x00\x00\xa5\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\xe0\x00\x00\x1a\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00\xa7\x02\x01\x00\x1f\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00{\x03\x01\x00%\x00\x00\x00\x00\x00\x00\x00\xa0\x03\x01\x00\x05\x00\x00\x00\xa5\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\xe0\x00\x00\x1a\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00\xdc\x02\x01\x00\x1d\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00{\x03\x01\x00%\x00\x00\x00\x00\x00\x00\x00\xa0\x03\x01\x00\x05\x00\x00\x00\xa5\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\xe0\x00\x00\x1a\x00\x00\x00\x9c\x94\x00\x00\a\x00\x00\x00\xab\x03\x01\x00\x0e\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb9\x03\x01\x00,\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xe5\x03\x01\x00\x05\x00\x00\x00\xea\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe8\xe0\x00\x00\x16\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00\xf0\x03\x01\x00*\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xb9\x03\x01\x00,\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00B\x01\x01\x00\x06\x00\x00\x00\xea\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe8\xe0\x00\x00\x16\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00\x1a\x04\x01\x00'\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00A\x04\x01\x006\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xea\x03\x01\x00\x06\x00\x00\x00\xea\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe8\xe0\x00\x00\x16\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00w\x04\x01\x00)\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xa0\x04\x01\x001\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb2\xe9\x00\x00\b\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00\x1a\x04\x01\x00'\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xd6\x04\x01\x00D\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\x1a\x05\x01\x00\x05\x00\x00\x00\x1f\x05\x01\x00\x05\x00\x00\x00\x1a\x05\x01\x00\x05\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\xb2\xe9\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00$\x05\x01\x00-\x00\x00\x00\x9a\x99\x00\x00\x19\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00Q\x05\x01\x00-\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xab\xf1\x00\x00\x05\x00\x00\x00~\x05\x01\x00\x05\x00\x00\x00\xab\xf1\x00\x00\x05\x00\x00\x00\x1a\x05\x01\x00\x05\x00\x00\x00\xb2\xe9\x00\x00\b\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00\x1a\x04\x01\x00'\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x83\x05\x01\x00-\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\xb5\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xab\xf1\x00\x00\x05\x00\x00\x00\xb2\xe9\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xba\x05\x01\x00\x11\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\xcb\x05\x01\x00H\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb2\xe9\x00\x00\b\x00\x00\x00\x13\x06\x01\x00\x10\x00\x00\x00#\x06\x01\x00+\x00\x00\x00\x9a\x99\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xa0\x04\x01\x001\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb2\xe9\x00\x00\b\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00\xf0\x03\x01\x00*\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xa0\x04\x01\x001\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb2\xe9\x00\x00\b\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00N\x06\x01\x008\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x86\x06\x01\x00B\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc8\x06\x01\x00\n\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00\xd2\x06\x01\x00;\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x86\x06\x01\x00B\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc8\x06\x01\x00\n\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00\r\a\x01\x008\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x01\x00\x00\x00\x00\x86\x06\x01\x00B\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc8\x06\x01\x00\n\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00E\a\x01\x006\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x01\x00\x00\x00\x00{\a\x01\x00@\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00֙\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xbb\a\x01\x00\x0f\x00\x00\x00֙\x00\x00\v\x00\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00{\a\x01\x00@\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00֙\x00\x00\v\x00\x00\x00\xca\a\x01\x00\f\x00\x00\x00\xd6\a\x01\x00\x19\x00\x00\x00\xed\x99\x00\x00\x18\x00\x00\x00\x01\x00\x00\x01\x00\x00\x00\x00\xef\a\x01\x00>\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00֙\x00\x00\v\x00\x00\x00-\b\x01\x00\x06\x00\x00\x003\b\x01\x002\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x02\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00e\b\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\xab\xf8\x00\x00\x05\x00\x00\x00w\b\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xba\xe9\x00\x00\f\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00|\b\x01\x00=\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00e\b\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00H\xfc\x00\x00\x05\x00\x00\x00w\b\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xba\xe9\x00\x00\f\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00\xb9\b\x01\x00:\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00e\b\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\xf3\b\x01\x00\x05\x00\x00\x00w\b\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xba\xe9\x00\x00\f\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00\xf8\b\x01\x008\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\t\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\xab\xf8\x00\x00\x05\x00\x00\x00>\t\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00G\xe4\x00\x00\a\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00D\t\x01\x00(\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\t\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00l\t\x01\x00\x06\x00\x00\x00>\t\x01\x00\x06\x00\x00\x00l\t\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00G\xe4\x00\x00\a\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00r\t\x01\x00%\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\t\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\x97\t\x01\x00\x06\x00\x00\x00>\t\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00G\xe4\x00\x00\a\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00\x9d\t\x01\x00#\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xc0\t\x01\x00/\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\xef\t\x01\x00\x06\x00\x00\x00e\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00l\t\x01\x00\x06\x00\x00\x00G\xe4\x00\x00\a\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00r\t\x01\x00%\x00\x00\x00\xa1\x8f\x00\x00 \x00\x00\x00\x02\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf5\t\x01\x00\n\x00\x00\x00\x00\x00\x00\x00\x97\xf6\x00\x00\x05\x00\x00\x00\x1f\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00j\xe3\x00\x00\x04\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00\xff\t\x01\x00 \x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf5\t\x01\x00\n\x00\x00\x00\x00\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00\x1f\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00j\xe3\x00\x00\x04\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00\x1f\n\x01\x00\x1d\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00<\n\x01\x00\x1a\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\x1f\x05\x01\x00\x05\x00\x00\x00\x1f\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00j\xe3\x00\x00\x04\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00V\n\x01\x00\x1b\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00q\n\x01\x00\x1d\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\x8e\n\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc6\xe9\x00\x00\v\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00\x93\n\x01\x00.\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00q\n\x01\x00\x1d\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xc1\n\x01\x00\x05\x00\x00\x00\x8e\n\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc6\xe9\x00\x00\v\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00\xc6\n\x01\x00+\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00q\n\x01\x00\x1d\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\x8e\n\x01\x00\x05\x00\x00\x00\x8e\n\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc6\xe9\x00\x00\v\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00\xf1\n\x01\x00)\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1a\v\x01\x00\x1d\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\xb0\xf8\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd3\xe8\x00\x00\f\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00\x1d\x03\x01\x00\"\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x1a\v\x01\x00\x1d\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x007\v\x01\x00\x05\x00\x00\x00\xb0\xf8\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd3\xe8\x00\x00\f\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00?\x03\x01\x00\x1f\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1a\v\x01\x00\x1d\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xb0\xf8\x00\x00\x06\x00\x00\x00\xb0\xf8\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd3\xe8\x00\x00\f\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00^\x03\x01\x00\x1d\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00<\v\x01\x006\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00j\x00\x01\x00\x05\x00\x00\x00\xb0\xf8\x00\x00\x06\x00\x00\x00j\x00\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd3\xe8\x00\x00\f\x00\x00\x00̚\x00\x00\r\x00\x00\x00r\v\x01\x00(\x00\x00\x00\f\x90\x00\x00\x1a\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00<\v\x01\x006\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\xf6\xfd\x00\x00\x06\x00\x00\x00\xb0\xf8\x00\x00\x06\x00\x00\x00\xf6\xfd\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd3\xe8\x00\x00\f\x00\x00\x00\x9a\v\x01\x00\x1c\x00\x00\x00\xb6\v\x01\x00/\x00\x00\x004\x90\x00\x00)\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xe5\v\x01\x00,\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00j\x00\x01\x00\x05\x00\x00\x00\x11\f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf6\xfd\x00\x00\x06\x00\x00\x00\xd3\xe8\x00\x00\f\x00\x00\x00\x9a\v\x01\x00\x1c\x00\x00\x00\xb6\v\x01\x00/\x00\x00\x00\f\x90\x00\x00\x1a\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x17\f\x01\x00-\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xa0\x03\x01\x00\x05\x00\x00\x00D\f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00J\f\x01\x00\x06\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00P\f\x01\x004\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x17\f\x01\x00-\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00l\t\x01\x00\x06\x00\x00\x00D\f\x01\x00\x06\x00\x00\x00l\t\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00J\f\x01\x00\x06\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00\x84\f\x01\x001\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb5\f\x01\x00&\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00j\x00\x01\x00\x05\x00\x00\x00\xdb\f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00l\t\x01\x00\x06\x00\x00\x00J\f\x01\x00\x06\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00\x84\f\x01\x001\x00\x00\x00D\x8f\x00\x00\x12\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x17\f\x01\x00-\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00D\f\x01\x00\x06\x00\x00\x00D\f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00J\f\x01\x00\x06\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00\xe1\f\x01\x00/\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x10\r\x01\x00#\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x003\r\x01\x00\x06\x00\x00\x009\r\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00>\r\x01\x00\n\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00H\r\x01\x00%\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x10\r\x01\x00#\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x009\r\x01\x00\x05\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00>\r\x01\x00\n\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00m\r\x01\x00\"\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x8f\r\x01\x00=\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x003\r\x01\x00\x06\x00\x00\x00\xcc\r\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00>\r\x01\x00\n\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00m\r\x01\x00\"\x00\x00\x00\xa1\x8f\x00\x00 \x00\x00\x00\x02\x00\x00\x00\x01\x00\x00\x00\x10\r\x01\x00#\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x009\r\x01\x00\x05\x00\x00\x009\r\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00>\r\x01\x00\n\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00\xd2\r\x01\x00 \x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf2\r\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x9d\xf4\x00\x00\x05\x00\x00\x00\x04\x0e\x01\x00\x06\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00&\xe4\x00\x00\v\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00\n\x0e\x01\x001\x00\x00\x00D\x8f\x00\x00\x12\x00\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf2\r\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00;\x0e\x01\x00\x05\x00\x00\x00\x04\x0e\x01\x00\x06\x00\x00\x00;\x0e\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00&\xe4\x00\x00\v\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00@\x0e\x01\x008\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf2\r\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x04\x0e\x01\x00\x06\x00\x00\x00\x04\x0e\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00&\xe4\x00\x00\v\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00x\x0e\x01\x00;\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf2\r\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x04\x0e\x01\x00\x06\x00\x00\x00\x04\x0e\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00&\xe4\x00\x00\v\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00\xb3\x0e\x01\x006\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xe9\x0e\x01\x00-\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\x16\x0f\x01\x00\x05\x00\x00\x00\x1b\x0f\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00&\xe4\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xba\x05\x01\x00\x11\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00 \x0f\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x16\x0f\x01\x00\x05\x00\x00\x000\x0f\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00l\xe2\x00\x00\x14\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x005\x0f\x01\x00\x1f\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00 \x0f\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x16\x0f\x01\x00\x05\x00\x00\x000\x0f\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00l\xe2\x00\x00\x14\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00T\x0f\x01\x00\x1c\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00 \x0f\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x16\x0f\x01\x00\x05\x00\x00\x000\x0f\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00l\xe2\x00\x00\x14\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00p\x0f\x01\x00\x1a\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8a\x0f\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\xef\t\x01\x00\x06\x00\x00\x00\x98\x0f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9e\x0f\x01\x00\a\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00\xa5\x0f\x01\x00/\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8a\x0f\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\xef\t\x01\x00\x06\x00\x00\x00\x98\x0f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9e\x0f\x01\x00\a\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00\xd4\x0f\x01\x00,\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8a\x0f\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\xef\t\x01\x00\x06\x00\x00\x00\x98\x0f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9e\x0f\x01\x00\a\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00\x00\x10\x01\x00*\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00*\x10\x01\x00H\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00r\x10\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x90\x99\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00w\x10\x01\x00\x1f\x00\x00\x00\x90\x99\x00\x00\n\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\xa7\x10\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\xe1\x00\x00\x06\x00\x00\x00\xad\x10\x01\x00\x04\x00\x00\x00\xb1\x10\x01\x007\x00\x00\x00]\x90\x00\x00\v\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\xe8\x10\x01\x00\x06\x00\x00\x00\xa7\x10\x01\x00\x06\x00\x00\x00\xe8\x10\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\xe1\x00\x00\x06\x00\x00\x00\xee\x10\x01\x00\x0e\x00\x00\x00\xfc\x10\x01\x00@\x00\x00\x00\x84\x90\x00\x00\x15\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00<\x11\x01\x00\x06\x00\x00\x00\xa7\x10\x01\x00\x06\x00\x00\x00<\x11\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\xe1\x00\x00\x06\x00\x00\x00B\x11\x01\x00\x0e\x00\x00\x00P\x11\x01\x00D\x00\x00\x00\xbc\x90\x00\x00\x15\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\x94\x11\x01\x00\x06\x00\x00\x00\xa7\x10\x01\x00\x06\x00\x00\x00\x94\x11\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\xe1\x00\x00\x06\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00\x9a\x11\x01\x00:\x00\x00\x00\xf8\x90\x00\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\xf9\xfc\x00\x00\x06\x00\x00\x00\xa7\x10\x01\x00\x06\x00\x00\x00\xf9\xfc\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\xe1\x00\x00\x06\x00\x00\x00\xd4\x11\x01\x00\f\x00\x00\x00\xe0\x11\x01\x00b\x00\x00\x00$\x91\x00\x00\x13\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\xe8\x10\x01\x00\x06\x00\x00\x00\xa7\x10\x01\x00\x06\x00\x00\x00\xe8\x10\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\xe1\x00\x00\x06\x00\x00\x00B\x12\x01\x00\x16\x00\x00\x00X\x12\x01\x00v\x00\x00\x007\x91\x00\x00\x1d\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00<\x11\x01\x00\x06\x00\x00\x00\xa7\x10\x01\x00\x06\x00\x00\x00<\x11\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\xe1\x00\x00\x06\x00\x00\x00\xce\x12\x01\x00\x14\x00\x00\x00\xe2\x12\x01\x00T\x00\x00\x00T\x91\x00\x00\x1b\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\xa7\x10\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\xe1\x00\x00\x06\x00\x00\x00\xa4\x8b\x00\x00\x06\x00\x00\x006\x13\x01\x009\x00\x00\x00o\x91\x00\x00\r\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x96\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\xa7\x10\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\xe1\x00\x00\x06\x00\x00\x00\xaa\x8b\x00\x00\v\x00\x00\x00o\x13\x01\x00=\x00\x00\x00\x98\x91\x00\x00\x12\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xac\x13\x01\x00 \x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\xa7\x10\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\xe1\x00\x00\x06\x00\x00\x00\xcc\x13\x01\x00\x06\x00\x00\x00\xd2\x13\x01\x009\x00\x00\x00̑\x00\x00\r\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v\x14\x01\x00\x0f\x00\x00\x00\x00\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\x1a\x14\x01\x00\x06\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00m\x97\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00 \x14\x01\x00 \x00\x00\x00m\x97\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00@\x14\x01\x002\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00r\x14\x01\x00\x05\x00\x00\x00w\x14\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00m\x97\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00|\x14\x01\x00%\x00\x00\x00]\x90\x00\x00\v\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\xa1\x14\x01\x00D\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xe5\x14\x01\x00\x06\x00\x00\x00\xeb\x14\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00˙\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf1\x14\x01\x00\x1a\x00\x00\x00˙\x00\x00\v\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\v\x15\x01\x00W\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00b\x15\x01\x00\x06\x00\x00\x00\xeb\x14\x01\x00\x06\x00\x00\x00b\x15\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00˙\x00\x00\v\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00h\x15\x01\x00m\x00\x00\x00\xb8\x99\x00\x00\x13\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\v\x15\x01\x00W\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xd5\x15\x01\x00\a\x00\x00\x00\xd5\x15\x01\x00\a\x00\x00\x00\xd5\x15\x01\x00\a\x00\x00\x00\xdc\x15\x01\x00\x06\x00\x00\x00˙\x00\x00\v\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00h\x15\x01\x00m\x00\x00\x00\xb8\x99\x00\x00\x13\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe2\x15\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\xf3\x15\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xbf\xe3\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf9\x15\x01\x00\x14\x00\x00\x00]\x90\x00\x00\v\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\r\x16\x01\x00=\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\xe7\xf2\x00\x00\x05\x00\x00\x00J\x16\x01\x00\x05\x00\x00\x00\xe7\xf2\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00X\x9a\x00\x00\x05\x00\x00\x000\xe9\x00\x00\a\x00\x00\x00O\x16\x01\x00\x15\x00\x00\x00X\x9a\x00\x00\x05\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00d\x16\x01\x000\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\x94\x16\x01\x00\x05\x00\x00\x00\x99\x16\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe7\xf2\x00\x00\x05\x00\x00\x00X\x9a\x00\x00\x05\x00\x00\x000\xe9\x00\x00\a\x00\x00\x00\x9f\x16\x01\x00X\x00\x00\x00\x93\x9a\x00\x00\a\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\r\x16\x01\x00=\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00j\xef\x00\x00\x05\x00\x00\x00J\x16\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00X\x9a\x00\x00\x05\x00\x00\x00\xe4\xf9\x00\x00\x05\x00\x00\x00\xf7\x16\x01\x00\x13\x00\x00\x00X\x9a\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\r\x16\x01\x00=\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\x94\x16\x01\x00\x05\x00\x00\x00J\x16\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00X\x9a\x00\x00\x05\x00\x00\x00\n\x17\x01\x00\v\x00\x00\x00\x15\x17\x01\x00\x19\x00\x00\x00z\x9a\x00\x00\x11\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\r\x16\x01\x00=\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00.\x17\x01\x00\x05\x00\x00\x00J\x16\x01\x00\x05\x00\x00\x00.\x17\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00X\x9a\x00\x00\x05\x00\x00\x003\x17\x01\x00\a\x00\x00\x00:\x17\x01\x00\x15\x00\x00\x00z\x9a\x00\x00\x11\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\r\x16\x01\x00=\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00J\x16\x01\x00\x05\x00\x00\x00J\x16\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00X\x9a\x00\x00\x05\x00\x00\x00O\x17\x01\x00\x02\x00\x00\x00Q\x17\x01\x00\x10\x00\x00\x00\x8b\x9a\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00a\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00z\x17\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00`\xe4\x00\x00\b\x00\x00\x00\xaa\x8b\x00\x00\v\x00\x00\x00\x80\x17\x01\x00\x1d\x00\x00\x00\xf8\x91\x00\x00\x14\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00a\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00z\x17\x01\x00\x06\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00`\xe4\x00\x00\b\x00\x00\x00\xad\x10\x01\x00\x04\x00\x00\x00\xa2\x17\x01\x00\x17\x00\x00\x00\f\x92\x00\x00\r\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb9\x17\x01\x00\x18\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\xd1\x17\x01\x00\x05\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00`\xe4\x00\x00\b\x00\x00\x00\xad\x10\x01\x00\x04\x00\x00\x00\xa2\x17\x01\x00\x17\x00\x00\x00\x19\x92\x00\x00\x11\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00a\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\xd6\x17\x01\x00\x06\x00\x00\x00z\x17\x01\x00\x06\x00\x00\x00\xd6\x17\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00`\xe4\x00\x00\b\x00\x00\x00\xee\x10\x01\x00\x0e\x00\x00\x00\xdc\x17\x01\x00 \x00\x00\x00*\x92\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00a\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00z\x17\x01\x00\x06\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00`\xe4\x00\x00\b\x00\x00\x00k\x9b\x00\x00\x05\x00\x00\x00\xfc\x17\x01\x00 \x00\x00\x00X\x92\x00\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00a\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00z\x17\x01\x00\x06\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00`\xe4\x00\x00\b\x00\x00\x00\x1c\x18\x01\x00\x10\x00\x00\x00,\x18\x01\x000\x00\x00\x00|\x92\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00a\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00z\x17\x01\x00\x06\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00`\xe4\x00\x00\b\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00\\\x18\x01\x00\"\x00\x00\x00\x95\x92\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00a\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00z\x17\x01\x00\x06\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00`\xe4\x00\x00\b\x00\x00\x00~\x18\x01\x00\x12\x00\x00\x00\x90\x18\x01\x002\x00\x00\x00\xbc\x92\x00\x00\x1b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00a\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00z\x17\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00`\xe4\x00\x00\b\x00\x00\x00\xc2\x18\x01\x00\v\x00\x00\x00\xcd\x18\x01\x00\x1d\x00\x00\x00ג\x00\x00\x14\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xea\x18\x01\x00,\x00\x00\x00\x16\x19\x01\x00*\x00\x00\x00@\x19\x01\x00\x05\x00\x00\x00E\x19\x01\x00\x05\x00\x00\x00@\x19\x01\x00\x05\x00\x00\x00J\x19\x01\x00\x05\x00\x00\x00`\xe4\x00\x00\b\x00\x00\x00O\x19\x01\x00\n\x00\x00\x00Y\x19\x01\x00=\x00\x00\x00\xf8\x91\x00\x00\x14\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x96\x19\x01\x00/\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\xc5\x19\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xca\x19\x01\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xd2\x19\x01\x00\x0e\x00\x00\x00X\x92\x00\x00\x0e\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xe0\x19\x01\x00*\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\n\x1a\x01\x00\x05\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x0f\x1a\x01\x00\t\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x18\x1a\x01\x00\v\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00#\x1a\x01\x00\x1f\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00B\x1a\x01\x00\x05\x00\x00\x00G\x1a\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x0f\x1a\x01\x00\t\x00\x00\x00\xc2\x18\x01\x00\v\x00\x00\x00L\x1a\x01\x00\x1e\x00\x00\x00ג\x00\x00\x14\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00#\x1a\x01\x00\x1f\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xf6\xfd\x00\x00\x06\x00\x00\x00G\x1a\x01\x00\x05\x00\x00\x00\xf6\xfd\x00\x00\x06\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x0f\x1a\x01\x00\t\x00\x00\x00\xaa\x8b\x00\x00\v\x00\x00\x00j\x1a\x01\x00\x1e\x00\x00\x00\xf8\x91\x00\x00\x14\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00#\x1a\x01\x00\x1f\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\x88\x1a\x01\x00\x06\x00\x00\x00G\x1a\x01\x00\x05\x00\x00\x00\xf6\xfd\x00\x00\x06\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x0f\x1a\x01\x00\t\x00\x00\x00\xad\x10\x01\x00\x04\x00\x00\x00\x8e\x1a\x01\x00\x17\x00\x00\x00\f\x92\x00\x00\r\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00#\x1a\x01\x00\x1f\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xf6\xfd\x00\x00\x06\x00\x00\x00G\x1a\x01\x00\x05\x00\x00\x00\xf6\xfd\x00\x00\x06\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x0f\x1a\x01\x00\t\x00\x00\x00k\x9b\x00\x00\x05\x00\x00\x00\xa5\x1a\x01\x00\x18\x00\x00\x00X\x92\x00\x00\x0e\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00#\x1a\x01\x00\x1f\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\x88\x1a\x01\x00\x06\x00\x00\x00G\x1a\x01\x00\x05\x00\x00\x00\xf6\xfd\x00\x00\x06\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x0f\x1a\x01\x00\t\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00\xbd\x1a\x01\x00\x1a\x00\x00\x00\x95\x92\x00\x00\x10\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd7\x1a\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00~\x05\x01\x00\x05\x00\x00\x00\xeb\x1a\x01\x00\x06\x00\x00\x00~\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf1\x1a\x01\x00-\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1e\x1b\x01\x00\x13\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x001\x1b\x01\x00\x05\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00~\x05\x01\x00\x05\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x006\x1b\x01\x00*\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd7\x1a\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\xeb\x1a\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00`\x1b\x01\x00\n\x00\x00\x00j\x1b\x01\x004\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd7\x1a\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\xeb\x1a\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\x9e\x1b\x01\x00\x12\x00\x00\x00\xb0\x1b\x01\x00G\x00\x00\x00D\x93\x00\x00\x1b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd7\x1a\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\xeb\x1a\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\xf7\x1b\x01\x00\r\x00\x00\x00\x04\x1c\x01\x00H\x00\x00\x00_\x93\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd7\x1a\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\xeb\x1a\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00L\x1c\x01\x00\x13\x00\x00\x00_\x1c\x01\x00U\x00\x00\x00\x8c\x93\x00\x00\x1c\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd7\x1a\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\xb4\x1c\x01\x00\x06\x00\x00\x00\xeb\x1a\x01\x00\x06\x00\x00\x00\xb4\x1c\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\xba\x1c\x01\x00\x14\x00\x00\x00\xce\x1c\x01\x00N\x00\x00\x00\xa8\x93\x00\x00\x1d\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd7\x1a\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\xb4\x1c\x01\x00\x06\x00\x00\x00\xeb\x1a\x01\x00\x06\x00\x00\x00\xb4\x1c\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\x1c\x1d\x01\x00\x1a\x00\x00\x006\x1d\x01\x00[\x00\x00\x00\xe0\x93\x00\x00#\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd7\x1a\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\xeb\x1a\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\xb5\x8b\x00\x00\x06\x00\x00\x00\x91\x1d\x01\x00.\x00\x00\x00\x03\x94\x00\x00\x0f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd7\x1a\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\xbf\x1d\x01\x00\x06\x00\x00\x00\xeb\x1a\x01\x00\x06\x00\x00\x00\xbf\x1d\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\xaa\x8b\x00\x00\v\x00\x00\x00\xc5\x1d\x01\x002\x00\x00\x00,\x94\x00\x00\x14\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd7\x1a\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\xf7\x1d\x01\x00\x06\x00\x00\x00\xeb\x1a\x01\x00\x06\x00\x00\x00\xf7\x1d\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\xfd\x1d\x01\x00\f\x00\x00\x00\t\x1e\x01\x003\x00\x00\x00@\x94\x00\x00\x15\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00<\x1e\x01\x00+\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00g\x1e\x01\x00\x05\x00\x00\x00\xeb\x1a\x01\x00\x06\x00\x00\x00g\x1e\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\xcc\x13\x01\x00\x06\x00\x00\x00l\x1e\x01\x00.\x00\x00\x00t\x94\x00\x00\x0f\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x9a\x1e\x01\x00B\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xdc\x1e\x01\x00\a\x00\x00\x00\xe3\x1e\x01\x00\x06\x00\x00\x00\xdc\x1e\x01\x00\a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd1\xe9\x00\x00\x03\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xe9\x1e\x01\x00&\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x0f\x1f\x01\x00>\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00M\x1f\x01\x00\a\x00\x00\x00T\x1f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xdc\x1e\x01\x00\a\x00\x00\x00\xd1\xe9\x00\x00\x03\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00Z\x1f\x01\x001\x00\x00\x00\xc1\x8f\x00\x00\x10\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x0f\x1f\x01\x00>\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00M\x1f\x01\x00\a\x00\x00\x00T\x1f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xdc\x1e\x01\x00\a\x00\x00\x00\xd1\xe9\x00\x00\x03\x00\x00\x00\x8b\x1f\x01\x00\x0f\x00\x00\x00\x9a\x1f\x01\x00\x11\x00\x00\x00D\x8f\x00\x00\x12\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xab\x1f\x01\x00\f\x00\x00\x00\x00\x00\x00\x00\xb7\x1f\x01\x00\x06\x00\x00\x00\xbd\x1f\x01\x00\a\x00\x00\x00\xb7\x1f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\xad\x10\x01\x00\x04\x00\x00\x00\xc4\x1f\x01\x00\x0e\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd2\x1f\x01\x00\f\x00\x00\x00\x00\x00\x00\x00\xde\x1f\x01\x00\x06\x00\x00\x00\xe4\x1f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb7\x1f\x01\x00\x06\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\xad\x10\x01\x00\x04\x00\x00\x00\xc4\x1f\x01\x00\x0e\x00\x00\x00\x12\x97\x00\x00\f\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xab\x1f\x01\x00\f\x00\x00\x00\x00\x00\x00\x00\xde\x1f\x01\x00\x06\x00\x00\x00\xbd\x1f\x01\x00\a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\xa4\x8b\x00\x00\x06\x00\x00\x00\xea\x1f\x01\x00\x10\x00\x00\x00\x1e\x97\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xab\x1f\x01\x00\f\x00\x00\x00\x00\x00\x00\x00\xde\x1f\x01\x00\x06\x00\x00\x00\xbd\x1f\x01\x00\a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\xaa\x8b\x00\x00\v\x00\x00\x00\xfa\x1f\x01\x00\x15\x00\x00\x00*\x97\x00\x00\x11\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xab\x1f\x01\x00\f\x00\x00\x00\x00\x00\x00\x00\xb7\x1f\x01\x00\x06\x00\x00\x00\x0f \x01\x00\x06\x00\x00\x00\xb7\x1f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\x15 \x01\x00\x06\x00\x00\x00\x1b \x01\x00\x1d\x00\x00\x00;\x97\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x008 \x01\x007\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\xe4\x1f\x01\x00\x06\x00\x00\x00\xe4\x1f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb7\x1f\x01\x00\x06\x00\x00\x00\r\x97\x00\x00\x05\x00\x00\x00\x15 \x01\x00\x06\x00\x00\x00\x1b \x01\x00\x1d\x00\x00\x00Z\x97\x00\x00\x13\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00o \x01\x00\x15\x00\x00\x00\x00\x00\x00\x00\x84 \x01\x00\a\x00\x00\x00\x8b \x01\x00\a\x00\x00\x00\x84 \x01\x00\a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00u\x97\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x92 \x01\x009\x00\x00\x00u\x97\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xcb \x01\x00\x1e\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xe9 \x01\x00\a\x00\x00\x00\xf0 \x01\x00\a\x00\x00\x00\xe9 \x01\x00\a\x00\x00\x00\x84 \x01\x00\a\x00\x00\x00u\x97\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf7 \x01\x00\n\x00\x00\x00]\x90\x00\x00\v\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x01!\x01\x00\x1e\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\x1f!\x01\x00\a\x00\x00\x00&!\x01\x00\a\x00\x00\x00-!\x01\x00\a\x00\x00\x00\xe9 \x01\x00\a\x00\x00\x00u\x97\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x004!\x01\x000\x00\x00\x00\xc1\x8f\x00\x00\x10\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00d!\x01\x00\x1e\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\x82!\x01\x00\x06\x00\x00\x00\x88!\x01\x00\a\x00\x00\x00\x82!\x01\x00\x06\x00\x00\x00-!\x01\x00\a\x00\x00\x00u\x97\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf7 \x01\x00\n\x00\x00\x00]\x90\x00\x00\v\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x8f!\x01\x004\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xc3!\x01\x00\x06\x00\x00\x00\xc9!\x01\x00\x06\x00\x00\x00\xc3!\x01\x00\x06\x00\x00\x00\x82!\x01\x00\x06\x00\x00\x00u\x97\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x004!\x01\x000\x00\x00\x00\xc1\x8f\x00\x00\x10\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x8f!\x01\x004\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\x97\t\x01\x00\x06\x00\x00\x00\x97\t\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc3!\x01\x00\x06\x00\x00\x00u\x97\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf7 \x01\x00\n\x00\x00\x00]\x90\x00\x00\v\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00o \x01\x00\x15\x00\x00\x00\x00\x00\x00\x00\xcf!\x01\x00\a\x00\x00\x00\x8b \x01\x00\a\x00\x00\x00\xcf!\x01\x00\a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00u\x97\x00\x00\x04\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00\xd6!\x01\x003\x00\x00\x00y\x97\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\t\"\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\x17\"\x01\x00\x05\x00\x00\x00\x1c\"\x01\x00\a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc2\xe1\x00\x00\x10\x00\x00\x00\xa0\x97\x00\x00\n\x00\x00\x00#\"\x01\x00%\x00\x00\x00\x85\x97\x00\x00\x1b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\t\"\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\x17\"\x01\x00\x05\x00\x00\x00\x1c\"\x01\x00\a\x00\x00\x00\x17\"\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc2\xe1\x00\x00\x10\x00\x00\x00ї\x00\x00\f\x00\x00\x00H\"\x01\x00'\x00\x00\x00\xb4\x97\x00\x00\x1d\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00o\"\x01\x00I\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00\xb8\"\x01\x00\x06\x00\x00\x00\x1c\"\x01\x00\a\x00\x00\x00\xb8\"\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc2\xe1\x00\x00\x10\x00\x00\x00\xbe\"\x01\x00\b\x00\x00\x00\xc6\"\x01\x00/\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\t\"\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\xf5\"\x01\x00\x06\x00\x00\x00\x1c\"\x01\x00\a\x00\x00\x00\xf5\"\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc2\xe1\x00\x00\x10\x00\x00\x00\xfb\"\x01\x00\v\x00\x00\x00\x06#\x01\x00-\x00\x00\x00\x00\x93\x00\x00\b\x00\x00\x00\x02\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x003#\x01\x00\r\x00\x00\x00\x00\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00@#\x01\x00\x05\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9c\x94\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00E#\x01\x002\x00\x00\x00\x9c\x94\x00\x00\a\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00w#\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\xb4\x1c\x01\x00\x06\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x9c\x94\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00E#\x01\x002\x00\x00\x00Ĕ\x00\x00\t\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00w#\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00@#\x01\x00\x05\x00\x00\x00\xd1\x04\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9c\x94\x00\x00\a\x00\x00\x00\x85#\x01\x00\x0f\x00\x00\x00\x94#\x01\x009\x00\x00\x00\x9c\x94\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x003#\x01\x00\r\x00\x00\x00\x00\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00@#\x01\x00\x05\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9c\x94\x00\x00\a\x00\x00\x00-\b\x01\x00\x06\x00\x00\x00\xcd#\x01\x001\x00\x00\x00Ĕ\x00\x00\t\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe#\x01\x00\"\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\xea\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe8\x94\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00 $\x01\x00\x0e\x00\x00\x00\xe8\x94\x00\x00\f\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe#\x01\x00\"\x00\x00\x00\x00\x00\x00\x00.$\x01\x00\x06\x00\x00\x00\xea\x03\x01\x00\x06\x00\x00\x00.$\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe8\x94\x00\x00\f\x00\x00\x004$\x01\x00\r\x00\x00\x00A$\x01\x00%\x00\x00\x00\xf4\x94\x00\x00\x1a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00f$\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00v$\x01\x00\x05\x00\x00\x00\xe7\xf2\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\x95\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00{$\x01\x00\x1c\x00\x00\x000\x95\x00\x00\n\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00f$\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00\xe7\xf2\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\x95\x00\x00\n\x00\x00\x00\xa4\x8b\x00\x00\x06\x00\x00\x00\x97$\x01\x00\x12\x00\x00\x00d\x95\x00\x00\x11\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00f$\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00\xe7\xf2\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\x95\x00\x00\n\x00\x00\x00\xa9$\x01\x00\x06\x00\x00\x00\xaf$\x01\x00)\x00\x00\x00:\x95\x00\x00\x11\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00f$\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x9d\x17\x01\x00\x05\x00\x00\x00\xe7\xf2\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\x95\x00\x00\n\x00\x00\x00\xd8$\x01\x00\x05\x00\x00\x00\xdd$\x01\x00\x12\x00\x00\x00u\x95\x00\x00\x10\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xef$\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\xc1\n\x01\x00\x05\x00\x00\x00\xfd$\x01\x00\x05\x00\x00\x00\xc1\n\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa0\x95\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02%\x01\x00\x12\x00\x00\x00\xa0\x95\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xef$\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\x14%\x01\x00\x05\x00\x00\x00\x19%\x01\x00\x05\x00\x00\x00\x14%\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa0\x95\x00\x00\b\x00\x00\x00\x1e%\x01\x00\n\x00\x00\x00(%\x01\x00-\x00\x00\x00\xa8\x95\x00\x00\x13\x00\x00\x00\x02\x00\x01\x00\x00\x00\x00\x00U%\x01\x00\x1e\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00s%\x01\x00\x05\x00\x00\x00x%\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc1\n\x01\x00\x05\x00\x00\x00\xa0\x95\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00}%\x01\x00\x1b\x00\x00\x00\xbc\x96\x00\x00\x04\x00\x00\x00\x02\x01\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x98%\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00\xab\xf1\x00\x00\x05\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00ؕ\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xa6%\x01\x00\x12\x00\x00\x00ؕ\x00\x00\b\x00\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb8%\x01\x00!\x00\x00\x00\x00\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\xd9%\x01\x00\x06\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe0\x95\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xdf%\x01\x00 \x00\x00\x00\xe0\x95\x00\x00\f\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xff%\x01\x00\x13\x00\x00\x00\x00\x00\x00\x00\xc1\n\x01\x00\x05\x00\x00\x00\xd9%\x01\x00\x06\x00\x00\x00\xc1\n\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe0\x95\x00\x00\f\x00\x00\x00\xb5\x8b\x00\x00\x06\x00\x00\x00\x12&\x01\x00\x1f\x00\x00\x00\xec\x95\x00\x00\x13\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x001&\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00j\x00\x01\x00\x05\x00\x00\x00C&\x01\x00\x05\x00\x00\x00j\x00\x01\x00\x05\x00\x00\x00,\xf0\x00\x00\x05\x00\x00\x00\xe0\x95\x00\x00\f\x00\x00\x00H&\x01\x00\x06\x00\x00\x00N&\x01\x00,\x00\x00\x00\xff\x95\x00\x00\x17\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00z&\x01\x00\x0f\x00\x00\x00\x00\x00\x00\x00B\x1a\x01\x00\x05\x00\x00\x00\x89&\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\x96\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xdf%\x01\x00 \x00\x00\x000\x96\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8f&\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00\xa5&\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd5\xe2\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xab&\x01\x00\x1a\x00\x00\x000\x96\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00 \x0f\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x000\x0f\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x90\xe2\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xdf%\x01\x00 \x00\x00\x000\x96\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc5&\x01\x00\r\x00\x00\x00\x00\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\xd2&\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd4\xe9\x00\x00\a\x00\x00\x00\xa4\x8b\x00\x00\x06\x00\x00\x00\xd7&\x01\x00\x1f\x00\x00\x008\x96\x00\x00\x0e\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc5&\x01\x00\r\x00\x00\x00\x00\x00\x00\x00\xa2\xf4\x00\x00\x05\x00\x00\x00\xd2&\x01\x00\x05\x00\x00\x00\xa2\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd4\xe9\x00\x00\a\x00\x00\x00\xf6&\x01\x00\a\x00\x00\x00\xfd&\x01\x00 \x00\x00\x00F\x96\x00\x00\x0f\x00\x00\x00\x02\x00\x01\x00\x00\x00\x00\x00\x1d'\x01\x00Q\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\xb0\x05\x01\x00\x05\x00\x00\x00n'\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\x96\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00s'\x01\x00\x16\x00\x00\x00p\x96\x00\x00\n\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x89'\x01\x001\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00n'\x01\x00\x05\x00\x00\x000\xfa\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\x96\x00\x00\n\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00\xba'\x01\x00/\x00\x00\x00z\x96\x00\x00\x12\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xe9'\x01\x001\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\xab\xf1\x00\x00\x05\x00\x00\x00\xab\xf1\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\x96\x00\x00\n\x00\x00\x00̚\x00\x00\r\x00\x00\x00r\v\x01\x00(\x00\x00\x00\x8c\x96\x00\x00\x18\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1a(\x01\x00/\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00e\xf9\x00\x00\x06\x00\x00\x00I(\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x0f\xe3\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00O(\x01\x00\x1f\x00\x00\x00p\x96\x00\x00\n\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x1a(\x01\x00/\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00e\xf9\x00\x00\x06\x00\x00\x00I(\x01\x00\x06\x00\x00\x00e\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x0f\xe3\x00\x00\a\x00\x00\x00ٚ\x00\x00\a\x00\x00\x00n(\x01\x00!\x00\x00\x00z\x96\x00\x00\x12\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x8f(\x01\x00:\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00f\xf4\x00\x00\x05\x00\x00\x00I(\x01\x00\x06\x00\x00\x00f\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x0f\xe3\x00\x00\a\x00\x00\x00\xc9(\x01\x00\b\x00\x00\x00\xd1(\x01\x00&\x00\x00\x00\f\x8f\x00\x00\x1c\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x8f(\x01\x00:\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00f\xf4\x00\x00\x05\x00\x00\x00I(\x01\x00\x06\x00\x00\x00f\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x0f\xe3\x00\x00\a\x00\x00\x00o\x8f\x00\x00\x0e\x00\x00\x00\xf7(\x01\x00N\x00\x00\x00V\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x8f(\x01\x00:\x00\x00\x00\x7f\xf1\x00\x00,\x00\x00\x00f\xf4\x00\x00\x05\x00\x00\x00I(\x01\x00\x06\x00\x00\x00f\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x0f\xe3\x00\x00\a\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00E)\x01\x00L\x00\x00\x00\xe0\x8f\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x91)\x01\x00\x1a\x00\x00\x00\x00\x00\x00\x00\xab\xf8\x00\x00\x05\x00\x00\x00\xab)\x01\x00\x06\x00\x00\x00\xab\xf8\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa4\x96\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02%\x01\x00\x12\x00\x00\x00\xa4\x96\x00\x00\n\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb1)\x01\x00\v\x00\x00\x00\x00\x00\x00\x00\xd1\x17\x01\x00\x05\x00\x00\x00\x16\x0f\x01\x00\x05\x00\x00\x00\xd1\x17\x01\x00\x05\x00\x00\x00\xab\xf8\x00\x00\x05\x00\x00\x00\xa4\x96\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02%\x01\x00\x12\x00\x00\x00\xae\x96\x00\x00\x0e\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\xbc)\x01\x00\x17\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\xd3)\x01\x00\x03\x00\x00\x00\xd6)\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xbc\x96\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xdb)\x01\x00\x18\x00\x00\x00\xbc\x96\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xbc)\x01\x00\x17\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\xf3)\x01\x00\x05\x00\x00\x00\xd6)\x01\x00\x05\x00\x00\x00\xf3)\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xbc\x96\x00\x00\x04\x00\x00\x00\xa4\x8b\x00\x00\x06\x00\x00\x00\xf8)\x01\x00\x12\x00\x00\x00\xc0\x96\x00\x00\v\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\n*\x01\x00/\x00\x00\x00\x00\x00\x00\x00\xf3)\x01\x00\x05\x00\x00\x00\xd6)\x01\x00\x05\x00\x00\x00\xf3)\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xbc\x96\x00\x00\x04\x00\x00\x00\xad\x10\x01\x00\x04\x00\x00\x009*\x01\x00\x10\x00\x00\x00˖\x00\x00\t\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00I*\x01\x00\x18\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\x11\f\x01\x00\x06\x00\x00\x00\x97\xf6\x00\x00\x05\x00\x00\x00\x11\f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Ԗ\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00a*\x01\x001\x00\x00\x00Ԗ\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00I*\x01\x00\x18\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\xab)\x01\x00\x06\x00\x00\x00\xab)\x01\x00\x06\x00\x00\x00\xab)\x01\x00\x06\x00\x00\x00\x11\f\x01\x00\x06\x00\x00\x00Ԗ\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00 $\x01\x00\x0e\x00\x00\x00ܖ\x00\x00\x0f\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x92*\x01\x00 \x00\x00\x00c\xf3\x00\x00+\x00\x00\x00B\x1a\x01\x00\x05\x00\x00\x00f\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xab)\x01\x00\x06\x00\x00\x00Ԗ\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xdb)\x01\x00\x18\x00\x00\x00\xbc\x96\x00\x00\x04\x00\x00\x00\x02\x01\x00\x00\x01\x00\x00\x00I*\x01\x00\x18\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\x11\f\x01\x00\x06\x00\x00\x00\x97\xf6\x00\x00\x05\x00\x00\x00\x11\f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Ԗ\x00\x00\b\x00\x00\x00-\b\x01\x00\x06\x00\x00\x00\xb2*\x01\x000\x00\x00\x00ܖ\x00\x00\x0f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xe2*\x01\x00\x16\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\x16\x0f\x01\x00\x05\x00\x00\x00\xa2\xf4\x00\x00\x05\x00\x00\x00\x16\x0f\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xeb\x96\x00\x00\x05\x00\x00\x00\x97\x9c\x00\x00\x03\x00\x00\x00\xf8*\x01\x00\x18\x00\x00\x00\xeb\x96\x00\x00\x05\x00\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\xe2*\x01\x00\x16\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\x10+\x01\x00\x05\x00\x00\x00\xa2\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xeb\x96\x00\x00\x05\x00\x00\x00\xa4\x8b\x00\x00\x06\x00\x00\x00\x15+\x01\x00\x1b\x00\x00\x00\xf0\x96\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x000+\x01\x001\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00k\xff\x00\x00\x05\x00\x00\x00a+\x01\x00\x05\x00\x00\x00k\xff\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfc\x96\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02%\x01\x00\x12\x00\x00\x00\xfc\x96\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00f+\x01\x00)\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\"\xf6\x00\x00\x05\x00\x00\x00\xcc\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00k\xff\x00\x00\x05\x00\x00\x00\xfc\x96\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x8f+\x01\x00\x1b\x00\x00\x000\x95\x00\x00\n\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\xaa+\x01\x00\x19\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\xa0\x03\x01\x00\x05\x00\x00\x00\xc3+\x01\x00\a\x00\x00\x00\xa0\x03\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x97\x00\x00\t\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xca+\x01\x00\t\x00\x00\x00\x04\x97\x00\x00\t\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\xd3+\x01\x00'\x00\x00\x00c\xf3\x00\x00+\x00\x00\x00\x10+\x01\x00\x05\x00\x00\x00\xfa+\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa0\x03\x01\x00\x05\x00\x00\x00\x04\x97\x00\x00\t\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xdb)\x01\x00\x18\x00\x00\x00\xbc\x96\x00\x00\x04\x00\x00\x00\x02\x01\x00\x00\x01\x00\x00\x00\xff+\x01\x00?\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00>,\x01\x00\x04\x00\x00\x00B,\x01\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xdb\xe9\x00\x00\x0f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00 $\x01\x00\x0e\x00\x00\x00\xfc\x96\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00F,\x01\x00B\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\x88,\x01\x00\b\x00\x00\x00\x90,\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb3\x99\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x96,\x01\x00\x17\x00\x00\x00\xb3\x99\x00\x00\x05\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xad,\x01\x008\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\x88,\x01\x00\b\x00\x00\x00\x90,\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb3\x99\x00\x00\x05\x00\x00\x00(\x8f\x00\x00\x11\x00\x00\x00\xe5,\x01\x001\x00\x00\x00X\x92\x00\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xad,\x01\x008\x00\x00\x00\xc7\x01\x01\x00.\x00\x00\x00\x90,\x01\x00\x06\x00\x00\x00\x90,\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb3\x99\x00\x00\x05\x00\x00\x00\xf7\x8f\x00\x00\f\x00\x00\x00\x16-\x01\x00,\x00\x00\x00]\x90\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00B-\x01\x00\x17\x00\x00\x00\x00\x00\x00\x00Y-\x01\x00\x05\x00\x00\x00\x8e\n\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9a\x9a\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00^-\x01\x00'\x00\x00\x00\x9a\x9a\x00\x00\n\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x85-\x01\x00P\x00\x00\x00\xd5-\x01\x00;\x00\x00\x00\x10.\x01\x00\x06\x00\x00\x00\x16.\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1c.\x01\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00*.\x01\x00#\x00\x00\x00\x9a\x9a\x00\x00\n\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00M.\x01\x00\x15\x00\x00\x00\x00\x00\x00\x00\x10.\x01\x00\x06\x00\x00\x00\x16.\x01\x00\x06\x00\x00\x00\x10.\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1c.\x01\x00\x0e\x00\x00\x00b.\x01\x00\r\x00\x00\x00o.\x01\x00\"\x00\x00\x00\xb0\x9a\x00\x00\x1c\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x91.\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00\xa7.\x01\x00\x10\x00\x00\x00\xb7.\x01\x00\x1d\x00\x00\x00\xe0\x9a\x00\x00\x10\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x91.\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00\xd4.\x01\x00\v\x00\x00\x00\xdf.\x01\x00 \x00\x00\x00\xf0\x9a\x00\x00\v\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x91.\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00\xb4\xda\x00\x00\r\x00\x00\x00\xff.\x01\x00\x13\x00\x00\x00\xfb\x9a\x00\x00\r\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x91.\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00\x12/\x01\x00\x16\x00\x00\x00(/\x01\x00(\x00\x00\x00\b\x9b\x00\x00\x16\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00P/\x01\x00O\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00\x9f/\x01\x00\x12\x00\x00\x00\xb1/\x01\x002\x00\x00\x001\x9b\x00\x00\x12\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00P/\x01\x00O\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00\xf8\xdc\x00\x00\x13\x00\x00\x00\xe3/\x01\x00%\x00\x00\x00\x1e\x9b\x00\x00\x13\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\b0\x01\x00\n\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00\xdf\xfa\x00\x00\a\x00\x00\x00\x120\x01\x00\x1a\x00\x00\x00S\x9c\x00\x00\f\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00,0\x01\x00\r\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x0090\x01\x00\t\x00\x00\x00B0\x01\x00\n\x00\x00\x00p\x9b\x00\x00\t\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00,0\x01\x00\r\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00L0\x01\x00\n\x00\x00\x00V0\x01\x00\x16\x00\x00\x00y\x9b\x00\x00\n\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00l0\x01\x00+\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00\x970\x01\x00\x0e\x00\x00\x00\xa50\x01\x00\x1a\x00\x00\x00\xb9\x9b\x00\x00\x0e\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\xbf0\x01\x00%\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00\xe40\x01\x00\x0f\x00\x00\x00\xf30\x01\x00\x18\x00\x00\x00՛\x00\x00\x0f\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\v1\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00\x97\x9c\x00\x00\x03\x00\x00\x00\x1b1\x01\x00\x15\x00\x00\x00\x97\x9c\x00\x00\x03\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\v1\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00\xf0\xd9\x00\x00\n\x00\x00\x0001\x01\x00/\x00\x00\x00{\x9c\x00\x00\n\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\v1\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00\x9a\x9c\x00\x00\x04\x00\x00\x00_1\x01\x00\x16\x00\x00\x00\x9a\x9c\x00\x00\x04\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\v1\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00`\xda\x00\x00\v\x00\x00\x00u1\x01\x000\x00\x00\x00\x85\x9c\x00\x00\v\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\xa51\x01\x00\f\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3.\x01\x00\x04\x00\x00\x00l\x9c\x00\x00\b\x00\x00\x00\xb11\x01\x00\f\x00\x00\x00l\x9c\x00\x00\b\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00every versionApache Kafka's, not Confluent Platform's: Confluent's 7.6 is Kafka 3.6Flink's below 3.0, and its Kafka connector's from 3.0Logstash's below 10.0, and its Kafka plugin's from 10.0ksqlDB's own below 1.0, and Confluent Platform's from 4.1those of fluent-plugin-kafka, not Fluentd'sBenthos's, which Redpanda Connect continuesthose of faust-streaming\x00\x00\xf3\x8b\x00\x00\x04\x00\x00\x00\x1d\x94\x01\x00F\x00\x00\x00V\xe9\x00\x00\r\x00\x00\x00\x1d\x94\x01\x00F\x00\x00\x00w\xe9\x00\x00\r\x00\x00\x00\x1d\x94\x01\x00F\x00\x00\x00i\x99\x00\x00\v\x00\x00\x00\x1d\x94\x01\x00F\x00\x00\x00\xf7\xe2\x00\x00\x05\x00\x00\x00c\x94\x01\x005\x00\x00\x00\x9c\xe3\x00\x00\b\x00\x00\x00\x98\x94\x01\x007\x00\x00\x00\x84\xe9\x00\x00\x06\x00\x00\x00ϔ\x01\x009\x00\x00\x00\x0f\xe3\x00\x00\a\x00\x00\x00\b\x95\x01\x00+\x00\x00\x00\xc2\xe1\x00\x00\x10\x00\x00\x003\x95\x01\x00+\x00\x00\x00\xd5\xe2\x00\x00\x05\x00\x00\x00^\x95\x01\x00\x18\x00\x00\x00this assumes that canal.mq.partitionHash names columns, and that canal.mq.partitionsNum is the partition count. Without partitionHash, name canal:no_partition_hashthis assumes the key's bytes as they are in the topic. With the format json, a text gets quotes, and these are part of the keythis assumes a sink from April 2024 or later. For an older one, name materialize:legacythis assumes the output kafka. The outputs redpanda and kafka_franz match Java by default: for them, name redpanda-connect:redpanda\x00\x05\x9a\x00\x00\x05\x00\x00\x00\x18\x96\x01\x00\xa3\x00\x00\x00\x14\xe2\x00\x00\n\x00\x00\x00\xbb\x96\x01\x00~\x00\x00\x00֙\x00\x00\v\x00\x00\x009\x97\x01\x00W\x00\x00\x00\xc2\xe1\x00\x00\x10\x00\x00\x00\x90\x97\x01\x00\x83\x00\x00\x00v\xe4\x00\x00\x14\x00\x00\x00\xbb\x96\x01\x00~\x00\x00\x00 or any key\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x14\x00\x00\x00a Display implementation returned an error unexpectedly\x00P\x85\x00\x00K\x00\x00\x00d\v\x00\x00\x0e\x00\x00\x00\xb0\x84\x00\x00O\x00\x00\x00\xe5\x05\x00\x00\x14\x00\x00\x00\xb0\x84\x00\x00O\x00\x00\x00\xe5\x05\x00\x00!\x00\x00\x00\xb0\x84\x00\x00O\x00\x00\x00\xd9\x05\x00\x00!\x00\x00\x00mid > len\x00\x00\x00\x00\x00\x00\x00\x01#Eg\x89\xab\xcd\xef\xfeܺ\x98vT2\x10\x01#Eg\x89\xab\xcd\xef\xfeܺ\x98vT2\x10\xf0\xe1\xd2\xc3\xea\x83\x00\x00H\x00\x00\x00\xb1\x00\x00\x00\x16\x00\x00\x00attempt to join into collection with len > usize::MAX\x00\x00\x00\xea\x83\x00\x00H\x00\x00\x00\x9a\x00\x00\x00\n\x00\x00\x00ignored:partition_0\x00p\x00\a\x00-\x01\x01\x01\x02\x01\x02\x01\x01H\v0\x15\x10\x01e\a\x02\x06\x02\x02\x01\x04#\x01\x1e\x1b[\v:\t\t\x01\x18\x04\x01\t\x01\x03\x01\x05+\x03;\t*\x18\x01 7\x01\x01\x01\x04\b\x04\x01\x03\a\n\x02\x1d\x01:\x01\x01\x01\x02\x04\b\x01\t\x01\n\x02\x1a\x01\x02\x029\x01\x04\x02\x04\x02\x02\x03\x03\x01\x1e\x02\x03\x01\v\x029\x01\x04\x05\x01\x02\x04\x01\x14\x02\x16\x06\x01\x01:\x01\x01\x02\x01\x04\b\x01\a\x03\n\x02\x1e\x01;\x01\x01\x01\f\x01\t\x01(\x01\x03\x017\x01\x01\x03\x05\x03\x01\x04\a\x02\v\x02\x1d\x01:\x01\x02\x02\x01\x01\x03\x03\x01\x04\a\x02\v\x02\x1c\x029\x02\x01\x01\x02\x04\b\x01\t\x01\n\x02\x1d\x01H\x01\x04\x01\x02\x03\x01\x01\b\x01Q\x01\x02\a\f\bb\x01\x02\t\v\aI\x02\x1b\x01\x01\x01\x01\x017\x0e\x01\x05\x01\x02\x05\v\x01$\t\x01f\x04\x01\x06\x01\x02\x02\x02\x19\x02\x04\x03\x10\x04\r\x01\x02\x02\x06\x01\x0f\x01\x00\x03\x00\x04\x1c\x03\x1d\x02\x1e\x02@\x02\x01\a\b\x01\x02\v\t\x01-\x03\x01\x01u\x02\"\x01v\x03\x04\x02\t\x01\x06\x03\xdb\x02\x02\x01:\x01\x01\a\x01\x01\x01\x01\x02\b\x06\n\x02\x010.\x02\f\x14\x040\n\x04\x03&\t\f\x02 \x04\x02\x068\x01\x01\x02\x03\x01\x01\x058\b\x02\x02\x98\x03\x01\r\x01\a\x04\x01\x06\x01\x03\x02\xc6@\x00\x01\xc3!\x00\x03\x8d\x01` \x00\x06i\x02\x00\x04\x01\n \x02P\x02\x00\x01\x03\x01\x04\x01\x19\x02\x05\x01\x97\x02\x1a\x12\r\x01&\b\x19\v\x01\x01,\x030\x01\x02\x04\x02\x02\x02\x01$\x01C\x06\x02\x02\x02\x02\f\x01\b\x01/\x013\x01\x01\x03\x02\x02\x05\x02\x01\x01*\x02\b\x01\xee\x01\x02\x01\x04\x01\x00\x01\x00\x10\x10\x10\x00\x02\x00\x01\xe2\x01\x95\x05\x00\x03\x01\x02\x05\x04(\x03\x04\x01\xa5\x02\x00\x04A\x05\x00\x02M\x06F\v1\x04{\x016\x0f)\x01\x02\x02\n\x031\x04\x02\x02\a\x01=\x03$\x05\x01\b>\x01\f\x024\t\x01\x01\b\x04\x02\x01_\x03\x02\x04\x06\x01\x02\x01\x9d\x01\x03\b\x15\x029\x02\x01\x01\x01\x01\f\x01\t\x01\x0e\a\x03\x05C\x01\x02\x06\x01\x01\x02\x01\x01\x03\x04\x03\x01\x01\x0e\x02U\b\x02\x03\x01\x01\x17\x01Q\x01\x02\x06\x01\x01\x02\x01\x01\x02\x01\x02\xeb\x01\x02\x04\x06\x02\x01\x02\x1b\x02U\b\x02\x01\x01\x02j\x01\x01\x01\x02\be\x01\x01\x01\x02\x04\x01\x05\x00\t\x01\x02\xf5\x01\n\x04\x04\x01\x90\x04\x02\x02\x04\x01 \n(\x06\x02\x04\b\x01\t\x06\x02\x03.\r\x01\x02\xc6\x01\x01\x03\x01\x01\xc9\a\x01\x06\x01\x01R\x16\x02\a\x01\x02\x01\x02z\x06\x03\x01\x01\x02\x01\a\x01\x01H\x02\x03\x01\x01\x01\x00\x02\v\x024\x05\x05\x03\x17\x01\x00\x01\x06\x0f\x00\f\x03\x03\x00\x05;\a\x00\x01?\x04Q\x01\v\x02\x00\x02\x00.\x02\x17\x00\x05\x03\x06\b\b\x02\a\x1e\x04\x94\x03\x007\x042\b\x01\x0e\x01\x16\x05\x01\x0f\x00\a\x01\x11\x02\a\x01\x02\x01\x05d\x01\xa0\a\x00\x01=\x04\x00\x04\xfe\x02\xf3\x01\x02\x01\a\x02\x05\x01\x00\am\a\x00`\x80\xf0\x000123456789abcdef\x00\x00\xb0\x84\x00\x00O\x00\x00\x00g\x06\x00\x00\x15\x00\x00\x00\xb0\x84\x00\x00O\x00\x00\x00\x95\x06\x00\x00\x15\x00\x00\x00\xb0\x84\x00\x00O\x00\x00\x00\x96\x06\x00\x00\x15\x00\x00\x00\xb0\x84\x00\x00O\x00\x00\x00t\x05\x00\x00(\x00\x00\x00\xb0\x84\x00\x00O\x00\x00\x00t\x05\x00\x00\x12\x00\x00\x00called `Option::unwrap()` on a `None` value00010203040506070809101112131415161718192021222324252627282930313233343536373839404142434445464748495051525354555657585960616263646566676869707172737475767778798081828384858687888990919293949596979899\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x04\x04\x04\x04\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x003\x84\x00\x00P\x00\x00\x00\xa0\x00\x00\x00\t\x00\x00\x003\x84\x00\x00P\x00\x00\x00\x84\x00\x00\x00\x1e\x00\x00\x00\x00\x06\x01\x01\x03\x01\x04\x02\x05\a\a\x02\b\b\t\x02\n\x05\v\x02\x0e\x04\x10\x01\x11\x02\x12\x05\x13\x1c\x14\x01\x15\x02\x17\x02\x19\r\x1c\x05\x1d\b\x1f\x01$\x01j\x04k\x02n\x02\xaf\x03\xb1\x02\xbc\x02\xcf\x02\xd1\x02\xd4\f\xd5\t\xd6\x02\xd7\x02\xda\x01\xe0\x05\xe1\x02\xe6\x01\xe7\x04\xe8\x02\xee \xf0\x04\xf8\x02\xfa\x05\xfb\x01\f';>NO\x8f\x9e\x9e\x9f{\x8b\x93\x96\xa2\xb2\xba\x86\xb1\x06\a\t6=>V\xf3\xd0\xd1\x04\x14\x1867VW\x7f\xaa\xae\xaf\xbd5\xe0\x12\x87\x89\x8e\x9e\x04\r\x0e\x11\x12)14:EFIJNOde\x8a\x8c\x8d\x8f\xb6\xc1\xc3\xc4\xc6\xcb\xd6\\\xb6\xb7\x1b\x1c\a\b\n\v\x14\x1769:\xa8\xa9\xd8\xd9\t7\x90\x91\xa8\a\n;>fi\x8f\x92\x11o_\xbf\xee\xefZb\xb9\xba\xf4\xfc\xffST\x9a\x9b./'(U\x9d\xa0\xa1\xa3\xa4\xa7\xa8\xad\xba\xbc\xc4\x06\v\f\x15\x1d:?EQ\xa6\xa7\xcc͠\a\x19\x1a\"%>?\xdf\xe7\xec\xef\xff\xc5\xc6\x04 #%&(38:HJLPSUVXZ\\^`cefksx}\x7f\x8a\xa4\xaa\xaf\xb0\xc0Ю\xafno\xc7\xddޓ^\"{\x05\x03\x04-\x03f\x03\x01/.\x80\x82\x1d\x031\x0f\x1c\x04$\t\x1e\x05+\x05D\x04\x0e*\x80\xaa\x06$\x04$\x04(\b4\vN\x034\f\x817\t\x16\n\b\x18;E9\x03c\b\t0\x16\x05!\x03\x1b\x05\x1b&8\x04K\x05/\x04\n\a\t\a@ '\x04\f\t6\x03:\x05\x1a\a\x04\f\aPI73\r3\a.\b\n\x06&\x03\x1d\b\x02\x80\xd0R\x10\x06\b\t!.\b*\x16\x1a&\x1c\x14\x17\tN\x04$\tD\r\x19\a\n\x06H\b'\tu\vB>*\x06;\x05\n\x06Q\x06\x01\x05\x10\x03\x05\vY\b\x02\x1db\x1eH\b\n\x80\xa6^\"E\v\n\x06\r\x13:\x06\n\x06\x14\x1c,\x04\x17\x80\xb9<dS\fH\t\nFE\x1bH\bS\rI\a\nV\bX\"\x0e\n\x06F\n\x1d\x03GI7\x03\x0e\b\n\x069\a\n\x06,\x04\n\x80\xf6\x19\a;\x03\x1dU\x01\x0f2\r\x83\x9bfu\v\x80ĊLc\r\x840\x10\x16\n\x8f\x9b\x05\x82G\x9a\xb9:\x86Ƃ9\a*\x04\\\x06&\nF\n(\x05\x13\x81\xb0:\x80\xc6[\x054,K\x049\a\x11@\x05\v\a\t\x9c\xd6) as\xa1\xfd\x813\x0f\x01\x1d\x06\x0e\x04\b\x81\x8c\x89\x04k\x05\r\x03\t\a\x10\x8f`\x80\xfd\x03\x81\xb4\x06\x17\x0f\x11\x0fG\tt<\x80\xf6\ns\bp\x15Fz\x14\f\x14\fW\t\x19\x80\x87\x81G\x03\x85B\x0f\x15\x84P\x1f\x06\x06\x80\xd5+\x05>!\x01p-\x03\x1a\x04\x02\x81@\x1f\x11:\x05\x01\x81\xd0*\x80\xd6+\x04\x01\x80\xc06\b\x02\x80\xe0\x80\xf7)L\x04\n\x04\x02\x83\x11DL=\x80\xc2<\x06\x01\x04U\x05\x1b4\x02\x81\x0e,\x04d\fV\n\x80\xae8\x1d\r,\x04\t\a\x02\x0e\x06\x80\x9a\x83\xd9\x03\x11\x03\r\x03\x80\xda\x06\f\x04\x01\x0f\f\x048\b\n\x06(\b,\x04\x02\x0e\t'\x81X\b\x1d\x03\v\x03;\x04\x1e\x04\n\a\x80\xfb\x84\x05\x00\x01\x03\x05\x05\x06\x06\x02\a\x06\b\a\t\x11\n\x1c\v\x19\f\x19\r\x10\x0e\f\x0f\x04\x10\x03\x12\x12\x13\t\x16\x01\x17\x04\x18\x01\x19\x03\x1a\t\x1b\x01\x1c\x02\x1f\x16 \x03+\x02-\v.\x010\x041\x022\x01\xa9\x02\xaa\x04\xab\b\xfa\x02\xfb\x05\xfe\x03\xff\t\xadxy\x8b\x8d\xa20WX\x8b\x8c\x90\x1c\xdd\x0e\x0fKL\xfb\xfc./?\\]_ℍ\x8e\x91\x92\xa9\xb1\xba\xbb\xc5\xc6\xc9\xca\xde\xe4\xe5\xff\x00\x04\x11\x12)147:;=IJ]\x84\x8e\x92\xa9\xb1\xb4\xba\xbb\xc6\xca\xce\xcf\xe4\xe5\x00\x04\r\x0e\x11\x12)14:;EFIJ^de\x84\x91\x9b\x9d\xc9\xce\xcf\r\x11):;EIW[^_de\x8d\x91\xa9\xb4\xba\xbb\xc5\xc9\xdf\xe4\xe5\xf0\r\x11EIde\x80\x84\xb2\xbc\xbe\xbf\xd5\xd7\xf0\U0004314b\xa4\xa6\xbe\xbf\xc5\xc7\xcf\xda\xdbH\x98\xbd\xcd\xc6\xce\xcfINOWY^_\x89\x8e\x8f\xb1\xb6\xb7\xbf\xc1\xc6\xc7\xd7\x11\x16\x17[\\\xf6\xf7\xfe\xff\x80mq\xde\xdf\x0e\x1fno\x1c\x1d_}~\xae\xaf\xde\xdfM\xbb\xbc\x16\x17\x1e\x1fFGNOXZ\\^~\x7f\xb5\xc5\xd4\xd5\xdc\xf0\xf1\xf5rs\x8ftu&./\xa7\xaf\xb7\xbf\xc7\xcf\xd7ߚ\x00@\x97\x980\x8f\x1f\xce\xffNOZ[\a\b\x0f\x10'/\xee\xefno7=?BESgu\xc8\xc9\xd0\xd1\xd8\xd9\xe7\xfe\xff\x00 _\"\x82\xdf\x04\x82D\b\x1b\x04\x06\x11\x81\xac\x0e\x80\xab\x05 \a\x81\x1c\x03\x19\b\x01\x04/\x044\x04\a\x03\x01\a\x06\a\x11\nP\x0f\x12\aU\a\x03\x04\x1c\n\t\x03\b\x03\a\x03\x02\x03\x03\x03\f\x04\x05\x03\v\x06\x01\x0e\x15\x05N\a\x1b\aW\a\x02\x05\x18\fP\x04C\x03-\x03\x01\x04\x11\x06\x0f\f:\x04\x1d%_ m\x04j%\x80\xc8\x05\x82\xb0\x03\x1a\x06\x82\xfd\x03Y\a\x16\t\x18\t\x14\f\x14\fj\x06\n\x06\x1a\x06Y\a+\x05F\n,\x04\f\x04\x01\x031\v,\x04\x1a\x06\v\x03\x80\xac\x06\n\x06L\x14\x80\xf4\b<\x03\x0f\x03>\x058\b+\x05\x82\xff\x11\x18\b/\x11-\x03\"\x0e!\x0f\x80\x8c\x04\x82\x9a\x16\v\x15\x88\x94\x05/\x05;\a\x02\x0e\x18\t\x80\xbe\"t\f\x80\xd6\x1a\x81\x10\x05\x80\xe1\t\xf2\x9e\x037\t\x81\\\x14\x80\xb8\b\x80\xdd\x14<\x03\n\x068\bF\b\f\x06t\v\x1e\x03Z\x04Y\t\x80\x83\x18\x1c\n\x16\tL\x04\x80\x8a\x06\xab\xa4\f\x17\x041\xa1\x04\x81\xda&\a\f\x05\x05\x82\xb3 *\x06L\x04\x80\x8d\x04\x80\xbe\x03\x1b\x03\x0f\r\x9c\x85\x00\x00U\x00\x00\x00\n\x00\x00\x00+\x00\x00\x00\x9c\x85\x00\x00U\x00\x00\x00\x1a\x00\x00\x006\x00\x00\x00attempt to calculate the remainder with a divisor of zero\x00\x00\x00\x00\x03\x00\x00\x83\x04 \x00\x91\x05`\x00]\x13\xa0\x00\x12\x17 \x1f\f `\x1f\xef,`+*0\xe0+o\xa6\xa0,\x02\xa8 -\x1e\xfb .\x00\xfe`6\x9e\xff\xa06\xfd\x01!7\x01\na7$\r!8\xab\x0e\xa19/\x18!:\xf3\x1e!K@4\xa1S\x1ea\xe1T\xf0jaUOo\xe1U\x9d\xbcaV\x00\xcfaWeѡW\x00\xda!X\x00\xe0\xa1Y\xae\xe2![\xec\xe4\xe1\\\xd0\xe8a] \x00\xee^\xf0\x01\x7f_..0x0123456789ABCDEF\xf2\x85\x00\x00K\x00\x00\x00\x85\v\x00\x00&\x00\x00\x00\xf2\x85\x00\x00K\x00\x00\x00\x8e\v\x00\x00\x1a\x00\x00\x00RefCell already mutably borrowedRefCell already borrowed\x15\x00\x00\x00\f\x00\x00\x00\x04\x00\x00\x00`\x00\x00\x00a\x00\x00\x00b\x00\x00\x00\x00\x00\x00\x00\b\x00\x00\x00\x04\x00\x00\x00c\x00\x00\x00d\x00\x00\x00e\x00\x00\x00f\x00\x00\x00g\x00\x00\x00\x10\x00\x00\x00\x04\x00\x00\x00h\x00\x00\x00i\x00\x00\x00j\x00\x00\x00k\x00\x00\x00m]\xcb\xd6,P\xebcxA\xa6Wq\x1b\x8b\xb9+\x81[\x01\xbd\x86Q\xec\f\xb4\u009c\xe4\xc9\xc7\x04assertion failed: psize >= size + min_overhead\x00\x00ۆ\x00\x00*\x00\x00\x00\xb1\x04\x00\x00\t\x00\x00\x00assertion failed: psize <= size + max_overhead\x00\x00ۆ\x00\x00*\x00\x00\x00\xb7\x04\x00\x00\r\x00\x00\x00rwlock overflowed read locks\x8c\x83\x00\x00]\x00\x00\x00\x15\x00\x00\x00,\x00\x00\x00\x00\x00\x00\x00\b\x00\x00\x00\x04\x00\x00\x00l\x00\x00\x00\x15\x00\x00\x00\f\x00\x00\x00\x04\x00\x00\x00m\x00\x00\x00rwlock has not been locked for reading\x00\x00\x8c\x83\x00\x00]\x00\x00\x00>\x00\x00\x00\t\x00\x00\x00\x01\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00@\x89\x00\x00O\x89\x00\x00b\x89\x00\x00i\x89\x00\x00p\x89\x00\x00w\x89\x00\x00\x84\x89\x00\x00\x8c\x89\x00\x00\x98\x89\x00\x00\xa6\x89\x00\x00\xaf\x89\x00\x00\xc1\x89\x00\x00ˉ\x00\x00\x0f\x00\x00\x00\x13\x00\x00\x00\a\x00\x00\x00\a\x00\x00\x00\a\x00\x00\x00\r\x00\x00\x00\b\x00\x00\x00\f\x00\x00\x00\x0e\x00\x00\x00\t\x00\x00\x00\x12\x00\x00\x00\n\x00\x00\x00\r\x00\x00\x00\x03\x00\x00\x00\x15\x00\x00\x00\r\x00\x00\x00\b\x00\x00\x00\x05\x00\x00\x00\x12\x00\x00\x00\v\x00\x00\x00\a\x00\x00\x00\x14\x00\x00\x00\x11\x00\x00\x00\x06\x00\x00\x00\v\x00\x00\x00\n\x00\x00\x00D\x8a\x00\x00G\x8a\x00\x00̚\x00\x00\x8d\xf9\x00\x00\xe4\xf9\x00\x00\\\x8a\x00\x00\x04\xfa\x00\x003\x17\x01\x00n\x8a\x00\x00\x82\x8a\x00\x00\x15 \x01\x00\x93\x8a\x00\x00\x9e\x8a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x01\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\xa4\x8b\x00\x00\xaa\x8b\x00\x00\xb5\x8b\x00\x00\xbb\x8b\x00\x00Ë\x00\x00ˋ\x00\x00\x06\x00\x00\x00\v\x00\x00\x00\x06\x00\x00\x00\b\x00\x00\x00\b\x00\x00\x00\x06\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00"
+const data0 = "\xc0\xc0\xc0\x00\xc0\xc0\x0e is known at: \xc0\xc0\x00\rbegin > end (\xc0\x03 > \xc0\x10) when slicing `\xc0\x01`\xc0\x00\x11start byte index \xc0\x16 is out of bounds of `\xc0\x01`\xc0\x00\x0fend byte index \xc0\x16 is out of bounds of `\xc0\x01`\xc0\x00\x11start byte index \xc0& is not a char boundary; it is inside \xc0\b (bytes \xc0\x06) of `\xc0\x01`\xc0\x00\x0fend byte index \xc0& is not a char boundary; it is inside \xc0\b (bytes \xc0\x06) of `\xc0\x01`\xc0\x00\bignored:\xc0\x00\x01:\xc0\x00\xc0\x1d must be a whole number from \xc0\x04 to \xc0\x06, got \xc0\x00\x16slice index starts at \xc0\r but ends at \xc0\x00 index out of bounds: the len is \xc0\x12 but the index is \xc0\x00\xc0\t refuses \xc0\x00\xc0\x04 to \xc0\x00\x12range start index \xc0\" out of range for slice of length \xc0\x00\x10range end index \xc0\" out of range for slice of length \xc0\x00\xc0\v to before \xc0\x00\abefore \xc0\x005its back ends put keys on different partitions: name \xc0\x00\fsettings of \xc0\x02: \xc0\x00\xc0\x01 \xc0\x02, \xc0\x00\x18; the result is that of \xc0\x01 \xc0\x00\xc0\x01\n\xc0\x00\x0fno settings of \xc0\x1c are known, only its default\x00\xc0\x19 assigns no partition to \xc0#, and unassigned=error forbids that\x00\x19this package is built on \xc0!, which has other version numbers\x00/rustc/59807616e1fa2540724bfbac14d7976d7e4a3860/library/alloc/src/fmt.rs\x00crates/copartition/src/assign/load_stats.rs\x00/rustc/59807616e1fa2540724bfbac14d7976d7e4a3860/library/alloc/src/str.rs\x00/rustc/59807616e1fa2540724bfbac14d7976d7e4a3860/library/core/src/slice/memchr.rs\x00crates/copartition-embed/src/partitioner.rs\x00/rustc/59807616e1fa2540724bfbac14d7976d7e4a3860/library/core/src/str/pattern.rs\x00/rustc/59807616e1fa2540724bfbac14d7976d7e4a3860/library/std/src/thread/local.rs\x00/rustc/59807616e1fa2540724bfbac14d7976d7e4a3860/library/alloc/src/string.rs\x00/rustc/59807616e1fa2540724bfbac14d7976d7e4a3860/library/core/src/unicode/printable.rs\x00/rustc/59807616e1fa2540724bfbac14d7976d7e4a3860/library/core/src/fmt/mod.rs\x00/rustc/59807616e1fa2540724bfbac14d7976d7e4a3860/library/core/src/str/mod.rs\x00/rustc/59807616e1fa2540724bfbac14d7976d7e4a3860/library/alloc/src/raw_vec/mod.rs\x00/rust/deps/dlmalloc-0.2.11/src/dlmalloc.rs\x00\xc0\x15 does this only from \xc06 on, and this version may put keys on other partitions\x00\xc0\n and later\x00\x0eno version of \xc0\" was checked, and yours may differ\x000this version stands for its newest release, but \xc0\b before \xc06 puts keys on other partitions: give the whole version\x00\x06, key \xc0\r of the batch\x00\x10this version of \xc0\x10 was not checked\x00\rdid you mean \xc0\x04 or \xc0\x01?\x00\rdid you mean \xc0\x01?\x00\x13 (the versions are \xc0\x01)\x00\x00\x00\x00\xad\x84\x00\x00+\x00\x00\x00w\x00\x00\x00\x12\x00\x00\x00\x00\x01\x02\x03partition_countunknown_partitionerrefusedno_hashoffsetsoutput_lengthkey_typenull_pointerunknown_clientkey_rangeunknown_unassignedunassignedcount_unknownthe length of a key\x00)\x85\x00\x00O\x00\x00\x00\xd4\x02\x00\x00\"\x00\x00\x00)\x85\x00\x00O\x00\x00\x00\xf5\x02\x00\x00&\x00\x00\x00)\x85\x00\x00O\x00\x00\x00\x1b\x03\x00\x00\x17\x00\x00\x00\x12\x00\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x13\x00\x00\x00\x14\x00\x00\x00\x15\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x16\x00\x00\x00keykey_without_schema_iddatabase_and_tabledatabase_and_columnstable_and_columnstransactionexpression\xad\x84\x00\x00+\x00\x00\x00\x1d\x00\x00\x00\x1f\x00\x00\x00\x01\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00Ȉ\x00\x00\u05c8\x00\x00\xea\x88\x00\x00\xf1\x88\x00\x00\xf8\x88\x00\x00\xff\x88\x00\x00\f\x89\x00\x00\x14\x89\x00\x00 \x89\x00\x00.\x89\x00\x007\x89\x00\x00I\x89\x00\x00S\x89\x00\x00\x0f\x00\x00\x00\x13\x00\x00\x00\a\x00\x00\x00\a\x00\x00\x00\a\x00\x00\x00\r\x00\x00\x00\b\x00\x00\x00\f\x00\x00\x00\x0e\x00\x00\x00\t\x00\x00\x00\x12\x00\x00\x00\n\x00\x00\x00\r\x00\x00\x00\x03\x00\x00\x00\x15\x00\x00\x00\r\x00\x00\x00\b\x00\x00\x00\x05\x00\x00\x00\x12\x00\x00\x00\v\x00\x00\x00\a\x00\x00\x00\x14\x00\x00\x00\x11\x00\x00\x00\x06\x00\x00\x00\v\x00\x00\x00\n\x00\x00\x00̉\x00\x00ω\x00\x004\x9b\x00\x00\xf5\xf9\x00\x00L\xfa\x00\x00\xe4\x89\x00\x00l\xfa\x00\x00\x9b\x17\x01\x00\xf6\x89\x00\x00\n\x8a\x00\x00} \x01\x00\x1b\x8a\x00\x00&\x8a\x00\x00�capacity overflow\xb3\x86\x00\x00P\x00\x00\x00\x1c\x00\x00\x00\x05\x00\x00\x00\x17\x00\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x18\x00\x00\x00\x19\x00\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x1b\x00\x00\x00a formatting trait implementation returned an error when the underlying stream did not\x00\x00\x9e\x83\x00\x00H\x00\x00\x00\x8f\x02\x00\x00\x0e\x00\x00\x00ل\x00\x00O\x00\x00\x00\t\x02\x00\x007\x00\x00\x00Error\x00\x00\x00ل\x00\x00O\x00\x00\x00\xcd\x01\x00\x007\x00\x00\x00ل\x00\x00O\x00\x00\x00i\x04\x00\x00$\x00\x00\x00randomround_robinstickybalancedbuilt_incalleran empty keya record without a keyjavaBuiltInPartitionerorg.apache.kafka.clients.producer.internals.BuiltInPartitioner\x00_\x8c\x00\x00\x12\x00\x00\x00q\x8c\x00\x00>\x00\x00\x00java@2.4org.apache.kafka.clients.producer.internals.DefaultPartitioner\x00\x00Ȍ\x00\x00>\x00\x00\x00java@0.8java:ignore_keyspartitioner.ignore.keys\x00(\x8d\x00\x00\x17\x00\x00\x00java:round_robinRoundRobinPartitionerorg.apache.kafka.clients.producer.RoundRobinPartitionerX\x8d\x00\x00\x15\x00\x00\x00m\x8d\x00\x007\x00\x00\x00java:uniform_stickyUniformStickyPartitionerorg.apache.kafka.clients.producer.UniformStickyPartitioner\x00\x00\x00Ǎ\x00\x00\x18\x00\x00\x00ߍ\x00\x00:\x00\x00\x00kafka-streams:windowedWindowedStreamPartitioner\x00B\x8e\x00\x00\x19\x00\x00\x00kafka-streams:session_windowedscala-producerkafka.producer.DefaultPartitioner\x00\x00\x00\x90\x8e\x00\x00!\x00\x00\x00scala-producer:byte_arraykafka.producer.ByteArrayPartitionerByteArrayPartitionerՎ\x00\x00#\x00\x00\x00\xf8\x8e\x00\x00\x14\x00\x00\x00scala-producer:byte_array_keyslibrdkafka:randomlibrdkafka:consistentconsistent\x00\x00`\x8f\x00\x00\n\x00\x00\x00librdkafka:consistent_randomconsistent_random\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00librdkafka:murmur2librdkafka:murmur2_randommurmur2_random\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00librdkafka@0.11.4:murmur2librdkafka@0.11.4:murmur2_randomlibrdkafka:fnv1afnv1a\x00\x009\x90\x00\x00\x05\x00\x00\x00librdkafka:fnv1a_randomfnv1a_random\x00_\x90\x00\x00\f\x00\x00\x00rdkafka-ruby:partition_keypartition_key:rdkafka-ruby:partition_key_murmur2_randomsarama:hashNewHashPartitioner\x00\x00А\x00\x00\x12\x00\x00\x00sarama:reference_hashNewReferenceHashPartitioner\x01\x91\x00\x00\x1b\x00\x00\x00sarama:consistent_crcNewConsistentCRCHashPartitioner9\x91\x00\x00\x1f\x00\x00\x00sarama:murmur2NewMurmur2Partitioner\x00n\x91\x00\x00\x15\x00\x00\x00sarama:custom_crc32sarama:custom_crc32_abs_firstsarama:custom_hash_unsignedsarama:randomNewRandomPartitioner\xe4\x91\x00\x00\x14\x00\x00\x00sarama:round_robinNewRoundRobinPartitioner\x00\x00\x12\x92\x00\x00\x18\x00\x00\x00sarama:manualNewManualPartitioner\x00\x00\x00A\x92\x00\x00\x14\x00\x00\x00kafka-go:round_robinkafka-go:hashkafka-go@0.2:hashkafka-go:reference_hashReferenceHash\x00\x00\xa9\x92\x00\x00\r\x00\x00\x00kafka-go:crc32CRC32Balancer\x00Β\x00\x00\r\x00\x00\x00kafka-go:crc32_consistentkafka-go:murmur2Murmur2Balancer\r\x93\x00\x00\x0f\x00\x00\x00kafka-go:murmur2_consistentkafka-go:least_bytesLeastBytes\x00\x00\x00S\x93\x00\x00\n\x00\x00\x00franz-goUniformBytesPartitionerStickyKeyPartitioner\x00p\x93\x00\x00\x17\x00\x00\x00\x87\x93\x00\x00\x14\x00\x00\x00franz-go:kafka_hasher_fnv1afranz-go:sarama_hasherSaramaHasher\x00\x00\x00ݓ\x00\x00\f\x00\x00\x00franz-go:sarama_hasher_crc32franz-go:sarama_compat_hasherSaramaCompatHasher\x00-\x94\x00\x00\x12\x00\x00\x00franz-go:sarama_compat_hasher_crc32franz-go:stickyStickyPartitioner\x00z\x94\x00\x00\x11\x00\x00\x00franz-go:round_robinfranz-go:least_backupLeastBackupPartitioner\x00\xbd\x94\x00\x00\x16\x00\x00\x00franz-go:manualManualPartitioner\xeb\x94\x00\x00\x11\x00\x00\x00kafkajsJavaCompatiblePartitioner\v\x95\x00\x00\x19\x00\x00\x00kafkajs@1LegacyPartitioner\x00\x005\x95\x00\x00\x11\x00\x00\x00platformaticplatformatic:compatibilitycompatibilityPartitioner\x00\x00v\x95\x00\x00\x18\x00\x00\x00kafka-nodekafka-node:cyclicCyclicPartitioner\xb3\x95\x00\x00\x11\x00\x00\x00kafka-node:randomkafka-node:keyedKeyedPartitioner\x00\x00\x00\xed\x95\x00\x00\x10\x00\x00\x00no-kafkano-kafka:hash_crc32HashCRC32Partitioner\x00#\x96\x00\x00\x14\x00\x00\x00kafka-tskafka-pythonkafka-python:stickykafka-python@0.8:hashedHashedPartitioner\x00~\x96\x00\x00\x11\x00\x00\x00aiokafkapykafka:randompykafka:hashingHashingPartitioner\x00\xbd\x96\x00\x00\x12\x00\x00\x00ruby-kafkaruby-kafka:murmur2ruby-kafka:partition_keykafka-rustkafka-rust@0.5brodbrod:randombrod:hashkafka_exkafka_ex:legacykaffekaffe:randomphpkafkakafka-phpbeatsbeats@7.12.0beats:randombeats:round_robinbeats:fieldspartition.hash.hashbeats@7.12.0:fieldstelegrafotelotel:murmur2redpanda-connect:fnv1a_hashfnv1a_hash\x00\x00\b\x98\x00\x00\n\x00\x00\x00redpanda-connect:murmur2_hashmurmur2_hash\x00\x00\x009\x98\x00\x00\f\x00\x00\x00flink:fixedFlinkFixedPartitioner[\x98\x00\x00\x15\x00\x00\x00debezium:partition_routingPartitionRouting\x00\x00\x92\x98\x00\x00\x10\x00\x00\x00partition.payload.fieldsdebezium:partition_routing_murmurmaxwellproducer_partition_bymaxwell:tablemaxwell:primary_keymaxwell:columnmaxwell:transaction_idmaxwell:randommaxwell:murmur3maxwell:murmur3_tablemaxwell:murmur3_primary_keymaxwell:murmur3_columnspring-cloud-streampartitionKeyExpressionmirrormakerflink-cdcall-to-zero\xe5\x99\x00\x00\v\x00\x00\x00risingwavestreamiz:source_partitiondekafcockroachdb:murmur2cockroachdbmaterializePARTITION BYmaterialize:partition_bycanalcanal.mq.partitionHashcanal:no_database_hashcanal:tablecanal:no_partition_hashticdcpartition in sink.dispatchersticdc:index_valueticdc:tsticdc@4event-hubspartitionKeyazure-eventhub:buffered_modepartition_keymurmur2murmur2-unsignedmurmur2-absmurmur2-seed0murmur2-seed0-unsignedmurmur2-signed-tailmurmur2-charactersmurmur2-windowedmurmur2-session-windowedcrc32crc32-abscrc32-maskcrc32-characterscrc32-low-bytes-absfnv1a-absfnv1a-maskfnv1a-unsignedkafkajs-legacyjava-string-absjava-string-debeziummurmur3-debeziumjava-string-java-absjava-bytes-java-abskafka-node-stringmurmur3-maxwell-absmurmur3-maskphash2siphashxxhash32md5-summd5-prefixsha1-prefixpython2md5sha1seahashlookup3-16-abslookup3-16-pythonjava-string-xor-abscrc32-xor\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\xb0\x8c\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xc0\x8c\x00\x00\b\x00\x00\x00\b\x8d\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x10\x8d\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x04\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x18\x8d\x00\x00\x10\x00\x00\x00@\x8d\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00H\x8d\x00\x00\x10\x00\x00\x00\xa4\x8d\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x01\x02\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xb4\x8d\x00\x00\x13\x00\x00\x00\x1c\x8e\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\xe8\xdc\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00,\x8e\x00\x00\x16\x00\x00\x00\\\x8e\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\t\x00\x00\x00\x00\x00\x00\x00\xe0\xdd\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00d\x8e\x00\x00\x1e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\t\x00\x00\x00\x00\x00\x00\x00\x90\xdd\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x82\x8e\x00\x00\x0e\x00\x00\x00\xb4\x8e\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00D\xdd\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xbc\x8e\x00\x00\x19\x00\x00\x00\f\x8f\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x1c\x8f\x00\x00\x1e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00:\x8f\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x004\xde\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00K\x8f\x00\x00\x15\x00\x00\x00l\x8f\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x004\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\xa4\x8f\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xac\x8f\x00\x00\x12\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\xe8\x8f\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xbc\xdc\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf0\x8f\x00\x00\x19\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xbc\xdc\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\t\x90\x00\x00 \x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x88\xdf\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00)\x90\x00\x00\x10\x00\x00\x00@\x90\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x88\xdf\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00l\x90\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xa0\xdc\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00t\x90\x00\x00\x1a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x8e\x90\x00\x00\x0e\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x1c\xdd\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x9c\x90\x00\x00)\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x8e\x90\x00\x00\x0e\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x88\xdf\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Ő\x00\x00\v\x00\x00\x00\xe4\x90\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x14\xda\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xec\x90\x00\x00\x15\x00\x00\x00\x1c\x91\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x004\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00$\x91\x00\x00\x15\x00\x00\x00X\x91\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00`\x91\x00\x00\x0e\x00\x00\x00\x84\x91\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00D\xdf\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8c\x91\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xf8\xd9\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9f\x91\x00\x00\x1d\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00t\xdb\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xbc\x91\x00\x00\x1b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00ב\x00\x00\r\x00\x00\x00\xf8\x91\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x92\x00\x00\x12\x00\x00\x00,\x92\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x004\x92\x00\x00\r\x00\x00\x00X\x92\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00`\x92\x00\x00\x14\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x88\xdf\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00t\x92\x00\x00\r\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00t\xdb\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x81\x92\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x14\xda\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x92\x92\x00\x00\x17\x00\x00\x00\xb8\x92\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x004\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc0\x92\x00\x00\x0e\x00\x00\x00ܒ\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x004\xde\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xe4\x92\x00\x00\x19\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfd\x92\x00\x00\x10\x00\x00\x00\x1c\x93\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00$\x93\x00\x00\x1b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x03\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00?\x93\x00\x00\x14\x00\x00\x00`\x93\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\x9c\x93\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x14\xda\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xac\x93\x00\x00\x1b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00t\xdb\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00Ǔ\x00\x00\x16\x00\x00\x00\xec\x93\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x004\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xf4\x93\x00\x00\x1c\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x88\xdf\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x10\x94\x00\x00\x1d\x00\x00\x00@\x94\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00D\xdf\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00H\x94\x00\x00#\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x02\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00k\x94\x00\x00\x0f\x00\x00\x00\x8c\x94\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x94\x94\x00\x00\x14\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x01\x03\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\xa8\x94\x00\x00\x15\x00\x00\x00Ԕ\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00ܔ\x00\x00\x0f\x00\x00\x00\xfc\x94\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x04\x95\x00\x00\a\x00\x00\x00$\x95\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xa0\xdb\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00,\x95\x00\x00\t\x00\x00\x00H\x95\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xbc\xdc\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00P\x95\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\\\x95\x00\x00\x1a\x00\x00\x00\x90\x95\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x98\x95\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xa2\x95\x00\x00\x11\x00\x00\x00ĕ\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00̕\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00<\xda\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00ݕ\x00\x00\x10\x00\x00\x00\x00\x96\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\b\x96\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00X\xdb\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x10\x96\x00\x00\x13\x00\x00\x008\x96\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00@\x96\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00H\x96\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00T\x96\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xd4\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00g\x96\x00\x00\x17\x00\x00\x00\x90\x96\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x98\x96\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xa0\x96\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x18\xde\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xae\x96\x00\x00\x0f\x00\x00\x00Ж\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x004\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00ؖ\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00t\xdd\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe2\x96\x00\x00\x12\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x004\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf4\x96\x00\x00\x18\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x8e\x90\x00\x00\x0e\x00\x00\x00\x06\x02\x00\x00\x00\x00\x00\x00(\xdf\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\f\x97\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\f\xdf\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x16\x97\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00$\x97\x00\x00\x04\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00(\x97\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x02\x00\x00\x00\xf4\x98\xbc\x023\x97\x00\x00\t\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00<\x97\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xbc\xdc\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00D\x97\x00\x00\x0f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x9c\xde\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00S\x97\x00\x00\x05\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00X\x97\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x004\xde\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00d\x97\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00l\x97\x00\x00\t\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x14\xda\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x88\xdf\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00z\x97\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x86\x97\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x92\x97\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x14\xda\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa3\x97\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xaf\x97\x00\x00\x13\x00\x00\x00\x06\n\x00\x00\x00\x00\x00\x00\x88\xdf\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\u0097\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xaf\x97\x00\x00\x13\x00\x00\x00\x06\n\x00\x00\x00\x00\x00\x00\x88\xdf\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\u0557\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x88\xdf\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00ݗ\x00\x00\x04\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xe1\x97\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x88\xdf\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xed\x97\x00\x00\x1b\x00\x00\x00\x14\x98\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1c\x98\x00\x00\x1d\x00\x00\x00H\x98\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00P\x98\x00\x00\v\x00\x00\x00p\x98\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x14\xdc\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00x\x98\x00\x00\x1a\x00\x00\x00\xa4\x98\x00\x00\x01\x00\x00\x00\xac\x98\x00\x00\x18\x00\x00\x00\x06\n\x00\x00\x00\x00\x00\x00\xe8\xdb\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00Ę\x00\x00!\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xac\x98\x00\x00\x18\x00\x00\x00\x06\n\x00\x00\x00\x00\x00\x00D\xdc\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xec\x98\x00\x00\x15\x00\x00\x00\x06\x03\x00\x00\x00\x00\x00\x00D\xdc\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x01\x99\x00\x00\r\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xec\x98\x00\x00\x15\x00\x00\x00\x06\x04\x00\x00\x00\x00\x00\x00D\xdc\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x0e\x99\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xec\x98\x00\x00\x15\x00\x00\x00\x06\x06\x00\x00\x00\x00\x00\x00D\xdc\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00!\x99\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xec\x98\x00\x00\x15\x00\x00\x00\x06\a\x00\x00\x00\x00\x00\x00D\xdc\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00/\x99\x00\x00\x16\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xec\x98\x00\x00\x15\x00\x00\x00\x06\v\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00E\x99\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xac\xda\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00S\x99\x00\x00\x0f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xec\x98\x00\x00\x15\x00\x00\x00\x06\x03\x00\x00\x00\x00\x00\x00\xac\xda\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00b\x99\x00\x00\x15\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xec\x98\x00\x00\x15\x00\x00\x00\x06\x04\x00\x00\x00\x00\x00\x00\xac\xda\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00w\x99\x00\x00\x1b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xec\x98\x00\x00\x15\x00\x00\x00\x06\x06\x00\x00\x00\x00\x00\x00\xac\xda\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x92\x99\x00\x00\x16\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xec\x98\x00\x00\x15\x00\x00\x00\x06\a\x00\x00\x00\x00\x00\x00\x90\xdd\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xa8\x99\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\xbb\x99\x00\x00\x16\x00\x00\x00\x06\x02\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00љ\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00ܙ\x00\x00\t\x00\x00\x00\xf0\x99\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\x00\x00\x00\x00\x00\x00\x004\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\xf8\x99\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x02\x9a\x00\x00\x19\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x1b\x9a\x00\x00\x05\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00 \x9a\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x88\xdf\x00\x00\x00\x05\x00\x00\x00\x00\x00\x003\x9a\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xf0\xde\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00>\x9a\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00I\x9a\x00\x00\f\x00\x00\x00\x06\x01\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00U\x9a\x00\x00\x18\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00I\x9a\x00\x00\f\x00\x00\x00\x05\f\x00\x00\x00\x00\x00\x00p\xdc\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00m\x9a\x00\x00\x05\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00r\x9a\x00\x00\x16\x00\x00\x00\x06\b\x00\x00\x00\x00\x00\x00p\xdc\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x88\x9a\x00\x00\x16\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00r\x9a\x00\x00\x16\x00\x00\x00\x06\a\x00\x00\x00\x00\x00\x00D\xdc\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x9e\x9a\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00r\x9a\x00\x00\x16\x00\x00\x00\x06\x04\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\xa9\x9a\x00\x00\x17\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\x00\x00\x00\x00\x00\x00\x00l\xdf\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xc0\x9a\x00\x00\x05\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00Ś\x00\x00\x1d\x00\x00\x00\x06\x05\x00\x00\x00\x00\x00\x00l\xdf\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xe2\x9a\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00Ś\x00\x00\x1d\x00\x00\x00\x06\t\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xf3\x9a\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00Ś\x00\x00\x1d\x00\x00\x00\x05\v\x00\x00\x03\x00\x00\x00\x00\x00\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xfb\x9a\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00Ś\x00\x00\x1d\x00\x00\x00\x05\t\x00\x00\x00\x00\x00\x00x\xde\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x02\x9b\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\f\x9b\x00\x00\f\x00\x00\x00\x06\x02\x00\x00\x00\x00\x00\x00\xbc\xdb\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x18\x9b\x00\x00\x1c\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x004\x9b\x00\x00\r\x00\x00\x00\x06\x02\x00\x00\x00\x00\x00\x00\xb8\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xbc\xdc\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00H\x9b\x00\x00\x10\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x80\xda\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00X\x9b\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00,\xdb\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00c\x9b\x00\x00\r\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xac\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00p\x9b\x00\x00\x16\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00t\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x86\x9b\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x1c\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x99\x9b\x00\x00\x12\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xe8\xdc\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xab\x9b\x00\x00\x10\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xe0\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xbb\x9b\x00\x00\x18\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x004\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00ӛ\x00\x00\x05\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00D\xdf\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00؛\x00\x00\t\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xf8\xd9\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xe1\x9b\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xa0\xdc\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xeb\x9b\x00\x00\x10\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00X\xdb\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xfb\x9b\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x88\xdf\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x0e\x9c\x00\x00\t\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x14\xda\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x17\x9c\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00t\xdb\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00!\x9c\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xa0\xdb\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00/\x9c\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00D\xdc\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00=\x9c\x00\x00\x0f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x14\xdc\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00L\x9c\x00\x00\x14\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xe8\xdb\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00`\x9c\x00\x00\x10\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x90\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00p\x9c\x00\x00\x14\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00D\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x84\x9c\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00<\xda\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x97\x9c\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xac\xda\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xa8\x9c\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\xdb\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xbb\x9c\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00P\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00ǜ\x00\x00\x06\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\f\xdf\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00͜\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00(\xdf\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00Ԝ\x00\x00\b\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x9c\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00ܜ\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00d\xda\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xe3\x9c\x00\x00\n\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xd4\xda\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xed\x9c\x00\x00\v\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xd4\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xf8\x9c\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xfc\xdd\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\xff\x9c\x00\x00\x03\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x18\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x02\x9d\x00\x00\x04\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xf0\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x06\x9d\x00\x00\a\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00x\xde\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\r\x9d\x00\x00\x0e\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\xbc\xdb\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00\x1b\x9d\x00\x00\x11\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00p\xdc\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00,\x9d\x00\x00\x13\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00l\xdf\x00\x00\x00\x05\x00\x00\x00\x00\x00\x00?\x9d\x00\x00\t\x00\x00\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x12\x00\x00\x00\f\x00\x00\x00\x04\x00\x00\x00\x1c\x00\x00\x00\x1d\x00\x00\x00\x1e\x00\x00\x00g\x86\x00\x00K\x00\x00\x00Q\x03\x00\x00\x15\x00\x00\x00\x00\x00\x00\x00\x960\aw,a\x0e\xee\xbaQ\t\x99\x19\xc4m\a\x8f\xf4jp5\xa5c飕d\x9e2\x88\xdb\x0e\xa4\xb8\xdcy\x1e\xe9\xd5\xe0\x88\xd9җ+L\xb6\t\xbd|\xb1~\a-\xb8\xe7\x91\x1d\xbf\x90d\x10\xb7\x1d\xf2 \xb0jHq\xb9\xf3\xdeA\xbe\x84}\xd4\xda\x1a\xeb\xe4\xddmQ\xb5\xd4\xf4ǅӃV\x98l\x13\xc0\xa8kdz\xf9b\xfd\xec\xc9e\x8aO\\\x01\x14\xd9l\x06cc=\x0f\xfa\xf5\r\b\x8d\xc8 n;^\x10iL\xe4A`\xd5rqg\xa2\xd1\xe4\x03<G\xd4\x04K\xfd\x85\r\xd2k\xb5\n\xa5\xfa\xa8\xb55l\x98\xb2B\xd6ɻ\xdb@\xf9\xbc\xac\xe3l\xd82u\\\xdfE\xcf\r\xd6\xdcY=ѫ\xac0\xd9&:\x00\xdeQ\x80Q\xd7\xc8\x16aп\xb5\xf4\xb4!#ĳV\x99\x95\xba\xcf\x0f\xa5\xbd\xb8\x9e\xb8\x02(\b\x88\x05_\xb2\xd9\f\xc6$\xe9\v\xb1\x87|o/\x11LhX\xab\x1da\xc1=-f\xb6\x90A\xdcv\x06q\xdb\x01\xbc Ҙ*\x10\xd5\uf245\xb1q\x1f\xb5\xb6\x06\xa5俟3Ը\xe8\xa2\xc9\ax4\xf9\x00\x0f\x8e\xa8\t\x96\x18\x98\x0e\xe1\xbb\rj\x7f-=m\b\x97ld\x91\x01\\c\xe6\xf4Qkkbal\x1c\xd80e\x85N\x00b\xf2\xed\x95\x06l{\xa5\x01\x1b\xc1\xf4\b\x82W\xc4\x0f\xf5\xc6ٰeP\xe9\xb7\x12긾\x8b|\x88\xb9\xfc\xdf\x1d\xddbI-\xda\x15\xf3|ӌeL\xd4\xfbXa\xb2M\xceQ\xb5:t\x00\xbc\xa3\xe20\xbb\xd4A\xa5\xdfJו\xd8=m\xc4Ѥ\xfb\xf4\xd6\xd3j\xe9iC\xfc\xd9n4F\x88g\xadи`\xdas-\x04D\xe5\x1d\x033_L\n\xaa\xc9|\r\xdd<q\x05P\xaaA\x02'\x10\x10\v\xbe\x86 \f\xc9%\xb5hW\xb3\x85o \t\xd4f\xb9\x9f\xe4a\xce\x0e\xf9\xde^\x98\xc9\xd9)\"\x98а\xb4\xa8\xd7\xc7\x17=\xb3Y\x81\r\xb4.;\\\xbd\xb7\xadl\xba\xc0 \x83\xb8\xed\xb6\xb3\xbf\x9a\f\xe2\xb6\x03\x9aұt9G\xd5\xea\xafwҝ\x15&\xdb\x04\x83\x16\xdcs\x12\vc\xe3\x84;d\x94>jm\r\xa8Zjz\v\xcf\x0e\xe4\x9d\xff\t\x93'\xae\x00\n\xb1\x9e\a}D\x93\x0f\xf0ң\b\x87h\xf2\x01\x1e\xfe\xc2\x06i]Wb\xf7\xcbge\x80q6l\x19\xe7\x06knv\x1b\xd4\xfe\xe0+ӉZz\xda\x10\xccJ\xddgo߹\xf9\xf9ﾎC\xbe\xb7\x17Վ\xb0`\xe8\xa3\xd6\xd6~\x93ѡ\xc4\xc2\xd88R\xf2\xdfO\xf1g\xbb\xd1gW\xbc\xa6\xdd\x06\xb5?K6\xb2H\xda+\r\xd8L\x1b\n\xaf\xf6J\x036`z\x04A\xc3\xef`\xdfU\xdfg\xa8\xef\x8en1y\xbeiF\x8c\xb3a\xcb\x1a\x83f\xbc\xa0\xd2o%6\xe2hR\x95w\f\xcc\x03G\v\xbb\xb9\x16\x02\"/&\x05U\xbe;\xba\xc5(\v\xbd\xb2\x92Z\xb4+\x04j\xb3\\\xa7\xff\xd7\xc21\xcfе\x8b\x9e\xd9,\x1d\xae\xde[\xb0\xc2d\x9b&\xf2c윣ju\n\x93m\x02\xa9\x06\t\x9c?6\x0e\xeb\x85g\ar\x13W\x00\x05\x82J\xbf\x95\x14z\xb8\xe2\xae+\xb1{8\x1b\xb6\f\x9b\x8eҒ\r\xbe\xd5\xe5\xb7\xef\xdc|!\xdf\xdb\v\xd4\xd2ӆB\xe2\xd4\xf1\xf8\xb3\xddhn\x83\xda\x1f\xcd\x16\xbe\x81[&\xb9\xf6\xe1w\xb0owG\xb7\x18\xe6Z\b\x88pj\x0f\xff\xca;\x06f\\\v\x01\x11\xff\x9ee\x8fi\xaeb\xf8\xd3\xffkaE\xcfl\x16x\xe2\n\xa0\xee\xd2\r\xd7T\x83\x04N³\x039a&g\xa7\xf7\x16`\xd0MGiI\xdbwn>JjѮ\xdcZ\xd6\xd9f\v\xdf@\xf0;\xd87S\xae\xbc\xa9Ş\xbb\xde\x7fϲG\xe9\xff\xb50\x1c\U000bdf4aº\xca0\x93\xb3S\xa6\xa3\xb4$\x056к\x93\x06\xd7\xcd)W\xdeT\xbfg\xd9#.zf\xb3\xb8Ja\xc4\x02\x1bh]\x94+o*7\xbe\v\xb4\xa1\x8e\f\xc3\x1b\xdf\x05Z\x8d\xef\x02-\x00\x00\x00\x00A1\x1b\x19\x82b62\xc3S-+\x04\xc5ldE\xf4w}\x86\xa7ZVǖAO\b\x8a\xd9\xc8I\xbb\xc2ъ\xe8\xef\xfa\xcb\xd9\xf4\xe3\fO\xb5\xacM~\xae\xb5\x8e-\x83\x9e\xcf\x1c\x98\x87Q\x12\xc2J\x10#\xd9S\xd3p\xf4x\x92A\xefaU\u05ee.\x14\xe6\xb57\u05f5\x98\x1c\x96\x84\x83\x05Y\x98\x1b\x82\x18\xa9\x00\x9b\xdb\xfa-\xb0\x9a\xcb6\xa9]]w\xe6\x1cll\xff\xdf?AԞ\x0eZ͢$\x84\x95\xe3\x15\x9f\x8c F\xb2\xa7aw\xa9\xbe\xa6\xe1\xe8\xf1\xe7\xd0\xf3\xe8$\x83\xde\xc3e\xb2\xc5ڪ\xae]]\xeb\x9fFD(\xcckoi\xfdpv\xaek19\xefZ* ,\t\a\vm8\x1c\x12\xf36F߲\a]\xc6qTp\xed0ek\xf4\xf7\xf3*\xbb\xb6\xc21\xa2u\x91\x1c\x894\xa0\a\x90\xfb\xbc\x9f\x17\xba\x8d\x84\x0eyީ%8\xef\xb2<\xffy\xf3s\xbeH\xe8j}\x1b\xc5A<*\xdeX\x05Oy\xf0D~b\xe9\x87-O\xc2\xc6\x1cT\xdb\x01\x8a\x15\x94@\xbb\x0e\x8d\x83\xe8#\xa6\xc2\xd98\xbf\rŠ8L\xf4\xbb!\x8f\xa7\x96\nΖ\x8d\x13\t\x00\xcc\\H1\xd7E\x8bb\xfan\xcaS\xe1wT]\xbb\xba\x15l\xa0\xa3\xd6?\x8d\x88\x97\x0e\x96\x91P\x98\xd7\xde\x11\xa9\xcc\xc7\xd2\xfa\xe1\xec\x93\xcb\xfa\xf5\\\xd7br\x1d\xe6yk\u07b5T@\x9f\x84OYX\x12\x0e\x16\x19#\x15\x0f\xdap8$\x9bA#=\xa7k\xfde\xe6Z\xe6|%\t\xcbWd8\xd0N\xa3\xae\x91\x01⟊\x18!̧3`\xfd\xbc*\xaf\xe1$\xad\xee\xd0?\xb4-\x83\x12\x9fl\xb2\t\x86\xab$H\xc9\xea\x15S\xd0)F~\xfbhwe\xe2\xf6y?/\xb7H$6t\x1b\t\x1d5*\x12\x04\xf2\xbcSK\xb3\x8dHRp\xdeey1\xef~`\xfe\xf3\xe6\xe7\xbf\xc2\xfd\xfe|\x91\xd0\xd5=\xa0\xcb\xcc\xfa6\x8a\x83\xbb\a\x91\x9axT\xbc\xb19e\xa7\xa8K\x98\x83;\n\xa9\x98\"\xc9\xfa\xb5\t\x88ˮ\x10O]\xef_\x0el\xf4F\xcd?\xd9m\x8c\x0e\xc2tC\x12Z\xf3\x02#A\xea\xc1pl\xc1\x80Aw\xd8G\xd76\x97\x06\xe6-\x8eŵ\x00\xa5\x84\x84\x1b\xbc\x1a\x8aAq[\xbbZh\x98\xe8wC\xd9\xd9lZ\x1eO-\x15_~6\f\x9c-\x1b'\xdd\x1c\x00>\x12\x00\x98\xb9S1\x83\xa0\x90b\xae\x8b\xd1S\xb5\x92\x16\xc5\xf4\xddW\xf4\xefĔ\xa7\xc2\xefՖ\xd9\xf6\xe9\xbc\a\xae\xa8\x8d\x1c\xb7k\xde1\x9c*\xef*\x85\xedykʬHp\xd3o\x1b]\xf8.*F\xe1\xe16\xdef\xa0\a\xc5\x7fcT\xe8T\"e\xf3M\xe5\xf3\xb2\x02\xa4©\x1bg\x91\x840&\xa0\x9f)\xb8\xae\xc5\xe4\xf9\x9f\xde\xfd:\xcc\xf3\xd6{\xfd\xe8ϼk\xa9\x80\xfdZ\xb2\x99>\t\x9f\xb2\x7f8\x84\xab\xb0$\x1c,\xf1\x15\a52F*\x1esw1\a\xb4\xe1pH\xf5\xd0kQ6\x83Fzw\xb2]cN\xd7\xfa\xcb\x0f\xe6\xe1\xd2̵\xcc\xf9\x8d\x84\xd7\xe0J\x12\x96\xaf\v#\x8d\xb6\xc8p\xa0\x9d\x89A\xbb\x84F]#\x03\al8\x1a\xc4?\x151\x85\x0e\x0e(B\x98Og\x03\xa9T~\xc0\xfayU\x81\xcbbL\x1f\xc58\x81^\xf4#\x98\x9d\xa7\x0e\xb3ܖ\x15\xaa\x1b\x00T\xe5Z1O\xfc\x99bb\xd7\xd8Sy\xce\x17O\xe1IV~\xfaP\x95-\xd7{\xd4\x1c\xccb\x13\x8a\x8d-R\xbb\x964\x91\xe8\xbb\x1f\xd0٠\x06\xec\xf3~^\xad\xc2eGn\x91Hl/\xa0Su\xe86\x12:\xa9\a\t#jT$\b+e?\x11\xe4y\xa7\x96\xa5H\xbc\x8ff\x1b\x91\xa4'*\x8a\xbd\xe0\xbc\xcb\xf2\xa1\x8d\xd0\xebb\xde\xfd\xc0#\xef\xe6ٽ\xe1\xbc\x14\xfcЧ\r?\x83\x8a&~\xb2\x91?\xb9$\xd0p\xf8\x15\xcbi;F\xe6Bzw\xfd[\xb5ke\xdc\xf4Z~\xc57\tS\xeev8H\xf7\xb1\xae\t\xb8\xf0\x9f\x12\xa13\xcc?\x8ar\xfd$\x93\x00\x00\x00\x007j\xc2\x01nԄ\x03Y\xbeF\x02ܨ\t\a\xeb\xc2\xcb\x06\xb2|\x8d\x04\x85\x16O\x05\xb8Q\x13\x0e\x8f;\xd1\x0fօ\x97\r\xe1\xefU\fd\xf9\x1a\tS\x93\xd8\b\n-\x9e\n=G\\\vp\xa3&\x1cG\xc9\xe4\x1d\x1ew\xa2\x1f)\x1d`\x1e\xac\v/\x1b\x9ba\xed\x1a\xc2߫\x18\xf5\xb5i\x19\xc8\xf25\x12\xff\x98\xf7\x13\xa6&\xb1\x11\x91Ls\x10\x14Z<\x15#0\xfe\x14z\x8e\xb8\x16M\xe4z\x17\xe0FM8\xd7,\x8f9\x8e\x92\xc9;\xb9\xf8\v:<\xeeD?\v\x84\x86>R:\xc0<eP\x02=X\x17^6o}\x9c76\xc3\xda5\x01\xa9\x184\x84\xbfW1\xb3Օ0\xeak\xd32\xdd\x01\x113\x90\xe5k$\xa7\x8f\xa9%\xfe1\xef'\xc9[-&LMb#{'\xa0\"\"\x99\xe6 \x15\xf3$!(\xb4x*\x1f\u07ba+F`\xfc)q\n>(\xf4\x1cq-\xc3v\xb3,\x9a\xc8\xf5.\xad\xa27/\xc0\x8d\x9ap\xf7\xe7Xq\xaeY\x1es\x993\xdcr\x1c%\x93w+OQvr\xf1\x17tE\x9b\xd5ux܉~O\xb6K\x7f\x16\b\r}!b\xcf|\xa4t\x80y\x93\x1eBxʠ\x04z\xfd\xca\xc6{\xb0.\xbcl\x87D~m\xde\xfa8o\xe9\x90\xfanl\x86\xb5k[\xecwj\x02R1h58\xf3i\b\x7f\xafb?\x15mcf\xab+aQ\xc1\xe9`\xd4צe\xe3\xbddd\xba\x03\"f\x8di\xe0g \xcb\xd7H\x17\xa1\x15IN\x1fSKyu\x91J\xfcc\xdeO\xcb\t\x1cN\x92\xb7ZL\xa5ݘM\x98\x9a\xc4F\xaf\xf0\x06G\xf6N@E\xc1$\x82DD2\xcdAsX\x0f@*\xe6IB\x1d\x8c\x8bCPh\xf1Tg\x023U>\xbcuW\tַV\x8c\xc0\xf8S\xbb\xaa:R\xe2\x14|P\xd5~\xbeQ\xe89\xe2Z\xdfS [\x86\xedfY\xb1\x87\xa4X4\x91\xeb]\x03\xfb)\\ZEo^m/\xad_\x80\x1b5\xe1\xb7q\xf7\xe0\xeeϱ\xe2٥s\xe3\\\xb3<\xe6k\xd9\xfe\xe72g\xb8\xe5\x05\rz\xe48J&\xef\x0f \xe4\xeeV\x9e\xa2\xeca\xf4`\xed\xe4\xe2/\xe8ӈ\xed\xe9\x8a6\xab\xeb\xbd\\i\xea\xf0\xb8\x13\xfd\xc7\xd2\xd1\xfc\x9el\x97\xfe\xa9\x06U\xff,\x10\x1a\xfa\x1bz\xd8\xfbBĞ\xf9u\xae\\\xf8H\xe9\x00\xf3\x7f\x83\xc2\xf2&=\x84\xf0\x11WF\xf1\x94A\t\xf4\xa3+\xcb\xf5\xfa\x95\x8d\xf7\xcd\xffO\xf6`]x\xd9W7\xba\xd8\x0e\x89\xfc\xda9\xe3>ۼ\xf5qދ\x9f\xb3\xdf\xd2!\xf5\xdd\xe5K7\xdc\xd8\fk\xd7\xeff\xa9ֶ\xd8\xefԁ\xb2-\xd5\x04\xa4b\xd03Π\xd1jp\xe6\xd3]\x1a$\xd2\x10\xfe^\xc5'\x94\x9c\xc4~*\xda\xc6I@\x18\xc7\xccVW\xc2\xfb<\x95â\x82\xd3\xc1\x95\xe8\x11\xc0\xa8\xafM˟ŏ\xca\xc6{\xc9\xc8\xf1\x11\v\xc9t\aD\xccCm\x86\xcd\x1a\xd3\xc0\xcf-\xb9\x02\xce@\x96\xaf\x91w\xfcm\x90.B+\x92\x19(铜>\xa6\x96\xabTd\x97\xf2\xea\"\x95ŀ\xe0\x94\xf8Ǽ\x9fϭ~\x9e\x96\x138\x9c\xa1y\xfa\x9d$o\xb5\x98\x13\x05w\x99J\xbb1\x9b}\xd1\xf3\x9a05\x89\x8d\a_K\x8c^\xe1\r\x8ei\x8bϏ은\x8a\xdb\xf7B\x8b\x82I\x04\x89\xb5#ƈ\x88d\x9a\x83\xbf\x0eX\x82\xe6\xb0\x1e\x80\xd1\xda܁T̓\x84c\xa6Q\x85:\x18\x17\x87\rrՆ\xa0\xd0⩗\xba \xa8\xce\x04f\xaa\xf9n\xa4\xab|x\xeb\xaeK\x12)\xaf\x12\xaco\xad%ƭ\xac\x18\x81\xf1\xa7/\xeb3\xa6vUu\xa4A?\xb7\xa5\xc4)\xf8\xa0\xf3C:\xa1\xaa\xfd|\xa3\x9d\x97\xbe\xa2\xd0sĵ\xe7\x19\x06\xb4\xbe\xa7@\xb6\x89͂\xb7\f\xdbͲ;\xb1\x0f\xb3b\x0fI\xb1Ue\x8b\xb0h\"\u05fb_H\x15\xba\x06\xf6S\xb81\x9c\x91\xb9\xb4\x8a\u07bc\x83\xe0\x1c\xbd\xda^Z\xbf\xed4\x98\xbe\x00\x00\x00\x00eg\xbc\xb8\x8b\xc8\t\xaa\uebf5\x12W\x97b\x8f2\xf0\xde7\xdc_k%\xb98ם\xef(\xb4ŊO\b}d\xe0\xbdo\x01\x87\x01\u05f8\xbf\xd6J\xdd\xd8j\xf23w\xdf\xe0V\x10cX\x9fW\x19P\xfa0\xa5\xe8\x14\x9f\x10\xfaq\xf8\xacB\xc8\xc0{߭\xa7\xc7gC\bru&o\xce\xcdp\x7f\xad\x95\x15\x18\x11-\xfb\xb7\xa4?\x9e\xd0\x18\x87'\xe8\xcf\x1aB\x8fs\xa2\xac ư\xc9Gz\b>\xaf2\xa0[Ȏ\x18\xb5g;\n\xd0\x00\x87\xb2i8P/\f_\xec\x97\xe2\xf0Y\x85\x87\x97\xe5=ч\x86e\xb4\xe0:\xddZO\x8f\xcf?(3w\x86\x10\xe4\xea\xe3wXR\r\xd8\xed@h\xbfQ\xf8\xa1\xf8+\xf0ğ\x97H*0\"ZOW\x9e\xe2\xf6oI\x7f\x93\b\xf5\xc7}\xa7@\xd5\x18\xc0\xfcmNП5+\xb7#\x8d\xc5\x18\x96\x9f\xa0\x7f*'\x19G\xfd\xba| A\x02\x92\x8f\xf4\x10\xf7\xe8H\xa8=X\x14\x9bX?\xa8#\xb6\x90\x1d1\xd3\xf7\xa1\x89j\xcfv\x14\x0f\xa8ʬ\xe1\a\x7f\xbe\x84`\xc3\x06\xd2p\xa0^\xb7\x17\x1c\xe6Y\xb8\xa9\xf4<\xdf\x15L\x85\xe7\xc2\xd1\xe0\x80~i\x0e/\xcb{kHwâ\x0f\r\xcb\xc7h\xb1s)\xc7\x04aL\xa0\xb8\xd9\xf5\x98oD\x90\xff\xd3\xfc~Pf\xee\x1b7\xdaVM'\xb9\x0e(@\x05\xb6\xc6ﰤ\xa3\x88\f\x1c\x1a\xb0ہ\x7f\xd7g9\x91x\xd2+\xf4\x1fn\x93\x03\xf7&;f\x90\x9a\x83\x88?/\x91\xedX\x93)T`D\xb41\a\xf8\fߨM\x1e\xba\xcf\xf1\xa6\xecߒ\xfe\x89\xb8.Fg\x17\x9bT\x02p'\xec\xbbH\xf0q\xde/L\xc90\x80\xf9\xdbU\xe7Ec\x9c\xa0?k\xf9ǃ\xd3\x17h6\xc1r\x0f\x8ay\xcb7]\xe4\xaeP\xe1\\@\xffTN%\x98\xe8\xf6s\x88\x8b\xae\x16\xef7\x16\xf8@\x82\x04\x9d'>\xbc$\x1f\xe9!AxU\x99\xaf\xd7\xe0\x8bʰ\\3;\xb6Y\xed^\xd1\xe5U\xb0~PG\xd5\x19\xec\xffl!;b\tF\x87\xda\xe7\xe92Ȃ\x8e\x8epԞ\xed(\xb1\xf9Q\x90_V\xe4\x82:1X:\x83\t\x8f\xa7\xe6n3\x1f\b\xc1\x86\rm\xa6:\xb5\xa4\xe1@\xbd\xc1\x86\xfc\x05/)I\x17JN\xf5\xaf\xf3v\"2\x96\x11\x9e\x8ax\xbe+\x98\x1dٗ K\xc9\xf4x.\xaeH\xc0\xc0\x01\xfdҥfAj\x1c^\x96\xf7y9*O\x97\x96\x9f]\xf2\xf1#\xe5\x05\x19kM`~\xd7\xf5\x8e\xd1b\xe7\xeb\xb6\xde_R\x8e\t\xc27\xe9\xb5z\xd9F\x00h\xbc!\xbc\xd0\xea1߈\x8fVc0a\xf9\xd6\"\x04\x9ej\x9a\xbd\xa6\xbd\a\xd8\xc1\x01\xbf6n\xb4\xadS\t\b\x15\x9aNr\x1d\xff)Υ\x11\x86{\xb7t\xe1\xc7\x0f\xcd\xd9\x10\x92\xa8\xbe\xac*F\x11\x198#v\xa5\x80uf\xc6\xd8\x10\x01z`\xfe\xae\xcfr\x9b\xc9s\xca\"\xf1\xa4WG\x96\x18\xef\xa99\xad\xfd\xcc^\x11E\x06\xeeMvc\x89\xf1\u038d&D\xdc\xe8A\xf8dQy/\xf94\x1e\x93Aڱ&S\xbf֚\xeb\xe9\xc6\xf9\xb3\x8c\xa1E\vb\x0e\xf0\x19\aiL\xa1\xbeQ\x9b<\xdb6'\x845\x99\x92\x96P\xfe..\x99\xb9T&\xfc\xde\xe8\x9e\x12q]\x8cw\x16\xe14\xce.6\xa9\xabI\x8a\x11E\xe6?\x03 \x81\x83\xbbv\x91\xe0\xe3\x13\xf6\\[\xfdY\xe9I\x98>U\xf1!\x06\x82lDa>Ԫ\u038b\xc6ϩ7~8A\x7f\xd6]&\xc3n\xb3\x89v|\xd6\xee\xca\xc4o\xd6\x1dY\n\xb1\xa1\xe1\xe4\x1e\x14\xf3\x81y\xa8K\xd7i\xcb\x13\xb2\x0ew\xab\\\xa1¹9\xc6~\x01\x80\xfe\xa9\x9c\xe5\x99\x15$\v6\xa06nQ\x1c\x8e\xa7\x16f\x86\xc2q\xda>,\xdeo,I\xb9Ӕ\xf0\x81\x04\t\x95渱{I\r\xa3\x1e.\xb1\x1bH>\xd2C-Yn\xfb\xc3\xf6\xdb馑gQ\x1f\xa9\xb0\xccz\xce\ft\x94a\xb9f\xf1\x06\x05\xde\x00\x00\x00\x00\xb0)`=`S\xc0z\xd0z\xa0G\xc0\xa6\x80\xf5p\x8f\xe0Ƞ\xf5@\x8f\x10\xdc \xb2\xc1Kp0qb\x10\r\xa1\x18\xb0J\x111\xd0w\x01\xed\xf0űĐ\xf8a\xbe0\xbfїP\x82\x82\x97\xe0`2\xbe\x80]\xe2\xc4 \x1aR\xed@'B1`\x95\xf2\x18\x00\xa8\"b\xa0\xef\x92K\xc0\xd2CܐP\xf3\xf5\xf0m#\x8fP*\x93\xa60\x17\x83z\x10\xa53Sp\x98\xe3)\xd0\xdfS\x00\xb0\xe2\x04/\xc1\xc1\xb4\x06\xa1\xfcd|\x01\xbb\xd4Ua\x86ĉA4t\xa0!\t\xa4ځN\x14\xf3\xe1s\xc5d\xb1\xf1uM\xd1̥7q\x8b\x15\x1e\x11\xb6\x05\xc21\x04\xb5\xebQ9e\x91\xf1~ո\x91C\x86\xb8!\xa16\x91A\x9c\xe6\xeb\xe1\xdbV\u0081\xe6F\x1e\xa1T\xf67\xc1i&Ma.\x96d\x01\x13G\xf3Q\x91\xf7\xda1\xac'\xa0\x91뗉\xf1ևU\xd1d7|\xb1Y\xe7\x06\x11\x1eW/q#IX\xf3X\xf9q\x93e)\v3\"\x99\"S\x1f\x89\xfes\xad9\xd7\x13\x90魳\xd7Y\x84\xd3\xea\x88\x13\x83h8:\xe3U\xe8@C\x12Xi#/H\xb5\x03\x9d\xf8\x9cc\xa0(\xe6\xc3\xe7\x98ϣ\xda\xcb\xcf\x138{\xe6s\x05\xab\x9c\xd3B\x1b\xb5\xb3\x7f\vi\x93ͻ@\xf3\xf0k:S\xb7\xdb\x133\x8a\n\x84c\b\xba\xad\x035jףr\xda\xfe\xc3O\xca\"\xe3\xfdz\v\x83\xc0\xaaq#\x87\x1aXC\xbaMw2\x99\xfd^R\xa4-$\xf2\xe3\x9d\r\x92ލѲl=\xf8\xd2Q\xed\x82r\x16]\xab\x12+\x8c<B\xa9<\x15\"\x94\xeco\x82\xd3\\F\xe2\xeeL\x9a\xc2\\\xfc\xb3\xa2a,\xc9\x02&\x9c\xe0b\x1b\xcf\xe0\xd2\xf9\x7fɲį\xb3\x12\x83\x1f\x9ar\xbe\x0fFR\f\xbfo21o\x15\x92v\xdf<\xf2K\x0e\xab\xa2ɾ\x82\xc2\xf4n\xf8b\xb3\xde\xd1\x02\x8e\xce\r\"<~$B\x01\xae^\xe2F\x1ew\x82{\x92\xb0\xe6\xb1\"\x99\x86\x8c\xf2\xe3&\xcbB\xcaF\xf6R\x16fD\xe2?\x06y2E\xa6>\x82l\xc6\x03S\xfb\x96\x81\xe3\xd2\xf6\xbc3\xa8V\xfb\x83\x816Ɠ]\x16t#tvI\xf3\x0e\xd6\x0eC'\xb63\x10'\x06Ѡ\x0ef\xecptƫ\xc0]\xa6\x96Ё\x86$`\xa8\xe6\x19\xb0\xd2F^\x00\xfb&c\xd1lv\xe1aE\x16ܱ?\xb6\x9b\x01\x16֦\x11\xca\xf6\x14\xa1\xe3\x96)q\x996n\xc1\xb0VS\x96\x9f'p&\xb6GM\xf6\xcc\xe7\nF\xe5\x877V9\xa7\x85\xe6\x10Ǹ6jg\xff\x86C\a\xc2W\xd4W@\xe7\xfd7}7\x87\x97:\x87\xae\xf7\a\x97r\u05f5'[\xb7\x88\xf7!\x17\xcfG\bw\xf2\x14\b\xc7\x10\xa4!\xa7-t[\aj\xc4rgWԮG\xe5d\x87'ش\xfd\x87\x9f\x04\xd4\xe7\xa2\xd5C\xb7 ej\xd7\x1d\xb5\x10wZ\x059\x17g\x15\xe57ե\xccW\xe8u\xb6\xf7\xafş\x97\x92\xdb\xe8\x15\xe9k\xc1uԻ\xbbՓ\v\x92\xb5\xae\x1bN\x95\x1c\xabg\xf5!{\x1dUf\xcb45[\x1a\xa3e٪\x8a\x05\xe4z\xf0\xa5\xa3\xca\xd9Ş\xda\x05\xe5,j,\x85\x11\xbaV%V\n\x7fEkY\x7f\xf5\x89\xe9V\x95\xb49,5\xf3\x89\x05UΙ\xd9u|)\xf0\x15A\xf9\x8a\xb5\x06I\xa3\xd5;\x984\x85\xb9(\x1d\xe5\x84\xf8gE\xc3HN%\xfeX\x92\x05L\xe8\xbbeq8\xc1\xc56\x88\xe8\xa5\v\xdf\xc7\xd4(o\xee\xb4\x15\xbf\x94\x14R\x0f\xbdto\x1faTݯH4\xe0\x7f2\x94\xa7\xcf\x1b\xf4\x9a\x1e\x8c\xa4\x18\xae\xa5\xc4%~\xdfdb\xce\xf6\x04_\xde*$\xedn\x03Dоy\xe4\x97\x0eP\x84\xaa]P4H\xedyTu=\x03\xf42\x8d*\x94\x0f\x9d\xf6\xb4\xbd-\xdfԀ\xfd\xa5t\xc7M\x8c\x14\xfa\x9c\x1bDx,2$E\xfcH\x84\x02La\xe4?\\\xbdč씤\xb0<\xee\x04\xf7\x8c\xc7d\xca\x00\x00\x00\x00\xa5\xd3\\\xcb\v\xa1\xc8M\xaer\x94\x86\x16B\x91\x9b\xb3\x91\xcdP\x1d\xe3Yָ0\x05\x1dm\x82S\xec\xc8Q\x0f'f#\x9b\xa1\xc3\xf0\xc7j{\xc0\xc2w\xde\x13\x9e\xbcpa\n:ղV\xf1\x9b\x02\xd6\x03>ъȐ\xa3\x1eN5pB\x85\x8d@G\x98(\x93\x1bS\x86\xe1\x8f\xd5#2\xd3\x1e\xf6\x80\x85\xefSS\xd9$\xfd!M\xa2X\xf2\x11i\xe0\xc2\x14tE\x11H\xbf\xebc\xdc9N\xb0\x80\xf26\x05\xac\a\x93\xd6\xf0\xcc=\xa4dJ\x98w8\x81 G=\x9c\x85\x94aW+\xe6\xf5ю5\xa9\x1a[\x87\xff\xeb\xfeT\xa3 P&7\xa6\xf5\xf5kmM\xc5np\xe8\x162\xbbFd\xa6=\xe3\xb7\xfa\xf6\xad\az\x04\b\xd4&Ϧ\xa6\xb2I\x03u\ue0bbE\xeb\x9f\x1e\x96\xb7T\xb0\xe4#\xd2\x157\x7f\x19\xc0\x85)\xe8eVu#\xcb$\xe1\xa5n\xf7\xbdn\xd6Ǹss\x14\xe4\xb8\xddfp>x\xb5,\xf5l\nX\x0f\xc9\xd9\x04\xc4g\xab\x90B\xc2x̉zHɔߛ\x95_q\xe9\x01\xd9\xd4:]\x12\x01\x88\v\xe3\xa4[W(\n)î\xaf\xfa\x9fe\x17ʚx\xb2\x19Ƴ\x1ckR5\xb9\xb8\x0e\xfe\xf7\b\x8e\fR\xdb\xd2\xc7\xfc\xa9FAYz\x1a\x8a\xe1J\x1f\x97D\x99C\\\xea\xeb\xd7\xdaO8\x8b\x11\x9a\x8a\xdd\xe0?Y\x81+\x91+\x15\xad4\xf8If\x8c\xc8L{)\x1b\x10\xb0\x87i\x846\"\xba\xd8\xfdZ\x0f\xf4\b\xffܨ\xc3Q\xae<E\xf4}`\x8eLMe\x93\xe9\x9e9XG\xec\xad\xde\xe2?\xf1\x157\x8d\xa7\xe4\x92^\xfb/<,o\xa9\x99\xff3b!\xcf6\x7f\x84\x1cj\xb4*n\xfe2\x8f\xbd\xa2\xf9\xc1\r\"\vd\xde~\xc0ʬ\xeaFo\x7f\xb6\x8d\xd7O\xb3\x90r\x9c\xef[\xdc\xee{\xddy='\x16\xac\x8fq\xe7\t\\-,\xa7.\xb9\xaa\x02\xfd\xe5a\xba\xcd\xe0|\x1f\x1e\xbc\xb7\xb1l(1\x14\xbft\xfa\xd8\x14\xb0\x1e}\xc7\xec\xd5ӵxSvf$\x98\xceV!\x85k\x85}N\xc5\xf7\xe9\xc8`$\xb5\x03\xb5\x96\xe3\xf2\x10E\xbf9\xbe7+\xbf\x1b\xe4wt\xa3\xd4ri\x06\a.\xa2\xa8u\xba$\r\xa6\xe6\xefC\x16f\x1d\xe6\xc5:\xd6H\xb7\xaeP\xedd\xf2\x9bUT\xf7\x86\xf0\x87\xabM^\xf5?\xcb\xfb&c\x00.\x945\xf1\x8bGi:%5\xfd\xbc\x80\xe6\xa1w8֤j\x9d\x05\xf8\xa13wl'\x96\xa40\xec\xee\x11\x1c\x19K\xc2@\xd2\xe5\xb0\xd4T@c\x88\x9f\xf8S\x8d\x82]\x80\xd1I\xf3\xf2E\xcfV!\x19\x04\x83\x93O\xf5&@\x13>\x882\x87\xb8-\xe1\xdbs\x95\xd1\xden0\x02\x82\xa5\x9ep\x16#;\xa3J\xe8u\x13\xca\x1a\xd0\xc0\x96\xd1~\xb2\x02W\xdba^\x9ccQ[\x81Ƃ\aJh\xf0\x93\xcc\xcd#\xcf\a\x18\x91\x99\xf6\xbdB\xc5=\x130Q\xbb\xb6\xe3\rp\x0e\xd3\bm\xab\x00T\xa6\x05r\xc0 \xa0\xa1\x9c\xeb\xb4\x1e\xe8\x11\x11ʹڿ\xbf \\\x1al|\x97\xa2\\y\x8a\a\x8f%A\xa9\xfd\xb1\xc7\f.\xed\fٜ\xbb\xfd|O\xe76\xd2=s\xb0w\xee/{\xcf\xde*fj\rv\xad\xc4\x7f\xe2+a\xac\xbe\xe0/\x1c>\x12\x8a\xcfb\xd9$\xbd\xf6_\x81n\xaa\x949^\xaf\x89\x9c\x8d\xf3B2\xffgė,;\x0fB\x9em\xfe\xe7M15I?\xa5\xb3\xec\xec\xf9xT\xdc\xfce\xf1\x0f\xa0\xae_}4(\xfa\xaeh\xe3\x82\x1bD\x16'\xc8\x18݉\xba\x8c[,iА\x94YՍ1\x8a\x89F\x9f\xf8\x1d\xc0:+A\v\xef\x99\x17\xfaJJK1\xe48߷A\xeb\x83|\xf9ۆa\\\bڪ\xf2zN,W\xa9\x12\xe7\x19\x19\x92\x15\xbc\xca\xce\xde\x12\xb8ZX\xb7k\x06\x93\x0f[\x03\x8e\xaa\x88_E\x04\xfa\xcbá)\x97\bt\x9b\xc1\xf9\xd1H\x9d2\x7f:\t\xb4\xda\xe9U\x7fb\xd9Pb\xc7\n\f\xa9ix\x98/̫\xc4\xe4\x00\x00\x00\x00\xb4\vw\xa6)\x11\x9f\x97\x9d\x1a\xe81\x13$O\xf4\xa7/8R:5\xd0c\x8e>\xa7\xc5gN\xef3\xd3E\x98\x95N_p\xa4\xfaT\a\x02tj\xa0\xc7\xc0a\xd7a]{?P\xe9pH\xf6Μ\xdegz\x97\xa9\xc1\xe7\x8dA\xf0S\x866Vݸ\x91\x93i\xb3\xe65\xf4\xa9\x0e\x04@\xa2y\xa2\xa9\xd21T\x1d\xd9F\xf2\x80î\xc34\xc8\xd9e\xba\xf6~\xa0\x0e\xfd\t\x06\x93\xe7\xe17'양\x9c9\xbd\xcf(2\xcai\xb5(\"X\x01#U\xfe\x8f\x1d\xf2;;\x16\x85\x9d\xa6\fm\xac\x12\a\x1a\n\xfbwR\xfcO|%Z\xd2f\xcdkfm\xba\xcd\xe8S\x1d\b\\Xj\xae\xc1B\x82\x9fuI\xf59R\xa5c\xa8\xe6\xae\x14\x0e{\xb4\xfc?Ͽ\x8b\x99A\x81,\\\xf5\x8a[\xfah\x90\xb3\xcbܛ\xc4m5댛\x81\xe0\xfb=\x1c\xfa\x13\f\xa8\xf1d\xaa&\xcf\xc3o\x92Ĵ\xc9\x0f\xde\\\xf8\xbb\xd5+^yu\vD\xcd~|\xe2Pd\x94\xd3\xe4o\xe3ujQD\xb0\xdeZ3\x16C@\xdb'\xf7K\xac\x81\x1e;\xe4w\xaa0\x93\xd17*{\xe0\x83!\fF\r\x1f\xab\x83\xb9\x14\xdc%$\x0e4\x14\x90\x05C\xb2\xb7\xe9\xd5#\x03⢅\x9e\xf8J\xb4*\xf3=\x12\xa4͚\xd7\x10\xc6\xedq\x8d\xdc\x05@9\xd7r\xe6Ч:\x10d\xacM\xb6\xf9\xb6\xa5\x87M\xbd\xd2!Ãu\xe4w\x88\x02B\xea\x92\xeas^\x99\x9d\xd5\xe5L\xb6\x8bQG\xc1-\xcc])\x1cxV^\xba\xf6h\xf9\x7fBc\x8e\xd9\xdfyf\xe8kr\x11N\x82\x02Y\xb86\t.\x1e\xab\x13\xc6/\x1f\x18\xb1\x89\x91&\x16L%-a\xea\xb87\x89\xdb\f<\xfe}+\xd0h\xec\x9f\xdb\x1fJ\x02\xc1\xf7{\xb6ʀ\xdd8\xf4'\x18\x8c\xffP\xbe\x11帏\xa5\xee\xcf)L\x9e\x87\xdf\xf8\x95\xf0ye\x8f\x18Hфo\xee_\xba\xc8+뱿\x8dv\xabW\xbc\u00a0 \x1a\xf2\xea\x16\x88F\xe1a.\xdb\xfb\x89\x1fo\xf0\xfe\xb9\xe1\xceY|U\xc5.\xda\xc8\xdf\xc6\xeb|ԱM\x95\xa4\xf9\xbb!\xaf\x8e\x1d\xbc\xb5f,\b\xbe\x11\x8a\x86\x80\xb6O2\x8b\xc1鯑)\xd8\x1b\x9a^~<v\xc8\xef\x88}\xbfI\x15gWx\xa1l \xde/R\x87\x1b\x9bY\xf0\xbd\x06C\x18\x8c\xb2Ho*[8'\xdc\xef3Pzr)\xb8K\xc6\"\xcf\xedH\x1ch(\xfc\x17\x1f\x8ea\r\xf7\xbf\xd5\x06\x80\x19nӫG\xda\xd8\xdc\xe1G\xc24\xd0\xf3\xc9Cv}\xf7\xe4\xb3\xc9\xfc\x93\x15T\xe6{$\xe0\xed\f\x82\t\x9dDt\xbd\x963\xd2 \x8c\xdb㔇\xacE\x1a\xb9\v\x80\xae\xb2|&3\xa8\x94\x17\x87\xa3㱠Ou \x14D\x02\x86\x89^\xea\xb7=U\x9d\x11\xb3k:\xd4\a`Mr\x9az\xa5C.q\xd2\xe5\xc7\x01\x9a\x13s\n\xed\xb5\xee\x10\x05\x84Z\x1br\"\xd4%\xd5\xe7`.\xa2A\xfd4JpI?=\u058b\x9f\x1d\xcc?\x94jj\xa2\x8e\x82[\x16\x85\xf5\xfd\x98\xbbR8,\xb0%\x9e\xb1\xaaͯ\x05\xa1\xba\t\xec\xd1\xf2\xffXڅY\xc5\xc0mhq\xcb\x1a\xce\xff\xf5\xbd\vK\xfeʭ\xd6\xe4\"\x9cb\xefU:E\x03ë\xf1\b\xb4\rl\x12\\<\xd8\x19+\x9aV'\x8c_\xe2,\xfb\xf9\x7f6\x13\xc8\xcb=dn\"M,\x98\x96F[>\v\\\xb3\x0f\xbfWĩ1icl\x85b\x14\xca\x18x\xfc\xfb\xacs\x8b]\x17\xa6\xa0\x03\xa3\xadץ>\xb7?\x94\x8a\xbcH2\x04\x82\xef\xf7\xb0\x89\x98Q-\x93p`\x99\x98\a\xc6p\xe8O0\xc4\xe38\x96Y\xf9Ч\xed\xf2\xa7\x01c\xcc\x00\xc4\xd7\xc7wbJݟS\xfe\xd6\xe8\xf5\xd9:~dm1\t\xc2\xf0+\xe1\xf3D \x96U\xca\x1e1\x90~\x15F6\xe3\x0f\xae\aW\x04١\xbet\x91W\n\x7f\xe6\xf1\x97e\x0e\xc0#nyf\xadPޣ\x19[\xa9\x05\x84AA40J6\x92\x00\x00\x00\x00\x9e\x00\xaa\xcc}\a%B\xe3\a\x8f\x8e\xfa\x0eJ\x84d\x0e\xe0H\x87\to\xc6\x19\t\xc5\n\xb5\x1b\xe5\xd3+\x1bO\x1f\xc8\x1c\xc0\x91V\x1cj]O\x15\xafW\xd1\x15\x05\x9b2\x12\x8a\x15\xac\x12 \xd9+1\xbb|\xb51\x11\xb0V6\x9e>\xc864\xf2\xd1?\xf1\xf8O?[4\xac8Ժ28~v\x9e*^\xaf\x00*\xf4c\xe3-{\xed}-\xd1!d$\x14+\xfa$\xbe\xe7\x19#1i\x87#\x9b\xa5Vbv\xf9\xc8b\xdc5+eS\xbb\xb5e\xf9w\xacl<}2l\x96\xb1\xd1k\x19?Ok\xb3\xf3\xe3y\x93*}y9\xe6\x9e~\xb6h\x00~\x1c\xa4\x19wٮ\x87wsbdp\xfc\xec\xfapV }Sͅ\xe3SgI\x00T\xe8ǞTB\v\x87]\x87\x01\x19]-\xcd\xfaZ\xa2CdZ\b\x8f\xc8H(VVH\x82\x9a\xb5O\r\x14+O\xa7\xd82FbҬF\xc8\x1eOAG\x90\xd1A\xed\\\xed\u009d)s\xc27\xe5\x90Ÿk\x0e\xc5\x12\xa7\x17\xcc\u05ed\x89\xcc}aj\xcb\xf2\xef\xf4\xcbX#X\xd9x\xfa\xc6\xd9\xd26%\xde]\xb8\xbb\xde\xf7t\xa2\xd72~<ט\xb2\xdf\xd0\x17<Aн\xf0\xc6\xf3&UX\U000cc67b\xf4\x03\x17%\xf4\xa9\xdb<\xfdlѢ\xfd\xc6\x1dA\xfaI\x93\xdf\xfa\xe3_s\xe8Æ\xed\xe8iJ\x0e\xef\xe6Đ\xefL\b\x89\xe6\x89\x02\x17\xe6#\xce\xf4\xe1\xac@j\xe1\x06\x8c\xbb\xa0\xeb\xd0%\xa0A\x1cƧΒX\xa7d^A\xae\xa1T߮\v\x98<\xa9\x84\x16\xa2\xa9.\xda\x0e\xbb\x0e\x03\x90\xbb\xa4\xcfs\xbc+A\xed\xbc\x81\x8d\xf4\xb5D\x87j\xb5\xeeK\x89\xb2a\xc5\x17\xb2\xcb\t\x90\x91P\xac\x0e\x91\xfa`\xed\x96u\xees\x96\xdf\"j\x9f\x1a(\xf4\x9f\xb0\xe4\x17\x98?j\x89\x98\x95\xa6%\x8a\xb5\x7f\xbb\x8a\x1f\xb3X\x8d\x90=ƍ:\xf1߄\xff\xfbA\x84U7\xa2\x83ڹ<\x83puڅ;SD\x85\x91\x9f\xa7\x82\x1e\x119\x82\xb4\xdd \x8bq\u05fe\x8b\xdb\x1b]\x8cT\x95Ì\xfeYo\x9eހ\xf1\x9etL\x12\x99\xfb\u008c\x99Q\x0e\x95\x90\x94\x04\v\x90>\xc8藱Fv\x97\x1b\x8a\xf1\xb4\x80/o\xb4*㌳\xa5m\x12\xb3\x0f\xa1\v\xbaʫ\x95\xba`gv\xbd\xef\xe9\xe8\xbdE%D\xafe\xfcگ\xcf09\xa8@\xbe\xa7\xa8\xear\xbe\xa1/x \xa1\x85\xb4æ\n:]\xa6\xa0\xf6\x8c\xe7M\xaa\x12\xe7\xe7f\xf1\xe0h\xe8o\xe0\xc2$v\xe9\a.\xe8\xe9\xad\xe2\v\xee\"l\x95\ue2209\xfc\xa8y\xa7\xfc\x02\xb5D\xfb\x8d;\xda\xfb'\xf7\xc3\xf2\xe2\xfd]\xf2H1\xbe\xf5ǿ \xf5ms\xa7\xd6\xf6\xd69\xd6\\\x1a\xda\xd1ӔD\xd1yX]ؼR\xc3\xd8\x16\x9e ߙ\x10\xbe\xdf3\xdc\x12\xcd\x13\x05\x8c\u0379\xc9o\xca6G\xf1ʜ\x8b\xe8\xc3Y\x81v\xc3\xf3M\x95\xc4|\xc3\v\xc4\xd6\x0f7G\xa6z\xa9G\f\xb6J@\x838\xd4@)\xf4\xcdI\xec\xfeSIF2\xb0Nɼ.Ncp\x82\\C\xa9\x1c\\\xe9e\xff[f\xeba[\xcc'xR\t-\xe6R\xa3\xe1\x05U,o\x9bU\x86\xa3\x1cv\x1d\x06\x82v\xb7\xcaaq8D\xffq\x92\x88\xe6xW\x82xx\xfdN\x9b\x7fr\xc0\x05\x7f\xd8\f\xa9m\xf8\xd57mR\x19\xd4jݗJjw[Sc\xb2Q\xcdc\x18\x9d.d\x97\x13\xb0d=\xdfa%Ѓ\xff%zO\x1c\"\xf5\xc1\x82\"_\r\x9b+\x9a\a\x05+0\xcb\xe6,\xbfEx,\x15\x89\xd4>5PJ>\x9f\x9c\xa99\x10\x1279\xba\xde.0\x7f\u05300\xd5\x18S7Z\x96\xcd7\xf0ZJ\x14k\xff\xd4\x14\xc137\x13N\xbd\xa9\x13\xe4q\xb0\x1a!{.\x1a\x8b\xb7\xcd\x1d\x049S\x1d\xae\xf5\xff\x0f\x8e,a\x0f$\xe0\x82\b\xabn\x1c\b\x01\xa2\x05\x01Ĩ\x9b\x01ndx\x06\xe1\xea\xe6\x06K&\xe1\x9b\x00\x00\n\x00\x00\x00\x1f\x00\x00\x00ӛ\x00\x00\x05\x00\x00\x00 \x00\x00\x00\x00\x00\x00\x00\x17\x9c\x00\x00\n\x00\x00\x00!\x00\x00\x009\x90\x00\x00\x05\x00\x00\x00\"\x00\x00\x00\x00\x00\x00\x00kafka_node\x00\x00\x97\x9c\x00\x00\x11\x00\x00\x00#\x00\x00\x000\xda\x00\x00\n\x00\x00\x00$\x00\x00\x00\x01\x00\x00\x00md5_prefix\x00\x00\xe3\x9c\x00\x00\n\x00\x00\x00%\x00\x00\x00X\xda\x00\x00\n\x00\x00\x00&\x00\x00\x00\x01\x00\x00\x00X\x9b\x00\x00\v\x00\x00\x00'\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00(\x00\x00\x00\x02\x00\x00\x00murmur3_maxwell\x00\xa8\x9c\x00\x00\x13\x00\x00\x00)\x00\x00\x00\x9c\xda\x00\x00\x0f\x00\x00\x00*\x00\x00\x00\x02\x00\x00\x00sha1_prefix\x00\xed\x9c\x00\x00\v\x00\x00\x00+\x00\x00\x00\xc8\xda\x00\x00\v\x00\x00\x00,\x00\x00\x00\x01\x00\x00\x00murmur3_seed0\x00\x00\x00\xbb\x9c\x00\x00\f\x00\x00\x00-\x00\x00\x00\xf0\xda\x00\x00\r\x00\x00\x00.\x00\x00\x00\x00\x00\x00\x00murmur2_seed0\x00\x00\x00c\x9b\x00\x00\r\x00\x00\x00/\x00\x00\x00\x1c\xdb\x00\x00\r\x00\x00\x000\x00\x00\x00\x00\x00\x00\x00no_kafka_crc32\x00\x00\xfb\x9b\x00\x00\x13\x00\x00\x001\x00\x00\x00H\xdb\x00\x00\x0e\x00\x00\x002\x00\x00\x00\x02\x00\x00\x00!\x9c\x00\x00\x0e\x00\x00\x003\x00\x00\x009\x90\x00\x00\x05\x00\x00\x00\"\x00\x00\x00\x01\x00\x00\x00kafkajs_legacy\x00\x00/\x9c\x00\x00\x0e\x00\x00\x004\x00\x00\x00\x90\xdb\x00\x00\x0e\x00\x00\x005\x00\x00\x00\x00\x00\x00\x00\x1b\x9d\x00\x00\x11\x00\x00\x006\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00debezium_murmur\x00`\x9c\x00\x00\x10\x00\x00\x007\x00\x00\x00\xd8\xdb\x00\x00\x0f\x00\x00\x008\x00\x00\x00\x01\x00\x00\x00debezium_string\x00L\x9c\x00\x00\x14\x00\x00\x009\x00\x00\x00\x04\xdc\x00\x00\x0f\x00\x00\x00:\x00\x00\x00\x01\x00\x00\x00java_string_of_bytes=\x9c\x00\x00\x0f\x00\x00\x00;\x00\x00\x000\xdc\x00\x00\x14\x00\x00\x00<\x00\x00\x00\x02\x00\x00\x00java_string_xor\x00,\x9d\x00\x00\x13\x00\x00\x00=\x00\x00\x00`\xdc\x00\x00\x0f\x00\x00\x00>\x00\x00\x00\x02\x00\x00\x00crc32_of_characters\x00\xeb\x9b\x00\x00\x10\x00\x00\x00?\x00\x00\x00\x8c\xdc\x00\x00\x13\x00\x00\x00@\x00\x00\x00\x01\x00\x00\x00H\x9b\x00\x00\x10\x00\x00\x00A\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00(\x00\x00\x00\x01\x00\x00\x00murmur2_windowed\xab\x9b\x00\x00\x10\x00\x00\x00B\x00\x00\x00\xd8\xdc\x00\x00\x10\x00\x00\x00C\x00\x00\x00\x00\x00\x00\x00murmur2_of_characters\x00\x00\x00\x99\x9b\x00\x00\x12\x00\x00\x00D\x00\x00\x00\x04\xdd\x00\x00\x15\x00\x00\x00E\x00\x00\x00\x00\x00\x00\x00java_bytes\x00\x00\x84\x9c\x00\x00\x13\x00\x00\x00F\x00\x00\x008\xdd\x00\x00\n\x00\x00\x00G\x00\x00\x00\x03\x00\x00\x00murmur2_signed_tail\x00\x86\x9b\x00\x00\x13\x00\x00\x00H\x00\x00\x00`\xdd\x00\x00\x13\x00\x00\x00I\x00\x00\x00\x00\x00\x00\x00p\x9c\x00\x00\x14\x00\x00\x00J\x00\x00\x000\xdc\x00\x00\x14\x00\x00\x00<\x00\x00\x00\x03\x00\x00\x00p\x9b\x00\x00\x16\x00\x00\x00K\x00\x00\x00\x1c\xdb\x00\x00\r\x00\x00\x000\x00\x00\x00\x01\x00\x00\x00murmur2_session_windowed\xbb\x9b\x00\x00\x18\x00\x00\x00L\x00\x00\x00\xc8\xdd\x00\x00\x18\x00\x00\x00M\x00\x00\x00\x00\x00\x00\x00\xff\x9c\x00\x00\x03\x00\x00\x00N\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00\x02\x9d\x00\x00\x04\x00\x00\x00O\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00ӛ\x00\x00\x05\x00\x00\x00P\x00\x00\x00ӛ\x00\x00\x05\x00\x00\x00 \x00\x00\x00\x01\x00\x00\x00ǜ\x00\x00\x06\x00\x00\x00Q\x00\x00\x00ǜ\x00\x00\x06\x00\x00\x00R\x00\x00\x00\x01\x00\x00\x00lookup3_16\x00\x00\r\x9d\x00\x00\x0e\x00\x00\x00S\x00\x00\x00l\xde\x00\x00\n\x00\x00\x00T\x00\x00\x00\x02\x00\x00\x00md5_sum\x00ܜ\x00\x00\a\x00\x00\x00U\x00\x00\x00\x94\xde\x00\x00\a\x00\x00\x00V\x00\x00\x00\x01\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00W\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00(\x00\x00\x00\x00\x00\x00\x00\xf8\x9c\x00\x00\a\x00\x00\x00X\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00\x06\x9d\x00\x00\a\x00\x00\x00Y\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x00\x00\x00͜\x00\x00\a\x00\x00\x00Z\x00\x00\x00͜\x00\x00\a\x00\x00\x00[\x00\x00\x00\x01\x00\x00\x00Ԝ\x00\x00\b\x00\x00\x00\\\x00\x00\x00Ԝ\x00\x00\b\x00\x00\x00]\x00\x00\x00\x01\x00\x00\x00؛\x00\x00\t\x00\x00\x00^\x00\x00\x00ӛ\x00\x00\x05\x00\x00\x00 \x00\x00\x00\x02\x00\x00\x00crc32_xor\x00\x00\x00?\x9d\x00\x00\t\x00\x00\x00_\x00\x00\x00`\xdf\x00\x00\t\x00\x00\x00`\x00\x00\x00\x01\x00\x00\x00\x0e\x9c\x00\x00\t\x00\x00\x00a\x00\x00\x009\x90\x00\x00\x05\x00\x00\x00\"\x00\x00\x00\x02\x00\x00\x00partition count must be a whole number from 1 to 2147483647unassigned must be client, round_robin, sticky or errorunknown partitioner\x00\x00\x00\xe7\x83\x00\x00+\x00\x00\x002\x00\x00\x00\x18\x00\x00\x00name the Kafka client library that your tool uses, such as java, librdkafka or sarama, or find its partitioner with `copartition probe-keys`, ; @azure/event-hubs@confluentinc/kafka-javascriptconfluent-kafka-javascript@platformatic/kafkaAzure.Messaging.EventHubsConfluent.Kafkaconfluent-kafka-dotnetIBM/saramasaramaShopify/saramaalibaba/canalapache-beambeamapache-kafka-javaapache-nifinifiauditbeatazeventhubsazure-event-hubsazure-eventhubsazure-messaging-eventhubsbeam-sdks-java-io-kafkabenthosredpanda-connectcockroachconfluent-kafka-pythonconfluent-kafkaconfluent-rest-proxykafka-restconfluent_kafkacp-kafka-restelastic-agenteventhubeventhubsfaststream-confluentfaststream.confluentfaststream-kafkafaststream.kafkafaststream[confluent]faststream[kafka]faust-streamingfaustfilebeatflink-connector-kafkaflinkfluent-plugin-kafkafluentdfunctionbeatheartbeatjournalbeatkafka-clientskafka-python-ngkafka-rest-proxykafkacatkcatkafkaexporterlibbeatlogstash-integration-kafkalogstashlonglang/phpkafkalovoo/gokagokametricbeatopentelemetry-collectorotelcolpacketbeatpingcap/ticdcpingcap/tiflowplatformatic/kafkaquixquixstreamsrest-proxyrust-rdkafkardkafkasegmentio/kafka-gokafka-gostrimzi-bridgestrimzi-kafka-bridgetidbtiflowtwmb/franz-goweiboad/kafka-phpwinlogbeatzendesk/maxwell\x00\xcc\xe0\x00\x00\x11\x00\x00\x00\x02\x9b\x00\x00\n\x00\x00\x00\xdd\xe0\x00\x00\x1e\x00\x00\x00\xfb\xe0\x00\x00\x1a\x00\x00\x00\x15\xe1\x00\x00\x13\x00\x00\x00P\x95\x00\x00\f\x00\x00\x00(\xe1\x00\x00\x19\x00\x00\x00\x02\x9b\x00\x00\n\x00\x00\x00A\xe1\x00\x00\x0f\x00\x00\x00P\xe1\x00\x00\x16\x00\x00\x00f\xe1\x00\x00\n\x00\x00\x00p\xe1\x00\x00\x06\x00\x00\x00v\xe1\x00\x00\x0e\x00\x00\x00p\xe1\x00\x00\x06\x00\x00\x00\x84\xe1\x00\x00\r\x00\x00\x00m\x9a\x00\x00\x05\x00\x00\x00\x91\xe1\x00\x00\v\x00\x00\x00\x9c\xe1\x00\x00\x04\x00\x00\x00\xa0\xe1\x00\x00\x11\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\xb1\xe1\x00\x00\v\x00\x00\x00\xbc\xe1\x00\x00\x04\x00\x00\x00\xc0\xe1\x00\x00\t\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00\xc9\xe1\x00\x00\v\x00\x00\x00\x02\x9b\x00\x00\n\x00\x00\x00\xd4\xe1\x00\x00\x10\x00\x00\x00\x02\x9b\x00\x00\n\x00\x00\x00\xe4\xe1\x00\x00\x0f\x00\x00\x00\x02\x9b\x00\x00\n\x00\x00\x00\xf3\xe1\x00\x00\x19\x00\x00\x00\x02\x9b\x00\x00\n\x00\x00\x00\f\xe2\x00\x00\x17\x00\x00\x00\x9c\xe1\x00\x00\x04\x00\x00\x00#\xe2\x00\x00\a\x00\x00\x00*\xe2\x00\x00\x10\x00\x00\x00:\xe2\x00\x00\t\x00\x00\x003\x9a\x00\x00\v\x00\x00\x00C\xe2\x00\x00\x16\x00\x00\x00Y\xe2\x00\x00\x0f\x00\x00\x00h\xe2\x00\x00\x14\x00\x00\x00|\xe2\x00\x00\n\x00\x00\x00\x86\xe2\x00\x00\x0f\x00\x00\x00Y\xe2\x00\x00\x0f\x00\x00\x00\x95\xe2\x00\x00\r\x00\x00\x00|\xe2\x00\x00\n\x00\x00\x00\xa2\xe2\x00\x00\r\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00\xaf\xe2\x00\x00\b\x00\x00\x00\x02\x9b\x00\x00\n\x00\x00\x00\xb7\xe2\x00\x00\t\x00\x00\x00\x02\x9b\x00\x00\n\x00\x00\x00\xc0\xe2\x00\x00\x14\x00\x00\x00\xd4\xe2\x00\x00\x14\x00\x00\x00\xe8\xe2\x00\x00\x10\x00\x00\x00\xf8\xe2\x00\x00\x10\x00\x00\x00\b\xe3\x00\x00\x15\x00\x00\x00\xd4\xe2\x00\x00\x14\x00\x00\x00\x1d\xe3\x00\x00\x11\x00\x00\x00\xf8\xe2\x00\x00\x10\x00\x00\x00.\xe3\x00\x00\x0f\x00\x00\x00=\xe3\x00\x00\x05\x00\x00\x00B\xe3\x00\x00\b\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00J\xe3\x00\x00\x15\x00\x00\x00_\xe3\x00\x00\x05\x00\x00\x00d\xe3\x00\x00\x13\x00\x00\x00w\xe3\x00\x00\a\x00\x00\x00~\xe3\x00\x00\f\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00\x8a\xe3\x00\x00\t\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00\x93\xe3\x00\x00\v\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00\x9e\xe3\x00\x00\r\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\xab\xe3\x00\x00\x0f\x00\x00\x00H\x96\x00\x00\f\x00\x00\x00\xba\xe3\x00\x00\x10\x00\x00\x00|\xe2\x00\x00\n\x00\x00\x00\xca\xe3\x00\x00\b\x00\x00\x00\xd2\xe3\x00\x00\x04\x00\x00\x00\xd6\xe3\x00\x00\r\x00\x00\x00ݗ\x00\x00\x04\x00\x00\x00\xe3\xe3\x00\x00\a\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00\xea\xe3\x00\x00\x1a\x00\x00\x00\x04\xe4\x00\x00\b\x00\x00\x00\f\xe4\x00\x00\x11\x00\x00\x00d\x97\x00\x00\b\x00\x00\x00\x1d\xe4\x00\x00\n\x00\x00\x00'\xe4\x00\x00\x04\x00\x00\x00+\xe4\x00\x00\n\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x005\xe4\x00\x00\x17\x00\x00\x00ݗ\x00\x00\x04\x00\x00\x00L\xe4\x00\x00\a\x00\x00\x00ݗ\x00\x00\x04\x00\x00\x00S\xe4\x00\x00\n\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00]\xe4\x00\x00\r\x00\x00\x00\xc0\x9a\x00\x00\x05\x00\x00\x00j\xe4\x00\x00\x0e\x00\x00\x00\xc0\x9a\x00\x00\x05\x00\x00\x00x\xe4\x00\x00\x12\x00\x00\x00P\x95\x00\x00\f\x00\x00\x00\x8a\xe4\x00\x00\x04\x00\x00\x00\x8e\xe4\x00\x00\v\x00\x00\x00\x99\xe4\x00\x00\n\x00\x00\x00|\xe2\x00\x00\n\x00\x00\x00\xa3\xe4\x00\x00\f\x00\x00\x00\xaf\xe4\x00\x00\a\x00\x00\x00\xb6\xe4\x00\x00\x12\x00\x00\x00\xc8\xe4\x00\x00\b\x00\x00\x00\xd0\xe4\x00\x00\x0e\x00\x00\x00\xde\xe4\x00\x00\x14\x00\x00\x00\xf2\xe4\x00\x00\x04\x00\x00\x00\xc0\x9a\x00\x00\x05\x00\x00\x00\xf6\xe4\x00\x00\x06\x00\x00\x00\xc0\x9a\x00\x00\x05\x00\x00\x00\xfc\xe4\x00\x00\r\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\t\xe5\x00\x00\x11\x00\x00\x00l\x97\x00\x00\t\x00\x00\x00\x1a\xe5\x00\x00\n\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00$\xe5\x00\x00\x0f\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00karafkardkafka-rubylogstash-output-kafkawaterdrop\x00\x00\x004\xe9\x00\x00\a\x00\x00\x00;\xe9\x00\x00\f\x00\x00\x00G\xe9\x00\x00\x15\x00\x00\x00\x04\xe4\x00\x00\b\x00\x00\x00\\\xe9\x00\x00\t\x00\x00\x00;\xe9\x00\x00\f\x00\x00\x00defaultqwertyuiopasdfghjklzxcvbnmkafkakafka-streamsdebeziumspring-kafkakafka-connectksqldbquarkussparklibrdkafkaconfluent-kafka-gostreamiznode-rdkafkaphp-rdkafkarpkpykafkalua-resty-kafka\x00\x00\x00\x00i\x00\xe7\x00\x00\x00\x00\x00\xe8\x00\xeb\x00\x00\x00\x00\x00l\x00o\x00\xa9\x00\xb3\x00\x00\x00\x00\x00\xc9\x00\xcf\x00\x00\x00\x00\x00\xd6\x00\xda\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x05\x01\a\x01\x00\x00\x00\x00\x00\x00\x00\x00\xed\x00\xee\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\x00X\x00A\x00D\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf3\x00\xf8\x00\x00\x00\x00\x00\x16\x00\x19\x00\x00\x00\x00\x00\xda\x00\xde\x00\xe7\x00\xe8\x00\x00\x00\x00\x00\xa2\x00\xa3\x00s\x00v\x00\x00\x00\x00\x00\x06\x00\n\x00\x00\x00\x00\x00y\x00\x7f\x00\x00\x00\x00\x007\x00\xfa\x00\x00\x00\x00\x00\x8f\x00\x92\x00\x1f\x00<\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x004\x007\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb4\x00\xba\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xee\x00\xf0\x00\\\x00\x05\x01\x00\x00\x00\x00\x00\x00\x00\x00v\x00y\x00X\x00\\\x00\x00\x00\x00\x00\xfd\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00_\x00f\x00\x11\x00\x16\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xde\x00\xe0\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x19\x00\x1c\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xcf\x00\xd6\x00\v\x01\f\x01\xba\x00\xc6\x00\x00\x00\x00\x00\x00\x00\x00\x00\x7f\x00\xec\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\f\x01\x0e\x01o\x00s\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf0\x00\xf3\x00\x00\x00\x00\x00\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xec\x00\xed\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x83\x00\x87\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb3\x00\xb4\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8c\x00\x9d\x00\x92\x00\x93\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfa\x00\xfd\x00\x00\x00\x00\x00\x1e\x00\x1f\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00 \x00%\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00N\x00U\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9f\x00\xa2\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x01\x03\x01\xc6\x00\xc9\x00\x00\x00\x00\x00\x0e\x01\x1e\x01\x00\x00\x00\x00\xe0\x00\xe4\x00\x00\x00\x00\x008\x009\x00D\x00N\x00\xa3\x00\xa9\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00f\x00\b\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00%\x00&\x00\x00\x00\x00\x003\x004\x00\x9d\x00\x9f\x00&\x00\x8c\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\x01\v\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\n\x00\x11\x00\x00\x00\x00\x00<\x00A\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1c\x00\x1e\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00kafka-clients 3.3.2, 3.9.2, 4.1.2, 4.4.03.3.04.4.0partitioner.class unsetkafka-clients 2.4.1, 3.2.32.4.03.2.3partitioner.class unset (DefaultPartitioner)kafka-clients 0.8.2.2, 0.10.2.2, 2.3.10.8.2.02.3.10.8.2ignore_keyspartitioner.ignore.keys=truekafka-clients 2.4.1, 3.9.2, 4.4.0partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitionerkafka-clients 2.4.1, 3.9.23.9.24.0.0uniform_stickypartitioner.class=org.apache.kafka.clients.producer.UniformStickyPartitionerkafka-streams 3.9.2, 4.4.00.10.0.0no StreamPartitionerwindoweda time-windowed key, by its inner key2.0.0session_windoweda session-windowed key, by its inner keyapache/kafka streams SessionKeySerdeit passes the record to the Java producer, which is run0.10.2.01.1.1a session-windowed key, by the whole keylogstash-plugins/logstash-integration-kafka 41f1d0d9.4.5partitioner unsetlogstash-plugins/logstash-output-kafka, joekiller/jruby-kafkait passes the record to a client that is run1.5.01.5.6no setting: the Scala producer7.8.0partitioner => \"round_robin\"logstash-plugins/logstash-integration-kafka v11.8.1010.1.011.8.1012.0.0partitioner => \"default\"logstash-plugins/logstash-integration-kafka, as elastic/logstash bundles it9.5.0partitioner => \"uniform_sticky\"flink-connector-kafka 5.0.0-2.21.14.05.0.0sink.partitioner=default or round-robinfixedsink.partitioner=fixedapache/flink flink-connector-kafka FlinkKafkaProducerit sets the partition of each record itself1.13.6FlinkKafkaProducer without a partitioner argumentby_keyFlinkKafkaProducer with an empty partitioner argument, or a KafkaSerializationSchema3.4.0old_producerdebezium/debezium: a source connector of Kafka Connect0.9.03.6.0no PartitionRoutingdebezium-core 2.7.4, 3.4.32.3.02.2.0partition_routingthe SMT PartitionRouting over one text fieldpartition_routing_murmurPartitionRouting, partition.hash.function=murmurapache/kafka 4.2.0 connect/mirror MirrorSourceTask4.3.1MirrorMaker 2: the source's partitionapache/kafka core/tools MirrorMaker.scala0.9.0.0MirrorMaker 1: by the key3.8.0mm1MirrorMaker 1, kafka-mirror-maker.sh: by the keyspring-cloud-stream 5.0.41.0.05.0.4partitionKeyExpression set, no selectorspring-cloud/spring-cloud-stream 472a0faec KafkaMessageChannelBinder1.1.0no_key_expressionpartitionKeyExpression unsetspring-projects/spring-kafka 3f3cf7d88 KafkaTemplate4.2.1spring.kafka.producer.properties.partitioner.class unsetapache/kafka 1eb7644349c connect/runtime AbstractWorkerSourceTask, Workerproducer.override.partitioner.class unsetconfluentinc/ksql 354e3d1c2d2 SinkBuilder0.28.3.1ksql.streams.producer.partitioner.class unsetconfluentinc/ksql 354e3d1c2d2 SinkBuilder, GenericKeySerDeWINDOW TUMBLING or HOPPING5.2.0WINDOW SESSIONconfluentinc/ksql SchemaKStream, GenericKeySerDe4.1.05.1.00.6.00.29.0smallrye/smallrye-reactive-messaging d22275a66 KafkaSink3.27.0kafka.partitioner.class unsetapache/spark 009887c connector/kafka-0-10-sql KafkaWriteTask2.1.14.2.0maxwell 1.22.60.17.01.45.0kafka_partition_hash=defaultdatabaseproducer_partition_by=databasezendesk/maxwell 1.45.0 AbstractMaxwellPartitionertableproducer_partition_by=tableprimary_keyproducer_partition_by=primary_key1.4.0columnproducer_partition_by=column1.20.0transaction_idproducer_partition_by=transaction_id1.27.0thread_idproducer_partition_by=thread_id1.24.2producer_partition_by=randommurmur3kafka_partition_hash=murmur3apache/flink-cdc 3.2.0 to 3.6.0 PipelineKafkaRecordSerializationSchema3.2.0all_to_zeropartition.strategy: all-to-zeroapache/flink-cdc 3.1.0, 3.1.1 KafkaDataSinkFactory3.1.03.1.1no setting: FlinkFixedPartitioner, and records have no keyhash_by_keypartition.strategy: hash-by-keybeam-sdks-java-io-kafka 2.5.0, 2.70.0 KafkaWriter2.5.02.70.0apache/nifi 2.4.0 to 2.11.0 PublishKafka, Kafka3ConnectionService2.11.0Partitioner Class: DefaultPartitionerapache/nifi 1.12.0 to 2.3.0 PublishKafka_2_6, PublishKafka1.12.0apache/nifi 1.0.0, 1.10.0 PublishKafka_0_101.10.0confluentinc/kafka-rest 1.0 to 8.3.0: each ProducerRecord, KafkaRestConfig8.3.0producer.partitioner.class unsetstrimzi/strimzi-kafka-bridge 0.12.0, 1.1.0: the message converters, KafkaProducerConfig0.12.0kafka.producer.partitioner.class unsetmurmur3_tablekafka_partition_hash=murmur3, producer_partition_by=tablemurmur3_primary_keykafka_partition_hash=murmur3, producer_partition_by=primary_keymurmur3_columnkafka_partition_hash=murmur3, producer_partition_by=columnconnector.core 1.1.71.1.31.1.8canal.mq.partitionHash=TABLES:COLUMNSalibaba/canal 1.1.1, 1.1.2 FlatMessage1.1.2canal.mq.partitionHash=TABLE:COLUMN1.1.5no_database_hashcanal.mq.database.hash=falsecanal.mq.partitionHash=TABLESalibaba/canal 1.1.8 CanalKafkaProducerno_partition_hashcanal.mq.partitionHash unsetkafka_2.11 0.8.2.2partitioner.class unset, String keys0.8.0byte_array_keyspartitioner.class unset, byte[] keysbyte_arraypartitioner.class=kafka.producer.ByteArrayPartitionerlibrdkafka 2.16.02.16.0partitioner=randompartitioner=consistent0.9.1partitioner=consistent_random0.11.5partitioner=murmur2partitioner=murmur2_randompartitioner=fnv1apartitioner=fnv1a_randomconfluentinc/librdkafka src/rdkafka_msg.cits source has a rule that other vectors proveno partitioner callback0.11.4confluent-kafka 2.16.20.11.62.16.2'partitioner': 'random''partitioner': 'consistent'0.9.1.2'partitioner': 'consistent_random''partitioner': 'murmur2''partitioner': 'murmur2_random''partitioner': 'fnv1a''partitioner': 'fnv1a_random'confluent-kafka-go 2.11.10.9.22.16.1\"partitioner\": \"consistent_random\"\"partitioner\": \"murmur2_random\"\"partitioner\": \"fnv1a_random\"@confluentinc/kafka-javascript 1.11.10.2.01.11.1kafkaJS: {...}confluentinc/confluent-kafka-dotnet f96837a90.9.42.15.0Partitioner = Partitioner.ConsistentRandomPartitioner = Partitioner.Murmur2Randomconfluentinc/confluent-kafka-dotnet f96837a9 Config.csconfig.Set(\"partitioner\", \"fnv1a_random\")LGouellec/streamiz 1.8.0-rc1 core/StreamConfig.cs1.8.0LGouellec/streamiz 1.7.1 core/Processors/DefaultStreamPartitioner.cs1.7.01.7.1no partitioner: the source record's partitionLGouellec/streamiz 1.6.0 core/StreamConfig.cs1.6.0LGouellec/streamiz 1.4.2 core/StreamConfig.cs0.1.01.4.2Partitioner unsetLGouellec/streamiz 1.8.0-rc1 core/Processors/DefaultStreamPartitioner.cssource_partitionDefaultPartitionerReshuffleEveryKey = falseconfig.AddConfig(\"producer.partitioner\", \"fnv1a_random\")ClickHouse/ClickHouse 022a885 src/Storages/Kafka/KafkaProducer.cppclickhouse<kafka><partitioner>consistent_random</partitioner></kafka><kafka><partitioner>murmur2_random</partitioner></kafka><kafka><partitioner>fnv1a_random</partitioner></kafka>MaterializeInc/materialize 03467ad src/storage/src/sink/kafka.rsno PARTITION BYpartition_byPARTITION BY = EXPRESSIONMaterializeInc/materialize, issue 26353 and pull request 26423legacya sink from before the stable partitioning of 2024node-rdkafka 3.6.13.6.1'partitioner': 'consistent_random' in the topic configuration'partitioner': 'murmur2_random' in the topic configuration2.9.0'partitioner': 'fnv1a_random' in the topic configurationrdkafka 0.39.00.39.0.set(\"partitioner\", \"consistent_random\")0.18.0.set(\"partitioner\", \"murmur2_random\")0.24.0.set(\"partitioner\", \"fnv1a_random\")fede1024/rust-rdkafka and its librdkafka 0.11.40.16.0kcat 1.7.1-X partitioner=consistent_random-X partitioner=murmur2_randomedenhill/kcat 1.7.1 kcat.c-X partitioner=fnv1a_randomarnaud-lb/php-rdkafka a5ddf706.0.4$conf->set('partitioner', 'consistent_random')3.0.0$conf->set('partitioner', 'murmur2_random')$conf->set('partitioner', 'fnv1a_random')karafka/rdkafka-ruby 81be258f0.4.0karafka/rdkafka-ruby 81be258f, lib/rdkafka/bindings.rbpartition_key: beside or instead of key:partition_key_murmur2_randompartition_key:, \"partitioner\": \"murmur2_random\"karafka/rdkafka-ruby lib/rdkafka/bindings.rb0.11.0vectordotdev/vector src/sinks/kafka/config.rs0.57.0vectorlibrdkafka_options.partitioner = \"consistent_random\"librdkafka_options.partitioner = \"murmur2_random\"vectordotdev/vector src/sinks/kafka.rs0.17.3librdkafka_options.partitioner = \"fnv1a_random\"fluent/fluent-bit plugins/out_kafka0.13.05.1.1fluent-bitrdkafka.partitioner consistent_randomrdkafka.partitioner murmur2_randomfluent/fluent-bit plugins/out_kafka and its librdkafka 0.11.40.14.9rdkafka.partitioner fnv1a_randomquixstreams 3.28.13.28.1\"partitioner\": \"murmur2\" in producer_extra_config2.6.0\"partitioner\": \"murmur2_random\" in producer_extra_config\"partitioner\": \"consistent_random\" in producer_extra_config\"partitioner\": \"fnv1a_random\" in producer_extra_configquixio/quix-streams PublisherConfiguration.cs0.5.00.5.7faststream 0.7.80.7.8partitioner=\"consistent_random\"partitioner=\"murmur2_random\"partitioner=\"fnv1a_random\"bytewax 0.21.10.21.1bytewaxadd_config={\"partitioner\": \"consistent_random\"}add_config={\"partitioner\": \"murmur2_random\"}add_config={\"partitioner\": \"fnv1a_random\"}risingwavelabs/risingwave 1.0.0 to 3.0.3 src/connector/src/sink/kafka.rs3.0.3a sink with connector = 'kafka'IBM/sarama 1.61.11.62.0hashconfig.Producer.Partitioner = sarama.NewHashPartitioner1.18.0reference_hashconfig.Producer.Partitioner = sarama.NewReferenceHashPartitioner1.41.0consistent_crcconfig.Producer.Partitioner = sarama.NewConsistentCRCHashPartitioner1.50.0config.Producer.Partitioner = sarama.NewMurmur2Partitionercustom_crc32config.Producer.Partitioner = sarama.NewCustomHashPartitioner(crc32.NewIEEE as func() hash.Hash32)custom_crc32_abs_firstconfig.Producer.Partitioner = sarama.NewCustomPartitioner(sarama.WithAbsFirst(), sarama.WithCustomHashFunction(crc32))custom_hash_unsignedconfig.Producer.Partitioner = sarama.NewCustomPartitioner(sarama.WithHashUnsigned())config.Producer.Partitioner = sarama.NewRandomPartitionerconfig.Producer.Partitioner = sarama.NewRoundRobinPartitionerIBM/sarama 1.61.1 partitioner.gomanualconfig.Producer.Partitioner = sarama.NewManualPartitionertelegraf 1.37.21.39.3outputs.kafka (sarama's default)influxdata/telegraf plugins/outputs/kafka/kafka.go0.1.71.7.4outputs.kafka: an empty key is hashedcockroachdb/cockroach 0206d41 pkg/ccl/changefeedccl/sink_kafka_v2.go24.2.026.1.0a changefeed into kafka://cockroachdb/cockroach pull request 161265, its backports, and the release notes of 26.125.4.4SET CLUSTER SETTING changefeed.partition_alg.enabled=true; CREATE CHANGEFEED ... WITH partition_alg='murmur2'25.2.1225.3.0lovoo/goka 1.1.161.1.16goka.DefaultHasher()pingcap/tiflow 8.5.7 cdc/sink/dmlsink/mq/dispatcher/partition8.5.7partition = \"default\"pingcap/tiflow 4.0.6, 4.0.16 cdc/sink/dispatcher4.0.64.0.16dispatcher = \"default\": by the unique index if the table has only one, else by the tablepartition = \"table\"index_valuepartition = \"index-value\"7.5.0columnspartition = \"columns\"tspartition = \"ts\"segmentio/kafka-go 0.4.510.4.51Balancer: &kafka.RoundRobin{}0.3.1Balancer: &kafka.Hash{}segmentio/kafka-go 0.3.00.3.00.4.32Balancer: &kafka.ReferenceHash{}Balancer: &kafka.CRC32Balancer{}crc32_consistentBalancer: &kafka.CRC32Balancer{Consistent: true}Balancer: &kafka.Murmur2Balancer{}murmur2_consistentBalancer: &kafka.Murmur2Balancer{Consistent: true}least_bytesBalancer: &kafka.LeastBytes{}segmentio/kafka-go 0.4.1 and 0.4.2 writer.goits round robin is run, at a later version0.4.10.4.20.4.3new_writerkafka.NewWriter, which drops the Balancer of its WriterConfigxataio/pgstream 1.4.1 pkg/kafka/kafka_writer.go1.4.1pgstreama Kafka targetmostafa/xk6-kafka 2.0.0, 2.1.0 producer.go2.1.0xk6-kafkano balancermostafa/xk6-kafka 0.13.0, 1.3.00.0.11.3.0balancer: BALANCER_LEAST_BYTESbalancer: BALANCER_ROUND_ROBIN0.14.0balancer: BALANCER_HASHbalancer: BALANCER_CRC32balancer: BALANCER_MURMUR2twmb/franz-go 1.22.31.22.4no RecordPartitioner: UniformBytesPartitionertwmb/franz-go 1.5.31.5.3no RecordPartitioner: StickyKeyPartitionersticky_keykgo.RecordPartitioner(kgo.StickyKeyPartitioner(nil))kafka_hasher_fnv1akgo.RecordPartitioner(kgo.StickyKeyPartitioner(kgo.KafkaHasher(fnv1a)))sarama_hasherkgo.RecordPartitioner(kgo.StickyKeyPartitioner(kgo.SaramaHasher(fnv1a)))sarama_hasher_crc32kgo.RecordPartitioner(kgo.StickyKeyPartitioner(kgo.SaramaHasher(crc32.ChecksumIEEE)))1.16.0sarama_compat_hasherkgo.RecordPartitioner(kgo.StickyKeyPartitioner(kgo.SaramaCompatHasher(fnv1a)))sarama_compat_hasher_crc32kgo.RecordPartitioner(kgo.StickyKeyPartitioner(kgo.SaramaCompatHasher(crc32.ChecksumIEEE)))kgo.RecordPartitioner(kgo.StickyPartitioner())0.10.2kgo.RecordPartitioner(kgo.RoundRobinPartitioner())0.10.1least_backupkgo.RecordPartitioner(kgo.LeastBackupPartitioner())twmb/franz-go 1.22.3 pkg/kgo/partitioner.go0.8.1kgo.RecordPartitioner(kgo.ManualPartitioner())redpanda-data/redpanda 091f1b9 src/go/rpk/pkg/cli/topic/produce.go21.10.124.3.2rpk topic produce, without --partitionredpanda-data/redpanda src/go/rpk/pkg/cli/cmd/topic/produce.go20.12.521.9.6rpk topic produce: no key is sent as an empty onejvm_partitioner--jvm-partitionerbeats 7.17.07.12.17.17.29partition.hashbeats 7.12.05.6.167.12.0partition.randompartition.round_robin7.17.0fieldspartition.hash.hash: [FIELDS]elastic/beats 7.12.0 libbeat/outputs/kafka/partition.gokafkaexporter 0.165.10.135.00.167.0record_partitioner: {sticky_key: {hasher: sarama_compat}}kafkaexporter 0.126.0, 0.134.00.126.00.134.0no settingkafkaexporter 0.124.1, 0.125.00.124.10.125.00.124.0no setting: a null key is hashed as an empty onekafkaexporter 0.100.0, 0.123.00.27.00.123.0go.opentelemetry.io/collector exporter/kafkaexporter0.25.00.26.00.150.0record_partitioner: {sticky_key: {hasher: murmur2}}benthos 4.27.03.7.04.106.0output kafka, partitioner: fnv1a_hashoutput kafka, partitioner: murmur2_hashredpanda-data/connect 4.39.0, 4.106.0 internal/impl/kafka/franz_writer.go4.39.0redpandaoutput: {redpanda: {partitioner: murmur2_hash}}3.61.0kafka_franzoutput kafka_franz, partitioner: murmur2_hashkafkajs 2.2.42.2.4createPartitioner: Partitioners.DefaultPartitionerkafkajs 1.16.0java_compatiblecreatePartitioner: Partitioners.JavaCompatiblePartitionercreatePartitioner: Partitioners.LegacyPartitioner@platformatic/kafka 1.35.0, 2.15.0no partitioner1.32.0compatibilitypartitioner: compatibilityPartitionerkafka-node 5.0.00.0.4Producer, partitionerType: 0partitionerType: 1cyclicpartitionerType: 2, and HighLevelProducerkeyedpartitionerType: 3no-kafka 3.4.33.4.4DefaultPartitioner3.0.13.4.3hash_crc32partitioner: new Kafka.HashCRC32Partitioner()oleksiyk/kafka lib/producer.js0.2.42.9.2a partition in each messagekafka-ts 1.5.0defaultPartitionerkafka-python 1.4.7, 2.3.3, 3.0.133.0.13partitioner=DefaultPartitioner()kafka-python 3.0.13partitioner=StickyPartitioner()kafka-python 0.9.51.4.7hashedKeyedProducer, HashedPartitioner on Python 2aiokafka 0.15.00.15.0faust-streaming 0.15.30.15.3producer_partitioner unsetpykafka 2.8.02.8.0partitioner=RandomPartitioner()hashingpartitioner=HashingPartitioner()zendesk/ruby-kafka 1.5.1 lib/kafka/partitioner.rb, with Ruby's own Zlib.crc32 run1.5.1Kafka::Partitioner.newzendesk/ruby-kafka 1.5.1 lib/kafka/partitioner.rbKafka::Partitioner.new(hash_function: :murmur2)zendesk/ruby-kafka 1.5.0 lib/kafka/partitioner.rbfluent/fluent-plugin-kafka 0.19.7 out_kafka2.rb0.19.7partitioner_hash_function crc32partitioner_hash_function murmur2fluent/fluent-plugin-kafka 0.9.0 to 0.19.7 out_rdkafka2.rbrdkafka2@type rdkafka2 without rdkafka_optionsrdkafka_options {\"partitioner\": \"murmur2_random\"} in a match of @type rdkafka2rdkafka_options {\"partitioner\": \"fnv1a_random\"} in a match of @type rdkafka2kafka 0.6.2, 0.8.0, 0.10.00.10.0kafka 0.5.0kafka4beam/brod 33075eb1.04.6.2a partition in each call3.7.1Partition = randomerlang:phash2 on OTP 25, as brod 4.6.2 calls itPartition = hashkafkaex/kafka_ex 7f51188partitioner: KafkaEx.Producer.Partitioner.Defaultkafkaex/kafka_ex lib/kafka_ex.expartitioner: KafkaEx.Producer.Partitioner.Legacyspreedly/kaffe 1e0facbpartition_strategy: :md50.1.1partition_strategy: :randomswoole/phpkafka f42bfa7, with PHP's own crc32 run1.2.5swoole/phpkafka src/Producer/Producer.phpno partitioner: partition 0weiboad/kafka-php c7ab2680.2.0.8no partIdweiboad/kafka-php src/Kafka/Produce.php0.1.6doujiang24/lua-resty-kafka 6b06270 lib/resty/kafka/producer.lua0.010.23thomhurst/Dekaf 1.0.2498, 1.13.0 src/Dekaf/Producer/Partitioner.cs1.0.24981.13.0PartitionerType.Defaultthomhurst/Dekaf 1.13.0 src/Dekaf/Producer/Partitioner.csWithPartitioner(PartitionerType.ConsistentRandom)WithPartitioner(PartitionerType.Fnv1ARandom)@azure/event-hubs 6.0.45.8.0a partition key, in Azure's own clientsazure-messaging-eventhubs 5.21.0 PartitionResolver, a port of the service's codeit passes the partition key to the service, which hashes it5.10.05.15.1azure-eventhubpartition_key=, buffered_mode unsetazure-eventhub 5.15.1buffered_modepartition_key=, buffered_mode=Truemurmurhash2 0.2.10portmurmur2_unsignedmurmur2 without the sign maskmurmur2_absabs(murmur2) instead of the maskmurmur2 with seed 0murmur2_seed0_unsignedmurmur2 with seed 0 and without the maskwritten by hand: each hash and each reduction is proven by a client that is runmurmur2_charactersmurmur2 over as many bytes as there are charactersmurmur2 with signed bytes in the tailmmh3 5.3.1murmur3 instead of murmur2Python's zlibcrc32_absabs(crc32)crc32_maskcrc32 with Java's maskfranz-go 1.22.3, whose SaramaHasher is thisfnv1a_unsignedFNV-1a without a sign rulemaxwell 1.22.6, whose default is thisjava_string_absabs(String.hashCode % n)Python's hashlibint(md5(key), 16) % nthe first eight digits of md5(key), as a numberint(sha1(key), 16) % nthe first eight digits of sha1(key), as a numberxxhash 4.1.0xxHash32 % n\x00\x00\x00\x00\x00\x00\x00R\xee\x00\x00(\x00\x00\x00\x00\x00\x00\x00z\xee\x00\x00\x05\x00\x00\x00\x7f\xee\x00\x00\x05\x00\x00\x00z\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x84\xee\x00\x00\x17\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9b\xee\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00\xba\xee\x00\x00\x05\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00z\xee\x00\x00\x05\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xbf\xee\x00\x00,\x00\x00\x00\xc0\x8c\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xeb\xee\x00\x00&\x00\x00\x00\x00\x00\x00\x00\x11\xef\x00\x00\a\x00\x00\x00\x18\xef\x00\x00\x05\x00\x00\x00\x1d\xef\x00\x00\x05\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xbf\xee\x00\x00,\x00\x00\x00\x10\x8d\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00R\xee\x00\x00(\x00\x00\x00\x00\x00\x00\x00z\xee\x00\x00\x05\x00\x00\x00\x7f\xee\x00\x00\x05\x00\x00\x00z\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\"\xef\x00\x00\v\x00\x00\x00-\xef\x00\x00\x1c\x00\x00\x00\x18\x8d\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00I\xef\x00\x00!\x00\x00\x00\x00\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00\x7f\xee\x00\x00\x05\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x12\x8c\x00\x00\v\x00\x00\x00j\xef\x00\x00I\x00\x00\x00H\x8d\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb3\xef\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00\xcd\xef\x00\x00\x05\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00\xd2\xef\x00\x00\x05\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\xd7\xef\x00\x00\x0e\x00\x00\x00\xe5\xef\x00\x00L\x00\x00\x00\xb4\x8d\x00\x00\x13\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x001\xf0\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00K\xf0\x00\x00\b\x00\x00\x00\x7f\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xbe\xe9\x00\x00\r\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00S\xf0\x00\x00\x14\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x001\xf0\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00K\xf0\x00\x00\b\x00\x00\x00\x7f\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xbe\xe9\x00\x00\r\x00\x00\x00g\xf0\x00\x00\b\x00\x00\x00o\xf0\x00\x00%\x00\x00\x00,\x8e\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x001\xf0\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\x7f\xee\x00\x00\x05\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xbe\xe9\x00\x00\r\x00\x00\x00\x99\xf0\x00\x00\x10\x00\x00\x00\xa9\xf0\x00\x00(\x00\x00\x00d\x8e\x00\x00\x1e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xd1\xf0\x00\x00$\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00,\xf1\x00\x00\b\x00\x00\x004\xf1\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\xbe\xe9\x00\x00\r\x00\x00\x00\x99\xf0\x00\x00\x10\x00\x00\x009\xf1\x00\x00(\x00\x00\x00\x10\x8d\x00\x00\b\x00\x00\x00\x02\x00\x00\x00\x01\x00\x00\x00a\xf1\x00\x003\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\x94\xf1\x00\x00\x05\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\xe4\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x99\xf1\x00\x00\x11\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xaa\xf1\x00\x00=\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x13\xf2\x00\x00\x05\x00\x00\x00\x18\xf2\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\x04\xe4\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1d\xf2\x00\x00\x1e\x00\x00\x00\x82\x8e\x00\x00\x0e\x00\x00\x00\x02\x01\x00\x00\x01\x00\x00\x00a\xf1\x00\x003\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00;\xf2\x00\x00\x05\x00\x00\x00\x94\xf1\x00\x00\x05\x00\x00\x00;\xf2\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\xe4\x00\x00\b\x00\x00\x00\x12\x8c\x00\x00\v\x00\x00\x00@\xf2\x00\x00\x1c\x00\x00\x00H\x8d\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\\\xf2\x00\x004\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\x90\xf2\x00\x00\x06\x00\x00\x00\x96\xf2\x00\x00\a\x00\x00\x00\x90\xf2\x00\x00\x06\x00\x00\x00\x9d\xf2\x00\x00\x06\x00\x00\x00\x04\xe4\x00\x00\b\x00\x00\x00\x98\xe9\x00\x00\a\x00\x00\x00\xa3\xf2\x00\x00\x18\x00\x00\x00\xc0\x8c\x00\x00\b\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\xbb\xf2\x00\x00K\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00;\xf2\x00\x00\x05\x00\x00\x00\x94\xf1\x00\x00\x05\x00\x00\x00;\xf2\x00\x00\x05\x00\x00\x00\x06\xf3\x00\x00\x05\x00\x00\x00\x04\xe4\x00\x00\b\x00\x00\x00\x98\xe9\x00\x00\a\x00\x00\x00\xa3\xf2\x00\x00\x18\x00\x00\x00\xc0\x8c\x00\x00\b\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\\\xf2\x00\x004\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\x90\xf2\x00\x00\x06\x00\x00\x00\x96\xf2\x00\x00\a\x00\x00\x00\x90\xf2\x00\x00\x06\x00\x00\x00\x9d\xf2\x00\x00\x06\x00\x00\x00\x04\xe4\x00\x00\b\x00\x00\x00\xd7\xef\x00\x00\x0e\x00\x00\x00\v\xf3\x00\x00\x1f\x00\x00\x00\xb4\x8d\x00\x00\x13\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\xbb\xf2\x00\x00K\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00;\xf2\x00\x00\x05\x00\x00\x00\x94\xf1\x00\x00\x05\x00\x00\x00;\xf2\x00\x00\x05\x00\x00\x00\x06\xf3\x00\x00\x05\x00\x00\x00\x04\xe4\x00\x00\b\x00\x00\x00\xd7\xef\x00\x00\x0e\x00\x00\x00\v\xf3\x00\x00\x1f\x00\x00\x00\xb4\x8d\x00\x00\x13\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00*\xf3\x00\x00\x1f\x00\x00\x00\x00\x00\x00\x00I\xf3\x00\x00\x06\x00\x00\x00O\xf3\x00\x00\x05\x00\x00\x00I\xf3\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00_\xe3\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00T\xf3\x00\x00'\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00*\xf3\x00\x00\x1f\x00\x00\x00\x00\x00\x00\x00\x13\xf2\x00\x00\x05\x00\x00\x00O\xf3\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00_\xe3\x00\x00\x05\x00\x00\x00{\xf3\x00\x00\x05\x00\x00\x00\x80\xf3\x00\x00\x16\x00\x00\x00P\x98\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x96\xf3\x00\x005\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x13\xf2\x00\x00\x05\x00\x00\x00\xf6\xf3\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00I\xf3\x00\x00\x06\x00\x00\x00_\xe3\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xfc\xf3\x00\x001\x00\x00\x00P\x98\x00\x00\v\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x96\xf3\x00\x005\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\x13\xf2\x00\x00\x05\x00\x00\x00\xf6\xf3\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00I\xf3\x00\x00\x06\x00\x00\x00_\xe3\x00\x00\x05\x00\x00\x00-\xf4\x00\x00\x06\x00\x00\x003\xf4\x00\x00T\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x96\xf3\x00\x005\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00I\xf3\x00\x00\x06\x00\x00\x00\x87\xf4\x00\x00\x05\x00\x00\x00I\xf3\x00\x00\x06\x00\x00\x00\xd2\xef\x00\x00\x05\x00\x00\x00_\xe3\x00\x00\x05\x00\x00\x00\x8c\xf4\x00\x00\f\x00\x00\x00\xfc\xf3\x00\x001\x00\x00\x00P\x98\x00\x00\v\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x98\xf4\x00\x006\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\xce\xf4\x00\x00\x05\x00\x00\x00\xd3\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xcb\xe9\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xd8\xf4\x00\x00\x13\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xeb\xf4\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00\x05\xf5\x00\x00\x05\x00\x00\x00\xd3\xf4\x00\x00\x05\x00\x00\x00\n\xf5\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xcb\xe9\x00\x00\b\x00\x00\x00\x0f\xf5\x00\x00\x11\x00\x00\x00 \xf5\x00\x00,\x00\x00\x00x\x98\x00\x00\x1a\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\xeb\xf4\x00\x00\x1a\x00\x00\x00\x00\x00\x00\x00\x05\xf5\x00\x00\x05\x00\x00\x00\xd3\xf4\x00\x00\x05\x00\x00\x00\x05\xf5\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xcb\xe9\x00\x00\b\x00\x00\x00L\xf5\x00\x00\x18\x00\x00\x00d\xf5\x00\x000\x00\x00\x00Ę\x00\x00!\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x94\xf5\x00\x002\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00\xc6\xf5\x00\x00\x05\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00љ\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xcb\xf5\x00\x00%\x00\x00\x00љ\x00\x00\v\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xf0\xf5\x00\x00)\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\x19\xf6\x00\x00\a\x00\x00\x00\x18\xef\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00љ\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00 \xf6\x00\x00\x19\x00\x00\x00\x10\x8d\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\xf0\xf5\x00\x00)\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x009\xf6\x00\x00\x05\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00\xd2\xef\x00\x00\x05\x00\x00\x00љ\x00\x00\v\x00\x00\x00>\xf6\x00\x00\x03\x00\x00\x00A\xf6\x00\x000\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00q\xf6\x00\x00\x19\x00\x00\x00\x00\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\x8f\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa8\x99\x00\x00\x13\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x94\xf6\x00\x00'\x00\x00\x00\xa8\x99\x00\x00\x13\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xbb\xf6\x00\x00D\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\xff\xf6\x00\x00\x05\x00\x00\x00O\xf3\x00\x00\x05\x00\x00\x00\xff\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa8\x99\x00\x00\x13\x00\x00\x00\x04\xf7\x00\x00\x11\x00\x00\x00\x15\xf7\x00\x00\x1c\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x001\xf7\x00\x004\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00e\xf7\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd3\xe9\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00j\xf7\x00\x008\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xa2\xf7\x00\x00I\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\x19\xf6\x00\x00\a\x00\x00\x00\xc6\xf5\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xdf\xe9\x00\x00\r\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xeb\xf7\x00\x00)\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x14\xf8\x00\x00)\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00=\xf8\x00\x00\x03\x00\x00\x00@\xf8\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xec\xe9\x00\x00\x06\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00E\xf8\x00\x00-\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00r\xf8\x00\x00:\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00=\xf8\x00\x00\x03\x00\x00\x00@\xf8\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xec\xe9\x00\x00\x06\x00\x00\x00g\xf0\x00\x00\b\x00\x00\x00\xac\xf8\x00\x00\x1a\x00\x00\x00,\x8e\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00r\xf8\x00\x00:\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xc6\xf8\x00\x00\x05\x00\x00\x00@\xf8\x00\x00\x05\x00\x00\x00\xc6\xf8\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xec\xe9\x00\x00\x06\x00\x00\x00\x99\xf0\x00\x00\x10\x00\x00\x00\xcb\xf8\x00\x00\x0e\x00\x00\x00d\x8e\x00\x00\x1e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xd9\xf8\x00\x000\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\t\xf9\x00\x00\x05\x00\x00\x00\x0e\xf9\x00\x00\x05\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\xc6\xf8\x00\x00\x05\x00\x00\x00\xec\xe9\x00\x00\x06\x00\x00\x00\x99\xf0\x00\x00\x10\x00\x00\x00\xcb\xf8\x00\x00\x0e\x00\x00\x00,\x8e\x00\x00\x16\x00\x00\x00\x02\x00\x00\x00\x01\x00\x00\x00\xd9\xf8\x00\x000\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x13\xf9\x00\x00\x05\x00\x00\x00\x18\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\xec\xe9\x00\x00\x06\x00\x00\x00\x99\xf0\x00\x00\x10\x00\x00\x00\xcb\xf8\x00\x00\x0e\x00\x00\x00d\x8e\x00\x00\x1e\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x1e\xf9\x00\x008\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00V\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf2\xe9\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\\\xf9\x00\x00\x1d\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00y\xf9\x00\x00<\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\xb5\xf9\x00\x00\x05\x00\x00\x00\xba\xf9\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf9\xe9\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\\\xf9\x00\x00\x1d\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xbf\xf9\x00\x00\x0e\x00\x00\x00\x00\x00\x00\x00\xcd\xf9\x00\x00\x06\x00\x00\x00\xd3\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xd9\xf9\x00\x00\x1c\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xbf\xf9\x00\x00\x0e\x00\x00\x00\x00\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\xd3\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00\xf5\xf9\x00\x00\b\x00\x00\x00\xfd\xf9\x00\x00\x1e\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1b\xfa\x00\x001\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\xd3\xf9\x00\x00\x06\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00L\xfa\x00\x00\x05\x00\x00\x00Q\xfa\x00\x00\x1b\x00\x00\x00\x01\x99\x00\x00\r\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1b\xfa\x00\x001\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\xd3\xf9\x00\x00\x06\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00l\xfa\x00\x00\v\x00\x00\x00w\xfa\x00\x00!\x00\x00\x00\x0e\x99\x00\x00\x13\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1b\xfa\x00\x001\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\xd3\xf9\x00\x00\x06\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00\x9d\xfa\x00\x00\x06\x00\x00\x00\xa3\xfa\x00\x00\x1c\x00\x00\x00!\x99\x00\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1b\xfa\x00\x001\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\xbf\xfa\x00\x00\x06\x00\x00\x00\xd3\xf9\x00\x00\x06\x00\x00\x00\xbf\xfa\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00\xc5\xfa\x00\x00\x0e\x00\x00\x00\xd3\xfa\x00\x00$\x00\x00\x00/\x99\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1b\xfa\x00\x001\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\xf7\xfa\x00\x00\x06\x00\x00\x00\xd3\xf9\x00\x00\x06\x00\x00\x00\xf7\xfa\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00\xfd\xfa\x00\x00\t\x00\x00\x00\x06\xfb\x00\x00\x1f\x00\x00\x00/\x99\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1b\xfa\x00\x001\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00%\xfb\x00\x00\x06\x00\x00\x00\xd3\xf9\x00\x00\x06\x00\x00\x00%\xfb\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00\f\x8c\x00\x00\x06\x00\x00\x00+\xfb\x00\x00\x1c\x00\x00\x00E\x99\x00\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xbf\xf9\x00\x00\x0e\x00\x00\x00\x00\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\xd3\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00G\xfb\x00\x00\a\x00\x00\x00N\xfb\x00\x00\x1c\x00\x00\x00S\x99\x00\x00\x0f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00j\xfb\x00\x00F\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\xb0\xfb\x00\x00\x05\x00\x00\x00\xd3\xf4\x00\x00\x05\x00\x00\x00\xb0\xfb\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00ܙ\x00\x00\t\x00\x00\x00\xb5\xfb\x00\x00\v\x00\x00\x00\xc0\xfb\x00\x00\x1f\x00\x00\x00ܙ\x00\x00\t\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xdf\xfb\x00\x002\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x11\xfc\x00\x00\x05\x00\x00\x00\x16\xfc\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb0\xfb\x00\x00\x05\x00\x00\x00ܙ\x00\x00\t\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1b\xfc\x00\x00:\x00\x00\x00P\x98\x00\x00\v\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00j\xfb\x00\x00F\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\xb0\xfb\x00\x00\x05\x00\x00\x00\xd3\xf4\x00\x00\x05\x00\x00\x00\xb0\xfb\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00ܙ\x00\x00\t\x00\x00\x00U\xfc\x00\x00\v\x00\x00\x00`\xfc\x00\x00\x1f\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x7f\xfc\x00\x001\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\xb0\xfc\x00\x00\x05\x00\x00\x00\xb5\xfc\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9c\xe1\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x84\xee\x00\x00\x17\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xbb\xfc\x00\x00A\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00\xfc\xfc\x00\x00\x06\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xbc\xe1\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02\xfd\x00\x00%\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00'\xfd\x00\x00:\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00a\xfd\x00\x00\x06\x00\x00\x00\x05\xf5\x00\x00\x05\x00\x00\x00a\xfd\x00\x00\x06\x00\x00\x00\xb5\xee\x00\x00\x05\x00\x00\x00\xbc\xe1\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02\xfd\x00\x00%\x00\x00\x00\xc0\x8c\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00g\xfd\x00\x00+\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\x92\xfd\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00a\xfd\x00\x00\x06\x00\x00\x00\xbc\xe1\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02\xfd\x00\x00%\x00\x00\x00\x10\x8d\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x98\xfd\x00\x00J\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\xe2\xfd\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00|\xe2\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xe7\xfd\x00\x00 \x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\a\xfe\x00\x00W\x00\x00\x00\xf5\xf0\x00\x007\x00\x00\x00^\xfe\x00\x00\x06\x00\x00\x00\xff\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xde\xe4\x00\x00\x14\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00d\xfe\x00\x00&\x00\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x1b\xfa\x00\x001\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\xd3\xf9\x00\x00\x06\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00\x8a\xfe\x00\x00\r\x00\x00\x00\x97\xfe\x00\x009\x00\x00\x00b\x99\x00\x00\x15\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1b\xfa\x00\x001\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\xd3\xf9\x00\x00\x06\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00\xd0\xfe\x00\x00\x13\x00\x00\x00\xe3\xfe\x00\x00?\x00\x00\x00w\x99\x00\x00\x1b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1b\xfa\x00\x001\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\xd3\xf9\x00\x00\x06\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe5\x98\x00\x00\a\x00\x00\x00\"\xff\x00\x00\x0e\x00\x00\x000\xff\x00\x00:\x00\x00\x00\x92\x99\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00j\xff\x00\x00\x14\x00\x00\x00\x00\x00\x00\x00~\xff\x00\x00\x05\x00\x00\x00\x83\xff\x00\x00\x05\x00\x00\x00~\xff\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00m\x9a\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x88\xff\x00\x00%\x00\x00\x00m\x9a\x00\x00\x05\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xad\xff\x00\x00&\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x004\xf1\x00\x00\x05\x00\x00\x00\xd3\xff\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00~\xff\x00\x00\x05\x00\x00\x00m\x9a\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xd8\xff\x00\x00#\x00\x00\x00\x88\x9a\x00\x00\x16\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00j\xff\x00\x00\x14\x00\x00\x00\x00\x00\x00\x00\xfb\xff\x00\x00\x05\x00\x00\x00\x83\xff\x00\x00\x05\x00\x00\x00\xfb\xff\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00m\x9a\x00\x00\x05\x00\x00\x00\x00\x00\x01\x00\x10\x00\x00\x00\x10\x00\x01\x00\x1c\x00\x00\x00\x88\x9a\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00j\xff\x00\x00\x14\x00\x00\x00\x00\x00\x00\x00~\xff\x00\x00\x05\x00\x00\x00\x83\xff\x00\x00\x05\x00\x00\x00~\xff\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00m\x9a\x00\x00\x05\x00\x00\x00L\xfa\x00\x00\x05\x00\x00\x00,\x00\x01\x00\x1d\x00\x00\x00\x9e\x9a\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00I\x00\x01\x00&\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x83\xff\x00\x00\x05\x00\x00\x00\x83\xff\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00m\x9a\x00\x00\x05\x00\x00\x00o\x00\x01\x00\x11\x00\x00\x00\x80\x00\x01\x00\x1c\x00\x00\x00\xa9\x9a\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9c\x00\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x11\xef\x00\x00\a\x00\x00\x004\xf1\x00\x00\x05\x00\x00\x00\x1d\xef\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x82\x8e\x00\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xae\x00\x01\x00$\x00\x00\x00\x82\x8e\x00\x00\x0e\x00\x00\x00\x02\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9c\x00\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\xd2\x00\x01\x00\x05\x00\x00\x004\xf1\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x82\x8e\x00\x00\x0e\x00\x00\x00\xd7\x00\x01\x00\x0f\x00\x00\x00\xe6\x00\x01\x00$\x00\x00\x00\x1c\x8f\x00\x00\x1e\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9c\x00\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x11\xef\x00\x00\a\x00\x00\x004\xf1\x00\x00\x05\x00\x00\x00\x1d\xef\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x82\x8e\x00\x00\x0e\x00\x00\x00\n\x01\x01\x00\n\x00\x00\x00\x14\x01\x01\x005\x00\x00\x00\xbc\x8e\x00\x00\x19\x00\x00\x00\x02\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00I\x01\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\xd2\x00\x01\x00\x05\x00\x00\x00Z\x01\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\xe9\x00\x00\n\x00\x00\x00\f\x8c\x00\x00\x06\x00\x00\x00`\x01\x01\x00\x12\x00\x00\x00:\x8f\x00\x00\x11\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00I\x01\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\xce\xf4\x00\x00\x05\x00\x00\x00Z\x01\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\xe9\x00\x00\n\x00\x00\x00`\x8f\x00\x00\n\x00\x00\x00r\x01\x01\x00\x16\x00\x00\x00K\x8f\x00\x00\x15\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00I\x01\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\x88\x01\x01\x00\x05\x00\x00\x00Z\x01\x01\x00\x06\x00\x00\x00\x88\x01\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\xe9\x00\x00\n\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00\x8d\x01\x01\x00\x1d\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00I\x01\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\xaa\x01\x01\x00\x06\x00\x00\x00Z\x01\x01\x00\x06\x00\x00\x00\xaa\x01\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\xe9\x00\x00\n\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00\xb0\x01\x01\x00\x13\x00\x00\x00\xac\x8f\x00\x00\x12\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00I\x01\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\xaa\x01\x01\x00\x06\x00\x00\x00Z\x01\x01\x00\x06\x00\x00\x00\xaa\x01\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\xe9\x00\x00\n\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\xc3\x01\x01\x00\x1a\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00I\x01\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00Z\x01\x01\x00\x06\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\xe9\x00\x00\n\x00\x00\x009\x90\x00\x00\x05\x00\x00\x00\xdd\x01\x01\x00\x11\x00\x00\x00)\x90\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00I\x01\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00Z\x01\x01\x00\x06\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\xe9\x00\x00\n\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00\xee\x01\x01\x00\x18\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x06\x02\x01\x00)\x00\x00\x00/\x02\x01\x00.\x00\x00\x00\xd2\x00\x01\x00\x05\x00\x00\x00\xce\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x88\x01\x01\x00\x05\x00\x00\x00\xfe\xe9\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00]\x02\x01\x00\x17\x00\x00\x00:\x8f\x00\x00\x11\x00\x00\x00\x02\x01\x00\x00\x01\x00\x00\x00\x06\x02\x01\x00)\x00\x00\x00/\x02\x01\x00.\x00\x00\x00t\x02\x01\x00\x06\x00\x00\x00t\x02\x01\x00\x06\x00\x00\x00t\x02\x01\x00\x06\x00\x00\x00\xaa\x01\x01\x00\x06\x00\x00\x00\xfe\xe9\x00\x00\n\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00\xb0\x01\x01\x00\x13\x00\x00\x00\xf0\x8f\x00\x00\x19\x00\x00\x00\x02\x00\x00\x00\x01\x00\x00\x00\x06\x02\x01\x00)\x00\x00\x00/\x02\x01\x00.\x00\x00\x00t\x02\x01\x00\x06\x00\x00\x00t\x02\x01\x00\x06\x00\x00\x00t\x02\x01\x00\x06\x00\x00\x00\xaa\x01\x01\x00\x06\x00\x00\x00\xfe\xe9\x00\x00\n\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\xc3\x01\x01\x00\x1a\x00\x00\x00\t\x90\x00\x00 \x00\x00\x00\x02\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00z\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00\x90\x02\x01\x00\x06\x00\x00\x00\x96\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Y\xe2\x00\x00\x0f\x00\x00\x00\f\x8c\x00\x00\x06\x00\x00\x00\x9c\x02\x01\x00\x17\x00\x00\x00:\x8f\x00\x00\x11\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00z\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00\x90\x02\x01\x00\x06\x00\x00\x00\x96\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Y\xe2\x00\x00\x0f\x00\x00\x00`\x8f\x00\x00\n\x00\x00\x00\xb3\x02\x01\x00\x1b\x00\x00\x00K\x8f\x00\x00\x15\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00z\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00\xce\x02\x01\x00\a\x00\x00\x00\x96\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Y\xe2\x00\x00\x0f\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00\xd5\x02\x01\x00\"\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00z\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00\x90\x02\x01\x00\x06\x00\x00\x00\x96\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Y\xe2\x00\x00\x0f\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00\xf7\x02\x01\x00\x18\x00\x00\x00\xac\x8f\x00\x00\x12\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00z\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00\x90\x02\x01\x00\x06\x00\x00\x00\x96\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Y\xe2\x00\x00\x0f\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\x0f\x03\x01\x00\x1f\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00z\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\x96\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Y\xe2\x00\x00\x0f\x00\x00\x009\x90\x00\x00\x05\x00\x00\x00.\x03\x01\x00\x16\x00\x00\x00)\x90\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00z\x02\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\x96\x02\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Y\xe2\x00\x00\x0f\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00D\x03\x01\x00\x1d\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00a\x03\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00z\x03\x01\x00\x05\x00\x00\x00\x7f\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\xea\x00\x00\x12\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00\x85\x03\x01\x00\"\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00a\x03\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\x7f\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\xea\x00\x00\x12\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\xa7\x03\x01\x00\x1f\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00a\x03\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\x7f\x03\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\xea\x00\x00\x12\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00\xc6\x03\x01\x00\x1d\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe3\x03\x01\x00%\x00\x00\x00\x00\x00\x00\x00\b\x04\x01\x00\x05\x00\x00\x00\r\x04\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfb\xe0\x00\x00\x1a\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00\xd5\x02\x01\x00\"\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe3\x03\x01\x00%\x00\x00\x00\x00\x00\x00\x00\b\x04\x01\x00\x05\x00\x00\x00\r\x04\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfb\xe0\x00\x00\x1a\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\x0f\x03\x01\x00\x1f\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe3\x03\x01\x00%\x00\x00\x00\x00\x00\x00\x00\b\x04\x01\x00\x05\x00\x00\x00\r\x04\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfb\xe0\x00\x00\x1a\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00D\x03\x01\x00\x1d\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe3\x03\x01\x00%\x00\x00\x00\x00\x00\x00\x00\b\x04\x01\x00\x05\x00\x00\x00\r\x04\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfb\xe0\x00\x00\x1a\x00\x00\x00\x04\x95\x00\x00\a\x00\x00\x00\x13\x04\x01\x00\x0e\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00!\x04\x01\x00,\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00M\x04\x01\x00\x05\x00\x00\x00R\x04\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00P\xe1\x00\x00\x16\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00X\x04\x01\x00*\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00!\x04\x01\x00,\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xaa\x01\x01\x00\x06\x00\x00\x00R\x04\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00P\xe1\x00\x00\x16\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\x82\x04\x01\x00'\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xa9\x04\x01\x006\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00R\x04\x01\x00\x06\x00\x00\x00R\x04\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00P\xe1\x00\x00\x16\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00\xdf\x04\x01\x00)\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\b\x05\x01\x001\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x009\x05\x01\x00\x05\x00\x00\x009\x05\x01\x00\x05\x00\x00\x009\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1a\xea\x00\x00\b\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\x82\x04\x01\x00'\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00>\x05\x01\x00D\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x82\x05\x01\x00\x05\x00\x00\x00\x87\x05\x01\x00\x05\x00\x00\x00\x82\x05\x01\x00\x05\x00\x00\x009\x05\x01\x00\x05\x00\x00\x00\x1a\xea\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x8c\x05\x01\x00-\x00\x00\x00\x02\x9a\x00\x00\x19\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\xb9\x05\x01\x00-\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x13\xf2\x00\x00\x05\x00\x00\x00\xe6\x05\x01\x00\x05\x00\x00\x00\x13\xf2\x00\x00\x05\x00\x00\x00\x82\x05\x01\x00\x05\x00\x00\x00\x1a\xea\x00\x00\b\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\x82\x04\x01\x00'\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\xeb\x05\x01\x00-\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00\x1d\x06\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x13\xf2\x00\x00\x05\x00\x00\x00\x1a\xea\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\"\x06\x01\x00\x11\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x003\x06\x01\x00H\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x009\x05\x01\x00\x05\x00\x00\x009\x05\x01\x00\x05\x00\x00\x009\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1a\xea\x00\x00\b\x00\x00\x00{\x06\x01\x00\x10\x00\x00\x00\x8b\x06\x01\x00+\x00\x00\x00\x02\x9a\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\b\x05\x01\x001\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x009\x05\x01\x00\x05\x00\x00\x009\x05\x01\x00\x05\x00\x00\x009\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1a\xea\x00\x00\b\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00X\x04\x01\x00*\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\b\x05\x01\x001\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x009\x05\x01\x00\x05\x00\x00\x009\x05\x01\x00\x05\x00\x00\x009\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1a\xea\x00\x00\b\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00\xb6\x06\x01\x008\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xee\x06\x01\x00B\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\a\x01\x00\n\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00:\a\x01\x00;\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\xee\x06\x01\x00B\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\a\x01\x00\n\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00u\a\x01\x008\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x01\x00\x00\x00\x00\xee\x06\x01\x00B\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x000\a\x01\x00\n\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00\xad\a\x01\x006\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x01\x00\x00\x00\x00\xe3\a\x01\x00@\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00>\x9a\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00#\b\x01\x00\x0f\x00\x00\x00>\x9a\x00\x00\v\x00\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\xe3\a\x01\x00@\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00>\x9a\x00\x00\v\x00\x00\x002\b\x01\x00\f\x00\x00\x00>\b\x01\x00\x19\x00\x00\x00U\x9a\x00\x00\x18\x00\x00\x00\x01\x00\x00\x01\x00\x00\x00\x00W\b\x01\x00>\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00>\x9a\x00\x00\v\x00\x00\x00\x95\b\x01\x00\x06\x00\x00\x00\x9b\b\x01\x002\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x02\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\xcd\b\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x13\xf9\x00\x00\x05\x00\x00\x00\xdf\b\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\"\xea\x00\x00\f\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00\xe4\b\x01\x00=\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xcd\b\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\xb0\xfc\x00\x00\x05\x00\x00\x00\xdf\b\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\"\xea\x00\x00\f\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00!\t\x01\x00:\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xcd\b\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00[\t\x01\x00\x05\x00\x00\x00\xdf\b\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\"\xea\x00\x00\f\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00`\t\x01\x008\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x98\t\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\x13\xf9\x00\x00\x05\x00\x00\x00\xa6\t\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xaf\xe4\x00\x00\a\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00\xac\t\x01\x00(\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x98\t\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\xd4\t\x01\x00\x06\x00\x00\x00\xa6\t\x01\x00\x06\x00\x00\x00\xd4\t\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xaf\xe4\x00\x00\a\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\xda\t\x01\x00%\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x98\t\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\xff\t\x01\x00\x06\x00\x00\x00\xa6\t\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xaf\xe4\x00\x00\a\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00\x05\n\x01\x00#\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00(\n\x01\x00/\x00\x00\x00/\x02\x01\x00.\x00\x00\x00W\n\x01\x00\x06\x00\x00\x00\xcd\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd4\t\x01\x00\x06\x00\x00\x00\xaf\xe4\x00\x00\a\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\xda\t\x01\x00%\x00\x00\x00\t\x90\x00\x00 \x00\x00\x00\x02\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00]\n\x01\x00\n\x00\x00\x00\x00\x00\x00\x00\xff\xf6\x00\x00\x05\x00\x00\x00\x87\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd2\xe3\x00\x00\x04\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00g\n\x01\x00 \x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00]\n\x01\x00\n\x00\x00\x00\x00\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\x87\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd2\xe3\x00\x00\x04\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\x87\n\x01\x00\x1d\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xa4\n\x01\x00\x1a\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x87\x05\x01\x00\x05\x00\x00\x00\x87\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd2\xe3\x00\x00\x04\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00\xbe\n\x01\x00\x1b\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xd9\n\x01\x00\x1d\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\xf6\n\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00.\xea\x00\x00\v\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00\xfb\n\x01\x00.\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xd9\n\x01\x00\x1d\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00)\v\x01\x00\x05\x00\x00\x00\xf6\n\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00.\xea\x00\x00\v\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00.\v\x01\x00+\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xd9\n\x01\x00\x1d\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xf6\n\x01\x00\x05\x00\x00\x00\xf6\n\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00.\xea\x00\x00\v\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00Y\v\x01\x00)\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x82\v\x01\x00\x1d\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00\x18\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00;\xe9\x00\x00\f\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00\x85\x03\x01\x00\"\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x82\v\x01\x00\x1d\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x9f\v\x01\x00\x05\x00\x00\x00\x18\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00;\xe9\x00\x00\f\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\xa7\x03\x01\x00\x1f\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x82\v\x01\x00\x1d\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x18\xf9\x00\x00\x06\x00\x00\x00\x18\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00;\xe9\x00\x00\f\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00\xc6\x03\x01\x00\x1d\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xa4\v\x01\x006\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\xd2\x00\x01\x00\x05\x00\x00\x00\x18\xf9\x00\x00\x06\x00\x00\x00\xd2\x00\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00;\xe9\x00\x00\f\x00\x00\x004\x9b\x00\x00\r\x00\x00\x00\xda\v\x01\x00(\x00\x00\x00t\x90\x00\x00\x1a\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\xa4\v\x01\x006\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00^\xfe\x00\x00\x06\x00\x00\x00\x18\xf9\x00\x00\x06\x00\x00\x00^\xfe\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00;\xe9\x00\x00\f\x00\x00\x00\x02\f\x01\x00\x1c\x00\x00\x00\x1e\f\x01\x00/\x00\x00\x00\x9c\x90\x00\x00)\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00M\f\x01\x00,\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\xd2\x00\x01\x00\x05\x00\x00\x00y\f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00^\xfe\x00\x00\x06\x00\x00\x00;\xe9\x00\x00\f\x00\x00\x00\x02\f\x01\x00\x1c\x00\x00\x00\x1e\f\x01\x00/\x00\x00\x00t\x90\x00\x00\x1a\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x7f\f\x01\x00-\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\b\x04\x01\x00\x05\x00\x00\x00\xac\f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb2\f\x01\x00\x06\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00\xb8\f\x01\x004\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x7f\f\x01\x00-\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xd4\t\x01\x00\x06\x00\x00\x00\xac\f\x01\x00\x06\x00\x00\x00\xd4\t\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb2\f\x01\x00\x06\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\xec\f\x01\x001\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x1d\r\x01\x00&\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xd2\x00\x01\x00\x05\x00\x00\x00C\r\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd4\t\x01\x00\x06\x00\x00\x00\xb2\f\x01\x00\x06\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\xec\f\x01\x001\x00\x00\x00\xac\x8f\x00\x00\x12\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x7f\f\x01\x00-\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xac\f\x01\x00\x06\x00\x00\x00\xac\f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb2\f\x01\x00\x06\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00I\r\x01\x00/\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00x\r\x01\x00#\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x9b\r\x01\x00\x06\x00\x00\x00\xa1\r\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa6\r\x01\x00\n\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00\xb0\r\x01\x00%\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00x\r\x01\x00#\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\xa1\r\x01\x00\x05\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa6\r\x01\x00\n\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\xd5\r\x01\x00\"\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf7\r\x01\x00=\x00\x00\x00/\x02\x01\x00.\x00\x00\x00\x9b\r\x01\x00\x06\x00\x00\x004\x0e\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\xa6\r\x01\x00\n\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\xd5\r\x01\x00\"\x00\x00\x00\t\x90\x00\x00 \x00\x00\x00\x02\x00\x00\x00\x01\x00\x00\x00x\r\x01\x00#\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xa1\r\x01\x00\x05\x00\x00\x00\xa1\r\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xa6\r\x01\x00\n\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00:\x0e\x01\x00 \x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Z\x0e\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x05\xf5\x00\x00\x05\x00\x00\x00l\x0e\x01\x00\x06\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8e\xe4\x00\x00\v\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00r\x0e\x01\x001\x00\x00\x00\xac\x8f\x00\x00\x12\x00\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00Z\x0e\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\xa3\x0e\x01\x00\x05\x00\x00\x00l\x0e\x01\x00\x06\x00\x00\x00\xa3\x0e\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8e\xe4\x00\x00\v\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\xa8\x0e\x01\x008\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00Z\x0e\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00l\x0e\x01\x00\x06\x00\x00\x00l\x0e\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8e\xe4\x00\x00\v\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00\xe0\x0e\x01\x00;\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00Z\x0e\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00l\x0e\x01\x00\x06\x00\x00\x00l\x0e\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x8e\xe4\x00\x00\v\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00\x1b\x0f\x01\x006\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00Q\x0f\x01\x00-\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00~\x0f\x01\x00\x05\x00\x00\x00\x83\x0f\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\x8e\xe4\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\"\x06\x01\x00\x11\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x88\x0f\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00~\x0f\x01\x00\x05\x00\x00\x00\x98\x0f\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd4\xe2\x00\x00\x14\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00\x9d\x0f\x01\x00\x1f\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x88\x0f\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00~\x0f\x01\x00\x05\x00\x00\x00\x98\x0f\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd4\xe2\x00\x00\x14\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00\xbc\x0f\x01\x00\x1c\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x88\x0f\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00~\x0f\x01\x00\x05\x00\x00\x00\x98\x0f\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd4\xe2\x00\x00\x14\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00\xd8\x0f\x01\x00\x1a\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf2\x0f\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00W\n\x01\x00\x06\x00\x00\x00\x00\x10\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x10\x01\x00\a\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00\r\x10\x01\x00/\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf2\x0f\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00W\n\x01\x00\x06\x00\x00\x00\x00\x10\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x10\x01\x00\a\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00<\x10\x01\x00,\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf2\x0f\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00W\n\x01\x00\x06\x00\x00\x00\x00\x10\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x06\x10\x01\x00\a\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00h\x10\x01\x00*\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x92\x10\x01\x00H\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\xda\x10\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf8\x99\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xdf\x10\x01\x00\x1f\x00\x00\x00\xf8\x99\x00\x00\n\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\x0f\x11\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\xe1\x00\x00\x06\x00\x00\x00\x15\x11\x01\x00\x04\x00\x00\x00\x19\x11\x01\x007\x00\x00\x00Ő\x00\x00\v\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00P\x11\x01\x00\x06\x00\x00\x00\x0f\x11\x01\x00\x06\x00\x00\x00P\x11\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\xe1\x00\x00\x06\x00\x00\x00V\x11\x01\x00\x0e\x00\x00\x00d\x11\x01\x00@\x00\x00\x00\xec\x90\x00\x00\x15\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\xa4\x11\x01\x00\x06\x00\x00\x00\x0f\x11\x01\x00\x06\x00\x00\x00\xa4\x11\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\xe1\x00\x00\x06\x00\x00\x00\xaa\x11\x01\x00\x0e\x00\x00\x00\xb8\x11\x01\x00D\x00\x00\x00$\x91\x00\x00\x15\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\xfc\x11\x01\x00\x06\x00\x00\x00\x0f\x11\x01\x00\x06\x00\x00\x00\xfc\x11\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\xe1\x00\x00\x06\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00\x02\x12\x01\x00:\x00\x00\x00`\x91\x00\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00a\xfd\x00\x00\x06\x00\x00\x00\x0f\x11\x01\x00\x06\x00\x00\x00a\xfd\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\xe1\x00\x00\x06\x00\x00\x00<\x12\x01\x00\f\x00\x00\x00H\x12\x01\x00b\x00\x00\x00\x8c\x91\x00\x00\x13\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00P\x11\x01\x00\x06\x00\x00\x00\x0f\x11\x01\x00\x06\x00\x00\x00P\x11\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\xe1\x00\x00\x06\x00\x00\x00\xaa\x12\x01\x00\x16\x00\x00\x00\xc0\x12\x01\x00v\x00\x00\x00\x9f\x91\x00\x00\x1d\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\xa4\x11\x01\x00\x06\x00\x00\x00\x0f\x11\x01\x00\x06\x00\x00\x00\xa4\x11\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\xe1\x00\x00\x06\x00\x00\x006\x13\x01\x00\x14\x00\x00\x00J\x13\x01\x00T\x00\x00\x00\xbc\x91\x00\x00\x1b\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\x0f\x11\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\xe1\x00\x00\x06\x00\x00\x00\f\x8c\x00\x00\x06\x00\x00\x00\x9e\x13\x01\x009\x00\x00\x00ב\x00\x00\r\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xfe\x10\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\x0f\x11\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\xe1\x00\x00\x06\x00\x00\x00\x12\x8c\x00\x00\v\x00\x00\x00\xd7\x13\x01\x00=\x00\x00\x00\x00\x92\x00\x00\x12\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x14\x14\x01\x00 \x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\x0f\x11\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00p\xe1\x00\x00\x06\x00\x00\x004\x14\x01\x00\x06\x00\x00\x00:\x14\x01\x009\x00\x00\x004\x92\x00\x00\r\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00s\x14\x01\x00\x0f\x00\x00\x00\x00\x00\x00\x009\x05\x01\x00\x05\x00\x00\x00\x82\x14\x01\x00\x06\x00\x00\x009\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\u0557\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x88\x14\x01\x00 \x00\x00\x00\u0557\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xa8\x14\x01\x002\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xda\x14\x01\x00\x05\x00\x00\x00\xdf\x14\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x009\x05\x01\x00\x05\x00\x00\x00\u0557\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xe4\x14\x01\x00%\x00\x00\x00Ő\x00\x00\v\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\t\x15\x01\x00D\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00M\x15\x01\x00\x06\x00\x00\x00S\x15\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x003\x9a\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00Y\x15\x01\x00\x1a\x00\x00\x003\x9a\x00\x00\v\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00s\x15\x01\x00W\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xca\x15\x01\x00\x06\x00\x00\x00S\x15\x01\x00\x06\x00\x00\x00\xca\x15\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x003\x9a\x00\x00\v\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00\xd0\x15\x01\x00m\x00\x00\x00 \x9a\x00\x00\x13\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00s\x15\x01\x00W\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00=\x16\x01\x00\a\x00\x00\x00=\x16\x01\x00\a\x00\x00\x00=\x16\x01\x00\a\x00\x00\x00D\x16\x01\x00\x06\x00\x00\x003\x9a\x00\x00\v\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00\xd0\x15\x01\x00m\x00\x00\x00 \x9a\x00\x00\x13\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00J\x16\x01\x00\x11\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00[\x16\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00'\xe4\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00a\x16\x01\x00\x14\x00\x00\x00Ő\x00\x00\v\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00u\x16\x01\x00=\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00O\xf3\x00\x00\x05\x00\x00\x00\xb2\x16\x01\x00\x05\x00\x00\x00O\xf3\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc0\x9a\x00\x00\x05\x00\x00\x00\x98\xe9\x00\x00\a\x00\x00\x00\xb7\x16\x01\x00\x15\x00\x00\x00\xc0\x9a\x00\x00\x05\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xcc\x16\x01\x000\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\xfc\x16\x01\x00\x05\x00\x00\x00\x01\x17\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00O\xf3\x00\x00\x05\x00\x00\x00\xc0\x9a\x00\x00\x05\x00\x00\x00\x98\xe9\x00\x00\a\x00\x00\x00\a\x17\x01\x00X\x00\x00\x00\xfb\x9a\x00\x00\a\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00u\x16\x01\x00=\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\xd2\xef\x00\x00\x05\x00\x00\x00\xb2\x16\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc0\x9a\x00\x00\x05\x00\x00\x00L\xfa\x00\x00\x05\x00\x00\x00_\x17\x01\x00\x13\x00\x00\x00\xc0\x9a\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00u\x16\x01\x00=\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\xfc\x16\x01\x00\x05\x00\x00\x00\xb2\x16\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc0\x9a\x00\x00\x05\x00\x00\x00r\x17\x01\x00\v\x00\x00\x00}\x17\x01\x00\x19\x00\x00\x00\xe2\x9a\x00\x00\x11\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00u\x16\x01\x00=\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x96\x17\x01\x00\x05\x00\x00\x00\xb2\x16\x01\x00\x05\x00\x00\x00\x96\x17\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc0\x9a\x00\x00\x05\x00\x00\x00\x9b\x17\x01\x00\a\x00\x00\x00\xa2\x17\x01\x00\x15\x00\x00\x00\xe2\x9a\x00\x00\x11\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00u\x16\x01\x00=\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\xb2\x16\x01\x00\x05\x00\x00\x00\xb2\x16\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc0\x9a\x00\x00\x05\x00\x00\x00\xb7\x17\x01\x00\x02\x00\x00\x00\xb9\x17\x01\x00\x10\x00\x00\x00\xf3\x9a\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc9\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00\xe2\x17\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc8\xe4\x00\x00\b\x00\x00\x00\x12\x8c\x00\x00\v\x00\x00\x00\xe8\x17\x01\x00\x1d\x00\x00\x00`\x92\x00\x00\x14\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc9\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00\xe2\x17\x01\x00\x06\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc8\xe4\x00\x00\b\x00\x00\x00\x15\x11\x01\x00\x04\x00\x00\x00\n\x18\x01\x00\x17\x00\x00\x00t\x92\x00\x00\r\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00!\x18\x01\x00\x18\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x009\x18\x01\x00\x05\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00\xc8\xe4\x00\x00\b\x00\x00\x00\x15\x11\x01\x00\x04\x00\x00\x00\n\x18\x01\x00\x17\x00\x00\x00\x81\x92\x00\x00\x11\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc9\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00>\x18\x01\x00\x06\x00\x00\x00\xe2\x17\x01\x00\x06\x00\x00\x00>\x18\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc8\xe4\x00\x00\b\x00\x00\x00V\x11\x01\x00\x0e\x00\x00\x00D\x18\x01\x00 \x00\x00\x00\x92\x92\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc9\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00\xe2\x17\x01\x00\x06\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc8\xe4\x00\x00\b\x00\x00\x00ӛ\x00\x00\x05\x00\x00\x00d\x18\x01\x00 \x00\x00\x00\xc0\x92\x00\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc9\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00\xe2\x17\x01\x00\x06\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc8\xe4\x00\x00\b\x00\x00\x00\x84\x18\x01\x00\x10\x00\x00\x00\x94\x18\x01\x000\x00\x00\x00\xe4\x92\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc9\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00\xe2\x17\x01\x00\x06\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc8\xe4\x00\x00\b\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00\xc4\x18\x01\x00\"\x00\x00\x00\xfd\x92\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc9\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00\xe2\x17\x01\x00\x06\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc8\xe4\x00\x00\b\x00\x00\x00\xe6\x18\x01\x00\x12\x00\x00\x00\xf8\x18\x01\x002\x00\x00\x00$\x93\x00\x00\x1b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc9\x17\x01\x00\x19\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00\xe2\x17\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xc8\xe4\x00\x00\b\x00\x00\x00*\x19\x01\x00\v\x00\x00\x005\x19\x01\x00\x1d\x00\x00\x00?\x93\x00\x00\x14\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00R\x19\x01\x00,\x00\x00\x00~\x19\x01\x00*\x00\x00\x00\xa8\x19\x01\x00\x05\x00\x00\x00\xad\x19\x01\x00\x05\x00\x00\x00\xa8\x19\x01\x00\x05\x00\x00\x00\xb2\x19\x01\x00\x05\x00\x00\x00\xc8\xe4\x00\x00\b\x00\x00\x00\xb7\x19\x01\x00\n\x00\x00\x00\xc1\x19\x01\x00=\x00\x00\x00`\x92\x00\x00\x14\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\xfe\x19\x01\x00/\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00-\x1a\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x002\x1a\x01\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00:\x1a\x01\x00\x0e\x00\x00\x00\xc0\x92\x00\x00\x0e\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00H\x1a\x01\x00*\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00r\x1a\x01\x00\x05\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00w\x1a\x01\x00\t\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x80\x1a\x01\x00\v\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x8b\x1a\x01\x00\x1f\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xaa\x1a\x01\x00\x05\x00\x00\x00\xaf\x1a\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00w\x1a\x01\x00\t\x00\x00\x00*\x19\x01\x00\v\x00\x00\x00\xb4\x1a\x01\x00\x1e\x00\x00\x00?\x93\x00\x00\x14\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x8b\x1a\x01\x00\x1f\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00^\xfe\x00\x00\x06\x00\x00\x00\xaf\x1a\x01\x00\x05\x00\x00\x00^\xfe\x00\x00\x06\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00w\x1a\x01\x00\t\x00\x00\x00\x12\x8c\x00\x00\v\x00\x00\x00\xd2\x1a\x01\x00\x1e\x00\x00\x00`\x92\x00\x00\x14\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x8b\x1a\x01\x00\x1f\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xf0\x1a\x01\x00\x06\x00\x00\x00\xaf\x1a\x01\x00\x05\x00\x00\x00^\xfe\x00\x00\x06\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00w\x1a\x01\x00\t\x00\x00\x00\x15\x11\x01\x00\x04\x00\x00\x00\xf6\x1a\x01\x00\x17\x00\x00\x00t\x92\x00\x00\r\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x8b\x1a\x01\x00\x1f\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00^\xfe\x00\x00\x06\x00\x00\x00\xaf\x1a\x01\x00\x05\x00\x00\x00^\xfe\x00\x00\x06\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00w\x1a\x01\x00\t\x00\x00\x00ӛ\x00\x00\x05\x00\x00\x00\r\x1b\x01\x00\x18\x00\x00\x00\xc0\x92\x00\x00\x0e\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x8b\x1a\x01\x00\x1f\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xf0\x1a\x01\x00\x06\x00\x00\x00\xaf\x1a\x01\x00\x05\x00\x00\x00^\xfe\x00\x00\x06\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00w\x1a\x01\x00\t\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00%\x1b\x01\x00\x1a\x00\x00\x00\xfd\x92\x00\x00\x10\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00?\x1b\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\xe6\x05\x01\x00\x05\x00\x00\x00S\x1b\x01\x00\x06\x00\x00\x00\xe6\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00Y\x1b\x01\x00-\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x86\x1b\x01\x00\x13\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00\x99\x1b\x01\x00\x05\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00\xe6\x05\x01\x00\x05\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x9e\x1b\x01\x00*\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00?\x1b\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00S\x1b\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\xc8\x1b\x01\x00\n\x00\x00\x00\xd2\x1b\x01\x004\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00?\x1b\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00S\x1b\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\x06\x1c\x01\x00\x12\x00\x00\x00\x18\x1c\x01\x00G\x00\x00\x00\xac\x93\x00\x00\x1b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00?\x1b\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00S\x1b\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00_\x1c\x01\x00\r\x00\x00\x00l\x1c\x01\x00H\x00\x00\x00Ǔ\x00\x00\x16\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00?\x1b\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00S\x1b\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\xb4\x1c\x01\x00\x13\x00\x00\x00\xc7\x1c\x01\x00U\x00\x00\x00\xf4\x93\x00\x00\x1c\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00?\x1b\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\x1c\x1d\x01\x00\x06\x00\x00\x00S\x1b\x01\x00\x06\x00\x00\x00\x1c\x1d\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\"\x1d\x01\x00\x14\x00\x00\x006\x1d\x01\x00N\x00\x00\x00\x10\x94\x00\x00\x1d\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00?\x1b\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\x1c\x1d\x01\x00\x06\x00\x00\x00S\x1b\x01\x00\x06\x00\x00\x00\x1c\x1d\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\x84\x1d\x01\x00\x1a\x00\x00\x00\x9e\x1d\x01\x00[\x00\x00\x00H\x94\x00\x00#\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00?\x1b\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00S\x1b\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\x1d\x8c\x00\x00\x06\x00\x00\x00\xf9\x1d\x01\x00.\x00\x00\x00k\x94\x00\x00\x0f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00?\x1b\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00'\x1e\x01\x00\x06\x00\x00\x00S\x1b\x01\x00\x06\x00\x00\x00'\x1e\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\x12\x8c\x00\x00\v\x00\x00\x00-\x1e\x01\x002\x00\x00\x00\x94\x94\x00\x00\x14\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00?\x1b\x01\x00\x14\x00\x00\x00\x00\x00\x00\x00_\x1e\x01\x00\x06\x00\x00\x00S\x1b\x01\x00\x06\x00\x00\x00_\x1e\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00e\x1e\x01\x00\f\x00\x00\x00q\x1e\x01\x003\x00\x00\x00\xa8\x94\x00\x00\x15\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\xa4\x1e\x01\x00+\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\xcf\x1e\x01\x00\x05\x00\x00\x00S\x1b\x01\x00\x06\x00\x00\x00\xcf\x1e\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00h\x93\x00\x00\b\x00\x00\x004\x14\x01\x00\x06\x00\x00\x00\xd4\x1e\x01\x00.\x00\x00\x00ܔ\x00\x00\x0f\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x02\x1f\x01\x00B\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00D\x1f\x01\x00\a\x00\x00\x00K\x1f\x01\x00\x06\x00\x00\x00D\x1f\x01\x00\a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x009\xea\x00\x00\x03\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00Q\x1f\x01\x00&\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00w\x1f\x01\x00>\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xb5\x1f\x01\x00\a\x00\x00\x00\xbc\x1f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00D\x1f\x01\x00\a\x00\x00\x009\xea\x00\x00\x03\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xc2\x1f\x01\x001\x00\x00\x00)\x90\x00\x00\x10\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00w\x1f\x01\x00>\x00\x00\x00/\x02\x01\x00.\x00\x00\x00\xb5\x1f\x01\x00\a\x00\x00\x00\xbc\x1f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00D\x1f\x01\x00\a\x00\x00\x009\xea\x00\x00\x03\x00\x00\x00\xf3\x1f\x01\x00\x0f\x00\x00\x00\x02 \x01\x00\x11\x00\x00\x00\xac\x8f\x00\x00\x12\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x13 \x01\x00\f\x00\x00\x00\x00\x00\x00\x00\x1f \x01\x00\x06\x00\x00\x00% \x01\x00\a\x00\x00\x00\x1f \x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00\x15\x11\x01\x00\x04\x00\x00\x00, \x01\x00\x0e\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00: \x01\x00\f\x00\x00\x00\x00\x00\x00\x00F \x01\x00\x06\x00\x00\x00L \x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1f \x01\x00\x06\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00\x15\x11\x01\x00\x04\x00\x00\x00, \x01\x00\x0e\x00\x00\x00z\x97\x00\x00\f\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x13 \x01\x00\f\x00\x00\x00\x00\x00\x00\x00F \x01\x00\x06\x00\x00\x00% \x01\x00\a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00\f\x8c\x00\x00\x06\x00\x00\x00R \x01\x00\x10\x00\x00\x00\x86\x97\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x13 \x01\x00\f\x00\x00\x00\x00\x00\x00\x00F \x01\x00\x06\x00\x00\x00% \x01\x00\a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00\x12\x8c\x00\x00\v\x00\x00\x00b \x01\x00\x15\x00\x00\x00\x92\x97\x00\x00\x11\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x13 \x01\x00\f\x00\x00\x00\x00\x00\x00\x00\x1f \x01\x00\x06\x00\x00\x00w \x01\x00\x06\x00\x00\x00\x1f \x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00} \x01\x00\x06\x00\x00\x00\x83 \x01\x00\x1d\x00\x00\x00\xa3\x97\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xa0 \x01\x007\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00L \x01\x00\x06\x00\x00\x00L \x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1f \x01\x00\x06\x00\x00\x00u\x97\x00\x00\x05\x00\x00\x00} \x01\x00\x06\x00\x00\x00\x83 \x01\x00\x1d\x00\x00\x00\u0097\x00\x00\x13\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd7 \x01\x00\x15\x00\x00\x00\x00\x00\x00\x00\xec \x01\x00\a\x00\x00\x00\xf3 \x01\x00\a\x00\x00\x00\xec \x01\x00\a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00ݗ\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xfa \x01\x009\x00\x00\x00ݗ\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x003!\x01\x00\x1e\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00Q!\x01\x00\a\x00\x00\x00X!\x01\x00\a\x00\x00\x00Q!\x01\x00\a\x00\x00\x00\xec \x01\x00\a\x00\x00\x00ݗ\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00_!\x01\x00\n\x00\x00\x00Ő\x00\x00\v\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00i!\x01\x00\x1e\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\x87!\x01\x00\a\x00\x00\x00\x8e!\x01\x00\a\x00\x00\x00\x95!\x01\x00\a\x00\x00\x00Q!\x01\x00\a\x00\x00\x00ݗ\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x9c!\x01\x000\x00\x00\x00)\x90\x00\x00\x10\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\xcc!\x01\x00\x1e\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xea!\x01\x00\x06\x00\x00\x00\xf0!\x01\x00\a\x00\x00\x00\xea!\x01\x00\x06\x00\x00\x00\x95!\x01\x00\a\x00\x00\x00ݗ\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00_!\x01\x00\n\x00\x00\x00Ő\x00\x00\v\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\xf7!\x01\x004\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00+\"\x01\x00\x06\x00\x00\x001\"\x01\x00\x06\x00\x00\x00+\"\x01\x00\x06\x00\x00\x00\xea!\x01\x00\x06\x00\x00\x00ݗ\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x9c!\x01\x000\x00\x00\x00)\x90\x00\x00\x10\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\xf7!\x01\x004\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xff\t\x01\x00\x06\x00\x00\x00\xff\t\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00+\"\x01\x00\x06\x00\x00\x00ݗ\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00_!\x01\x00\n\x00\x00\x00Ő\x00\x00\v\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd7 \x01\x00\x15\x00\x00\x00\x00\x00\x00\x007\"\x01\x00\a\x00\x00\x00\xf3 \x01\x00\a\x00\x00\x007\"\x01\x00\a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00ݗ\x00\x00\x04\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00>\"\x01\x003\x00\x00\x00\xe1\x97\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00q\"\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\x7f\"\x01\x00\x05\x00\x00\x00\x84\"\x01\x00\a\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00*\xe2\x00\x00\x10\x00\x00\x00\b\x98\x00\x00\n\x00\x00\x00\x8b\"\x01\x00%\x00\x00\x00\xed\x97\x00\x00\x1b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00q\"\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\x7f\"\x01\x00\x05\x00\x00\x00\x84\"\x01\x00\a\x00\x00\x00\x7f\"\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00*\xe2\x00\x00\x10\x00\x00\x009\x98\x00\x00\f\x00\x00\x00\xb0\"\x01\x00'\x00\x00\x00\x1c\x98\x00\x00\x1d\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\xd7\"\x01\x00I\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00 #\x01\x00\x06\x00\x00\x00\x84\"\x01\x00\a\x00\x00\x00 #\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00*\xe2\x00\x00\x10\x00\x00\x00&#\x01\x00\b\x00\x00\x00.#\x01\x00/\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00q\"\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00]#\x01\x00\x06\x00\x00\x00\x84\"\x01\x00\a\x00\x00\x00]#\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00*\xe2\x00\x00\x10\x00\x00\x00c#\x01\x00\v\x00\x00\x00n#\x01\x00-\x00\x00\x00h\x93\x00\x00\b\x00\x00\x00\x02\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9b#\x01\x00\r\x00\x00\x00\x00\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\xa8#\x01\x00\x05\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x95\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xad#\x01\x002\x00\x00\x00\x04\x95\x00\x00\a\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xdf#\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00\x1c\x1d\x01\x00\x06\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\x04\x95\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xad#\x01\x002\x00\x00\x00,\x95\x00\x00\t\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xdf#\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x009\x05\x01\x00\x05\x00\x00\x00\xa8#\x01\x00\x05\x00\x00\x009\x05\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x95\x00\x00\a\x00\x00\x00\xed#\x01\x00\x0f\x00\x00\x00\xfc#\x01\x009\x00\x00\x00\x04\x95\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x9b#\x01\x00\r\x00\x00\x00\x00\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\xa8#\x01\x00\x05\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x04\x95\x00\x00\a\x00\x00\x00\x95\b\x01\x00\x06\x00\x00\x005$\x01\x001\x00\x00\x00,\x95\x00\x00\t\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00f$\x01\x00\"\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00R\x04\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00P\x95\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x88$\x01\x00\x0e\x00\x00\x00P\x95\x00\x00\f\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00f$\x01\x00\"\x00\x00\x00\x00\x00\x00\x00\x96$\x01\x00\x06\x00\x00\x00R\x04\x01\x00\x06\x00\x00\x00\x96$\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00P\x95\x00\x00\f\x00\x00\x00\x9c$\x01\x00\r\x00\x00\x00\xa9$\x01\x00%\x00\x00\x00\\\x95\x00\x00\x1a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xce$\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\xde$\x01\x00\x05\x00\x00\x00O\xf3\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x98\x95\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xe3$\x01\x00\x1c\x00\x00\x00\x98\x95\x00\x00\n\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xce$\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00O\xf3\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x98\x95\x00\x00\n\x00\x00\x00\f\x8c\x00\x00\x06\x00\x00\x00\xff$\x01\x00\x12\x00\x00\x00̕\x00\x00\x11\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xce$\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00O\xf3\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x98\x95\x00\x00\n\x00\x00\x00\x11%\x01\x00\x06\x00\x00\x00\x17%\x01\x00)\x00\x00\x00\xa2\x95\x00\x00\x11\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xce$\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x05\x18\x01\x00\x05\x00\x00\x00O\xf3\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x98\x95\x00\x00\n\x00\x00\x00@%\x01\x00\x05\x00\x00\x00E%\x01\x00\x12\x00\x00\x00ݕ\x00\x00\x10\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00W%\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00)\v\x01\x00\x05\x00\x00\x00e%\x01\x00\x05\x00\x00\x00)\v\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\x96\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00j%\x01\x00\x12\x00\x00\x00\b\x96\x00\x00\b\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00W%\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00|%\x01\x00\x05\x00\x00\x00\x81%\x01\x00\x05\x00\x00\x00|%\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\x96\x00\x00\b\x00\x00\x00\x86%\x01\x00\n\x00\x00\x00\x90%\x01\x00-\x00\x00\x00\x10\x96\x00\x00\x13\x00\x00\x00\x02\x00\x01\x00\x00\x00\x00\x00\xbd%\x01\x00\x1e\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\xdb%\x01\x00\x05\x00\x00\x00\xe0%\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00)\v\x01\x00\x05\x00\x00\x00\b\x96\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xe5%\x01\x00\x1b\x00\x00\x00$\x97\x00\x00\x04\x00\x00\x00\x02\x01\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00&\x01\x00\x0e\x00\x00\x00\x00\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\x13\xf2\x00\x00\x05\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00@\x96\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x0e&\x01\x00\x12\x00\x00\x00@\x96\x00\x00\b\x00\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00 &\x01\x00!\x00\x00\x00\x00\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00A&\x01\x00\x06\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00H\x96\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00G&\x01\x00 \x00\x00\x00H\x96\x00\x00\f\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00g&\x01\x00\x13\x00\x00\x00\x00\x00\x00\x00)\v\x01\x00\x05\x00\x00\x00A&\x01\x00\x06\x00\x00\x00)\v\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00H\x96\x00\x00\f\x00\x00\x00\x1d\x8c\x00\x00\x06\x00\x00\x00z&\x01\x00\x1f\x00\x00\x00T\x96\x00\x00\x13\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x99&\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\xd2\x00\x01\x00\x05\x00\x00\x00\xab&\x01\x00\x05\x00\x00\x00\xd2\x00\x01\x00\x05\x00\x00\x00\x94\xf0\x00\x00\x05\x00\x00\x00H\x96\x00\x00\f\x00\x00\x00\xb0&\x01\x00\x06\x00\x00\x00\xb6&\x01\x00,\x00\x00\x00g\x96\x00\x00\x17\x00\x00\x00\x02\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xe2&\x01\x00\x0f\x00\x00\x00\x00\x00\x00\x00\xaa\x1a\x01\x00\x05\x00\x00\x00\xf1&\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x98\x96\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00G&\x01\x00 \x00\x00\x00\x98\x96\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf7&\x01\x00\x16\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00\r'\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00=\xe3\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x13'\x01\x00\x1a\x00\x00\x00\x98\x96\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x88\x0f\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00\x98\x0f\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf8\xe2\x00\x00\x10\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00G&\x01\x00 \x00\x00\x00\x98\x96\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00-'\x01\x00\r\x00\x00\x00\x00\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x00:'\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00<\xea\x00\x00\a\x00\x00\x00\f\x8c\x00\x00\x06\x00\x00\x00?'\x01\x00\x1f\x00\x00\x00\xa0\x96\x00\x00\x0e\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00-'\x01\x00\r\x00\x00\x00\x00\x00\x00\x00\n\xf5\x00\x00\x05\x00\x00\x00:'\x01\x00\x05\x00\x00\x00\n\xf5\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00<\xea\x00\x00\a\x00\x00\x00^'\x01\x00\a\x00\x00\x00e'\x01\x00 \x00\x00\x00\xae\x96\x00\x00\x0f\x00\x00\x00\x02\x00\x01\x00\x00\x00\x00\x00\x85'\x01\x00Q\x00\x00\x00/\x02\x01\x00.\x00\x00\x00\x18\x06\x01\x00\x05\x00\x00\x00\xd6'\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00ؖ\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xdb'\x01\x00\x16\x00\x00\x00ؖ\x00\x00\n\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xf1'\x01\x001\x00\x00\x00/\x02\x01\x00.\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\xd6'\x01\x00\x05\x00\x00\x00\x98\xfa\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00ؖ\x00\x00\n\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00\"(\x01\x00/\x00\x00\x00\xe2\x96\x00\x00\x12\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00Q(\x01\x001\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x13\xf2\x00\x00\x05\x00\x00\x00\x13\xf2\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00ؖ\x00\x00\n\x00\x00\x004\x9b\x00\x00\r\x00\x00\x00\xda\v\x01\x00(\x00\x00\x00\xf4\x96\x00\x00\x18\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x82(\x01\x00/\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xcd\xf9\x00\x00\x06\x00\x00\x00\xb1(\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00w\xe3\x00\x00\a\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb7(\x01\x00\x1f\x00\x00\x00ؖ\x00\x00\n\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x82(\x01\x00/\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xcd\xf9\x00\x00\x06\x00\x00\x00\xb1(\x01\x00\x06\x00\x00\x00\xcd\xf9\x00\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00w\xe3\x00\x00\a\x00\x00\x00A\x9b\x00\x00\a\x00\x00\x00\xd6(\x01\x00!\x00\x00\x00\xe2\x96\x00\x00\x12\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\xf7(\x01\x00:\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xce\xf4\x00\x00\x05\x00\x00\x00\xb1(\x01\x00\x06\x00\x00\x00\xce\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00w\xe3\x00\x00\a\x00\x00\x001)\x01\x00\b\x00\x00\x009)\x01\x00&\x00\x00\x00t\x8f\x00\x00\x1c\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf7(\x01\x00:\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xce\xf4\x00\x00\x05\x00\x00\x00\xb1(\x01\x00\x06\x00\x00\x00\xce\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00w\xe3\x00\x00\a\x00\x00\x00\u05cf\x00\x00\x0e\x00\x00\x00_)\x01\x00N\x00\x00\x00\xbe\x8f\x00\x00\x19\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf7(\x01\x00:\x00\x00\x00\xe7\xf1\x00\x00,\x00\x00\x00\xce\xf4\x00\x00\x05\x00\x00\x00\xb1(\x01\x00\x06\x00\x00\x00\xce\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00w\xe3\x00\x00\a\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00\xad)\x01\x00L\x00\x00\x00H\x90\x00\x00\x17\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf9)\x01\x00\x1a\x00\x00\x00\x00\x00\x00\x00\x13\xf9\x00\x00\x05\x00\x00\x00\x13*\x01\x00\x06\x00\x00\x00\x13\xf9\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\f\x97\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00j%\x01\x00\x12\x00\x00\x00\f\x97\x00\x00\n\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x19*\x01\x00\v\x00\x00\x00\x00\x00\x00\x009\x18\x01\x00\x05\x00\x00\x00~\x0f\x01\x00\x05\x00\x00\x009\x18\x01\x00\x05\x00\x00\x00\x13\xf9\x00\x00\x05\x00\x00\x00\f\x97\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00j%\x01\x00\x12\x00\x00\x00\x16\x97\x00\x00\x0e\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00$*\x01\x00\x17\x00\x00\x00/\x02\x01\x00.\x00\x00\x00;*\x01\x00\x03\x00\x00\x00>*\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00$\x97\x00\x00\x04\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00C*\x01\x00\x18\x00\x00\x00$\x97\x00\x00\x04\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00$*\x01\x00\x17\x00\x00\x00/\x02\x01\x00.\x00\x00\x00[*\x01\x00\x05\x00\x00\x00>*\x01\x00\x05\x00\x00\x00[*\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00$\x97\x00\x00\x04\x00\x00\x00\f\x8c\x00\x00\x06\x00\x00\x00`*\x01\x00\x12\x00\x00\x00(\x97\x00\x00\v\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00r*\x01\x00/\x00\x00\x00\x00\x00\x00\x00[*\x01\x00\x05\x00\x00\x00>*\x01\x00\x05\x00\x00\x00[*\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00$\x97\x00\x00\x04\x00\x00\x00\x15\x11\x01\x00\x04\x00\x00\x00\xa1*\x01\x00\x10\x00\x00\x003\x97\x00\x00\t\x00\x00\x00\x01\x00\x01\x00\x00\x00\x00\x00\xb1*\x01\x00\x18\x00\x00\x00/\x02\x01\x00.\x00\x00\x00y\f\x01\x00\x06\x00\x00\x00\xff\xf6\x00\x00\x05\x00\x00\x00y\f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00<\x97\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xc9*\x01\x001\x00\x00\x00<\x97\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xb1*\x01\x00\x18\x00\x00\x00/\x02\x01\x00.\x00\x00\x00\x13*\x01\x00\x06\x00\x00\x00\x13*\x01\x00\x06\x00\x00\x00\x13*\x01\x00\x06\x00\x00\x00y\f\x01\x00\x06\x00\x00\x00<\x97\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x88$\x01\x00\x0e\x00\x00\x00D\x97\x00\x00\x0f\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\xfa*\x01\x00 \x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\xaa\x1a\x01\x00\x05\x00\x00\x00\xce\xf4\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x13*\x01\x00\x06\x00\x00\x00<\x97\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00C*\x01\x00\x18\x00\x00\x00$\x97\x00\x00\x04\x00\x00\x00\x02\x01\x00\x00\x01\x00\x00\x00\xb1*\x01\x00\x18\x00\x00\x00/\x02\x01\x00.\x00\x00\x00y\f\x01\x00\x06\x00\x00\x00\xff\xf6\x00\x00\x05\x00\x00\x00y\f\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00<\x97\x00\x00\b\x00\x00\x00\x95\b\x01\x00\x06\x00\x00\x00\x1a+\x01\x000\x00\x00\x00D\x97\x00\x00\x0f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00J+\x01\x00\x16\x00\x00\x00/\x02\x01\x00.\x00\x00\x00~\x0f\x01\x00\x05\x00\x00\x00\n\xf5\x00\x00\x05\x00\x00\x00~\x0f\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00S\x97\x00\x00\x05\x00\x00\x00\xff\x9c\x00\x00\x03\x00\x00\x00`+\x01\x00\x18\x00\x00\x00S\x97\x00\x00\x05\x00\x00\x00\x00\x01\x01\x00\x00\x00\x00\x00J+\x01\x00\x16\x00\x00\x00/\x02\x01\x00.\x00\x00\x00x+\x01\x00\x05\x00\x00\x00\n\xf5\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00S\x97\x00\x00\x05\x00\x00\x00\f\x8c\x00\x00\x06\x00\x00\x00}+\x01\x00\x1b\x00\x00\x00X\x97\x00\x00\f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x98+\x01\x001\x00\x00\x00/\x02\x01\x00.\x00\x00\x00\xd3\xff\x00\x00\x05\x00\x00\x00\xc9+\x01\x00\x05\x00\x00\x00\xd3\xff\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00d\x97\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00j%\x01\x00\x12\x00\x00\x00d\x97\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xce+\x01\x00)\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00\x8a\xf6\x00\x00\x05\x00\x00\x004\xf1\x00\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xd3\xff\x00\x00\x05\x00\x00\x00d\x97\x00\x00\b\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xf7+\x01\x00\x1b\x00\x00\x00\x98\x95\x00\x00\n\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00\x12,\x01\x00\x19\x00\x00\x00/\x02\x01\x00.\x00\x00\x00\b\x04\x01\x00\x05\x00\x00\x00+,\x01\x00\a\x00\x00\x00\b\x04\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00l\x97\x00\x00\t\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x002,\x01\x00\t\x00\x00\x00l\x97\x00\x00\t\x00\x00\x00\x02\x01\x00\x00\x00\x00\x00\x00;,\x01\x00'\x00\x00\x00\xcb\xf3\x00\x00+\x00\x00\x00x+\x01\x00\x05\x00\x00\x00b,\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\b\x04\x01\x00\x05\x00\x00\x00l\x97\x00\x00\t\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00C*\x01\x00\x18\x00\x00\x00$\x97\x00\x00\x04\x00\x00\x00\x02\x01\x00\x00\x01\x00\x00\x00g,\x01\x00?\x00\x00\x00/\x02\x01\x00.\x00\x00\x00\xa6,\x01\x00\x04\x00\x00\x00\xaa,\x01\x00\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00C\xea\x00\x00\x0f\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x88$\x01\x00\x0e\x00\x00\x00d\x97\x00\x00\b\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xae,\x01\x00B\x00\x00\x00/\x02\x01\x00.\x00\x00\x00\xf0,\x01\x00\b\x00\x00\x00\xf8,\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1b\x9a\x00\x00\x05\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xfe,\x01\x00\x17\x00\x00\x00\x1b\x9a\x00\x00\x05\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x15-\x01\x008\x00\x00\x00/\x02\x01\x00.\x00\x00\x00\xf0,\x01\x00\b\x00\x00\x00\xf8,\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1b\x9a\x00\x00\x05\x00\x00\x00\x90\x8f\x00\x00\x11\x00\x00\x00M-\x01\x001\x00\x00\x00\xc0\x92\x00\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x15-\x01\x008\x00\x00\x00/\x02\x01\x00.\x00\x00\x00\xf8,\x01\x00\x06\x00\x00\x00\xf8,\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x1b\x9a\x00\x00\x05\x00\x00\x00_\x90\x00\x00\f\x00\x00\x00~-\x01\x00,\x00\x00\x00Ő\x00\x00\v\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xaa-\x01\x00\x17\x00\x00\x00\x00\x00\x00\x00\xc1-\x01\x00\x05\x00\x00\x00\xf6\n\x01\x00\x05\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x9b\x00\x00\n\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xc6-\x01\x00'\x00\x00\x00\x02\x9b\x00\x00\n\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\xed-\x01\x00P\x00\x00\x00=.\x01\x00;\x00\x00\x00x.\x01\x00\x06\x00\x00\x00~.\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x84.\x01\x00\x0e\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x92.\x01\x00#\x00\x00\x00\x02\x9b\x00\x00\n\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xb5.\x01\x00\x15\x00\x00\x00\x00\x00\x00\x00x.\x01\x00\x06\x00\x00\x00~.\x01\x00\x06\x00\x00\x00x.\x01\x00\x06\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x84.\x01\x00\x0e\x00\x00\x00\xca.\x01\x00\r\x00\x00\x00\xd7.\x01\x00\"\x00\x00\x00\x18\x9b\x00\x00\x1c\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\xf9.\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00\x0f/\x01\x00\x10\x00\x00\x00\x1f/\x01\x00\x1d\x00\x00\x00H\x9b\x00\x00\x10\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\xf9.\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00</\x01\x00\v\x00\x00\x00G/\x01\x00 \x00\x00\x00X\x9b\x00\x00\v\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\xf9.\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00\x1c\xdb\x00\x00\r\x00\x00\x00g/\x01\x00\x13\x00\x00\x00c\x9b\x00\x00\r\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\xf9.\x01\x00\x12\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00z/\x01\x00\x16\x00\x00\x00\x90/\x01\x00(\x00\x00\x00p\x9b\x00\x00\x16\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb8/\x01\x00O\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00\a0\x01\x00\x12\x00\x00\x00\x190\x01\x002\x00\x00\x00\x99\x9b\x00\x00\x12\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\xb8/\x01\x00O\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00`\xdd\x00\x00\x13\x00\x00\x00K0\x01\x00%\x00\x00\x00\x86\x9b\x00\x00\x13\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00p0\x01\x00\n\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00G\xfb\x00\x00\a\x00\x00\x00z0\x01\x00\x1a\x00\x00\x00\xbb\x9c\x00\x00\f\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x940\x01\x00\r\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00\xa10\x01\x00\t\x00\x00\x00\xaa0\x01\x00\n\x00\x00\x00؛\x00\x00\t\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x940\x01\x00\r\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00\xb40\x01\x00\n\x00\x00\x00\xbe0\x01\x00\x16\x00\x00\x00\xe1\x9b\x00\x00\n\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\xd40\x01\x00+\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00\xff0\x01\x00\x0e\x00\x00\x00\r1\x01\x00\x1a\x00\x00\x00!\x9c\x00\x00\x0e\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00'1\x01\x00%\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00L1\x01\x00\x0f\x00\x00\x00[1\x01\x00\x18\x00\x00\x00=\x9c\x00\x00\x0f\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00s1\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00\xff\x9c\x00\x00\x03\x00\x00\x00\x831\x01\x00\x15\x00\x00\x00\xff\x9c\x00\x00\x03\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00s1\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00X\xda\x00\x00\n\x00\x00\x00\x981\x01\x00/\x00\x00\x00\xe3\x9c\x00\x00\n\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00s1\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00\x02\x9d\x00\x00\x04\x00\x00\x00\xc71\x01\x00\x16\x00\x00\x00\x02\x9d\x00\x00\x04\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00s1\x01\x00\x10\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00\xc8\xda\x00\x00\v\x00\x00\x00\xdd1\x01\x000\x00\x00\x00\xed\x9c\x00\x00\v\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\r2\x01\x00\f\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\v/\x01\x00\x04\x00\x00\x00Ԝ\x00\x00\b\x00\x00\x00\x192\x01\x00\f\x00\x00\x00Ԝ\x00\x00\b\x00\x00\x00\x03\x00\x00\x01\x00\x00\x00\x00every versionApache Kafka's, not Confluent Platform's: Confluent's 7.6 is Kafka 3.6Flink's below 3.0, and its Kafka connector's from 3.0Logstash's below 10.0, and its Kafka plugin's from 10.0ksqlDB's own below 1.0, and Confluent Platform's from 4.1those of fluent-plugin-kafka, not Fluentd'sBenthos's, which Redpanda Connect continuesthose of faust-streaming\x00\x00[\x8c\x00\x00\x04\x00\x00\x00\x85\x94\x01\x00F\x00\x00\x00\xbe\xe9\x00\x00\r\x00\x00\x00\x85\x94\x01\x00F\x00\x00\x00\xdf\xe9\x00\x00\r\x00\x00\x00\x85\x94\x01\x00F\x00\x00\x00љ\x00\x00\v\x00\x00\x00\x85\x94\x01\x00F\x00\x00\x00_\xe3\x00\x00\x05\x00\x00\x00˔\x01\x005\x00\x00\x00\x04\xe4\x00\x00\b\x00\x00\x00\x00\x95\x01\x007\x00\x00\x00\xec\xe9\x00\x00\x06\x00\x00\x007\x95\x01\x009\x00\x00\x00w\xe3\x00\x00\a\x00\x00\x00p\x95\x01\x00+\x00\x00\x00*\xe2\x00\x00\x10\x00\x00\x00\x9b\x95\x01\x00+\x00\x00\x00=\xe3\x00\x00\x05\x00\x00\x00ƕ\x01\x00\x18\x00\x00\x00this assumes that canal.mq.partitionHash names columns, and that canal.mq.partitionsNum is the partition count. Without partitionHash, name canal:no_partition_hashthis assumes the key's bytes as they are in the topic. With the format json, a text gets quotes, and these are part of the keythis assumes a sink from April 2024 or later. For an older one, name materialize:legacythis assumes the output kafka. The outputs redpanda and kafka_franz match Java by default: for them, name redpanda-connect:redpanda\x00m\x9a\x00\x00\x05\x00\x00\x00\x80\x96\x01\x00\xa3\x00\x00\x00|\xe2\x00\x00\n\x00\x00\x00#\x97\x01\x00~\x00\x00\x00>\x9a\x00\x00\v\x00\x00\x00\xa1\x97\x01\x00W\x00\x00\x00*\xe2\x00\x00\x10\x00\x00\x00\xf8\x97\x01\x00\x83\x00\x00\x00\xde\xe4\x00\x00\x14\x00\x00\x00#\x97\x01\x00~\x00\x00\x00 or any key\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x16\x00\x00\x00a Display implementation returned an error unexpectedly\x00y\x85\x00\x00K\x00\x00\x00d\v\x00\x00\x0e\x00\x00\x00ل\x00\x00O\x00\x00\x00\xe5\x05\x00\x00\x14\x00\x00\x00ل\x00\x00O\x00\x00\x00\xe5\x05\x00\x00!\x00\x00\x00ل\x00\x00O\x00\x00\x00\xd9\x05\x00\x00!\x00\x00\x00mid > len\x00\x00\x00\x00\x00\x00\x00\x01#Eg\x89\xab\xcd\xef\xfeܺ\x98vT2\x10\x01#Eg\x89\xab\xcd\xef\xfeܺ\x98vT2\x10\xf0\xe1\xd2\xc3\x13\x84\x00\x00H\x00\x00\x00\xb1\x00\x00\x00\x16\x00\x00\x00attempt to join into collection with len > usize::MAX\x00\x00\x00\x13\x84\x00\x00H\x00\x00\x00\x9a\x00\x00\x00\n\x00\x00\x00ignored:partition_0\x00p\x00\a\x00-\x01\x01\x01\x02\x01\x02\x01\x01H\v0\x15\x10\x01e\a\x02\x06\x02\x02\x01\x04#\x01\x1e\x1b[\v:\t\t\x01\x18\x04\x01\t\x01\x03\x01\x05+\x03;\t*\x18\x01 7\x01\x01\x01\x04\b\x04\x01\x03\a\n\x02\x1d\x01:\x01\x01\x01\x02\x04\b\x01\t\x01\n\x02\x1a\x01\x02\x029\x01\x04\x02\x04\x02\x02\x03\x03\x01\x1e\x02\x03\x01\v\x029\x01\x04\x05\x01\x02\x04\x01\x14\x02\x16\x06\x01\x01:\x01\x01\x02\x01\x04\b\x01\a\x03\n\x02\x1e\x01;\x01\x01\x01\f\x01\t\x01(\x01\x03\x017\x01\x01\x03\x05\x03\x01\x04\a\x02\v\x02\x1d\x01:\x01\x02\x02\x01\x01\x03\x03\x01\x04\a\x02\v\x02\x1c\x029\x02\x01\x01\x02\x04\b\x01\t\x01\n\x02\x1d\x01H\x01\x04\x01\x02\x03\x01\x01\b\x01Q\x01\x02\a\f\bb\x01\x02\t\v\aI\x02\x1b\x01\x01\x01\x01\x017\x0e\x01\x05\x01\x02\x05\v\x01$\t\x01f\x04\x01\x06\x01\x02\x02\x02\x19\x02\x04\x03\x10\x04\r\x01\x02\x02\x06\x01\x0f\x01\x00\x03\x00\x04\x1c\x03\x1d\x02\x1e\x02@\x02\x01\a\b\x01\x02\v\t\x01-\x03\x01\x01u\x02\"\x01v\x03\x04\x02\t\x01\x06\x03\xdb\x02\x02\x01:\x01\x01\a\x01\x01\x01\x01\x02\b\x06\n\x02\x010.\x02\f\x14\x040\n\x04\x03&\t\f\x02 \x04\x02\x068\x01\x01\x02\x03\x01\x01\x058\b\x02\x02\x98\x03\x01\r\x01\a\x04\x01\x06\x01\x03\x02\xc6@\x00\x01\xc3!\x00\x03\x8d\x01` \x00\x06i\x02\x00\x04\x01\n \x02P\x02\x00\x01\x03\x01\x04\x01\x19\x02\x05\x01\x97\x02\x1a\x12\r\x01&\b\x19\v\x01\x01,\x030\x01\x02\x04\x02\x02\x02\x01$\x01C\x06\x02\x02\x02\x02\f\x01\b\x01/\x013\x01\x01\x03\x02\x02\x05\x02\x01\x01*\x02\b\x01\xee\x01\x02\x01\x04\x01\x00\x01\x00\x10\x10\x10\x00\x02\x00\x01\xe2\x01\x95\x05\x00\x03\x01\x02\x05\x04(\x03\x04\x01\xa5\x02\x00\x04A\x05\x00\x02M\x06F\v1\x04{\x016\x0f)\x01\x02\x02\n\x031\x04\x02\x02\a\x01=\x03$\x05\x01\b>\x01\f\x024\t\x01\x01\b\x04\x02\x01_\x03\x02\x04\x06\x01\x02\x01\x9d\x01\x03\b\x15\x029\x02\x01\x01\x01\x01\f\x01\t\x01\x0e\a\x03\x05C\x01\x02\x06\x01\x01\x02\x01\x01\x03\x04\x03\x01\x01\x0e\x02U\b\x02\x03\x01\x01\x17\x01Q\x01\x02\x06\x01\x01\x02\x01\x01\x02\x01\x02\xeb\x01\x02\x04\x06\x02\x01\x02\x1b\x02U\b\x02\x01\x01\x02j\x01\x01\x01\x02\be\x01\x01\x01\x02\x04\x01\x05\x00\t\x01\x02\xf5\x01\n\x04\x04\x01\x90\x04\x02\x02\x04\x01 \n(\x06\x02\x04\b\x01\t\x06\x02\x03.\r\x01\x02\xc6\x01\x01\x03\x01\x01\xc9\a\x01\x06\x01\x01R\x16\x02\a\x01\x02\x01\x02z\x06\x03\x01\x01\x02\x01\a\x01\x01H\x02\x03\x01\x01\x01\x00\x02\v\x024\x05\x05\x03\x17\x01\x00\x01\x06\x0f\x00\f\x03\x03\x00\x05;\a\x00\x01?\x04Q\x01\v\x02\x00\x02\x00.\x02\x17\x00\x05\x03\x06\b\b\x02\a\x1e\x04\x94\x03\x007\x042\b\x01\x0e\x01\x16\x05\x01\x0f\x00\a\x01\x11\x02\a\x01\x02\x01\x05d\x01\xa0\a\x00\x01=\x04\x00\x04\xfe\x02\xf3\x01\x02\x01\a\x02\x05\x01\x00\am\a\x00`\x80\xf0\x000123456789abcdef\x00\x00ل\x00\x00O\x00\x00\x00g\x06\x00\x00\x15\x00\x00\x00ل\x00\x00O\x00\x00\x00\x95\x06\x00\x00\x15\x00\x00\x00ل\x00\x00O\x00\x00\x00\x96\x06\x00\x00\x15\x00\x00\x00ل\x00\x00O\x00\x00\x00t\x05\x00\x00(\x00\x00\x00ل\x00\x00O\x00\x00\x00t\x05\x00\x00\x12\x00\x00\x00[...]called `Option::unwrap()` on a `None` value00010203040506070809101112131415161718192021222324252627282930313233343536373839404142434445464748495051525354555657585960616263646566676869707172737475767778798081828384858687888990919293949596979899\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x02\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x03\x04\x04\x04\x04\x04\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\\\x84\x00\x00P\x00\x00\x00\xa0\x00\x00\x00\t\x00\x00\x00\\\x84\x00\x00P\x00\x00\x00\x84\x00\x00\x00\x1e\x00\x00\x00\x00\x06\x01\x01\x03\x01\x04\x02\x05\a\a\x02\b\b\t\x02\n\x05\v\x02\x0e\x04\x10\x01\x11\x02\x12\x05\x13\x1c\x14\x01\x15\x02\x17\x02\x19\r\x1c\x05\x1d\b\x1f\x01$\x01j\x04k\x02n\x02\xaf\x03\xb1\x02\xbc\x02\xcf\x02\xd1\x02\xd4\f\xd5\t\xd6\x02\xd7\x02\xda\x01\xe0\x05\xe1\x02\xe6\x01\xe7\x04\xe8\x02\xee \xf0\x04\xf8\x02\xfa\x05\xfb\x01\f';>NO\x8f\x9e\x9e\x9f{\x8b\x93\x96\xa2\xb2\xba\x86\xb1\x06\a\t6=>V\xf3\xd0\xd1\x04\x14\x1867VW\x7f\xaa\xae\xaf\xbd5\xe0\x12\x87\x89\x8e\x9e\x04\r\x0e\x11\x12)14:EFIJNOde\x8a\x8c\x8d\x8f\xb6\xc1\xc3\xc4\xc6\xcb\xd6\\\xb6\xb7\x1b\x1c\a\b\n\v\x14\x1769:\xa8\xa9\xd8\xd9\t7\x90\x91\xa8\a\n;>fi\x8f\x92\x11o_\xbf\xee\xefZb\xb9\xba\xf4\xfc\xffST\x9a\x9b./'(U\x9d\xa0\xa1\xa3\xa4\xa7\xa8\xad\xba\xbc\xc4\x06\v\f\x15\x1d:?EQ\xa6\xa7\xcc͠\a\x19\x1a\"%>?\xdf\xe7\xec\xef\xff\xc5\xc6\x04 #%&(38:HJLPSUVXZ\\^`cefksx}\x7f\x8a\xa4\xaa\xaf\xb0\xc0Ю\xafno\xc7\xddޓ^\"{\x05\x03\x04-\x03f\x03\x01/.\x80\x82\x1d\x031\x0f\x1c\x04$\t\x1e\x05+\x05D\x04\x0e*\x80\xaa\x06$\x04$\x04(\b4\vN\x034\f\x817\t\x16\n\b\x18;E9\x03c\b\t0\x16\x05!\x03\x1b\x05\x1b&8\x04K\x05/\x04\n\a\t\a@ '\x04\f\t6\x03:\x05\x1a\a\x04\f\aPI73\r3\a.\b\n\x06&\x03\x1d\b\x02\x80\xd0R\x10\x06\b\t!.\b*\x16\x1a&\x1c\x14\x17\tN\x04$\tD\r\x19\a\n\x06H\b'\tu\vB>*\x06;\x05\n\x06Q\x06\x01\x05\x10\x03\x05\vY\b\x02\x1db\x1eH\b\n\x80\xa6^\"E\v\n\x06\r\x13:\x06\n\x06\x14\x1c,\x04\x17\x80\xb9<dS\fH\t\nFE\x1bH\bS\rI\a\nV\bX\"\x0e\n\x06F\n\x1d\x03GI7\x03\x0e\b\n\x069\a\n\x06,\x04\n\x80\xf6\x19\a;\x03\x1dU\x01\x0f2\r\x83\x9bfu\v\x80ĊLc\r\x840\x10\x16\n\x8f\x9b\x05\x82G\x9a\xb9:\x86Ƃ9\a*\x04\\\x06&\nF\n(\x05\x13\x81\xb0:\x80\xc6[\x054,K\x049\a\x11@\x05\v\a\t\x9c\xd6) as\xa1\xfd\x813\x0f\x01\x1d\x06\x0e\x04\b\x81\x8c\x89\x04k\x05\r\x03\t\a\x10\x8f`\x80\xfd\x03\x81\xb4\x06\x17\x0f\x11\x0fG\tt<\x80\xf6\ns\bp\x15Fz\x14\f\x14\fW\t\x19\x80\x87\x81G\x03\x85B\x0f\x15\x84P\x1f\x06\x06\x80\xd5+\x05>!\x01p-\x03\x1a\x04\x02\x81@\x1f\x11:\x05\x01\x81\xd0*\x80\xd6+\x04\x01\x80\xc06\b\x02\x80\xe0\x80\xf7)L\x04\n\x04\x02\x83\x11DL=\x80\xc2<\x06\x01\x04U\x05\x1b4\x02\x81\x0e,\x04d\fV\n\x80\xae8\x1d\r,\x04\t\a\x02\x0e\x06\x80\x9a\x83\xd9\x03\x11\x03\r\x03\x80\xda\x06\f\x04\x01\x0f\f\x048\b\n\x06(\b,\x04\x02\x0e\t'\x81X\b\x1d\x03\v\x03;\x04\x1e\x04\n\a\x80\xfb\x84\x05\x00\x01\x03\x05\x05\x06\x06\x02\a\x06\b\a\t\x11\n\x1c\v\x19\f\x19\r\x10\x0e\f\x0f\x04\x10\x03\x12\x12\x13\t\x16\x01\x17\x04\x18\x01\x19\x03\x1a\t\x1b\x01\x1c\x02\x1f\x16 \x03+\x02-\v.\x010\x041\x022\x01\xa9\x02\xaa\x04\xab\b\xfa\x02\xfb\x05\xfe\x03\xff\t\xadxy\x8b\x8d\xa20WX\x8b\x8c\x90\x1c\xdd\x0e\x0fKL\xfb\xfc./?\\]_ℍ\x8e\x91\x92\xa9\xb1\xba\xbb\xc5\xc6\xc9\xca\xde\xe4\xe5\xff\x00\x04\x11\x12)147:;=IJ]\x84\x8e\x92\xa9\xb1\xb4\xba\xbb\xc6\xca\xce\xcf\xe4\xe5\x00\x04\r\x0e\x11\x12)14:;EFIJ^de\x84\x91\x9b\x9d\xc9\xce\xcf\r\x11):;EIW[^_de\x8d\x91\xa9\xb4\xba\xbb\xc5\xc9\xdf\xe4\xe5\xf0\r\x11EIde\x80\x84\xb2\xbc\xbe\xbf\xd5\xd7\xf0\U0004314b\xa4\xa6\xbe\xbf\xc5\xc7\xcf\xda\xdbH\x98\xbd\xcd\xc6\xce\xcfINOWY^_\x89\x8e\x8f\xb1\xb6\xb7\xbf\xc1\xc6\xc7\xd7\x11\x16\x17[\\\xf6\xf7\xfe\xff\x80mq\xde\xdf\x0e\x1fno\x1c\x1d_}~\xae\xaf\xde\xdfM\xbb\xbc\x16\x17\x1e\x1fFGNOXZ\\^~\x7f\xb5\xc5\xd4\xd5\xdc\xf0\xf1\xf5rs\x8ftu&./\xa7\xaf\xb7\xbf\xc7\xcf\xd7ߚ\x00@\x97\x980\x8f\x1f\xce\xffNOZ[\a\b\x0f\x10'/\xee\xefno7=?BESgu\xc8\xc9\xd0\xd1\xd8\xd9\xe7\xfe\xff\x00 _\"\x82\xdf\x04\x82D\b\x1b\x04\x06\x11\x81\xac\x0e\x80\xab\x05 \a\x81\x1c\x03\x19\b\x01\x04/\x044\x04\a\x03\x01\a\x06\a\x11\nP\x0f\x12\aU\a\x03\x04\x1c\n\t\x03\b\x03\a\x03\x02\x03\x03\x03\f\x04\x05\x03\v\x06\x01\x0e\x15\x05N\a\x1b\aW\a\x02\x05\x18\fP\x04C\x03-\x03\x01\x04\x11\x06\x0f\f:\x04\x1d%_ m\x04j%\x80\xc8\x05\x82\xb0\x03\x1a\x06\x82\xfd\x03Y\a\x16\t\x18\t\x14\f\x14\fj\x06\n\x06\x1a\x06Y\a+\x05F\n,\x04\f\x04\x01\x031\v,\x04\x1a\x06\v\x03\x80\xac\x06\n\x06L\x14\x80\xf4\b<\x03\x0f\x03>\x058\b+\x05\x82\xff\x11\x18\b/\x11-\x03\"\x0e!\x0f\x80\x8c\x04\x82\x9a\x16\v\x15\x88\x94\x05/\x05;\a\x02\x0e\x18\t\x80\xbe\"t\f\x80\xd6\x1a\x81\x10\x05\x80\xe1\t\xf2\x9e\x037\t\x81\\\x14\x80\xb8\b\x80\xdd\x14<\x03\n\x068\bF\b\f\x06t\v\x1e\x03Z\x04Y\t\x80\x83\x18\x1c\n\x16\tL\x04\x80\x8a\x06\xab\xa4\f\x17\x041\xa1\x04\x81\xda&\a\f\x05\x05\x82\xb3 *\x06L\x04\x80\x8d\x04\x80\xbe\x03\x1b\x03\x0f\rŅ\x00\x00U\x00\x00\x00\n\x00\x00\x00+\x00\x00\x00Ņ\x00\x00U\x00\x00\x00\x1a\x00\x00\x006\x00\x00\x00attempt to calculate the remainder with a divisor of zero\x00\x00\x00\x00\x03\x00\x00\x83\x04 \x00\x91\x05`\x00]\x13\xa0\x00\x12\x17 \x1f\f `\x1f\xef,`+*0\xe0+o\xa6\xa0,\x02\xa8 -\x1e\xfb .\x00\xfe`6\x9e\xff\xa06\xfd\x01!7\x01\na7$\r!8\xab\x0e\xa19/\x18!:\xf3\x1e!K@4\xa1S\x1ea\xe1T\xf0jaUOo\xe1U\x9d\xbcaV\x00\xcfaWeѡW\x00\xda!X\x00\xe0\xa1Y\xae\xe2![\xec\xe4\xe1\\\xd0\xe8a] \x00\xee^\xf0\x01\x7f_..0x0123456789ABCDEF\x1b\x86\x00\x00K\x00\x00\x00~\v\x00\x00&\x00\x00\x00\x1b\x86\x00\x00K\x00\x00\x00\x87\v\x00\x00\x1a\x00\x00\x00RefCell already mutably borrowedRefCell already borrowedassertion failed: psize >= size + min_overhead\x00\x00\x04\x87\x00\x00*\x00\x00\x00\xb1\x04\x00\x00\t\x00\x00\x00assertion failed: psize <= size + max_overhead\x00\x00\x04\x87\x00\x00*\x00\x00\x00\xb7\x04\x00\x00\r\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x01\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x02\x00\x00\x00\f\x8c\x00\x00\x12\x8c\x00\x00\x1d\x8c\x00\x00#\x8c\x00\x00+\x8c\x00\x003\x8c\x00\x00\x06\x00\x00\x00\v\x00\x00\x00\x06\x00\x00\x00\b\x00\x00\x00\b\x00\x00\x00\x06\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x00\x01\x00\x00\x00\x00\x00\x00\x00"
+
+// WithMemory returns a module that has only this memory. It can only run Xplace_by_shortcut.
+func WithMemory(memory []byte) Module {
+	return Module{wasmMemory: wasmMemory{memory}}
+}
