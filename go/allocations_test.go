@@ -12,11 +12,13 @@ import (
 
 func TestPlacingAKeyAllocatesNothing(t *testing.T) {
 	java, key := copartition.MustNew("java"), make([]byte, 36)
-	text := string(key)
+	librdkafka, text := copartition.MustNew("librdkafka"), string(key)
 	allocations := testing.AllocsPerRun(1000, func() {
 		_, _ = java.Partition(key, 12)
 		_, _ = java.Partition(nil, 12)
 		_, _ = java.PartitionString(text, 12)
+		_, _ = librdkafka.Partition(key, 12)
+		_, _ = librdkafka.PartitionString(text, 12)
 		_, _ = copartition.Partition(key, 12, "java")
 	})
 	if allocations != 0 {

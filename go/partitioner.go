@@ -1,12 +1,18 @@
 package copartition
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/copartition/copartition/go/internal/generated"
+)
 
 // Partitioner places keys like one client. It is safe for concurrent use. Make one with [New]: the
 // zero value is not valid.
 type Partitioner struct {
 	name   string
 	handle int32
+	// shortcut is the core's number for a rule that needs no instance, or 0.
+	shortcut int32
 
 	hashedInput, inputSetting string
 
@@ -115,12 +121,30 @@ func find(core *instance, name, choice string) (*Partitioner, error) {
 	}
 	leavesToClient := core.module.Xleaves_to_client(handle) != 0
 	p := &Partitioner{name: core.reply(), handle: handle, leavesToClient: leavesToClient}
+	p.shortcut = core.module.Xshortcut(handle)
 	core.module.Xhashed_input(handle)
 	p.hashedInput, p.inputSetting, _ = strings.Cut(core.reply(), "\n")
 	return p, nil
 }
 
+const (
+	// shortKey is the longest key for a shortcut. Each call clears this many bytes.
+	shortKey = 120
+	// shortKeyAddress is not 0, which is a null pointer in the core.
+	shortKeyAddress = 8
+)
+
 func place[Key []byte | string](p *Partitioner, key Key, hasKey bool, partitions int) (int, error) {
+	if p.shortcut != 0 && len(key) <= shortKey {
+		// This memory is on the stack, which is much faster than an instance from the pool.
+		var memory [shortKeyAddress + shortKey]byte
+		copy(memory[shortKeyAddress:], key)
+		module := generated.WithMemory(memory[:])
+		partition := module.Xplace_by_shortcut(p.shortcut, shortKeyAddress, int32(len(key)), int64(partitions))
+		if partition >= 0 {
+			return int(partition), nil
+		}
+	}
 	if p.name == "" {
 		// Its handle would be that of the first partitioner, and nobody has asked for that one.
 		panic("copartition: make a Partitioner with New")

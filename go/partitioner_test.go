@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"hash/crc32"
+	"hash/fnv"
 	"runtime"
 	"strconv"
 	"strings"
@@ -99,6 +100,24 @@ func TestKeysAroundTheUsualRoomAreHashedWhole(t *testing.T) {
 	}
 }
 
+func TestKeysOnTheStackAndInAnInstanceAreHashedWhole(t *testing.T) {
+	sarama := copartition.MustNew("sarama:hash")
+	var key []byte
+	hash := fnv.New32a()
+	for length := 1; length <= 300; length++ {
+		key = append(key, byte(length))
+		hash.Write(key[length-1:])
+		// Sarama takes the absolute value of the signed remainder.
+		wanted := int(int32(hash.Sum32()) % 1_000_003)
+		wanted = max(wanted, -wanted)
+		ofBytes, _ := sarama.Partition(key, 1_000_003)
+		ofString, _ := sarama.PartitionString(string(key), 1_000_003)
+		if ofBytes != wanted || ofString != wanted {
+			t.Errorf("%d bytes: wanted %d, got %d and %d", length, wanted, ofBytes, ofString)
+		}
+	}
+}
+
 func TestAKeyOfMoreThanAGibibyteIsAnError(t *testing.T) {
 	if strconv.IntSize == 32 {
 		t.Skip("there is no room for such a key")
@@ -111,8 +130,9 @@ func TestAKeyOfMoreThanAGibibyteIsAnError(t *testing.T) {
 }
 
 func TestMemoryStaysSmallAfterAHugeKeyAndWithManyGoroutines(t *testing.T) {
-	java, before := copartition.MustNew("java"), heap()
-	if _, err := java.Partition(make([]byte, 64<<20), 6); err != nil {
+	// Java's partitioner would need no instance for a short key.
+	librdkafka, before := copartition.MustNew("librdkafka"), heap()
+	if _, err := librdkafka.Partition(make([]byte, 64<<20), 6); err != nil {
 		t.Fatal(err)
 	}
 	// One collection does not empty the pool.
@@ -122,7 +142,7 @@ func TestMemoryStaysSmallAfterAHugeKeyAndWithManyGoroutines(t *testing.T) {
 	var placed sync.WaitGroup
 	placed.Add(2000)
 	together(2000, func(number int) {
-		if got, _ := java.PartitionString("user-3", 6); got != 5 {
+		if got, _ := librdkafka.PartitionString("user-3", 6); got != 0 {
 			t.Error(got)
 		}
 		placed.Done()

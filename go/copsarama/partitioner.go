@@ -40,15 +40,28 @@ func (*topicPartitioner) RequiresConsistency() bool {
 // MessageRequiresConsistency makes Sarama count all partitions, not only those with a leader.
 func (t *topicPartitioner) MessageRequiresConsistency(message *sarama.ProducerMessage) bool {
 	// Only Sarama's own encoders are sure to know their length without encoding.
-	if text, ok := message.Key.(sarama.StringEncoder); ok {
-		return !t.keyed.IsUnassigned(anyKey[:min(len(text), 1)])
+	switch key := message.Key.(type) {
+	case sarama.StringEncoder:
+		return !t.keyed.IsUnassigned(anyKey[:min(len(key), 1)])
+	case sarama.ByteEncoder:
+		return !t.keyed.IsUnassigned(key)
 	}
 	key, err := encode(message.Key)
 	return err != nil || !t.keyed.IsUnassigned(key)
 }
 
 func (t *topicPartitioner) Partition(message *sarama.ProducerMessage, partitions int32) (int32, error) {
-	partition, err := t.place(message.Key, int(partitions))
+	var partition int
+	var err error
+	// Encoding a string would allocate, and for a short key every further call is measurable.
+	switch key := message.Key.(type) {
+	case sarama.StringEncoder:
+		partition, err = t.keyed.PartitionString(string(key), int(partitions))
+	case sarama.ByteEncoder:
+		partition, err = t.keyed.Partition(key, int(partitions))
+	default:
+		partition, err = t.encodeAndPlace(key, int(partitions))
+	}
 	if partition == copartition.Unassigned && err == nil {
 		if t.assigner == nil {
 			return t.random.Partition(message, partitions)
@@ -58,11 +71,7 @@ func (t *topicPartitioner) Partition(message *sarama.ProducerMessage, partitions
 	return int32(partition), err
 }
 
-func (t *topicPartitioner) place(encoder sarama.Encoder, partitions int) (int, error) {
-	// Encoding a string would allocate.
-	if text, ok := encoder.(sarama.StringEncoder); ok {
-		return t.keyed.PartitionString(string(text), partitions)
-	}
+func (t *topicPartitioner) encodeAndPlace(encoder sarama.Encoder, partitions int) (int, error) {
 	key, err := encode(encoder)
 	if err != nil {
 		return copartition.Unassigned, err

@@ -26,12 +26,15 @@ func forTopic(name, unassigned string) sarama.DynamicConsistencyPartitioner {
 	return copsarama.Partitioner(p)("orders").(sarama.DynamicConsistencyPartitioner)
 }
 
+// custom is an encoder that the adapter does not know.
+type custom struct{ sarama.ByteEncoder }
+
 func TestKeysOfEachEncoderAreWhereTheRealClientsPutThem(t *testing.T) {
 	ran := 0
 	for name, cases := range vectors.Placements(t) {
 		partitioner := forTopic(name, "client")
 		for _, c := range cases {
-			encoders := []sarama.Encoder{sarama.ByteEncoder(c.Key), nil}
+			encoders := []sarama.Encoder{sarama.ByteEncoder(c.Key), nil, custom{c.Key}}
 			if c.Key != nil {
 				encoders[1] = sarama.StringEncoder(c.Key)
 			}
