@@ -2,10 +2,10 @@ package io.github.copartition;
 
 import io.github.copartition.internal.Core;
 
-import run.endive.runtime.ByteArrayMemory;
 import run.endive.runtime.ExportFunction;
 import run.endive.runtime.Instance;
 import run.endive.runtime.Memory;
+import run.endive.runtime.WasmInterruptedException;
 import run.endive.wasm.types.ExportSection;
 
 import java.lang.invoke.MethodHandle;
@@ -24,12 +24,16 @@ final class CoreInstance {
     /** The size of the input that an instance has from the start. */
     private static final int USUAL_ROOM = 32 << 10;
 
-    private static final MethodHandle PLACE = findPlace();
+    /** A longer key is left to {@link #place}, which reports it as an error. */
+    private static final int LONGEST_KEY = 1 << 30;
+
+    private static final MethodHandle PLACE = find("place");
+    private static final MethodHandle PLACE_BY_SHORTCUT = find("place_by_shortcut");
 
     private final Instance instance =
             Instance.builder(Core.load())
                     .withMachineFactory(Core::create)
-                    .withMemoryFactory(ByteArrayMemory::new)
+                    .withMemoryFactory(ArrayMemory::new)
                     .build();
     private final Memory memory = instance.memory();
     private final ExportFunction assign = instance.export("assign");
@@ -49,18 +53,35 @@ final class CoreInstance {
     int place(int handle, byte[] key, int partitions) {
         int address = key == null ? 0 : write(key);
         int length = key == null ? 0 : key.length;
-        int partition;
-        try {
-            partition =
-                    (int)
-                            PLACE.invokeExact(
-                                    handle, address, length, (long) partitions, memory, instance);
-        } catch (RuntimeException | Error unchecked) {
-            throw unchecked;
-        } catch (Throwable checked) {
-            throw new AssertionError(checked);
+        return checked(invoke(PLACE, handle, address, length, partitions, memory, instance));
+    }
+
+    /**
+     * Places a key without an instance, so any thread may call it. After a negative result, only
+     * {@link #place} has the answer.
+     */
+    static int placeByShortcut(int shortcut, byte[] key, int partitions) {
+        if (key.length > LONGEST_KEY) {
+            return -1;
         }
-        return checked(partition);
+        Memory onlyKey = new ArrayMemory(key);
+        try {
+            return invoke(
+                    PLACE_BY_SHORTCUT,
+                    shortcut,
+                    ArrayMemory.START,
+                    key.length,
+                    partitions,
+                    onlyKey,
+                    null);
+        } catch (WasmInterruptedException interrupted) {
+            return -1;
+        }
+    }
+
+    /** Returns the number for {@link #placeByShortcut}, or 0 if the partitioner has none. */
+    int shortcut(int handle) {
+        return call("shortcut", handle);
     }
 
     /** Returns a handle. The reply is then the partitioner's own name. */
@@ -109,6 +130,16 @@ final class CoreInstance {
         return memory.readString(call("reply_address"), call("reply_length"));
     }
 
+    /** Returns the name of the static method that Endive has compiled an export to. */
+    static String methodName(String function) {
+        ExportSection exports = Core.load().exportSection();
+        int at = 0;
+        while (!exports.getExport(at).name().equals(function)) {
+            at++;
+        }
+        return "func_" + exports.getExport(at).index();
+    }
+
     private int write(byte[] bytes) {
         makeRoom(bytes.length);
         memory.write(input, bytes, 0, bytes.length);
@@ -146,16 +177,28 @@ final class CoreInstance {
         return new CopartitionException(idAndText[0], idAndText[1]);
     }
 
-    /**
-     * Finds the static method that Endive has compiled {@code place} to. A call through its export
-     * allocates two arrays, and takes longer than the hash of a short key.
-     */
-    private static MethodHandle findPlace() {
-        ExportSection exports = Core.load().exportSection();
-        int at = 0;
-        while (!exports.getExport(at).name().equals("place")) {
-            at++;
+    private static int invoke(
+            MethodHandle function,
+            int by,
+            int address,
+            int length,
+            long partitions,
+            Memory memory,
+            Instance instance) {
+        try {
+            return (int) function.invokeExact(by, address, length, partitions, memory, instance);
+        } catch (RuntimeException | Error unchecked) {
+            throw unchecked;
+        } catch (Throwable checked) {
+            throw new AssertionError(checked);
         }
+    }
+
+    /**
+     * Finds the static method for a function with the parameter types of {@code place}. A call
+     * through its export allocates two arrays, and takes longer than the hash of a short key.
+     */
+    private static MethodHandle find(String function) {
         MethodType type =
                 MethodType.methodType(
                         int.class,
@@ -168,7 +211,7 @@ final class CoreInstance {
         try {
             Class<?> functions = Class.forName(Core.class.getName() + "MachineFuncGroup_0");
             return MethodHandles.privateLookupIn(functions, MethodHandles.lookup())
-                    .findStatic(functions, "func_" + exports.getExport(at).index(), type);
+                    .findStatic(functions, methodName(function), type);
         } catch (ReflectiveOperationException missing) {
             throw new LinkageError("the jar lacks a part of copartition's core", missing);
         }

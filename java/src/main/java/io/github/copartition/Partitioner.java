@@ -25,12 +25,16 @@ public final class Partitioner implements Serializable {
     /** An address in the core, which differs between releases. */
     private final transient int handle;
 
+    /** The core's number for a rule that needs no instance, or 0. */
+    private final transient int shortcut;
+
     /** The partitioner's own name, which is all that is serialized. */
     private final String name;
 
-    private Partitioner(int handle, String name) {
+    private Partitioner(CoreInstance core, int handle) {
         this.handle = handle;
-        this.name = name;
+        name = core.reply();
+        shortcut = core.shortcut(handle);
     }
 
     /**
@@ -47,7 +51,7 @@ public final class Partitioner implements Serializable {
     /** Finds a partitioner with a choice for unassigned records. */
     static Partitioner named(String name, String unassigned) {
         Objects.requireNonNull(name, "name");
-        return Instances.use(core -> new Partitioner(core.named(name, unassigned), core.reply()));
+        return Instances.use(core -> new Partitioner(core, core.named(name, unassigned)));
     }
 
     /**
@@ -60,6 +64,12 @@ public final class Partitioner implements Serializable {
      *     own client fails with this key too; {@code key_range} for a key of more than 1 GiB
      */
     public int partition(byte[] key, int partitions) {
+        if (shortcut != 0 && key != null) {
+            int partition = CoreInstance.placeByShortcut(shortcut, key, partitions);
+            if (partition >= 0) {
+                return partition;
+            }
+        }
         return Instances.place(handle, key, partitions);
     }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 final class PartitionerTest {
@@ -160,18 +163,45 @@ final class PartitionerTest {
     /** HotSpot only interprets a method of more than 8,000 bytes, which is 20 times slower. */
     @Test
     void onlyTheLookupOfNamesIsTooLongForHotSpot() {
-        StringWriter listing = new StringWriter();
-        PrintWriter out = new PrintWriter(listing);
-        String name = "internal/CoreMachineFuncGroup_0.class";
-        String file = String.valueOf(Partitioner.class.getResource(name));
-        assertEquals(0, ToolProvider.findFirst("javap").orElseThrow().run(out, out, "-c", file));
         Pattern pastTheLimit = Pattern.compile("^ +(8\\d{3}|\\d{5}): [a-z]", Pattern.MULTILINE);
-        long tooLong =
-                Pattern.compile(" Code:")
-                        .splitAsStream(listing.toString())
-                        .filter(pastTheLimit.asPredicate())
-                        .count();
-        assertEquals(1, tooLong);
+        assertEquals(1, compiledMethods().stream().filter(pastTheLimit.asPredicate()).count());
+    }
+
+    /** HotSpot inlines up to 325 bytes. Only then does it not allocate the memory around a key. */
+    @Test
+    void theShortcutsAreShortEnoughForHotSpotToInline() {
+        List<String> methods = compiledMethods();
+        List<String> reached =
+                new ArrayList<>(List.of(CoreInstance.methodName("place_by_shortcut")));
+        for (int i = 0; i < reached.size(); i++) {
+            String start = " " + reached.get(i) + "(";
+            String method =
+                    methods.stream().filter(it -> it.contains(start)).findAny().orElseThrow();
+            assertTrue(
+                    found("(\\d+): [a-z]", method).allMatch(at -> Integer.parseInt(at) < 325),
+                    method);
+            found("Method (func_\\d+):", method).forEach(reached::add);
+        }
+        assertEquals(3, reached.size());
+    }
+
+    @Test
+    void theRulesOfJavaAndSaramaNeedNoInstance() {
+        CoreInstance core = new CoreInstance();
+        int java = core.shortcut(core.named("java", Partitioner.CLIENT));
+        int sarama = core.shortcut(core.named("sarama", Partitioner.CLIENT));
+        assertEquals(5, CoreInstance.placeByShortcut(java, "user-3".getBytes(UTF_8), 6));
+        assertEquals(6, CoreInstance.placeByShortcut(sarama, "customer-2".getBytes(UTF_8), 12));
+    }
+
+    @Test
+    void theCoreCanNeitherChangeAKeyNorReadOutsideOfIt() {
+        ArrayMemory memory = new ArrayMemory(new byte[] {1, 2, 3, 4});
+        int start = ArrayMemory.START;
+        assertThrows(IllegalStateException.class, () -> memory.writeI32(start, 0));
+        assertThrows(IndexOutOfBoundsException.class, () -> memory.readInt(start - 1));
+        assertThrows(IndexOutOfBoundsException.class, () -> memory.readInt(start + 1));
+        assertEquals(0x04030201, memory.readInt(start));
     }
 
     static void together(int threads, Callable<?> work) throws Exception {
@@ -183,6 +213,20 @@ final class PartitionerTest {
         for (FutureTask<?> task : tasks) {
             task.get();
         }
+    }
+
+    /** Returns the bytecode of each function of the core, as javap prints it. */
+    private static List<String> compiledMethods() {
+        StringWriter listing = new StringWriter();
+        PrintWriter out = new PrintWriter(listing);
+        String name = "internal/CoreMachineFuncGroup_0.class";
+        String file = String.valueOf(Partitioner.class.getResource(name));
+        assertEquals(0, ToolProvider.findFirst("javap").orElseThrow().run(out, out, "-c", file));
+        return List.of(listing.toString().split(" public static"));
+    }
+
+    private static Stream<String> found(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1));
     }
 
     private static Partitioner deserialize(byte[] bytes) throws Exception {
