@@ -42,6 +42,7 @@ pub struct Limit {
     text: String,
     /// Whether the ratio is how many times faster the call is, not how many times as long it takes.
     pub faster: bool,
+    pub(crate) is_of_memory: bool,
     /// The most or the least that the ratio may be; `None` when it is only shown.
     pub ratio: Option<f64>,
 }
@@ -72,7 +73,7 @@ impl TryFrom<String> for Limit {
         };
         let ratio = ratio.map(|ratio| ratio.trim_end_matches('x').parse()).transpose();
         let ratio = ratio.map_err(|why| format!("{text}: {why}"))?;
-        Ok(Self { text, faster, ratio })
+        Ok(Self { is_of_memory: text.ends_with("size"), text, faster, ratio })
     }
 }
 

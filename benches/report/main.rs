@@ -1,6 +1,6 @@
 //! Prints the results of a benchmark: `bench-report NAME [--check] < target/bench/NAME.tsv`.
 //!
-//! Writes `target/bench/NAME.json`, which can be recorded in `docs/benchmarks/`. With `--check` a
+//! Writes `target/bench/NAME.json`, which can be recorded in `benches/results/`. With `--check` a
 //! missed bar is an error; with `CI=true` as well, so is a host that could not be measured.
 
 #![expect(clippy::print_stdout, reason = "the tables are what this program is for")]

@@ -7,7 +7,7 @@ use crate::machine::{self, Machine};
 use crate::timings::Timings;
 use crate::{Bar, Limit, Map, Result};
 
-/// One run of a benchmark, as `docs/benchmarks/*.json` records it.
+/// One run of a benchmark, as `benches/results/*.json` records it.
 #[derive(Debug, Deserialize, Serialize)]
 pub struct Run {
     format: u32,
@@ -72,7 +72,10 @@ impl Run {
             format: 1,
             machine: Machine::this(),
             load_after: machine::load_now(),
-            versions: Map::from([("rustc".to_owned(), machine::said("rustc", &["--version"]))]),
+            versions: Map::from([
+                ("commit".to_owned(), machine::said("git", &["describe", "--always", "--dirty"])),
+                ("rustc".to_owned(), machine::said("rustc", &["--version"])),
+            ]),
             hosts: Vec::new(),
             not_measured: Vec::new(),
         };
@@ -105,8 +108,20 @@ impl Run {
     }
 
     /// The processor, the system and the day.
-    pub fn machine(&self) -> String {
+    pub(crate) fn machine(&self) -> String {
         self.machine.to_string()
+    }
+
+    /// The machine, the day, how busy the machine was, and the version of all that was timed.
+    pub fn conditions(&self) -> String {
+        let load = self.load_after.split(' ').next().unwrap_or_default();
+        let versions =
+            self.versions.iter().map(|(name, version)| match version.starts_with(name) {
+                true => version.clone(),
+                false => format!("{name} {version}"),
+            });
+        let versions = versions.collect::<Vec<_>>().join(", ");
+        format!("{}; load average {load} at the end.\n\nVersions: {versions}.", self.machine)
     }
 
     /// Every row of every host.
@@ -141,6 +156,11 @@ fn judged(bars: &[Bar], timings: &Timings) -> Result<Vec<Row>> {
         let all = || timings.cells.keys().cloned().collect();
         for keys in if bar.keys.is_empty() { all() } else { bar.keys.clone() } {
             let Bar { call, against, bar: limit, .. } = bar.clone();
+            if limit.is_of_memory != timings.units.get(&keys).is_some_and(|it| it == "megabytes") {
+                return Err(format!(
+                    "{keys}: a bar for memory, and no other, must say \"its size\", got {limit}"
+                ));
+            }
             let absent = timings.absent.get(&call).or(timings.absent.get(&against));
             let (ratios, verdict) = if let Some(why) = absent {
                 (Map::new(), format!("not measured: {why}"))

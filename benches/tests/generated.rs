@@ -1,4 +1,4 @@
-//! Tests that the tables and charts of `docs/benchmarks/` match the recorded runs.
+//! Tests that the tables and charts of `benches/results/`, and the summaries in the docs, match the recorded runs.
 //!
 //! `SNAPSHOTS=overwrite cargo test -p benches --test generated` writes them.
 
@@ -80,7 +80,7 @@ const CHARTS: [Chart; 5] = [
 
 fn main() {
     let mut trials = Vec::new();
-    for (file, rows) in [("README.md", SUMMARY.len()), ("../../README.md", 3)] {
+    for (file, rows) in [("../../docs/benchmarks.md", SUMMARY.len()), ("../../README.md", 3)] {
         trials.push(Trial::test(file, move || {
             is_current(file, page(file, "speed", &summary(rows)?))
         }));
@@ -139,7 +139,7 @@ fn shown(name: &str) -> Result<String> {
     let charts = CHARTS.iter().filter(|chart| chart.run == name);
     let charts: String = charts.map(|it| format!("![{}]({})\n", it.title, it.file)).collect();
     let gap = if charts.is_empty() { "" } else { "\n" };
-    Ok(format!("\n{}\n{gap}{charts}{}\n", run.machine(), benches::tables(&run)))
+    Ok(format!("\n{}\n{gap}{charts}{}\n", run.conditions(), benches::tables(&run)))
 }
 
 fn recorded(run: &str) -> Result<Run> {
@@ -147,9 +147,9 @@ fn recorded(run: &str) -> Result<Run> {
 }
 
 fn read(file: &str) -> Result<String> {
-    std::fs::read_to_string(path(file)).map_err(|why| format!("docs/benchmarks/{file}: {why}"))
+    std::fs::read_to_string(path(file)).map_err(|why| format!("benches/results/{file}: {why}"))
 }
 
 fn path(file: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/benchmarks").join(file)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("results").join(file)
 }

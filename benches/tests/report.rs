@@ -49,6 +49,15 @@ fn a_bar_without_its_timings_is_an_error() {
 }
 
 #[test]
+fn a_bar_for_memory_must_say_size_and_no_other_may() {
+    let cells = "peak\t4\tours\t1\npeak\t4\ttheirs\t2\n";
+    let memory = format!("unit\tpeak\tmegabytes\n{cells}");
+    assert!(run("<= 1x its size", &memory).is_ok());
+    assert!(run("<= 1x its time", &memory).is_err());
+    assert!(run("<= 1x its size", cells).is_err());
+}
+
+#[test]
 fn a_kernel_that_the_machine_lacks_is_not_measured_rather_than_missed() -> Result {
     let run = run(">= 8x faster", "absent\tours\tno such processor\nany\tUUID\ttheirs\t9.0\n")?;
     assert_eq!(run.summary(), "0 bars met, 0 missed, 1 not measured");
@@ -69,7 +78,7 @@ fn a_host_that_was_not_measured_counts_as_neither_met_nor_missed() -> Result {
 #[test]
 fn every_bar_is_about_something_that_the_recorded_run_timed() -> Result {
     for name in ["single", "batches", "columns", "hooks", "files", "live"] {
-        let path = format!("{}/../docs/benchmarks/{name}.json", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/results/{name}.json", env!("CARGO_MANIFEST_DIR"));
         let json = std::fs::read_to_string(path).map_err(|why| why.to_string())?;
         let recorded: Value = serde_json::from_str(&json).map_err(|why| why.to_string())?;
         let run = Run::new(&bars(name)?, &printed(&recorded));
@@ -84,6 +93,9 @@ fn printed(recorded: &Value) -> String {
     let mut lines = String::new();
     for host in recorded["hosts"].as_array().into_iter().flatten() {
         lines += &format!("host\t{}\n", host["host"].as_str().unwrap_or_default());
+        for keys in host["megabytes"].as_object().into_iter().flat_map(|it| it.keys()) {
+            lines += &format!("unit\t{keys}\tmegabytes\n");
+        }
         let units = ["nanoseconds_a_key", "megabytes"].map(|unit| host[unit].as_object());
         for (keys, calls) in units.into_iter().flatten().flatten() {
             for (call, sizes) in calls.as_object().into_iter().flatten() {
