@@ -27,6 +27,13 @@ PAGES = {
     for path in [ROOT / "README.md", *sorted((ROOT / "docs").rglob("*.md"))]
 }
 
+# Only their links are tested.
+OTHER_PAGES = [
+    path.relative_to(ROOT).as_posix()
+    for pattern in ("*.md", "benches/**/*.md", "tests/README.md")
+    for path in ROOT.glob(pattern)
+]
+
 
 class Block(NamedTuple):
     """A fenced block, and the text after its fence: a language, or a language and a source file."""
@@ -85,8 +92,8 @@ def test_block_prints_what_it_shows(block: Block, tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("page", SESSIONS)
 def test_python_session_prints_what_it_shows(page: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    # Otherwise Ray sends usage data.
-    monkeypatch.setenv("RAY_USAGE_STATS_ENABLED", "0")
+    for name, value in re.findall(r"^(\w+)=(.*)", (ROOT / "tests/ray.env").read_text(), re.M):
+        monkeypatch.setenv(name, value)
     for module in re.findall(r"^>>> (?:import|from) (\w+)", PAGES[page], re.MULTILINE):
         need(find_spec(module), f"{module}, in the Python that runs pytest")
     runner = doctest.DocTestRunner(optionflags=doctest.REPORT_UDIFF)
@@ -100,7 +107,7 @@ def test_python_session_prints_what_it_shows(page: str, monkeypatch: pytest.Monk
     assert runner.failures == 0
 
 
-@pytest.mark.parametrize("page", PAGES)
+@pytest.mark.parametrize("page", sorted({*PAGES, *OTHER_PAGES}))
 def test_links_lead_to_a_file_and_a_heading(page: str) -> None:
     assert [link for link in links(page) if not leads_somewhere(page, link)] == []
 
@@ -110,8 +117,7 @@ def test_every_page_is_tested() -> None:
     assert sum(len(links(page)) for page in PAGES) >= 100
     # The tables of these pages are generated.
     run = {block.page for block in BLOCKS if block.fence not in SHOWN_ONLY}
-    benchmarks = {page for page in PAGES if page.startswith("docs/benchmarks/")}
-    assert PAGES.keys() - run == {*benchmarks, "docs/platforms.md"}
+    assert PAGES.keys() - run == {"docs/benchmarks.md", "docs/platforms.md"}
 
 
 def test_the_pages_of_python_and_node_list_every_public_name() -> None:
@@ -278,7 +284,8 @@ def need(there: object, what: str) -> None:
 
 
 def links(page: str) -> list[str]:
-    found = re.findall(r"""\]\((.*?)\)|src(?:set)?="(.*?)\"""", prose(PAGES[page]))
+    text = prose((ROOT / page).read_text("utf-8"))
+    found = re.findall(r"""\]\((.*?)\)|src(?:set)?="(.*?)\"""", text)
     return [link or image for link, image in found if not link.startswith("https://")]
 
 

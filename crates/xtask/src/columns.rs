@@ -68,7 +68,5 @@ fn environment(workspace: &Workspace, inside: &str, requirements: &[&str]) -> Re
 fn test_with(workspace: &Workspace, python: &Path, folder: &str) -> Result<usize> {
     let mut command = workspace.command(python);
     command.args(["-P", "-m", "pytest", "--quiet", "-c", "python/pyproject.toml", folder]);
-    // Otherwise Ray sends usage data.
-    command.env("RAY_USAGE_STATS_ENABLED", "0");
     tests(command.env("JDK_JAVA_OPTIONS", tools::SHORT_JVM.join(" ")))
 }

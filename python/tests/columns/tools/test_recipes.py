@@ -1,7 +1,9 @@
 """The recipes of docs/columns/ for DataFusion, Dask and Ray, with what the real clients answer."""
 
 import logging
+import re
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import dask
@@ -10,7 +12,6 @@ import datafusion
 import pandas
 import pyarrow  # type: ignore[import-untyped]
 import pytest
-import ray
 
 import copartition
 import copartition.pandas
@@ -22,10 +23,19 @@ CLIENTS = ("java", "sarama:hash", "librdkafka:murmur2")
 
 
 @pytest.fixture(scope="module")
-def cluster() -> Iterator[None]:
-    ray.init(num_cpus=1, include_dashboard=False, log_to_driver=False, logging_level=logging.ERROR)
-    yield
-    ray.shutdown()
+def ray() -> Iterator[Any]:
+    settings = (Path(__file__).parents[4] / "tests/ray.env").read_text()
+    with pytest.MonkeyPatch.context() as patch:
+        for name, value in re.findall(r"^(\w+)=(.*)", settings, re.M):
+            patch.setenv(name, value)
+        # Ray reads some of these settings when it is imported.
+        import ray
+
+        ray.init(
+            num_cpus=1, include_dashboard=False, log_to_driver=False, logging_level=logging.ERROR
+        )
+        yield ray
+        ray.shutdown()
 
 
 @pytest.fixture(params=CLIENTS)
@@ -66,7 +76,7 @@ def test_dask_places_as_the_client(column: Any) -> None:
     assert [None if it is pandas.NA else int(it) for it in got] == column.expected
 
 
-def test_ray_places_as_the_client(column: Any, cluster: None) -> None:
+def test_ray_places_as_the_client(column: Any, ray: Any) -> None:
     partitioner = copartition.Partitioner(column.client, 12)
 
     def with_partition(table: Any) -> Any:
