@@ -23,22 +23,37 @@ const SECTIONS: [(&str, &[&str]); 9] = [
 
 /// The rows of the summary: the task, the peer, and the ratio's run, keys, call, peer and size.
 #[rustfmt::skip]
-const SUMMARY: [(&str, &str, [&str; 5]); 7] = [
+const SUMMARY: [(&str, &str, [&str; 5]); 13] = [
     ("one key in Python, with a `Partitioner`", "`confluent_kafka.murmur2`",
         ["single", "bytes", "Partitioner.partition", "confluent_kafka.murmur2", "36"]),
-    ("one key in Node.js, with a `Partitioner`", "kafkajs's partitioner",
-        ["single", "string", "Partitioner#partition", "kafkajs", "36"]),
+    ("one string in Node.js, with a `Partitioner`", "a murmur2 in plain JavaScript",
+        ["single", "string", "Partitioner#partition", "plain JavaScript", "36"]),
+    ("one Buffer in Node.js, with a `Partitioner`", "a murmur2 in plain JavaScript",
+        ["single", "Buffer", "Partitioner#partition", "plain JavaScript", "36"]),
     ("one key in C", "librdkafka's partitioner",
         ["single", "murmur2", "cop_partition", "librdkafka", "36"]),
-    ("a list of keys in Python", "murmurhash2 in a loop",
-        ["columns", "bytes", "list[bytes] batch", "murmurhash2 comprehension", "uuid"]),
-    ("a column of keys in Rust, with AVX2", "a plain loop",
-        ["batches", "murmur2, in cache", "avx2", "naive", "UUID"]),
+    ("one key in Java", "`Utils.murmur2` of kafka-clients",
+        ["embedded", "one key", "Partitioner, murmur2", "Utils.murmur2", "1"]),
+    ("one key in Go", "Sarama's murmur2 partitioner",
+        ["embedded", "murmur2", "copsarama", "Sarama", "1"]),
+    ("one string in Node.js, with a `Partitioner`", "kafkajs's partitioner",
+        ["single", "string", "Partitioner#partition", "kafkajs", "36"]),
     ("the partitioner in kafka-python 3", "the client's own",
         ["hooks", "bytes", "kafka-python 3 hook", "kafka-python 3", "36"]),
+    ("a list of keys in Python", "murmurhash2 in a loop",
+        ["columns", "bytes", "list[bytes] batch", "murmurhash2 comprehension", "uuid"]),
+    ("packed Buffers in Node.js", "a murmur2 in plain JavaScript, in a loop",
+        ["columns", "Buffer", "partitionBatch(packed)", "plain JavaScript", "36"]),
+    ("a column of keys in Rust, with AVX2", "a plain loop",
+        ["batches", "murmur2, in cache", "avx2", "naive", "UUID"]),
+    ("`kafka_partition` in DuckDB, on all cores", "DuckDB's own `hash`",
+        ["columns", "text, all threads", "kafka_partition", "hash", "uuid"]),
     ("`identify` on a file", "hashing its keys with kafka-python",
         ["files", "identify", "identify", "kafka-python", "all distinct, 36 bytes"]),
 ];
+
+/// The README has the first rows: one key in each language.
+const README_ROWS: usize = 6;
 
 /// A chart of one run: the keys, and what they are measured against.
 struct Chart {
@@ -80,7 +95,9 @@ const CHARTS: [Chart; 5] = [
 
 fn main() {
     let mut trials = Vec::new();
-    for (file, rows) in [("../../docs/benchmarks.md", SUMMARY.len()), ("../../README.md", 3)] {
+    for (file, rows) in
+        [("../../docs/benchmarks.md", SUMMARY.len()), ("../../README.md", README_ROWS)]
+    {
         trials.push(Trial::test(file, move || {
             is_current(file, page(file, "speed", &summary(rows)?))
         }));
@@ -126,7 +143,7 @@ fn summary(rows: usize) -> Result<String> {
             .ok_or_else(|| format!("not recorded: {task}"))?;
         let result = match row.bar.faster {
             true => format!("is {median:.*} times as fast", usize::from(median < 10.0)),
-            false => format!("takes {median:.2} times as long"),
+            false => format!("takes {median:.1} times as long"),
         };
         table += &format!("| {task} | {peer} | {result} |\n");
     }
