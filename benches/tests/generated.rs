@@ -143,7 +143,7 @@ fn summary(rows: usize) -> Result<String> {
             .ok_or_else(|| format!("not recorded: {task}"))?;
         let result = match row.bar.faster {
             true => format!("is {median:.*} times as fast", usize::from(median < 10.0)),
-            false => format!("takes {median:.1} times as long"),
+            false => format!("takes {median:.*} times as long", 1 + usize::from(median < 1.25)),
         };
         table += &format!("| {task} | {peer} | {result} |\n");
     }
