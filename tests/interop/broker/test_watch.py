@@ -377,6 +377,16 @@ def peak_memory(process):
     return int(line.split()[1]) / 1000
 
 
+def test_a_backlog_of_tiny_records_is_read_in_little_memory(own, own_admin):
+    """librdkafka needs some hundred bytes for each record of a fetch, however small the record is."""
+    topic = new_topic(own, own_admin, f"behind-{uuid.uuid4().hex}", 6)
+    kcat(topic, (f"{n % 1000}" for n in range(1_500_000)))
+    with watching(own, "-t", topic.name, "-P", "crc32", "--since", "1h") as watch:
+        watch.wait_for_records(1_500_000)
+        print(f"{peak_memory(watch.process):.0f} MB at most")
+        assert peak_memory(watch.process) < 100
+
+
 class Writer(threading.Thread):
     """Sends keys with kcat at a steady rate until it is stopped."""
 

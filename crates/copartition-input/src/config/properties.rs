@@ -121,6 +121,18 @@ impl Properties {
         self.given.push(Property { name, value, in_file: false });
     }
 
+    /// Returns these settings behind some defaults. The last setting wins, so a user can replace a default
+    /// under each of its names, such as `max.partition.fetch.bytes` for `fetch.message.max.bytes`.
+    #[must_use]
+    pub fn with_defaults<'a>(&self, defaults: impl Iterator<Item = (&'a str, &'a str)>) -> Self {
+        let mut all = Self::default();
+        defaults.for_each(|(name, value)| all.add(name, value));
+        let start = all.given.len();
+        all.given.extend_from_slice(&self.given);
+        all.unresolved.extend(self.unresolved.iter().map(|(at, why)| (start + at, why.clone())));
+        all
+    }
+
     /// Returns the settings as they were given, in their order.
     pub fn given(&self) -> &[Property] {
         &self.given

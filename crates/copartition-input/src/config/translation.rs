@@ -256,6 +256,23 @@ mod tests {
         assert!(got.contains(expected), "{text}: {got}");
     }
 
+    #[test]
+    fn a_given_setting_follows_the_default_that_it_replaces_under_another_name() {
+        let defaults = [("fetch.wait.max.ms", "100"), ("fetch.message.max.bytes", "1"), ("a", "1")];
+        let given = file("fetch.max.wait.ms=7\nmax.partition.fetch.bytes=8\na=2");
+        let settings = told(&given.with_defaults(defaults.into_iter())).unwrap_or_default();
+        let lines: Vec<_> = settings.iter().map(|(name, it)| format!("{name}={it}")).collect();
+        // librdkafka keeps the last value of a setting.
+        let expected = [
+            "fetch.wait.max.ms=100",
+            "fetch.message.max.bytes=1",
+            "fetch.wait.max.ms=7",
+            "max.partition.fetch.bytes=8",
+            "a=2",
+        ];
+        assert_eq!(lines, expected);
+    }
+
     const PLAIN: &str = "org.apache.kafka.common.security.plain.PlainLoginModule";
     const OAUTH: &str = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";
 

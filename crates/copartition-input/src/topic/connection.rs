@@ -31,18 +31,19 @@ const DEFAULTS: [(&str, &str); 2] = [
     ("fetch.wait.max.ms", "100"),
 ];
 
-/// The most that is fetched ahead, for all partitions together. They share one queue, but the size of a
-/// fetch is set per partition.
+/// No fetch starts while so many records wait, in the queue that all partitions of a topic share.
 const RECORDS_AHEAD: usize = 16 * 1024;
-const KILOBYTES_AHEAD: usize = 4 * 1024;
-const BYTES_PER_FETCH: usize = 4 << 20;
 
-/// The properties for these limits.
-pub(super) fn fetching(partitions: usize) -> [(&'static str, String); 3] {
-    let per_partition = (BYTES_PER_FETCH / partitions.max(1)).max(32 << 10);
+/// Returns the properties that limit a fetch, and the queue, to about `bytes` for all partitions together.
+///
+/// librdkafka queues all records of a fetch at once, and needs some 300 bytes for each. A fetch of tiny
+/// records therefore takes 25 times its size in memory.
+pub(super) fn fetching(partitions: usize, bytes: usize) -> [(&'static str, String); 3] {
+    let per_partition = (bytes / partitions.max(1)).max(32 << 10);
     [
         ("queued.min.messages", RECORDS_AHEAD.to_string()),
-        ("queued.max.messages.kbytes", KILOBYTES_AHEAD.to_string()),
+        // It is also the default of `fetch.max.bytes`.
+        ("queued.max.messages.kbytes", (bytes >> 10).to_string()),
         ("fetch.message.max.bytes", per_partition.to_string()),
     ]
 }
@@ -52,14 +53,8 @@ pub(super) fn properties_for(
     given: &Properties,
     defaults: &[(&str, String)],
 ) -> Result<Vec<Property>, Error> {
-    let mut properties = given.clone();
     let defaults = defaults.iter().map(|(name, value)| (*name, value.as_str()));
-    for (name, value) in DEFAULTS.into_iter().chain(defaults) {
-        if given.get(name).is_none() {
-            properties.add(name, value);
-        }
-    }
-    properties.for_librdkafka()
+    given.with_defaults(DEFAULTS.into_iter().chain(defaults)).for_librdkafka()
 }
 
 pub(super) fn within(timeout: Duration) -> String {

@@ -60,6 +60,9 @@ const FOLLOWING: [(&str, &str); 2] = [
     ("enable.partition.eof", "true"),
 ];
 
+/// A service runs within a fixed limit of memory, which must also hold while it catches up.
+const BYTES_PER_FETCH: usize = 1 << 20;
+
 /// The most partitions whose ends are asked for in one request.
 const PARTITIONS_AT_ONCE: u32 = 256;
 
@@ -165,7 +168,8 @@ impl Followed {
             None => {
                 self.topics.iter_mut().for_each(FollowedTopic::stop);
                 let counts = self.topics.iter().map(|it| it.partition_count().get() as usize);
-                self.reading.insert(connect(&self.properties, &fetching(counts.sum()))?.0)
+                let fetching = fetching(counts.sum(), BYTES_PER_FETCH);
+                self.reading.insert(connect(&self.properties, &fetching)?.0)
             }
         };
         self.topics.iter_mut().for_each(|topic| topic.start(client));

@@ -59,6 +59,9 @@ pub struct Topic {
     first_values: FirstValues,
 }
 
+/// A larger fetch needs more memory, and a smaller one more round trips.
+const BYTES_PER_FETCH: usize = 4 << 20;
+
 /// So many records are asked for the names of their headers.
 const ASKED_FOR_HEADERS: usize = 100;
 
@@ -139,7 +142,7 @@ impl Topic {
         }
         // Only now it is known among how many partitions the memory is divided.
         let open = partitions.iter().filter(|partition| partition.is_open).count();
-        let settings = properties_for(&properties, &fetching(open))?;
+        let settings = properties_for(&properties, &fetching(open, BYTES_PER_FETCH))?;
         let (client, _) = Client::new(&settings, &own).map_err(Error::asked)?;
         let consumer = Consumer::new(&client, &topic).map_err(Error::asked)?;
         Ok(Self {
