@@ -51,7 +51,7 @@ fn docs(workspace: &Workspace) -> Result {
             continue;
         }
         let folder = page.parent().unwrap_or(Path::new(""));
-        let text = with_tabs(&read(&root.join(&page))?);
+        let text = with_tabs(&with_plain_fences(&read(&root.join(&page))?));
         let mut parts = text.split("](");
         let mut written = parts.next().unwrap_or_default().to_owned();
         for part in parts {
@@ -96,6 +96,16 @@ fn inside(path: &Path) -> PathBuf {
         }
     }
     inside
+}
+
+/// Leaves only the language behind the fence of a code block. The docs also name the file that a block
+/// quotes there, and the generator would then miss the block's start and read its end as one.
+fn with_plain_fences(page: &str) -> String {
+    let plain = |line: &str| match line.split_once(' ') {
+        Some((fence, _)) if fence.starts_with("```") => format!("{fence}\n"),
+        _ => format!("{line}\n"),
+    };
+    page.lines().map(plain).collect()
 }
 
 /// The languages of blocks, and the names of their tabs.
