@@ -242,6 +242,7 @@ def test_command_has_its_notices(row: dict[str, str], package: str) -> None:
         # The crates for the arguments, for TLS and for live topics.
         "LICENSE-THIRD-PARTY": [b"Crate: clap ", b"Crate: ring ", b"Crate: rdkafka-sys "],
         "LICENSES-librdkafka.txt": [b"librdkafka - Apache Kafka C driver library"],
+        "LICENSES-linked.txt": [b"OpenSSL Project", b"Daniel Stenberg", b"Mark Adler", b"Rich Felker"],
     }
     for file, texts in wanted.items():
         found = [text for name, text in inside.items() if name.endswith(f"{folder}/{file}")]

@@ -124,9 +124,11 @@ pub fn install_for(
     Ok(program)
 }
 
-/// Copies our own licenses, and those of the crates and of librdkafka in the program, into a folder.
+/// Copies our own licenses, and those of the crates and C libraries in the program, into a folder.
 pub fn ship_licenses(workspace: &Workspace, into: &Path) -> Result {
     notices::COMMAND.ship(workspace, into)?;
+    let linked = "LICENSES-linked.txt";
+    copy(&workspace.path("crates/copartition-cli/package").join(linked), &into.join(linked))?;
     copy(&librdkafka(workspace)?.join("LICENSES.txt"), &into.join("LICENSES-librdkafka.txt"))
 }
 
