@@ -141,8 +141,11 @@ impl Workspace {
 
     /// Builds a package as WebAssembly, and returns the module.
     pub fn build_wasm(&self, package: &str, options: &[&str]) -> Result<PathBuf> {
-        let build = ["build", "--package", package, "--target", WASM, "--profile", "web"];
-        run(self.cargo().args(build).args(options))?;
+        let build = ["rustc", "--package", package, "--target", WASM, "--profile", "web"];
+        // Cargo optimizes across crates only if it builds no `rlib` too. The linker writes each address
+        // with five bytes unless it is asked for the shortest form.
+        let small = ["--crate-type=cdylib", "--", "-Clink-arg=--compress-relocations"];
+        run(self.cargo().args(build).args(options).args(small))?;
         Ok(self.target(WASM).join("web").join(package.replace('-', "_")).with_extension("wasm"))
     }
 
