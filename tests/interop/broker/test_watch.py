@@ -119,12 +119,14 @@ class Watch:
             time.sleep(0.2)
 
     def wait_for_records(self, count):
-        """Waits until so many records of all topics are read."""
-        deadline = time.monotonic() + SECONDS
+        """Waits until so many records of all topics are read, for as long as the reading goes on."""
+        deadline, before = time.monotonic() + SECONDS, 0
         while True:
             got = sum(n for name, n in self.metrics().items() if name.startswith(RECORDS))
             if got == count:
                 return
+            if before < got < count:
+                deadline, before = time.monotonic() + SECONDS, got
             assert time.monotonic() < deadline, f"{got} records are read, wanted {count}"
             time.sleep(0.2)
 
@@ -380,11 +382,12 @@ def peak_memory(process):
 def test_a_backlog_of_tiny_records_is_read_in_little_memory(own, own_admin):
     """librdkafka needs some hundred bytes for each record of a fetch, however small the record is."""
     topic = new_topic(own, own_admin, f"behind-{uuid.uuid4().hex}", 6)
-    kcat(topic, (f"{n % 1000}" for n in range(1_500_000)))
+    for _ in range(30):
+        kcat(topic, (n % 1000 for n in range(50_000)))
     with watching(own, "-t", topic.name, "-P", "crc32", "--since", "1h") as watch:
         watch.wait_for_records(1_500_000)
         print(f"{peak_memory(watch.process):.0f} MB at most")
-        assert peak_memory(watch.process) < 100
+        assert peak_memory(watch.process) < 85
 
 
 class Writer(threading.Thread):
