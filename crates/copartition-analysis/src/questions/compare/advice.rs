@@ -141,11 +141,14 @@ impl Pair<'_> {
             );
         }
         let fits = placed.parts.first().map_or(placed.count, |part| part.count);
-        let asked = which_count(placed.count.get(), fits.get(), name);
+        let (given, fits) = (placed.count.get(), fits.get());
         match self.found.copartitioned {
-            CoPartitioned::Yes => asked,
+            CoPartitioned::Yes => which_count(given, fits, name),
+            // The right count alone does not make these topics fit each other.
             _ => format!(
-                "{asked}. If partitions were added, old records stayed where they were: {copy}"
+                "does {name} have {given} partitions? If it has {fits}, compare again with the count \
+                 of each topic: -n COUNT,COUNT. If partitions were added, old records stayed where \
+                 they were: {copy}"
             ),
         }
     }
@@ -208,7 +211,8 @@ impl Pair<'_> {
             ),
             Verdict::OtherBytes => format!(
                 "the producers of {name} must compute the partition from the key bytes that they \
-                 write: give their partitioner the serialized key"
+                 write: give their partitioner the serialized key. But if a dump shows decoded keys, \
+                 the producers may be right: dump the topic again with kcat -J"
             ),
             Verdict::ByHand => format!(
                 "the producers of {name} compute the partition in their own code: remove that, and make \
