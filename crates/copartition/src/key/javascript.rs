@@ -40,6 +40,9 @@ pub fn kafkajs_string(units: impl IntoIterator<Item = u16>) -> Vec<u8> {
 /// assert_eq!(kafkajs_number(42.0), "42");
 /// assert_eq!(kafkajs_number(1e21), "1e+21");
 /// assert_eq!(kafkajs_number(0.000_001_5), "0.0000015");
+/// // Halfway between two shortest texts, it is the even one.
+/// assert_eq!(kafkajs_number(-1_516_318_680_667_805.25), "-1516318680667805.2");
+/// assert_eq!(kafkajs_number(179_819_447_801_313.625), "179819447801313.62");
 /// ```
 pub fn kafkajs_number(number: f64) -> String {
     if number.is_nan() {
@@ -52,8 +55,7 @@ pub fn kafkajs_number(number: f64) -> String {
     if number.is_infinite() {
         return format!("{sign}Infinity");
     }
-    // The shortest digits that give the same number when read: both languages choose these.
-    let scientific = format!("{:e}", number.abs());
+    let scientific = shortest(number.abs());
     let (mantissa, exponent) = scientific.split_once('e').unwrap_or((&scientific, "0"));
     let digits = mantissa.replace('.', "");
     let point = 1 + exponent.parse::<i32>().unwrap_or(0);
@@ -73,6 +75,18 @@ pub fn kafkajs_number(number: f64) -> String {
         }
     };
     format!("{sign}{unsigned}")
+}
+
+/// Returns the fewest digits that give the same number when read, with an exponent.
+///
+/// If two such texts are equally near, JavaScript takes the even one. Rust does that only when it is
+/// given the number of digits.
+fn shortest(number: f64) -> String {
+    let rounded_up = format!("{number:e}");
+    let digits = rounded_up.bytes().take_while(|byte| *byte != b'e').filter(u8::is_ascii_digit);
+    let even = format!("{number:.*e}", digits.count().saturating_sub(1));
+    // Below a power of two the numbers are closer together, so the nearest text may read as another.
+    if even.parse().map(f64::to_bits) == Ok(number.to_bits()) { even } else { rounded_up }
 }
 
 /// Returns the text that kafkajs hashes for a `Uint8Array` that is not a Buffer: its elements in
