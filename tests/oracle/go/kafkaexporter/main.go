@@ -5,6 +5,7 @@ package main
 import (
 	"context"
 	"sync"
+	"time"
 
 	"broker"
 	"github.com/open-telemetry/opentelemetry-collector-contrib/exporter/kafkaexporter"
@@ -68,6 +69,8 @@ func startExporter(setting kafkaexporter.RecordPartitionerConfig, address string
 	config := defaults()
 	config.ClientConfig.Brokers = []string{address}
 	config.QueueBatchConfig = configoptional.None[exporterhelper.QueueBatchConfig]()
+	// All keys are sent at once, so on a slow machine the last ones wait longer than the default allows.
+	config.TimeoutSettings.Timeout = 10 * time.Minute
 	config.Logs.Topic = broker.Topic
 	config.Logs.Encoding = "raw"
 	config.Logs.MessageKeyFromMetadataKey = "key"
