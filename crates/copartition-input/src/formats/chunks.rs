@@ -108,10 +108,8 @@ impl Chunks {
             self.unread.start += read;
             self.alone_for = self.alone_for.map(|bytes| bytes.saturating_sub(read));
             if self.is_end && left > 0 && read == 0 && batch.is_empty() {
-                let why = format_args!(
-                    "{} must end, got the end of the input",
-                    self.container.unfinished()
-                );
+                let what = self.container.unfinished();
+                let why = format_args!("{what} must end, got the end of the input");
                 return Err(Error::at(&self.name, self.line + 1, why));
             }
             self.is_done = self.is_end && left == 0;
