@@ -19,6 +19,10 @@ import (
 	"rows"
 )
 
+// Each call waits for the broker's answer, so many run at once. More than the client can buffer
+// would only wait for each other.
+const mostInFlight = 1000
+
 var factory = kafkaexporter.NewFactory()
 
 var settings = map[string]kafkaexporter.RecordPartitionerConfig{
@@ -53,8 +57,11 @@ func start(setting kafkaexporter.RecordPartitionerConfig) rows.Producer {
 		logs := startExporter(setting, topic.Address())
 		defer logs.Shutdown(context.Background())
 		var sending sync.WaitGroup
+		inFlight := make(chan struct{}, mostInFlight)
 		for i, key := range keys {
+			inFlight <- struct{}{}
 			sending.Go(func() {
+				defer func() { <-inFlight }()
 				if err := logs.ConsumeLogs(withKey(key), logOf(i)); err != nil {
 					panic(err)
 				}
@@ -69,8 +76,8 @@ func startExporter(setting kafkaexporter.RecordPartitionerConfig, address string
 	config := defaults()
 	config.ClientConfig.Brokers = []string{address}
 	config.QueueBatchConfig = configoptional.None[exporterhelper.QueueBatchConfig]()
-	// All keys are sent at once, so on a slow machine the last ones wait longer than the default allows.
-	config.TimeoutSettings.Timeout = 10 * time.Minute
+	// On a busy machine, an answer can take longer than the default of 5 seconds.
+	config.TimeoutSettings.Timeout = time.Minute
 	config.Logs.Topic = broker.Topic
 	config.Logs.Encoding = "raw"
 	config.Logs.MessageKeyFromMetadataKey = "key"
