@@ -9,10 +9,11 @@ use libtest_mimic::{Arguments, Failed, Trial};
 use snapbox::Data;
 
 /// The pages with full tables, and the runs that each shows.
-const SECTIONS: [(&str, &[&str]); 9] = [
+const SECTIONS: [(&str, &[&str]); 10] = [
     ("single", &["single"]),
     ("columns", &["batches", "columns"]),
     ("hooks", &["hooks"]),
+    ("overhead", &["overhead"]),
     ("files", &["files"]),
     ("live", &["live"]),
     ("scan", &["scan"]),
