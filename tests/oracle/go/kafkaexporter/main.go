@@ -19,8 +19,8 @@ import (
 	"rows"
 )
 
-// Each call waits for the broker's answer, so many run at once. More than the client can buffer
-// would only wait for each other.
+// Each call waits for the broker's answer, so many run at once. Without a limit, they overfill
+// the client's buffer, and waiting for room takes most of the time.
 const mostInFlight = 1000
 
 var factory = kafkaexporter.NewFactory()
