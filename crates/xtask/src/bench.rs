@@ -77,7 +77,7 @@ const PROGRAMS: [Program; 18] = [
 /// If tools are missing, the result is "not measured", which with `check` and `CI=true` is an error
 /// too. A program that fails is always an error, after the others have run.
 pub fn run(workspace: &Workspace, name: Option<Name>, check: bool) -> Result {
-    // Times the same build that is published.
+    // The compiler's settings are those of a release, since they change the times.
     let workspace = &workspace.as_released();
     let mut failed = Vec::new();
     let picked = |of: &&Name| name.is_none_or(|name| name == **of);
