@@ -9,6 +9,9 @@ from rows import answer
 
 LARGEST = 1000
 ROUNDS = 4
+# The rounds send only this many of the shortest keys, among them the null key and the empty key.
+# If a client placed a longer key at random, its one partition would fail the comparison.
+REPEATED_KEYS = 2_000
 # librdkafka refuses more than 100,000 records in its queue.
 PER_PRODUCER = 20_000
 
@@ -22,7 +25,7 @@ def answer_by_producing(client, produce):
     lines = sys.stdin.readlines()
     setting = sys.argv[1]
     questions = list({question_of(json.loads(line)) for line in lines})
-    keys = list({key for key, _ in questions})
+    keys = sorted({key for key, _ in questions}, key=lambda key: len(key or b""))[:REPEATED_KEYS]
     address = mock_cluster.start(librdkafka(), {n for _, n in questions} | {LARGEST})
 
     def partitions(asked):
@@ -35,12 +38,13 @@ def answer_by_producing(client, produce):
     placed = partitions(questions)
     # Each producer picks its own sticky partition, so an unassigned key moves between the rounds.
     rounds = [partitions([(key, LARGEST) for key in keys]) for _ in range(ROUNDS)]
+    moved = {key for key in keys if len({found[key, LARGEST] for found in rounds}) > 1}
     answer(
         client,
         setting,
         lambda key, n: placed[key, n],
         largest=LARGEST,
-        unassigned=lambda key: len({found[key, LARGEST] for found in rounds}) > 1,
+        unassigned=lambda key: key in moved,
         lines=lines,
     )
 
