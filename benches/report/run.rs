@@ -45,7 +45,7 @@ pub struct Row {
     pub bar: Limit,
     /// By size: the median of the ratios within one round, the tenth and the ninetieth percentile.
     pub ratios: Map<[f64; 3]>,
-    /// `met`, `missed at SIZES`, `not measured: WHY`, or `-` where there is no bar.
+    /// `met`, `missed`, `missed at SIZES`, `not measured: WHY`, or `-` where there is no bar.
     pub verdict: String,
 }
 
@@ -207,6 +207,7 @@ fn verdict(bar: &Limit, ratios: &Map<[f64; 3]>) -> String {
     match missed.as_slice() {
         [] if bar.ratio.is_none() => "-".into(),
         [] => "met".into(),
+        ["-"] => "missed".into(),
         missed => format!("missed at {}", missed.join(", ")),
     }
 }

@@ -23,6 +23,13 @@ fn a_bar_is_missed_at_the_sizes_where_the_median_is_past_it() -> Result {
 }
 
 #[test]
+fn a_row_without_a_size_names_none_in_its_verdict() -> Result {
+    let run = run("faster", "any\t-\tours\t2\nany\t-\ttheirs\t1\n")?;
+    assert_eq!(run.rows().map(|row| row.verdict.as_str()).collect::<Vec<_>>(), ["missed"]);
+    Ok(())
+}
+
+#[test]
 fn the_ratio_is_of_the_same_round() -> Result {
     // The second call is twice as slow in each round, while the machine slows down tenfold.
     let run = run("<= 1x its time", "any\t4\ttheirs\t1,3,10\nany\t4\tours\t2,6,20\n")?;
