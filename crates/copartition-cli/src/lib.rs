@@ -62,6 +62,7 @@ pub fn run(given: &[OsString], out: Box<dyn Write>, has_color: bool) -> ExitCode
     };
     let mut out = Out::new(out, has_color, secret::command_line(given, &arguments));
     let opened = secret::refuse_misplaced(given, &matches).and_then(|()| {
+        page::refuse_input_as_page(&matches)?;
         let schemas = arguments.schemas();
         schemas.map_or(Ok(()), |schemas| schemas.open(subjects(&matches), || properties(&matches)))
     });

@@ -7,16 +7,18 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use clap::Args;
+use clap::{ArgMatches, Args, CommandFactory};
 use copartition_analysis::report::Report;
 use copartition_analysis::time_text;
 
+use crate::args::names_input_file;
+use crate::commands::Arguments;
 use crate::failure::{Failure, Outcome};
 
 #[derive(Args, Clone, Default)]
 pub(crate) struct Html {
     /// Also write the answer as an HTML page: a single file that works offline and on a phone
-    #[arg(long = "html", value_name = "FILE")]
+    #[arg(id = "html", long = "html", value_name = "FILE")]
     file: Option<OsString>,
 }
 
@@ -82,6 +84,31 @@ impl Page {
         file.sync_all()?;
         fs::rename(&self.unfinished, &self.file)
     }
+}
+
+/// Refuses a page that would replace a file which the command reads.
+pub(crate) fn refuse_input_as_page(matches: &ArgMatches) -> Outcome<()> {
+    let Some((name, matches)) = matches.subcommand() else { return Ok(()) };
+    let Ok(Some(given)) = matches.try_get_one::<OsString>("html") else { return Ok(()) };
+    let Some(page) = fs::canonicalize(given).ok().filter(|page| page.is_file()) else {
+        return Ok(());
+    };
+    let parser = Arguments::command();
+    let args = parser.find_subcommand(name).into_iter().flat_map(clap::Command::get_arguments);
+    let files = args
+        .filter(|arg| names_input_file(arg))
+        .filter_map(|arg| matches.try_get_raw(arg.get_id().as_str()).ok()?);
+    let configs = matches.try_get_many::<(String, OsString)>("config").ok().flatten();
+    let configs = configs.into_iter().flatten().map(|(_, file)| file.as_os_str());
+    // On Linux, this link leads to the file that the shell has opened as stdin.
+    let mut inputs = files.flatten().chain(configs).chain([OsStr::new("/dev/stdin")]);
+    if inputs.any(|input| fs::canonicalize(input).is_ok_and(|input| input == page)) {
+        return Err(Failure::Error(format!(
+            "the page must not replace an input, got {}; give --html another file name",
+            given.display()
+        )));
+    }
+    Ok(())
 }
 
 /// Creates a file that only its owner can read, since a page has keys.

@@ -9,6 +9,7 @@ use copartition_analysis::may_be_base64;
 use copartition_analysis::report::quoted;
 use copartition_input::split_login;
 
+use crate::args::names_input_file;
 use crate::commands::Arguments;
 use crate::failure::{Failure, Outcome};
 
@@ -125,8 +126,7 @@ pub(crate) fn refuse_misplaced(given: &[OsString], matches: &ArgMatches) -> Outc
         let id = arg.get_id().as_str();
         let is_name = ["client", "like"].contains(&id)
             || arg.get_long().is_some_and(|flag| flag.ends_with("partitioner"));
-        let mut kinds = arg.get_value_names().into_iter().flatten();
-        let is_input = id != "html" && kinds.any(|kind| kind == "FILE" || kind == "INPUT");
+        let is_input = names_input_file(arg);
         for value in matches.try_get_raw(id).ok().flatten().into_iter().flatten() {
             let word = value.to_string_lossy();
             let Some((property, _)) = word.split_once('=') else { continue };
