@@ -142,13 +142,14 @@ impl Table {
         }
         if shape.columns > 1 && fields().find(|it| !it.is_empty()).is_some_and(table_rows::is_total)
         {
-            // A key may be that word too, but a row of sums is the last of its table.
-            let is_last = match start_of_line(rest.trim_ascii_start(), is_end) {
+            // A key may be that word too, but a row of sums has a sum and is the last of its table.
+            let is_total = match start_of_line(rest.trim_ascii_start(), is_end) {
                 _ if is_broken || partition == Some(Ok(None)) => true,
+                _ if !fields().any(table_rows::may_be_sum) => false,
                 Some(next) => next.is_empty() || self.is_header(next),
                 None => return Ok(None),
             };
-            if is_last {
+            if is_total {
                 return Ok(Some(Role::Skipped(SkippedKind::Total)));
             }
         }

@@ -20,6 +20,11 @@ pub(super) fn is_total(field: &[u8]) -> bool {
         && LABELS.iter().any(|total| label.eq_ignore_ascii_case(total))
 }
 
+/// Whether a field may hold a sum. A formula that was never computed is exported as an empty field.
+pub(super) fn may_be_sum(field: &[u8]) -> bool {
+    matches!(field.trim_ascii(), [] | [b'=' | b'#', ..]) || field.iter().any(u8::is_ascii_digit)
+}
+
 /// Whether a line is Excel's `sep=`.
 pub(super) fn names_separator(line: &[u8]) -> bool {
     let line = line.strip_prefix(b"\"").unwrap_or(line);
