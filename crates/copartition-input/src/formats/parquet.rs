@@ -2,6 +2,7 @@ use std::fs::File;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use copartition::key::KeyFormat;
+use parquet::basic::Compression;
 use parquet::errors::ParquetError;
 use parquet::file::reader::{FileReader, SerializedFileReader};
 
@@ -65,6 +66,12 @@ impl Parquet {
             };
             if column.max_rep_level() > 0 {
                 return Err(format!("column {field} must have one value per row, got a list"));
+            }
+            if let Some(codec) = unsupported_codec(&reader, at) {
+                return Err(format!(
+                    "column {field} must be uncompressed or use Snappy, gzip, LZ4 or zstd, got \
+                     {codec}; write the file again with one of these"
+                ));
             }
             let is_key = slot == KEY || slot >= SLOTS;
             let is_number = matches!(fields.key_format, KeyFormat::Int | KeyFormat::Long);
@@ -194,6 +201,16 @@ impl Source for Parquet {
     fn describe(&self) -> Description<'_> {
         self.recorder.describe(&self.name, Vec::new())
     }
+}
+
+/// Names the compression of a column, if the Parquet crate is built without it.
+fn unsupported_codec(reader: &SerializedFileReader<File>, column: usize) -> Option<&'static str> {
+    let mut groups = reader.metadata().row_groups().iter();
+    groups.find_map(|group| match group.columns().get(column)?.compression() {
+        Compression::BROTLI(_) => Some("Brotli"),
+        Compression::LZO => Some("LZO"),
+        _ => None,
+    })
 }
 
 /// Turns a panic of the Parquet crate into an error: it panics for some damaged files (60.1.0). The

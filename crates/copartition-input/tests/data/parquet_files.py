@@ -47,6 +47,9 @@ for compression, options in {
     path = folder / f"pyarrow-{pyarrow.__version__}-{compression}.parquet"
     parquet.write_table(table, path, compression=compression, data_page_size=200, write_batch_size=20, **options)
 
+path = folder / f"pyarrow-{pyarrow.__version__}-brotli.parquet"
+parquet.write_table(table.select(["text"]), path, compression="brotli")
+
 types = {
     "wide": pyarrow.array([Decimal(-42)], pyarrow.decimal128(38, 0)),
     "narrow": pyarrow.array([Decimal(42)], pyarrow.decimal128(9, 0)),
