@@ -10,7 +10,7 @@ from rows import answer
 LARGEST = 1000
 ROUNDS = 4
 # The rounds send only this many of the shortest keys, among them the null key and the empty key.
-# If a client placed a longer key at random, its one partition would fail the comparison.
+# A longer key that a client placed at random fails the comparison, except by a chance of 1 in n.
 REPEATED_KEYS = 2_000
 # librdkafka refuses more than 100,000 records in its queue.
 PER_PRODUCER = 20_000
