@@ -797,6 +797,11 @@ export interface SplitKeys {
    * more than one partition.
    */
   readonly splitInnerKeys: number;
+  /**
+   * Whether the check found no fault, such as a split key or an id in two encodings; null if it
+   * cannot tell.
+   */
+  readonly passed: boolean | null;
   /** The keys on more than one partition, in ascending order of their bytes. */
   readonly split: SplitKey[];
   /** @deprecated Use `nullKeyRecords`. */
@@ -921,8 +926,8 @@ export interface Verified {
   /** The distinct keys that were checked; above a million an estimate. */
   readonly keys: number;
   /**
-   * Whether the number of wrong records is within the limit; null if too few keys were checked, or
-   * if a history without times allows a stale partition count.
+   * Whether the number of wrong records is within the limit; null if too few keys were checked, if
+   * records could not be read, or if a history without times allows a stale partition count.
    */
   readonly passed: boolean | null;
   /**

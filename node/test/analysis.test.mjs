@@ -121,6 +121,16 @@ test("every answer is the same as the command's document", () => {
   assert.equal(new Set(cases.map((it) => it.function)).size, 10)
 })
 
+test('splitKeys does not pass without records, or with ids in two encodings', () => {
+  const ids = Array.from({ length: 40 }, (_, at) => 100 + at)
+  const both = ids.flatMap((id) => [String(id), Buffer.of(0, 0, 0, id)])
+  const observed = both.map((_, at) => at % 12)
+  const found = splitKeys(both, observed, 12)
+  assert.deepEqual([found.splitKeys, found.passed], [0, false])
+  assert.equal(splitKeys([], 6).passed, null)
+  assert.equal(splitKeys(['a'], [0], 6).passed, true)
+})
+
 test('members are in the order of the document, in camelCase', () => {
   assert.deepEqual(Object.keys(splitKeys(['a'], [0], 6)), [
     'schema',
@@ -136,6 +146,7 @@ test('members are in the order of the document, in camelCase', () => {
     'twoEncodings',
     'twoSpellings',
     'splitInnerKeys',
+    'passed',
     'split',
   ])
   const text = JSON.stringify(identify(keys, java, 12))

@@ -36,7 +36,9 @@ mod visible;
 // These names are for other crates. Inside this one, modules import each other by their path.
 pub use analysis::Analysis;
 pub use answer::{Answer, Csv, Rows, SCHEMA};
-pub use arguments::{Allowed, Era, moment_of, set_clock, time_of, time_text, whole_number};
+pub use arguments::{
+    Allowed, Era, check_period, moment_of, set_clock, time_of, time_text, whole_number,
+};
 pub use clients::{
     ClientSetting, Clients, Fix, PartitionerNames, PolicyDifference, RemedySetting, Settings,
     clients, clients_of, settings,

@@ -18,6 +18,7 @@ use clap::Args;
 use copartition::PartitionCount;
 use copartition_analysis::records::{By, LostKeys, Part, Source};
 use copartition_analysis::report::{quoted, quoted_path};
+use copartition_analysis::{Answer, Status};
 use copartition_input::Purpose;
 
 pub(crate) use self::file_names::name_of;
@@ -58,6 +59,11 @@ pub(crate) struct WasRead<'a> {
 }
 
 impl WasRead<'_> {
+    /// The status of an answer, given what was not read.
+    pub(crate) fn status(&self, answer: &impl Answer) -> Status {
+        self.left_out.map_or(answer.status(), |left_out| left_out.status(answer.status()))
+    }
+
     /// The exit status of a command whose own one is `exit`.
     pub(crate) fn exit(&self, exit: ExitCode) -> ExitCode {
         match self.left_out {

@@ -122,7 +122,7 @@ impl Out {
         read: &WasRead<'_>,
     ) -> Outcome {
         let (name, arguments) = (read.input.name(), read.input.arguments(args.shown.redact));
-        let status = read.left_out.map_or(answer.status(), |it| it.status(answer.status()));
+        let status = read.status(answer);
         self.answer_for(args, page, (answer, &read.skips), status, &|most| {
             let report = answer.report(&name, most).with_input(&arguments);
             match read.left_out {

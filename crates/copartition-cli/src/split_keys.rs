@@ -34,7 +34,8 @@ pub(crate) fn run(args: &SplitKeys, out: &mut Out) -> Outcome {
     };
     let mut analysis = options.start(input.count())?;
     let read = input.read(|source| analysis.add(source))?;
-    let found = analysis.finish()?;
+    let mut found = analysis.finish()?;
+    found.totals.passed = read.status(&found).passed();
     if found.needs_more_memory() {
         args.input.say_full();
     }

@@ -1477,6 +1477,13 @@ class SplitKeys(Answer):
         return self._given["split_inner_keys"]
 
     @property
+    def passed(self) -> bool | None:
+        """Whether the check found no fault, such as a split key or an id in two encodings; null if
+        it cannot tell.
+        """
+        return self._given["passed"]
+
+    @property
     def split(self) -> list[SplitKey]:
         """The keys on more than one partition, in ascending order of their bytes."""
         return self._made(SplitKey, "split")
@@ -1700,7 +1707,8 @@ class Verified(Answer):
     @property
     def passed(self) -> bool | None:
         """Whether the number of wrong records is within the limit; null if too few keys were
-        checked, or if a history without times allows a stale partition count.
+        checked, if records could not be read, or if a history without times allows a stale
+        partition count.
         """
         return self._given["passed"]
 

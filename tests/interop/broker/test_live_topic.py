@@ -240,6 +240,10 @@ def test_records_behind_an_open_transaction_are_told_and_most_of_a_topic_is_no_a
             assert told in " ".join(done.stdout.split())
         document, _ = spread(topic.name, exits=3, servers=servers)
         assert records(document) == [100]
+        for check in "verify", "split-keys":
+            command = [CLI, check, "-b", servers, "-t", topic.name, "--format", "json"]
+            done = subprocess.run(command, capture_output=True, text=True, check=False)
+            assert (done.returncode, json.loads(done.stdout)["passed"]) == (3, None), done.stderr
         writer.abort_transaction()
         document, _ = spread(topic.name, servers=servers)
         assert records(document) == [200]

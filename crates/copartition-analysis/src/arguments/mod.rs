@@ -8,4 +8,5 @@ mod time;
 pub use allowed::Allowed;
 pub use history::Era;
 pub use number::whole_number;
-pub use time::{moment_of, set_clock, time_of, time_text};
+pub(crate) use time::now;
+pub use time::{check_period, moment_of, set_clock, time_of, time_text};

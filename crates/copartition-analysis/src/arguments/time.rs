@@ -24,7 +24,7 @@ const DAY: i64 = 86_400_000;
 /// ```
 pub fn moment_of(text: &str) -> Result<i64, Error> {
     if let Some(ago) = ago(text) {
-        return Ok(CLOCK.get_or_init(|| system_time)() - ago);
+        return Ok(now() - ago);
     }
     let Ok(time) = time_of(text) else {
         return Err(Error::asked(format_args!(
@@ -39,6 +39,27 @@ pub fn moment_of(text: &str) -> Result<i64, Error> {
         )));
     }
     Ok(time)
+}
+
+/// Checks that a period can hold a record. Otherwise a check of it would always pass.
+///
+/// # Errors
+///
+/// The period does not end after its start.
+pub fn check_period(start: Option<i64>, end: Option<i64>) -> Result<(), Error> {
+    match start.zip(end) {
+        Some((start, end)) if start >= end => Err(Error::asked(format_args!(
+            "the period must end after its start, got {} to {}; give the earlier time as the start",
+            time_text(start),
+            time_text(end)
+        ))),
+        _ => Ok(()),
+    }
+}
+
+/// The current time, in milliseconds since 1970.
+pub(crate) fn now() -> i64 {
+    CLOCK.get_or_init(|| system_time)()
 }
 
 /// Gives [`moment_of`] a clock, in milliseconds since 1970. WebAssembly needs this before the first

@@ -34,6 +34,11 @@ impl Status {
         }
     }
 
+    /// Returns whether the check passed; `None` if it cannot tell.
+    pub fn passed(self) -> Option<bool> {
+        (self != Self::Unknown).then_some(self == Self::Passed)
+    }
+
     /// Returns the worst status that these findings give a command.
     pub fn of(command: Check, findings: impl IntoIterator<Item = FindingKind>) -> Self {
         findings.into_iter().map(|kind| kind.status(command)).min().unwrap_or(Self::Passed)

@@ -151,6 +151,7 @@ impl Broker {
         part: &Part,
     ) -> Outcome<ReadTopic> {
         let mut request = TopicRequest { by, ..self.request(name, config)? };
+        request.offsets.check_period(part.since, part.until)?;
         request.offsets = request.offsets.since(part.since);
         let topic = Topic::open(request)?;
         let ignored = topic.ignored_properties();

@@ -4,7 +4,7 @@ use clap::Args;
 use copartition_analysis::limits::{KEY_MEMORY, LIVE_KEY_MEMORY};
 use copartition_analysis::records::{KeyShare, Part};
 use copartition_analysis::report::quoted_option;
-use copartition_analysis::{Error, moment_of, whole_number};
+use copartition_analysis::{Error, check_period, moment_of, whole_number};
 
 use crate::stderr::note;
 
@@ -64,9 +64,11 @@ impl Selection {
     }
 
     pub(super) fn part(&self) -> Result<Part, Error> {
-        let [since, until] =
-            [&self.since, &self.until].map(|time| time.as_deref().map(moment_of).transpose());
-        Ok(Part { keys: self.sample_keys, since: since?, until: until?, stopped: None })
+        // The end is read first, so that the running clock cannot put `1h` after `1h`.
+        let until = self.until.as_deref().map(moment_of).transpose()?;
+        let since = self.since.as_deref().map(moment_of).transpose()?;
+        check_period(since, until)?;
+        Ok(Part { keys: self.sample_keys, since, until, stopped: None })
     }
 
     /// The flags that choose records by their time.

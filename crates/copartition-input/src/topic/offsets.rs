@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use copartition_analysis::{Error, moment_of, whole_number};
+use copartition_analysis::{Error, check_period, moment_of, whole_number};
 
 /// Where reading starts and ends in each partition, like kcat's `-o`.
 ///
@@ -84,6 +84,16 @@ impl Offsets {
             (start, _) => start,
         };
         Self { start, ..self }
+    }
+
+    /// Checks that these offsets leave something of the period from `since` to `until`.
+    ///
+    /// # Errors
+    ///
+    /// One of the ends is not after both starts.
+    pub fn check_period(&self, since: Option<i64>, until: Option<i64>) -> Result<(), Error> {
+        let [start, end] = self.times();
+        check_period(start.max(since), end.into_iter().chain(until).min())
     }
 
     /// Returns the consumer group whose committed offsets [`range`](Self::range) needs as those of the
@@ -204,6 +214,20 @@ mod tests {
         ] {
             let offsets = Offsets::parse(words)?.since(Some(1));
             assert_eq!(offsets.range(LOG, at), expected, "{words:?}");
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn a_period_ends_after_its_start() -> Result<(), Error> {
+        for (words, since, until, is_valid) in [
+            (&["s@5", "e@6"][..], Some(1), Some(9), true),
+            (&["s@6", "e@5"], None, None, false),
+            (&["e@5"], Some(5), Some(9), false),
+            (&["s@6"], Some(1), Some(5), false),
+        ] {
+            let checked = Offsets::parse(words)?.check_period(since, until);
+            assert_eq!(checked.is_ok(), is_valid, "{words:?}");
         }
         Ok(())
     }

@@ -59,6 +59,9 @@ pub struct SplitTotals {
     /// In a topic with windowed keys, or another of Kafka's own: the keys inside whose records are on more
     /// than one partition.
     pub split_inner_keys: usize,
+    /// Whether the check found no fault, such as a split key or an id in two encodings; null if it cannot
+    /// tell.
+    pub passed: Option<bool>,
 }
 
 /// A key on more than one partition.

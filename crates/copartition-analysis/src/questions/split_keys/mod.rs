@@ -9,7 +9,7 @@ pub use self::answer::{KeyPlace, SplitKey, SplitKeys, SplitTotals};
 use crate::analysis::Analysis;
 use crate::answer::SCHEMA;
 use crate::error::Error;
-use crate::health::{FindingKind, Health, is_split};
+use crate::health::{Check, FindingKind, Health, is_split};
 use crate::key::{HashedForm, KeyLayout, Shown, ShownKey};
 use crate::limits::KEY_MEMORY;
 use crate::observed::{Observed, Seen};
@@ -98,7 +98,7 @@ pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
     let split: Vec<SplitKey> =
         keys.iter().filter_map(|(key, seen)| split_key(key, seen, shown)).collect();
     let mut health = Health::of_keys(observed, Some(shown));
-    let totals = SplitTotals {
+    let mut totals = SplitTotals {
         partitions: observed.count().get(),
         records: observed.records(),
         null_key_records: observed.null_key_records(),
@@ -114,11 +114,13 @@ pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
         two_encodings: health.forms.two_encodings.clone(),
         two_spellings: health.forms.two_spellings.clone(),
         split_inner_keys: health.forms.scattered,
+        passed: None,
     };
     let per_partition = observed.partition_records().to_vec();
     if totals.sampled && split.is_empty() && totals.misplaced_records != Some(0) {
         health.add(FindingKind::NotChecked);
     }
+    totals.passed = health.status(Check::SplitKeys).passed();
     SplitKeys {
         health,
         schema: SCHEMA,

@@ -9,13 +9,13 @@ use serde::Serialize;
 
 use crate::analysis::Analysis;
 use crate::answer::SCHEMA;
-use crate::arguments::{Allowed, Era};
+use crate::arguments::{Allowed, Era, now};
 use crate::clients::Fix;
 use crate::defaults;
 use crate::deprecated;
 use crate::error::Error;
 use crate::health::{
-    Check, FindingKind, FixRisk, Health, Sources, Status, fix_of_stale, fixes_to_match, history_of,
+    Check, FindingKind, FixRisk, Health, Sources, fix_of_stale, fixes_to_match, history_of,
 };
 use crate::inference::{Identification, Verdict, infer};
 use crate::key::{
@@ -110,8 +110,8 @@ pub struct VerifiedTotals {
     pub unassigned_records: u64,
     /// The distinct keys that were checked; above a million an estimate.
     pub keys: usize,
-    /// Whether the number of wrong records is within the limit; null if too few keys were checked, or if
-    /// a history without times allows a stale partition count.
+    /// Whether the number of wrong records is within the limit; null if too few keys were checked, if
+    /// records could not be read, or if a history without times allows a stale partition count.
     pub passed: Option<bool>,
     /// Which bytes were hashed: itself for the whole key, or the form of one of Kafka's own topics.
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
@@ -479,7 +479,9 @@ impl Analysis for Verify {
         let least = asked_keys.unwrap_or(1);
         let allowed = options.max_mismatch.unwrap_or_default();
         let is_allowed = allowed.allows(totals.wrong_records, checked);
-        let is_quiet = asked.since.is_some() && totals.records == 0 && asked_keys.is_none();
+        let is_empty_period = asked.since.is_some() && totals.records == 0;
+        let is_future = is_empty_period && asked.since > Some(now());
+        let is_quiet = is_empty_period && !is_future && asked_keys.is_none();
         let has_enough = totals.keys >= least && checked > 0 || is_quiet;
         let unchecked = self.evidence.cannot_tell(resolved.partitioner);
         let is_complete = self.lack.is_none() && unchecked.is_none();
@@ -499,8 +501,7 @@ impl Analysis for Verify {
         } else if !has_enough || !is_complete || allowed_stale.is_some() {
             health.add(FindingKind::NotChecked);
         }
-        let status = health.status(Check::Verify);
-        totals.passed = (status != Status::Unknown).then_some(status == Status::Passed);
+        totals.passed = health.status(Check::Verify).passed();
         let hidden = allowed_stale.map(|stale| {
             format!(
                 "cannot tell: a producer kept using {} partitions long after others used more, and \
@@ -511,6 +512,10 @@ impl Analysis for Verify {
         let cannot_tell = match (totals.records, least) {
             _ if totals.passed.is_some() => None,
             _ if hidden.is_some() => hidden,
+            _ if is_future => Some(format!(
+                "cannot tell: {} is in the future; a time without a zone is UTC",
+                time(asked.since)
+            )),
             (0, _) => Some("cannot tell: there are no such records".into()),
             _ if unchecked.is_some() => unchecked,
             _ if has_enough && self.lack.is_some() => {

@@ -18,7 +18,7 @@ impl Answer for Verified {
     fn report(&self, name: &str, most: usize) -> Report {
         let title =
             format!("Are the records of {name} where {} puts them?", self.totals.partitioner);
-        let mut report = match self.totals.passed {
+        let mut report = match self.status().passed() {
             None => {
                 let why = self.cannot_tell.clone().unwrap_or_default();
                 Report::new(title, why, Mood::Unsure).about(name)
@@ -110,7 +110,7 @@ impl Verified {
             _ => format!("{wrong} of {records} are on the wrong partition"),
         };
         let allowed =
-            if self.totals.passed == Some(true) && wrong > 0 { ", as allowed" } else { "" };
+            if self.status() == Status::Passed && wrong > 0 { ", as allowed" } else { "" };
         format!("{name}{since}: {found}{allowed}")
     }
 
