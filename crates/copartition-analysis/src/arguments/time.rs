@@ -42,6 +42,7 @@ pub fn moment_of(text: &str) -> Result<i64, Error> {
 }
 
 /// Checks that a period can hold a record. Otherwise a check of it would always pass.
+/// The times are in milliseconds since 1970, the end is excluded, and `None` means no limit.
 ///
 /// # Errors
 ///

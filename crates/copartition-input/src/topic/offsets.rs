@@ -87,6 +87,7 @@ impl Offsets {
     }
 
     /// Checks that these offsets leave something of the period from `since` to `until`.
+    /// The times are in milliseconds since 1970, and `None` means no limit.
     ///
     /// # Errors
     ///
