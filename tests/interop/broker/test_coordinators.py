@@ -6,21 +6,29 @@ import copartition
 import pytest
 from kafka import KafkaConsumer, KafkaProducer, TopicPartition
 from kafka.structs import OffsetAndMetadata
+from topic import read_to_end
 
 GROUPS = ["my-group", "console-consumer-46965", "polygenelubricants", "日本語", "a", "order.service-42"]
 
 
-def grown(broker, topic, act):
-    """The partitions of an internal topic that `act` has written to."""
+def written_for(broker, topic, name, act):
+    """The partitions of an internal topic that got a record about `name` during `act`.
+
+    Other partitions may grow too: the broker finishes a transaction after it has answered.
+    """
+    # A key has two bytes for its version, and then the length and the bytes of the name.
+    encoded = len(name.encode()).to_bytes(2) + name.encode()
     consumer = KafkaConsumer(bootstrap_servers=broker.bootstrap_servers)
     try:
         partitions = [TopicPartition(topic, p) for p in range(50)]
-        before = consumer.end_offsets(partitions)
+        consumer.assign(partitions)
+        for partition, end in consumer.end_offsets(partitions).items():
+            consumer.seek(partition, end)
         act()
-        after = consumer.end_offsets(partitions)
+        records = read_to_end(consumer, partitions)
     finally:
         consumer.close()
-    return {p.partition for p in partitions if after[p] > before[p]}
+    return {record.partition for record in records if record.key[2:].startswith(encoded)}
 
 
 def commit(broker, topic, group):
@@ -51,7 +59,7 @@ def transact(broker, topic, transactional_id):
 def test_a_groups_offsets_are_where_copartition_says(broker, new_topic, group):
     topic = new_topic(1).name
     commit(broker, topic, f"warm-up-{uuid.uuid4().hex}")  # makes __consumer_offsets
-    wrote = grown(broker, "__consumer_offsets", lambda: commit(broker, topic, group))
+    wrote = written_for(broker, "__consumer_offsets", group, lambda: commit(broker, topic, group))
     assert wrote == {copartition.group_partition(group)}
 
 
@@ -59,5 +67,10 @@ def test_a_groups_offsets_are_where_copartition_says(broker, new_topic, group):
 def test_a_transactions_state_is_where_copartition_says(broker, new_topic, transactional_id):
     topic = new_topic(1).name
     transact(broker, topic, f"warm-up-{uuid.uuid4().hex}")  # makes __transaction_state
-    wrote = grown(broker, "__transaction_state", lambda: transact(broker, topic, transactional_id))
+
+    def two_producers():
+        transact(broker, topic, "another-producer")
+        transact(broker, topic, transactional_id)
+
+    wrote = written_for(broker, "__transaction_state", transactional_id, two_producers)
     assert wrote == {copartition.group_partition(transactional_id)}

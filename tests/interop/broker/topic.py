@@ -8,6 +8,17 @@ from kafka import KafkaConsumer, KafkaProducer, TopicPartition
 SECONDS = 60
 
 
+def read_to_end(consumer, partitions):
+    """The records from the consumer's positions to the present ends of these partitions."""
+    ends = consumer.end_offsets(partitions)
+    records, deadline = [], time.monotonic() + SECONDS
+    while any(consumer.position(partition) < ends[partition] for partition in partitions):
+        assert time.monotonic() < deadline, f"read {len(records)} of {sum(ends.values())}"
+        for batch in consumer.poll(timeout_ms=500).values():
+            records += batch
+    return records
+
+
 @dataclass(frozen=True)
 class Topic:
     bootstrap_servers: str
@@ -52,12 +63,7 @@ class Topic:
             assert consumer.partitions_for_topic(self.name) == set(range(self.partitions))
             consumer.assign(partitions)
             consumer.seek_to_beginning(*partitions)
-            ends = consumer.end_offsets(partitions)
-            records, deadline = [], time.monotonic() + SECONDS
-            while any(consumer.position(partition) < ends[partition] for partition in partitions):
-                assert time.monotonic() < deadline, f"read {len(records)} of {sum(ends.values())}"
-                for batch in consumer.poll(timeout_ms=500).values():
-                    records += batch
+            records = read_to_end(consumer, partitions)
         finally:
             consumer.close()
         return sorted(records, key=lambda record: int(record.value))
