@@ -19,12 +19,19 @@ module Rdkafka
   attach_function :rd_kafka_version_str, [], :string
   attach_function :rd_kafka_new, %i[int pointer pointer size_t], :pointer
   attach_function :rd_kafka_topic_new, %i[pointer string pointer], :pointer
+  attach_function :rd_kafka_topic_destroy, [:pointer], :void
+  attach_function :rd_kafka_destroy, [:pointer], :void
   attach_function :partitioner, :"rd_kafka_msg_partitioner_#{PARTITIONER}",
                   %i[pointer pointer size_t int32 pointer pointer], :int32
 end
 
 client = Rdkafka.rd_kafka_new(Rdkafka::PRODUCER, nil, nil, 0)
 topic = Rdkafka.rd_kafka_topic_new(client, "oracle", nil)
+# The ffi gem unloads the library when Ruby ends, and a thread that still runs in it would crash.
+at_exit do
+  Rdkafka.rd_kafka_topic_destroy(topic)
+  Rdkafka.rd_kafka_destroy(client)
+end
 
 place = lambda do |key, n|
   pointer = key.empty? ? FFI::MemoryPointer::NULL : FFI::MemoryPointer.from_string(key)
