@@ -30,6 +30,9 @@ final class DropIn {
         settings.put("bootstrap.servers", args[0]);
         settings.put("metadata.max.age.ms", "1000");
         settings.put("delivery.timeout.ms", "300000");
+        // A new leader can refuse a producer's first batch and accept its second. It then never
+        // takes the first one (KAFKA-15591).
+        settings.put("max.in.flight.requests.per.connection", "1");
         settings.put("max.block.ms", System.getenv().getOrDefault("GIVE_UP_MS", "120000"));
         if (transactionalId != null) {
             settings.put("transactional.id", transactionalId);
