@@ -5,7 +5,7 @@
  *     std::optional<std::int32_t> partition = java.partition("user-3", 6); // 5
  *
  * A key is a std::string_view, or anything that converts to one; copartition::bytes makes one of a
- * std::vector. An empty key is a key. std::nullopt is no key.
+ * std::vector or of an array of uint8_t. An empty key is a key. std::nullopt is no key.
  */
 
 #ifndef COPARTITION_HPP
@@ -43,6 +43,15 @@ inline void check(cop_status status) {
 template <class Container> std::string_view bytes(const Container &container) {
     static_assert(sizeof(*container.data()) == 1, "a key has single bytes");
     return {reinterpret_cast<const char *>(container.data()), container.size()};
+}
+
+/**
+ * The bytes of an array, such as the one that cop_key_i64 fills. An array of char is not accepted,
+ * because the NUL at the end of a text would become a part of the key. For the text that cop_key_uuid
+ * writes, pass std::string_view(text, 36).
+ */
+template <std::size_t Size> std::string_view bytes(const std::uint8_t (&array)[Size]) {
+    return {reinterpret_cast<const char *>(array), Size};
 }
 
 /** A client's partitioner. Copies are cheap, and any number of threads may share one. */

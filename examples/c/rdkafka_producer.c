@@ -1,9 +1,8 @@
 /* Sends a few records with librdkafka, placed as Java would: rdkafka_producer BOOTSTRAP TOPIC. */
 
-#include <copartition.h>
+#include <copartition_rdkafka.h>
 #include <librdkafka/rdkafka.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 static int failed;
@@ -22,21 +21,6 @@ static void on_delivery(rd_kafka_t *producer, const rd_kafka_message_t *message,
         len = (int)strlen(key);
     }
     printf("%.*s -> partition %d\n", len, key, (int)message->partition);
-}
-
-/* Lets copartition place the records of every topic; `state` has to outlive the producer. */
-static void place_like(const char *partitioner, rd_kafka_conf_t *conf, cop_rdkafka_state *state) {
-    cop_status status = cop_rdkafka_state_init(state, cop_partitioner_find(partitioner),
-                                               COP_UNASSIGNED_CLIENT, rd_kafka_msg_partitioner_random,
-                                               rd_kafka_topic_partition_available);
-    if (status != COP_STATUS_OK) {
-        fprintf(stderr, "%s\n", cop_status_message(status));
-        exit(2);
-    }
-    rd_kafka_topic_conf_t *topic_conf = rd_kafka_topic_conf_new();
-    rd_kafka_topic_conf_set_opaque(topic_conf, state);
-    rd_kafka_topic_conf_set_partitioner_cb(topic_conf, cop_rdkafka_partitioner);
-    rd_kafka_conf_set_default_topic_conf(conf, topic_conf);
 }
 
 static void produce(rd_kafka_t *producer, const char *topic, const char *key) {
@@ -58,9 +42,10 @@ int main(int argc, char **argv) {
 
     char why[512];
     rd_kafka_conf_t *conf = rd_kafka_conf_new();
-    /* Before other settings: those of topics that are made already would be lost. */
-    static cop_rdkafka_state state;
-    place_like("java", conf, &state);
+    if (cop_rdkafka_conf_set_partitioner(conf, "java", COP_UNASSIGNED_CLIENT, why, sizeof why)) {
+        fprintf(stderr, "%s\n", why);
+        return 2;
+    }
     if (rd_kafka_conf_set(conf, "bootstrap.servers", argv[1], why, sizeof why)) {
         fprintf(stderr, "%s\n", why);
         return 2;

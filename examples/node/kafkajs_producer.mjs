@@ -1,5 +1,7 @@
 // kafkajs that places as Java does: `node kafkajs_producer.mjs BOOTSTRAP TOPIC`.
 
+import assert from 'node:assert/strict'
+import { partition } from 'copartition'
 import { createPartitioner } from 'copartition/kafkajs'
 import kafkajs from 'kafkajs'
 
@@ -7,9 +9,16 @@ const [bootstrap, topic] = process.argv.slice(2)
 const kafka = new kafkajs.Kafka({ brokers: [bootstrap], logLevel: kafkajs.logLevel.ERROR })
 const producer = kafka.producer({ createPartitioner: createPartitioner('java') })
 
+const admin = kafka.admin()
+await admin.connect()
+const { topics } = await admin.fetchTopicMetadata({ topics: [topic] })
+const partitions = topics[0].partitions.length
+await admin.disconnect()
+
 await producer.connect()
 for (const key of ['user-1', 'user-2', 'user-3', 'user-4', 'user-5', 'user-6', null, '']) {
-  const [{ partition }] = await producer.send({ topic, messages: [{ key, value: 'paid' }] })
-  console.log(`${key === '' ? 'empty key' : (key ?? 'no key')} -> partition ${partition}`)
+  const [report] = await producer.send({ topic, messages: [{ key, value: 'paid' }] })
+  assert.equal(report.partition, partition(key, partitions, 'java') ?? report.partition)
+  console.log(`${key === '' ? 'empty key' : (key ?? 'no key')} -> partition ${report.partition}`)
 }
 await producer.disconnect()

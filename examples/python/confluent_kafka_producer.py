@@ -18,11 +18,15 @@ def delivered(error: KafkaError | None, message: Message) -> None:
     name = "no key" if key is None else key.decode() or "empty key"
     if error is None:
         print(f"{name} -> partition {message.partition()}")
+        expected = copartition.partition(message.key(), partitions, "java")
+        if expected not in (None, message.partition()):
+            failed.append(f"{message.key()!r} is on {message.partition()}, not on {expected}")
     else:
         failed.append(f"{name}: {error}")
 
 
 producer = copartition.confluent.Producer({"bootstrap.servers": bootstrap}, partitioner="java")
+partitions = len(producer.list_topics(topic, timeout=30).topics[topic].partitions)
 for number in range(1, 7):
     producer.produce(topic, value="hello", key=f"user-{number}", on_delivery=delivered)
 producer.produce(topic, value="hello", on_delivery=delivered)

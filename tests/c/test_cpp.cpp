@@ -32,6 +32,10 @@ int main() {
     CHECK(java.partition(copartition::bytes(std::array<unsigned char, 1>{'a'}), 6) ==
           java.partition("a", 6));
 
+    std::uint8_t number[8];
+    cop_key_i64(42, number);
+    CHECK(java.partition(copartition::bytes(number), 12) == 4);
+
     // In C, the pointers of these would mean no key.
     CHECK(java.partition(std::string_view(), 12) == 9);
     CHECK(java.partition(copartition::bytes(std::vector<std::uint8_t>()), 12) == 9);

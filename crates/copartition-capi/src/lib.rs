@@ -31,6 +31,7 @@ mod key;
 mod assign;
 
 mod rdkafka;
+mod rdkafka_callback;
 
 pub use assign::{
     cop_round_robin, cop_round_robin_partition, cop_sticky_cache, cop_sticky_cache_on_new_batch,
@@ -56,5 +57,6 @@ pub use rdkafka::{
     cop_rdkafka_available, cop_rdkafka_partitioner, cop_rdkafka_random, cop_rdkafka_state,
     cop_rdkafka_state_init, cop_unassigned, rd_kafka_topic_s,
 };
+pub use rdkafka_callback::{cop_rdkafka_callback, cop_rdkafka_callback_find};
 pub use status::{cop_status, cop_status_message};
 pub use version::cop_version;

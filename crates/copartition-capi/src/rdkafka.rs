@@ -5,7 +5,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use copartition::assign::UnassignedTopic;
 use copartition::hash::murmur2;
-use copartition::{PartitionCount, Partitioner, Placement, Unassigned};
+use copartition::librdkafka::{self, NO_PARTITION};
+use copartition::{DropIn, Partitioner, Unassigned};
 
 use crate::bytes::bytes;
 use crate::cop_status;
@@ -15,7 +16,8 @@ use crate::cop_status;
 /// The numbers are stable: new ones are added at the end.
 #[repr(C)]
 pub enum cop_unassigned {
-    /// librdkafka chooses: a random partition that has a leader.
+    /// librdkafka chooses: a random partition that has a leader. A partitioner that is itself a round
+    /// robin or sticky, such as "java:round_robin", keeps that order.
     Client = 0,
     /// One partition after the other.
     RoundRobin = 1,
@@ -76,6 +78,9 @@ pub struct cop_rdkafka_state {
 
 /// Prepares a state for cop_rdkafka_partitioner.
 ///
+/// Prefer copartition_rdkafka.h. This state must be the topic's opaque pointer, which librdkafka's C++
+/// classes replace with their own.
+///
 /// `partitioner` is a result of cop_partitioner_find; `unassigned` a cop_unassigned. `random` is
 /// librdkafka's rd_kafka_msg_partitioner_random, and may be NULL with COP_UNASSIGNED_ROUND_ROBIN
 /// and COP_UNASSIGNED_ERROR. `available` is rd_kafka_topic_partition_available, or NULL to skip no
@@ -109,20 +114,15 @@ pub unsafe extern "C" fn cop_rdkafka_state_init(
     if state.is_null() {
         return cop_status::NullPointer;
     }
-    let Some(choice) = choice(unassigned) else {
-        return cop_status::UnknownUnassigned;
-    };
-    if matches!(choice, Unassigned::Client | Unassigned::Sticky) && random.is_none() {
-        return cop_status::NullPointer;
+    if let Err(status) = Settings::new(partitioner, unassigned, random, available) {
+        return status;
     }
-    // Hashed, since many clocks advance in steps that are multiples of 2, 4 or 8.
-    let counter = murmur2(&now().as_nanos().to_le_bytes());
     let started = cop_rdkafka_state {
         partitioner: ptr::from_ref(partitioner),
         unassigned,
         random,
         available,
-        counter,
+        counter: first_turn(),
         sticky: 0,
         sticky_until: 0,
     };
@@ -154,9 +154,6 @@ pub unsafe extern "C" fn cop_rdkafka_partitioner(
     msg_opaque: *mut c_void,
 ) -> i32 {
     let state = rkt_opaque.cast::<cop_rdkafka_state>();
-    let Some(n) = PartitionCount::new(partitions.cast_unsigned()) else {
-        return NO_PARTITION;
-    };
     if state.is_null() {
         return NO_PARTITION;
     }
@@ -165,72 +162,113 @@ pub unsafe extern "C" fn cop_rdkafka_partitioner(
     let (partitioner, unassigned, random, available) = unsafe {
         ((*state).partitioner.as_ref(), (*state).unassigned, (*state).random, (*state).available)
     };
-    let (Some(partitioner), Some(unassigned)) = (partitioner, choice(unassigned)) else {
+    let settings = partitioner.map(|by| Settings::new(by, unassigned, random, available));
+    let Some(Ok(settings)) = settings else {
         return NO_PARTITION;
     };
-    // SAFETY: the caller passes NULL or `len` readable bytes.
-    let key = unsafe { bytes(key, len) };
-    match partitioner.place(key, n) {
-        Placement::Partition(partition) => return partition.cast_signed(),
-        Placement::Refused => return NO_PARTITION,
-        Placement::Unassigned => {}
-    }
-    let draw = || {
-        random.map_or(NO_PARTITION, |random| {
-            // SAFETY: these are the arguments that librdkafka passes to its own partitioners.
-            unsafe { random(rkt, ptr::null(), 0, partitions, rkt_opaque, msg_opaque) }
-        })
-    };
-    let is_available = |partition: u32| {
-        available.is_none_or(|available| {
-            // SAFETY: a partitioner may call it for the topic of its own call.
-            unsafe { available(rkt, partition.cast_signed()) != 0 }
-        })
-    };
     // SAFETY: `state` is valid, and from the first record on only this function writes to these.
-    let [counter, sticky, sticky_until] = unsafe {
+    let turns = || unsafe {
         [
             AtomicU32::from_ptr(&raw mut (*state).counter),
             AtomicU32::from_ptr(&raw mut (*state).sticky),
             AtomicU32::from_ptr(&raw mut (*state).sticky_until),
         ]
     };
-    let placed = match unassigned {
-        Unassigned::Client => return draw(),
-        Unassigned::Error => None,
-        Unassigned::RoundRobin => {
-            // Incremented first, so that no other thread gets the same turn.
-            let turn = counter.fetch_add(1, Relaxed);
-            let mut topic = UnassignedTopic { counter: turn, ..UnassignedTopic::default() };
-            let placed = topic.partition_where(unassigned, n, is_available, 0, draw);
-            let passed = topic.counter.wrapping_sub(turn).wrapping_sub(1);
-            if passed != 0 {
-                counter.fetch_add(passed, Relaxed);
-            }
-            placed
-        }
-        Unassigned::Sticky => {
-            // Two threads may both choose the next partition; the last choice stays.
-            let mut topic = UnassignedTopic {
-                sticky: sticky.load(Relaxed),
-                sticky_until: sticky_until.load(Relaxed).into(),
-                ..UnassignedTopic::default()
-            };
-            let before = topic;
-            let placed = topic.partition_where(unassigned, n, is_available, now_ms(), draw);
-            if topic != before {
-                sticky.store(topic.sticky, Relaxed);
-                sticky_until.store(topic.sticky_until as u32, Relaxed);
-            }
-            placed
-        }
-    };
-    placed.map_or(NO_PARTITION, u32::cast_signed)
+    let call = Call { settings: &settings, rkt, partitions, rkt_opaque, msg_opaque, turns };
+    // SAFETY: the caller passes NULL or `len` readable bytes.
+    call.partition(unsafe { bytes(key, len) })
 }
 
-/// Greater than any partition. With -1, RD_KAFKA_PARTITION_UA, the record would wait until it times
-/// out.
-const NO_PARTITION: i32 = i32::MAX;
+/// What a callback needs besides its arguments.
+#[derive(Clone, Copy)]
+pub(crate) struct Settings {
+    pub(crate) drop_in: DropIn,
+    pub(crate) random: cop_rdkafka_random,
+    pub(crate) available: cop_rdkafka_available,
+}
+
+impl Settings {
+    pub(crate) fn new(
+        partitioner: &'static Partitioner,
+        unassigned: u32,
+        random: cop_rdkafka_random,
+        available: cop_rdkafka_available,
+    ) -> Result<Self, cop_status> {
+        let choice = choice(unassigned).ok_or(cop_status::UnknownUnassigned)?;
+        if matches!(choice, Unassigned::Client | Unassigned::Sticky) && random.is_none() {
+            return Err(cop_status::NullPointer);
+        }
+        Ok(Self { drop_in: DropIn::new(partitioner, choice), random, available })
+    }
+}
+
+/// A call from librdkafka that is still running.
+pub(crate) struct Call<'a, F> {
+    pub(crate) settings: &'a Settings,
+    pub(crate) rkt: *const rd_kafka_topic_s,
+    pub(crate) partitions: i32,
+    pub(crate) rkt_opaque: *mut c_void,
+    pub(crate) msg_opaque: *mut c_void,
+    /// Finds the topic's `counter`, `sticky` and `sticky_until`, as in a `cop_rdkafka_state`.
+    pub(crate) turns: F,
+}
+
+impl<'a, F: Fn() -> [&'a AtomicU32; 3]> Call<'a, F> {
+    pub(crate) fn partition(&self, key: Option<&[u8]>) -> i32 {
+        librdkafka::partition(self.settings.drop_in, key, self.partitions, self)
+    }
+}
+
+impl<'a, F: Fn() -> [&'a AtomicU32; 3]> librdkafka::Topic for Call<'a, F> {
+    fn is_available(&self, partition: u32) -> bool {
+        self.settings.available.is_none_or(|available| {
+            // SAFETY: a partitioner may call it for the topic of its own call.
+            unsafe { available(self.rkt, partition.cast_signed()) != 0 }
+        })
+    }
+
+    fn draw(&self) -> i32 {
+        let Self { rkt, partitions, rkt_opaque, msg_opaque, .. } = *self;
+        self.settings.random.map_or(0, |random| {
+            // SAFETY: these are the arguments that librdkafka passes to its own partitioners.
+            unsafe { random(rkt, ptr::null(), 0, partitions, rkt_opaque, msg_opaque) }
+        })
+    }
+
+    /// The state has 32 bits for a time. They overflow every 49 days, and a sticky partition then ends
+    /// early.
+    fn now_ms(&self) -> u64 {
+        u64::from(now().as_millis() as u32)
+    }
+
+    fn update(&self, advance: impl Fn(&mut UnassignedTopic) -> Option<u32>) -> Option<u32> {
+        let [counter, sticky, sticky_until] = (self.turns)();
+        loop {
+            let before = UnassignedTopic {
+                counter: counter.load(Relaxed),
+                sticky: sticky.load(Relaxed),
+                sticky_until: sticky_until.load(Relaxed).into(),
+            };
+            let mut after = before;
+            let partition = advance(&mut after);
+            if after == before {
+                return partition;
+            }
+            if counter.compare_exchange(before.counter, after.counter, Relaxed, Relaxed).is_ok() {
+                // Two threads may both choose the next sticky partition. The last choice stays.
+                sticky.store(after.sticky, Relaxed);
+                sticky_until.store(after.sticky_until as u32, Relaxed);
+                return partition;
+            }
+        }
+    }
+}
+
+/// Returns where a round robin starts. The time is hashed, because many clocks advance in steps that
+/// are multiples of 2, 4 or 8.
+pub(crate) fn first_turn() -> u32 {
+    murmur2(&now().as_nanos().to_le_bytes())
+}
 
 /// Finds a choice by its number in C.
 const fn choice(unassigned: u32) -> Option<Unassigned> {
@@ -241,11 +279,6 @@ const fn choice(unassigned: u32) -> Option<Unassigned> {
         3 => Unassigned::Error,
         _ => return None,
     })
-}
-
-/// Milliseconds in 32 bits: they overflow every 49 days, and then a sticky partition ends early.
-fn now_ms() -> u64 {
-    u64::from(now().as_millis() as u32)
 }
 
 fn now() -> Duration {

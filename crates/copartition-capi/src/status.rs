@@ -27,6 +27,8 @@ pub enum cop_status {
     /// The partitioner is NULL: cop_partitioner_find did not find its name, and cop_partitioner_why
     /// says which names are near.
     UnknownPartitioner = 8,
+    /// The program already has 256 different callbacks for librdkafka.
+    TooManyCallbacks = 9,
 }
 
 /// Maps the errors that a column can have.
@@ -52,7 +54,7 @@ pub extern "C" fn cop_status_message(status: u32) -> *const c_char {
 }
 
 /// In the order of the numbers.
-static MESSAGES: [&CStr; 9] = [
+static MESSAGES: [&CStr; 10] = [
     c"ok",
     wanted!(ErrorId::PartitionCount),
     wanted!(ErrorId::Refused),
@@ -62,6 +64,7 @@ static MESSAGES: [&CStr; 9] = [
     wanted!(ErrorId::NullPointer),
     wanted!(ErrorId::UnknownUnassigned),
     wanted!(ErrorId::UnknownPartitioner),
+    c"a program can have 256 different callbacks: for more, pass each record its cop_partition",
 ];
 
 /// The core's text as C's, made at compile time.

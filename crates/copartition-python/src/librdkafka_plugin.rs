@@ -11,8 +11,8 @@ use std::num::NonZeroUsize;
 use std::sync::{Mutex, PoisonError};
 use std::{mem, ptr, slice};
 
-use copartition::assign::UnassignedTopics;
-use copartition::{PartitionCount, Placement, Unassigned};
+use copartition::assign::{UnassignedTopic, UnassignedTopics};
+use copartition::librdkafka;
 use pyo3::prelude::*;
 use pyo3::types::PyType;
 
@@ -102,7 +102,7 @@ struct Librdkafka {
     topic_conf_set_partitioner_cb: unsafe extern "C" fn(Handle, Callback),
     conf_set_default_topic_conf: unsafe extern "C" fn(Handle, Handle),
     topic_name: unsafe extern "C" fn(Handle) -> *const c_char,
-    msg_partitioner_random: Callback,
+    topic_partition_available: unsafe extern "C" fn(Handle, i32) -> c_int,
 }
 
 impl Librdkafka {
@@ -123,7 +123,7 @@ impl Librdkafka {
                 topic_conf_set_partitioner_cb: mem::transmute(at("topic_conf_set_partitioner_cb")?),
                 conf_set_default_topic_conf: mem::transmute(at("conf_set_default_topic_conf")?),
                 topic_name: mem::transmute(at("topic_name")?),
-                msg_partitioner_random: mem::transmute(at("msg_partitioner_random")?),
+                topic_partition_available: mem::transmute(at("topic_partition_available")?),
             })
         }
     }
@@ -196,9 +196,6 @@ unsafe extern "C" fn conf_init(conf: Handle, _: *mut Handle, _: *mut c_char, _: 
     0
 }
 
-/// Greater than any partition, so that the record fails. With -1 it would wait until it times out.
-const NO_PARTITION: i32 = i32::MAX;
-
 /// # Safety
 ///
 /// librdkafka calls it, with a valid topic, NULL or `len` bytes of a key, and the `opaque` that
@@ -209,27 +206,40 @@ unsafe extern "C" fn partition(
     len: usize,
     partitions: i32,
     opaque: Handle,
-    record: Handle,
+    _record: Handle,
 ) -> i32 {
-    let Some(n) = PartitionCount::new(partitions.cast_unsigned()) else { return NO_PARTITION };
     // SAFETY: librdkafka guarantees both, as above.
     let (state, bytes) = unsafe {
         (&*opaque.cast::<State>(), (!key.is_null()).then(|| slice::from_raw_parts(key, len)))
     };
-    match (state.drop_in.partitioner().place(bytes, n), state.drop_in.unassigned()) {
-        (Placement::Partition(partition), _) => partition.cast_signed(),
-        (Placement::Refused, _) | (_, Unassigned::Error) => NO_PARTITION,
-        // SAFETY: these are the arguments that librdkafka passes to its own partitioners.
-        (_, Unassigned::Client) => unsafe {
-            (state.librdkafka.msg_partitioner_random)(topic, key, len, partitions, opaque, record)
-        },
-        (_, Unassigned::RoundRobin | Unassigned::Sticky) => {
-            // SAFETY: the name lives as long as the topic, and reading it takes no lock.
-            let name = unsafe { CStr::from_ptr((state.librdkafka.topic_name)(topic)) };
-            let draw = || RandomState::new().hash_one(()) as i32;
-            let mut topics = state.topics.lock().unwrap_or_else(PoisonError::into_inner);
-            let placed = topics.partition(&name.to_string_lossy(), n, now_ms(), draw);
-            placed.map_or(NO_PARTITION, u32::cast_signed)
-        }
+    librdkafka::partition(state.drop_in, bytes, partitions, &Topic { handle: topic, state })
+}
+
+/// The topic of a callback that is still running.
+struct Topic<'a> {
+    handle: Handle,
+    state: &'a State,
+}
+
+impl librdkafka::Topic for Topic<'_> {
+    fn is_available(&self, partition: u32) -> bool {
+        let available = self.state.librdkafka.topic_partition_available;
+        // SAFETY: a partitioner may call this function for the topic of its own call.
+        unsafe { available(self.handle, partition.cast_signed()) != 0 }
+    }
+
+    fn draw(&self) -> i32 {
+        RandomState::new().hash_one(()) as i32
+    }
+
+    fn now_ms(&self) -> u64 {
+        now_ms()
+    }
+
+    fn update(&self, advance: impl Fn(&mut UnassignedTopic) -> Option<u32>) -> Option<u32> {
+        // SAFETY: the name lives as long as the topic, and reading it takes no lock.
+        let name = unsafe { CStr::from_ptr((self.state.librdkafka.topic_name)(self.handle)) };
+        let mut topics = self.state.topics.lock().unwrap_or_else(PoisonError::into_inner);
+        advance(topics.topic(&name.to_string_lossy(), || self.draw())?)
     }
 }

@@ -3,12 +3,12 @@ use std::hash::BuildHasher;
 use std::sync::{Mutex, PoisonError};
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use copartition::assign::UnassignedTopics;
-use copartition::{DropIn, Error, PartitionCount, Placement, Unassigned};
+use copartition::assign::{UnassignedTopic, UnassignedTopics};
+use copartition::{DropIn, Error, librdkafka};
 
 /// Any client's partitioner, for a producer of the `rdkafka` crate.
 ///
-/// [`Unassigned`] is where unassigned records go: `client` is librdkafka's own way, a random
+/// [`Unassigned`](copartition::Unassigned) is where unassigned records go: `client` is librdkafka's own way, a random
 /// partition that has a leader; `round_robin` and `sticky` work separately for each topic. A key
 /// that the partitioner refuses, or an unassigned record with `error`, fails with
 /// [`UnknownPartition`](rdkafka::types::RDKafkaErrorCode::UnknownPartition): from `send`, or in the
@@ -54,27 +54,6 @@ impl Partitioner {
     pub(crate) fn places_null_keys(&self) -> bool {
         !self.drop_in.leaves_null_key()
     }
-
-    fn place_unassigned(
-        &self,
-        topic: &str,
-        n: PartitionCount,
-        is_available: impl Fn(u32) -> bool,
-    ) -> Option<u32> {
-        match self.drop_in.unassigned() {
-            Unassigned::Client => {
-                // The same as rd_kafka_msg_partitioner_random, which cannot be called without the
-                // topic.
-                let [first, second] = [draw(), draw()].map(|draw| draw.unsigned_abs() % n.get());
-                Some(if is_available(first) { first } else { second })
-            }
-            Unassigned::Error => None,
-            Unassigned::RoundRobin | Unassigned::Sticky => {
-                let mut topics = self.unassigned.lock().unwrap_or_else(PoisonError::into_inner);
-                topics.partition_where(topic, n, is_available, now_ms(), draw)
-            }
-        }
-    }
 }
 
 impl From<DropIn> for Partitioner {
@@ -91,31 +70,34 @@ impl rdkafka::producer::Partitioner for Partitioner {
         partition_cnt: i32,
         is_partition_available: impl Fn(i32) -> bool,
     ) -> i32 {
-        let Ok(n) = PartitionCount::try_from(partition_cnt) else {
-            return NO_PARTITION;
-        };
-        let partition = match self.drop_in.partitioner().place(key, n) {
-            Placement::Partition(partition) => Some(partition),
-            Placement::Unassigned => {
-                let is_available = |partition: u32| is_partition_available(partition.cast_signed());
-                self.place_unassigned(topic_name, n, is_available)
-            }
-            Placement::Refused => None,
-        };
-        partition.map_or(NO_PARTITION, u32::cast_signed)
+        let topic = Topic { name: topic_name, is_partition_available, all: &self.unassigned };
+        librdkafka::partition(self.drop_in, key, partition_cnt, &topic)
     }
 }
 
-/// Greater than any partition, so that the record fails. With `PARTITION_UA`, -1, it would wait
-/// until it times out.
-const NO_PARTITION: i32 = i32::MAX;
-
-/// Returns 32 random bits: each `RandomState` has new keys.
-fn draw() -> i32 {
-    RandomState::new().hash_one(()) as i32
+struct Topic<'a, F> {
+    name: &'a str,
+    is_partition_available: F,
+    all: &'a Mutex<UnassignedTopics>,
 }
 
-fn now_ms() -> u64 {
-    let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    u64::try_from(now.as_millis()).unwrap_or_default()
+impl<F: Fn(i32) -> bool> librdkafka::Topic for Topic<'_, F> {
+    fn is_available(&self, partition: u32) -> bool {
+        (self.is_partition_available)(partition.cast_signed())
+    }
+
+    fn draw(&self) -> i32 {
+        // Each `RandomState` has new keys.
+        RandomState::new().hash_one(()) as i32
+    }
+
+    fn now_ms(&self) -> u64 {
+        let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+        u64::try_from(now.as_millis()).unwrap_or_default()
+    }
+
+    fn update(&self, advance: impl Fn(&mut UnassignedTopic) -> Option<u32>) -> Option<u32> {
+        let mut all = self.all.lock().unwrap_or_else(PoisonError::into_inner);
+        advance(all.topic(self.name, || self.draw())?)
+    }
 }

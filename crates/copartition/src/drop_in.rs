@@ -1,6 +1,8 @@
 //! Drop-in partitioners: one client's partitioner inside another client.
 
-use crate::{Error, NullKey, PARTITIONERS, PartitionCount, Partitioner, Placement, Rule};
+use crate::{
+    Assigner, Error, Keyed, NullKey, PARTITIONERS, PartitionCount, Partitioner, Placement, Rule,
+};
 
 /// What a drop-in partitioner does with records to which its partitioner assigns no partition.
 ///
@@ -83,7 +85,25 @@ pub struct DropIn {
 
 impl DropIn {
     /// Combines a partitioner and a choice.
+    ///
+    /// A partitioner that ignores keys and is a round robin or sticky keeps that order, unless the
+    /// choice is another one than [`Unassigned::Client`].
+    ///
+    /// ```
+    /// use copartition::{DropIn, Unassigned};
+    ///
+    /// assert_eq!(DropIn::named("java:round_robin", "client")?.unassigned(), Unassigned::RoundRobin);
+    /// assert_eq!(DropIn::named("java:uniform_sticky", "client")?.unassigned(), Unassigned::Sticky);
+    /// assert_eq!(DropIn::named("kafkajs", "client")?.unassigned(), Unassigned::Client);
+    /// # Ok::<(), copartition::Error>(())
+    /// ```
+    #[inline]
     pub const fn new(partitioner: &'static Partitioner, unassigned: Unassigned) -> Self {
+        let unassigned = match (partitioner.keyed(), unassigned) {
+            (Keyed::Ignored(Assigner::RoundRobin), Unassigned::Client) => Unassigned::RoundRobin,
+            (Keyed::Ignored(Assigner::Sticky), Unassigned::Client) => Unassigned::Sticky,
+            _ => unassigned,
+        };
         Self { partitioner, unassigned }
     }
 

@@ -49,6 +49,8 @@ mod group;
 pub mod hash;
 pub mod key;
 mod keys;
+#[doc(hidden)]
+pub mod librdkafka;
 mod partition_count;
 mod partitioner;
 mod rule;

@@ -3,13 +3,14 @@
 
 #![expect(clippy::unwrap_used, reason = "a test must stop if its data is invalid")]
 
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use copartition::assign::{
     BuiltIn, Partitions, RoundRobin, RoundRobinPartitioner, STICKY_LINGER_MS, StickyCache,
     UnassignedTopic, UnassignedTopics, java_partition_order,
 };
-use copartition::{PartitionCount, Unassigned};
+use copartition::{PartitionCount, Unassigned, librdkafka};
 
 #[expect(dead_code, reason = "its main reads stdin")]
 #[path = "../examples/obeys.rs"]
@@ -551,4 +552,42 @@ impl Draws {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         (self.0 >> 32) as i32
     }
+}
+
+/// A topic of librdkafka at one moment, in which only the first partitions have a leader.
+struct PartlyLed<'a> {
+    state: &'a RefCell<UnassignedTopic>,
+    leaders: u32,
+    now_ms: u64,
+}
+
+impl librdkafka::Topic for PartlyLed<'_> {
+    fn is_available(&self, partition: u32) -> bool {
+        partition < self.leaders
+    }
+
+    fn draw(&self) -> i32 {
+        0
+    }
+
+    fn now_ms(&self) -> u64 {
+        self.now_ms
+    }
+
+    fn update(&self, advance: impl Fn(&mut UnassignedTopic) -> Option<u32>) -> Option<u32> {
+        advance(&mut self.state.borrow_mut())
+    }
+}
+
+#[test]
+fn a_round_robin_in_librdkafka_skips_a_partition_only_after_the_leaders_have_loaded() {
+    let drop_in = copartition::DropIn::named("java:round_robin", "client").unwrap();
+    let state = &RefCell::default();
+    let four = |leaders, now_ms| {
+        let topic = PartlyLed { state, leaders, now_ms };
+        [(); 4].map(|()| librdkafka::partition(drop_in, Some(b"key"), 4, &topic))
+    };
+    assert_eq!(four(0, 5_000), [0, 1, 2, 3]);
+    assert_eq!(four(3, 5_001), [0, 1, 2, 3]);
+    assert_eq!(four(3, 5_100), [0, 1, 2, 0]);
 }

@@ -48,7 +48,9 @@ pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
     let system = System::of(target);
     let lib = prefix.join("lib");
     notices::C.ship(workspace, &prefix.join("share/doc/copartition"))?;
-    for header in ["copartition.h", "copartition.hpp"] {
+    for header in
+        ["copartition.h", "copartition.hpp", "copartition_rdkafka.h", "copartition_rdkafka.hpp"]
+    {
         copy(&workspace.path("include").join(header), &prefix.join("include").join(header))?;
     }
     install_static(workspace, target, &lib)?;

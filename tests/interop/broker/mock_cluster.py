@@ -16,14 +16,19 @@ def call(name, returns, *arguments):
 
 
 @contextlib.contextmanager
-def mock_cluster(errors):
-    """Yields the address of a cluster. `errors` has each topic with the error in its metadata."""
+def mock_cluster(errors, without_leader=()):
+    """Yields the address of a cluster. `errors` has each topic with the error in its metadata.
+
+    Each topic has three partitions, and those in `without_leader` have no leader.
+    """
     client = POINTER(call("new", POINTER, 0, None, None, ctypes.c_size_t(0)))
     cluster = POINTER(call("mock_cluster_new", POINTER, client, 1))
     try:
         for topic, error in errors.items():
             assert call("mock_topic_create", NUMBER, cluster, topic.encode(), 3, 1) == 0
             call("mock_topic_set_error", None, cluster, topic.encode(), error)
+            for partition in without_leader:
+                call("mock_partition_set_leader", NUMBER, cluster, topic.encode(), partition, -1)
         yield call("mock_cluster_bootstraps", TEXT, cluster).decode()
     finally:
         call("mock_cluster_destroy", None, cluster)

@@ -8,6 +8,9 @@ from collections import Counter
 
 import pytest
 from drop_in_programs import JAVA, Program, Record, each_drop_in, lies_of, run, went_through
+from mock_cluster import mock_cluster
+
+import copartition.confluent
 
 N = 6
 KEYS = [b"user-%d" % n for n in range(50)]
@@ -53,6 +56,17 @@ def test_round_robin_from_many_threads_gives_each_partition_the_same(new_topic, 
 
 
 @each_drop_in
+def test_a_partitioner_that_is_a_round_robin_needs_no_option(new_topic, program):
+    sent = [Record(b"key" if n % 3 else None, f"{n}") for n in range(10 * N)]
+    with Program(program, new_topic(N), "java:round_robin") as running:
+        running.send([Record(None, f"named-{n}", n) for n in range(N)])
+        running.wait_for(lambda fates: len(fates) == N, f"{N} answers")
+        running.send(sent)
+        fates = running.end()
+    assert Counter(fates[it.value]["partition"] for it in sent) == dict.fromkeys(range(N), 10)
+
+
+@each_drop_in
 def test_a_record_that_may_not_be_unassigned_is_an_error_and_holds_no_other_up(
     new_topic, program, belongs
 ):
@@ -67,3 +81,17 @@ def test_a_record_that_may_not_be_unassigned_is_an_error_and_holds_no_other_up(
         else:
             assert fate["partition"] == belongs[record.key]
     went_through("error", program)
+
+
+def test_confluent_kafka_skips_a_partition_without_a_leader():
+    with mock_cluster({"orders": 0}, without_leader=[1]) as address:
+        conf = {"bootstrap.servers": address}
+        producer = copartition.confluent.Producer(conf, unassigned="round_robin")
+        for partition in (0, 2):
+            producer.produce("orders", partition=partition)
+        assert producer.flush(30) == 0
+        counts = Counter()
+        for _ in range(60):
+            producer.produce("orders", on_delivery=lambda _, it: counts.update([it.partition()]))
+        producer.flush(30)
+        assert counts == {0: 30, 2: 30}

@@ -3,8 +3,9 @@ use std::ptr::{from_ref, null, null_mut};
 
 use copartition::Partitioner;
 use copartition_capi::{
-    COP_UNASSIGNED, cop_rdkafka_partitioner, cop_rdkafka_random, cop_rdkafka_state,
-    cop_rdkafka_state_init, cop_status, cop_unassigned, rd_kafka_topic_s,
+    COP_UNASSIGNED, cop_rdkafka_callback, cop_rdkafka_callback_find, cop_rdkafka_partitioner,
+    cop_rdkafka_random, cop_rdkafka_state, cop_rdkafka_state_init, cop_status, cop_unassigned,
+    rd_kafka_topic_s,
 };
 
 use crate::vectors::{Comparison, LEAST_PLACEMENTS, bytes, file, list, number, placements};
@@ -121,4 +122,31 @@ fn call_back(state: &mut cop_rdkafka_state, key: Option<&[u8]>, n: i32) -> i32 {
     let state = std::ptr::from_mut(state).cast();
     // SAFETY: the key and the state are valid during the call; `last` does not use the topic.
     unsafe { cop_rdkafka_partitioner(null(), key, len, n, state, null_mut()) }
+}
+
+#[test]
+fn callbacks_are_reused_keep_topics_apart_and_run_out_with_a_status() {
+    let callback = |by, unassigned| {
+        let mut found = cop_rdkafka_callback { function: None, places_null_keys: false };
+        // SAFETY: the result is writable.
+        let status = unsafe {
+            cop_rdkafka_callback_find(Some(by), unassigned, Some(last), None, &raw mut found)
+        };
+        let function = found.function.ok_or(status)?;
+        Ok(move |topic: usize| {
+            let (rkt, key) = (std::ptr::without_provenance(topic), from_ref(b"user-3").cast());
+            // SAFETY: the key is valid, and `last` does not use the topic.
+            unsafe { function(rkt, key, 6, 6, null_mut(), null_mut()) }
+        })
+    };
+    let (java, in_turn) =
+        (callback(find("java"), 0), callback(find("java:round_robin"), 0).unwrap());
+    let turns: Vec<[i32; 2]> = (0..6).map(|_| [64, 128].map(in_turn)).collect();
+    assert!(turns.windows(2).all(|pair| pair[0].map(|it| (it + 1) % 6) == pair[1]), "{turns:?}");
+
+    let others = copartition::PARTITIONERS.iter().flat_map(|by| [2, 3].map(|it| callback(by, it)));
+    let statuses: Vec<Option<cop_status>> = others.map(Result::err).collect();
+    assert_eq!(statuses.iter().filter(|status| status.is_none()).count(), 254);
+    assert_eq!(statuses.last(), Some(&Some(cop_status::TooManyCallbacks)));
+    assert_eq!([java, callback(find("java"), 0)].map(|it| it.unwrap()(64)), [5, 5]);
 }

@@ -10,7 +10,7 @@ use crate::vectors::{Comparison, bytes, file, list};
 use crate::{UNTOUCHED, find, look_up, partition, pointer, written};
 
 /// The numbers must stay as they are, since compiled programs use them.
-const STATUSES: [(cop_status, u32, &str, &str); 9] = [
+const STATUSES: [(cop_status, u32, &str, &str); 10] = [
     (cop_status::Ok, 0, "", "ok"),
     (
         cop_status::PartitionCount,
@@ -35,6 +35,12 @@ const STATUSES: [(cop_status, u32, &str, &str); 9] = [
         "unassigned must be client, round_robin, sticky or error",
     ),
     (cop_status::UnknownPartitioner, 8, "unknown_partitioner", "unknown partitioner"),
+    (
+        cop_status::TooManyCallbacks,
+        9,
+        "too_many_callbacks",
+        "a program can have 256 different callbacks: for more, pass each record its cop_partition",
+    ),
 ];
 
 #[test]
@@ -42,7 +48,7 @@ fn every_status_keeps_its_number_and_text() {
     for (status, number, _, text) in STATUSES {
         assert_eq!((status as u32, message(number)), (number, text));
     }
-    assert_eq!([message(9), message(u32::MAX)], ["unknown status"; 2]);
+    assert_eq!([message(10), message(u32::MAX)], ["unknown status"; 2]);
     let choices = [
         cop_unassigned::Client,
         cop_unassigned::RoundRobin,

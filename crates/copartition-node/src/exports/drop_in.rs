@@ -45,7 +45,7 @@ fn open_drop_in(
         let needs_count = by.dividend(Some(b"key")).is_err_and(|why| why.id() == ErrorId::NoHash);
         Ok(List(vec![
             Value::new(env, handle::of_drop_in(by, unassigned))?,
-            Value::new(env, unassigned.name())?,
+            Value::new(env, drop_in.unassigned().name())?,
             Value::new(env, needs_count)?,
             Value::new(env, interval.unwrap_or(REFRESH_INTERVAL))?,
             Value::new(env, drop_in.leaves_null_key())?,

@@ -191,7 +191,12 @@ impl UnassignedTopics {
     }
 
     /// Finds the topic, or starts it; `None` for `client` and `error`, which place nothing.
-    fn topic(&mut self, name: &str, draw: impl FnOnce() -> i32) -> Option<&mut UnassignedTopic> {
+    #[doc(hidden)]
+    pub fn topic(
+        &mut self,
+        name: &str,
+        draw: impl FnOnce() -> i32,
+    ) -> Option<&mut UnassignedTopic> {
         if matches!(self.unassigned, Unassigned::Client | Unassigned::Error) {
             return None;
         }

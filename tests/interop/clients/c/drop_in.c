@@ -3,7 +3,7 @@
  * The broker suite's program for librdkafka; tests/README.md has its protocol. `-` for both names is
  * librdkafka without us. */
 
-#include <copartition.h>
+#include <copartition_rdkafka.h>
 #include <librdkafka/rdkafka.h>
 
 #include <pthread.h>
@@ -141,24 +141,16 @@ static void *serve_reports(void *producer) {
     return NULL;
 }
 
-/* Drops the partitioner in. Before the settings: the topic's would be lost with the old topic_conf. */
 static void drop_in(rd_kafka_conf_t *conf, const char *partitioner, const char *unassigned) {
     static const char *const names[] = {"client", "round_robin", "sticky", "error"};
-    static cop_rdkafka_state state;
     uint32_t choice = 0;
     while (choice < 4 && strcmp(unassigned, names[choice]) != 0) {
         choice++;
     }
-    cop_status status = cop_rdkafka_state_init(&state, cop_partitioner_find(partitioner), choice,
-                                               rd_kafka_msg_partitioner_random,
-                                               rd_kafka_topic_partition_available);
-    if (status != COP_STATUS_OK) {
-        die(cop_status_message(status));
+    char why[512];
+    if (cop_rdkafka_conf_set_partitioner(conf, partitioner, choice, why, sizeof why)) {
+        die(why);
     }
-    rd_kafka_topic_conf_t *topic_conf = rd_kafka_topic_conf_new();
-    rd_kafka_topic_conf_set_opaque(topic_conf, &state);
-    rd_kafka_topic_conf_set_partitioner_cb(topic_conf, cop_rdkafka_partitioner);
-    rd_kafka_conf_set_default_topic_conf(conf, topic_conf);
     set(conf, "sticky.partitioning.linger.ms", "0");
 }
 

@@ -1,0 +1,80 @@
+"""Each way to send from C and C++, as docs/drop-in/librdkafka.md describes it.
+
+The programs run on this machine's librdkafka, and on the newest one, from confluent-kafka's wheel.
+That wheel has no C++ classes, so those are always this machine's.
+"""
+
+import os
+import subprocess
+from pathlib import Path
+
+import confluent_kafka
+import pytest
+from drop_in_programs import DROP_INS
+from kafka_broker import TARGET
+
+pytestmark = pytest.mark.skipif(
+    all(it["name"] != "librdkafka" for it in DROP_INS), reason="needs librdkafka-dev"
+)
+
+N = 12
+KEYS = [b"", "café".encode(), *(b"order-%d" % number for number in range(58))]
+SOURCES = Path(__file__).parents[1] / "clients/c"
+COMPILERS = {"ways.c": ["cc", "-std=c99"], "ways.cpp": ["c++", "-std=c++17"]}
+each_way = pytest.mark.parametrize("way", ["name", "handle", "copied", "own"])
+
+
+@pytest.fixture(scope="module", params=COMPILERS)
+def program(request, tmp_path_factory):
+    built, prefix = tmp_path_factory.mktemp("ways") / "ways", TARGET / "stage/c"
+    command = [*COMPILERS[request.param], "-Wall", "-Wextra", "-Werror", SOURCES / request.param]
+    command += [f"-I{prefix}/include", f"-L{prefix}/lib", f"-Wl,-rpath,{prefix}/lib"]
+    subprocess.run([*command, "-lcopartition", "-lrdkafka++", "-lrdkafka", "-o", built], check=True)
+    return built
+
+
+@pytest.fixture(params=["installed", "newest"])
+def send(request, program, new_topic):
+    """Returns the partition of each key, and how many the program's own check found misplaced."""
+    [newest] = Path(confluent_kafka.__file__).parent.with_suffix(".libs").glob("librdkafka-*")
+    preload = {"LD_PRELOAD": str(newest)} if request.param == "newest" else {}
+
+    def run(way, partitioner, keys=KEYS):
+        topic = new_topic(N)
+        version, misplaced = subprocess.check_output(
+            [program, topic.bootstrap_servers, topic.name, str(N), way, partitioner],
+            input=b"".join(key + b"\n" for key in keys),
+            env=os.environ | preload,
+        ).split()
+        assert not preload or version.decode() == confluent_kafka.libversion()[0]
+        return [record.partition for record in topic.read()], int(misplaced)
+
+    return run
+
+
+@pytest.fixture(scope="module")
+def by_kafka_python(new_topic):
+    topic = new_topic(N)
+    topic.send(KEYS)
+    return [record.partition for record in topic.read()]
+
+
+@each_way
+@pytest.mark.parametrize("partitioner", ["java", "setting"])
+def test_keys_go_where_kafka_python_puts_them(send, by_kafka_python, way, partitioner):
+    assert send(way, partitioner) == (by_kafka_python, 0)
+
+
+def test_the_check_of_the_manual_finds_a_forgotten_topic_configuration(send, by_kafka_python):
+    partitions, misplaced = send("forgotten", "java")
+    assert misplaced == sum(map(int.__ne__, partitions, by_kafka_python)) > 40
+
+
+def test_null_keys_reach_a_partitioner_that_hashes_them(send, by_kafka_python):
+    partitions, _ = send("own", "librdkafka:murmur2", [b"null"] * 20)
+    assert partitions == [by_kafka_python[KEYS.index(b"")]] * 20
+
+
+def test_an_unknown_name_gets_the_nearest_one(program):
+    done = subprocess.run([program, "", "", "1", "name", "jaba"], capture_output=True, check=False)
+    assert (done.returncode, done.stderr) == (2, b'unknown partitioner "jaba", did you mean java?')
