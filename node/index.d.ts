@@ -447,6 +447,8 @@ export interface Settings {
   versionNote: string | null
   /** The same for a version in the name of the other partitioner. */
   likeVersionNote: string | null
+  /** What else must be true for the client to match, as the words after "only if"; null if the setting is enough. */
+  condition: string | null
 }
 
 /**

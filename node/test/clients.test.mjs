@@ -56,7 +56,8 @@ test('a client that changed has a row for each range of versions', () => {
 })
 
 test('a setting is found', () => {
-  const { hook, ...found } = settings('librdkafka', 'BuiltInPartitioner')
+  const { hook, condition, ...found } = settings('librdkafka', 'BuiltInPartitioner')
+  assert.match(condition, /rd_kafka_topic_new/)
   assert.equal(typeof hook, 'string')
   assert.deepEqual(found, {
     client: 'librdkafka',
@@ -66,12 +67,15 @@ test('a setting is found', () => {
     written: 'partitioner=murmur2_random',
     since: '0.11.5',
     partitioner: 'librdkafka:murmur2_random',
-    dropIn: 'cop_rdkafka_partitioner, with a cop_rdkafka_state of cop_partitioner_find("java")',
+    dropIn:
+      'cop_rdkafka_conf_set_partitioner(conf, "java", COP_UNASSIGNED_CLIENT, why, sizeof why)\n' +
+      '/* Make each topic configuration with rd_kafka_default_topic_conf_dup(producer). */',
     emptyKeyDiffers: null,
     nullKeyDiffers: ['sticky', 'built_in'],
     versionNote: null,
     likeVersionNote: null,
   })
+  assert.equal(settings('kafkajs', 'materialize').dropIn, null)
   assert.deepEqual(settings('sarama', 'librdkafka').emptyKeyDiffers, ['hashed', 'sticky'])
 })
 

@@ -1,6 +1,6 @@
 //! The setting that makes one client match another.
 
-use copartition::{ErrorId, MatchingSetting, Partitioner, drop_in, hook};
+use copartition::{Client, ErrorId, MatchingSetting, Partitioner, drop_in, hook};
 use pyo3::IntoPyObjectExt;
 use pyo3::prelude::*;
 use pyo3::types::PyString;
@@ -63,11 +63,15 @@ pub(crate) struct Settings {
     /// The same for a version in the name of the other partitioner.
     #[pyo3(get)]
     like_version_note: Option<String>,
+    /// What else must be true for the client to match, as the words after "only if"; `None` if the
+    /// setting is enough.
+    #[pyo3(get)]
+    condition: Option<&'static str>,
     /// The names as they were given, where a note depends on how they are written.
     asked: Option<(String, String)>,
 }
 
-const FIELDS: [&str; 13] = [
+const FIELDS: [&str; 14] = [
     "client",
     "version",
     "like",
@@ -81,6 +85,7 @@ const FIELDS: [&str; 13] = [
     "null_key_differs",
     "version_note",
     "like_version_note",
+    "condition",
 ];
 
 #[pymethods]
@@ -137,6 +142,7 @@ pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> Py
         null_key_differs: found.null_key_differs(),
         version_note: found.version_note.map(|note| note.to_string()),
         like_version_note: found.like_version_note.map(|note| note.to_string()),
+        condition: found.row.and_then(Client::condition),
         asked: any_note.map(|_| (client_name.into(), like.into())),
     })
 }

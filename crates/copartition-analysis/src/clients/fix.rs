@@ -32,6 +32,9 @@ pub struct RemedySetting {
     /// The first version of these clients that has it; an older one must be updated first. Null if all
     /// known versions have it.
     pub since: Option<&'static str>,
+    /// What else must be true for the client to match, as the words after "only if"; null if the
+    /// setting is enough.
+    pub condition: Option<&'static str>,
     /// The clients that take it.
     pub clients: Vec<&'static str>,
 }
@@ -48,10 +51,16 @@ impl Fix {
             let (Some(written), since, client) = (set.written, set.since, set.client) else {
                 continue;
             };
-            match found.iter_mut().find(|it| (it.written, it.since) == (written, since)) {
+            let condition = set.condition;
+            let is_same = |it: &&mut RemedySetting| {
+                (it.written, it.since, it.condition) == (written, since, condition)
+            };
+            match found.iter_mut().find(is_same) {
                 Some(setting) if setting.clients.contains(&client) => {}
                 Some(setting) => setting.clients.push(client),
-                None => found.push(RemedySetting { written, since, clients: vec![client] }),
+                None => {
+                    found.push(RemedySetting { written, since, condition, clients: vec![client] })
+                }
             }
         }
         Self { rule, like, settings: found }
@@ -114,6 +123,17 @@ impl RemedySetting {
         self.clients.join(", ") + &since.unwrap_or_default()
     }
 
+    /// Says what else must be true for the setting to work.
+    pub(crate) fn only_if(&self) -> Option<String> {
+        self.condition.map(|condition| format!("it works only if {condition}"))
+    }
+
+    /// Returns the setting with its condition, for use in a sentence.
+    pub(crate) fn in_sentence(&self) -> String {
+        let condition = self.only_if().map(|condition| format!(" ({condition})"));
+        format!("{}{}", self.written, condition.unwrap_or_default())
+    }
+
     /// Tells `who` has to set what, ready to be pasted, as names and values. Most of them use `client`.
     pub(crate) fn facts(
         settings: &[Self],
@@ -128,8 +148,10 @@ impl RemedySetting {
             ),
             false => format!("set this in {who}, to match {like}:"),
         }];
-        let first = settings.iter().take(MOST_SETTINGS);
-        lines.extend(first.map(|set| format!("{}  ({})", set.written, set.who())));
+        for set in settings.iter().take(MOST_SETTINGS) {
+            lines.push(format!("{}  ({})", set.written, set.who()));
+            lines.extend(set.only_if().map(|condition| format!("({condition})")));
+        }
         if settings.len() > MOST_SETTINGS {
             lines.push(format!("other clients: copartition settings CLIENT --like {like}"));
         }

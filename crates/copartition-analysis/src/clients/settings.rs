@@ -9,6 +9,7 @@ use super::{is_unassigned, policy};
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::deprecated;
 use crate::health::Status;
+use crate::key::input_note;
 use crate::report::{Block, Mood, Report};
 
 /// The setting that makes a client put every key where another partitioner does.
@@ -35,6 +36,9 @@ pub struct Settings {
     pub written: Option<&'static str>,
     /// The first version of the client with which this setting matches; null if all known ones do.
     pub since: Option<&'static str>,
+    /// What else must be true for the client to match, as the words after "only if"; null if the
+    /// setting is enough.
+    pub condition: Option<&'static str>,
     /// The partitioner that it gives the client; null where there is no such setting.
     pub partitioner: Option<&'static str>,
     /// Where the client accepts code that does this, in the client's own words; null if it accepts
@@ -110,6 +114,7 @@ pub fn settings(client: &str, like: &str) -> Result<Settings, Error> {
         possible,
         written: row.map(|row| row.written),
         since,
+        condition: row.and_then(Client::condition),
         partitioner: set.map(Partitioner::name),
         hook: hook(client),
         drop_in: drop_in(client, like),
@@ -191,6 +196,7 @@ impl Answer for Settings {
             let verdict = format!("no setting makes {name} match {like}");
             let mut report = Report::new(title, verdict, Mood::Differs);
             report.facts(self.hook.map(|hook| ("needs code", hook.into())));
+            report.facts(Partitioner::find(like).and_then(input_note).map(|note| ("note", note)));
             if let Some(drop_in) = &self.drop_in {
                 let what = if drop_in.contains('\n') { "these lines do" } else { "this line does" };
                 report.paragraph(format!("With copartition installed, {what} it:"));
@@ -227,6 +233,7 @@ impl Answer for Settings {
             true => report.facts([("the default is", written.into())]),
             false => report.put(Block::Code(pasted(written))),
         }
+        report.facts(self.condition.map(|condition| ("only if", condition.into())));
         report.facts(input_condition(row.partitioner, like));
         let earlier = row.earlier_default().filter(|_| row.default && self.since.is_some());
         if let Some(earlier) = earlier.filter(|_| self.possible) {

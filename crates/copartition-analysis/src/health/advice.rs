@@ -326,7 +326,7 @@ fn setting(fix: &Fix) -> String {
     let (whose, like) = (fix.whose(), fix.like.name());
     let is_theirs = |it: &&RemedySetting| it.clients.iter().any(|name| whose.starts_with(name));
     match fix.settings.iter().find(is_theirs) {
-        Some(first) => format!("{} makes the {whose} producers match {like}", first.written),
+        Some(first) => format!("{} makes the {whose} producers match {like}", first.in_sentence()),
         None => format!("copartition settings {whose} --like {like} shows how to match {like}"),
     }
 }
@@ -367,7 +367,7 @@ fn settings(found: &Identification, are_keys_unique: bool) -> Vec<(String, Strin
             format!("other clients: copartition settings CLIENT --like {}", fix.like.name());
         facts.retain(|(_, text)| *text != others);
         facts.push((String::new(), undone.unwrap_or_default() + &others));
-        let setting = other.settings.first().map(|it| format!(" ({})", it.written));
+        let setting = other.settings.first().map(|it| format!(": {}", it.in_sentence()));
         let text = format!(
             "if the topic is joined with one that {like} wrote, change the {whose} producers instead{}. \
              They wrote {} of the records, and most of their keys then move",

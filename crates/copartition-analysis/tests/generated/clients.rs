@@ -67,6 +67,7 @@ pub(crate) fn like_java() -> String {
         let matches = match default.partitioner().unwrap().keyed() {
             _ if matches_java(default) => format!("yes{}", since(default)),
             Keyed::Ignored(_) => "no: it ignores keys".into(),
+            _ if name == "confluent-kafka-javascript" => "only with a `kafkaJS` block".into(),
             _ => "no".into(),
         };
         let link = format!("[{name}](docs/clients/{}.md)", page_of(name));
@@ -105,7 +106,8 @@ pub(crate) fn pages() -> impl Iterator<Item = (String, String)> {
                 let to_match_java = match matches_java(row) {
                     true => {
                         let before = to_match_java_before(row).map(|before| format!("; {before}"));
-                        format!("nothing to do{}{}", since(row), before.unwrap_or_default())
+                        let before = before.unwrap_or_default();
+format!("nothing to do{}{}{before}", since(row), only_if(row))
                     }
                     false => to_match_java(row.name),
                 };
@@ -174,11 +176,15 @@ fn to_match_java(client: &str) -> String {
     match settings(client, "java").unwrap() {
         Settings { row: Some(row), .. } => {
             let since = row.since.map_or_else(String::new, |since| format!(" ({since} and later)"));
-            format!("`{}`{since}", row.written)
+            format!("`{}`{since}{}", row.written, only_if(row))
         }
         Settings { hook: Some(hook), .. } => format!("no setting; in code: {hook}"),
         _ => "not possible".into(),
     }
+}
+
+fn only_if(row: &Client) -> String {
+    row.condition().map_or_else(String::new, |condition| format!(", if {condition}"))
 }
 
 /// The version since which a client matches Java by default, if an older one did not.

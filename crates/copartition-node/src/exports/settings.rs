@@ -1,6 +1,6 @@
 //! `settings(client, like)`: the setting that makes one client match another.
 
-use copartition::{MatchingSetting, Partitioner, drop_in, hook};
+use copartition::{Client, MatchingSetting, Partitioner, drop_in, hook};
 use napi::{Env, Result};
 use napi_derive::napi;
 
@@ -23,6 +23,7 @@ struct Settings {
     pub null_key_differs: Option<List<String>>,
     pub version_note: Option<String>,
     pub like_version_note: Option<String>,
+    pub condition: Option<&'static str>,
 }
 
 #[napi(catch_unwind)]
@@ -43,5 +44,6 @@ fn settings(env: Env, client: ClientName, like: Like) -> Result<Settings> {
         null_key_differs: found.null_key_differs().map(both),
         version_note: found.version_note.map(|note| note.to_string()),
         like_version_note: found.like_version_note.map(|note| note.to_string()),
+        condition: found.row.and_then(Client::condition),
     })
 }

@@ -1,6 +1,6 @@
 use alloc::string::String;
 
-use crate::{Keyed, Partitioner};
+use crate::{HashedInput, Keyed, Partitioner};
 
 /// How a client can use a partitioner for which it has no setting: the client, and its hook in its
 /// own words.
@@ -42,6 +42,8 @@ pub static HOOKS: &[(&str, &str)] = &[
     ("rdkafka", "an implementation of Partitioner, by ProducerContext::get_custom_partitioner"),
     ("kcat", "the partition of each run, -p"),
     ("php-rdkafka", "the partition argument of each produce()"),
+    ("cppkafka", "the partition of each MessageBuilder"),
+    ("modern-cpp-kafka", "the partition of each ProducerRecord"),
     ("rdkafka-ruby", "partition: of each produce()"),
     ("quixstreams", "the argument partition= of each Producer.produce()"),
     ("faststream.confluent", "the argument partition= of each publish()"),
@@ -114,7 +116,8 @@ static DROP_INS: &[(&str, &str)] = &[
     ("kafka-go", "Balancer: copkafka.Balancer(copartition.MustNew(\"NAME\"))"),
     (
         "librdkafka",
-        "cop_rdkafka_partitioner, with a cop_rdkafka_state of cop_partitioner_find(\"NAME\")",
+        "cop_rdkafka_conf_set_partitioner(conf, \"NAME\", COP_UNASSIGNED_CLIENT, why, sizeof why)\n\
+         /* Make each topic configuration with rd_kafka_default_topic_conf_dup(producer). */",
     ),
     ("rdkafka", "copartition_rdkafka::Partitioner::named(\"NAME\", \"client\")?"),
     ("confluent-kafka", "copartition.confluent.Producer(conf, partitioner=\"NAME\")"),
@@ -135,8 +138,8 @@ static DROP_INS: &[(&str, &str)] = &[
 const FOR_CONNECT: &str = "producer.override.partitioner.class=io.github.copartition.ProducerPartitioner\n\
     producer.override.copartition.partitioner.TOPIC=NAME";
 
-/// Returns the line that installs a partitioner in a client, or for Java two lines; `None` if this project does not
-/// support the client, and if the partitioner does not decide where a key goes.
+/// Returns the line that installs a partitioner in a client, or two lines; `None` if this project does not
+/// support the client, and if the bytes of the key do not decide the partition.
 ///
 /// ```
 /// use copartition::{Partitioner, drop_in};
@@ -149,7 +152,9 @@ const FOR_CONNECT: &str = "producer.override.partitioner.class=io.github.coparti
 /// ```
 pub fn drop_in(client: &str, partitioner: &Partitioner) -> Option<String> {
     let places = matches!(partitioner.keyed(), Keyed::Rule(_) | Keyed::Partition0)
-        && partitioner.hashed_input().can_be_the_key();
+        && partitioner.hashed_input().can_be_the_key()
+        // A drop-in hashes the whole key, because bytes do not show whether they start with a schema id.
+        && partitioner.hashed_input() != HashedInput::KeyWithoutSchemaId;
     let (_, written) = DROP_INS.iter().find(|(name, _)| *name == client && places)?;
     Some(written.replace("NAME", partitioner.name()))
 }

@@ -7,6 +7,7 @@ use core::fmt;
 use crate::{Error, ErrorId, PARTITIONERS, Partitioner};
 
 mod back_end;
+mod condition;
 mod hook;
 mod index;
 mod matching;

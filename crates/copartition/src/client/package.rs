@@ -68,8 +68,10 @@ pub(super) const PACKAGES: &[(&str, &str)] = &[
 
 /// Packages that are built on a client and count their own releases.
 pub(super) const BUILT_ON: &[(&str, &str)] = &[
+    ("@nestjs/microservices", "kafkajs"),
     ("karafka", "rdkafka-ruby"),
     ("logstash-output-kafka", "logstash"),
+    ("nestjs", "kafkajs"),
     ("waterdrop", "rdkafka-ruby"),
 ];
 

@@ -637,6 +637,45 @@ pub static CLIENTS: &[Client] = &[
         .setting("fnv1a_random", "$conf->set('partitioner', 'fnv1a_random')")
         .checked("6.0.4", "6.0.4")
         .read("arnaud-lb/php-rdkafka a5ddf70", CLIENT_DECIDES),
+    Client::new("cppkafka", "librdkafka:consistent_random")
+        .setting("consistent_random", "config.set(\"partitioner\", \"consistent_random\")")
+        .default()
+        .checked("0.4.1", "0.4.1")
+        .read("mfontanini/cppkafka src/producer.cpp", CLIENT_DECIDES),
+    Client::new("cppkafka", "librdkafka:murmur2_random")
+        .setting("murmur2_random", "config.set(\"partitioner\", \"murmur2_random\")")
+        .checked("0.4.1", "0.4.1")
+        .read("mfontanini/cppkafka src/producer.cpp", CLIENT_DECIDES),
+    Client::new("cppkafka", "librdkafka:fnv1a_random")
+        .setting("fnv1a_random", "config.set(\"partitioner\", \"fnv1a_random\")")
+        .checked("0.4.1", "0.4.1")
+        .read("mfontanini/cppkafka src/producer.cpp", CLIENT_DECIDES),
+    Client::new("modern-cpp-kafka", "librdkafka:consistent_random")
+        .setting("consistent_random", "props.put(\"partitioner\", \"consistent_random\")")
+        .since("2021.04.19")
+        .default()
+        .checked("2021.04.19", "2024.07.03")
+        .read("morganstanley/modern-cpp-kafka include/kafka/KafkaProducer.h", CLIENT_DECIDES),
+    Client::new("modern-cpp-kafka", "librdkafka:murmur2_random")
+        .setting("murmur2_random", "props.put(\"partitioner\", \"murmur2_random\")")
+        .since("2021.04.19")
+        .checked("2021.04.19", "2024.07.03")
+        .read("morganstanley/modern-cpp-kafka include/kafka/KafkaProducer.h", CLIENT_DECIDES),
+    Client::new("modern-cpp-kafka", "librdkafka:fnv1a_random")
+        .setting("fnv1a_random", "props.put(\"partitioner\", \"fnv1a_random\")")
+        .checked("2020.11.11", "2024.07.03")
+        .read("morganstanley/modern-cpp-kafka include/kafka/KafkaProducer.h", CLIENT_DECIDES),
+    Client::new("modern-cpp-kafka", "librdkafka:murmur2_random")
+        .setting("murmur2_random", "props.put(\"partitioner\", \"murmur2_random\")")
+        .until("2021.04.19")
+        .default()
+        .checked("2020.11.11", "2021.02.26")
+        .read("morganstanley/modern-cpp-kafka include/kafka/KafkaProducer.h", CLIENT_DECIDES),
+    Client::new("modern-cpp-kafka", "librdkafka:consistent_random")
+        .setting("consistent_random", "props.put(\"partitioner\", \"consistent_random\")")
+        .until("2021.04.19")
+        .checked("2020.11.11", "2021.02.26")
+        .read("morganstanley/modern-cpp-kafka include/kafka/KafkaProducer.h", CLIENT_DECIDES),
     Client::new("rdkafka-ruby", "librdkafka:consistent_random")
         .setting("consistent_random", "\"partitioner\": \"consistent_random\"")
         .default()

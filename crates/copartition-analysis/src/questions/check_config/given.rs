@@ -287,7 +287,11 @@ impl<'a> Given<'a> {
     /// [`settings()`].
     fn dropped_in(&self, setting: &Setting<'_>) -> Option<&'static Partitioner> {
         PARTITIONERS.iter().find(|partitioner| {
-            drop_in(self.client, partitioner).is_some_and(|written| setting.is_exactly(&written))
+            let written = drop_in(self.client, partitioner);
+            // The line for C has a comment below it.
+            let is_code =
+                |it: &str| it.split("\n/*").next().is_some_and(|code| setting.is_exactly(code));
+            written.is_some_and(|written| setting.is_exactly(&written) || is_code(&written))
         })
     }
 

@@ -176,6 +176,9 @@ pub struct ClientLikeness {
     /// The first version of the client that has this setting; an older one must be updated first. Null
     /// if all known versions have it.
     pub remedy_since: Option<&'static str>,
+    /// What else must be true for the client to match, now or with the remedy, as the words after "only
+    /// if"; null if the settings are enough.
+    pub condition: Option<&'static str>,
     /// Where the client accepts code that makes it match, in the client's own words; null where it
     /// already matches, and where code cannot do this.
     pub hook: Option<&'static str>,
@@ -303,7 +306,9 @@ impl ClientLikeness {
         let is_like_java = Partitioner::find("java").is_some_and(|java| same_keys(java, like));
         let same_keys = same_keys(own, like);
         let undo = undo.filter(|_| is_like_java && !same_keys);
-        let remedy = if same_keys { None } else { Some(settings(client, like.name())?) };
+        let matching = settings(client, like.name())?;
+        let condition = matching.condition;
+        let remedy = (!same_keys).then_some(matching);
         let unassigned = |one: NullKey| matches!(one, NullKey::Unassigned(_));
         let empty_unassigned = |one: EmptyKey| matches!(one, EmptyKey::Unassigned(_));
         Ok(Self {
@@ -314,6 +319,7 @@ impl ClientLikeness {
             same_null_key: own.null_key() == like.null_key()
                 || unassigned(own.null_key()) && unassigned(like.null_key()),
             remedy_since: remedy.as_ref().and_then(|remedy| remedy.since),
+            condition,
             hook: remedy.as_ref().and_then(|remedy| remedy.hook),
             remedy: undo
                 .or_else(|| other_input(client, own, like).map(Into::into))

@@ -147,6 +147,8 @@ impl Answer for CheckedConfig {
         }
         self.notes.iter().for_each(|note| report.paragraph(note.text));
         self.fix(&mut report);
+        let condition = self.like.as_ref().and_then(|like| like.condition);
+        report.facts(condition.map(|condition| ("only if", condition.into())));
         report.next(
             "to prove what really runs, send these keys with the service, then run copartition \
              identify",

@@ -50,7 +50,10 @@ impl Remedy {
     pub(super) fn settings(&self, report: &mut Report) {
         let Self { topic, rule, like, settings } = self;
         report.put(Block::Subheading(format!("To make {topic} ({rule}) match {like}")));
-        let settings = settings.iter().map(|it| format!("# {}\n{}\n", it.who(), it.written));
+        let settings = settings.iter().map(|it| {
+            let condition = it.only_if().map(|condition| format!("# {condition}\n"));
+            format!("# {}\n{}{}\n", it.who(), condition.unwrap_or_default(), it.written)
+        });
         match settings.collect::<String>() {
             none if none.is_empty() => report.paragraph("No setting does this: it needs code."),
             settings => report.put(Block::Code(settings)),
