@@ -6,7 +6,8 @@
 const native = require('#native')
 const deprecated = require('./runtime/deprecated.cjs')
 const { document } = require('./runtime/document.cjs')
-const { formatted, refuseOptions, withoutOptions, withoutStrayFormat } = require('./runtime/options.cjs')
+const { copyOfRecord, list } = require('./runtime/list.cjs')
+const { formatted, isObject, refuseOptions, withoutOptions, withoutStrayFormat } = require('./runtime/options.cjs')
 const { pack } = require('./runtime/pack.cjs')
 const { partition } = require('./runtime/partition.cjs')
 const { random } = require('./runtime/random.cjs')
@@ -32,22 +33,26 @@ class Partitioner {
   }
 
   partition(key, options, next) {
-    return place(options === undefined ? key : formatted(key, options, next), this.#handle)
+    const isAlone = options === undefined && next === undefined
+    return place(isAlone ? key : formatted(key, options, next), this.#handle)
   }
 
   hash(key, options, next) {
     return native.hash(formatted(key, options, next), this.#handle)
   }
 
-  partitionBatch(keys, options) {
+  partitionBatch(keys, options, next) {
+    refuseOptions('partitionBatch', next)
     return native.placeBatch(list, pack, int32s, withoutStrayFormat(keys), options, this.#handle)
   }
 
-  hashBatch(keys, options) {
+  hashBatch(keys, options, next) {
+    refuseOptions('hashBatch', next)
     return native.hashBatch(list, pack, uint32s, withoutStrayFormat(keys), options, this.#handle)
   }
 
-  countBatch(keys, options) {
+  countBatch(keys, options, next) {
+    refuseOptions('countBatch', next)
     const counted = native.countBatch(list, pack, float64s, withoutStrayFormat(keys), options, this.#handle)
     return deprecated.withMember(counted, 'unkeyed')
   }
@@ -143,7 +148,7 @@ function explain(key, partitions, options) {
 }
 
 function chooseKey(events, partitions, options) {
-  return document(analysis.chooseKey(list, list(events)?.map(json) ?? events, partitions, options))
+  return document(analysis.chooseKey(list, list(events, json) ?? events, partitions, options))
 }
 
 function keysFor(partitions, partitioner, options) {
@@ -170,9 +175,9 @@ const named = (partitioner, options) =>
 
 // Makes columns of records. kafkajs has offsets and timestamps as text.
 function columns(records) {
-  const all = list(records)
+  const all = list(records, copyOfRecord)
   const first = all?.[0]
-  if (first instanceof Object && !all.some((record) => 'key' in Object(record))) {
+  if (isObject(first) && !all.some((record) => 'key' in Object(record))) {
     const why = `records must have a key, got one with ${Object.keys(first)}`
     throw Object.assign(new TypeError(why), { code: 'key_type' })
   }
@@ -186,10 +191,6 @@ function columns(records) {
     tombstones: column(({ value }) => (value === undefined ? undefined : value === null)),
   }
 }
-
-// Converts an iterable to an array, and everything else, including text, to undefined.
-const list = (values) =>
-  typeof values === 'object' && values?.[Symbol.iterator] ? [...values] : undefined
 
 // Writes an event as JSON, with BigInts as numbers.
 const json = (event) =>

@@ -7,16 +7,28 @@
 const native = require('#native')
 
 /**
+ * @param {unknown} value
+ * @returns {value is object}
+ */
+const isObject = (value) => typeof value === 'object' && value !== null
+
+/**
  * Whether an argument was meant as options. A callback gets an index there instead, or a name and
- * then the collection, or from a stream its signal.
+ * then the collection, or from a stream its signal. Throws if a name or options come after it.
  *
- * @param {unknown} argument
+ * @param {any} argument
  * @param {unknown} next The argument after it.
  */
 function areOptions(argument, next) {
+  if (isObject(next) && (Symbol.iterator in next || (!isObject(argument) && argument in next))) {
+    return false
+  }
+  if (isObject(next) || typeof next === 'string') {
+    const wanted = 'left out: only partition(key, count, name, options) takes a count and a name with the key'
+    native.refuseArgument('the last argument', wanted, next)
+  }
   if (argument === undefined || argument === null || typeof argument === 'number') return false
-  if (typeof argument === 'object' && 'signal' in argument) return Object.keys(argument).length > 1
-  return typeof next !== 'object' || next === null
+  return !(isObject(argument) && 'signal' in argument) || Object.keys(argument).length > 1
 }
 
 /**
@@ -76,7 +88,7 @@ function withoutOptions(functions, counts) {
  * @param {string} [allowed] The spelling with which this object has a key format.
  */
 function withoutStrayFormat(object, allowed) {
-  const isPlain = object instanceof Object && !(Symbol.iterator in object)
+  const isPlain = isObject(object) && !(Symbol.iterator in object)
   const names = isPlain ? Object.keys(object) : []
   const stray = names.find((name) => /^key_?f/i.test(name) && name !== allowed)
   if (stray === undefined) return object
@@ -84,4 +96,4 @@ function withoutStrayFormat(object, allowed) {
   throw Object.assign(new TypeError(`${stray} has no effect here: ${wayOut}`), { code: 'key_type' })
 }
 
-module.exports = { formatted, refuseOptions, withoutStrayFormat, withoutOptions }
+module.exports = { formatted, isObject, refuseOptions, withoutStrayFormat, withoutOptions }

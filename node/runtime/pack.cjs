@@ -13,8 +13,9 @@ const { set } = prototype
 const [classOf, lengthOf] = [Symbol.toStringTag, 'length'].map(
   (name) => Object.getOwnPropertyDescriptor(prototype, name).get,
 )
-const encoder = new TextEncoder()
-const { encodeInto } = encoder
+// jsdom has no TextEncoder, so texts are read one by one there.
+const encoder = TextEncoder && new TextEncoder()
+const encodeInto = encoder?.encodeInto
 
 // Less than the longest string of V8.
 const MOST_BYTES = 2 ** 28
@@ -47,6 +48,7 @@ function pack(keys, start, end) {
   }
   const data = allocate(bytes)
   if (areTexts) {
+    if (!encodeInto) return
     const text = apply(join, parts, [''])
     // Other characters have more bytes than UTF-16 units.
     if (apply(encodeInto, encoder, [text, data]).read !== text.length) return

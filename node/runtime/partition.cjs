@@ -4,7 +4,7 @@
 // The function `partition`, which gets the partitioner's name with every key.
 
 const native = require('#native')
-const { formatted } = require('./options.cjs')
+const { formatted, isObject } = require('./options.cjs')
 
 const { partition: placeByRow } = native
 
@@ -38,9 +38,17 @@ function partition(key, partitions, partitioner, options) {
   return placeByRow(key, partitions, lastRow)
 }
 
-/** @param {unknown} value */
-const isOptions = (value) =>
-  value instanceof Object && Object.keys(value).some((name) => /^key/i.test(name))
+/**
+ * An object literal counts as options, from any realm. Another object, such as the promise of a name,
+ * must not pass for empty options.
+ *
+ * @param {unknown} value
+ */
+function isOptions(value) {
+  if (!isObject(value)) return false
+  const isLiteral = Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null
+  return isLiteral || 'keyFormat' in value
+}
 
 /** @param {string | undefined} name */
 function addRow(name) {

@@ -33,6 +33,9 @@ const sizeOfBuffer = getter(ArrayBuffer, 'byteLength')
 const timeOf = unbound(Date.prototype.getTime)
 const bytesOf = (array) => new Uint8Array(bufferOf(array), startOf(array), sizeOf(array))
 
+// jsdom hides these two globals.
+const { TextDecoder, TextEncoder } =
+  globalThis.TextDecoder && globalThis.TextEncoder ? globalThis : Reflect.get(module, 'require')('node:util')
 const encoder = new TextEncoder()
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
 

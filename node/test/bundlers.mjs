@@ -71,6 +71,25 @@ test('a traced deployment has the native module', async () => {
   answers(join(made, 'nft/bundled/app.mjs'))
 })
 
+for (const environment of ['jsdom', 'node']) {
+  test(`Jest loads the package in its environment ${environment}`, () => {
+    const program = `const { Partitioner, partition } = require('copartition')
+      test('partitions', () => {
+        expect(partition('user-3', 6, {})).toBe(5)
+        for (const key of ['user-3', Buffer.from('user-3')]) {
+          const placed = new Partitioner('java', 6).partitionBatch(Array(100).fill(key))
+          expect([...placed]).toEqual(Array(100).fill(5))
+        }
+      })`
+    writeFileSync(join(source, 'app.test.js'), program)
+    const testEnvironment = peer.resolve(`jest-environment-${environment}`)
+    const config = JSON.stringify({ rootDir: source, testEnvironment, transform: {}, cacheDirectory: made })
+    const jest = [peer.resolve('jest/bin/jest'), '--json', '--config', config]
+    const printed = execFileSync(process.execPath, jest, { stdio: 'pipe' })
+    assert.equal(JSON.parse(printed).numPassedTests, 1)
+  })
+}
+
 test('publint and attw have no complaint', async () => {
   const { publint } = await peers('publint')
   const { messages } = await publint({ pkgDir: folder, strict: true })

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { Readable } from 'node:stream'
 import { test } from 'node:test'
+import { runInNewContext } from 'node:vm'
 import * as copartition from 'copartition'
 
 const { Partitioner, assign, key, murmur2, partition, partitioners } = copartition
@@ -20,6 +21,14 @@ test('an option that a function does not have is refused', () => {
     () => partition('2a', 6, { keyFormat: 'hex', partitioner: 'sarama' }),
     () => java.partition('2a', wrong),
     () => java.partition('2a', 'hex'),
+    () => java.partition('43', 1000, { keyFormat: 'long' }),
+    () => java.partition('43', 1000, 'sarama'),
+    () => java.partition('43', undefined, { keyFormat: 'long' }),
+    () => java.partition('43', 'sarama', { keyFormat: 'long' }),
+    () => java.partition('43', { keyFormat: 'long' }, 'sarama'),
+    () => java.partitionBatch(['43'], undefined, { keyFormat: 'long' }),
+    () => murmur2('43', 1000, { keyFormat: 'long' }),
+    () => partition('43', 6, Promise.resolve('sarama')),
     () => java.hash('2a', wrong),
     () => murmur2('2a', wrong),
     () => new Partitioner('java', 6, { keyFormat: 'hex' }),
@@ -40,7 +49,16 @@ test('an option that a function does not have is refused', () => {
   for (const call of calls) assert.throws(call, TypeError, String(call))
 })
 
+test('options may be empty, and from another realm', () => {
+  for (const options of [{}, Object.create(null), runInNewContext('({})')]) {
+    assert.equal(partition('user-3', 6, options), 5)
+  }
+  assert.equal(partition(42, 12, runInNewContext("({ keyFormat: 'long' })")), 4)
+})
+
 test('functions still work as callbacks', async () => {
+  // This is how lodash's mapValues calls them.
+  assert.equal(java.partition('user-3', 'id', { id: 'user-3' }), 5)
   assert.deepEqual(KEYS.map(java.partition, java), [2, 2, 5])
   assert.deepEqual(Array.from(KEYS, java.partition, java), [2, 2, 5])
   assert.deepEqual(await Readable.from(KEYS).map(java.partition.bind(java)).toArray(), [2, 2, 5])

@@ -26,8 +26,10 @@ const BUILT_CLIENTS: [&str; 2] = ["@confluentinc/kafka-javascript", "node-rdkafk
 const ARROW: (&str, &str) = ("apache-arrow", "21.2.0");
 
 /// Bundlers, and what checks packages; in CI and with `all`.
-const BUNDLERS: [&str; 6] = [
+const BUNDLERS: [&str; 8] = [
     "esbuild@0.28.2",
+    "jest@30.5.2",
+    "jest-environment-jsdom@30.5.2",
     "webpack@5.114.1",
     "node-loader@2.1.0",
     "@vercel/nft@1.11.23",

@@ -76,7 +76,7 @@ impl<'env> Chunk<'env> {
         take: &mut Take<'_>,
     ) -> Result<(), Failure> {
         self.check()?;
-        self.lend(start, format, take)
+        self.lend(start, format, None, take)
     }
 
     /// Checks that the memory of all its arrays is there, before the first is borrowed.
@@ -107,10 +107,13 @@ impl<'env> Chunk<'env> {
         }
     }
 
+    /// For the values of a dictionary, `used` has those that a row refers to. The others become null,
+    /// because they need not be valid in the format.
     fn lend(
         &self,
         start: usize,
         format: Option<KeyFormat>,
+        used: Option<&[u32]>,
         take: &mut Take<'_>,
     ) -> Result<(), Failure> {
         let len = self.len()?;
@@ -124,6 +127,12 @@ impl<'env> Chunk<'env> {
             }
             None => None,
         };
+        let used = used.map(|used| {
+            let rows = used.iter().filter_map(|&index| (index as usize).checked_sub(start));
+            bitmap(len, rows.filter(|&row| row < len && validity.is_none_or(|it| it.has(row))))
+        });
+        let validity =
+            used.as_ref().map(|bits| Validity::new(bits, 0, len)).transpose()?.or(validity);
         let mut copy = Vec::new();
         match &self.layout {
             Layout::Offsets { data, offsets } => {
@@ -182,7 +191,11 @@ impl<'env> Chunk<'env> {
                     &copy
                 };
                 let indices = first(indices, len)?;
-                with_all_keys(values, format, &mut |values| {
+                let used: Option<Vec<u32>> = format.map(|_| {
+                    let is_there = |(row, _): &(usize, _)| validity.is_none_or(|it| it.has(*row));
+                    indices.iter().enumerate().filter(is_there).map(|(_, &index)| index).collect()
+                });
+                with_all_keys(values, format, used.as_deref(), &mut |values| {
                     take(&Keys::dictionary(indices, values, validity)?)
                 })
             }
@@ -263,6 +276,17 @@ fn has<T: Element>((_, array): Array<'_>) -> Result<bool, Failure> {
     Ok(array.typed_array()?.is_some_and(|array| array.has::<T>()))
 }
 
+/// Returns `len` bits, of which those of `rows` are set.
+fn bitmap(len: usize, rows: impl Iterator<Item = usize>) -> Vec<u8> {
+    let mut bits = vec![0; len.div_ceil(8)];
+    for row in rows {
+        if let Some(byte) = bits.get_mut(row / 8) {
+            *byte |= 1 << (row % 8);
+        }
+    }
+    bits
+}
+
 fn valid<'a>(keys: Keys<'a>, validity: Option<Validity<'a>>) -> Result<Keys<'a>, Error> {
     validity.map_or(Ok(keys), |validity| keys.with_validity(validity))
 }
@@ -310,12 +334,13 @@ fn in_format(
 fn with_all_keys(
     chunks: &[Chunk<'_>],
     format: Option<KeyFormat>,
+    used: Option<&[u32]>,
     take: &mut Take<'_>,
 ) -> Result<(), Failure> {
     if let [chunk] = chunks {
-        return chunk.lend(0, format, take);
+        return chunk.lend(0, format, used, take);
     }
-    take(&written(chunks, format)?.keys()?)
+    take(&written(chunks, format, used)?.keys()?)
 }
 
 /// Copies the keys of all pieces of a column.
@@ -328,13 +353,17 @@ pub(crate) fn copied(
     format: Option<KeyFormat>,
 ) -> Result<WrittenKeys, Failure> {
     chunks.iter().try_for_each(Chunk::check)?;
-    written(chunks, format)
+    written(chunks, format, None)
 }
 
-fn written(chunks: &[Chunk<'_>], format: Option<KeyFormat>) -> Result<WrittenKeys, Failure> {
+fn written(
+    chunks: &[Chunk<'_>],
+    format: Option<KeyFormat>,
+    used: Option<&[u32]>,
+) -> Result<WrittenKeys, Failure> {
     let mut written = WrittenKeys::default();
     for chunk in chunks {
-        chunk.lend(written.len(), format, &mut |keys| {
+        chunk.lend(written.len(), format, used, &mut |keys| {
             (0..keys.len()).for_each(|row| written.push(keys.get(row).as_deref()));
             Ok(())
         })?;
