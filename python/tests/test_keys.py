@@ -3,7 +3,8 @@
 import array
 import ctypes
 import mmap
-from collections.abc import Callable
+import pickle
+from collections.abc import Callable, Iterator
 from typing import Any
 
 import numpy as np
@@ -55,6 +56,7 @@ BYTES_LIKE: dict[str, Callable[[bytes], Any]] = {
     "ctypes string": lambda data: (ctypes.c_char * len(data)).from_buffer_copy(data),
     "numpy uint8": lambda data: np.frombuffer(data, np.uint8),
     "numpy int8": lambda data: np.frombuffer(data, np.int8),
+    "pickle buffer": pickle.PickleBuffer,
     "numpy bytes": np.bytes_,
 }
 
@@ -92,8 +94,8 @@ def test_key_is_not_decided_where_the_client_ignores_it(key: Any) -> None:
 
 FOR_A_NUMBER = ": use copartition.key.long(42) for a Java Long, or str(42) for text"
 FOR_A_FLOAT = (
-    ': use key_format="double" for a Java Double; in pandas, column.astype("Int64") keeps numbers'
-    " whole if one is missing"
+    ': use key_format="double" for a Java Double. If pandas made this float of an id, read the data'
+    ' again with dtype={"id": "Int64"}'
 )
 FOR_MANY = ": partition_batch and hash_batch of a Partitioner take many keys"
 NO_KEYS: list[tuple[object, str]] = [
@@ -114,6 +116,7 @@ NO_KEYS: list[tuple[object, str]] = [
     (array.array("d", [1.5]), f"array{FOR_MANY}"),
     (np.frombuffer(b"user", np.uint32), f"ndarray{FOR_MANY}"),
     (np.array([b"user-3"]), f"ndarray{FOR_MANY}"),
+    (np.array([1], "M8[s]"), f"ndarray{FOR_MANY}"),
     (np.array([True]), f"ndarray{FOR_MANY}"),
     (np.zeros((2, 3), np.uint8), "ndarray that is not a row of bytes"),
     (np.zeros((), np.uint8), f"ndarray{FOR_A_NUMBER}"),
@@ -167,3 +170,16 @@ def test_a_buffer_is_released_after_the_call() -> None:
         with pytest.raises(copartition.KeyTypeError):
             call(memoryview(key)[::2])
     key.extend(b"0")
+
+
+@pytest.mark.parametrize("view", [lambda it: it, memoryview, lambda it: np.frombuffer(it, np.uint8)])
+def test_a_generator_may_fill_one_buffer_again_and_again(view: Callable[[Any], Any]) -> None:
+    def keys() -> Iterator[Any]:
+        buffer = bytearray(6)
+        for number in range(3000):
+            buffer[:] = b"user-%d" % (number % 6 + 1)
+            yield view(buffer)
+
+    partitions = [2, 2, 5, 1, 4, 5] * 500
+    assert JAVA.partition_batch(keys()) == partitions
+    assert copartition.verify(keys(), partitions, 6).right_records == 3000

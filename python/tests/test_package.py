@@ -71,3 +71,31 @@ def test_the_module_runs_the_command(tmp_path: Path) -> None:
     program.chmod(0o755)
     found = run("-m", "copartition", "where", "user-3", PATH=f"{tmp_path}{os.pathsep}/bin")
     assert (found.returncode, found.stdout) == (3, "where user-3\n")
+
+
+@pytest.mark.parametrize("fault", ["import its_dependency", "from . import its_dependency"])
+@pytest.mark.parametrize(
+    ("module", "package"),
+    [("confluent", "confluent_kafka"), ("kafka_python", "kafka"), ("polars", "polars")],
+)
+def test_a_broken_package_shows_its_own_error(
+    tmp_path: Path, module: str, package: str, fault: str
+) -> None:
+    (tmp_path / package).mkdir()
+    (tmp_path / package / "__init__.py").write_text(fault)
+    said = run("-c", f"import copartition.{module}", PYTHONPATH=str(tmp_path)).stderr
+    assert "'its_dependency'" in said
+    assert ": pip install" not in said
+
+
+@pytest.mark.parametrize("name", ["Producer", "SerializingProducer"])
+def test_the_first_import_may_happen_under_a_mock(name: str) -> None:
+    program = f"""
+from unittest import mock
+import confluent_kafka
+with mock.patch("confluent_kafka.{name}"):
+    import copartition.confluent
+assert isinstance(copartition.confluent.{name}({{}}), confluent_kafka.{name})
+"""
+    done = run("-c", program)
+    assert done.returncode == 0, done.stderr

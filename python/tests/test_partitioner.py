@@ -4,6 +4,7 @@ import copy
 import gc
 import pickle
 import sys
+from typing import Any
 
 import pytest
 
@@ -174,3 +175,17 @@ def test_a_partitioner_says_what_it_hashes() -> None:
     for name, hashed in wanted.items():
         for it in (Partitioner(name, 20), infos[name], rows[name]):
             assert (it.hashed_input, it.input_setting) == hashed
+
+
+def test_the_name_can_be_passed_as_in_every_other_call() -> None:
+    sarama = copartition.Partitioner("sarama", 6)
+    assert copartition.Partitioner(6, partitioner="sarama") == sarama
+    assert copartition.Partitioner(partitioner="sarama", partitions=6) == sarama
+    assert copartition.Partitioner(name="sarama", partitions=6) == sarama
+    make: Any = copartition.Partitioner
+    with pytest.raises(TypeError, match=r"Partitioner\('java', 6\), got no name"):
+        make(6)
+    with pytest.raises(TypeError, match="got no partition count"):
+        make("java")
+    with pytest.raises(TypeError, match="got two names"):
+        make("java", 6, partitioner="sarama")

@@ -2,8 +2,9 @@
 
 use copartition::key::KeyFormat;
 use copartition::{Error, Keys};
-use pyo3::intern;
 use pyo3::prelude::*;
+use pyo3::types::{PyBytes, PyString};
+use pyo3::{IntoPyObjectExt, intern};
 
 use crate::arrow::{ALL_ROWS, Arrays, ColumnType, one_column};
 use crate::encoded_keys::with_encoded;
@@ -179,7 +180,12 @@ fn each_object<'py>(
     let encoder = format.filter(|format| *format != KeyFormat::Utf8);
     let mut first = 0;
     loop {
-        let objects = keys.block(py, first)?;
+        let objects = keys.block(py, first, |row, key| {
+            if key.is_exact_instance_of::<PyString>() || key.is_exact_instance_of::<PyBytes>() {
+                return Ok(key);
+            }
+            read_given(&key, format, || format!("{NAME}[{row}]"))?.into_bound_py_any(py)
+        })?;
         let is_last = objects.len < BLOCK;
         let mut block = Vec::with_capacity(objects.len);
         let mut copies = Vec::new();

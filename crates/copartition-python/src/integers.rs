@@ -47,6 +47,15 @@ impl Integers<'_> {
         each_type!(self, values => values.get(row).copied().map(i128::from))
     }
 
+    /// Returns the number at each index; 0 for an index that is too large.
+    pub(crate) fn take(mut self, indices: &[u32]) -> Self {
+        each_type!(&mut self, values => {
+            let number = |&index: &u32| values.get(index as usize).copied().unwrap_or_default();
+            *values = indices.iter().map(number).collect();
+        });
+        self
+    }
+
     /// Calls `then` with these numbers as keys.
     ///
     /// # Errors

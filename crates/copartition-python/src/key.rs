@@ -183,8 +183,14 @@ pub(crate) const FOR_NUMBERS: &str =
     ": use key_format=\"long\" for Java Longs, or key_format=\"utf8\" for text";
 
 /// The same for a float. pandas also makes one of a whole number, in a column where another is missing.
-const FOR_A_FLOAT: &str = ": use key_format=\"double\" for a Java Double; in pandas, \
-                           column.astype(\"Int64\") keeps numbers whole if one is missing";
+const FOR_A_FLOAT: &str = ": use key_format=\"double\" for a Java Double. If pandas made this float of \
+                           an id, read the data again with dtype={\"id\": \"Int64\"}";
+
+/// The same for a column of floats. Converting it back would not restore the digits.
+pub(crate) const FOR_FLOATS: &str = ": a float loses the last digits of a large id, so read the data again \
+    as whole numbers, in pandas with dtype={\"id\": \"Int64\"}. For Java Doubles, pass a list";
+
+const FOR_A_VALUE: &str = ": pass the text or the bytes that your producer sends for it";
 
 const FOR_A_UUID: &str =
     ": use key_format=\"uuid\" for its text, or \"uuid-bytes\" for its 16 bytes";
@@ -274,7 +280,10 @@ fn copy_of_buffer(key: &Bound<'_, PyAny>, what: &str, wanted: &str) -> PyResult<
     // A memoryview adds what some objects leave out, such as the strides for ctypes.
     let view = PyMemoryView::from(key);
     match view.and_then(|view| Ok((PyUntypedBuffer::get(&view)?, view))) {
-        Ok((buffer, view)) if is_row_of_bytes(&buffer) => Ok(PyByteArray::from(&view)?.to_vec()),
+        Ok((buffer, view)) if is_row_of_bytes(&buffer) => match stands_for_bytes(key, &buffer)? {
+            true => Ok(PyByteArray::from(&view)?.to_vec()),
+            false => refused(type_name(key)? + FOR_A_VALUE),
+        },
         Ok((buffer, _)) => refused(
             type_name(key)?
                 + match buffer.dimensions() == 1 && buffer.is_c_contiguous() && what == "key" {
@@ -282,7 +291,8 @@ fn copy_of_buffer(key: &Bound<'_, PyAny>, what: &str, wanted: &str) -> PyResult<
                     false => " that is not a row of bytes",
                 },
         ),
-        Err(why) if is_no_buffer(py, &why) => {
+        // NumPy raises `ValueError` for an array whose dtype has no buffer format.
+        Err(why) if is_no_buffer(py, &why) || is_many(key)? => {
             let is_number =
                 wanted.starts_with("str") && !matches!(WholeNumber::of(key)?, WholeNumber::Not(_));
             refused(
@@ -292,6 +302,9 @@ fn copy_of_buffer(key: &Bound<'_, PyAny>, what: &str, wanted: &str) -> PyResult<
                         "key" if key.is_instance_of::<PyFloat>() => FOR_A_FLOAT,
                         "key" if is_many(key)? => FOR_MANY,
                         name if name.contains("key") && is_uuid(key)? => FOR_A_UUID,
+                        column if column.contains("keys[") && key.is_instance_of::<PyFloat>() => {
+                            FOR_A_FLOAT
+                        }
                         column if is_number && column.contains("keys[") => FOR_NUMBERS,
                         _ => "",
                     },
@@ -299,6 +312,22 @@ fn copy_of_buffer(key: &Bound<'_, PyAny>, what: &str, wanted: &str) -> PyResult<
         }
         Err(why) => Err(why),
     }
+}
+
+/// Returns whether an object's buffer is its value. Other objects, such as `numpy.datetime64`, only
+/// show their memory in it.
+fn stands_for_bytes(object: &Bound<'_, PyAny>, buffer: &PyUntypedBuffer) -> PyResult<bool> {
+    // A sequence of bytes, such as a `bytearray`, an `mmap` or an array, has one item per byte.
+    if object.len().is_ok_and(|items| items == buffer.len_bytes()) {
+        return Ok(true);
+    }
+    // pyarrow's scalars of text and bytes have no length, and neither has a `PickleBuffer`.
+    let class = object.get_type();
+    if matches!(class.module()?.to_str()?, "pyarrow.lib" | "pickle") {
+        return Ok(true);
+    }
+    // The author of a class in Python has chosen its bytes.
+    class.getattr_opt("__buffer__")?.map_or(Ok(false), |method| method.hasattr("__code__"))
 }
 
 fn is_many(key: &Bound<'_, PyAny>) -> PyResult<bool> {

@@ -7,10 +7,12 @@ use copartition::{Error, Keys};
 use pyo3::buffer::{PyBuffer, PyUntypedBuffer};
 use pyo3::intern;
 use pyo3::prelude::*;
+use pyo3::types::PyList;
 
 use crate::encoded_keys::with_format;
 use crate::error::raise;
 use crate::integers::Integers;
+use crate::key::FOR_FLOATS;
 use crate::objects::Objects;
 
 /// A NumPy array.
@@ -100,8 +102,16 @@ impl<'py> Array<'py> {
     ///
     /// As [`keys`](Self::keys).
     pub(crate) fn to_list(&self, name: &str) -> PyResult<Bound<'py, PyAny>> {
-        self.keys(name)?;
-        self.array.call_method0(intern!(self.array.py(), "tolist"))
+        let py = self.array.py();
+        let listed = || self.array.call_method0(intern!(py, "tolist"));
+        match self.keys(name)? {
+            ArrayKeys::Objects(_, missing) if !missing.is_none() => {
+                let keys: Vec<Bound<'py, PyAny>> = listed()?.extract()?;
+                let keys = keys.into_iter().map(|key| (!key.is(&missing)).then_some(key));
+                Ok(PyList::new(py, keys)?.into_any())
+            }
+            _ => listed(),
+        }
     }
 
     /// Returns whole numbers as Python's own objects, and everything else as it is.
@@ -120,10 +130,7 @@ impl<'py> Array<'py> {
     }
 
     fn floats(&self, dtype: &Bound<'_, PyAny>, name: &str, wanted: &str) -> PyErr {
-        let got = format!(
-            "{dtype}: pandas reads whole numbers with gaps so, and {name}.astype(\"Int64\") makes \
-             whole numbers of them"
-        );
+        let got = format!("{dtype}{FOR_FLOATS}");
         raise(self.array.py(), &Error::argument_type(name, wanted, got))
     }
 

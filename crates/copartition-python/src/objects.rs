@@ -29,7 +29,15 @@ impl<'py> Objects<'py> {
     }
 
     /// Returns up to one block of objects from `first` on.
-    pub(crate) fn block(&self, py: Python<'py>, first: usize) -> PyResult<Block<'py>> {
+    ///
+    /// A generator may change an object to make the next one. So `copy` gets each object of an iterator
+    /// at once, with its row, and returns one that cannot change.
+    pub(crate) fn block(
+        &self,
+        py: Python<'py>,
+        first: usize,
+        copy: impl Fn(usize, Bound<'py, PyAny>) -> PyResult<Bound<'py, PyAny>>,
+    ) -> PyResult<Block<'py>> {
         let objects = match self {
             Self::List(list) => list.get_slice(first, first + BLOCK),
             Self::Tuple(tuple) => {
@@ -38,7 +46,9 @@ impl<'py> Objects<'py> {
                 return Ok(Block { objects, first, len, item: ffi::PyTuple_GetItem });
             }
             Self::Others(iterator) => {
-                let taken: PyResult<Vec<_>> = iterator.clone().take(BLOCK).collect();
+                let rows = (first..first + BLOCK).zip(iterator.clone());
+                let taken: PyResult<Vec<_>> =
+                    rows.map(|(row, object)| copy(row, object?)).collect();
                 PyList::new(py, taken?)?
             }
         };

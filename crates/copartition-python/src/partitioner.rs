@@ -6,7 +6,7 @@ use copartition::{ErrorId, PartitionCount};
 use pyo3::prelude::*;
 use pyo3::types::{PyString, PyType};
 
-use crate::error::{raise, raise_not_text};
+use crate::error::{raise, raise_not_text, raise_type_error};
 use crate::given_keys::GivenKeys;
 use crate::{batch, key, partition_count, used_names};
 
@@ -15,7 +15,7 @@ use crate::{batch, key, partition_count, used_names};
 /// `name` is `client[@version][:setting]`, an alias or a rule's name, as `partitioners()` lists
 /// them; `partitions` is the topic's partition count, 1 to 2147483647. Partitioners are immutable,
 /// hashable and picklable, and any number of threads may share one. Two are equal if their full
-/// names and their counts are.
+/// names and their counts are. The name can also be passed as `partitioner=`.
 ///
 /// Raises `Error` with the code `unknown_partitioner` or `partition_count`, and `TypeError` for a
 /// name that is not a `str`.
@@ -34,9 +34,25 @@ pub(crate) struct Partitioner {
 #[pymethods]
 impl Partitioner {
     #[new]
-    fn new(name: &Bound<'_, PyAny>, partitions: &Bound<'_, PyAny>) -> PyResult<Self> {
-        let partitioner = named(name)?;
-        Ok(Self { partitioner, n: partition_count::read(partitions)? })
+    #[pyo3(signature = (name = None, partitions = None, *, partitioner = None))]
+    fn new<'py>(
+        py: Python<'py>,
+        #[pyo3(from_py_with = given)] name: Option<Bound<'py, PyAny>>,
+        #[pyo3(from_py_with = given)] partitions: Option<Bound<'py, PyAny>>,
+        #[pyo3(from_py_with = given)] partitioner: Option<Bound<'py, PyAny>>,
+    ) -> PyResult<Self> {
+        let is_text = |name: &Bound<'_, PyAny>| name.is_instance_of::<PyString>();
+        let (name, partitions) = match (name, partitions, partitioner) {
+            (Some(name), Some(count), None) | (None, Some(count), Some(name)) => (name, count),
+            // The count comes first in `Partitioner(6, partitioner='java')`, as in `partition`.
+            (Some(count), None, Some(name)) if !is_text(&count) => (name, count),
+            (Some(_), _, Some(_)) => return Err(wrong_call(py, "two names")),
+            (Some(name), None, None) | (None, None, Some(name)) if is_text(&name) => {
+                return Err(wrong_call(py, "no partition count"));
+            }
+            _ => return Err(wrong_call(py, "no name")),
+        };
+        Ok(Self { partitioner: named(&name)?, n: partition_count::read(&partitions)? })
     }
 
     /// Returns the partition of the key, or `None` when the key does not decide it.
@@ -322,4 +338,10 @@ fn found(py: Python<'_>, name: &str) -> PyResult<&'static copartition::Partition
     };
     used_names::insert(name.as_bytes(), found);
     Ok(found)
+}
+
+#[cold]
+fn wrong_call(py: Python<'_>, got: &str) -> PyErr {
+    let wanted = "a client's name and the partition count, as in Partitioner('java', 6)";
+    raise_type_error(py, &copartition::Error::argument_type("the arguments", wanted, got))
 }

@@ -186,7 +186,7 @@ impl Function {
         let answer = || {
             // SAFETY: the caller guarantees it.
             let field = unsafe { fields.as_ref() }.filter(|_| count > 0).ok_or_else(no_keys)?;
-            ColumnType::plain(field, NAME)?;
+            ColumnType::plain(field, NAME)?.without_polars_objects(NAME)?;
             (self.of_none)().schema(&name_of(field))
         };
         if let Some(field) = kept(answer) {
@@ -198,7 +198,7 @@ impl Function {
 
     fn evaluate(&self, series: &[Series]) -> Result<SeriesExport, Error> {
         let (keys, settings) = series.split_first().ok_or_else(no_keys)?;
-        let column = ColumnType::plain(keys.field()?, NAME)?;
+        let column = ColumnType::plain(keys.field()?, NAME)?.without_polars_objects(NAME)?;
         let mut chunks = Vec::with_capacity(keys.chunks.len());
         for chunk in &keys.chunks {
             if column.len(chunk)? > 0 {

@@ -24,6 +24,7 @@ const TOOLS: &[&str] = &[
     "pandas-stubs==3.1.0.261029",
     "polars==2.1.0",
     PYARROW,
+    "pyinstaller==6.22.3",
     PYTEST,
     "ray==2.60.0",
 ];

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from importlib import import_module
 from importlib.util import find_spec
 from typing import Any
 
@@ -19,23 +20,39 @@ def series(keys: Any, column: str | None) -> Any:
 
 
 def readable(keys: Any) -> Any:
-    """Returns the array of a pandas Series where pandas' own Arrow column cannot be used.
-
-    That one needs pyarrow, and does not accept text and bytes together. `None` for a data frame.
-    """
-    import numpy
+    """Returns a pandas column as an Arrow column or a NumPy array; `None` for a data frame."""
     import pandas
 
     if isinstance(keys, pandas.DataFrame):
         return None
+    if isinstance(keys, pandas.Index):
+        keys = keys.to_series()
+    elif isinstance(keys, pandas.api.extensions.ExtensionArray):
+        keys = pandas.Series(keys, copy=False)
     if not isinstance(keys, pandas.Series):
         return keys
-    if isinstance(keys.dtype, numpy.dtype) and keys.dtype != object:
+    if not isinstance(keys.dtype, pandas.api.extensions.ExtensionDtype) and keys.dtype != object:
         return keys.to_numpy()
-    has_arrow = hasattr(keys, "__arrow_c_stream__") and find_spec("pyarrow")
-    if keys.dtype == object or not has_arrow:
-        return keys.to_numpy(object, na_value=None)
-    return keys
+    if _is_same_in_arrow(keys.dtype) and hasattr(keys, "__arrow_c_stream__") and find_spec("pyarrow"):
+        return keys
+    if isinstance(keys.dtype, pandas.CategoricalDtype):
+        # Beside a missing value, pandas would turn categories that are whole numbers into floats.
+        keys = keys.cat.rename_categories(keys.cat.categories.astype(object))
+    return keys.to_numpy(object, na_value=None)
+
+
+def _is_same_in_arrow(dtype: Any) -> bool:
+    """Whether pandas exports the values as they are. Others are read like single keys."""
+    import pandas
+
+    if isinstance(dtype, pandas.CategoricalDtype):
+        values = dtype.categories
+        return values.dtype.kind in "iu" or values.inferred_type in ("string", "bytes")
+    if isinstance(dtype, (pandas.StringDtype, pandas.ArrowDtype)):
+        return True
+    return isinstance(dtype, pandas.api.extensions.ExtensionDtype) and issubclass(
+        dtype.construct_array_type(), pandas.arrays.IntegerArray
+    )
 
 
 def times(column: Any) -> Any:
@@ -61,13 +78,16 @@ def like(keys: Any, column: str | None, numbers: Any) -> Any:
 
         values, missing = numbers._masked()
         array = pandas.arrays.IntegerArray(values, missing.astype(bool))
+        if not isinstance(keys, pandas.Series):
+            # An array has no index. With a new one, pandas would assign the results to other rows.
+            return array
         return pandas.Series(array, index=keys.index, name=name)
     if library == "polars":
         import polars
 
         return polars.Series(numbers).alias(name or "")
-    import pyarrow  # type: ignore[import-untyped]
-
+    # With an import statement, PyInstaller would add pyarrow to every program.
+    pyarrow = import_module("pyarrow")
     array = pyarrow.array(numbers)
     is_whole = isinstance(keys, (pyarrow.Array, pyarrow.RecordBatch))
     return array if is_whole else pyarrow.chunked_array([array])

@@ -275,7 +275,12 @@ class Partitioner:
     >>> copartition.Partitioner('confluent-kafka', 6)
     Partitioner('librdkafka:consistent_random', 6)
     """
+    @overload
     def __new__(cls, name: str, partitions: SupportsIndex) -> Partitioner: ...
+    @overload
+    def __new__(cls, name: SupportsIndex, *, partitioner: str) -> Partitioner: ...
+    @overload
+    def __new__(cls, *, partitions: SupportsIndex, partitioner: str) -> Partitioner: ...
     @overload
     def partition(
         self, key: str | ReadableBuffer | None, /, *, key_format: KeyFormat | None = None

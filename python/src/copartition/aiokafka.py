@@ -11,11 +11,10 @@ from typing import TYPE_CHECKING, NoReturn
 
 from copartition._deprecated.keywords import takes_unkeyed
 from copartition._native import DropIn
+from copartition._requirement import requirement
 
-try:
+with requirement("copartition.aiokafka needs aiokafka", "aiokafka", "aiokafka"):
     from aiokafka.partitioner import DefaultPartitioner  # type: ignore[import-untyped]
-except ImportError:
-    raise ImportError("copartition.aiokafka needs aiokafka: pip install aiokafka") from None
 
 if TYPE_CHECKING:
     from copartition._native import _Unassigned as Unassigned

@@ -15,12 +15,13 @@ import warnings
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Generic
 
-try:
+from copartition._requirement import requirement
+
+with requirement(
+    "copartition.confluent needs confluent-kafka", "confluent-kafka", "confluent_kafka"
+):
     import confluent_kafka
-except ImportError:
-    raise ImportError(
-        "copartition.confluent needs confluent-kafka: pip install confluent-kafka"
-    ) from None
+    from confluent_kafka import cimpl, serializing_producer
 
 from copartition._confluent_batch import UNASSIGNED as _UNASSIGNED
 from copartition._confluent_batch import partition_of, produce_in_runs
@@ -35,13 +36,21 @@ if TYPE_CHECKING:
 
     _K = TypeVar("_K", default=Any)
     _V = TypeVar("_V", default=Any)
+    _Plain = confluent_kafka.Producer
     _Serializing = confluent_kafka.SerializingProducer
 else:
     from typing import TypeVar
 
     _K, _V = TypeVar("_K"), TypeVar("_V")
 
-    class _Serializing(confluent_kafka.SerializingProducer, Generic[_K, _V]):
+    def _unmocked(original: type) -> type:
+        """Returns the client's class, or a tracer's subclass. A test's mock would stay for good."""
+        current = getattr(confluent_kafka, original.__name__)
+        return current if isinstance(current, type) and issubclass(current, original) else original
+
+    _Plain = _unmocked(cimpl.Producer)
+
+    class _Serializing(_unmocked(serializing_producer.SerializingProducer), Generic[_K, _V]):
         """Takes type arguments also in versions of the client whose class takes none."""
 
 
@@ -49,7 +58,7 @@ __all__ = ["Producer", "SerializingProducer"]
 
 
 @takes_unkeyed
-class Producer(confluent_kafka.Producer):
+class Producer(_Plain):
     """A `confluent_kafka.Producer` that uses `partitioner`.
 
     `conf` and further keywords are the client's own settings; `conf` has no `partitioner`.
@@ -142,7 +151,7 @@ def _can_refuse(drop_in: DropIn) -> bool:
     return False
 
 
-class _Refusing(confluent_kafka.Producer):
+class _Refusing(_Plain):
     """Raises the errors of the partitioner, which its callback in librdkafka cannot do."""
 
     _drop_in: DropIn

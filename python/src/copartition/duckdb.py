@@ -15,16 +15,19 @@ from collections.abc import Callable
 from typing import Any
 
 from copartition import Partitioner
+from copartition._requirement import requirement
 
-try:
+with requirement(
+    "copartition.duckdb needs duckdb, numpy and pyarrow",
+    "duckdb numpy pyarrow",
+    "duckdb",
+    "numpy",
+    "pyarrow",
+):
     import duckdb
     import numpy  # DuckDB needs it for functions with Arrow columns
     import pyarrow  # type: ignore[import-untyped]
     import pyarrow.compute  # type: ignore[import-untyped]
-except ImportError:
-    raise ImportError(
-        "copartition.duckdb needs duckdb, numpy and pyarrow: pip install duckdb numpy pyarrow"
-    ) from None
 
 __all__ = ["register"]
 

@@ -14,13 +14,10 @@ from typing import TYPE_CHECKING, Any
 from copartition import assign
 from copartition._deprecated.keywords import takes_unkeyed
 from copartition._native import DropIn
+from copartition._requirement import requirement
 
-try:
+with requirement("copartition.kafka_python needs kafka-python 2 or 3", "kafka-python", "kafka"):
     import kafka.partitioner  # type: ignore[import-untyped]
-except ImportError:
-    raise ImportError(
-        "copartition.kafka_python needs kafka-python 2 or 3: pip install kafka-python"
-    ) from None
 
 if TYPE_CHECKING:
     from copartition._native import _Unassigned as Unassigned

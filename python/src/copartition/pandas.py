@@ -11,11 +11,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from copartition import Partitioner
+from copartition._requirement import requirement
 
-try:
+with requirement("copartition.pandas needs pandas 2 or later", "pandas", "pandas"):
     import pandas
-except ImportError:
-    raise ImportError("copartition.pandas needs pandas 2 or later: pip install pandas") from None
 
 if TYPE_CHECKING:
     from copartition import KeyFormat

@@ -14,12 +14,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from copartition import Partitioner, _native
+from copartition._requirement import requirement
 
-try:
+with requirement("copartition.polars needs polars 1 or later", "polars", "polars"):
     import polars
     from polars.plugins import register_plugin_function
-except ImportError:
-    raise ImportError("copartition.polars needs polars 1 or later: pip install polars") from None
 
 if TYPE_CHECKING:
     from copartition import KeyFormat

@@ -11,16 +11,18 @@ from typing import TYPE_CHECKING, Any
 import copartition
 from copartition import Partitioner, Topic
 from copartition._native import DropIn
+from copartition._requirement import requirement
 
-try:
+with requirement(
+    "copartition.spark needs PySpark 4.1 or later and pyarrow",
+    "'pyspark[sql]'",
+    "pyarrow",
+    "pyspark",
+):
     import pyarrow  # type: ignore[import-untyped]
     from pyspark.sql import functions as sql
     from pyspark.sql.functions import arrow_udf  # type: ignore[attr-defined]
     from pyspark.sql.types import TimestampType
-except ImportError:
-    raise ImportError(
-        "copartition.spark needs PySpark 4.1 or later and pyarrow: pip install 'pyspark[sql]'"
-    ) from None
 
 if TYPE_CHECKING:
     from copartition import KeyFormat

@@ -2,7 +2,7 @@ use std::ffi::c_void;
 
 use pyo3::exceptions::PyTypeError;
 use pyo3::prelude::*;
-use pyo3::types::PyTuple;
+use pyo3::types::{PyTuple, PyType};
 use pyo3::{ffi, intern};
 
 use super::c_data::{ArrowArray, ArrowSchema, CData};
@@ -14,6 +14,7 @@ use crate::error::raise;
 pub(crate) struct Arrays {
     schema: ArrowSchema,
     source: Source,
+    is_from_polars: bool,
 }
 
 enum Source {
@@ -38,14 +39,20 @@ impl Arrays {
             };
             let schema = take(&capsules.get_item(0)?)?;
             let array = take(&capsules.get_item(1)?)?;
-            return Ok(Some(Self { schema, source: Source::One(Some(array)) }));
+            let is_from_polars = is_from_polars(object)?;
+            return Ok(Some(Self { schema, source: Source::One(Some(array)), is_from_polars }));
         }
         if let Some(method) = object.getattr_opt(intern!(py, "__arrow_c_stream__"))? {
             let stream: ArrowArrayStream = take(&method.call0()?)?;
+            let is_from_polars = is_from_polars(object)?;
             // Without Python's lock: a producer may run a query in other threads that need Python.
             let asked = py.detach(|| {
                 let mut stream = stream;
-                stream.schema().map(|schema| Self { schema, source: Source::Stream(stream) })
+                stream.schema().map(|schema| Self {
+                    schema,
+                    source: Source::Stream(stream),
+                    is_from_polars,
+                })
             });
             return asked.map(Some).map_err(|why| raise(py, &why));
         }
@@ -58,7 +65,8 @@ impl Arrays {
         column: Option<&str>,
         name: &str,
     ) -> Result<ColumnType, copartition::Error> {
-        ColumnType::of(&self.schema, column, name)
+        let found = ColumnType::of(&self.schema, column, name)?;
+        if self.is_from_polars { found.without_polars_objects(name) } else { Ok(found) }
     }
 
     /// Returns the next array; `None` after the last one.
@@ -68,6 +76,15 @@ impl Arrays {
             Source::Stream(stream) => stream.next_array(),
         }
     }
+}
+
+fn is_from_polars(object: &Bound<'_, PyAny>) -> PyResult<bool> {
+    for class in object.get_type().mro() {
+        if class.cast::<PyType>()?.module()?.to_str()?.starts_with("polars.") {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Puts a struct into a capsule, which releases it unless it was taken out.

@@ -2,6 +2,7 @@ use copartition::Error;
 use copartition::key::ArrowExtension;
 
 use super::c_data::{ArrowSchema, SchemaView, living};
+use crate::key::FOR_FLOATS;
 
 /// The layout of an Arrow column's values in its buffers.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -92,7 +93,22 @@ impl ColumnType {
 
     /// Returns whether the values are whole numbers.
     pub(crate) fn has_whole_numbers(&self) -> bool {
-        matches!(self.layout, Layout::Whole(_)) && self.dictionary.is_none()
+        matches!(self.dictionary.unwrap_or(self.layout), Layout::Whole(_))
+    }
+
+    /// Checks a column that Polars has exported. Polars has no bytes of a fixed width: it uses that
+    /// layout for the memory addresses in a column of Python objects.
+    ///
+    /// # Errors
+    ///
+    /// `key_type` for such a column.
+    pub(crate) fn without_polars_objects(self, name: &str) -> Result<Self, Error> {
+        if !matches!(self.layout, Layout::Fixed(_)) {
+            return Ok(self);
+        }
+        let got = "Polars' dtype Object: convert the values to what the producer sends, such as UUIDs to \
+                   text with .map_elements(format, return_dtype=polars.String)";
+        Err(Error::argument_type(name, "a column of text, bytes or whole numbers", got))
     }
 
     /// The same for a column that is not a table.
@@ -145,8 +161,10 @@ impl Layout {
                     None => {
                         let wanted = "a column of text, bytes or whole numbers";
                         let got = match format {
-                            "e" | "f" | "g" => "floats: convert them to whole numbers".into(),
-                            _ => format!("one of Arrow format {format:?}"),
+                            "e" | "f" | "g" => format!("floats{FOR_FLOATS}"),
+                            _ => format!(
+                                "one of Arrow format {format:?}: cast it to the type that the producer sends"
+                            ),
                         };
                         return Err(Error::argument_type(name, wanted, got));
                     }

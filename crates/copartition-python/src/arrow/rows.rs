@@ -41,12 +41,14 @@ impl ColumnType {
         let Some(layout) = self.dictionary else {
             return column.with_keys(self.layout, format, name, then);
         };
-        let values = column.array.dictionary().map(living).transpose()?;
-        let values = values.ok_or_else(|| Error::column("the Arrow array has no dictionary"))?;
-        let values = Column { array: values, rows: Rows::of(values)?, validity: None };
-        let values = values.with_own_validity(layout)?;
+        let mut values = column.dictionary(layout)?;
         let indices = column.indices(self.layout)?;
         let validity = column.validity()?;
+        if format.is_some() {
+            // A value that no row uses need not be valid in the format.
+            let used = indices.iter().enumerate().filter(|(row, _)| !column.is_missing(*row));
+            values = values.only(used.map(|(_, &index)| index as usize))?;
+        }
         values.with_keys(layout, format, name, |values| {
             then(&Keys::dictionary(&indices, values, validity)?)
         })
@@ -68,6 +70,20 @@ impl ColumnType {
         let is_missing = |row| column.is_missing(row);
         match (self.layout, &self.dictionary) {
             (Layout::Whole(whole), None) => then(&column.integers(whole)?, &is_missing),
+            (_, Some(layout @ Layout::Whole(whole))) => {
+                let (values, indices) = (column.dictionary(*layout)?, column.indices(self.layout)?);
+                // This checks that each index is inside the dictionary.
+                Keys::dictionary(
+                    &indices,
+                    &Keys::fixed(&[], 0, values.rows.len)?,
+                    column.validity()?,
+                )?;
+                let has_null_value =
+                    |row| indices.get(row).is_some_and(|&at: &u32| values.is_missing(at as usize));
+                then(&values.integers(*whole)?.take(&indices), &|row| {
+                    is_missing(row) || has_null_value(row)
+                })
+            }
             (Layout::Null, _) => {
                 let nothing = zeros(column.rows.len)?;
                 then(&Integers::UInt8(Cow::Owned(nothing)), &|_| true)
@@ -193,9 +209,21 @@ impl<'a> Column<'a> {
         if table.validity.is_none() {
             return Ok(self);
         }
+        let rows = 0..self.rows.len;
+        self.only(rows.filter(|&row| !table.is_missing(row)))
+    }
+
+    /// Returns the values that the indices of this column stand for.
+    fn dictionary(&self, layout: Layout) -> Result<Self, Error> {
+        let values = self.array.dictionary().map(living).transpose()?;
+        let values = values.ok_or_else(|| Error::column("the Arrow array has no dictionary"))?;
+        Column { array: values, rows: Rows::of(values)?, validity: None }.with_own_validity(layout)
+    }
+
+    /// Makes all other rows null.
+    fn only(self, rows: impl Iterator<Item = usize>) -> Result<Self, Error> {
         let mut bits = zeros(self.rows.len.div_ceil(8))?;
-        for row in (0..self.rows.len).filter(|&row| !self.is_missing(row) && !table.is_missing(row))
-        {
+        for row in rows.filter(|&row| !self.is_missing(row)) {
             if let Some(byte) = bits.get_mut(row / 8) {
                 *byte |= 1 << (row % 8);
             }

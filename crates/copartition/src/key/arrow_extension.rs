@@ -45,6 +45,11 @@ impl ArrowExtension {
                 let name = metadata.split('"').skip_while(|text| *text != "type_name").nth(2);
                 format!("one of type {:?}", name.unwrap_or("arrow.opaque"))
             }
+            b"arrow.json" => return Ok(Self::Storage),
+            // The other types of these two projects store codes, such as the ordinal of a month.
+            _ if name.starts_with(b"arrow.") || name.starts_with(b"pandas.") => {
+                format!("one of type {:?}", String::from_utf8_lossy(name))
+            }
             _ => return Ok(Self::Storage),
         };
         let got = format!("{got}: cast it to the type that the producer sends");

@@ -239,12 +239,12 @@ def test_a_table_and_floats_are_refused_with_the_way_out() -> None:
     for ask in (java.partition_batch, lambda keys: copartition.spread(keys, 6)):
         with pytest.raises(copartition.KeyTypeError, match=r'one column, such as keys\["id"\], got a'):
             ask(frame)
-        with pytest.raises(copartition.KeyTypeError, match=r'keys.astype\("Int64"\)'):
+        with pytest.raises(copartition.KeyTypeError, match='^keys .* dtype={"id": "Int64"}'):
             ask(frame["id"])
     # An iteration over a data frame gives the names of its columns.
     with pytest.raises(copartition.KeyTypeError, match="observed must be one column"):
         copartition.identify(["a", "b"], frame, 6)
-    with pytest.raises(copartition.KeyTypeError, match=r'observed.astype\("Int64"\)'):
+    with pytest.raises(copartition.KeyTypeError, match='^observed .* dtype={"id": "Int64"}'):
         copartition.identify(["a", "b"], frame["id"], 6)
     ids = frame["id"].astype("Int64")
     assert listed(java.partition_batch(ids, key_format="long")) == [4, None]
