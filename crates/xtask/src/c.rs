@@ -6,6 +6,7 @@ mod system;
 use std::path::Path;
 
 use crate::clients::Clients;
+use crate::scope::Scope;
 use crate::steps::step;
 use crate::templates::with_version;
 use crate::workspace::{Result, Workspace, copy, read, run, tests, write};
@@ -110,7 +111,7 @@ fn compile_place(workspace: &Workspace, prefix: &Path) -> Result {
 
 /// Tests the staged prefix, and the callbacks of librdkafka: of this machine's and of a current one,
 /// from C and from Rust.
-pub fn test(workspace: &Workspace) -> Result<usize> {
+pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let mut prefix = workspace.cargo();
     prefix.args(["test", "--test", "prefix", "--", "--ignored"]);
     prefix.env("COPARTITION_PREFIX", workspace.stage("c"));
@@ -123,6 +124,9 @@ pub fn test(workspace: &Workspace) -> Result<usize> {
         prefix.env("COPARTITION_LIBRDKAFKA", Clients::read(workspace)?.librdkafka(workspace)?);
     }
     let passed = tests(&mut prefix)?;
+    if scope == Scope::Quick {
+        return Ok(passed);
+    }
     // Go downloads the librdkafka that the tests in Rust link.
     let Some(options) = tools::unless_missing(cli::ready_librdkafka(workspace))? else {
         return Ok(passed);

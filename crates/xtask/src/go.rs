@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::clients::Failures;
+use crate::scope::Scope;
 use crate::workspace::{Result, Workspace, copy, run, transcript};
 use crate::{embed, tools};
 
@@ -36,11 +37,11 @@ const RACE: [&str; 3] = ["test", "-race", "-run=Concurrent"];
 const STATICCHECK: &str = "honnef.co/go/tools/cmd/staticcheck@v0.8.2";
 
 /// Runs the tests with the newest clients, `go vet` and the race detector, and returns how many tests
-/// passed. CI adds staticcheck.
+/// passed. `--full` adds staticcheck.
 ///
-/// `all` adds staticcheck, the oldest Go with the oldest clients, and the race detector for kafka-go,
+/// `--all` adds the oldest Go with the oldest clients, and the race detector for kafka-go,
 /// the one client that calls its adapter concurrently. The last two compile clients again.
-pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
+pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let answers = embed::native_answers(workspace)?;
     let go = |module: &str, arguments: &[&str]| -> Result<Command> {
         let mut go = tools::go_command(workspace)?;
@@ -57,10 +58,10 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     for module in PROGRAMS {
         run(go(module, &["vet"])?.args(tools::QUICK_GO).arg("./..."))?;
     }
-    if all || tools::is_ci() {
+    if scope >= Scope::Full {
         staticcheck(workspace)?;
     }
-    if !all {
+    if scope < Scope::All {
         return Ok(passed);
     }
     for module in ADAPTERS.map(|(adapter, _)| adapter).into_iter().chain(["go"]) {

@@ -1,7 +1,13 @@
-//! The Python and Node.js packages without the analysis: builds them, and runs the tests of placement.
+//! The libraries without the analysis, which build quickly: stages them, and runs the tests of placement.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
+use std::thread;
 
+use crate::place::Libraries;
+use crate::scope::Scope;
+use crate::steps::step;
+use crate::suites::Host;
 use crate::workspace::{Result, Workspace, copy, run, tests, write};
 use crate::{node, python, tools};
 
@@ -20,30 +26,61 @@ const PYTHON_TESTS: [&str; 7] = [
 const NODE_TESTS: [&str; 5] =
     ["lean.mjs", "clients.test.mjs", "kafkajs.test.mjs", "key_bytes.test.mjs", "vectors.test.mjs"];
 
+/// Stages the libraries for C, Node.js and Python.
+pub fn stage(workspace: &Workspace) -> Result<Libraries> {
+    thread::scope(|threads| {
+        // Python's packages are downloaded while the other libraries compile.
+        let python = threads.spawn(|| stage_python(workspace));
+        step("building the C library", || Host::C.stage(&workspace.lean()))?;
+        let node = stage_node(workspace)?;
+        Ok(Libraries { node, python: python.join().map_err(|_| "a thread panicked")?? })
+    })
+}
+
 /// Tests the wheel, and returns how many tests passed.
 pub fn test_python(workspace: &Workspace) -> Result<usize> {
-    let (interpreter, folder) = (tools::any_python()?, workspace.target("wheels-lean"));
-    python::build_wheel(workspace, &interpreter, &folder, &["--no-default-features"])?;
-    let python = python::environment(workspace, "tools/python-lean", &interpreter, "kafka-python")?;
-    let mut install = tools::pip_install(workspace, &python)?;
-    run(install.args(["--no-deps", "--force-reinstall"]).arg(python::wheel_in(&folder)?))?;
-    let mut pytest = workspace.command(python);
-    pytest.current_dir(workspace.path("python")).args(["-P", "-m", "pytest", "--quiet"]);
+    let mut pytest = python::pytest(workspace, &stage_python(workspace)?);
     tests(pytest.args(PYTHON_TESTS.map(|file| Path::new("tests").join(file))))
 }
 
 /// Tests the npm package, and returns how many tests passed.
-pub fn test_node(workspace: &Workspace, all: bool) -> Result<usize> {
-    let package = node::scripts(workspace, "stage/node-lean/node_modules/copartition")?;
-    workspace.build(&["--package", "copartition-node", "--no-default-features"])?;
-    let module = format!("libcopartition_node{}", std::env::consts::DLL_SUFFIX);
-    copy(&workspace.built(&module), &package.join("runtime/copartition.node"))?;
-    let project = workspace.stage("node-lean");
-    // Without its own manifest, the project would import the checkout's package of the same name.
-    write(&project.join("package.json"), "{\"private\":true}\n")?;
-    node::prepare_tests(workspace, &project, all)?;
+pub fn test_node(workspace: &Workspace, scope: Scope) -> Result<usize> {
+    let project = stage_node(workspace)?;
+    node::prepare_tests(workspace, &project, scope)?;
     let mut node = workspace.command(tools::node()?);
     node.current_dir(project).env("COPARTITION_CHECKOUT", workspace.path(""));
     node.args(["--test", "--test-reporter=spec"]);
     tests(node.args(NODE_TESTS.map(|file| Path::new("test").join(file))))
+}
+
+/// Builds and installs the wheel, once. Returns the Python of its environment, which has real clients too.
+fn stage_python(workspace: &Workspace) -> Result<PathBuf> {
+    static STAGED: OnceLock<Result<PathBuf>> = OnceLock::new();
+    let stage = || {
+        let (interpreter, folder) = (tools::default_python()?, workspace.target("wheels-lean"));
+        let python =
+            python::environment(workspace, "tools/python-lean", &interpreter, "kafka-python")?;
+        python::build_wheel(&workspace.lean(), &interpreter, &folder, &["--no-default-features"])?;
+        let mut install = tools::pip_install(workspace, &python)?;
+        run(install.args(["--no-deps", "--force-reinstall"]).arg(python::wheel_in(&folder)?))?;
+        Ok(python)
+    };
+    STAGED.get_or_init(|| step("building the Python wheel, without the analysis", stage)).clone()
+}
+
+/// Builds and installs the npm package, once. Returns its project.
+fn stage_node(workspace: &Workspace) -> Result<PathBuf> {
+    static STAGED: OnceLock<Result<PathBuf>> = OnceLock::new();
+    let stage = || {
+        let package = node::scripts(workspace, "stage/node-lean/node_modules/copartition")?;
+        let lean = workspace.lean();
+        lean.build(&["--package", "copartition-node", "--no-default-features"])?;
+        let module = format!("libcopartition_node{}", std::env::consts::DLL_SUFFIX);
+        copy(&lean.built(&module), &package.join("runtime/copartition.node"))?;
+        let project = workspace.stage("node-lean");
+        // Without its own manifest, the project would import the checkout's package of the same name.
+        write(&project.join("package.json"), "{\"private\":true}\n")?;
+        Ok(project)
+    };
+    STAGED.get_or_init(|| step("building the npm package, without the analysis", stage)).clone()
 }

@@ -28,10 +28,12 @@ mod notices;
 mod oracle;
 mod parity;
 mod picture;
+mod place;
 mod platforms;
 mod python;
 mod rust;
 mod sanitize;
+mod scope;
 mod site;
 mod steps;
 mod suites;
@@ -49,6 +51,7 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 
+use crate::scope::Scope;
 use crate::suites::Suite;
 use crate::workspace::Workspace;
 
@@ -62,14 +65,18 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Task {
-    /// Show the main job: first answers, then the same keys from every language side by side.
+    /// Show the partitions of the same keys in C, Node.js, Python and two real clients.
     Demo,
-    /// Run the test suites whose tools are installed, and list what the others need.
+    /// Compare the libraries with kafka-python, then test Rust, Python, Node.js and C.
     Test {
         /// Run only these suites, separated by commas.
         #[arg(long, value_delimiter = ',', value_enum)]
         only: Vec<Suite>,
-        /// Add the long checks: more versions, other toolchains, more random keys.
+        /// Run what CI runs, as far as its tools are installed: the other suites, and every supported
+        /// Python and Node.js. `CI=true` implies it.
+        #[arg(long)]
+        full: bool,
+        /// Like --full, and add the long checks: more versions, other toolchains, more random keys.
         #[arg(long)]
         all: bool,
     },
@@ -162,7 +169,10 @@ fn main() -> ExitCode {
     let workspace = Workspace::find();
     let done = match Arguments::parse().task {
         Task::Demo => demo::run(&workspace),
-        Task::Test { only, all } => suites::run(&workspace, &only, all),
+        Task::Test { only, full, all } => {
+            let scope = Scope::new(!only.is_empty(), full || tools::is_ci(), all);
+            suites::run(&workspace, &only, scope)
+        }
         Task::Lint { fix, all } => lint::task(&workspace, fix, all),
         Task::InstallC { prefix } => c::install_here(&workspace, &prefix),
         Task::Stage => suites::stage(&workspace),

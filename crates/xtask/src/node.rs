@@ -6,10 +6,11 @@ use serde_json::{Value, json};
 
 use crate::clients::Clients;
 use crate::platforms::Platform;
+use crate::scope::Scope;
 use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
 use crate::{binding_types, cli, notices, tools};
 
-/// The Node.js releases beside the machine's own that the tests run on in CI.
+/// The Node.js releases beside the machine's own that the tests run on with `--full`.
 const RELEASES: [&str; 2] = ["22.23.3", "24.21.0"];
 
 const TYPESCRIPT: &str = "typescript@7.0.2";
@@ -25,7 +26,7 @@ const BUILT_CLIENTS: [&str; 2] = ["@confluentinc/kafka-javascript", "node-rdkafk
 /// Packages whose vectors and tables can be columns of keys.
 const ARROW: (&str, &str) = ("apache-arrow", "21.2.0");
 
-/// Bundlers, and what checks packages; in CI and with `all`.
+/// Bundlers, and what checks packages; only with `--full`.
 const BUNDLERS: [&str; 6] = [
     "esbuild@0.28.2",
     "webpack@5.114.1",
@@ -62,15 +63,15 @@ fn install(workspace: &Workspace, packed: &Path, project: &Path) -> Result {
         .args(files_of(packed)?.iter().map(|file| packed.join(file))))
 }
 
-/// Runs the tests beside the installed tarball, in CI on every Node.js, and compiles typed samples.
+/// Runs the tests beside the installed tarball, with `--full` on every Node.js, and compiles typed samples.
 ///
-/// `all` adds the stress run, on every Node.js too, and the clients on librdkafka.
-pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
+/// `--all` adds the stress run, on every Node.js too, and the clients on librdkafka.
+pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let mut nodes = vec![tools::node()?];
-    for release in RELEASES.iter().filter(|_| all || tools::is_ci()) {
+    for release in RELEASES.iter().filter(|_| scope >= Scope::Full) {
         nodes.push(tools::released_node(workspace, release)?);
     }
-    let packages = peers(workspace, all)?;
+    let packages = peers(workspace, scope)?;
     let project = workspace.stage("node");
     let files = copy_tests(workspace, &project.join("test"))?;
     let command = |node: &Path| {
@@ -85,7 +86,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
                 .args(["--test", "--test-reporter=spec"])
                 .args(files.iter().filter(|file| file.ends_with(".test.mjs"))),
         )?;
-        if all {
+        if scope == Scope::All {
             run(command(node).args(["--expose-gc", "test/stress.mjs"]))?;
         }
     }
@@ -93,7 +94,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let mut in_place = workspace.command(&nodes[0]);
     in_place.current_dir(workspace.path("node"));
     tests(in_place.args(["--test", "--test-reporter=spec", "test/package.test.mjs"]))?;
-    if all || tools::is_ci() {
+    if scope >= Scope::Full {
         let reported = ["--test", "--test-reporter=spec", "test/bundlers.mjs"];
         passed += tests(command(&tools::node()?).args(reported))?;
     }
@@ -102,7 +103,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     types_hold(workspace, &samples, &["tsconfig.json", "tsconfig.node.json"])?;
     types_beside_hold(workspace, &samples, "hooks.mts", &packages)?;
     types_beside_hold(workspace, &samples, "arrow.mts", &packages)?;
-    if all {
+    if scope == Scope::All {
         passed += tests(command(&tools::node()?).env("PYTHON", tools::any_python()?).args([
             "--test",
             "--test-reporter=spec",
@@ -115,8 +116,8 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
 }
 
 /// Runs the same tests in the project of [`stage_wasm`], except those about loading the native module.
-pub fn test_wasm(workspace: &Workspace, project: &Path, all: bool) -> Result<usize> {
-    let files = prepare_tests(workspace, project, all)?;
+pub fn test_wasm(workspace: &Workspace, project: &Path, scope: Scope) -> Result<usize> {
+    let files = prepare_tests(workspace, project, scope)?;
     let files = files.iter().filter(|file| *file != "test/package.test.mjs");
     let mut node = workspace.command(tools::node()?);
     node.current_dir(project).env("COPARTITION_CHECKOUT", workspace.path(""));
@@ -124,26 +125,26 @@ pub fn test_wasm(workspace: &Workspace, project: &Path, all: bool) -> Result<usi
 }
 
 /// Prepares the tests in another project than the staged one, and returns their files.
-pub fn prepare_tests(workspace: &Workspace, project: &Path, all: bool) -> Result<Vec<String>> {
-    peers(workspace, all)?;
+pub fn prepare_tests(workspace: &Workspace, project: &Path, scope: Scope) -> Result<Vec<String>> {
+    peers(workspace, scope)?;
     let mut files = copy_tests(workspace, &project.join("test"))?;
     files.retain(|file| file.ends_with(".test.mjs"));
     Ok(files)
 }
 
 /// Installs the packages that the tests use, and lists their folders for `node/test/checkout.mjs`.
-pub fn peers(workspace: &Workspace, all: bool) -> Result<Vec<(String, PathBuf)>> {
+pub fn peers(workspace: &Workspace, scope: Scope) -> Result<Vec<(String, PathBuf)>> {
     let clients = Clients::read(workspace)?;
     let find =
         |names: &[&str]| names.iter().map(|name| clients.newest(name)).collect::<Result<Vec<_>>>();
     let (light, built) = (find(&CLIENTS)?, find(&BUILT_CLIENTS)?);
     let mut packages = Vec::new();
-    for client in light.iter().chain(built.iter().filter(|_| all)) {
+    for client in light.iter().chain(built.iter().filter(|_| scope == Scope::All)) {
         packages.push((client.package.clone(), client.packages(workspace)?));
     }
     let arrow = tools::npm(workspace, "tools/arrow", &[&format!("{}@{}", ARROW.0, ARROW.1)])?;
     packages.push((ARROW.0.into(), arrow));
-    if all || tools::is_ci() {
+    if scope >= Scope::Full {
         packages.push(("esbuild".into(), tools::npm(workspace, "tools/bundlers", &BUNDLERS)?));
     }
     write(&workspace.target("tools/node.json"), folders(&packages).to_string())?;

@@ -5,17 +5,28 @@ use std::process::Command;
 use serde_json::{Map, Value};
 
 use crate::clients::{Clients, described};
+use crate::place::Libraries;
+use crate::scope::Scope;
+use crate::steps::step;
 use crate::workspace::{Result, Workspace, passed_in, transcript, write};
-use crate::{go, java, tools};
+use crate::{go, java, lean, tools};
 
-/// Runs the tests, prints what they compared, and returns how many passed. CI and `all` add
+/// Runs the tests, prints what they compared, and returns how many passed. `--full` adds
 /// kafka-python 2, whose partitioner also takes the largest partition count.
-pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
-    let hosts = hosts(workspace)?.into_iter().map(|(name, it)| (name.into(), described(&it)));
+///
+/// A quick run compares only the libraries without the analysis, because the rest takes minutes to build.
+pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
+    let (libraries, chosen) = match scope {
+        Scope::Quick => (lean::stage(workspace)?, "not command"),
+        _ => (Libraries::whole(workspace), ""),
+    };
+    let hosts = hosts(workspace, &libraries, scope)?
+        .into_iter()
+        .map(|(name, it)| (name.into(), described(&it)));
     let hosts = Value::Object(hosts.collect::<Map<_, _>>());
     write(&workspace.target("place/hosts.json"), hosts.to_string())?;
-    let mut pythons = vec![workspace.stage("venv/bin/python")];
-    if all || tools::is_ci() {
+    let mut pythons = vec![libraries.python];
+    if scope >= Scope::Full {
         let clients = Clients::read(workspace)?;
         let old = format!("kafka-python=={}", clients.newest("kafka-python@2")?.version);
         let packages = [tools::PYTEST, &old];
@@ -23,7 +34,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     }
     let mut passed = 0;
     for python in pythons {
-        let pytest = ["-m", "pytest", "--quiet", "tests/parity"];
+        let pytest = ["-m", "pytest", "--quiet", "tests/parity", "-k", chosen];
         let printed = transcript(workspace.command(python).args(pytest))?;
         printed.lines().filter(|line| line.starts_with("parity:")).for_each(|it| println!("{it}"));
         passed += passed_in(&printed)?;
@@ -33,24 +44,23 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
 
 /// Returns the commands that start the program of each language in `tests/place/` with the staged
 /// packages, and the command line.
-fn hosts(workspace: &Workspace) -> Result<Vec<(&'static str, Command)>> {
+fn hosts(
+    workspace: &Workspace,
+    libraries: &Libraries,
+    scope: Scope,
+) -> Result<Vec<(&'static str, Command)>> {
     workspace.build(&["--package", "copartition", "--example", "place"])?;
-    let mut python = workspace.command(workspace.stage("venv/bin/python"));
-    python.arg(workspace.path("tests/place/place.py"));
-    let mut node = workspace.command("node");
-    node.arg(workspace.path("tests/place/place.mjs")).current_dir(workspace.stage("node"));
-    let mut hosts = vec![
-        ("Python", python),
-        ("Node.js", node),
-        ("C", workspace.command(workspace.target("place/place_c"))),
-        ("Rust", workspace.command(workspace.built("examples/place"))),
-        ("the command", workspace.command(workspace.stage("bin/copartition"))),
-    ];
+    let mut hosts = Vec::from(libraries.programs(workspace));
+    hosts.push(("Rust", workspace.command(workspace.built("examples/place"))));
+    hosts.push(("the command", workspace.command(workspace.stage("bin/copartition"))));
+    if scope == Scope::Quick {
+        return Ok(hosts);
+    }
     if tools::optional(tools::java).is_some() {
-        hosts.push(("Java", java::place(workspace)?));
+        hosts.push(("Java", step("building the jar", || java::place(workspace))?));
     }
     if tools::optional(tools::go_compiler).is_some() {
-        hosts.push(("Go", go::place(workspace)?));
+        hosts.push(("Go", step("building the Go module", || go::place(workspace))?));
     }
     Ok(hosts)
 }

@@ -1,10 +1,12 @@
-//! The Python package: its wheel, staged, and its tests on every CPython found.
+//! The Python package: its wheel, staged, and its tests.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use crate::clients::Clients;
 use crate::platforms::Platform;
+use crate::scope::Scope;
 use crate::tools::{self, MISSING, PYTEST};
 use crate::workspace::{Result, Workspace, alone, read, remove, run, tests, write};
 
@@ -17,18 +19,10 @@ const NEXT_PYTHON: &str = "3.14";
 
 /// Builds the wheel, and installs it and the packages for its tests into `target/stage/venv`.
 pub fn stage(workspace: &Workspace) -> Result {
-    let interpreter = tools::any_python()?;
+    let interpreter = tools::default_python()?;
     let staged = environment(workspace, "stage/venv", &interpreter, "kafka-python")?;
     build_wheel(workspace, &interpreter, &workspace.target("wheels"), &[])?;
     install_wheel(workspace, &staged)
-}
-
-/// Makes the environments for the wheel and for its build tool at the same time, since both are
-/// downloads.
-pub fn prepare(workspace: &Workspace) -> Result {
-    let interpreter = tools::any_python()?;
-    environment(workspace, "stage/venv", &interpreter, "kafka-python")?;
-    maturin(workspace, &interpreter).map(drop)
 }
 
 /// Installs the wheel from `stage` into another environment, without its dependencies. Only once,
@@ -48,30 +42,22 @@ pub fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
     write(&installed, built)
 }
 
-/// Runs the tests with the staged wheel: in CI on every supported CPython, else on the first that is
-/// found.
-///
-/// Stubs, types and docstrings are tested too. Missing CPythons are reported after the others have
-/// run.
-pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
-    let (mut passed, mut absent) = (0, Vec::new());
-    for (version, kafka_python) in PYTHONS {
-        match tools::python(version) {
-            Some(interpreter) if passed == 0 || all || tools::is_ci() => {
-                passed += test_on(workspace, version, &interpreter, kafka_python)?;
-            }
-            Some(_) => {}
-            None => absent.push(version),
+/// Runs the tests with the staged wheel: on the CPython on `PATH`, or with `--full` on every supported
+/// one. Stubs, types and docstrings are tested too.
+pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
+    pyright(workspace)?;
+    let mut passed = 0;
+    for (version, kafka_python) in PYTHONS.into_iter().filter(|_| scope >= Scope::Full) {
+        let found = tools::python(version).ok_or_else(|| format!("{MISSING}CPython {version}"));
+        if let Some(interpreter) = tools::unless_missing(found)? {
+            passed += test_on(workspace, version, &interpreter, kafka_python)?;
         }
     }
-    if let Some(interpreter) = tools::python(NEXT_PYTHON).filter(|_| all) {
+    if let Some(interpreter) = (scope == Scope::All).then(|| tools::python(NEXT_PYTHON)).flatten() {
         passed += test_on(workspace, NEXT_PYTHON, &interpreter, "kafka-python")?;
     }
-    pyright(workspace)?;
-    match absent.as_slice() {
-        absent if !absent.is_empty() && tools::is_ci() => {
-            Err(format!("{MISSING}CPython {}", absent.join(", ")))
-        }
+    match passed {
+        0 => tests(&mut pytest(workspace, &workspace.stage("venv/bin/python"))),
         _ => Ok(passed),
     }
 }
@@ -100,9 +86,15 @@ fn test_on(
     let inside = format!("tools/python-{version}-clients");
     let python = environment(workspace, &inside, interpreter, kafka_python)?;
     install_wheel(workspace, &python)?;
+    tests(&mut pytest(workspace, &python))
+}
+
+/// Returns the command that runs `python/tests` in an environment.
+pub fn pytest(workspace: &Workspace, python: &Path) -> Command {
+    let mut pytest = workspace.command(python);
     // As CONTRIBUTING.md says. -P: do not import from the working folder.
-    let mut pytest = workspace.command(&python);
-    tests(pytest.current_dir(workspace.path("python")).args(["-P", "-m", "pytest", "--quiet"]))
+    pytest.current_dir(workspace.path("python")).args(["-P", "-m", "pytest", "--quiet"]);
+    pytest
 }
 
 /// An environment with the packages that the tests need besides the wheel.
@@ -130,7 +122,7 @@ pub fn build_wheel(
 ) -> Result {
     remove(folder)?;
     run(workspace
-        .command(maturin(workspace, interpreter)?)
+        .command(maturin(workspace)?)
         .current_dir(workspace.path("python"))
         .env("CARGO_TARGET_DIR", workspace.target(""))
         .args(["-m", "maturin", "build", "--quiet", "--profile", workspace.profile()])
@@ -169,15 +161,15 @@ pub fn release(workspace: &Workspace, platform: &Platform, dist: &Path) -> Resul
 /// Makes the package of the sources, for platforms without a wheel.
 pub fn release_sources(workspace: &Workspace, dist: &Path) -> Result {
     run(workspace
-        .command(maturin(workspace, &tools::any_python()?)?)
+        .command(maturin(workspace)?)
         .current_dir(workspace.path("python"))
         .args(["-m", "maturin", "sdist", "--out"])
         .arg(dist))
 }
 
 /// An environment with maturin.
-fn maturin(workspace: &Workspace, interpreter: &Path) -> Result<PathBuf> {
-    tools::venv(workspace, "tools/maturin", interpreter, &[&pinned_maturin(workspace)?])
+fn maturin(workspace: &Workspace) -> Result<PathBuf> {
+    tools::venv(workspace, "tools/maturin", &tools::any_python()?, &[&pinned_maturin(workspace)?])
 }
 
 /// maturin, at the version that the package's own file names.

@@ -2,6 +2,8 @@
 
 use std::process::Command;
 
+use crate::scope::Scope;
+use crate::steps::step;
 use crate::tools::{self, MISSING};
 use crate::workspace::{Result, WASM, Workspace, output, run, tests};
 use crate::{cli, dependencies};
@@ -56,11 +58,12 @@ const FOREIGN: [Foreign; 2] = [
 
 /// Runs every test that needs no other tool, as plain `cargo test` does.
 ///
-/// CI adds those that take long even when they are optimized. `all` adds Miri on the batches,
+/// `--full` adds those that take long even when they are optimized. `--all` adds Miri on the batches,
 /// and the core's tests on other processors; missing tools are reported after the rest has run.
-pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
+pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
+    step("building the Rust tests", || run(workspace.cargo().args(["test", "--no-run"])))?;
     let mut passed = tests(workspace.cargo().args(["test", "--no-fail-fast"]))?;
-    if all || tools::is_ci() {
+    if scope >= Scope::Full {
         // Optimizes the one crate that is slow: `--release` would compile every dependency again.
         let optimized = ["opt-level=2", "debug=false"]
             .map(|setting| format!("--config=profile.dev.package.copartition-analysis.{setting}"));
@@ -73,7 +76,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
                 .args(["--test", "identify", "--test", "choose_key", "--", "--ignored"]),
         )?;
     }
-    if !all {
+    if scope < Scope::All {
         return Ok(passed);
     }
     let mut absent: Vec<&str> = miri(workspace)?.into_iter().collect();

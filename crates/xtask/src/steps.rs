@@ -1,21 +1,22 @@
-//! Prints the progress of a long task: one line per step, with its time.
+//! Prints the progress of a long task: a line when a step starts, and one with its time when it ends.
 
-use std::io::{IsTerminal, Write, stderr};
+use std::io::{Write, stderr};
 use std::time::Instant;
 
 use crate::workspace::Result;
 
-/// Runs one step, and prints its time. On a terminal, it also prints the step's name while it runs.
+/// Runs one step, and prints its start and its time.
 pub fn step<T>(what: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     let started = Instant::now();
-    let mut terminal = stderr();
-    if terminal.is_terminal() {
-        // The line at the end replaces this one.
-        let _ = write!(terminal, "   ...  {what}\r").and_then(|()| terminal.flush());
-    }
+    announce(what);
     let done = work();
     let outcome = if done.is_ok() { "" } else { ": FAILED" };
     let seconds = started.elapsed().as_secs_f64();
-    let _ = writeln!(terminal, "{seconds:4.0} s  {what}{outcome}");
+    let _ = writeln!(stderr(), "{seconds:4.0} s  {what}{outcome}");
     done
+}
+
+/// Prints that something starts. The line stays, because several steps may run at the same time.
+pub fn announce(what: &str) {
+    let _ = writeln!(stderr(), "   ...  {what}");
 }

@@ -8,7 +8,8 @@ use std::time::Instant;
 use clap::ValueEnum;
 
 use crate::clients::Clients;
-use crate::steps::step;
+use crate::scope::Scope;
+use crate::steps::{announce, step};
 use crate::tools::{self, MISSING};
 use crate::workspace::{Result, Workspace, remove};
 use crate::{
@@ -46,6 +47,10 @@ impl Host {
         }
     }
 
+    fn stage_as_step(self, workspace: &Workspace) -> Result {
+        step(&format!("building {}", self.what()), || self.stage(workspace))
+    }
+
     fn folder(self) -> &'static str {
         match self {
             Self::Bin | Self::BinWithTopics => "bin",
@@ -55,7 +60,7 @@ impl Host {
         }
     }
 
-    pub fn what(self) -> &'static str {
+    fn what(self) -> &'static str {
         match self {
             Self::Bin => "the command, for files",
             Self::BinWithTopics => "the command, with live topics",
@@ -85,9 +90,9 @@ pub enum Suite {
     /// `cargo xtask lint`, then documentation, dependencies, workflows, and the core without its
     /// standard library.
     Lint,
-    /// The Python package on every CPython found.
+    /// The Python package; with `--full`, on every supported CPython.
     Python,
-    /// The Node.js package on every Node.js.
+    /// The Node.js package; with `--full`, on every supported Node.js.
     Node,
     /// The jar, with kafka-clients 3 and 4, and its linters.
     Java,
@@ -109,6 +114,23 @@ pub enum Suite {
 }
 
 impl Suite {
+    /// The suites of [`Scope::Quick`].
+    const QUICK: [Self; 5] = [Self::Parity, Self::Python, Self::Node, Self::Rust, Self::C];
+
+    /// Returns the suites that run if none is named.
+    fn of(scope: Scope) -> Vec<Self> {
+        let every = Self::value_variants().iter().copied();
+        match scope {
+            Scope::Quick => Self::QUICK.into(),
+            Scope::Named | Scope::Full => every.filter(|suite| *suite != Self::Web).collect(),
+            Scope::All => every.collect(),
+        }
+    }
+
+    fn name(self) -> String {
+        self.to_possible_value().map_or(String::new(), |it| it.get_name().to_owned())
+    }
+
     /// The tools that all its tests need, besides those of the README.
     fn needs(self) -> &'static [tools::Finder] {
         match self {
@@ -124,8 +146,10 @@ impl Suite {
     }
 
     /// The packages that it tests.
-    fn hosts(self) -> &'static [Host] {
+    fn hosts(self, scope: Scope) -> &'static [Host] {
         match self {
+            // Parity then builds its own smaller packages, and no suite stages the command.
+            Self::Parity | Self::Rust if scope == Scope::Quick => &[],
             Self::Lint | Self::Shell | Self::Java | Self::Go | Self::Oracle => &[],
             // Its tests run the command from `target/debug`, which staging would replace meanwhile.
             Self::Rust => &[Host::Bin],
@@ -140,20 +164,21 @@ impl Suite {
     }
 
     /// Returns how many tests passed.
-    fn run(self, workspace: &Workspace, all: bool) -> Result<usize> {
+    fn run(self, workspace: &Workspace, scope: Scope) -> Result<usize> {
+        let all = scope == Scope::All;
         match self {
-            Self::Parity => parity::test(workspace, all),
-            Self::Rust => rust::test(workspace, all),
+            Self::Parity => parity::test(workspace, scope),
+            Self::Rust => rust::test(workspace, scope),
             Self::Lint => Ok(lint::sources(workspace, false, all)? + rust::audit(workspace, all)?),
-            Self::C => c::test(workspace),
+            Self::C => c::test(workspace, scope),
             Self::Shell => cli::test(workspace),
             Self::Surface => surface::test(workspace, "verify"),
-            Self::Web => web::test(workspace, all),
-            Self::Python => Ok(python::test(workspace, all)? + lean::test_python(workspace)?),
+            Self::Web => web::test(workspace, scope),
+            Self::Python => Ok(python::test(workspace, scope)? + lean::test_python(workspace)?),
             Self::Columns => columns::test(workspace, all),
-            Self::Node => Ok(node::test(workspace, all)? + lean::test_node(workspace, all)?),
+            Self::Node => Ok(node::test(workspace, scope)? + lean::test_node(workspace, scope)?),
             Self::Java => java::test(workspace),
-            Self::Go => go::test(workspace, all),
+            Self::Go => go::test(workspace, scope),
             Self::Oracle => oracle::test(workspace, all),
             Self::Broker => broker::test(workspace, all),
             Self::Install => install::test(workspace, all),
@@ -164,9 +189,9 @@ impl Suite {
 
 /// Stages every package. Failures are reported after the others are staged.
 pub fn stage(workspace: &Workspace) -> Result {
-    let staged = Host::ALL.iter().map(|host| step(host.what(), || host.stage(workspace)));
+    let staged = Host::ALL.iter().map(|host| host.stage_as_step(workspace));
     let mut why: Vec<String> = staged.filter_map(Result::err).collect();
-    why.extend(step("clients for `npm test`", || node::peers(workspace, false)).err());
+    why.extend(step("clients for `npm test`", || node::peers(workspace, Scope::Quick)).err());
     if tools::java().is_ok() {
         why.extend(step("the jar", || java::stage(workspace)).err());
     }
@@ -176,26 +201,29 @@ pub fn stage(workspace: &Workspace) -> Result {
 /// Stages what the suites need, runs them and reports each as passed, failed or left out.
 ///
 /// Tests without their tools are skipped; with `CI=true` that is a failure.
-pub fn run(workspace: &Workspace, only: &[Suite], all: bool) -> Result {
-    let suites = if only.is_empty() { Suite::value_variants() } else { only };
+pub fn run(workspace: &Workspace, only: &[Suite], scope: Scope) -> Result {
+    let suites = if only.is_empty() { Suite::of(scope) } else { only.to_vec() };
     let (mut ready, mut left_out) = (Vec::new(), Vec::new());
-    for suite in suites.iter().filter(|suite| **suite != Suite::Web || all || !only.is_empty()) {
+    for suite in &suites {
         match tools::all_of(suite.needs()) {
             Ok(()) => ready.push(*suite),
             Err(why) => left_out.push((*suite, why)),
         }
     }
-    let staged = Staged::new(&ready);
+    let staged = Staged::new(&ready, scope);
     let run = |suite: Suite| {
         let started = Instant::now();
-        let staging = suite.hosts().iter().try_for_each(|host| staged.get(*host, workspace));
-        let passed = staging.and_then(|()| suite.run(workspace, all));
+        let staging = suite.hosts(scope).iter().try_for_each(|host| staged.get(*host, workspace));
+        let passed = staging.and_then(|()| {
+            announce(&format!("running the suite {}", suite.name()));
+            suite.run(workspace, scope)
+        });
         let (seconds, missing) = (started.elapsed().as_secs(), tools::take_missing());
         Outcome { suite, seconds, passed, missing }
     };
     let (mut passed, mut failed, mut is_partial) = (0, 0, false);
     let mut report = |Outcome { suite, seconds, passed: outcome, missing }| {
-        let name = suite.to_possible_value().map_or(String::new(), |it| it.get_name().to_owned());
+        let name = suite.name();
         match outcome {
             Ok(tests) => {
                 passed += 1;
@@ -217,20 +245,35 @@ pub fn run(workspace: &Workspace, only: &[Suite], all: bool) -> Result {
     let clients = Clients::read(workspace)?;
     thread::scope(|threads| {
         if needs_jars {
-            threads.spawn(|| clients.download_jars(workspace, all));
+            threads.spawn(|| clients.download_jars(workspace, scope == Scope::All));
         }
         let (first, others): (Vec<_>, Vec<_>) = ready.iter().partition(|it| **it == Suite::Parity);
         first.into_iter().map(run).for_each(&mut report);
         side_by_side(&others, run, report);
     });
     for (suite, why) in &left_out {
-        println!("        {:8} left out, {why}", format!("{suite:?}").to_lowercase());
+        println!("        {:8} left out, {why}", suite.name());
     }
     println!("\n{passed} passed, {failed} failed, {} skipped", left_out.len());
+    if scope == Scope::Quick {
+        println!("\n{}", added_by_full());
+    }
     match failed > 0 || (tools::is_ci() && (is_partial || !left_out.is_empty())) {
         true => Err("not every suite passed".into()),
         false => Ok(()),
     }
+}
+
+/// Returns the last lines of a quick run.
+fn added_by_full() -> String {
+    let others = Suite::of(Scope::Full).into_iter().filter(|suite| !Suite::QUICK.contains(suite));
+    [
+        "`cargo xtask test --full` adds what this run left out:",
+        &format!("the suites {}", others.map(Suite::name).collect::<Vec<_>>().join(", ")),
+        "parity of the command, Java, Go and the packages with the analysis, and with kafka-python 2",
+        "other versions of Python and Node.js, bundlers, slow Rust tests, and copartition-rdkafka",
+    ]
+    .join("\n  - ")
 }
 
 /// How a suite ended.
@@ -250,8 +293,9 @@ struct Staged {
 }
 
 impl Staged {
-    fn new(suites: &[Suite]) -> Self {
-        let with_topics = suites.iter().any(|suite| suite.hosts().contains(&Host::BinWithTopics));
+    fn new(suites: &[Suite], scope: Scope) -> Self {
+        let with_topics =
+            suites.iter().any(|suite| suite.hosts(scope).contains(&Host::BinWithTopics));
         Self { with_topics, outcomes: Default::default() }
     }
 
@@ -259,7 +303,7 @@ impl Staged {
         let host = if host == Host::Bin && self.with_topics { Host::BinWithTopics } else { host };
         let at = Host::ALL.iter().position(|other| other.folder() == host.folder());
         let outcome = self.outcomes[at.unwrap_or(0)].get_or_init(|| {
-            let outcome = step(host.what(), || host.stage(workspace));
+            let outcome = host.stage_as_step(workspace);
             outcome.map_err(|why| eprintln!("{why}")).is_ok()
         });
         if *outcome { Ok(()) } else { Err(format!("{} could not be built", host.what())) }
@@ -287,4 +331,35 @@ fn side_by_side(
         drop(ended);
         outcomes.into_iter().for_each(report);
     });
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_quick_run_runs_or_names_every_suite_of_ci() {
+        let (quick, last_lines) = (Suite::of(Scope::Quick), added_by_full());
+        let named = last_lines.lines().find(|line| line.contains("the suites")).unwrap_or_default();
+        for suite in Suite::of(Scope::Full) {
+            let is_named = named.split([' ', ',']).any(|word| word == suite.name());
+            assert_ne!(quick.contains(&suite), is_named, "{suite:?}");
+        }
+    }
+
+    #[test]
+    fn a_quick_run_needs_no_other_tool_and_stages_no_command() {
+        for suite in Suite::of(Scope::Quick) {
+            assert!(suite.needs().is_empty(), "{suite:?}");
+            assert!(suite.hosts(Scope::Quick).iter().all(|it| it.folder() != "bin"), "{suite:?}");
+        }
+    }
+
+    #[test]
+    fn ci_runs_every_suite_but_web_and_every_version_of_a_named_suite() {
+        let mut suites = Suite::of(Scope::new(false, true, false));
+        suites.push(Suite::Web);
+        assert_eq!(suites, Suite::value_variants());
+        assert_eq!(Scope::new(true, true, false), Scope::Full);
+    }
 }

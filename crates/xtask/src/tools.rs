@@ -47,9 +47,26 @@ const CAN_INSTALL: &str = "import ensurepip, sys; sys.version_info[0] == 2 or __
 /// The oldest CPython from 3.11 on that is found here.
 pub fn any_python() -> Result<PathBuf> {
     static FOUND: OnceLock<Option<PathBuf>> = OnceLock::new();
-    let found = FOUND.get_or_init(|| (11..=30).find_map(|minor| python(&format!("3.{minor}"))));
+    let found = FOUND.get_or_init(|| {
+        (11..=30).find_map(|minor| python(&format!("3.{minor}"))).or_else(python_on_path)
+    });
     found.clone().ok_or_else(|| {
         missing("CPython 3.11 or later with venv and ensurepip (Debian: python3-venv)")
+    })
+}
+
+/// Finds a CPython of the version that `python3` starts. If that one is too old, it finds another.
+pub fn default_python() -> Result<PathBuf> {
+    static FOUND: OnceLock<Option<PathBuf>> = OnceLock::new();
+    FOUND.get_or_init(python_on_path).clone().map_or_else(any_python, Ok)
+}
+
+fn python_on_path() -> Option<PathBuf> {
+    let ask = "import ensurepip, sys, venv; print(sys.version_info[1])";
+    // Windows has only `python`, and no program with the version in its name.
+    ["python3", "python"].into_iter().find_map(|name| {
+        let minor: u32 = output(Command::new(name).args(["-c", ask])).ok()?.trim().parse().ok()?;
+        (minor >= 11).then(|| python(&format!("3.{minor}")).unwrap_or_else(|| name.into()))
     })
 }
 

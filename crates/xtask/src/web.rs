@@ -1,5 +1,6 @@
 //! Tests what runs as WebAssembly: the page, and the npm package without a native module.
 
+use crate::scope::Scope;
 use crate::workspace::{Result, Workspace, remove, tests};
 use crate::{node, site, tools};
 
@@ -15,7 +16,7 @@ const TOOLS: [&str; 7] = [
 ];
 
 /// Runs the tests of `tests/web`, and the npm package's own tests with WebAssembly.
-pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
+pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let page = workspace.target("page");
     remove(&page)?;
     site::page(workspace, &page)?;
@@ -30,5 +31,5 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
             .env("PROJECT", &project)
             .env("TOOLS", tools::npm(workspace, "tools/web", &TOOLS)?),
     )?;
-    Ok(passed + node::test_wasm(workspace, &project, all)?)
+    Ok(passed + node::test_wasm(workspace, &project, scope)?)
 }

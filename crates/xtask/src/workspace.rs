@@ -47,6 +47,12 @@ impl Workspace {
         Self { root: root.to_path_buf(), profile: "dev", cross: None }
     }
 
+    /// The same checkout with the profile that builds fastest. Its folder is its own, so packages
+    /// without the analysis do not replace those with it.
+    pub fn lean(&self) -> Self {
+        Self { profile: "lean", ..self.clone() }
+    }
+
     /// The same checkout with the profile for releases: slow to build, fast to run.
     pub fn as_released(&self) -> Self {
         Self { profile: "published", ..self.clone() }
