@@ -29,11 +29,14 @@ jobs:
           platforms=$(sed -n 's/^rust = //p' crates/xtask/platforms.toml | jq --compact-output --slurp .)
           echo "platforms=$platforms" >>"$GITHUB_OUTPUT"
 
+  # Each file is made by one job: that of its platform, or the one for the portable files.
   build:
     needs: check
     strategy:
       matrix:
         platform: ${{ fromJSON(needs.check.outputs.platforms) }}
+        include:
+          - platform: portable
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -59,13 +62,18 @@ jobs:
         run: |
           sudo apt-get update -q
           sudo apt-get install -q -y --no-install-recommends gcc-mingw-w64-x86-64
-      - run: cargo xtask dist --platform "$PLATFORM"
+      - if: matrix.platform == 'portable'
+        run: cargo xtask dist --make portable
+      - if: matrix.platform != 'portable'
+        run: cargo xtask dist --make native --platform "$PLATFORM"
         env:
           PLATFORM: ${{ matrix.platform }}
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: ${{ matrix.platform }}
-          path: target/dist
+          path: |
+            target/dist
+            !target/dist/SHA256SUMS
 
   # Installs the packages on a machine of their platform, and asks them.
   test:
@@ -79,7 +87,7 @@ jobs:
       || contains(matrix.platform, 'windows') && 'windows-2025'
       || startsWith(matrix.platform, 'aarch64') && 'ubuntu-24.04-arm'
       || 'ubuntu-24.04' }}
-    timeout-minutes: 20
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -97,8 +105,11 @@ jobs:
         with:
           name: ${{ matrix.platform }}
           path: target/dist
-      - run: python -m pip install pytest==9.2.0 ziglang==0.17.1
-      - run: python -P -m pytest tests/dist/test_install.py
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: portable
+          path: target/dist
+      - run: cargo xtask dist --make nothing
 
   # The files for people, with a proof of where they were built.
   github:
@@ -123,7 +134,7 @@ jobs:
         run: |
           version=${GITHUB_REF_NAME#v}
           repository=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY
-          (cd dist && rm SHA256SUMS && sha256sum -- * >../SHA256SUMS && mv ../SHA256SUMS .)
+          (cd dist && sha256sum -- * >../SHA256SUMS && mv ../SHA256SUMS .)
           {
               echo "s,@VERSION@,$version,g"
               echo "s,@REPOSITORY@,$repository,g"

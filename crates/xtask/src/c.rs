@@ -136,5 +136,5 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
 }
 
 fn link(to: &str, at: &Path) -> Result {
-    std::os::unix::fs::symlink(to, at).map_err(|why| format!("{}: {why}", at.display()))
+    crate::workspace::symlink(to, at).map_err(|why| format!("{}: {why}", at.display()))
 }

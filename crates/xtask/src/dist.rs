@@ -32,49 +32,98 @@ pub enum Package {
     Go,
 }
 
+/// Which files of the packages are made. The release workflow has a job for each kind but `All`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub enum Files {
+    /// The native and the portable files.
+    All,
+    /// The files that are compiled for one platform.
+    Native,
+    /// The files that are the same for every platform.
+    Portable,
+    /// No file: only test the files that are there. This is for macOS and Windows too.
+    Nothing,
+}
+
 /// zig, and what packs and installs wheels.
 const TOOLS: [&str; 4] =
     ["cargo-zigbuild==0.24.1", "pip==25.3", "wheel==0.48.0", "ziglang==0.17.1"];
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// Makes the packages for the platforms, all when none is given, and the checksums of what is there
-/// then.
-pub fn make(workspace: &Workspace, packages: &[Package], platforms: &[String]) -> Result {
+/// Makes the packages for the platforms, all when none is given. Then writes the checksums of all files
+/// that are there, and tests these files.
+pub fn make(
+    workspace: &Workspace,
+    packages: &[Package],
+    platforms: &[String],
+    files: Files,
+) -> Result {
     let dist = workspace.target("dist");
-    if packages.is_empty() && platforms.is_empty() {
+    if packages.is_empty() && platforms.is_empty() && files == Files::All {
         remove(&dist)?;
+    }
+    // Every test would be skipped, and the task would pass.
+    if files == Files::Nothing && !dist.read_dir().is_ok_and(|mut it| it.next().is_some()) {
+        return Err(format!("{} has no files to test: run `cargo xtask dist`", dist.display()));
     }
     std::fs::create_dir_all(&dist).map_err(|why| format!("{}: {why}", dist.display()))?;
     let platforms = Platform::named(platforms)?;
     let packages = if packages.is_empty() { Package::value_variants() } else { packages };
-    let zig = step("zig", || tools_of_release(workspace))?;
+    let zig = step("installing zig and the tools of the tests", || tools_of_release(workspace))?;
+    if files == Files::Nothing {
+        // The other tests are about the machine that builds, whose results are in docs/platforms.md.
+        return test(workspace, &zig, "tests/dist/test_install.py");
+    }
+    let mut failures = Vec::new();
+    if files != Files::Portable {
+        failures = make_native(workspace, packages, &platforms, &zig)?;
+    }
+    if files != Files::Native {
+        make_portable(workspace, packages, &dist)?;
+    }
+    checksums(workspace, &dist)?;
+    failures.extend(test(workspace, &zig, "tests/dist").err());
+    if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
+}
+
+/// Makes each package for each platform, also after one has failed. Returns the failures.
+fn make_native(
+    workspace: &Workspace,
+    packages: &[Package],
+    platforms: &[Platform],
+    zig: &Path,
+) -> Result<Vec<String>> {
     let mut failures = Vec::new();
     for platform in platforms.iter().filter(|it| packages.iter().any(|one| one.is_for(it))) {
-        run(workspace.command("rustup").args(["target", "add", &platform.rust]))?;
-        let released = workspace.released_for(&platform.rust, &zig);
+        add_target(workspace, &platform.rust)?;
+        let released = workspace.released_for(&platform.rust, zig);
         for package in packages.iter().filter(|package| package.is_for(platform)) {
             let made = step(&format!("{}, {}", platform.rust, package.name()), || {
-                package.make(workspace, &released, platform, &zig)
+                package.make(workspace, &released, platform, zig)
             });
             failures.extend(made.err());
         }
     }
+    Ok(failures)
+}
+
+fn make_portable(workspace: &Workspace, packages: &[Package], dist: &Path) -> Result {
     for package in packages {
         match package {
             Package::Python => {
-                step("python, sources", || python::release_sources(workspace, &dist))?
+                step("python, sources", || python::release_sources(workspace, dist))?
             }
             Package::Node => step("node, JavaScript and WebAssembly", || {
-                run(workspace.command("rustup").args(["target", "add", WASM]))?;
-                node::pack_with_wasm(workspace, &Platform::named(&[])?, &dist)
+                add_target(workspace, WASM)?;
+                node::pack_with_wasm(workspace, &Platform::named(&[])?, dist)
             })?,
             Package::Cli => step("cli, JavaScript", || {
                 let all = Platform::named(&[])?;
                 let names = all.iter().filter(|it| package.is_for(it)).map(Platform::npm_system);
-                node::pack_command(workspace, &names.collect::<Vec<_>>(), &dist)
+                node::pack_command(workspace, &names.collect::<Vec<_>>(), dist)
             })?,
-            Package::Java => step("java", || java::release(workspace, &dist))?,
+            Package::Java => step("java", || java::release(workspace, dist))?,
             Package::Go => step("go", || {
                 let name = format!("copartition-{VERSION}-go");
                 archive(workspace, &name, |folder| go::install(workspace, folder))
@@ -82,22 +131,37 @@ pub fn make(workspace: &Workspace, packages: &[Package], platforms: &[String]) -
             Package::C => {}
         }
     }
-    contents(workspace, &dist)?;
-    checksums(workspace, &dist)?;
-    let pytest = ["-P", "-m", "pytest", "--quiet", "-rs", "-p", "no:cacheprovider", "tests/dist"];
-    let tested = step("each installed, and asked", || {
-        let mut python = workspace.command(zig.join("python"));
-        python.env("COPARTITION_PYTHONS", json!(python::interpreters()).to_string());
-        transcript(python.args(pytest))
-    });
-    match tested {
-        Ok(printed) => {
-            let summary = printed.lines().skip_while(|line| !line.starts_with("==="));
-            summary.for_each(|line| eprintln!("{line}"));
-        }
-        Err(why) => failures.push(why),
+    contents(workspace, dist)
+}
+
+/// Runs tests with the tools of the release, and prints which tests were skipped.
+fn test(workspace: &Workspace, tools: &Path, tests: &str) -> Result {
+    let mut python = workspace.command(tools.join("python"));
+    // On Windows, Python would read text files in the system's code page.
+    python.args([
+        "-Xutf8",
+        "-P",
+        "-m",
+        "pytest",
+        "--quiet",
+        "-rs",
+        "-p",
+        "no:cacheprovider",
+        tests,
+    ]);
+    python.env("COPARTITION_PYTHONS", json!(python::interpreters()).to_string());
+    let printed = step("installing and testing each package", || transcript(&mut python))?;
+    let summary = printed.lines().skip_while(|line| !line.starts_with("==="));
+    summary.for_each(|line| eprintln!("{line}"));
+    Ok(())
+}
+
+/// Installs Rust's standard library for a target, unless it is there.
+fn add_target(workspace: &Workspace, target: &str) -> Result {
+    match tools::standard_library(target)? {
+        Some(_) => Ok(()),
+        None => run(workspace.command("rustup").args(["target", "add", target])),
     }
-    if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }
 
 impl Package {
@@ -145,7 +209,7 @@ fn tools_of_release(workspace: &Workspace) -> Result<PathBuf> {
     let kafka =
         format!("kafka-python=={}", Clients::read(workspace)?.newest("kafka-python")?.version);
     let packages = [&TOOLS[..], &[&maturin, tools::PYTEST, &kafka]].concat();
-    let python = tools::venv(workspace, "tools/zig", &tools::any_python()?, &packages)?;
+    let python = tools::venv(workspace, "tools/zig", &tools::default_python()?, &packages)?;
     Ok(python.parent().unwrap_or(&python).to_path_buf())
 }
 

@@ -106,6 +106,9 @@ enum Task {
         /// Make them only for this platform, such as aarch64-apple-darwin.
         #[arg(long)]
         platform: Vec<String>,
+        /// Which files to make. Afterwards, all files in `target/dist/` are tested.
+        #[arg(long, value_enum, default_value = "all")]
+        make: dist::Files,
     },
     /// Write another version into all files, and make a section for it in the changelog.
     Version {
@@ -176,7 +179,7 @@ fn main() -> ExitCode {
         Task::Lint { fix, all } => lint::task(&workspace, fix, all),
         Task::InstallC { prefix } => c::install_here(&workspace, &prefix),
         Task::Stage => suites::stage(&workspace),
-        Task::Dist { package, platform } => dist::make(&workspace, &package, &platform),
+        Task::Dist { package, platform, make } => dist::make(&workspace, &package, &platform, make),
         Task::Version { version } => version::raise(&workspace, &version),
         Task::Bench { name, check } => bench::run(&workspace, name, check),
         Task::Fuzz { target, seconds } => fuzz::run_targets(&workspace, &target, seconds),

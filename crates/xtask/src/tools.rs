@@ -160,10 +160,15 @@ pub fn librdkafka_dev() -> Result<PathBuf> {
 
 /// Finds Rust's standard library for WebAssembly.
 pub fn wasm() -> Result<PathBuf> {
+    standard_library(WASM)?
+        .ok_or_else(|| missing(&format!("Rust for WebAssembly (rustup target add {WASM})")))
+}
+
+/// Returns the folder of Rust's standard library for a target, if it is installed.
+pub fn standard_library(target: &str) -> Result<Option<PathBuf>> {
     let folder =
-        output(Command::new("rustc").args(["--print", "target-libdir", "--target", WASM]))?;
-    let folder = Some(PathBuf::from(folder.trim())).filter(|folder| folder.exists());
-    folder.ok_or_else(|| missing(&format!("Rust for WebAssembly (rustup target add {WASM})")))
+        output(Command::new("rustc").args(["--print", "target-libdir", "--target", target]))?;
+    Ok(Some(PathBuf::from(folder.trim())).filter(|folder| folder.exists()))
 }
 
 /// Finds OpenSSL's headers.
@@ -234,7 +239,7 @@ pub fn venv(
 ) -> Result<PathBuf> {
     let folder = workspace.target(inside);
     let _alone = alone(&folder)?;
-    let python = folder.join("bin/python");
+    let python = program_of(&folder, "python");
     let stamp = folder.join("requirements.txt");
     let wanted = format!("# {}\n{}\n", interpreter.display(), requirements.join("\n"));
     if std::fs::read_to_string(&stamp).is_ok_and(|made| made == wanted) {
@@ -249,11 +254,17 @@ pub fn venv(
     Ok(python)
 }
 
+/// Returns a program of a virtual environment.
+fn program_of(environment: &Path, name: &str) -> PathBuf {
+    let folder = if cfg!(windows) { "Scripts" } else { "bin" };
+    environment.join(folder).join(name).with_extension(std::env::consts::EXE_EXTENSION)
+}
+
 /// `uv pip install` for an environment of [`venv`]. pip takes four times as long.
 pub fn pip_install(workspace: &Workspace, python: &Path) -> Result<Command> {
     let folder = workspace.target(&format!("tools/uv-{UV}"));
     let _alone = alone(&folder)?;
-    let (pip, uv) = (folder.join("bin/pip"), folder.join("bin/uv"));
+    let (pip, uv) = (program_of(&folder, "pip"), program_of(&folder, "uv"));
     if !uv.exists() {
         run(workspace.command(any_python()?).args(["-m", "venv"]).arg(&folder))?;
         run(workspace.command(&pip).args(["install", "--quiet", &format!("uv=={UV}")]))?;

@@ -223,5 +223,5 @@ fn of_rust(workspace: &Workspace) -> Result<Programs> {
 fn link(to: &Path, at: &Path) -> Result {
     let folder = at.parent().unwrap_or(at);
     std::fs::create_dir_all(folder).map_err(|why| format!("{}: {why}", folder.display()))?;
-    std::os::unix::fs::symlink(to, at).map_err(|why| format!("{}: {why}", at.display()))
+    crate::workspace::symlink(to, at).map_err(|why| format!("{}: {why}", at.display()))
 }
