@@ -2,6 +2,10 @@
 
 use std::fs::File;
 use std::io::{Read, Write};
+#[cfg(unix)]
+pub use std::os::unix::fs::symlink;
+#[cfg(windows)]
+pub use std::os::windows::fs::symlink_file as symlink;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -45,6 +49,12 @@ impl Workspace {
         let manifest = Path::new(env!("CARGO_MANIFEST_DIR"));
         let root = manifest.ancestors().nth(2).unwrap_or(manifest);
         Self { root: root.to_path_buf(), profile: "dev", cross: None }
+    }
+
+    /// The same checkout with the profile that builds fastest. Its folder is its own, so packages
+    /// without the analysis do not replace those with it.
+    pub fn lean(&self) -> Self {
+        Self { profile: "lean", ..self.clone() }
     }
 
     /// The same checkout with the profile for releases: slow to build, fast to run.
