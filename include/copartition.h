@@ -27,11 +27,12 @@
  *           and they free it at once. Partitioners and texts are static data: they are valid until the program ends
  *           (or unloads the library). An assigner, a cop_rdkafka_state and a cop_keys are plain
  *           structs that the caller owns. Only a cop_keys keeps pointers to its arguments.
- * Threads   All functions are thread-safe, without a lock: they only write their result and the
- *           caller's assigner. Only one thread at a time may use an assigner; many may use a
- *           cop_rdkafka_state. There are no signals and no global state. The only callbacks are an
- *           assigner's draw, and librdkafka's functions in a cop_rdkafka_state.
+ * Threads   All functions are thread-safe, and none takes a lock to place a key. Only one thread at a
+ *           time may use an assigner; many may use a cop_rdkafka_state. There are no signals, and
+ *           only cop_rdkafka_callback_find and its callbacks have global state. The library only
+ *           calls back an assigner's draw, and the functions of librdkafka that it is given.
  * C++       copartition.hpp has the same with std::string_view, std::optional and exceptions.
+ * Producers copartition_rdkafka.h and copartition_rdkafka.hpp set a partitioner in librdkafka.
  * Numbers   Hashes are unsigned 32 bits; Java prints the same bits signed. Partitions and their
  *           counts are int32_t, as in Kafka's protocol.
  */
@@ -111,6 +112,10 @@ typedef enum {
    * says which names are near.
    */
   COP_STATUS_UNKNOWN_PARTITIONER = 8,
+  /**
+   * The program already has 256 different callbacks for librdkafka.
+   */
+  COP_STATUS_TOO_MANY_CALLBACKS = 9,
 } cop_status;
 
 /**
@@ -120,7 +125,8 @@ typedef enum {
  */
 typedef enum {
   /**
-   * librdkafka chooses: a random partition that has a leader.
+   * librdkafka chooses: a random partition that has a leader. A partitioner that is itself a round
+   * robin or sticky, such as "java:round_robin", keeps that order.
    */
   COP_UNASSIGNED_CLIENT = 0,
   /**
@@ -297,6 +303,21 @@ typedef struct {
    */
   uint32_t sticky_until;
 } cop_rdkafka_state;
+
+/**
+ * A partitioner callback for librdkafka that needs no state from its caller.
+ */
+typedef struct {
+  /**
+   * The function for rd_kafka_topic_conf_set_partitioner_cb. It is valid until the program ends.
+   */
+  cop_rdkafka_random function;
+  /**
+   * Whether it must also be called for records without a key. librdkafka only does that if
+   * `sticky.partitioning.linger.ms` is 0.
+   */
+  bool places_null_keys;
+} cop_rdkafka_callback;
 
 #ifdef __cplusplus
 extern "C" {
@@ -733,6 +754,9 @@ cop_status cop_sticky_cache_on_new_batch(cop_sticky_cache *assigner,
 /**
  * Prepares a state for cop_rdkafka_partitioner.
  *
+ * Prefer copartition_rdkafka.h. This state must be the topic's opaque pointer, which librdkafka's C++
+ * classes replace with their own.
+ *
  * `partitioner` is a result of cop_partitioner_find; `unassigned` a cop_unassigned. `random` is
  * librdkafka's rd_kafka_msg_partitioner_random, and may be NULL with COP_UNASSIGNED_ROUND_ROBIN
  * and COP_UNASSIGNED_ERROR. `available` is rd_kafka_topic_partition_available, or NULL to skip no
@@ -780,6 +804,19 @@ int32_t cop_rdkafka_partitioner(const rd_kafka_topic_s *rkt,
                                 int32_t partitions,
                                 void *rkt_opaque,
                                 void *msg_opaque);
+
+/**
+ * Finds the callback for a partitioner. Programs call it through copartition_rdkafka.h.
+ *
+ * The arguments and statuses are those of cop_rdkafka_state_init, and the callback returns what
+ * cop_rdkafka_partitioner does. The same arguments give the same callback. A program can have 256
+ * different ones; after that, the status is COP_STATUS_TOO_MANY_CALLBACKS.
+ */
+cop_status cop_rdkafka_callback_find(const cop_partitioner *partitioner,
+                                     uint32_t unassigned,
+                                     cop_rdkafka_random random,
+                                     cop_rdkafka_available available,
+                                     cop_rdkafka_callback *out);
 
 #ifdef __cplusplus
 }  // extern "C"

@@ -39,15 +39,16 @@ function partition(key, partitions, partitioner, options) {
 }
 
 /**
- * An object literal counts as options, from any realm. Another object, such as the promise of a name,
- * must not pass for empty options.
+ * Options can come from another realm. An object such as the promise of a name has no members either,
+ * and must not pass for empty options.
  *
  * @param {unknown} value
  */
 function isOptions(value) {
   if (!isObject(value)) return false
-  const isLiteral = Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null
-  return isLiteral || 'keyFormat' in value
+  const names = Object.keys(value)
+  if (names.length > 0) return names.some((name) => /^key/i.test(name))
+  return Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null
 }
 
 /** @param {string | undefined} name */

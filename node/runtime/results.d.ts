@@ -418,6 +418,11 @@ export interface RemedySetting {
    * known versions have it.
    */
   readonly since: string | null;
+  /**
+   * What else must be true for the client to match, as the words after "only if"; null if the
+   * setting is enough.
+   */
+  readonly condition: string | null;
   /** The clients that take it. */
   readonly clients: string[];
 }
@@ -1427,6 +1432,11 @@ export interface ClientLikeness {
    * if all known versions have it.
    */
   readonly remedySince: string | null;
+  /**
+   * What else must be true for the client to match, now or with the remedy, as the words after
+   * "only if"; null if the settings are enough.
+   */
+  readonly condition: string | null;
   /**
    * Where the client accepts code that makes it match, in the client's own words; null where it
    * already matches, and where code cannot do this.

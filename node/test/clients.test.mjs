@@ -97,6 +97,7 @@ test('without a setting there is a hook', () => {
     nullKeyDiffers: null,
     versionNote: null,
     likeVersionNote: null,
+    condition: null,
   })
   assert.equal(settings('telegraf', 'java').hook, null)
 })

@@ -193,7 +193,7 @@ REFUSED: dict[str, tuple[Any, str]] = {
         np.array([b"ab"]),
         "dtype |S2, which drops zeros at the end of a key: keys.astype(object) converts the rest",
     ),
-    "NumPy's floats": (np.array([1.5]), 'got float64: pandas reads whole numbers with gaps so, and keys.'),
+    "NumPy's floats": (np.array([1.5]), 'got float64: a float loses the last digits of a large id'),
     "NumPy's truths": (np.array([True]), "whole numbers, got dtype bool"),
     "NumPy's records": (np.array([(1,)], [("a", "i4")]), "got dtype [('a', '<i4')]"),
     "two dimensions": (np.array([["a"]], object), "got 2 dimensions"),

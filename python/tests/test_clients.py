@@ -104,7 +104,7 @@ def test_records_are_shown_by_their_fields() -> None:
     assert repr(settings) == (
         "Settings(client='telegraf', version=None, like='java', possible=False, written=None, "
         "since=None, partitioner=None, hook=None, drop_in=None, empty_key_differs=None, "
-        "null_key_differs=None, version_note=None, like_version_note=None)"
+        "null_key_differs=None, version_note=None, like_version_note=None, condition=None)"
     )
     for info in copartition.clients():
         assert repr(info).startswith(f"ClientInfo(client={info.client!r}, since={info.since!r}, ")

@@ -121,7 +121,7 @@ def test_a_partitioner_cannot_be_made_without_its_name_and_count() -> None:
     with pytest.raises(TypeError):
         object.__new__(Partitioner)
     with pytest.raises(TypeError):
-        Partitioner.__new__(Partitioner)  # type: ignore[call-arg]
+        Partitioner.__new__(Partitioner)  # type: ignore[call-overload]
     with pytest.raises(TypeError):
         type("Mine", (Partitioner,), {})
 

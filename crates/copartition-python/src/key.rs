@@ -332,7 +332,7 @@ fn stands_for_bytes(object: &Bound<'_, PyAny>, buffer: &PyUntypedBuffer) -> PyRe
 
 fn is_many(key: &Bound<'_, PyAny>) -> PyResult<bool> {
     let is_list = key.is_instance_of::<PyList>() || key.is_instance_of::<PyTuple>();
-    Ok(is_list || key.hasattr("__array__")?)
+    Ok(is_list || key.hasattr("__array__")? && key.hasattr("__len__")?)
 }
 
 /// NumPy's scalars export a buffer without dimensions, which comes as `BufferError`.

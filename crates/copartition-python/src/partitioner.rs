@@ -34,7 +34,7 @@ pub(crate) struct Partitioner {
 #[pymethods]
 impl Partitioner {
     #[new]
-    #[pyo3(signature = (name = None, partitions = None, *, partitioner = None))]
+    #[pyo3(signature = (name = None, partitions = None, *, partitioner = None), text_signature = "(name=..., partitions=..., *, partitioner=...)")]
     fn new<'py>(
         py: Python<'py>,
         #[pyo3(from_py_with = given)] name: Option<Bound<'py, PyAny>>,

@@ -50,9 +50,7 @@ def _is_same_in_arrow(dtype: Any) -> bool:
         return values.dtype.kind in "iu" or values.inferred_type in ("string", "bytes")
     if isinstance(dtype, (pandas.StringDtype, pandas.ArrowDtype)):
         return True
-    return isinstance(dtype, pandas.api.extensions.ExtensionDtype) and issubclass(
-        dtype.construct_array_type(), pandas.arrays.IntegerArray
-    )
+    return dtype.kind in "biuf" and not isinstance(dtype, pandas.SparseDtype)
 
 
 def times(column: Any) -> Any:

@@ -264,7 +264,7 @@ class Partitioner:
     `name` is `client[@version][:setting]`, an alias or a rule's name, as `partitioners()` lists
     them; `partitions` is the topic's partition count, 1 to 2147483647. Partitioners are immutable,
     hashable and picklable, and any number of threads may share one. Two are equal if their full
-    names and their counts are.
+    names and their counts are. The name can also be passed as `partitioner=`.
 
     Raises `Error` with the code `unknown_partitioner` or `partition_count`, and `TypeError` for a
     name that is not a `str`.
@@ -622,6 +622,8 @@ class Settings:
         """Why the result may be wrong for the client's name: its version was not checked, or it leaves
         the tool's back end open. It is `None` if there is no such doubt.
         """
+    @property
+    def condition(self) -> str | None: ...
     @property
     def like_version_note(self) -> str | None:
         """The same for a version in the name of the other partitioner."""

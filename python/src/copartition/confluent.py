@@ -30,13 +30,13 @@ from copartition._librdkafka import create_with
 from copartition._native import DropIn, Error
 
 if TYPE_CHECKING:
+    from confluent_kafka import Producer as _Plain
     from typing_extensions import TypeVar
 
     from copartition._native import _Unassigned as Unassigned
 
     _K = TypeVar("_K", default=Any)
     _V = TypeVar("_V", default=Any)
-    _Plain = confluent_kafka.Producer
     _Serializing = confluent_kafka.SerializingProducer
 else:
     from typing import TypeVar

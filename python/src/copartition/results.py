@@ -854,6 +854,13 @@ class RemedySetting(Result):
         return self._given["since"]
 
     @property
+    def condition(self) -> str | None:
+        """What else must be true for the client to match, as the words after "only if"; null if the
+        setting is enough.
+        """
+        return self._given["condition"]
+
+    @property
     def clients(self) -> list[str]:
         """The clients that take it."""
         return self._given["clients"]
@@ -2634,6 +2641,13 @@ class ClientLikeness(Result):
         first. Null if all known versions have it.
         """
         return self._given["remedy_since"]
+
+    @property
+    def condition(self) -> str | None:
+        """What else must be true for the client to match, now or with the remedy, as the words
+        after "only if"; null if the settings are enough.
+        """
+        return self._given["condition"]
 
     @property
     def hook(self) -> str | None:
