@@ -4,7 +4,7 @@
 // The function `partition`, which gets the partitioner's name with every key.
 
 const native = require('#native')
-const { formatted, isObject } = require('./options.cjs')
+const { formatted, isObject, refuseOptions } = require('./options.cjs')
 
 const { partition: placeByRow } = native
 
@@ -25,9 +25,11 @@ let lastRow = native.row(lastName)
  * @param {number} partitions
  * @param {any} [partitioner] It can be left out before the options.
  * @param {unknown} [options]
+ * @param {unknown} [next]
  * @returns {number | null}
  */
-function partition(key, partitions, partitioner, options) {
+function partition(key, partitions, partitioner, options, next) {
+  if (next !== undefined) refuseOptions('partition', next)
   // A getter of the options may call this function again, so they are read before `lastRow` is set.
   if (options !== undefined) return partition(formatted(key, options), partitions, partitioner)
   if (partitioner !== lastName) {

@@ -29,6 +29,7 @@ test('an option that a function does not have is refused', () => {
     () => java.partitionBatch(['43'], undefined, { keyFormat: 'long' }),
     () => murmur2('43', 1000, { keyFormat: 'long' }),
     () => partition('43', 6, Promise.resolve('sarama')),
+    () => partition('43', 6, 'java', {}, { keyFormat: 'long' }),
     () => java.hash('2a', wrong),
     () => murmur2('2a', wrong),
     () => new Partitioner('java', 6, { keyFormat: 'hex' }),

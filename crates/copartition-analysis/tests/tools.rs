@@ -143,6 +143,19 @@ fn check_config_reads_each_tool_in_its_own_syntax() {
         ("bytewax", &["add_config={'partitioner': 'murmur2_random'}"], MURMUR2),
         ("bytewax", &["add_config={'acks': 'all', 'partitioner': 'murmur2_random'}"], ""),
         ("php-rdkafka", &["$config->set(\"partitioner\", \"murmur2_random\");"], MURMUR2),
+        ("cppkafka", &["config.set(\"partitioner\", \"murmur2_random\");"], MURMUR2),
+        ("modern-cpp-kafka@2021.02.26", &[], MURMUR2),
+        (
+            "modern-cpp-kafka",
+            &["p.put(\"partitioner\", \"fnv1a\")", "p.put(\"acks\", \"all\")"],
+            "librdkafka:fnv1a",
+        ),
+        (
+            "nestjs",
+            &["options.producer.createPartitioner=Partitioners.LegacyPartitioner"],
+            "kafkajs@1",
+        ),
+        ("nestjs", &["options.client.createPartitioner=Partitioners.LegacyPartitioner"], "kafkajs"),
         ("otel", &["record_partitioner: sticky_key, hasher: murmur2"], "otel:murmur2"),
         ("otel", &["record_partitioner: {round_robin: {}}"], ""),
         (

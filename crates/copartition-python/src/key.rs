@@ -188,7 +188,10 @@ const FOR_A_FLOAT: &str = ": use key_format=\"double\" for a Java Double. If pan
 
 /// The same for a column of floats. Converting it back would not restore the digits.
 pub(crate) const FOR_FLOATS: &str = ": a float loses the last digits of a large id, so read the data again \
-    as whole numbers, in pandas with dtype={\"id\": \"Int64\"}. For Java Doubles, pass a list";
+    as whole numbers, in pandas with dtype={\"id\": \"Int64\"}. For Java Doubles, pass a list, with None for gaps";
+
+const FOR_A_GAP: &str =
+    ": pass None for a missing key, or the whole pandas column to partition_batch";
 
 const FOR_A_VALUE: &str = ": pass the text or the bytes that your producer sends for it";
 
@@ -298,6 +301,7 @@ fn copy_of_buffer(key: &Bound<'_, PyAny>, what: &str, wanted: &str) -> PyResult<
             refused(
                 type_name(key)?
                     + match what {
+                        name if name.contains("key") && is_gap(key)? => FOR_A_GAP,
                         "key" if is_number => FOR_A_NUMBER,
                         "key" if key.is_instance_of::<PyFloat>() => FOR_A_FLOAT,
                         "key" if is_many(key)? => FOR_MANY,
@@ -328,6 +332,11 @@ fn stands_for_bytes(object: &Bound<'_, PyAny>, buffer: &PyUntypedBuffer) -> PyRe
     }
     // The author of a class in Python has chosen its bytes.
     class.getattr_opt("__buffer__")?.map_or(Ok(false), |method| method.hasattr("__code__"))
+}
+
+/// Returns whether a value is one with which pandas marks a missing one.
+fn is_gap(value: &Bound<'_, PyAny>) -> PyResult<bool> {
+    Ok(value.cast::<PyFloat>().is_ok_and(|it| it.value().is_nan()) || type_name(value)? == "NAType")
 }
 
 fn is_many(key: &Bound<'_, PyAny>) -> PyResult<bool> {

@@ -623,7 +623,10 @@ class Settings:
         the tool's back end open. It is `None` if there is no such doubt.
         """
     @property
-    def condition(self) -> str | None: ...
+    def condition(self) -> str | None:
+        """What else must be true for the client to match, as the words after "only if"; `None` if the
+        setting is enough.
+        """
     @property
     def like_version_note(self) -> str | None:
         """The same for a version in the name of the other partitioner."""

@@ -196,7 +196,11 @@ impl Answer for Settings {
             let verdict = format!("no setting makes {name} match {like}");
             let mut report = Report::new(title, verdict, Mood::Differs);
             report.facts(self.hook.map(|hook| ("needs code", hook.into())));
-            report.facts(Partitioner::find(like).and_then(input_note).map(|note| ("note", note)));
+            if let Some(note) = Partitioner::find(like).and_then(input_note) {
+                let way_out =
+                    "Your code can get the partition for it from copartition's function partition";
+                report.facts([("note", format!("{note}. {way_out}"))]);
+            }
             if let Some(drop_in) = &self.drop_in {
                 let what = if drop_in.contains('\n') { "these lines do" } else { "this line does" };
                 report.paragraph(format!("With copartition installed, {what} it:"));

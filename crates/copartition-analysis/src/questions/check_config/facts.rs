@@ -594,6 +594,9 @@ pub(super) static FACTS: &[Fact] = &[
         .gives("franz-go:least_backup")
         .source("kafkaexporter 0.165.1, README"),
     // Node.js.
+    Fact::new("kafkajs", "options.client.createPartitioner", Ignored)
+        .text("NestJS passes only options.producer to the producer: set it there")
+        .source("@nestjs/microservices 12.6.3, client/client-kafka.js"),
     Fact::new("kafkajs", "partitioner", Ignored)
         .text("not an option of producer(): use createPartitioner")
         .source("kafkajs 1.16.0 and 2.2.4, src/index.js"),

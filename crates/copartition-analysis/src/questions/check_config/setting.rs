@@ -357,7 +357,7 @@ fn nested(mut value: &str) -> (Vec<&str>, &str) {
 
 /// The name and the value in what people write.
 fn written_pair(text: &str) -> Option<(&str, &str)> {
-    const SETTERS: [&str; 4] = [".set(", ".Set(", "->set(", ".AddConfig("];
+    const SETTERS: [&str; 5] = [".put(", ".set(", ".Set(", "->set(", ".AddConfig("];
     let call = SETTERS.iter().find_map(|setter| text.split_once(setter));
     let call = call.filter(|(object, _)| !object.contains([' ', '=']));
     let call = call.and_then(|(_, rest)| rest.strip_suffix(')'));
