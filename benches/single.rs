@@ -35,7 +35,33 @@ fn main() -> Result<(), String> {
     measure("murmur2", &candidates(libraries, "murmur2", &MURMUR2, |hash| hash & 0x7fff_ffff)?)?;
     measure("crc32", &candidates(libraries, "crc32", &CRC32, |hash| hash)?)?;
     let absolute = |hash: u32| hash.cast_signed().unsigned_abs();
-    measure("fnv1a", &candidates(libraries, "fnv1a-abs", &FNV1A, absolute)?)
+    measure("fnv1a", &candidates(libraries, "fnv1a-abs", &FNV1A, absolute)?)?;
+    copartition.as_ref().map_or(Ok(()), measure_key_parts)
+}
+
+/// Times the names for a part of the key against `java`. Each key has one separator, in its middle.
+fn measure_key_parts(library: &Library) -> Result<(), String> {
+    let named = |name: &'static CStr| {
+        let text = name.to_str().map_err(|why| why.to_string())?;
+        Ok::<_, String>(Candidate { name: text, ..cop_partition(library, name)? })
+    };
+    let candidates = [named(c"java")?, named(c"java+before=:")?, named(c"java+after-last=:")?];
+    let [java, before, after] = candidates.each_ref().map(|it| &it.call);
+    for size in Size::ALL {
+        let mut keys = size.keys();
+        for key in &mut keys {
+            key.iter_mut().filter(|byte| **byte == b':').for_each(|byte| *byte = b'x');
+            key.pop();
+            let (head, tail) = key.split_at(key.len() / 2);
+            let wanted = [head, tail].map(|part| java.partition(part));
+            key.insert(key.len() / 2, b':');
+            if [before, after].map(|by| by.partition(key)) != wanted {
+                return Err(format!("a part of {key:?} is placed wrongly"));
+            }
+        }
+        time("key part", size, &keys, &candidates);
+    }
+    Ok(())
 }
 
 /// The names that the libraries have for a hash with librdkafka's own reduction.
@@ -192,6 +218,11 @@ fn measure_size(hash: &str, size: Size, candidates: &[Candidate]) -> Result<(), 
             return Err(format!("{hash}: {} is wrong about {key:?}", candidate.name));
         }
     }
+    time(hash, size, &keys, candidates);
+    Ok(())
+}
+
+fn time(hash: &str, size: Size, keys: &[Vec<u8>], candidates: &[Candidate]) {
     let stretch = (SAMPLE_BYTES / (size.longest() + size_of::<Vec<u8>>())).min(keys.len());
     let mut stretches = keys.chunks_exact(stretch).cycle();
     let mut samples = vec![Vec::with_capacity(ROUNDS); candidates.len()];
@@ -212,7 +243,6 @@ fn measure_size(hash: &str, size: Size, candidates: &[Candidate]) -> Result<(), 
         let samples: Vec<String> = samples.iter().map(|sample| format!("{sample:.3}")).collect();
         println!("{hash}\t{}\t{}\t{}", size.name(), candidate.name, samples.join(","));
     }
-    Ok(())
 }
 
 #[derive(Clone, Copy)]

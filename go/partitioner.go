@@ -18,6 +18,8 @@ type Partitioner struct {
 
 	leavesNil, leavesEmpty, leavesOthers bool
 	leavesToClient                       bool
+	// leavesEmptyPart is true if only a part of the key is placed, and an empty one is unassigned.
+	leavesEmptyPart bool
 }
 
 // Option is a setting for [New].
@@ -56,6 +58,7 @@ func New(name string, opts ...Option) (*Partitioner, error) {
 		return partition == Unassigned && err == nil
 	}
 	p.leavesNil, p.leavesEmpty, p.leavesOthers = leaves(nil), leaves([]byte{}), leaves([]byte{0})
+	p.leavesEmptyPart = p.leavesEmpty && strings.Contains(p.name, "+")
 	return p, nil
 }
 
@@ -99,13 +102,16 @@ func (p *Partitioner) PartitionString(key string, partitions int) (int, error) {
 }
 
 // IsUnassigned reports whether [Partitioner.Partition] returns [Unassigned] and no error for this
-// key. It does not hash the key: only whether it is nil, empty or neither matters.
+// key. Unless a part of the key decides, only whether it is nil, empty or neither matters.
 func (p *Partitioner) IsUnassigned(key []byte) bool {
 	switch {
 	case key == nil:
 		return p.leavesNil
 	case len(key) == 0:
 		return p.leavesEmpty
+	case p.leavesEmptyPart:
+		partition, err := p.Partition(key, 1)
+		return partition == Unassigned && err == nil
 	default:
 		return p.leavesOthers
 	}

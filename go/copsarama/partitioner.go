@@ -30,9 +30,6 @@ type topicPartitioner struct {
 
 var _ sarama.DynamicConsistencyPartitioner = (*topicPartitioner)(nil)
 
-// anyKey stands for every key that is not empty.
-var anyKey = []byte{0}
-
 func (*topicPartitioner) RequiresConsistency() bool {
 	return true
 }
@@ -42,7 +39,7 @@ func (t *topicPartitioner) MessageRequiresConsistency(message *sarama.ProducerMe
 	// Only Sarama's own encoders are sure to know their length without encoding.
 	switch key := message.Key.(type) {
 	case sarama.StringEncoder:
-		return !t.keyed.IsUnassigned(anyKey[:min(len(key), 1)])
+		return !t.keyed.IsUnassigned([]byte(key))
 	case sarama.ByteEncoder:
 		return !t.keyed.IsUnassigned(key)
 	}

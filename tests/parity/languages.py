@@ -43,27 +43,28 @@ def ask(language, lines, *arguments, program=None):
 
 
 def place(language, questions):
-    """Answers each question `(key, partitions)` as Java would. For `"hash"` it is the hash."""
+    """Answers each question `(partitioner, key, partitions)`. For `"hash"` it is the hash."""
     if language == COMMAND:
         return place_by_command(questions)
     lines = []
-    for key, partitions in questions:
+    for name, key, partitions in questions:
         mark = "text:" if isinstance(key, str) and language in WITH_TEXT else ""
-        lines.append(f"java\t{partitions}\t{mark}{encoded(key).hex()}")
+        lines.append(f"{name}\t{partitions}\t{mark}{encoded(key).hex()}")
     return [int(answer) for answer in ask(language, lines)]
 
 
 def place_by_command(questions):
-    """`copartition where` takes one partition count for all its keys."""
-    answers = {}
-    for asked in {partitions for _, partitions in questions}:
-        keys = [encoded(key) for key, partitions in questions if partitions == asked]
+    """`copartition where` takes one partitioner and one partition count for all its keys."""
+    calls, answers = {}, {}
+    for name, key, partitions in questions:
+        calls.setdefault((name, partitions), []).append(encoded(key))
+    for (name, asked), keys in calls.items():
         count, member = (1, "hash") if asked == "hash" else (asked, "partition")
         options = f"where - -n {count} --key-format hex --format ndjson".split()
-        lines = ask(COMMAND, [key.hex() for key in keys], *options)
+        lines = ask(COMMAND, [key.hex() for key in keys], *options, "-P", name)
         for key, line in zip(keys, lines, strict=True):
-            answers[key, asked] = json.loads(line)[member]
-    return [answers[encoded(key), partitions] for key, partitions in questions]
+            answers[name, key, asked] = json.loads(line)[member]
+    return [answers[name, encoded(key), partitions] for name, key, partitions in questions]
 
 
 def encoded(key):

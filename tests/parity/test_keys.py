@@ -1,6 +1,8 @@
 """Every language gives each key the hash and the partition that kafka-python gives it."""
 
 from collections import Counter
+from itertools import product
+from random import Random
 
 import pytest
 import real_client
@@ -21,13 +23,13 @@ def hashes():
 
 @pytest.fixture(scope="module")
 def partitions():
-    questions = [(key, COUNTS[at % len(COUNTS)]) for at, key in enumerate(KEYS)]
-    return questions, [real_client.partition(encoded(key), n) for key, n in questions]
+    questions = [("java", key, COUNTS[at % len(COUNTS)]) for at, key in enumerate(KEYS)]
+    return questions, [real_client.partition(encoded(key), n) for _, key, n in questions]
 
 
 @pytest.mark.parametrize("language", WITH_HASHES)
 def test_hashes_equal_kafka_python(language, hashes, agreed):
-    assert_same(language, [(key, "hash") for key in KEYS], hashes)
+    assert_same(language, [("java", key, "hash") for key in KEYS], hashes)
     agreed(f"{len(KEYS):,} hashes", language)
 
 
@@ -35,6 +37,26 @@ def test_hashes_equal_kafka_python(language, hashes, agreed):
 def test_partitions_equal_kafka_python(language, partitions, agreed):
     assert_same(language, *partitions)
     agreed(f"{len(KEYS):,} partitions", language)
+
+
+CUTS = {
+    "before": lambda key, separator: key.split(separator, 1)[0],
+    "before-last": lambda key, separator: key.rsplit(separator, 1)[0],
+    "after": lambda key, separator: key.split(separator, 1)[-1],
+    "after-last": lambda key, separator: key.rsplit(separator, 1)[-1],
+}
+
+
+@pytest.mark.parametrize("language", PROGRAMS)
+def test_a_part_of_the_key_goes_where_kafka_python_puts_that_part(language, agreed):
+    random, questions, expected = Random(8), [], []
+    for cut, separator, turn in product(CUTS, ":/-_.|@,;# ", range(60)):
+        pieces = [random.randbytes(random.choice([0, 1, 5, 8, 19])) for _ in range(turn % 4 + 1)]
+        key = separator.encode().join(pieces)
+        questions.append((f"java+{cut}={separator}", key, 97))
+        expected.append(real_client.partition(CUTS[cut](key, separator.encode()), 97))
+    assert_same(language, questions, expected)
+    agreed(f"{len(questions):,} parts of keys", language)
 
 
 def test_no_language_is_left_out():

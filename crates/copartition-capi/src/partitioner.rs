@@ -1,7 +1,7 @@
 use core::ffi::{c_char, c_void};
 use core::ptr;
 
-use copartition::{PARTITIONERS, PartitionCount, Partitioner, Placement};
+use copartition::{PARTITIONER_ROWS, PARTITIONERS, PartitionCount, Partitioner, Placement};
 
 use crate::bytes::bytes;
 use crate::cop_status;
@@ -15,7 +15,8 @@ pub const COP_UNASSIGNED: i32 = -1;
 ///
 /// `name` is `client[@version][:setting]` in the client's own words ("java", "librdkafka:murmur2",
 /// "kafkajs@1.16.0"), or another name of the partitioner ("murmur2_random"). Without a version it
-/// is the current one, and without a setting the client's default.
+/// is the current one, and without a setting the client's default. An ending as in "java+before=:"
+/// places only that part of each key.
 ///
 /// Returns NULL when there is no such name, and when `name` is NULL or not UTF-8. Functions that get
 /// this NULL return COP_STATUS_UNKNOWN_PARTITIONER.
@@ -241,16 +242,16 @@ struct Texts {
 
 fn texts_of(partitioner: Option<&Partitioner>) -> Option<&'static Texts> {
     let given = partitioner?;
-    TEXTS.get(PARTITIONERS.iter().position(|row| ptr::eq(row, given))?)
+    TEXTS.get(PARTITIONER_ROWS.iter().position(|row| ptr::eq(row, given))?)
 }
 
-/// In the order of PARTITIONERS.
+/// In the order of PARTITIONER_ROWS.
 #[expect(clippy::indexing_slicing, reason = "runs at compile time, where a bad index is an error")]
-static TEXTS: [Texts; PARTITIONERS.len()] = {
-    let mut texts = [Texts::of(&PARTITIONERS[0]); PARTITIONERS.len()];
+static TEXTS: [Texts; PARTITIONER_ROWS.len()] = {
+    let mut texts = [Texts::of(&PARTITIONER_ROWS[0]); PARTITIONER_ROWS.len()];
     let mut at = 0;
-    while at < PARTITIONERS.len() {
-        texts[at] = Texts::of(&PARTITIONERS[at]);
+    while at < PARTITIONER_ROWS.len() {
+        texts[at] = Texts::of(&PARTITIONER_ROWS[at]);
         at += 1;
     }
     texts

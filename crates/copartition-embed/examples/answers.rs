@@ -11,7 +11,9 @@ use std::fs;
 use std::io::{BufWriter, Write, stdout};
 use std::path::Path;
 
-use copartition::{CLIENTS, DropIn, PARTITIONERS, PartitionCount, Partitioner, Unassigned};
+use copartition::{
+    CLIENTS, DropIn, PARTITIONER_ROWS, PARTITIONERS, PartitionCount, Partitioner, Rule, Unassigned,
+};
 
 fn main() -> Result<(), Box<dyn Error>> {
     let mut out = BufWriter::new(stdout().lock());
@@ -40,6 +42,14 @@ fn main() -> Result<(), Box<dyn Error>> {
             ask(name, Unassigned::Client, n, Some(&key))?;
         }
     }
+    for row in PARTITIONER_ROWS.iter().skip(PARTITIONERS.len()) {
+        let part = row.rule().and_then(Rule::key_part).ok_or("a row without a part")?;
+        for key in ["ab", "a?b?c", "?a", "a?"] {
+            let key = key.replace('?', &char::from(part.separator()).to_string());
+            ask(row.name(), Unassigned::Client, 1000, Some(key.as_bytes()))?;
+        }
+    }
+    ask("java+before=!", Unassigned::Client, 1000, None)?;
     Ok(out.flush()?)
 }
 

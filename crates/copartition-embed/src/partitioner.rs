@@ -3,7 +3,8 @@
 use std::{ptr, slice};
 
 use copartition::{
-    DropIn, Error, PARTITIONERS, PartitionCount, Partitioner, UNASSIGNED, Unassigned, VersionNote,
+    DropIn, Error, PARTITIONER_ROWS, PARTITIONERS, PartitionCount, Partitioner, UNASSIGNED,
+    Unassigned, VersionNote,
 };
 
 use crate::memory::{fail, reply};
@@ -93,6 +94,7 @@ pub unsafe extern "C" fn place(
     partitions: i64,
 ) -> i32 {
     // The usual case needs no frame on the module's stack, whose pointer is slow to reach in Java.
+    // The rows for a part of the key are not in this table, which is right: their part may be empty.
     if let Some(rule) = PARTITIONERS.get(handle / CHOICES).and_then(Partitioner::rule)
         && let Some(n) = u32::try_from(partitions).ok().and_then(PartitionCount::new)
         && length > 0
@@ -116,5 +118,5 @@ fn place_any(handle: usize, key: Option<&[u8]>, partitions: i64) -> i32 {
 
 #[expect(clippy::indexing_slicing, reason = "a handle that `named` did not return is to trap")]
 pub(crate) fn drop_in(handle: usize) -> DropIn {
-    DropIn::new(&PARTITIONERS[handle / CHOICES], Unassigned::ALL[handle % CHOICES])
+    DropIn::new(&PARTITIONER_ROWS[handle / CHOICES], Unassigned::ALL[handle % CHOICES])
 }

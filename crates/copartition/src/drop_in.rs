@@ -216,6 +216,7 @@ impl DropIn {
         let what = match key {
             None => "a record without a key",
             Some([]) => "an empty key",
+            Some(_) if self.partitioner.rule().is_some() => "a key whose part is empty",
             Some(_) => "any key",
         };
         Err(Error::unassigned(self.partitioner.name(), what))

@@ -48,6 +48,7 @@ mod error;
 mod group;
 pub mod hash;
 pub mod key;
+mod key_part;
 mod keys;
 #[doc(hidden)]
 pub mod librdkafka;
@@ -70,8 +71,11 @@ pub use deprecated::{MissingKey, UNKEYED, Unkeyed};
 pub use drop_in::{DropIn, Unassigned};
 pub use error::{Error, ErrorId};
 pub use group::{COORDINATOR_PARTITIONS, group_partition};
+pub use key_part::{Cut, KeyPart};
 pub use keys::{Key, Keys, Validity};
 pub use partition_count::PartitionCount;
+#[doc(hidden)]
+pub use partitioner::PARTITIONER_ROWS;
 pub use partitioner::{
     Assigner, EmptyKey, HashedInput, Keyed, NullKey, PARTITIONERS, Partitioner, Placement,
 };

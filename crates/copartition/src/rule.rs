@@ -1,7 +1,7 @@
 //! Rules: a hash and its reduction to a partition.
 
-use crate::PartitionCount;
 use crate::hash::*;
+use crate::{KeyPart, PartitionCount};
 
 /// How a 32-bit hash becomes a partition. `i32(h)` is the same 32 bits read as signed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -82,6 +82,7 @@ pub struct Rule {
     /// The 32-bit hash by its name, the hash and its reduction; `None` for a digest of more than 32
     /// bits.
     reduced: Option<(&'static str, Hash, Reduction)>,
+    key_part: Option<KeyPart>,
 }
 
 type Hash = fn(&[u8]) -> u32;
@@ -99,20 +100,43 @@ impl Rule {
     /// ```
     #[inline]
     pub fn partition(&self, key: &[u8], n: PartitionCount) -> u32 {
+        if self.key_part.is_some() {
+            return self.partition_of_part(key, n);
+        }
         (self.partition)(key, n)
+    }
+
+    /// This is a function of its own, so that a call with any other rule stays one test and one jump.
+    #[inline(never)]
+    fn partition_of_part(&self, key: &[u8], n: PartitionCount) -> u32 {
+        (self.partition)(self.input(key), n)
+    }
+
+    /// Returns the part of a key that the rule hashes; `None` if it hashes the whole key.
+    pub const fn key_part(&self) -> Option<KeyPart> {
+        self.key_part
+    }
+
+    #[inline]
+    pub(crate) fn input<'a>(&self, key: &'a [u8]) -> &'a [u8] {
+        self.key_part.map_or(key, |part| part.of(key))
+    }
+
+    pub(crate) const fn of_part(&self, name: &'static str, part: KeyPart) -> Self {
+        Self { name, key_part: Some(part), ..*self }
     }
 
     /// Returns the 32-bit hash of `key`, or `None` if the rule uses a digest of more than 32 bits.
     #[inline]
     pub fn hash(&self, key: &[u8]) -> Option<u32> {
-        self.reduced.map(|(_, hash, _)| hash(key))
+        self.reduced.map(|(_, hash, _)| hash(self.input(key)))
     }
 
     /// Returns the number whose remainder by the partition count is the partition of `key`, or
     /// `None` if the rule uses a digest of more than 32 bits.
     #[inline]
     pub fn dividend(&self, key: &[u8]) -> Option<u32> {
-        self.reduced.map(|(_, hash, reduction)| reduction.dividend(hash(key)))
+        self.reduced.map(|(_, hash, reduction)| reduction.dividend(hash(self.input(key))))
     }
 
     /// Returns the rule's name, such as `murmur2-unsigned`.
@@ -145,8 +169,8 @@ impl Rule {
             return true;
         }
         match (self.reduced, other.reduced) {
-            (Some((hash, _, one)), Some((other, _, two))) => {
-                hash == other && one.agrees_with(two, n)
+            (Some((hash, _, one)), Some((its_hash, _, two))) => {
+                hash == its_hash && self.key_part == other.key_part && one.agrees_with(two, n)
             }
             _ => false,
         }
@@ -188,6 +212,7 @@ macro_rules! reduced {
             name: $name,
             partition: |key, n| Reduction::$reduction.partition($hash(key), n),
             reduced: Some((stringify!($hash), $hash, Reduction::$reduction)),
+            key_part: None,
         }
     };
 }
@@ -288,7 +313,7 @@ pub(crate) static SHA1: Rule = wide("sha1", sha1_modulo);
 
 /// A rule with a digest of more than 32 bits.
 const fn wide(name: &'static str, partition: fn(&[u8], PartitionCount) -> u32) -> Rule {
-    Rule { name, partition, reduced: None }
+    Rule { name, partition, reduced: None, key_part: None }
 }
 
 /// Every rule. A new rule is one static above and one line here.

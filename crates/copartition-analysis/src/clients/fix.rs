@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use super::{clients_of, settings};
 use crate::answer::as_json;
+use crate::report::quoted;
 
 /// What to set so that clients match another partitioner.
 #[derive(Clone, Debug, Serialize)]
@@ -141,6 +142,7 @@ impl RemedySetting {
         client: &str,
         like: &str,
     ) -> Vec<(String, String)> {
+        let like = quoted(like);
         let mut lines = vec![match settings.is_empty() {
             true => format!(
                 "no setting makes {who} match {like}; for what it takes: copartition settings \

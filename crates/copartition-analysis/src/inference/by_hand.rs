@@ -2,14 +2,18 @@
 
 use std::collections::HashSet;
 
-use copartition::{PartitionCount, Rule, Usage};
+use copartition::{PartitionCount, Partitioner, Placement, Rule, Usage};
 use serde::Serialize;
 
 use super::homemade_hash::{self, HomemadeHash};
 use super::hypothesis::Hypothesis;
 use super::key_part::KeyPart;
 use super::{MAX_CHANCE_OF_A_RARE_ONE, Pair, chance, explains};
-use crate::clients::rules;
+use crate::clients::{partitioner_of, rules};
+
+/// Leads to `split-keys`, which needs no partitioner.
+pub(crate) const WITHOUT_A_NAME: &str =
+    "-P has no name for this formula. To check that each key stays on one partition";
 
 /// A formula that no client uses and that gives the right partitions.
 #[derive(Clone, Debug, Serialize)]
@@ -22,6 +26,8 @@ pub struct ByHand {
     pub formula: String,
     /// The client's rule that the formula uses; null if it uses none.
     pub rule: Option<&'static str>,
+    /// The name of the partitioner with this formula, such as `java+before=:`; null if it has no name.
+    pub partitioner: Option<&'static str>,
 }
 
 impl ByHand {
@@ -54,7 +60,7 @@ impl ByHand {
         };
         (0..=u8::MAX).any(is_found).then(|| {
             let formula = format!("{} of the key with something else around it", rule.name());
-            Self { of: "hash", formula, rule: Some(rule.name()) }
+            Self { of: "hash", formula, rule: Some(rule.name()), partitioner: None }
         })
     }
 
@@ -67,7 +73,7 @@ impl ByHand {
 
     fn hash(hash: &HomemadeHash, n: PartitionCount) -> Self {
         let formula = format!("the hash {} % {}", hash.words, n.get());
-        Self { of: "hash", formula, rule: None }
+        Self { of: "hash", formula, rule: None, partitioner: None }
     }
 
     /// Finds a part of the key, such as the tenant in `tenant:order`, from which a client's default
@@ -76,21 +82,50 @@ impl ByHand {
         let defaults = || rules().iter().filter(|(_, usage)| *usage == Some(Usage::Default));
         let tried = KeyPart::all().count() * defaults().count();
         let cuts = |part: &KeyPart| pairs.iter().any(|pair| part.of(pair.key) != Some(pair.key));
-        let occurs = |part: &KeyPart| pairs.first().is_some_and(|pair| part.of(pair.key).is_some());
+        let bytes = bytes_in(pairs);
+        let occurs = |part: &KeyPart| match part {
+            KeyPart::Named(part) => bytes.get(usize::from(part.separator())) == Some(&true),
+            _ => pairs.first().is_some_and(|pair| part.of(pair.key).is_some()),
+        };
         KeyPart::all().filter(occurs).filter(cuts).find_map(|part| {
-            let places = |rule: &Rule, pair: &&Pair<'_>| {
-                part.of(pair.key).is_some_and(|part| rule.partition(part, n) == pair.partition)
+            let named = |rule| match part {
+                KeyPart::Named(part) => Partitioner::find(partitioner_of(rule))?.by_part(part),
+                _ => None,
+            };
+            let places = |rule: &'static Rule, pair: &&Pair<'_>| {
+                let is_unassigned =
+                    |by: &Partitioner| by.place(Some(pair.key), n) == Placement::Unassigned;
+                part.of(pair.key).is_some_and(|part| {
+                    rule.partition(part, n) == pair.partition
+                        || part.is_empty() && named(rule).is_some_and(is_unassigned)
+                })
             };
             let (rule, _) =
                 defaults().find(|(rule, _)| pairs.iter().all(|pair| places(rule, pair)))?;
+            // A key that stays whole also fits the plain client, so it is no evidence for a part.
+            let parts =
+                pairs.iter().filter_map(|pair| part.of(pair.key).filter(|it| *it != pair.key));
             let hashes: HashSet<Option<u32>> =
-                pairs.iter().filter_map(|pair| Some(rule.hash(part.of(pair.key)?))).collect();
+                parts.filter(|it| !it.is_empty()).map(|it| rule.hash(it)).collect();
             let chance = chance::of_inputs(tried, hashes.len(), n);
             let formula = format!("{} of {}", rule.name(), part.words());
-            (chance <= MAX_CHANCE_OF_A_RARE_ONE)
-                .then(|| (Self { of: "part", formula, rule: Some(rule.name()) }, chance))
+            let partitioner = named(rule).map(Partitioner::name);
+            (chance <= MAX_CHANCE_OF_A_RARE_ONE).then(|| {
+                (Self { of: "part", formula, rule: Some(rule.name()), partitioner }, chance)
+            })
         })
     }
+}
+
+/// Returns for each byte whether a key has it.
+fn bytes_in(pairs: &[&Pair<'_>]) -> [bool; 256] {
+    let mut found = [false; 256];
+    for &byte in pairs.iter().flat_map(|pair| pair.key) {
+        if let Some(found) = found.get_mut(usize::from(byte)) {
+            *found = true;
+        }
+    }
+    found
 }
 
 /// Every formula over the whole key that gives every partition, with its chance of coincidence.
@@ -174,7 +209,7 @@ fn remainder(
     };
     // The first key determined the constant, so it is no evidence.
     let chance = chance::of_inputs(NUMBERS.len(), inputs.len() - 1, n);
-    Some((ByHand { of, formula, rule: None }, chance))
+    Some((ByHand { of, formula, rule: None, partitioner: None }, chance))
 }
 
 fn hash(pairs: &[&Pair<'_>], n: PartitionCount) -> Option<(ByHand, f64)> {

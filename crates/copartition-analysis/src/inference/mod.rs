@@ -30,6 +30,7 @@ use copartition::{PartitionCount, Rule, Usage};
 use hashbrown::HashMap;
 
 pub use self::by_hand::ByHand;
+pub(crate) use self::by_hand::WITHOUT_A_NAME;
 pub(crate) use self::chance::keys_for_halves;
 pub use self::change::{CountBound, CountChange};
 use self::coincidence::{is_coincidence, is_matched};
@@ -243,6 +244,11 @@ impl Identification {
         let part = self.parts.first()?;
         let of_rule = part.candidates.first().and_then(|first| windows_of(first.rule));
         of_rule.or(Some(part.form)).filter(|form| form.is_kafkas())
+    }
+
+    /// Returns the formula that placed all keys, if no client's partitioner did.
+    pub(crate) fn own_formula(&self) -> Option<&ByHand> {
+        self.by_hand.as_ref().filter(|_| self.verdict == Verdict::ByHand)
     }
 
     /// Whether code of one's own is as likely as the one client that fits.

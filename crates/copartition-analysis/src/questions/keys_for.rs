@@ -164,6 +164,10 @@ impl Answer for KeysFor {
             _ => format!("keys, and where {partitioner} puts them with {partitions} partitions"),
         };
         let mut report = Report::new("Keys for partitions".into(), verdict, mood);
+        let part = Partitioner::find(partitioner).and_then(|by| by.rule()?.key_part());
+        report.facts(part.filter(|_| keys.len() < *wanted).map(|_| {
+            ("why", "all keys have the same part. Choose a prefix without the separator".into())
+        }));
         if !keys.is_empty() {
             let row =
                 |made: &KeyFor| Row::Cells(vec![made.partition.to_string(), made.key.clone()]);

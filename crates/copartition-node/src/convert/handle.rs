@@ -2,7 +2,7 @@
 //! keeps. A native object would have to be unwrapped (which takes as long as the rest of a call),
 //! checked for its type, and freed.
 
-use copartition::{DropIn, PARTITIONERS, PartitionCount, Partitioner, Unassigned};
+use copartition::{DropIn, PARTITIONER_ROWS, PartitionCount, Partitioner, Unassigned};
 use napi::sys;
 
 use crate::convert::failure::Failure;
@@ -56,10 +56,10 @@ pub(crate) fn unassigned(handle: Value<'_>) -> Result<Unassigned, Failure> {
 
 /// The partitioner's row is in the low bits. So a usual handle is a small integer, which V8 passes
 /// without making an object for it.
-const ROWS: u64 = PARTITIONERS.len().next_power_of_two() as u64;
+const ROWS: u64 = PARTITIONER_ROWS.len().next_power_of_two() as u64;
 
 fn pack(partitioner: &Partitioner, number: u32) -> f64 {
-    let row = PARTITIONERS.iter().take_while(|row| row.name() != partitioner.name()).count();
+    let row = PARTITIONER_ROWS.iter().take_while(|row| row.name() != partitioner.name()).count();
     (u64::from(number) * ROWS + row as u64) as f64
 }
 
@@ -67,7 +67,7 @@ fn pack(partitioner: &Partitioner, number: u32) -> f64 {
 fn unpack(handle: Value<'_>) -> Result<(&'static Partitioner, u32), Failure> {
     // x86-64 converts a double to a signed number faster than to an unsigned one.
     let bits = (handle.number()?.ok_or_else(invalid)? as i64).cast_unsigned();
-    Ok((PARTITIONERS.get((bits % ROWS) as usize).ok_or_else(invalid)?, (bits / ROWS) as u32))
+    Ok((PARTITIONER_ROWS.get((bits % ROWS) as usize).ok_or_else(invalid)?, (bits / ROWS) as u32))
 }
 
 #[cold]

@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use core::fmt;
 
-use crate::{Error, ErrorId, PARTITIONERS, Partitioner};
+use crate::{Error, ErrorId, KeyPart, PARTITIONERS, Partitioner};
 
 mod back_end;
 mod condition;
@@ -225,7 +225,7 @@ pub struct Resolved {
     /// The partitioner.
     pub partitioner: &'static Partitioner,
     /// The client, version range and setting that the name was resolved to; `None` for a rule's
-    /// name.
+    /// name, and for a part of the key.
     pub client: Option<&'static Client>,
     /// Why the row may be wrong for the name: its version was not checked, or it leaves the tool's
     /// back end open. `None` if there is no such doubt.
@@ -254,6 +254,10 @@ pub struct Resolved {
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn resolve(name: &str) -> Result<Resolved, Error> {
+    if let Some((base, _)) = split_key_part(name) {
+        let partitioner = find(name).ok_or_else(|| unknown_partitioner(name))?;
+        return Ok(Resolved { partitioner, client: None, ..resolve(base)? });
+    }
     let Some(row) = client_row(name) else {
         let partitioner = by_own_name(name).ok_or_else(|| unknown_partitioner(name))?;
         return Ok(Resolved { partitioner, client: row_of(partitioner, name), version_note: None });
@@ -264,12 +268,32 @@ pub fn resolve(name: &str) -> Result<Resolved, Error> {
 
 /// Finds only the partitioner that [`resolve`] finds, which is quicker and allocates nothing.
 pub(crate) fn find(name: &str) -> Option<&'static Partitioner> {
+    if let Some((base, part)) = split_key_part(name) {
+        return find(base)?.by_part(KeyPart::parse(part)?);
+    }
     client_row(name).map_or_else(|| by_own_name(name), Client::partitioner)
+}
+
+/// Splits `java+before=:` at its plus sign. A version can have such a sign too, as in `java@3.9.0+build7`.
+fn split_key_part(name: &str) -> Option<(&str, &str)> {
+    let mut signs = name.bytes().enumerate().filter(|(_, byte)| *byte == b'+');
+    signs.find_map(|(at, _)| {
+        let (base, part) = (name.get(..at)?, name.get(at + 1..)?);
+        let word = part.split('+').next()?;
+        let is_part = word.contains('=') || word.starts_with("before") || word.starts_with("after");
+        (is_part || !base.contains('@')).then_some((base, part))
+    })
 }
 
 #[cold]
 pub(crate) fn unknown_partitioner(name: &str) -> Error {
-    Error::unknown(ErrorId::UnknownPartitioner, name, &suggestion::for_partitioner(name))
+    let remedy = match split_key_part(name) {
+        Some((base, part)) if find(base).is_some() || part.contains('=') => {
+            suggestion::for_key_part()
+        }
+        _ => suggestion::for_partitioner(name),
+    };
+    Error::unknown(ErrorId::UnknownPartitioner, name, &remedy)
 }
 
 fn by_own_name(name: &str) -> Option<&'static Partitioner> {

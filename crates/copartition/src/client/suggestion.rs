@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use super::package::{BUILT_ON, PACKAGES};
 use super::resemblance::closest;
 use super::{CLIENTS, Client, index, parts, parts_as_written, version};
-use crate::{PARTITIONERS, Partitioner, Rule};
+use crate::{Cut, KeyPart, PARTITIONERS, Partitioner, Rule};
 
 /// What to do if no known name is close.
 const HOW_TO_FIND_OUT: &str = "name the Kafka client library that your tool uses, such as java, \
@@ -53,6 +53,18 @@ pub(super) fn for_partitioner(name: &str) -> String {
         (true, false) => format!("settings of {client}: {}", settings.join(", ")),
         (true, true) => format!("no settings of {client} are known, only its default"),
     }
+}
+
+/// Lists the names for a part of the key.
+pub(super) fn for_key_part() -> String {
+    let signs = KeyPart::SEPARATORS.iter().filter(|byte| **byte != b' ');
+    let signs: String = signs.flat_map(|byte| [char::from(*byte), ' ']).collect();
+    format!(
+        "write CLIENT+CUT=SEPARATOR, as in \"java+before=:\". CLIENT is java, librdkafka, sarama or a name \
+         with the same partitions; CUT is one of {}; SEPARATOR is one of {signs}or the word {}",
+        Cut::ALL.map(Cut::name).join(", "),
+        KeyPart::SPACE
+    )
 }
 
 /// Returns what to try instead of an unknown client.

@@ -4,13 +4,14 @@ use core::{fmt, ptr};
 
 use crate::hash::{fnv1a, murmur2};
 use crate::rule::{FNV1A_ABS, MURMUR2};
-use crate::{Error, PartitionCount, Reduction, Rule, client};
+use crate::{Error, KeyPart, PartitionCount, Reduction, Rule, client};
 
+mod by_part;
 mod hashed_input;
 mod table;
 
 pub use hashed_input::HashedInput;
-pub use table::PARTITIONERS;
+pub use table::{PARTITIONER_ROWS, PARTITIONERS};
 
 /// The partition of a record, if its key decides it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -120,11 +121,23 @@ impl Partitioner {
     /// The name of the partitioner that every function uses if the caller names none.
     pub const DEFAULT_NAME: &str = "java";
 
+    const fn new(
+        name: &'static str,
+        aliases: &'static [&'static str],
+        rule: &'static Rule,
+        empty_key: EmptyKey,
+        null_key: NullKey,
+    ) -> Self {
+        let (keyed, hashed_input) = (Keyed::Rule(rule), HashedInput::Key);
+        Self { name, aliases, keyed, empty_key, null_key, hashed_input, input_setting: None }
+    }
+
     /// Finds a partitioner by `client[@version][:setting]`, by an alias or by a rule's name.
     ///
     /// Without a version it is the current one, and without a setting the client's default;
     /// [`resolve`](crate::resolve) also returns which ones these are. A rule's name stands for a partitioner that
-    /// hashes keys and empty keys by this rule and leaves null keys unassigned.
+    /// hashes keys and empty keys by this rule and leaves null keys unassigned. An ending such as
+    /// `+before=:` places only a [`KeyPart`].
     ///
     /// # Errors
     ///
@@ -154,16 +167,22 @@ impl Partitioner {
         client::find(name)
     }
 
+    /// Returns the partitioner that places a part of the key as this one places a key; `None` unless this
+    /// one gives the partitions of Java's, librdkafka's or Sarama's default.
+    pub fn by_part(&self, part: KeyPart) -> Option<&'static Self> {
+        PARTITIONER_ROWS.get(PARTITIONERS.len() + by_part::find(self, part)?)
+    }
+
     /// Places one record by its key; `None` is no key, zero bytes are an empty key.
     #[inline]
     pub fn place(&self, key: Option<&[u8]>, n: PartitionCount) -> Placement {
         match (self.keyed, key) {
             (Keyed::Rule(rule), Some(key))
-                if !key.is_empty() || self.empty_key == EmptyKey::Hashed =>
+                if self.empty_key == EmptyKey::Hashed || !rule.input(key).is_empty() =>
             {
                 Placement::Partition(rule.partition(key, n))
             }
-            (_, Some([])) => self.place_empty(),
+            (Keyed::Rule(_), Some(_)) | (_, Some([])) => self.place_empty(),
             (_, None) => self.place_missing(n),
             (Keyed::Partition0, _) => Placement::Partition(0),
             _ => Placement::Unassigned,
@@ -258,7 +277,7 @@ impl Partitioner {
     pub fn dividend(&self, key: Option<&[u8]>) -> Result<Option<u32>, Error> {
         let hashed = match (self.keyed, key) {
             (Keyed::Rule(rule), Some(key))
-                if !key.is_empty() || self.empty_key == EmptyKey::Hashed =>
+                if self.empty_key == EmptyKey::Hashed || !rule.input(key).is_empty() =>
             {
                 rule.dividend(key)
             }

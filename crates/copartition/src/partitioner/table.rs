@@ -2,6 +2,7 @@ use super::Assigner::{Balanced, BuiltIn, Caller, Random, RoundRobin, Sticky};
 use super::EmptyKey::{self, Hashed};
 use super::HashedInput::{self, Columns, Database, Fields, PartitionKey, PrimaryKey, Table};
 use super::NullKey::{HashedAs, HashedAsEmpty, Partition0, Refused, Unassigned};
+use super::by_part::{self, JAVA, LIBRDKAFKA, SARAMA};
 use super::{Assigner, Keyed, NullKey, Partitioner};
 use crate::rule::{self, RULES, Rule};
 
@@ -9,7 +10,13 @@ use crate::rule::{self, RULES, Rule};
 ///
 /// A row's partitions never change. The clients that use it, and since when, are in
 /// [`CLIENTS`](crate::CLIENTS).
-pub static PARTITIONERS: &[Partitioner] = &ALL;
+pub static PARTITIONERS: &[Partitioner] = ALL.split_at(LISTED).0;
+
+/// [`PARTITIONERS`], and after them those for a part of the key, which no list shows. Wrappers use an
+/// index into this as a handle.
+pub static PARTITIONER_ROWS: &[Partitioner] = &ALL;
+
+const LISTED: usize = OF_CLIENTS.len() + RULES.len();
 
 /// The settings that choose what a tool hashes, where several of its partitioners have the same one.
 const BEATS_HASH: &str = "partition.hash.hash";
@@ -20,13 +27,7 @@ const TICDC_PARTITION: &str = "partition in sink.dispatchers";
 /// The clients' partitioners: name, aliases, rule, empty key, null key.
 const OF_CLIENTS: &[Partitioner] = &[
     // Apache Kafka's Java producer: `BuiltInPartitioner`, `DefaultPartitioner` and their siblings.
-    Partitioner::new(
-        "java",
-        &["BuiltInPartitioner", "org.apache.kafka.clients.producer.internals.BuiltInPartitioner"],
-        &rule::MURMUR2,
-        Hashed,
-        Unassigned(BuiltIn),
-    ),
+    JAVA,
     Partitioner::new(
         "java@2.4",
         &["org.apache.kafka.clients.producer.internals.DefaultPartitioner"],
@@ -82,13 +83,7 @@ const OF_CLIENTS: &[Partitioner] = &[
     // librdkafka's `partitioner` setting (src/rdkafka_msg.c), and all its bindings.
     Partitioner::ignoring_keys("librdkafka:random", &[], Random, Sticky),
     Partitioner::new("librdkafka:consistent", &["consistent"], &rule::CRC32, Hashed, HashedAsEmpty),
-    Partitioner::new(
-        "librdkafka:consistent_random",
-        &["consistent_random"],
-        &rule::CRC32,
-        EmptyKey::Unassigned(Sticky),
-        Unassigned(Sticky),
-    ),
+    LIBRDKAFKA,
     Partitioner::new("librdkafka:murmur2", &[], &rule::MURMUR2, Hashed, HashedAsEmpty),
     Partitioner::new(
         "librdkafka:murmur2_random",
@@ -138,13 +133,7 @@ const OF_CLIENTS: &[Partitioner] = &[
     )
     .hashing(PartitionKey, "partition_key:"),
     // IBM/sarama partitioner.go.
-    Partitioner::new(
-        "sarama:hash",
-        &["NewHashPartitioner"],
-        &rule::FNV1A_ABS,
-        Hashed,
-        Unassigned(Random),
-    ),
+    SARAMA,
     Partitioner::new(
         "sarama:reference_hash",
         &["NewReferenceHashPartitioner"],
@@ -522,17 +511,6 @@ const OF_CLIENTS: &[Partitioner] = &[
 ];
 
 impl Partitioner {
-    const fn new(
-        name: &'static str,
-        aliases: &'static [&'static str],
-        rule: &'static Rule,
-        empty_key: EmptyKey,
-        null_key: NullKey,
-    ) -> Self {
-        let (keyed, hashed_input) = (Keyed::Rule(rule), HashedInput::Key);
-        Self { name, aliases, keyed, empty_key, null_key, hashed_input, input_setting: None }
-    }
-
     /// Says what the client hashes instead of the record's key, and which setting chooses that.
     const fn hashing(self, hashed_input: HashedInput, setting: &'static str) -> Self {
         Self { hashed_input, input_setting: Some(setting), ..self }
@@ -577,15 +555,17 @@ impl Partitioner {
     }
 }
 
-static ALL: [Partitioner; OF_CLIENTS.len() + RULES.len()] = {
-    let mut all = [const { Partitioner::of(&rule::MURMUR2) }; OF_CLIENTS.len() + RULES.len()];
+static ALL: [Partitioner; LISTED + by_part::COUNT] = {
+    let mut all = [const { Partitioner::of(&rule::MURMUR2) }; LISTED + by_part::COUNT];
     let mut i = 0;
     while i < all.len() {
         #[expect(clippy::indexing_slicing, reason = "runs at compile time")]
         let row = if i < OF_CLIENTS.len() {
             OF_CLIENTS[i]
-        } else {
+        } else if i < LISTED {
             Partitioner::of(RULES[i - OF_CLIENTS.len()])
+        } else {
+            by_part::row(i - LISTED)
         };
         #[expect(clippy::indexing_slicing, reason = "runs at compile time")]
         {

@@ -95,7 +95,8 @@ impl Kernel {
     /// Returns how the kernel hashes for a rule; `None` if it does not have this hash.
     #[inline]
     pub(crate) fn hashes(self, rule: &Rule) -> Option<Hashes> {
-        let (rows, ints) = match rule.hash_name()? {
+        // A kernel hashes whole keys.
+        let (rows, ints) = match rule.hash_name().filter(|_| rule.key_part().is_none())? {
             "murmur2" => (self.murmur2, Some((self.murmur2_of_ints, self.murmur2_of_longs))),
             "crc32" => (self.crc32, None),
             "fnv1a" => (self.fnv1a, None),

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from functools import cache
+from shlex import quote
 
 from copartition import Partitioner, identify
 from copartition.copy._advice import start_again
@@ -42,7 +43,8 @@ def require_same_placement(
     if "placement" in options.allow:
         note(problem)
     elif last.new_partitions == new.partitions:
-        raise CopyError(f"{problem}. Use -P {last.partitioner}. Or: {start_again(old, new)}")
+        earlier = quote(last.partitioner)
+        raise CopyError(f"{problem}. Use -P {earlier}. Or: {start_again(old, new)}")
     else:
         raise CopyError(f"{problem}. {start_again(old, new)}")
 
@@ -62,7 +64,7 @@ def _require_fitting_sample(cluster: Cluster, new: Topic, name: str, options: Op
     if found.partitioner and not _misplaced(sample, found.partitioner, new):
         raise CopyError(
             f"{problem}, so the copy would split them. Name the partitioner of its producers: "
-            f"-P {found.partitioner} fits its newest records"
+            f"-P {quote(found.partitioner)} fits its newest records"
         )
     raise CopyError(
         f"{problem}, so the copy would split them. No partitioner fits them all: see copartition "

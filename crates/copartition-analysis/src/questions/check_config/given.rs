@@ -2,7 +2,8 @@
 
 use copartition::version::is_within;
 use copartition::{
-    CLIENTS, Client, Error, PARTITIONERS, Partitioner, client_parts, client_rows, drop_in, resolve,
+    CLIENTS, Client, Error, PARTITIONER_ROWS, Partitioner, client_parts, client_rows, drop_in,
+    resolve,
 };
 
 use super::choice::{Choice, Decides, deciding, in_force};
@@ -286,7 +287,7 @@ impl<'a> Given<'a> {
     /// The copartition partitioner that a setting installs in the client, written as by
     /// [`settings()`].
     fn dropped_in(&self, setting: &Setting<'_>) -> Option<&'static Partitioner> {
-        PARTITIONERS.iter().find(|partitioner| {
+        PARTITIONER_ROWS.iter().find(|partitioner| {
             let written = drop_in(self.client, partitioner);
             // The line for C has a comment below it.
             let is_code =

@@ -7,7 +7,7 @@ use super::{CheckedConfig, Effect, ProducerScope, SettingFinding};
 use crate::answer::{Answer, Csv, Rows};
 use crate::clients::{and_later, input_condition, pasted, policy};
 use crate::health::Status;
-use crate::report::{Block, Mood, Report, Row, TableColumn};
+use crate::report::{Block, Mood, Report, Row, TableColumn, quoted};
 
 impl CheckedConfig {
     /// Returns the settings that are ignored, refused or deprecated.
@@ -106,7 +106,7 @@ impl CheckedConfig {
                 report.put(Block::Code(pasted(written)));
                 let own = self.partitioner.and_then(Partitioner::find);
                 if let Some(own) = own.filter(|own| own.rule().is_some()) {
-                    let own = own.name();
+                    let [own, other] = [own.name(), other].map(quoted);
                     let command = format!("plan -n PARTITIONS -P {own} --to-partitioner {other}");
                     report.next("old records do not move: what that means for a topic", command);
                 }

@@ -98,12 +98,22 @@ impl Pair<'_> {
         if let Some(remedy) = self.found.easiest_remedy() {
             return remedy.like;
         }
+        if let Some(name) = self.shared_formula() {
+            return name;
+        }
         // The topic whose producers agree comes first, so that it stays if a setting allows that.
         let mut sides = self.sides.each_ref();
         sides.sort_by_key(|side| side.has_any(DISAGREE));
         let rules: Vec<&Rule> = sides.into_iter().filter_map(rule_to_match).collect();
         let agreed = Fix::to_agree(&rules).first().map(|fix| fix.like.name());
         agreed.or(rules.first().map(|rule| partitioner_of(rule))).unwrap_or(defaults::PARTITIONER)
+    }
+
+    /// Returns the partitioner for a part of the key, if the same one wrote both topics.
+    fn shared_formula(&self) -> Option<&'static str> {
+        let [one, other] =
+            self.sides.each_ref().map(|side| side.placed().own_formula()?.partitioner);
+        one.filter(|_| one == other)
     }
 
     /// What to do about who wrote one topic, beside another.
@@ -214,7 +224,7 @@ impl Pair<'_> {
                  write: give their partitioner the serialized key. But if a dump shows decoded keys, \
                  the producers may be right: dump the topic again with kcat -J"
             ),
-            Verdict::ByHand => format!(
+            Verdict::ByHand if self.shared_formula().is_none() => format!(
                 "the producers of {name} compute the partition in their own code: remove that, and make \
                  them match {like} (copartition settings CLIENT --like {like})"
             ),
@@ -229,7 +239,8 @@ impl Pair<'_> {
 
 /// The rule that `identify` says to match in a topic, or else the first that fits its keys.
 fn rule_to_match(side: &ComparedSide<'_>) -> Option<&'static Rule> {
-    let named = side.identified().partitioner.filter(|_| side.placed().tool.is_none());
+    let is_of_whole_key = side.placed().tool.is_none() && side.placed().own_formula().is_none();
+    let named = side.identified().partitioner.filter(|_| is_of_whole_key);
     named.and_then(|name| Partitioner::find(name)?.rule()).or(side.rules().first().copied())
 }
 

@@ -90,7 +90,7 @@ impl<'a> ComparedSide<'a> {
             Verdict::RoundRobin => "round robin, keys ignored".into(),
             Verdict::KeysIgnored => "keys ignored".into(),
             Verdict::None => "no known partitioner".into(),
-            Verdict::ByHand => "code of its own".into(),
+            Verdict::ByHand => self.identified().partitioner.unwrap_or("code of its own").into(),
             _ => {
                 let parts = placed.parts.iter().map(|part| part_words(part, placed));
                 parts.collect::<Vec<_>>().join(" and ")

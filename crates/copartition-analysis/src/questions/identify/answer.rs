@@ -150,6 +150,9 @@ fn to_match(placed: &Identification) -> Option<&'static str> {
     if let Some(tool) = &placed.tool {
         return tool.partitioner;
     }
+    if let Some(formula) = placed.own_formula() {
+        return formula.partitioner;
+    }
     if let [fix, ..] = placed.fixes.as_slice() {
         return Some(fix.like.name());
     }

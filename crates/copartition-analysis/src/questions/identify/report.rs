@@ -7,7 +7,9 @@ use super::{Identified, RecordCounts};
 use crate::answer::{Answer, Csv, Rows};
 use crate::clients::{clients_of, empty_keys_on, keys_on, names, null_keys_on, usage_of};
 use crate::health::{Check, FindingKind, Forwarded, MANY_RECORDS, Status, history_of};
-use crate::inference::{CandidateRule, Identification, LogPosition, Part, Upgrade, Verdict};
+use crate::inference::{
+    CandidateRule, Identification, LogPosition, Part, Upgrade, Verdict, WITHOUT_A_NAME,
+};
 use crate::key::HashedForm;
 use crate::report::{
     Block, MOST_PARTITIONS, Mood, Report, Row, Stacks, Table, TableColumn, number, partition_bars,
@@ -313,6 +315,15 @@ impl Identified {
         }
         if placed.split_keys > 0 {
             report.next("which keys are on more than one partition", "split-keys");
+        }
+        match placed.own_formula().map(|formula| formula.partitioner.map(quoted)) {
+            Some(Some(name)) => {
+                report.next("to check new records", format!("verify -P {name}"));
+                let command = format!("settings CLIENT --like {name}");
+                report.next("to make another producer match", command);
+            }
+            Some(None) => report.next(WITHOUT_A_NAME, "split-keys"),
+            None => {}
         }
         let mut counts: Vec<u32> = placed.parts.iter().map(|part| part.count.get()).collect();
         counts.push(placed.count.get());

@@ -8,7 +8,7 @@ use crate::inference::{
 };
 use crate::key::HashedForm;
 use crate::observed::Observed;
-use crate::report::{key_count, percent};
+use crate::report::{key_count, percent, quoted};
 
 /// Says what was found in one sentence.
 pub(super) fn of(found: &Identification, observed: &Observed) -> String {
@@ -33,6 +33,9 @@ impl Identification {
         match &self.by_hand {
             Some(ByHand { formula, .. }) if !self.parts.is_empty() => {
                 format!("{verdict}; {formula} gives the same partitions")
+            }
+            Some(ByHand { formula, partitioner: Some(name), .. }) => {
+                format!("{verdict}: {formula}, which is the partitioner {}", quoted(name))
             }
             Some(ByHand { formula, .. }) => format!("{verdict}: {formula}"),
             None => verdict,

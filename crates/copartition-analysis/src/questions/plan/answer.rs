@@ -60,6 +60,9 @@ pub struct PlanTotals {
     /// Whether the records told the partitioner before the change, since nobody named one.
     #[serde(skip)]
     pub(super) is_found: bool,
+    /// The formula that placed the records, if no partitioner has it.
+    #[serde(skip)]
+    pub(super) unnamed_formula: Option<String>,
 }
 
 /// A partitioner with a partition count.

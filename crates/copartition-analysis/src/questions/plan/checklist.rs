@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use super::Side;
 use crate::deprecated::Reworded;
+use crate::report::quoted;
 
 /// What to do for one kind of topic.
 #[derive(Clone, Debug, Serialize)]
@@ -41,7 +42,7 @@ pub(super) fn checklists(from: Side, to: Side) -> Vec<Checklist> {
 
 /// The change of a topic in which no record may stay on its old partition.
 fn new_topic(from: Side, to: Side) -> Vec<String> {
-    let (m, after) = (to.count.get(), to.partitioner().name());
+    let (m, after) = (to.count.get(), quoted(to.partitioner().name()));
     let why = match to.count < from.count {
         true => "Kafka cannot remove partitions",
         false => "old records would stay on their old partitions",
@@ -93,7 +94,7 @@ fn in_place(from: Side, to: Side) -> Vec<String> {
     }
     if !from.has_the_rule_of(to) {
         let client = from.resolved.client.map_or_else(|| "CLIENT".into(), Client::full_name);
-        let after = to.partitioner().name();
+        let after = quoted(to.partitioner().name());
         steps.push(format!(
             "make all producers match {after}: copartition settings {client} --like {after}"
         ));

@@ -133,6 +133,7 @@ impl Moves {
                     false => checklist::checklists(from, to),
                 },
                 is_found: self.is_found,
+                unnamed_formula: self.unnamed_formula.clone(),
             },
             flows: self.is_counted.then(|| self.flows()),
             moved: self.is_counted.then_some(moved),

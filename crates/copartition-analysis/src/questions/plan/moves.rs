@@ -56,6 +56,8 @@ pub struct Moves {
     pub(super) counted: PlanCounts,
     /// Whether the records told the partitioner before the change.
     pub(super) is_found: bool,
+    /// The formula that placed the records, if no partitioner has it.
+    pub(super) unnamed_formula: Option<String>,
     /// Which bytes of the keys it hashed: in Kafka's own topics, not all.
     hashed: HashedForm,
 }
@@ -97,6 +99,7 @@ impl Moves {
             is_counted: false,
             counted: PlanCounts::default(),
             is_found: false,
+            unnamed_formula: None,
             hashed: HashedForm::Itself,
         }
     }
@@ -177,7 +180,11 @@ impl Moves {
         self.hashed =
             own.filter(|_| identified.verdict == Verdict::OtherBytes).unwrap_or(self.hashed);
         let tool = identified.tool.as_ref().and_then(|tool| resolve(tool.partitioner?).ok());
-        let written_by = written_by(&identified, self.hashed).into_iter().chain(tool);
+        let formula = identified.own_formula();
+        let by_part = formula.and_then(|formula| resolve(formula.partitioner?).ok());
+        self.unnamed_formula = formula.filter(|_| by_part.is_none()).map(|it| it.formula.clone());
+        let written_by =
+            written_by(&identified, self.hashed).into_iter().chain(tool).chain(by_part);
         let sides = written_by.map(|resolved| Side { resolved, ..self.from });
         let sides: Vec<Side> = sides.collect();
         let changes = |side: &&Side| is_kept || !side.has_the_rule_of(self.to);

@@ -6,9 +6,10 @@ use super::{
 use crate::answer::{Answer, Csv, Rows};
 use crate::defaults;
 use crate::health::Status;
+use crate::inference::WITHOUT_A_NAME;
 use crate::report::{
     Block, FlowLine, MAX_KEYS, MOST_PARTITIONS, Mood, Report, Row, TableColumn, number, percent,
-    shortened,
+    quoted, shortened,
 };
 
 impl Answer for Plan {
@@ -39,19 +40,20 @@ impl Answer for Plan {
                 let mut change = String::new();
                 // A topic tells by itself who wrote it.
                 if from.partitioner != defaults::PARTITIONER {
-                    change += &format!(" -P {}", from.partitioner);
+                    change += &format!(" -P {}", quoted(from.partitioner));
                 }
                 if from.partitions != to.partitions {
                     change += &format!(" --to {}", to.partitions);
                 }
                 if from.partitioner != to.partitioner {
-                    change += &format!(" --to-partitioner {}", to.partitioner);
+                    change += &format!(" --to-partitioner {}", quoted(to.partitioner));
                 }
                 report.next(
                     "which keys of a topic move",
                     format!("plan -b localhost:9092 -t TOPIC{change}"),
                 );
             }
+            _ if self.totals.unnamed_formula.is_some() => report.next(WITHOUT_A_NAME, "split-keys"),
             Some(PlanCounts { elsewhere_records: 1.., .. }) => {
                 report.next("who writes this topic", "identify");
             }
@@ -117,6 +119,13 @@ impl Plan {
     /// Adds what else matters for the decision.
     fn facts(&self) -> Vec<(&'static str, String)> {
         let PlanTotals { from, to, multiple_of, counts_that_move_less, counted, .. } = &self.totals;
+        if let Some(formula) = &self.totals.unnamed_formula {
+            let why = format!(
+                "code of your own placed them: {formula}. To see which keys move, run that code with the \
+                 old and the new settings"
+            );
+            return vec![("why", why)];
+        }
         let mut facts = Vec::new();
         let is_found = self.totals.is_found;
         if is_found && from.partitioner != defaults::PARTITIONER {

@@ -8,7 +8,7 @@ use super::key_health::LEAST_RECORDS;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::deprecated;
 use crate::health::Status;
-use crate::report::{Block, Mood, Report, partition_bars, percent};
+use crate::report::{Block, Mood, Report, partition_bars, percent, quoted};
 
 /// How many records each partition has, without data about keys. `spread --counts-only` prints this
 /// document.
@@ -268,7 +268,7 @@ impl Answer for SpreadCounts {
         let mut report = self.totals.report(name, &records, true);
         partition_bars(&mut report, &records, self.totals.partitions.into());
         if report.mood() == Mood::Notable {
-            let command = format!("spread -P {}", self.totals.partitioner);
+            let command = format!("spread -P {}", quoted(self.totals.partitioner));
             report.next("why, and which keys are hot", command);
         }
         report.details();

@@ -11,7 +11,7 @@ use crate::answer::{Answer, Csv, Rows};
 use crate::health::Status;
 use crate::report::{
     Bar, Bars, Block, Finding, MAX_KEYS, MOST_PARTITIONS, Mood, Report, Row, TableColumn,
-    of_at_most, partition_bars, percent, places,
+    of_at_most, partition_bars, percent, places, quoted,
 };
 
 /// A row about all partitions.
@@ -125,7 +125,8 @@ impl Spread {
         // If one partition has everything, the cause says so already.
         let is_on_one = totals.max == totals.placed_records;
         if totals.placed_records == 0 && totals.null_key_records > 0 {
-            let command = format!("spread -P {} --unassigned sticky:100", totals.partitioner);
+            let command =
+                format!("spread -P {} --unassigned sticky:100", quoted(totals.partitioner));
             report.next("how null keys spread if a client sends batches of 100 records", command);
         } else if totals.explicit_records == totals.records && self.keys.keys > 0 && !is_on_one {
             report.next("which partitioner wrote this topic", "identify");

@@ -548,8 +548,10 @@ impl Analysis for Verify {
         let fix_of_allowed_count = allowed_stale.map(fix_of_stale);
         let whole = whole.filter(|_| elsewhere.is_some());
         let is_one = |it: &&Identified| {
-            matches!(it.placed.verdict, Verdict::One | Verdict::Several | Verdict::OtherBytes)
-                && it.partitioner != Some(totals.partitioner)
+            matches!(
+                it.placed.verdict,
+                Verdict::One | Verdict::Several | Verdict::OtherBytes | Verdict::ByHand
+            ) && it.partitioner != Some(totals.partitioner)
                 && elsewhere.as_ref().is_some_and(|found| found.verdict != Verdict::Mixture)
         };
         let written_by = whole.as_ref().filter(is_one).and_then(|it| it.partitioner);

@@ -7,7 +7,7 @@ use crate::health::{Check, Status};
 use crate::inference::{Identification, Verdict};
 use crate::key::HashedForm;
 use crate::report::{
-    Block, MAX_KEYS, Mood, Report, Row, Table, TableColumn, percent, shortened, time,
+    Block, MAX_KEYS, Mood, Report, Row, Table, TableColumn, percent, quoted, shortened, time,
 };
 
 impl Answer for Verified {
@@ -169,12 +169,14 @@ impl Verified {
                 Some(_) => "to check each record with the partition count of its time",
                 None => "if the topic had fewer partitions before, allow them",
             };
-            report.next(what, format!("verify -P {} --history {history}", self.totals.partitioner));
+            report.next(
+                what,
+                format!("verify -P {} --history {history}", quoted(self.totals.partitioner)),
+            );
         }
         match self.written_by {
-            Some(by) => {
-                report.next("to check it by its own partitioner", format!("verify -P {by}"))
-            }
+            Some(by) => report
+                .next("to check it by its own partitioner", format!("verify -P {}", quoted(by))),
             None if self.elsewhere.is_none() => {}
             None => report.next("since when, and who else writes the topic", "identify"),
         }

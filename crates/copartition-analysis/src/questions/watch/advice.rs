@@ -37,7 +37,9 @@ impl Watch {
         let mut advice = Advice::default();
         let pinned = health.why_pinned().filter(|_| writer.is_none());
         advice.facts.extend(pinned.map(|why| ("why".into(), why.into())));
-        if self.is_by_own && is_seen {
+        // `identify` finds a part of the key only while no other partitioner writes the topic.
+        let is_by_part = expected.rule().and_then(Rule::key_part).is_some();
+        if self.is_by_own && is_seen && !is_by_part {
             let is_to_expected =
                 |fix: &&Fix| fix.like.rule().map(Rule::name) == expected.rule().map(Rule::name);
             advice.fixes = placed.fixes.iter().filter(is_to_expected).cloned().collect();

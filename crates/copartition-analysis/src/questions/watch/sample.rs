@@ -5,7 +5,7 @@ use copartition::{PartitionCount, Resolved, resolve};
 use super::{MAX_CHANCE, MOST_KEYS};
 use crate::clients::partitioner_of;
 use crate::health::Sources;
-use crate::inference::{Verdict, infer};
+use crate::inference::infer;
 use crate::observed::Observed;
 use crate::questions::identify::Identified;
 use crate::records::Batch;
@@ -94,7 +94,7 @@ impl TopicSample {
         }
         self.searched_at = records;
         let Identified { partitioner, placed, .. } = Identified::new(&self.observed);
-        if placed.chance > MAX_CHANCE || placed.verdict == Verdict::ByHand {
+        if placed.chance > MAX_CHANCE {
             return None;
         }
         // It names none for the coordinators' topics, nor if several rules fit.

@@ -1,0 +1,78 @@
+"""Producers that place by the tenant in a key, and the commands on the topics that they write."""
+
+import re
+import shlex
+import subprocess
+import sys
+
+import pytest
+import staged
+from drop_in_programs import Record, each_drop_in, run
+
+# A shell would misread this separator, so each printed command must quote it.
+NAME = "java+before=|"
+TENANTS = [b"shop%d" % number for number in range(20)]
+KEYS = [b"%s|order%d|a" % (tenant, order) for tenant in TENANTS for order in range(3)]
+KEYS += [b"shop1", b"|order1"]
+
+
+@pytest.fixture(scope="module")
+def belongs(new_topic):
+    """For 12 and for 18 partitions, where kafka-python puts the tenant of each key."""
+
+    def place(topic):
+        topic.send([key.split(b"|")[0] for key in KEYS])
+        return {key: it.partition for key, it in zip(KEYS, topic.read(), strict=True)}
+
+    return {count: place(new_topic(count)) for count in (12, 18)}
+
+
+@pytest.fixture
+def topic(new_topic, belongs):
+    topic = new_topic(12)
+    topic.send(KEYS, belongs[12].get)
+    return topic
+
+
+def live(topic):
+    return ["-b", topic.bootstrap_servers, "-t", topic.name]
+
+
+def follow(printed, command):
+    """Runs the command that a report prints, in a shell."""
+    [line] = re.findall(rf"^ +copartition ({command}\b.*)", printed.stdout, re.MULTILINE)
+    return subprocess.check_output(["sh", "-c", f"{shlex.quote(staged.CLI)} {line}"], text=True)
+
+
+@each_drop_in
+def test_each_drop_in_keeps_a_tenant_together(new_topic, belongs, program):
+    topic = new_topic(12)
+    fates = run(program, topic, [Record(key, key.hex()) for key in KEYS], NAME)
+    assert {key: fates[key.hex()]["partition"] for key in KEYS} == belongs[12]
+    assert staged.answer("identify", *live(topic), exits=1)["partitioner"] == NAME
+
+
+@pytest.mark.parametrize("command", ["identify", "verify"])
+def test_the_printed_check_passes(topic, command):
+    assert follow(staged.run(command, *live(topic), exits=1), "verify").startswith("PASS")
+
+
+def test_the_copy_moves_the_keys_that_plan_names(topic, new_topic, belongs):
+    plan = staged.answer("plan", *live(topic), "--to", 18)
+    moved = {key.decode() for key in KEYS if belongs[12][key] != belongs[18][key]}
+    assert {it["key"] for it in plan["moved"]} == moved
+    steps = "\n".join(plan["checklists"][0]["steps"])
+    [options] = re.findall("copartition.copy BOOTSTRAP OLD NEW (-P .*)", steps)
+    new = new_topic(18)
+    copy = [sys.executable, "-m", "copartition.copy", topic.bootstrap_servers, topic.name, new.name]
+    subprocess.run(["sh", "-c", f"{shlex.join(copy)} {options}"], check=True)
+    assert {it.key: it.partition for it in new.read()} == belongs[18]
+
+
+@pytest.mark.parametrize(("command", "exits"), [(["identify"], 1), (["plan", "--to", 18], 3)])
+def test_a_formula_without_a_name_leads_to_split_keys(new_topic, command, exits):
+    topic = new_topic(12)
+    topic.send([b"id%d" % number for number in range(50)] * 2, lambda key: int(key[2:]) % 12)
+    printed = staged.run(*command, *live(topic), exits=exits)
+    assert "copartition identify" not in printed.stdout
+    follow(printed, "split-keys")
