@@ -1,8 +1,10 @@
 //! The bars of `bars.toml`: which calls are compared, and how fast they must be.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
-use crate::{Map, Result};
+use crate::{Map, Processor, Result};
 
 /// Returns the bars of a benchmark, by language.
 ///
@@ -30,9 +32,19 @@ pub struct Bar {
     pub against: String,
     /// The limit for the ratio.
     pub bar: Limit,
+    /// The limits that replace `bar` on some kinds of processors.
+    #[serde(default)]
+    pub on: BTreeMap<Processor, Limit>,
     /// The columns of the table that it is for. Those that the bars before it leave when empty.
     #[serde(default)]
     pub sizes: Vec<String>,
+}
+
+impl Bar {
+    /// Returns the limit for a processor, by its name in a recorded run.
+    pub fn limit_on(&self, cpu: &str) -> &Limit {
+        Processor::of(cpu).and_then(|kind| self.on.get(&kind)).unwrap_or(&self.bar)
+    }
 }
 
 /// The limit for a ratio, written as in the tables: `>= 4x faster`.

@@ -8,6 +8,7 @@ mod tables;
 mod timings;
 
 pub use bars::{Bar, Limit, bars};
+pub use machine::Processor;
 pub use run::{Host, NotMeasured, Row, Run};
 pub use tables::tables;
 

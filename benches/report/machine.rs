@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// The processor, the system and the day.
 #[derive(Debug, Deserialize, Serialize)]
 pub(crate) struct Machine {
-    cpu: String,
+    pub(crate) cpu: String,
     cores: usize,
     system: String,
     /// The load averages of the last 1, 5 and 15 minutes before the run.
@@ -31,6 +31,26 @@ impl std::fmt::Display for Machine {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let Self { cpu, cores, system, date, .. } = self;
         write!(f, "{cpu}, {cores} cores, {system}; {date}")
+    }
+}
+
+/// A kind of processor that can have its own bars.
+#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Eq, PartialOrd, Ord)]
+#[serde(rename_all = "lowercase")]
+pub enum Processor {
+    /// AMD Zen 5.
+    Zen5,
+    /// Intel Xeon.
+    Xeon,
+}
+
+impl Processor {
+    pub(crate) fn of(cpu: &str) -> Option<Self> {
+        let cpu = cpu.to_lowercase();
+        if cpu.starts_with("amd") && cpu.contains(", family 26,") {
+            return Some(Self::Zen5);
+        }
+        cpu.contains("xeon").then_some(Self::Xeon)
     }
 }
 

@@ -98,7 +98,7 @@ impl Run {
             }
             run.hosts.push(Host {
                 host,
-                bars: judged(bars, &timings)?,
+                bars: judged(bars, &run.machine.cpu, &timings)?,
                 medians: medians(&timings),
             });
             run.versions.extend(timings.versions);
@@ -150,9 +150,10 @@ impl Run {
 }
 
 /// Checks the times of a host with its bars.
-fn judged(bars: &[Bar], timings: &Timings) -> Result<Vec<Row>> {
+fn judged(bars: &[Bar], cpu: &str, timings: &Timings) -> Result<Vec<Row>> {
     let mut rows: Vec<Row> = Vec::new();
     for bar in bars {
+        let bar = &Bar { bar: bar.limit_on(cpu).clone(), ..bar.clone() };
         let all = || timings.cells.keys().cloned().collect();
         for keys in if bar.keys.is_empty() { all() } else { bar.keys.clone() } {
             let Bar { call, against, bar: limit, .. } = bar.clone();

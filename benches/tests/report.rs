@@ -23,6 +23,20 @@ fn a_bar_is_missed_at_the_sizes_where_the_median_is_past_it() -> Result {
 }
 
 #[test]
+fn a_kind_of_processor_can_have_its_own_bar() -> Result {
+    let read = |on: &str| {
+        toml::from_str::<Bar>(&format!("call = 'a'\nagainst = 'b'\nbar = 'faster'\n{on}"))
+    };
+    let bar = read("on.zen5 = '>= 9x faster'\non.xeon = '>= 5x faster'")
+        .map_err(|why| why.to_string())?;
+    assert_eq!(bar.limit_on("AMD EPYC, family 26, model 2").ratio, Some(9.0));
+    assert_eq!(bar.limit_on("Intel(R) Xeon(R) Processor, family 6, model 207").ratio, Some(5.0));
+    assert_eq!(bar.limit_on("AMD EPYC, family 25, model 1").ratio, Some(1.0));
+    assert!(read("on.zen = 'faster'").is_err());
+    Ok(())
+}
+
+#[test]
 fn a_row_without_a_size_names_none_in_its_verdict() -> Result {
     let run = run("faster", "any\t-\tours\t2\nany\t-\ttheirs\t1\n")?;
     assert_eq!(run.rows().map(|row| row.verdict.as_str()).collect::<Vec<_>>(), ["missed"]);
