@@ -2,8 +2,8 @@
 
 use std::time::SystemTime;
 
-use crate::tools;
 use crate::workspace::{Result, Workspace, output, read, run, write};
+use crate::{node, tools};
 
 /// The generated file.
 const FILE: &str = "node/runtime/binding.d.ts";
@@ -24,7 +24,7 @@ pub fn generate(workspace: &Workspace, check: bool) -> Result {
     // The macros write the types while they run, so the crate must be compiled again.
     run(workspace
         .cargo_build()
-        .args(["--package", "copartition-node"])
+        .args(node::module(workspace))
         .env("NAPI_TYPE_DEF_TMP_FOLDER", &folder)
         .env("NAPI_FORCE_BUILD_COPARTITION_NODE", format!("{:?}", SystemTime::now())))?;
     let types = output(

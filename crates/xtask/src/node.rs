@@ -156,7 +156,7 @@ pub fn peers(workspace: &Workspace, scope: Scope) -> Result<Vec<(String, PathBuf
 pub fn pack_native(workspace: &Workspace, platform: &str, into: &Path) -> Result {
     match platform.starts_with("win32") {
         true => build_for_windows(workspace)?,
-        false => workspace.build(&["--package", "copartition-node"])?,
+        false => workspace.build(module(workspace))?,
     }
     let built = match platform.split('-').next() {
         Some("darwin") => "libcopartition_node.dylib",
@@ -168,6 +168,15 @@ pub fn pack_native(workspace: &Workspace, platform: &str, into: &Path) -> Result
         platform_package(workspace, "@copartition/", platform, &built, "copartition.node")?;
     notices::NODE.ship(workspace, &folder)?;
     npm_pack(workspace, &folder, into)
+}
+
+/// Returns the options with which cargo builds the native module.
+pub fn module(workspace: &Workspace) -> &'static [&'static str] {
+    match workspace.profile() {
+        // `cargo test` turns this feature on, so the analysis is compiled once for both.
+        "dev" => &["--package=copartition-node", "--features=copartition-analysis/schema"],
+        _ => &["--package=copartition-node"],
+    }
 }
 
 /// With GNU's linker, napi insists on a `libnode.dll`, which Node.js does not come with. The module

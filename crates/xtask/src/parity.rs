@@ -49,7 +49,8 @@ fn hosts(
     libraries: &Libraries,
     scope: Scope,
 ) -> Result<Vec<(&'static str, Command)>> {
-    workspace.build(&["--package", "copartition", "--example", "place"])?;
+    let example = ["--package", "copartition", "--example", "place"];
+    step("building the Rust library", || workspace.build(&example))?;
     let mut hosts = Vec::from(libraries.programs(workspace));
     hosts.push(("Rust", workspace.command(workspace.built("examples/place"))));
     hosts.push(("the command", workspace.command(workspace.stage("bin/copartition"))));

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use crate::scope::Scope;
-use crate::steps::step;
+use crate::steps::announce;
 use crate::tools::{self, MISSING};
 use crate::workspace::{Result, WASM, Workspace, output, run, tests};
 use crate::{cli, dependencies};
@@ -61,7 +61,7 @@ const FOREIGN: [Foreign; 2] = [
 /// `--full` adds those that take long even when they are optimized. `--all` adds Miri on the batches,
 /// and the core's tests on other processors; missing tools are reported after the rest has run.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
-    step("building the Rust tests", || run(workspace.cargo().args(["test", "--no-run"])))?;
+    announce("cargo test: building and testing the crates, which takes minutes");
     let mut passed = tests(workspace.cargo().args(["test", "--no-fail-fast"]))?;
     if scope >= Scope::Full {
         // Optimizes the one crate that is slow: `--release` would compile every dependency again.
