@@ -77,8 +77,8 @@ const PROGRAMS: [Program; 18] = [
 /// If tools are missing, the result is "not measured", which with `check` and `CI=true` is an error
 /// too. A program that fails is always an error, after the others have run.
 pub fn run(workspace: &Workspace, name: Option<Name>, check: bool) -> Result {
-    // The compiler's settings are those of a release, since they change the times.
-    let workspace = &workspace.as_released();
+    // The compiler's settings are those of a user's install, since they change the times.
+    let workspace = &workspace.as_installed();
     let mut failed = Vec::new();
     let picked = |of: &&Name| name.is_none_or(|name| name == **of);
     for name in Name::value_variants().iter().filter(picked) {
@@ -87,7 +87,10 @@ pub fn run(workspace: &Workspace, name: Option<Name>, check: bool) -> Result {
         let mut timings = format!("load\t{}\n", load.trim());
         for (_, host, staged, time) in PROGRAMS.iter().filter(|(of, ..)| of == name) {
             timings += &format!("host\t{host}\n");
-            let staged = staged.map_or(Ok(()), |host| host.stage(workspace));
+            let staged = staged.map_or(Ok(()), |host| match host {
+                Host::Bin | Host::BinWithTopics => host.stage(&workspace.as_cargo_installs()),
+                Host::C | Host::Venv | Host::Node => host.stage(workspace),
+            });
             match staged.and_then(|()| time(workspace)) {
                 Ok(printed) => timings += &printed,
                 Err(why) => {

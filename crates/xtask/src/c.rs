@@ -36,7 +36,7 @@ pub fn install_here(workspace: &Workspace, prefix: &Path) -> Result {
     let unusable = |why| format!("cannot install into {}: {why}", prefix.display());
     std::fs::create_dir_all(prefix.join("lib")).map_err(unusable)?;
     let prefix = prefix.canonicalize().map_err(unusable)?;
-    step("the C library, optimized", || install(&workspace.as_released(), &prefix))?;
+    step("the C library, optimized", || install(&workspace.as_installed(), &prefix))?;
     println!("for pkg-config: PKG_CONFIG_PATH={}", prefix.join("lib/pkgconfig").display());
     println!("for CMake:      -DCMAKE_PREFIX_PATH={}", prefix.display());
     Ok(())

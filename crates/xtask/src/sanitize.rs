@@ -90,6 +90,8 @@ fn cargo(workspace: &Workspace, sanitizer: &str, task: &str) -> Command {
     cargo.args(["run", "nightly", "cargo", task, "--target", &platform()]);
     cargo.env("CARGO_TARGET_DIR", workspace.target("sanitized").join(sanitizer));
     cargo.env("RUSTFLAGS", format!("-Zsanitizer={sanitizer}"));
+    // A report then names the lines of the source.
+    cargo.env("CARGO_PROFILE_DEV_DEBUG", "line-tables-only");
     // This one must also see the locks of the standard library.
     cargo.args((sanitizer == "thread").then_some("-Zbuild-std"));
     cargo

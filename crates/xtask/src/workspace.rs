@@ -57,16 +57,21 @@ impl Workspace {
         Self { profile: "lean", ..self.clone() }
     }
 
-    /// The same checkout with the profile for releases: slow to build, fast to run.
-    pub fn as_released(&self) -> Self {
+    /// The same checkout with the profile of the libraries that users install from source.
+    pub fn as_installed(&self) -> Self {
         Self { profile: "published", ..self.clone() }
+    }
+
+    /// The same checkout with the profile of `cargo install`, with which users build the command.
+    pub fn as_cargo_installs(&self) -> Self {
+        Self { profile: "release", ..self.clone() }
     }
 
     /// The same checkout, built as it is released, for a platform by Rust's name. `zig` is the folder
     /// with cargo-zigbuild, which compiles C and links.
     pub fn released_for(&self, target: &str, zig: &Path) -> Self {
         let cross = Cross { target: target.to_owned(), zig: zig.to_path_buf() };
-        Self { cross: Some(cross), ..self.as_released() }
+        Self { profile: "dist", cross: Some(cross), ..self.clone() }
     }
 
     /// A path inside the checkout.
