@@ -191,3 +191,12 @@ func TestAVersionThatWasNotCheckedHasANote(t *testing.T) {
 		t.Errorf("wanted an unknown partitioner, got %v", err)
 	}
 }
+
+func TestAnEmptyPartIsUnassignedIfAnEmptyKeyIs(t *testing.T) {
+	for name, wanted := range map[string]bool{"java+before=:": false, "librdkafka+before=:": true} {
+		p := copartition.MustNew(name)
+		if p.IsUnassigned([]byte(":order19")) != wanted || p.IsUnassigned([]byte("shop7:order19")) {
+			t.Errorf("%s: IsUnassigned must depend on the part", name)
+		}
+	}
+}

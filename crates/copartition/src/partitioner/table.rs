@@ -3,7 +3,7 @@ use super::EmptyKey::{self, Hashed};
 use super::HashedInput::{self, Columns, Database, Fields, PartitionKey, PrimaryKey, Table};
 use super::NullKey::{HashedAs, HashedAsEmpty, Partition0, Refused, Unassigned};
 use super::by_part::{self, JAVA, LIBRDKAFKA, SARAMA};
-use super::{Assigner, Keyed, NullKey, Partitioner};
+use super::{Assigner, Keyed, Partitioner};
 use crate::rule::{self, RULES, Rule};
 
 /// Every partitioner: those of the clients, then each rule under its own name.

@@ -64,10 +64,13 @@ impl Answer for Identified {
                  hash of something else than the key, other key bytes or another seed"
                     .into(),
             )]),
-            Verdict::ByHand => report.facts([(
-                "effect",
-                "a producer without this code puts the same key on another partition".into(),
-            )]),
+            Verdict::ByHand => {
+                let effect = "a producer without this code puts the same key on another partition";
+                let line = self.partitioner.map(|name| {
+                    ("to match", format!("copartition settings CLIENT --like {}", quoted(name)))
+                });
+                report.facts([("effect", effect.into())].into_iter().chain(line));
+            }
             Verdict::KeysIgnored | Verdict::RoundRobin => report.facts([(
                 "fix",
                 "if the order of a key's records matters, set a partitioner that uses the key: copartition \
@@ -317,11 +320,7 @@ impl Identified {
             report.next("which keys are on more than one partition", "split-keys");
         }
         match placed.own_formula().map(|formula| formula.partitioner.map(quoted)) {
-            Some(Some(name)) => {
-                report.next("to check new records", format!("verify -P {name}"));
-                let command = format!("settings CLIENT --like {name}");
-                report.next("to make another producer match", command);
-            }
+            Some(Some(name)) => report.next("to check new records", format!("verify -P {name}")),
             Some(None) => report.next(WITHOUT_A_NAME, "split-keys"),
             None => {}
         }
