@@ -343,7 +343,8 @@ const char *cop_status_message(uint32_t status);
  *
  * `name` is `client[@version][:setting]` in the client's own words ("java", "librdkafka:murmur2",
  * "kafkajs@1.16.0"), or another name of the partitioner ("murmur2_random"). Without a version it
- * is the current one, and without a setting the client's default.
+ * is the current one, and without a setting the client's default. An ending as in "java+before=:"
+ * places only that part of each key.
  *
  * Returns NULL when there is no such name, and when `name` is NULL or not UTF-8. Functions that get
  * this NULL return COP_STATUS_UNKNOWN_PARTITIONER.

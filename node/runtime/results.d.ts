@@ -395,6 +395,10 @@ export interface ByHand {
   readonly formula: string;
   /** The client's rule that the formula uses; null if it uses none. */
   readonly rule: string | null;
+  /**
+   * The name of the partitioner with this formula, such as `java+before=:`; null if it has no name.
+   */
+  readonly partitioner: string | null;
 }
 
 /** A client that changed its default from one rule of the topic to another. */

@@ -75,6 +75,8 @@ const EXAMPLES: &str = r#"Examples:
          stay where they are
   then   set this in the producers of payments.ndjson, to match java:
          partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
+         (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
+         setting too: it inherits nothing from the producer)
          'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
          "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
          other clients: copartition settings CLIENT --like java

@@ -59,7 +59,7 @@ const EXAMPLES: &str = r"Examples:
 
   partition  clients, by default                                rule
           5  java, kafka-python, aiokafka, kafkajs and 22 more  murmur2
-          0  librdkafka, confluent-kafka, kcat and 19 more      crc32
+          0  librdkafka, confluent-kafka, kcat and 21 more      crc32
           2  sarama, telegraf, cockroachdb, goka and 2 more     fnv1a-abs
           -  kafka-go                                           none: round robin
 

@@ -92,10 +92,12 @@ const EXAMPLES: &str = r#"Examples:
 
   rule     records  share  when                            clients
   murmur2       80  72.7%  from the start                  java, kafka-streams and 24 more
-  crc32         30  27.3%  since 2026-12-19 17:48:51.820Z  librdkafka, confluent-kafka and 20 more
+  crc32         30  27.3%  since 2026-12-19 17:48:51.820Z  librdkafka, confluent-kafka and 22 more
 
   fix       set this in the librdkafka producers, to match java:
             partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
+            (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has
+            this setting too: it inherits nothing from the producer)
             'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
             "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
             other clients: copartition settings CLIENT --like java

@@ -40,6 +40,9 @@ const EXAMPLES: &str = r#"Examples:
 
     partitioner=murmur2_random
 
+  only if  each topic configuration for rd_kafka_topic_new or Topic::create has this setting too: it
+           inherits nothing from the producer
+
   next  old records do not move: what that means for a topic
         copartition plan -n PARTITIONS --partitioner librdkafka --to-partitioner java
   $ copartition settings kafka-python --like sarama:hash

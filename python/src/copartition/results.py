@@ -813,6 +813,13 @@ class ByHand(Result):
         """The client's rule that the formula uses; null if it uses none."""
         return self._given["rule"]
 
+    @property
+    def partitioner(self) -> str | None:
+        """The name of the partitioner with this formula, such as `java+before=:`; null if it has no
+        name.
+        """
+        return self._given["partitioner"]
+
 
 class Upgrade(Result):
     """A client that changed its default from one rule of the topic to another."""
