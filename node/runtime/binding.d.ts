@@ -183,6 +183,7 @@ export interface Settings {
   nullKeyDiffers: List<string> | null
   versionNote: string | null
   likeVersionNote: string | null
+  condition: string | null
 }
 
 export declare function splitKeys(list: any, keys: any, observed: any, partitions: Count, options: any): string
