@@ -24,7 +24,8 @@ function areOptions(argument, next) {
     return false
   }
   if (isObject(next) || typeof next === 'string') {
-    const wanted = 'left out: only partition(key, count, name, options) takes a count and a name with the key'
+    const wanted =
+      'left out: only partition(key, count, name, options) takes a count and a name with the key'
     native.refuseArgument('the last argument', wanted, next)
   }
   if (argument === undefined || argument === null || typeof argument === 'number') return false

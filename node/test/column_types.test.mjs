@@ -72,8 +72,13 @@ test('every type of apache-arrow', () => {
 })
 
 test('a value of a dictionary that no row uses need not fit the format', () => {
-  const ids = arrow.vectorFromArray(['none', '42', null], new arrow.Dictionary(...ARGUMENTS.Dictionary))
-  const place = (keys) => [...new Partitioner('java', 12).partitionBatch(keys, { keyFormat: 'long' })]
+  const ids = arrow.vectorFromArray(
+    ['none', '42', null],
+    new arrow.Dictionary(...ARGUMENTS.Dictionary),
+  )
+  const place = (keys) => [
+    ...new Partitioner('java', 12).partitionBatch(keys, { keyFormat: 'long' }),
+  ]
   assert.deepEqual(place(ids.slice(1)), [4, -1])
   assert.throws(() => place(ids), { code: 'key_type' })
 })

@@ -35,7 +35,10 @@ def attempts(make: Callable[..., Any], *choices: Any) -> list[Any]:
     """Returns what a library makes of each combination of arguments that it accepts."""
     made = []
     for arguments in product(*choices):
-        with contextlib.suppress(Exception, pl.exceptions.PanicException), warnings.catch_warnings():
+        with (
+            contextlib.suppress(Exception, pl.exceptions.PanicException),
+            warnings.catch_warnings(),
+        ):
             warnings.simplefilter("ignore")
             made.append(make(*arguments))
     return made
@@ -94,13 +97,24 @@ def of_polars() -> Iterator[tuple[Any, list[Any]]]:
 def of_pyarrow() -> Iterator[tuple[Any, list[Any]]]:
     number = pa.int64()
     fields = [pa.field("id", number), pa.field("other", number)]
-    arguments = [(), ("s",), ("us",), (2,), (9, 0), (number,), (number, 1), (number, [1]), (fields,)]
+    arguments = [
+        (),
+        ("s",),
+        ("us",),
+        (2,),
+        (9, 0),
+        (number,),
+        (number, 1),
+        (number, [1]),
+        (fields,),
+    ]
     arguments += [(number, number), (number, pa.string()), (number, "id", "shop")]
     # Each function that makes a type says so in its docstring.
     makers = [
         maker
         for maker in vars(pa).values()
-        if inspect.isroutine(maker) and re.search("Create.*[Tt]ype|encoded. type", maker.__doc__ or "")
+        if inspect.isroutine(maker)
+        and re.search("Create.*[Tt]ype|encoded. type", maker.__doc__ or "")
     ]
     made = attempts(lambda maker, given: maker(*given), makers, arguments)
     types = {str(it): it for it in made if isinstance(it, pa.DataType)}
@@ -188,7 +202,7 @@ def test_an_unused_category_need_not_fit_the_format(values: list[Any]) -> None:
 
 def test_the_advice_for_ids_with_a_gap_keeps_their_digits() -> None:
     text = f"id,n\n{LARGE},1\n,2\n"
-    with pytest.raises(copartition.KeyTypeError, match='dtype={"id": "Int64"}'):
+    with pytest.raises(copartition.KeyTypeError, match=r'dtype={"id": "Int64"}'):
         JAVA.partition_batch(pd.read_csv(io.StringIO(text))["id"], key_format="long")
     ids = pd.read_csv(io.StringIO(text), dtype={"id": "Int64"})["id"]
     assert listed(JAVA.partition_batch(ids, key_format="long")) == [222, None]

@@ -141,6 +141,10 @@ impl Verified {
             _ => expected.name().into(),
         };
         let mut facts = vec![("expected".into(), expected)];
+        let fix_of_formula = found.own_formula().map(|_| {
+            let like = quoted(self.totals.partitioner);
+            ("fix".into(), format!("replace that code: copartition settings CLIENT --like {like}"))
+        });
         let found = match (found.verdict, found.parts.as_slice()) {
             (Verdict::One | Verdict::Several, [part]) if found.by_hand.is_none() => part.who(),
             _ => found.sentence.clone(),
@@ -155,7 +159,7 @@ impl Verified {
         }
         facts.extend(self.checked_by().map(|checked| ("checked".into(), checked)));
         facts.extend(self.warning().map(|warning| ("note".into(), warning)));
-        facts.extend(self.fixes.iter().flat_map(Fix::facts));
+        facts.extend(self.fixes.iter().flat_map(Fix::facts).chain(fix_of_formula));
         if self.totals.hashed != HashedForm::Itself && self.written_by.is_none() {
             let fix = "Kafka or Kafka Streams writes this topic: stop the other producer";
             facts.push(("fix".into(), fix.into()));
