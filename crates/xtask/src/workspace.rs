@@ -71,7 +71,7 @@ impl Workspace {
     /// with cargo-zigbuild, which compiles C and links.
     pub fn released_for(&self, target: &str, zig: &Path) -> Self {
         let cross = Cross { target: target.to_owned(), zig: zig.to_path_buf() };
-        Self { profile: "dist", cross: Some(cross), ..self.clone() }
+        Self { profile: "packaged", cross: Some(cross), ..self.clone() }
     }
 
     /// A path inside the checkout.
