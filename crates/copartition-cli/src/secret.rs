@@ -5,6 +5,7 @@ use std::path::Path;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{ArgMatches, CommandFactory};
+use copartition::{KeyPart, Partitioner};
 use copartition_analysis::may_be_base64;
 use copartition_analysis::report::quoted;
 use copartition_input::split_login;
@@ -134,6 +135,7 @@ pub(crate) fn refuse_misplaced(given: &[OsString], matches: &ArgMatches) -> Outc
             let is_property = !property.contains(['/', '\\'])
                 && (property.contains('.') || arg.get_short() == Some('F'));
             let wanted = match is_name {
+                true if names_key_part(property) => continue,
                 true => "the name of a client or a partitioner",
                 false if is_input && is_property && !Path::new(value).exists() => "a file",
                 false => continue,
@@ -146,6 +148,14 @@ pub(crate) fn refuse_misplaced(given: &[OsString], matches: &ArgMatches) -> Outc
         }
     }
     Ok(())
+}
+
+/// Whether the text before an equals sign is meant as in `java+before=:`, perhaps with one half misspelled.
+/// The plus sign alone does not show that, because a password in base64 can have both signs.
+fn names_key_part(text: &str) -> bool {
+    text.rsplit_once('+').is_some_and(|(client, cut)| {
+        Partitioner::find(client).is_some() || KeyPart::all().any(|part| part.cut().name() == cut)
+    })
 }
 
 #[cfg(test)]
