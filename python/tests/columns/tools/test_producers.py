@@ -202,11 +202,17 @@ def test_the_analysis_takes_the_columns_of_every_producer() -> None:
 
 def test_other_types_are_refused_by_their_name() -> None:
     java = copartition.Partitioner("java", 12)
+    cast = "cast it to the type that the producer sends"
+    floats = (
+        "floats: a float loses the last digits of a large id, so read the data again as whole "
+        'numbers, in pandas with dtype={"id": "Int64"}. For Java Doubles, pass a list, with None '
+        "for gaps"
+    )
     for column, got in (
-        (pa.array([1.5]), "floats: convert them to whole numbers"),
-        (pa.array([True]), 'one of Arrow format "b"'),
-        (pa.array([["a"]]), 'one of Arrow format "+l"'),
-        (pl.Series([1.5]), "floats: convert them to whole numbers"),
+        (pa.array([1.5]), floats),
+        (pa.array([True]), f'one of Arrow format "b": {cast}'),
+        (pa.array([["a"]]), f'one of Arrow format "+l": {cast}'),
+        (pl.Series([1.5]), floats),
     ):
         with pytest.raises(copartition.KeyTypeError) as raised:
             java.partition_batch(column)
