@@ -73,3 +73,20 @@ fn a_windowed_topic_is_healthy_by_its_own_partitioner() -> Outcome {
     assert_eq!(watch.totals().wrong_records(), 0);
     Ok(())
 }
+
+#[test]
+fn an_empty_part_may_be_anywhere_in_a_topic_that_librdkafka_places_by_tenant() -> Outcome {
+    let twelve = PartitionCount::try_from(12)?;
+    let (rule, mut batch) = (resolve("librdkafka")?.partitioner.rule(), Batch::new());
+    for n in 0..200 {
+        let tenant = if n < 3 { String::new() } else { format!("shop{}", n % 40) };
+        batch.next_key().extend(format!("{tenant}:order{n}").bytes());
+        let partition = rule.map(|rule| rule.partition(tenant.as_bytes(), twelve));
+        batch.push(true, if n < 3 { Some(7) } else { partition }, 1, n, LogEntry::default());
+    }
+    let mut watch = watch(twelve)?.by_own_partitioner();
+    watch.add(&batch);
+    assert_eq!(watch.find_own(), Some("librdkafka:consistent_random+before=:"));
+    assert!(watch.judge(twelve, 0).is_empty() && watch.judge(twelve, 60_000).is_empty());
+    Ok(())
+}

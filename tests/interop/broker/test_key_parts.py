@@ -38,10 +38,13 @@ def live(topic):
     return ["-b", topic.bootstrap_servers, "-t", topic.name]
 
 
-def follow(printed, command):
+def follow(printed, command, exits=0):
     """Runs the command that a report prints, in a shell."""
     [line] = re.findall(rf"^ +copartition ({command}\b.*)", printed.stdout, re.MULTILINE)
-    return subprocess.check_output(["sh", "-c", f"{shlex.quote(staged.CLI)} {line}"], text=True)
+    shell = ["sh", "-c", f"{shlex.quote(staged.CLI)} {line}"]
+    done = subprocess.run(shell, capture_output=True, text=True, check=False)
+    assert done.returncode == exits, done.stdout + done.stderr
+    return done.stdout
 
 
 @each_drop_in
@@ -55,6 +58,16 @@ def test_each_drop_in_keeps_a_tenant_together(new_topic, belongs, program):
 @pytest.mark.parametrize("command", ["identify", "verify"])
 def test_the_printed_check_passes(topic, command):
     assert follow(staged.run(command, *live(topic), exits=1), "verify").startswith("PASS")
+
+
+def test_a_producer_without_the_cut_is_found_and_gets_its_line(topic):
+    topic.send(KEYS[:45:3])
+    identified = staged.run("identify", *live(topic), exits=1)
+    assert "ignored" not in identified.stdout
+    verified = " ".join(follow(identified, "verify", exits=1).split())
+    assert "copartition identify" not in verified
+    [line] = re.findall(r"copartition (settings \S+ --like \S+)", verified)
+    assert f"copartition.partitioner={NAME}" in staged.run(*shlex.split(line), exits=1).stdout
 
 
 def test_the_copy_moves_the_keys_that_plan_names(topic, new_topic, belongs):

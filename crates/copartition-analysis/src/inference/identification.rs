@@ -64,6 +64,9 @@ pub struct Identification {
     /// A common client and its share, if it placed too few of the records to be the answer.
     #[serde(skip)]
     pub(crate) part_of: Option<(String, f64)>,
+    /// The partitioner for a part of the key that placed most of the records, but not all.
+    #[serde(skip)]
+    pub(crate) mostly_by_part: Option<&'static str>,
     /// When the keyed records were written.
     #[serde(skip)]
     pub(crate) period: Option<Period>,

@@ -13,6 +13,7 @@ mod homemade_hash;
 mod hypothesis;
 mod identification;
 mod key_part;
+mod mostly_by_part;
 mod period;
 mod rest;
 mod shares;
@@ -90,6 +91,7 @@ pub(crate) fn infer(observed: &Observed) -> Identification {
         tool: None,
         is_sampled: observed.is_sampled(),
         part_of: None,
+        mostly_by_part: None,
         period: Period::around(pairs.iter().filter_map(|pair| pair.period())),
         strays: Strays::default(),
         is_growth_doubtful: false,
@@ -231,6 +233,12 @@ impl Identification {
             },
             _ => Verdict::Mixture,
         };
+        if matches!(self.verdict, Verdict::None | Verdict::KeysIgnored)
+            && let Some((by, share)) = mostly_by_part::find(pairs, self.count)
+        {
+            (self.verdict, self.mostly_by_part) = (Verdict::None, Some(by.name()));
+            self.part_of = Some((by.name().into(), share));
+        }
         self.by_hand = match (self.verdict, hypotheses.as_slice()) {
             (_, [client]) if client.form.is_kafkas() => None,
             (Verdict::OtherBytes, [client]) => ByHand::in_place_of_other_bytes(client, pairs),

@@ -166,7 +166,11 @@ impl Answer for KeysFor {
         let mut report = Report::new("Keys for partitions".into(), verdict, mood);
         let part = Partitioner::find(partitioner).and_then(|by| by.rule()?.key_part());
         report.facts(part.filter(|_| keys.len() < *wanted).map(|_| {
-            ("why", "all keys have the same part. Choose a prefix without the separator".into())
+            (
+                "why",
+                "all keys have the same part. Choose a prefix (--prefix) without the separator"
+                    .into(),
+            )
         }));
         if !keys.is_empty() {
             let row =

@@ -149,11 +149,21 @@ impl Answer for CheckedConfig {
         self.fix(&mut report);
         let condition = self.like.as_ref().and_then(|like| like.condition);
         report.facts(condition.map(|condition| ("only if", condition.into())));
-        report.next(
-            "to prove what really runs, send these keys with the service, then run copartition \
-             identify",
-            "probe-keys -n PARTITIONS",
-        );
+        let cuts_keys =
+            |name: &&str| Partitioner::find(name).and_then(|by| by.rule()?.key_part()).is_some();
+        match self.like.iter().map(|like| like.partitioner).chain(self.partitioner).find(cuts_keys)
+        {
+            // The probe keys have no parts, so they cannot show a cut.
+            Some(name) => report.next(
+                "to prove what really runs, check the service's new records",
+                format!("verify -P {} -b BROKERS -t TOPIC --since 1h", quoted(name)),
+            ),
+            None => report.next(
+                "to prove what really runs, send these keys with the service, then run copartition \
+                 identify",
+                "probe-keys -n PARTITIONS",
+            ),
+        }
         report.details();
         if let Some(own) = self.partitioner {
             report.heading("Partitioner");

@@ -14,7 +14,7 @@ use crate::health::FindingKind::{self, *};
 use crate::health::fix_of_stale;
 use crate::inference::Verdict;
 use crate::questions::identify::which_count;
-use crate::report::time;
+use crate::report::{quoted, time};
 
 /// The findings that say that partitions were added.
 pub(super) const GROWN: &[FindingKind] =
@@ -98,7 +98,7 @@ impl Pair<'_> {
         if let Some(remedy) = self.found.easiest_remedy() {
             return remedy.like;
         }
-        if let Some(name) = self.shared_formula() {
+        if let Some(name) = self.formula_to_keep() {
             return name;
         }
         // The topic whose producers agree comes first, so that it stays if a setting allows that.
@@ -109,11 +109,11 @@ impl Pair<'_> {
         agreed.or(rules.first().map(|rule| partitioner_of(rule))).unwrap_or(defaults::PARTITIONER)
     }
 
-    /// Returns the partitioner for a part of the key, if the same one wrote both topics.
-    fn shared_formula(&self) -> Option<&'static str> {
+    /// Returns the first topic's partitioner, if both topics are placed by a part of the key.
+    fn formula_to_keep(&self) -> Option<&'static str> {
         let [one, other] =
             self.sides.each_ref().map(|side| side.placed().own_formula()?.partitioner);
-        one.filter(|_| one == other)
+        other.and(one)
     }
 
     /// What to do about who wrote one topic, beside another.
@@ -224,9 +224,11 @@ impl Pair<'_> {
                  write: give their partitioner the serialized key. But if a dump shows decoded keys, \
                  the producers may be right: dump the topic again with kcat -J"
             ),
-            Verdict::ByHand if self.shared_formula().is_none() => format!(
-                "the producers of {name} compute the partition in their own code: remove that, and make \
-                 them match {like} (copartition settings CLIENT --like {like})"
+            Verdict::ByHand if side.identified().partitioner != Some(like) => format!(
+                "the producers of {name} compute the partition in their own code: make them match {like} \
+                 (copartition settings CLIENT --like {}). That moves keys, so {}",
+                quoted(like),
+                copy(name, like)
             ),
             Verdict::None => format!(
                 "find out how the producers of {name} choose the partition, perhaps in their own code. \

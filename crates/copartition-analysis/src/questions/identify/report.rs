@@ -58,6 +58,10 @@ impl Answer for Identified {
                  it: stop that producer. If partitions were added, reset the application"
                     .into(),
             )]),
+            Verdict::None if placed.mostly_by_part.is_some() => report.facts([(
+                "perhaps",
+                "another producer does not cut the key in this way, or partitions were added".into(),
+            )]),
             Verdict::None => report.facts([(
                 "perhaps",
                 "explicit partitions, Flink's fixed partitions, a partitioner of the producer's own, a \
@@ -315,6 +319,9 @@ impl Identified {
         }
         if self.keeps_source_partitions {
             return;
+        }
+        if let Some(name) = placed.mostly_by_part {
+            report.next("what placed the other records", format!("verify -P {}", quoted(name)));
         }
         if placed.split_keys > 0 {
             report.next("which keys are on more than one partition", "split-keys");

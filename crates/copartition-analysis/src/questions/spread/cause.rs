@@ -25,6 +25,7 @@ pub(super) fn of(spread: &Spread) -> Facts {
             || said.few_records(spread)
             || said.null_keys(spread)
             || said.hot_key(spread)
+            || said.by_part(spread)
             || said.grown(spread)
             || said.many_or_busy_keys(spread);
     }
@@ -77,6 +78,19 @@ impl Said {
             );
         }
         !self.0.is_empty()
+    }
+
+    /// The statistics count whole keys, so they cannot judge a partitioner that places a part of them.
+    fn by_part(&mut self, spread: &Spread) -> bool {
+        let name = spread.totals.partitioner;
+        let is_by_part = Partitioner::find(name).and_then(|by| by.rule()?.key_part()).is_some();
+        if is_by_part {
+            let cause = "all keys with the same part share a partition, so a large part or too few parts \
+                         make the load uneven";
+            self.fact("cause", format!("with {name}, {cause}"));
+            self.fact("fix", "place by a part that has more values; that moves keys");
+        }
+        is_by_part
     }
 
     /// Only every n-th partition has records.

@@ -143,7 +143,7 @@ impl Verified {
         let mut facts = vec![("expected".into(), expected)];
         let fix_of_formula = found.own_formula().map(|_| {
             let like = quoted(self.totals.partitioner);
-            ("fix".into(), format!("replace that code: copartition settings CLIENT --like {like}"))
+            ("fix".into(), format!("replace that code, which moves its keys: copartition settings CLIENT --like {like}"))
         });
         let found = match (found.verdict, found.parts.as_slice()) {
             (Verdict::One | Verdict::Several, [part]) if found.by_hand.is_none() => part.who(),
@@ -182,6 +182,13 @@ impl Verified {
             Some(by) => report
                 .next("to check it by its own partitioner", format!("verify -P {}", quoted(by))),
             None if self.elsewhere.is_none() => {}
+            // For a part of the key, `identify` knows no more, and would lead back here.
+            None if self
+                .asked
+                .resolved
+                .partitioner
+                .rule()
+                .is_some_and(|it| it.key_part().is_some()) => {}
             None => report.next("since when, and who else writes the topic", "identify"),
         }
     }

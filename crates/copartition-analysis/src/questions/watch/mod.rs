@@ -323,7 +323,9 @@ impl Watch {
         let eras = Era::at(&self.history, wrong.log.timestamp);
         let mut counts = eras.iter().map(|era| era.count).chain([self.partition_count()]);
         let (key, found) = (wrong.key.as_deref(), Placement::Partition(wrong.partition));
-        counts.any(|count| self.votes.form().place(partitioner, key, count) == found)
+        // A record may have waited for the topic's own partitioner, which assigns it no partition.
+        let allowed = [found, Placement::Unassigned];
+        counts.any(|count| allowed.contains(&self.votes.form().place(partitioner, key, count)))
             || self.sample.is_forwarded(key, wrong.partition)
     }
 
