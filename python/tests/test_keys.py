@@ -101,7 +101,7 @@ FOR_MANY = ": partition_batch and hash_batch of a Partitioner take many keys"
 NO_KEYS: list[tuple[object, str]] = [
     (42, f"int{FOR_A_NUMBER}"),
     (1.5, f"float{FOR_A_FLOAT}"),
-    (np.nan, "float: pass None for a missing key, or the whole pandas column to partition_batch"),
+    (np.nan, "float: pass None for a null key, or the whole pandas column to partition_batch"),
     (True, "bool"),
     ([117], f"list{FOR_MANY}"),
     ((), f"tuple{FOR_MANY}"),

@@ -190,8 +190,7 @@ const FOR_A_FLOAT: &str = ": use key_format=\"double\" for a Java Double. If pan
 pub(crate) const FOR_FLOATS: &str = ": a float loses the last digits of a large id, so read the data again \
     as whole numbers, in pandas with dtype={\"id\": \"Int64\"}. For Java Doubles, pass a list, with None for gaps";
 
-const FOR_A_GAP: &str =
-    ": pass None for a missing key, or the whole pandas column to partition_batch";
+const FOR_A_GAP: &str = ": pass None for a null key, or the whole pandas column to partition_batch";
 
 const FOR_A_VALUE: &str = ": pass the text or the bytes that your producer sends for it";
 

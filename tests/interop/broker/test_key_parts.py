@@ -60,6 +60,15 @@ def test_the_printed_check_passes(topic, command):
     assert follow(staged.run(command, *live(topic), exits=1), "verify").startswith("PASS")
 
 
+def test_a_topic_that_grew_passes_with_its_old_count(new_topic, belongs):
+    grown = new_topic(18)
+    for count in (12, 18):
+        grown.send(KEYS, belongs[count].get)
+    verified = staged.run("verify", "-P", NAME, *live(grown), exits=1)
+    verified.stdout = verified.stdout.replace("OLD,18", "12,18")
+    assert follow(verified, "verify").startswith("PASS")
+
+
 def test_a_producer_without_the_cut_is_found_and_gets_its_line(topic):
     topic.send(KEYS[:45:3])
     identified = staged.run("identify", *live(topic), exits=1)
