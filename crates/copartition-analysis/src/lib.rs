@@ -19,7 +19,9 @@ mod arguments;
 mod clients;
 pub mod defaults;
 pub mod deprecated;
+mod digest;
 mod error;
+mod forms;
 mod health;
 mod inference;
 mod key;
@@ -31,6 +33,7 @@ pub mod report;
 #[cfg(feature = "schema")]
 mod schemas;
 mod secret;
+mod status;
 mod visible;
 
 // These names are for other crates. Inside this one, modules import each other by their path.
@@ -44,15 +47,16 @@ pub use clients::{
     clients, clients_of, settings,
 };
 pub use error::{Error, ErrorKind};
-pub use health::{Check, FindingKind, ScanFinding, ScanState, Status, TopicFinding};
+pub use forms::{KeysOfForm, TwoEncodings};
+pub use health::{Check, FindingKind, ScanFinding, ScanState, TopicFinding};
 pub use inference::{
     ByHand, CandidateRule, CountBound, CountChange, DecidingKey, Fit, Identification, LogPosition,
     LogSpan, MAX_CHANCE, Part, SameRule, Tool, Upgrade, Verdict,
 };
 pub use key::{
-    Decode, Decoder, HashedForm, KeyReadings, KeyVersion, KeysOfForm, Reading, SchemaKey, ShowKey,
-    Shown, ShownKey, TwoEncodings, delivery_note, input_note, key_digest, key_hex, key_notes,
-    key_readings, place_record, placement_kind,
+    Decode, Decoder, HashedForm, KeyReadings, KeyVersion, Reading, SchemaKey, ShowKey, Shown,
+    ShownKey, delivery_note, input_note, key_digest, key_hex, key_notes, key_readings,
+    place_record, placement_kind,
 };
 pub use observed::{Observed, SOURCE_PARTITION_HEADERS, Seen};
 pub use questions::check_config::{
@@ -106,6 +110,7 @@ pub use questions::where_key::{
 #[cfg(feature = "schema")]
 pub use schemas::schemas;
 pub use secret::Secret;
+pub use status::Status;
 pub use visible::{is_hidden, visible};
 
 /// The earlier name of [`TopicToCompare`].

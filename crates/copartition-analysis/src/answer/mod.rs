@@ -4,9 +4,9 @@ pub(crate) mod as_json;
 
 use serde::Serialize;
 
-use crate::health::Status;
 use crate::key::key_hex;
 use crate::report::Report;
+use crate::status::Status;
 
 /// The version of every document's shape. It changes when a member is removed or changes its
 /// meaning.

@@ -8,9 +8,9 @@ use serde::Serialize;
 use super::{is_unassigned, policy};
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::deprecated;
-use crate::health::Status;
 use crate::key::input_note;
 use crate::report::{Block, Mood, Report};
+use crate::status::Status;
 
 /// The setting that makes a client put every key where another partitioner does.
 #[derive(Clone, Debug, Serialize)]

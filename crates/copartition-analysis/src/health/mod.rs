@@ -16,10 +16,12 @@ pub(crate) use self::advice::{
 };
 pub(crate) use self::dead_letters::{Forwarded, Sources};
 pub use self::finding::{ScanFinding, ScanState, TopicFinding};
-pub use self::table::{Check, FindingKind, Status};
+pub use self::table::{Check, FindingKind};
+use crate::forms::{KeyForms, TwoEncodings};
 use crate::inference::{Identification, Period, Verdict, broadcast_keys};
-use crate::key::{Findings, Shown, ToolKey, TwoEncodings};
+use crate::key::{Shown, ToolKey};
 use crate::observed::{DeadLetterSign, Observed, Seen};
+use crate::status::Status;
 
 /// If so many keys have several records and each of them is on one partition, then the key decides the
 /// partition. With 2 partitions, a producer that ignores keys does that once in a million topics.
@@ -33,7 +35,7 @@ pub(crate) const MANY_RECORDS: u64 = 100;
 pub(crate) struct Health {
     findings: Vec<TopicFinding>,
     /// What the forms of the keys show.
-    pub(crate) forms: Findings,
+    pub(crate) forms: KeyForms,
     /// Whether the records keep the partitions of their sources, and no one partitioner explains them.
     pub(crate) forwarded: Option<Forwarded>,
     /// Whether its headers or its name show dead letters, whoever explains their partitions.
@@ -58,7 +60,7 @@ impl Health {
     pub(crate) fn of_keys(observed: &Observed, shown: Option<&Shown>) -> Self {
         let origin = observed.origin();
         let mut health = Self {
-            forms: Findings::of(observed, shown),
+            forms: KeyForms::of(observed, shown),
             has_dead_letters: origin.dead_letter_sign().is_some(),
             is_compacted: origin.is_compacted,
             broadcast_keys: broadcast_keys(observed),

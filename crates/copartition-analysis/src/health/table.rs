@@ -3,47 +3,7 @@
 use serde::Serialize;
 
 use super::ScanFinding;
-
-/// How a check ended, the worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Status {
-    /// A difference was found.
-    Failed,
-    /// The records say too little.
-    Unknown,
-    /// Nothing failed.
-    Passed,
-}
-
-impl Status {
-    /// Returns the exit status of a command.
-    pub const fn exit_code(self) -> u8 {
-        match self {
-            Self::Passed => 0,
-            Self::Failed => 1,
-            Self::Unknown => 3,
-        }
-    }
-
-    /// Returns the status if some records were left out. A difference among the others is still true if it
-    /// `stands`; nothing else is known.
-    pub const fn of_a_part(self, stands: bool) -> Self {
-        match self {
-            Self::Failed if stands => Self::Failed,
-            _ => Self::Unknown,
-        }
-    }
-
-    /// Returns whether the check passed; `None` if it cannot tell.
-    pub fn passed(self) -> Option<bool> {
-        (self != Self::Unknown).then_some(self == Self::Passed)
-    }
-
-    /// Returns the worst status that these findings give a command.
-    pub fn of(command: Check, findings: impl IntoIterator<Item = FindingKind>) -> Self {
-        findings.into_iter().map(|kind| kind.status(command)).min().unwrap_or(Self::Passed)
-    }
-}
+use crate::status::Status;
 
 /// A command that checks one topic, or two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,6 +16,13 @@ pub enum Check {
     Verify,
     /// Are two topics co-partitioned?
     Compare,
+}
+
+impl Status {
+    /// Returns the worst status that these findings give a command.
+    pub fn of(command: Check, findings: impl IntoIterator<Item = FindingKind>) -> Self {
+        findings.into_iter().map(|kind| kind.status(command)).min().unwrap_or(Self::Passed)
+    }
 }
 
 macro_rules! findings {

@@ -51,9 +51,11 @@ pub use self::tool::Tool;
 use self::unexplained::unexplained;
 pub use self::upgrade::Upgrade;
 use crate::clients::usage_of;
-use crate::key::{HashedForm, KeyLayout};
+use crate::digest::digest;
+use crate::forms::KeyLayout;
+use crate::key::HashedForm;
 use crate::limits::{LONGEST_HASHED_KEY, MOST_HASHED_BYTES};
-use crate::observed::{Observed, Seen, digest};
+use crate::observed::{Observed, Seen};
 use crate::records::LogEntry;
 
 /// The greatest chance of coincidence at which a fit is an answer.

@@ -8,19 +8,19 @@ use serde_json::Value;
 use super::form::{Body, Form, LONGEST_KEY, STRUCT, is_text};
 use super::framing::Strictness;
 use super::spelling::{swapped, with_lower_uuids};
-use crate::observed::digest;
+use crate::digest::digest;
 
 /// An entity that a key may name. Without the schema, a payload has several readings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Entity {
+pub(crate) struct Entity {
     /// A digest of the value as text.
-    pub(super) digest: u64,
+    pub(crate) digest: u64,
     /// Digests of the names of its schema and of its only field, where the key has them.
     names: [Option<u64>; 2],
     /// Whether the value is so long that the ids of two types are not the same by chance.
-    pub(super) is_distinctive: bool,
+    pub(crate) is_distinctive: bool,
     /// Whether it is a guess at what a payload of Avro or Protobuf means.
-    pub(super) is_guess: bool,
+    pub(crate) is_guess: bool,
 }
 
 /// Numbers that count up from 1 are shorter.
@@ -55,7 +55,7 @@ impl Entity {
     }
 
     /// Whether names show that two keys are of different types, as `{"order":1}` and `{"user":1}` are.
-    pub(super) fn is_other_type(&self, other: &Self) -> bool {
+    pub(crate) fn is_other_type(&self, other: &Self) -> bool {
         self.names
             .iter()
             .zip(other.names)
@@ -73,22 +73,22 @@ pub(crate) fn entity_digest(key: &[u8]) -> u64 {
 
 /// What a key names.
 #[derive(Default)]
-pub(super) struct Named {
+pub(crate) struct Named {
     /// Its readings, the most likely first.
-    pub(super) whole: Vec<Entity>,
+    pub(crate) whole: Vec<Entity>,
     /// What it would have been before a field was added to its schema, each with a number for that field's
     /// place, from 1 to [`MOST_FIELDS`].
-    pub(super) before: Vec<(usize, Entity)>,
+    pub(crate) before: Vec<(usize, Entity)>,
 }
 
 type Fields = BTreeMap<String, String>;
 
 /// A key with more fields is not tried without each of them.
-pub(super) const MOST_FIELDS: usize = 8;
+pub(crate) const MOST_FIELDS: usize = 8;
 
 impl Named {
     /// Reads a key of this form. `lengths` are those of the payloads that it may have had before.
-    pub(super) fn of(key: &[u8], form: Form, lengths: &[usize]) -> Self {
+    pub(crate) fn of(key: &[u8], form: Form, lengths: &[usize]) -> Self {
         let bytes = form.payload(key);
         let mut named = Self::default();
         match form.body {

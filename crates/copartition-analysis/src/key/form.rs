@@ -1,7 +1,7 @@
 //! How a key is written. It is cheap to find, since it is asked of every distinct key.
 
 use super::framing::{Frame, Strictness};
-use crate::observed::digest;
+use crate::digest::digest;
 
 /// How a key is written. One producer writes all its keys of one type in one form, or in very few.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -34,7 +34,7 @@ pub(crate) enum Body {
 }
 
 /// The longest key whose form is looked at. Connect's envelope has some hundred bytes.
-pub(super) const LONGEST_KEY: usize = 4096;
+pub(crate) const LONGEST_KEY: usize = 4096;
 
 impl Body {
     /// Returns its name in answers, and how a sentence says it.
@@ -80,18 +80,18 @@ impl Form {
     }
 
     /// Returns a key of this form without its frame.
-    pub(super) fn payload(self, key: &[u8]) -> &[u8] {
+    pub(crate) fn payload(self, key: &[u8]) -> &[u8] {
         key.get(self.frame.map_or(0, Frame::size)..).unwrap_or(key)
     }
 
     /// Returns the form's name in answers.
-    pub(super) fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         self.frame.map_or(self.body.names().0, |frame| frame.framing().name)
     }
 
     /// Returns what tells this form from another one, such as `with schema id 7`. The keys are one of
     /// each form, and name the same entity.
-    pub(super) fn words(self, beside: Self, [key, other]: [&[u8]; 2]) -> String {
+    pub(crate) fn words(self, beside: Self, [key, other]: [&[u8]; 2]) -> String {
         if let Some(frame) = self.frame.filter(|_| self.frame != beside.frame) {
             return frame.words();
         }
@@ -110,10 +110,10 @@ impl Form {
 }
 
 /// How the text of a struct starts.
-pub(super) const STRUCT: &[u8] = b"Struct{";
+pub(crate) const STRUCT: &[u8] = b"Struct{";
 
 /// Returns whether bytes are UTF-8 without other control characters than tabs and line ends.
-pub(super) fn is_text(bytes: &[u8]) -> bool {
+pub(crate) fn is_text(bytes: &[u8]) -> bool {
     let is_allowed = |c: char| !c.is_control() || matches!(c, '\n' | '\r' | '\t');
     bytes.iter().all(|byte| matches!(byte, b' '..=b'~'))
         || std::str::from_utf8(bytes).is_ok_and(|text| text.chars().all(is_allowed))
@@ -130,7 +130,7 @@ pub(crate) fn uuid_version(uuid: &[u8; 16]) -> Option<u8> {
 }
 
 /// Returns where a text has UUIDs. One without hyphens counts only if it is the whole text.
-pub(super) fn uuids(text: &[u8]) -> impl Iterator<Item = std::ops::Range<usize>> {
+pub(crate) fn uuids(text: &[u8]) -> impl Iterator<Item = std::ops::Range<usize>> {
     let is_uuid = |uuid: &[u8]| {
         uuid.iter().enumerate().all(|(at, byte)| match at {
             8 | 13 | 18 | 23 => *byte == b'-',

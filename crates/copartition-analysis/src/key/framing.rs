@@ -4,12 +4,12 @@ use copartition::key::uuid;
 
 /// One registry's way to write the schema's id.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Framing {
+pub(crate) struct Framing {
     start: &'static [u8],
     /// The id is big-endian.
     id_bytes: usize,
     /// Its name in answers.
-    pub(super) name: &'static str,
+    pub(crate) name: &'static str,
     /// What stands before the id in a sentence.
     words: &'static str,
 }
@@ -71,17 +71,17 @@ impl Frame {
         is_frame.then_some((frame, payload))
     }
 
-    pub(super) fn framing(self) -> &'static Framing {
+    pub(crate) fn framing(self) -> &'static Framing {
         FRAMINGS.get(usize::from(self.row)).unwrap_or(&FRAMINGS[0])
     }
 
     /// Returns how many bytes of the key it takes.
-    pub(super) fn size(self) -> usize {
+    pub(crate) fn size(self) -> usize {
         self.framing().start.len() + self.framing().id_bytes
     }
 
     /// Returns the id, if it is a number.
-    pub(super) fn number(self) -> Option<u32> {
+    pub(crate) fn number(self) -> Option<u32> {
         self.id
             .last_chunk()
             .filter(|_| self.framing().id_bytes == 4)
@@ -89,23 +89,23 @@ impl Frame {
     }
 
     /// Returns the id, if it is in Confluent's framing.
-    pub(super) fn confluent_id(self) -> Option<u32> {
+    pub(crate) fn confluent_id(self) -> Option<u32> {
         self.number().filter(|_| self.framing().name == CONFLUENT)
     }
 
     /// Returns whether the id is as large as random bytes are.
-    pub(super) fn has_large_id(self) -> bool {
+    pub(crate) fn has_large_id(self) -> bool {
         u128::from_be_bytes(self.id) >= 1 << 24
     }
 
     /// Returns whether two frames may be an `int` or a `long`, such as a tenant's, and the first byte of
     /// what follows it.
-    pub(super) fn may_be_numbers(self, other: Self) -> bool {
+    pub(crate) fn may_be_numbers(self, other: Self) -> bool {
         self.number().zip(other.number()).is_some_and(|(one, other)| one % 256 == other % 256)
     }
 
     /// Returns such words as `with schema id 7`.
-    pub(super) fn words(self) -> String {
+    pub(crate) fn words(self) -> String {
         let as_uuid = || String::from_utf8_lossy(&uuid(self.id)).into_owned();
         let id = self.number().map_or_else(as_uuid, |id| id.to_string());
         format!("with {} {id}", self.framing().words)

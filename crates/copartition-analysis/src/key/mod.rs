@@ -4,44 +4,36 @@
 //! |---|---|
 //! | which bytes of one key can be hashed | `hashed_form` |
 //! | whether it has the times of a window | `window` |
-//! | which bytes are hashed in a topic | `layout` |
 //! | what a tool hashes that does not hash the key | `rule_input`, with `tool_key` and `input_evidence` |
 //! | how one key is written | `form`, with the tables in `framing` and `spelling` |
 //! | which entity it names | `entity` |
-//! | which keys name the same entity | `twins`, and `encodings` for the answer |
 //!
 //! The core's `candidates` lists all that bytes could be, and `readings` shows that list. This module
-//! decides which of them a key is.
+//! decides which of them a key is. What many keys of a topic show together is in `forms`.
 
 mod decoder;
-mod encodings;
-mod entity;
-mod form;
-mod framing;
+pub(crate) mod entity;
+pub(crate) mod form;
+pub(crate) mod framing;
 mod hashed_form;
 mod input_evidence;
-mod layout;
 mod notes;
 mod readings;
 mod rule_input;
 mod schema_key;
 mod shown;
 mod shown_key;
-mod spelling;
+pub(crate) mod spelling;
 mod tool_key;
-mod twins;
-mod window;
+pub(crate) mod window;
 
 pub use decoder::{Decode, Decoder};
-pub(crate) use encodings::Findings;
-pub use encodings::{KeysOfForm, TwoEncodings};
 pub(crate) use entity::entity_digest;
 pub(crate) use form::{Body, Form, uuid_version};
 pub(crate) use framing::Strictness;
 pub use hashed_form::HashedForm;
 pub(crate) use hashed_form::text;
 pub(crate) use input_evidence::InputEvidence;
-pub(crate) use layout::{KeyLayout, Votes};
 pub(crate) use notes::NULL_LIKE;
 pub use notes::{delivery_note, key_notes};
 pub use readings::{KeyReadings, Reading, key_readings};
@@ -51,5 +43,4 @@ pub use schema_key::{KeyVersion, SchemaKey};
 pub use shown::{ShowKey, Shown, key_digest, key_hex};
 pub use shown_key::ShownKey;
 pub(crate) use tool_key::ToolKey;
-pub(crate) use twins::{Twins, twins};
 pub(crate) use window::window_key;

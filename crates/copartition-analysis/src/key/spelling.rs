@@ -5,25 +5,25 @@ use super::framing::{Frame, Strictness};
 
 /// A departure from the plain spelling of a key.
 #[derive(Debug)]
-pub(super) struct Spelling {
+pub(crate) struct Spelling {
     /// Its name in answers.
-    pub(super) name: &'static str,
+    pub(crate) name: &'static str,
     /// What makes the producers agree.
-    pub(super) fix: &'static str,
+    pub(crate) fix: &'static str,
     /// How keys are written with it, and how without.
-    pub(super) words: [&'static str; 2],
+    pub(crate) words: [&'static str; 2],
     /// Whether a key has it. This is asked of every distinct key, so it must be cheap.
-    pub(super) is_in: fn(&[u8]) -> bool,
+    pub(crate) is_in: fn(&[u8]) -> bool,
     /// Returns such a key without it.
-    pub(super) plain: fn(&[u8]) -> Vec<u8>,
+    pub(crate) plain: fn(&[u8]) -> Vec<u8>,
     /// If one id can have it in several ways, this says in which way a key has it.
-    pub(super) variant: Option<fn(&[u8]) -> String>,
+    pub(crate) variant: Option<fn(&[u8]) -> String>,
     /// `None` if it never tells two ids apart. Otherwise it is only a notice, and this says whether a key
     /// looks as if it were meant.
-    pub(super) is_meant: Option<fn(&[u8]) -> bool>,
+    pub(crate) is_meant: Option<fn(&[u8]) -> bool>,
 }
 
-pub(super) static SPELLINGS: [Spelling; 8] = [
+pub(crate) static SPELLINGS: [Spelling; 8] = [
     Spelling {
         name: "uuid-upper",
         fix: "write UUIDs in the same case in all producers",
@@ -128,11 +128,11 @@ fn has_capital(bytes: &[u8]) -> bool {
     bytes.iter().fold(false, |has, byte| has | byte.is_ascii_uppercase())
 }
 
-pub(super) fn has_upper_uuid(key: &[u8]) -> bool {
+pub(crate) fn has_upper_uuid(key: &[u8]) -> bool {
     key.len() >= 32 && has_capital(key) && uuids(key).any(|at| key.get(at).is_some_and(has_capital))
 }
 
-pub(super) fn with_lower_uuids(key: &[u8]) -> Vec<u8> {
+pub(crate) fn with_lower_uuids(key: &[u8]) -> Vec<u8> {
     let mut lower = key.to_vec();
     for at in uuids(key) {
         lower.get_mut(at).into_iter().for_each(<[u8]>::make_ascii_lowercase);
@@ -142,7 +142,7 @@ pub(super) fn with_lower_uuids(key: &[u8]) -> Vec<u8> {
 
 /// Changes between a UUID's bytes and those of .NET's `Guid.ToByteArray()`, whose first three groups are
 /// little-endian.
-pub(super) const fn swapped(uuid: [u8; 16]) -> [u8; 16] {
+pub(crate) const fn swapped(uuid: [u8; 16]) -> [u8; 16] {
     let [a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p] = uuid;
     [d, c, b, a, f, e, h, g, i, j, k, l, m, n, o, p]
 }

@@ -16,11 +16,11 @@ pub(crate) fn window_key(key: &[u8], times: usize) -> Option<&[u8]> {
 }
 
 /// The key without the time that it starts with.
-pub(super) fn after_time(key: &[u8]) -> Option<&[u8]> {
+pub(crate) fn after_time(key: &[u8]) -> Option<&[u8]> {
     key.split_first_chunk().filter(|(time, _)| is_time(time)).map(|(_, rest)| rest)
 }
 
-pub(super) fn starts_on_a_second(key: &[u8]) -> bool {
+pub(crate) fn starts_on_a_second(key: &[u8]) -> bool {
     let start = window_key(key, 1).and(key.last_chunk());
     start.is_some_and(|start| i64::from_be_bytes(*start) % 1000 == 0)
 }

@@ -11,7 +11,6 @@ pub use seen::Seen;
 
 use copartition::{PartitionCount, Rule};
 use hashbrown::HashMap;
-use twox_hash::XxHash3_64;
 
 use crate::error::Error;
 use crate::key::HashedForm;
@@ -442,9 +441,4 @@ fn label_index(labels: &mut Vec<String>, label: &str) -> u32 {
         labels.len() - 1
     });
     at as u32
-}
-
-/// A hash that no partitioner uses, and that is the same in every run.
-pub(crate) fn digest(key: &[u8]) -> u64 {
-    XxHash3_64::oneshot(key)
 }

@@ -4,8 +4,8 @@ use copartition::{COORDINATOR_PARTITIONS, PartitionCount, group_partition};
 use serde::Serialize;
 
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
-use crate::health::Status;
 use crate::report::{Mood, Report};
+use crate::status::Status;
 
 /// The partition of `__consumer_offsets` that holds a consumer group.
 #[derive(Clone, Debug, Serialize)]

@@ -6,11 +6,11 @@ use serde::Serialize;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::defaults;
 use crate::error::Error;
-use crate::health::Status;
 use crate::key::{key_hex, place_record};
 use crate::limits::KEY_MEMORY;
 use crate::records::outside;
 use crate::report::{Block, Mood, Report, Row, TableColumn};
+use crate::status::Status;
 
 /// Keys for the wanted partitions.
 #[derive(Clone, Debug, Serialize)]

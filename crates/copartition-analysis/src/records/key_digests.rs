@@ -3,7 +3,7 @@ use std::hint::black_box;
 use hashbrown::HashMap;
 
 use super::key_table::{CACHED_KEYS, PREFETCHED_KEYS};
-use crate::observed::digest;
+use crate::digest::digest;
 
 /// A value for each distinct key, by a digest of the key. With more than `most` keys, those of a sample.
 pub(crate) struct KeyDigests<V> {

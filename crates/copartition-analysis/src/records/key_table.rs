@@ -3,7 +3,7 @@ use std::hint::black_box;
 
 use super::TableKey;
 use super::key_index::KeyIndex;
-use crate::observed::digest;
+use crate::digest::digest;
 
 /// Keys, and something about each.
 ///

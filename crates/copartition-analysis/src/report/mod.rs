@@ -13,8 +13,8 @@ mod text;
 pub use self::shell_word::{quoted, quoted_option, quoted_path};
 pub use self::text::Screen;
 use crate::arguments::time_text;
-use crate::health::Status;
 use crate::limits::MOST_COUNTED_PARTITIONS;
+use crate::status::Status;
 
 /// The answer to one question about a topic, for a browser or a notebook.
 ///

@@ -6,8 +6,8 @@ use copartition::version::is_within;
 use super::{CheckedConfig, Effect, ProducerScope, SettingFinding};
 use crate::answer::{Answer, Csv, Rows};
 use crate::clients::{and_later, input_condition, pasted, policy};
-use crate::health::Status;
 use crate::report::{Block, Mood, Report, Row, TableColumn, quoted};
+use crate::status::Status;
 
 impl CheckedConfig {
     /// Returns the settings that are ignored, refused or deprecated.

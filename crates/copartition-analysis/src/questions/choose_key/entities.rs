@@ -1,6 +1,6 @@
 use hashbrown::HashMap;
 
-use crate::observed::digest;
+use crate::digest::digest;
 use crate::records::Batch;
 
 /// Counts whether the records of each entity have one key or several. If there are many entities, a

@@ -4,8 +4,8 @@ use super::answer::{KeyChoice, KeyVerdict, PossibleKey};
 use super::looks::MadeFrom;
 use super::redaction::is_hidden;
 use crate::answer::{Answer, Csv, Rows};
-use crate::health::Status;
 use crate::report::{Block, Mood, Report, Row, Table, TableColumn, percent, quoted_option};
+use crate::status::Status;
 
 /// With fewer records a key cannot be judged.
 const LEAST_RECORDS: u64 = 100;

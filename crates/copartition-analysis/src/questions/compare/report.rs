@@ -7,12 +7,13 @@ use super::{
     Remedy,
 };
 use crate::answer::{Answer, Csv, Rows};
-use crate::health::{Check, FindingKind, ScanState, Status, TopicFinding};
+use crate::health::{Check, FindingKind, ScanState, TopicFinding};
 use crate::inference::Verdict;
 use crate::questions::identify::Identified;
 use crate::report::{
     Block, Finding, MAX_KEYS, Mood, Report, Row, TableColumn, of_at_most, places, shortened,
 };
+use crate::status::Status;
 
 impl Answer for Compared {
     fn status(&self) -> Status {

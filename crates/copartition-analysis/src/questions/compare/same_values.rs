@@ -1,6 +1,6 @@
 //! Finds keys of two topics that have the same value but different bytes.
 
-use crate::key::{Twins, twins};
+use crate::forms::{Twins, twins};
 use crate::observed::Observed;
 
 /// Keys of two topics that are the same values, written as other bytes: by another serializer, or with

@@ -4,9 +4,10 @@ use copartition::Rule;
 
 use super::TopicToCompare;
 use crate::clients::clients_of;
+use crate::forms::KeyLayout;
 use crate::health::{FindingKind, Health};
 use crate::inference::{Identification, Part, Verdict};
-use crate::key::{HashedForm, KeyLayout};
+use crate::key::HashedForm;
 use crate::observed::Observed;
 use crate::questions::identify::Identified;
 use crate::report::percent;

@@ -4,9 +4,9 @@ use serde::Serialize;
 
 use super::{Elsewhere, Find, FoundRecord, Written};
 use crate::answer::{Alone, Answer, Csv, Rows};
-use crate::health::Status;
 use crate::key::{KeyVersion, ShownKey, what_is_hashed};
 use crate::report::{Mood, Report, Row, TableColumn, number, time};
+use crate::status::Status;
 
 /// A record, and the partition where its key should be.
 #[derive(Serialize)]

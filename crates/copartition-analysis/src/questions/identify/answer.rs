@@ -6,9 +6,10 @@ use super::identify;
 use crate::answer::SCHEMA;
 use crate::clients::partitioner_of;
 use crate::deprecated;
+use crate::forms::TwoEncodings;
 use crate::health::{Health, TopicFinding};
 use crate::inference::{Identification, Part, Verdict};
-use crate::key::{HashedForm, TwoEncodings};
+use crate::key::HashedForm;
 use crate::observed::Observed;
 
 /// Which partitioners wrote a topic, since when, and what to set so that all agree.

@@ -6,7 +6,7 @@ use super::sentence::one_in;
 use super::{Identified, RecordCounts};
 use crate::answer::{Answer, Csv, Rows};
 use crate::clients::{clients_of, empty_keys_on, keys_on, names, null_keys_on, usage_of};
-use crate::health::{Check, FindingKind, Forwarded, MANY_RECORDS, Status, history_of};
+use crate::health::{Check, FindingKind, Forwarded, MANY_RECORDS, history_of};
 use crate::inference::{
     CandidateRule, Identification, LogPosition, Part, Upgrade, Verdict, WITHOUT_A_NAME,
 };
@@ -15,6 +15,7 @@ use crate::report::{
     Block, MOST_PARTITIONS, Mood, Report, Row, Stacks, Table, TableColumn, number, partition_bars,
     percent, quoted, shortened, time,
 };
+use crate::status::Status;
 
 /// More hours or services are read in JSON.
 const MOST_LABELS: usize = 48;

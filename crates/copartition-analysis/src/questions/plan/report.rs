@@ -5,12 +5,12 @@ use super::{
 };
 use crate::answer::{Answer, Csv, Rows};
 use crate::defaults;
-use crate::health::Status;
 use crate::inference::WITHOUT_A_NAME;
 use crate::report::{
     Block, FlowLine, MAX_KEYS, MOST_PARTITIONS, Mood, Report, Row, TableColumn, number, percent,
     quoted, shortened,
 };
+use crate::status::Status;
 
 impl Answer for Plan {
     fn status(&self) -> Status {

@@ -2,10 +2,11 @@
 
 use super::answer::{Scan, ScanHint, ScanTotals, ScannedTopic};
 use crate::answer::{Answer, Csv, Rows};
-use crate::health::{ScanState, Status};
+use crate::health::ScanState;
 use crate::report::{
     Block, Lane, Mood, Report, Row, Table, TableColumn, Timeline, minute, percent, time,
 };
+use crate::status::Status;
 
 impl Answer for Scan {
     fn status(&self) -> Status {

@@ -3,8 +3,9 @@
 use serde::Serialize;
 
 use crate::deprecated;
+use crate::forms::TwoEncodings;
 use crate::health::Health;
-use crate::key::{Shown, ShownKey, TwoEncodings};
+use crate::key::{Shown, ShownKey};
 
 /// The keys that are on more than one partition: their order is lost, a join finds a part of their
 /// records, and compaction keeps a value on each.

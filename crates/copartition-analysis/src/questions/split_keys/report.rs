@@ -2,10 +2,11 @@
 
 use super::{KeyPlace, SplitKey, SplitKeys, SplitTotals};
 use crate::answer::{Answer, Csv, Rows};
-use crate::health::{Check, FindingKind, Status, WHY_BROADCAST};
+use crate::health::{Check, FindingKind, WHY_BROADCAST};
 use crate::report::{
     MAX_KEYS, Mood, Report, Row, TableColumn, number, partition_bars, shortened, time,
 };
+use crate::status::Status;
 
 /// A key may be on every partition of many.
 const MOST_PLACES: usize = 12;

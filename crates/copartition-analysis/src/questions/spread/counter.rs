@@ -13,7 +13,8 @@ use super::survivors::Offsets;
 use super::time_seen::Times;
 use crate::answer::SCHEMA;
 use crate::error::Error;
-use crate::key::{HashedForm, KeyLayout, NULL_LIKE, Shown};
+use crate::forms::KeyLayout;
+use crate::key::{HashedForm, NULL_LIKE, Shown};
 use crate::limits::KEY_MEMORY;
 use crate::records::{At, Placed, Record, Source, each_batch};
 

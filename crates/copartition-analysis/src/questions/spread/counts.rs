@@ -7,8 +7,8 @@ use super::SimulatedAssigner;
 use super::key_health::LEAST_RECORDS;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::deprecated;
-use crate::health::Status;
 use crate::report::{Block, Mood, Report, partition_bars, percent, quoted};
+use crate::status::Status;
 
 /// How many records each partition has, without data about keys. `spread --counts-only` prints this
 /// document.

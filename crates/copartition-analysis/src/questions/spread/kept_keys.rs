@@ -7,8 +7,8 @@ use hyperloglockless::HyperLogLog;
 use super::answer::HotKey;
 use super::heavy_keys::HeavyKeys;
 use super::key_counts::{Counted, Hint, KeyCounts};
+use crate::digest::digest;
 use crate::key::{Shown, ShownKey};
-use crate::observed::digest;
 
 /// The distinct keys. While they fit in memory, all are kept with their records. After that, their
 /// number is estimated, the heaviest keys are kept with a guaranteed error, and of the others a

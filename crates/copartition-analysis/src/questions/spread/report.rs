@@ -8,11 +8,11 @@ use super::counts::RecordTotals;
 use super::key_health::{KeyHealth, KeyState};
 use super::{cause, reasons};
 use crate::answer::{Answer, Csv, Rows};
-use crate::health::Status;
 use crate::report::{
     Bar, Bars, Block, Finding, MAX_KEYS, MOST_PARTITIONS, Mood, Report, Row, TableColumn,
     of_at_most, partition_bars, percent, places, quoted,
 };
+use crate::status::Status;
 
 /// A row about all partitions.
 #[derive(Serialize)]

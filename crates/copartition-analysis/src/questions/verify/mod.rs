@@ -14,13 +14,13 @@ use crate::clients::Fix;
 use crate::defaults;
 use crate::deprecated;
 use crate::error::Error;
+use crate::forms::{TwoEncodings, Votes};
 use crate::health::{
     Check, FindingKind, FixRisk, Health, Sources, fix_of_stale, fixes_to_match, history_of,
 };
 use crate::inference::{Identification, Verdict, infer};
 use crate::key::{
-    HashedForm, InputEvidence, RuleInput, Shown, ShownKey, TwoEncodings, Votes, missing_input,
-    partition_of,
+    HashedForm, InputEvidence, RuleInput, Shown, ShownKey, missing_input, partition_of,
 };
 use crate::limits::{MOST_DIGESTS, MOST_LISTED_BYTES};
 use crate::observed::Observed;

@@ -3,12 +3,13 @@
 use super::{Mismatch, Verified, VerifiedTotals};
 use crate::answer::{Answer, Csv, Rows};
 use crate::clients::Fix;
-use crate::health::{Check, Status};
+use crate::health::Check;
 use crate::inference::{Identification, Verdict};
 use crate::key::HashedForm;
 use crate::report::{
     Block, MAX_KEYS, Mood, Report, Row, Table, TableColumn, percent, quoted, shortened, time,
 };
+use crate::status::Status;
 
 impl Answer for Verified {
     fn status(&self) -> Status {

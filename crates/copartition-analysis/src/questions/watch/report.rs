@@ -5,10 +5,11 @@ use copartition::{PartitionCount, Resolved, Rule};
 use super::advice::Advice;
 use super::{Watch, WatchFinding, WatchTotals};
 use crate::answer::SCHEMA;
-use crate::health::{Check, FindingKind, Status};
+use crate::health::{Check, FindingKind};
 use crate::inference::{Identification, Part};
 use crate::questions::verify::Mismatch;
 use crate::report::{Block, Mood, Report, Row, TableColumn, time};
+use crate::status::Status;
 
 impl WatchFinding {
     /// A client puts records on a wrong partition.

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use super::framing::Frame;
 use super::layout::KeyLayout;
 use super::twins::{Group, Twins, twins};
-use super::{Shown, ShownKey};
+use crate::key::framing::Frame;
+use crate::key::{Shown, ShownKey};
 use crate::observed::Observed;
 use crate::report::{shortened, time};
 
@@ -128,7 +128,7 @@ impl TwoEncodings {
 
 /// What the forms of a topic's keys show.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Findings {
+pub(crate) struct KeyForms {
     pub(crate) layout: Option<KeyLayout>,
     pub(crate) two_encodings: Vec<TwoEncodings>,
     /// Ids that differ only in letter case or in leading zeros. That may be meant, so it is no fault.
@@ -143,7 +143,7 @@ pub(crate) struct Findings {
 /// More pairs of forms are read in JSON.
 const MOST_TOLD: usize = 3;
 
-impl Findings {
+impl KeyForms {
     /// Looks at the keys of a topic. Without `shown`, no key is an example.
     pub(crate) fn of(observed: &Observed, shown: Option<&Shown>) -> Self {
         let mut found = Self { layout: KeyLayout::of(observed), ..Self::default() };

@@ -5,9 +5,9 @@
 use copartition::{PartitionCount, Partitioner, Placement, Usage};
 use hashbrown::HashSet;
 
-use super::hashed_form::HashedForm;
-use super::window::starts_on_a_second;
 use crate::clients::rules;
+use crate::key::HashedForm;
+use crate::key::window::starts_on_a_second;
 use crate::observed::Observed;
 use crate::records::Batch;
 

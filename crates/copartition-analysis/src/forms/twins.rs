@@ -8,10 +8,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use hashbrown::{HashMap, HashSet};
 
-use super::entity::{Entity, MOST_FIELDS, Named};
-use super::form::{Body, Form, LONGEST_KEY, is_text};
-use super::framing::{Frame, Strictness};
-use super::spelling::{SPELLINGS, Spelling, has_upper_uuid};
+use crate::key::entity::{Entity, MOST_FIELDS, Named};
+use crate::key::form::{Body, Form, LONGEST_KEY, is_text};
+use crate::key::framing::{Frame, Strictness};
+use crate::key::spelling::{SPELLINGS, Spelling, has_upper_uuid};
 use crate::observed::{Observed, Seen};
 
 /// The keys of one form in one topic.
