@@ -9,10 +9,17 @@
 //! | about a key or a client | `answer` |
 //! | without options | a function: [`settings()`], [`probe_keys()`], [`clients()`] |
 //!
+//! A topic is judged in steps, each of which returns a value that later steps only read:
+//!
+//! ```text
+//! records -> observed -> forms -> inference -> health -> advice -> a question's answer -> its report
+//! ```
+//!
 //! An [`Answer`] is serialized as the JSON document, and makes a [`Report`](report::Report), which
 //! [`report`] writes as text or as a page. No function here writes anything, reads arguments or keeps
 //! global state.
 
+mod advice;
 mod analysis;
 mod answer;
 mod arguments;
@@ -50,8 +57,8 @@ pub use error::{Error, ErrorKind};
 pub use forms::{KeysOfForm, TwoEncodings};
 pub use health::{Check, FindingKind, ScanFinding, ScanState, TopicFinding};
 pub use inference::{
-    ByHand, CandidateRule, CountBound, CountChange, DecidingKey, Fit, Identification, LogPosition,
-    LogSpan, MAX_CHANCE, Part, SameRule, Tool, Upgrade, Verdict,
+    ByHand, CandidateRule, CountBound, CountChange, DecidingKey, Fit, LogPosition, LogSpan,
+    MAX_CHANCE, Part, SameRule, Tool, Upgrade, Verdict,
 };
 pub use key::{
     Decode, Decoder, HashedForm, KeyReadings, KeyVersion, Reading, SchemaKey, ShowKey, Shown,
@@ -77,7 +84,7 @@ pub use questions::explain::{
 pub use questions::find::{Elsewhere, Find, FindOptions, FoundOn, FoundRecord, Written};
 pub use questions::group::{Coordinator, GroupCoordinator, GroupOptions, GroupPartition};
 pub use questions::identify::{
-    Identified, IdentifyAnalysis, IdentifyOptions, RecordCounts, identify,
+    Identification, Identified, IdentifyAnalysis, IdentifyOptions, RecordCounts, identify,
 };
 pub use questions::key_forms::{
     GivenKey, KeyForm, KeyOptions, KeyQuestion, Keys, PlacedBytes, PlacedForm, PlacedReading,

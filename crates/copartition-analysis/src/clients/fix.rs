@@ -84,15 +84,6 @@ impl Fix {
         }
     }
 
-    /// Finds the settings with which the producers of all other rules match one of them.
-    pub(crate) fn to_match(like: &Rule, rules: &[&'static Rule]) -> Vec<Self> {
-        let Some(partitioner) = clients_of(like).first().and_then(|it| it.partitioner()) else {
-            return Self::to_agree(rules);
-        };
-        let others = rules.iter().filter(|rule| rule.name() != like.name());
-        others.map(|rule| Self::new(rule, partitioner)).collect()
-    }
-
     /// Whether the most common client of the rule has such a setting.
     pub(crate) fn is_for_the_commonest(&self) -> bool {
         let first = writers(self.rule).first().map(|row| row.name);
@@ -103,6 +94,11 @@ impl Fix {
     /// Names the clients to change, by the most common one.
     pub(crate) fn whose(&self) -> String {
         whose(self.rule)
+    }
+
+    /// Returns the settings to paste, one per line.
+    pub(crate) fn lines(&self) -> Vec<String> {
+        RemedySetting::lines(&self.settings, &quoted(self.like.name()))
     }
 
     /// Returns the settings to paste, as names and values.
@@ -129,10 +125,16 @@ impl RemedySetting {
         self.condition.map(|condition| format!("it works only if {condition}"))
     }
 
-    /// Returns the setting with its condition, for use in a sentence.
-    pub(crate) fn in_sentence(&self) -> String {
-        let condition = self.only_if().map(|condition| format!(" ({condition})"));
-        format!("{}{}", self.written, condition.unwrap_or_default())
+    fn lines(settings: &[Self], like: &str) -> Vec<String> {
+        let mut lines = Vec::new();
+        for set in settings.iter().take(MOST_SETTINGS) {
+            lines.push(format!("{}  ({})", set.written, set.who()));
+            lines.extend(set.only_if().map(|condition| format!("({condition})")));
+        }
+        if settings.len() > MOST_SETTINGS {
+            lines.push(format!("other clients: copartition settings CLIENT --like {like}"));
+        }
+        lines
     }
 
     /// Tells `who` has to set what, ready to be pasted, as names and values. Most of them use `client`.
@@ -150,13 +152,7 @@ impl RemedySetting {
             ),
             false => format!("set this in {who}, to match {like}:"),
         }];
-        for set in settings.iter().take(MOST_SETTINGS) {
-            lines.push(format!("{}  ({})", set.written, set.who()));
-            lines.extend(set.only_if().map(|condition| format!("({condition})")));
-        }
-        if settings.len() > MOST_SETTINGS {
-            lines.push(format!("other clients: copartition settings CLIENT --like {like}"));
-        }
+        lines.extend(Self::lines(settings, &like));
         let names = std::iter::once("fix").chain(std::iter::repeat(""));
         names.map(Into::into).zip(lines).collect()
     }

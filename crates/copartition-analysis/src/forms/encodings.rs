@@ -1,14 +1,12 @@
 //! What the forms of a topic's keys show: one entity under two keys, and scattered windows.
 
-use std::collections::BTreeSet;
-
 use serde::Serialize;
 
 use super::layout::KeyLayout;
 use super::twins::{Group, Twins, twins};
 use crate::key::framing::Frame;
 use crate::key::{Shown, ShownKey};
-use crate::observed::Observed;
+use crate::observed::{Activity, Observed};
 use crate::report::{shortened, time};
 
 /// Ids that are in a topic as two different keys, because their serializer or their schema differs.
@@ -28,7 +26,7 @@ pub struct TwoEncodings {
     /// The two forms, the older one first.
     pub forms: Vec<KeysOfForm>,
     #[serde(skip)]
-    fix: &'static str,
+    pub(crate) fix: &'static str,
 }
 
 /// The keys of a topic that are written in one way.
@@ -49,9 +47,8 @@ pub struct KeysOfForm {
     pub last_timestamp: Option<i64>,
     /// One of the keys, for the same id in both forms; null in an answer that lists no keys.
     pub example: Option<ShownKey>,
-    /// The records that the times are those of.
     #[serde(skip)]
-    pub(crate) records: u64,
+    pub(crate) activity: Option<Activity>,
 }
 
 impl TwoEncodings {
@@ -60,7 +57,7 @@ impl TwoEncodings {
             encoding: group.name(key),
             schema_id: group.form.frame.and_then(Frame::number),
             written,
-            records: group.records,
+            activity: group.log.activity(),
             first_timestamp: group.times.map(|[first, _]| first),
             last_timestamp: group.times.map(|[_, last]| last),
             example: shown.map(|shown| ShownKey::new(Some(key), shown)),
@@ -93,11 +90,11 @@ impl TwoEncodings {
         format!("{} {occur} {}", self.number(self.ids), self.both())
     }
 
-    fn number(&self, ids: usize) -> String {
+    pub(crate) fn number(&self, ids: usize) -> String {
         format!("{}{ids}", if self.estimated { "about " } else { "" })
     }
 
-    /// Both forms, since when, and the effect.
+    /// Describes both forms, and when each was written.
     fn facts(&self) -> Vec<(&'static str, String)> {
         let mut facts = Vec::new();
         for (label, form) in ["written", "and"].into_iter().zip(&self.forms) {
@@ -110,18 +107,7 @@ impl TwoEncodings {
             facts.push((label, text));
         }
         let (split, ids) = (self.number(self.split_ids), self.ids);
-        facts.push((
-            "effect",
-            format!(
-                "Kafka treats them as different keys, also in joins and compaction; on more than one \
-                 partition: {split} of {ids}"
-            ),
-        ));
-        if self.undead_ids > 0 {
-            let why = "a tombstone deletes only a key with the same bytes. Send it in both forms";
-            let undead = self.number(self.undead_ids);
-            facts.push(("deletes", format!("{undead} deleted nothing in the other form: {why}")));
-        }
+        facts.push(("split", format!("{split} of {ids} ids are on more than one partition")));
         facts
     }
 }
@@ -145,7 +131,7 @@ const MOST_TOLD: usize = 3;
 
 impl KeyForms {
     /// Looks at the keys of a topic. Without `shown`, no key is an example.
-    pub(crate) fn of(observed: &Observed, shown: Option<&Shown>) -> Self {
+    pub(crate) fn find(observed: &Observed, shown: Option<&Shown>) -> Self {
         let mut found = Self { layout: KeyLayout::of(observed), ..Self::default() };
         let inner = found.layout.map(|layout| layout.unwrap(observed));
         if let Some(inner) = &inner {
@@ -164,7 +150,7 @@ impl KeyForms {
     }
 
     /// What to add to an answer's sentence.
-    pub(crate) fn told(&self) -> String {
+    pub(crate) fn sentence_end(&self) -> String {
         // With three forms, one id is in three pairs.
         let most = self.two_encodings.iter().max_by_key(|it| it.ids);
         let mut text = match most {
@@ -182,25 +168,10 @@ impl KeyForms {
         text
     }
 
-    /// What happened, and how to fix it.
-    pub(crate) fn facts(&self) -> Vec<(&'static str, String)> {
-        let all = &self.two_encodings;
-        let mut facts: Vec<_> = all.iter().take(MOST_TOLD).flat_map(TwoEncodings::facts).collect();
-        if !all.is_empty() {
-            let fixes: BTreeSet<&str> = all.iter().map(|it| it.fix).collect();
-            facts.extend(fixes.into_iter().map(|fix| ("fix", fix.into())));
-            let old =
-                "keeps its keys: to repair it, copy the topic and convert the keys to one form";
-            facts.push(("old data", old.into()));
-        }
-        if self.scattered > 0 && self.layout.is_some_and(|layout| !layout.is_kept) {
-            let why = "a producer hashed the whole key with its window, as a plain copy does. Kafka \
-                       Streams hashes only the key inside";
-            let fix = "copy the original topic again, and give each record its old partition";
-            facts.extend([("why", why.into()), ("fix", fix.into())]);
-        }
-        facts.extend(self.notices());
-        facts
+    /// Describes the forms in which ids are written twice.
+    pub(crate) fn facts(&self) -> impl Iterator<Item = (&'static str, String)> {
+        let faults = self.two_encodings.iter().take(MOST_TOLD).flat_map(TwoEncodings::facts);
+        faults.chain(self.notices())
     }
 
     /// What may be a fault, and may be meant.
@@ -222,7 +193,7 @@ impl KeyForms {
     /// The fault in one line, for an answer about something else.
     pub(crate) fn mention(&self) -> Option<String> {
         let both = self.two_encodings.first().map(|it| format!(" ({})", it.both()));
-        let told = self.told();
+        let told = self.sentence_end();
         Some(told.strip_prefix("; ")?.replacen(
             "two ways",
             &format!("two ways{}", both.unwrap_or_default()),

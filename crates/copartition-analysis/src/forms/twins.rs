@@ -12,7 +12,7 @@ use crate::key::entity::{Entity, MOST_FIELDS, Named};
 use crate::key::form::{Body, Form, LONGEST_KEY, is_text};
 use crate::key::framing::{Frame, Strictness};
 use crate::key::spelling::{SPELLINGS, Spelling, has_upper_uuid};
-use crate::observed::{Observed, Seen};
+use crate::observed::{ActivityLog, Observed, Seen};
 
 /// The keys of one form in one topic.
 #[derive(Clone, Debug)]
@@ -23,8 +23,7 @@ pub(crate) struct Group {
     /// How its keys depart from the plain spelling in the other group.
     spelling: Option<&'static Spelling>,
     pub(super) keys: usize,
-    /// The records that `times` and `offsets` are those of.
-    pub(super) records: u64,
+    pub(super) log: ActivityLog,
     /// The times of its first and last record.
     pub(super) times: Option<[i64; 2]>,
     /// The first and last offset on each partition.
@@ -398,7 +397,15 @@ impl<'a> Index<'a> {
 
 impl Group {
     fn new(topic: usize, form: Form, keys: usize) -> Self {
-        Self { topic, form, spelling: None, keys, records: 0, times: None, offsets: [].into() }
+        Self {
+            topic,
+            form,
+            spelling: None,
+            keys,
+            log: ActivityLog::default(),
+            times: None,
+            offsets: [].into(),
+        }
     }
 
     /// Returns the name in answers of the way in which one of its keys is written.
@@ -414,7 +421,7 @@ impl Group {
         let widened =
             |[from, to]: [i64; 2], [first, last]: [i64; 2]| [from.min(first), to.max(last)];
         let (first, last) = (seen.first(), seen.last());
-        self.records = self.records.saturating_add(seen.records);
+        self.log.add(seen);
         if let Some(times) = first.timestamp.zip(last.timestamp).map(<[i64; 2]>::from) {
             self.times = Some(widened(self.times.unwrap_or(times), times));
         }

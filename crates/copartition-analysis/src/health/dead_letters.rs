@@ -1,6 +1,6 @@
 //! Judges a dead-letter topic, whose partitions are those of its sources and of no partitioner.
 
-use crate::inference::{Identification, Part, Verdict};
+use crate::inference::{Inference, Part, Verdict};
 use crate::observed::{DeadLetterSign, Observed, Seen};
 
 /// A topic whose records keep the partition that they had in their source.
@@ -15,20 +15,20 @@ pub(crate) struct Forwarded {
 
 impl Forwarded {
     /// Returns `None` for other topics, and where one partitioner explains all records anyway.
-    pub(super) fn of(observed: &Observed, placed: &Identification) -> Option<Self> {
+    pub(super) fn find(observed: &Observed, inference: &Inference) -> Option<Self> {
         let records = observed.records();
-        match (observed.origin().dead_letter_sign()?, placed.verdict) {
+        match (observed.origin().dead_letter_sign()?, inference.verdict) {
             (_, Verdict::One | Verdict::Several | Verdict::NoKeys) => None,
             (DeadLetterSign::Headers { foreign }, _) => {
                 Some(Self { is_certain: true, foreign, records })
             }
-            (DeadLetterSign::Name, _) => Sources::of(observed, placed)
-                .filter(|_| placed.unexplained_share == 0.0 && placed.split_keys == 0)
+            (DeadLetterSign::Name, _) => Sources::find(observed, inference)
+                .filter(|_| inference.unexplained_share == 0.0 && inference.split_keys == 0)
                 .map(|_| Self { is_certain: false, foreign: 0, records }),
         }
     }
 
-    pub(crate) fn told(self) -> String {
+    pub(crate) fn describe(self) -> String {
         let Self { foreign, records, .. } = self;
         match foreign {
             0 => "a dead-letter topic: its records keep the partitions of their sources".into(),
@@ -59,10 +59,10 @@ pub(crate) struct Sources(Vec<Part>);
 impl Sources {
     /// Returns `None` for other topics. One partitioner with the topic's own count is no sign of a source:
     /// it may as well be a wrong producer.
-    pub(crate) fn of(observed: &Observed, placed: &Identification) -> Option<Self> {
+    pub(crate) fn find(observed: &Observed, inference: &Inference) -> Option<Self> {
         let is_by_name = observed.origin().dead_letter_sign() == Some(DeadLetterSign::Name);
-        let has_sources = matches!(placed.verdict, Verdict::Mixture | Verdict::OtherCount);
-        (is_by_name && has_sources).then(|| Self(placed.parts.clone()))
+        let has_sources = matches!(inference.verdict, Verdict::Mixture | Verdict::OtherCount);
+        (is_by_name && has_sources).then(|| Self(inference.parts.clone()))
     }
 
     /// Whether a record of the topic keeps the partition that it had in one of the sources.

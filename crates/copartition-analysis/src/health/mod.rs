@@ -1,26 +1,28 @@
-//! What is wrong with a topic: what it is, how many keys it affects, since when, and whether it goes on.
+//! Decides what is wrong with a topic. This is the only place that judges.
 //!
-//! This is the only place that judges. [`Health::of_keys`] finds what the keys show by themselves, and
-//! [`Health::of`] adds what follows from who wrote them. A command asks the table what these findings mean
-//! for its exit status, and only words the rest. A fault means that an entity is on two partitions, or that
-//! its next record will be.
+//! A consumer expects all records of an entity on one partition and under one key. A **finding** says how
+//! a topic departs from that, how many keys are affected, and when the cause was seen. It is a **fault** if
+//! an entity is in two places, or will be with its next record. It is a **notice** if the topic only looks
+//! unusual, which its owners may intend.
+//!
+//! [`Health::from_keys`] finds what the keys show by themselves, such as a key on two partitions.
+//! [`Health::with_causes`] adds what follows from who wrote them, in `producers` and `dead_letters`.
+//! `table` says what each finding means for a command's exit status. What to do is left to `advice`.
 
-mod advice;
 mod dead_letters;
 mod finding;
 mod producers;
+mod scan_names;
 mod table;
 
-pub(crate) use self::advice::{
-    FixRisk, WHY_BROADCAST, advise, fix_of_stale, fixes_to_match, history_of,
-};
 pub(crate) use self::dead_letters::{Forwarded, Sources};
-pub use self::finding::{ScanFinding, ScanState, TopicFinding};
+pub use self::finding::TopicFinding;
+pub use self::scan_names::{ScanFinding, ScanState};
 pub use self::table::{Check, FindingKind};
-use crate::forms::{KeyForms, TwoEncodings};
-use crate::inference::{Identification, Period, Verdict, broadcast_keys};
+use crate::forms::{GainedPrefix, KeyForms, TwoEncodings};
+use crate::inference::{Inference, Verdict, heartbeat_keys};
 use crate::key::{Shown, ToolKey};
-use crate::observed::{DeadLetterSign, Observed, Seen};
+use crate::observed::{Activity, ActivityLog, DeadLetterSign, Observed, Period, Seen, TimeFrame};
 use crate::status::Status;
 
 /// If so many keys have several records and each of them is on one partition, then the key decides the
@@ -45,27 +47,25 @@ pub(crate) struct Health {
     pub(crate) null_keys_on: Option<u32>,
     /// The same for records with an empty key.
     pub(crate) empty_keys_on: Option<u32>,
-    /// The number of split keys, if each of them is sent to every partition about equally.
-    pub(crate) broadcast_keys: Option<usize>,
-    /// When the records with a key were written.
-    period: Option<Period>,
+    /// The split keys whose newest record is a tombstone, and that have a value on another partition.
+    pub(crate) missed_deletes: usize,
+    pub(crate) time_frame: Option<TimeFrame>,
     /// The keys with several records.
     repeated_keys: usize,
-    /// Whether too few keys repeat to show that stray records split them.
-    may_strays_split: bool,
+    /// Whether too few keys repeat to show that the unexplained records split them.
+    pub(crate) may_unexplained_split: bool,
 }
 
 impl Health {
     /// Finds what the keys show without a partitioner. Without `shown`, no key is an example.
-    pub(crate) fn of_keys(observed: &Observed, shown: Option<&Shown>) -> Self {
+    pub(crate) fn from_keys(observed: &Observed, shown: Option<&Shown>) -> Self {
         let origin = observed.origin();
         let mut health = Self {
-            forms: KeyForms::of(observed, shown),
+            forms: KeyForms::find(observed, shown),
             has_dead_letters: origin.dead_letter_sign().is_some(),
             is_compacted: origin.is_compacted,
-            broadcast_keys: broadcast_keys(observed),
-            period: Period::of(keys(observed).flat_map(|(_, seen)| seen)),
-            repeated_keys: keys(observed).filter(|(_, seen)| records(seen) > 1).count(),
+            time_frame: observed.time_frame(),
+            repeated_keys: observed.nonempty_keys().filter(|(_, seen)| records(seen) > 1).count(),
             ..Self::default()
         };
         if health.has_dead_letters {
@@ -85,47 +85,41 @@ impl Health {
             (_, 0) => health.add(FindingKind::NoKeys),
             _ => {}
         }
+        if origin.lacks_newest {
+            health.add(FindingKind::NewestUnread);
+        }
         health
     }
 
-    /// Finds all that is wrong with a topic, given who wrote it.
-    pub(crate) fn of(observed: &Observed, placed: &Identification) -> Self {
-        let mut health = Self::of_keys(observed, None);
-        health.forwarded = Forwarded::of(observed, placed);
-        match health.forwarded {
-            Some(Forwarded { foreign: 0, .. }) => health.add(FindingKind::DeadLetters),
-            Some(_) => health.add(FindingKind::MisplacedRecords),
+    /// Adds what follows from who wrote the topic.
+    pub(crate) fn with_causes(mut self, observed: &Observed, inference: &Inference) -> Self {
+        self.forwarded = Forwarded::find(observed, inference);
+        match self.forwarded {
+            Some(Forwarded { foreign: 0, .. }) => self.add(FindingKind::DeadLetters),
+            Some(_) => self.add(FindingKind::MisplacedRecords),
             None if observed.records() == 0 => {}
-            None if placed.count.get() == 1 => {
+            None if inference.count.get() == 1 => {
                 // No producer can do anything wrong here, with or without keys.
-                health.findings.retain(|finding| finding.kind != FindingKind::NoKeys);
-                health.add(FindingKind::SeveralFit);
+                self.findings.retain(|finding| finding.kind != FindingKind::NoKeys);
+                self.add(FindingKind::SeveralFit);
             }
             None => {
-                match placed.parts.is_empty() {
-                    true => health.doubt_unexplained_splits(observed, placed.verdict),
-                    false => health.find_producers(observed, placed),
+                if !inference.parts.is_empty() {
+                    self.find_producers(observed, inference);
                 }
-                health.find_skew(observed, placed);
-                if let Some(kind) = health.of_verdict(placed) {
-                    health.add(kind);
+                self.find_skew(observed, inference);
+                self.find_changed_keys(observed);
+                if let Some(kind) = self.kind_of_verdict(inference) {
+                    self.add(kind);
                 }
             }
         }
-        health
+        self
     }
 
     /// Adds a finding that has no keys and no time of its own.
     pub(crate) fn add(&mut self, kind: FindingKind) {
         self.put(TopicFinding::new(kind, 0));
-    }
-
-    /// Says that the newest records were not read. Then no cause is known to have ended, or to go on.
-    pub(crate) fn without_newest_records(&mut self) {
-        for finding in &mut self.findings {
-            (finding.until, finding.ongoing) = (None, None);
-        }
-        self.add(FindingKind::NewestUnread);
     }
 
     fn put(&mut self, finding: TopicFinding) {
@@ -140,8 +134,21 @@ impl Health {
         &self.findings
     }
 
+    pub(crate) fn finding(&self, kind: FindingKind) -> Option<&TopicFinding> {
+        self.findings.iter().find(|finding| finding.kind == kind)
+    }
+
     pub(crate) fn has(&self, kind: FindingKind) -> bool {
-        self.findings.iter().any(|finding| finding.kind == kind)
+        self.finding(kind).is_some()
+    }
+
+    pub(crate) fn has_fault(&self) -> bool {
+        self.findings.iter().any(TopicFinding::is_fault)
+    }
+
+    /// Whether a key can get another record. Compaction hides that keys have come again.
+    pub(crate) fn may_keys_repeat(&self) -> bool {
+        self.repeated_keys > 0 || self.is_compacted == Some(true)
     }
 
     pub(crate) fn status(&self, command: Check) -> Status {
@@ -151,7 +158,8 @@ impl Health {
     fn find_forms(&mut self) {
         let of_forms = |kind, all: &[TwoEncodings]| {
             let most = all.iter().max_by_key(|it| it.ids)?;
-            Some(TopicFinding::new(kind, most.ids).while_two_write(most.periods(), self.period))
+            let writers = most.forms.iter().filter_map(|form| form.activity);
+            Some(TopicFinding::new(kind, most.ids).between(writers, self.time_frame))
         };
         let scattered = self.forms.scattered;
         let found = [
@@ -164,77 +172,91 @@ impl Health {
     }
 
     fn find_split_keys(&mut self, observed: &Observed) {
-        let split =
-            || keys(observed).filter(|(key, seen)| is_split(key, seen)).map(|(_, seen)| seen);
-        // The cause has ended for a key when all its new records go to one partition.
-        let on_two = || split().filter_map(|seen| Period::of_two(places(seen)));
-        let finding = TopicFinding::new(FindingKind::SplitKeys, split().count());
-        if finding.keys > 0 {
-            let since = finding.during(Period::around(on_two()), self.period).since;
-            // The records of a place may be from a busier time, so only keys show how long a pause can be.
-            let keys = Period::around(on_two().map(|period| Period { records: 1, ..period }));
-            self.put(TopicFinding { since, ..finding.during(keys, self.period) });
-        }
         if Seen::is_split(observed.seen(b"")) {
             self.put(TopicFinding::new(FindingKind::SplitEmptyKey, 1));
         }
-    }
-
-    /// Long after a handover, the next record of an old key still splits it. Without a known cause, the
-    /// cause goes on only if one key has new records on two partitions.
-    fn doubt_unexplained_splits(&mut self, observed: &Observed, verdict: Verdict) {
-        let Some(topic) = self.period else { return };
-        // Keys that are not ignored may have moved once, so their records must be newer still.
-        let half = Period { first: topic.first.midpoint(topic.last), ..topic };
-        let topic = if verdict == Verdict::None { half } else { topic };
-        let goes_on = |seen| places(seen).iter().filter(|it| it.is_recent_in(topic)).count() > 1;
-        let mut split = keys(observed).filter(|(key, seen)| is_split(key, seen));
-        if let Some(finding) = self.findings.iter_mut().find(|it| it.kind == FindingKind::SplitKeys)
-        {
-            finding.ongoing.take_if(|ongoing| *ongoing && !split.any(|(_, seen)| goes_on(seen)));
+        // A key's first record on a second partition starts its split. The cause was last seen with the
+        // key's last record outside its newest partition.
+        let (mut keys, mut arrivals, mut departures) =
+            (0, ActivityLog::default(), ActivityLog::default());
+        for (_, seen) in observed.nonempty_keys().filter(|(key, seen)| is_split(key, seen)) {
+            keys += 1;
+            let mut places = Seen::by_partition(seen);
+            self.missed_deletes += usize::from(is_missed_delete(&places));
+            places.sort_by_key(|on| on.first().timestamp);
+            places.iter().skip(1).for_each(|on| arrivals.add(on));
+            places.sort_by_key(|on| on.last().timestamp);
+            places.iter().rev().skip(1).for_each(|on| departures.add(on));
+        }
+        if keys > 0 {
+            let are_heartbeats = self.missed_deletes == 0 && heartbeat_keys(observed).is_some();
+            let kind =
+                if are_heartbeats { FindingKind::HeartbeatKeys } else { FindingKind::SplitKeys };
+            let finding = TopicFinding::new(kind, keys);
+            self.put(finding.caused_by(
+                departures.activity(),
+                arrivals.activity(),
+                self.time_frame,
+            ));
         }
     }
 
-    fn find_skew(&mut self, observed: &Observed, placed: &Identification) {
+    /// Finds a time after which the keys have a prefix, or the records have no keys.
+    fn find_changed_keys(&mut self, observed: &Observed) {
+        let Some(frame @ TimeFrame { period: keyed, .. }) = self.time_frame else { return };
+        let from = |kind, keys, since, last| TopicFinding {
+            since: Some(since),
+            last_seen: Some(last),
+            ..TopicFinding::new(kind, keys)
+        };
+        if let Some(GainedPrefix { since, ids }) = GainedPrefix::find(observed, keyed) {
+            self.put(from(FindingKind::KeysGainedPrefix, ids, since, keyed.last));
+        }
+        let later = observed.keyless_period().filter(|it| keyed.until_in(*it).is_some());
+        if let Some(keyless) = later.filter(|_| !frame.lacks_newest) {
+            let frame = TimeFrame { period: Period { last: keyless.last, ..keyed }, ..frame };
+            let keys = Activity::from_records(observed.nonempty_keys().flat_map(|(_, seen)| seen));
+            if keys.and_then(|keys| keys.is_ongoing(keyless.first, frame)) != Some(true) {
+                self.put(from(FindingKind::KeysStopped, 0, keyed.last, keyless.last));
+            }
+        }
+    }
+
+    fn find_skew(&mut self, observed: &Observed, inference: &Inference) {
         let are_many = |records: u64| (MANY_RECORDS..observed.records()).contains(&records);
         self.null_keys_on = observed.only_partition_of_null_keys();
         self.null_keys_on.take_if(|_| !are_many(observed.null_key_records()));
         self.empty_keys_on = observed.only_partition_of_empty_keys();
         self.empty_keys_on.take_if(|_| !are_many(observed.empty_key_records()));
-        if self.null_keys_on.or(self.empty_keys_on).is_some() && placed.keys > 0 {
+        if self.null_keys_on.or(self.empty_keys_on).is_some() && inference.keys > 0 {
             self.add(FindingKind::Skew);
         }
     }
 
     /// What it means that no single known partitioner was found.
-    fn of_verdict(&self, placed: &Identification) -> Option<FindingKind> {
+    fn kind_of_verdict(&self, inference: &Inference) -> Option<FindingKind> {
         let key_decides = self.repeated_keys >= ENOUGH_REPEATED_KEYS;
-        let is_by_a_tool = placed.tool.as_ref().is_some_and(|tool| tool.partitioner.is_some());
-        Some(match placed.verdict {
+        let is_by_a_tool = inference.tool.as_ref().is_some_and(|tool| tool.partitioner.is_some());
+        Some(match inference.verdict {
             Verdict::Constant if is_by_a_tool => FindingKind::Skew,
             _ if is_by_a_tool => return None,
             Verdict::One | Verdict::OtherCount | Verdict::OtherBytes | Verdict::Mixture => {
                 return None;
             }
             // Whichever it was: all that relies on the partitions holds.
-            Verdict::Several if placed.same_here().is_some() => return None,
+            Verdict::Several if inference.same_here().is_some() => return None,
             Verdict::Several => FindingKind::SeveralFit,
             Verdict::NoKeys => FindingKind::NoKeys,
             Verdict::TooFew => FindingKind::TooFewKeys,
             Verdict::Constant => FindingKind::Constant,
             Verdict::ByHand => FindingKind::OwnPartitioner,
             _ if self.has(FindingKind::SplitKeys) => return None,
-            _ if placed.is_hidden_by_a_tool() && key_decides => FindingKind::SeveralFit,
-            _ if placed.is_hidden_by_a_tool() => FindingKind::KeyNotHashed,
+            _ if inference.is_hidden_by_a_tool() && key_decides => FindingKind::SeveralFit,
+            _ if inference.is_hidden_by_a_tool() => FindingKind::KeyNotHashed,
             _ if key_decides => FindingKind::OwnPartitioner,
             _ => FindingKind::UnknownPartitioner,
         })
     }
-}
-
-/// The keys without the empty one, on which clients differ that agree on all others.
-fn keys(observed: &Observed) -> impl Iterator<Item = (&[u8], &[Seen])> {
-    observed.unsorted_keys().filter(|(key, _)| !key.is_empty())
 }
 
 /// Whether a key is on more than one partition, and should not be.
@@ -247,23 +269,15 @@ pub(crate) fn is_broadcast(key: &[u8]) -> bool {
     matches!(ToolKey::read(key), Some(ToolKey::Broadcast))
 }
 
-/// Returns when a key was written to each of its partitions.
-fn places(seen: &[Seen]) -> Vec<Period> {
-    let mut places = seen.to_vec();
-    places.sort_by_key(|on| on.partition);
-    places.chunk_by(|a, b| a.partition == b.partition).filter_map(Period::of).collect()
+/// Whether a key has a value on one partition, and a tombstone that is not older on another.
+fn is_missed_delete(places: &[Seen]) -> bool {
+    let newest = |is_tombstone| {
+        let lasts = places.iter().map(Seen::last).filter(|it| it.tombstone == Some(is_tombstone));
+        lasts.map(|last| last.timestamp).max()
+    };
+    newest(true).zip(newest(false)).is_some_and(|(delete, value)| delete >= value)
 }
 
 fn records(seen: &[Seen]) -> u64 {
     seen.iter().map(|seen| seen.records).sum()
-}
-
-impl TwoEncodings {
-    /// Returns when each form was written.
-    pub(crate) fn periods(&self) -> impl Iterator<Item = Option<Period>> {
-        self.forms.iter().map(|form| {
-            let (first, last) = form.first_timestamp.zip(form.last_timestamp)?;
-            Some(Period { first, last, records: form.records })
-        })
-    }
 }

@@ -61,8 +61,6 @@ findings! {
     StalePartitionCount => StalePartitionCount, [1, 0, 0, 0];
     /// Partitions were added, and keys have moved or will move.
     Grown => Grown, [1, 0, 0, 0];
-    /// Partitions were added, nothing was written since, and keys will move.
-    GrownAndIdle => Grown, [0, 0, 0, 0];
     /// Keys are on more than one partition.
     SplitKeys => SplitKeys, [1, 1, 0, 0];
     /// The windows of a key are on more than one partition.
@@ -75,8 +73,16 @@ findings! {
     StaleWithUniqueKeys => SeparatePartitioners, [0, 0, 0, 0];
     /// Some keys are not where the partitioner of the others puts them, but each stays on its partition.
     PinnedKeys => PinnedKeys, [1, 0, 0, 0];
+    /// A few keys are on every partition about equally, as a heartbeat is.
+    HeartbeatKeys => HeartbeatKeys, [1, 1, 0, 0];
+    /// All keys gained a prefix at some time.
+    KeysGainedPrefix => KeysGainedPrefix, [0, 0, 0, 0];
+    /// The records had keys until some time, and have none since.
+    KeysStopped => KeysStopped, [0, 0, 0, 0];
     /// Keys differ only in letter case, leading zeros or their schema, which may be meant.
     SimilarKeys => SimilarKeys, [0, 0, 0, 0];
+    /// All keys fit a smaller partition count: the topic is a mirror, or it grew after its last record.
+    GrownAndIdle => UnusedPartitions, [0, 0, 0, 0];
     /// Partitions were added, and no key is split, but keys may repeat.
     GrownWithoutSplit => GrownWithoutSplit, [1, 0, 0, 0];
     /// Partitions were added, and no key has two records.

@@ -2,11 +2,11 @@
 
 use copartition::Rule;
 
-use super::{HashedForm, Identification, Pair, Part, Period, Strays};
-use crate::observed::{Observed, Seen};
+use super::{HashedForm, Inference, Pair, Part, Unexplained};
+use crate::observed::{Activity, MINUTE, Observed, Period, Seen};
 
 /// Clients learn of new partitions within 5 minutes by default. One that takes twice as long never will.
-pub(super) const LONGEST_REFRESH: i64 = 10 * 60_000;
+pub(super) const LONGEST_REFRESH: i64 = 10 * MINUTE;
 /// A handover takes at most one of so many parts of the topic's time.
 const HANDOVER_PARTS: u64 = 20;
 /// Fewer keys do not show whether compaction has removed a producer's older records.
@@ -28,11 +28,9 @@ impl Part {
         self.form == other.form && self.rule().map(Rule::name) == other.rule().map(Rule::name)
     }
 
-    /// Returns when the records were written that only this part explains.
+    /// Returns when the records were written that only this part of a mixture explains.
     pub(crate) fn period(&self) -> Option<Period> {
-        let first = self.spans.iter().filter_map(|span| span.first.timestamp).min()?;
-        let last = self.spans.iter().filter_map(|span| span.last.timestamp).max()?;
-        Some(Period { first, last: self.end.unwrap_or(last), records: self.records })
+        self.activity.map(|activity| activity.period)
     }
 
     /// Whether less than a quarter of its keys are from the first half of its time. Then compaction has
@@ -40,7 +38,7 @@ impl Part {
     fn is_thinned_out(&self, observed: &Observed) -> bool {
         let Some(Period { first, last, .. }) = self.period() else { return false };
         let own = observed.unsorted_keys().filter_map(|(key, seen)| {
-            Period::of(seen.iter().filter(|on| self.puts(key, on.partition)))
+            Period::from_records(seen.iter().filter(|on| self.puts(key, on.partition)))
         });
         let starts: Vec<i64> = own.map(|it| it.first).filter(|start| *start >= first).collect();
         let early = starts.iter().filter(|start| **start < first.midpoint(last)).count();
@@ -48,33 +46,67 @@ impl Part {
     }
 }
 
-impl Identification {
-    /// Describes the records that no part explains. `rest` has them, and `pairs` has those of the parts.
-    pub(super) fn find_strays(
-        &mut self,
-        rest: &[Pair<'_>],
-        pairs: &[&Pair<'_>],
-        observed: &Observed,
-    ) {
+impl Inference {
+    /// Finds when each part of a mixture wrote, and describes the unexplained records. `main` has the
+    /// pairs of the biggest part, and `rest` has all others.
+    pub(super) fn add_times(&mut self, main: &[Pair<'_>], rest: &[Pair<'_>], observed: &Observed) {
         let fits = |pair: &Pair<'_>| {
             self.parts.iter().filter(|it| it.puts(pair.key, pair.partition)).count()
         };
-        let strays: Vec<_> = rest.iter().filter(|pair| fits(pair) == 0).collect();
-        self.strays = Strays::of(&strays, observed);
-        // A stray that fits a part by chance would keep a producer alive that has stopped.
-        let by_chance = self.strays.by_chance + 1;
-        let end = |part: &Part| {
-            let own =
-                pairs.iter().filter(|pair| part.puts(pair.key, pair.partition) && fits(pair) == 1);
-            let mut lasts: Vec<i64> = own.filter_map(|pair| Some(pair.period()?.last)).collect();
-            lasts.sort_unstable();
-            let last = *lasts.iter().nth_back(by_chance)?;
-            // Leaving records out makes a gap, so the silence must be as many times longer.
-            let sure = Period { last, records: part.records / by_chance as u64, ..part.period()? };
-            (!sure.goes_on_in(self.period?)?).then_some(last)
+        let unexplained: Vec<_> = rest.iter().filter(|pair| fits(pair) == 0).collect();
+        // A misplaced key lands on a part's partition once in n times. Twice that is an upper estimate.
+        let by_chance = match unexplained.len() {
+            0 => 0,
+            pairs => (2 * pairs).div_ceil(self.count.get() as usize) + 1,
         };
-        let ends: Vec<Option<i64>> = self.parts.iter().map(end).collect();
-        self.parts.iter_mut().zip(ends).for_each(|(part, end)| part.end = end);
+        let activities = self.parts.iter().enumerate().map(|(place, part)| {
+            let pairs = if place == 0 { main } else { rest };
+            let own = pairs.iter().filter(|it| part.puts(it.key, it.partition) && fits(it) == 1);
+            activity_without_coincidences(own.collect(), by_chance)
+        });
+        let activities: Vec<_> = activities.collect();
+        self.unexplained = Unexplained::from_pairs(&unexplained, observed);
+        let all = activities.iter().chain([&self.unexplained.activity]).flatten();
+        let Some(all) = Period::around(all.map(|activity| activity.period)) else { return };
+        for (part, activity) in self.parts.iter_mut().zip(activities) {
+            part.activity = activity;
+            part.since = part.period().and_then(|own| own.since_in(all));
+            part.until = part.period().and_then(|own| own.until_in(all));
+        }
+    }
+
+    /// Whether any part puts a key on this partition.
+    pub(crate) fn explains(&self, key: &[u8], partition: u32) -> bool {
+        self.parts.iter().any(|part| part.puts(key, partition))
+    }
+
+    /// Returns when the records with a key were written.
+    pub(crate) fn period(&self) -> Option<Period> {
+        self.time_frame.map(|frame| frame.period)
+    }
+
+    /// Returns the partition counts of the parts, in ascending order.
+    pub(crate) fn counts(&self) -> Vec<u32> {
+        let mut counts: Vec<u32> = self.parts.iter().map(|part| part.count.get()).collect();
+        counts.sort_unstable();
+        counts.dedup();
+        counts
+    }
+
+    /// Whether all parts leave out the last partitions, and other records were there all along. These
+    /// partitions are then reserved, such as for a tenant, and were not added.
+    pub(crate) fn has_reserved_partitions(&self, observed: &Observed) -> bool {
+        let &[count] = self.counts().as_slice() else { return false };
+        if count == self.count.get() {
+            return false;
+        }
+        let all = observed.nonempty_keys().flat_map(|(_, seen)| seen);
+        let beyond: Vec<&Seen> = all.filter(|on| on.partition >= count).collect();
+        let hashed = Period::around(self.parts.iter().filter_map(Part::period));
+        !beyond.is_empty()
+            && Period::from_records(beyond)
+                .zip(hashed)
+                .is_none_or(|(it, hashed)| it.first < hashed.last)
     }
 
     /// Forgets the changes from counts that the topic may never have had: a producer can have any number.
@@ -95,18 +127,21 @@ impl Identification {
             false => {
                 is_compacted
                     && self.period_after(old).is_some()
-                    && self.end_of_part(old).is_none()
+                    && old.until.is_none()
                     && is_overwritten(old)
             }
         };
         let doubtful: Vec<_> = self.parts.iter().filter(is_doubtful).map(|it| it.count).collect();
         self.is_growth_doubtful = !doubtful.is_empty() && self.stale_part().is_none();
-        self.changes.retain(|change| !doubtful.contains(&change.from));
+        let are_reserved = self.has_reserved_partitions(observed);
+        self.changes.retain(|change| !are_reserved && !doubtful.contains(&change.from));
     }
 
     /// Whether the records with a greater count began later than the topic.
     pub(crate) fn came_before_others(&self, old: &Part) -> bool {
-        self.period_after(old).zip(self.period).is_some_and(|(newer, all)| newer.began_in(all))
+        self.period_after(old)
+            .zip(self.period())
+            .is_some_and(|(newer, all)| newer.since_in(all).is_some())
     }
 
     /// Returns the parts of each partitioner, the one with the biggest part first.
@@ -137,53 +172,29 @@ impl Identification {
         self.parts_of(rule).map(|part| part.share).sum()
     }
 
-    /// Returns the time of a rule's last record, if its producers have stopped while others went on.
-    pub(crate) fn end_of(&self, rule: &Rule) -> Option<i64> {
-        let ends: Option<Vec<i64>> =
-            self.parts_of(rule).map(|part| self.end_of_part(part)).collect();
-        ends?.into_iter().max()
+    /// Returns when a rule placed records, with any partition count.
+    pub(crate) fn activity_of(&self, rule: &Rule) -> Option<Activity> {
+        Activity::combined(self.parts_of(rule).filter_map(|part| part.activity))
     }
 
-    fn end_of_part(&self, part: &Part) -> Option<i64> {
-        (!self.goes_on(part)?).then_some(part.period()?.last)
-    }
-
-    fn goes_on(&self, part: &Part) -> Option<bool> {
-        part.period()?.goes_on_in(self.period?)
-    }
-
-    /// Whether the producers of a rule are known to write still.
-    pub(crate) fn still_writes(&self, rule: &Rule) -> bool {
-        self.parts_of(rule).any(|part| self.goes_on(part) == Some(true))
-    }
-
-    /// Returns the rules whose producers are not known to have stopped.
-    pub(crate) fn current_rules(&self) -> Vec<&'static Rule> {
-        self.rules().into_iter().filter(|rule| self.end_of(rule).is_none()).collect()
-    }
-
-    /// Whether a part that still writes began about when the producers of another rule stopped. To begin
-    /// late is not enough: compaction removes the first records of any busy producer.
+    /// Whether a part that still writes began about when another partitioner fell silent. To begin late
+    /// is not enough: compaction removes the first records of any busy producer.
     pub(crate) fn is_handed_over(&self, observed: &Observed) -> bool {
-        let Some(all) = self.period else { return false };
-        let near = all.last.abs_diff(all.first) / HANDOVER_PARTS;
-        let ends = || self.rules().into_iter().filter_map(|rule| self.end_of(rule));
-        let follows = |part: &&Part| {
-            part.since.is_some_and(|start| ends().any(|end| start.abs_diff(end) <= near))
+        let Some(frame) = self.time_frame else { return false };
+        let near = frame.period.last.abs_diff(frame.period.first) / HANDOVER_PARTS;
+        let follows_another = |new: &&Part| {
+            let mut others = self.rules().into_iter().filter_map(|rule| self.activity_of(rule));
+            new.since.is_some_and(|start| {
+                others.any(|old| {
+                    start.abs_diff(old.period.last) <= near
+                        && old.period.first < start
+                        && old.period.until_in(frame.period).is_some()
+                        && old.is_ongoing(start, frame) != Some(true)
+                })
+            })
         };
         let current = self.parts.iter().filter(|part| part.until.is_none());
-        current.filter(follows).any(|part| !part.is_thinned_out(observed))
-    }
-
-    /// Whether the producers of a rule began after others. Compaction makes any busy producer look so.
-    pub(crate) fn is_newcomer(&self, rule: &Rule, observed: &Observed) -> Option<bool> {
-        let own = Period::around(self.parts_of(rule).filter_map(Part::period))?;
-        Some(own.began_in(self.period?) && observed.origin().is_compacted != Some(true))
-    }
-
-    /// Whether a rule still places keys with the partition count of today.
-    pub(crate) fn is_up_to_date(&self, rule: &Rule) -> bool {
-        self.parts_of(rule).any(|part| part.count == self.count && self.end_of_part(part).is_none())
+        current.filter(follows_another).any(|part| !part.is_thinned_out(observed))
     }
 
     /// Returns when records were placed with more partitions than this part's.
@@ -197,10 +208,23 @@ impl Identification {
         self.parts.iter().find(|old| self.is_stale(old))
     }
 
-    pub(super) fn is_stale(&self, old: &Part) -> bool {
+    fn is_stale(&self, old: &Part) -> bool {
         old.period().zip(self.period_after(old)).is_some_and(|(own, newer)| {
             own.last.saturating_sub(newer.first) > LONGEST_REFRESH && !self.is_before_in_log(old)
         })
+    }
+
+    /// Whether times or offsets show that each smaller partition count was in use before the greater ones.
+    pub(crate) fn is_growth_shown(&self) -> bool {
+        let is_earlier = |old: &Part| {
+            let periods = old.period().zip(self.period_after(old));
+            self.came_before_others(old)
+                || self.is_before_in_log(old)
+                || periods.is_some_and(|(own, newer)| own.last < newer.first)
+        };
+        let greatest = self.parts.iter().map(|part| part.count).max();
+        !self.is_growth_doubtful
+            && self.parts.iter().filter(|it| Some(it.count) < greatest).all(is_earlier)
     }
 
     /// Whether the offsets show that a count was only used before the next one. A backfill has old times.
@@ -211,4 +235,26 @@ impl Identification {
             .filter_map(|bound| Some(bound.last_before?.offset? < bound.first_after?.offset?));
         in_order.reduce(|one, other| one && other) == Some(true)
     }
+}
+
+/// Returns when a part's pairs were written. Up to `by_chance` of them may be another producer's, and would
+/// hide that the part has stopped. So its newest pairs are left out, if they are far more sparse than the others.
+fn activity_without_coincidences(mut pairs: Vec<&Pair<'_>>, by_chance: usize) -> Option<Activity> {
+    let activity = |pairs: &[&Pair<'_>]| {
+        Activity::from_records(pairs.iter().flat_map(|it| it.seen.iter().copied()))
+    };
+    let all = activity(&pairs)?;
+    if by_chance == 0 || pairs.len() < 2 * by_chance {
+        return Some(all);
+    }
+    pairs.sort_by_cached_key(|pair| pair.period().map(|period| period.last));
+    pairs.truncate(pairs.len() - by_chance);
+    let has_stopped = |certain: &Activity| {
+        // Leaving pairs out makes a gap, so the silence must be as many times longer.
+        let thinned =
+            Period { records: certain.period.records / by_chance as u64, ..certain.period };
+        let silence = all.period.last.saturating_sub(certain.period.last);
+        thinned.until_in(all.period).is_some() && silence / 2 > certain.longest_pause
+    };
+    activity(&pairs).filter(has_stopped).or(Some(all))
 }

@@ -1,25 +1,48 @@
-//! Which rules explain which records of a topic, and when. It does not judge: `health` does.
+//! Finds which rules explain which records of a topic, and when these records were written.
+//!
+//! A record does not name its producer. But its partition is a checksum of its key, so it can be compared
+//! with the partition that each known client would choose. There are three nouns:
+//!
+//! - A **pair** is a key on a partition. It is one observation, however many records it has.
+//! - A **hypothesis** is a rule, the bytes that it hashes and a partition count. It explains a pair if it
+//!   gives the key that partition. A wrong hypothesis still explains one pair in n, so each fit has a
+//!   chance of coincidence (`chance`, `coincidence`).
+//! - A **part** is the group of records that one hypothesis explains. A healthy topic has one part. A
+//!   second partitioner or an earlier partition count adds another, and the topic is then a mixture.
+//!
+//! [`infer`] tries the simplest explanation first:
+//!
+//! | explanation | where |
+//! |---|---|
+//! | one client's rule explains all pairs | this file, and `deciding` if several do |
+//! | a formula of the producer's own does | `by_hand`, `homemade_hash`, `key_part`, `mostly_by_part` |
+//! | several parts do | `split_up`, `few_keys` and `shares`; `rest` for a very large topic |
+//! | some records fit no part | `unexplained`, `heartbeat` |
+//! | no rule fits | `no_rule`, `tool` |
+//!
+//! Then `history`, `spans`, `change` and `upgrade` put the parts in order of time. The result is an
+//! [`Inference`]. Whether it shows harm is decided in `health`, and what to do in `advice`.
 
 mod by_hand;
 mod chance;
 mod change;
 mod coincidence;
 mod deciding;
-mod effect;
 mod few_keys;
 mod fit;
+mod heartbeat;
 mod history;
 mod homemade_hash;
 mod hypothesis;
-mod identification;
 mod key_part;
 mod mostly_by_part;
-mod period;
+mod names;
+mod no_rule;
 mod rest;
+mod result;
 mod shares;
 mod spans;
 mod split_up;
-mod strays;
 mod tool;
 mod unexplained;
 mod upgrade;
@@ -38,24 +61,24 @@ use self::coincidence::{is_coincidence, is_matched};
 pub use self::deciding::DecidingKey;
 pub(crate) use self::deciding::keys_that_part;
 use self::deciding::{deciding_keys, parting_count};
-pub(crate) use self::effect::{Effect, LeftBehind};
 pub use self::fit::Fit;
+pub(crate) use self::heartbeat::heartbeat_keys;
 use self::hypothesis::{Hypothesis, of_kafka, simple, windows_of};
-pub use self::identification::{CandidateRule, Identification, Part, SameRule, Verdict};
-pub(crate) use self::period::Period;
-pub(crate) use self::rest::to_identify;
+pub(crate) use self::names::rule_name;
+pub(crate) use self::rest::{infer_from_sample, to_identify};
+pub(crate) use self::result::Inference;
+pub use self::result::{CandidateRule, Part, SameRule, Verdict};
 pub use self::spans::{LogPosition, LogSpan};
 use self::split_up::{MAX_CHANCE_OF_A_PART, SCREENED, screened, split_up};
-pub(crate) use self::strays::{Strays, broadcast_keys};
 pub use self::tool::Tool;
-use self::unexplained::unexplained;
+pub(crate) use self::unexplained::Unexplained;
 pub use self::upgrade::Upgrade;
 use crate::clients::usage_of;
 use crate::digest::digest;
 use crate::forms::KeyLayout;
 use crate::key::HashedForm;
 use crate::limits::{LONGEST_HASHED_KEY, MOST_HASHED_BYTES};
-use crate::observed::{Observed, Seen};
+use crate::observed::{Observed, Period, Seen};
 use crate::records::LogEntry;
 
 /// The greatest chance of coincidence at which a fit is an answer.
@@ -64,25 +87,19 @@ pub const MAX_CHANCE: f64 = 0.01;
 /// in turn to nine partitions, one in 2,000 fits one of them.
 const MAX_CHANCE_OF_A_RARE_ONE: f64 = 1e-4;
 
-/// Finds the rules that explain on which partitions a topic's keys are. The sentence and the fixes stay
-/// empty.
-pub(crate) fn infer(observed: &Observed) -> Identification {
+/// Finds the rules that explain on which partitions a topic's keys are.
+pub(crate) fn infer(observed: &Observed) -> Inference {
     let all = Pair::all(observed);
     let pairs: Vec<&Pair<'_>> = all.iter().collect();
     let pairs_per_key: Vec<usize> =
         pairs.chunk_by(|one, other| one.key == other.key).map(<[_]>::len).collect();
-    let mut identified = Identification {
+    let mut inference = Inference {
         count: observed.count(),
         keys: pairs_per_key.len(),
         split_keys: pairs_per_key.iter().filter(|pairs| **pairs > 1).count(),
         verdict: Verdict::NoKeys,
-        sentence: String::new(),
         parts: Vec::new(),
         upgrade: None,
-        fixes: Vec::new(),
-        held_back: Vec::new(),
-        moved_keys: 0,
-        left_behind: None,
         unexplained_share: 0.0,
         labels: named(&labels(&pairs), observed),
         only_partition: only_partition(&pairs),
@@ -92,33 +109,32 @@ pub(crate) fn infer(observed: &Observed) -> Identification {
         by_hand: None,
         tool: None,
         is_sampled: observed.is_sampled(),
-        part_of: None,
+        partial_fit: None,
         mostly_by_part: None,
-        period: Period::around(pairs.iter().filter_map(|pair| pair.period())),
-        strays: Strays::default(),
+        time_frame: observed.time_frame(),
+        unexplained: Unexplained::default(),
         is_growth_doubtful: false,
     };
     if !pairs.is_empty() {
-        identified.explain(observed, &pairs);
+        inference.explain(observed, &pairs);
     }
     let has_rest =
-        observed.rest().is_some_and(|(rule, rest)| identified.add_rest(rule, rest, observed));
-    if identified.unexplained_share > 0.0 && !identified.parts.is_empty() {
+        observed.rest().is_some_and(|(rule, rest)| inference.add_rest(rule, rest, observed));
+    if inference.verdict == Verdict::Mixture {
         let rest = observed.rest().filter(|_| has_rest).map(|(_, rest)| Pair::all(rest));
-        identified.find_strays(rest.as_ref().unwrap_or(&all), &pairs, observed);
+        inference.add_times(&all, rest.as_ref().unwrap_or(&all), observed);
     }
-    spans::tell_times(&mut identified.parts, identified.strays.period);
-    if let Some(main) = identified.parts.first_mut().filter(|_| has_rest) {
+    if let Some(main) = inference.parts.first_mut().filter(|_| has_rest) {
         // A sample does not have its last records.
         (main.since, main.until) = (None, None);
     }
-    identified.upgrade = Upgrade::find(&identified.parts);
-    identified.tool = Tool::find(&identified, observed, &pairs);
-    identified.forget_doubtful_changes(observed);
-    identified
+    inference.upgrade = Upgrade::find(&inference.parts);
+    inference.tool = Tool::find(&inference, observed, &pairs);
+    inference.forget_doubtful_changes(observed);
+    inference
 }
 
-impl Identification {
+impl Inference {
     /// Finds what explains the pairs: one client, custom code or several clients.
     fn explain(&mut self, observed: &Observed, pairs: &[&Pair<'_>]) {
         let n = self.count;
@@ -210,7 +226,7 @@ impl Identification {
             let is_likely = |it: &Hypothesis| it.is_common() && it.count == self.count;
             if matches!(hypotheses.as_slice(), [it] if is_likely(it) && !is_matched(it, &screened(pairs)))
             {
-                self.part_of = self.parts.first().map(|part| (part.who(), part.share));
+                self.partial_fit = self.parts.first().map(|part| (part.who(), part.share));
             }
             self.parts.clear();
             self.unexplained_share = 1.0;
@@ -220,12 +236,12 @@ impl Identification {
             && let Some((both, chance)) = few_keys::two_producers(pairs, self.count)
         {
             self.parts = parts(both, pairs, self, observed);
-            (self.verdict, self.chance, self.part_of) = (Verdict::Mixture, chance, None);
+            (self.verdict, self.chance, self.partial_fit) = (Verdict::Mixture, chance, None);
             return;
         }
         self.verdict = match self.parts.as_slice() {
             [] => {
-                let (verdict, chance) = unexplained(observed, pairs, self.keys, self.count);
+                let (verdict, chance) = no_rule::verdict(observed, pairs, self.keys, self.count);
                 self.chance = chance;
                 verdict
             }
@@ -239,7 +255,7 @@ impl Identification {
             && let Some((by, share)) = mostly_by_part::find(pairs, self.count)
         {
             (self.verdict, self.mostly_by_part) = (Verdict::None, Some(by.name()));
-            self.part_of = Some((by.name().into(), share));
+            self.partial_fit = Some((by.name().into(), share));
         }
         self.by_hand = match (self.verdict, hypotheses.as_slice()) {
             (_, [client]) if client.form.is_kafkas() => None,
@@ -250,7 +266,7 @@ impl Identification {
     }
 
     /// Returns the form of Kafka's own topics that the biggest part has.
-    pub fn kafkas_form(&self) -> Option<HashedForm> {
+    pub(crate) fn kafkas_form(&self) -> Option<HashedForm> {
         let part = self.parts.first()?;
         let of_rule = part.candidates.first().and_then(|first| windows_of(first.rule));
         of_rule.or(Some(part.form)).filter(|form| form.is_kafkas())
@@ -301,7 +317,7 @@ struct Pair<'a> {
 
 impl<'a> Pair<'a> {
     fn period(&self) -> Option<Period> {
-        Period::of(self.seen.iter().copied())
+        Period::from_records(self.seen.iter().copied())
     }
 
     fn all(observed: &'a Observed) -> Vec<Self> {
@@ -402,13 +418,13 @@ fn agree(found: &mut [Found]) {
 fn parts(
     mut found: Vec<Found>,
     pairs: &[&Pair<'_>],
-    identified: &mut Identification,
+    inference: &mut Inference,
     observed: &Observed,
 ) -> Vec<Part> {
     agree(&mut found);
     let hypotheses: Vec<Hypothesis> = found.iter().map(|found| found.hypothesis).collect();
     let fits = shares::Fits::new(&hypotheses, pairs);
-    let shared = fits.shared(pairs, identified.count);
+    let shared = fits.shared(pairs, inference.count);
     let all = records(pairs).max(1) as f64;
     let mut parts: Vec<Part> = Vec::new();
     for (i, Found { hypothesis, candidates }) in found.into_iter().enumerate() {
@@ -423,7 +439,7 @@ fn parts(
             share: records / all,
             since: None,
             until: None,
-            end: None,
+            activity: None,
             labels: named(&of_part.labels, observed),
             spans: spans::spans(&fits.alone(i, pairs)),
         });
@@ -431,8 +447,8 @@ fn parts(
     let rest = shared.last().map_or(0.0, |rest| rest.records);
     // What the whole numbers of the parts leave, so that all shares together are 1.
     let left = all - parts.iter().map(|part| part.records as f64).sum::<f64>();
-    identified.unexplained_share = if rest > 0.0 && left > 0.0 { left } else { rest } / all;
-    identified.changes = change::changes(&hypotheses, &fits, pairs, identified.count);
+    inference.unexplained_share = if rest > 0.0 && left > 0.0 { left } else { rest } / all;
+    inference.changes = change::changes(&hypotheses, &fits, pairs, inference.count);
     parts.sort_by_key(|part| Reverse(part.records));
     parts
 }

@@ -2,7 +2,8 @@
 
 use copartition::{PartitionCount, Rule};
 
-use super::{HashedForm, Identification, Verdict, infer};
+use super::{HashedForm, Inference, Verdict, infer};
+use crate::limits::IDENTIFIED_KEY_MEMORY;
 use crate::observed::Observed;
 
 /// With more, the sample shows them too, and tells better how many there are.
@@ -14,6 +15,14 @@ pub(crate) fn to_identify(count: PartitionCount, key_memory: usize) -> Observed 
     Observed::within(count, Observed::MOST_IDENTIFIED_KEYS, key_memory).with_rest(main_rule)
 }
 
+/// Infers from no more keys than [`to_identify`] keeps, since all keys of a large topic would take long.
+pub(crate) fn infer_from_sample(observed: &Observed) -> Inference {
+    match observed.key_count() {
+        ..=Observed::MOST_IDENTIFIED_KEYS => infer(observed),
+        _ => infer(&observed.copy_into(to_identify(observed.count(), IDENTIFIED_KEY_MEMORY))),
+    }
+}
+
 /// The rule that placed most keys, and which of their bytes it hashed.
 fn main_rule(observed: &Observed) -> Option<(&'static Rule, HashedForm)> {
     let found = infer(observed);
@@ -23,7 +32,7 @@ fn main_rule(observed: &Observed) -> Option<(&'static Rule, HashedForm)> {
     main.candidates.first().filter(|_| is_most).map(|candidate| (candidate.rule, main.form))
 }
 
-impl Identification {
+impl Inference {
     /// Adds the records that are not where `rule` puts them, if that explains most others. Returns whether
     /// it did.
     pub(super) fn add_rest(&mut self, rule: &Rule, rest: &Observed, observed: &Observed) -> bool {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::{Pair, Part, Period};
+use super::Pair;
 use crate::records::LogEntry;
 
 /// Where a part's records are on one partition.
@@ -61,15 +61,4 @@ pub(super) fn spans(pairs: &[&Pair<'_>]) -> Vec<LogSpan> {
         }
     }
     spans.into_values().collect()
-}
-
-/// Finds the parts that began after the others, or stopped before them.
-pub(super) fn tell_times(parts: &mut [Part], strays: Option<Period>) {
-    let Some(all) = Period::around(parts.iter().filter_map(Part::period).chain(strays)) else {
-        return;
-    };
-    for part in parts {
-        let Some(own) = part.period() else { continue };
-        (part.since, part.until) = (own.since_in(all), own.until_in(all));
-    }
 }

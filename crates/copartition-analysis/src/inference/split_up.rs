@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use copartition::PartitionCount;
 
 use super::coincidence::is_matched;
-use super::hypothesis::{Hypothesis, ranked};
+use super::hypothesis::{Hypothesis, ranked, simple};
 use super::{
     Found, HashedForm, MAX_CHANCE, MAX_CHANCE_OF_A_RARE_ONE, Pair, candidates, chance, explains,
 };
@@ -63,6 +63,7 @@ pub(super) fn split_up(pairs: &[&Pair<'_>], n: PartitionCount, chance: &mut f64)
         let candidates = candidates(&fits, &of_part, best.count);
         found.push(Found { hypothesis: best, candidates });
     }
+    prefer_common(&mut found, pairs);
     while let Some(next) = other_count(&found, &rest, &counts).filter(|_| found.len() < MOST_PARTS)
     {
         rest.retain(|pair| !explains(&next.hypothesis, pair));
@@ -72,6 +73,26 @@ pub(super) fn split_up(pairs: &[&Pair<'_>], n: PartitionCount, chance: &mut f64)
         found.retain(|found| !found.hypothesis.follows_digits());
     }
     found
+}
+
+/// Replaces a rare rule by a common one that explains all of its own pairs. The rare one came first only
+/// because it also fits some pairs of another part by chance.
+fn prefer_common(found: &mut [Found], pairs: &[&Pair<'_>]) {
+    for place in 0..found.len() {
+        let all: Vec<Hypothesis> = found.iter().map(|it| it.hypothesis).collect();
+        let Some(rare) = found.get_mut(place).filter(|it| !it.hypothesis.is_common()) else {
+            continue;
+        };
+        let is_own = |pair: &&Pair<'_>| {
+            all.iter().enumerate().all(|(at, it)| explains(it, pair) == (at == place))
+        };
+        let own: Vec<&Pair<'_>> = pairs.iter().copied().filter(is_own).collect();
+        let mut fits = simple(&own, rare.hypothesis.count);
+        fits.retain(|it| own.iter().all(|pair| explains(it, pair)));
+        if let Some(&hypothesis) = fits.first().filter(|it| it.is_common() && !own.is_empty()) {
+            *rare = Found { hypothesis, candidates: candidates(&fits, &own, hypothesis.count) };
+        }
+    }
 }
 
 /// Finds a common client of the parts again, with another partition count. These are few hypotheses, so

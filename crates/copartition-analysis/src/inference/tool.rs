@@ -6,7 +6,7 @@ use copartition::{PartitionCount, Partitioner, Placement, client_rows};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Identification, MAX_CHANCE, Pair, Verdict};
+use super::{Inference, MAX_CHANCE, Pair, Verdict};
 use crate::key::{RuleInput, ToolKey, what_is_hashed};
 use crate::observed::Observed;
 
@@ -56,7 +56,7 @@ const ASKED_KEYS: usize = 64;
 impl Tool {
     /// Looks for the tool if no rule over the keys explains the topic.
     pub(super) fn find(
-        found: &Identification,
+        found: &Inference,
         observed: &Observed,
         pairs: &[&Pair<'_>],
     ) -> Option<Self> {
@@ -94,7 +94,7 @@ impl Tool {
     }
 
     /// Returns the answer in one sentence, given that of the keys alone.
-    pub(crate) fn told(&self, found: &Identification, of_keys: &str) -> String {
+    pub(crate) fn describe(&self, found: &Inference, of_keys: &str) -> String {
         let (client, hashed) = (self.client, self.hashed());
         if let Some(name) = self.partitioner {
             return format!("placed like {name}, which hashes {hashed}, not the record's key");
@@ -110,7 +110,7 @@ impl Tool {
     }
 }
 
-impl Identification {
+impl Inference {
     /// Whether a tool may have hashed something that the keys do not show. Split keys are a fault
     /// whichever tool wrote them.
     pub(crate) fn is_hidden_by_a_tool(&self) -> bool {

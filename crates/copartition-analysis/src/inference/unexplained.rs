@@ -1,60 +1,62 @@
-//! What can be said about a topic if no rule explains any part of it.
+//! The records that no part of a mixture explains.
 
-use copartition::PartitionCount;
-use hashbrown::HashMap;
+use std::collections::HashSet;
 
-use super::{MAX_CHANCE_OF_A_PART, Pair, Verdict, keys_for_halves, only_partition, records};
-use crate::observed::Observed;
+use copartition::{PartitionCount, Rule};
 
-/// The least share of records that are in turn with round robin: a few are sent again.
-const IN_TURN: f64 = 0.9;
-/// One or two keys on two partitions may have been moved by hand.
-const LEAST_SPLIT: usize = 3;
-/// If keys are ignored, at least this share of the keys with two records is on two partitions. With 2
-/// partitions it is one half on average.
-const SPLIT_SHARE: f64 = 0.4;
-/// If keys are ignored, they reach at least this share of the further partitions that chance gives them.
-const REACHED_SHARE: f64 = 0.7;
+use super::hypothesis::{Hypothesis, simple};
+use super::{MAX_CHANCE, Pair, chance, explains, heartbeat, only_partition};
+use crate::observed::{Activity, Observed, Period, Seen};
 
-/// Returns the verdict if no rule explains anything, and the chance of coincidence.
-pub(super) fn unexplained(
-    observed: &Observed,
-    pairs: &[&Pair<'_>],
-    keys: usize,
-    n: PartitionCount,
-) -> (Verdict, f64) {
-    let by_accident = |following: f64| f64::from(n.get()).powf(-following);
-    let all_on_one = by_accident(keys.saturating_sub(1) as f64);
-    if only_partition(pairs).is_some() && all_on_one <= MAX_CHANCE_OF_A_PART {
-        return (Verdict::Constant, all_on_one);
-    }
-    let in_turn = observed.in_turn_share();
-    let all_in_turn = by_accident(in_turn * observed.records() as f64);
-    if in_turn > IN_TURN && all_in_turn <= MAX_CHANCE_OF_A_PART {
-        return (Verdict::RoundRobin, 0.0);
-    }
-    let (mut repeated, mut split) = (0, 0);
-    for of_key in pairs.chunk_by(|one, other| one.key == other.key) {
-        repeated += usize::from(records(of_key) > 1);
-        split += usize::from(of_key.len() > 1);
-    }
-    let ignored = split >= LEAST_SPLIT && split as f64 >= repeated as f64 * SPLIT_SHARE;
-    // With too few keys to name them, two or three partitioners also split most keys.
-    let may_be_rules = (keys as u64) < keys_for_halves(n) && stay_on_few_partitions(pairs, keys);
-    (if ignored && !may_be_rules { Verdict::KeysIgnored } else { Verdict::None }, 0.0)
+/// What the records that no part explains have in common.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Unexplained {
+    pub(crate) keys: usize,
+    /// The partition that all of them are on, if that is no coincidence.
+    pub(crate) partition: Option<u32>,
+    /// Whether they are all on one partition of a sample that has too few other partitions of their time.
+    pub(crate) is_one_stretch: bool,
+    /// Whether each of their keys is on every partition about equally.
+    pub(crate) are_heartbeats: bool,
+    /// A common rule that fits all of them, although they are too few to be a part.
+    pub(crate) probable_rule: Option<&'static Rule>,
+    pub(crate) activity: Option<Activity>,
 }
 
-/// Whether keys are on fewer partitions than if each record went to any of the partitions in use.
-fn stay_on_few_partitions(pairs: &[&Pair<'_>], keys: usize) -> bool {
-    let mut shares: HashMap<u32, f64> = HashMap::new();
-    let all = records(pairs) as f64;
-    for pair in pairs {
-        *shares.entry(pair.partition).or_default() += pair.records as f64 / all;
+impl Unexplained {
+    pub(super) fn from_pairs(pairs: &[&Pair<'_>], observed: &Observed) -> Self {
+        let activity =
+            Activity::from_records(pairs.iter().flat_map(|pair| pair.seen.iter().copied()));
+        let by_accident = f64::from(observed.count().get()).powf(1.0 - pairs.len() as f64);
+        let partition = only_partition(pairs).filter(|_| by_accident <= MAX_CHANCE);
+        let is_one_stretch = partition.is_some()
+            && observed.origin().is_partial
+            && !activity.is_some_and(|it| were_most_partitions_read(it.period, observed));
+        Self {
+            keys: pairs.chunk_by(|one, other| one.key == other.key).count(),
+            partition: partition.filter(|_| !is_one_stretch),
+            is_one_stretch,
+            are_heartbeats: heartbeat::among(pairs, observed).is_some(),
+            probable_rule: probable_rule(pairs, observed.count()).filter(|_| partition.is_none()),
+            activity,
+        }
     }
-    let reached = |of_key: &[&Pair<'_>]| {
-        let records = records(of_key) as f64;
-        shares.values().map(|share| 1.0 - (1.0 - share).max(0.0).powf(records)).sum::<f64>()
+}
+
+/// Any producer seems to write one partition, if only that partition was read at its time.
+fn were_most_partitions_read(period: Period, observed: &Observed) -> bool {
+    let is_in_period = |seen: &&Seen| {
+        let mut times = [seen.first(), seen.last()].into_iter().filter_map(|it| it.timestamp);
+        times.any(|time| (period.first..=period.last).contains(&time))
     };
-    let by_chance: f64 = pairs.chunk_by(|one, other| one.key == other.key).map(reached).sum();
-    ((pairs.len() - keys) as f64) < REACHED_SHARE * (by_chance - keys as f64)
+    let seen = observed.unsorted_keys().flat_map(|(_, seen)| seen);
+    let read: HashSet<u32> = seen.filter(is_in_period).map(|seen| seen.partition).collect();
+    read.len() * 2 > observed.count().get() as usize
+}
+
+/// Only the few common rules are tried, so that fewer keys are evidence than for a part.
+fn probable_rule(pairs: &[&Pair<'_>], n: PartitionCount) -> Option<&'static Rule> {
+    let common: Vec<_> = simple(pairs, n).into_iter().filter(Hypothesis::is_common).collect();
+    let fit = common.iter().find(|it| pairs.iter().all(|pair| explains(it, pair)))?;
+    (chance::of_inputs(common.len(), fit.inputs(pairs), n) <= MAX_CHANCE).then_some(fit.rule)
 }

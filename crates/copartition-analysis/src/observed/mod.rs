@@ -1,11 +1,15 @@
 //! What is kept of a topic's records: for each key, where and when it was seen. It is bounded, and
 //! the parts that several threads have read can be merged.
 
+mod activity;
 mod origin;
+mod period;
 mod seen;
 
+pub(crate) use activity::{Activity, ActivityLog, TimeFrame};
 pub(crate) use origin::DeadLetterSign;
 pub use origin::SOURCE_PARTITION_HEADERS;
+pub(crate) use period::{MINUTE, Period};
 pub(crate) use seen::On;
 pub use seen::Seen;
 
@@ -37,6 +41,8 @@ pub struct Observed {
     null_key_records: u64,
     null_keys_on: On,
     empty_keys_on: On,
+    /// When the records with a null key or an empty one were written.
+    keyless_period: Option<Period>,
     /// Empty for a topic of more than [`MOST_COUNTED_PARTITIONS`].
     partition_records: Vec<u64>,
     /// How many records are on the partition after that of the record before them, and the last
@@ -109,6 +115,7 @@ impl Observed {
             null_key_records: 0,
             null_keys_on: On::Nothing,
             empty_keys_on: On::Nothing,
+            keyless_period: None,
             partition_records: Vec::new(),
             in_turn_records: 0,
             last_partition: None,
@@ -142,8 +149,7 @@ impl Observed {
         for (key, places) in self.keys.iter().filter(|(key, _)| !key.is_empty()) {
             let partition = form.partition(rule, key, self.count);
             for seen in places.seen.iter().filter(|seen| Some(seen.partition) != partition) {
-                rest.add_key(Some(key), seen.partition, seen.records, seen.first());
-                rest.add_key(Some(key), seen.partition, 0, seen.last());
+                rest.add_seen(key, seen);
             }
         }
         self.rest = Rest::Of(rule, form, Box::new(rest));
@@ -178,8 +184,17 @@ impl Observed {
             }
         }
         self.take_name(source);
-        self.origin.is_compacted = source.is_compacted().or(self.origin.is_compacted);
+        self.take_cleanup_policy(source);
         Ok(())
+    }
+
+    pub(crate) fn take_cleanup_policy(&mut self, source: &dyn Source) {
+        self.origin.is_compacted = source.is_compacted().or(self.origin.is_compacted);
+    }
+
+    /// Counts the records that keep their source's partition, for a batch whose keys are added one by one.
+    pub(crate) fn count_dead_letters(&mut self, batch: &Batch) {
+        self.origin.count(batch, self.count);
     }
 
     /// Takes the name of a source's topic, after some of its records were read.
@@ -203,9 +218,10 @@ impl Observed {
         }
     }
 
-    /// Says that only some stretches of the log were added.
-    pub(crate) const fn set_partial(&mut self) {
+    /// Says that only some stretches of the log were added, perhaps without its end.
+    pub(crate) const fn set_partial(&mut self, lacks_newest: bool) {
         self.origin.is_partial = true;
+        self.origin.lacks_newest = lacks_newest;
     }
 
     pub(crate) const fn origin(&self) -> &Origin {
@@ -217,8 +233,7 @@ impl Observed {
         let mut other = Self::within(self.count, usize::MAX, PARTS_MEMORY);
         for (key, seen) in self.unsorted_keys() {
             for seen in seen {
-                other.add_key(Some(part(key)), seen.partition, seen.records, seen.first());
-                other.add_key(Some(part(key)), seen.partition, 0, seen.last());
+                other.add_seen(part(key), seen);
             }
         }
         Self {
@@ -282,6 +297,10 @@ impl Observed {
             |last: u32| partition == if last + 1 == self.count.get() { 0 } else { last + 1 };
         self.in_turn_records += u64::from(self.last_partition.is_some_and(in_turn));
         self.last_partition = Some(partition);
+        if let Some(time) = log.timestamp.filter(|_| key.is_none_or(<[u8]>::is_empty)) {
+            let added = Period { first: time, last: time, records };
+            self.keyless_period = Period::around(self.keyless_period.into_iter().chain([added]));
+        }
         let Some(key) = key else {
             self.null_key_records = self.null_key_records.saturating_add(records);
             self.null_keys_on.add(partition);
@@ -305,6 +324,38 @@ impl Observed {
                 }
             }
         }
+    }
+
+    /// Adds the records of a key that another [`Observed`] has collected.
+    pub(crate) fn add_seen(&mut self, key: &[u8], seen: &Seen) {
+        self.add_key(Some(key), seen.partition, seen.records, seen.first());
+        self.add_key(Some(key), seen.partition, 0, seen.last());
+    }
+
+    /// Adds all keys to an empty [`Observed`] that may keep fewer of them, and returns that one.
+    pub(crate) fn copy_into(&self, empty: Self) -> Self {
+        let mut copy = Self { origin: self.origin.clone(), is_sample: self.is_sampled(), ..empty };
+        for (key, seen) in self.unsorted_keys() {
+            seen.iter().for_each(|seen| copy.add_seen(key, seen));
+        }
+        copy
+    }
+
+    /// Returns the keys that were kept, without the empty one: clients that agree on all other keys
+    /// differ for it.
+    pub(crate) fn nonempty_keys(&self) -> impl Iterator<Item = (&[u8], &[Seen])> {
+        self.unsorted_keys().filter(|(key, _)| !key.is_empty())
+    }
+
+    pub(crate) const fn keyless_period(&self) -> Option<Period> {
+        self.keyless_period
+    }
+
+    /// Returns the time that the records with a key cover; `None` if they have no timestamps.
+    pub(crate) fn time_frame(&self) -> Option<TimeFrame> {
+        let period = Period::from_records(self.nonempty_keys().flat_map(|(_, seen)| seen))?;
+        let Origin { is_partial, lacks_newest, .. } = self.origin;
+        Some(TimeFrame { period, is_partial, lacks_newest })
     }
 
     /// Returns the topic's partition count.

@@ -15,6 +15,8 @@ pub(crate) struct Origin {
     pub(crate) is_compacted: Option<bool>,
     /// Whether a source returned only some stretches of the log.
     pub(crate) is_partial: bool,
+    /// Whether the end of the log is not among these stretches.
+    pub(crate) lacks_newest: bool,
     dead_letters: DeadLetters,
     pub(crate) first_values: Vec<Vec<u8>>,
 }

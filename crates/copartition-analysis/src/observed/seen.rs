@@ -1,6 +1,7 @@
 use std::num::NonZeroI64;
 use std::ops::Deref;
 
+use super::period::MINUTE;
 use crate::records::LogEntry;
 
 /// The records of one key on one partition, with one label.
@@ -17,6 +18,8 @@ pub struct Seen {
     first: Position,
     last: Position,
     last_is_tombstone: Option<bool>,
+    /// The longest time between two of the records, rounded up. Minutes fit into the struct's padding.
+    pause_minutes: u16,
 }
 
 /// An offset and a timestamp. The smallest number, which no record has, stands for none.
@@ -25,7 +28,15 @@ type Position = [Option<NonZeroI64>; 2];
 impl Seen {
     pub(crate) fn new(partition: u32, records: u64, log: LogEntry) -> Self {
         let (first, last) = (position(log), position(log));
-        Self { partition, label: log.label, records, first, last, last_is_tombstone: log.tombstone }
+        Self {
+            partition,
+            label: log.label,
+            records,
+            first,
+            last,
+            last_is_tombstone: log.tombstone,
+            pause_minutes: 0,
+        }
     }
 
     /// Returns the offset and the time of the first record in the log, as far as the input has them.
@@ -43,6 +54,20 @@ impl Seen {
         all.iter().any(|seen| all.first().is_some_and(|first| first.partition != seen.partition))
     }
 
+    /// Returns the records of a key with one entry per partition, whatever their labels.
+    pub(crate) fn by_partition(all: &[Self]) -> Vec<Self> {
+        let mut places = all.to_vec();
+        places.sort_by_key(|on| on.partition);
+        places.dedup_by(|next, on| {
+            let is_same = next.partition == on.partition;
+            if is_same {
+                on.merge(next);
+            }
+            is_same
+        });
+        places
+    }
+
     /// Adds more records of the same key and partition.
     pub(crate) fn merge(&mut self, other: &Self) {
         self.add(other.records, other.first());
@@ -53,10 +78,27 @@ impl Seen {
         self.records = self.records.saturating_add(records);
         // Without offsets and timestamps, the input counts as being in the log's order.
         if log.place() < self.first().place() {
+            self.add_pause(self.first(), log);
             self.first = position(log);
         }
         if log.place() >= self.last().place() {
+            self.add_pause(self.last(), log);
             (self.last, self.last_is_tombstone) = (position(log), log.tombstone);
+        }
+    }
+
+    /// Returns an upper bound for the longest time between two of the records, in milliseconds.
+    pub(super) fn longest_pause(&self) -> i64 {
+        match self.pause_minutes {
+            u16::MAX => i64::MAX,
+            minutes => i64::from(minutes) * MINUTE,
+        }
+    }
+
+    fn add_pause(&mut self, one: LogEntry, other: LogEntry) {
+        if let Some((one, other)) = one.timestamp.zip(other.timestamp) {
+            let minutes = one.abs_diff(other).div_ceil(MINUTE.unsigned_abs());
+            self.pause_minutes = self.pause_minutes.max(minutes.try_into().unwrap_or(u16::MAX));
         }
     }
 

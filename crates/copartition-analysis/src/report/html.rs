@@ -31,10 +31,10 @@ pub(super) fn folded(report: &Report) -> String {
     let (first, details) =
         report.blocks.split_at(report.details_from.unwrap_or(report.blocks.len()));
     let mut folded = format!("<div class=\"copartition\">\n{}", verdict(report));
-    folded.extend(first.iter().map(written));
+    folded.extend(first.iter().map(|block| written(block, &report.input)));
     if !details.is_empty() {
         folded += "<details>\n<summary>Details</summary>\n";
-        folded.extend(details.iter().map(written));
+        folded.extend(details.iter().map(|block| written(block, &report.input)));
         folded += "</details>\n";
     }
     folded + "</div>\n"
@@ -48,7 +48,7 @@ fn verdict(report: &Report) -> String {
 fn body(report: &Report) -> String {
     let title = escaped(&report.title);
     let mut body = format!("<div class=\"copartition\">\n<h1>{title}</h1>\n{}", verdict(report));
-    body.extend(report.blocks.iter().map(written));
+    body.extend(report.blocks.iter().map(|block| written(block, &report.input)));
     if !report.next.is_empty() {
         body += "<h2>Next</h2>\n";
         for (what, command) in &report.next {
@@ -74,13 +74,25 @@ fn class(mood: Mood) -> &'static str {
     }
 }
 
-fn written(block: &Block) -> String {
+fn written(block: &Block, input: &str) -> String {
     match block {
         Block::Heading(text) => format!("<h2>{}</h2>\n", escaped(text)),
         Block::Subheading(text) => format!("<h3>{}</h3>\n", escaped(text)),
         Block::Text(text) => format!("<p>{}</p>\n", escaped(text)),
         Block::List(items) => format!("<ul>\n{}</ul>\n", list_items(items)),
-        Block::Steps(steps) => format!("<ol>\n{}</ol>\n", list_items(steps)),
+        Block::Instructions(steps) => {
+            let items = steps.iter().map(|step| {
+                let lines =
+                    step.lines.iter().cloned().chain(step.command.iter().map(|it| it.line(input)));
+                let lines = lines.reduce(|one, other| format!("{one}\n{other}"));
+                format!(
+                    "<li>{}{}</li>\n",
+                    escaped(&step.text),
+                    lines.as_deref().map(code).unwrap_or_default()
+                )
+            });
+            format!("<ol>\n{}</ol>\n", items.collect::<String>())
+        }
         Block::Facts(facts) => {
             let facts = facts.iter().map(|(name, value)| {
                 format!("<dt>{}</dt><dd>{}</dd>\n", escaped(name), escaped(value))
@@ -135,7 +147,9 @@ fn written_table(table: &Table) -> String {
     for column in &table.columns {
         let (class, name) = match column {
             TableColumn::Number(name) => (" class=\"number\"", name),
-            TableColumn::Text(name) | TableColumn::Key(name) => ("", name),
+            TableColumn::Text(name) | TableColumn::Name(name) | TableColumn::Key(name) => {
+                ("", name)
+            }
         };
         text += &format!("<th scope=\"col\"{class}>{}</th>", escaped(name));
     }
@@ -161,6 +175,7 @@ fn written_table(table: &Table) -> String {
                         TableColumn::Number(_) => " class=\"number\"",
                         TableColumn::Text(_) if is_time(cell) => " class=\"time\"",
                         TableColumn::Text(_) => "",
+                        TableColumn::Name(_) => " class=\"topic\"",
                         TableColumn::Key(_) => " class=\"key\"",
                     };
                     text += &format!("<td{class}>{}</td>", escaped(cell));

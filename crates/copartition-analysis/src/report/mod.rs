@@ -7,9 +7,11 @@
 mod drawing;
 mod escaped;
 mod html;
+mod instruction;
 mod shell_word;
 mod text;
 
+pub(crate) use self::instruction::{Command, Instruction};
 pub use self::shell_word::{quoted, quoted_option, quoted_path};
 pub use self::text::Screen;
 use crate::arguments::time_text;
@@ -271,7 +273,7 @@ pub(crate) enum Block {
     Text(String),
     List(Vec<String>),
     /// What to do, in this order.
-    Steps(Vec<String>),
+    Instructions(Vec<Instruction>),
     /// Names and values.
     Facts(Vec<(String, String)>),
     Findings(Vec<Finding>),
@@ -358,6 +360,8 @@ pub(crate) enum TableColumn {
     /// Aligned to the right.
     Number(String),
     Text(String),
+    /// The name of a topic. A terminal shortens it, so that each row stays one line.
+    Name(String),
     /// Printed as code; may be broken anywhere.
     Key(String),
 }
@@ -466,6 +470,14 @@ pub(crate) fn time(milliseconds: Option<i64>) -> String {
 pub(crate) fn minute(milliseconds: i64) -> String {
     let time = time(Some(milliseconds));
     time.rsplit_once(':').map_or(time.as_str(), |(minute, _)| minute).into()
+}
+
+/// A length of time in one unit, rounded: `7 hours`.
+pub(crate) fn duration(milliseconds: i64) -> String {
+    let units = [("days", 86_400_000), ("hours", 3_600_000), ("min", 60_000), ("s", 1000)];
+    let (name, unit) =
+        units.into_iter().find(|(_, unit)| milliseconds >= 2 * unit).unwrap_or(("ms", 1));
+    format!("{} {name}", milliseconds.saturating_add(unit / 2) / unit)
 }
 
 pub(crate) fn number(number: Option<i64>) -> String {

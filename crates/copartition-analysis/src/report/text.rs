@@ -44,7 +44,7 @@ pub(super) fn text(report: &Report, screen: Screen) -> String {
         if !std::mem::replace(&mut is_behind_heading, is_heading) {
             text.out.push('\n');
         }
-        text.block(block);
+        text.block(block, &report.input);
     }
     if !report.next.is_empty() {
         text.out.push('\n');
@@ -59,13 +59,20 @@ struct Text {
 }
 
 impl Text {
-    fn block(&mut self, block: &Block) {
+    fn block(&mut self, block: &Block, input: &str) {
         match block {
             Block::Heading(text) | Block::Subheading(text) => self.bold(text),
             Block::Text(text) => self.wrapped("", text),
             Block::List(items) => items.iter().for_each(|item| self.wrapped("- ", item)),
-            Block::Steps(steps) => {
-                steps.iter().zip(1..).for_each(|(step, i)| self.wrapped(&format!("{i}. "), step));
+            Block::Instructions(steps) => {
+                for (step, number) in steps.iter().zip(1..) {
+                    self.wrapped(&format!("{number}. "), &step.text);
+                    step.lines.iter().for_each(|line| self.wrapped("     ", line));
+                    // A wrapped command could not be pasted.
+                    step.command
+                        .iter()
+                        .for_each(|it| self.line(&format!("     {}", it.line(input))));
+                }
             }
             Block::Facts(facts) => self.facts(facts),
             Block::Findings(findings) => self.findings(findings),
@@ -201,10 +208,18 @@ impl Text {
                 *width = (*width).max(columns(&visible(cell)));
             }
         }
+        let excess = (widths.iter().sum::<usize>() + GAP * widths.len())
+            .saturating_sub(self.screen.width + GAP);
+        if let (Some(TableColumn::Name(_)), Some(width)) =
+            (table.columns.first(), widths.first_mut())
+        {
+            *width = width.saturating_sub(excess).max(LEAST_TEXT).min(*width);
+        }
         let aligned = |cells: &mut dyn Iterator<Item = String>| {
             let cells = cells.zip(&table.columns).zip(&widths);
             let cells = cells.map(|((cell, column), width)| match column {
                 TableColumn::Number(_) => right(&cell, *width),
+                TableColumn::Name(_) => left(&without_middle(&cell, *width), *width),
                 TableColumn::Text(_) | TableColumn::Key(_) => left(&cell, *width),
             });
             cells.collect::<Vec<_>>().join("  ")
@@ -290,7 +305,7 @@ impl Text {
 impl TableColumn {
     fn name(&self) -> &str {
         match self {
-            Self::Number(name) | Self::Text(name) | Self::Key(name) => name,
+            Self::Number(name) | Self::Text(name) | Self::Name(name) | Self::Key(name) => name,
         }
     }
 }
@@ -298,6 +313,16 @@ impl TableColumn {
 /// How many columns of a terminal text takes: a character of Chinese or Japanese takes two.
 fn columns(text: &str) -> usize {
     UnicodeWidthStr::width(text)
+}
+
+/// Shortens a name in its middle, since related names often differ only at one end.
+fn without_middle(name: &str, width: usize) -> String {
+    let length = name.chars().count();
+    if length <= width {
+        return name.into();
+    }
+    let (start, end) = (width.saturating_sub(1) / 2, width / 2);
+    name.chars().take(start).chain(['…']).chain(name.chars().skip(length - end)).collect()
 }
 
 fn left(text: &str, width: usize) -> String {

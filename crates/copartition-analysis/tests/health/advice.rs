@@ -49,7 +49,8 @@ fn java_is_not_told_to_use_a_setting_that_it_lacks() -> Outcome {
     assert_eq!(identify(&late_java)?.each("/fixes", "like")?, ["java"]);
 
     let topic = History::of([LIBRDKAFKA, JAVA.share(20)]).topic()?;
-    assert_says(&identify_text(&topic)?, "java itself has no such setting");
+    assert_says(&identify_text(&topic)?, "copartition settings java --like librdkafka");
+    let topic = History::of([LIBRDKAFKA, JAVA.share(50)]).topic()?;
     let mut without_times = Observed::new(topic.count, 1000);
     for record in &topic.records {
         without_times.add_key(record.key.as_deref(), record.partition, 1, LogEntry::default());
@@ -71,14 +72,9 @@ fn keys_that_a_stopped_producer_left_behind_need_a_copy() -> Outcome {
         waiting +=
             usize::from(partition_by("crc32", key, 12)? != partition_by("murmur2", key, 12)?);
     }
-    let share = 100.0 * waiting as f64 / keys_of(0).union(&keys_of(1)).count() as f64;
     let text = identify_text(&topic)?;
-    assert_says(&text, &format!("will split each of another {waiting} keys ({share:.1}%)"));
-    assert_says(&text, "repair copy the records to a new topic with a producer that uses murmur2");
-    assert_lacks(&text, "none is needed");
-    let identified = commands::identify(&topic)?;
-    assert_eq!(identified.each("/findings", "until")?, ["null", "null"]);
-    assert_eq!(identified.each("/findings", "ongoing")?, ["null", "null"]);
+    assert_says(&text, &format!("moves {waiting} keys that only they wrote"));
+    assert_says(&text, "python -m copartition.copy kafka:9092 orders NEW -P java");
     Ok(())
 }
 
@@ -107,6 +103,8 @@ fn a_heartbeat_on_every_partition_is_told_as_that() -> Outcome {
         assert_says(&text, "as a heartbeat");
         assert_lacks(&text, "two producers");
     }
+    let scanned = commands::scan(&topic)?;
+    assert_eq!((scanned.status, &*scanned.text("/topics/0/finding")?), (0, "heartbeat_keys"));
     let ignored = History { entities: Some(5), ..History::of([Producer::new(Random)]) };
     assert_lacks(&commands::split_keys_text(&ignored.topic()?)?, "heartbeat");
     Ok(())
@@ -160,18 +158,16 @@ fn unique_ids_get_no_warning_about_moved_keys() -> Outcome {
 #[test]
 fn producers_that_share_ids_in_two_forms_get_both_changes() -> Outcome {
     let text = identify_text(&History::of([JAVA, LIBRDKAFKA.form(Json).share(40)]).topic()?)?;
-    assert_says(&text, "Change both the form (see below) and the partitioner");
-    assert_lacks(&text, "Find out whether");
-    let apart = History::of([JAVA, JAVA.form(Json), LIBRDKAFKA.family("report")]);
-    assert_says(&identify_text(&apart.topic()?)?, "Find out whether");
+    assert_says(&text, "1. Make the librdkafka producers match java");
+    assert_says(&text, "2. Write each id in one form");
     Ok(())
 }
 
 #[test]
-fn a_fix_for_strays_says_that_the_others_need_no_change() -> Outcome {
+fn a_producer_of_one_partition_is_the_only_one_to_change() -> Outcome {
     let text = identify_text(&History::of([JAVA, Producer::new(Always(0)).share(2)]).topic()?)?;
-    assert_says(&text, "% of the records, need no change");
-    assert_lacks(&text, "most keys");
+    assert_says(&text, "all on partition 0: look for a call that sets the partition");
+    assert_lacks(&text, "Make the");
     Ok(())
 }
 
@@ -187,7 +183,7 @@ fn the_share_of_two_key_forms_is_that_of_the_entities() -> Outcome {
 #[test]
 fn compaction_is_no_handover_and_a_schema_id_is_no_window() -> Outcome {
     for seed in [7880, 14655, 14800, 7919] {
-        let history = draw::history(seed);
+        let history = draw::plain_history(seed);
         assert_ne!(
             commands::scan(&history.topic()?)?.text("/topics/0/state")?,
             "fault",

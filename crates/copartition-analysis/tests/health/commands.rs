@@ -1,11 +1,11 @@
-//! Runs the commands on a topic, and keeps only what a program can see of their answers.
+//! Runs the commands on a topic, and keeps what a program or a reader can see of their answers.
 
 use copartition::{PartitionCount, resolve};
 use copartition_analysis::records::Batch;
-use copartition_analysis::report::Screen;
+use copartition_analysis::report::{Report, Screen};
 use copartition_analysis::{
     Analysis, Answer, CompareOptions, IdentifyOptions, ScanOptions, Shown, SplitKeysOptions,
-    VerifyOptions, Watch, set_clock,
+    VerifyOptions, Watch, set_clock, settings,
 };
 use serde_json::{Value, json};
 
@@ -13,16 +13,21 @@ use crate::Outcome;
 use crate::history::{History, TODAY, start_of};
 use crate::topic::{Reader, Topic, fill};
 
-/// A command's exit status and JSON document.
+/// A command's exit status, JSON document and report.
 pub(crate) struct Output {
     pub(crate) status: u8,
     document: Value,
+    pub(crate) printed: String,
 }
 
 impl Output {
     fn of(answer: &impl Answer) -> Outcome<Self> {
         let status = answer.status().exit_code();
-        Ok(Self { status, document: serde_json::to_value(answer)? })
+        Ok(Self {
+            status,
+            document: serde_json::to_value(answer)?,
+            printed: printed(answer.report("orders", 1)),
+        })
     }
 
     /// Returns the member at a JSON pointer as text, without quotes.
@@ -73,26 +78,75 @@ pub(crate) fn identify(topic: &Topic) -> Outcome<Output> {
 
 /// Returns what `identify` prints, with one space between all words.
 pub(crate) fn identify_text(topic: &Topic) -> Outcome<String> {
-    let mut analysis = IdentifyOptions::default().start(topic.count)?;
-    analysis.add(&mut topic.reader())?;
-    Ok(printed(&analysis.finish()?, topic))
+    Ok(one_line(&identify(topic)?.printed))
 }
 
 pub(crate) fn split_keys_text(topic: &Topic) -> Outcome<String> {
-    let mut analysis = SplitKeysOptions::default().start(topic.count)?;
-    analysis.add(&mut topic.reader())?;
-    Ok(printed(&analysis.finish()?, topic))
+    Ok(one_line(&split_keys(topic)?.printed))
+}
+
+/// Runs `identify` with memory for only a sample of the keys.
+pub(crate) fn identify_sample(topic: &Topic) -> Outcome<Output> {
+    let options = IdentifyOptions { key_memory: Some(40_000), ..IdentifyOptions::default() };
+    ask(options.start(topic.count)?, topic)
+}
+
+/// Runs a command that a report has printed, on the topic that it names.
+pub(crate) fn run(line: &str, topic: &Topic) -> Outcome<Output> {
+    let words = shlex::split(line).ok_or("a quote is not closed")?;
+    let verify = |name, history: Option<&str>| {
+        let (partitioner, history) = (Some(resolve(name)?), history.map(Into::into));
+        ask(
+            VerifyOptions { partitioner, history, ..VerifyOptions::default() }
+                .start(topic.count)?,
+            topic,
+        )
+    };
+    match words.iter().map(String::as_str).collect::<Vec<_>>().as_slice() {
+        ["copartition", "settings", client, "--like", like] => {
+            Output::of(&settings(&client.replace("CLIENT", "librdkafka"), like)?)
+        }
+        ["copartition", command @ .., "-b", "kafka:9092", "-t", "orders" | "NEW"] => {
+            match command {
+                ["identify"] => identify(topic),
+                ["scan"] => scan(topic),
+                ["split-keys"] | ["split-keys", "--format", "csv"] => split_keys(topic),
+                ["verify", "-P", name] => verify(name, None),
+                ["verify", "-P", name, "--history", history] => verify(name, Some(history)),
+                _ => Err(format!("unknown options in {line}").into()),
+            }
+        }
+        _ => Err(format!("unknown command {line}").into()),
+    }
+}
+
+/// Returns the first finding of `watch -P auto` as it is printed, if it reads the whole topic at once.
+pub(crate) fn watch_text(topic: &Topic) -> Outcome<String> {
+    let watch = Watch::new(topic.name, resolve("java")?, topic.count, 10_000, &Shown::default());
+    let (mut watch, mut batch, mut findings) =
+        (watch.by_own_partitioner(), Batch::new(), Vec::new());
+    fill(&mut batch, &topic.records);
+    watch.add(&batch);
+    for now in [0, 60_000] {
+        watch.find_own();
+        findings.extend(watch.judge(topic.count, now));
+    }
+    Ok(findings.first().map(|finding| printed(finding.report())).unwrap_or_default())
 }
 
 pub(crate) fn scan_text(topic: &Topic) -> String {
     let mut scan = ScanOptions::default().start(1);
     scan.add(&mut topic.reader());
-    printed(&scan.finish(), topic)
+    one_line(&printed(scan.finish().report(topic.name, 10)))
 }
 
-fn printed(answer: &impl Answer, topic: &Topic) -> String {
-    let screen = Screen { width: 100, has_color: false, with_details: false };
-    let text = answer.report(topic.name, 10).text(screen);
+/// The screen is so wide that no sentence is wrapped.
+fn printed(report: Report) -> String {
+    let screen = Screen { width: 1000, has_color: false, with_details: false };
+    report.with_input("-b kafka:9092 -t orders").text(screen)
+}
+
+fn one_line(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
@@ -144,7 +198,11 @@ pub(crate) fn watch(history: &History, topic: &Topic, partitioner: &str) -> Outc
         "wrong_records": watch.totals().wrong_records(),
     });
     // The command runs until it is stopped, so wrong records do not change its exit status.
-    Ok(Output { status: if watch.cannot_tell().is_some() { 3 } else { 0 }, document })
+    Ok(Output {
+        status: if watch.cannot_tell().is_some() { 3 } else { 0 },
+        document,
+        printed: String::new(),
+    })
 }
 
 fn ask(mut analysis: impl Analysis, topic: &Topic) -> Outcome<Output> {

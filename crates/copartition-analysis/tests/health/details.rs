@@ -54,27 +54,16 @@ fn two_schema_ids_side_by_side_are_a_notice() -> Outcome {
 }
 
 #[test]
-fn a_few_shared_keys_bring_no_fix_for_a_producer_with_keys_of_its_own() -> Outcome {
-    // Text keys of one family are together when they are sorted, and UUIDs are not.
-    for form in [Text, Uuid] {
-        let shared = [JAVA.form(form), LIBRDKAFKA.form(form).share(20).days(3..4)];
-        let own = LIBRDKAFKA.form(form).family("report").share(60);
-        let history =
-            History { records: 1500, ..History::of([shared.to_vec(), vec![own]].concat()) };
-        let identified = identify(&history)?;
-        assert!(identified.number("/split_keys")? > 0);
-        assert_eq!(identified.length("/fixes")?, 0);
-        assert_says(&commands::identify_text(&history.topic()?)?, "have keys of their own");
-    }
-    Ok(())
-}
-
-#[test]
-fn a_producer_with_keys_of_its_own_gets_no_fix_while_others_share_keys() -> Outcome {
+fn the_own_keys_of_a_producer_are_counted_and_do_not_prevent_its_fix() -> Outcome {
     let own = LIBRDKAFKA.family("report");
     let identified = identify(&History { records: 3000, ..History::of([JAVA, LIBRDKAFKA, own]) })?;
-    assert!(identified.number("/split_keys")? > 0);
-    assert_eq!(identified.length("/fixes")?, 0);
+    let mut moved = 0;
+    for key in (1..=80).map(|number| format!("report-{number}").into_bytes()) {
+        moved +=
+            usize::from(partition_by("crc32", &key, 12)? != partition_by("murmur2", &key, 12)?);
+    }
+    assert_eq!(identified.each("/fixes", "rule")?, ["crc32"]);
+    assert_eq!(identified.number("/keys_moved_by_fixes")?, moved);
     Ok(())
 }
 
@@ -120,10 +109,13 @@ fn a_fix_says_how_many_whole_keys_it_moves() -> Outcome {
 }
 
 #[test]
-fn a_producer_with_an_old_count_gets_no_setting_yet() -> Outcome {
+fn a_producer_with_an_old_count_gets_both_changes() -> Outcome {
     let history = History::of([JAVA, LIBRDKAFKA.stale(8).share(40)]);
-    assert_eq!(identify(&history)?.length("/fixes")?, 0);
-    assert_says(&commands::identify_text(&history.topic()?)?, "no setting helps while");
+    assert_eq!(identify(&history)?.each("/fixes", "rule")?, ["crc32"]);
+    assert_says(
+        &commands::identify_text(&history.topic()?)?,
+        "2. Find each producer that computes with 8",
+    );
     Ok(())
 }
 
@@ -183,10 +175,10 @@ fn a_key_that_was_pinned_later_is_told_with_its_time() -> Outcome {
         topic.records.iter_mut().filter(|it| it.entity.number == 1 && it.time > start_of(10));
     let moved = late.map(|record| record.partition = (record.partition + 1) % 12).count();
     let text = commands::identify_text(&topic)?;
-    assert_says(&text, "has only 1 key, always sent to another partition");
+    assert_says(&text, "%, 1 key)");
     assert_says(&text, &format!("no known partitioner {moved} "));
     assert_says(&text, "% since 2026-01-1");
-    assert_says(&text, "all producers must choose the same partition");
+    assert_says(&text, "Look for an explicit partition");
     Ok(())
 }
 
@@ -200,7 +192,7 @@ fn five_keys_are_enough_for_a_growth_or_a_handover() -> Outcome {
             (handover.clone(), "two_partitioners"),
         ] {
             history.producers.iter_mut().for_each(|producer| producer.family = family);
-            let identified = identify(&History { entities: Some(5), ..history })?;
+            let identified = identify(&History { entities: Some(5), records: 3000, ..history })?;
             assert_eq!(identified.text("/findings/0/kind")?, kind, "{family}");
             assert_eq!(identified.text("/findings/0/ongoing")?, "false");
         }

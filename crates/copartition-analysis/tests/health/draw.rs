@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use fastrand::Rng;
 
-use crate::history::{Growth, History, Placing, Producer, TODAY};
+use crate::history::{Growth, History, Placing, Popularity, Producer, TODAY, Traffic};
 use crate::key_form::KeyForm::{self, *};
 
 /// The default rules of Java, librdkafka and Sarama. Java's is the most common one.
@@ -31,7 +31,27 @@ const FORMS: [(KeyForm, KeyForm); 14] = [
     (Protobuf, ProtobufWithoutIndex),
 ];
 
+/// Returns the history of [`plain_history`], with the irregularities of real traffic.
 pub(crate) fn history(seed: u64) -> History {
+    use Popularity::{Equal, ShortLived, Skewed};
+    let mut history = plain_history(seed);
+    let rng = &mut Rng::with_seed(!history.seed);
+    history.records *= one_of(rng, [1, 1, 1, 1, 2, 8]);
+    history.traffic = one_of(rng, [Traffic::Even, Traffic::OfficeHours, Traffic::Bursts]);
+    history.popularity = one_of(rng, [Equal, Equal, Skewed, ShortLived]);
+    history.has_deletes = history.is_compacted && rng.bool();
+    let grew_twice = history.growth.filter(|growth| growth.from > 2 && rng.bool());
+    history.earlier_growth =
+        grew_twice.map(|Growth { from, day }| Growth { from: from.div_ceil(2), day: day / 2 });
+    for producer in history.producers.iter_mut().skip(1) {
+        producer.runs_every = one_of(rng, [None, None, None, Some(1), Some(1), Some(7)]);
+        producer.sends_tombstones = history.is_compacted && rng.u32(0..4) == 0;
+    }
+    history
+}
+
+/// Returns a history whose records are evenly spread over its time and its entities.
+pub(crate) fn plain_history(seed: u64) -> History {
     let rng = &mut Rng::with_seed(seed);
     let (form, other_form) = one_of(rng, FORMS);
     let first = Producer::new(Placing::Rule(one_of(rng, RULES))).form(form);

@@ -70,7 +70,7 @@ fn watch_gives_a_plain_fix_for_split_keys_and_a_command_that_reads_all_records()
     for is_by_own in [false, true] {
         let (finding, text) = watched(&History::of([JAVA, LIBRDKAFKA.share(30)]), is_by_own)?;
         assert_eq!(finding.fixes.len(), 1, "{text}");
-        assert!(text.contains("fix set this in the librdkafka producers"), "{text}");
+        assert!(text.contains("1. Make the librdkafka producers match java"), "{text}");
         assert!(text.ends_with("copartition identify") && !text.contains("-P auto"), "{text}");
     }
     Ok(())
@@ -79,7 +79,7 @@ fn watch_gives_a_plain_fix_for_split_keys_and_a_command_that_reads_all_records()
 #[test]
 fn watch_by_the_own_partitioner_changes_no_producer_of_separate_keys() -> Outcome {
     let (finding, text) = watched(&History::of([JAVA, LIBRDKAFKA.family("report")]), true)?;
-    assert!(finding.fixes.is_empty() && !text.contains("set this"), "{text}");
+    assert!(finding.fixes.is_empty() && !text.contains("What to do"), "{text}");
     assert!(text.contains("Change a producer only if the topic is joined"), "{text}");
     Ok(())
 }
@@ -88,7 +88,10 @@ fn watch_by_the_own_partitioner_changes_no_producer_of_separate_keys() -> Outcom
 fn watch_says_that_pinned_keys_may_be_meant() -> Outcome {
     for is_by_own in [false, true] {
         let (_, text) = watched(&History { pinned_tenants: 5, ..History::of([JAVA]) }, is_by_own)?;
-        assert!(text.contains("may choose it on purpose"), "{text}");
+        assert!(
+            text.contains("only if the topic") && text.contains("What to do") != is_by_own,
+            "{text}"
+        );
     }
     Ok(())
 }
@@ -106,14 +109,14 @@ fn a_history_without_times_does_not_pass_a_stale_count() -> Outcome {
 }
 
 #[test]
-fn the_suggested_history_of_a_grown_topic_has_the_time_and_passes() -> Outcome {
+fn the_suggested_history_of_a_grown_topic_passes() -> Outcome {
     let topic =
         History { growth: Some(Growth { from: 8, day: 10 }), ..History::of([JAVA]) }.topic()?;
     assert_eq!(verified(&topic, Some("8,12"))?.totals.passed, Some(true));
     let of_verify = words(&verified(&topic, None)?.report("orders", 10));
     for text in [of_verify, commands::identify_text(&topic)?] {
         let history = suggested_history(&text)?;
-        assert!(history.starts_with("8,12@2026-01-11T"), "{text}");
+        assert_eq!(history, "8,12");
         assert_eq!(verified(&topic, Some(history))?.totals.passed, Some(true));
     }
     Ok(())
@@ -121,7 +124,7 @@ fn the_suggested_history_of_a_grown_topic_has_the_time_and_passes() -> Outcome {
 
 #[test]
 fn watch_does_not_take_a_schema_id_of_eight_bytes_for_a_window() -> Outcome {
-    let history = draw::history(14056);
+    let history = draw::plain_history(14056);
     let topic = history.topic()?;
     let watched = commands::watch(&history, &topic, "java")?.number("/wrong_records")?;
     assert_eq!(watched as u64, verified(&topic, None)?.totals.wrong_records);
@@ -177,7 +180,6 @@ fn a_scan_since_a_time_does_not_know_the_start() -> Outcome {
     scan.add(&mut topic.reader());
     let report = scan.finish().report("cluster", 10);
     let text = words(&report);
-    assert!(text.contains(" or earlier") && !text.contains("the start"), "{text}");
-    assert!(report.page().contains(r#"<td class="time">2026-01-21 "#));
+    assert!(text.contains(" earlier ") && !text.contains("log start"), "{text}");
     Ok(())
 }

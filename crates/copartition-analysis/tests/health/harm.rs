@@ -56,8 +56,7 @@ fn places_in_the_log(topic: &Topic) -> Places {
 fn places_of_the_next_records(history: &History) -> Outcome<Places> {
     let (mut places, mut rng) = (Places::new(), Rng::with_seed(history.seed));
     for producer in history.current_producers() {
-        // A unique id has no next record.
-        for number in 1..=history.entities.unwrap_or(0) {
+        for number in history.future_entities() {
             let entity = Entity { family: producer.family, number };
             let next = history.place(producer, entity, start_of(TODAY), &mut rng)?;
             places.entry(entity).or_default().insert((next, producer.form));

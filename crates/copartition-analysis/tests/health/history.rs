@@ -9,7 +9,7 @@ use fastrand::Rng;
 
 use crate::Outcome;
 use crate::key_form::{Entity, KeyForm};
-use crate::topic::{Record, Topic};
+use crate::topic::{Record, Topic, put_in_order};
 
 /// Each history starts on day 0, and is read when this day begins.
 pub(crate) const TODAY: u32 = 30;
@@ -23,8 +23,14 @@ pub(crate) struct History {
     /// The partition count today.
     pub(crate) partitions: u32,
     pub(crate) growth: Option<Growth>,
+    /// A growth before that one.
+    pub(crate) earlier_growth: Option<Growth>,
     pub(crate) is_compacted: bool,
-    /// How many records are sent, evenly over all days.
+    pub(crate) traffic: Traffic,
+    pub(crate) popularity: Popularity,
+    /// Whether one record in ten of each producer is a tombstone.
+    pub(crate) has_deletes: bool,
+    /// How many records are sent, about as many on each day.
     pub(crate) records: u32,
     /// How many entities each family has; `None` if each record has a new one.
     pub(crate) entities: Option<u32>,
@@ -41,6 +47,28 @@ pub(crate) struct Growth {
     pub(crate) day: u32,
 }
 
+/// When a day's records are sent.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Traffic {
+    Even,
+    OfficeHours,
+    /// Within a few seconds, three times per day.
+    Bursts,
+}
+
+/// Which entity a record is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Popularity {
+    Equal,
+    /// A few entities have most records.
+    Skewed,
+    /// Each entity has its records within a short time, as an order has.
+    ShortLived,
+}
+
+/// How many short-lived entities exist at a time.
+const ALIVE: u32 = 4;
+
 #[derive(Clone, Debug)]
 pub(crate) struct Producer {
     pub(crate) placing: Placing,
@@ -51,6 +79,8 @@ pub(crate) struct Producer {
     /// Its weight among the producers that write on the same day.
     pub(crate) share: u32,
     pub(crate) days: Range<u32>,
+    /// If it is a job that sends its records at once: the days from one run to the next.
+    pub(crate) runs_every: Option<u32>,
     pub(crate) sends_tombstones: bool,
     /// Whether a header says that each record had the same partition in its source.
     pub(crate) names_source_partition: bool,
@@ -83,6 +113,7 @@ impl Producer {
             family: "user",
             share: 100,
             days: 0..TODAY,
+            runs_every: None,
             sends_tombstones: false,
             names_source_partition: false,
         }
@@ -116,7 +147,11 @@ impl History {
             name: "orders",
             partitions: 12,
             growth: None,
+            earlier_growth: None,
             is_compacted: false,
+            traffic: Traffic::Even,
+            popularity: Popularity::Equal,
+            has_deletes: false,
             records: 600,
             entities: Some(80),
             pinned_tenants: 0,
@@ -128,34 +163,65 @@ impl History {
     /// Returns the topic as it is today.
     pub(crate) fn topic(&self) -> Outcome<Topic> {
         let mut rng = Rng::with_seed(self.seed);
-        let mut next_offsets = vec![0; self.partitions as usize];
         let mut records = Vec::new();
         for index in 0..self.records {
             let elapsed = i64::from(index) * i64::from(TODAY) * DAY / i64::from(self.records);
-            let (time, day) = (START + elapsed + rng.i64(0..1000), (elapsed / DAY) as u32);
+            let (jitter, day) = (rng.i64(0..1000), (elapsed / DAY) as u32);
             let Some((sender, producer)) = self.sender(day, &mut rng) else { continue };
-            let number = 1 + self.entities.map_or(index, |entities| rng.u32(0..entities));
+            let time = START + self.send_time(producer, elapsed) + jitter;
+            let number = self.entity_number(index, &mut rng);
             let entity = Entity { family: producer.family, number };
             let partition = self.place(producer, entity, time, &mut rng)?;
-            let offset = next_offsets.get_mut(partition as usize).ok_or("no such partition")?;
             records.push(Record {
                 producer: sender,
                 entity,
                 form: producer.form,
                 key: producer.form.key(entity, time),
                 partition,
-                offset: *offset,
+                offset: 0,
                 time,
-                is_tombstone: producer.sends_tombstones,
+                is_tombstone: producer.sends_tombstones || self.has_deletes && rng.u32(0..10) == 0,
                 names_source_partition: producer.names_source_partition,
             });
-            *offset += 1;
         }
+        put_in_order(&mut records);
         if self.is_compacted {
             compact(&mut records);
         }
         let count = PartitionCount::try_from(i64::from(self.partitions))?;
-        Ok(Topic { name: self.name, count, is_compacted: self.is_compacted, records })
+        Ok(Topic { name: self.name, count, is_compacted: self.is_compacted, records, skipped: 0 })
+    }
+
+    /// Returns when a record is sent that became due at this time. Both count from the start.
+    fn send_time(&self, producer: &Producer, due: i64) -> i64 {
+        let in_bursts =
+            |start: i64, pause: i64| due - (due - start) % pause + (due - start) % pause / 2000;
+        match (producer.runs_every, self.traffic) {
+            (Some(days), _) => {
+                in_bursts(i64::from(producer.days.start) * DAY, i64::from(days) * DAY) + DAY / 12
+            }
+            (None, Traffic::Even) => due,
+            (None, Traffic::OfficeHours) => due - due % DAY + DAY / 3 + due % DAY / 3,
+            (None, Traffic::Bursts) => in_bursts(0, DAY / 3),
+        }
+    }
+
+    fn entity_number(&self, index: u32, rng: &mut Rng) -> u32 {
+        let Some(entities) = self.entities else { return 1 + index };
+        1 + match self.popularity {
+            Popularity::Equal => rng.u32(0..entities),
+            Popularity::Skewed => (0..3).fold(entities - 1, |most, _| rng.u32(0..=most)),
+            Popularity::ShortLived => index * entities / self.records + rng.u32(0..ALIVE),
+        }
+    }
+
+    /// Returns the numbers of the entities that will get more than one record, or another one.
+    pub(crate) fn future_entities(&self) -> Range<u32> {
+        match (self.entities, self.popularity) {
+            (None, _) => 0..0,
+            (Some(entities), Popularity::ShortLived) => entities..entities + 10 * ALIVE,
+            (Some(entities), _) => 1..entities + 1,
+        }
     }
 
     /// Returns the partition to which a producer sends an entity at this time.
@@ -184,7 +250,11 @@ impl History {
     }
 
     pub(crate) fn partitions_at(&self, time: i64) -> u32 {
-        let later = self.growth.filter(|growth| time < start_of(growth.day));
+        let later = self
+            .earlier_growth
+            .into_iter()
+            .chain(self.growth)
+            .find(|growth| time < start_of(growth.day));
         later.map_or(self.partitions, |growth| growth.from)
     }
 
@@ -209,22 +279,36 @@ impl History {
 impl Display for History {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} records in {TODAY} days on {} partitions", self.records, self.partitions)?;
-        if let Some(Growth { from, day }) = self.growth {
+        for Growth { from, day } in self.earlier_growth.iter().chain(&self.growth) {
             write!(f, " ({from} before day {day})")?;
         }
         match self.entities {
-            Some(entities) => write!(f, ", {entities} entities")?,
+            Some(entities) => write!(f, ", {entities} entities, {:?}", self.popularity)?,
             None => write!(f, ", unique ids")?,
         }
+        write!(f, ", {:?}{}", self.traffic, if self.has_deletes { ", with deletes" } else { "" })?;
         if self.pinned_tenants > 0 {
             write!(f, ", {} pinned to partition 0", self.pinned_tenants)?;
         }
         writeln!(f, "{}", if self.is_compacted { ", compacted" } else { "" })?;
-        for Producer { placing, stale_count, form, family, share, days, .. } in &self.producers {
+        for Producer {
+            placing,
+            stale_count,
+            form,
+            family,
+            share,
+            days,
+            runs_every,
+            sends_tombstones,
+            ..
+        } in &self.producers
+        {
+            let job = runs_every.map(|days| format!(", every {days} days")).unwrap_or_default();
+            let deletes = if *sends_tombstones { ", only deletes" } else { "" };
             let count = stale_count.map(|count| format!(" % {count}")).unwrap_or_default();
             writeln!(
                 f,
-                "  days {days:?}, share {share}: {placing:?}{count}, {family} as {form:?}"
+                "  days {days:?}, share {share}: {placing:?}{count}, {family} as {form:?}{job}{deletes}"
             )?;
         }
         Ok(())
@@ -241,7 +325,7 @@ pub(crate) fn partition_by(rule: &str, key: &[u8], count: u32) -> Outcome<u32> {
 }
 
 /// Keeps the last record of each key on each partition: a broker compacts each partition by itself.
-fn compact(records: &mut Vec<Record>) {
+pub(crate) fn compact(records: &mut Vec<Record>) {
     let mut seen = HashSet::new();
     records.reverse();
     records.retain(|record| seen.insert((record.key.clone(), record.partition)));

@@ -2,10 +2,12 @@
 //!
 //! A [`history::History`] says who wrote a topic, how and when. `kinds` pins what each command answers
 //! for well-known histories. `simulation` draws others, and holds the commands to their `promises`;
-//! `harm` says what is true. `details` checks times, shares and sentences, `advice` what a user is told to
+//! `harm` says what is true. In `steps`, a `user` follows the printed advice.
+//! `causes` and `details` check times, shares and sentences, `advice` what a user is told to
 //! do, and `expected` the advice of the commands that expect a partitioner.
 
 mod advice;
+mod causes;
 mod commands;
 mod details;
 mod draw;
@@ -16,6 +18,8 @@ mod key_form;
 mod kinds;
 mod promises;
 mod simulation;
+mod steps;
 mod topic;
+mod user;
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;

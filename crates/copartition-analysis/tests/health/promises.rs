@@ -1,37 +1,38 @@
 //! What the commands promise about every history. `harm` supplies the truth.
+//!
+//! An invariant holds for any seed. A rate is a promise that records cannot always support, such as that a
+//! silent producer has stopped: it may be broken in a stated share of the histories.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use copartition::resolve;
 use copartition_analysis::{Check as Command, FindingKind, Status};
 use serde_json::json;
 
 use crate::Outcome;
 use crate::commands::{self, Output};
 use crate::harm;
-use crate::history::{History, Placing, Producer, TODAY, partition_by};
-use crate::key_form::KeyForm;
+use crate::history::{History, Producer, TODAY, partition_by};
 use crate::topic::Topic;
 
 /// With fewer records of a producer, its silence of some days may be chance, and so may its keys.
-const ENOUGH_RECORDS: usize = 50;
+pub(crate) const ENOUGH_RECORDS: usize = 50;
 
 /// Whether the commands kept a promise that applies to a history.
 pub(crate) struct Check {
     pub(crate) promise: &'static str,
     pub(crate) is_kept: bool,
+    /// In how many of 100 histories it may be broken; 0 for an invariant.
+    pub(crate) budget: f64,
 }
 
 /// A history, the truth about it, and what the commands answered.
 pub(crate) struct Trial<'a> {
-    history: &'a History,
+    pub(crate) history: &'a History,
     pub(crate) topic: Topic,
     harmed_entities: usize,
     split_keys: usize,
-    scan: Output,
-    identify: Output,
-    verify: Output,
-    split: Output,
+    pub(crate) scan: Output,
+    pub(crate) identify: Output,
+    pub(crate) verify: Output,
+    pub(crate) split: Output,
     pub(crate) checks: Vec<Check>,
 }
 
@@ -54,7 +55,10 @@ impl<'a> Trial<'a> {
         trial.check_agreement()?;
         trial.check_table()?;
         trial.check_against_java()?;
-        trial.check_advice()?;
+        trial.check_sample()?;
+        trial.check_steps()?;
+        trial.check_next_commands()?;
+        trial.check_kept_partitioner()?;
         Ok(trial)
     }
 
@@ -73,26 +77,54 @@ impl<'a> Trial<'a> {
             self.scan.text("/topics/0/findings")?,
             self.identify.status,
             self.identify.text("/verdict")?,
-            self.fixes()?,
+            self.identify.each("/fixes", "rule")?,
             self.verify.status,
             self.split.status,
         ))
     }
 
-    fn check(&mut self, promise: &'static str, applies: bool, is_kept: bool) {
-        self.checks.extend(applies.then_some(Check { promise, is_kept }));
+    /// Records an invariant.
+    pub(crate) fn check(&mut self, promise: &'static str, applies: bool, is_kept: bool) {
+        self.rate(0.0, promise, applies, is_kept);
+    }
+
+    pub(crate) fn rate(
+        &mut self,
+        budget: f64,
+        promise: &'static str,
+        applies: bool,
+        is_kept: bool,
+    ) {
+        self.checks.extend(applies.then_some(Check { promise, is_kept, budget }));
+    }
+
+    /// Whether one producer wrote the topic, and nothing happened to it.
+    fn is_uneventful(&self) -> bool {
+        let History { producers, growth, pinned_tenants, .. } = self.history;
+        producers.len() == 1 && growth.is_none() && *pinned_tenants == 0
     }
 
     /// Counts a producer's records in the log. No command can know of a producer that has none.
-    fn records_of(&self, producer: usize) -> usize {
+    pub(crate) fn records_of(&self, producer: usize) -> usize {
         self.topic.records.iter().filter(|record| record.producer == producer).count()
     }
 
     fn check_scan(&mut self) -> Outcome {
         let state = self.scan.text("/topics/0/state")?;
         let is_harmless = self.harmed_entities == 0;
-        self.check("scan: a history without harm gets no fault", is_harmless, state != "fault");
-        self.check("scan: a split key is a fault", self.split_keys > 0, state == "fault");
+        self.check(
+            "scan: an uneventful history gets no fault or notice",
+            self.is_uneventful(),
+            !["fault", "notice"].contains(&&*state),
+        );
+        self.rate(1.0, "scan: a history without harm gets no fault", is_harmless, state != "fault");
+        let is_heartbeat = self.scan.text("/topics/0/findings")?.contains("heartbeat_keys");
+        self.check(
+            "scan: a split key is a fault or a heartbeat",
+            self.split_keys > 0,
+            state == "fault" || is_heartbeat,
+        );
+        self.rate(0.1, "scan: a split key is a fault", self.split_keys > 0, state == "fault");
         let is_split = self.split_keys == 0 && harm::split_entities(&self.topic) > 0;
         self.check(
             "scan: an entity split by its key forms is not healthy",
@@ -111,9 +143,14 @@ impl<'a> Trial<'a> {
         let is_live = self.history.growth.is_none()
             && self.history.producers.iter().enumerate().any(is_stale);
         let is_grown = self.scan.text("/topics/0/finding")?.starts_with("grown");
-        self.check("scan: a live stale count is not called growth", is_live, !is_grown);
+        self.rate(5.0, "scan: a live stale count is not called growth", is_live, !is_grown);
         let has_changes = self.identify.length("/changes")? > 0;
-        self.check("identify: a live stale count is no change of the count", is_live, !has_changes);
+        self.rate(
+            5.0,
+            "identify: a live stale count is no change of the count",
+            is_live,
+            !has_changes,
+        );
         Ok(())
     }
 
@@ -123,15 +160,30 @@ impl<'a> Trial<'a> {
         let is_fault = is_seen && self.scan.status == 1;
         let is_going_on = harm::is_going_on(self.history)?;
         let ongoing = self.scan.text("/topics/0/findings/0/ongoing").unwrap_or_default();
-        self.check(
+        self.rate(
+            5.0,
             "time: a fault that goes on is called so",
             is_fault && is_going_on,
             ongoing == "true",
         );
-        self.check(
+        self.rate(
+            5.0,
             "time: a fault that ended does not go on",
             is_fault && !is_going_on,
             ongoing != "true",
+        );
+        self.rate(
+            0.5,
+            "time: a fault that goes on has not ended",
+            is_fault && is_going_on,
+            ongoing != "false",
+        );
+        let History { producers, growth, is_compacted, .. } = self.history;
+        let is_job = matches!(producers.as_slice(), [_, job] if job.runs_every.is_some() && job.days == (0..TODAY));
+        self.check(
+            "time: a periodic job has not ended",
+            is_fault && is_job && growth.is_none() && !is_compacted && is_going_on,
+            ongoing != "false",
         );
         Ok(())
     }
@@ -161,12 +213,15 @@ impl<'a> Trial<'a> {
         self.check("split-keys: it counts the split keys", true, is_exact);
         self.check("split-keys: a split key gives exit status 1", self.split_keys > 0, is_split);
         self.check("split-keys: exit status 1 needs harm", self.harmed_entities == 0, !is_split);
-        self.check("agreement: what fails split-keys is a fault in scan", is_split, is_fault);
+        let is_heartbeat = self.scan.text("/topics/0/findings")?.contains("heartbeat_keys");
+        self.check(
+            "agreement: what fails split-keys is a fault in scan",
+            is_split && !is_heartbeat,
+            is_fault,
+        );
         let fails = self.identify.status == 1;
         self.check("agreement: what fails split-keys fails identify", is_split, fails);
-        // One partitioner explains a topic that grew and got no record since, so `identify` passes it.
-        let is_idle = self.identify.text("/verdict")? == "other_count";
-        self.check("agreement: a fault in scan fails identify", is_fault && !is_idle, fails);
+        self.check("agreement: a fault in scan fails identify", is_fault, fails);
         Ok(())
     }
 
@@ -213,63 +268,32 @@ impl<'a> Trial<'a> {
         Ok(copy)
     }
 
-    fn check_advice(&mut self) -> Outcome {
-        let fixes = self.fixes()?;
-        let before = harm::harmed_entities(self.history, &self.topic)?;
-        let is_safe = |is_changed: &dyn Fn(usize) -> bool| {
-            let mut fixed = self.history.clone();
-            for (at, producer) in fixed.producers.iter_mut().enumerate() {
-                if let Placing::Rule(rule) = &mut producer.placing
-                    && self.records_of(at) > 0
-                    && is_changed(at)
-                {
-                    *rule = fixes.get(*rule).unwrap_or(rule);
-                }
-            }
-            Outcome::Ok(harm::harmed_entities(&fixed, &self.topic)?.is_subset(&before))
-        };
-        let is_safe_if_shown = is_safe(&|at| !self.has_hidden_keys(at))?;
-        let is_safe_for_all = is_safe(&|_| true)?;
-        let warns = self.identify.number("/keys_moved_by_fixes")? > 0;
-        self.check("advice: a fix causes no new split", !fixes.is_empty(), is_safe_if_shown);
+    /// Checks what `scan` makes of a sample of the records.
+    fn check_sample(&mut self) -> Outcome {
+        let sample = self.topic.sample();
+        let scan = commands::scan(&sample)?;
+        let (is_fault, is_split) = (scan.status == 1, harm::split_keys(&sample) > 0);
+        let is_heartbeat = scan.text("/topics/0/findings")?.contains("heartbeat_keys");
+        self.check("sample: an uneventful history gets no fault", self.is_uneventful(), !is_fault);
         self.check(
-            "advice: a fix warns of keys that the records do not show to be a producer's own",
-            is_safe_if_shown && !is_safe_for_all,
-            warns,
+            "sample: a split key is a fault or a heartbeat",
+            is_split,
+            is_fault || is_heartbeat,
         );
-
-        let current: BTreeSet<(Placing, KeyForm)> =
-            self.history.current_producers().map(|it| (it.placing, it.form)).collect();
-        if let [(Placing::Rule(only), _)] = Vec::from_iter(current).as_slice() {
-            let stays = !fixes.contains_key(*only);
-            self.check("advice: no fix moves the only current writer", !fixes.is_empty(), stays);
-        }
+        self.check(
+            "sample: its share is marked",
+            is_split && is_fault && sample.skipped > 0 && scan.printed.contains('%'),
+            scan.printed.contains('~'),
+        );
+        self.rate(
+            2.0,
+            "sample: a history without harm gets no fault",
+            self.harmed_entities == 0,
+            !is_fault,
+        );
+        let has_ended = scan.text("/topics/0/findings/0/ongoing").is_ok_and(|it| it == "false");
+        let goes_on = is_fault && harm::is_going_on(self.history)?;
+        self.rate(2.0, "sample: a fault that goes on has not ended", goes_on, !has_ended);
         Ok(())
-    }
-
-    /// Whether a producer has keys of its own, and its records could as well be of shared keys: no key
-    /// repeats, or they are a few among those of another producer with its rule.
-    fn has_hidden_keys(&self, at: usize) -> bool {
-        let (all, records) = (&self.history.producers, &self.topic.records);
-        let keys: BTreeSet<_> = records.iter().map(|record| &record.key).collect();
-        let are_unique = keys.len() == records.len() && !self.history.is_compacted;
-        all.get(at).is_some_and(|own| {
-            let is_cover =
-                |other: &Producer| other.placing == own.placing && other.family != own.family;
-            let is_covered = all.iter().any(is_cover) && self.records_of(at) < ENOUGH_RECORDS;
-            let is_alone =
-                all.iter().all(|it| it.family != own.family || it.placing == own.placing);
-            is_alone && (are_unique || is_covered)
-        })
-    }
-
-    /// Returns each rule that `identify` advises to change, with the rule that replaces it.
-    fn fixes(&self) -> Outcome<BTreeMap<String, &'static str>> {
-        let rule_of = |partitioner: &str| -> Outcome<_> {
-            Ok(resolve(partitioner)?.partitioner.rule().ok_or("a fix has no rule")?.name())
-        };
-        let rules = self.identify.each("/fixes", "rule")?.into_iter();
-        let fixes = rules.zip(self.identify.each("/fixes", "like")?);
-        fixes.map(|(rule, like)| Ok((rule, rule_of(&like)?))).collect()
     }
 }

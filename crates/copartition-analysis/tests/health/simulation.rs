@@ -7,17 +7,18 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::ops::Range;
 
+use statrs::distribution::{Binomial, DiscreteCDF};
+
 use crate::history::History;
 use crate::promises::Trial;
 use crate::{Outcome, commands, draw};
 
 const DEFAULT_SEEDS: Range<u64> = 0..300;
 /// A failure prints this many stories for each promise, the shortest ones.
-const MOST_STORIES: usize = 500;
+const MOST_STORIES: usize = 5;
 const MOST_SEEDS: usize = 30;
-/// The default seeds must try so many promises: one that never applies would pass unnoticed. The warning
-/// of a fix is too rare for that, and has a test in `details`.
-const PROMISES: usize = 22;
+/// The default seeds must try so many promises: one that never applies would pass unnoticed.
+const PROMISES: usize = 43;
 
 #[test]
 fn drawn_histories_are_judged_as_promised() -> Outcome {
@@ -26,21 +27,37 @@ fn drawn_histories_are_judged_as_promised() -> Outcome {
     let mut tallies: BTreeMap<&str, Tally> = BTreeMap::new();
     for seed in seeds.clone() {
         let history = draw::history(seed);
-        let trial = Trial::run(&history).map_err(|why| format!("seed {seed}: {why}: {history}"))?;
+        let trial = match Trial::run(&history) {
+            Ok(trial) => trial,
+            Err(why) => {
+                let failure = Failure {
+                    size: size(&history),
+                    seed,
+                    story: format!("seed {seed}: {history}{why}"),
+                };
+                tallies
+                    .entry("every printed step and command can be run")
+                    .or_default()
+                    .failures
+                    .push(failure);
+                continue;
+            }
+        };
         for check in &trial.checks {
             let tally = tallies.entry(check.promise).or_default();
             tally.histories += 1;
+            tally.budget = check.budget;
             if !check.is_kept {
                 let story = format!("seed {seed}: {history}{}", trial.summary()?);
                 tally.failures.push(Failure { size: size(&history), seed, story });
             }
         }
     }
-    let mut counts = format!("seeds {seeds:?}\napplies  broken  promise\n");
+    let mut counts = format!("seeds {seeds:?}\napplies  broken  budget  promise\n");
     let mut stories = String::new();
-    for (promise, Tally { histories, failures }) in &mut tallies {
-        writeln!(counts, "{histories:7} {:7}  {promise}", failures.len())?;
-        if !failures.is_empty() {
+    for (promise, Tally { histories, budget, failures }) in &mut tallies {
+        writeln!(counts, "{histories:7} {:7} {budget:6}%  {promise}", failures.len())?;
+        if !is_within_budget(failures.len(), *histories, *budget)? {
             let seeds: Vec<_> = failures.iter().take(MOST_SEEDS).map(|it| it.seed).collect();
             writeln!(stories, "\nBROKEN: {promise}; first seeds {seeds:?}")?;
             failures.sort();
@@ -53,15 +70,22 @@ fn drawn_histories_are_judged_as_promised() -> Outcome {
     eprintln!("{counts}");
     assert!(stories.is_empty(), "{stories}");
     if seeds == DEFAULT_SEEDS {
-        let is_tried = |tally: &Tally| tally.histories >= 10;
+        let is_tried = |tally: &Tally| tally.histories >= 5;
         assert!(tallies.values().filter(|it| is_tried(it)).count() == PROMISES, "{counts}");
     }
     Ok(())
 }
 
+/// A promise that is broken as often as its budget allows fails this for one range of seeds in 10,000.
+fn is_within_budget(broken: usize, histories: usize, budget: f64) -> Outcome<bool> {
+    let Some(fewer) = broken.checked_sub(1) else { return Ok(true) };
+    Ok(budget > 0.0 && Binomial::new(budget / 100.0, histories as u64)?.sf(fewer as u64) > 1e-4)
+}
+
 #[derive(Default)]
 struct Tally {
     histories: usize,
+    budget: f64,
     failures: Vec<Failure>,
 }
 

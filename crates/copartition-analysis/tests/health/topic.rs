@@ -1,20 +1,26 @@
 //! A topic in memory, which the commands read like a live one.
 
+use std::collections::BTreeMap;
+
 use copartition::PartitionCount;
 use copartition_analysis::records::{Batch, Description, LogEntry, Source};
 use copartition_analysis::{Error, Extent, Sample};
 
 use crate::key_form::{Entity, KeyForm};
 
+#[derive(Clone)]
 pub(crate) struct Topic {
     pub(crate) name: &'static str,
     pub(crate) count: PartitionCount,
     pub(crate) is_compacted: bool,
     /// The oldest first.
     pub(crate) records: Vec<Record>,
+    /// How many records are left out, if this is a sample.
+    pub(crate) skipped: u64,
 }
 
 /// A record, with its producer and what that meant. No command sees the first three fields.
+#[derive(Clone)]
 pub(crate) struct Record {
     /// An index into the producers of the history.
     pub(crate) producer: usize,
@@ -38,6 +44,28 @@ pub(crate) struct Reader<'a> {
 impl Topic {
     pub(crate) fn reader(&self) -> Reader<'_> {
         Reader { topic: self, batches: self.records.chunks(250), behind_transaction: 0 }
+    }
+
+    /// Returns a sample like that of `scan`: the newest fifth, and stretches of each partition.
+    pub(crate) fn sample(&self) -> Self {
+        let all = self.records.len();
+        let is_read = |(at, record): &(usize, &Record)| {
+            at * 5 >= all * 4 || (at * 30 / all + record.partition as usize).is_multiple_of(4)
+        };
+        let records: Vec<_> =
+            self.records.iter().enumerate().filter(is_read).map(|it| it.1.clone()).collect();
+        Self { skipped: (all - records.len()) as u64, records, ..*self }
+    }
+}
+
+/// Sorts records by their times, and gives each a time and an offset of its own.
+pub(crate) fn put_in_order(records: &mut [Record]) {
+    records.sort_by_key(|record| record.time);
+    let (mut offsets, mut time) = (BTreeMap::new(), 0);
+    for record in records {
+        record.offset = *offsets.entry(record.partition).and_modify(|it| *it += 1).or_default();
+        time = record.time.max(time + 1);
+        record.time = time;
     }
 }
 
@@ -80,6 +108,11 @@ impl Source for Reader<'_> {
 impl Sample for Reader<'_> {
     fn extent(&self) -> Extent {
         let offsets = self.topic.records.len() as u64;
-        Extent { offsets, behind_transaction: self.behind_transaction, ..Extent::default() }
+        Extent {
+            offsets,
+            skipped: self.topic.skipped,
+            behind_transaction: self.behind_transaction,
+            ..Extent::default()
+        }
     }
 }

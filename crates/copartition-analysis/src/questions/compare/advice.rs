@@ -8,10 +8,10 @@ use super::remedy::Remedy;
 use super::same_values::SameValues;
 use super::side::ComparedSide;
 use super::{Checked, CoPartitioned};
+use crate::advice::fix_of_stale;
 use crate::clients::{Fix, partitioner_of};
 use crate::defaults;
 use crate::health::FindingKind::{self, *};
-use crate::health::fix_of_stale;
 use crate::inference::Verdict;
 use crate::questions::identify::which_count;
 use crate::report::{quoted, time};
@@ -130,10 +130,7 @@ impl Pair<'_> {
                  together with those of the other topic"
             )];
         }
-        let of_stale = stale.map(|stale| match side.health().end_of(StalePartitionCount) {
-            Some(end) => format!("the old partition count is not used in {name} since {end}"),
-            None => format!("in {name}, {}", fix_of_stale(stale)),
-        });
+        let of_stale = stale.map(|stale| format!("in {name}, {}", fix_of_stale(stale)));
         match of_stale {
             _ if is_mixed => of_stale.into_iter().chain([self.make_agree(side, beside)]).collect(),
             Some(fix) => vec![format!("{fix}. Old records stay where they are: {copy}")],
@@ -175,24 +172,14 @@ impl Pair<'_> {
             );
         }
         let copy = copy(name, like);
-        let causes = side.health().findings().iter().filter(|it| DISAGREE.contains(&it.kind));
-        let ends: Option<Vec<i64>> = causes.map(|cause| cause.until).collect();
-        let end = ends.and_then(|ends| ends.into_iter().max());
-        if end.is_some() && placed.current_rules().into_iter().all(is_like) {
-            return format!(
-                "only {like} has written {name} since {}: no setting is needed. Old records stay where \
-                 they are: {copy}",
-                time(end)
-            );
-        }
-        // The silence is too short to call the others stopped, but a user may just have changed them.
+        // A user may just have changed the others, but a silent job may also come back.
         let others = placed.parts.iter().filter(|part| !part.rule().is_some_and(is_like));
         let lasts: Option<Vec<i64>> = others.map(|part| part.until).collect();
         let last = lasts.and_then(|lasts| lasts.into_iter().max());
         let last = last.filter(|_| placed.unexplained_share == 0.0);
-        let since = last.map(|_| format!(": all records after {} match", time(last)));
+        let since = last.map(|_| format!(" (all records after {} match)", time(last)));
         format!(
-            "make all producers of {name} match {like}, if they do not yet{}. Old records stay where they \
+            "make all producers of {name} match {like}, also jobs that are not running now{}. Old records stay where they \
              are: then {copy}",
             since.unwrap_or_default()
         )

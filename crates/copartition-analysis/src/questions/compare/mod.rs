@@ -147,7 +147,7 @@ impl ComparedTopic {
             rules: candidates.map(|candidate| candidate.rule.name()).collect(),
             findings: identified.findings.clone(),
             remarks: report::remarks(&topic.name, identified),
-            who: identified.told(),
+            who: identified.headline(),
             arguments: topic.arguments.clone(),
         }
     }

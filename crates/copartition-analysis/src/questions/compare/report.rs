@@ -279,7 +279,7 @@ fn finding(ComparisonCheck { check, fine, found, .. }: &ComparisonCheck) -> Find
 pub(super) fn remarks(name: &str, identified: &Identified) -> Vec<(String, String)> {
     let is_notable = |it: &&TopicFinding| matches!(it.state, ScanState::Fault | ScanState::Notice);
     let worst = identified.findings.iter().find(is_notable);
-    let found = worst.map(|worst| (worst.state.name(), identified.told()));
+    let found = worst.map(|worst| (worst.state.name(), identified.headline()));
     let all = found.into_iter().chain(identified.health.forms.notices());
     all.map(|(label, text)| (label.into(), format!("in {name}: {text}"))).collect()
 }

@@ -6,7 +6,7 @@ use super::TopicToCompare;
 use crate::clients::clients_of;
 use crate::forms::KeyLayout;
 use crate::health::{FindingKind, Health};
-use crate::inference::{Identification, Part, Verdict};
+use crate::inference::{Inference, Part, Verdict};
 use crate::key::HashedForm;
 use crate::observed::Observed;
 use crate::questions::identify::Identified;
@@ -47,8 +47,8 @@ impl<'a> ComparedSide<'a> {
         self.inner.as_ref().map_or(self.identified, |(_, _, identified)| identified)
     }
 
-    pub(super) fn placed(&self) -> &Identification {
-        &self.identified().placed
+    pub(super) fn placed(&self) -> &Inference {
+        &self.identified().inference
     }
 
     pub(super) fn health(&self) -> &Health {
@@ -127,7 +127,7 @@ impl<'a> ComparedSide<'a> {
     }
 }
 
-fn part_words(part: &Part, identified: &Identification) -> String {
+fn part_words(part: &Part, identified: &Inference) -> String {
     let mut text = part.rule().map(named).unwrap_or_default();
     let more = part.candidates.len().saturating_sub(1);
     if more > 0 {

@@ -2,14 +2,13 @@
 
 use serde::Serialize;
 
-use super::identify;
+use super::{Identification, describe};
+use crate::advice::{Advice, Diagnosis};
 use crate::answer::SCHEMA;
-use crate::clients::partitioner_of;
 use crate::deprecated;
 use crate::forms::TwoEncodings;
 use crate::health::{Health, TopicFinding};
-use crate::inference::{Identification, Part, Verdict};
-use crate::key::HashedForm;
+use crate::inference::Inference;
 use crate::observed::Observed;
 
 /// Which partitioners wrote a topic, since when, and what to set so that all agree.
@@ -27,8 +26,8 @@ pub struct Identified {
     /// The answer.
     #[serde(flatten)]
     pub placed: Identification,
-    /// How many keys that are on one partition the fixes would move. The records cannot always show
-    /// whether a producer has such keys for itself: then a fix must not be applied to it.
+    /// How many keys that are on one partition the fixes would move. A copy of the topic moves their old
+    /// records with them.
     pub keys_moved_by_fixes: usize,
     /// The ids that are written in two ways: each is two keys.
     pub two_encodings: Vec<TwoEncodings>,
@@ -43,7 +42,11 @@ pub struct Identified {
     /// What is wrong with the topic or deserves attention, the most urgent first.
     pub findings: Vec<TopicFinding>,
     #[serde(skip)]
+    pub(crate) inference: Inference,
+    #[serde(skip)]
     pub(crate) health: Health,
+    #[serde(skip)]
+    pub(super) advice: Advice,
     /// The names of the records' headers, if they are known, for the report's next question.
     #[serde(skip)]
     pub(super) headers: Vec<String>,
@@ -106,15 +109,9 @@ impl Identified {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub fn new(observed: &Observed) -> Self {
-        let mut placed = identify(observed);
-        let health = Health::of(observed, &placed);
-        // In a dead-letter topic, the producers to change, if any, are those of the sources.
-        if health.forwarded.is_some() {
-            placed.fixes.clear();
-            placed.moved_keys = 0;
-        }
+        let Diagnosis { inference, health, advice } = Diagnosis::new(observed);
         Self {
-            keys_moved_by_fixes: placed.moved_keys,
+            keys_moved_by_fixes: advice.moved_keys,
             two_encodings: health.forms.two_encodings.clone(),
             two_spellings: health.forms.two_spellings.clone(),
             split_inner_keys: health.forms.scattered,
@@ -122,14 +119,20 @@ impl Identified {
             findings: health.findings().to_vec(),
             health,
             schema: SCHEMA,
-            partitioner: to_match(&placed),
+            partitioner: advice.partitioner,
             records: RecordCounts {
                 records: observed.records(),
                 null_key_records: observed.null_key_records(),
                 empty_key_records: observed.empty_key_records(),
                 sampled: observed.is_sampled(),
             },
-            placed,
+            placed: Identification::new(
+                &inference,
+                describe(&inference, observed),
+                advice.fixes.clone(),
+            ),
+            inference,
+            advice,
             headers: Vec::new(),
             time_field: None,
             has_no_start: false,
@@ -144,31 +147,4 @@ impl Identified {
     pub fn suggested_time_field(&self) -> Option<&str> {
         self.time_field.as_deref().filter(|_| self.placed.parts.len() > 1)
     }
-}
-
-/// Names the partitioner that places keys as the topic's producers do, or all should.
-fn to_match(placed: &Identification) -> Option<&'static str> {
-    if let Some(tool) = &placed.tool {
-        return tool.partitioner;
-    }
-    if let Some(formula) = placed.own_formula() {
-        return formula.partitioner;
-    }
-    if let [fix, ..] = placed.fixes.as_slice() {
-        return Some(fix.like.name());
-    }
-    // The keys of the producers that still write are the ones to keep in place.
-    let is_current = |part: &&Part| part.rule().is_some_and(|rule| placed.end_of(rule).is_none());
-    let current = placed.parts.iter().find(is_current).filter(|_| !placed.held_back.is_empty());
-    let part = current.or(placed.parts.first()).filter(|part| {
-        part.form == HashedForm::Itself
-            || part.form.is_kafkas() && part.form != HashedForm::Coordinated
-    })?;
-    let is_known = match placed.verdict {
-        Verdict::One | Verdict::OtherBytes | Verdict::OtherCount | Verdict::Mixture => true,
-        // They are the same with the topic's count.
-        Verdict::Several => placed.deciding_keys.is_empty() && !placed.is_disputed(),
-        _ => false,
-    };
-    part.rule().filter(|_| is_known).map(partitioner_of)
 }

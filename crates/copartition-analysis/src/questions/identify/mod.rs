@@ -1,15 +1,16 @@
 //! Which partitioners wrote a topic: the inference with its sentence and its fixes.
 
 mod answer;
+mod identification;
 mod question;
 mod report;
 mod sentence;
 
 pub use self::answer::{Identified, RecordCounts};
+pub use self::identification::Identification;
 pub use self::question::{IdentifyAnalysis, IdentifyOptions};
 pub(crate) use self::report::which_count;
-use crate::health::advise;
-use crate::inference::{Identification, infer};
+pub(crate) use self::sentence::{describe, describe_wrong_records};
 use crate::observed::Observed;
 
 /// Finds the rules that explain on which partitions a topic's keys are; [`Identified`] is the whole
@@ -34,9 +35,5 @@ use crate::observed::Observed;
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn identify(observed: &Observed) -> Identification {
-    let mut found = infer(observed);
-    found.strays.doubt_partition(observed);
-    advise(&mut found, observed);
-    found.sentence = sentence::of(&found, observed);
-    found
+    Identified::new(observed).placed
 }

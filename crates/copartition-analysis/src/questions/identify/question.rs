@@ -51,9 +51,9 @@ pub struct IdentifyAnalysis {
 }
 
 impl IdentifyAnalysis {
-    /// Says that only some stretches of the log were read.
-    pub(crate) const fn set_partial(&mut self) {
-        self.observed.set_partial();
+    /// Says that only some stretches of the log were read, perhaps without its end.
+    pub(crate) const fn set_partial(&mut self, lacks_newest: bool) {
+        self.observed.set_partial(lacks_newest);
     }
 
     /// Returns the keys that were read so far.

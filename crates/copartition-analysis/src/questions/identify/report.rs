@@ -4,11 +4,13 @@ use copartition::{Partitioner, Rule, Usage};
 
 use super::sentence::one_in;
 use super::{Identified, RecordCounts};
+use crate::advice::{history_argument, notice_facts};
 use crate::answer::{Answer, Csv, Rows};
 use crate::clients::{clients_of, empty_keys_on, keys_on, names, null_keys_on, usage_of};
-use crate::health::{Check, FindingKind, Forwarded, MANY_RECORDS, history_of};
+use crate::defaults;
+use crate::health::{Check, FindingKind, Forwarded, MANY_RECORDS};
 use crate::inference::{
-    CandidateRule, Identification, LogPosition, Part, Upgrade, Verdict, WITHOUT_A_NAME,
+    CandidateRule, Inference, LogPosition, Part, Upgrade, Verdict, WITHOUT_A_NAME, rule_name,
 };
 use crate::key::HashedForm;
 use crate::report::{
@@ -33,33 +35,29 @@ impl Answer for Identified {
     }
 
     fn report(&self, name: &str, _most: usize) -> Report {
-        let (placed, health) = (&self.placed, &self.health);
-        let is_by_a_tool = placed.is_hidden_by_a_tool()
-            || placed.tool.as_ref().is_some_and(|tool| tool.partitioner.is_some());
-        let is_notable =
-            self.is_growth_harmless() || health.null_keys_on.or(health.empty_keys_on).is_some();
+        let (inference, health) = (&self.inference, &self.health);
+        let is_by_a_tool = inference.is_hidden_by_a_tool()
+            || inference.tool.as_ref().is_some_and(|tool| tool.partitioner.is_some());
+        let is_notable = self.is_growth_harmless()
+            || health.has(FindingKind::KeysStopped)
+            || health.has(FindingKind::KeysGainedPrefix)
+            || health.null_keys_on.or(health.empty_keys_on).is_some();
         let mood = Mood::of(self.status(), is_notable);
         let title = format!("Which partitioner wrote {name}");
-        let mut report = Report::new(title, self.told(), mood).about(name);
+        let mut report = Report::new(title, self.headline(), mood).about(name);
         let is_plain = mood == Mood::Fine && !self.names_all;
         if !is_plain {
             self.parts(&mut report);
         }
-        match placed.verdict {
+        match inference.verdict {
             _ if health.forwarded.is_some() => {
                 report.facts(health.forwarded.map(Forwarded::fact));
             }
-            _ if is_by_a_tool => {}
-            _ if placed.tool.is_some() => {
-                report.facts(placed.tool.iter().filter_map(|tool| Some(("fix", tool.fix()?))));
+            _ if is_by_a_tool || self.advice.has_steps() => {}
+            _ if inference.tool.is_some() => {
+                report.facts(inference.tool.iter().filter_map(|tool| Some(("fix", tool.fix()?))));
             }
-            Verdict::Mixture if placed.kafkas_form().is_some() => report.facts([(
-                "fix",
-                "Kafka or Kafka Streams writes this topic, and no setting makes another producer match \
-                 it: stop that producer. If partitions were added, reset the application"
-                    .into(),
-            )]),
-            Verdict::None if placed.mostly_by_part.is_some() => report.facts([(
+            Verdict::None if inference.mostly_by_part.is_some() => report.facts([(
                 "perhaps",
                 "another producer does not cut the key in this way, or partitions were added".into(),
             )]),
@@ -82,19 +80,22 @@ impl Answer for Identified {
                  settings CLIENT --like java"
                     .into(),
             )]),
-            Verdict::Constant => report.facts(keys_on(placed.only_partition.unwrap_or(0))),
+            Verdict::Constant => report.facts(keys_on(inference.only_partition.unwrap_or(0))),
             Verdict::NoKeys => self.why_on_one(&mut report),
             Verdict::OtherCount => {
-                let asked = placed.parts.first().filter(|_| !self.is_count_known).map(|part| {
-                    ("check", which_count(placed.count.get(), part.count.get(), "the topic"))
+                let asked = inference.parts.first().filter(|_| !self.is_count_known).map(|part| {
+                    ("check", which_count(inference.count.get(), part.count.get(), "the topic"))
                 });
-                let effect = "if partitions were added, the next record of a key may go to another \
-                              partition than those before";
+                let effect = "none in a mirror that keeps the partitions of its source. But if partitions were \
+                              added, the next record of a key may go to another partition than those before";
                 report.facts(asked.into_iter().chain([("effect", effect.into())]));
+                if let Some(by) = self.partitioner.filter(|_| health.has(FindingKind::GrownAndIdle)) {
+                    report.next("if partitions were added: the steps that move the old records", format!("verify -P {}", quoted(by)));
+                }
             }
             _ => {}
         }
-        if puts_keys_elsewhere_than_java(placed) && placed.kafkas_form().is_none() {
+        if puts_keys_elsewhere_than_java(inference) && inference.kafkas_form().is_none() {
             report.facts([(
                 "note",
                 "Java puts these keys on other partitions. That matters if the topic is joined with one \
@@ -103,48 +104,49 @@ impl Answer for Identified {
             )]);
             report.next("if it is joined with another topic", "compare OTHER");
         }
-        report.facts(placed.upgrade.as_ref().map(Upgrade::fact));
-        let advice = health.advice(placed);
-        if !advice.is_empty() && health.forwarded.is_none() {
-            report.put(Block::Facts(advice));
-        }
-        report.facts(health.form_facts());
+        report.facts(inference.upgrade.as_ref().map(Upgrade::fact));
+        report.facts(health.forms.facts());
+        report.facts(notice_facts(inference, health));
         report.facts(self.why_skewed());
-        deciding_keys(&mut report, placed);
-        labels(&mut report, placed);
+        self.advice.report(health, &mut report);
+        for fix in self.advice.fixes.iter().filter(|_| !self.advice.has_steps()) {
+            report.put(Block::Facts(fix.facts()));
+        }
+        deciding_keys(&mut report, inference);
+        labels(&mut report, inference);
         if self.tells_places {
-            changes(&mut report, placed);
-            spans(&mut report, placed);
+            changes(&mut report, inference);
+            spans(&mut report, inference);
         }
         self.next(&mut report);
         report.details();
         if is_plain {
             self.parts(&mut report);
         }
-        clients(&mut report, placed);
+        clients(&mut report, inference);
         if !self.tells_places {
-            changes(&mut report, placed);
-            if placed.parts.len() > 1 {
-                spans(&mut report, placed);
+            changes(&mut report, inference);
+            if inference.parts.len() > 1 {
+                spans(&mut report, inference);
             }
         }
         report.heading("Records");
-        partition_bars(&mut report, &self.per_partition, placed.count.get().into());
+        partition_bars(&mut report, &self.per_partition, inference.count.get().into());
         self.totals(&mut report);
         report
     }
 
     fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
-        for part in &self.placed.parts {
+        for part in &self.inference.parts {
             rows.row("part", part)?;
         }
         for fix in &self.placed.fixes {
             rows.row("fix", fix)?;
         }
-        for change in &self.placed.changes {
+        for change in &self.inference.changes {
             rows.row("change", change)?;
         }
-        for key in &self.placed.deciding_keys {
+        for key in &self.inference.deciding_keys {
             rows.row("deciding_key", key)?;
         }
         // The lists are the rows before.
@@ -156,9 +158,9 @@ impl Answer for Identified {
     }
 
     fn csv(&self) -> Csv<'_> {
-        let placed = &self.placed;
-        let verdict = placed.verdict.name();
-        let candidates = placed.parts.iter().flat_map(move |part| {
+        let inference = &self.inference;
+        let verdict = inference.verdict.name();
+        let candidates = inference.parts.iter().flat_map(move |part| {
             part.candidates.iter().map(move |candidate| {
                 let clients = clients_of(candidate.rule);
                 let mut names: Vec<&str> = clients.iter().map(|client| client.name).collect();
@@ -175,8 +177,8 @@ impl Answer for Identified {
                 ]
             })
         });
-        let nothing = placed.parts.is_empty().then(|| {
-            let n = placed.count.get().to_string();
+        let nothing = inference.parts.is_empty().then(|| {
+            let n = inference.count.get().to_string();
             [verdict, "", "", "", &n, "", "", ""].map(String::from).into()
         });
         let header =
@@ -187,14 +189,24 @@ impl Answer for Identified {
 
 impl Identified {
     /// Returns the answer in one sentence.
-    pub(crate) fn told(&self) -> String {
+    pub(crate) fn headline(&self) -> String {
         let health = &self.health;
         let mut told =
-            health.forwarded.map_or_else(|| self.placed.sentence.clone(), Forwarded::told);
+            health.forwarded.map_or_else(|| self.placed.sentence.clone(), Forwarded::describe);
         if self.is_growth_harmless() {
             told += "; no key has two records, so none is split";
         }
-        told += &health.forms.told();
+        told += &health.forms.sentence_end();
+        if let Some(found) = health.finding(FindingKind::KeysStopped) {
+            told += &format!("; no record has had a key since {}", time(found.since));
+        }
+        if let Some(found) = health.finding(FindingKind::KeysGainedPrefix) {
+            let since = time(found.since);
+            told += &format!(
+                "; the keys gained a prefix at {since} (ids with and without it: {})",
+                found.keys
+            );
+        }
         let RecordCounts { null_key_records, empty_key_records, .. } = self.records;
         for (partition, records, which) in [
             (health.null_keys_on, null_key_records, "without a key"),
@@ -210,18 +222,18 @@ impl Identified {
 
     fn is_growth_harmless(&self) -> bool {
         let kinds = [FindingKind::GrownWithUniqueKeys, FindingKind::StaleWithUniqueKeys];
-        self.placed.verdict == Verdict::Mixture
+        self.inference.verdict == Verdict::Mixture
             && kinds.into_iter().any(|kind| self.health.has(kind))
     }
 
     /// A row for each rule that explains a part, with its clients.
     fn parts(&self, report: &mut Report) {
-        let placed = &self.placed;
-        if placed.parts.is_empty() {
+        let inference = &self.inference;
+        if inference.parts.is_empty() {
             return;
         }
-        let has_times = (placed.parts.len() > 1 || placed.unexplained_share > 0.0)
-            && placed
+        let has_times = (inference.parts.len() > 1 || inference.unexplained_share > 0.0)
+            && inference
                 .parts
                 .iter()
                 .flat_map(|part| &part.spans)
@@ -229,20 +241,20 @@ impl Identified {
         let mut columns = vec![
             TableColumn::text("rule"),
             TableColumn::number("records"),
-            TableColumn::number("share"),
+            TableColumn::number(if inference.is_sampled { "share of sample" } else { "share" }),
         ];
         if has_times {
             columns.push(TableColumn::text("when"));
         }
         columns.push(TableColumn::text("clients"));
         let (mut rows, mut hidden, mut last) = (Vec::new(), 0, "");
-        for part in &placed.parts {
+        for part in &inference.parts {
             let candidates = shown(part, self.names_all);
             hidden += part.candidates.len() - candidates.len();
             for (i, candidate) in candidates.into_iter().enumerate() {
                 let of_part = |text: String| if i == 0 { text } else { String::new() };
                 let mut row = vec![
-                    rule_of(candidate.rule, part, placed),
+                    rule_of(candidate.rule, part, inference),
                     of_part(part.records.to_string()),
                     of_part(percent(part.share)),
                 ];
@@ -258,17 +270,21 @@ impl Identified {
                 rows.push(Row::Cells(row));
             }
         }
-        if placed.unexplained_share > 0.0 {
-            let explained: u64 = placed.parts.iter().map(|part| part.records).sum();
-            let all = explained as f64 / (1.0 - placed.unexplained_share);
+        if inference.unexplained_share > 0.0 {
+            let explained: u64 = inference.parts.iter().map(|part| part.records).sum();
+            let all = explained as f64 / (1.0 - inference.unexplained_share);
             let rest = (all - explained as f64).round().to_string();
-            let strays = placed.strays;
-            let who = (strays.partition.map(|on| format!("always partition {on}")))
-                .or(strays.broadcast_keys.map(|_| "every partition".into()))
-                .or(strays.probable_rule.map(|rule| format!("probably {}", rule.name())));
+            let unexplained = inference.unexplained;
+            let who = (unexplained.partition.map(|on| format!("always partition {on}")))
+                .or(unexplained.are_heartbeats.then(|| "every partition".into()))
+                .or(unexplained.probable_rule.map(|rule| format!("probably {}", rule.name())));
             let mut row =
-                vec![who.unwrap_or(NO_RULE.into()), rest, percent(placed.unexplained_share)];
-            let times = placed.strays.period.zip(placed.period).filter(|_| has_times);
+                vec![who.unwrap_or(NO_RULE.into()), rest, percent(inference.unexplained_share)];
+            let times = unexplained
+                .activity
+                .map(|it| it.period)
+                .zip(inference.period())
+                .filter(|_| has_times);
             row.extend(times.map(|(own, all)| self.when(own.since_in(all), own.until_in(all))));
             row.resize(columns.len(), String::new());
             rows.push(Row::Cells(row));
@@ -280,13 +296,13 @@ impl Identified {
             ));
         }
         if self.names_all {
-            every_client(report, placed);
+            every_client(report, inference);
         }
     }
 
     /// Names the clients that put all null keys, or all empty keys, on the partition where they are.
     pub(crate) fn why_skewed(&self) -> impl Iterator<Item = (&'static str, String)> {
-        let n = self.placed.count;
+        let n = self.inference.count;
         let null = self.health.null_keys_on.and_then(|on| null_keys_on(on, n, |_| true));
         let empty = self.health.empty_keys_on.map(|on| empty_keys_on(on, n));
         null.into_iter().chain(empty).flatten()
@@ -298,14 +314,14 @@ impl Identified {
         let partition = self.per_partition.iter().position(|here| *here == records);
         let partition = partition.and_then(|partition| u32::try_from(partition).ok());
         let Some(partition) =
-            partition.filter(|_| records >= MANY_RECORDS && self.placed.count.get() > 1)
+            partition.filter(|_| records >= MANY_RECORDS && self.inference.count.get() > 1)
         else {
             return;
         };
         let why = if null_key_records == records {
-            null_keys_on(partition, self.placed.count, |_| true)
+            null_keys_on(partition, self.inference.count, |_| true)
         } else if empty_key_records == records {
-            Some(empty_keys_on(partition, self.placed.count))
+            Some(empty_keys_on(partition, self.inference.count))
         } else {
             None
         };
@@ -314,53 +330,58 @@ impl Identified {
     }
 
     fn next(&self, report: &mut Report) {
-        let placed = &self.placed;
+        let inference = &self.inference;
         if !self.two_encodings.is_empty() {
             report.next("a key in both forms", "split-keys");
         }
         if self.keeps_source_partitions {
             return;
         }
-        if let Some(name) = placed.mostly_by_part {
-            report.next("what placed the other records", format!("verify -P {}", quoted(name)));
+        if let Some(name) = inference.mostly_by_part {
+            report.next("what inference the other records", format!("verify -P {}", quoted(name)));
         }
-        if placed.split_keys > 0 {
+        if inference.split_keys > 0 {
             report.next("which keys are on more than one partition", "split-keys");
         }
-        match placed.own_formula().map(|formula| formula.partitioner.map(quoted)) {
+        match inference.own_formula().map(|formula| formula.partitioner.map(quoted)) {
             Some(Some(name)) => report.next("to check new records", format!("verify -P {name}")),
             Some(None) => report.next(WITHOUT_A_NAME, "split-keys"),
             None => {}
         }
-        let mut counts: Vec<u32> = placed.parts.iter().map(|part| part.count.get()).collect();
-        counts.push(placed.count.get());
-        counts.sort_unstable();
+        let mut counts = inference.counts();
+        counts.push(inference.count.get());
         counts.dedup();
         // With both counts allowed, the records of a producer that kept the old one would pass.
-        let is_stale = placed.stale_part().is_some() || placed.is_growth_doubtful;
-        let is_history =
-            !is_stale && counts.len() > 1 && counts.last() == Some(&placed.count.get());
-        let is_one = placed.rules().len() < 2 && placed.unexplained_share == 0.0;
+        let is_stale = inference.stale_part().is_some() || inference.is_growth_doubtful;
+        let is_history = !is_stale && counts.len() > 1;
+        let is_one = inference.partitioners().len() < 2 && inference.unexplained_share == 0.0;
         if let Some(by) = self.partitioner.filter(|_| is_history && is_one) {
             report.next(
                 "to check records with each partition count that the topic had",
-                format!("verify -P {by} --history {}", history_of(&counts, placed)),
+                format!(
+                    "verify -P {} --history {}",
+                    quoted(by),
+                    history_argument(&counts, inference)
+                ),
             );
         }
-        let fix = placed.fixes.iter().find(|fix| placed.end_of(fix.rule).is_none());
-        let is_held_back = placed.split_keys > 0 && !placed.held_back.is_empty();
-        let is_sought =
-            fix.is_some() || is_held_back || is_stale || placed.strays.partition.is_some();
-        if is_sought && placed.labels.is_empty() {
+        if is_one && !is_stale || inference.unexplained.are_heartbeats && !self.advice.has_steps() {
+            return;
+        }
+        let is_sought = inference.labels.is_empty() && !inference.parts.is_empty();
+        if let Some(header) = self.header_of_a_service().filter(|_| is_sought) {
             report.next(
                 "which service it is, by a header of its records",
-                format!("identify --by header:{}", quoted(self.header_of_a_service())),
+                format!("identify --by header:{}", quoted(header)),
             );
         }
-        if let Some(fix) = fix {
+        let is_advised = self.partitioner == Some(defaults::PARTITIONER)
+            && (self.advice.has_steps() || !self.advice.fixes.is_empty());
+        if !is_advised && inference.verdict == Verdict::Mixture && inference.kafkas_form().is_none()
+        {
             report.next(
-                "what the setting moves",
-                format!("plan -P {} --to-partitioner {}", fix.whose(), fix.like.name()),
+                "if it is joined with a topic that Java wrote: the steps to match Java",
+                "verify -P java",
             );
         }
     }
@@ -378,18 +399,17 @@ impl Identified {
     }
 
     /// The header that probably names the service that wrote a record.
-    fn header_of_a_service(&self) -> &str {
+    fn header_of_a_service(&self) -> Option<&String> {
         let says_so = |name: &&String| {
             let name = name.to_lowercase();
             ["service", "app", "producer", "source", "origin"].iter().any(|it| name.contains(it))
         };
-        let known = self.headers.iter().find(says_so).or(self.headers.first());
-        known.map_or("NAME", String::as_str)
+        self.headers.iter().find(says_so).or(self.headers.first())
     }
 
     fn totals(&self, report: &mut Report) {
         let RecordCounts { records, null_key_records, empty_key_records, sampled } = self.records;
-        let placed = &self.placed;
+        let inference = &self.inference;
         report.heading("Totals");
         let sample = if sampled { " (a sample, each key with all its records)" } else { "" };
         let left_out = match empty_key_records {
@@ -398,15 +418,15 @@ impl Identified {
         };
         let mut facts = vec![
             ("records", records.to_string()),
-            ("partitions", placed.count.get().to_string()),
+            ("partitions", inference.count.get().to_string()),
             ("partitioner", self.partitioner.unwrap_or("not known").into()),
-            ("keys", format!("{}{sample}", placed.keys)),
-            ("split keys", placed.split_keys.to_string()),
+            ("keys", format!("{}{sample}", inference.keys)),
+            ("split keys", inference.split_keys.to_string()),
             ("no key", format!("{null_key_records} records")),
             ("empty key", format!("{empty_key_records} records{left_out}")),
         ];
-        if !placed.parts.is_empty() {
-            facts.push(("chance of coincidence", one_in(placed.chance)));
+        if !inference.parts.is_empty() {
+            facts.push(("chance of coincidence", one_in(inference.chance)));
         }
         let facts = facts.into_iter().map(|(name, value)| (name.into(), value));
         report.put(Block::Facts(facts.collect()));
@@ -414,14 +434,14 @@ impl Identified {
 }
 
 /// Whether one partitioner wrote the whole topic, and is not the same as Java's for these keys.
-fn puts_keys_elsewhere_than_java(placed: &Identification) -> bool {
+fn puts_keys_elsewhere_than_java(inference: &Inference) -> bool {
     let java = Partitioner::named("java").ok().and_then(Partitioner::rule).map(Rule::name);
     let is_javas = |candidate: &CandidateRule| {
         let same = candidate.same_here.iter().map(|same| same.rule.name());
         same.chain([candidate.rule.name()]).any(|rule| Some(rule) == java)
     };
-    let is_told = matches!(placed.verdict, Verdict::One | Verdict::Several);
-    is_told && !placed.parts.iter().flat_map(|part| &part.candidates).any(is_javas)
+    let is_told = matches!(inference.verdict, Verdict::One | Verdict::Several);
+    is_told && !inference.parts.iter().flat_map(|part| &part.candidates).any(is_javas)
 }
 
 /// The candidates that people run today, or all where there is no such one.
@@ -433,20 +453,20 @@ fn shown(part: &Part, all: bool) -> Vec<&CandidateRule> {
 }
 
 /// A rule, and what is unusual about how it was used.
-fn rule_of(rule: &Rule, part: &Part, placed: &Identification) -> String {
+fn rule_of(rule: &Rule, part: &Part, inference: &Inference) -> String {
     let bytes = match part.form {
         HashedForm::Itself => String::new(),
         form => format!(" of {}", form.words()),
     };
-    let count = match part.count == placed.count {
+    let count = match part.count == inference.count {
         true => String::new(),
         false => format!(", {} partitions", part.count.get()),
     };
     format!("{}{bytes}{count}", rule.name())
 }
 
-fn name(part: &Part, placed: &Identification) -> String {
-    part.candidates.first().map(|first| rule_of(first.rule, part, placed)).unwrap_or_default()
+fn name(part: &Part, inference: &Inference) -> String {
+    part.candidates.first().map(|first| rule_of(first.rule, part, inference)).unwrap_or_default()
 }
 
 /// The commonest clients of a rule, and how many there are besides.
@@ -461,9 +481,9 @@ fn few_clients(rule: &Rule) -> String {
 }
 
 /// Who has each rule, and which rules are the same here.
-fn clients(report: &mut Report, placed: &Identification) {
+fn clients(report: &mut Report, inference: &Inference) {
     let mut facts: Vec<(String, String)> = Vec::new();
-    let candidates = placed
+    let candidates = inference
         .parts
         .iter()
         .flat_map(|part| part.candidates.iter().map(|it| (it, part.count.get())));
@@ -480,10 +500,8 @@ fn clients(report: &mut Report, placed: &Identification) {
             Some(_) => "hand-made: ",
         };
         let same = candidate.same_here.iter().filter_map(|same| {
-            let other = same.rule.name();
-            // What differs only for other keys is a curiosity, unless many run it.
-            let least = if same.part_at.is_some() { Usage::Setting } else { Usage::Default };
-            let is_run = usage_of(same.rule).is_some_and(|usage| usage <= least);
+            let other = rule_name(same.rule);
+            let is_run = usage_of(same.rule).is_some_and(|usage| usage != Usage::Port);
             is_run.then(|| match same.part_at {
                 Some(at) => {
                     format!("; same as {other} with {n} partitions, they differ with {}", at.get())
@@ -501,9 +519,9 @@ fn clients(report: &mut Report, placed: &Identification) {
 }
 
 /// Every client with its versions, and every rule that is the same here.
-fn every_client(report: &mut Report, placed: &Identification) {
+fn every_client(report: &mut Report, inference: &Inference) {
     let mut told: Vec<&str> = Vec::new();
-    for candidate in placed.parts.iter().flat_map(|part| &part.candidates) {
+    for candidate in inference.parts.iter().flat_map(|part| &part.candidates) {
         let rule = candidate.rule.name();
         if told.contains(&rule) {
             continue;
@@ -519,12 +537,12 @@ fn every_client(report: &mut Report, placed: &Identification) {
     }
 }
 
-fn deciding_keys(report: &mut Report, placed: &Identification) {
-    if placed.deciding_keys.is_empty() {
+fn deciding_keys(report: &mut Report, inference: &Inference) {
+    if inference.deciding_keys.is_empty() {
         return;
     }
     report.heading("Keys that decide: send them with the producer, and see where they go");
-    let rows = placed.deciding_keys.iter().flat_map(|deciding| {
+    let rows = inference.deciding_keys.iter().flat_map(|deciding| {
         let mut at: Vec<(u32, Vec<&str>)> = Vec::new();
         for (rule, partition) in &deciding.partitions {
             match at.iter_mut().find(|(on, _)| on == partition) {
@@ -541,31 +559,32 @@ fn deciding_keys(report: &mut Report, placed: &Identification) {
 }
 
 /// What each hour or service wrote; of many those with the most records, in their order.
-fn labels(report: &mut Report, placed: &Identification) {
-    if placed.labels.values().all(|records| *records == 0) || placed.parts.is_empty() {
+fn labels(report: &mut Report, inference: &Inference) {
+    if inference.labels.values().all(|records| *records == 0) || inference.parts.is_empty() {
         return;
     }
     report.heading("Who wrote what");
-    let parts = placed.parts.iter().map(|part| name(part, placed));
+    let parts = inference.parts.iter().map(|part| name(part, inference));
     let parts: Vec<String> = parts.chain([NO_RULE.into()]).collect();
     let mut labels: Vec<(&String, u64)> =
-        placed.labels.iter().map(|(label, records)| (label, *records)).collect();
+        inference.labels.iter().map(|(label, records)| (label, *records)).collect();
     labels.sort_by_key(|(_, records)| std::cmp::Reverse(*records));
     labels.truncate(MOST_LABELS);
     labels.sort_unstable();
     let rows = labels.into_iter().map(|(label, records)| {
-        let of_parts = placed.parts.iter().map(|part| part.labels.get(label).copied().unwrap_or(0));
+        let of_parts =
+            inference.parts.iter().map(|part| part.labels.get(label).copied().unwrap_or(0));
         let mut amounts: Vec<u64> = of_parts.collect();
         amounts.push(records.saturating_sub(amounts.iter().sum()));
         (shortened(label.clone()), amounts)
     });
     report.put(Block::Stacks(Stacks { parts, rows: rows.collect() }));
-    report.left_out(placed.labels.len(), MOST_LABELS, "labels");
+    report.left_out(inference.labels.len(), MOST_LABELS, "labels");
 }
 
 /// Where a partition count changed.
-fn changes(report: &mut Report, placed: &Identification) {
-    for change in &placed.changes {
+fn changes(report: &mut Report, inference: &Inference) {
+    for change in &inference.changes {
         let (from, to) = (change.from.get(), change.to.get());
         report.heading(format!("From {from} to {to} partitions"));
         if change.bounds.is_empty() {
@@ -600,9 +619,9 @@ fn changes(report: &mut Report, placed: &Identification) {
 }
 
 /// Where in the log those records are that only one part explains.
-fn spans(report: &mut Report, placed: &Identification) {
-    for part in placed.parts.iter().filter(|part| !part.spans.is_empty()) {
-        report.heading(format!("First and last records of {}", name(part, placed)));
+fn spans(report: &mut Report, inference: &Inference) {
+    for part in inference.parts.iter().filter(|part| !part.spans.is_empty()) {
+        report.heading(format!("First and last records of {}", name(part, inference)));
         let rows = part.spans.iter().take(MOST_PARTITIONS).map(|span| {
             let ([first, since], [last, until]) = (place(&span.first), place(&span.last));
             Row::Cells(vec![span.partition.to_string(), first, since, last, until])

@@ -1,20 +1,34 @@
 //! What was found, in words.
 
-use copartition::{PartitionCount, RULES, Rule, Usage};
+use copartition::{PartitionCount, RULES, Usage};
 
-use crate::clients::clients_of;
+use crate::clients::usage_of;
 use crate::inference::{
-    ByHand, Identification, LeftBehind, MAX_CHANCE, Part, Strays, Upgrade, Verdict, keys_for_halves,
+    ByHand, Inference, MAX_CHANCE, Part, Unexplained, Upgrade, Verdict, keys_for_halves, rule_name,
 };
 use crate::key::HashedForm;
 use crate::observed::Observed;
 use crate::report::{key_count, percent, quoted};
 
 /// Says what was found in one sentence.
-pub(super) fn of(found: &Identification, observed: &Observed) -> String {
+pub(crate) fn describe(found: &Inference, observed: &Observed) -> String {
     let no_keys = why_no_keys(observed).filter(|_| found.keys == 0);
-    let of_keys = no_keys.map_or_else(|| found.told(), String::from);
-    found.tool.as_ref().map(|tool| tool.told(found, &of_keys)).unwrap_or(of_keys)
+    let of_keys = no_keys.map_or_else(|| found.sentence(), String::from);
+    found.tool.as_ref().map(|tool| tool.describe(found, &of_keys)).unwrap_or(of_keys)
+}
+
+/// Says who placed some records that are not the whole topic. They cannot show its history.
+pub(crate) fn describe_wrong_records(found: &Inference, observed: &Observed) -> String {
+    if found.verdict != Verdict::Mixture {
+        return describe(found, observed);
+    }
+    let parts = found.parts.iter().map(|part| {
+        let count = format!(" with {} partitions", part.count.get());
+        let count = if part.count == found.count { "" } else { &count };
+        format!("{}{count} {}", part.who_by_what(), percent(part.share))
+    });
+    let parts = parts.collect::<Vec<_>>().join(", ");
+    format!("the wrong records are placed like {parts}{}", found.rest())
 }
 
 /// Why no key was looked at although the topic may have some.
@@ -26,9 +40,9 @@ fn why_no_keys(observed: &Observed) -> Option<&'static str> {
     }
 }
 
-impl Identification {
+impl Inference {
     /// Says the answer in one sentence, such as `placed like java (murmur2), all 40 keys`.
-    fn told(&self) -> String {
+    fn sentence(&self) -> String {
         let verdict = self.verdict_in_words();
         match &self.by_hand {
             Some(ByHand { formula, .. }) if !self.parts.is_empty() => {
@@ -56,14 +70,14 @@ impl Identification {
                 "cannot tell: with one partition, every partitioner puts every key there".into()
             }
             Verdict::TooFew => self.too_few(&who),
-            Verdict::One => format!("placed like {who}, {all}"),
+            Verdict::One => format!("placed like {who}{}, {all}", self.equal_fits()),
             Verdict::ByHand => format!("placed by code of your own, {all}"),
             Verdict::Several => match self.same_here() {
                 Some((one, other, differ_at)) => format!(
                     "placed like {}, {all}; {} is the same with {n} partitions, and differs with \
                      {differ_at}",
-                    name(one),
-                    name(other)
+                    rule_name(one),
+                    rule_name(other)
                 ),
                 None if self.is_disputed() => {
                     format!("placed like {who} or by code of your own, {all}")
@@ -117,7 +131,7 @@ impl Identification {
                         "{all} are on partition {partition}, and no known partitioner puts them there"
                     );
                 }
-                if let Some((who, share)) = &self.part_of {
+                if let Some((who, share)) = &self.partial_fit {
                     let share = percent(*share);
                     return format!("{text}; {share} of the records are placed like {who}");
                 }
@@ -148,48 +162,46 @@ impl Identification {
         format!("cannot tell yet: {who} {fit} {keys}, but {chance}; {enough} keys are enough")
     }
 
-    /// Says who placed some records that are not the whole topic. They cannot show its history.
-    pub(crate) fn told_of_wrong_records(&self) -> String {
-        if self.verdict != Verdict::Mixture {
-            return self.sentence.clone();
-        }
-        let parts = self.parts.iter().map(|part| {
-            let count = format!(" with {} partitions", part.count.get());
-            let count = if part.count == self.count { "" } else { &count };
-            format!("{}{count} {}", part.who_by_what(), percent(part.share))
-        });
-        let parts = parts.collect::<Vec<_>>().join(", ");
-        format!("the wrong records are placed like {parts}{}", self.rest())
+    /// Names the other clients that fit as well as a rare one. Beside a client's default, they are too
+    /// unlikely for the first sentence.
+    fn equal_fits(&self) -> String {
+        let candidates = self.parts.iter().flat_map(|part| &part.candidates);
+        let same =
+            candidates.filter(|it| it.usage() != Some(Usage::Default)).flat_map(|it| &it.same_here);
+        let clients = same.filter(|it| usage_of(it.rule).is_some_and(|usage| usage != Usage::Port));
+        clients.map(|it| format!(" or {}", rule_name(it.rule))).collect()
     }
 
     /// Tells the records that no part explains.
     fn rest(&self) -> String {
         let share = percent(self.unexplained_share);
-        match self.strays {
+        match self.unexplained {
             _ if self.unexplained_share == 0.0 => String::new(),
-            Strays { is_one_stretch: true, .. } => {
+            Unexplained { is_one_stretch: true, .. } => {
                 format!("; too little was read of the rest ({share}) to name its partitioner")
             }
-            Strays { partition: Some(partition), .. } => {
+            Unexplained { partition: Some(partition), .. } => {
                 format!("; the rest ({share}) is all on partition {partition}")
             }
-            Strays { broadcast_keys: Some(keys), .. } => format!(
+            Unexplained { are_heartbeats: true, keys, .. } => format!(
                 "; the rest ({share}) has only {}, sent to every partition about equally",
                 key_count(keys)
             ),
-            Strays { probable_rule: Some(rule), .. } => {
-                format!("; the rest ({share}) fits {}, but has too few keys to be sure", name(rule))
+            Unexplained { probable_rule: Some(rule), .. } => {
+                format!(
+                    "; the rest ({share}) fits {}, but has too few keys to be sure",
+                    rule_name(rule)
+                )
             }
-            Strays { pinned_keys: Some(keys), .. } => format!(
-                "; the rest ({share}) has only {}, always sent to another partition",
-                key_count(keys)
-            ),
-            _ => format!("; no known one fits the rest ({share})"),
+            Unexplained { keys, .. } => {
+                format!("; no known one fits the rest ({share}, {})", key_count(keys))
+            }
         }
     }
 
     fn mixture(&self) -> String {
-        if let ([only], Some(keys)) = (self.parts.as_slice(), self.strays.broadcast_keys)
+        if let ([only], Unexplained { are_heartbeats: true, keys, .. }) =
+            (self.parts.as_slice(), self.unexplained)
             && only.count == self.count
         {
             return format!(
@@ -205,7 +217,7 @@ impl Identification {
             let share: f64 = group.iter().map(|part| part.share).sum();
             Some(format!("{} {}", group.first()?.who_by_what(), percent(share)))
         });
-        let shares = shares.collect::<Vec<_>>().join(", ");
+        let shares = shares.collect::<Vec<_>>().join(", ") + self.of_a_sample();
         let mut text = match (groups.as_slice(), self.unexplained_share > 0.0) {
             ([only], false) => {
                 format!("placed like {}", only.first().map(|part| part.who()).unwrap_or_default())
@@ -221,39 +233,32 @@ impl Identification {
         if let Some(Upgrade { client, version, .. }) = self.upgrade {
             text += &format!("; an upgrade of {client} to {version} or later explains this too");
         }
-        let mut counts: Vec<u32> = self.parts.iter().map(|part| part.count.get()).collect();
-        counts.sort_unstable();
-        counts.dedup();
+        let counts: Vec<String> = self.counts().iter().map(ToString::to_string).collect();
         if let Some(stale) = self.stale_part() {
             let (old, n) = (stale.count.get(), self.count.get());
             // The records from before a growth are in the same part, and are not that producer's.
             let share = format!(" ({})", percent(stale.share));
             let share = if self.came_before_others(stale) { "" } else { &share };
             text += &format!("; a producer{share} kept using {old} partitions instead of {n}");
-        } else if self.is_growth_doubtful {
-            let counts: Vec<String> = counts.iter().map(ToString::to_string).collect();
+        } else if let [count] = self.counts().as_slice() {
+            if *count != self.count.get() {
+                text += &format!(
+                    "; keys are hashed over {count} of the {} partitions",
+                    self.count.get()
+                );
+            }
+        } else if !self.is_growth_shown() {
             text += &format!(
-                ", with {} partitions; cannot tell after compaction whether the topic grew or a \
-                 producer has an old count",
+                ", with {} partitions; cannot tell whether the topic grew or a producer has an old count",
                 counts.join(" and ")
             );
-        } else if counts != [self.count.get()] {
-            let counts: Vec<String> = counts.iter().map(ToString::to_string).collect();
+        } else {
             text += &format!("; the topic grew: first {} partitions", counts.join(", then "));
             if self.parts.iter().all(|part| part.count != self.count) {
                 text += &format!(", now {}", self.count.get());
             }
         }
-        text += &self.splits();
-        if let Some(LeftBehind { keys, current }) = self.left_behind {
-            text += &format!(
-                "; only {} still writes, so the next record will split each of another {} ({})",
-                name(current),
-                key_count(keys),
-                percent(keys as f64 / self.keys as f64)
-            );
-        }
-        text
+        text + &self.splits()
     }
 
     fn splits(&self) -> String {
@@ -267,42 +272,6 @@ impl Identification {
 
     fn of_a_sample(&self) -> &'static str {
         if self.is_sampled { " of a sample" } else { "" }
-    }
-}
-
-impl Part {
-    /// The same as [`Self::who`], and which bytes were hashed if these are not the key's own.
-    pub(crate) fn who_by_what(&self) -> String {
-        match self.form {
-            HashedForm::Itself => self.who(),
-            form => format!("{} by {}", self.who(), form.words()),
-        }
-    }
-
-    /// Names the most common candidates, each by its most common client.
-    pub fn who(&self) -> String {
-        const MOST: usize = 3;
-        let names = self.candidates.iter().take(MOST).map(|candidate| name(candidate.rule));
-        let more = self.candidates.len().saturating_sub(MOST);
-        let more = (more > 0).then(|| format!("{more} more"));
-        let names: Vec<String> = names.chain(more).collect();
-        match names.split_last() {
-            Some((last, rest)) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
-            _ => names.concat(),
-        }
-    }
-}
-
-/// Names a rule by its most common client: `java (murmur2)`.
-fn name(rule: &Rule) -> String {
-    match clients_of(rule).first() {
-        Some(client) if client.usage == Usage::Default => {
-            format!("{} ({})", client.name, rule.name())
-        }
-        Some(client) if client.usage != Usage::Port => {
-            format!("{} ({})", client.partitioner, rule.name())
-        }
-        _ => format!("a hand-made {}", rule.name()),
     }
 }
 

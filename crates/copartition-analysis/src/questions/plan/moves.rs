@@ -8,11 +8,10 @@ use hashbrown::HashMap;
 use super::{Flow, MovedKey, PlanCounts};
 use crate::clients::clients_of;
 use crate::error::{Error, ErrorKind};
-use crate::inference::{Identification, Verdict};
+use crate::inference::{Inference, Verdict, infer};
 use crate::key::{HashedForm, InputEvidence, Shown, ShownKey, partition_of, place_record};
 use crate::limits::KEY_MEMORY;
 use crate::observed::Observed;
-use crate::questions::identify::identify;
 use crate::records::{Batch, HeapBytes, KeyTable, LogEntry, Record, Source, counted, outside};
 
 /// A partitioner with a partition count.
@@ -175,7 +174,7 @@ impl Moves {
                 observed.add_key(Some(key), *partition, *records, LogEntry::default());
             }
         }
-        let identified = identify(&observed);
+        let identified = infer(&observed);
         let own = identified.parts.first().map(|part| part.form).filter(|form| form.is_kafkas());
         self.hashed =
             own.filter(|_| identified.verdict == Verdict::OtherBytes).unwrap_or(self.hashed);
@@ -324,7 +323,7 @@ impl Side {
 
 /// Finds the partitioners that wrote a topic, each by its commonest client, the biggest share first.
 /// Empty where the records do not tell.
-fn written_by(identified: &Identification, hashed: HashedForm) -> Vec<Resolved> {
+fn written_by(identified: &Inference, hashed: HashedForm) -> Vec<Resolved> {
     let is_told = matches!(
         identified.verdict,
         Verdict::One

@@ -7,8 +7,8 @@ use crate::answer::{Answer, Csv, Rows};
 use crate::defaults;
 use crate::inference::WITHOUT_A_NAME;
 use crate::report::{
-    Block, FlowLine, MAX_KEYS, MOST_PARTITIONS, Mood, Report, Row, TableColumn, number, percent,
-    quoted, shortened,
+    Block, FlowLine, Instruction, MAX_KEYS, MOST_PARTITIONS, Mood, Report, Row, TableColumn,
+    number, percent, quoted, shortened,
 };
 use crate::status::Status;
 
@@ -33,7 +33,7 @@ impl Answer for Plan {
         report.details();
         for Checklist { topic, steps } in &self.totals.checklists {
             report.heading(*topic);
-            report.put(Block::Steps(steps.clone()));
+            report.put(Block::Instructions(steps.iter().map(Instruction::new).collect()));
         }
         match counted {
             None if *expected_share > 0.0 => {

@@ -2,12 +2,13 @@
 
 use super::TopicWriter;
 use crate::health::ScanFinding;
-use crate::inference::{Identification, Period, Verdict};
+use crate::inference::{Inference, Verdict};
+use crate::observed::Period;
 use crate::questions::identify::Identified;
 
 pub(super) fn evidence(identified: &Identified, finding: ScanFinding) -> String {
-    let Identification { count, verdict, keys, split_keys, .. } = identified.placed;
-    let (health, told) = (&identified.health, identified.told());
+    let Inference { count, verdict, keys, split_keys, .. } = identified.inference;
+    let (health, told) = (&identified.health, identified.headline());
     match finding {
         ScanFinding::Empty => "there are no records".into(),
         ScanFinding::Consistent if identified.keeps_source_partitions => told,
@@ -35,6 +36,11 @@ pub(super) fn evidence(identified: &Identified, finding: ScanFinding) -> String 
         ScanFinding::SplitKeys if split_keys > 0 && verdict != Verdict::None => {
             format!("{told}; keys on more than one partition: {split_keys} of {keys}")
         }
+        ScanFinding::UnusedPartitions => {
+            format!(
+                "{told}; a mirror looks so, and so does a topic that grew after its last record"
+            )
+        }
         ScanFinding::Grown if split_keys + identified.split_inner_keys == 0 => {
             let is_compacted = health.is_compacted == Some(true);
             let why = if is_compacted { "the topic is compacted" } else { "keys repeat" };
@@ -45,32 +51,41 @@ pub(super) fn evidence(identified: &Identified, finding: ScanFinding) -> String 
 }
 
 pub(super) fn writers(identified: &Identified) -> Vec<TopicWriter> {
-    let placed = &identified.placed;
+    let inference = &identified.inference;
     let writer = |name, share, period: Option<Period>| TopicWriter {
         name,
         share,
         first_timestamp: period.map(|period| period.first),
         last_timestamp: period.map(|period| period.last),
     };
-    let parts = placed.parts.iter().map(|part| {
+    let parts = inference.parts.iter().map(|part| {
         let mut name = part.who_by_what();
-        if part.count != placed.count {
+        if part.count != inference.count {
             name += &format!(", {} partitions", part.count.get());
         }
-        writer(name, Some(part.share), part.period())
+        writer(
+            name,
+            Some(part.share),
+            if inference.verdict == Verdict::Mixture { part.period() } else { inference.period() },
+        )
     });
-    let strays = (placed.unexplained_share > 0.0).then(|| {
-        let name = placed.strays.partition.map(|on| format!("always partition {on}"));
-        let period = if placed.parts.is_empty() { placed.period } else { placed.strays.period };
-        let unknown = match placed.strays.is_one_stretch {
+    let unexplained = (inference.unexplained_share > 0.0).then(|| {
+        let name = inference.unexplained.partition.map(|on| format!("always partition {on}"));
+        let period = if inference.parts.is_empty() {
+            inference.period()
+        } else {
+            inference.unexplained.activity.map(|it| it.period)
+        };
+        let unknown = match inference.unexplained.is_one_stretch {
             true => "too little read to name it",
             false => "no known partitioner",
         };
-        writer(name.unwrap_or(unknown.into()), Some(placed.unexplained_share), period)
+        writer(name.unwrap_or(unknown.into()), Some(inference.unexplained_share), period)
     });
     let forms = identified.two_encodings.iter().take(1).flat_map(|both| {
-        let forms = both.forms.iter().zip(both.periods());
-        forms.map(|(form, period)| writer(format!("keys {}", form.written), None, period))
+        both.forms.iter().map(|form| {
+            writer(format!("keys {}", form.written), None, form.activity.map(|it| it.period))
+        })
     });
-    parts.chain(strays).chain(forms).collect()
+    parts.chain(unexplained).chain(forms).collect()
 }

@@ -81,16 +81,13 @@ impl ScanAnalysis {
         let mut analysis = IdentifyOptions::default().start(count)?;
         analysis.add(source)?;
         let (name, extent) = (source.name(), source.extent());
-        if !extent.is_whole() {
-            analysis.set_partial();
-        }
-        let kept = KeptKeys::new(name, analysis.observed(), self.key_memory);
-        let mut identified = analysis.finish()?;
         let why_unread = extent.why_newest_unread();
         let newest_read = why_unread.is_none();
-        if !newest_read {
-            identified.health.without_newest_records();
+        if !extent.is_whole() || !newest_read {
+            analysis.set_partial(!newest_read);
         }
+        let kept = KeptKeys::new(name, analysis.observed(), self.key_memory);
+        let identified = analysis.finish()?;
         let findings = identified.health.findings();
         let finding = findings.first().map_or(ScanFinding::Consistent, |it| it.kind.in_scan());
         let state = finding.state();

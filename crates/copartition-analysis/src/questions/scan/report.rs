@@ -2,9 +2,10 @@
 
 use super::answer::{Scan, ScanHint, ScanTotals, ScannedTopic};
 use crate::answer::{Answer, Csv, Rows};
+use crate::arguments::now;
 use crate::health::ScanState;
 use crate::report::{
-    Block, Lane, Mood, Report, Row, Table, TableColumn, Timeline, minute, percent, time,
+    Block, Lane, Mood, Report, Row, Table, TableColumn, Timeline, duration, percent, time,
 };
 use crate::status::Status;
 
@@ -32,36 +33,30 @@ impl Answer for Scan {
             ScanState::Healthy,
         ]
         .map(|state| self.topics.iter().filter(move |topic| topic.state == state));
-        let listed: Vec<_> = faults.chain(notices.take(most)).collect();
-        let [topic, state, finding, since, until, policy] =
-            ["topic", "state", "finding", "since (UTC)", "until", "cleanup"].map(TableColumn::text);
-        let columns =
-            vec![topic, state, finding, TableColumn::number("keys"), since, until, policy];
+        let [faults, notices]: [Vec<_>; 2] = [faults.collect(), notices.take(most).collect()];
+        for (state, topics) in [("fault", &faults), ("notice", &notices)] {
+            let mut columns = vec![TableColumn::Name("topic".into()), TableColumn::text(state)];
+            columns.extend(["keys affected", "began", "last seen"].map(TableColumn::number));
+            put(&mut report, columns, topics.iter().map(|it| it.line(self.totals.since)).collect());
+        }
+        report.left_out(self.totals.notices, most, "notices");
+        let listed = [faults, notices].concat();
+        if listed.iter().any(|topic| topic.is_sample() && topic.affected_share() > 0.0) {
+            report.paragraph(
+                "~ marks a share in a sample. In the whole topic, it can be much higher.",
+            );
+        }
+        let unread =
+            unread.take(most).map(|it| Row::Cells(vec![it.topic.clone(), it.evidence.clone()]));
         put(
             &mut report,
-            columns,
-            listed.iter().map(|topic| topic.line(self.totals.since)).collect(),
+            ["topic", "not read, because"].map(TableColumn::text).into(),
+            unread.collect(),
         );
-        let unread = unread.take(most).map(|topic| {
-            Row::Cells(vec![
-                topic.topic.clone(),
-                topic.finding.words().into(),
-                topic.evidence.clone(),
-            ])
-        });
-        let hints = self.hints.iter().take(most).flat_map(ScanHint::rows);
-        let columns = ["topic", "finding", "evidence"].map(TableColumn::text).into();
-        put(&mut report, columns, unread.chain(hints).collect());
-        for (all, what) in [
-            (self.totals.unread, "unread topics"),
-            (self.totals.notices, "notices"),
-            (self.hints.len(), "hints"),
-        ] {
-            report.left_out(all, most, what);
-        }
+        report.left_out(self.totals.unread, most, "unread topics");
         report.facts(self.counts());
         if let Some(command) = listed.first().and_then(|worst| worst.next.clone()) {
-            report.paragraph("For the cause and the fix of a topic, such as the first one:");
+            report.paragraph("For the cause and the steps to take, such as for the first topic:");
             report.put(Block::Code(command));
         }
         report.details();
@@ -69,6 +64,11 @@ impl Answer for Scan {
             report.heading("Who wrote when");
         }
         listed.iter().for_each(|topic| report.put(Block::Timeline(topic.timeline())));
+        if !self.hints.is_empty() {
+            report.heading("Hints about joins");
+        }
+        let hints = self.hints.iter().flat_map(ScanHint::rows).collect();
+        put(&mut report, ["topic", "hint"].map(TableColumn::text).into(), hints);
         for (heading, topics) in [("Undecided", undecided), ("Healthy", healthy)] {
             let rows: Vec<Row> = topics.map(ScannedTopic::detail).collect();
             if !rows.is_empty() {
@@ -134,13 +134,9 @@ impl Scan {
             0 => String::new(),
             _ => format!("; {unread} could not be read"),
         };
-        let worst = self.topics.iter().filter_map(|topic| topic.findings.first());
-        let ended = worst.filter(|it| it.state == ScanState::Fault && it.until.is_some()).count();
-        let ended =
-            if ended > 0 { format!("; the cause has ended in {ended}") } else { String::new() };
         match self.status() {
-            Status::Failed if faults == 1 => format!("1 of {all} has a fault{ended}{but}"),
-            Status::Failed => format!("{faults} of {all} have a fault{ended}{but}"),
+            Status::Failed if faults == 1 => format!("1 of {all} has a fault{but}"),
+            Status::Failed => format!("{faults} of {all} have a fault{but}"),
             Status::Unknown if self.topics.is_empty() => "cannot tell: no topic was found".into(),
             Status::Unknown if unread * 2 > self.topics.len() => {
                 format!("cannot tell: {unread} of {all} could not be read")
@@ -167,6 +163,15 @@ impl Scan {
                 .filter_map(|same| Some(format!("{} ({})", same.first()?.words(), same.len())));
             let why = why.collect::<Vec<_>>().join(", ");
             counts.push(("undecided", format!("{}: {why}", counted(undecided, "topic"))));
+        }
+        if !self.hints.is_empty() {
+            let hints = counted(self.hints.len(), "hint");
+            counts.push((
+                "joins",
+                format!(
+                    "{hints} on topics that share keys but are not co-partitioned: see --details"
+                ),
+            ));
         }
         let since = since.map(|since| format!(" since {}", time(Some(since)))).unwrap_or_default();
         let sum =
@@ -195,28 +200,21 @@ impl ScannedTopic {
     /// The topic in one line, with the same columns as every other one. Records before `read_from` were
     /// not read.
     fn line(&self, read_from: Option<i64>) -> Row {
-        let first = self.writers.iter().filter_map(|writer| writer.first_timestamp).min();
-        let start = read_from.map_or("the start".into(), |from| {
-            format!("{} or earlier", minute(first.unwrap_or(from)))
-        });
-        let worst = self.findings.first();
-        let [since, until] = match worst.map(|it| (it.since, it.until, it.ongoing)) {
-            None | Some((None, _, None)) => ["-", "-"].map(String::from),
-            Some((since, until, ongoing)) => {
-                let goes_on = if ongoing == Some(true) { "still going on" } else { "-" };
-                [since.map_or(start, minute), until.map_or(goes_on.into(), minute)]
-            }
+        let ago = |time: i64| format!("{} ago", duration(now().saturating_sub(time).max(0)));
+        let (since, last_seen) =
+            self.findings.first().map_or((None, None), |it| (it.since, it.last_seen));
+        let began = match (since, last_seen) {
+            (Some(since), _) => ago(since),
+            (None, None) => "-".into(),
+            (None, Some(_)) if read_from.is_some() => "earlier".into(),
+            (None, Some(_)) => "log start".into(),
         };
-        let share = self.affected_share();
-        Row::Cells(vec![
-            self.topic.clone(),
-            self.state.name().into(),
-            self.finding.words().into(),
-            if share > 0.0 { percent(share) } else { "-".into() },
-            since,
-            until,
-            if self.compacted == Some(true) { "compacted" } else { "" }.into(),
-        ])
+        let share = match self.affected_share() {
+            0.0 => "-".into(),
+            share => format!("{}{}", if self.is_sample() { "~" } else { "" }, percent(share)),
+        };
+        let last_seen = last_seen.max(since).map_or("-".into(), ago);
+        Row::Cells(vec![self.topic.clone(), self.finding.words().into(), share, began, last_seen])
     }
 
     fn timeline(&self) -> Timeline {
@@ -226,7 +224,12 @@ impl ScannedTopic {
             Some(Lane { name: writer.name.clone() + &share.unwrap_or_default(), first, last })
         });
         Timeline {
-            title: format!("{}: {}", self.topic, self.finding.words()),
+            title: format!(
+                "{}{}: {}",
+                self.topic,
+                if self.compacted == Some(true) { " (compacted)" } else { "" },
+                self.finding.words()
+            ),
             lanes: lanes.collect(),
             evidence: match self.is_sample() {
                 true => format!("in a sample of {} records: {}", self.records, self.evidence),
@@ -257,7 +260,7 @@ impl ScanHint {
             few(&self.others),
             self.evidence
         );
-        let cells = vec![first.cloned().unwrap_or_default(), "hint".into(), evidence];
+        let cells = vec![first.cloned().unwrap_or_default(), evidence];
         [Row::Cells(cells), Row::Command(self.next.clone())]
     }
 }

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::advice::Advice;
 use crate::deprecated;
 use crate::forms::TwoEncodings;
 use crate::health::Health;
@@ -26,6 +27,10 @@ pub struct SplitKeys {
     pub(super) is_memory_full: bool,
     #[serde(skip)]
     pub(super) health: Health,
+    #[serde(skip)]
+    pub(super) advice: Advice,
+    #[serde(skip)]
+    pub(super) notices: Vec<(&'static str, String)>,
     #[serde(skip)]
     pub(super) shown: Shown,
 }

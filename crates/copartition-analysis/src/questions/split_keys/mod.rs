@@ -6,11 +6,13 @@ mod report;
 use copartition::{PartitionCount, RULES, Rule};
 
 pub use self::answer::{KeyPlace, SplitKey, SplitKeys, SplitTotals};
+use crate::advice::{Advice, notice_facts};
 use crate::analysis::Analysis;
 use crate::answer::SCHEMA;
 use crate::error::Error;
 use crate::forms::KeyLayout;
 use crate::health::{Check, FindingKind, Health, is_split};
+use crate::inference::infer_from_sample;
 use crate::key::{HashedForm, Shown, ShownKey};
 use crate::limits::KEY_MEMORY;
 use crate::observed::{Observed, Seen};
@@ -98,7 +100,14 @@ pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
     let keys = observed.keys_where(|seen| seen.len() > 1);
     let split: Vec<SplitKey> =
         keys.iter().filter_map(|(key, seen)| split_key(key, seen, shown)).collect();
-    let mut health = Health::of_keys(observed, Some(shown));
+    let mut health = Health::from_keys(observed, Some(shown));
+    let (mut advice, mut notices) = (Advice::default(), Vec::new());
+    if health.has_fault() || health.has(FindingKind::HeartbeatKeys) {
+        let inference = infer_from_sample(observed);
+        health = health.with_causes(observed, &inference);
+        advice = Advice::new(observed, &inference, &health);
+        notices = notice_facts(&inference, &health);
+    }
     let mut totals = SplitTotals {
         partitions: observed.count().get(),
         records: observed.records(),
@@ -124,6 +133,8 @@ pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
     totals.passed = health.status(Check::SplitKeys).passed();
     SplitKeys {
         health,
+        advice,
+        notices,
         schema: SCHEMA,
         totals,
         split,
@@ -137,15 +148,7 @@ fn split_key(key: &[u8], seen: &[Seen], shown: &Shown) -> Option<SplitKey> {
     if !is_split(key, seen) {
         return None;
     }
-    let mut places = seen.to_vec();
-    places.sort_by_key(|on| on.partition);
-    places.dedup_by(|next, on| {
-        let is_same = next.partition == on.partition;
-        if is_same {
-            on.merge(next);
-        }
-        is_same
-    });
+    let places = Seen::by_partition(seen);
     let last_is = |tombstone| places.iter().any(|on| on.last().tombstone == Some(tombstone));
     let place = |on: &Seen| KeyPlace {
         partition: on.partition,

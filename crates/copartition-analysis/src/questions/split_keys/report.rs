@@ -2,7 +2,7 @@
 
 use super::{KeyPlace, SplitKey, SplitKeys, SplitTotals};
 use crate::answer::{Answer, Csv, Rows};
-use crate::health::{Check, FindingKind, WHY_BROADCAST};
+use crate::health::{Check, FindingKind};
 use crate::report::{
     MAX_KEYS, Mood, Report, Row, TableColumn, number, partition_bars, shortened, time,
 };
@@ -37,9 +37,9 @@ impl Answer for SplitKeys {
         };
         let mood = Mood::of(self.status(), split_keys > 0);
         let title = format!("Keys of {name} on more than one partition");
-        let verdict = verdict + &self.health.forms.told();
+        let verdict = verdict + &self.health.forms.sentence_end();
         let mut report = Report::new(title, verdict, mood).about(name);
-        report.facts(self.health.form_facts());
+        report.facts(self.health.forms.facts());
         if let (0, Some(misplaced @ 1..)) = (split_keys, misplaced) {
             let why = format!("{misplaced} of {records} records; their keys may be split");
             report.facts([("misplaced", why)]);
@@ -48,45 +48,16 @@ impl Answer for SplitKeys {
         if split_keys > 0 && self.health.has(FindingKind::DeadLetters) {
             let why = "a dead-letter topic keeps the partitions of its sources: check those";
             report.facts([("why", why.into())]);
-            self.keys(&mut report, most);
-        } else if split_keys > 0 && !self.health.has(FindingKind::SplitKeys) {
+        } else if split_keys == 1 && self.health.has(FindingKind::SplitEmptyKey) {
             let why = "only the empty key is split: some clients, such as librdkafka, spread it like a \
                        null key. That is fine unless its records need an order";
             report.facts([("why", why.into())]);
-            self.keys(&mut report, most);
-        } else if self.health.broadcast_keys.is_some() {
-            let found = "each split key is on every partition about equally";
-            report.facts([("found", found.into()), ("why", WHY_BROADCAST.into())]);
-            self.keys(&mut report, most);
-        } else if split_keys > 0 {
-            report.facts([
-                (
-                    "effect",
-                    "the order of such a key is lost, a join finds only some of its records, and \
-                     compaction keeps a value on each partition"
-                        .into(),
-                ),
-                (
-                    "why",
-                    "two producers use different partitioners, or partitions were added".into(),
-                ),
-                ("repair", self.repair()),
-                (
-                    "joins",
-                    "if this topic is joined with another one, all producers of both must agree"
-                        .into(),
-                ),
-            ]);
-            if undead_keys > 0 {
-                report.paragraph(format!(
-                    "Keys that were deleted on one partition, but not on another: {undead_keys}. If the delete \
-                     is the newer record, send it again, with the other partition set in your producer's \
-                     call. Save this list first: compaction removes deletes, and then nothing shows these \
-                     keys."
-                ));
-            }
-            self.keys(&mut report, most);
-            report.next("who wrote them, and which setting fixes it", "identify");
+        }
+        report.facts(self.notices.iter().cloned());
+        self.keys(&mut report, most);
+        self.advice.report(&self.health, &mut report);
+        if self.health.has(FindingKind::SplitKeys) {
+            report.next("who wrote them, and when", "identify");
             report.next("if the topic is joined with another one", "compare OTHER");
         }
         report.details();
@@ -142,27 +113,6 @@ impl Answer for SplitKeys {
 }
 
 impl SplitKeys {
-    fn repair(&self) -> String {
-        if self.health.forms.layout.is_some_and(|layout| layout.is_kept) {
-            return "stop the other producer. Do not copy this topic with a plain producer: Kafka hashes only \
-                    a part of its keys"
-                .into();
-        }
-        let wait = match self.health.is_compacted {
-            Some(true) => {
-                ". Waiting does not help: this topic is compacted, and keeps the old ones"
-            }
-            Some(false) => {
-                ", or wait until Kafka has deleted the old ones (cleanup.policy is delete)"
-            }
-            None => ", or wait until Kafka has deleted the old ones (a compacted topic keeps them)",
-        };
-        format!(
-            "first make the producers agree. Then copy the records to a new topic with such a producer, in \
-             the order of their times{wait}"
-        )
-    }
-
     /// Each key with its last record on each partition; keys with an ineffective delete come first.
     fn keys(&self, report: &mut Report, most: usize) {
         let mut keys: Vec<&SplitKey> = self.split.iter().collect();

@@ -7,6 +7,7 @@ use std::collections::HashSet;
 use copartition::{HashedInput, PartitionCount, Placement, Resolved};
 use serde::Serialize;
 
+use crate::advice::{Advice, Diagnosis, history_argument};
 use crate::analysis::Analysis;
 use crate::answer::SCHEMA;
 use crate::arguments::{Allowed, Era, now};
@@ -15,16 +16,14 @@ use crate::defaults;
 use crate::deprecated;
 use crate::error::Error;
 use crate::forms::{TwoEncodings, Votes};
-use crate::health::{
-    Check, FindingKind, FixRisk, Health, Sources, fix_of_stale, fixes_to_match, history_of,
-};
-use crate::inference::{Identification, Verdict, infer};
+use crate::health::{Check, FindingKind, Health, Sources};
+use crate::inference::{Inference, Verdict, infer};
 use crate::key::{
     HashedForm, InputEvidence, RuleInput, Shown, ShownKey, missing_input, partition_of,
 };
 use crate::limits::{MOST_DIGESTS, MOST_LISTED_BYTES};
 use crate::observed::Observed;
-use crate::questions::identify::{Identified, identify};
+use crate::questions::identify::{Identification, describe_wrong_records};
 use crate::records::{Batch, KeyDigests, Placed, Record, Source, counted, outside};
 use crate::report::{shortened, time};
 
@@ -53,17 +52,20 @@ pub struct Verified {
     pub two_spellings: Vec<TwoEncodings>,
     #[serde(skip)]
     health: Health,
-    /// Whether a producer kept an old partition count, so that allowing that count would hide it.
     #[serde(skip)]
-    is_stale: bool,
-    /// What to do about a stale partition count that a history without times allows.
+    advice: Advice,
+    /// Whether a history without times allows the stale partition count of a producer.
     #[serde(skip)]
-    fix_of_allowed_count: Option<String>,
+    allows_stale_count: bool,
+    /// Whether `health` knows only a sample of the keys.
+    #[serde(skip)]
+    is_sampled: bool,
     /// A better value for `--history`, if the records show one.
     #[serde(skip)]
     history: Option<String>,
+    /// Why the topic itself does not need the expected partitioner.
     #[serde(skip)]
-    risk: Option<FixRisk>,
+    why_optional: Option<String>,
     /// Why the answer is not known.
     #[serde(skip)]
     cannot_tell: Option<String>,
@@ -118,6 +120,8 @@ pub struct VerifiedTotals {
     pub hashed: HashedForm,
     /// The right records of a dead-letter topic that keep the partition of their source.
     pub forwarded_records: u64,
+    /// The records without a key. Most partitioners leave them unassigned.
+    pub null_key_records: u64,
 }
 
 /// A record on a wrong partition.
@@ -270,6 +274,7 @@ impl Verify {
                 passed: None,
                 hashed: HashedForm::Itself,
                 forwarded_records: 0,
+                null_key_records: 0,
             },
             history,
             keys: KeyDigests::new(MOST_DIGESTS),
@@ -301,6 +306,7 @@ impl Verify {
             return Err(Error::asked(why));
         }
         self.totals.records = counted(self.totals.records, record.weight).map_err(Error::asked)?;
+        self.totals.null_key_records += if record.key.is_none() { record.weight } else { 0 };
         if let Some(key) = record.key.filter(|_| !self.votes.is_decided()) {
             let (by, eras) = (self.resolved.partitioner, Era::at(&self.history, time));
             let at = Placement::Partition(partition);
@@ -361,8 +367,8 @@ impl Verify {
                 to.add_key(record.key, partition, record.weight, record.log);
             }
         };
-        // The further records of a key add nothing while all are right with the only count of their time.
-        if is_new || !is_right || self.totals.wrong_records > 0 || eras.len() > 1 {
+        // The further records of a key add nothing while all are right with the only count.
+        if is_new || !is_right || self.totals.wrong_records > 0 || self.history.len() > 1 {
             add(&mut self.sample);
         }
         if is_right {
@@ -407,9 +413,9 @@ impl Verify {
 
     /// In a dead-letter topic without headers, counts the records as right that are where the partitioner
     /// of one of its sources puts them.
-    fn allow_dead_letters(&mut self) {
+    fn allow_dead_letters(&mut self, whole: &Inference) {
         let (Some(sample), Some(elsewhere)) = (&self.sample, &mut self.elsewhere) else { return };
-        let Some(sources) = Sources::of(sample, &infer(sample)) else { return };
+        let Some(sources) = Sources::find(sample, whole) else { return };
         let is_kept = |key: &[u8], partition: u32| sources.explain(sample, key, partition);
         let mut rest = Observed::new(elsewhere.count(), Observed::MOST_IDENTIFIED_KEYS);
         let mut kept = 0;
@@ -446,6 +452,7 @@ impl Analysis for Verify {
                 sample.take_name(source);
                 self.may_be_forwarded = sample.origin().dead_letter_sign().is_some();
             }
+            self.sample.iter_mut().for_each(|sample| sample.count_dead_letters(&batch));
             if let [now] = self.history.as_slice() {
                 placed.place(&batch, self.resolved.partitioner, now.count);
             }
@@ -457,6 +464,12 @@ impl Analysis for Verify {
                     .map_err(|why| why.with_place(&source.place(record.line)))?;
             }
         }
+        // Asking a broker for the cleanup policy takes time, and only the steps need it.
+        if let Some(sample) =
+            self.sample.as_mut().filter(|_| self.totals.wrong_records > 0 || self.waiting.is_some())
+        {
+            sample.take_cleanup_policy(source);
+        }
         self.lack = self.lack.take().or_else(|| source.describe().lack());
         Ok(())
     }
@@ -465,8 +478,12 @@ impl Analysis for Verify {
         self.judge_waiting();
         self.forget_doubtful();
         let VerifiedTotals { wrong_records, forwarded_records, .. } = self.totals;
-        if self.may_be_forwarded && wrong_records > 0 && forwarded_records == 0 {
-            self.allow_dead_letters();
+        let is_needed = wrong_records > 0 || self.history.len() > 1;
+        let whole = self.sample.as_ref().filter(|_| is_needed).map(Diagnosis::new);
+        if let Some(whole) =
+            whole.as_ref().filter(|_| self.may_be_forwarded && forwarded_records == 0)
+        {
+            self.allow_dead_letters(&whole.inference);
         }
         let Self { options, resolved, mut totals, mut mismatches, .. } = self;
         let top = options.top.unwrap_or(defaults::TOP);
@@ -485,17 +502,18 @@ impl Analysis for Verify {
         let has_enough = totals.keys >= least && checked > 0 || is_quiet;
         let unchecked = self.evidence.cannot_tell(resolved.partitioner);
         let is_complete = self.lack.is_none() && unchecked.is_none();
+        let of_keys = || self.sample.as_ref().map(|sample| Health::from_keys(sample, None));
         let mut health =
-            self.sample.as_ref().map(|sample| Health::of_keys(sample, None)).unwrap_or_default();
+            whole.as_ref().map(|it| it.health.clone()).or_else(of_keys).unwrap_or_default();
         let elsewhere = self.elsewhere.filter(|observed| observed.records() > 0);
         let is_open = |era: &&Era| era.until.is_none();
         let open_eras: Vec<&Era> = self.history.iter().rev().skip(1).filter(is_open).collect();
-        let whole = self.sample.as_ref().filter(|_| elsewhere.is_some() || !open_eras.is_empty());
-        let whole = whole.map(Identified::new);
-        let stale = whole.as_ref().filter(|it| !it.keeps_source_partitions);
-        let allowed_stale = stale
-            .and_then(|it| it.placed.stale_part())
-            .filter(|stale| open_eras.iter().any(|era| era.count == stale.count));
+        let stale = whole
+            .as_ref()
+            .filter(|it| it.health.forwarded.is_none())
+            .and_then(|it| it.inference.stale_part());
+        let allowed_stale =
+            stale.filter(|stale| open_eras.iter().any(|era| era.count == stale.count));
         if !is_allowed {
             health.add(FindingKind::WrongPartition);
         } else if !has_enough || !is_complete || allowed_stale.is_some() {
@@ -530,40 +548,38 @@ impl Analysis for Verify {
             }
             _ => Some(format!("cannot tell: {} of {least} keys were checked", totals.keys)),
         };
-        let elsewhere = elsewhere.as_ref().map(identify);
-        let elsewhere = elsewhere
-            .map(|found| Identification { sentence: found.told_of_wrong_records(), ..found });
-        let is_plain = totals.hashed == HashedForm::Itself && totals.forwarded_records == 0;
-        let fixes =
-            elsewhere.as_ref().filter(|_| is_plain).map(|found| fixes_to_match(found, &resolved));
-        let fixes = fixes.unwrap_or_default();
-        let is_stale = whole.as_ref().is_some_and(|it| it.placed.stale_part().is_some());
-        let counts = match (allowed_stale, &elsewhere) {
+        let wrong = elsewhere.as_ref().map(infer);
+        let counts = match (allowed_stale, &wrong) {
             (Some(_), _) => Some(totals.partitions.clone()),
-            (None, Some(found)) if !is_stale => totals.with_counts_of(found, &resolved),
+            (None, Some(wrong)) if stale.is_none() => totals.with_counts_of(wrong, &resolved),
             _ => None,
         };
         let history =
-            counts.zip(whole.as_ref()).map(|(counts, it)| history_of(&counts, &it.placed));
-        let fix_of_allowed_count = allowed_stale.map(fix_of_stale);
-        let whole = whole.filter(|_| elsewhere.is_some());
-        let is_one = |it: &&Identified| {
-            matches!(
-                it.placed.verdict,
-                Verdict::One | Verdict::Several | Verdict::OtherBytes | Verdict::ByHand
-            ) && it.partitioner != Some(totals.partitioner)
-                && elsewhere.as_ref().is_some_and(|found| found.verdict != Verdict::Mixture)
+            counts.zip(whole.as_ref()).map(|(counts, it)| history_argument(&counts, &it.inference));
+        let both = whole.as_ref().zip(wrong.as_ref());
+        let written_by =
+            both.and_then(|(whole, wrong)| sole_writer(whole, wrong, totals.partitioner));
+        let advice = match both.zip(self.sample.as_ref()) {
+            // A topic of Kafka Streams follows its input topic, which is the one to change.
+            _ if written_by.is_some() && totals.hashed != HashedForm::Itself => None,
+            Some(((whole, wrong), sample)) => {
+                Some(whole.advice_to_match(resolved.partitioner, wrong, sample))
+            }
+            None => allowed_stale.and(whole.as_ref()).map(|it| it.advice.clone()),
         };
-        let written_by = whole.as_ref().filter(is_one).and_then(|it| it.partitioner);
-        let written_by = written_by.or_else(|| whole.as_ref()?.placed.tool.as_ref()?.partitioner);
-        let risk = written_by
-            .map(|_| FixRisk::Consistent)
-            .or_else(|| whole.as_ref().and_then(|it| FixRisk::of(&fixes, &it.placed, &it.health)));
+        let advice = advice.unwrap_or_default();
+        let why_optional = both.and_then(|(whole, _)| whole.why_optional(resolved.partitioner));
+        let elsewhere = wrong.zip(elsewhere).map(|(wrong, records)| {
+            let fixes = Advice::new(&records, &wrong, &Health::default()).fixes;
+            Identification::new(&wrong, describe_wrong_records(&wrong, &records), fixes)
+        });
+        let fixes = advice.fixes.clone();
         Ok(Verified {
-            is_stale,
-            fix_of_allowed_count,
+            allows_stale_count: allowed_stale.is_some(),
+            is_sampled: self.sample.as_ref().is_some_and(Observed::is_sampled),
             history,
-            risk,
+            why_optional: why_optional.filter(|_| advice.has_steps()),
+            advice,
             written_by,
             two_encodings: health.forms.two_encodings.clone(),
             two_spellings: health.forms.two_spellings.clone(),
@@ -580,6 +596,15 @@ impl Analysis for Verify {
     }
 }
 
+/// Returns the other partitioner that wrote the whole topic, if there is one.
+fn sole_writer(whole: &Diagnosis, wrong: &Inference, expected: &str) -> Option<&'static str> {
+    use Verdict::{ByHand, Mixture, One, OtherBytes, Several};
+    let is_one = matches!(whole.inference.verdict, One | Several | OtherBytes | ByHand)
+        && wrong.verdict != Mixture;
+    let own = whole.advice.partitioner.filter(|own| is_one && *own != expected);
+    own.or_else(|| whole.inference.tool.as_ref()?.partitioner)
+}
+
 impl VerifiedTotals {
     /// The records to which the partitioner assigns a partition.
     fn checked_records(&self) -> u64 {
@@ -587,7 +612,7 @@ impl VerifiedTotals {
     }
 
     /// Returns all partition counts, if the expected partitioner placed wrong records with other ones.
-    fn with_counts_of(&self, wrong: &Identification, expected: &Resolved) -> Option<Vec<u32>> {
+    fn with_counts_of(&self, wrong: &Inference, expected: &Resolved) -> Option<Vec<u32>> {
         let own = expected.partitioner.rule().map(|rule| rule.name());
         let mut counts: Vec<u32> = wrong
             .parts

@@ -2,12 +2,13 @@
 
 use super::{Mismatch, Verified, VerifiedTotals};
 use crate::answer::{Answer, Csv, Rows};
-use crate::clients::Fix;
-use crate::health::Check;
-use crate::inference::{Identification, Verdict};
+use crate::health::{Check, FindingKind};
+use crate::inference::Verdict;
 use crate::key::HashedForm;
+use crate::questions::identify::Identification;
 use crate::report::{
-    Block, MAX_KEYS, Mood, Report, Row, Table, TableColumn, percent, quoted, shortened, time,
+    Block, MAX_KEYS, Mood, Report, Row, Table, TableColumn, key_count, percent, quoted, shortened,
+    time,
 };
 use crate::status::Status;
 
@@ -32,8 +33,13 @@ impl Answer for Verified {
         } else if let Some(checked) = self.checked_by() {
             report.facts([("checked", checked)]);
         }
-        if let Some(fix) = &self.fix_of_allowed_count {
-            report.facts([("fix", fix.clone())]);
+        let split =
+            self.health.finding(FindingKind::SplitKeys).filter(|_| !self.advice.has_steps());
+        if let Some(split) = split {
+            let (keys, are) = (key_count(split.keys), if split.keys == 1 { "is" } else { "are" });
+            let at_least = if self.is_sampled { "at least " } else { "" };
+            report.facts([("but", format!("{at_least}{keys} {are} split: the old records are on another partition than the new ones"))]);
+            report.next("the harm of split keys, and the steps that repair them", "split-keys");
         }
         self.next(&mut report);
         if let Some(forms) = self.health.forms.mention() {
@@ -41,6 +47,7 @@ impl Answer for Verified {
             report.next("what is wrong with the keys", "split-keys");
         }
         report.facts(self.health.forms.notices());
+        self.advice.report(&self.health, &mut report);
         report.details();
         self.wrong_records(&mut report, most);
         report.heading("Totals");
@@ -54,6 +61,7 @@ impl Answer for Verified {
             ("right", share(right_records)),
             ("wrong", share(wrong_records)),
             ("unassigned", format!("{unassigned_records} (any partition is right)")),
+            ("no key", self.totals.null_key_records.to_string()),
             ("keys", keys.to_string()),
             (
                 "partitioner",
@@ -112,7 +120,12 @@ impl Verified {
         };
         let allowed =
             if self.status() == Status::Passed && wrong > 0 { ", as allowed" } else { "" };
-        format!("{name}{since}: {found}{allowed}")
+        let no_key = match self.totals.null_key_records {
+            0 => String::new(),
+            1 => "; 1 record has no key".into(),
+            records => format!("; {records} records have no key"),
+        };
+        format!("{name}{since}: {found}{allowed}{no_key}")
     }
 
     /// The rule of one of Kafka's own topics, or of a dead-letter topic.
@@ -126,13 +139,7 @@ impl Verified {
         }
     }
 
-    /// What the fix would do to a topic that other producers wrote, or nearly all of it.
-    fn warning(&self) -> Option<String> {
-        let (wrong, checked) = (self.totals.wrong_records, self.totals.checked_records());
-        Some(self.risk?.warning(wrong as f64 / checked.max(1) as f64, self.totals.partitioner))
-    }
-
-    /// Which partitioner was expected, which one wrote the wrong records, one of them, and the fix.
+    /// Which partitioner was expected, which one wrote the wrong records, and one of them.
     fn compared(&self, report: &mut Report, found: &Identification) {
         let expected = self.asked.resolved.partitioner;
         let expected = match expected.rule() {
@@ -142,16 +149,12 @@ impl Verified {
             _ => expected.name().into(),
         };
         let mut facts = vec![("expected".into(), expected)];
-        let fix_of_formula = found.own_formula().map(|_| {
-            let like = quoted(self.totals.partitioner);
-            ("fix".into(), format!("replace that code, which moves its keys: copartition settings CLIENT --like {like}"))
-        });
         let found = match (found.verdict, found.parts.as_slice()) {
             (Verdict::One | Verdict::Several, [part]) if found.by_hand.is_none() => part.who(),
             _ => found.sentence.clone(),
         };
         facts.push(("found".into(), found));
-        if self.is_stale {
+        if self.health.has(FindingKind::StalePartitionCount) {
             let why = "a producer kept an old partition count, long after others used the new one";
             facts.push(("why".into(), why.into()));
         }
@@ -159,20 +162,15 @@ impl Verified {
             facts.push(("example".into(), first.told()));
         }
         facts.extend(self.checked_by().map(|checked| ("checked".into(), checked)));
-        facts.extend(self.warning().map(|warning| ("note".into(), warning)));
-        facts.extend(self.fixes.iter().flat_map(Fix::facts).chain(fix_of_formula));
-        if self.totals.hashed != HashedForm::Itself && self.written_by.is_none() {
-            let fix = "Kafka or Kafka Streams writes this topic: stop the other producer";
-            facts.push(("fix".into(), fix.into()));
-        }
+        facts.extend(self.why_optional.iter().map(|why| ("note".into(), why.clone())));
         report.put(Block::Facts(facts));
     }
 
     fn next(&self, report: &mut Report) {
         if let Some(history) = &self.history {
-            let what = match self.fix_of_allowed_count {
-                Some(_) => "to check each record with the partition count of its time",
-                None => "if the topic had fewer partitions before, allow them",
+            let what = match self.allows_stale_count {
+                true => "to check each record with the partition count of its time",
+                false => "if the topic had fewer partitions before, allow them",
             };
             report.next(
                 what,

@@ -1,21 +1,24 @@
-//! Asks `health` what to do about wrong records, given all records that were read.
+//! Asks for the advice on wrong records, given all records that were read.
 
-use copartition::{Placement, Rule};
+use copartition::Rule;
 
 use super::Watch;
+use crate::advice::{Advice, Diagnosis, notice_facts, rule_of};
 use crate::clients::Fix;
-use crate::health::{FixRisk, fixes_to_match};
-use crate::inference::{Identification, Part, Verdict};
-use crate::questions::identify::Identified;
+use crate::health::Health;
+use crate::inference::{Inference, Part};
 
 /// What to do about the records of one finding.
-#[derive(Default)]
-pub(super) struct Advice {
+#[derive(Clone, Debug, Default)]
+pub(super) struct Guidance {
+    /// The settings for the producer of these records.
     pub(super) fixes: Vec<Fix>,
-    /// All of it for people, as names and values.
-    pub(super) facts: Vec<(String, String)>,
+    /// What to know before a producer is changed.
+    pub(super) note: Option<String>,
     /// Whether the topic is better judged by its own partitioner.
     pub(super) suggests_own: bool,
+    pub(super) health: Health,
+    pub(super) advice: Advice,
 }
 
 impl Watch {
@@ -23,62 +26,51 @@ impl Watch {
     ///
     /// The topic's own partitioner gets the advice of `identify`, and one that the user expects gets that
     /// of `verify`.
-    pub(super) fn advice(&self, writer: Option<&Part>, wrong: &Identification) -> Advice {
-        let whole = Identified::new(self.sample.observed());
-        let Identified { placed, health, .. } = &whole;
+    pub(super) fn guidance(&self, writer: Option<&Part>, wrong: &Inference) -> Guidance {
+        let (observed, expected) = (self.sample.observed(), self.resolved.partitioner);
+        let whole = Diagnosis::new(observed);
+        let Diagnosis { inference, health, advice: own } = &whole;
         let rule = writer.and_then(Part::rule);
-        let is_its = |fix: &Fix| Some(fix.rule.name()) == rule.map(Rule::name);
-        let expected = self.resolved.partitioner;
         // A sample can miss a producer that writes little.
         let is_seen = match rule {
-            Some(rule) => placed.parts.len() > 1 && placed.parts_of(rule).next().is_some(),
-            None => !placed.parts.is_empty() && placed.unexplained_share > 0.0,
+            Some(rule) => inference.parts.len() > 1 && inference.parts_of(rule).next().is_some(),
+            None => !inference.parts.is_empty() && inference.unexplained_share > 0.0,
         };
-        let mut advice = Advice::default();
-        let pinned = health.why_pinned().filter(|_| writer.is_none());
-        advice.facts.extend(pinned.map(|why| ("why".into(), why.into())));
+        let expected_rule = expected.rule().map(Rule::name);
         // `identify` finds a part of the key only while no other partitioner writes the topic.
-        let is_by_part = expected.rule().and_then(Rule::key_part).is_some();
-        if self.is_by_own && is_seen && !is_by_part {
-            let is_to_expected =
-                |fix: &&Fix| fix.like.rule().map(Rule::name) == expected.rule().map(Rule::name);
-            advice.fixes = placed.fixes.iter().filter(is_to_expected).cloned().collect();
-            advice.facts.extend(health.advice(placed));
-            if advice.fixes.len() < placed.fixes.len() {
-                let then = format!("restart watch: until then it expects {}", expected.name());
-                advice.facts.push(("then".into(), then));
+        let is_by_own =
+            self.is_by_own && is_seen && expected.rule().and_then(Rule::key_part).is_none();
+        let (advice, note) = match whole.why_optional(expected) {
+            Some(_)
+                if is_by_own
+                    && own.has_steps()
+                    && own.partitioner.and_then(rule_of) != expected_rule =>
+            {
+                let note = format!(
+                    "restart watch after the steps: until then it expects {}",
+                    expected.name()
+                );
+                (own.clone(), Some(note))
             }
-            advice.fixes.retain(is_its);
-            return advice;
-        }
-        advice.fixes = fixes_to_match(wrong, &self.resolved).into_iter().filter(is_its).collect();
-        let risk = match placed.verdict {
-            _ if advice.fixes.is_empty() => None,
-            Verdict::One | Verdict::Several => Some(FixRisk::Consistent)
-                .filter(|_| rule.is_some_and(|rule| placed.parts_of(rule).next().is_some())),
-            _ => FixRisk::of(&advice.fixes, placed, health),
+            Some(_) if is_by_own && own.fixes.is_empty() => {
+                let notes = notice_facts(inference, health).into_iter().map(|(_, text)| text);
+                (own.clone(), notes.reduce(|one, other| format!("{one}; {other}")))
+            }
+            why => (
+                whole.advice_to_match(expected, wrong, observed),
+                why.map(|why| format!("in the records read so far, {why}")),
+            ),
         };
-        if let Some(risk) = risk {
-            let warning = risk.warning(self.wrong_share(), expected.name());
-            advice.facts.push(("note".into(), format!("in the records read so far, {warning}")));
-            advice.suggests_own = !self.is_by_own;
+        let is_its = |fix: &&Fix| {
+            Some(fix.rule.name()) == rule.map(Rule::name)
+                && fix.like.rule().map(Rule::name) == expected_rule
+        };
+        Guidance {
+            fixes: advice.fixes.iter().filter(is_its).cloned().collect(),
+            suggests_own: !self.is_by_own && note.is_some(),
+            note,
+            advice,
+            health: whole.health,
         }
-        advice.facts.extend(advice.fixes.iter().flat_map(Fix::facts));
-        advice
-    }
-
-    /// Returns the share of the sample's records that are not where they are expected.
-    fn wrong_share(&self) -> f64 {
-        let (mut wrong, mut all) = (0, 0);
-        let (form, count) = (self.votes.form(), self.partition_count());
-        for (key, seen) in self.sample.observed().unsorted_keys() {
-            let wanted = form.place(self.resolved.partitioner, Some(key), count);
-            for seen in seen.iter().filter(|_| wanted != Placement::Unassigned) {
-                all += seen.records;
-                wrong +=
-                    if wanted == Placement::Partition(seen.partition) { 0 } else { seen.records };
-            }
-        }
-        wrong as f64 / all.max(1) as f64
     }
 }

@@ -3,6 +3,7 @@
 use copartition::PartitionCount;
 use serde::Serialize;
 
+use super::advice::Guidance;
 use crate::clients::Fix;
 use crate::questions::verify::Mismatch;
 
@@ -12,7 +13,8 @@ use crate::questions::verify::Mismatch;
 pub struct WatchFinding {
     /// The version of this shape.
     pub schema: u32,
-    /// What was found: wrong_partition, partitions_added or topic_recreated.
+    /// What was found: wrong_partition, split_keys (only without a known partitioner),
+    /// partitions_added or topic_recreated.
     pub finding: &'static str,
     /// The topic.
     pub topic: String,
@@ -32,7 +34,7 @@ pub struct WatchFinding {
     /// if there is nothing.
     pub note: Option<String>,
     #[serde(skip)]
-    pub(super) suggests_own: bool,
+    pub(super) guidance: Guidance,
     #[serde(skip)]
     pub(super) facts: Vec<(String, String)>,
 }

@@ -15,9 +15,10 @@ use self::writer::Writer;
 use crate::arguments::Era;
 use crate::forms::Votes;
 use crate::health::is_broadcast;
+use crate::inference::infer;
 use crate::key::{HashedForm, InputEvidence, Shown, ShownKey, partition_of};
 use crate::observed::{Observed, On};
-use crate::questions::identify::identify;
+use crate::questions::identify::describe;
 use crate::questions::verify::Mismatch;
 use crate::records::{Batch, KeyDigests, LogEntry, Placed};
 
@@ -73,6 +74,8 @@ pub struct Watch {
     unexplained: Observed,
     /// Whether it was told that the writer of some is not known.
     is_unknown_told: bool,
+    /// Whether split keys were reported while no partitioner was known.
+    are_splits_reported: bool,
 }
 
 /// A record on a wrong partition.
@@ -122,6 +125,7 @@ impl Watch {
             waiting_since: None,
             unexplained: Observed::new(count, MOST_KEYS),
             is_unknown_told: false,
+            are_splits_reported: false,
         }
     }
 
@@ -139,7 +143,7 @@ impl Watch {
 
     /// Returns the topic's own partitioner once, as soon as the records show it.
     pub fn find_own(&mut self) -> Option<&'static str> {
-        self.resolved = self.sample.find_own()?;
+        self.resolved = self.sample.find_own(self.counted.split_keys > 0)?;
         // The votes so far were about another partitioner.
         let (by, count) = (self.resolved.partitioner, self.partition_count());
         self.votes = Votes::default();
@@ -255,6 +259,11 @@ impl Watch {
             // They wait for the topic's own partitioner, but not every topic has one.
             self.waiting = Vec::new();
         }
+        if let Some(diagnosis) = self.sample.take_split_keys().filter(|_| !self.are_splits_reported)
+        {
+            findings.push(WatchFinding::split(&self.topic, diagnosis, now));
+            self.are_splits_reported = true;
+        }
         self.counted.split_keys = self.keys.count(|on| matches!(on, On::Several));
         self.totals.clone_from(&self.counted);
         findings
@@ -282,10 +291,17 @@ impl Watch {
                 self.waiting = waiting;
             } else {
                 if !std::mem::replace(&mut self.is_unknown_told, true) {
-                    let found = identify(&self.unexplained);
+                    let found = infer(&self.unexplained);
                     let first = self.mismatch(first);
-                    let advice = self.advice(None, &found);
-                    findings.push(WatchFinding::unknown(found, self.resolved, first, advice, now));
+                    let guidance = self.guidance(None, &found);
+                    findings.push(WatchFinding::unknown(
+                        describe(&found, &self.unexplained),
+                        count,
+                        self.resolved,
+                        first,
+                        guidance,
+                        now,
+                    ));
                 }
                 waiting.iter().for_each(|_| self.counted.count_wrong(UNKNOWN, count));
             }
@@ -314,7 +330,7 @@ impl Watch {
         }
         self.keys.clear();
         self.unexplained = Observed::new(count, MOST_KEYS);
-        WatchFinding::grown(&self.topic, before, count, now)
+        WatchFinding::grown(&self.topic, [before, count], self.expected(), now)
     }
 
     /// Whether a record is right with a partition count that the topic had at its time, or has now, or as
@@ -342,7 +358,7 @@ impl Watch {
 
     /// Looks for the writers of the records that no known one explains.
     fn recognize(&mut self, waiting: &[Wrong], now: i64) -> Vec<WatchFinding> {
-        let found = identify(&self.unexplained);
+        let found = infer(&self.unexplained);
         if found.chance > MAX_CHANCE || found.by_hand.is_some() {
             return Vec::new();
         }
@@ -354,8 +370,8 @@ impl Watch {
             };
             let Some(first) = waiting.iter().find(is_its) else { continue };
             let first = self.mismatch(first);
-            let advice = self.advice(Some(part), &found);
-            findings.push(WatchFinding::wrong(part, self.resolved, &found, first, advice, now));
+            let guidance = self.guidance(Some(part), &found);
+            findings.push(WatchFinding::wrong(part, self.resolved, &found, first, guidance, now));
             self.writers.push(writer);
         }
         if self.writers.len() > known {

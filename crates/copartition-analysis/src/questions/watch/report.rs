@@ -2,11 +2,12 @@
 
 use copartition::{PartitionCount, Resolved, Rule};
 
-use super::advice::Advice;
+use super::advice::Guidance;
 use super::{Watch, WatchFinding, WatchTotals};
+use crate::advice::{Advice, Diagnosis};
 use crate::answer::SCHEMA;
 use crate::health::{Check, FindingKind};
-use crate::inference::{Identification, Part};
+use crate::inference::{Inference, Part};
 use crate::questions::verify::Mismatch;
 use crate::report::{Block, Mood, Report, Row, TableColumn, time};
 use crate::status::Status;
@@ -16,9 +17,9 @@ impl WatchFinding {
     pub(super) fn wrong(
         part: &Part,
         expected: Resolved,
-        found: &Identification,
+        found: &Inference,
         first: Mismatch,
-        advice: Advice,
+        guidance: Guidance,
         now: i64,
     ) -> Self {
         let rule = part.rule().map(Rule::name);
@@ -33,36 +34,31 @@ impl WatchFinding {
             ),
             rule,
             partitions: part.count.get(),
-            ..Self::of_record(expected, first, advice, now)
+            ..Self::of_record(expected, first, guidance, now)
         }
     }
 
     /// Records are on a wrong partition, and it is not known who put them there.
     pub(super) fn unknown(
-        found: Identification,
+        found: String,
+        count: PartitionCount,
         expected: Resolved,
         first: Mismatch,
-        advice: Advice,
+        guidance: Guidance,
         now: i64,
     ) -> Self {
-        let mut finding = Self::of_record(expected, first, advice, now);
-        finding.partitions = found.count.get();
-        finding.facts.insert(1, ("found".into(), found.sentence));
+        let mut finding = Self::of_record(expected, first, guidance, now);
+        finding.partitions = count.get();
+        finding.facts.insert(1, ("found".into(), found));
         finding
     }
 
-    fn of_record(expected: Resolved, first: Mismatch, advice: Advice, now: i64) -> Self {
+    fn of_record(expected: Resolved, first: Mismatch, guidance: Guidance, now: i64) -> Self {
         let mut facts = vec![
             ("expected".into(), expected.partitioner.name().into()),
             ("example".into(), first.told()),
         ];
-        let notes = advice
-            .facts
-            .iter()
-            .filter(|(name, _)| ["why", "note", "check"].contains(&name.as_str()));
-        let note =
-            notes.map(|(_, text)| text.clone()).reduce(|one, other| format!("{one}; {other}"));
-        facts.extend(advice.facts);
+        facts.extend(guidance.note.iter().map(|note| ("note".into(), note.clone())));
         Self {
             schema: SCHEMA,
             finding: "wrong_partition",
@@ -72,56 +68,75 @@ impl WatchFinding {
             rule: None,
             partitions: 0,
             first: Some(first),
-            fixes: advice.fixes,
-            note,
-            suggests_own: advice.suggests_own,
+            fixes: guidance.fixes.clone(),
+            note: guidance.note.clone(),
+            guidance,
             facts,
         }
     }
 
-    /// The topic has more partitions.
+    /// Keys are split in a topic without a known partitioner.
+    pub(super) fn split(topic: &str, diagnosis: Diagnosis, now: i64) -> Self {
+        let Diagnosis { inference, health, advice } = diagnosis;
+        let sentence = format!(
+            "keys are on more than one partition ({} of {} so far), and no partitioner is known",
+            inference.split_keys, inference.keys
+        );
+        Self {
+            guidance: Guidance { health, advice, ..Guidance::default() },
+            ..Self::of_topic("split_keys", sentence, topic, inference.count, now)
+        }
+    }
+
+    /// The topic has more partitions. `expected` is the partitioner that its records are judged by.
     pub(super) fn grown(
         topic: &str,
-        before: PartitionCount,
-        count: PartitionCount,
+        [before, count]: [PartitionCount; 2],
+        expected: Option<&'static str>,
         now: i64,
     ) -> Self {
-        let (before, count) = (before.get(), count.get());
-        Self {
-            schema: SCHEMA,
-            finding: "partitions_added",
-            topic: topic.into(),
-            found_at: now,
-            sentence: format!("the topic has {count} partitions now, and had {before} before"),
-            rule: None,
-            partitions: count,
-            first: None,
-            fixes: Vec::new(),
-            note: None,
-            suggests_own: false,
-            facts: vec![
-                (
-                    "effect".into(),
-                    "many keys move to another partition: their older records stay where they are"
-                        .into(),
-                ),
-                (
-                    "producers".into(),
-                    format!(
-                        "use {before} until they ask for metadata again, by default within 5 minutes"
-                    ),
-                ),
-            ],
-        }
+        let sentence = format!(
+            "the topic has {} partitions now, and had {} before",
+            count.get(),
+            before.get()
+        );
+        let mut guidance = Guidance {
+            advice: Advice::after_growth(before.get(), expected),
+            ..Guidance::default()
+        };
+        guidance.health.add(FindingKind::Grown);
+        Self { guidance, ..Self::of_topic("partitions_added", sentence, topic, count, now) }
     }
 
     /// The topic was deleted and created again.
     pub(super) fn recreated(topic: &str, count: PartitionCount, now: i64) -> Self {
+        let sentence = format!("the topic was created again, with {} partitions", count.get());
         Self {
-            finding: "topic_recreated",
-            sentence: format!("the topic was created again, with {} partitions", count.get()),
             facts: vec![("effect".into(), "the new topic is read from its start".into())],
-            ..Self::grown(topic, count, count, now)
+            ..Self::of_topic("topic_recreated", sentence, topic, count, now)
+        }
+    }
+
+    fn of_topic(
+        finding: &'static str,
+        sentence: String,
+        topic: &str,
+        count: PartitionCount,
+        now: i64,
+    ) -> Self {
+        Self {
+            schema: SCHEMA,
+            finding,
+            topic: topic.into(),
+            found_at: now,
+            sentence,
+            rule: None,
+            partitions: count.get(),
+            first: None,
+            fixes: Vec::new(),
+            note: None,
+            guidance: Guidance::default(),
+            facts: Vec::new(),
         }
     }
 
@@ -130,11 +145,14 @@ impl WatchFinding {
         let title = format!("{}, {}", self.topic, time(Some(self.found_at)));
         let mut report =
             Report::new(title, self.sentence.clone(), Mood::Differs).about(&self.topic);
-        report.put(Block::Facts(self.facts.clone()));
-        if self.suggests_own {
+        if !self.facts.is_empty() {
+            report.put(Block::Facts(self.facts.clone()));
+        }
+        self.guidance.advice.report(&self.guidance.health, &mut report);
+        if self.guidance.suggests_own {
             report.next("to watch it by its own partitioner", "watch -P auto");
         }
-        if self.first.is_some() {
+        if self.first.is_some() || self.guidance.advice.has_steps() {
             // Only the older records show which keys are split.
             report.next("who writes the topic, and which keys are split", "identify");
         }
@@ -172,7 +190,12 @@ pub fn watched(topics: &[WatchedTopic<'_>]) -> Report {
             Some(FindingKind::NotChecked),
         )
     };
+    let split = topics.iter().filter(|it| it.watch.are_splits_reported).count();
     let (verdict, finding) = match all_wrong {
+        0 if split > 0 => (
+            format!("keys are on more than one partition in {split} of {} topics", topics.len()),
+            Some(FindingKind::WrongPartition),
+        ),
         0 if unread > 0 => cannot_tell(unread, "cannot be read"),
         0 if unjudged > 0 => cannot_tell(unjudged, "have no known partitioner yet"),
         0 if all == 0 => (

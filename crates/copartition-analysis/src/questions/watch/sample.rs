@@ -3,11 +3,11 @@
 use copartition::{PartitionCount, Resolved, resolve};
 
 use super::{MAX_CHANCE, MOST_KEYS};
+use crate::advice::Diagnosis;
 use crate::clients::partitioner_of;
-use crate::health::Sources;
+use crate::health::{FindingKind, Sources};
 use crate::inference::infer;
 use crate::observed::Observed;
-use crate::questions::identify::Identified;
 use crate::records::Batch;
 
 /// Some keys of a topic, with all their records.
@@ -19,6 +19,10 @@ pub(super) struct TopicSample {
     has_dead_letters: bool,
     /// How many records there were at the last search.
     searched_at: u64,
+    /// Whether new records had split a key at the last search.
+    had_new_splits: bool,
+    /// The result of the last search, if it found split keys and no partitioner.
+    split_keys: Option<Diagnosis>,
     sources: Option<Sources>,
 }
 
@@ -37,6 +41,8 @@ impl TopicSample {
             is_searching,
             has_dead_letters: false,
             searched_at: 0,
+            had_new_splits: false,
+            split_keys: None,
             sources: None,
         };
         sample.shrink();
@@ -60,16 +66,8 @@ impl TopicSample {
         if self.is_searching || self.has_dead_letters {
             return;
         }
-        let mut few =
-            Observed::within(self.observed.count(), self.few_keys, self.few_keys * KEY_BYTES)
-                .named(&self.observed.origin().name);
-        for (key, seen) in self.observed.unsorted_keys() {
-            for seen in seen {
-                few.add_key(Some(key), seen.partition, seen.records, seen.first());
-                few.add_key(Some(key), seen.partition, 0, seen.last());
-            }
-        }
-        self.observed = few;
+        let few = Observed::within(self.observed.count(), self.few_keys, self.few_keys * KEY_BYTES);
+        self.observed = self.observed.copy_into(few);
     }
 
     pub(super) const fn observed(&self) -> &Observed {
@@ -86,29 +84,39 @@ impl TopicSample {
     }
 
     /// Returns the partitioner that `identify` says to match, once. Some topics have none, so that the next
-    /// attempt waits for an eighth more records.
-    pub(super) fn find_own(&mut self) -> Option<Resolved> {
+    /// attempt waits for an eighth more records, or for the first key that new records have split.
+    pub(super) fn find_own(&mut self, has_new_splits: bool) -> Option<Resolved> {
         let records = self.observed.records();
-        if !self.is_searching || records <= self.searched_at + self.searched_at / 8 {
+        let is_due = records > self.searched_at + self.searched_at / 8
+            || has_new_splits != self.had_new_splits;
+        if !self.is_searching || !is_due {
             return None;
         }
-        self.searched_at = records;
-        let Identified { partitioner, placed, .. } = Identified::new(&self.observed);
-        if placed.chance > MAX_CHANCE {
-            return None;
-        }
+        (self.searched_at, self.had_new_splits) = (records, has_new_splits);
+        let diagnosis = Diagnosis::new(&self.observed);
+        let Diagnosis { inference, health, advice } = &diagnosis;
         // It names none for the coordinators' topics, nor if several rules fit.
-        let first_that_fits = || placed.parts.first()?.rule().map(partitioner_of);
-        let own = resolve(partitioner.or_else(first_that_fits)?).ok()?;
-        self.is_searching = false;
-        self.shrink();
-        Some(own)
+        let first_that_fits = || inference.parts.first()?.rule().map(partitioner_of);
+        let own =
+            advice.partitioner.or_else(first_that_fits).filter(|_| inference.chance <= MAX_CHANCE);
+        let own = own.and_then(|name| resolve(name).ok());
+        if own.is_some() {
+            self.is_searching = false;
+            self.shrink();
+        } else if has_new_splits && health.has(FindingKind::SplitKeys) {
+            self.split_keys = Some(diagnosis);
+        }
+        own
+    }
+
+    pub(super) const fn take_split_keys(&mut self) -> Option<Diagnosis> {
+        self.split_keys.take()
     }
 
     /// Looks for the producers of the sources, if the topic has dead letters.
     pub(super) fn find_sources(&mut self) {
         if self.has_dead_letters {
-            let found = Sources::of(&self.observed, &infer(&self.observed));
+            let found = Sources::find(&self.observed, &infer(&self.observed));
             self.sources = found.or(self.sources.take());
         }
     }

@@ -1,89 +1,51 @@
+//! The value that inference returns.
+
 use std::collections::BTreeMap;
 
 use copartition::{PartitionCount, Rule, Usage};
 use serde::Serialize;
 
-use super::{
-    ByHand, CountChange, DecidingKey, Effect, HashedForm, LeftBehind, LogSpan, Period, Strays,
-    Tool, Upgrade,
-};
+use super::{ByHand, CountChange, DecidingKey, HashedForm, LogSpan, Tool, Unexplained, Upgrade};
 use crate::answer::as_json;
-use crate::clients::Fix;
 use crate::clients::{rule_and_clients, usage_of};
+use crate::observed::{Activity, TimeFrame};
 
-/// Which partitioners explain where keys are.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct Identification {
-    /// The answer.
-    pub verdict: Verdict,
-    /// The answer in one sentence.
-    pub sentence: String,
-    /// The topic's partition count.
-    #[serde(rename = "partitions", serialize_with = "as_json::count")]
-    #[cfg_attr(feature = "schema", schemars(with = "u32"))]
-    pub count: PartitionCount,
-    /// The number of distinct keys. Empty keys are left out: clients that agree on all other keys can
-    /// differ for them.
-    pub keys: usize,
-    /// How many of these keys are on more than one partition.
-    pub split_keys: usize,
-    /// The chance of coincidence, from 0 to 1: how often keys fit a known partitioner that did not place
-    /// them. 0 if the answer names none.
-    pub chance: f64,
-    /// The share of the keyed records that no part explains, from 0 to 1.
-    pub unexplained_share: f64,
-    /// What explains the records: one part, or the parts of a mixture, the biggest first. Empty if no known
-    /// partitioner does.
-    pub parts: Vec<Part>,
-    /// A formula that no client uses and that gives the right partitions; null if none is found. If there
-    /// are parts too, the formula explains as many keys as they do: these keys cannot decide.
-    pub by_hand: Option<ByHand>,
-    /// A client whose upgrade explains two of the parts, so that it may be the only producer; null if
-    /// there is none.
-    pub upgrade: Option<Upgrade>,
-    /// The tool whose records look like these, if no rule explains the keys themselves; otherwise absent.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub tool: Option<Tool>,
-    /// What to set so that all producers agree; empty if they do, or if the records do not show that a
-    /// setting helps.
-    pub fixes: Vec<Fix>,
-    /// The changes of the topic's partition count, the earliest first.
-    pub changes: Vec<CountChange>,
-    /// Keys that would decide between the candidates; empty unless several fit.
-    pub deciding_keys: Vec<DecidingKey>,
+/// Which rules explain which records of a topic. Only this module writes it.
+#[derive(Clone, Debug)]
+pub(crate) struct Inference {
+    pub(crate) verdict: Verdict,
+    /// The topic's partition count today.
+    pub(crate) count: PartitionCount,
+    /// The number of distinct keys, without the empty one.
+    pub(crate) keys: usize,
+    pub(crate) split_keys: usize,
+    /// The chance that the fit is a coincidence.
+    pub(crate) chance: f64,
+    /// The groups of records that one rule explains, the biggest first.
+    pub(crate) parts: Vec<Part>,
+    /// The share of the keyed records that no part explains.
+    pub(crate) unexplained_share: f64,
+    /// What these records have in common, if there are parts beside them.
+    pub(crate) unexplained: Unexplained,
+    pub(crate) by_hand: Option<ByHand>,
+    pub(crate) upgrade: Option<Upgrade>,
+    pub(crate) tool: Option<Tool>,
+    /// The changes of the partition count that the records show, the earliest first.
+    pub(crate) changes: Vec<CountChange>,
+    pub(crate) deciding_keys: Vec<DecidingKey>,
     /// The number of keyed records with each label.
-    #[serde(skip)]
-    pub labels: BTreeMap<String, u64>,
+    pub(crate) labels: BTreeMap<String, u64>,
     /// The partition that all keys are on, if there is only one.
-    #[serde(skip)]
-    pub only_partition: Option<u32>,
+    pub(crate) only_partition: Option<u32>,
     /// Whether the keys are a sample.
-    #[serde(skip)]
     pub(crate) is_sampled: bool,
-    /// A common client and its share, if it placed too few of the records to be the answer.
-    #[serde(skip)]
-    pub(crate) part_of: Option<(String, f64)>,
+    /// A partitioner's name and its share, if it placed too few of the records to be a part.
+    pub(crate) partial_fit: Option<(String, f64)>,
     /// The partitioner for a part of the key that placed most of the records, but not all.
-    #[serde(skip)]
     pub(crate) mostly_by_part: Option<&'static str>,
-    /// When the keyed records were written.
-    #[serde(skip)]
-    pub(crate) period: Option<Period>,
-    #[serde(skip)]
-    pub(crate) strays: Strays,
+    pub(crate) time_frame: Option<TimeFrame>,
     /// Whether compaction has removed the records that tell a growth from a stale partition count.
-    #[serde(skip)]
     pub(crate) is_growth_doubtful: bool,
-    /// The settings that are not among the fixes, because of what they would do.
-    #[serde(skip)]
-    pub(crate) held_back: Vec<(Fix, Effect)>,
-    /// How many keys that are on one partition the fixes would move.
-    #[serde(skip)]
-    pub(crate) moved_keys: usize,
-    /// The keys of producers that have stopped, if the only current one will split them.
-    #[serde(skip)]
-    pub(crate) left_behind: Option<LeftBehind>,
 }
 
 /// The kind of answer.
@@ -157,8 +119,8 @@ pub struct Part {
     /// The time of the first of them in milliseconds since 1970, if it began after the others; null if it
     /// wrote from the start, or if the input has no times.
     pub since: Option<i64>,
-    /// The time of the last of them in milliseconds since 1970, if it stopped before the others; null if it
-    /// did not, or if the input has no times.
+    /// The time of the last of them in milliseconds since 1970, if the others wrote clearly later; otherwise
+    /// null. Its producer may still come back.
     pub until: Option<i64>,
     /// The rules that explain it, the most common first; more than one if these keys cannot decide.
     pub candidates: Vec<CandidateRule>,
@@ -166,9 +128,9 @@ pub struct Part {
     pub labels: BTreeMap<String, u64>,
     /// Where in the log the records are that only this part explains, by partition; empty without offsets.
     pub spans: Vec<LogSpan>,
-    /// When its producers stopped, if its last records are probably strays that fit it by chance.
+    /// When the records were written that only this part explains; `None` if it explains all records.
     #[serde(skip)]
-    pub(super) end: Option<i64>,
+    pub(crate) activity: Option<Activity>,
 }
 
 /// A rule that explains the keys.

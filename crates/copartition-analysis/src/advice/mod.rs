@@ -1,0 +1,119 @@
+//! What to do about the findings of a topic. `identify`, `split-keys`, `verify` and `watch` all ask here.
+//!
+//! `table` gives each fault its harm and its actions, `steps` fills them in with what was seen, and `words`
+//! prints them. The repair is a copy that places all keys with one partitioner, which `keep` chooses. So
+//! every producer that differs from that partitioner gets a step, even one that is silent now or that has
+//! split no key yet: it would split the copy.
+
+mod history;
+mod keep;
+mod steps;
+mod table;
+mod words;
+
+use copartition::{Partitioner, Rule, resolve};
+
+pub(crate) use self::history::history_argument;
+use self::steps::{Evidence, Step};
+pub(crate) use self::words::{fix_of_stale, notice_facts};
+use crate::clients::Fix;
+use crate::health::{FindingKind, Health};
+use crate::inference::{Inference, infer};
+use crate::observed::Observed;
+
+/// Who wrote a topic, what is wrong with it, and what to do.
+#[derive(Clone, Debug)]
+pub(crate) struct Diagnosis {
+    pub(crate) inference: Inference,
+    pub(crate) health: Health,
+    pub(crate) advice: Advice,
+}
+
+/// What to do about a topic.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Advice {
+    /// The partitioner that all producers have, or should have; `None` if the records show none.
+    pub(crate) partitioner: Option<&'static str>,
+    /// The settings for the producers of other known partitioners.
+    pub(crate) fixes: Vec<Fix>,
+    /// How many keys these settings move that are not split yet.
+    pub(crate) moved_keys: usize,
+    /// The steps in a safe order; empty without a fault.
+    steps: Vec<Step>,
+}
+
+impl Diagnosis {
+    pub(crate) fn new(observed: &Observed) -> Self {
+        let inference = infer(observed);
+        let health = Health::from_keys(observed, None).with_causes(observed, &inference);
+        let advice = Advice::new(observed, &inference, &health);
+        Self { inference, health, advice }
+    }
+
+    /// Advises a user who expects a partitioner. `wrong` explains the records that are not where that
+    /// partitioner puts them.
+    pub(crate) fn advice_to_match(
+        &self,
+        expected: &'static Partitioner,
+        wrong: &Inference,
+        observed: &Observed,
+    ) -> Advice {
+        let Self { inference, health, .. } = self;
+        let evidence =
+            Evidence { observed, inference, health, writers: wrong, like: Some(expected.name()) };
+        evidence.advice(Some(FindingKind::WrongPartition))
+    }
+
+    /// Says why the topic itself does not need this partitioner, so that matching it is a choice.
+    pub(crate) fn why_optional(&self, expected: &Partitioner) -> Option<String> {
+        let Self { inference, health, advice } = self;
+        let own = advice.partitioner.filter(|own| rule_of(own) != expected.rule().map(Rule::name));
+        let are_apart = health.has(FindingKind::SeparatePartitioners) && health.may_keys_repeat()
+            || health.has(FindingKind::PinnedKeys) && !health.may_unexplained_split;
+        let why = match own {
+            _ if are_apart && !health.has_fault() => {
+                "each key stays on one partition, which may be meant".into()
+            }
+            None if health.has(FindingKind::HeartbeatKeys) && !health.has_fault() => {
+                "a key on every partition may be a heartbeat".into()
+            }
+            Some(own)
+                if inference.partitioners().len() < 2 && inference.unexplained_share == 0.0 =>
+            {
+                format!("one partitioner wrote the whole topic: {own}")
+            }
+            own => format!("the topic's own partitioner is {}", own?),
+        };
+        let name = expected.name();
+        Some(format!(
+            "{why}. Follow the steps only if the topic must match {name}, such as for a join"
+        ))
+    }
+}
+
+impl Advice {
+    /// Advises on a topic by itself, with the partitioner that is best to keep.
+    pub(crate) fn new(observed: &Observed, inference: &Inference, health: &Health) -> Self {
+        let like = keep::partitioner(inference, health);
+        Evidence { observed, inference, health, writers: inference, like }.advice(None)
+    }
+
+    /// Advises on a topic that has just grown from this many partitions.
+    pub(crate) fn after_growth(old_count: u32, like: Option<&'static str>) -> Self {
+        let steps = vec![
+            Step::DropOldCounts { counts: vec![old_count], is_stale: false },
+            Step::Copy { like, is_compacted: None },
+            Step::CheckCopy { like },
+        ];
+        Self { partitioner: like, steps, ..Self::default() }
+    }
+
+    pub(crate) fn has_steps(&self) -> bool {
+        !self.steps.is_empty()
+    }
+}
+
+/// Returns the name of a partitioner's rule.
+pub(crate) fn rule_of(partitioner: &str) -> Option<&'static str> {
+    resolve(partitioner).ok()?.partitioner.rule().map(Rule::name)
+}

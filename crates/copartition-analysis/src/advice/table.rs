@@ -1,0 +1,82 @@
+//! The table from a fault to its harm and its actions.
+
+use self::Action::*;
+use crate::health::FindingKind;
+
+/// A kind of step. It becomes no step if the records show nothing for it, and several if they show more.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Action {
+    /// Keeps the tombstones, without which the copy would bring deleted values back.
+    KeepDeletes,
+    AgreeOnPartitioner,
+    AgreeOnKeyForm,
+    StopOtherProducers,
+    DeleteAgain,
+    Copy,
+    CopyWithOneKeyForm,
+    CopyWithOldPartitions,
+    ResetApplication,
+    Check,
+}
+
+/// A way to mend a topic. With several faults, the later remedy here applies, since it mends the others too.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Remedy {
+    Placement,
+    KeyForms,
+    CopiedWindows,
+    /// For any fault of a topic in which Kafka or Kafka Streams hashes only a part of each key.
+    KafkasTopic,
+    /// For any fault of a topic whose records keep the partitions of their sources.
+    DeadLetters,
+}
+
+impl Remedy {
+    /// Returns the actions in a safe order: stop the cause, repair the data, check.
+    pub(super) const fn actions(self) -> &'static [Action] {
+        match self {
+            Self::Placement => &[KeepDeletes, AgreeOnPartitioner, DeleteAgain, Copy, Check],
+            Self::KeyForms => &[
+                KeepDeletes,
+                AgreeOnPartitioner,
+                AgreeOnKeyForm,
+                DeleteAgain,
+                CopyWithOneKeyForm,
+                Check,
+            ],
+            Self::CopiedWindows => &[CopyWithOldPartitions, Check],
+            Self::KafkasTopic => &[StopOtherProducers, ResetApplication, Check],
+            Self::DeadLetters => &[StopOtherProducers, Check],
+        }
+    }
+}
+
+/// Returns the remedy and the harm of a fault; `None` for other findings.
+pub(super) const fn row(kind: FindingKind) -> Option<(Remedy, &'static str)> {
+    use FindingKind::*;
+    Some(match kind {
+        TwoPartitioners | MisplacedRecords | StalePartitionCount | SplitKeys => (
+            Remedy::Placement,
+            "a key on two partitions loses its order, a join finds only some of its records, and \
+             compaction keeps a value on each partition",
+        ),
+        Grown => (
+            Remedy::Placement,
+            "many keys have their old records on another partition than their new ones. A join misses the \
+             old records, and compaction keeps the old value, also after a delete",
+        ),
+        WrongPartition => (
+            Remedy::Placement,
+            "a join or a lookup that expects this partitioner misses the wrong records",
+        ),
+        TwoKeyForms => (
+            Remedy::KeyForms,
+            "Kafka treats the two forms of an id as different keys, also in joins, compaction and deletes",
+        ),
+        SplitWindows => (
+            Remedy::CopiedWindows,
+            "Kafka Streams expects all records of an inner key on one partition, and misses the others",
+        ),
+        _ => return None,
+    })
+}

@@ -1,0 +1,280 @@
+//! The wording of harm and steps.
+
+use super::Advice;
+use super::steps::{Lead, Step};
+use super::table::row;
+use crate::clients::Fix;
+use crate::health::{FindingKind, Health, TopicFinding};
+use crate::inference::{Inference, Part};
+use crate::report::{Block, Command, Instruction, Report, duration, key_count, quoted, time};
+
+type Facts = Vec<(&'static str, String)>;
+
+impl Advice {
+    /// Adds the harm of each fault, when its cause was last seen, and the numbered steps.
+    pub(crate) fn report(&self, health: &Health, report: &mut Report) {
+        if self.has_steps() {
+            report.facts(harm_facts(health));
+            report.heading("What to do");
+            report.put(Block::Instructions(self.steps.iter().map(Step::instruction).collect()));
+        }
+    }
+}
+
+fn harm_facts(health: &Health) -> Facts {
+    let mut faults: Vec<&TopicFinding> =
+        health.findings().iter().filter(|it| it.is_fault()).collect();
+    // Split keys follow from any other fault of placement, and have its times.
+    let remedy = |kind| row(kind).map(|(remedy, _)| remedy);
+    if faults.iter().filter(|it| remedy(it.kind) == remedy(FindingKind::SplitKeys)).count() > 1 {
+        faults.retain(|fault| fault.kind != FindingKind::SplitKeys);
+    }
+    let kinds = faults
+        .iter()
+        .map(|it| it.kind)
+        .chain(faults.is_empty().then_some(FindingKind::WrongPartition));
+    let mut facts = Facts::new();
+    for fact in kinds.filter_map(row).map(|(_, harm)| ("harm", harm.into())) {
+        facts.extend((!facts.contains(&fact)).then_some(fact));
+    }
+    let missed = |count: String, why: &str| {
+        let what =
+            if count == "1" { "delete missed its value" } else { "deletes missed their values" };
+        ("deletes", format!("{count} {what}, because a tombstone deletes only {why}"))
+    };
+    if health.missed_deletes > 0 {
+        facts.push(missed(health.missed_deletes.to_string(), "on its own partition"));
+    }
+    let undead = health
+        .forms
+        .two_encodings
+        .iter()
+        .filter(|it| it.undead_ids > 0)
+        .max_by_key(|it| it.undead_ids);
+    facts.extend(undead.map(|it| missed(it.number(it.undead_ids), "a key with the same bytes")));
+    facts.extend(faults.iter().filter_map(|fault| Some(("last seen", last_seen(fault, health)?))));
+    facts
+}
+
+fn last_seen(fault: &TopicFinding, health: &Health) -> Option<String> {
+    let cause = match fault.kind {
+        FindingKind::TwoPartitioners => "a second partitioner",
+        FindingKind::TwoKeyForms => "a second key form",
+        FindingKind::StalePartitionCount | FindingKind::Grown => "an old partition count",
+        _ => "a misplaced record",
+    };
+    let silence = health.time_frame?.period.last.saturating_sub(fault.last_seen?);
+    let when = match silence {
+        ..=0 => "the newest record".into(),
+        _ => format!("{} before the newest record", duration(silence)),
+    };
+    let pause = fault.longest_pause.filter(|pause| *pause > 0 && fault.kind != FindingKind::Grown);
+    let pause =
+        pause.map(|pause| format!("; its longest pause so far was up to {}", duration(pause)));
+    Some(format!("{cause} at {}, {when}{}", time(fault.last_seen), pause.unwrap_or_default()))
+}
+
+impl Step {
+    fn instruction(&self) -> Instruction {
+        let text = |text: &str| Instruction::new(text);
+        match self {
+            Self::KeepDeletes { saves_list: false } => text(KEEP_DELETES),
+            Self::KeepDeletes { saves_list: true } => {
+                text(&format!("{KEEP_DELETES} Also save the list of split keys now:"))
+                    .with_command(Command::OnInput("split-keys --format csv".into()))
+            }
+            Self::Match { fix, moved_keys } => match_instruction(fix, *moved_keys),
+            Self::DropOldCounts { counts, is_stale } => {
+                let counts = counts.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or ");
+                text(&match is_stale {
+                    true => format!("Find each producer that computes with {counts} partitions. {DROP_COUNT}."),
+                    false => format!(
+                        "Make sure that no producer still computes with {counts} partitions. Clients learn \
+                         a new count within 5 minutes, but a number in the code stays."
+                    ),
+                })
+            }
+            Self::FindProducers { lead, like } => find_instruction(lead, *like),
+            Self::OneKeyForm { fixes, newest } => text(&format!(
+                "Write each id in one form: {}. The newest record is written {newest}.",
+                Vec::from_iter(fixes.iter().copied()).join("; ")
+            )),
+            Self::StopOtherProducers { has_dead_letters: true } => text(
+                "Find the producer of the records that are not on their source's partition. Let it keep \
+                 that partition, or stop it. Its records stay where they are until Kafka deletes them.",
+            ),
+            Self::StopOtherProducers { has_dead_letters: false } => text(
+                "Stop every other producer: only Kafka or Kafka Streams may write this topic, and no \
+                 setting makes another producer match it.",
+            ),
+            Self::DeleteAgain => text(
+                "Send the deletes again, for each listed key whose newest record is a delete. In your \
+                 producer's call, set the partition that still has the value.",
+            ),
+            Self::DeleteInBothForms => {
+                text("Send the deletes again in both forms, for each id whose newest record is a delete. In your \
+                 producer's call, set the partition that still has the value.")
+            }
+            Self::Copy { like, is_compacted } => text(&format!(
+                "Copy the records to a new topic NEW with the same settings, because Kafka never moves a \
+                 record. Then stop the producers, copy again, and switch all clients to NEW, as \
+                 docs/tasks/new-topic.md describes. {}",
+                waiting(*is_compacted)
+            ))
+            .with_command(Command::Copy(like.map_or("PARTITIONER".into(), quoted))),
+            Self::CopyWithOneKeyForm { like, is_compacted } => text(&format!(
+                "Copy the records to a new topic NEW with a program of your own that converts each key to \
+                 that form. It must use {}, and keep the order of the timestamps. \
+                 Then switch all clients to NEW. {}", like.unwrap_or("PARTITIONER"),
+                waiting(*is_compacted)
+            )),
+            Self::CopyWithOldPartitions => text(
+                "Copy the original topic again, to a new topic NEW, and give each record its old partition. \
+                 A plain producer hashes the whole key with its window; Kafka Streams hashes only the key \
+                 inside.",
+            ),
+            Self::ResetApplication => text(
+                "If it is a topic of Kafka Streams, reset the application, which then writes it again. Do \
+                 not copy it with a plain producer, which would hash the whole keys.",
+            ),
+            Self::CheckCopy { like: None } => check_of_copy("split-keys".into()),
+            Self::CheckCopy { like: Some(like) } => check_of_copy(format!("verify -P {}", quoted(like))),
+            // Only `scan` passes a topic with a heartbeat key.
+            Self::CheckCopyWithHeartbeats => check_of_copy("scan".into()),
+            Self::CheckInPlace => text("Check the topic again. While it has the old records, add --since TIME:")
+                .with_command(Command::OnInput("identify".into())),
+        }
+    }
+}
+
+const KEEP_DELETES: &str = "Raise the topic's delete.retention.ms until the last step is done. Once \
+     compaction removes a delete, a value that it missed looks current.";
+const DROP_COUNT: &str = "Remove that number from its code or its settings, or restart it if it never \
+     reads the topic's metadata again";
+
+fn match_instruction(fix: &Fix, moved_keys: usize) -> Instruction {
+    let (whose, like) = (fix.whose(), quoted(fix.like.name()));
+    let moved = match moved_keys {
+        0 => String::new(),
+        keys => format!(" That also moves {} that only they wrote.", key_count(keys)),
+    };
+    let text = format!(
+        "Make the {whose} producers match {like}, also jobs that are not running now.{moved}"
+    );
+    with_settings(text, fix)
+}
+
+fn with_settings(text: String, fix: &Fix) -> Instruction {
+    let (whose, like) = (fix.whose(), quoted(fix.like.name()));
+    match fix.is_for_the_commonest() {
+        true => Instruction { lines: fix.lines(), ..Instruction::new(format!("{text} Set:")) },
+        false => {
+            Instruction::new(format!("{text} This prints how; put your client's name for {whose}:"))
+                .with_command(Command::Plain(format!("settings {} --like {like}", quoted(&whose))))
+        }
+    }
+}
+
+fn find_instruction(lead: &Lead, like: Option<&str>) -> Instruction {
+    let task = match like.map(quoted) {
+        Some(like) => format!("Find the producers of the records that no known partitioner explains, and make them match {like}."),
+        None => "Find out how each producer chooses the partition, and give all the same PARTITIONER from \
+                 `copartition clients`."
+            .into(),
+    };
+    let text = match lead {
+        Lead::ProbableClient(fix) => {
+            return with_settings(format!("{task} Their few records fit {}.", fix.whose()), fix);
+        }
+        Lead::OnePartition(partition) => {
+            return Instruction::new(format!(
+                "{task} These records are all on partition {partition}: look for a call that sets the \
+                 partition{}, and leave the choice to the partitioner.",
+                if *partition == 0 { " or leaves its field at zero" } else { "" }
+            ));
+        }
+        Lead::KeysIgnored => {
+            format!("{task} Look for a random, sticky or round-robin partitioner.")
+        }
+        Lead::Tool(setting) => format!("{task} The records look like a tool's: {setting}."),
+        Lead::Nothing => format!(
+            "{task} Look for an explicit partition, Flink's fixed partitions, another partition count, or a \
+             partitioner of their own."
+        ),
+    };
+    let command =
+        like.map(|like| Command::Plain(format!("settings CLIENT --like {}", quoted(like))));
+    Instruction { command, ..Instruction::new(text) }
+}
+
+const fn waiting(is_compacted: Option<bool>) -> &'static str {
+    match is_compacted {
+        Some(true) => "Waiting does not help, since the topic is compacted.",
+        Some(false) => "You can instead wait until Kafka has deleted the old records.",
+        None => {
+            "If the topic is compacted, first raise its delete.retention.ms; if not, you can instead wait \
+             until Kafka has deleted the old records."
+        }
+    }
+}
+
+fn check_of_copy(command: String) -> Instruction {
+    Instruction::new("Check NEW after every producer has written to it, also each periodic job:")
+        .with_command(Command::OnNewTopic(command))
+}
+
+/// Returns what to do about a producer that uses an old partition count.
+pub(crate) fn fix_of_stale(stale: &Part) -> String {
+    format!("find the producer that computes partitions with {}. {DROP_COUNT}", stale.count.get())
+}
+
+/// Says what the notices of a topic mean, and when they need a change.
+pub(crate) fn notice_facts(inference: &Inference, health: &Health) -> Facts {
+    use FindingKind::*;
+    let mut facts = Facts::new();
+    for finding in health.findings() {
+        let (name, text) = match finding.kind {
+            HeartbeatKeys => (
+                "why",
+                "probably a producer sends such a key to every partition on purpose, as a heartbeat or a \
+                 control record. That needs no fix, unless its records need an order or a join",
+            ),
+            KeysStopped => (
+                "check",
+                "records without a key have no order per entity, and no join finds them. If that is not \
+                 meant, look for a release at that time",
+            ),
+            KeysGainedPrefix => (
+                "check",
+                "to Kafka, an id with a prefix is another key, mostly on another partition. If its old \
+                 records matter, copy them to a new topic with a program that adds the prefix",
+            ),
+            // The steps of a fault change every producer.
+            _ if health.has_fault() => continue,
+            PinnedKeys if health.may_unexplained_split => (
+                "check",
+                "too few keys repeat to tell whether other producers write the keys of these records too. \
+                 If they do, the keys will be split. More records can show it",
+            ),
+            SeparatePartitioners | StaleWithUniqueKeys if !health.may_keys_repeat() => (
+                "note",
+                "no key has two records, so none is split. If no key ever comes again, the fix below is \
+                 needed only for a join with another topic",
+            ),
+            SeparatePartitioners | PinnedKeys => (
+                "note",
+                "no key is on two partitions. Change a producer only if the topic is joined with another \
+                 one: the change moves its keys away from their old records",
+            ),
+            _ => continue,
+        };
+        facts.push((name, text.into()));
+    }
+    facts.dedup();
+    let is_harmless =
+        !health.has_fault() && !health.may_keys_repeat() && health.forwarded.is_none();
+    facts.extend(
+        inference.stale_part().filter(|_| is_harmless).map(|stale| ("fix", fix_of_stale(stale))),
+    );
+    facts
+}

@@ -1,0 +1,67 @@
+//! A numbered step of a report, with a command to paste.
+
+use super::{quoted, quoted_option};
+
+/// One thing to do.
+#[derive(Clone, Debug)]
+pub(crate) struct Instruction {
+    pub(crate) text: String,
+    /// Settings to choose from.
+    pub(crate) lines: Vec<String>,
+    pub(crate) command: Option<Command>,
+}
+
+/// A command that the report's input completes. Words in capitals are for the user to fill in.
+#[derive(Clone, Debug)]
+pub(crate) enum Command {
+    /// It reads no records.
+    Plain(String),
+    /// It reads the same records as the report.
+    OnInput(String),
+    /// It reads the topic NEW in the same cluster.
+    OnNewTopic(String),
+    /// It copies the topic to NEW, with this partitioner.
+    Copy(String),
+}
+
+impl Instruction {
+    pub(crate) fn new(text: impl Into<String>) -> Self {
+        Self { text: text.into(), lines: Vec::new(), command: None }
+    }
+
+    pub(crate) fn with_command(self, command: Command) -> Self {
+        Self { command: Some(command), ..self }
+    }
+}
+
+impl Command {
+    /// Returns the whole command line. `input` has the arguments with which the report's records were read.
+    pub(super) fn line(&self, input: &str) -> String {
+        let words = shlex::split(input).unwrap_or_default();
+        let options = || words.iter().map(String::as_str).zip(words.iter().skip(1));
+        let value = |flag, placeholder: &str| {
+            options().find(|it| it.0 == flag).map_or(placeholder.into(), |(_, value)| quoted(value))
+        };
+        let repeated = |flags: &[&str]| -> String {
+            let given = options().filter(|(flag, _)| flags.contains(flag));
+            given.map(|(flag, value)| format!(" {}", quoted_option(flag, value))).collect()
+        };
+        match self {
+            Self::Plain(command) => format!("copartition {command}"),
+            Self::OnInput(command) if input.is_empty() => {
+                format!("copartition {command} -b BROKER -t TOPIC")
+            }
+            Self::OnInput(command) => format!("copartition {command} {input}"),
+            Self::OnNewTopic(command) => match repeated(&["-b", "-F", "-X"]).as_str() {
+                "" => format!("copartition {command} -b BROKER -t NEW"),
+                cluster => format!("copartition {command}{cluster} -t NEW"),
+            },
+            Self::Copy(partitioner) => format!(
+                "python -m copartition.copy {} {} NEW -P {partitioner}{}",
+                value("-b", "BROKER"),
+                value("-t", "TOPIC"),
+                repeated(&["-F", "-X"])
+            ),
+        }
+    }
+}
