@@ -1,9 +1,10 @@
 //! Tests `plan`: the expected share equals the measured one, and the counts add up.
 
 use copartition::{PartitionCount, resolve};
+use copartition_analysis::report::Screen;
 use copartition_analysis::{
-    Analysis, Moves, Observed, Plan, PlanTotals, Shown, Side, SimulatedAssigner, SpreadCounter,
-    VerifyOptions,
+    Analysis, Answer, Moves, Observed, Plan, PlanTotals, Shown, Side, SimulatedAssigner,
+    SpreadCounter, VerifyOptions,
 };
 use copartition_input::{Fields, InputFormat, open};
 use fastrand::Rng;
@@ -207,6 +208,28 @@ fn empty_and_null_keys_are_reported_before_and_after() -> Outcome {
         assert_eq!(partitions(empty_key), [Some(1), empty], "{partitioner}");
         assert_eq!(partitions(null_key), [None, missing], "{partitioner}");
     }
+    Ok(())
+}
+
+#[test]
+fn with_keys_a_better_count_moves_fewer_of_these_keys() -> Outcome {
+    let mut named = 0;
+    for topic in 0..40 {
+        let plan_for = |count| -> Outcome<Plan> {
+            let mut moves = moves(("java", 12), ("java", count))?;
+            (0..10).for_each(|id| moves.add_key(Some(format!("{topic}-{id}").as_bytes()), 1));
+            Ok(plan(&moves))
+        };
+        let moved = |plan: &Plan| plan.moved.iter().flatten().count();
+        let (asked, doubled) = (plan_for(18)?, moved(&plan_for(24)?));
+        let screen = Screen { width: 100, has_color: false, with_details: false };
+        let text = asked.report("", 0).text(screen);
+        let is_better = doubled < moved(&asked);
+        assert_eq!(asked.totals.counts_that_move_less.len(), usize::from(is_better), "{text}");
+        assert_eq!(text.contains(&format!("24 partitions ({}.0%)", doubled * 10)), is_better);
+        named += usize::from(is_better);
+    }
+    assert!((1..40).contains(&named), "{named}");
     Ok(())
 }
 

@@ -151,6 +151,9 @@ pub struct CountShare {
     pub partitions: u32,
     /// The share of all possible keys that moves, from 0 to 1.
     pub expected_share: f64,
+    /// The share of the input's keys that moves; `None` without keys to count.
+    #[serde(skip)]
+    pub(super) counted_share: Option<f64>,
 }
 
 /// How much goes from one partition to another, or stays.

@@ -127,7 +127,7 @@ impl Moves {
                 counted,
                 empty_key: policies(Some(b"")),
                 null_key: policies(None),
-                counts_that_move_less: share::counts_that_move_less(from, to),
+                counts_that_move_less: self.counts_that_move_less(moved.len()),
                 checklists: match expected_share == 0.0 {
                     true => Vec::new(),
                     false => checklist::checklists(from, to),
@@ -139,6 +139,24 @@ impl Moves {
             moved: self.is_counted.then_some(moved),
             shown: *shown,
         }
+    }
+
+    /// Returns the counts that are expected to move fewer keys. Real keys can be far from the
+    /// expectation, so with an input, a count must also move fewer than its `moved` keys.
+    fn counts_that_move_less(&self, moved: usize) -> Vec<CountShare> {
+        let expected = share::counts_that_move_less(self.from, self.to);
+        let keys = self.keys.len();
+        if keys == 0 {
+            return expected;
+        }
+        let confirm = |less: CountShare| {
+            let moving = self.keys_that_move_with(PartitionCount::new(less.partitions)?);
+            let counted_share = Some(moving as f64 / keys as f64);
+            (moving < moved).then_some((moving, CountShare { counted_share, ..less }))
+        };
+        let mut confirmed: Vec<_> = expected.into_iter().filter_map(confirm).collect();
+        confirmed.sort_by_key(|(moving, _)| *moving);
+        confirmed.into_iter().map(|(_, less)| less).collect()
     }
 }
 

@@ -213,6 +213,15 @@ impl Moves {
         self.hashed.place(side.partitioner(), Some(key), side.count)
     }
 
+    /// Counts the keys that would move if the topic got this partition count instead.
+    pub(super) fn keys_that_move_with(&self, count: PartitionCount) -> usize {
+        let to = Side { count, ..self.to };
+        self.keys
+            .iter()
+            .filter(|(key, _)| self.place(self.from, key) != self.place(to, key))
+            .count()
+    }
+
     /// Each key with where its records go before and after the change, and how many they are.
     ///
     /// A key comes twice if several partitioners wrote it: only the records of the one that changes

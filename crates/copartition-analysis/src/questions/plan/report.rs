@@ -161,7 +161,8 @@ impl Plan {
         }
         if !counts_that_move_less.is_empty() {
             let less = counts_that_move_less.iter().map(|less| {
-                format!("{} partitions ({})", less.partitions, percent(less.expected_share))
+                let share = less.counted_share.unwrap_or(less.expected_share);
+                format!("{} partitions ({})", less.partitions, percent(share))
             });
             let less = less.collect::<Vec<_>>().join(", ");
             facts.push(("better", format!("fewer keys move with {less}")));

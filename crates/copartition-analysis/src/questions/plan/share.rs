@@ -69,6 +69,7 @@ pub(super) fn counts_that_move_less(from: Side, to: Side) -> Vec<CountShare> {
         .map(|count| CountShare {
             partitions: count.get(),
             expected_share: share_that_moves(from, Side { count, ..to }),
+            counted_share: None,
         })
         .filter(|less| less.expected_share < share)
         .collect();
