@@ -23,6 +23,11 @@ pub(super) const GROWN: &[FindingKind] =
 const DISAGREE: &[FindingKind] =
     &[TwoPartitioners, MisplacedRecords, SeparatePartitioners, PinnedKeys];
 
+/// The advice for topics whose values are on the same partitions, with different key bytes.
+const KEEP_PARTITIONS: &str = "keep the partitions as they are. A join that compares key bytes finds no \
+     match, so let it decode the keys of both topics first. A reader that already does this needs no \
+     change. If a dump shows decoded keys, dump the topic again with kcat -J";
+
 impl Pair<'_> {
     /// The settings that help if the topics' keys were placed by two rules; empty otherwise. Those
     /// for the other topic come first, since it is compared with the first one.
@@ -49,6 +54,9 @@ impl Pair<'_> {
                 }
                 None => "read more records, or send the same keys to both".into(),
             });
+        }
+        if self.only_key_bytes_differ() {
+            return vec![KEEP_PARTITIONS.into()];
         }
         if self.found.follows_another {
             if self.found.copartitioned == CoPartitioned::No {

@@ -160,6 +160,22 @@ impl<'a> Pair<'a> {
             || chance > MAX_CHANCE && !self.found.checks.iter().any(is_known)
     }
 
+    /// Whether the topics share values but no key bytes, and each value is on the same partition in
+    /// both. There must be too many values for a coincidence.
+    fn values_are_together(&self) -> bool {
+        let ([n, m], values) = (self.counts, self.same_values.as_ref());
+        let is_no_chance = |values| f64::from(n).powf(-(values as f64)) <= MAX_CHANCE;
+        n == m
+            && self.found.shared_keys == 0
+            && values.and_then(SameValues::all_together).is_some_and(is_no_chance)
+    }
+
+    /// Whether the topics would be co-partitioned for a reader that decodes their keys.
+    pub(super) fn only_key_bytes_differ(&self) -> bool {
+        let mut failed = self.found.checks.iter().filter(|check| check.fine == Some(false));
+        self.values_are_together() && failed.all(|failed| failed.check == Checked::KeyBytes)
+    }
+
     fn sentence(&self) -> String {
         let [one, other] = self.names;
         let Comparison { shared_keys: shared, same_partition_keys: same, .. } = self.found;
@@ -189,6 +205,10 @@ impl<'a> Pair<'a> {
                     1 => "the one shared key is".into(),
                     _ => format!("{} of {shared} shared keys are", shared - same),
                 }
+            ),
+            CoPartitioned::No if self.only_key_bytes_differ() => format!(
+                "{one} and {other} differ only in their key bytes: each shared value is on the same \
+                 partition in both"
             ),
             CoPartitioned::No => {
                 let why = self.found.checks.iter().find(|check| check.fine == Some(false));
@@ -298,7 +318,7 @@ impl<'a> Pair<'a> {
         let as_placed = both.map(|of| {
             of.parts.first().map(|part| (part.form, (part.count != of.count).then_some(part.count)))
         });
-        let is_same = as_placed[0] == as_placed[1];
+        let is_same = as_placed[0] == as_placed[1] || self.values_are_together();
         match (is_sure, is_same) {
             (true, true) => {
                 (Some(true), if of_one == of_other { format!("{of_one} in both") } else { each })

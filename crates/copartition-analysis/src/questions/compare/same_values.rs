@@ -26,6 +26,11 @@ impl SameValues {
             .map(|is_so| sure.clone().find(|it| it.may_be_meant() == is_so).cloned().map(Self))
     }
 
+    /// Returns the number of values, if each of them is on the same partition in both topics.
+    pub(super) fn all_together(&self) -> Option<usize> {
+        (self.0.split_ids == 0).then_some(self.0.ids)
+    }
+
     /// How each topic writes the values, and how many they are.
     pub(super) fn words(&self, [one, other]: [&str; 2]) -> String {
         let Twins { ids, split_ids, is_estimate, .. } = self.0;
