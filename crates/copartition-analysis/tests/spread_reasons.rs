@@ -358,9 +358,10 @@ fn the_cause_comes_with_its_fix() -> Outcome {
             "cause  one key has 42.9% of the records: hot\nfix    add a second field",
         ),
         (
-            beside_even_keys("", 5)?,
-            "cause  42.9% of the records have an empty key\nfix    look for",
+            beside_even_keys("", 9)?,
+            "cause  42.9% of the records have an empty key\nwhy    an empty key is a key. These put it on this partition: java,",
         ),
+        (beside_even_keys("", 5)?, "\nfix    look for an unset variable"),
         (beside_even_keys("null", 5)?, "42.9% of the records: null\nfix    send a null key in"),
         (
             lines(12, (0..120).map(|i| format!("key-{}", i % 24)))?,

@@ -106,19 +106,18 @@ fn listed(rows: &[&Client]) -> String {
 
 /// Explains why records with different keys are all on this partition.
 pub(crate) fn keys_on(partition: u32) -> WhyAndFix {
-    const FIX: &str = "send records without a partition, so that the key decides; most keys then go to \
+    const FIX: &str = "send records without a partition, and give the key to the partitioner \
+         (kafka-node reads only the key of the payload, not that of a message); most keys then go to \
          another partition than before";
+    let why = format!(
+        "the producer always chooses partition {partition}, or its partitioner never gets the key"
+    );
     match partition {
         0 => told(
-            "the topic had 1 partition when these records were sent, or the producer chooses partition 0",
+            format!("the topic had 1 partition when these records were sent, {why}"),
             format!("restart producers that still send there; if that does not help, {FIX}"),
         ),
-        _ => told(
-            format!(
-                "probably the producer always chooses partition {partition} and ignores the key"
-            ),
-            FIX,
-        ),
+        _ => told(why, FIX),
     }
 }
 

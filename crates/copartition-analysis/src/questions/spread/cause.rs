@@ -6,7 +6,7 @@ use super::answer::{PartitionLoad, Spread};
 use super::chance::ChanceVerdict;
 use super::counts::is_even;
 use super::key_health::{KeyAspect, LEAST_RECORDS};
-use crate::clients::{keys_on, null_keys_on};
+use crate::clients::{empty_keys_on, keys_on, null_keys_on};
 use crate::key::{NULL_LIKE, input_words};
 use crate::report::percent;
 
@@ -24,6 +24,7 @@ pub(super) fn of(spread: &Spread) -> Facts {
             || said.pattern(spread)
             || said.few_records(spread)
             || said.null_keys(spread)
+            || said.empty_keys(spread)
             || said.hot_key(spread)
             || said.by_part(spread)
             || said.grown(spread)
@@ -178,6 +179,30 @@ impl Said {
         true
     }
 
+    /// The empty key is a hot key, or at least half of the fullest partition's excess.
+    fn empty_keys(&mut self, spread: &Spread) -> bool {
+        let totals = &spread.totals;
+        let (Some(load), Some(hot)) = (spread.fullest(), &spread.heaviest) else { return false };
+        let is_only_here = hot.lies_on == [load.partition];
+        let (records, excess) = (hot.records as f64, load.records as f64 - totals.mean);
+        let is_cause = records > totals.mean || is_only_here && records * 2.0 >= excess;
+        if hot.key.bytes() != Some(b"") || !hot.lies_on.contains(&load.partition) || !is_cause {
+            return false;
+        }
+        self.fact("cause", format!("{} of the records have an empty key", percent(hot.share)));
+        // Only partitions that come from the input say something about the client.
+        let why = PartitionCount::new(totals.partitions)
+            .filter(|_| is_only_here && totals.explicit_records > 0)
+            .map(|n| empty_keys_on(load.partition, n));
+        match why {
+            Some(why) => why.into_iter().for_each(|(name, value)| self.fact(name, value)),
+            None => {
+                self.advice(spread, KeyAspect::Empty);
+            }
+        }
+        true
+    }
+
     /// One key has more records than the average partition.
     fn hot_key(&mut self, spread: &Spread) -> bool {
         let (Some(load), Some(hot)) = (spread.fullest(), &spread.heaviest) else { return false };
@@ -185,16 +210,9 @@ impl Said {
             return false;
         }
         let share = percent(hot.share);
-        let (cause, aspect) = match hot.key.bytes().unwrap_or_default() {
-            b"" => (format!("{share} of the records have an empty key"), KeyAspect::Empty),
-            key => {
-                let is_null = NULL_LIKE.iter().any(|text| text.as_bytes() == key);
-                let aspect = if is_null { KeyAspect::NullLike } else { KeyAspect::Evenness };
-                (format!("one key has {share} of the records: {}", hot.key.text()), aspect)
-            }
-        };
-        self.fact("cause", cause);
-        self.advice(spread, aspect);
+        self.fact("cause", format!("one key has {share} of the records: {}", hot.key.text()));
+        let is_null = NULL_LIKE.iter().any(|text| hot.key.bytes() == Some(text.as_bytes()));
+        self.advice(spread, if is_null { KeyAspect::NullLike } else { KeyAspect::Evenness });
         true
     }
 
