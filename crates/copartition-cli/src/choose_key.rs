@@ -3,6 +3,7 @@
 use std::ffi::OsString;
 
 use clap::Args;
+use copartition_analysis::records::Coverage;
 use copartition_analysis::report::quoted_path;
 use copartition_analysis::{Analysis, Answer, ChooseKeyOptions};
 use copartition_input::InputFormat;
@@ -71,7 +72,7 @@ pub(crate) fn run(args: &ChooseKey, out: &mut Out) -> Outcome {
     let words = words.chain(reading.arguments(args.printed.shown.redact));
     let input = words.collect::<Vec<_>>().join(" ");
     let report = |most| answer.report(&name_of(&args.files), most).with_input(&input);
-    out.answer_for(&args.printed, page, (&answer, &skips), answer.status(), &report)
+    out.answer_for(&args.printed, page, (&answer, &skips), &Coverage::default(), &report)
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -1,8 +1,8 @@
 //! `copartition compare`: whether topics are co-partitioned.
 
 use clap::Args;
-use copartition_analysis::records::LostKeys;
-use copartition_analysis::{Answer, CompareOptions, Status, TopicToCompare};
+use copartition_analysis::records::Coverage;
+use copartition_analysis::{Answer, CompareOptions, TopicToCompare};
 
 use crate::args::Printed;
 use crate::failure::Outcome;
@@ -35,33 +35,29 @@ pub(crate) fn run(args: &Compare, out: &mut Out) -> Outcome {
         max_keys: args.max_keys,
         shown: args.printed.shown.get(),
     };
-    let (mut topics, mut lost, mut skips) = (Vec::new(), None, Skips::default());
+    let (mut topics, mut skips) = (Vec::new(), Skips::default());
+    let mut coverage = Coverage { is_comparison: true, ..Coverage::default() };
     for input in args.inputs.open(args.printed.shown.redact)? {
         let mut topic = TopicToCompare {
             input: input.given.clone(),
             arguments: input.arguments.clone(),
             ..options.topic(input.name.clone(), input.count())
         };
-        lost = LostKeys::sum(
-            lost,
-            input.read(|source| topic.add(source).map(|()| skips.add(source)))?,
-        );
+        input.read(|source| {
+            topic.add(source)?;
+            skips.add(source);
+            coverage.merge(source.describe().coverage());
+            Ok(())
+        })?;
         if topic.needs_more_memory() {
             args.inputs.say_full(&topic.name);
         }
         topics.push(topic);
     }
     let compared = options.answer(&topics)?;
-    if let Some(lost) = lost {
-        let report = |most| compared.report("", most).without_keys(&lost.to_string(), false);
-        return out.answer_for(&args.printed, page, (&compared, &skips), Status::Unknown, &report);
-    }
     // Each topic has a name and arguments of its own.
-    let left_out = skips.left_out();
-    let status = left_out.map_or(compared.status(), |it| it.status(compared.status()));
-    out.answer_for(&args.printed, page, (&compared, &skips), status, &|most| {
-        left_out.into_iter().fold(compared.report("", most), |report, it| it.tell(report))
-    })
+    let report = |most| compared.report("", most);
+    out.answer_for(&args.printed, page, (&compared, &skips), &coverage, &report)
 }
 
 const EXAMPLES: &str = r#"Examples:

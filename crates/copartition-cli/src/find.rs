@@ -2,12 +2,12 @@
 
 use clap::Args;
 use copartition_analysis::limits::MOST_LISTED_RECORDS;
-use copartition_analysis::records::Part;
+use copartition_analysis::records::{Part, Source};
 use copartition_analysis::{self as analysis, Answer, Csv, FindOptions};
 
 use crate::args::{Form, Key, Partitioner, Printed};
 use crate::failure::{Failure, Outcome};
-use crate::input::Broker;
+use crate::input::{Broker, Skips};
 use crate::output::Out;
 use crate::stderr::note;
 
@@ -84,15 +84,18 @@ pub(crate) fn run(args: &Find, out: &mut Out) -> Outcome {
         topic.only(is_wanted);
         find.add(&mut topic, &mut each)?;
     }
+    let coverage = topic.describe().coverage();
     if is_printed_at_once {
-        return out.exit(find.status(), &find.report(&args.topic, 0), form);
+        let report = find.report(&args.topic, 0).with_coverage(&coverage);
+        return out.exit(coverage.status(find.status()), &report, form);
     }
     if find.records.len() == MOST_LISTED_RECORDS {
         let most = MOST_LISTED_RECORDS;
         note(&format!("only the first {most} records are listed; --format ndjson prints all"));
     }
     let input = args.broker.arguments(&args.topic, None).join(" ");
-    out.answer_about(&args.printed, page, &find, &args.topic, &input)
+    let report = |most| find.report(&args.topic, most).with_input(&input);
+    out.answer_for(&args.printed, page, (&find, &Skips::default()), &coverage, &report)
 }
 
 const EXAMPLES: &str = r"Example, with a broker at localhost:9092:

@@ -2,7 +2,6 @@
 
 mod file_names;
 mod interrupt;
-mod left_out;
 mod live;
 mod reading;
 mod selection;
@@ -12,18 +11,16 @@ mod skips;
 use std::ffi::OsString;
 use std::io::{self, IsTerminal};
 use std::process::ExitCode;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::AtomicBool;
 
 use clap::Args;
 use copartition::PartitionCount;
-use copartition_analysis::records::{By, LostKeys, Part, Source};
+use copartition_analysis::records::{By, Coverage, Part, Source};
 use copartition_analysis::report::{quoted, quoted_path};
-use copartition_analysis::{Answer, Status};
 use copartition_input::Purpose;
 
 pub(crate) use self::file_names::name_of;
 pub(crate) use self::interrupt::stopped_by_ctrl_c;
-pub(crate) use self::left_out::LeftOut;
 pub(crate) use self::live::{Broker, Connection, has_default_broker, read_properties};
 use self::reading::of_files_only;
 pub(crate) use self::reading::{Reading, Wanted};
@@ -54,22 +51,14 @@ pub(crate) struct Input {
 /// An input after it was read.
 pub(crate) struct WasRead<'a> {
     pub(crate) input: &'a Input,
-    pub(crate) left_out: Option<LeftOut>,
+    pub(crate) coverage: Coverage,
     pub(crate) skips: Skips,
 }
 
 impl WasRead<'_> {
-    /// The status of an answer, given what was not read.
-    pub(crate) fn status(&self, answer: &impl Answer) -> Status {
-        self.left_out.map_or(answer.status(), |left_out| left_out.status(answer.status()))
-    }
-
     /// The exit status of a command whose own one is `exit`.
     pub(crate) fn exit(&self, exit: ExitCode) -> ExitCode {
-        match self.left_out {
-            Some(LeftOut::Stopped) => ExitCode::from(130),
-            _ => exit,
-        }
+        if self.coverage.is_interrupted { ExitCode::from(130) } else { exit }
     }
 }
 
@@ -202,28 +191,26 @@ impl<'a> Opened<'a> {
         let is_typed = input.files.iter().any(|file| file == "-") && io::stdin().is_terminal();
         let stopped = if is_typed { &NEVER } else { stopped_by_ctrl_c() };
         let part = Part { stopped: Some(stopped), ..part };
-        let mut each = |source: &mut dyn Source| part.read(source, &mut each);
+        let (mut coverage, mut skips) = (Coverage::default(), Skips::default());
+        let mut each = |source: &mut dyn Source| {
+            part.read(source, |part| {
+                each(part).map(|()| coverage.merge(part.describe().coverage()))
+            })
+        };
         if let Some(mut topic) = self.topic {
             each(&mut topic)?;
-            let stopped = stopped.load(Ordering::Relaxed).then_some(LeftOut::Stopped);
-            return Ok(WasRead {
-                input,
-                left_out: stopped.or(topic.held_back()),
-                skips: Skips::default(),
-            });
+            return Ok(WasRead { input, coverage, skips });
         }
         let wanted = Wanted { purpose: self.purpose, partitions: Some(self.count), by: self.by };
-        let (mut first, mut lost): (Option<String>, _) = (None, None);
-        let mut skips = Skips::default();
+        let mut first: Option<String> = None;
         for path in &input.files {
             let mut topic = None;
-            let more = input.reading.read(path, &wanted, &mut |source: &mut dyn Source| {
+            input.reading.read(path, &wanted, &mut |source: &mut dyn Source| {
                 let done = each(source);
                 skips.add(source);
                 topic = source.describe().topic.map(String::from);
                 done
             })?;
-            lost = LostKeys::sum(lost, more);
             match (&first, topic) {
                 (Some(first), Some(topic)) if *first != topic => {
                     return Err(two_topics(&input.files, [first, &topic]));
@@ -232,11 +219,6 @@ impl<'a> Opened<'a> {
                 _ => {}
             }
         }
-        let left_out = stopped.load(Ordering::Relaxed).then_some(LeftOut::Stopped);
-        Ok(WasRead {
-            input,
-            left_out: left_out.or(lost.map(LeftOut::Lost)).or(skips.left_out()),
-            skips,
-        })
+        Ok(WasRead { input, coverage, skips })
     }
 }

@@ -4,6 +4,7 @@ use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
 use copartition_analysis::SCHEMA;
+use copartition_analysis::records::Coverage;
 use copartition_analysis::report::{Report, Screen};
 use copartition_analysis::{Answer, Csv, Rows, Status, is_hidden};
 use serde::Serialize;
@@ -122,13 +123,8 @@ impl Out {
         read: &WasRead<'_>,
     ) -> Outcome {
         let (name, arguments) = (read.input.name(), read.input.arguments(args.shown.redact));
-        let status = read.status(answer);
-        self.answer_for(args, page, (answer, &read.skips), status, &|most| {
-            let report = answer.report(&name, most).with_input(&arguments);
-            match read.left_out {
-                Some(left_out) => left_out.tell(report),
-                None => report,
-            }
+        self.answer_for(args, page, (answer, &read.skips), &read.coverage, &|most| {
+            answer.report(&name, most).with_input(&arguments)
         })
         .map(|exit| read.exit(exit))
     }
@@ -142,7 +138,7 @@ impl Out {
         name: &str,
         arguments: &str,
     ) -> Outcome {
-        self.answer_for(args, page, (answer, &Skips::default()), answer.status(), &|most| {
+        self.answer_for(args, page, (answer, &Skips::default()), &Coverage::default(), &|most| {
             answer.report(name, most).with_input(arguments)
         })
     }
@@ -153,15 +149,16 @@ impl Out {
         args: &Printed,
         page: Option<Page>,
         (answer, skips): (&impl Answer, &Skips),
-        status: Status,
+        coverage: &Coverage,
         report: &dyn Fn(usize) -> Report,
     ) -> Outcome {
+        let report = |most| report(most).with_coverage(coverage);
         let shown = report(args.top);
         let printed = self.print(args, answer, skips, &shown);
         // After a long input, a full disk must not take both.
         let written = page.map_or(Ok(()), |page| page.write(report(usize::MAX), &self.command));
         printed.and(written)?;
-        self.exit(status, &shown, args.format.format)
+        self.exit(coverage.status(answer.status()), &shown, args.format.format)
     }
 
     /// Prints an answer in the chosen format.

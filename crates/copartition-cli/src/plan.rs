@@ -2,6 +2,7 @@
 
 use clap::Args;
 use copartition::{Error, PartitionCount};
+use copartition_analysis::records::Coverage;
 use copartition_analysis::{Analysis, PlanOptions};
 use copartition_input::Purpose;
 
@@ -65,7 +66,8 @@ pub(crate) fn run(args: &Plan, out: &mut Out) -> Outcome {
     if !args.input.is_asked() {
         // clap requires the count without a topic.
         let count = args.input.given_count()?.ok_or(Failure::Error(String::new()))?;
-        let read = WasRead { input: &args.input, left_out: None, skips: Skips::default() };
+        let read =
+            WasRead { input: &args.input, coverage: Coverage::default(), skips: Skips::default() };
         return out.answer(&args.printed, page, &options.answer(count)?, &read);
     }
     let input = args.input.open()?.read_for(Purpose::Keys);

@@ -159,12 +159,7 @@ fn reply(
 
 #[cfg(feature = "records")]
 fn reply_about(analyzed: Analyzed<impl Answer>, name: &str) -> Result<String, Box<dyn Error>> {
-    let mut report = analyzed.answer.report(name, defaults::TOP);
-    if let Some(keys) = analyzed.lost {
-        report = report.without_keys(&keys.to_string(), keys.lost < keys.of);
-    } else if let Some(doubt) = &analyzed.doubt {
-        report = report.without(doubt, true);
-    }
+    let report = analyzed.answer.report(name, defaults::TOP).with_coverage(&analyzed.coverage);
     reply_with(&analyzed.answer, &report, None, analyzed.notes)
 }
 

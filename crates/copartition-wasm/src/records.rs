@@ -3,7 +3,7 @@ use std::io::Cursor;
 use std::rc::Rc;
 
 use copartition::PartitionCount;
-use copartition_analysis::records::{Batch, LostKeys, Skipped};
+use copartition_analysis::records::{Batch, Coverage};
 use copartition_analysis::{self as analysis, Analysis, ErrorKind};
 use copartition_input::{Detected, Fields, InputFormat, KeyField, Purpose, detect};
 use serde::Deserialize;
@@ -30,9 +30,7 @@ pub(crate) struct Analyzed<A> {
     pub(crate) answer: A,
     /// What was detected, and warnings.
     pub(crate) notes: Vec<String>,
-    pub(crate) lost: Option<LostKeys>,
-    /// Why the answer may not hold for a line that was skipped.
-    pub(crate) doubt: Option<String>,
+    pub(crate) coverage: Coverage,
 }
 
 impl Records {
@@ -61,9 +59,9 @@ impl Records {
             _ => why.to_string(),
         })?;
         let description = source.describe();
-        let doubt = description.skipped.iter().find_map(Skipped::doubt);
+        let coverage = description.coverage();
         let notes = note.into_iter().chain(description.warnings).collect();
-        Ok(Analyzed { answer: analysis.finish()?, notes, lost: description.lost_keys, doubt })
+        Ok(Analyzed { answer: analysis.finish()?, notes, coverage })
     }
 
     fn source(

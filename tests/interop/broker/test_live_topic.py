@@ -209,7 +209,7 @@ def test_only_committed_records_before_the_first_open_transaction_are_counted(ne
         writer.commit_transaction()
         servers = topic.bootstrap_servers
         # Both partitions end with control records, which readers do not get.
-        assert records(spread(topic.name, servers=servers)[0]) == [10, 30]
+        assert records(spread(topic.name, exits=3, servers=servers)[0]) == [10, 30]
         everything = ["--isolation", "read_uncommitted"]
         assert records(spread(topic.name, *everything, servers=servers)[0]) == [42, 70]
         other.commit_transaction()
@@ -219,36 +219,6 @@ def test_only_committed_records_before_the_first_open_transaction_are_counted(ne
     finally:
         for producer in producers:
             producer.close()
-
-
-def test_records_behind_an_open_transaction_are_told_and_most_of_a_topic_is_no_answer(new_topic):
-    topic = new_topic(1)
-    servers = topic.bootstrap_servers
-    topic.send([b"%d" % n for n in range(100)])
-    writer = KafkaProducer(bootstrap_servers=servers, transactional_id=uuid.uuid4().hex)
-    try:
-        writer.init_transactions()
-        writer.begin_transaction()
-        writer.send(topic.name, key=b"open", value=b"v").get(SECONDS)
-        for more, exits in [(98, 0), (2, 3)]:
-            topic.send([b"%d" % n for n in range(more)])
-            command = [CLI, "spread", "-b", servers, "-t", topic.name]
-            done = subprocess.run(command, capture_output=True, text=True, check=False)
-            assert done.returncode == exits, done.stderr
-            behind = 99 if exits == 0 else 101
-            told = f"{behind} of {100 + behind} records were not read: a transaction is open"
-            assert told in " ".join(done.stdout.split())
-        document, _ = spread(topic.name, exits=3, servers=servers)
-        assert records(document) == [100]
-        for check in "verify", "split-keys":
-            command = [CLI, check, "-b", servers, "-t", topic.name, "--format", "json"]
-            done = subprocess.run(command, capture_output=True, text=True, check=False)
-            assert (done.returncode, json.loads(done.stdout)["passed"]) == (3, None), done.stderr
-        writer.abort_transaction()
-        document, _ = spread(topic.name, servers=servers)
-        assert records(document) == [200]
-    finally:
-        writer.close()
 
 
 def test_missing_offsets_of_a_compacted_topic_are_not_records(own, own_topic):

@@ -1,12 +1,11 @@
 """`scan` never calls a topic healthy for records that it did not reach."""
 
-import threading
-
 import pytest
-from confluent_kafka import KafkaError, Producer
+from confluent_kafka import KafkaError
 from mock_cluster import mock_cluster
-from shop import JAVA, LIBRDKAFKA, SECONDS, Shop
+from shop import LIBRDKAFKA, SECONDS, Shop
 from staged import answer, run
+from transactions import begin, transactional
 
 KEYS = [f"device-{number}" for number in range(300)]
 
@@ -23,21 +22,6 @@ def scan(shop, topic, *arguments, exits=0):
     arguments = ("-b", shop.servers, "--timeout", 60, "-t", topic, *arguments)
     (scanned,) = answer("scan", *arguments, exits=exits)["topics"]
     return scanned
-
-
-def transactional(shop, topic):
-    settings = {"transactional.id": topic, "transaction.timeout.ms": 600_000, "partitioner": JAVA}
-    producer = Producer({"bootstrap.servers": shop.servers} | settings)
-    producer.init_transactions(SECONDS)
-    producer.list_topics(topic, SECONDS)
-    return producer
-
-
-def begin(producer, topic, keys):
-    producer.begin_transaction()
-    for key in keys:
-        producer.produce(topic, "x", key)
-    assert producer.flush(SECONDS) == 0
 
 
 @pytest.mark.parametrize("sample", [1000, 2000])
@@ -80,31 +64,6 @@ def test_a_topic_is_not_healthy_behind_an_open_transaction(shop, new_topic):
     uncommitted = scan(shop, topic, "-X", "isolation.level=read_uncommitted", exits=1)
     assert (uncommitted["records"], uncommitted["whole"]) == (1560, True)
     producer.abort_transaction(SECONDS)
-
-
-def test_a_producer_that_keeps_committing_hides_nothing(shop, new_topic):
-    topic = new_topic(6).name
-    shop.send(topic, KEYS)
-    producer, stopped = transactional(shop, topic), threading.Event()
-
-    def write():
-        while not stopped.is_set():
-            begin(producer, topic, KEYS[:30])
-            stopped.wait(0.1)
-            producer.commit_transaction(SECONDS)
-
-    writer = threading.Thread(target=write)
-    writer.start()
-    try:
-        # On a busy machine one commit can take more than a second. The second topic keeps the
-        # exit status at 0 then.
-        healthy = new_topic(6).name
-        shop.send(healthy, KEYS)
-        arguments = ("scan", "-b", shop.servers, "-t", topic, "-t", healthy)
-        assert any(answer(*arguments)["healthy"] == 2 for _ in range(20))
-    finally:
-        stopped.set()
-        writer.join()
 
 
 def test_the_newest_records_are_found_before_aborted_ones(shop, new_topic):

@@ -1,6 +1,6 @@
 use copartition::PartitionCount;
 
-use super::{LostKeys, Skipped};
+use super::{Coverage, HiddenOffsets, LostKeys, Skipped};
 
 /// What a [`Source`](super::Source) knows besides its records, as far as it has read.
 ///
@@ -27,6 +27,8 @@ pub struct Description<'a> {
     pub skipped: Vec<Skipped>,
     /// The records that were left out, because the input has lost their keys.
     pub lost_keys: Option<LostKeys>,
+    /// The offsets of a live topic that an open transaction hides.
+    pub hidden: Option<HiddenOffsets>,
     /// Whether the records are those of a sample of the keys, each key with all its records.
     pub is_sample_of_keys: bool,
     /// Whether the records before a time are left out.
@@ -36,14 +38,14 @@ pub struct Description<'a> {
 }
 
 impl Description<'_> {
-    /// Returns whether something was skipped that is or may be a record with a key.
-    pub fn lacks_records(&self) -> bool {
-        self.lack().is_some()
-    }
-
-    /// Says what was skipped that is or may be a record with a key.
-    pub(crate) fn lack(&self) -> Option<String> {
-        let lost = self.lost_keys.as_ref().map(ToString::to_string);
-        lost.or_else(|| self.skipped.iter().find_map(Skipped::doubt))
+    /// Returns the gaps in what the source has read.
+    pub fn coverage(&self) -> Coverage {
+        Coverage {
+            is_interrupted: self.is_interrupted,
+            lost_keys: self.lost_keys,
+            doubtful_line: self.skipped.iter().copied().find(|line| line.doubt().is_some()),
+            hidden: self.hidden,
+            ..Coverage::default()
+        }
     }
 }

@@ -10,7 +10,6 @@ use copartition_analysis::report::quoted_option;
 use copartition_analysis::whole_number;
 use copartition_input::{Offsets, Properties, Topic, TopicRequest};
 
-use super::left_out::LeftOut;
 use crate::failure::Outcome;
 use crate::progress::Progress;
 use crate::secret::shown_property;
@@ -51,8 +50,8 @@ pub(crate) struct Broker {
         requires = "topic"
     )]
     offset: Vec<String>,
-    /// Which records of transactions to read; read_committed stops at the first transaction that is
-    /// still open
+    /// Which records of transactions to read; read_committed waits 5 seconds for open transactions,
+    /// and stops at the first one that stays open
     #[arg(help_heading = LIVE, long, value_enum, value_name = "LEVEL", requires = "topic")]
     isolation: Option<Isolation>,
     /// Read at most this many records, evenly from the partitions
@@ -172,6 +171,9 @@ impl Broker {
             note(&format!(
                 "{name}: a sample of at most {most} records, evenly from the partitions"
             ));
+        }
+        if let Some(hidden) = topic.describe().hidden {
+            note(&format!("{name}: an open transaction hides {} of its offsets", hidden.count));
         }
         Ok(ReadTopic::new(topic))
     }
@@ -306,12 +308,6 @@ impl ReadTopic {
         let length = topic.left();
         let progress = Progress::new(topic.name(), length);
         Self { topic, length, progress }
-    }
-
-    /// What is not read, since a transaction is open.
-    pub(crate) fn held_back(&self) -> Option<LeftOut> {
-        let records = self.topic.held_back();
-        (records > 0).then_some(LeftOut::HeldBack { records, of: records + self.length })
     }
 
     pub(crate) fn partition_count(&self) -> PartitionCount {

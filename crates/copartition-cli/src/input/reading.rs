@@ -8,7 +8,7 @@ use clap::Args;
 use copartition::PartitionCount;
 use copartition::key::KeyFormat;
 use copartition_analysis::ErrorKind;
-use copartition_analysis::records::{By, KEY_SEPARATOR, LostKeys, Source};
+use copartition_analysis::records::{By, KEY_SEPARATOR, Source};
 use copartition_analysis::report::quoted_option;
 use copartition_input::{DateOrder, Detected, Fields, InputFormat, KeyField, Purpose, detect};
 
@@ -216,13 +216,13 @@ impl Reading {
         )?)
     }
 
-    /// Calls `each` with a file, prints what was detected and warnings, and returns the lost keys.
+    /// Calls `each` with a file, and prints what was detected and warnings.
     pub(crate) fn read<E>(
         &self,
         path: &OsString,
         wanted: &Wanted,
         each: &mut impl FnMut(&mut dyn Source) -> Result<(), E>,
-    ) -> Outcome<Option<LostKeys>>
+    ) -> Outcome<()>
     where
         Failure: From<E>,
     {
@@ -242,7 +242,7 @@ impl Reading {
             why => why,
         })?;
         warn();
-        Ok(source.describe().lost_keys)
+        Ok(())
     }
 }
 

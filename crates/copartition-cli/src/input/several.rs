@@ -6,7 +6,7 @@ use std::path::Path;
 use clap::ArgGroup;
 use clap::Args;
 use copartition::PartitionCount;
-use copartition_analysis::records::{LostKeys, Part, Source};
+use copartition_analysis::records::{Part, Source};
 use copartition_analysis::report::quoted_path;
 use copartition_analysis::{self as analysis, visible};
 use copartition_input::Purpose;
@@ -233,14 +233,14 @@ impl OneInput<'_> {
     pub(crate) fn read(
         self,
         mut each: impl FnMut(&mut dyn Source) -> Result<(), analysis::Error>,
-    ) -> Outcome<Option<LostKeys>> {
+    ) -> Outcome<()> {
         let part = self.part;
         let wanted =
             Wanted { purpose: Purpose::Partitions, partitions: Some(self.count), by: None };
         let mut each = |source: &mut dyn Source| part.read(source, &mut each);
         match self.from {
             From::File(path, reading) => reading.read(path, &wanted, &mut each),
-            From::Topic(mut topic) => Ok(each(topic.as_mut()).map(|()| None)?),
+            From::Topic(mut topic) => Ok(each(topic.as_mut())?),
         }
     }
 }

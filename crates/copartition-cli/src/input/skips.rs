@@ -2,8 +2,6 @@ use serde::Serialize;
 
 use copartition_analysis::records::{Skipped, Source};
 
-use super::left_out::LeftOut;
-
 /// What was skipped in the files of a command.
 #[derive(Default, Serialize)]
 pub(crate) struct Skips(Vec<SkippedIn>);
@@ -24,11 +22,5 @@ impl Skips {
 
     pub(crate) const fn is_empty(&self) -> bool {
         self.0.is_empty()
-    }
-
-    /// Returns the first thing that may be a record, and so limits the answer.
-    pub(crate) fn left_out(&self) -> Option<LeftOut> {
-        let mut all = self.0.iter().map(|it| it.skipped);
-        all.find(|skipped| skipped.doubt().is_some()).map(LeftOut::Skipped)
     }
 }

@@ -1,6 +1,7 @@
 //! Reads a sample of each of many topics, over one connection to each broker.
 
 use std::collections::{BTreeMap, VecDeque};
+use std::ops::Range;
 use std::rc::Rc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
@@ -10,8 +11,8 @@ use copartition_analysis::Error;
 use super::connection::{NO_SERVERS, OWN, properties_for, within};
 use super::consumer::{Client, Consumer, END, START, Unanswered};
 use super::names::Names;
-use super::offsets::length;
-use super::sample::{Log, Sampling, TopicLogs, TopicSample};
+use super::sample::{Sampling, TopicLogs, TopicSample};
+use super::transactions::{POLL_INTERVAL, WrittenEnds};
 use crate::config::{Properties, Property};
 
 /// Which topics to read, and how much of each.
@@ -57,6 +58,10 @@ pub struct TopicSamples<'a> {
     unasked: VecDeque<(String, Option<i32>)>,
     /// How many of these are asked for one by one, since one of them has a problem.
     alone: usize,
+    /// The topics whose open transactions may still end in time. Other topics are read meanwhile.
+    blocked: VecDeque<TopicLogs>,
+    /// When the offsets of blocked topics are asked for again.
+    next_poll: Instant,
     /// The topics that are read next.
     waiting: VecDeque<TopicLogs>,
     reading: Vec<Sampling>,
@@ -128,6 +133,8 @@ impl<'a> TopicSamples<'a> {
             stopped,
             unasked: topics.into_iter().filter(|(name, _)| !excluded.has(name)).collect(),
             alone: 0,
+            blocked: VecDeque::new(),
+            next_poll: Instant::now(),
             waiting: VecDeque::new(),
             reading: Vec::new(),
             unread: VecDeque::new(),
@@ -136,7 +143,8 @@ impl<'a> TopicSamples<'a> {
 
     /// Returns how many topics are still to be returned.
     pub fn left(&self) -> usize {
-        self.unasked.len() + self.waiting.len() + self.reading.len() + self.unread.len()
+        let not_started = self.unasked.len() + self.blocked.len() + self.waiting.len();
+        not_started + self.reading.len() + self.unread.len()
     }
 
     /// Returns the ignored properties of files: those that librdkafka does not have.
@@ -151,15 +159,15 @@ impl<'a> TopicSamples<'a> {
             reading.len() < TOPICS_AT_ONCE && records < RECORDS_AT_ONCE
         };
         if self.waiting.is_empty() && has_room(&self.reading) {
+            self.poll_blocked();
             self.ask();
         }
         while has_room(&self.reading)
             && let Some(topic) = self.waiting.pop_front()
         {
             let name = topic.name.clone();
-            let started = Consumer::new(&self.client, &name).and_then(|consumer| {
-                Sampling::start(consumer, topic, self.sample, self.since.is_some())
-            });
+            let started = Consumer::new(&self.client, &name)
+                .and_then(|consumer| Sampling::start(consumer, topic, self.sample, self.since));
             match started {
                 Ok(sampling) => self.reading.push(sampling),
                 Err(why) => self.unread.push_back(UnreadTopic { name, why }),
@@ -188,48 +196,84 @@ impl<'a> TopicSamples<'a> {
             return self.ask_for_one();
         }
         let asked = listed.len();
-        let Some(logs) = self.ask_for_logs(&listed) else {
+        let written = self.client.written_ends(&listed, self.timeout.min(PATIENCE)).ok();
+        let offsets = written.and_then(|written| Some((written, self.ask_for_logs(&listed)?)));
+        let Some((written, logs)) = offsets else {
             self.alone = asked;
             return;
         };
         let names: Vec<&str> = listed.iter().map(|(name, _)| *name).collect();
         let policies = self.client.cleanup_policies(&names, self.timeout.min(PATIENCE));
         let policies = policies.unwrap_or_else(|| vec![None; asked]);
-        for (((name, _), logs), cleanup_policy) in
-            self.unasked.drain(..asked).zip(logs).zip(policies)
-        {
+        for ((logs, written), cleanup_policy) in logs.into_iter().zip(written).zip(policies) {
+            let Some((name, _)) = self.unasked.pop_front() else { break };
             self.used_for += logs.len();
-            self.waiting.push_back(TopicLogs { name, logs, cleanup_policy });
+            let written = WrittenEnds::new(written);
+            self.enqueue(TopicLogs { name, logs, written, cleanup_policy });
         }
     }
 
+    /// Queues a topic to be read, or to wait for its open transactions.
+    fn enqueue(&mut self, topic: TopicLogs) {
+        match topic.written.should_wait(topic.logs.iter().map(|log| log.end)) {
+            true => self.blocked.push_back(topic),
+            false => self.waiting.push_back(topic),
+        }
+    }
+
+    /// Asks how far the next blocked topics can be read now.
+    fn poll_blocked(&mut self) {
+        if self.blocked.is_empty() {
+            return;
+        }
+        if self.unasked.is_empty() && self.reading.is_empty() {
+            std::thread::sleep(self.next_poll.saturating_duration_since(Instant::now()));
+        } else if Instant::now() < self.next_poll {
+            return;
+        }
+        let (mut topics, mut partitions) = (Vec::new(), 0);
+        while partitions < PARTITIONS_AT_ONCE
+            && let Some(topic) = self.blocked.pop_front()
+        {
+            partitions += topic.logs.len() as i32;
+            topics.push(topic);
+        }
+        let listed: Vec<_> = topics.iter().map(|it| (&*it.name, it.logs.len() as i32)).collect();
+        // Without an answer, the transactions count as still open.
+        let mut logs = self.ask_for_logs(&listed).into_iter().flatten();
+        for topic in topics {
+            self.enqueue(TopicLogs { logs: logs.next().unwrap_or(topic.logs), ..topic });
+        }
+        self.next_poll = Instant::now() + POLL_INTERVAL;
+    }
+
     /// Returns the offsets of each partition of these topics; `None` if any of them has a problem.
-    fn ask_for_logs(&self, topics: &[(&str, i32)]) -> Option<Vec<Vec<Log>>> {
+    fn ask_for_logs(&self, topics: &[(&str, i32)]) -> Option<Vec<Vec<Range<i64>>>> {
         let within = self.timeout.min(PATIENCE);
-        let starts = self.client.offsets_of(topics, self.since.unwrap_or(START), within)?;
-        let written = self.client.written_ends(topics, within).ok()?;
         let ends = self.client.offsets_of(topics, END, within)?;
-        let topics = starts.iter().zip(&written).zip(&ends);
-        Some(topics.map(|((starts, written), ends)| logs(starts, written, ends)).collect())
+        let starts = self.client.offsets_of(topics, self.since.unwrap_or(START), within)?;
+        Some(starts.iter().zip(&ends).map(|(starts, ends)| logs(starts, ends)).collect())
     }
 
     fn ask_for_one(&mut self) {
         let Some((name, _)) = self.unasked.pop_front() else { return };
         self.alone = self.alone.saturating_sub(1);
-        let logs = Consumer::new(&self.client, &name).and_then(|consumer| {
+        let topic = Consumer::new(&self.client, &name).and_then(|consumer| {
             let count = self.readable_partitions(&consumer)?;
             let at = |time| consumer.offsets(count, time, Instant::now() + self.timeout);
-            let starts = at(self.since.unwrap_or(START))?;
             let written = consumer.written_ends(count, Instant::now() + self.timeout)?;
-            Ok((
-                logs(&starts, &written, &at(END)?),
-                consumer.cleanup_policy(self.timeout.min(PATIENCE)),
-            ))
+            let ends = at(END)?;
+            Ok(TopicLogs {
+                name: name.clone(),
+                logs: logs(&at(self.since.unwrap_or(START))?, &ends),
+                cleanup_policy: consumer.cleanup_policy(self.timeout.min(PATIENCE)),
+                written: WrittenEnds::new(written),
+            })
         });
-        match logs {
-            Ok((logs, cleanup_policy)) => {
-                self.used_for += logs.len();
-                self.waiting.push_back(TopicLogs { name, logs, cleanup_policy });
+        match topic {
+            Ok(topic) => {
+                self.used_for += topic.logs.len();
+                self.enqueue(topic);
             }
             Err(why) => self.unread.push_back(UnreadTopic { name, why }),
         }
@@ -252,7 +296,7 @@ impl<'a> TopicSamples<'a> {
 
     fn give_up(&mut self, why: &str) {
         let reading = self.reading.drain(..).map(|topic| topic.name().to_owned());
-        let waiting = self.waiting.drain(..).map(|topic| topic.name);
+        let waiting = self.waiting.drain(..).chain(self.blocked.drain(..)).map(|topic| topic.name);
         let names = reading.chain(waiting).chain(self.unasked.drain(..).map(|(name, _)| name));
         self.unread.extend(names.map(|name| UnreadTopic { name, why: why.into() }));
     }
@@ -273,7 +317,7 @@ impl<'a> TopicSamples<'a> {
             taken.map_err(|why| unread.push_back(UnreadTopic { name: name(), why })).is_ok()
         });
         let is_silent =
-            |topic: &Sampling| topic.expects_records() && topic.heard.elapsed() >= self.timeout;
+            |topic: &Sampling| !topic.is_done() && topic.heard.elapsed() >= self.timeout;
         if let Some(at) = self.reading.iter().position(is_silent).filter(|_| is_idle) {
             let topic = self.reading.remove(at);
             self.ask_why(topic);
@@ -310,7 +354,7 @@ impl Iterator for TopicSamples<'_> {
             }
             self.start();
             if let Some(at) = self.reading.iter().position(Sampling::is_done) {
-                return Some(Ok(self.reading.remove(at).finish(self.timeout.min(PATIENCE))));
+                return Some(Ok(self.reading.remove(at).finish()));
             }
             self.take();
         }
@@ -331,13 +375,9 @@ fn unanswered(why: Unanswered, timeout: Duration) -> String {
 
 /// The offsets of each partition. One without a record as late as the start has none to read.
 ///
-/// `written` counts open transactions, and `ends` does not. `written` must have been asked for first:
-/// otherwise the records that arrive between the two requests would look like an open transaction.
-fn logs(starts: &[Option<i64>], written: &[i64], ends: &[Option<i64>]) -> Vec<Log> {
-    let log = |((start, written), end): ((&Option<i64>, &i64), &Option<i64>)| {
-        let end = end.unwrap_or(0);
-        let readable = start.unwrap_or(end).min(end)..end;
-        Log { readable, behind_transaction: length(&(end..*written)) }
-    };
-    starts.iter().zip(written).zip(ends).map(log).collect()
+/// `ends` must have been asked for first. A broker finds no time behind an open transaction, so the
+/// records of a transaction that ends between the two requests would be left out unnoticed.
+fn logs(starts: &[Option<i64>], ends: &[Option<i64>]) -> Vec<Range<i64>> {
+    let ends = ends.iter().map(|end| end.unwrap_or(0));
+    starts.iter().zip(ends).map(|(start, end)| start.unwrap_or(end).min(end)..end).collect()
 }

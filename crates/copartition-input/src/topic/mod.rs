@@ -23,6 +23,7 @@ mod sample;
 mod sample_plan;
 #[cfg(feature = "librdkafka")]
 mod suggestion;
+mod transactions;
 mod value_field;
 
 pub use self::coordinator::find_coordinator;

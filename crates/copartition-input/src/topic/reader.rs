@@ -1,5 +1,6 @@
 //! Reads a live topic up to its end.
 
+use std::collections::BTreeSet;
 use std::ffi::CString;
 use std::ops::{ControlFlow, Range};
 use std::time::{Duration, Instant};
@@ -8,12 +9,13 @@ use copartition::PartitionCount;
 use copartition_analysis::Error;
 use copartition_analysis::SOURCE_PARTITION_HEADERS;
 use copartition_analysis::records::{
-    Batch, By, Description, FirstValues, Labels, LogEntry, Source,
+    Batch, By, Description, FirstValues, HiddenOffsets, Labels, LogEntry, Source,
 };
 
 use super::connection::{NO_SERVERS, OWN, fetching, properties_for, within};
 use super::consumer::{Client, Consumer, END, Event, Message, START, Unanswered};
 use super::offsets::{Offsets, length, shares};
+use super::transactions::{POLL_INTERVAL, WrittenEnds};
 use super::value_field::value_field;
 use crate::config::Properties;
 
@@ -53,7 +55,8 @@ pub struct Topic {
     /// The time since the last record.
     waited: Duration,
     ignored: Vec<String>,
-    held_back: u64,
+    /// The partitions that [`only`](Self::only) has chosen so far; `None` if all are read.
+    chosen: Option<BTreeSet<u32>>,
     /// The names of headers, and the number of records that were asked for theirs.
     headers: (Vec<String>, usize),
     first_values: FirstValues,
@@ -65,16 +68,22 @@ const BYTES_PER_FETCH: usize = 4 << 20;
 /// So many records are asked for the names of their headers.
 const ASKED_FOR_HEADERS: usize = 100;
 
+#[derive(Default)]
 struct Partition {
     range: Range<i64>,
     /// How many more records may be returned.
     left: u64,
+    /// The length of the range before anything was read.
+    readable: u64,
+    /// How many wanted offsets are behind an open transaction.
+    hidden: u64,
     is_open: bool,
     is_started: bool,
 }
 
 impl Topic {
-    /// Connects, and reads the topic's partitions and their ends.
+    /// Connects, and reads the topic's partitions and their ends. Waits a few seconds for the
+    /// transactions that are open now.
     ///
     /// # Errors
     ///
@@ -102,43 +111,42 @@ impl Topic {
         };
         let partition_count =
             PartitionCount::try_from(count).map_err(|why| of_topic(why.to_string()))?;
+        let is_committed = properties.get("isolation.level") != Some("read_uncommitted");
+        let written = WrittenEnds::new(match is_committed {
+            true => consumer.written_ends(count, deadline).map_err(of_topic)?,
+            false => Vec::new(),
+        });
+        let ends = loop {
+            let ends = consumer.offsets(count, END, Instant::now() + timeout).map_err(of_topic)?;
+            if !written.should_wait(ends.iter().map(|end| end.unwrap_or(0))) {
+                break ends;
+            }
+            std::thread::sleep(POLL_INTERVAL);
+        };
+        // The times come after the ends, because a broker finds no time behind an open transaction.
+        let deadline = Instant::now() + timeout;
         let at = |time| consumer.offsets(count, time, deadline).map_err(of_topic);
         let [start_times, end_times] = offsets.times().map(|time| time.map(at));
         let committed = offsets.group().map(|group| consumer.committed(group, count, deadline));
         let committed = committed.transpose().map_err(of_topic)?;
         let times = [start_times.transpose()?.or(committed), end_times.transpose()?];
-        let is_committed = properties.get("isolation.level") != Some("read_uncommitted");
-        let written = match is_committed {
-            true => consumer.written_ends(count, deadline).map_err(of_topic)?,
-            false => Vec::new(),
-        };
-        // Reads the ends last, so that the offsets for a time, and records that are only written, are
-        // before them.
-        let logs: Vec<_> = at(START)?.into_iter().zip(at(END)?).collect();
-        let ranges: Vec<_> = logs
-            .into_iter()
-            .enumerate()
-            .map(|(partition, log)| {
-                let log = log.0.unwrap_or(0)..log.1.unwrap_or(0);
-                let of_time = |times: &Option<Vec<_>>| times.as_ref()?.get(partition).copied()?;
-                offsets.range(log, times.each_ref().map(of_time))
-            })
-            .collect();
-        let held_back = match offsets.times() {
-            [_, None] => {
-                ranges.iter().zip(&written).map(|(read, end)| length(&(read.end..*end))).sum()
-            }
-            // What is behind the end of the question is not missing.
-            [_, Some(_)] => 0,
-        };
-        let held: Vec<u64> = ranges.iter().map(length).collect();
+        let mut partitions = Vec::new();
+        for (number, (start, end)) in at(START)?.into_iter().zip(ends).enumerate() {
+            let [start, end] = [start, end].map(|offset| offset.unwrap_or(0));
+            let at_times = times.each_ref().map(|times| times.as_ref()?.get(number).copied()?);
+            let range = offsets.range(start..end, at_times);
+            // The offsets after an end that the user gave are not missing.
+            let wanted = at_times[1].map_or(u64::MAX, |given| length(&(end..given)));
+            let (readable, hidden) = (length(&range), written.hidden(number, end).min(wanted));
+            partitions.push(Partition { range, readable, hidden, ..Partition::default() });
+        }
+        let held: Vec<u64> = partitions.iter().map(|partition| partition.readable).collect();
         let shares = match sample {
             Some(most) => shares(most, &held),
             None => held,
         };
-        let mut partitions = Vec::new();
-        for (range, left) in ranges.into_iter().zip(shares) {
-            partitions.push(Partition { range, left, is_open: left > 0, is_started: false });
+        for (partition, left) in partitions.iter_mut().zip(shares) {
+            (partition.left, partition.is_open) = (left, left > 0);
         }
         // Only now it is known among how many partitions the memory is divided.
         let open = partitions.iter().filter(|partition| partition.is_open).count();
@@ -158,7 +166,7 @@ impl Topic {
             timeout,
             waited: Duration::ZERO,
             ignored,
-            held_back,
+            chosen: None,
             headers: (Vec::new(), 0),
             first_values: FirstValues::default(),
         })
@@ -171,6 +179,8 @@ impl Topic {
 
     /// Reads only some of the partitions from now on, each from where it was.
     pub fn only(&mut self, is_wanted: impl Fn(u32) -> bool) {
+        let wanted = (0..self.count.get()).filter(|number| is_wanted(*number));
+        self.chosen.get_or_insert_default().extend(wanted);
         for (number, partition) in (0..).zip(&mut self.partitions) {
             let Partition { range, left, .. } = partition;
             partition.is_open = is_wanted(number) && *left > 0 && !range.is_empty();
@@ -201,10 +211,16 @@ impl Topic {
         open.map(|partition| length(&partition.range).min(partition.left)).sum()
     }
 
-    /// Returns how many offsets are not read, since they are behind the first record of a transaction
-    /// that is still open.
-    pub fn held_back(&self) -> u64 {
-        self.held_back
+    /// Returns the offsets that open transactions hide in the partitions that are read.
+    fn hidden(&self) -> Option<HiddenOffsets> {
+        let (mut hidden, mut readable) = (0_u64, 0_u64);
+        for (number, partition) in (0..).zip(&self.partitions) {
+            if self.chosen.as_ref().is_none_or(|chosen| chosen.contains(&number)) {
+                hidden = hidden.saturating_add(partition.hidden);
+                readable = readable.saturating_add(partition.readable);
+            }
+        }
+        HiddenOffsets::new(hidden, readable)
     }
 
     /// Returns the ignored properties of files: those that librdkafka does not have.
@@ -340,6 +356,7 @@ impl Source for Topic {
             labels: self.labels.texts(),
             first_values: self.first_values.values(),
             headers: &self.headers.0,
+            hidden: self.hidden(),
             ..Description::default()
         }
     }

@@ -7,10 +7,11 @@ use copartition::PartitionCount;
 use copartition_analysis::records::{Batch, Description, Source};
 use copartition_analysis::{Error, Extent, Sample};
 
-use super::consumer::{Consumer, END, Event, Message};
+use super::consumer::{Consumer, Event, Message};
 use super::offsets::{length, shares};
 use super::reader::push;
 use super::sample_plan::{Cost, SamplePlan};
+use super::transactions::WrittenEnds;
 
 /// The mean size of a key, and of a whole record, above which fewer records are read. The first
 /// limits the memory, the second the traffic.
@@ -20,24 +21,14 @@ const RECORD_BYTES: u64 = 5_000;
 /// So many records are asked for the names of their headers.
 const ASKED_FOR_HEADERS: usize = 100;
 
-/// A transactional producer nearly always has an open transaction. One that ends within this time hides
-/// nothing: its records count as written after the scan began. Kafka Streams commits every 100 ms.
-const TIME_TO_COMMIT: Duration = Duration::from_secs(1);
-
 /// What is known of a topic before its records are read.
 pub(super) struct TopicLogs {
     pub(super) name: String,
-    /// One for each partition.
-    pub(super) logs: Vec<Log>,
+    /// The offsets that can be read of each partition.
+    pub(super) logs: Vec<Range<i64>>,
+    pub(super) written: WrittenEnds,
     /// `None` if the broker does not tell it.
     pub(super) cleanup_policy: Option<String>,
-}
-
-/// The offsets of a partition.
-pub(super) struct Log {
-    pub(super) readable: Range<i64>,
-    /// How many more offsets follow, from the first record of an open transaction on.
-    pub(super) behind_transaction: u64,
 }
 
 /// The records that were read of a topic.
@@ -49,7 +40,8 @@ pub struct TopicSample {
     headers: Vec<String>,
     /// `None` after they were returned.
     records: Option<Batch>,
-    skips_older_records: bool,
+    /// Records before this time are left out.
+    since: Option<i64>,
 }
 
 impl Sample for TopicSample {
@@ -79,7 +71,7 @@ impl Source for TopicSample {
             topic: Some(&self.name),
             partition_count: Some(self.count),
             headers: &self.headers,
-            skips_older_records: self.skips_older_records,
+            skips_older_records: self.since.is_some(),
             ..Description::default()
         }
     }
@@ -95,8 +87,6 @@ pub(super) struct Sampling {
     pub(super) planned: u64,
     consumer: Consumer,
     sample: TopicSample,
-    started: Instant,
-    logs: Vec<Log>,
     plans: Vec<SamplePlan>,
 }
 
@@ -104,12 +94,12 @@ impl Sampling {
     /// Starts to fetch at most `most` records.
     pub(super) fn start(
         mut consumer: Consumer,
-        TopicLogs { name, logs, cleanup_policy }: TopicLogs,
+        TopicLogs { name, logs, written, cleanup_policy }: TopicLogs,
         most: u64,
-        skips_older_records: bool,
+        since: Option<i64>,
     ) -> Result<Self, String> {
         let count = PartitionCount::try_from(logs.len() as i64).map_err(|why| why.to_string())?;
-        let held: Vec<u64> = logs.iter().map(|log| length(&log.readable)).collect();
+        let held: Vec<u64> = logs.iter().map(length).collect();
         let shares = shares(most, &held);
         let planned: u64 = shares.iter().sum();
         // The bytes of a whole sample are also there for a topic with fewer records.
@@ -118,32 +108,24 @@ impl Sampling {
         for (partition, (log, records)) in (0_i32..).zip(logs.iter().zip(shares)) {
             let bytes = |each| records.saturating_mul(room).saturating_mul(each);
             let budget = Cost { records, key_bytes: bytes(KEY_BYTES), bytes: bytes(RECORD_BYTES) };
-            let plan = SamplePlan::new(log.readable.clone(), budget, partition as u32, count.get());
+            let plan = SamplePlan::new(log.clone(), budget, partition as u32, count.get());
             if let Some(wanted) = plan.wanted() {
                 consumer.start(partition, wanted.start)?;
             }
             plans.push(plan);
         }
+        let hidden = logs.iter().enumerate().map(|(at, log)| written.hidden(at, log.end));
+        let (offsets, behind_transaction) = (total(held.into_iter()), total(hidden));
         let sample = TopicSample {
             name,
             count,
-            extent: Extent::default(),
+            extent: Extent { offsets, behind_transaction, ..Extent::default() },
             is_compacted: cleanup_policy.map(|policy| policy.contains("compact")),
             headers: Vec::new(),
             records: Some(Batch::new()),
-            skips_older_records,
+            since,
         };
-        let now = Instant::now();
-        Ok(Self {
-            heard: now,
-            silent_timeouts: 0,
-            planned,
-            consumer,
-            sample,
-            started: now,
-            logs,
-            plans,
-        })
+        Ok(Self { heard: Instant::now(), silent_timeouts: 0, planned, consumer, sample, plans })
     }
 
     pub(super) fn name(&self) -> &str {
@@ -154,45 +136,24 @@ impl Sampling {
         &self.consumer
     }
 
-    pub(super) fn expects_records(&self) -> bool {
-        self.plans.iter().any(|plan| plan.wanted().is_some())
-    }
-
     pub(super) fn is_done(&self) -> bool {
-        !self.expects_records()
-            && (!self.had_open_transaction() || self.started.elapsed() >= TIME_TO_COMMIT)
+        self.plans.iter().all(|plan| plan.wanted().is_none())
     }
 
-    /// Returns the records, with what is unread. A broker may take `timeout` to answer.
-    pub(super) fn finish(self, timeout: Duration) -> TopicSample {
+    /// Returns the records, with what is unread.
+    pub(super) fn finish(self) -> TopicSample {
         let extent = Extent {
-            offsets: total(self.logs.iter().map(|log| length(&log.readable))),
             skipped: total(self.plans.iter().map(SamplePlan::skipped)),
-            behind_transaction: self.ask_behind_transaction(timeout),
             lacks_newest: !self.plans.iter().all(SamplePlan::has_newest),
+            ..self.sample.extent
         };
         TopicSample { extent, ..self.sample }
-    }
-
-    fn had_open_transaction(&self) -> bool {
-        self.logs.iter().any(|log| log.behind_transaction > 0)
-    }
-
-    /// Counts the offsets behind the transactions that are still open. Without an answer, all are.
-    fn ask_behind_transaction(&self, timeout: Duration) -> u64 {
-        if !self.had_open_transaction() {
-            return 0;
-        }
-        let ends = self.consumer.offsets(self.logs.len() as i32, END, Instant::now() + timeout);
-        let ends = ends.unwrap_or_else(|_| vec![None; self.logs.len()]);
-        let stuck = self.logs.iter().zip(ends).filter(|(log, end)| *end <= Some(log.readable.end));
-        total(stuck.map(|(log, _)| log.behind_transaction))
     }
 
     /// Takes the records that have arrived, and returns whether anything has. Waits at most this long.
     pub(super) fn take(&mut self, within: Duration) -> Result<bool, String> {
         let Self { plans, consumer, sample, .. } = self;
-        let TopicSample { records, headers, .. } = sample;
+        let TopicSample { records, headers, since, .. } = sample;
         let records = records.get_or_insert_default();
         // The partitions that are finished or go on elsewhere, each with the offset that is wanted next.
         let mut moved: Vec<(i32, Option<i64>)> = Vec::new();
@@ -210,10 +171,14 @@ impl Sampling {
             };
             let fetched_up_to = match event {
                 Event::Message(message) if wanted.contains(&message.offset) => {
-                    if records.len() < ASKED_FOR_HEADERS {
-                        message.add_header_names(headers);
+                    // Older records can follow the first offset of a time: producers set the times of
+                    // records, and the marker of a transaction has the broker's time.
+                    if since.is_none_or(|since| message.timestamp() >= Some(since)) {
+                        if records.len() < ASKED_FOR_HEADERS {
+                            message.add_header_names(headers);
+                        }
+                        push(&message, None, records);
                     }
-                    push(&message, None, records);
                     plan.count_record(message.offset, cost(&message));
                     Some(message.offset + 1)
                 }

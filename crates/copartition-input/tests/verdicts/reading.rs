@@ -39,9 +39,8 @@ fn verdicts(file: &File, pieces: Option<Rng>) -> Result<Verdicts, Error> {
         partition: it.partition.unwrap_or(u32::MAX),
     };
     let records = batches.iter().flat_map(Batch::records).map(record).collect();
-    let lacks_records = source.describe().lacks_records();
-    let verdict = |status: Status| match if lacks_records { status.of_a_part(true) } else { status }
-    {
+    let coverage = source.describe().coverage();
+    let verdict = |status: Status| match coverage.status(status) {
         Status::Unknown => None,
         status => Some(status != Status::Failed),
     };

@@ -1,5 +1,7 @@
 //! How much of a topic a scan has read, and why the rest is unread.
 
+use crate::records::{Coverage, HiddenOffsets};
+
 /// The offsets of all partitions of a topic. Some offsets have no record.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Extent {
@@ -19,18 +21,12 @@ impl Extent {
         self.skipped == 0 && self.behind_transaction == 0
     }
 
-    /// Returns why the newest records were not read, and the way out; `None` if they were read.
-    pub fn why_newest_unread(&self) -> Option<String> {
-        let Self { offsets, behind_transaction, lacks_newest, .. } = *self;
-        if behind_transaction > 0 {
-            let all = offsets.saturating_add(behind_transaction);
-            return Some(format!(
-                "the newest {behind_transaction} of {all} offsets are behind an open transaction; \
-                 -X isolation.level=read_uncommitted reads them"
-            ));
+    /// Returns the gaps in what was read. The older records that a sample skips are not a gap.
+    pub fn coverage(&self) -> Coverage {
+        Coverage {
+            hidden: HiddenOffsets::new(self.behind_transaction, self.offsets),
+            lacks_newest: self.lacks_newest,
+            ..Coverage::default()
         }
-        let why =
-            "the sample is too small for the newest records of each partition; raise --sample";
-        lacks_newest.then(|| why.into())
     }
 }
