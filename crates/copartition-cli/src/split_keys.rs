@@ -34,8 +34,7 @@ pub(crate) fn run(args: &SplitKeys, out: &mut Out) -> Outcome {
     };
     let mut analysis = options.start(input.count())?;
     let read = input.read(|source| analysis.add(source))?;
-    let mut found = analysis.finish()?;
-    found.totals.passed = read.status(&found).passed();
+    let found = analysis.finish()?;
     if found.needs_more_memory() {
         args.input.say_full();
     }

@@ -65,8 +65,7 @@ pub(crate) fn run(args: &Verify, out: &mut Out) -> Outcome {
     let mut analysis = options.start(input.count())?;
     args.partitioner.say(&resolved, args.printed.format.format);
     let read = input.read(|source| analysis.add(source))?;
-    let mut answer = analysis.finish()?;
-    answer.totals.passed = read.status(&answer).passed();
+    let answer = analysis.finish()?;
     if answer.is_list_cut && matches!(args.printed.format.format, Form::Csv | Form::Ndjson) {
         let (listed, wrong) = (answer.mismatches.len(), answer.totals.wrong_records);
         note(&format!("only {listed} of {wrong} wrong records are listed; --top sets the number"));

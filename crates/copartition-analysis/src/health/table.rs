@@ -25,15 +25,6 @@ impl Status {
         }
     }
 
-    /// Returns the status if some records were left out. A difference among the others is still true if it
-    /// `stands`; nothing else is known.
-    pub const fn of_a_part(self, stands: bool) -> Self {
-        match self {
-            Self::Failed if stands => Self::Failed,
-            _ => Self::Unknown,
-        }
-    }
-
     /// Returns whether the check passed; `None` if it cannot tell.
     pub fn passed(self) -> Option<bool> {
         (self != Self::Unknown).then_some(self == Self::Passed)

@@ -179,6 +179,7 @@ impl Observed {
             }
         }
         self.take_name(source);
+        self.origin.coverage.merge(source.describe().coverage());
         self.origin.is_compacted = source.is_compacted().or(self.origin.is_compacted);
         Ok(())
     }

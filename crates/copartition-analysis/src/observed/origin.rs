@@ -5,7 +5,7 @@ use std::ffi::CStr;
 
 use copartition::{PartitionCount, Rule};
 
-use crate::records::{Batch, Source};
+use crate::records::{Batch, Coverage, Source};
 
 /// What the sources of a topic say about it.
 #[derive(Clone, Debug, Default)]
@@ -15,6 +15,7 @@ pub(crate) struct Origin {
     pub(crate) is_compacted: Option<bool>,
     /// Whether a source returned only some stretches of the log.
     pub(crate) is_partial: bool,
+    pub(crate) coverage: Coverage,
     dead_letters: DeadLetters,
     pub(crate) first_values: Vec<Vec<u8>>,
 }

@@ -15,6 +15,7 @@ pub use self::text::Screen;
 use crate::arguments::time_text;
 use crate::health::Status;
 use crate::limits::MOST_COUNTED_PARTITIONS;
+use crate::records::Coverage;
 
 /// The answer to one question about a topic, for a browser or a notebook.
 ///
@@ -101,34 +102,25 @@ impl Report {
         self
     }
 
-    /// Says what was not read of the input. If that is `most` of it, nothing can be said to be fine.
-    pub fn without(mut self, what: &str, most: bool) -> Self {
-        if self.verdict.ends_with(what) {
-            return self;
-        }
-        let (name, text) = match most && matches!(self.mood, Mood::Fine | Mood::Notable) {
-            true => {
-                self.mood = Mood::Unsure;
-                ("read", std::mem::replace(&mut self.verdict, format!("cannot tell: {what}")))
+    /// Says what was not read of the input. That becomes the headline, unless a fault stands.
+    pub fn with_coverage(mut self, coverage: &Coverage) -> Self {
+        let Some(gap) = coverage.gap() else { return self };
+        let (name, text) = if self.mood == Mood::Differs && coverage.can_prove_fault() {
+            ("but", gap)
+        } else {
+            self.mood = Mood::Unsure;
+            let read = std::mem::replace(&mut self.verdict, format!("cannot tell: {gap}"));
+            if coverage.lost_keys.is_some() {
+                // The keys that a dump has left intact are not typical, so their numbers would mislead.
+                self.blocks.clear();
+                self.details_from = None;
+                return self.alone();
             }
-            false => ("but", what.into()),
+            ("read", read.trim_start_matches("cannot tell: ").into())
         };
         self.blocks.insert(0, Block::Facts(vec![(name.into(), text)]));
         self.details_from = self.details_from.map(|from| from + 1);
         self
-    }
-
-    /// Says that records were left out since their keys are lost. A difference among the other records
-    /// is still true if it `stands`; any other answer is not known.
-    pub fn without_keys(mut self, lost: &str, stands: bool) -> Self {
-        if stands && self.mood == Mood::Differs {
-            return self.without(lost, false);
-        }
-        self.mood = Mood::Unsure;
-        self.verdict = format!("cannot tell: {lost}");
-        self.blocks.clear();
-        self.details_from = None;
-        self.alone()
     }
 
     /// Adds the command-line arguments for the input, such as `-b localhost:9092 -t orders`, so

@@ -86,7 +86,7 @@ impl ScanAnalysis {
         }
         let kept = KeptKeys::new(name, analysis.observed(), self.key_memory);
         let mut identified = analysis.finish()?;
-        let why_unread = extent.why_newest_unread();
+        let why_unread = extent.coverage().gap();
         let newest_read = why_unread.is_none();
         if !newest_read {
             identified.health.without_newest_records();

@@ -3,6 +3,7 @@
 use super::answer::{Scan, ScanHint, ScanTotals, ScannedTopic};
 use crate::answer::{Answer, Csv, Rows};
 use crate::health::{ScanState, Status};
+use crate::records::Coverage;
 use crate::report::{
     Block, Lane, Mood, Report, Row, Table, TableColumn, Timeline, minute, percent, time,
 };
@@ -12,7 +13,11 @@ impl Answer for Scan {
         let ScanTotals { faults, unread, notices, healthy, .. } = self.totals;
         match faults {
             1.. => Status::Failed,
-            0 if unread * 2 > self.topics.len() || healthy + notices == 0 => Status::Unknown,
+            0 if !Coverage::has_enough_topics(unread, self.topics.len())
+                || healthy + notices == 0 =>
+            {
+                Status::Unknown
+            }
             0 => Status::Passed,
         }
     }
@@ -141,7 +146,7 @@ impl Scan {
             Status::Failed if faults == 1 => format!("1 of {all} has a fault{ended}{but}"),
             Status::Failed => format!("{faults} of {all} have a fault{ended}{but}"),
             Status::Unknown if self.topics.is_empty() => "cannot tell: no topic was found".into(),
-            Status::Unknown if unread * 2 > self.topics.len() => {
+            Status::Unknown if !Coverage::has_enough_topics(unread, self.topics.len()) => {
                 format!("cannot tell: {unread} of {all} could not be read")
             }
             Status::Unknown => format!("cannot tell: no topic has enough keys{but}"),

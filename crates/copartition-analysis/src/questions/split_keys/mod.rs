@@ -13,7 +13,7 @@ use crate::health::{Check, FindingKind, Health, is_split};
 use crate::key::{HashedForm, KeyLayout, Shown, ShownKey};
 use crate::limits::KEY_MEMORY;
 use crate::observed::{Observed, Seen};
-use crate::records::Source;
+use crate::records::{Coverage, Source};
 
 /// Asks which keys are on more than one partition.
 #[derive(Clone, Debug, Default)]
@@ -117,10 +117,12 @@ pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
         passed: None,
     };
     let per_partition = observed.partition_records().to_vec();
-    if totals.sampled && split.is_empty() && totals.misplaced_records != Some(0) {
+    let lacks_keys = totals.sampled && split.is_empty() && totals.misplaced_records != Some(0);
+    let coverage = Coverage { lacks_keys, ..observed.origin().coverage };
+    if !coverage.is_enough() {
         health.add(FindingKind::NotChecked);
     }
-    totals.passed = health.status(Check::SplitKeys).passed();
+    totals.passed = coverage.status(health.status(Check::SplitKeys)).passed();
     SplitKeys {
         health,
         schema: SCHEMA,

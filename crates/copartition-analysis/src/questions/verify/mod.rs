@@ -25,7 +25,7 @@ use crate::key::{
 use crate::limits::{MOST_DIGESTS, MOST_LISTED_BYTES};
 use crate::observed::Observed;
 use crate::questions::identify::{Identified, identify};
-use crate::records::{Batch, KeyDigests, Placed, Record, Source, counted, outside};
+use crate::records::{Batch, Coverage, KeyDigests, Placed, Record, Source, counted, outside};
 use crate::report::{shortened, time};
 
 /// Whether records are where a partitioner puts them.
@@ -221,8 +221,7 @@ pub struct Verify {
     waiting: Option<Waiting>,
     /// Whether the topic's name is that of dead letters.
     may_be_forwarded: bool,
-    /// Why a source left out something that is or may be a record with a key.
-    lack: Option<String>,
+    coverage: Coverage,
     /// The bytes of the keys in `mismatches`.
     listed_bytes: usize,
     /// Whether a wrong record is not in there.
@@ -252,7 +251,7 @@ impl Verify {
             evidence: InputEvidence::default(),
             waiting: Some(Waiting::default()),
             may_be_forwarded: false,
-            lack: None,
+            coverage: Coverage::default(),
             listed_bytes: 0,
             is_list_cut: false,
             options,
@@ -457,7 +456,7 @@ impl Analysis for Verify {
                     .map_err(|why| why.with_place(&source.place(record.line)))?;
             }
         }
-        self.lack = self.lack.take().or_else(|| source.describe().lack());
+        self.coverage.merge(source.describe().coverage());
         Ok(())
     }
 
@@ -484,7 +483,7 @@ impl Analysis for Verify {
         let is_quiet = is_empty_period && !is_future && asked_keys.is_none();
         let has_enough = totals.keys >= least && checked > 0 || is_quiet;
         let unchecked = self.evidence.cannot_tell(resolved.partitioner);
-        let is_complete = self.lack.is_none() && unchecked.is_none();
+        let is_complete = self.coverage.is_enough() && unchecked.is_none();
         let mut health =
             self.sample.as_ref().map(|sample| Health::of_keys(sample, None)).unwrap_or_default();
         let elsewhere = self.elsewhere.filter(|observed| observed.records() > 0);
@@ -501,7 +500,7 @@ impl Analysis for Verify {
         } else if !has_enough || !is_complete || allowed_stale.is_some() {
             health.add(FindingKind::NotChecked);
         }
-        totals.passed = health.status(Check::Verify).passed();
+        totals.passed = self.coverage.status(health.status(Check::Verify)).passed();
         let hidden = allowed_stale.map(|stale| {
             format!(
                 "cannot tell: a producer kept using {} partitions long after others used more, and \
@@ -518,9 +517,10 @@ impl Analysis for Verify {
             )),
             (0, _) => Some("cannot tell: there are no such records".into()),
             _ if unchecked.is_some() => unchecked,
-            _ if has_enough && self.lack.is_some() => {
-                self.lack.as_ref().map(|lack| format!("cannot tell: {lack}"))
-            }
+            _ if has_enough && !self.coverage.is_enough() => Some(format!(
+                "cannot tell: {} of {checked} records are on the wrong partition",
+                totals.wrong_records
+            )),
             _ if checked == 0 && resolved.partitioner.input_setting().is_some() => {
                 Some(missing_input(resolved.partitioner).to_string())
             }
