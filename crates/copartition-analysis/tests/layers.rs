@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// A module may use only those before it.
-const ORDER: &str = "digest limits secret status visible error defaults arguments report key records \
+const ORDER: &str = "digest limits secret status visible error defaults arguments key records report \
                      answer deprecated analysis clients observed forms inference health advice \
                      questions schemas lib";
 

@@ -85,7 +85,7 @@ impl Health {
             (_, 0) => health.add(FindingKind::NoKeys),
             _ => {}
         }
-        if origin.lacks_newest {
+        if !origin.coverage.has_newest() {
             health.add(FindingKind::NewestUnread);
         }
         health

@@ -65,7 +65,7 @@ findings! {
     SplitKeys => SplitKeys, [1, 1, 0, 0];
     /// The windows of a key are on more than one partition.
     SplitWindows => SplitKeys, [1, 1, 0, 0];
-    /// The sample of `scan` lacks the newest records.
+    /// The newest records were not read.
     NewestUnread => Unread, [0, 0, 0, 0];
     /// Two partitioners, or two partition counts, are used for keys that never meet, such as unique ids.
     SeparatePartitioners => SeparatePartitioners, [1, 0, 0, 0];

@@ -6,7 +6,6 @@ use serde::Serialize;
 use super::rule_input::{RuleInput, partition_of};
 use super::{Shown, ShownKey};
 use crate::error::Error;
-use crate::report::{Report, Row, TableColumn, shortened};
 
 /// The key bytes of a value under one version of its schema. The command makes them: the libraries for
 /// schemas are not in this crate.
@@ -50,25 +49,5 @@ impl SchemaKey {
             key: ShownKey::new(Some(&self.key), shown),
             partition: partition_of(RuleInput::of(by, Some(&self.key)).place(by, n)),
         }
-    }
-}
-
-impl KeyVersion {
-    /// Adds a table of the versions, if there are several.
-    pub(crate) fn table(versions: &[Self], report: &mut Report) {
-        if versions.len() < 2 {
-            return;
-        }
-        let cell = |number: Option<u32>| number.map_or("-".into(), |number| number.to_string());
-        let rows = versions.iter().map(|it| {
-            let key = shortened(it.key.text());
-            Row::Cells(vec![cell(it.version), cell(it.partition), key])
-        });
-        let columns = vec![
-            TableColumn::number("version"),
-            TableColumn::number("partition"),
-            TableColumn::key(),
-        ];
-        report.table(columns, rows);
     }
 }

@@ -19,7 +19,9 @@ use hashbrown::HashMap;
 use crate::error::Error;
 use crate::key::HashedForm;
 use crate::limits::{IDENTIFIED_KEY_MEMORY, KEY_MEMORY, MOST_COUNTED_PARTITIONS};
-use crate::records::{Batch, HeapBytes, KeyTable, LogEntry, Record, Source, counted, outside};
+use crate::records::{
+    Batch, Coverage, HeapBytes, KeyTable, LogEntry, Record, Source, counted, outside,
+};
 use origin::Origin;
 use seen::SeenList;
 
@@ -184,6 +186,7 @@ impl Observed {
             }
         }
         self.take_name(source);
+        self.origin.coverage.merge(source.describe().coverage());
         self.take_cleanup_policy(source);
         Ok(())
     }
@@ -218,10 +221,10 @@ impl Observed {
         }
     }
 
-    /// Says that only some stretches of the log were added, perhaps without its end.
-    pub(crate) const fn set_partial(&mut self, lacks_newest: bool) {
+    /// Says that only some stretches of the log were added, with these gaps besides.
+    pub(crate) fn set_partial(&mut self, coverage: Coverage) {
         self.origin.is_partial = true;
-        self.origin.lacks_newest = lacks_newest;
+        self.origin.coverage.merge(coverage);
     }
 
     pub(crate) const fn origin(&self) -> &Origin {
@@ -354,8 +357,8 @@ impl Observed {
     /// Returns the time that the records with a key cover; `None` if they have no timestamps.
     pub(crate) fn time_frame(&self) -> Option<TimeFrame> {
         let period = Period::from_records(self.nonempty_keys().flat_map(|(_, seen)| seen))?;
-        let Origin { is_partial, lacks_newest, .. } = self.origin;
-        Some(TimeFrame { period, is_partial, lacks_newest })
+        let Origin { is_partial, coverage, .. } = self.origin;
+        Some(TimeFrame { period, is_partial, lacks_newest: !coverage.has_newest() })
     }
 
     /// Returns the topic's partition count.

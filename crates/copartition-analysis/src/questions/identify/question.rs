@@ -8,7 +8,7 @@ use crate::error::Error;
 use crate::inference::to_identify;
 use crate::limits::IDENTIFIED_KEY_MEMORY;
 use crate::observed::Observed;
-use crate::records::Source;
+use crate::records::{Coverage, Source};
 
 /// Asks which partitioners wrote a topic.
 #[derive(Clone, Debug, Default)]
@@ -51,9 +51,9 @@ pub struct IdentifyAnalysis {
 }
 
 impl IdentifyAnalysis {
-    /// Says that only some stretches of the log were read, perhaps without its end.
-    pub(crate) const fn set_partial(&mut self, lacks_newest: bool) {
-        self.observed.set_partial(lacks_newest);
+    /// Says that only some stretches of the log were read, with these gaps besides.
+    pub(crate) fn set_partial(&mut self, coverage: Coverage) {
+        self.observed.set_partial(coverage);
     }
 
     /// Returns the keys that were read so far.

@@ -81,10 +81,10 @@ impl ScanAnalysis {
         let mut analysis = IdentifyOptions::default().start(count)?;
         analysis.add(source)?;
         let (name, extent) = (source.name(), source.extent());
-        let why_unread = extent.why_newest_unread();
+        let why_unread = extent.coverage().gap();
         let newest_read = why_unread.is_none();
         if !extent.is_whole() || !newest_read {
-            analysis.set_partial(!newest_read);
+            analysis.set_partial(extent.coverage());
         }
         let kept = KeptKeys::new(name, analysis.observed(), self.key_memory);
         let identified = analysis.finish()?;

@@ -16,7 +16,7 @@ use crate::inference::infer_from_sample;
 use crate::key::{HashedForm, Shown, ShownKey};
 use crate::limits::KEY_MEMORY;
 use crate::observed::{Observed, Seen};
-use crate::records::Source;
+use crate::records::{Coverage, Source};
 
 /// Asks which keys are on more than one partition.
 #[derive(Clone, Debug, Default)]
@@ -127,10 +127,12 @@ pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
         passed: None,
     };
     let per_partition = observed.partition_records().to_vec();
-    if totals.sampled && split.is_empty() && totals.misplaced_records != Some(0) {
+    let lacks_keys = totals.sampled && split.is_empty() && totals.misplaced_records != Some(0);
+    let coverage = Coverage { lacks_keys, ..observed.origin().coverage };
+    if !coverage.is_enough() {
         health.add(FindingKind::NotChecked);
     }
-    totals.passed = health.status(Check::SplitKeys).passed();
+    totals.passed = coverage.status(health.status(Check::SplitKeys)).passed();
     SplitKeys {
         health,
         advice,

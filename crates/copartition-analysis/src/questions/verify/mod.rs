@@ -1,151 +1,27 @@
 //! Whether the records of a topic are where a partitioner puts them.
 
+mod answer;
+mod conclusion;
 mod report;
 
 use std::collections::HashSet;
 
 use copartition::{HashedInput, PartitionCount, Placement, Resolved};
-use serde::Serialize;
 
-use crate::advice::{Advice, Diagnosis, history_argument};
+use self::answer::Asked;
+pub use self::answer::{Mismatch, Verified, VerifiedTotals};
+use crate::advice::Diagnosis;
 use crate::analysis::Analysis;
-use crate::answer::SCHEMA;
-use crate::arguments::{Allowed, Era, now};
-use crate::clients::Fix;
+use crate::arguments::{Allowed, Era};
 use crate::defaults;
-use crate::deprecated;
 use crate::error::Error;
-use crate::forms::{TwoEncodings, Votes};
-use crate::health::{Check, FindingKind, Health, Sources};
-use crate::inference::{Inference, Verdict, infer};
-use crate::key::{
-    HashedForm, InputEvidence, RuleInput, Shown, ShownKey, missing_input, partition_of,
-};
+use crate::forms::Votes;
+use crate::health::Sources;
+use crate::inference::Inference;
+use crate::key::{HashedForm, InputEvidence, RuleInput, Shown, ShownKey, partition_of};
 use crate::limits::{MOST_DIGESTS, MOST_LISTED_BYTES};
 use crate::observed::Observed;
-use crate::questions::identify::{Identification, describe_wrong_records};
-use crate::records::{Batch, KeyDigests, Placed, Record, Source, counted, outside};
-use crate::report::{shortened, time};
-
-/// Whether records are where a partitioner puts them.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct Verified {
-    /// The version of this shape.
-    pub schema: u32,
-    /// The answer and its numbers.
-    #[serde(flatten)]
-    pub totals: VerifiedTotals,
-    /// The first records that are on a wrong partition.
-    pub mismatches: Vec<Mismatch>,
-    /// Which partitioner put these records there; null if no record is wrong.
-    pub elsewhere: Option<Identification>,
-    /// The settings with which their producers match the partitioner; empty if no record is wrong,
-    /// or if it is not known which partitioner wrote them.
-    pub fixes: Vec<Fix>,
-    /// The other partitioner that wrote the whole topic, which is then consistent in itself; null if there
-    /// is none.
-    pub written_by: Option<&'static str>,
-    /// The ids that are written in two ways, among a sample of the keys. They do not fail the check.
-    pub two_encodings: Vec<TwoEncodings>,
-    /// The ids that differ only in letter case or in leading zeros. That may be meant, so it is no fault.
-    pub two_spellings: Vec<TwoEncodings>,
-    #[serde(skip)]
-    health: Health,
-    #[serde(skip)]
-    advice: Advice,
-    /// Whether a history without times allows the stale partition count of a producer.
-    #[serde(skip)]
-    allows_stale_count: bool,
-    /// Whether `health` knows only a sample of the keys.
-    #[serde(skip)]
-    is_sampled: bool,
-    /// A better value for `--history`, if the records show one.
-    #[serde(skip)]
-    history: Option<String>,
-    /// Why the topic itself does not need the expected partitioner.
-    #[serde(skip)]
-    why_optional: Option<String>,
-    /// Why the answer is not known.
-    #[serde(skip)]
-    cannot_tell: Option<String>,
-    /// Whether `mismatches` leaves out wrong records.
-    #[serde(skip)]
-    pub is_list_cut: bool,
-    #[serde(skip)]
-    asked: Asked,
-}
-
-/// The question, for the report.
-#[derive(Clone, Debug)]
-struct Asked {
-    resolved: Resolved,
-    since: Option<i64>,
-    shown: Shown,
-}
-
-/// What was checked, and whether it passed.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct VerifiedTotals {
-    /// The partitioner that records were checked against.
-    pub partitioner: &'static str,
-    /// The client that its name was resolved to; null where a rule was named.
-    #[serde(flatten, serialize_with = "deprecated::resolved_to")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
-    pub resolved_to: Option<String>,
-    /// Why the result may be wrong for the client's name: its version was not checked, or it leaves
-    /// the tool's back end open. It is null if there is no such doubt.
-    pub version_note: Option<String>,
-    /// The topic's partition counts, the oldest first.
-    pub partitions: Vec<u32>,
-    /// The records that were checked.
-    pub records: u64,
-    /// The records that are on the right partition.
-    pub right_records: u64,
-    /// The records that are on a wrong one.
-    pub wrong_records: u64,
-    /// The unassigned records, for which every partition is right, and those whose key does not contain
-    /// what the partitioner hashes.
-    #[serde(flatten, serialize_with = "deprecated::unassigned_records")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
-    pub unassigned_records: u64,
-    /// The distinct keys that were checked; above a million an estimate.
-    pub keys: usize,
-    /// Whether the number of wrong records is within the limit; null if too few keys were checked, if
-    /// records could not be read, or if a history without times allows a stale partition count.
-    pub passed: Option<bool>,
-    /// Which bytes were hashed: itself for the whole key, or the form of one of Kafka's own topics.
-    #[cfg_attr(feature = "schema", schemars(with = "String"))]
-    pub hashed: HashedForm,
-    /// The right records of a dead-letter topic that keep the partition of their source.
-    pub forwarded_records: u64,
-    /// The records without a key. Most partitioners leave them unassigned.
-    pub null_key_records: u64,
-}
-
-/// A record on a wrong partition.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct Mismatch {
-    /// The input that has it.
-    pub source: String,
-    /// The line in the file, from 1; in a topic the offset; for records from a program their index,
-    /// from 0.
-    pub line: u64,
-    /// The record's offset; null where the input does not say it.
-    pub offset: Option<i64>,
-    /// The record's time in milliseconds since 1970; null where the input does not say it.
-    pub timestamp: Option<i64>,
-    /// The record's key.
-    #[serde(flatten)]
-    pub key: ShownKey,
-    /// The partition that the record is on.
-    pub partition: u32,
-    /// Where it should be: one partition, or one for each partition count that the topic may have
-    /// had then. Empty if the client refuses such a record.
-    pub wanted: Vec<u32>,
-}
+use crate::records::{Batch, Coverage, KeyDigests, Placed, Record, Source, counted, outside};
 
 /// Asks whether the records of a topic are where a partitioner puts them.
 ///
@@ -225,8 +101,7 @@ pub struct Verify {
     waiting: Option<Waiting>,
     /// Whether the topic's name is that of dead letters.
     may_be_forwarded: bool,
-    /// Why a source left out something that is or may be a record with a key.
-    lack: Option<String>,
+    coverage: Coverage,
     /// The bytes of the keys in `mismatches`.
     listed_bytes: usize,
     /// Whether a wrong record is not in there.
@@ -256,7 +131,7 @@ impl Verify {
             evidence: InputEvidence::default(),
             waiting: Some(Waiting::default()),
             may_be_forwarded: false,
-            lack: None,
+            coverage: Coverage::default(),
             listed_bytes: 0,
             is_list_cut: false,
             options,
@@ -470,7 +345,7 @@ impl Analysis for Verify {
         {
             sample.take_cleanup_policy(source);
         }
-        self.lack = self.lack.take().or_else(|| source.describe().lack());
+        self.coverage.merge(source.describe().coverage());
         Ok(())
     }
 
@@ -485,168 +360,6 @@ impl Analysis for Verify {
         {
             self.allow_dead_letters(&whole.inference);
         }
-        let Self { options, resolved, mut totals, mut mismatches, .. } = self;
-        let top = options.top.unwrap_or(defaults::TOP);
-        let is_list_cut = self.is_list_cut && totals.wrong_records > 0 || mismatches.len() > top;
-        mismatches.truncate(top);
-        let asked = Asked { resolved, since: options.since, shown: options.shown };
-        totals.keys = self.keys.count(|()| true);
-        let checked = totals.checked_records();
-        let asked_keys = options.min_keys.or(options.only.map(|keys| keys.len()));
-        let least = asked_keys.unwrap_or(1);
-        let allowed = options.max_mismatch.unwrap_or_default();
-        let is_allowed = allowed.allows(totals.wrong_records, checked);
-        let is_empty_period = asked.since.is_some() && totals.records == 0;
-        let is_future = is_empty_period && asked.since > Some(now());
-        let is_quiet = is_empty_period && !is_future && asked_keys.is_none();
-        let has_enough = totals.keys >= least && checked > 0 || is_quiet;
-        let unchecked = self.evidence.cannot_tell(resolved.partitioner);
-        let is_complete = self.lack.is_none() && unchecked.is_none();
-        let of_keys = || self.sample.as_ref().map(|sample| Health::from_keys(sample, None));
-        let mut health =
-            whole.as_ref().map(|it| it.health.clone()).or_else(of_keys).unwrap_or_default();
-        let elsewhere = self.elsewhere.filter(|observed| observed.records() > 0);
-        let is_open = |era: &&Era| era.until.is_none();
-        let open_eras: Vec<&Era> = self.history.iter().rev().skip(1).filter(is_open).collect();
-        let stale = whole
-            .as_ref()
-            .filter(|it| it.health.forwarded.is_none())
-            .and_then(|it| it.inference.stale_part());
-        let allowed_stale =
-            stale.filter(|stale| open_eras.iter().any(|era| era.count == stale.count));
-        if !is_allowed {
-            health.add(FindingKind::WrongPartition);
-        } else if !has_enough || !is_complete || allowed_stale.is_some() {
-            health.add(FindingKind::NotChecked);
-        }
-        totals.passed = health.status(Check::Verify).passed();
-        let hidden = allowed_stale.map(|stale| {
-            format!(
-                "cannot tell: a producer kept using {} partitions long after others used more, and \
-                 without the time of the change its records count as right",
-                stale.count.get()
-            )
-        });
-        let cannot_tell = match (totals.records, least) {
-            _ if totals.passed.is_some() => None,
-            _ if hidden.is_some() => hidden,
-            _ if is_future => Some(format!(
-                "cannot tell: {} is in the future; a time without a zone is UTC",
-                time(asked.since)
-            )),
-            (0, _) => Some("cannot tell: there are no such records".into()),
-            _ if unchecked.is_some() => unchecked,
-            _ if has_enough && self.lack.is_some() => {
-                self.lack.as_ref().map(|lack| format!("cannot tell: {lack}"))
-            }
-            _ if checked == 0 && resolved.partitioner.input_setting().is_some() => {
-                Some(missing_input(resolved.partitioner).to_string())
-            }
-            (_, 0 | 1) => {
-                let name = totals.partitioner;
-                Some(format!("cannot tell: {name} assigns no partition to these records"))
-            }
-            _ => Some(format!("cannot tell: {} of {least} keys were checked", totals.keys)),
-        };
-        let wrong = elsewhere.as_ref().map(infer);
-        let counts = match (allowed_stale, &wrong) {
-            (Some(_), _) => Some(totals.partitions.clone()),
-            (None, Some(wrong)) if stale.is_none() => totals.with_counts_of(wrong, &resolved),
-            _ => None,
-        };
-        let history =
-            counts.zip(whole.as_ref()).map(|(counts, it)| history_argument(&counts, &it.inference));
-        let both = whole.as_ref().zip(wrong.as_ref());
-        let written_by =
-            both.and_then(|(whole, wrong)| sole_writer(whole, wrong, totals.partitioner));
-        let advice = match both.zip(self.sample.as_ref()) {
-            // A topic of Kafka Streams follows its input topic, which is the one to change.
-            _ if written_by.is_some() && totals.hashed != HashedForm::Itself => None,
-            Some(((whole, wrong), sample)) => {
-                Some(whole.advice_to_match(resolved.partitioner, wrong, sample))
-            }
-            None => allowed_stale.and(whole.as_ref()).map(|it| it.advice.clone()),
-        };
-        let advice = advice.unwrap_or_default();
-        let why_optional = both.and_then(|(whole, _)| whole.why_optional(resolved.partitioner));
-        let elsewhere = wrong.zip(elsewhere).map(|(wrong, records)| {
-            let fixes = Advice::new(&records, &wrong, &Health::default()).fixes;
-            Identification::new(&wrong, describe_wrong_records(&wrong, &records), fixes)
-        });
-        let fixes = advice.fixes.clone();
-        Ok(Verified {
-            allows_stale_count: allowed_stale.is_some(),
-            is_sampled: self.sample.as_ref().is_some_and(Observed::is_sampled),
-            history,
-            why_optional: why_optional.filter(|_| advice.has_steps()),
-            advice,
-            written_by,
-            two_encodings: health.forms.two_encodings.clone(),
-            two_spellings: health.forms.two_spellings.clone(),
-            health,
-            schema: SCHEMA,
-            totals,
-            mismatches,
-            elsewhere,
-            fixes,
-            cannot_tell,
-            is_list_cut,
-            asked,
-        })
-    }
-}
-
-/// Returns the other partitioner that wrote the whole topic, if there is one.
-fn sole_writer(whole: &Diagnosis, wrong: &Inference, expected: &str) -> Option<&'static str> {
-    use Verdict::{ByHand, Mixture, One, OtherBytes, Several};
-    let is_one = matches!(whole.inference.verdict, One | Several | OtherBytes | ByHand)
-        && wrong.verdict != Mixture;
-    let own = whole.advice.partitioner.filter(|own| is_one && *own != expected);
-    own.or_else(|| whole.inference.tool.as_ref()?.partitioner)
-}
-
-impl VerifiedTotals {
-    /// The records to which the partitioner assigns a partition.
-    fn checked_records(&self) -> u64 {
-        self.right_records + self.wrong_records
-    }
-
-    /// Returns all partition counts, if the expected partitioner placed wrong records with other ones.
-    fn with_counts_of(&self, wrong: &Inference, expected: &Resolved) -> Option<Vec<u32>> {
-        let own = expected.partitioner.rule().map(|rule| rule.name());
-        let mut counts: Vec<u32> = wrong
-            .parts
-            .iter()
-            .filter(|part| part.candidates.iter().any(|it| Some(it.rule.name()) == own))
-            .map(|part| part.count.get())
-            .filter(|count| !self.partitions.contains(count))
-            .collect();
-        (!counts.is_empty() && wrong.verdict != Verdict::TooFew).then(|| {
-            counts.extend(&self.partitions);
-            counts.sort_unstable();
-            counts
-        })
-    }
-}
-
-impl Mismatch {
-    /// Tells one record: `user-3 is on 0, belongs on 5 (orders:17, 2026-11-30 02:46:06.463Z)`.
-    pub(crate) fn told(&self) -> String {
-        let wanted = match self.wanted.as_slice() {
-            [] => "and would be refused".into(),
-            _ => format!("belongs on {}", self.wanted(" or ")),
-        };
-        let at = self.timestamp.map(|at| format!(", {}", time(Some(at)))).unwrap_or_default();
-        let (key, place) = (shortened(self.key.text()), self.place());
-        format!("{key} is on {}, {wanted} ({place}{at})", self.partition)
-    }
-
-    fn place(&self) -> String {
-        format!("{}:{}", self.source, self.line)
-    }
-
-    fn wanted(&self, between: &str) -> String {
-        let wanted: Vec<String> = self.wanted.iter().map(ToString::to_string).collect();
-        wanted.join(between)
+        Ok(self.conclude(whole))
     }
 }

@@ -159,7 +159,7 @@ impl Verified {
             facts.push(("why".into(), why.into()));
         }
         if let Some(first) = self.mismatches.first() {
-            facts.push(("example".into(), first.told()));
+            facts.push(("example".into(), first.describe()));
         }
         facts.extend(self.checked_by().map(|checked| ("checked".into(), checked)));
         facts.extend(self.why_optional.iter().map(|why| ("note".into(), why.clone())));

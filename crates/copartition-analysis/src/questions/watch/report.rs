@@ -56,7 +56,7 @@ impl WatchFinding {
     fn of_record(expected: Resolved, first: Mismatch, guidance: Guidance, now: i64) -> Self {
         let mut facts = vec![
             ("expected".into(), expected.partitioner.name().into()),
-            ("example".into(), first.told()),
+            ("example".into(), first.describe()),
         ];
         facts.extend(guidance.note.iter().map(|note| ("note".into(), note.clone())));
         Self {
