@@ -367,8 +367,8 @@ export interface Part {
    */
   readonly since: number | null;
   /**
-   * The time of the last of them in milliseconds since 1970, if it stopped before the others; null
-   * if it did not, or if the input has no times.
+   * The time of the last of them in milliseconds since 1970, if the others wrote clearly later;
+   * otherwise null. Its producer may still come back.
    */
   readonly until: number | null;
   /**
@@ -554,14 +554,17 @@ export type FindingKind =
   | 'misplaced_records'
   | 'stale_partition_count'
   | 'grown'
-  | 'grown_and_idle'
   | 'split_keys'
   | 'split_windows'
   | 'newest_unread'
   | 'separate_partitioners'
   | 'stale_with_unique_keys'
   | 'pinned_keys'
+  | 'heartbeat_keys'
+  | 'keys_gained_prefix'
+  | 'keys_stopped'
   | 'similar_keys'
+  | 'grown_and_idle'
   | 'grown_without_split'
   | 'grown_with_unique_keys'
   | 'constant'
@@ -601,12 +604,22 @@ export interface TopicFinding {
    */
   readonly since: number | null;
   /**
-   * When its cause ended, in milliseconds since 1970; null unless it has. Old records stay where
-   * they are.
+   * When its cause ended, in milliseconds since 1970; null unless `ongoing` is false. Old records
+   * stay where they are.
    */
   readonly until: number | null;
-  /** Whether its cause still goes on in the newest records; null if that is not known. */
+  /**
+   * Whether its cause still goes on. It is false only after a silence far longer than the cause's
+   * longest pause, and null if the records cannot tell.
+   */
   readonly ongoing: boolean | null;
+  /** When its cause was last seen, in milliseconds since 1970; null if that is not known. */
+  readonly lastSeen: number | null;
+  /**
+   * An upper bound for the cause's longest pause before that, in milliseconds; null if it is not
+   * known.
+   */
+  readonly longestPause: number | null;
 }
 
 /** A tool whose records look like the topic's, and which can hash something else than the key. */
@@ -683,8 +696,8 @@ export interface Identified {
    */
   readonly upgrade: Upgrade | null;
   /**
-   * What to set so that all producers agree; empty if they do, or if the records do not show that a
-   * setting helps.
+   * What to set so that all producers agree; empty if they do, or if their keys repeat and never
+   * meet.
    */
   readonly fixes: Fix[];
   /** The changes of the topic's partition count, the earliest first. */
@@ -692,8 +705,8 @@ export interface Identified {
   /** Keys that would decide between the candidates; empty unless several fit. */
   readonly decidingKeys: DecidingKey[];
   /**
-   * How many keys that are on one partition the fixes would move. The records cannot always show
-   * whether a producer has such keys for itself: then a fix must not be applied to it.
+   * How many keys that are on one partition the fixes would move. A copy of the topic moves their
+   * old records with them.
    */
   readonly keysMovedByFixes: number;
   /** The ids that are written in two ways: each is two keys. */
@@ -891,8 +904,8 @@ export interface Identification {
    */
   readonly upgrade: Upgrade | null;
   /**
-   * What to set so that all producers agree; empty if they do, or if the records do not show that a
-   * setting helps.
+   * What to set so that all producers agree; empty if they do, or if their keys repeat and never
+   * meet.
    */
   readonly fixes: Fix[];
   /** The changes of the topic's partition count, the earliest first. */
@@ -945,6 +958,8 @@ export interface Verified {
   readonly hashed: string;
   /** The right records of a dead-letter topic that keep the partition of their source. */
   readonly forwardedRecords: number;
+  /** The records without a key. Most partitioners leave them unassigned. */
+  readonly nullKeyRecords: number;
   /** The first records that are on a wrong partition. */
   readonly mismatches: Mismatch[];
   /** Which partitioner put these records there; null if no record is wrong. */

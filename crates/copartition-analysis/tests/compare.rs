@@ -275,7 +275,7 @@ fn a_key_on_two_partitions_of_a_topic_is_split() -> Outcome {
     assert_eq!(compared.copartitioned, CoPartitioned::No);
     assert_eq!((compared.split_keys, compared.same_partition_keys), (5, 35));
     assert!(differs(&compared).contains(&Checked::SplitKeys));
-    let advice = "make all producers of other match java, if they do not yet. Old records stay where \
+    let advice = "make all producers of other match java, also jobs that are not running now. Old records stay where \
                   they are: then copy other into a new topic with a producer that matches java";
     assert_eq!(compared.advice, [advice]);
     let page = comparisons(&one, &other).report("", 10).page();
@@ -301,7 +301,7 @@ fn a_topic_whose_producer_was_exchanged_matches_since_then() -> Outcome {
     };
     let (orders, switched) = (topic("orders")?, topic("payments-switched")?);
     let advice = compare(&orders, &switched).advice;
-    let since = "if they do not yet: all records after 2026-11-30 09:21:54.693Z match";
+    let since = "(all records after 2026-11-30 09:21:54.693Z match)";
     assert!(advice.iter().any(|it| it.contains(since)), "{advice:?}");
     // What both wrote in turn does not.
     let advice = compare(&orders, &topic("purchases")?).advice;

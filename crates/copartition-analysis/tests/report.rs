@@ -196,10 +196,7 @@ fn a_page_of_split_keys_has_their_last_records() -> Result {
     has(&page, "40");
     has(&page, "2026-11-30 02:10:08.540Z, deleted here");
     has(&page, "2026-11-30 02:10:08.571Z, not deleted here");
-    has(
-        &page,
-        "deleted on one partition, but not on another: 1. If the delete is the newer record",
-    );
+    has(&page, "1 delete missed its value");
     Ok(())
 }
 

@@ -94,18 +94,26 @@ const EXAMPLES: &str = r#"Examples:
   murmur2       80  72.7%  from the start                  java, kafka-streams and 24 more
   crc32         30  27.3%  since 2026-12-19 17:48:51.820Z  librdkafka, confluent-kafka and 22 more
 
-  fix       set this in the librdkafka producers, to match java:
-            partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
-            (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has
-            this setting too: it inherits nothing from the producer)
-            'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
-            "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
-            other clients: copartition settings CLIENT --like java
-  old data  stays where it is: a setting places new records
+  harm       a key on two partitions loses its order, a join finds only some of its records, and
+             compaction keeps a value on each partition
+  last seen  a second partitioner at 2026-12-19 17:49:03.860Z, 1560 ms before the newest record; its
+             longest pause so far was up to 12 s
+
+  What to do
+  1. Make the librdkafka producers match java, also jobs that are not running now. Set:
+       partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
+       (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
+       setting too: it inherits nothing from the producer)
+       'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
+       "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
+       other clients: copartition settings CLIENT --like java
+  2. Copy the records to a new topic NEW with the same settings, because Kafka never moves a record.
+     Then stop the producers, copy again, and switch all clients to NEW, as docs/tasks/new-topic.md
+     describes. If the topic is compacted, first raise its delete.retention.ms; if not, you can
+     instead wait until Kafka has deleted the old records, and check this topic.
+       python -m copartition.copy BROKER TOPIC NEW -P java
+  3. Check NEW after every producer has written to it, also each periodic job:
+       copartition verify -P java -b BROKER -t NEW
 
   next  which keys are on more than one partition
-        copartition split-keys examples/data/purchases.ndjson -n 12
-        which service it is, by a header of its records
-        copartition identify --by header:NAME examples/data/purchases.ndjson -n 12
-        what the setting moves
-        copartition plan -P librdkafka --to-partitioner java examples/data/purchases.ndjson -n 12"#;
+        copartition split-keys examples/data/purchases.ndjson -n 12"#;

@@ -41,17 +41,9 @@ pub(crate) fn run(args: &SplitKeys, out: &mut Out) -> Outcome {
     out.answer(&args.printed, page, &found, &read)
 }
 
-const EXAMPLES: &str = r"Examples:
+const EXAMPLES: &str = r#"Examples:
   $ copartition split-keys examples/data/purchases.ndjson -n 12 --top 1
   purchases.ndjson: 28 of 40 keys are on more than one partition
-
-  effect  the order of such a key is lost, a join finds only some of its records, and compaction keeps
-          a value on each partition
-  why     two producers use different partitioners, or partitions were added
-  repair  first make the producers agree. Then copy the records to a new topic with such a producer,
-          in the order of their times, or wait until Kafka has deleted the old ones (a compacted topic
-          keeps them)
-  joins   if this topic is joined with another one, all producers of both must agree
 
   partition  records  last offset  last record
   key customer-10
@@ -60,7 +52,28 @@ const EXAMPLES: &str = r"Examples:
 
   27 more keys are left out here.
 
-  next  who wrote them, and which setting fixes it
+  harm       a key on two partitions loses its order, a join finds only some of its records, and
+             compaction keeps a value on each partition
+  last seen  a second partitioner at 2026-12-19 17:49:03.860Z, 1560 ms before the newest record; its
+             longest pause so far was up to 12 s
+
+  What to do
+  1. Make the librdkafka producers match java, also jobs that are not running now. Set:
+       partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
+       (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
+       setting too: it inherits nothing from the producer)
+       'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
+       "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
+       other clients: copartition settings CLIENT --like java
+  2. Copy the records to a new topic NEW with the same settings, because Kafka never moves a record.
+     Then stop the producers, copy again, and switch all clients to NEW, as docs/tasks/new-topic.md
+     describes. If the topic is compacted, first raise its delete.retention.ms; if not, you can
+     instead wait until Kafka has deleted the old records, and check this topic.
+       python -m copartition.copy BROKER TOPIC NEW -P java
+  3. Check NEW after every producer has written to it, also each periodic job:
+       copartition verify -P java -b BROKER -t NEW
+
+  next  who wrote them, and when
         copartition identify examples/data/purchases.ndjson -n 12
         if the topic is joined with another one
-        copartition compare OTHER examples/data/purchases.ndjson -n 12";
+        copartition compare OTHER examples/data/purchases.ndjson -n 12"#;

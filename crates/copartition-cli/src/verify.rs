@@ -113,16 +113,27 @@ const EXAMPLES: &str = r#"Examples:
   expected  java (murmur2)
   found     librdkafka (crc32)
   example   user-3 is on 0, belongs on 11 (examples/data/payments.ndjson:1, 2026-11-30 02:46:06.463Z)
-  note      the topic is consistent: one partitioner wrote all of it. The fix moves the keys of 90.0%
-            of the records, away from their old records. Apply it only if the topic must match java,
-            such as for a join
-  fix       set this in the librdkafka producers, to match java:
-            partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
-            (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has
-            this setting too: it inherits nothing from the producer)
-            'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
-            "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
-            other clients: copartition settings CLIENT --like java
+  note      one partitioner wrote the whole topic: librdkafka:consistent_random. Follow the steps only
+            if the topic must match java, such as for a join
+
+  harm  a join or a lookup that expects this partitioner misses the wrong records
+
+  What to do
+  1. Make the librdkafka producers match java, also jobs that are not running now. That also moves 36
+     keys that only they wrote. Set:
+       partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
+       (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
+       setting too: it inherits nothing from the producer)
+       'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
+       "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
+       other clients: copartition settings CLIENT --like java
+  2. Copy the records to a new topic NEW with the same settings, because Kafka never moves a record.
+     Then stop the producers, copy again, and switch all clients to NEW, as docs/tasks/new-topic.md
+     describes. If the topic is compacted, first raise its delete.retention.ms; if not, you can
+     instead wait until Kafka has deleted the old records, and check this topic.
+       python -m copartition.copy BROKER TOPIC NEW -P java
+  3. Check NEW after every producer has written to it, also each periodic job:
+       copartition verify -P java -b BROKER -t NEW
 
   next  to check it by its own partitioner
         copartition verify -P librdkafka:consistent_random examples/data/payments.ndjson -n 12"#;

@@ -768,8 +768,8 @@ class Part(Result):
 
     @property
     def until(self) -> int | None:
-        """The time of the last of them in milliseconds since 1970, if it stopped before the others;
-        null if it did not, or if the input has no times.
+        """The time of the last of them in milliseconds since 1970, if the others wrote clearly
+        later; otherwise null. Its producer may still come back.
         """
         return self._given["until"]
 
@@ -1073,14 +1073,17 @@ FindingKind: TypeAlias = Literal[
     "misplaced_records",
     "stale_partition_count",
     "grown",
-    "grown_and_idle",
     "split_keys",
     "split_windows",
     "newest_unread",
     "separate_partitioners",
     "stale_with_unique_keys",
     "pinned_keys",
+    "heartbeat_keys",
+    "keys_gained_prefix",
+    "keys_stopped",
     "similar_keys",
+    "grown_and_idle",
     "grown_without_split",
     "grown_with_unique_keys",
     "constant",
@@ -1138,15 +1141,29 @@ class TopicFinding(Result):
 
     @property
     def until(self) -> int | None:
-        """When its cause ended, in milliseconds since 1970; null unless it has. Old records stay
-        where they are.
+        """When its cause ended, in milliseconds since 1970; null unless `ongoing` is false. Old
+        records stay where they are.
         """
         return self._given["until"]
 
     @property
     def ongoing(self) -> bool | None:
-        """Whether its cause still goes on in the newest records; null if that is not known."""
+        """Whether its cause still goes on. It is false only after a silence far longer than the
+        cause's longest pause, and null if the records cannot tell.
+        """
         return self._given["ongoing"]
+
+    @property
+    def last_seen(self) -> int | None:
+        """When its cause was last seen, in milliseconds since 1970; null if that is not known."""
+        return self._given["last_seen"]
+
+    @property
+    def longest_pause(self) -> int | None:
+        """An upper bound for the cause's longest pause before that, in milliseconds; null if it is
+        not known.
+        """
+        return self._given["longest_pause"]
 
 
 class Tool(Result):
@@ -1278,8 +1295,8 @@ class Identified(Answer):
 
     @property
     def fixes(self) -> list[Fix]:
-        """What to set so that all producers agree; empty if they do, or if the records do not show
-        that a setting helps.
+        """What to set so that all producers agree; empty if they do, or if their keys repeat and
+        never meet.
         """
         return self._made(Fix, "fixes")
 
@@ -1295,8 +1312,8 @@ class Identified(Answer):
 
     @property
     def keys_moved_by_fixes(self) -> int:
-        """How many keys that are on one partition the fixes would move. The records cannot always
-        show whether a producer has such keys for itself: then a fix must not be applied to it.
+        """How many keys that are on one partition the fixes would move. A copy of the topic moves
+        their old records with them.
         """
         return self._given["keys_moved_by_fixes"]
 
@@ -1638,8 +1655,8 @@ class Identification(Result):
 
     @property
     def fixes(self) -> list[Fix]:
-        """What to set so that all producers agree; empty if they do, or if the records do not show
-        that a setting helps.
+        """What to set so that all producers agree; empty if they do, or if their keys repeat and
+        never meet.
         """
         return self._made(Fix, "fixes")
 
@@ -1737,6 +1754,11 @@ class Verified(Answer):
     def forwarded_records(self) -> int:
         """The right records of a dead-letter topic that keep the partition of their source."""
         return self._given["forwarded_records"]
+
+    @property
+    def null_key_records(self) -> int:
+        """The records without a key. Most partitioners leave them unassigned."""
+        return self._given["null_key_records"]
 
     @property
     def mismatches(self) -> list[Mismatch]:

@@ -49,8 +49,6 @@ FAULTS = {
     "uuid-case": "two_key_forms",
     "sprayed": "split_keys",
     "grown": "grown",
-    "grown-idle": "grown",
-    "grown-table": "grown",
 }
 
 

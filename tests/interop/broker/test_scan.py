@@ -47,6 +47,8 @@ def test_healthy_topics_are_known_to_be_healthy(shop, scanned):
     others = {
         "secret": "unread",
         "grown-unique": "grown_without_split",
+        "grown-idle": "unused_partitions",
+        "grown-table": "unused_partitions",
         "keyless": "no_keys",
         "empty": "empty",
     }
@@ -71,9 +73,7 @@ def test_topics_that_share_keys_but_not_partitions_are_hints(scanned):
 
 def test_each_next_command_confirms_its_row(scanned):
     for row in [*scanned["topics"][: len(FAULTS)], *scanned["hints"]]:
-        # Nothing was written since these topics grew, so that no key is split yet.
-        exits = 0 if row.get("topic") in ("grown-idle", "grown-table") else 1
-        run(*shlex.split(row["next"])[1:], "--timeout", 60, exits=exits)
+        run(*shlex.split(row["next"])[1:], "--timeout", 60, exits=1)
 
 
 def test_it_reads_no_more_than_the_sample_and_says_so(shop, scanned):
@@ -103,8 +103,8 @@ def test_a_denied_or_vanished_topic_is_a_row(shop):
 
 def test_since_leaves_a_mended_fault_out(shop):
     shop.create("mended")
-    yesterday = int(time.time() - 86_400) * 1000
-    shop.send("mended", CUSTOMERS, LIBRDKAFKA, more=lambda at: {"timestamp": yesterday})
+    earlier = int(time.time() - 3 * 86_400) * 1000
+    shop.send("mended", CUSTOMERS, LIBRDKAFKA, more=lambda at: {"timestamp": earlier})
     shop.send("mended", CUSTOMERS)
     (mended,) = scan(shop, "-t", "mended", exits=1)["topics"]
     assert (mended["findings"][0]["ongoing"], mended["compacted"]) == (False, False)
@@ -118,7 +118,7 @@ def test_the_page_and_the_rows_have_every_topic(shop, scanned, tmp_path):
     rows = [json.loads(line) for line in done.stdout.splitlines()]
     names = {it["topic"] for it in scanned["topics"]}
     assert {row["topic"] for row in rows if row["row"] == "topic"} == names
-    assert all(f"<td>{name}</td>" in page.read_text() for name in names)
+    assert all(f">{name}</td>" in page.read_text() for name in names)
 
 
 # The last test, since it spoils topics.

@@ -61,6 +61,7 @@ fn last_seen(fault: &TopicFinding, health: &Health) -> Option<String> {
         FindingKind::TwoPartitioners => "a second partitioner",
         FindingKind::TwoKeyForms => "a second key form",
         FindingKind::StalePartitionCount | FindingKind::Grown => "an old partition count",
+        FindingKind::SplitKeys => "a key on an earlier partition",
         _ => "a misplaced record",
     };
     let silence = health.time_frame?.period.last.saturating_sub(fault.last_seen?);
@@ -108,7 +109,7 @@ impl Step {
                  setting makes another producer match it.",
             ),
             Self::DeleteAgain => text(
-                "Send the deletes again, for each listed key whose newest record is a delete. In your \
+                "Send the deletes again, for each listed key whose newest record is still a delete. In your \
                  producer's call, set the partition that still has the value.",
             ),
             Self::DeleteInBothForms => {
@@ -194,7 +195,10 @@ fn find_instruction(lead: &Lead, like: Option<&str>) -> Instruction {
             ));
         }
         Lead::KeysIgnored => {
-            format!("{task} Look for a random, sticky or round-robin partitioner.")
+            format!(
+                "{task} Look for a random, sticky or round-robin partitioner. If no consumer needs \
+                 the records of a key together, you can leave the topic as it is."
+            )
         }
         Lead::Tool(setting) => format!("{task} The records look like a tool's: {setting}."),
         Lead::Nothing => format!(
@@ -210,10 +214,12 @@ fn find_instruction(lead: &Lead, like: Option<&str>) -> Instruction {
 const fn waiting(is_compacted: Option<bool>) -> &'static str {
     match is_compacted {
         Some(true) => "Waiting does not help, since the topic is compacted.",
-        Some(false) => "You can instead wait until Kafka has deleted the old records.",
+        Some(false) => {
+            "You can instead wait until Kafka has deleted the old records, and check this topic."
+        }
         None => {
             "If the topic is compacted, first raise its delete.retention.ms; if not, you can instead wait \
-             until Kafka has deleted the old records."
+             until Kafka has deleted the old records, and check this topic."
         }
     }
 }

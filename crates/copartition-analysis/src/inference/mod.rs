@@ -109,6 +109,7 @@ pub(crate) fn infer(observed: &Observed) -> Inference {
         by_hand: None,
         tool: None,
         is_sampled: observed.is_sampled(),
+        are_shares_sampled: observed.is_sampled(),
         partial_fit: None,
         mostly_by_part: None,
         time_frame: observed.time_frame(),

@@ -58,6 +58,7 @@ impl Inference {
         // Without the last bits of the sum.
         self.unexplained_share = if 1.0 - explained > 1e-12 { 1.0 - explained } else { 0.0 };
         self.verdict = Verdict::Mixture;
+        self.are_shares_sampled = observed.is_sample_of_source();
         self.deciding_keys.clear();
         true
     }

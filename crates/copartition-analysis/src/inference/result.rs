@@ -39,6 +39,8 @@ pub(crate) struct Inference {
     pub(crate) only_partition: Option<u32>,
     /// Whether the keys are a sample.
     pub(crate) is_sampled: bool,
+    /// Whether the shares are those of this sample. A few misplaced records are counted among all records.
+    pub(crate) are_shares_sampled: bool,
     /// A partitioner's name and its share, if it placed too few of the records to be a part.
     pub(crate) partial_fit: Option<(String, f64)>,
     /// The partitioner for a part of the key that placed most of the records, but not all.

@@ -17,8 +17,8 @@ fn the_producers_of_nearly_all_records_stay_unless_a_join_says_otherwise() -> Ou
     let topic = mixture(940, 60)?;
     let identified = topic.identify()?;
     assert_eq!(identified.partitioner, Some("librdkafka:consistent_random"));
-    assert!(words(&identified.report("", 10)).contains("joined with one that java wrote"));
-    assert!(words(&topic.verify()?.report("", 10)).contains("these producers wrote 94"));
+    assert!(words(&identified.report("", 10)).contains("joined with a topic that Java wrote"));
+    assert!(words(&topic.verify()?.report("", 10)).contains("own partitioner is librdkafka"));
     let advice = mixture(0, 100)?.compare(&topic)?.advice;
     assert!(
         advice.iter().all(|it| it.ends_with("matches java")) && !advice.is_empty(),
@@ -32,7 +32,7 @@ fn the_producers_of_nearly_all_records_stay_unless_a_join_says_otherwise() -> Ou
 fn verify_says_that_a_topic_of_one_other_partitioner_is_consistent() -> Outcome {
     let verified = mixture(100, 0)?.verify()?;
     assert_eq!(verified.written_by, Some("librdkafka:consistent_random"));
-    assert!(words(&verified.report("", 10)).contains("the topic is consistent"));
+    assert!(words(&verified.report("", 10)).contains("one partitioner wrote the whole topic"));
     assert_eq!(mixture(100, 100)?.verify()?.written_by, None);
     Ok(())
 }
@@ -42,7 +42,7 @@ fn nobody_is_told_to_wait_for_a_compacted_topic() -> Outcome {
     for is_compacted in [true, false] {
         let topic = Topic { is_compacted: Some(is_compacted), ..mixture(40, 40)? };
         assert_eq!(
-            words(&topic.split_keys()?.report("", 10)).contains("or wait until"),
+            words(&topic.split_keys()?.report("", 10)).contains("instead wait until"),
             !is_compacted
         );
     }

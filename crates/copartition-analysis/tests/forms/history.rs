@@ -52,8 +52,9 @@ fn the_only_current_writer_stays_however_little_it_wrote() -> Outcome {
         let identified = topic.identify()?;
         let changed: Vec<_> = identified.placed.fixes.iter().map(|fix| fix.rule.name()).collect();
         assert_eq!(changed, [old]);
-        assert!(words(&identified.report("", 10)).contains("none is needed now"));
-        let warns = words(&topic.verify()?.report("", 10)).contains("only these producers still");
+        assert!(words(&identified.report("", 10)).contains("also jobs that are not running now"));
+        let warns =
+            words(&topic.verify()?.report("", 10)).contains("own partitioner is librdkafka");
         assert_eq!(warns, new == "crc32");
     }
     Ok(())
@@ -78,7 +79,10 @@ fn a_stale_count_is_not_growth_and_no_suggested_check_hides_it() -> Outcome {
         let topic = written("trips", 18, &producers)?;
         assert_eq!(finding(&topic), Some(expected));
         let findings = topic.identify()?.findings;
-        assert!(findings.iter().all(|it| it.ongoing == Some(last_day == 9)), "{findings:?}");
+        assert!(
+            findings.iter().all(|it| it.ongoing == (last_day == 9).then_some(true)),
+            "{findings:?}"
+        );
         for report in [topic.identify()?.report("", 10), topic.verify()?.report("", 10)] {
             assert_eq!(words(&report).contains("--history 12,18"), expected == ScanFinding::Grown);
         }
@@ -156,20 +160,20 @@ fn dead_letters_of_two_sources_are_not_two_key_forms() -> Outcome {
 }
 
 #[test]
-fn scan_lists_what_goes_on_first_and_says_when_the_rest_ended() -> Outcome {
+fn scan_lists_what_goes_on_first_and_says_when_the_rest_was_last_seen() -> Outcome {
     let java = ("murmur2", 6, 0..80, 0..=9);
     let mended = written("a-mended", 6, &[java.clone(), ("crc32", 6, 0..80, 2..=4)])?;
     let broken = written("b-broken", 6, &[java, ("crc32", 6, 0..30, 6..=9)])?;
     let scanned = scan(&[Topic { is_compacted: Some(true), ..mended }, broken]);
     let worst = scanned.topics.iter().filter_map(|topic| topic.findings.first());
     let worst: Vec<_> =
-        worst.map(|it| (it.kind, it.state, it.since, it.until, it.ongoing)).collect();
+        worst.map(|it| (it.kind, it.state, it.since, it.last_seen, it.ongoing)).collect();
     let (kind, state) = (FindingKind::TwoPartitioners, ScanState::Fault);
     assert_eq!(
         worst,
         [
-            (kind, state, Some(6 * DAY), None, Some(true)),
-            (kind, state, Some(2 * DAY), Some(4 * DAY), Some(false))
+            (kind, state, Some(6 * DAY), Some(9 * DAY), Some(true)),
+            (kind, state, Some(2 * DAY), Some(4 * DAY), None)
         ]
     );
     let report = scanned.report("cluster", 10);
@@ -177,8 +181,11 @@ fn scan_lists_what_goes_on_first_and_says_when_the_rest_ended() -> Outcome {
         copartition_analysis::report::Screen { width: 100, has_color: false, with_details: false };
     let text = report.text(screen);
     let line = |topic| text.lines().find(|line| line.starts_with(topic)).unwrap_or_default();
-    assert!(line("b-broken").ends_with("1970-01-07 00:00  still going on"), "{text}");
-    assert!(line("a-mended").ends_with("1970-01-05 00:00  compacted"), "{text}");
+    let days_active = |topic| {
+        let ages: Vec<i64> = line(topic).split(' ').filter_map(|word| word.parse().ok()).collect();
+        ages.first().zip(ages.last()).map(|(began, last_seen)| began - last_seen)
+    };
+    assert_eq!(["b-broken", "a-mended"].map(days_active), [Some(3), Some(2)], "{text}");
     // The second producer of the broken topic starts after two thirds of the time.
     assert!(report.page().contains(r#"x="66.00%" width="34.00%""#));
     assert_eq!(report.page().matches("<summary>Evidence</summary>").count(), 2);
@@ -190,13 +197,13 @@ fn verify_and_compare_follow_the_history_too() -> Outcome {
     let apart = [("murmur2", 6, 0..80, 0..=9), ("crc32", 6, 80..160, 0..=9)];
     let taken_over = [("murmur2", 6, 0..80, 0..=6), ("crc32", 6, 0..80, 7..=9)];
     let verified = written("trail", 6, &apart)?.verify()?;
-    assert!(words(&verified.report("", 10)).contains("a producer has keys of its own"));
+    assert!(words(&verified.report("", 10)).contains("each key stays on one partition"));
     for (producers, advice) in
-        [(apart, "no key of a is split"), (taken_over, "no setting is needed")]
+        [(apart, "no key of a is split"), (taken_over, "of a match librdkafka")]
     {
         let compared = written("a", 6, &producers)?.compare(&written("b", 6, &producers)?)?;
         let told = compared.advice.join(" ");
-        assert!(told.contains(advice) && !told.contains("make all producers"), "{told}");
+        assert!(told.contains(advice) && !told.contains("match java"), "{told}");
     }
     Ok(())
 }

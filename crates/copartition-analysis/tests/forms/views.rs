@@ -48,9 +48,9 @@ fn compare_tells_a_stale_count_from_growth() -> Outcome {
 }
 
 #[test]
-fn compare_needs_no_setting_once_the_other_producers_have_stopped() -> Outcome {
+fn compare_also_changes_the_producers_that_are_silent() -> Outcome {
     for (old, new, advice) in [
-        ("crc32", "murmur2", "only java has written payments since"),
+        ("crc32", "murmur2", "make all producers of payments match java, also jobs"),
         ("murmur2", "crc32", "make all producers of payments match java"),
     ] {
         let other = written("payments", 6, &[(old, 6, 0..80, 0..=5), (new, 6, 0..80, 6..=9)])?;

@@ -20,7 +20,8 @@ fn a_nightly_job_has_ended_only_after_many_nights_and_always_gets_its_step() -> 
         [(0..TODAY, "true"), (0..25, "null"), (0..10, "false"), (29..TODAY, "null")]
     {
         let job = Producer { runs_every: Some(1), ..LIBRDKAFKA.share(30).days(days.clone()) };
-        let identified = identify(&History { records: 3000, ..History::of([JAVA, job]) })?;
+        let identified =
+            identify(&History { records: 3000, entities: Some(600), ..History::of([JAVA, job]) })?;
         assert_eq!(identified.text("/findings/0/ongoing")?, ongoing, "{days:?}");
         let last_seen: i64 = identified.text("/findings/0/last_seen")?.parse()?;
         assert_eq!((last_seen - START) / DAY, i64::from(days.end) - 1);

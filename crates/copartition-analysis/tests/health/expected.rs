@@ -183,3 +183,36 @@ fn a_scan_since_a_time_does_not_know_the_start() -> Outcome {
     assert!(text.contains(" earlier ") && !text.contains("log start"), "{text}");
     Ok(())
 }
+
+#[test]
+fn a_history_whose_time_is_a_little_off_leads_to_one_that_passes() -> Outcome {
+    let topic =
+        History { growth: Some(Growth { from: 8, day: 10 }), ..History::of([JAVA]) }.topic()?;
+    let text = words(&verified(&topic, Some("8,12@2026-01-11T03:00:00Z"))?.report("orders", 10));
+    assert!(text.starts_with("FAIL") && !text.contains("Find the producers"), "{text}");
+    assert_eq!(verified(&topic, Some(suggested_history(&text)?))?.totals.passed, Some(true));
+    Ok(())
+}
+
+#[test]
+fn scan_has_one_line_per_topic_and_counts_its_hints() -> Outcome {
+    let long = "company.department.team.service.entity.events.v1.production";
+    let mut scan = ScanOptions::default().start(4);
+    for (name, producers) in [
+        (long, vec![JAVA, JAVA.stale(8)]),
+        ("mixed", vec![JAVA, LIBRDKAFKA]),
+        ("a", vec![JAVA]),
+        ("b", vec![LIBRDKAFKA]),
+    ] {
+        scan.add(&mut History { name, ..History::of(producers) }.topic()?.reader());
+    }
+    let report = scan.finish().report("cluster", 10);
+    let [text, details] = [false, true]
+        .map(|with_details| report.text(Screen { width: 100, has_color: false, with_details }));
+    let rows: Vec<&str> = text.split("\n\n").nth(1).ok_or("no table")?.lines().skip(1).collect();
+    assert_eq!(rows.len(), 2, "{text}");
+    assert!(rows.iter().all(|row| row.chars().count() <= 100 && row.ends_with(" ago")), "{text}");
+    assert!(text.contains("1 hint") && !text.contains("copartition compare"), "{text}");
+    assert!(details.contains(long) && details.contains("copartition compare"), "{details}");
+    Ok(())
+}

@@ -15,7 +15,7 @@ use crate::{Outcome, commands, draw};
 
 const DEFAULT_SEEDS: Range<u64> = 0..300;
 /// A failure prints this many stories for each promise, the shortest ones.
-const MOST_STORIES: usize = 5;
+const MOST_STORIES: usize = 10;
 const MOST_SEEDS: usize = 30;
 /// The default seeds must try so many promises: one that never applies would pass unnoticed.
 const PROMISES: usize = 43;
@@ -54,21 +54,21 @@ fn drawn_histories_are_judged_as_promised() -> Outcome {
         }
     }
     let mut counts = format!("seeds {seeds:?}\napplies  broken  budget  promise\n");
-    let mut stories = String::new();
+    let mut broken = Vec::new();
     for (promise, Tally { histories, budget, failures }) in &mut tallies {
         writeln!(counts, "{histories:7} {:7} {budget:6}%  {promise}", failures.len())?;
         if !is_within_budget(failures.len(), *histories, *budget)? {
+            broken.push(*promise);
+        }
+        if !failures.is_empty() {
             let seeds: Vec<_> = failures.iter().take(MOST_SEEDS).map(|it| it.seed).collect();
-            writeln!(stories, "\nBROKEN: {promise}; first seeds {seeds:?}")?;
+            eprintln!("\nNOT KEPT: {promise}; first seeds {seeds:?}");
             failures.sort();
-            failures
-                .iter()
-                .take(MOST_STORIES)
-                .try_for_each(|it| writeln!(stories, "{}", it.story))?;
+            failures.iter().take(MOST_STORIES).for_each(|it| eprintln!("{}", it.story));
         }
     }
-    eprintln!("{counts}");
-    assert!(stories.is_empty(), "{stories}");
+    eprintln!("\n{counts}");
+    assert!(broken.is_empty(), "over their budgets: {broken:#?}");
     if seeds == DEFAULT_SEEDS {
         let is_tried = |tally: &Tally| tally.histories >= 5;
         assert!(tallies.values().filter(|it| is_tried(it)).count() == PROMISES, "{counts}");

@@ -241,7 +241,11 @@ impl Identified {
         let mut columns = vec![
             TableColumn::text("rule"),
             TableColumn::number("records"),
-            TableColumn::number(if inference.is_sampled { "share of sample" } else { "share" }),
+            TableColumn::number(if inference.are_shares_sampled {
+                "share of sample"
+            } else {
+                "share"
+            }),
         ];
         if has_times {
             columns.push(TableColumn::text("when"));

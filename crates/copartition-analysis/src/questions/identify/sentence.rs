@@ -217,7 +217,8 @@ impl Inference {
             let share: f64 = group.iter().map(|part| part.share).sum();
             Some(format!("{} {}", group.first()?.who_by_what(), percent(share)))
         });
-        let shares = shares.collect::<Vec<_>>().join(", ") + self.of_a_sample();
+        let shares = shares.collect::<Vec<_>>().join(", ")
+            + if self.are_shares_sampled { " of a sample" } else { "" };
         let mut text = match (groups.as_slice(), self.unexplained_share > 0.0) {
             ([only], false) => {
                 format!("placed like {}", only.first().map(|part| part.who()).unwrap_or_default())

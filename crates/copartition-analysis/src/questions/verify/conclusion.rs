@@ -80,14 +80,30 @@ impl Verify {
             _ => Some(format!("cannot tell: {} of {least} keys were checked", totals.keys)),
         };
         let wrong = elsewhere.as_ref().map(infer);
+        // A time in the history that is a little off fails a few records, too few to show their count.
+        let is_time_off = |whole: &&Inference| {
+            let mut keys = elsewhere.iter().flat_map(Observed::unsorted_keys);
+            self.history.iter().any(|era| era.until.is_some())
+                && whole.counts() == totals.partitions
+                && whole
+                    .rules()
+                    .iter()
+                    .map(|it| it.name())
+                    .eq(resolved.partitioner.rule().map(|it| it.name()))
+                && keys.all(|(key, seen)| seen.iter().all(|on| whole.explains(key, on.partition)))
+        };
+        let grown = whole.as_ref().map(|it| &it.inference).filter(is_time_off);
+        let writers = wrong.as_ref().map(|wrong| grown.unwrap_or(wrong));
         let counts = match (allowed_stale, &wrong) {
             (Some(_), _) => Some(totals.partitions.clone()),
-            (None, Some(wrong)) if stale.is_none() => totals.with_counts_of(wrong, &resolved),
+            (None, Some(wrong)) if stale.is_none() => {
+                grown.map(Inference::counts).or_else(|| totals.with_counts_of(wrong, &resolved))
+            }
             _ => None,
         };
         let history =
             counts.zip(whole.as_ref()).map(|(counts, it)| history_argument(&counts, &it.inference));
-        let both = whole.as_ref().zip(wrong.as_ref());
+        let both = whole.as_ref().zip(writers);
         let written_by =
             both.and_then(|(whole, wrong)| sole_writer(whole, wrong, totals.partitioner));
         let advice = match both.zip(self.sample.as_ref()) {

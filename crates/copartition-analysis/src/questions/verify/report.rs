@@ -170,7 +170,7 @@ impl Verified {
         if let Some(history) = &self.history {
             let what = match self.allows_stale_count {
                 true => "to check each record with the partition count of its time",
-                false => "if the topic had fewer partitions before, allow them",
+                false => "if the topic had fewer partitions before, allow them at any time",
             };
             report.next(
                 what,
