@@ -83,14 +83,15 @@ class Shop:
         """Sends a record per key. `more` returns further arguments for the record with a number."""
         failed = []
         settings = {"bootstrap.servers": self.servers, "enable.idempotence": True}
-        producer = Producer(settings | {"partitioner": partitioner})
+        # A new partition can refuse one batch and accept the next, which breaks their sequence.
+        producer = Producer(settings | {"partitioner": partitioner, "max.in.flight": 1})
         # Without this, the first records would wait a second for the topic's partitions.
         producer.list_topics(name, SECONDS)
         for at, key in enumerate(keys):
             record = {"key": key, "value": value} | more(at)
             producer.produce(name, on_delivery=lambda why, _: why and failed.append(why), **record)
         assert producer.flush(SECONDS) == 0
-        assert not failed
+        assert not failed, failed
 
     def read(self, name, partitions=6):
         """Returns the committed records of a topic."""

@@ -155,7 +155,7 @@ def test_a_service_is_named_by_a_field_of_the_value(new_topic):
 
 @pytest.mark.parametrize(
     ("policy", "advice"),
-    [("compact", "Waiting does not help"), ("delete", "(cleanup.policy is delete)")],
+    [("compact", "Waiting does not help"), ("delete", "You can instead wait")],
 )
 def test_the_repair_depends_on_the_cleanup_policy(broker, admin, policy, advice):
     topic = Topic(broker.bootstrap_servers, f"split-and-{policy}", 6)

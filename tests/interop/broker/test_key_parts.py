@@ -39,8 +39,8 @@ def live(topic):
 
 
 def follow(printed, command, exits=0):
-    """Runs the command that a report prints, in a shell."""
-    [line] = re.findall(rf"^ +copartition ({command}\b.*)", printed.stdout, re.MULTILINE)
+    """Runs the command that a report prints under "next", in a shell."""
+    [line] = re.findall(rf"^ {{6}}copartition ({command}\b.*)", printed.stdout, re.MULTILINE)
     shell = ["sh", "-c", f"{shlex.quote(staged.CLI)} {line}"]
     done = subprocess.run(shell, capture_output=True, text=True, check=False)
     assert done.returncode == exits, done.stdout + done.stderr

@@ -1,10 +1,10 @@
-//! Chooses the partitioner that all producers of a topic should have.
+//! Chooses the partitioner and the key form that all producers of a topic should have.
 
 use copartition::Rule;
 
 use crate::clients::{clients_of, partitioner_of};
 use crate::defaults;
-use crate::health::{FindingKind, Health};
+use crate::health::Health;
 use crate::inference::{Inference, Verdict};
 use crate::key::HashedForm;
 use crate::observed::{Activity, TimeFrame};
@@ -39,7 +39,7 @@ pub(super) fn partitioner(inference: &Inference, health: &Health) -> Option<&'st
 /// Of the rules that still write, this returns Java's if it has a quarter of their records. Otherwise it
 /// returns the one that was there first, and of equals the biggest.
 fn rule_to_keep(inference: &Inference, health: &Health) -> Option<&'static Rule> {
-    let current = current_rules(inference, health);
+    let current = current(inference.rules(), |rule| inference.activity_of(rule), health);
     let all: f64 = current.iter().map(|rule| inference.share_of(rule)).sum();
     current.into_iter().min_by_key(|rule| {
         let is_java = partitioner_of(rule) == defaults::PARTITIONER
@@ -51,26 +51,26 @@ fn rule_to_keep(inference: &Inference, health: &Health) -> Option<&'static Rule>
     })
 }
 
-/// Returns the rules that still write beside the newest writer, the biggest first.
-fn current_rules(inference: &Inference, health: &Health) -> Vec<&'static Rule> {
-    let mut writers: Vec<(Option<&'static Rule>, Option<Activity>)> = inference
-        .rules()
-        .into_iter()
-        .map(|rule| (Some(rule), inference.activity_of(rule)))
-        .collect();
-    // A producer that has just taken over may have too few records to be a part.
-    let unexplained = inference.unexplained;
-    if health.has(FindingKind::MisplacedRecords) && unexplained.probable_rule.is_some() {
-        writers.push((unexplained.probable_rule, unexplained.activity));
-    }
-    let newest =
-        writers.iter().filter_map(|(_, activity)| *activity).max_by_key(|it| it.period.last);
-    if let Some((newest, frame)) = newest.zip(inference.time_frame) {
+/// Describes the form that all keys should have: of those that are still written, the most common one.
+pub(super) fn key_form(health: &Health) -> Option<&str> {
+    let forms = health.forms.two_encodings.iter().flat_map(|it| &it.forms);
+    let current = current(forms.collect(), |form| form.activity, health);
+    Some(&current.into_iter().max_by_key(|form| form.records)?.written)
+}
+
+/// Returns those that still write beside the newest of these writers; all of them without timestamps.
+fn current<T>(
+    mut writers: Vec<T>,
+    activity: impl Fn(&T) -> Option<Activity>,
+    health: &Health,
+) -> Vec<T> {
+    let newest = writers.iter().filter_map(&activity).map(|it| it.period).max_by_key(|it| it.last);
+    if let Some((newest, frame)) = newest.zip(health.time_frame) {
         // The choice is among the writers whose records were read, up to the newest of them.
-        let frame = TimeFrame { period: newest.period, lacks_newest: false, ..frame };
-        writers.retain(|(_, activity)| {
-            activity.is_some_and(|it| it.is_ongoing(newest.period.first, frame) == Some(true))
+        let frame = TimeFrame { period: newest, lacks_newest: false, ..frame };
+        writers.retain(|it| {
+            activity(it).is_some_and(|it| it.is_ongoing(newest.first, frame) == Some(true))
         });
     }
-    writers.into_iter().filter_map(|(rule, _)| rule).collect()
+    writers
 }

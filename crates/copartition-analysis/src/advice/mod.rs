@@ -18,7 +18,7 @@ use self::steps::{Evidence, Step};
 pub(crate) use self::words::{fix_of_stale, notice_facts};
 use crate::clients::Fix;
 use crate::health::{FindingKind, Health};
-use crate::inference::{Inference, infer};
+use crate::inference::{Inference, Verdict, infer};
 use crate::observed::Observed;
 
 /// Who wrote a topic, what is wrong with it, and what to do.
@@ -73,6 +73,11 @@ impl Diagnosis {
         let why = match own {
             _ if are_apart && !health.has_fault() => {
                 "each key stays on one partition, which may be meant".into()
+            }
+            None if inference.verdict == Verdict::OtherCount && !health.has_fault() => {
+                let why = "all keys fit a smaller partition count, and none is split. If the topic is a mirror, \
+                           it needs no change";
+                return Some(why.into());
             }
             None if health.has(FindingKind::HeartbeatKeys) && !health.has_fault() => {
                 "a key on every partition may be a heartbeat".into()

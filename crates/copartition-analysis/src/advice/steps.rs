@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use copartition::{Rule, resolve};
 
-use super::Advice;
 use super::table::{Action, Remedy, row};
+use super::{Advice, keep};
 use crate::clients::Fix;
 use crate::defaults;
 use crate::health::{FindingKind, Health};
@@ -23,10 +23,9 @@ pub(super) enum Step {
     Match { fix: Fix, moved_keys: usize },
     DropOldCounts { counts: Vec<u32>, is_stale: bool },
     FindProducers { lead: Lead, like: Like },
-    OneKeyForm { fixes: BTreeSet<&'static str>, newest: String },
+    OneKeyForm { fixes: BTreeSet<&'static str>, kept: String },
     StopOtherProducers { has_dead_letters: bool },
     DeleteAgain,
-    DeleteInBothForms,
     Copy { like: Like, is_compacted: Option<bool> },
     CopyWithOneKeyForm { like: Like, is_compacted: Option<bool> },
     CopyWithOldPartitions,
@@ -99,23 +98,21 @@ impl Evidence<'_> {
             Action::KeepDeletes
                 if missed_deletes > 0 || has_undead_ids || is_compacted == Some(true) =>
             {
-                Step::KeepDeletes { saves_list: missed_deletes > 0 }
+                Step::KeepDeletes { saves_list: missed_deletes > 0 && remedy == Remedy::Placement }
             }
             Action::KeepDeletes => return Vec::new(),
             Action::AgreeOnPartitioner => return self.producer_steps(remedy, fixes),
             Action::AgreeOnKeyForm => {
-                let all = forms.two_encodings.iter().flat_map(|it| &it.forms);
-                let newest =
-                    all.max_by_key(|form| form.last_timestamp).map(|form| form.written.clone());
                 let fixes = forms.two_encodings.iter().map(|it| it.fix).collect();
-                Step::OneKeyForm { fixes, newest: newest.unwrap_or_default() }
+                Step::OneKeyForm {
+                    fixes,
+                    kept: keep::key_form(self.health).unwrap_or_default().into(),
+                }
             }
             Action::StopOtherProducers => {
                 Step::StopOtherProducers { has_dead_letters: remedy == Remedy::DeadLetters }
             }
-            Action::DeleteAgain if missed_deletes == 0 && !has_undead_ids => return Vec::new(),
-            // A key's newest record can be a delete although its id has a newer value in another form.
-            Action::DeleteAgain if remedy == Remedy::KeyForms => Step::DeleteInBothForms,
+            Action::DeleteAgain if missed_deletes == 0 => return Vec::new(),
             Action::DeleteAgain => Step::DeleteAgain,
             Action::Copy => Step::Copy { like, is_compacted },
             Action::CopyWithOneKeyForm => Step::CopyWithOneKeyForm { like, is_compacted },

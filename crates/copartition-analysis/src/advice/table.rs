@@ -36,14 +36,9 @@ impl Remedy {
     pub(super) const fn actions(self) -> &'static [Action] {
         match self {
             Self::Placement => &[KeepDeletes, AgreeOnPartitioner, DeleteAgain, Copy, Check],
-            Self::KeyForms => &[
-                KeepDeletes,
-                AgreeOnPartitioner,
-                AgreeOnKeyForm,
-                DeleteAgain,
-                CopyWithOneKeyForm,
-                Check,
-            ],
+            Self::KeyForms => {
+                &[KeepDeletes, AgreeOnPartitioner, AgreeOnKeyForm, CopyWithOneKeyForm, Check]
+            }
             Self::CopiedWindows => &[CopyWithOldPartitions, Check],
             Self::KafkasTopic => &[StopOtherProducers, ResetApplication, Check],
             Self::DeadLetters => &[StopOtherProducers, Check],
@@ -62,7 +57,7 @@ pub(super) const fn row(kind: FindingKind) -> Option<(Remedy, &'static str)> {
         ),
         Grown => (
             Remedy::Placement,
-            "many keys have their old records on another partition than their new ones. A join misses the \
+            "a key that moved has its old records on another partition than its new ones. A join misses the \
              old records, and compaction keeps the old value, also after a delete",
         ),
         WrongPartition => (

@@ -60,7 +60,7 @@ fn last_seen(fault: &TopicFinding, health: &Health) -> Option<String> {
     let cause = match fault.kind {
         FindingKind::TwoPartitioners => "a second partitioner",
         FindingKind::TwoKeyForms => "a second key form",
-        FindingKind::StalePartitionCount | FindingKind::Grown => "an old partition count",
+        FindingKind::StalePartitionCount | FindingKind::Grown => "a smaller partition count",
         FindingKind::SplitKeys => "a key on an earlier partition",
         _ => "a misplaced record",
     };
@@ -96,8 +96,8 @@ impl Step {
                 })
             }
             Self::FindProducers { lead, like } => find_instruction(lead, *like),
-            Self::OneKeyForm { fixes, newest } => text(&format!(
-                "Write each id in one form: {}. The newest record is written {newest}.",
+            Self::OneKeyForm { fixes, kept } => text(&format!(
+                "Write each id in one form: {}. Most current records have their keys {kept}.",
                 Vec::from_iter(fixes.iter().copied()).join("; ")
             )),
             Self::StopOtherProducers { has_dead_letters: true } => text(
@@ -112,10 +112,6 @@ impl Step {
                 "Send the deletes again, for each listed key whose newest record is still a delete. In your \
                  producer's call, set the partition that still has the value.",
             ),
-            Self::DeleteInBothForms => {
-                text("Send the deletes again in both forms, for each id whose newest record is a delete. In your \
-                 producer's call, set the partition that still has the value.")
-            }
             Self::Copy { like, is_compacted } => text(&format!(
                 "Copy the records to a new topic NEW with the same settings, because Kafka never moves a \
                  record. Then stop the producers, copy again, and switch all clients to NEW, as \
@@ -125,7 +121,7 @@ impl Step {
             .with_command(Command::Copy(like.map_or("PARTITIONER".into(), quoted))),
             Self::CopyWithOneKeyForm { like, is_compacted } => text(&format!(
                 "Copy the records to a new topic NEW with a program of your own that converts each key to \
-                 that form. It must use {}, and keep the order of the timestamps. \
+                 that form, also in deletes, which then reach their values. It must use {}, and keep the order of the timestamps. \
                  Then switch all clients to NEW. {}", like.unwrap_or("PARTITIONER"),
                 waiting(*is_compacted)
             )),
@@ -160,7 +156,9 @@ fn match_instruction(fix: &Fix, moved_keys: usize) -> Instruction {
         keys => format!(" That also moves {} that only they wrote.", key_count(keys)),
     };
     let text = format!(
-        "Make the {whose} producers match {like}, also jobs that are not running now.{moved}"
+        "Make the {whose} producers match {like}, also jobs that are not running now, and other clients that \
+         hash with {} (identify --all lists them).{moved}",
+        fix.rule.name()
     );
     with_settings(text, fix)
 }

@@ -48,6 +48,8 @@ pub struct KeysOfForm {
     /// One of the keys, for the same id in both forms; null in an answer that lists no keys.
     pub example: Option<ShownKey>,
     #[serde(skip)]
+    pub(crate) records: u64,
+    #[serde(skip)]
     pub(crate) activity: Option<Activity>,
 }
 
@@ -57,6 +59,7 @@ impl TwoEncodings {
             encoding: group.name(key),
             schema_id: group.form.frame.and_then(Frame::number),
             written,
+            records: group.records,
             activity: group.log.activity(),
             first_timestamp: group.times.map(|[first, _]| first),
             last_timestamp: group.times.map(|[_, last]| last),

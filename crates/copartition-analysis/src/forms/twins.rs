@@ -23,6 +23,8 @@ pub(crate) struct Group {
     /// How its keys depart from the plain spelling in the other group.
     spelling: Option<&'static Spelling>,
     pub(super) keys: usize,
+    /// The records that `log`, `times` and `offsets` are those of.
+    pub(super) records: u64,
     pub(super) log: ActivityLog,
     /// The times of its first and last record.
     pub(super) times: Option<[i64; 2]>,
@@ -402,6 +404,7 @@ impl Group {
             form,
             spelling: None,
             keys,
+            records: 0,
             log: ActivityLog::default(),
             times: None,
             offsets: [].into(),
@@ -421,6 +424,7 @@ impl Group {
         let widened =
             |[from, to]: [i64; 2], [first, last]: [i64; 2]| [from.min(first), to.max(last)];
         let (first, last) = (seen.first(), seen.last());
+        self.records = self.records.saturating_add(seen.records);
         self.log.add(seen);
         if let Some(times) = first.timestamp.zip(last.timestamp).map(<[i64; 2]>::from) {
             self.times = Some(widened(self.times.unwrap_or(times), times));

@@ -40,12 +40,14 @@ fn is_heartbeat(seen: &[Seen], observed: &Observed) -> bool {
     are_even(&records, observed.count().get(), observed)
 }
 
-/// Whether this many partitions have about the same number of records.
+/// Whether this many partitions have about the same number of records. It takes three, because two
+/// partitioners can put a key on two.
 fn are_even(records: &[u64], partitions: u32, observed: &Observed) -> bool {
-    let Some((least, most)) = records.iter().min().zip(records.iter().max()) else { return false };
-    // Two partitioners can put a key on two partitions, so a topic needs more than these.
-    partitions > 2
-        && records.len() == partitions as usize
+    // The fullest partition is left out, because a copy of the topic puts all old heartbeats there.
+    let mut sorted = records.to_vec();
+    sorted.sort_unstable();
+    let [least, .., most, _] = sorted.as_slice() else { return false };
+    records.len() == partitions as usize
         && least.saturating_mul(partitions.into()) >= LEAST_RECORDS
         // The stretches of a sample cover different times on each partition.
         && (most - least <= least / 2 || observed.origin().is_partial)

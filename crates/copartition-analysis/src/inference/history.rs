@@ -59,13 +59,23 @@ impl Inference {
             0 => 0,
             pairs => (2 * pairs).div_ceil(self.count.get() as usize) + 1,
         };
+        let unexplained_records = Unexplained::from_pairs(&unexplained, observed);
+        // These records have an explicit partition, and so say nothing about the part that they fit.
+        let is_placed_by_hand = |pair: &Pair<'_>| {
+            let is_heartbeat = unexplained_records.are_heartbeats
+                && unexplained.binary_search_by_key(&pair.key, |it| it.key).is_ok();
+            is_heartbeat || is_repeated_delete(pair, observed)
+        };
+        let by_chance = if unexplained_records.are_heartbeats { 0 } else { by_chance };
         let activities = self.parts.iter().enumerate().map(|(place, part)| {
             let pairs = if place == 0 { main } else { rest };
-            let own = pairs.iter().filter(|it| part.puts(it.key, it.partition) && fits(it) == 1);
+            let own = pairs.iter().filter(|it| {
+                part.puts(it.key, it.partition) && fits(it) == 1 && !is_placed_by_hand(it)
+            });
             activity_without_coincidences(own.collect(), by_chance)
         });
         let activities: Vec<_> = activities.collect();
-        self.unexplained = Unexplained::from_pairs(&unexplained, observed);
+        self.unexplained = unexplained_records;
         let all = activities.iter().chain([&self.unexplained.activity]).flatten();
         let Some(all) = Period::around(all.map(|activity| activity.period)) else { return };
         for (part, activity) in self.parts.iter_mut().zip(activities) {
@@ -257,4 +267,13 @@ fn activity_without_coincidences(mut pairs: Vec<&Pair<'_>>, by_chance: usize) ->
         thinned.until_in(all.period).is_some() && silence / 2 > certain.longest_pause
     };
     activity(&pairs).filter(has_stopped).or(Some(all))
+}
+
+/// Whether a pair ends with a delete that had missed its value on another partition, and was sent again.
+fn is_repeated_delete(pair: &Pair<'_>, observed: &Observed) -> bool {
+    let deleted_at = |on: &Seen| on.last().timestamp.filter(|_| on.last().tombstone == Some(true));
+    pair.seen.iter().filter_map(|on| deleted_at(on)).any(|again| {
+        let others = observed.seen(pair.key).iter().filter(|on| on.partition != pair.partition);
+        others.filter_map(deleted_at).any(|first| first < again)
+    })
 }

@@ -101,15 +101,18 @@ impl Activity {
     pub(crate) fn is_ongoing(self, other_start: i64, topic: TimeFrame) -> Option<bool> {
         let Period { first, last, records } = self.period;
         let silence = topic.period.last.saturating_sub(last);
-        // A producer that fell silent when the other one began may have been replaced by it.
-        let overlap = last.saturating_sub(other_start).max(self.period.longest_random_gap());
+        // It may have been replaced, if the other one has written without it for longer than beside it.
+        let beside = last.saturating_sub(other_start).max(self.period.longest_random_gap());
+        let without = topic.period.last.saturating_sub(last.max(other_start));
         // A sample can miss all later runs of a job, so its silence there is no observation.
         let observed_until = if topic.is_partial { last } else { topic.period.last };
         let is_pause_known =
             records >= LEAST_RECORDS && observed_until.saturating_sub(first) >= LEAST_OBSERVATION;
         if topic.lacks_newest {
             None
-        } else if silence <= self.longest_pause.min(overlap).max(LEAST_SILENCE) {
+        } else if silence <= self.longest_pause.max(LEAST_SILENCE)
+            && without <= beside.max(LEAST_SILENCE)
+        {
             Some(true)
         } else {
             (is_pause_known && silence > self.longest_pause.saturating_mul(FAR_LONGER))

@@ -224,6 +224,24 @@ impl Text {
             });
             cells.collect::<Vec<_>>().join("  ")
         };
+        // Two names that would be shortened to the same text get lines of their own.
+        let short_name = |cells: &[String]| {
+            let is_name = matches!(table.columns.first(), Some(TableColumn::Name(_)));
+            let (name, width) = cells.first().zip(widths.first()).filter(|_| is_name)?;
+            (columns(name) > *width).then(|| without_middle(name, *width))
+        };
+        let short_names: Vec<String> = table
+            .rows
+            .iter()
+            .filter_map(|row| match row {
+                Row::Cells(cells) => short_name(cells),
+                _ => None,
+            })
+            .collect();
+        let is_ambiguous = |cells: &[String]| {
+            short_name(cells)
+                .is_some_and(|own| short_names.iter().filter(|it| **it == own).count() > 1)
+        };
         let head = aligned(&mut table.columns.iter().map(|column| column.name().to_owned()));
         self.bold(head.trim_end());
         for row in &table.rows {
@@ -232,6 +250,11 @@ impl Text {
                 Row::Of(key) => self.cut("key ", key),
                 // Always in one line: a wrapped command could not be pasted.
                 Row::Command(command) => self.line(&format!("  {command}")),
+                Row::Cells(cells) if is_ambiguous(cells) => {
+                    cells.iter().take(1).for_each(|name| self.line(name));
+                    let others = cells.iter().skip(1).cloned();
+                    self.cut("", &aligned(&mut std::iter::once(String::new()).chain(others)));
+                }
                 Row::Cells(cells) => {
                     let line = aligned(&mut cells.iter().map(|cell| visible(cell).into_owned()));
                     let is_whole = cells.len() == table.columns.len();

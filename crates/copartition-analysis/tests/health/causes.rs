@@ -1,12 +1,16 @@
 //! Checks that a report names a cause, or its end, only if the records show it.
 
+use std::collections::BTreeMap;
+
 use fastrand::Rng;
 
 use crate::details::{JAVA, LIBRDKAFKA, assert_says, identify};
 use crate::history::Placing::{Always, Random, Rule};
-use crate::history::{DAY, Growth, History, Producer, START, TODAY, partition_by, start_of};
-use crate::key_form::KeyForm::{Digits, Empty, Null};
-use crate::topic::Topic;
+use crate::history::{
+    DAY, Growth, History, Producer, START, TODAY, Traffic, partition_by, start_of,
+};
+use crate::key_form::KeyForm::{Digits, Empty, Json, Null};
+use crate::topic::{Record, Topic, put_in_order};
 use crate::user::steps;
 use crate::{Outcome, commands};
 
@@ -138,5 +142,86 @@ fn each_rare_client_that_fits_is_named() -> Outcome {
         identify(&History::of([Producer::new(Rule("kafka-node-string"))]))?.text("/sentence")?;
     assert_says(&sentence, "debezium:partition_routing");
     assert_says(&sentence, "kafka-node:keyed");
+    Ok(())
+}
+
+#[test]
+fn deletes_that_were_sent_again_do_not_change_who_writes() -> Outcome {
+    let handover = History::of([JAVA.days(0..24), LIBRDKAFKA.days(24..TODAY)]);
+    let grown = History { growth: Some(Growth { from: 6, day: 24 }), ..History::of([JAVA]) };
+    for history in [handover, grown] {
+        let mut topic = History { has_deletes: true, ..history }.topic()?;
+        let before = commands::identify(&topic)?;
+        assert_says(&before.printed, "Send the deletes again");
+        let newest: BTreeMap<_, _> =
+            topic.records.iter().map(|it| (it.entity, it.clone())).collect();
+        let is_missed = |it: &&Record| {
+            newest
+                .get(&it.entity)
+                .is_some_and(|last| last.is_tombstone && last.partition != it.partition)
+        };
+        let again = |it: &Record| Record {
+            time: start_of(TODAY),
+            offset: 1000,
+            is_tombstone: true,
+            ..it.clone()
+        };
+        let deletes: Vec<_> = topic.records.iter().filter(is_missed).map(again).collect();
+        topic.records.extend(deletes);
+        let after = commands::identify(&topic)?;
+        for member in ["/partitioner", "/findings/0/kind"] {
+            assert_eq!(after.text(member)?, before.text(member)?);
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn a_heartbeat_neither_dates_a_fault_nor_fails_the_check_of_its_copy() -> Outcome {
+    let add_heartbeats = |topic: &mut Topic, days: std::ops::Range<u32>| -> Outcome {
+        let first = topic.records.first().ok_or("no record")?.clone();
+        for (day, partition) in days.flat_map(|day| (0..12).map(move |on| (day, on))) {
+            let (key, time) = (Some(b"heartbeat".into()), start_of(day));
+            topic.records.push(Record { key, time, partition, ..first.clone() });
+        }
+        put_in_order(&mut topic.records);
+        Ok(())
+    };
+    let mut topic =
+        History { records: 3000, ..History::of([JAVA, LIBRDKAFKA.days(10..15)]) }.topic()?;
+    add_heartbeats(&mut topic, 0..TODAY)?;
+    let identified = commands::identify(&topic)?;
+    for (member, day) in [("/findings/0/since", 10), ("/findings/0/last_seen", 14)] {
+        assert_eq!((identified.text(member)?.parse::<i64>()? - START) / DAY, day);
+    }
+    for record in &mut topic.records {
+        record.partition = partition_by("murmur2", record.key.as_deref().unwrap_or_default(), 12)?;
+    }
+    add_heartbeats(&mut topic, TODAY..TODAY + 2)?;
+    let (_, check) = steps(&identified.printed).pop().ok_or("no steps")?;
+    assert_eq!(commands::run(check, &topic)?.status, 0);
+    Ok(())
+}
+
+#[test]
+fn the_first_run_of_a_job_at_night_takes_nothing_over() -> Outcome {
+    for (job, words) in
+        [(LIBRDKAFKA, "librdkafka producers match java"), (JAVA.form(Json), "their keys as text")]
+    {
+        let job = Producer { runs_every: Some(1), ..job.days(29..TODAY) };
+        let both = History::of([JAVA.days(0..29), job]);
+        let history = History { traffic: Traffic::OfficeHours, records: 6000, ..both };
+        assert_says(&identify(&history)?.printed, words);
+    }
+    Ok(())
+}
+
+#[test]
+fn watch_by_the_own_partitioner_has_no_steps_for_a_mirror_or_a_reserved_partition() -> Outcome {
+    let tenant = Producer::new(Always(11)).family("tenant").share(10);
+    for producers in [vec![JAVA.stale(6)], vec![JAVA.stale(11), tenant]] {
+        let text = commands::watch_text(&History::of(producers).topic()?)?;
+        assert!(text.contains("note") && steps(&text).is_empty(), "{text}");
+    }
     Ok(())
 }

@@ -161,19 +161,19 @@ impl<'a> Trial<'a> {
         let is_going_on = harm::is_going_on(self.history)?;
         let ongoing = self.scan.text("/topics/0/findings/0/ongoing").unwrap_or_default();
         self.rate(
-            5.0,
+            8.0,
             "time: a fault that goes on is called so",
             is_fault && is_going_on,
             ongoing == "true",
         );
         self.rate(
-            5.0,
+            8.0,
             "time: a fault that ended does not go on",
             is_fault && !is_going_on,
             ongoing != "true",
         );
         self.rate(
-            0.5,
+            3.0,
             "time: a fault that goes on has not ended",
             is_fault && is_going_on,
             ongoing != "false",
@@ -286,7 +286,7 @@ impl<'a> Trial<'a> {
             scan.printed.contains('~'),
         );
         self.rate(
-            2.0,
+            3.0,
             "sample: a history without harm gets no fault",
             self.harmed_entities == 0,
             !is_fault,

@@ -150,7 +150,7 @@ impl Trial<'_> {
             (Vec::from_iter(current).as_slice(), changed.as_slice())
         {
             let stays = !changed.iter().any(|rule| rule == only);
-            self.rate(5.0, "advice: no fix moves the only current writer", true, stays);
+            self.rate(7.0, "advice: no fix moves the only current writer", true, stays);
             // The records show who writes now only if the others are silent for longer than they paused.
             let is_steady =
                 self.history.producers.iter().enumerate().all(|(at, it)| {

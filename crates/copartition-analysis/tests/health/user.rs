@@ -87,7 +87,7 @@ impl User {
             self.history.producers.iter_mut().for_each(|producer| producer.form = form);
             self.form = Some(form);
         } else if text.starts_with("Send the deletes again") {
-            self.delete_again(text.contains("both forms"));
+            self.delete_again();
         } else if let Some(name) =
             command.strip_prefix("python -m copartition.copy kafka:9092 orders NEW -P ")
         {
@@ -138,18 +138,16 @@ impl User {
             .collect()
     }
 
-    fn delete_again(&mut self, in_all_forms: bool) {
-        let records = &mut self.topic.records;
-        let is_deleted: BTreeMap<_, _> =
-            records.iter().map(|it| (it.entity, it.is_tombstone)).collect();
-        let time = records.last().map_or(0, |newest| newest.time + 1);
-        let missed = records.iter().filter(|it| match in_all_forms {
-            true => is_deleted.get(&it.entity) == Some(&true),
-            false => self.deleted.contains(&it.key),
-        });
-        let deletes: Vec<_> =
-            missed.map(|value| Record { time, is_tombstone: true, ..value.clone() }).collect();
-        records.extend(deletes);
+    fn delete_again(&mut self) {
+        let mut values = self.topic.records.clone();
+        let time = values.last().map_or(0, |newest| newest.time + 1);
+        compact(&mut values);
+        values.retain(|it| !it.is_tombstone && self.deleted.contains(&it.key));
+        self.topic.records.extend(values.into_iter().map(|value| Record {
+            time,
+            is_tombstone: true,
+            ..value
+        }));
     }
 
     /// A copy takes days to arrange. By then, compaction has removed the tombstones that nobody kept.

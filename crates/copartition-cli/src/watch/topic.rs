@@ -41,7 +41,7 @@ impl Topic {
             if !live.has_earlier_records()
                 && let Some(own) = self.watch.find_own()
             {
-                note(&format!("{name}: expecting {own}, which placed most of its records"));
+                note(&format!("{name}: expecting {own}, which identify finds in its records"));
             }
             findings.extend(self.watch.judge(count, now));
         }

@@ -240,7 +240,8 @@ impl Inference {
             // The records from before a growth are in the same part, and are not that producer's.
             let share = format!(" ({})", percent(stale.share));
             let share = if self.came_before_others(stale) { "" } else { &share };
-            text += &format!("; a producer{share} kept using {old} partitions instead of {n}");
+            let used = if stale.since.is_some() { "began to use" } else { "kept using" };
+            text += &format!("; a producer{share} {used} {old} partitions instead of {n}");
         } else if let [count] = self.counts().as_slice() {
             if *count != self.count.get() {
                 text += &format!(

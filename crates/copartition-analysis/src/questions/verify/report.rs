@@ -155,7 +155,7 @@ impl Verified {
         };
         facts.push(("found".into(), found));
         if self.health.has(FindingKind::StalePartitionCount) {
-            let why = "a producer kept an old partition count, long after others used the new one";
+            let why = "a producer uses a smaller partition count than the others";
             facts.push(("why".into(), why.into()));
         }
         if let Some(first) = self.mismatches.first() {

@@ -32,8 +32,11 @@ impl Watch {
         let Diagnosis { inference, health, advice: own } = &whole;
         let rule = writer.and_then(Part::rule);
         // A sample can miss a producer that writes little.
-        let is_seen = match rule {
-            Some(rule) => inference.parts.len() > 1 && inference.parts_of(rule).next().is_some(),
+        let is_seen = match writer {
+            Some(writer) => {
+                inference.parts.iter().any(|it| it.is_like(writer) && it.count == writer.count)
+                    && (inference.parts.len() > 1 || writer.count != inference.count)
+            }
             None => !inference.parts.is_empty() && inference.unexplained_share > 0.0,
         };
         let expected_rule = expected.rule().map(Rule::name);
@@ -52,9 +55,9 @@ impl Watch {
                 );
                 (own.clone(), Some(note))
             }
-            Some(_) if is_by_own && own.fixes.is_empty() => {
+            Some(why) if is_by_own && own.fixes.is_empty() => {
                 let notes = notice_facts(inference, health).into_iter().map(|(_, text)| text);
-                (own.clone(), notes.reduce(|one, other| format!("{one}; {other}")))
+                (own.clone(), notes.reduce(|one, other| format!("{one}; {other}")).or(Some(why)))
             }
             why => (
                 whole.advice_to_match(expected, wrong, observed),

@@ -291,6 +291,17 @@ impl Watch {
                 self.waiting = waiting;
             } else {
                 if !std::mem::replace(&mut self.is_unknown_told, true) {
+                    // A writer that was recognized meanwhile has emptied the collection.
+                    if self.unexplained.records() == 0 {
+                        for wrong in &waiting {
+                            self.unexplained.add_key(
+                                wrong.key.as_deref(),
+                                wrong.partition,
+                                1,
+                                wrong.log,
+                            );
+                        }
+                    }
                     let found = infer(&self.unexplained);
                     let first = self.mismatch(first);
                     let guidance = self.guidance(None, &found);

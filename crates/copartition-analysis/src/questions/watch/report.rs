@@ -231,7 +231,7 @@ pub fn watched(topics: &[WatchedTopic<'_>]) -> Report {
     let numbers =
         ["partitions", "records", "per second", "wrong", "split keys", "no key", "not read yet"];
     let columns =
-        std::iter::once(TableColumn::text("topic")).chain(numbers.map(TableColumn::number));
+        std::iter::once(TableColumn::Name("topic".into())).chain(numbers.map(TableColumn::number));
     report.table(columns, rows);
     report.left_out(topics.len(), MOST_TOPICS, "topics");
     let reasons = topics.iter().filter_map(|it| {
