@@ -62,12 +62,15 @@ impl Fit {
 
         // There are few defaults of clients, so that few keys prove one.
         let usual = with(&likely);
-        let best = trial.best(&usual);
-        let of_one = best.and_then(|best| trial.of_one(best, chance::predictions(&usual, &pairs)));
+        // A small count explains more keys by chance, so each count has its own best default.
+        let best: Vec<_> = likely.iter().filter_map(|it| trial.best(&with(&[*it]))).collect();
+        let tried = chance::predictions(&usual, &pairs);
+        let of_one = best.iter().filter_map(|best| trial.of_one(*best, tried));
+        let of_one = of_one.min_by_key(|fit| Reverse(fit.explained));
         if of_one.as_ref().is_some_and(Self::is_whole) {
             return of_one;
         }
-        let of_two = best.and_then(|(first, _)| trial.of_two(&first, &usual));
+        let of_two = best.iter().find_map(|(first, _)| trial.of_two(first, &usual));
 
         let seen: Vec<_> = pairs.iter().map(|pair| (pair.key, pair.partition)).collect();
         let (rare, resized) = (ranked(&seen, &likely, &HashedForm::ALL), with(&others));
