@@ -4,7 +4,8 @@ use std::ffi::OsString;
 use std::path::Path;
 
 use clap::Args;
-use copartition_analysis::{CheckConfigOptions, ErrorKind, FileSetting, defaults};
+use copartition_analysis::report::quoted;
+use copartition_analysis::{Answer, CheckConfigOptions, ErrorKind, FileSetting, defaults};
 use copartition_input::read_settings;
 
 use crate::args::Plain;
@@ -69,15 +70,42 @@ fn no_setting(number: usize, word: &str) -> Failure {
 fn file(args: &CheckConfig) -> Outcome<Vec<FileSetting>> {
     let Some(file) = &args.properties else { return Ok(Vec::new()) };
     let settings = read_settings(file).map_err(|why| match why.kind() {
-        ErrorKind::NotProperties => {
-            why.with_hint("; if this is a program, copy its settings as NAME=VALUE")
-        }
+        ErrorKind::NotProperties => why.with_hint(&as_arguments(&args.client)),
         _ => why,
     })?;
     if settings.is_empty() {
         note(&format!("{}: the file has no settings", file.to_string_lossy()));
     }
     Ok(settings)
+}
+
+/// The way out for a file in a format that is not read.
+fn as_arguments(client: &str) -> String {
+    let example = example(client).map(|it| format!(", such as `copartition check-config {it}`"));
+    format!(
+        "; -F reads properties, JSON, YAML, TOML, INI and .env, but no programs and no other formats, \
+         such as Logstash's. Give the producer's settings as NAME=VALUE instead{}, or none if it has no \
+         setting for partitions",
+        example.unwrap_or_default()
+    )
+}
+
+/// Returns a client with one of its settings, in a spelling that is known to choose that partitioner.
+fn example(client: &str) -> Option<String> {
+    let mut rows =
+        copartition::client_rows(client).ok()?.filter(|row| row.is_current() && !row.default);
+    rows.find_map(|row| {
+        let works = |setting: &String| {
+            let options = CheckConfigOptions { settings: vec![setting.clone()], like: None };
+            let checked = options.answer_with_file(row.name, &[]);
+            checked.is_ok_and(|it| {
+                it.partitioner == Some(row.partitioner) && it.status().exit_code() == 0
+            })
+        };
+        let setting =
+            [format!("partitioner={}", row.setting), row.written.into()].into_iter().find(works)?;
+        Some(format!("{} {}", row.name, quoted(&setting)))
+    })
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -50,7 +50,9 @@ fn each_service_of_compose_has_its_own_settings() {
                   services:\n  a: {environment: *all}\n  consumer: {environment: {<<: *all}}\n";
     assert_all(&[
         (DOTNET, "a.yml", &with("environment: {KAFKA_BROKERS: k}"), differ),
-        (DOTNET, "a.yml", &with("image: billing"), differ),
+        (DOTNET, "a.yml", &with("{image: billing, depends_on: [kafka]}"), differ),
+        (DOTNET, "a.yml", &with("image: shop").replace("a:\n", "a:\n    image: shop\n"), differ),
+        (DOTNET, "a.yml", &with("{image: web, environment: {PORT: 80}}"), "0 murmur2_random"),
         (
             DOTNET,
             "a.yml",
@@ -79,6 +81,19 @@ fn each_service_of_compose_has_its_own_settings() {
     let one =
         checked(DOTNET, "a.yml", &both, &["services.a.environment.Kafka__Partitioner=Random"]);
     assert_eq!(summary(&one), "3 service a=random; service b=consistent_random");
+}
+
+#[test]
+fn the_source_of_debezium_server_is_no_producer() {
+    let properties = "debezium.sink.kafka.producer.partitioner.class=RR\n\
+                      debezium.source.connector.class=a.PostgresConnector\n\
+                      debezium.source.bootstrap.servers=k\n";
+    let variables = "DEBEZIUM_SINK_KAFKA_PRODUCER_PARTITIONER_CLASS=RR\n\
+                     DEBEZIUM_SOURCE_CONNECTOR_CLASS=a.PostgresConnector\n";
+    assert_all(&[
+        ("debezium", "a.properties", properties, "0 round_robin"),
+        ("debezium", "a.env", variables, "0 round_robin"),
+    ]);
 }
 
 #[test]

@@ -78,7 +78,7 @@ pub struct CheckedConfig {
     pub cannot_tell: bool,
     /// Each producer, if the settings describe more than one.
     pub scopes: Vec<ProducerScope>,
-    /// The services and containers that are not counted as producers: known servers, and consumers.
+    /// The services and containers that are not counted as producers: servers, consumers, unrelated ones.
     pub other_services: Vec<String>,
 }
 

@@ -104,17 +104,21 @@ impl Signs {
             .then(|| alone.levels_before_partitioner())
             .flatten()
             .map(|own| (mark, entry.outer.len() + own));
-        let marks =
-            chooses.into_iter().chain(marks(&levels, setting)).filter_map(|(mark, depth)| {
-                let block = levels.get(..depth)?;
-                // A binding with the settings of a consumer is an input.
-                let mark = match role {
-                    Role::Producer => mark,
-                    Role::Reader if mark == Mark::Client => Mark::Consumer,
-                    _ => return None,
-                };
-                Some((mark, path(block), name(block)))
-            });
+        // Debezium Server's connector has no producer of its own: its sink writes the records.
+        let is_source = outer
+            .windows(2)
+            .any(|it| matches!(it, [one, next] if one.is(&["debezium"]) && next.is(&["source"])));
+        let by_name = if is_source { Vec::new() } else { marks(&levels, setting) };
+        let marks = chooses.into_iter().chain(by_name).filter_map(|(mark, depth)| {
+            let block = levels.get(..depth)?;
+            // A binding with the settings of a consumer is an input.
+            let mark = match role {
+                Role::Producer => mark,
+                Role::Reader if mark == Mark::Client => Mark::Consumer,
+                _ => return None,
+            };
+            Some((mark, path(block), name(block)))
+        });
         let mut marks: Vec<_> = marks.collect();
         let depth = marks.iter().find(|(mark, ..)| *mark != Mark::Hint).map_or(0, |it| it.1.len());
         let says = |word| usize::from(outer.iter().any(|level| level.has(&[word])));

@@ -29,7 +29,7 @@ pub(super) struct Scopes<'a> {
     pub(super) settings: Vec<(Setting<'a>, Role)>,
     /// At least one producer.
     pub(super) producers: Vec<Producer>,
-    /// The services that are known servers, or only consume.
+    /// The services that are known servers, only consume, or have no sign of Kafka.
     pub(super) other_services: Vec<String>,
 }
 
@@ -105,7 +105,7 @@ impl<'a> Grouping<'a> {
 
     fn has_producer(&self, program: &Program) -> bool {
         let signs = || program.settings.iter().filter_map(|at| self.signs.get(*at));
-        // A service may have all its settings in its image, so only a known consumer is left out.
+        // A client may have its other settings in its image, so only a known consumer is left out.
         let may_produce = program.may_be_client && signs().all(|signs| signs.role != Role::Reader);
         may_produce || signs().any(Signs::shows_producer)
     }

@@ -12,7 +12,7 @@ pub(super) struct Program {
     pub(super) settings: Vec<usize>,
     /// Whether it is a service or a container, and not only data.
     pub(super) is_service: bool,
-    /// Whether it is a service that is not known to be a broker, a database or the like.
+    /// Whether it is a service with a sign of Kafka, and is not known to be a broker or the like.
     pub(super) may_be_client: bool,
 }
 
@@ -30,6 +30,9 @@ pub(super) struct Part {
 const COMPOSE_KEYS: [&str; 6] =
     ["build", "command", "entrypoint", "env_file", "environment", "image"];
 const VARIABLES: [&str; 5] = ["binaryData", "data", "env", "environment", "stringData"];
+/// Parts of the names and values with which a service refers to Kafka.
+const OF_KAFKA: [&str; 7] =
+    ["9092", "bootstrap", "broker", "kafka", "producer", "redpanda", "topic"];
 /// How the names of images end that run a server or a tool, and no producer of the user's records.
 const SERVERS: &[&str] = &[
     "akhq",
@@ -89,7 +92,25 @@ pub(super) fn of(file: &[FileSetting]) -> (Vec<Program>, Vec<Part>) {
         }
     }
     programs.retain(|(root, _)| !used.contains(root));
+    let may_use_kafka = |program: &Program| {
+        let mut own = program.settings.iter().filter_map(|at| file.get(*at).zip(parts.get(*at)));
+        own.any(|(setting, part)| part.is_other_file || refers_to_kafka(setting))
+    };
+    // Services with the same image run the same code.
+    let image =
+        |root| ["image", "build"].iter().find_map(|name| FileSetting::find(file, root, &[name]));
+    let clients = programs.iter().filter(|(_, it)| it.may_be_client && may_use_kafka(it));
+    let images: Vec<_> = clients.filter_map(|(root, _)| image(root)).collect();
+    for (root, program) in programs.iter_mut().filter(|(_, it)| it.may_be_client) {
+        program.may_be_client =
+            may_use_kafka(program) || image(root).is_some_and(|it| images.contains(&it));
+    }
     (programs.into_iter().map(|(_, program)| program).collect(), parts)
+}
+
+fn refers_to_kafka(setting: &FileSetting) -> bool {
+    let texts = setting.place.iter().filter_map(Step::name).chain(setting.text());
+    texts.map(str::to_ascii_lowercase).any(|text| OF_KAFKA.iter().any(|part| text.contains(part)))
 }
 
 /// Returns a value that names a resource or a profile, unless it has more than such a name has.
