@@ -67,10 +67,10 @@ impl Parquet {
             if column.max_rep_level() > 0 {
                 return Err(format!("column {field} must have one value per row, got a list"));
             }
-            if let Some(codec) = unsupported_codec(&reader, at) {
+            if uses_lzo(&reader, at) {
                 return Err(format!(
-                    "column {field} must be uncompressed or use Snappy, gzip, LZ4 or zstd, got \
-                     {codec}; write the file again with one of these"
+                    "column {field} must be uncompressed or use Snappy, gzip, LZ4, Brotli or zstd, got \
+                     LZO; write the file again with one of these"
                 ));
             }
             let is_key = slot == KEY || slot >= SLOTS;
@@ -203,14 +203,10 @@ impl Source for Parquet {
     }
 }
 
-/// Names the compression of a column, if the Parquet crate is built without it.
-fn unsupported_codec(reader: &SerializedFileReader<File>, column: usize) -> Option<&'static str> {
-    let mut groups = reader.metadata().row_groups().iter();
-    groups.find_map(|group| match group.columns().get(column)?.compression() {
-        Compression::BROTLI(_) => Some("Brotli"),
-        Compression::LZO => Some("LZO"),
-        _ => None,
-    })
+/// Whether a column has the only compression that the Parquet crate cannot read.
+fn uses_lzo(reader: &SerializedFileReader<File>, column: usize) -> bool {
+    let groups = reader.metadata().row_groups().iter();
+    groups.filter_map(|it| it.columns().get(column)).any(|it| it.compression() == Compression::LZO)
 }
 
 /// Turns a panic of the Parquet crate into an error: it panics for some damaged files (60.1.0). The
