@@ -76,8 +76,11 @@ pub fn detected(data: &[u8]) {
         ("in", Purpose::Partitions, Some(By::Header("h".into()))),
         ("in", Purpose::Load, None),
         ("in.csv", Purpose::Partitions, None),
+        ("in", Purpose::Partitions, None),
+        ("in", Purpose::EachKey, None),
     ] {
-        let fields = Fields { purpose, by, ..Fields::default() };
+        let partitions = PartitionCount::new(12).filter(|_| name == "in");
+        let fields = Fields { purpose, by, partitions, ..Fields::default() };
         read(detect(None, name, input(data), &fields).ok().map(|found| found.source));
     }
 }

@@ -12,7 +12,7 @@ mod topic;
 
 pub use config::{Properties, Property, read_settings, settings_of};
 pub use formats::{
-    DateOrder, Detected, Fields, InputFormat, KeyField, Purpose, detect, open, open_parquet,
+    DateOrder, Detected, Fields, InputFormat, KeyField, Pipe, Purpose, detect, open, open_parquet,
 };
 pub use schemas::{KeySchemas, Wanted, split_login};
 pub use topic::{

@@ -371,7 +371,7 @@ fn large_inputs_keep_their_order_their_lines_and_their_counts() {
 #[test]
 fn a_record_with_the_word_key_is_no_header() {
     let why = read("in.csv", "name,kind\nfront,key\nback,lock\n", &options()).unwrap_err();
-    assert!(why.ends_with("got the fields name, kind"), "{why}");
+    assert!(why.contains("the partition of each record") && why.contains("name,kind"), "{why}");
     let records = [&orders()[..10], &[("key".into(), 2)]].concat();
     assert_eq!(
         read("in.csv", written("$K,$P\n", &records), &options()).unwrap().records,

@@ -109,7 +109,7 @@ fn spaces_and_blank_lines_at_the_end_are_kept_with_a_warning()
     assert_eq!(
         source.describe().warnings,
         [
-            "in: keys with a space at their end, which is a part of the key: 1",
+            "in: keys with a space at their start or end, which is a part of the key: 1",
             "in: blank lines at the end, read as empty keys: 2"
         ]
     );

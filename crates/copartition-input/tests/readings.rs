@@ -116,7 +116,7 @@ const GUESSED: [(&str, &str); 14] = [
     ("Topic t [$P] at offset $O: key $K: v", "--line-format 'Topic %t [%p]%h offset %o: key %k: %s'"),
     ("  $P  $O   $K  a value", "--key-field"),
     ("Record(partition=$P, key=b'$K', value=b'v', headers=[])", "key=b'%k'"),
-    (r#"{"topic":"t","partition":$P,"offset":$O,"key":"$H$H","value":""}"#, "--key-format base64, or --key-format utf8"),
+    (r#"{"topic":"t","partition":$P,"offset":$O,"key":"AAAA$H$H","value":""}"#, "--key-format base64, or --key-format utf8"),
 ];
 
 #[test]
@@ -245,10 +245,6 @@ fn only_options_that_can_read_the_input_are_offered() {
     let text = written("", pattern, &orders());
     let why = cannot_tell(&text);
     assert!(why.contains("must be one line") && !why.contains("--line-format"), "{why}");
-
-    let times: String = (10..50).map(|at| format!("2024-01-01 10:00:{at}\n")).collect();
-    let why = read_from(Cursor::new(times), &read_for(Purpose::Load)).unwrap_err();
-    assert!(why.to_string().contains("--input lines"), "{why}");
 }
 
 #[test]
@@ -256,7 +252,7 @@ fn a_label_with_its_key_is_no_name_of_a_column() {
     let text = Cursor::new("Key (6 bytes): user-1\nKey (6 bytes): user-2\n");
     let found = detect(None, "in.csv", Box::new(text), &read_for(Purpose::Partitions));
     let said = found.map_or_else(|why| why.redacted().into(), |it| it.note.unwrap_or_default());
-    assert!(said.contains("--key-field") && !said.contains("user-1"), "{said}");
+    assert!(said.contains("print.partition") && !said.contains("user-1"), "{said}");
 }
 
 #[test]
@@ -385,5 +381,137 @@ fn what_is_no_list_of_keys_is_named() {
             let why = read_from(Cursor::new(input.to_vec()), &read_for(purpose)).unwrap_err();
             assert!(why.to_string().contains(what), "{why}");
         }
+    }
+}
+
+/// The output of sqlite3 and of pandas. The last table has one row that `printf` has pushed out of line.
+#[rustfmt::skip]
+const ALIGNED: [&str; 5] = [
+    "partition  timestamp            key     \n---------  -------------------  --------\n1          2026-01-01 10:00:00  Ana Berg\n10         2026-01-01 10:00:00          \n3          2026-01-01 10:00:00  x       \n",
+    "   partition           timestamp       key value\n0          1 2026-01-01 10:00:00  Ana Berg   a b\n1         10 2026-01-01 10:00:00       NaN     c\n2          3 2026-01-01 10:00:00         x     d\n",
+    " partition           timestamp      key\n         1 2026-01-01 10:00:00 Ana Berg\n        10 2026-01-01 10:00:00      NaN\n         3 2026-01-01 10:00:00        x\n",
+    "     key  partition\nAna Berg          1\n     NaN         10\n       x          3\n",
+    "key    partition\nAna Berg  1\nNULL   10\nx      3\n",
+];
+
+#[test]
+fn an_aligned_table_is_cut_below_its_names() {
+    let expected = [("Ana Berg".into(), 1), ("no key".into(), 10), ("x".into(), 3)];
+    for table in ALIGNED {
+        let found = read(&table.repeat(2)).unwrap();
+        assert_eq!(found.records(), [expected.clone(), expected.clone()].concat(), "{table}");
+    }
+}
+
+#[test]
+fn a_row_that_is_out_of_line_is_not_read_by_its_words() {
+    let why = read(&format!("{}4 2026-01-01 10:00:00\n", ALIGNED[2])).unwrap_err().to_string();
+    assert!(why.starts_with("in:5: row of a printed table"), "{why}");
+}
+
+#[test]
+fn the_types_of_polars_are_no_record() {
+    let table = "shape: (1, 2)\n┌─────┬───────────┐\n│ key ┆ partition │\n│ --- ┆ ---       │\n│ str ┆ i64       │\n╞═════╪═══════════╡\n│ a   ┆ 1         │\n└─────┴───────────┘\n";
+    assert_eq!(read(table).unwrap().records(), [("a".into(), 1)]);
+}
+
+#[test]
+fn a_word_such_as_none_is_a_null_key_unless_it_was_hashed() {
+    for word in ["None", "NaN", "undefined"] {
+        let home = placed([word.to_owned()].into_iter())[0].1;
+        for (other, key) in [(home, word), ((home + 1) % 12, "no key")] {
+            let with =
+                |key: &str| [orders(), vec![(key.into(), home), (key.into(), other)]].concat();
+            let found = read(&written("key,partition\n", "$K,$P", &with(word))).unwrap();
+            assert_eq!(found.records(), with(key));
+        }
+    }
+}
+
+#[test]
+fn a_logger_may_quote_and_escape_its_keys() {
+    let records = placed((0..20).map(|at| format!(r#"{{"id": {at}}}"#)));
+    let escaped: Records =
+        records.iter().map(|(key, at)| (key.replace('"', "\\\""), *at)).collect();
+    for pattern in
+        [r#"partition=$P key="$K""#, "$P\t\"$K\"", r#"{"log":"sent key=$K partition=$P\n"}"#]
+    {
+        assert_eq!(read(&written("", pattern, &escaped)).unwrap().records(), records, "{pattern}");
+    }
+    let sentences = written("starting\n", "Sent key $K to partition $P", &records);
+    assert_eq!(read(&sentences).unwrap().records(), records);
+}
+
+#[test]
+fn null_keys_do_not_show_that_keys_are_base64() {
+    let records = placed((0..20).map(|at| format!("user{at:04}")));
+    let pattern = r#"{"topic":"t","partition":$P,"offset":$O,"key":"$K","value":""}"#;
+    let null = format!(
+        r#"{{"topic":"t","partition":0,"offset":0,"key":null,"value":"{}"}}"#,
+        "A".repeat(4000)
+    ) + "\n";
+    let found = read(&written(&null.repeat(200), pattern, &records)).unwrap();
+    assert_eq!(found.records()[200..], records);
+    let beyond_any_sample = read(&written(&null.repeat(1100), pattern, &records)).unwrap();
+    assert!(
+        beyond_any_sample.lost.is_some_and(|it| it.lost == 20 && it.why.contains("--key-format"))
+    );
+}
+
+#[test]
+fn plain_keys_that_are_valid_base64_need_no_proof() {
+    let records: Records = (0..12).map(|at| (format!("user{at:04}"), at)).collect();
+    let pattern = r#"{"topic":"t","partition":$P,"offset":$O,"key":"$K","value":"not paid"}"#;
+    assert_eq!(read(&written("", pattern, &records)).unwrap().records(), records);
+}
+
+#[test]
+fn a_key_that_may_end_in_its_value_gets_no_verdict() {
+    let mut records = placed((0..60).map(|at| format!("Ana Berg{at}")));
+    records.iter_mut().step_by(2).for_each(|(key, _)| *key += " not");
+    assert!(cannot_tell(&written("", "$P $K paid", &records)).contains("where each key ends"));
+}
+
+#[test]
+fn the_first_partitions_of_a_mixed_topic_are_a_proof() {
+    let place = |at: usize| {
+        let rule = copartition::Rule::named(["murmur2", "crc32"][at % 2]).unwrap();
+        let key = format!("cust-{}", at * 7919);
+        (key.clone(), rule.partition(key.as_bytes(), PartitionCount::new(12).unwrap()))
+    };
+    let records: Records = (0..).map(place).filter(|(_, at)| *at < 2).take(16).collect();
+    assert_eq!(read(&written("", "Key: $K, Partition: $P", &records)).unwrap().records(), records);
+}
+
+#[test]
+fn a_short_list_of_keys_with_numbers_is_a_list() {
+    for pattern in ["tenant:$P:user:$O", "2024-01-01 10:00:1$O", "$K:$P:$O"] {
+        let text = written("", pattern, &at_random()[..8]);
+        for purpose in [Purpose::EachKey, Purpose::Load, Purpose::Keys] {
+            let found = read_from(Cursor::new(text.clone()), &read_for(purpose)).unwrap();
+            assert_eq!(found.keys, text.lines().collect::<Vec<_>>());
+        }
+    }
+    let text = "a/partition=3\nb/partition=4\n-----\n";
+    assert_eq!(read_from(Cursor::new(text), &read_for(Purpose::EachKey)).unwrap().keys.len(), 3);
+}
+
+#[test]
+fn the_only_possible_columns_need_no_proof_if_java_fits_or_partitions_are_ignored() {
+    assert_eq!(read(&written("", "$P\t$K", &orders()[..1])).unwrap().records(), orders()[..1]);
+    let text = Cursor::new(written("", "$P\t$K", &at_random()));
+    assert_eq!(read_from(text, &read_for(Purpose::EachKey)).unwrap().records(), at_random());
+}
+
+#[test]
+fn a_dump_that_no_option_can_read_gets_the_commands_for_a_new_one() {
+    for (header, pattern, lacks) in [
+        ("", "$K\t{\"amount\": $O}", "the partition of"),
+        ("", "2026-11-30 09:01:07 $K {\"a\":1}", "the partition of"),
+        ("", r#"{"id":"$K","amount":10$O}"#, "the partition of"),
+        ("partition,offset,value\n", "$P,$O,v$O", "the key of"),
+    ] {
+        let why = read(&written(header, pattern, &orders())).unwrap_err().to_string();
+        assert!(why.contains(lacks) && why.ends_with("print.partition=true`"), "{why}");
     }
 }

@@ -254,9 +254,7 @@ fn the_console_consumers_other_columns_are_detected() -> Result<()> {
     // Only the key is printed: it is not known where a value continues.
     assert_eq!(
         error(InputFormat::ConsoleConsumer, &data("console-consumer-4.1.0-key.txt")?, &null),
-        "in:3: line must be a record as kafka-console-consumer prints it with print.key=true, a tab \
-         between its key and its value, got no tab; if values have several lines, use \
-         print.offset=true"
+        format!("in:3: {NO_TAB}. {HOW_TO_DUMP}")
     );
     let lines = read(InputFormat::ConsoleConsumer, b"a\tx\nb\ty\tz\n\tx\n", &null)?;
     assert_eq!(keys(&lines), [Some(&b"a"[..]), Some(b"b"), Some(b"")]);
@@ -725,10 +723,14 @@ fn garbage_is_refused_by_every_format_that_has_a_shape() {
     assert_eq!(refused, InputFormat::ALL.len() - 1);
 }
 
+const NO_TAB: &str = "line must be a record as kafka-console-consumer prints it with print.key=true, a \
+                      tab between its key and its value, got no tab";
+const HOW_TO_DUMP: &str = "Dump the topic with `kcat -C -J -e -b BROKERS -t TOPIC`, or with \
+    `kafka-console-consumer.sh --bootstrap-server BROKERS --topic TOPIC --from-beginning --timeout-ms \
+    10000 --property print.key=true --property print.partition=true`";
+
 #[test]
 fn a_malformed_line_of_the_console_consumer_is_named() {
-    let no_tab = "line must be a record as kafka-console-consumer prints it with print.key=true, a tab \
-                  between its key and its value, got no tab";
     for (input, expected) in [
         (
             "Offset:0\tNO_HEADERS\ta\tx\nOffset:1\tb\tx\n",
@@ -736,15 +738,9 @@ fn a_malformed_line_of_the_console_consumer_is_named() {
         ),
         (
             "Offset:0\tonly\n",
-            format!(
-                "in:1: {no_tab}; a key with a line end cannot be read. If no values were printed, name \
-                 the fields, such as --line-format 'Partition:%p\\t%k'"
-            ),
+            format!("in:1: {NO_TAB}; a key with a line end cannot be read. {HOW_TO_DUMP}"),
         ),
-        (
-            "just text\n",
-            format!("in:1: {no_tab}; if values have several lines, use print.offset=true"),
-        ),
+        ("just text\n", format!("in:1: {NO_TAB}. {HOW_TO_DUMP}")),
     ] {
         assert_eq!(
             error(InputFormat::ConsoleConsumer, input.as_bytes(), &Fields::default()),

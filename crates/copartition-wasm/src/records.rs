@@ -53,7 +53,7 @@ impl Records {
             None => self.least_count(&records)?,
         };
         let mut analysis = start(count)?;
-        let Detected { mut source, note, format } = self.source(&records, Some(count))?;
+        let Detected { mut source, note, format, .. } = self.source(&records, Some(count))?;
         analysis.add(source.as_mut()).map_err(|why| match (why.kind(), format) {
             (ErrorKind::NoPartition, InputFormat::Lines) => {
                 format!("{why}: each line must be a key and its partition, such as user-3,5")
@@ -82,7 +82,7 @@ impl Records {
         };
         let detected = detect(None, &self.name, Box::new(Cursor::new(Rc::clone(records))), &fields);
         detected.map_err(|why| match why.kind() {
-            ErrorKind::CannotTell => why.with_hint(
+            ErrorKind::CannotTell if !why.to_string().contains("`kcat ") => why.with_hint(
                 ". These are options of the command; here, give the file a header such as key,partition",
             ),
             _ => why,

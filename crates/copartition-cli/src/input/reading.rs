@@ -10,7 +10,9 @@ use copartition::key::KeyFormat;
 use copartition_analysis::ErrorKind;
 use copartition_analysis::records::{By, KEY_SEPARATOR, LostKeys, Source};
 use copartition_analysis::report::quoted_option;
-use copartition_input::{DateOrder, Detected, Fields, InputFormat, KeyField, Purpose, detect};
+use copartition_input::{
+    DateOrder, Detected, Fields, InputFormat, KeyField, Pipe, Purpose, detect,
+};
 
 use crate::args::named;
 use crate::failure::{Failure, Outcome};
@@ -155,21 +157,6 @@ impl Reading {
         }
     }
 
-    /// What to add to the error about a record without a partition.
-    fn partition_hint(&self, format: InputFormat) -> &'static str {
-        match format {
-            InputFormat::Lines => {
-                "; it was read as one key per line: dump the topic with `kcat -J`, or name another \
-                 format with --input"
-            }
-            InputFormat::DumpLog => "; dump the files with their folders, such as orders-3/0.log",
-            InputFormat::ConsoleConsumer => "; add print.partition=true to the console consumer",
-            InputFormat::Kcat => "; dump the topic again with `kcat -J`, which always writes it",
-            _ if self.partition_field.is_none() => "; name its field with --partition-field",
-            _ => "",
-        }
-    }
-
     fn file(&self, path: &OsString, wanted: &Wanted) -> Outcome<Detected> {
         let fields = Fields {
             key: self.key()?,
@@ -190,14 +177,19 @@ impl Reading {
             ..Fields::default()
         };
         let name = path.to_string_lossy();
+        let fail = |why: io::Error| Failure::Error(format!("{name}: {why}"));
         if name == "-" {
             // Someone who types keys waits for each answer, whatever the first key looks like.
             let is_typed = wanted.purpose == Purpose::EachKey && io::stdin().is_terminal();
             let is_list = is_typed && fields.key.is_none() && fields.line_format.is_none();
             let format = self.input.or(is_list.then_some(InputFormat::Lines));
-            return Ok(detect(format, "stdin", Box::new(io::stdin().lock()), &fields)?);
+            return Ok(detect(
+                format,
+                "stdin",
+                stream(io::stdin(), format, &fields).map_err(fail)?,
+                &fields,
+            )?);
         }
-        let fail = |why: io::Error| Failure::Error(format!("{name}: {why}"));
         let mut file = File::open(path).map_err(fail)?;
         let metadata = file.metadata().map_err(fail)?;
         let fields = Fields { is_file: metadata.is_file(), ..fields };
@@ -208,6 +200,7 @@ impl Reading {
         if is_parquet {
             return Ok(copartition_input::open_parquet(&name, file, &fields)?);
         }
+        let file = stream(file, self.input, &fields).map_err(fail)?;
         Ok(detect(
             self.input,
             &name,
@@ -226,13 +219,14 @@ impl Reading {
     where
         Failure: From<E>,
     {
-        let Detected { mut source, format, note: detected } = self.file(path, wanted)?;
+        let Detected { mut source, note: detected, partition_hint, .. } =
+            self.file(path, wanted)?;
         detected.inspect(|detected| note(detected));
         let read = each(source.as_mut());
         let warn = || source.describe().warnings.iter().for_each(|warning| note(warning));
         read.map_err(|why| match Failure::from(why) {
             Failure::Analysis(why) if why.kind() == ErrorKind::NoPartition => {
-                why.with_hint(self.partition_hint(format)).into()
+                why.with_hint(&partition_hint).into()
             }
             Failure::Analysis(why) if why.kind() == ErrorKind::NoTime => {
                 // A warning names the cause if the times could not be read.
@@ -244,6 +238,21 @@ impl Reading {
         warn();
         Ok(source.describe().lost_keys)
     }
+}
+
+/// A program may write a key into a pipe and wait for its answer, so the detection must see the pauses.
+fn stream(
+    input: impl Read + Send + 'static,
+    format: Option<InputFormat>,
+    fields: &Fields,
+) -> io::Result<Box<dyn Read>> {
+    let is_waited_for = fields.purpose == Purpose::EachKey && !fields.is_file;
+    Ok(match format {
+        // A list needs no detection, and a table is only answered after its first rows.
+        Some(InputFormat::Lines | InputFormat::Csv | InputFormat::Tsv) => Box::new(input),
+        _ if is_waited_for => Box::new(Pipe::new(input)?),
+        _ => Box::new(input),
+    })
 }
 
 fn starts_like_parquet(file: &mut File) -> io::Result<bool> {

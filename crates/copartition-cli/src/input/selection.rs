@@ -28,13 +28,18 @@ pub(super) struct Selection {
     key_memory: Option<usize>,
 }
 
-/// Reads a number of bytes; K, M and G are the powers of 1024.
+/// Reads a number of bytes; K, M and G are the powers of 1024, also as `MiB`, `Mi`, `MB` or `m`.
 fn memory(text: &str) -> Result<usize, &'static str> {
-    let units = [('K', 10), ('M', 20), ('G', 30)];
-    let unit = units.iter().find_map(|(unit, power)| Some((text.strip_suffix(*unit)?, *power)));
-    let (number, power) = unit.unwrap_or((text, 0));
+    let (number, unit) = text.split_at(text.bytes().take_while(u8::is_ascii_digit).count());
+    let power = match unit.trim_start().to_ascii_lowercase().as_str() {
+        "" | "b" => Some(0),
+        "k" | "kb" | "ki" | "kib" => Some(10),
+        "m" | "mb" | "mi" | "mib" => Some(20),
+        "g" | "gb" | "gi" | "gib" => Some(30),
+        _ => None,
+    };
     let bytes = whole_number::<usize>(number.as_bytes()).filter(|number| *number > 0);
-    let bytes = bytes.and_then(|number| number.checked_mul(1 << power));
+    let bytes = bytes.and_then(|number| number.checked_mul(1 << power?));
     bytes.ok_or("must be a number of bytes, such as 64M or 2G")
 }
 

@@ -15,6 +15,7 @@ mod manual;
 #[cfg(target_os = "linux")]
 mod memory;
 mod pages;
+mod pipes;
 mod secrets;
 mod text;
 mod transcript;

@@ -7,7 +7,7 @@ use super::cell::{Cell, KEY, LABEL, OFFSET, PARTITION, Row, TIME, VALUE};
 use super::container::{At, Container, Piece, Role, Sink, next_line, shown, without_return};
 use super::fields::Fields;
 use super::headers::HeaderNames;
-use super::tools::is_notice;
+use super::tools::{HOW_TO_DUMP, is_notice};
 
 /// The output of kafka-console-consumer with `print.key=true`, and optionally with
 /// `print.timestamp`, `print.partition`, `print.offset` and `print.headers`.
@@ -254,13 +254,10 @@ impl ConsoleConsumer {
         };
         let Some((key, value)) = cut(rest) else {
             let remedy = match columns.start.is_any() {
-                true => {
-                    "; a key with a line end cannot be read. If no values were printed, name the \
-                     fields, such as --line-format 'Partition:%p\\t%k'"
-                }
-                false => "; if values have several lines, use print.offset=true",
+                true => "; a key with a line end cannot be read",
+                false => "",
             };
-            return Err(fail(format!("{WANTED}{NO_TAB}{remedy}")));
+            return Err(fail(format!("{WANTED}{NO_TAB}{remedy}. {HOW_TO_DUMP}")));
         };
         if headers.is_none() && key == NO_HEADERS {
             return Err(fail("headers must be printed for each record or none".into()));

@@ -7,7 +7,9 @@ use copartition_analysis::Error;
 use copartition_analysis::limits::MOST_LINE_BYTES;
 
 use super::compressed::{self, Compression};
+use super::pipe::is_pause;
 use super::table::swap_line_ends;
+use super::tools::is_notice;
 
 pub(super) const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 
@@ -21,7 +23,7 @@ pub(super) struct Start {
     rest: Box<dyn Read>,
     /// Whether the start is the whole input.
     pub(super) is_whole: bool,
-    /// Whether the first line is enough, since the next one may only come after the answer to it.
+    /// Whether the lines so far must be enough, since the next one may only come after their answers.
     is_interactive: bool,
     /// Whether the lines end in carriage returns, which were swapped with line feeds.
     pub(super) is_swapped: bool,
@@ -93,7 +95,7 @@ impl Start {
             reader(if mem::take(&mut self.is_whole) { Box::new(io::empty()) } else { rest });
     }
 
-    /// Waits for as much as the start of a file has.
+    /// Waits for as much as the start of a file has, or until a pipe pauses.
     pub(super) fn wait(&mut self) -> Result<(), Error> {
         self.is_interactive = false;
         if self.is_whole { Ok(()) } else { self.fill(SAMPLE.max(self.bytes.len())) }
@@ -153,6 +155,14 @@ impl Start {
         self.bytes.resize(most, 0);
         while let Some(free @ [_, ..]) = self.bytes.get_mut(end..) {
             let read = match self.rest.read(free) {
+                Err(why) if is_pause(&why) => {
+                    self.is_interactive |=
+                        may_await_answer(self.bytes.get(..end).unwrap_or_default());
+                    if self.is_interactive && end > 0 {
+                        break;
+                    }
+                    continue;
+                }
                 Err(why) if why.kind() == ErrorKind::Interrupted => continue,
                 read => read.map_err(|why| Error::of(&self.name, why))?,
             };
@@ -166,6 +176,11 @@ impl Start {
         self.bytes.truncate(end);
         Ok(())
     }
+}
+
+/// Whether a text is whole lines, and more than what a consumer prints while it connects.
+fn may_await_answer(text: &[u8]) -> bool {
+    text.strip_suffix(b"\n").is_some_and(|text| !text.split(|byte| *byte == b'\n').all(is_notice))
 }
 
 /// Whether the first line ends in a carriage return without a line feed, and most others do too.

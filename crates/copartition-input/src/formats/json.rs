@@ -10,6 +10,7 @@ use super::container::{At, Container, Piece, Role, Sink, shown, start_of_line};
 use super::fields::Fields;
 use super::json_document::{Document, Step};
 use super::json_paths::Paths;
+use super::json_rows::{self, JsonRows};
 use super::json_scanner::{Scanner, Stop};
 use super::json_shapes::{Examined, Shape, Shapes};
 use super::tools::is_notice;
@@ -25,6 +26,8 @@ pub(super) struct Json {
     is_line_start: bool,
     /// `None` if every object counts as a record, whatever members it has.
     shapes: Option<Box<Shapes>>,
+    /// The columns, if the records are arrays.
+    rows: Option<JsonRows>,
 }
 
 struct Wanted {
@@ -47,7 +50,19 @@ impl Json {
     /// `names` has the field of each slot. If the key has none, it gets the whole record.
     pub(super) fn new(names: Vec<Option<String>>, wrapper: Option<String>) -> Self {
         let document = Document::new(wrapper.as_deref(), &names);
-        Self { wanted: Wanted::new(names), wrapper, document, is_line_start: true, shapes: None }
+        Self {
+            wanted: Wanted::new(names),
+            wrapper,
+            document,
+            is_line_start: true,
+            shapes: None,
+            rows: None,
+        }
+    }
+
+    /// Reads arrays as records.
+    pub(super) fn of_rows(rows: JsonRows) -> Self {
+        Self { rows: Some(rows), ..Self::new(Vec::new(), None) }
     }
 
     /// Follows fields that change their names, as far as these options allow it.
@@ -64,6 +79,15 @@ impl Json {
         line: u64,
         sink: &mut dyn Sink,
     ) -> Step {
+        if let Some(rows) = &self.rows {
+            match scanner.rest() {
+                [b'{', ..] => return Err(Stop::Expected(&"an array")),
+                rest @ [b'[', ..] if json_rows::is_row(rest)? => {
+                    return rows.read(scanner, line, sink);
+                }
+                _ => {}
+            }
+        }
         let kind = match scanner.rest() {
             [b'{', ..] if self.document.is_at_records() => return self.record(scanner, line, sink),
             [b' ' | b'\t' | b'\r' | b'\n', ..] => return Ok(Ok(Role::Header)),

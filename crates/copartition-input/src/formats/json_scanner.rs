@@ -89,6 +89,21 @@ impl<'a> Scanner<'a> {
         Ok(())
     }
 
+    /// Reads the array that starts here, whose elements are at this depth.
+    pub(super) fn elements(
+        &mut self,
+        depth: usize,
+        mut each: impl FnMut(Cell<'a>),
+    ) -> Result<(), Stop> {
+        self.at += 1;
+        let mut is_more = !self.takes(b']')?;
+        while is_more {
+            each(self.value(depth)?);
+            is_more = self.is_more(b']')?;
+        }
+        Ok(())
+    }
+
     /// Reads a member's name and its colon.
     #[inline(always)]
     pub(super) fn name(&mut self) -> Result<Cell<'a>, Stop> {
@@ -119,12 +134,8 @@ impl<'a> Scanner<'a> {
         if depth >= DEEPEST {
             return Err(Stop::Expected(&"at most 128 levels"));
         }
-        if self.takes(b'[')? {
-            let mut is_more = !self.takes(b']')?;
-            while is_more {
-                self.value(depth + 1)?;
-                is_more = self.is_more(b']')?;
-            }
+        if self.peek()? == b'[' {
+            self.elements(depth + 1, drop)?;
         } else {
             self.members(|scanner, _| scanner.value(depth + 1).map(drop))?;
         }

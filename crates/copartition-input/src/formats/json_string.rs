@@ -13,6 +13,21 @@ pub(super) fn decode(mut rest: &[u8], bytes: &mut Vec<u8>) {
     bytes.extend_from_slice(rest);
 }
 
+/// Whether a text between quotes was escaped. A key such as `CORP\tom` alone does not show that.
+pub(super) fn is_escaped(mut rest: &[u8]) -> bool {
+    let mut is_sure = false;
+    while let Some(at) = memchr::memchr2(b'\\', b'"', rest) {
+        match rest.get(at..).unwrap_or_default() {
+            escape @ [b'\\', letter, after @ ..] if escaped(escape).1 > 1 => {
+                is_sure |= b"\"\\u".contains(letter);
+                rest = after;
+            }
+            _ => return false,
+        }
+    }
+    is_sure
+}
+
 /// Returns the character of the escape at the start of a text, and the escape's length.
 #[inline]
 pub(super) fn escaped(text: &[u8]) -> (char, usize) {

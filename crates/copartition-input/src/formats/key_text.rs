@@ -12,6 +12,8 @@ pub(super) enum KeyText {
     Base64IfBinary,
     /// The same, where it is not known whether there are such keys: `user1234` is valid base64 too.
     Base64IfSure,
+    /// Text or base64, where the sample has no key that could show which.
+    Undecided,
     Written(&'static Notation),
 }
 
@@ -22,6 +24,12 @@ impl KeyText {
         let written = match self {
             Self::Format(format) => format.encode(text, key),
             Self::Base64IfBinary | Self::Base64IfSure => return Ok(self.write_either(text, key)),
+            Self::Undecided => {
+                key.extend_from_slice(text);
+                return Ok(
+                    text.is_empty() || KeyFormat::Base64.encode(text, &mut Vec::new()).is_err()
+                );
+            }
             Self::Written(notation) => notation.write(text, key),
         };
         written.map(|()| true)
@@ -47,7 +55,7 @@ impl KeyText {
     /// Names it in the note; `None` for plain text.
     pub(super) fn told(self) -> Option<String> {
         match self {
-            Self::Format(KeyFormat::Utf8) | Self::Base64IfSure => None,
+            Self::Format(KeyFormat::Utf8) | Self::Base64IfSure | Self::Undecided => None,
             Self::Format(format) => Some(format!("--key-format {}", format.name())),
             Self::Base64IfBinary => Some("binary keys in base64".into()),
             Self::Written(notation) => Some(notation.told.into()),

@@ -6,7 +6,7 @@ use copartition_analysis::Error;
 use copartition_analysis::records::{add_field, join_key, json_fields};
 
 use super::cell::{
-    Cell, KEY, KEY_ENCODING, KEY_SCHEMA, KEY_SIZE, RAW_KEY, Row, SLOTS, VALUE, digits,
+    Cell, KEY, KEY_ENCODING, KEY_SCHEMA, KEY_SIZE, PARTITION, RAW_KEY, Row, SLOTS, VALUE, digits,
 };
 use super::key_text::{KeyText, compact_json};
 use super::layout::{Key, Layout};
@@ -85,7 +85,7 @@ fn one(
         other => text_of(layout, row, other, decoded)?,
     };
     let text = layout.unpadded(text);
-    if layout.nulls.iter().any(|null| null == text) {
+    if layout.is_null(text, || row.get(PARTITION).whole().ok()?) {
         return Ok(Written::NullText);
     }
     let start = key.len();

@@ -11,6 +11,7 @@ use super::cell::{
 use super::fields::{Fields, KeyField, Purpose};
 use super::key_text::{self, KeyText};
 use super::names;
+use super::null_words::{USUAL_NULLS, is_null_word};
 use super::time::DateOrder;
 use super::tools::{self, Keys, Tool};
 
@@ -27,6 +28,12 @@ pub(super) struct Layout {
     pub(super) is_padded: bool,
     /// The texts that stand for a null key.
     pub(super) nulls: Vec<Vec<u8>>,
+    /// Whether words such as `None` stand for a null key too.
+    pub(super) has_null_words: bool,
+    /// Those of these words that were hashed like any key, each with its partition.
+    pub(super) hashed_words: Vec<(Vec<u8>, u32)>,
+    /// The options that confirm a guess of the key's place.
+    pub(super) confirmed_by: Option<String>,
     /// Whether keys that look like JSON count as decoded.
     pub(super) doubts_json: bool,
     /// Whether a spreadsheet may have saved the input.
@@ -60,6 +67,7 @@ pub(super) enum Key {
 pub(super) enum Holder {
     Table,
     Json,
+    JsonRows,
     #[cfg_attr(not(feature = "parquet"), expect(dead_code, reason = "only Parquet has it"))]
     Parquet,
 }
@@ -167,7 +175,7 @@ impl Layout {
         let format = match holder {
             _ if is_kcat => "kcat",
             Holder::Table => "csv",
-            Holder::Json => "ndjson",
+            Holder::Json | Holder::JsonRows => "ndjson",
             Holder::Parquet => "parquet",
         };
         Labels::new(fields.by.as_ref(), source, format, |by| match by {
@@ -221,6 +229,9 @@ impl Layout {
             text: KeyText::Format(fields.key_format),
             is_padded: false,
             nulls: null.into_iter().collect(),
+            has_null_words: false,
+            hashed_words: Vec::new(),
+            confirmed_by: None,
             doubts_json: false,
             is_table: false,
             is_topic_guessed: false,
@@ -232,8 +243,19 @@ impl Layout {
     /// Takes the usual texts for a null key, where the format has none and no option names one.
     pub(super) fn guess_nulls(&mut self) {
         if self.fields.null_token.is_none() {
-            self.nulls = ["", "NULL", "null", "\\N"].map(Into::into).into();
+            self.nulls = USUAL_NULLS.map(Into::into).into();
+            // Without partitions, nothing could show that such a word is a real key.
+            self.has_null_words = self.has(PARTITION) && !self.fields.exact_bytes;
         }
+    }
+
+    /// Whether a key's text stands for a null key. `partition` returns that of its record.
+    #[inline]
+    pub(super) fn is_null(&self, text: &[u8], partition: impl Fn() -> Option<u64>) -> bool {
+        let is_hashed =
+            |(word, at): &(Vec<u8>, u32)| word == text && partition() == Some((*at).into());
+        self.nulls.iter().any(|null| null == text)
+            || self.has_null_words && is_null_word(text) && !self.hashed_words.iter().any(is_hashed)
     }
 
     #[inline]

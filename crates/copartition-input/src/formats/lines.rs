@@ -108,8 +108,8 @@ impl Source for Lines {
         }
         if !is_plain {
             let lines = batch.records().filter_map(|record| record.key);
-            self.padded_keys +=
-                lines.filter(|line| without_return(line).ends_with(b" ")).count() as u64;
+            let is_padded = |line: &&[u8]| matches!(without_return(line), [b' ', ..] | [.., b' ']);
+            self.padded_keys += lines.filter(is_padded).count() as u64;
         }
         if self.fields.key_format != KeyFormat::Utf8
             || !is_plain && memchr::memchr2(b'\r', MARK_START, text).is_some()
@@ -125,7 +125,10 @@ impl Source for Lines {
     fn describe(&self) -> Description<'_> {
         let is_null = self.fields.null_token.as_deref() == Some(b"");
         let counted = [
-            ("keys with a space at their end, which is a part of the key", self.padded_keys),
+            (
+                "keys with a space at their start or end, which is a part of the key",
+                self.padded_keys,
+            ),
             (
                 "blank lines at the end, read as empty keys",
                 if is_null { 0 } else { self.last_blank_lines },

@@ -4,6 +4,7 @@
 //! of the table in `tools`. The container splits the text into rows, and `recorder` makes records of these.
 //! `ledger` counts all other text.
 
+mod alignment;
 mod cell;
 mod chunks;
 mod compressed;
@@ -19,6 +20,7 @@ mod headers;
 mod json;
 mod json_document;
 mod json_paths;
+mod json_rows;
 mod json_scanner;
 mod json_shapes;
 mod json_string;
@@ -31,10 +33,12 @@ mod lines;
 mod log_lines;
 mod names;
 mod notation;
+mod null_words;
 #[cfg_attr(not(feature = "parquet"), path = "no_parquet.rs")]
 mod parquet;
 #[cfg(feature = "parquet")]
 mod parquet_column;
+mod pipe;
 mod printed_table;
 mod recorder;
 mod table;
@@ -55,8 +59,10 @@ use self::chunks::Chunks;
 use self::encoding::Start;
 pub use self::fields::{Fields, KeyField, Purpose};
 pub use self::format::InputFormat;
+pub use self::pipe::Pipe;
 use self::recorder::Recorder;
 pub use self::time::DateOrder;
+use self::tools::HOW_TO_DUMP;
 
 /// An input that is ready to be read.
 pub struct Detected {
@@ -66,6 +72,8 @@ pub struct Detected {
     pub format: InputFormat,
     /// What was found, in one line; `None` if the options or the input's name say it all.
     pub note: Option<String>,
+    /// The way out if a record turns out to have no partition. It starts with its own separator.
+    pub partition_hint: String,
 }
 
 /// Opens an input, and finds what `format` and `fields` leave open: its compression, its encoding, what its
@@ -93,14 +101,16 @@ pub fn detect(
     let Some(found) = found else {
         let doubt = detect::key_list::doubt(&start).filter(|_| format.is_none());
         let source = Box::new(lines::Lines::new(start, fields, doubt)?);
-        return Ok(Detected { source, format: InputFormat::Lines, note });
+        let partition_hint = format!("; it was read as one key per line. {HOW_TO_DUMP}");
+        return Ok(Detected { source, format: InputFormat::Lines, note, partition_hint });
     };
+    let partition_hint = detect::partition_hint(&mut start, format, &found);
     let (container, mut recorder) = ((found.container)(), Recorder::new(found.layout));
     let above = start.text().get(..found.skipped).unwrap_or_default();
     recorder.skip_above(above, &*container).map_err(|(line, why)| Error::at(name, line, why))?;
     let source =
         Chunks::new(name, start.after(found.skipped), container, recorder, !is_interactive);
-    Ok(Detected { source: Box::new(source), format: found.format, note })
+    Ok(Detected { source: Box::new(source), format: found.format, note, partition_hint })
 }
 
 /// The same for an input of a known format, without the note.
@@ -128,5 +138,8 @@ pub fn open(
 /// No key field, a column that does not exist or has lists, or a file that is not Parquet.
 pub fn open_parquet(name: &str, file: File, fields: &Fields) -> Result<Detected, Error> {
     let source = parquet::Parquet::new(name, file, fields)?;
-    Ok(Detected { note: source.note(), source: Box::new(source), format: InputFormat::Parquet })
+    let partition_hint =
+        format!("; if a column has it, name that with --partition-field. {HOW_TO_DUMP}");
+    let (note, format) = (source.note(), InputFormat::Parquet);
+    Ok(Detected { source: Box::new(source), format, note, partition_hint })
 }

@@ -3,6 +3,7 @@
 use copartition::key::KeyFormat;
 
 use super::cell::Cell;
+use super::json_string;
 
 /// A way to print a key's bytes.
 #[derive(PartialEq, Eq)]
@@ -28,6 +29,8 @@ enum Inside {
     HexEscapes,
     /// The same, and `\\`, `\'`, `\t`, `\n` and `\r`.
     BackslashEscapes,
+    /// Text with the escapes of JSON.
+    JsonEscapes,
 }
 
 /// Spark's `show()`.
@@ -70,6 +73,9 @@ pub(super) const PYTHON_BYTES: Notation = Notation {
     wanted: "bytes such as b'us', as the first keys are",
 };
 
+/// The same, where a line format has the `b` and the quotes.
+pub(super) const INSIDE_PYTHON_BYTES: Notation = Notation { ends: &[("", "")], ..PYTHON_BYTES };
+
 /// PostgreSQL's `COPY` and MySQL's `INTO OUTFILE`.
 pub(super) const BACKSLASHED: Notation = Notation {
     ends: &[("", "")],
@@ -92,6 +98,14 @@ pub(super) const SINGLE_QUOTED: Notation = Notation {
     inside: Inside::Text,
     told: "keys without the single quotes around them",
     wanted: "text such as 'us', as the first keys are",
+};
+
+/// Loggers, Go's `%q` and `JSON.stringify`.
+pub(super) const DOUBLE_QUOTED: Notation = Notation {
+    ends: &[("\"", "\"")],
+    inside: Inside::JsonEscapes,
+    told: "keys without the double quotes around them",
+    wanted: "text such as \"us\", as the first keys are",
 };
 
 /// Exports that keep a spreadsheet from making numbers of texts.
@@ -124,6 +138,10 @@ impl Inside {
             Self::WholeNumber if !is_number() => None,
             Self::Text | Self::WholeNumber => {
                 key.extend_from_slice(text);
+                Some(())
+            }
+            Self::JsonEscapes => {
+                json_string::decode(text, key);
                 Some(())
             }
             Self::Hex => KeyFormat::Hex.encode(text, key).ok(),

@@ -1,8 +1,10 @@
 //! Records as the rows of a table that was printed for people: by psql, MySQL, DuckDB or Spark's `show()`.
 
 use copartition_analysis::Error;
+use copartition_analysis::limits::MOST_FIELDS;
 use copartition_analysis::records::SkippedKind;
 
+use super::alignment::{Alignment, words};
 use super::cell::{Cell, PARTITION, Row, SLOTS};
 use super::container::{
     At, Container, Piece, Role, Sink, between_records, next_line, without_return,
@@ -28,6 +30,8 @@ pub(super) struct Frame {
     bars: &'static [&'static str],
     /// After how many characters the header has each bar.
     positions: Vec<usize>,
+    /// Where the fields are, if there are no bars.
+    alignment: Option<Alignment>,
     pub(super) names: Vec<String>,
 }
 
@@ -37,8 +41,11 @@ const DRAWN_BARS: &[&str] = &["│", "┆", "┃", "║"];
 /// Whether a line is a border, such as `+----+--+`, `|---|--:|` or `├────┼──┤`.
 pub(super) fn is_border(line: &[u8]) -> bool {
     let is_drawn = |it: char| "-+=|: ".contains(it) || ('\u{2500}'..='\u{257f}').contains(&it);
-    let has_dashes =
-        |text: &str| ["---", "+-", "───", "═══", "━━━"].iter().any(|it| text.contains(it));
+    // Polars has a row with `---` in each cell between its drawn bars.
+    let has_dashes = |text: &str| match text.is_ascii() {
+        true => text.contains("---") || text.contains("+-"),
+        false => ["───", "═══", "━━━"].iter().any(|it| text.contains(it)),
+    };
     matches!(line.trim_ascii_start(), [b'-' | b'+' | b'|' | 0xe2, _, _, _, ..])
         && std::str::from_utf8(line)
             .is_ok_and(|text| text.chars().all(is_drawn) && has_dashes(text))
@@ -46,22 +53,21 @@ pub(super) fn is_border(line: &[u8]) -> bool {
 
 /// Whether a text says how many rows there are, such as `(40 rows)` or `100 rows (40 shown)`.
 pub(super) fn is_row_count(text: &[u8]) -> bool {
-    let text = text.strip_prefix(b"(").unwrap_or(text);
+    let text = text.strip_prefix(b"(").or(text.strip_prefix(b"[")).unwrap_or(text);
     let digits = text.iter().take_while(|byte| byte.is_ascii_digit() || **byte == b'?').count();
     let rest = text.get(digits..).unwrap_or_default();
     digits > 0 && [&b" row"[..], b" shown)"].iter().any(|word| rest.starts_with(word))
 }
 
-/// Splits a line at runs of spaces, into at most `most` parts.
-pub(super) fn words(line: &[u8], most: usize) -> Vec<&[u8]> {
-    let (mut words, mut rest) = (Vec::new(), line.trim_ascii());
-    while !rest.is_empty() {
-        let end = memchr::memchr(b' ', rest).filter(|_| words.len() + 1 < most);
-        let (word, behind) = rest.split_at(end.unwrap_or(rest.len()));
-        words.push(word);
-        rest = behind.trim_ascii_start();
-    }
-    words
+/// Whether a line of a table without bars stands for rows that pandas has left out.
+fn is_dots(line: &[u8]) -> bool {
+    line.ends_with(b"...") && line.iter().all(|byte| b". ".contains(byte))
+}
+
+/// Whether a line of a table without bars may be a row.
+pub(super) fn is_aligned_row(line: &[u8]) -> bool {
+    let is_footer = matches!(line, [b'(' | b'[', .., b')' | b']']) && is_row_count(line);
+    !(line.trim_ascii().is_empty() || is_footer || is_dots(line) || is_border(line))
 }
 
 impl Frame {
@@ -73,32 +79,48 @@ impl Frame {
         let positions =
             text.chars().enumerate().filter(|(_, it)| is_bar(*it)).map(|(at, _)| at).collect();
         let has_edges = text.trim_start().starts_with(is_bar);
-        let mut frame = Self { has_edges, bars, positions, names: Vec::new() };
+        let mut frame = Self { has_edges, bars, positions, alignment: None, names: Vec::new() };
         let name = |field: &[u8]| String::from_utf8_lossy(field).trim().to_string();
         frame.names = frame.split(header, |_| true).into_iter().map(name).collect();
         frame
     }
 
-    /// Makes the frame of a table without bars. Only its last field may have spaces.
-    pub(super) const fn without_bars(names: Vec<String>) -> Self {
-        Self { has_edges: false, bars: &[], positions: Vec::new(), names }
+    /// Makes the frame of a table without bars.
+    pub(super) const fn aligned(names: Vec<String>, alignment: Alignment) -> Self {
+        Self {
+            has_edges: false,
+            bars: &[],
+            positions: Vec::new(),
+            alignment: Some(alignment),
+            names,
+        }
     }
 
     /// Whether a line is drawn like a row. Without a bar, psql's only column starts with a space.
     pub(super) fn is_row(&self, line: &[u8]) -> bool {
         let mut bars = self.bars.iter().map(|bar| bar.as_bytes());
         match (self.has_edges, self.positions.is_empty()) {
-            _ if self.bars.is_empty() => !line.trim_ascii().is_empty(),
+            _ if self.bars.is_empty() => is_aligned_row(line),
             (true, _) => bars.any(|bar| line.trim_ascii_start().starts_with(bar)),
             (false, false) => bars.any(|bar| memchr::memmem::find(line, bar).is_some()),
             (false, true) => line.starts_with(b" "),
         }
     }
 
+    /// Whether a line has the names of a table without bars, at any places. Numbers are no names.
+    fn is_aligned_header(&self, line: &[u8]) -> bool {
+        let mut names =
+            self.names.iter().flat_map(|it| it.split_whitespace()).map(str::as_bytes).peekable();
+        let starts = |name: &&[u8]| *name != b"1" && line.trim_ascii_start().starts_with(name);
+        self.alignment.is_some()
+            && names.peek().is_some_and(starts)
+            && names.eq(words(line, MOST_FIELDS))
+    }
+
     /// Returns the fields of a row. If a field has a bar in it, only those below the header's bars count.
     fn fields<'a>(&self, line: &'a [u8]) -> Vec<&'a [u8]> {
-        if self.bars.is_empty() {
-            return words(line, self.names.len());
+        if let Some(alignment) = &self.alignment {
+            return alignment.cells(line).unwrap_or_default();
         }
         let fields = self.split(line, |_| true);
         if fields.len() <= self.names.len() {
@@ -143,18 +165,27 @@ impl PrintedTable {
     ) -> Result<Role, Error> {
         if is_border(line) {
             self.is_in_header = false;
+            self.frame.alignment.iter_mut().for_each(|it| it.follow_border(line));
+            return Ok(Role::Header);
+        }
+        if self.frame.is_aligned_header(line) {
+            self.frame.alignment.iter_mut().for_each(|it| it.follow_header(line));
             return Ok(Role::Header);
         }
         let is_row = self.frame.is_row(line) && !is_notice(line);
         let fields = if is_row { self.frame.fields(line) } else { vec![line] };
         let trimmed = || fields.iter().map(|field| field.trim_ascii());
         // DuckDB puts dots for the rows that it leaves out, and Polars an ellipsis.
-        let is_gap = trimmed().all(|field| field == "·".as_bytes() || field == "…".as_bytes())
+        let is_gap = is_dots(line)
+            || !fields.is_empty()
+                && trimmed().all(|field| field == "·".as_bytes() || field == "…".as_bytes())
             || line.starts_with(b"only showing top ");
         if is_gap {
             return Ok(Role::Skipped(SkippedKind::OmittedRows));
         }
-        let is_header = is_row && trimmed().eq(self.frame.names.iter().map(String::as_bytes));
+        let is_header = is_row
+            && !self.frame.bars.is_empty()
+            && trimmed().eq(self.frame.names.iter().map(String::as_bytes));
         self.is_in_header |= is_header && self.frame.bars == DRAWN_BARS;
         let is_footer = fields.len() == 1 && trimmed().all(is_row_count);
         if is_footer || is_header || is_row && self.is_in_header {
@@ -170,7 +201,7 @@ impl PrintedTable {
             && fields.iter().rev().skip(1).any(|it| it.ends_with(b"+"));
         if got != wanted || is_wrapped {
             return Err(format!(
-                "row of a printed table must be one line with {wanted} fields; export the table as CSV"
+                "row of a printed table must be one line with {wanted} fields, each in its column; export the table as CSV"
             ).into());
         }
         let parts = self.slots.last().map_or(0, |(slot, _)| (slot + 1).saturating_sub(SLOTS));
@@ -180,7 +211,10 @@ impl PrintedTable {
         }
         let is_closed = || self.frame.bars.iter().any(|bar| line.ends_with(bar.as_bytes()));
         if !is_whole && !is_closed() {
-            let last = self.slots.iter().find(|(_, column)| column + 1 == wanted);
+            // Without bars, the cells after a cut look empty.
+            let filled =
+                fields.iter().rposition(|it| !it.is_empty() || !self.frame.bars.is_empty());
+            let last = self.slots.iter().find(|(_, column)| Some(*column) >= filled);
             row.unfinished = last.map(|(slot, _)| (*slot).min(SLOTS) as u8);
         }
         sink.add(&row).map(|()| Role::Record)
@@ -201,7 +235,8 @@ impl Container for PrintedTable {
     }
 
     fn is_header(&self, line: &[u8]) -> bool {
-        is_border(line) || self.frame.is_row(line)
+        let is_drawn = self.frame.alignment.is_none() && self.frame.is_row(line);
+        is_border(line) || is_drawn || self.frame.is_aligned_header(line)
     }
 
     fn partition_of(&self, line: &[u8]) -> Option<u64> {

@@ -187,7 +187,7 @@ impl Recorder {
             (_, Some("")) => "empty keys, read as null keys; the tool writes both in the same way",
             (_, Some(_)) => "keys printed as null, read as null keys",
             (_, None) => {
-                "keys that are empty or NULL, read as null keys (--null-token names another text for these)"
+                "keys that are empty or a word such as NULL, read as null keys (--null-token names the only text for these)"
             }
         };
         let kept = match tally.why_lost.unwrap_or_default() {
@@ -327,9 +327,7 @@ impl Recorder {
                 } else if may_be_cut {
                     return Ok(Some(SkippedKind::CutLine));
                 } else {
-                    let wanted = other_shape("the same fields")
-                        + "; if the key is right, name its place with --key-field or --line-format";
-                    return Err(Error::got(wanted, format!("the key {}", shown(key).expose())));
+                    return Err(self.other_fields(key));
                 }
             }
         }
@@ -337,6 +335,17 @@ impl Recorder {
             first.add(placed.map(|(key, partition)| (key, partition, row.shape)));
         }
         Ok(None)
+    }
+
+    fn other_fields(&self, key: &[u8]) -> Error {
+        let why =
+            Error::got(other_shape("the same fields"), format!("the key {}", shown(key).expose()));
+        let Some(options) = &self.layout.confirmed_by else {
+            return why.with_hint(&format!(". {}", tools::HOW_TO_DUMP));
+        };
+        // A guessed line format has words of the input.
+        let whole = format!("{why}. If this key is right, add: {options}");
+        why.shown_as(whole)
     }
 
     /// Counts a lost key, and returns whether its record is read.
@@ -381,6 +390,11 @@ impl Recorder {
 
     #[cold]
     fn no_number(&self, row: &Row<'_>, slot: usize) -> Error {
+        if let (Cell::Nested(_), Cell::Nested(_)) = (row.get(KEY), row.get(PARTITION)) {
+            return "JSON must have one object for each record, got whole columns; in pandas, write it \
+                    with to_json(orient=\"records\")"
+                .into();
+        }
         let range = match slot {
             PARTITION => "of 0 or more".into(),
             OFFSET => format!("from 0 to {}", i64::MAX),

@@ -9,7 +9,9 @@ use super::cell::{Cell, KEY, KEY_SIZE, OFFSET, PARTITION, Row, TIME, TOPIC, VALU
 use super::container::{
     At, Container, Piece, Role, Sink, between_records, next_line, shown, without_return,
 };
+use super::json_string;
 use super::ksql::KsqlKeys;
+use super::null_words::may_be_null;
 use super::tools::is_notice;
 
 /// The fields of a line, and the texts between them.
@@ -28,11 +30,25 @@ pub(super) struct Template {
     label_sign: Option<u8>,
     /// If there is one, lines without this text are not records, but continue a value.
     marker: Option<&'static str>,
+    /// Whether the lines are a program's log, in which only those with the word `key` are records.
+    is_log: bool,
+    /// The same format without the quotes around the key, which a null key does not have.
+    unquoted: Option<Box<Self>>,
+    /// Whether the key is inside double quotes, where a logger escapes it.
+    has_double_quotes: bool,
+    /// Whether any key may do without its quotes, as in logfmt.
+    has_optional_quotes: bool,
     ksql: Option<KsqlKeys>,
 }
 
 impl Template {
     pub(super) fn new(format: &str) -> Result<Self, String> {
+        let quoted = ["b'%k'", "'%k'", "\"%k\""].into_iter().find(|it| format.contains(it));
+        let unquoted = quoted.and_then(|it| Self::parse(&format.replace(it, "%k")).ok());
+        Ok(Self { unquoted: unquoted.map(Box::new), ..Self::parse(format)? })
+    }
+
+    fn parse(format: &str) -> Result<Self, String> {
         let wrong = |what: &str| format!("line format must {what}, got {format:?}");
         let (mut start, mut fields) = (Vec::new(), Vec::<(Option<usize>, Vec<u8>)>::new());
         let line = format.strip_suffix("\\n").or(format.strip_suffix('\n')).unwrap_or(format);
@@ -72,12 +88,22 @@ impl Template {
             beside_key,
             label_sign,
             marker: None,
+            is_log: false,
+            unquoted: None,
+            has_double_quotes: format.split("%k").next().is_some_and(is_in_quotes),
+            has_optional_quotes: format.contains("=\"%k\""),
             ksql: None,
         })
     }
 
     pub(super) fn with_marker(self, marker: &'static str) -> Self {
         Self { marker: Some(marker), ..self }
+    }
+
+    /// Skips a program's other lines, if the format has a label for the key and fits one of these lines.
+    pub(super) fn in_log<'a>(self, mut lines: impl Iterator<Item = &'a [u8]>) -> Self {
+        let is_labelled = names_key(self.format.as_bytes()) && self.has(PARTITION);
+        Self { is_log: is_labelled && lines.any(|line| self.split(line, 0).is_some()), ..self }
     }
 
     /// Reads ksqlDB's nulls; with `recovers` also its keys, in the format that it printed last.
@@ -91,6 +117,23 @@ impl Template {
 
     /// Returns the fields of a line; `None` if it has another format.
     pub(super) fn split<'a>(&self, line: &'a [u8], number: u64) -> Option<Row<'a>> {
+        let Some(mut row) = self.split_exactly(line, number) else {
+            let is_bare =
+                |key: &[u8]| may_be_null(key) || self.has_optional_quotes && !key.contains(&b'"');
+            let row = self.unquoted.as_ref()?.split_exactly(line, number);
+            return row.filter(|row| matches!(row.get(KEY), Cell::Text(key) if is_bare(key)));
+        };
+        if let Cell::Text(key) = row.get(KEY)
+            && self.has_double_quotes
+            && json_string::is_escaped(key)
+        {
+            // Only the length of a value is ever used.
+            row.set(KEY, Cell::Escaped(key, 0));
+        }
+        Some(row)
+    }
+
+    fn split_exactly<'a>(&self, line: &'a [u8], number: u64) -> Option<Row<'a>> {
         let mut row = Row::new(number, 0);
         let mut set = |slot: Option<usize>, text: &'a [u8]| {
             slot.inspect(|slot| row.set(*slot, Cell::Text(text)));
@@ -125,11 +168,12 @@ impl Template {
             return Ok(Role::Header);
         }
         // A message such as kcat's `% Reached end ... at offset 7` may fit a format too.
-        let is_message = matches!(line, [b'%' | b'[', ..]) && is_notice(line);
+        let is_message = !self.is_log && matches!(line, [b'%' | b'[', ..]) && is_notice(line);
         let Some(mut row) = self.split(line, number).filter(|_| !is_message) else {
             let is_unmarked =
                 self.marker.is_some_and(|it| memmem::find(line, it.as_bytes()).is_none());
             let kind = between_records(line).or(is_unmarked.then_some(SkippedKind::Continuation));
+            let kind = kind.or((self.is_log && !names_key(line)).then_some(SkippedKind::Unknown));
             let wrong =
                 || Error::got(format!("line must have the format '{}'", self.format), shown(line));
             return kind.map(Role::Skipped).ok_or_else(wrong);
@@ -138,7 +182,10 @@ impl Template {
             // Another column beside the key would become a part of it, or take its place.
             let has_column = key.contains(&self.beside_key)
                 && self.label_sign.is_none_or(|sign| key.contains(&sign));
-            row.shape = u8::from(has_column || key.starts_with(b"Offset:"));
+            // A logger may put only some keys in quotes.
+            let is_quoted = self.is_log && matches!(key, [b'"', .., b'"']);
+            row.shape =
+                u8::from(has_column || key.starts_with(b"Offset:")) | u8::from(is_quoted) << 1;
         }
         if let (false, Some((slot, after))) = (is_whole, self.fields.last()) {
             row.unfinished = slot.filter(|_| after.is_empty()).map(|slot| slot as u8);
@@ -169,6 +216,18 @@ impl Container for Template {
     fn fork(&self) -> Option<Box<dyn Container>> {
         self.ksql.is_none().then(|| Box::new(self.clone()) as _)
     }
+}
+
+/// Whether the start of a format ends inside double quotes. In a line of JSON, a skipped field may open them.
+fn is_in_quotes(start: &str) -> bool {
+    start.matches('"').count() % 2 == 1 || start.starts_with("{\"")
+}
+
+/// Whether a word of a text ends in `key`, as the label of a key does. `key.serializer` is another word.
+pub(super) fn names_key(text: &[u8]) -> bool {
+    text.windows(4).any(|it| {
+        matches!(it, [word @ .., b' ' | b':' | b'=' | b'"' | b'\'' | b'\\' | b'('] if word.eq_ignore_ascii_case(b"key"))
+    })
 }
 
 /// Writes a text so that a line format has it as it is.

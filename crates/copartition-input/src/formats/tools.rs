@@ -7,6 +7,12 @@ use super::cell::{KEY, KEY_ENCODING, KEY_SCHEMA, KEY_SIZE, RAW_KEY, VALUE};
 use super::key_text::KeyText::{self, Base64IfBinary, Base64IfSure, Format, Written};
 use super::notation;
 
+/// The way out for every input that no option can read. New versions of Kafka deprecate `--property`, but
+/// the older ones have no other name for it.
+pub(super) const HOW_TO_DUMP: &str = "Dump the topic with `kcat -C -J -e -b BROKERS -t TOPIC`, or with \
+    `kafka-console-consumer.sh --bootstrap-server BROKERS --topic TOPIC --from-beginning --timeout-ms \
+    10000 --property print.key=true --property print.partition=true`";
+
 /// How a tool writes records.
 pub(super) struct Tool {
     /// Its name in the note; empty if it is not known.
@@ -106,6 +112,10 @@ pub(super) const KCAT: Tool = Tool {
 
 /// It stands for every program that prints fields with something between them.
 pub(super) const KCAT_FORMAT: Tool = Tool { name: "kcat -f", ..UNKNOWN };
+
+/// The same for a Python program that prints keys as `b'...'`.
+pub(super) const PYTHON_FORMAT: Tool =
+    Tool { texts: &[Written(&notation::INSIDE_PYTHON_BYTES), TEXT], ..KCAT_FORMAT };
 
 pub(super) const CONSOLE_CONSUMER: Tool = Tool {
     name: "kafka-console-consumer",

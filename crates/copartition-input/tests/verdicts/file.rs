@@ -6,7 +6,7 @@ use copartition::PartitionCount;
 use fastrand::Rng;
 use flate2::{Compression, write::GzEncoder};
 
-use crate::formats::{FORMATS, Family, Format, LOG_LINES};
+use crate::formats::{FORMATS, Family, Format, LOG_LINES, MORE_FORMATS};
 use crate::topic::{self, Record};
 
 pub(crate) struct File {
@@ -32,19 +32,25 @@ enum Spelling {
 }
 
 impl File {
-    pub(crate) fn draw(random: &mut Rng) -> Self {
+    /// A tricky topic is written in one format, since joining and padding would make its keys ambiguous.
+    pub(crate) fn draw(random: &mut Rng, is_tricky: bool) -> Self {
         let count = PartitionCount::try_from(random.choice([6, 12, 12, 24, 50]).unwrap()).unwrap();
-        let records = topic::draw(random, count);
+        let records = topic::draw(random, count, is_tricky);
         let mut story = Vec::new();
         let mut happens = |random: &mut Rng, percent: u8, what| {
             let happens = random.u8(..100) < percent;
             story.extend(happens.then_some(what));
             happens
         };
-        let first = random.choice(FORMATS).unwrap();
+        let first = if is_tricky && random.u8(..3) > 0 {
+            random.choice(MORE_FORMATS)
+        } else {
+            random.choice(FORMATS)
+        }
+        .unwrap();
         happens(random, if first.family == Family::Printed { 100 } else { 0 }, "printed");
         let mut formats = vec![first];
-        if happens(random, 45, "joined") {
+        if !is_tricky && happens(random, 45, "joined") {
             let is_any = happens(random, 25, "other format");
             let others: Vec<_> =
                 FORMATS.iter().filter(|it| is_any || it.family == first.family).collect();
@@ -57,8 +63,10 @@ impl File {
             }
         }
         let names_topic = |it: &Format| it.record.contains("$T") || it.start.contains("$T");
-        let has_two_topics =
-            formats.len() == 1 && names_topic(&first) && happens(random, 60, "two topics");
+        let has_two_topics = !is_tricky
+            && formats.len() == 1
+            && names_topic(&first)
+            && happens(random, 60, "two topics");
         formats.extend(has_two_topics.then_some(first));
         let is_plain_text = formats.iter().all(|it| {
             matches!(it.family, Family::Table | Family::Headerless)
@@ -66,6 +74,7 @@ impl File {
         });
         let is_headerless = formats.iter().all(|it| it.family == Family::Headerless);
         let spelling = match () {
+            () if is_tricky => Spelling::Text,
             () if is_headerless && happens(random, 15, "padded") => Spelling::Padded,
             () if is_plain_text && happens(random, 15, "encoded keys") => {
                 random.choice([Spelling::Base64, Spelling::Hex]).unwrap()
@@ -131,7 +140,10 @@ impl File {
         }
         // Without a header or a known tool, a faulty topic may leave the columns unproved.
         let is_guessed =
-            first.family == Family::Headerless || first.record.starts_with("Partition: ");
+            matches!(first.family, Family::Headerless | Family::Log | Family::JsonRows)
+                || first.record.starts_with("Partition: ")
+                || first.record.contains(r#""value":"paid""#)
+                || first.start.contains("customer");
         if story.is_empty() {
             story.push(if is_guessed && !topic::is_right(&records, count) {
                 "guessed"
@@ -139,6 +151,7 @@ impl File {
                 "plain"
             });
         }
+        story.extend((records.len() > topic::LONG).then_some("long"));
         let name = match first.family {
             Family::Table if random.bool() => "orders.csv",
             Family::JsonLines | Family::JsonDocument if random.bool() => "orders.json",
@@ -147,26 +160,58 @@ impl File {
         let has_two_topics = second_topic_from < whole_records;
         Self { name, count, text, bytes, records, whole_records, has_two_topics, story }
     }
+
+    pub(crate) fn has_one_layout(&self) -> bool {
+        !self.story.iter().any(|it| ["joined", "two topics"].contains(it))
+    }
 }
 
 fn written(format: &Format, record: &Record, offset: usize, spelling: Spelling) -> String {
+    let pattern = format
+        .record
+        .replace("$D", &format!("2026-11-30 09:{:02}:{:02}", offset / 60 % 60, offset % 60));
     let text = match &record.key {
-        None => format.record.replace(format.null.0, format.null.1),
+        None => filled(
+            &pattern.replace("$Q", "$K").replace(format.null.0, format.null.1),
+            'K',
+            format.null.1,
+        ),
         Some(key) => {
             let plain = String::from_utf8_lossy(key);
             let spelled = match spelling {
-                Spelling::Text => plain.into(),
+                Spelling::Text => escaped(format, &plain),
                 Spelling::Padded => format!("{plain:24}"),
                 Spelling::Base64 => base64(key),
                 Spelling::Hex => {
                     key.iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat()
                 }
             };
-            let text = format.record.replace("$S", &key.len().to_string());
-            text.replace("$K", &spelled).replace("$B", &base64(key))
+            let logged =
+                if plain.contains([' ', '"']) { format!("{plain:?}") } else { plain.into() };
+            let text = pattern.replace("$S", &key.len().to_string()).replace("$Q", &logged);
+            filled(&text, 'K', &spelled).replace("$B", &base64(key))
         }
     };
-    text.replace("$P", &record.partition.to_string()).replace("$O", &offset.to_string())
+    filled(&filled(&text, 'P', &record.partition.to_string()), 'O', &offset.to_string())
+}
+
+fn filled(pattern: &str, letter: char, field: &str) -> String {
+    let width = if letter == 'K' { 26 } else { 9 };
+    let text = pattern.replace(&format!("$<{letter}"), &format!("{field:<width$}"));
+    let text = text.replace(&format!("$>{letter}"), &format!("{field:>width$}"));
+    text.replace(&format!("${letter}"), field)
+}
+
+/// Only CSV and JSON escape anything.
+fn escaped(format: &Format, key: &str) -> String {
+    match (format.family, format.record.contains("\"$K\"")) {
+        (Family::Table, true) => key.replace('"', "\"\""),
+        (Family::Table, false) if key.contains([',', '"']) => {
+            format!("\"{}\"", key.replace('"', "\"\""))
+        }
+        (_, true) => key.replace('"', "\\\""),
+        (_, false) => key.into(),
+    }
 }
 
 fn base64(bytes: &[u8]) -> String {

@@ -1,7 +1,8 @@
 //! The formats in which topics are written.
 
 /// In its texts, `$K` is the key, `$B` its base64, `$S` its size, `$P` the partition, `$O` the offset
-/// and `$T` the topic.
+/// and `$T` the topic. `$D` is a date with a time, and `$Q` the key with quotes if logfmt needs them. `$<K`
+/// and `$>K` are the key with spaces after it and before it, and likewise for `P` and `O`.
 #[derive(Clone, Copy)]
 pub(crate) struct Format {
     pub(crate) family: Family,
@@ -22,9 +23,14 @@ pub(crate) enum Family {
     JsonDocument,
     OtherTool,
     Printed,
+    Aligned,
+    Log,
+    JsonRows,
 }
 
-use Family::{Console, Headerless, JsonDocument, JsonLines, OtherTool, Printed, Table};
+use Family::{
+    Aligned, Console, Headerless, JsonDocument, JsonLines, JsonRows, Log, OtherTool, Printed, Table,
+};
 
 const fn lines(
     family: Family,
@@ -91,6 +97,36 @@ pub(crate) const FORMATS: [Format; 40] = [
     lines(OtherTool, "", "Partition: $P, Offset: $O, Key: $K, Value: v\n", ""),
     lines(Printed, " partition | key\n-----------+--------------\n", "         $P | $K\n", ""),
     Format { end: BORDER, ..lines(Printed, "+-----------+------------------------+\n| partition | key                    |\n+-----------+------------------------+\n", "|         $P | $K   |\n", "NULL") },
+];
+
+/// Further formats, for the tricky topics.
+#[rustfmt::skip]
+pub(crate) const MORE_FORMATS: [Format; 22] = [
+    // sqlite3 and `column -t`
+    lines(Aligned, "partition  timestamp            key                         value\n---------  -------------------  --------------------------  -----\n", "$<P  $D  $<K  a b\n", ""),
+    lines(Aligned, "key                         created_at           partition\n", "$<K  $D  $P\n", ""),
+    // pandas, with and without its index
+    lines(Aligned, "           partition           timestamp                        key\n", "$<O  $>P $D $>K\n", "None"),
+    lines(Aligned, "           datetime                        key  partition value\n", "$D $>K  $>P   a b\n", "NaN"),
+    lines(Aligned, "                                  key  partition\n", "$<O  $>K  $>P\n", "<NA>"),
+    // Text on the left, and numbers on the right
+    lines(Aligned, "time                 key                         partition\n", "$D  $<K  $>P\n", ""),
+    lines(Headerless, "", "$<P  $D  $<K  paid\n", ""),
+    lines(Headerless, "", "$D\t$P\t$K\n", "None"),
+    lines(Headerless, "", "$D $P $K\n", "undefined"),
+    lines(Headerless, "", "$K,$P\n", "None"),
+    lines(Headerless, "", "Partition:$P\t$K\n", "null"),
+    lines(Headerless, "", "Partition:$P-$K-{\"a\": 1}\n", "null"),
+    lines(Table, "timestamp,key,partition\n", "$D,$K,$P\n", "NaN"),
+    lines(Table, "timestamp,customer,partition\n", "$D,$K,$P\n", ""),
+    lines(Log, "2026-11-30 09:00:00 INFO starting\n", "$D INFO sent key=$K partition=$P\n", "None"),
+    Format { end: "Done.\n", ..lines(Log, "Connecting\n", "[$D] INFO got (partition=$P, key=$K, offset=$O)\n", "undefined") },
+    lines(Log, "level=INFO msg=started\n", "level=INFO msg=sent partition=$P offset=$O key=$Q\n", "<nil>"),
+    Format { null: ("'$K'", "None"), ..lines(Log, "", "sent key='$K' partition=$P in $O ms\n", "") },
+    Format { family: Log, ..json("orders-1  | {\"key\":\"$K\",\"partition\":$P}\n") },
+    Format { family: JsonRows, ..json("[\"$K\",$P]\n") },
+    Format { family: JsonRows, start: "[", between: ",", end: "]\n", ..json("[$P,\"$K\",\"paid\"]") },
+    json("{\"topic\":\"$T\",\"key\":\"$K\",\"value\":\"paid\",\"partition\":$P,\"offset\":$O}\n"),
 ];
 
 /// What consumers print between their records.

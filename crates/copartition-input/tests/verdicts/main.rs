@@ -1,5 +1,6 @@
 //! Holds the readers of files to one promise: a file gets its true verdict with its true records,
-//! "cannot tell" or an error, and never the opposite verdict.
+//! "cannot tell" or an error, and never the opposite verdict. If the error suggests options, each of them
+//! reads the file, and one gives its true records.
 //!
 //! `SEEDS=0..20000 cargo test -p copartition-input --test verdicts -- --nocapture` runs other seeds,
 //! and prints the counts. `SEEDS=17..18` repeats one file, and prints it if it fails.
@@ -17,7 +18,7 @@ use std::ops::Range;
 use fastrand::Rng;
 
 use file::File;
-use reading::{Verdicts, read};
+use reading::{Verdicts, hints, read};
 
 const DEFAULT_SEEDS: Range<u64> = 0..500;
 
@@ -26,24 +27,39 @@ const RARE_SEEDS: [u64; 5] = [1747, 2214, 2593, 3187, 3997];
 
 #[test]
 fn no_file_gets_the_opposite_verdict() {
+    check(false, &LEAST_JUDGED);
+}
+
+#[test]
+fn no_file_of_a_tricky_topic_gets_the_opposite_verdict() {
+    check(true, &[("all", 75), ("plain", 100), ("guessed", 90), ("long", 70), ("hint", 90)]);
+}
+
+fn check(is_tricky: bool, least_judged: &[(&str, usize)]) {
     let seeds = seeds();
     let mut failures = Vec::new();
     // How many files had each treatment, and how many of them got a verdict.
     let mut counts = BTreeMap::<&str, (usize, usize)>::new();
-    let rare = RARE_SEEDS.into_iter().filter(|_| seeds == DEFAULT_SEEDS);
+    let rare = RARE_SEEDS.into_iter().filter(|_| seeds == DEFAULT_SEEDS && !is_tricky);
     for seed in seeds.clone().chain(rare) {
         let random = &mut Rng::with_seed(seed);
-        let file = File::draw(random);
-        let (whole, in_pieces) = (read(&file, None), read(&file, Some(random.fork())));
+        let mut file = File::draw(random, is_tricky);
+        let (mut whole, in_pieces) = (read(&file, "", None), read(&file, "", Some(random.fork())));
         let fault = match &whole {
             _ if whole != in_pieces => Some(format!("in pieces it gives {in_pieces:?}")),
             Ok(verdicts) => fault_of(&file, verdicts),
-            Err(_) if file.story == ["plain"] => Some("a plain file is refused".into()),
-            Err(_) => None,
+            Err(_) if file.story.contains(&"plain") => Some("a plain file is refused".into()),
+            // No option describes two formats.
+            Err(why) if hints(why).is_empty() || !file.has_one_layout() => None,
+            Err(why) => {
+                file.story.push("hint");
+                follow(&file, &hints(why)).map(|verdicts| whole = Ok(verdicts)).err()
+            }
         };
         if let Some(fault) = fault {
             let outcome = whole.as_ref().map(|it| (it.is_right, it.is_whole, it.records.len()));
-            failures.push(format!("seed {seed} {:?}: {fault}: {outcome:?}", file.story));
+            let line = file.text.lines().nth_back(2).unwrap_or_default();
+            failures.push(format!("seed {seed} {:?} {line:?}: {fault}: {outcome:?}", file.story));
             if seeds.end - seeds.start == 1 {
                 eprintln!("{}, -n {}:\n{}", file.name, file.count.get(), file.text);
             }
@@ -58,7 +74,7 @@ fn no_file_gets_the_opposite_verdict() {
     assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
     if seeds == DEFAULT_SEEDS {
         // Refusing everything would keep the promise too.
-        for (treatment, least_percent) in LEAST_JUDGED {
+        for &(treatment, least_percent) in least_judged {
             let (files, judged) = counts[treatment];
             assert!(
                 files >= 10 && judged * 100 >= files * least_percent,
@@ -83,6 +99,18 @@ const LEAST_JUDGED: [(&str, usize); 12] = [
     ("gzip", 40),
     ("UTF-16", 40),
 ];
+
+/// Reads a file with each hint, and returns what the right one gives.
+fn follow(file: &File, hints: &[&str]) -> Result<Verdicts, String> {
+    let with =
+        |options: &&str| read(file, options, None).map_err(|why| format!("{options} gives {why}"));
+    let all = hints.iter().map(with).collect::<Result<Vec<_>, _>>()?;
+    let is_true = |got: &Verdicts| {
+        got.records.starts_with(&file.records[..file.whole_records])
+            && fault_of(file, got).is_none()
+    };
+    all.into_iter().find(is_true).ok_or_else(|| "no hint gives the true records".into())
+}
 
 /// Says what is wrong with the verdicts about a file, if anything is.
 fn fault_of(file: &File, got: &Verdicts) -> Option<String> {

@@ -1,13 +1,16 @@
-//! Reads a file without options, as `verify` and `split-keys` do.
+//! Reads a file as `verify` and `split-keys` do.
 
 use std::io::{self, Cursor, Read};
 
+use copartition::Rule;
+use copartition::key::KeyFormat;
 use copartition_analysis::records::{Batch, Source};
 use copartition_analysis::{Analysis, Answer, Error, SplitKeysOptions, Status, VerifyOptions};
 use copartition_input::{Fields, Purpose, detect};
 use fastrand::Rng;
 
 use crate::file::File;
+use crate::formats::MORE_FORMATS;
 use crate::topic::Record;
 
 /// A verdict is `None` for "cannot tell".
@@ -21,21 +24,49 @@ pub(crate) struct Verdicts {
 }
 
 /// With `pieces`, the bytes come in pieces of random lengths.
-pub(crate) fn read(file: &File, pieces: Option<Rng>) -> Result<Verdicts, String> {
-    verdicts(file, pieces).map_err(|why| why.to_string())
+pub(crate) fn read(file: &File, options: &str, pieces: Option<Rng>) -> Result<Verdicts, String> {
+    verdicts(file, options, pieces).map_err(|why| why.to_string())
 }
 
-fn verdicts(file: &File, pieces: Option<Rng>) -> Result<Verdicts, Error> {
-    let fields =
+/// Returns the options that an error suggests, each as a user would paste it.
+pub(crate) fn hints(error: &str) -> Vec<&str> {
+    let starts = ["add it: ", "Add the right one: ", "is right, add: "];
+    let list = starts.iter().find_map(|start| error.split_once(start)).map(|(_, list)| list);
+    list.into_iter().flat_map(|it| it.trim_end_matches(", or the like").split(", or ")).collect()
+}
+
+fn verdicts(file: &File, options: &str, pieces: Option<Rng>) -> Result<Verdicts, Error> {
+    let mut fields =
         Fields { partitions: Some(file.count), purpose: Purpose::Partitions, ..Fields::default() };
+    for option in shlex::split(options).unwrap().chunks(2) {
+        let value = option[1].as_str();
+        match option[0].as_str() {
+            "--line-format" => fields.line_format = Some(value.into()),
+            "--key-field" => fields.key = Some(value.into()),
+            "--partition-field" => fields.partition = Some(value.into()),
+            "--null-token" => fields.null_token = Some(value.into()),
+            flag => {
+                assert_eq!(flag, "--key-format");
+                fields.key_format = KeyFormat::named(value).unwrap();
+                fields.is_key_format_given = true;
+            }
+        }
+    }
     let input = Pieces { bytes: Cursor::new(file.bytes.clone()), random: pieces };
     let mut source = detect(None, file.name, Box::new(input), &fields)?.source;
     let (mut batch, mut batches) = (Batch::new(), Vec::new());
     while source.read(&mut batch)? {
         batches.push(std::mem::take(&mut batch));
     }
+    let is_word_at_home = |key: &[u8], partition| {
+        let is_home =
+            |rule| Some(Rule::named(rule).unwrap().partition(key, file.count)) == partition;
+        MORE_FORMATS.iter().any(|it| !key.is_empty() && it.null.1.as_bytes() == key)
+            && (is_home("murmur2") || is_home("crc32"))
+    };
     let record = |it: copartition_analysis::records::Record<'_>| Record {
-        key: it.key.map(Into::into),
+        // A null key that is by chance where its word belongs cannot be told from that word.
+        key: it.key.filter(|key| !is_word_at_home(key, it.partition)).map(Into::into),
         partition: it.partition.unwrap_or(u32::MAX),
     };
     let records = batches.iter().flat_map(Batch::records).map(record).collect();

@@ -5,21 +5,25 @@ use copartition_analysis::Error;
 use super::named;
 use super::reading::{Reading, Readings};
 use super::table::columns_of;
+use crate::formats::alignment::{Alignment, words};
 use crate::formats::cell::{KEY, PARTITION};
 use crate::formats::container::without_return;
 use crate::formats::encoding::Start;
 use crate::formats::fields::Fields;
 use crate::formats::format::InputFormat;
 use crate::formats::layout::{Choice, Holder, Layout};
-use crate::formats::names::is_usual;
-use crate::formats::printed_table::{Frame, PrintedTable, is_border, words};
-use crate::formats::tools::PRINTED_TABLE;
+use crate::formats::names::{self, is_usual};
+use crate::formats::printed_table::{Frame, PrintedTable, is_aligned_row, is_border};
+use crate::formats::tools::{PRINTED_TABLE, is_notice};
 
 /// A prompt, a query and log lines may come before the table.
 const MOST_LINES: usize = 100;
 
 /// Below the names, DuckDB prints one row with types, and Polars two.
 const MOST_ROWS_OF_TYPES: usize = 2;
+
+/// This many rows show how a table is aligned.
+const MOST_ROWS: usize = 1000;
 
 /// More words in a line are a text, and no header.
 const MOST_COLUMNS: usize = 100;
@@ -29,7 +33,7 @@ const MOST_COLUMNS: usize = 100;
 /// `other` is the line of another table's header. A printed table below that is a field of that table.
 pub(super) fn readings(start: &Start, fields: &Fields, other: Option<u64>) -> Option<Readings> {
     let (frame, line, skipped) = header(start)
-        .or_else(|| aligned_header(start))
+        .or_else(|| aligned_header(start, fields))
         .filter(|(_, line, _)| other.is_none_or(|it| it >= *line))?;
     let only = Some(&frame.names).filter(|names| names.len() == 1).and_then(|names| names.first());
     Some(named::readings(&frame.names, fields, |choice| {
@@ -71,21 +75,47 @@ fn header(start: &Start) -> Option<(Frame, u64, usize)> {
     is_table.then_some((frame, header as u64 + 1, skipped))
 }
 
-/// The same for a first line whose names only spaces keep apart, as pandas and `column -t` print them.
-fn aligned_header(start: &Start) -> Option<(Frame, u64, usize)> {
-    let mut lines = start.lines();
-    let (header, next) = (lines.next()?, lines.next()?);
+/// The same for names that only spaces keep apart, as sqlite3, pandas and `column -t` print them.
+fn aligned_header(start: &Start, fields: &Fields) -> Option<(Frame, u64, usize)> {
+    let lines: Vec<_> = start.lines().take(MOST_ROWS).collect();
+    let (at, frame) = (0..MOST_LINES).find_map(|at| {
+        let (header, below) = lines.get(at..)?.split_first()?;
+        Some((at, aligned_frame(header, below, at == 0, fields)?))
+    })?;
+    Some((frame, at as u64 + 1, memchr::memchr_iter(b'\n', start.text()).nth(at)? + 1))
+}
+
+fn aligned_frame(header: &[u8], below: &[&[u8]], is_first: bool, fields: &Fields) -> Option<Frame> {
     memchr::memmem::find(header, b"  ")?;
-    let name = |word: &[u8]| String::from_utf8_lossy(word).into_owned();
-    let mut names: Vec<_> = words(header, MOST_COLUMNS).into_iter().map(name).collect();
-    let has = |slot| names.iter().any(|name| is_usual(name, slot));
-    let is_name = |name: &String| name.chars().all(|it| it.is_alphanumeric() || "_-.".contains(it));
-    if !(has(KEY) && (has(PARTITION) || is_border(next)) && names.iter().all(is_name)) {
+    let border = Some(*below.first()?).filter(|line| is_border(line)).map(Alignment::of_border);
+    let border = border.filter(|it| (2..MOST_COLUMNS).contains(&it.columns()));
+    let cells =
+        border.as_ref().map_or_else(|| Some(words(header, MOST_COLUMNS)), |it| it.cells(header))?;
+    let names: Vec<String> =
+        cells.into_iter().map(|it| String::from_utf8_lossy(it).into()).collect();
+    if let Some(alignment) = border {
+        return Some(Frame::aligned(names, alignment));
+    }
+    let is_name = |name: &String| {
+        name.chars().all(|it| it.is_alphanumeric() || "_-.".contains(it))
+            && name.parse::<u64>().is_err()
+    };
+    if !names.iter().all(is_name) {
         return None;
     }
-    // pandas has no name for its first column, which numbers the rows.
-    if header.starts_with(b" ") && !next.starts_with(b" ") && !is_border(next) {
-        names.insert(0, String::new());
+    let mut named =
+        fields.key.iter().flat_map(|key| key.names()).map(|it| names::given(&names, it));
+    let named = named.find(|name| names.contains(name));
+    let is_key = |name: &String| is_usual(name, KEY) || named.as_ref() == Some(name);
+    let signs = [names.iter().any(is_key), names.iter().any(|name| is_usual(name, PARTITION))];
+    if signs == [false; 2] || !is_first && signs != [true; 2] {
+        return None;
     }
-    Some((Frame::without_bars(names), 1, memchr::memchr(b'\n', start.text())? + 1))
+    // A later table may have other widths.
+    let own =
+        below.iter().take_while(|line| words(line, MOST_COLUMNS) != words(header, MOST_COLUMNS));
+    let rows: Vec<_> =
+        own.copied().filter(|line| is_aligned_row(line) && !is_notice(line)).collect();
+    let alignment = Alignment::of_header(header, &rows, names.first().is_some_and(is_key));
+    Some(Frame::aligned(names, alignment))
 }

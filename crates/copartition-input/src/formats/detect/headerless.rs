@@ -4,15 +4,17 @@ use std::collections::{HashMap, HashSet};
 
 use copartition_analysis::Error;
 
+use super::options::Options;
 use super::printed;
 use super::reading::{Basis, Reading};
+use crate::formats::alignment::{Alignment, words};
 use crate::formats::cell::{Cell, KEY, PARTITION, TOPIC};
 use crate::formats::encoding::Start;
 use crate::formats::fields::{Fields, Purpose};
 use crate::formats::format::InputFormat;
 use crate::formats::layout::{Holder, Layout};
 use crate::formats::names;
-use crate::formats::printed_table::{Frame, PrintedTable, words};
+use crate::formats::printed_table::{Frame, PrintedTable};
 use crate::formats::table::{Dialect, Shape, Splitter, Table, name_of};
 use crate::formats::template::escaped;
 use crate::formats::tools::{self, is_notice};
@@ -22,6 +24,8 @@ pub(super) struct Columns {
     separator: String,
     /// How a table has these columns; `None` unless the separator is one character.
     dialect: Option<Dialect>,
+    /// Where the columns are, if any number of spaces keeps them apart.
+    alignment: Option<Alignment>,
     /// As many as the shortest row has. The value, which is mostly last, may have separators.
     count: usize,
     rows: Vec<Vec<Vec<u8>>>,
@@ -38,8 +42,8 @@ const SEPARATOR_PARTS: &[u8] = b"\t,;|# :=~->";
 const MOST_LONG_SEPARATORS: usize = 4;
 const LONGEST_LINE: usize = 2000;
 
-/// It stands for any number of spaces between fields.
-const ALIGNED: &str = "";
+/// A column must go upwards this many times before it counts as offsets. Fewer steps may be chance.
+const STEPS_OF_OFFSETS: usize = 8;
 
 /// A greater number is no partition, unless the topic has as many.
 const MOST_PARTITIONS: u64 = 1 << 12;
@@ -62,15 +66,27 @@ pub(super) fn split(start: &Start) -> Vec<Columns> {
             separators.push(run);
         }
     }
-    let short = SEPARATORS.chars().map(|it| it.to_string().into());
-    let is_aligned = records(start).any(|line| memchr::memmem::find(line, b"  ").is_some());
-    let aligned = is_aligned.then(|| ALIGNED.into());
-    separators
-        .into_iter()
-        .chain(short)
-        .chain(aligned)
-        .filter_map(|it| Columns::new(start, &it))
-        .collect()
+    // Too many keys have a hyphen, unless a label shows that it is the console consumer's separator.
+    let after_label = LABELS.iter().find_map(|(label, _)| first.strip_prefix(label.as_bytes()));
+    let is_labelled =
+        after_label.and_then(|it| it.iter().find(|it| !it.is_ascii_digit())) == Some(&b'-');
+    let short = is_labelled.then_some('-').into_iter().chain(SEPARATORS.chars());
+    let separators = separators.into_iter().chain(short.map(|it| it.to_string().into()));
+    separators.filter_map(|it| Columns::new(start, &it)).chain(aligned(start)).collect()
+}
+
+/// Splits lines that are padded with spaces: at the places that are blank in all, and into words.
+fn aligned(start: &Start) -> Vec<Columns> {
+    if !records(start).any(|line| memchr::memmem::find(line, b"  ").is_some()) {
+        return Vec::new();
+    }
+    let by_place = Columns::aligned(start, Alignment::of_rows(records(start), MOST_COLUMNS));
+    // After an empty cell, each word would be in the wrong column.
+    let is_full = by_place.as_ref().is_none_or(|it| !it.rows.iter().flatten().any(Vec::is_empty));
+    let count =
+        records(start).map(|line| words(line, MOST_COLUMNS).len()).min().filter(|_| is_full);
+    let by_words = count.and_then(|count| Columns::aligned(start, Alignment::of_words(count)));
+    by_place.into_iter().chain(by_words).collect()
 }
 
 /// Reads the columns that the options name by their numbers.
@@ -81,36 +97,83 @@ pub(super) fn numbered(
 ) -> Result<Option<Reading>, Error> {
     let key = fields.key.as_ref().and_then(|key| key.names().first()?.parse().ok());
     let has_key = |it: &&Columns| key.is_some_and(|key| (1..=it.count).contains(&key));
-    let table = all.iter().filter(has_key).find_map(|it| Some((it, it.dialect?)));
-    table
-        .map(|(columns, dialect)| columns.table(start, fields, dialect, &columns.names()))
-        .transpose()
+    let table = tables(all).find(has_key);
+    table.map(|columns| columns.table(start, fields, &columns.names())).transpose()
 }
 
-/// Returns a guess for each pair of columns that may be the key and the partition.
-pub(super) fn readings(start: &Start, fields: &Fields, all: &[Columns]) -> Vec<Reading> {
-    let first_table = all.iter().position(|columns| columns.dialect.is_some());
+/// Returns the splits whose columns can be named by their numbers, the likeliest first.
+fn tables(all: &[Columns]) -> impl Iterator<Item = &Columns> {
+    let is_padded = |it: &Columns| {
+        it.separator == " "
+            && it
+                .rows
+                .iter()
+                .all(|row| row.iter().any(|cell| cell.is_empty() || cell.trim_ascii() != cell))
+    };
+    let is_aligned = all.iter().any(is_padded) && !all.iter().any(Columns::has_tabs);
+    let aligned = all.iter().filter(move |it| is_aligned && it.alignment.is_some());
+    aligned.chain(all.iter().filter(|it| it.dialect.is_some()))
+}
+
+/// Returns a guess for each pair of columns that may be the key and the partition. `is_table` is whether an
+/// option or the file's name says that there are columns.
+pub(super) fn readings(
+    start: &Start,
+    fields: &Fields,
+    all: &[Columns],
+    is_table: bool,
+) -> Vec<Reading> {
+    let first_table = tables(all).next();
+    let has_tabs = all.iter().any(Columns::has_tabs);
     let mut readings = Vec::<Reading>::new();
-    for (at, columns) in all.iter().enumerate() {
+    for columns in all {
         let earlier = readings.len();
-        for pair in columns.pairs(fields) {
-            let Some(mut guess) = columns.guess(start, fields, pair, first_table == Some(at))
-            else {
-                continue;
-            };
+        let is_first = first_table.is_some_and(|it| std::ptr::eq(it, columns));
+        let is_sure = is_table || fields.purpose == Purpose::Partitions || columns.has_tabs();
+        let pairs = columns.pairs(fields);
+        let only = columns.only_pair(&pairs).filter(|_| is_sure && earlier == 0);
+        for pair in pairs {
+            let Some(mut guess) = columns.guess(start, fields, pair, is_first) else { continue };
             if fields.expects_pairs && readings.is_empty() && columns.count == 2 && pair == (0, 1) {
                 guess.basis = Basis::Given;
             }
-            readings.push(guess);
+            guess.options.take_if(|_| !columns.is_worth_offering(pair));
+            readings.push(Reading { is_only_pair: only == Some(pair), ..guess });
         }
-        let formats = columns.formats_of_long_keys(fields);
-        readings.extend(formats.filter_map(|it| printed::guess_of_format(start, fields, &it)));
+        for (format, is_likely) in columns.formats_of_long_keys(fields) {
+            let guess = printed::guess_of_format(start, fields, &format);
+            let needs_whole_fit = format.ends_with("%h") && columns.is_ragged();
+            let marked = |it: Reading| Reading {
+                options: it.options.filter(|_| is_likely),
+                needs_whole_fit,
+                ..it
+            };
+            readings.extend(guess.map(marked));
+        }
         // The options for each further separator would bury the likely ones.
-        if earlier > 0 {
+        let is_aligned = first_table.is_some_and(|it| it.alignment.is_some());
+        let is_offered = match is_aligned || has_tabs {
+            true => is_first,
+            false => earlier == 0,
+        };
+        if !is_offered {
             readings.iter_mut().skip(earlier).for_each(|guess| guess.options = None);
         }
     }
     readings
+}
+
+/// Returns the line formats of a dump without partitions, if tabs or labels show its columns.
+pub(super) fn formats_of_keys(start: &Start) -> Vec<String> {
+    let all = split(start);
+    let labelled = || all.iter().find(|it| it.label(0).is_some() && it.alignment.is_none());
+    let Some(columns) = all.iter().find(|it| it.has_tabs()).or_else(labelled) else {
+        return Vec::new();
+    };
+    let mut keys: Vec<_> = columns.all().filter(|at| columns.label(*at).is_none()).collect();
+    // The last one is the value.
+    keys.truncate(keys.len().max(2) - 1);
+    keys.into_iter().map(|key| columns.format(key, None)).collect()
 }
 
 fn records(start: &Start) -> impl Iterator<Item = &[u8]> + Clone {
@@ -124,11 +187,6 @@ impl Columns {
         memchr::memmem::find(lines.clone().next()?, bytes)?;
         let (dialect, mut rows) = match bytes {
             [byte] => split_table(start, *byte).map(|(dialect, rows)| (Some(dialect), rows))?,
-            [] => {
-                let row =
-                    |line| words(line, MOST_COLUMNS).into_iter().map(<[u8]>::to_vec).collect();
-                (None, lines.map(row).collect())
-            }
             _ => (None, lines.map(|line| split_line(line, bytes)).collect()),
         };
         // A last line that was cut must not decide how many columns there are.
@@ -144,7 +202,7 @@ impl Columns {
         rows.first().filter(|first| first.len() > 1)?;
         rows.retain(|row| row.len() > 1);
         let count = rows.iter().map(Vec::len).min().filter(|_| 2 * rows.len() >= lines)?;
-        if count == 2 && separator != ALIGNED && dialect.is_none_or(|dialect| !dialect.has_quotes) {
+        if count == 2 && dialect.is_none_or(|dialect| !dialect.has_quotes) {
             // The key is the rest of the line.
             let is_last = rows.iter().all(|row| row.last().is_some_and(|it| number(it).is_some()));
             for row in &mut rows {
@@ -152,20 +210,42 @@ impl Columns {
                 *row = vec![left.join(bytes), right.join(bytes)];
             }
         }
-        Some(Self { separator: separator.into(), dialect, count, rows })
+        Some(Self { separator: separator.into(), dialect, alignment: None, count, rows })
+    }
+
+    fn aligned(start: &Start, alignment: Alignment) -> Option<Self> {
+        let count = Some(alignment.columns()).filter(|count| *count > 1)?;
+        let rows = records(start).filter_map(|line| alignment.cells(line));
+        let rows = rows.map(|row| row.into_iter().map(<[u8]>::to_vec).collect()).collect();
+        Some(Self {
+            separator: String::new(),
+            dialect: None,
+            alignment: Some(alignment),
+            count,
+            rows,
+        })
     }
 
     pub(super) fn has_tabs(&self) -> bool {
         self.separator == "\t"
     }
 
-    /// Whether a column counts upwards beside a column of partitions, which keys of several parts do not.
+    /// Whether a column counts upwards beside a column of partitions and one of keys. A key of several
+    /// parts is not like that.
     pub(super) fn has_offsets(&self, fields: &Fields) -> bool {
-        let has_offsets =
-            |partition| self.all().any(|at| at != partition && self.counts(at, partition));
-        self.count > 2
-            && self.rows.len() > 2
-            && self.partitions(fields).into_iter().any(has_offsets)
+        let distinct = |at| self.column(at).collect::<HashSet<_>>().len();
+        let least_steps = if self.separator.trim().is_empty() { 0 } else { STEPS_OF_OFFSETS };
+        let has_offsets = |partition| {
+            let others = || self.all().filter(move |at| *at != partition);
+            self.rows.len() >= distinct(partition) + least_steps
+                && others().any(|at| self.counts(at, partition))
+                && others().filter(|at| distinct(*at) > 1).count() > 1
+        };
+        self.rows.len() > 2 && self.partitions(fields).into_iter().any(has_offsets)
+    }
+
+    fn is_ragged(&self) -> bool {
+        self.rows.iter().any(|row| row.len() > self.count)
     }
 
     fn column(&self, at: usize) -> impl Iterator<Item = &[u8]> {
@@ -178,7 +258,10 @@ impl Columns {
 
     /// Returns the label that each cell of a column starts with, and its letter.
     fn label(&self, at: usize) -> Option<(&'static str, &'static str)> {
-        let has = |label: &str| self.column(at).all(|cell| cell.starts_with(label.as_bytes()));
+        let is_number = |text: &[u8]| text == b"-1" || number(text).is_some();
+        let has = |label: &str| {
+            self.column(at).all(|it| it.strip_prefix(label.as_bytes()).is_some_and(is_number))
+        };
         LABELS.into_iter().find(|(label, _)| has(label))
     }
 
@@ -224,6 +307,36 @@ impl Columns {
         pairs
     }
 
+    /// Returns the only pair whose key is neither an offset nor a part of a value in JSON.
+    fn only_pair(&self, pairs: &[(usize, usize)]) -> Option<(usize, usize)> {
+        let json = self.all().find(|at| self.column(*at).any(|cell| cell.starts_with(b"{")));
+        let mut possible = pairs.iter().copied().filter(|(key, partition)| {
+            self.count == 2 || json.is_none_or(|json| *key < json) && !self.counts(*key, *partition)
+        });
+        possible
+            .next()
+            .filter(|(_, partition)| possible.next().is_none() && self.label(*partition).is_none())
+    }
+
+    /// A part of a time is seldom a key or a partition. Offsets and a value in JSON are seldom the key, if
+    /// another column can be it.
+    fn is_worth_offering(&self, (key, partition): (usize, usize)) -> bool {
+        let varies = |at: usize| self.column(at).any(|cell| Some(cell) != self.column(at).next());
+        let is_rival = |at: &usize| {
+            ![key, partition].contains(at)
+                && self.label(*at).is_none()
+                && varies(*at)
+                && !self.column(*at).all(is_time)
+                && !self.counts(*at, partition)
+        };
+        let is_json = |at: usize| self.column(at).any(|cell| cell.starts_with(b"{"));
+        let is_other = self.all().filter(is_rival).any(|rival| match self.counts(key, partition) {
+            true => !is_json(rival),
+            false => (rival + 1..=key).any(is_json),
+        });
+        !(is_other || self.column(partition).any(has_leading_zero) || self.column(key).all(is_time))
+    }
+
     /// Returns the column of the topic: the one before the partition, if it has a few names of topics.
     fn topic(&self, key: usize, partition: usize) -> Option<usize> {
         let at = partition.checked_sub(1).filter(|at| *at < key)?;
@@ -247,65 +360,108 @@ impl Columns {
                 *name = names::of_slot(slot).into();
             }
         }
-        if self.separator == ALIGNED {
-            let (layout, slots) = self.layout(start, fields, &names).ok()?;
-            let table = PrintedTable::new(Frame::without_bars(self.names()), slots);
-            let what = "a table without a header, with spaces between fields".into();
-            let reading = Reading::new(InputFormat::Csv, what, layout, move || table.clone());
-            return Some(Reading { basis: Basis::Guessed, options: None, ..reading });
-        }
-        let format = self.format(key, partition);
+        let format = self.format(key, Some(partition));
         let has_labels = self.all().any(|at| self.label(at).is_some());
         let is_table = |dialect: &Dialect| {
             dialect.has_quotes
                 || fields.all_named().next().is_some()
                 || self.count > 2 && !has_labels
         };
-        let Some(dialect) = self.dialect.filter(is_table) else {
+        if self.alignment.is_none() && self.dialect.filter(is_table).is_none() {
             return printed::guess_of_format(start, fields, &format);
-        };
+        }
+        let [key, partition] = [key, partition].map(|at| (at + 1).to_string());
         let options = match is_first {
-            true => format!("--key-field {} --partition-field {}", key + 1, partition + 1),
-            false => printed::option_of_format(&format),
+            true => {
+                Options::of_fields(Some(&key), fields.partition.is_none().then_some(&partition))
+            }
+            false => Options::of_format(&format),
         };
-        Some(self.table(start, fields, dialect, &names).ok()?.guessed(options))
+        Some(self.table(start, fields, &names).ok()?.guessed(options))
     }
 
     /// Writes the columns as a line format. What follows the wanted ones is the value.
-    fn format(&self, key: usize, partition: usize) -> String {
-        let (last, topic) = (key.max(partition), self.topic(key, partition));
-        let column = |at| match self.label(at) {
-            Some((label, letter)) => format!("{label}{letter}"),
-            None if at == key => "%k".into(),
-            None if at == partition => "%p".into(),
-            None if Some(at) == topic => "%t".into(),
-            None => "%h".into(),
-        };
-        let columns = (0..=last).map(column).chain((last + 1 < self.count).then(|| "%s".into()));
+    fn format(&self, key: usize, partition: Option<usize>) -> String {
+        let last = key.max(partition.unwrap_or(0));
+        let columns = (0..=last).map(|at| self.letter(at, key, partition));
+        let columns = columns.chain((last + 1 < self.count).then(|| "%s".into()));
         columns.collect::<Vec<_>>().join(&escaped(&self.separator))
     }
 
-    /// Returns the line formats in which the other columns together are the key, as in `acme:42:7`.
-    fn formats_of_long_keys(&self, fields: &Fields) -> impl Iterator<Item = String> {
-        let has_parts = self.count > 2 && self.separator != ALIGNED;
-        let partitions = if has_parts { self.partitions(fields) } else { Vec::new() };
-        let formats = [(0, ["%p", "%k"]), (self.count - 1, ["%k", "%p"])].into_iter();
-        let formats = formats.filter(move |(at, _)| partitions.contains(at));
-        formats.map(|(_, letters)| letters.join(&escaped(&self.separator)))
+    /// Writes one column as a part of a line format.
+    fn letter(&self, at: usize, key: usize, partition: Option<usize>) -> String {
+        match self.label(at) {
+            Some((label, letter)) => format!("{label}{letter}"),
+            None if at == key => "%k".into(),
+            None if Some(at) == partition => "%p".into(),
+            None if Some(at) == partition.and_then(|it| self.topic(key, it)) => "%t".into(),
+            None => "%h".into(),
+        }
+    }
+
+    /// Returns the line formats in which the key has the separator in it, as in `acme:42:7` or `7 Ana Berg`.
+    /// Such a key is what the numbers at the two ends of the line leave, perhaps without a value. Each format
+    /// comes with whether it is likely enough to be suggested.
+    fn formats_of_long_keys(&self, fields: &Fields) -> Vec<(String, bool)> {
+        if self.count <= 2 || self.alignment.is_some() {
+            return Vec::new();
+        }
+        let from_end = |at: usize| self.rows.iter().filter_map(move |row| row.iter().nth_back(at));
+        let is_plain = |at: &usize| self.label(*at).is_some() || self.column(*at).all(is_numeric);
+        let numbers_from = |from: usize| from + (from..self.all().end).take_while(is_plain).count();
+        let last_numbers =
+            self.all().take_while(|at| from_end(*at).all(|it| is_numeric(it))).count();
+        let separator = escaped(&self.separator);
+        let has_json =
+            |from| self.rows.iter().all(|row| row.iter().skip(from).any(|it| it.starts_with(b"{")));
+        let mut formats = Vec::new();
+        let mut add =
+            |before: usize, partition: Option<usize>, after: Vec<&str>, is_likely: bool| {
+                if before + after.len() < self.count {
+                    let first = (0..=before).map(|at| self.letter(at, before, partition));
+                    let all: Vec<_> = first.chain(after.into_iter().map(String::from)).collect();
+                    formats.push((all.join(&separator), is_likely && !self.has_tabs()));
+                }
+            };
+        for partition in self.partitions(fields).into_iter().take(2) {
+            let before = numbers_from(partition + 1);
+            let is_likely = !self.column(partition).any(has_leading_zero);
+            let has_value = has_json(before + 1);
+            if has_value {
+                add(before, Some(partition), vec!["{%s"], is_likely);
+            }
+            for after in [last_numbers, last_numbers + 1, 0] {
+                add(before, Some(partition), vec!["%h"; after], is_likely && !has_value);
+            }
+            add(partition + 1, Some(partition), Vec::new(), false);
+        }
+        let most = fields.partitions.map_or(MOST_PARTITIONS, |count| count.get().into());
+        let is_partition =
+            |at: &usize| from_end(*at).all(|it| number(it).is_some_and(|it| it < most));
+        for at in self.all().filter(is_partition).take(2) {
+            let last =
+                |count| (0..count).rev().map(|it| if it == at { "%p" } else { "%h" }).collect();
+            let is_likely = !from_end(at).any(|it| has_leading_zero(it));
+            add(numbers_from(0), None, last(last_numbers.max(at + 1)), is_likely);
+            add(0, None, last(at + 1), false);
+        }
+        formats.dedup_by(|next, first| next.0 == first.0);
+        formats
     }
 
     fn names(&self) -> Vec<String> {
         (1..=self.count).map(|number| number.to_string()).collect()
     }
 
-    fn table(
-        &self,
-        start: &Start,
-        fields: &Fields,
-        dialect: Dialect,
-        names: &[String],
-    ) -> Result<Reading, Error> {
+    fn table(&self, start: &Start, fields: &Fields, names: &[String]) -> Result<Reading, Error> {
         let (layout, slots) = self.layout(start, fields, names)?;
+        let Some(dialect) = self.dialect else {
+            let alignment =
+                self.alignment.clone().ok_or("a table must have one sign between its fields")?;
+            let table = PrintedTable::new(Frame::aligned(self.names(), alignment), slots);
+            let what = "a table without a header, with spaces between fields".into();
+            return Ok(Reading::new(InputFormat::Csv, what, layout, move || table.clone()));
+        };
         let shape = Shape { columns: self.count, header: Vec::new(), slots };
         let separator = name_of(dialect.separator);
         let what = format!("a table without a header, with a {separator} between fields");
@@ -373,4 +529,18 @@ fn split_line(mut line: &[u8], separator: &[u8]) -> Vec<Vec<u8>> {
 
 fn number(cell: &[u8]) -> Option<u64> {
     Cell::Text(cell).whole().ok()?
+}
+
+/// Whether a cell starts like `2026-11-30` or `02:10:08`.
+fn is_time(cell: &[u8]) -> bool {
+    matches!(cell, [_, _, _, _, b'-', _, _, b'-', ..] | [_, _, b':', _, _, b':', ..])
+        && cell.iter().all(|byte| byte.is_ascii_digit() || b"-:.,+TZ ".contains(byte))
+}
+
+const fn has_leading_zero(cell: &[u8]) -> bool {
+    matches!(cell, [b'0', b'0'..=b'9', ..])
+}
+
+fn is_numeric(cell: &[u8]) -> bool {
+    number(cell).is_some() || is_time(cell)
 }

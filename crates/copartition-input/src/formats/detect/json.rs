@@ -5,13 +5,15 @@ use std::collections::HashSet;
 use copartition_analysis::Error;
 
 use super::named;
-use super::reading::{Reading, Readings};
+use super::reading::{Otherwise, Reading, Readings};
 use super::sample::{self, Sample};
-use crate::formats::cell::{KEY, OFFSET, PARTITION};
+use super::table::columns_of;
+use crate::formats::cell::{Cell, KEY, OFFSET, PARTITION};
 use crate::formats::encoding::Start;
 use crate::formats::fields::{Fields, Purpose};
 use crate::formats::format::InputFormat;
 use crate::formats::json::Json;
+use crate::formats::json_rows::{self, JsonRows};
 use crate::formats::json_scanner::Scanner;
 use crate::formats::json_shapes::{MOST_NAMES, each_name};
 use crate::formats::layout::{Holder, Layout};
@@ -28,6 +30,9 @@ struct Objects {
 }
 
 const MOST_WRAPPERS: usize = 20;
+
+/// A longer array is a list, and no row.
+const MOST_COLUMNS: usize = 100;
 
 /// Whether a text starts with an object, perhaps in an array and after comments.
 pub(super) fn is_json(text: &[u8]) -> bool {
@@ -60,8 +65,9 @@ pub(super) fn readings(
     let is_needed = fields.key.is_some() || fields.purpose == Purpose::Partitions;
     let is_one_line =
         start.lines().next().is_some_and(|line| line.trim_ascii_end().ends_with(b"}"));
-    // A console consumer's line may start with a key that is JSON.
-    let is_other = is_malformed && records <= 1 && start.text().contains(&b'\t');
+    // A line with several fields may start with a key that is JSON.
+    let is_other = is_malformed
+        && (records <= 1 && start.text().contains(&b'\t') || records > 0 && starts_with_key(start));
     if !is_sure && (is_other || !is_record && !is_needed && (is_one_line || is_malformed)) {
         return Ok(None);
     }
@@ -83,6 +89,49 @@ pub(super) fn readings(
         let reading = Reading::new(format, format!("JSON{like}{inside}"), layout, container);
         Ok(Reading { is_known, skipped, ..reading })
     })))
+}
+
+/// Whether the first line goes on after its first object with something that is no further object.
+fn starts_with_key(start: &Start) -> bool {
+    let mut scanner = Scanner::new(sample::record_lines(start).next().unwrap_or_default());
+    let is_whole = scanner.value(0).is_ok();
+    is_whole && scanner.rest().iter().find(|it| !b", ".contains(it)).is_some_and(|it| *it != b'{')
+}
+
+/// Returns the readings of rows that are arrays; `None` if the input does not start with one.
+pub(super) fn of_rows(start: &Start, fields: &Fields, is_sure: bool) -> Option<Readings> {
+    let mut scanner = Scanner::new(start.text());
+    while !(scanner.peek().ok()? == b'[').then(|| json_rows::is_row(scanner.rest()))?.ok()? {
+        scanner.at += 1;
+    }
+    let first =
+        json_rows::cells(&mut scanner).ok().filter(|it| (2..=MOST_COLUMNS).contains(&it.len()))?;
+    // An array may also be the key in a line with several fields.
+    let next = scanner.rest().iter().find(|it| **it != b',' && !it.is_ascii_whitespace());
+    next.is_none_or(|it| b"[]".contains(it)).then_some(())?;
+    let name = |cell: &Cell<'_>| match cell {
+        Cell::Text(name) => Some(String::from_utf8_lossy(name).into_owned()),
+        _ => None,
+    };
+    let header = first.iter().map(name).collect::<Option<Vec<_>>>();
+    let header = header.filter(|names| has(names, KEY) && has(names, PARTITION));
+    let has_header = header.is_some();
+    let names = header.unwrap_or_else(|| (1..=first.len()).map(|at| at.to_string()).collect());
+    // Only the partitions can show which element is the key, even if the command does not need them.
+    let is_guessed = fields.key.is_none() && !has_header;
+    let purpose = if is_guessed { Purpose::Partitions } else { fields.purpose };
+    let mut readings = named::readings(&names, &Fields { purpose, ..fields.clone() }, |choice| {
+        let has = (Holder::JsonRows, names.as_slice());
+        let layout = Layout::of_choice(&start.name, has, &tools::UNKNOWN, fields, choice)?;
+        let slots = columns_of(&layout, &names).map_err(|why| Error::of(&start.name, why))?;
+        let json = Json::of_rows(JsonRows { names: names.clone(), has_header, slots });
+        Ok(Reading::new(InputFormat::Ndjson, "JSON arrays".into(), layout, move || json.clone()))
+    });
+    if is_guessed {
+        let has_records = next.is_some() && (is_sure || fields.purpose == Purpose::Partitions);
+        readings.otherwise = if has_records { Otherwise::UNPROVED } else { Otherwise::KeyList };
+    }
+    Some(readings)
 }
 
 /// Finds the objects that are the records. Headers have a `key` too, but no partition.

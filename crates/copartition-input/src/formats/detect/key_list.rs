@@ -12,7 +12,8 @@ use crate::formats::container::shown;
 use crate::formats::encoding::Start;
 use crate::formats::fields::{Fields, Purpose};
 use crate::formats::printed_table::is_border;
-use crate::formats::tools::is_notice;
+use crate::formats::template::names_key;
+use crate::formats::tools::{HOW_TO_DUMP, is_notice};
 use crate::formats::{console_consumer, names};
 
 const MOST_LINES: usize = 100;
@@ -24,7 +25,7 @@ const SPACED_SEPARATORS: [&str; 7] = [": ", " | ", " - ", " = ", " -> ", " => ",
 const EXPORT: &str = "export it as CSV, JSON or Parquet";
 const IF_KEYS: &str = "--input lines says that this is right";
 const UNPACK: &str = "unpack it";
-const LINE_FORMAT: &str = "name their fields as for kcat -f, such as --line-format '%k\\t%s'";
+pub(super) const OR_LINES: &str = "; or use --input lines if each line is a key";
 
 /// Where a file has these bytes, what it is then, and the way out.
 const BINARY_FORMATS: [(usize, &[u8], &str, &str); 11] = [
@@ -59,31 +60,41 @@ pub(super) fn refuse_binary_formats(start: &Start) -> Result<(), Error> {
     }
 }
 
-/// Refuses an input that has no reading, if it is no list of keys either.
-pub(super) fn check(start: &Start, fields: &Fields) -> Result<(), Error> {
-    let is_other = || {
-        // Numbers and UUIDs may be listed as bytes, but these are short.
-        let has_long_line =
-            || start.text().split(|it| *it == b'\n').any(|it| it.len() > LONGEST_LINE);
-        if is_binary(start.text()) && has_long_line() && !fields.exact_bytes {
-            return Some(("binary data".into(), EXPORT));
+/// Refuses binary data and documents, whose lines are neither keys nor records.
+pub(super) fn refuse_documents(start: &Start, fields: &Fields) -> Result<(), Error> {
+    // Numbers and UUIDs may be listed as bytes, but these are short.
+    let has_long_line = || start.text().split(|it| *it == b'\n').any(|it| it.len() > LONGEST_LINE);
+    let is_data = is_binary(start.text()) && has_long_line() && !fields.exact_bytes;
+    let other = is_data.then_some(("binary data", EXPORT)).or_else(|| document(start));
+    let Some((what, way_out)) = other else { return Ok(()) };
+    let got = shown(start.lines().next().unwrap_or(start.text()));
+    let why = match fields.purpose {
+        Purpose::Partitions => {
+            let why = format_args!("{what} cannot be read as keys with their partitions");
+            Error::got(why, got).with_hint(&format!(". {HOW_TO_DUMP}"))
         }
-        let document = document(start).map(|(what, way_out)| (what.into(), way_out));
-        // Keys may have tabs too, and a command that prints each key shows what it has read.
-        let sign =
-            sign_of_records(start).filter(|it| it.is_sure || fields.purpose != Purpose::EachKey);
-        document.or(sign.map(|sign| (format!("lines with {}", sign.what), LINE_FORMAT)))
+        _ => Error::got(
+            format_args!("{what} cannot be read as one key per line ({way_out}{OR_LINES})"),
+            got,
+        ),
     };
-    let Some((what, way_out)) = is_other() else { return Ok(()) };
-    let why = format_args!(
-        "{what} cannot be read as one key per line ({way_out}; or use --input lines if each line is a \
-         key)"
-    );
-    Err(Error::at(
-        &start.name,
-        1,
-        Error::got(why, shown(start.lines().next().unwrap_or(start.text()))),
-    ))
+    Err(Error::at(&start.name, 1, why))
+}
+
+/// Makes the one error for records that no option can read: what they lack, and how to dump them again.
+pub(super) fn lack(start: &Start, fields: &Fields) -> Error {
+    let text = start.text().to_ascii_lowercase();
+    let has_partitions = memmem::find(&text, b"partition").is_some();
+    let is_for_verdict = fields.purpose == Purpose::Partitions;
+    let why = match fields.partitions {
+        _ if has_partitions && names_key(&text) => "each record must be one line or one JSON object, with its key and its partition in the same places".into(),
+        _ if has_partitions || !is_for_verdict => "no field was found that has the key of each record".into(),
+        Some(count) => format!("no field was found that has the partition of each record, from 0 to {}", count.get() - 1),
+        None => "no field was found that has the partition of each record".into(),
+    };
+    let or_lines = if is_for_verdict { "" } else { OR_LINES };
+    Error::got(why, shown(records(start).next().unwrap_or_default()))
+        .with_hint(&format!(". {HOW_TO_DUMP}{or_lines}"))
 }
 
 /// Text in any encoding has no zeros, and control characters only if it is valid UTF-8.
@@ -118,10 +129,16 @@ fn document(start: &Start) -> Option<(&'static str, &'static str)> {
     } else if first == b"---" {
         Some(("YAML", EXPORT))
     } else {
+        let is_underlined = lines.clone().nth(1).is_some_and(is_border);
         lines
-            .any(|line| is_border(line) || starts_vertical_row(line))
+            .any(|line| is_underlined || is_drawn_border(line) || starts_vertical_row(line))
             .then_some(("a printed table in this form", EXPORT))
     }
+}
+
+/// A line of dashes only may also be a key that stands for an unknown value.
+fn is_drawn_border(line: &[u8]) -> bool {
+    is_border(line) && line.iter().any(|byte| *byte != b'-')
 }
 
 /// Whether each field of a printed table has a line of its own, as after psql's `\x` or MySQL's `\G`.
@@ -136,8 +153,22 @@ fn starts_vertical_row(line: &[u8]) -> bool {
 
 /// Why lines are probably records with several fields, and not keys.
 pub(super) struct Sign {
-    what: &'static str,
+    pub(super) what: &'static str,
+    /// The line format of such records, if no tabs or labels show their fields.
+    pub(super) format: Option<String>,
     is_sure: bool,
+}
+
+/// Returns a sign that keeps lines from being read as keys. Keys may have tabs too, and a command that
+/// prints each key shows what it has read.
+pub(super) fn refused_sign(start: &Start, fields: &Fields) -> Option<Sign> {
+    sign_of_records(start)
+        .filter(|it| fields.purpose != Purpose::EachKey || it.is_sure && start.may_wait())
+}
+
+/// Whether lines have white space, as records do. A key such as `orders/partition=3` has none.
+pub(super) fn has_spaces(start: &Start) -> bool {
+    records(start).flatten().any(u8::is_ascii_whitespace)
 }
 
 pub(super) fn sign_of_records(start: &Start) -> Option<Sign> {
@@ -151,17 +182,24 @@ pub(super) fn sign_of_records(start: &Start) -> Option<Sign> {
     let has_position = |line: &[u8]| {
         position.is_match(&String::from_utf8_lossy(line.get(..LONGEST_LINE).unwrap_or(line)))
     };
-    let has_value = |line: &[u8]| {
-        let json = memmem::find(line, b"{\"").and_then(|at| line.get(at.checked_sub(1)?));
-        json.is_some_and(|before| b":,;|#- ".contains(before)) && line.ends_with(b"}")
+    let before_value = |line: &[u8]| {
+        let before = line.get(..memmem::find(line, b"{\"")?).filter(|_| line.ends_with(b"}"))?;
+        let key_end = before.iter().rposition(|it| !b":,;|#- ".contains(it)).map_or(0, |at| at + 1);
+        String::from_utf8(before.get(key_end..)?.into()).ok().filter(|it| !it.is_empty())
     };
     // A record may take several lines, of which one has its position.
     if share(&has_position) > 0.125 {
-        Some(Sign { what: "partitions, offsets or times", is_sure: true })
+        Some(Sign {
+            what: "partitions, offsets or times",
+            format: None,
+            is_sure: has_spaces(start),
+        })
     } else if share(&|line| line.contains(&b'\t')) > 0.5 {
-        Some(Sign { what: "tabs", is_sure: false })
+        Some(Sign { what: "tabs", format: None, is_sure: false })
     } else {
-        (share(&has_value) > 0.5).then_some(Sign { what: "JSON after other text", is_sure: false })
+        let format = records(start).find_map(before_value).map(|it| format!("%k{it}{{%s"));
+        let sign = Sign { what: "JSON after other text", format, is_sure: false };
+        (share(&|line| before_value(line).is_some()) > 0.5).then_some(sign)
     }
 }
 
@@ -185,13 +223,13 @@ pub(in crate::formats) fn doubt(start: &Start) -> Option<String> {
     let (looks_like, way_out) = match records(start).next()? {
         _ if is_binary(start.text()) => ("binary data", IF_KEYS),
         _ if records(start).all(is_notice) => ("a log", IF_KEYS),
-        [b'{', ..] => ("JSON", "if the lines are objects, use --input ndjson"),
+        [b'{', ..] => ("JSON", "if the key is one of their fields, name it with --key-field"),
         _ if sign_of_records(start).is_some() || SPACED_SEPARATORS.iter().any(is_in_all) => {
             ("records", "--line-format names their fields")
         }
         _ if records(start).all(is_yaml) => ("YAML", IF_KEYS),
         _ if records(start).count() > 1 && b",;".iter().any(is_table) => {
-            ("a table", "if they have several fields, use --input csv")
+            ("a table", "if the key is one of its columns, give its name or number to --key-field")
         }
         first if first.eq_ignore_ascii_case(b"key") => {
             ("a table", "if it has a header, use --input csv")
@@ -207,7 +245,7 @@ pub(super) fn is_plain_key(line: &[u8]) -> bool {
     !line.is_empty() && (is_word || line.starts_with(b"{") && line.ends_with(b"}"))
 }
 
-/// Reads a pipe whose first line was answered as a key, and stops where that turns out to be a title.
+/// Reads a pipe whose first lines were answered as keys, and stops where they turn out to be a title.
 pub(super) struct AfterFirstKey {
     input: BufReader<Box<dyn Read>>,
     line: Cursor<Vec<u8>>,
@@ -247,5 +285,7 @@ fn starts_records(line: &[u8]) -> bool {
     let separators = [',', ';', '\t', '|'];
     let is_header =
         text.contains(separators) && text.split(separators).any(|it| names::is_usual(it, KEY));
-    is_header || is_border(line) || console_consumer::is_record(line)
+    is_header && !line.iter().any(u8::is_ascii_digit)
+        || is_drawn_border(line)
+        || console_consumer::is_record(line)
 }

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use regex_lite::Regex;
+use regex_lite::{Captures, Regex};
 
 use super::reading::Reading;
 use super::{printed, sample};
@@ -10,13 +10,16 @@ use crate::formats::cell::{KEY, OFFSET, PARTITION, TIME, TOPIC, VALUE};
 use crate::formats::encoding::Start;
 use crate::formats::fields::Fields;
 use crate::formats::names;
-use crate::formats::template::escaped;
+use crate::formats::template::{escaped, names_key};
 
 /// Labels are looked for in this many bytes of a line.
 const LONGEST_LINE: usize = 2000;
 
 /// A label must be in this many of the first lines. Other words are parts of a field.
 const MOST_LINES: usize = 20;
+
+/// Each format is tried on the whole sample.
+const MOST_FORMATS: usize = 40;
 
 /// The text before a label, its name, perhaps a size, and the text before its field. Only a usual name can
 /// do without a colon or an equals sign.
@@ -27,7 +30,7 @@ const POSITION: &str = r"^([\w.-]+)-\d+@\d+([ \t:,|]+(?:(?i)key ?[:=] ?)?)";
 
 /// What programs print around a key.
 const AROUND_KEYS: [(&str, &str); 5] =
-    [("b'", "'"), ("", ""), ("'", "'"), ("\"", "\""), ("[", "]")];
+    [("b'", "'"), ("'", "'"), ("\"", "\""), ("", ""), ("[", "]")];
 
 /// What may stand between a key and a value that has no label.
 const AFTER_KEYS: [&str; 8] = [": ", ", ", " - ", " -> ", " => ", " | ", "\t", " "];
@@ -41,12 +44,34 @@ struct Field<'a> {
 
 /// Returns the guesses: where a key ends, and which label is the key's, is not certain.
 pub(super) fn readings(start: &Start, fields: &Fields) -> Vec<Reading> {
-    let lines = sample::record_lines(start).take(MOST_LINES);
-    let lines: Vec<_> = lines
-        .map(|line| String::from_utf8_lossy(line.get(..LONGEST_LINE).unwrap_or(line)))
-        .collect();
-    let formats = formats_with_position(&lines).into_iter().chain(formats_with_labels(&lines));
-    formats.filter_map(|format| printed::guess_of_format(start, fields, &format)).collect()
+    let cut = |line| String::from_utf8_lossy(<[u8]>::get(line, ..LONGEST_LINE).unwrap_or(line));
+    let first: Vec<_> = sample::record_lines(start).take(MOST_LINES).map(cut).collect();
+    // A program logs other lines too. Most lists of keys end here, before a regular expression is compiled.
+    let with_key = || start.lines().filter(|line| names_key(line)).map(cut);
+    let has_partition = |line: &Cow<'_, str>| line.to_ascii_lowercase().contains("partition");
+    let mut lines: Vec<_> = with_key().filter(has_partition).take(MOST_LINES).collect();
+    if lines.len() < 2 {
+        lines.clone_from(&first);
+    }
+    let mut formats = formats_with_position(&first);
+    let mut offered = formats.len();
+    // The first line may be about the program's start, or have a null key.
+    let models = [lines.get(lines.len() / 2), lines.first(), lines.last()].into_iter().flatten();
+    for model in models.filter(|line| names_key(line.as_bytes())) {
+        for format in formats_with_labels(model, &lines, start) {
+            if !formats.contains(&format) && formats.len() < MOST_FORMATS {
+                formats.push(format);
+            }
+        }
+        offered = if offered == 0 { formats.len() } else { offered };
+    }
+    let guess = |(at, format): (usize, &String)| {
+        let guess = printed::guess_of_format(start, fields, format)?;
+        let with_quotes = ["\"%k\"", "'%k'", "b'%k'"].map(|key| format.replace("%k", key));
+        let is_offered = at < offered && !with_quotes.iter().any(|it| formats.contains(it));
+        Some(Reading { options: guess.options.filter(|_| is_offered), ..guess })
+    };
+    formats.iter().enumerate().filter_map(guess).collect()
 }
 
 /// Returns the formats of lines such as `orders-3@17 user-1`.
@@ -64,22 +89,36 @@ fn formats_with_position(lines: &[Cow<'_, str>]) -> Vec<String> {
     ends.map(|end| format!("{topic}-%p@%o{before}%k{end}")).collect()
 }
 
-fn formats_with_labels(lines: &[Cow<'_, str>]) -> Vec<String> {
-    // Most lists of keys end here, before a regular expression is compiled.
-    let Some(first) = lines.first().filter(|it| it.to_ascii_lowercase().contains("key")) else {
-        return Vec::new();
-    };
+fn formats_with_labels(model: &str, lines: &[Cow<'_, str>], start: &Start) -> Vec<String> {
     let is_in_most =
         |text: &str| 2 * lines.iter().filter(|line| line.contains(text)).count() > lines.len();
-    let found = fields_of(first, is_in_most).unwrap_or_default();
+    let found = fields_of(model, is_in_most).unwrap_or_default();
     let keys = found.iter().enumerate().filter(|(_, field)| field.letter == "%k");
     let rest = if found.iter().any(|field| field.letter == "%s") { "%h" } else { "%s" };
     let formats = keys.flat_map(|(at, key)| {
-        let ends = AFTER_KEYS.into_iter().filter(|after| key.text.contains(after));
-        let ends = ends.map(|after| format!("%k{}{rest}", escaped(after)));
-        let around = AROUND_KEYS.into_iter().filter(|(before, _)| key.text.starts_with(before));
-        let around = around.map(|(before, after)| format!("{before}%k{after}"));
-        around.chain(ends).map(|key| format_of(&found, at, &key)).collect::<Vec<_>>()
+        let after_key = key.text.get(enclosed(key.text)..).unwrap_or_default();
+        let ends = AFTER_KEYS.into_iter().filter(|after| after_key.contains(after));
+        let ends = ends.map(|after| escaped(after) + rest);
+        // A bracket that the key has not opened closes the whole record.
+        let closing = after_key.trim_start_matches(|it| !")]}".contains(it));
+        let closing = Some(escaped(closing)).filter(|it| !it.is_empty());
+        // The same words in each line are the program's, as in `key user-1 sent to partition 3`.
+        let next = found.get(at + 1).map_or("", |field| &field.label);
+        let mut words = after_key.match_indices(' ').filter_map(|(at, _)| after_key.get(at..));
+        let words = words.find(|words| is_in_most(&format!("{words}{next}"))).map(escaped);
+        let ends: Vec<_> =
+            closing.into_iter().chain(words).chain([String::new()]).chain(ends).collect();
+        // Some loggers put only those keys in quotes that need them.
+        let is_used = |before: &str| {
+            key.text.starts_with(before)
+                || memchr::memmem::find(start.text(), format!("{}{before}", key.label).as_bytes())
+                    .is_some()
+        };
+        let around = AROUND_KEYS.into_iter().filter(|(before, _)| is_used(before));
+        let keys = around.flat_map(|(before, after)| {
+            ends.iter().map(move |end| format!("{before}%k{after}{end}"))
+        });
+        keys.map(|key| format_of(&found, at, &key, is_in_most)).collect::<Vec<_>>()
     });
     formats.filter(|format| ["%p", "%o", "%s"].iter().any(|it| format.contains(it))).collect()
 }
@@ -87,9 +126,21 @@ fn formats_with_labels(lines: &[Cow<'_, str>]) -> Vec<String> {
 /// Splits a line at its labels. The first field has no label if the line starts with other text.
 fn fields_of<'a>(line: &'a str, is_in_most: impl Fn(&str) -> bool) -> Option<Vec<Field<'a>>> {
     let (mut fields, mut end) = (Vec::<Field<'a>>::new(), 0);
-    for found in Regex::new(LABEL).ok()?.captures_iter(line) {
-        let (all, name) = (found.get(0)?, found.get(2).or(found.get(5))?);
+    let labels: Vec<_> = Regex::new(LABEL).ok()?.captures_iter(line).collect();
+    let name = |found: &Captures<'a>| found.get(2).or(found.get(5));
+    let lead = |found: &Captures<'a>| found.get(1).map_or("", |lead| lead.as_str());
+    let known =
+        labels.iter().filter(|it| name(it).is_some_and(|it| letter_of(it.as_str()) != "%h"));
+    let separators: Vec<_> = known.map(lead).collect();
+    for found in &labels {
+        let (all, name) = (found.get(0)?, name(found)?);
         let letter = letter_of(name.as_str());
+        // A key may have labels of its own, as `{"id":7}` and `tenant:6:user:7` do.
+        let is_apart = lead(found).contains([' ', '\t']) || separators.contains(&lead(found));
+        let is_in_key = |key: &Field<'_>| !is_apart || name.start() < end + enclosed(key.text);
+        if fields.last().is_some_and(|last| last.letter == "%k" && is_in_key(last)) {
+            continue;
+        }
         let label = match found.get(3) {
             Some(size) => {
                 let (before, after) =
@@ -118,6 +169,28 @@ fn fields_of<'a>(line: &'a str, is_in_most: impl Fn(&str) -> bool) -> Option<Vec
     Some(fields)
 }
 
+/// Returns where the quotes or brackets end that the first word of a text opens; 0 if there are none.
+fn enclosed(text: &str) -> usize {
+    let (mut depth, mut quote, mut is_escaped) = (0_usize, None, false);
+    for (at, byte) in text.bytes().enumerate() {
+        let was_open = depth > 0 || quote.is_some();
+        match (byte, quote) {
+            _ if std::mem::take(&mut is_escaped) => {}
+            (b'\\', _) => is_escaped = true,
+            (_, Some(open)) => quote = quote.filter(|_| byte != open),
+            (b'"' | b'\'', None) if at == usize::from(text.starts_with('b')) => quote = Some(byte),
+            (b'(' | b'[' | b'{', None) => depth += 1,
+            (b')' | b']' | b'}', None) if was_open => depth -= 1,
+            (b' ' | b'\t' | b',' | b';' | b'|', None) if !was_open => break,
+            _ => {}
+        }
+        if was_open && depth == 0 && quote.is_none() {
+            return at + 1;
+        }
+    }
+    0
+}
+
 fn letter_of(name: &str) -> &'static str {
     let letters = [
         (KEY, "%k"),
@@ -132,7 +205,12 @@ fn letter_of(name: &str) -> &'static str {
 }
 
 /// Writes the line format in which the field at `key` is the key.
-fn format_of(fields: &[Field<'_>], key: usize, key_format: &str) -> String {
+fn format_of(
+    fields: &[Field<'_>],
+    key: usize,
+    key_format: &str,
+    is_in_most: impl Fn(&str) -> bool,
+) -> String {
     let has_partition = fields.iter().any(|field| field.letter == "%p");
     let mut format = String::new();
     for (at, field) in fields.iter().enumerate() {
@@ -140,14 +218,29 @@ fn format_of(fields: &[Field<'_>], key: usize, key_format: &str) -> String {
         let in_brackets = with_partition(field, fields).filter(|_| !has_partition);
         let is_early_value =
             field.letter == "%s" && fields.iter().skip(at + 1).any(|it| it.letter == "%s");
-        format += match (field.letter, in_brackets.as_deref()) {
+        let letter = match (field.letter, in_brackets.as_deref()) {
             _ if at == key => key_format,
             ("%t" | "%h", Some(both)) if !format.contains("%p") => both,
             (letter, _) if letter == "%k" || is_early_value || format.contains(letter) => "%h",
             (letter, _) => letter,
         };
+        format += &match letter {
+            "%p" | "%o" => around_number(field.text, letter, &is_in_most).unwrap_or(letter.into()),
+            _ => letter.into(),
+        };
     }
     format
+}
+
+/// Writes the format of a number with other text around it, as in `[3]`, `3}` or `3 in 12 ms`.
+fn around_number(text: &str, letter: &str, is_in_most: impl Fn(&str) -> bool) -> Option<String> {
+    let (before, rest) =
+        text.split_at(text.find(|it: char| it.is_ascii_digit()).filter(|at| *at <= 1)?);
+    let after = rest.trim_start_matches(|it: char| it.is_ascii_digit());
+    let fixed = after.split(|it: char| it.is_ascii_digit()).next().filter(|it| is_in_most(it));
+    let fixed = fixed.or(after.get(..1))?;
+    let more = if fixed == after { "" } else { "%h" };
+    Some(format!("{}{letter}{}{more}", escaped(before.trim_start()), escaped(fixed)))
 }
 
 /// Writes the format of a field that has a partition after its topic, as in `orders [3]`.

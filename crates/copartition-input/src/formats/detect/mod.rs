@@ -1,15 +1,19 @@
 //! The one step that finds how to read an input, from a sample at its start.
 //!
 //! It lists the possible readings. One may be given: by the options, by the names of fields, or by the
-//! format of a known tool. The others are guesses, and `proof` decides among them all.
+//! format of a known tool. The others are guesses, and `proof` decides among them all. If it cannot,
+//! `hints` finds the options that would.
 
 mod borders;
+mod candidates;
 mod headerless;
+mod hints;
 mod json;
 pub(super) mod key_list;
 mod labelled;
 mod mixed;
 mod named;
+mod options;
 mod printed;
 mod proof;
 mod reading;
@@ -19,15 +23,17 @@ mod table;
 
 use copartition_analysis::Error;
 
+use self::hints::Hints;
 use self::key_list::AfterFirstKey;
+use self::proof::Decision;
 pub(super) use self::reading::Reading;
 use self::reading::{Otherwise, Readings};
-use self::table::Header;
-use super::container::shown;
+use self::sample::Sample;
+use super::cell::{KEY, PARTITION};
 use super::encoding::Start;
 use super::fields::{Fields, Purpose};
 use super::format::InputFormat;
-use super::tools::is_notice;
+use super::tools::HOW_TO_DUMP;
 
 /// Finds the records of an input; `None` if each line is a key.
 pub(super) fn records(
@@ -45,16 +51,45 @@ pub(super) fn records(
     if given.is_none() && fields.line_format.is_none() {
         key_list::refuse_binary_formats(start)?;
     }
-    let readings = list(start, given, fields)?;
-    let Some(mut reading) = proof::decide(start, readings)? else {
-        key_list::check(start, fields)?;
-        if !start.may_wait() {
+    let readings = with_keys(start, given, fields)?;
+    let mut reading = match proof::decide(start, readings) {
+        Decision::Chosen(reading) => *reading,
+        // A program that waits for the answer to its line has sent a key, whatever that looks like.
+        Decision::Open(Otherwise::KeyList, _) if !start.may_wait() => {
             start.wrap_rest(|rest| Box::new(AfterFirstKey::new(rest)));
+            return Ok(None);
         }
-        return Ok(None);
+        Decision::Open(Otherwise::KeyList, _) => {
+            return check_key_list(Hints { start, given, fields }).map(|()| None);
+        }
+        Decision::Open(otherwise, guesses) => {
+            return Err(Hints { start, given, fields }.refusal(otherwise, &guesses));
+        }
     };
     reading.is_known |= fields.line_format.is_some() || given == Some(InputFormat::DumpLog);
     Ok(Some(reading))
+}
+
+/// Returns the way out for a record without a partition.
+pub(super) fn partition_hint(
+    start: &mut Start,
+    given: Option<InputFormat>,
+    reading: &Reading,
+) -> String {
+    let (layout, fields) = (&reading.layout, &reading.layout.fields);
+    if reading.format == InputFormat::DumpLog {
+        return "; dump the files with their folders, such as orders-3/0.log".into();
+    }
+    let mut way_out = None;
+    if fields.purpose == Purpose::Partitions && !layout.has(PARTITION) {
+        let all = candidates::list(start, given, fields).map(|it| it.all).unwrap_or_default();
+        let with_key = all.iter().filter(|it| it.layout.name(KEY) == layout.name(KEY));
+        let guesses: Vec<_> = with_key.flat_map(|it| proof::spell(it, start)).collect();
+        way_out = Hints { start, given, fields }.way_out(&guesses);
+    }
+    let other_field =
+        way_out.map(|it| format!(". A field with another name may have the partitions. {it}"));
+    format!(". {HOW_TO_DUMP}{}", other_field.unwrap_or_default())
 }
 
 /// Returns the line that tells what was found, unless the options or the file's name say it all. The output
@@ -87,110 +122,54 @@ pub(super) fn note(start: &Start, reading: Option<&Reading>) -> Option<String> {
 /// come after that line is not looked at: the pipe's speed must not decide.
 fn is_first_line_enough(start: &mut Start, given: Option<InputFormat>, fields: &Fields) -> bool {
     start.keep_first_line();
-    match list(start, given, fields) {
+    match candidates::list(start, given, fields) {
         Ok(Readings { all, otherwise: Otherwise::KeyList }) => {
             let is_key = start.lines().next().is_some_and(key_list::is_plain_key);
-            all.is_empty() && is_key && key_list::check(start, fields).is_ok()
+            all.is_empty()
+                && is_key
+                && key_list::refuse_documents(start, fields).is_ok()
+                && key_list::sign_of_records(start).is_none()
         }
         Ok(readings) => proof::is_settled(start, &readings),
         Err(_) => false,
     }
 }
 
-/// Lists the possible readings. An option always wins, and the file's name decides only where the content
-/// does not.
-fn list(start: &mut Start, given: Option<InputFormat>, fields: &Fields) -> Result<Readings, Error> {
-    use InputFormat::{ConsoleConsumer, Csv, DumpLog, Kcat, Ndjson, Parquet, Tsv};
-    let format = given.or_else(|| InputFormat::of_file(&start.name));
-    if format == Some(Parquet) && fields.line_format.is_none() {
-        let why = "parquet must be a file that is not compressed, got a stream";
-        return Err(Error::of(&start.name, why));
-    }
-    let lines = start.text().split_inclusive(|byte| *byte == b'\n');
-    let notices = lines.take_while(|line| is_notice(line)).map(<[u8]>::len).sum();
-    let may_be_json = match given {
-        _ if fields.line_format.is_some() => false,
-        Some(given) => matches!(given, Ndjson | Kcat),
-        None => json::is_json(start.text().get(notices..).unwrap_or_default()),
-    };
-    let is_sure = matches!(format, Some(Ndjson | Kcat));
-    if may_be_json && let Some(readings) = json::readings(start, notices, fields, is_sure)? {
-        return Ok(readings);
-    }
-    sample::grow(start, |start| Some(start.lines().take(sample::ENOUGH_RECORDS).count()))?;
-    match (&fields.line_format, given) {
-        (Some(format), _) => return printed::of_format(start, fields, format).map(Into::into),
-        (_, Some(ConsoleConsumer)) => {
-            return printed::console_consumer(start, fields).map(Into::into);
+/// Lists the readings. Null keys prove nothing, so the sample grows while it has few other keys.
+fn with_keys(
+    start: &mut Start,
+    given: Option<InputFormat>,
+    fields: &Fields,
+) -> Result<Readings, Error> {
+    loop {
+        let readings = candidates::list(start, given, fields)?;
+        let lacks_keys =
+            |it: &Reading| it.layout.may_guess_text() && Sample::of(it, start).lacks_keys();
+        let may_grow =
+            !start.is_whole && start.may_wait() && start.text().len() < sample::ENOUGH_BYTES;
+        if !(may_grow && readings.all.first().is_some_and(lacks_keys) && start.grow()?) {
+            return Ok(readings);
         }
-        (_, Some(DumpLog)) => return printed::dump_log(start, fields).map(Into::into),
-        _ => {}
     }
-    if given.is_none()
-        && let Some(readings) = printed::of_tool(start, fields)?
-    {
-        return Ok(readings);
-    }
-    if is_sure && let Some(readings) = json::readings(start, notices, fields, true)? {
-        return Ok(readings);
-    }
-    columns(start, format.filter(|it| matches!(it, Csv | Tsv)), fields)
 }
 
-/// Lists the readings as a table, or as lines with fields. `table` is the format that an option or the
-/// file's name has.
-fn columns(start: &Start, table: Option<InputFormat>, fields: &Fields) -> Result<Readings, Error> {
-    let separator = if table == Some(InputFormat::Tsv) { b'\t' } else { b',' };
-    let needs_table = table.is_some() || fields.key.is_some();
-    if key_list::is_vertical_table(start) {
-        return Ok(Readings { all: Vec::new(), otherwise: Otherwise::KeyList });
+/// Refuses an input that has no reading, if it is no list of keys either.
+fn check_key_list(mut hints: Hints<'_>) -> Result<(), Error> {
+    let (start, fields) = (&*hints.start, hints.fields);
+    key_list::refuse_documents(start, fields)?;
+    let Some(sign) = key_list::refused_sign(start, fields) else { return Ok(()) };
+    if fields.purpose == Purpose::Partitions {
+        return Err(Error::of(&start.name, key_list::lack(start, fields)));
     }
-    let header = Header::find(start, separator, fields);
-    let named = header.as_ref().filter(|it| it.has_key && (needs_table || it.columns() > 1));
-    if let Some(readings) = borders::readings(start, fields, named.map(Header::line)) {
-        return Ok(readings);
-    }
-    if let Some(header) = named {
-        return Ok(header.readings(start, fields, table));
-    }
-    let columns = headerless::split(start);
-    if let Some(reading) = headerless::numbered(start, fields, &columns)? {
-        return Ok(reading.into());
-    }
-    let mut all = Vec::new();
-    let mut has_records = needs_table || fields.purpose == Purpose::Partitions;
-    if fields.key.is_none() {
-        all = labelled::readings(start, fields);
-        has_records |= !all.is_empty() || columns.iter().any(|it| it.has_offsets(fields));
-        // Labels show more than columns do, so only their formats are offered.
-        let has_labels = !all.is_empty();
-        let offered = |it: Reading| Reading { options: it.options.filter(|_| !has_labels), ..it };
-        all.extend(headerless::readings(start, fields, &columns).into_iter().map(offered));
-    }
-    if !all.is_empty() {
-        has_records = has_records || key_list::sign_of_records(start).is_some();
-        let otherwise = if has_records { Otherwise::CannotTell } else { Otherwise::KeyList };
-        return Ok(Readings { all, otherwise });
-    }
-    if needs_table && let Some(reading) = table::without_rows(start, separator, fields)? {
-        return Ok(reading.into());
-    }
-    match header {
-        Some(it) if needs_table || it.has_partition() && it.columns() > 1 => {
-            Ok(it.readings(start, fields, table))
-        }
-        Some(it) if has_records && it.columns() > 1 => {
-            Ok(Readings { otherwise: Otherwise::KeyList, ..it.readings(start, fields, table) })
-        }
-        _ if needs_table => {
-            let why = "first row must be a header (name columns without one by their numbers, such as \
-                 --key-field 1; or use --input lines if each line is a key)";
-            Err(Error::at(
-                &start.name,
-                1,
-                Error::got(why, shown(start.lines().next().unwrap_or_default())),
-            ))
-        }
-        _ => Ok(Readings { all, otherwise: Otherwise::KeyList }),
-    }
+    let formats = headerless::formats_of_keys(start).into_iter().chain(sign.format);
+    let guesses = formats.filter_map(|format| printed::guess_of_format(start, fields, &format));
+    let guesses: Vec<_> = guesses.flat_map(|it| proof::spell(&it, start)).collect();
+    let why =
+        Error::asked(format_args!("lines with {} cannot be read as one key per line", sign.what));
+    let why = match hints.way_out(&guesses) {
+        None => why.with_hint(&format!(". {HOW_TO_DUMP}")),
+        way_out => hints::with_way_out(why, way_out),
+    };
+    let why = why.with_hint(key_list::OR_LINES);
+    Err(Error::of(&hints.start.name, why))
 }

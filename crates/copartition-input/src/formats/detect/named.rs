@@ -1,10 +1,10 @@
 //! Lists which fields of a table or of JSON may be the key and the partition.
 
 use copartition_analysis::Error;
-use copartition_analysis::report::quoted;
 
+use super::options::Options;
 use super::reading::{Basis, Otherwise, Reading, Readings};
-use crate::formats::cell::{KEY, PARTITION};
+use crate::formats::cell::{KEY, OFFSET, PARTITION, TIME, TOPIC, VALUE};
 use crate::formats::fields::{Fields, Purpose};
 use crate::formats::layout::Choice;
 use crate::formats::names::is_usual;
@@ -20,7 +20,15 @@ pub(super) fn readings(
 ) -> Readings {
     let (mut all, otherwise) = match read(Choice::default()) {
         Ok(named) if !named.layout.tool.name.is_empty() => return named.into(),
-        Ok(named) => (vec![named], Otherwise::CannotTell),
+        Ok(named) => (vec![named], Otherwise::UNPROVED),
+        // With more fields than are tried, the key may be in any of the others.
+        Err(why)
+            if fields.key.is_none()
+                && has.len() <= MOST_FIELDS
+                && !has.iter().any(|it| is_usual(it, KEY)) =>
+        {
+            (Vec::new(), Otherwise::NoKey(why))
+        }
         Err(why) => (Vec::new(), Otherwise::Error(why)),
     };
     let named = |slot| all.first().and_then(|it: &Reading| it.layout.name(slot).map(String::from));
@@ -38,16 +46,20 @@ pub(super) fn readings(
         }
         let Ok(guess) = read(Choice { key, partition }) else { continue };
         let is_against = named_key.is_some() && key.is_some_and(|key| !is_usual(key, KEY));
-        let option =
-            |flag, name: Option<&str>| name.map(|it| format!(" --{flag}-field {}", quoted(it)));
-        let options = option("key", key)
-            .into_iter()
-            .chain(option("partition", partition).filter(|_| !is_named_partition));
-        let guess = guess.guessed(options.collect());
+        let is_found = is_named_partition
+            || named_key.is_none() && partition.is_some_and(|it| is_usual(it, PARTITION));
+        let options =
+            Options::of_fields(key.filter(|_| !is_named_key), partition.filter(|_| !is_found));
+        // A field that is named for something else is used if it is proved, but not suggested.
+        let is_other =
+            |name: &str| [OFFSET, TIME, VALUE, TOPIC].iter().any(|it| is_usual(name, *it));
+        let is_offered = is_against || !key.into_iter().chain(partition).any(is_other);
+        let guess =
+            Reading { basis: Basis::Guessed, options: is_offered.then_some(options), ..guess };
         all.push(if is_against { Reading { basis: Basis::AgainstNames, ..guess } } else { guess });
     }
     if let Some((named, key)) = all.first_mut().zip(named_key).filter(|_| fields.key.is_none()) {
-        named.options = Some(format!("--key-field {}", quoted(&key)));
+        named.options = Some(Options::of_fields(Some(&key), None));
     }
     Readings { all, otherwise }
 }

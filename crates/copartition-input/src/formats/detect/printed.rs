@@ -2,10 +2,10 @@
 
 use memchr::memmem;
 
+use copartition_analysis::Error;
 use copartition_analysis::records::By;
-use copartition_analysis::report::quoted;
-use copartition_analysis::{Error, is_hidden};
 
+use super::options::Options;
 use super::reading::{Basis, Otherwise, Reading, Readings};
 use super::sample::Sample;
 use super::{headerless, proof};
@@ -61,6 +61,9 @@ pub(super) fn of_tool(start: &Start, fields: &Fields) -> Result<Option<Readings>
 /// headers look like the key if that was not printed.
 fn of_console_consumer(start: &Start, fields: &Fields) -> Result<Readings, Error> {
     let mut reading = console_consumer(start, fields)?;
+    if let Some(readings) = without_values(start, &reading) {
+        return Ok(readings);
+    }
     let records = || start.lines().filter(|line| console_consumer::is_record(line));
     let is_doubtful =
         records().all(|line| console_consumer::first_column(line).is_some_and(is_like_headers));
@@ -68,19 +71,40 @@ fn of_console_consumer(start: &Start, fields: &Fields) -> Result<Readings, Error
         return Ok(reading.into());
     }
     let sample = Sample::of(&reading, start);
-    let mut otherwise = Otherwise::CannotTell;
+    let mut otherwise = Otherwise::UNPROVED;
     if sample.key_cells().all(|key| key.text().is_some_and(|text| is_like_headers(&text))) {
         reading.basis = Basis::Guessed;
         otherwise = Otherwise::Error(proof::cannot_tell(
             start,
-            "the key's column looks like headers, and no known partitioner explains it. Dump the topic \
-             again with print.key=true, or add --input console-consumer if these are the keys",
+            &format!(
+                "the key's column looks like headers, and no known partitioner explains it. {}; or add --input console-consumer if these are the keys",
+                tools::HOW_TO_DUMP
+            ),
         ));
     }
+    let all = [reading].into_iter().chain(between_tabs(start, fields)).collect();
+    Ok(Readings { all, otherwise })
+}
+
+/// Returns the guesses for lines of the console consumer that have a key or a value, but not both.
+pub(super) fn without_values(start: &Start, reading: &Reading) -> Option<Readings> {
+    let sample = Sample::of(reading, start);
+    if sample.len() > 0 || !sample.is_malformed || !reading.layout.has(PARTITION) {
+        return None;
+    }
+    let otherwise = Otherwise::CannotTell(
+        "the console consumer has printed either keys or values, and no known partitioner explains \
+         them as keys. If they are values, run it again with --property print.key=true. Otherwise they \
+         need a line format",
+    );
+    let all = between_tabs(start, &reading.layout.fields);
+    (!all.is_empty()).then_some(Readings { all, otherwise })
+}
+
+fn between_tabs(start: &Start, fields: &Fields) -> Vec<Reading> {
     let mut columns = headerless::split(start);
     columns.retain(headerless::Columns::has_tabs);
-    let guesses = headerless::readings(start, fields, &columns);
-    Ok(Readings { all: [reading].into_iter().chain(guesses).collect(), otherwise })
+    headerless::readings(start, fields, &columns, false)
 }
 
 /// Whether a column starts like `name:value`.
@@ -119,10 +143,11 @@ pub(super) fn dump_log(start: &Start, fields: &Fields) -> Result<Reading, Error>
 
 /// Reads lines of a format of `kcat -f`.
 pub(super) fn of_format(start: &Start, fields: &Fields, format: &str) -> Result<Reading, Error> {
-    let template = Template::new(format).map_err(Error::asked)?;
+    let template = Template::new(format).map_err(Error::asked)?.in_log(start.lines());
     let has_null = template.has(KEY_SIZE);
     let what = format!("lines like those of kcat -f '{format}'");
-    let mut found = of_template(start, fields, (&tools::KCAT_FORMAT, what), template)?;
+    let tool = if format.contains("b'%k'") { &tools::PYTHON_FORMAT } else { &tools::KCAT_FORMAT };
+    let mut found = of_template(start, fields, (tool, what), template)?;
     if !has_null {
         found.layout.guess_nulls();
     }
@@ -133,15 +158,7 @@ pub(super) fn of_format(start: &Start, fields: &Fields, format: &str) -> Result<
 pub(super) fn guess_of_format(start: &Start, fields: &Fields, format: &str) -> Option<Reading> {
     let mut reading = of_format(start, fields, format).ok()?;
     reading.layout.is_topic_guessed = true;
-    Some(reading.guessed(option_of_format(format)))
-}
-
-pub(super) fn option_of_format(format: &str) -> String {
-    // In single quotes, the backslash of a tab need not be doubled.
-    match format.contains(|it| it == '\'' || is_hidden(it)) {
-        true => format!("--line-format {}", quoted(format)),
-        false => format!("--line-format '{format}'"),
-    }
+    Some(reading.guessed(Options::of_format(format)))
 }
 
 fn of_template(

@@ -4,39 +4,33 @@
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
-use copartition::PartitionCount;
 use copartition::key::KeyFormat;
+use copartition::{PartitionCount, Rule};
 use copartition_analysis::{Error, ErrorKind, Fit, HashedForm};
 
 use super::mixed;
 use super::reading::{Basis, Otherwise, Reading, Readings};
 use super::sample::{Keys, Sample};
-use super::spellings::{self, Spelled};
+use super::spellings::{self, BASE64, Spelled};
 use crate::formats::cell::{KEY, PARTITION};
 use crate::formats::encoding::Start;
 use crate::formats::fields::Purpose;
-use crate::formats::format::InputFormat;
 use crate::formats::key_text::KeyText;
 use crate::formats::layout::Layout;
 use crate::formats::tools;
 
-/// A message lists this many readings.
-const MOST_LISTED: usize = 4;
-
 /// The sample of a guess is cut to this many keys, since there may be a hundred guesses.
-const MOST_KEYS: usize = 1000;
+pub(super) const MOST_KEYS: usize = 1000;
 
-const UNPROVED: &str =
-    "its format is a guess, and no known partitioner explains the first records beyond chance";
+/// What the partitions say about the readings of an input.
+pub(super) enum Decision {
+    Chosen(Box<Reading>),
+    /// No reading is given or proved. The user may know that one of these guesses is right.
+    Open(Otherwise, Vec<Spelled>),
+}
 
-const ANY_OPTIONS: &str =
-    "Say how with --key-field, --partition-field, --key-format or --line-format";
-
-const ONE_FORMAT: &str = "Each record must be one line, and all must have the same fields. For an \
-                          exact dump: kcat -C -J -e -b BROKERS -t TOPIC";
-
-/// Returns the reading that is proved, or else the given one; `None` if each line may be a key.
-pub(super) fn decide(start: &Start, readings: Readings) -> Result<Option<Reading>, Error> {
+/// Chooses the reading that is proved, or else the given one.
+pub(super) fn decide(start: &Start, readings: Readings) -> Decision {
     let Readings { all, otherwise } = readings;
     let mut spelled = all.iter().flat_map(|reading| spell(reading, start)).peekable();
     let given = spelled.next_if(|first| first.reading.basis == Basis::Given);
@@ -46,8 +40,11 @@ pub(super) fn decide(start: &Start, readings: Readings) -> Result<Option<Reading
     let mut guesses = Vec::<Spelled>::new();
     if !given_fit.as_ref().is_some_and(|fit| fit.is_whole() && fit.form == HashedForm::Itself) {
         for guess in spelled {
-            if !given.iter().chain(&guesses).any(|other| other.keys == guess.keys) {
-                guesses.push(guess);
+            match guesses.iter_mut().find(|other| other.keys == guess.keys) {
+                _ if given.as_ref().is_some_and(|given| given.keys == guess.keys) => {}
+                Some(same) if same.is_malformed && !guess.is_malformed => *same = guess,
+                Some(_) => {}
+                None => guesses.push(guess),
             }
         }
     }
@@ -64,32 +61,35 @@ pub(super) fn decide(start: &Start, readings: Readings) -> Result<Option<Reading
     let best = proved.min_by_key(|(guess, fit)| {
         (guess.reading.basis == Basis::AgainstNames, Reverse(strength(fit)))
     });
-    let chosen = match (best, given, otherwise) {
-        (Some((guess, fit)), Some(given), _) if guess.reading.basis == Basis::AgainstNames => {
-            return Err(against_names(start, &given, guess, &fit));
+    let chosen = match (best, given) {
+        (Some((guess, fit)), Some(given)) if guess.reading.basis == Basis::AgainstNames => {
+            let why = against_names(start, &given, guess, &fit);
+            return Decision::Open(Otherwise::Rivals(why), vec![given, guess.clone()]);
         }
-        (Some((guess, fit)), ..) => Reading { proof: Some(fit), ..guess.reading.clone() },
-        (None, Some(given), _) => match guesses.iter().find(|it| given.is_doubted_by(it)) {
-            Some(text) => return Err(unproved(start, UNPROVED, [&given, text].into_iter())),
+        (Some((guess, fit)), None) if !fit.is_whole() && guess.has_rival(&guesses, tried) => {
+            let why = format!("the lines do not show where each key ends. {}", tools::HOW_TO_DUMP);
+            return Decision::Open(Otherwise::Error(cannot_tell(start, &why)), Vec::new());
+        }
+        (Some((guess, fit)), None) if !fit.is_whole() && guess.reading.needs_whole_fit => {
+            let why = "the lines show where each key ends only if no value has the separator in it";
+            return Decision::Open(Otherwise::CannotTell(why), vec![guess.clone()]);
+        }
+        (Some((guess, fit)), _) => Reading { proof: Some(fit), ..guess.reading.clone() },
+        (None, Some(given)) => match guesses.into_iter().find(|it| given.is_doubted_by(it)) {
+            Some(text) => return Decision::Open(Otherwise::UNPROVED, vec![given, text]),
             None => given.reading,
         },
-        (None, None, Otherwise::CannotTell) => {
-            let why = unproved(start, UNPROVED, guesses.iter());
-            let may_be_keys = all.iter().all(|it| {
-                it.layout.fields.purpose != Purpose::Partitions
-                    && matches!(it.format, InputFormat::Lines | InputFormat::Csv)
-            });
-            let hint =
-                if may_be_keys { "; or use --input lines if each line is a key" } else { "" };
-            return Err(why.with_hint(hint));
-        }
-        (None, None, Otherwise::Error(why)) => return Err(why),
-        (None, None, Otherwise::KeyList) => return Ok(None),
+        (None, None) => match guesses.iter().find(|it| it.reading.is_only_pair) {
+            Some(only) if only.needs_no_proof() => only.reading.clone(),
+            _ => return Decision::Open(otherwise, guesses),
+        },
     };
     let sample = Sample::of(&chosen, start);
     match mixed::other_spelling(&chosen.layout, &sample) {
-        Some((text, fit)) => Err(of_two_spellings(start, text, &fit)),
-        None => Ok(Some(completed(chosen, &sample))),
+        Some((text, fit)) => {
+            Decision::Open(Otherwise::Error(of_two_spellings(start, text, &fit)), Vec::new())
+        }
+        None => Decision::Chosen(Box::new(completed(chosen, &sample, start))),
     }
 }
 
@@ -99,10 +99,16 @@ pub(super) fn is_settled(start: &Start, readings: &Readings) -> bool {
     let sample = Sample::of(only, start);
     let spelled = spellings::of(only, &sample);
     let is_given = spelled.first().is_some_and(|it| it.reading.basis == Basis::Given);
-    sample.len() > 0 && is_given && (spelled.len() == 1 || !only.layout.has(PARTITION))
+    let is_decoded =
+        spelled.first().is_some_and(|it| is_decoded_blindly(&it.reading.layout, &sample));
+    sample.len() > 0
+        && is_given
+        && !is_decoded
+        && (spelled.len() == 1 || !only.layout.has(PARTITION))
 }
 
-fn spell(reading: &Reading, start: &Start) -> Vec<Spelled> {
+/// Returns a reading in each spelling, with the keys of the sample.
+pub(super) fn spell(reading: &Reading, start: &Start) -> Vec<Spelled> {
     let sample = Sample::of(reading, start);
     if reading.basis != Basis::Given && sample.len() == 0 {
         return Vec::new();
@@ -124,6 +130,24 @@ impl Spelled {
 
     fn fit(&self, tried: usize) -> Option<Fit> {
         Fit::find(&observations(&self.keys), self.reading.layout.fields.partitions, tried)
+    }
+
+    /// Whether the only possible columns can be used as they are: the command ignores the partitions, or
+    /// Java explains all keys, however few they are.
+    fn needs_no_proof(&self) -> bool {
+        let fields = &self.reading.layout.fields;
+        matches!(fields.purpose, Purpose::EachKey | Purpose::Keys)
+            || fields.partitions.is_some()
+                && fits_java(&observations(&self.keys), fields.partitions)
+    }
+
+    /// Whether a part of the keys is proved if they are cut in another place.
+    fn has_rival(&self, others: &[Self], tried: usize) -> bool {
+        let is_rival = |other: &Self| {
+            other.reading.layout.text == self.reading.layout.text
+                && other.is_proved_beside(self, tried)
+        };
+        !self.is_malformed && others.iter().any(is_rival)
     }
 
     /// Whether the keys in which it differs from another reading prove it. The keys that both have
@@ -154,18 +178,49 @@ fn observations(keys: &Keys) -> Vec<(&[u8], u32)> {
 fn fits_java(observations: &[(&[u8], u32)], count: Option<PartitionCount>) -> bool {
     let last = observations.iter().map(|(_, partition)| *partition).max();
     let count = last.and_then(|last| count.or(PartitionCount::new(last.saturating_add(1))));
-    let java = copartition::resolve("java").ok().and_then(|java| java.partitioner.rule());
-    count.zip(java).is_some_and(|(count, java)| {
+    count.zip(java()).is_some_and(|(count, java)| {
         observations.iter().all(|(key, partition)| java.partition(key, count) == *partition)
     })
 }
 
-/// Sets what the sample shows about the chosen reading: the order of dates, and whether keys were decoded.
-fn completed(mut reading: Reading, sample: &Sample) -> Reading {
+fn java() -> Option<&'static Rule> {
+    copartition::resolve("java").ok()?.partitioner.rule()
+}
+
+/// Sets what the sample shows about the chosen reading.
+fn completed(mut reading: Reading, sample: &Sample, start: &Start) -> Reading {
     let layout = &mut reading.layout;
     layout.date_order = layout.date_order.or_else(|| sample.date_order());
     layout.doubts_json = has_unproved_json(layout, sample);
+    layout.hashed_words = hashed_words(layout, sample);
+    let options = reading.options.as_ref().filter(|_| reading.basis == Basis::Guessed);
+    layout.confirmed_by =
+        options.filter(|it| it.key.is_some() || it.line_format.is_some()).map(ToString::to_string);
+    if start.may_wait() && is_decoded_blindly(layout, sample) {
+        layout.text = KeyText::Undecided;
+    }
     reading
+}
+
+/// Whether keys would be read as base64 although the sample has none.
+fn is_decoded_blindly(layout: &Layout, sample: &Sample) -> bool {
+    layout.text == BASE64 && layout.may_guess_text() && sample.key_texts(layout).next().is_none()
+}
+
+/// Returns the words such as `None` whose records are all where the topic's partitioner puts that text.
+fn hashed_words(layout: &Layout, sample: &Sample) -> Vec<(Vec<u8>, u32)> {
+    let words: HashSet<_> = sample.null_words(layout).collect();
+    let is_text = layout.text == KeyText::Format(KeyFormat::Utf8);
+    let Some(count) = layout.fields.partitions.filter(|_| is_text && !words.is_empty()) else {
+        return Vec::new();
+    };
+    let fit = Fit::find(&observations(&sample.keys(layout).unwrap_or_default()), Some(count), 1);
+    let rules = fit.map_or_else(|| java().into_iter().collect(), |fit| fit.rules);
+    let is_hashed = |(word, _): &&(Vec<u8>, u32)| {
+        let mut own = words.iter().filter(|(other, _)| other == word);
+        own.all(|(_, at)| rules.iter().any(|rule| rule.partition(word, count) == *at))
+    };
+    words.iter().filter(is_hashed).cloned().collect()
 }
 
 /// A tool that decodes keys prints them as JSON, like keys that were sent as JSON.
@@ -198,7 +253,9 @@ fn against_names(start: &Start, given: &Spelled, guess: &Spelled, fit: &Fit) -> 
         "no known partitioner explains the field {named}, but with {other} as the key, {}",
         told(fit)
     );
-    unproved(start, &why, [given, guess].into_iter())
+    // The names of fields are words of the input.
+    let redacted = cannot_tell(start, "the partitions follow another field than the key's");
+    redacted.shown_as(cannot_tell(start, &why).to_string())
 }
 
 fn of_two_spellings(start: &Start, other: KeyText, fit: &Fit) -> Error {
@@ -209,29 +266,6 @@ fn of_two_spellings(start: &Start, other: KeyText, fit: &Fit) -> Error {
         told(fit)
     );
     cannot_tell(start, &why)
-}
-
-/// Makes the answer that lists readings by their options.
-fn unproved<'a>(start: &Start, why: &str, readings: impl Iterator<Item = &'a Spelled>) -> Error {
-    let (refused, readings): (Vec<_>, Vec<_>) = readings.partition(|it| it.is_malformed);
-    let is_each_refused = readings.is_empty() && !refused.is_empty();
-    // Options that leave spaces around the keys are probably not the right ones.
-    let readings = readings
-        .into_iter()
-        .filter(|it| it.keys.iter().all(|(key, _)| !key.starts_with(b" ") && !key.ends_with(b" ")));
-    let mut options: Vec<_> =
-        readings.filter_map(|it| it.reading.options.as_deref()).map(str::trim).collect();
-    let more = if options.len() > MOST_LISTED { ", or the like" } else { "" };
-    options.truncate(MOST_LISTED);
-    let way_out = match options.as_slice() {
-        [] if is_each_refused => ONE_FORMAT.into(),
-        [] => ANY_OPTIONS.into(),
-        [only] => format!("If this is right, add it: {only}"),
-        several => format!("Add the right one: {}{more}", several.join(", or ")),
-    };
-    // The names of fields and a guessed line format are words of the input.
-    let whole = cannot_tell(start, &format!("{why}. {way_out}"));
-    cannot_tell(start, &format!("{UNPROVED}. {ANY_OPTIONS}")).shown_as(whole.to_string())
 }
 
 pub(super) fn cannot_tell(start: &Start, why: &str) -> Error {

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use copartition_analysis::{Error, Fit};
 
+use super::options::Options;
 use crate::formats::container::Container;
 use crate::formats::format::InputFormat;
 use crate::formats::layout::Layout;
@@ -23,7 +24,11 @@ pub(in crate::formats) struct Reading {
     pub(in crate::formats) container: Rc<dyn Fn() -> Box<dyn Container>>,
     pub(super) basis: Basis,
     /// The options that ask for this reading; `None` if there are none.
-    pub(super) options: Option<String>,
+    pub(super) options: Option<Options>,
+    /// Whether it is a guess of the only columns that can be the key and the partition.
+    pub(super) is_only_pair: bool,
+    /// Whether a key that no partitioner explains may as well have a part of its value in it.
+    pub(super) needs_whole_fit: bool,
     /// What explains its partitions, if it was chosen for that.
     pub(super) proof: Option<Fit>,
 }
@@ -49,10 +54,21 @@ pub(super) struct Readings {
 
 /// What follows if no reading is given or proved.
 pub(super) enum Otherwise {
-    CannotTell,
+    /// The result is "cannot tell", for this reason.
+    CannotTell(&'static str),
+    /// The same, because the partitions speak against the given reading.
+    Rivals(Error),
+    /// No field has a usual name for the key.
+    NoKey(Error),
     Error(Error),
     /// Each line may be a key.
     KeyList,
+}
+
+impl Otherwise {
+    pub(super) const UNPROVED: Self = Self::CannotTell(
+        "its format is a guess, and no known partitioner explains the first records beyond chance",
+    );
 }
 
 impl Reading {
@@ -71,19 +87,21 @@ impl Reading {
             layout,
             container: Rc::new(move || Box::new(container())),
             basis: Basis::Given,
-            options: Some(String::new()),
+            options: Some(Options::default()),
+            is_only_pair: false,
+            needs_whole_fit: false,
             proof: None,
         }
     }
 
     /// Marks it as a guess that these options ask for.
-    pub(super) fn guessed(self, options: String) -> Self {
+    pub(super) fn guessed(self, options: Options) -> Self {
         Self { basis: Basis::Guessed, options: Some(options), ..self }
     }
 }
 
 impl From<Reading> for Readings {
     fn from(only: Reading) -> Self {
-        Self { all: vec![only], otherwise: Otherwise::CannotTell }
+        Self { all: vec![only], otherwise: Otherwise::UNPROVED }
     }
 }

@@ -1,12 +1,14 @@
 //! The first records of an input, as one reading has them.
 
+use copartition::key::KeyFormat;
 use copartition_analysis::Error;
 
 use super::reading::Reading;
-use crate::formats::cell::{Cell, KEY, OwnedCell, PARTITION, Row, TIME};
+use crate::formats::cell::{Cell, KEY, OwnedCell, PARTITION, Row, TIME, VALUE};
 use crate::formats::container::{Container, Sink};
 use crate::formats::encoding::Start;
 use crate::formats::layout::Layout;
+use crate::formats::null_words::{is_null_word, may_be_null};
 use crate::formats::time::DateOrder;
 use crate::formats::tools::is_notice;
 
@@ -16,6 +18,10 @@ pub(super) struct Sample {
     records: Vec<Record>,
     /// Whether an error ended it. That is reported when the input is read.
     pub(super) is_malformed: bool,
+    /// Whether one of the first values cannot be base64.
+    pub(super) has_plain_value: bool,
+    /// How many records seem to have a null key. Only the first ones are kept.
+    nulls: usize,
 }
 
 struct Record {
@@ -30,13 +36,14 @@ pub(super) type Keys = Vec<(Vec<u8>, Option<u32>)>;
 /// With fewer records, even one that may be cut is needed as evidence.
 const ENOUGH_WHOLE_RECORDS: usize = 10;
 const MOST_RECORDS: usize = 5000;
+const MOST_NULLS: usize = 1000;
 
 /// A longer key is no evidence, because hashing it with every rule would take too long.
 pub(super) const LONGEST_KEY: usize = 4096;
 
 /// The start grows until it has this many records, or this many bytes after the first record.
 pub(super) const ENOUGH_RECORDS: usize = 100;
-const ENOUGH_BYTES: usize = 4 << 20;
+pub(super) const ENOUGH_BYTES: usize = 4 << 20;
 
 /// Reads more of an input of long records, so that their size does not decide how they are read.
 ///
@@ -82,6 +89,27 @@ impl Sample {
         self.records.len()
     }
 
+    /// Whether null keys leave too few others to show how keys are written.
+    pub(super) fn lacks_keys(&self) -> bool {
+        let keys = self.len() - self.nulls.min(MOST_NULLS);
+        !self.is_malformed && keys < ENOUGH_RECORDS.min(self.nulls)
+    }
+
+    /// Returns the first text that stands for a null key.
+    pub(super) fn null_text(&self, layout: &Layout) -> Option<String> {
+        let mut texts = self.key_cells().filter_map(Cell::text);
+        String::from_utf8(texts.find(|text| layout.is_null(text, || None))?.into()).ok()
+    }
+
+    /// Returns the keys that are words such as `None`, each with its partition.
+    pub(super) fn null_words(&self, layout: &Layout) -> impl Iterator<Item = (Vec<u8>, u32)> {
+        self.records.iter().filter_map(|record| {
+            let text = record.key.cell().text()?;
+            let word = Some(layout.unpadded(&text)).filter(|it| is_null_word(it))?;
+            Some((word.to_vec(), record.partition?))
+        })
+    }
+
     pub(super) fn key_cells(&self) -> impl Iterator<Item = Cell<'_>> {
         self.records.iter().map(|record| record.key.cell())
     }
@@ -113,7 +141,7 @@ impl Sample {
             let cell = record.key.cell();
             let text = cell.text().filter(|_| !matches!(cell, Cell::Nested(_)))?;
             let text = layout.unpadded(&text);
-            let is_key = !layout.nulls.iter().any(|null| null == text) && !layout.is_cut(text);
+            let is_key = !layout.is_null(text, || None) && !layout.is_cut(text);
             is_key.then(|| (text.to_vec(), record.partition))
         })
     }
@@ -128,6 +156,15 @@ impl Sink for Sample {
         let number = row.get(PARTITION).whole().ok();
         let partition = number.and_then(|number| number.map(u32::try_from).transpose().ok());
         let partition = partition.ok_or("partition must be a number")?;
+        let is_null = row.get(KEY).text().is_none_or(|text| may_be_null(&text));
+        self.nulls += usize::from(is_null);
+        if is_null && self.nulls > MOST_NULLS {
+            return Ok(());
+        }
+        if !self.has_plain_value && self.records.len() < ENOUGH_WHOLE_RECORDS {
+            let value = row.get(VALUE).text().unwrap_or_default();
+            self.has_plain_value = KeyFormat::Base64.encode(&value, &mut Vec::new()).is_err();
+        }
         let [key, time] = [KEY, TIME].map(|slot| row.get(slot).owned());
         self.records.push(Record { key, partition, time });
         Ok(())

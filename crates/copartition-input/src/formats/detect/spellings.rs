@@ -1,14 +1,19 @@
 //! Lists the ways in which the key's field may stand for its bytes: as text or encoded, padded or not.
 
+use std::collections::HashSet;
+
 use copartition::key::KeyFormat;
 
+use super::options::Options;
 use super::reading::{Basis, Reading};
 use super::sample::{Keys, Sample};
 use crate::formats::key_text::KeyText;
 use crate::formats::layout::{Key, Layout};
+use crate::formats::notation::DOUBLE_QUOTED;
 use crate::formats::tools::HEX_IN_BRACKETS;
 
 /// A reading with the keys that it gives for the sample.
+#[derive(Clone)]
 pub(super) struct Spelled {
     pub(super) reading: Reading,
     pub(super) keys: Keys,
@@ -17,7 +22,7 @@ pub(super) struct Spelled {
 }
 
 const TEXT: KeyText = KeyText::Format(KeyFormat::Utf8);
-const BASE64: KeyText = KeyText::Format(KeyFormat::Base64);
+pub(super) const BASE64: KeyText = KeyText::Format(KeyFormat::Base64);
 
 /// Returns a reading in each spelling that gives other keys for the sample, the usual one first.
 pub(super) fn of(reading: &Reading, sample: &Sample) -> Vec<Spelled> {
@@ -26,10 +31,7 @@ pub(super) fn of(reading: &Reading, sample: &Sample) -> Vec<Spelled> {
     if !matches!(reading.layout.key, Key::One) {
         return vec![spelled(reading.clone(), Keys::new())];
     }
-    let texts = match reading.layout.may_guess_text() {
-        true => tool.texts.to_vec(),
-        false => vec![reading.layout.text],
-    };
+    let texts = texts(reading, sample);
     let mut all = Vec::<Spelled>::new();
     for (pads, text) in
         [*is_padded, !is_padded].iter().flat_map(|it| texts.iter().map(move |text| (*it, *text)))
@@ -47,16 +49,15 @@ pub(super) fn of(reading: &Reading, sample: &Sample) -> Vec<Spelled> {
             Basis::Given if !is_usual => Basis::Guessed,
             basis => basis,
         };
-        let option = match text {
+        let options = reading.options.clone().and_then(|options| match text {
             _ if pads != *is_padded => None,
-            _ if texts.len() == 1 || text == TEXT && all.is_empty() => Some(String::new()),
+            _ if texts.len() == 1 || text != BASE64 && all.is_empty() => Some(options),
             // Many keys can be decoded by chance. That is only suggested for a tool that encodes keys.
             KeyText::Format(format) if texts.first() == Some(&BASE64) => {
-                Some(format!(" --key-format {}", format.name()))
+                Some(Options { key_format: Some(format), ..options })
             }
             _ => None,
-        };
-        let options = reading.options.clone().zip(option).map(|(one, other)| one + &other);
+        });
         all.push(spelled(Reading { layout, basis, options, ..reading.clone() }, keys));
         let is_exact = fields.exact_bytes && text == TEXT;
         if is_exact {
@@ -68,4 +69,34 @@ pub(super) fn of(reading: &Reading, sample: &Sample) -> Vec<Spelled> {
         all.push(spelled(reading.clone(), Keys::new()));
     }
     all
+}
+
+/// Returns the ways in which the keys of a reading may be written, the usual one first.
+fn texts(reading: &Reading, sample: &Sample) -> Vec<KeyText> {
+    let layout = &reading.layout;
+    if !layout.may_guess_text() {
+        return vec![layout.text];
+    }
+    let mut texts = layout.tool.texts.to_vec();
+    if layout.tool.has_common_fields && is_plain(layout, sample) {
+        texts.sort_by_key(|text| *text != TEXT);
+    }
+    // Where the ends of a key are guessed, its quotes may be those of the program that printed it.
+    texts.extend((reading.basis == Basis::Guessed).then_some(KeyText::Written(&DOUBLE_QUOTED)));
+    texts
+}
+
+/// Whether keys such as `user1234` are valid base64 only by chance. Encoded keys are text or small
+/// numbers, or some of them have the signs of base64. A tool that encodes keys also encodes values.
+fn is_plain(layout: &Layout, sample: &Sample) -> bool {
+    const ENOUGH_KEYS: usize = 30;
+    let texts: HashSet<_> = sample.key_texts(layout).map(|(text, _)| text).collect();
+    let has_meaning = |text: &Vec<u8>| {
+        let mut key = Vec::new();
+        BASE64.write(text, &mut key).is_ok()
+            && (key.starts_with(&[0]) || str::from_utf8(&key).is_ok())
+    };
+    (sample.has_plain_value || texts.len() >= ENOUGH_KEYS)
+        && texts.iter().flatten().all(u8::is_ascii_alphanumeric)
+        && !texts.iter().all(has_meaning)
 }
