@@ -196,3 +196,27 @@ fn a_change_deep_in_a_large_file_holds_for_all_later_records() {
     assert!(found.records == records(3 * TIMES));
     assert_eq!(found.skipped, [(SkippedKind::Blank, 2, 20_003)]);
 }
+
+#[test]
+fn a_json_record_is_read_by_its_own_names_whatever_the_earlier_ones_had() {
+    let usual = r#"{"key":"a","the_partition_of_it":1,"the_partition_of_us":2}"#;
+    let fields = Fields { partition: Some("the_partition_of_it".into()), ..Fields::default() };
+    for other in [
+        r#"{"key":"b","the_partition_of_us":2,"the_partition_of_it":3}"#,
+        r#"{"kez":"a","the_partition_of_it":3,"the_partition_of_us":2,"key":"b"}"#,
+        r#"{"key":"b","the_partition_of_it":3.00000000,"the_partition_of_us":123456789012e1,"x":1}"#,
+    ] {
+        let text = Cursor::new([usual, usual, other, usual].join("\n"));
+        let mut source = detect(None, "in", Box::new(text), &fields).unwrap().source;
+        let (mut batch, mut read) = (Batch::new(), Vec::new());
+        while source.read(&mut batch).unwrap() {
+            read.extend(
+                batch.records().map(|it| (it.key.unwrap().to_vec(), it.partition.unwrap())),
+            );
+        }
+        assert_eq!(
+            read,
+            [("a", 1), ("a", 1), ("b", 3), ("a", 1)].map(|(key, at)| (key.into(), at))
+        );
+    }
+}

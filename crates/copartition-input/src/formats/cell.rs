@@ -111,7 +111,7 @@ impl<'a> Cell<'a> {
 
     /// Reads a whole number of 0 or more. Spreadsheets and data frames write 7 as `7.0` or `"7"` too.
     /// An empty field has no number.
-    #[inline]
+    #[inline(always)]
     pub(super) fn whole(self) -> Result<Option<u64>, ()> {
         match self {
             Self::Absent | Self::Null => Ok(None),

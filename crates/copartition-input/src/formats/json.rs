@@ -9,6 +9,7 @@ use super::cell::{Cell, KEY, Row, SLOTS};
 use super::container::{At, Container, Piece, Role, Sink, shown, start_of_line};
 use super::fields::Fields;
 use super::json_document::{Document, Step};
+use super::json_order::Order;
 use super::json_paths::Paths;
 use super::json_rows::{self, JsonRows};
 use super::json_scanner::{Scanner, Stop};
@@ -19,6 +20,7 @@ use super::tools::is_notice;
 #[derive(Clone)]
 pub(super) struct Json {
     wanted: Arc<Wanted>,
+    order: Order,
     /// The member of a document that has the records: an array, or an object of arrays.
     wrapper: Option<String>,
     document: Document,
@@ -52,6 +54,7 @@ impl Json {
         let document = Document::new(wrapper.as_deref(), &names);
         Self {
             wanted: Wanted::new(names),
+            order: Order::default(),
             wrapper,
             document,
             is_line_start: true,
@@ -121,10 +124,17 @@ impl Json {
         let Wanted { names, paths } = &*self.wanted;
         let mut in_texts = Vec::new();
         let mut row = Row::new(line, names.len().saturating_sub(SLOTS));
-        paths.read(scanner, &mut row, &mut in_texts)?;
-        let mut row: Row<'_> = row;
-        for (slot, found) in &in_texts {
-            row.set(*slot, found.cell());
+        let mut object: Scanner<'_> = Scanner::new(scanner.rest());
+        if self.order.read(&mut object, &mut row) {
+            (scanner.at, scanner.lines, scanner.names) = (object.at, object.lines, object.names);
+        } else {
+            let mut found = Row::new(line, row.parts.len());
+            paths.read(scanner, &mut found, &mut in_texts)?;
+            self.order.miss(scanner, paths);
+            row = found;
+            for (slot, found) in &in_texts {
+                row.set(*slot, found.cell());
+            }
         }
         if names.first().is_none_or(Option::is_none) {
             row.set(KEY, Cell::Nested(scanner.since(0)));
@@ -142,7 +152,7 @@ impl Json {
                 }
                 Ok(Examined::Renamed(names)) => {
                     // An empty piece makes the same text come again.
-                    self.wanted = Wanted::new(names);
+                    (self.wanted, self.order) = (Wanted::new(names), Order::default());
                     (scanner.at, scanner.lines) = (0, 0);
                     return Ok(Ok(Role::Header));
                 }

@@ -33,6 +33,14 @@ impl Paths {
         }
     }
 
+    /// Returns the slots that get a member's value; `None` if fields inside that value are wanted.
+    pub(super) fn slots_of(&self, name: &[u8]) -> Option<&[usize]> {
+        match self.members.iter().find(|member| member.name == name) {
+            Some(member) => member.inside.members.is_empty().then_some(&member.slots),
+            None => Some(&[]),
+        }
+    }
+
     /// Reads the object that starts at the scanner's place. The fields of an object that is written
     /// as text, such as the payload in the output of `kcat -J`, are added to `in_texts`.
     pub(super) fn read<'a>(

@@ -179,7 +179,9 @@ impl<'a> Scanner<'a> {
     /// The digits are checked where a number is used.
     #[inline(always)]
     fn number(&mut self) -> Cell<'a> {
-        let (start, rest) = (self.at, self.rest());
+        let start = self.at;
+        self.at = words::skip_digits(self.text, start);
+        let rest = self.rest();
         let is_end = |byte: &u8| !matches!(byte, b'0'..=b'9' | b'.' | b'-' | b'+' | b'e' | b'E');
         self.at += rest.iter().position(is_end).unwrap_or(rest.len());
         Cell::Number(self.since(start))

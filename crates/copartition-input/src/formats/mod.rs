@@ -19,6 +19,7 @@ mod format;
 mod headers;
 mod json;
 mod json_document;
+mod json_order;
 mod json_paths;
 mod json_rows;
 mod json_scanner;

@@ -251,9 +251,14 @@ impl Recorder {
             }
             false => 1,
         };
-        let offset = self.number(row, OFFSET, i64::MAX as u64);
-        let offset = offset.or_else(|why| self.unread(OFFSET, row.line, why))?;
-        let timestamp = self.time(row.get(TIME)).or_else(|why| self.unread(TIME, row.line, why))?;
+        let (mut offset, mut timestamp) = (None, None);
+        if !row.get(OFFSET).is_absent() {
+            let read = self.number(row, OFFSET, i64::MAX as u64);
+            offset = read.or_else(|why| self.unread(OFFSET, row.line, why))?;
+        }
+        if !row.get(TIME).is_absent() {
+            timestamp = self.time(row.get(TIME)).or_else(|why| self.unread(TIME, row.line, why))?;
+        }
         let (value_bytes, tombstone) = self.value(row.get(VALUE));
         if self.first_values.wants_more() {
             self.keep_value(row.get(VALUE));

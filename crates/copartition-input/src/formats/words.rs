@@ -26,3 +26,23 @@ pub(super) fn find<const N: usize>(
     let mut rest = text.iter().skip(at);
     rest.position(|byte| *byte < below || wanted.contains(byte)).map_or(text.len(), |it| at + it)
 }
+
+/// Skips digits from `at` on, as long as eight more bytes are there. Returns the place where it stopped.
+#[inline(always)]
+pub(super) fn skip_digits(text: &[u8], mut at: usize) -> usize {
+    while let Some(word) = text.get(at..).and_then(<[u8]>::first_chunk) {
+        let others = not_digits(u64::from_le_bytes(*word));
+        if others != 0 {
+            return at + others.trailing_zeros() as usize / 8;
+        }
+        at += 8;
+    }
+    at
+}
+
+/// Marks the bytes that are no digits. A carry can mark a wrong byte, but only after the first right one.
+#[inline(always)]
+const fn not_digits(word: u64) -> u64 {
+    let values = word ^ (ONES * b'0' as u64);
+    (values.wrapping_add(ONES * (0x80 - 10)) | values) & (ONES << 7)
+}

@@ -20,8 +20,6 @@ use fastrand::Rng;
 use file::File;
 use reading::{Verdicts, hints, read};
 
-const DEFAULT_SEEDS: Range<u64> = 0..500;
-
 /// Later seeds with rare files: a cut key in hex or base64, and a value that takes the key's column.
 const RARE_SEEDS: [u64; 5] = [1747, 2214, 2593, 3187, 3997];
 
@@ -36,11 +34,13 @@ fn no_file_of_a_tricky_topic_gets_the_opposite_verdict() {
 }
 
 fn check(is_tricky: bool, least_judged: &[(&str, usize)]) {
-    let seeds = seeds();
+    // Some tricky topics are long, so there are fewer of them.
+    let default_seeds = if is_tricky { 0..300 } else { 0..500 };
+    let seeds = seeds().unwrap_or(default_seeds.clone());
     let mut failures = Vec::new();
     // How many files had each treatment, and how many of them got a verdict.
     let mut counts = BTreeMap::<&str, (usize, usize)>::new();
-    let rare = RARE_SEEDS.into_iter().filter(|_| seeds == DEFAULT_SEEDS && !is_tricky);
+    let rare = RARE_SEEDS.into_iter().filter(|_| seeds == default_seeds && !is_tricky);
     for seed in seeds.clone().chain(rare) {
         let random = &mut Rng::with_seed(seed);
         let mut file = File::draw(random, is_tricky);
@@ -72,7 +72,7 @@ fn check(is_tricky: bool, least_judged: &[(&str, usize)]) {
     }
     eprintln!("files and verdicts of seeds {seeds:?}: {counts:?}");
     assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
-    if seeds == DEFAULT_SEEDS {
+    if seeds == default_seeds {
         // Refusing everything would keep the promise too.
         for &(treatment, least_percent) in least_judged {
             let (files, judged) = counts[treatment];
@@ -134,9 +134,9 @@ fn fault_of(file: &File, got: &Verdicts) -> Option<String> {
     (!is_true(got.is_whole, &topic::is_whole)).then(|| "split-keys has the opposite verdict".into())
 }
 
-fn seeds() -> Range<u64> {
-    let Ok(text) = std::env::var("SEEDS") else { return DEFAULT_SEEDS };
+fn seeds() -> Option<Range<u64>> {
+    let text = std::env::var("SEEDS").ok()?;
     let range =
         text.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
-    range.filter(|range| !range.is_empty()).expect("SEEDS must be a range such as 0..20000")
+    Some(range.filter(|range| !range.is_empty()).expect("SEEDS must be a range such as 0..20000"))
 }
