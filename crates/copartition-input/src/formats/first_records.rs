@@ -11,17 +11,21 @@ pub(super) struct FirstRecords {
     count: Option<PartitionCount>,
     shape: Option<u8>,
     rows: usize,
+    /// The records without a key before the first key. They are not counted as rows.
+    first_nulls: usize,
     keys: Vec<(Vec<u8>, u32)>,
     /// The rules that explain the keys, once they were needed. Most inputs never need them.
     rules: Option<Vec<&'static Rule>>,
 }
 
 const MOST_ROWS: usize = 200;
+/// One thread reads the first records, so the wait for a key must end.
+const MOST_FIRST_NULLS: usize = 100_000;
 const LONGEST_KEY: usize = 1024;
 
 impl FirstRecords {
     pub(super) fn new(count: Option<PartitionCount>) -> Self {
-        Self { count, shape: None, rows: 0, keys: Vec::new(), rules: None }
+        Self { count, shape: None, rows: 0, first_nulls: 0, keys: Vec::new(), rules: None }
     }
 
     #[inline]
@@ -45,6 +49,14 @@ impl FirstRecords {
         if *self.shape.get_or_insert(shape) == shape && key.len() <= LONGEST_KEY && is_new {
             self.keys.push((key.into(), partition));
             self.rules = None;
+        }
+    }
+
+    /// Counts a row that has a partition but no key.
+    pub(super) fn add_null(&mut self) {
+        match self.keys.is_empty() && self.first_nulls < MOST_FIRST_NULLS {
+            true => self.first_nulls += 1,
+            false => self.rows += 1,
         }
     }
 

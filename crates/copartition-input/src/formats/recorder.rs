@@ -336,8 +336,10 @@ impl Recorder {
                 }
             }
         }
-        if first.wants_more() {
-            first.add(placed.map(|(key, partition)| (key, partition, row.shape)));
+        match placed {
+            _ if !first.wants_more() => {}
+            None if self.layout.has(PARTITION) => first.add_null(),
+            _ => first.add(placed.map(|(key, partition)| (key, partition, row.shape))),
         }
         Ok(None)
     }

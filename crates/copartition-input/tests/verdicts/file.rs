@@ -144,8 +144,11 @@ impl File {
                 || first.record.starts_with("Partition: ")
                 || first.record.contains(r#""value":"paid""#)
                 || first.start.contains("customer");
+        // Columns without names are found in the first rows, where null keys may leave one out.
+        let hides_keys = first.family == Family::Headerless
+            && records.iter().take(topic::LONG).all(|it| it.key.is_none());
         if story.is_empty() {
-            story.push(if is_guessed && !topic::is_right(&records, count) {
+            story.push(if hides_keys || is_guessed && !topic::is_right(&records, count) {
                 "guessed"
             } else {
                 "plain"

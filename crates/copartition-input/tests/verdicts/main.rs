@@ -23,6 +23,9 @@ use reading::{Verdicts, hints, read};
 /// Later seeds with rare files: a cut key in hex or base64, and a value that takes the key's column.
 const RARE_SEEDS: [u64; 5] = [1747, 2214, 2593, 3187, 3997];
 
+/// The same for tricky topics: thousands of null keys before the first key, and a cut last line.
+const RARE_TRICKY_SEEDS: [u64; 5] = [664, 815, 1002, 1399, 1613];
+
 #[test]
 fn no_file_gets_the_opposite_verdict() {
     check(false, &LEAST_JUDGED);
@@ -40,7 +43,8 @@ fn check(is_tricky: bool, least_judged: &[(&str, usize)]) {
     let mut failures = Vec::new();
     // How many files had each treatment, and how many of them got a verdict.
     let mut counts = BTreeMap::<&str, (usize, usize)>::new();
-    let rare = RARE_SEEDS.into_iter().filter(|_| seeds == default_seeds && !is_tricky);
+    let rare = if is_tricky { RARE_TRICKY_SEEDS } else { RARE_SEEDS };
+    let rare = rare.into_iter().filter(|_| seeds == default_seeds);
     for seed in seeds.clone().chain(rare) {
         let random = &mut Rng::with_seed(seed);
         let mut file = File::draw(random, is_tricky);

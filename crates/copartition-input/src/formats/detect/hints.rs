@@ -60,9 +60,16 @@ impl Hints<'_> {
 
     /// Lists the options of those guesses that can be read with them.
     pub(super) fn way_out(&mut self, guesses: &[Spelled]) -> Option<String> {
-        let offered = guesses.iter().filter(|it| it.reading.options.is_some() && !it.is_malformed);
-        let (likely, unlikely): (Vec<_>, Vec<_>) =
-            offered.filter(|it| !is_padded(it)).partition(|it| is_likely(it));
+        let offered = || guesses.iter().filter(|it| it.reading.options.is_some() && !is_padded(it));
+        // If the right guess fails only at a last line that is cut, the other ones are still wrong.
+        let most = offered().map(|it| it.records).max()?;
+        let is_cut = self.start.is_whole && !self.start.text().ends_with(b"\n");
+        if is_cut && offered().any(|it| it.is_malformed && it.records + 1 >= most) {
+            return None;
+        }
+        let (likely, mut unlikely): (Vec<_>, Vec<_>) =
+            offered().filter(|it| !it.is_malformed).partition(|it| is_likely(it));
+        unlikely.retain(|it| it.keys.len() < proof::MOST_KEYS);
         let mut working = |guesses: Vec<&Spelled>| -> Vec<Options> {
             let tried = guesses.into_iter().take(MOST_TRIED).filter_map(|it| self.options_for(it));
             tried.take(MOST_LISTED + 1).collect()

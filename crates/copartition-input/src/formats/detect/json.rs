@@ -36,16 +36,21 @@ const MOST_COLUMNS: usize = 100;
 
 /// Whether a text starts with an object, perhaps in an array and after comments.
 pub(super) fn is_json(text: &[u8]) -> bool {
-    let mut rest = text.trim_ascii_start();
-    while let [b'#' | b'%', ..] | [b'/', b'/', ..] = rest {
-        let end = memchr::memchr(b'\n', rest).unwrap_or(rest.len());
-        rest = rest.get(end..).unwrap_or_default().trim_ascii_start();
-    }
+    let rest = after_comments(text);
     let mut bytes = rest.iter().filter(|byte| !byte.is_ascii_whitespace());
     matches!(
         (bytes.next(), bytes.next()),
         (Some(b'{'), Some(b'"' | b'}') | None) | (Some(b'['), Some(b'{' | b'[' | b']') | None)
     )
+}
+
+fn after_comments(text: &[u8]) -> &[u8] {
+    let mut rest = text.trim_ascii_start();
+    while let [b'#' | b'%', ..] | [b'/', b'/', ..] = rest {
+        let end = memchr::memchr(b'\n', rest).unwrap_or(rest.len());
+        rest = rest.get(end..).unwrap_or_default().trim_ascii_start();
+    }
+    rest
 }
 
 /// Without `is_sure`, lines of JSON that are no records are left to the other formats: they may be keys.
@@ -100,7 +105,7 @@ fn starts_with_key(start: &Start) -> bool {
 
 /// Returns the readings of rows that are arrays; `None` if the input does not start with one.
 pub(super) fn of_rows(start: &Start, fields: &Fields, is_sure: bool) -> Option<Readings> {
-    let mut scanner = Scanner::new(start.text());
+    let mut scanner = Scanner::new(after_comments(start.text()));
     while !(scanner.peek().ok()? == b'[').then(|| json_rows::is_row(scanner.rest()))?.ok()? {
         scanner.at += 1;
     }

@@ -51,8 +51,7 @@ pub(super) fn records(
     if given.is_none() && fields.line_format.is_none() {
         key_list::refuse_binary_formats(start)?;
     }
-    let readings = with_keys(start, given, fields)?;
-    let mut reading = match proof::decide(start, readings) {
+    let mut reading = match decide(start, given, fields)? {
         Decision::Chosen(reading) => *reading,
         // A program that waits for the answer to its line has sent a key, whatever that looks like.
         Decision::Open(Otherwise::KeyList, _) if !start.may_wait() => {
@@ -135,20 +134,25 @@ fn is_first_line_enough(start: &mut Start, given: Option<InputFormat>, fields: &
     }
 }
 
-/// Lists the readings. Null keys prove nothing, so the sample grows while it has few other keys.
-fn with_keys(
+/// Decides among the readings. Null keys prove nothing, so the sample grows while it has few other keys.
+fn decide(
     start: &mut Start,
     given: Option<InputFormat>,
     fields: &Fields,
-) -> Result<Readings, Error> {
+) -> Result<Decision, Error> {
     loop {
         let readings = candidates::list(start, given, fields)?;
-        let lacks_keys =
-            |it: &Reading| it.layout.may_guess_text() && Sample::of(it, start).lacks_keys();
-        let may_grow =
-            !start.is_whole && start.may_wait() && start.text().len() < sample::ENOUGH_BYTES;
-        if !(may_grow && readings.all.first().is_some_and(lacks_keys) && start.grow()?) {
-            return Ok(readings);
+        let decision = proof::decide(start, readings);
+        if start.is_whole || !start.may_wait() || start.text().len() >= sample::ENOUGH_BYTES {
+            return Ok(decision);
+        }
+        let lacks_keys = |it: &Reading| Sample::of(it, start).lacks_keys();
+        let needs_more = match &decision {
+            Decision::Chosen(reading) => reading.layout.may_guess_text() && lacks_keys(reading),
+            Decision::Open(_, guesses) => guesses.iter().any(|it| lacks_keys(&it.reading)),
+        };
+        if !(needs_more && start.grow()?) {
+            return Ok(decision);
         }
     }
 }

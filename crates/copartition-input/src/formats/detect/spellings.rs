@@ -17,6 +17,8 @@ use crate::formats::tools::HEX_IN_BRACKETS;
 pub(super) struct Spelled {
     pub(super) reading: Reading,
     pub(super) keys: Keys,
+    /// How many records the sample has, also without a key.
+    pub(super) records: usize,
     /// Whether the sample has a line that the reading refuses.
     pub(super) is_malformed: bool,
 }
@@ -27,7 +29,12 @@ pub(super) const BASE64: KeyText = KeyText::Format(KeyFormat::Base64);
 /// Returns a reading in each spelling that gives other keys for the sample, the usual one first.
 pub(super) fn of(reading: &Reading, sample: &Sample) -> Vec<Spelled> {
     let Layout { fields, tool, is_padded, .. } = &reading.layout;
-    let spelled = |reading, keys| Spelled { reading, keys, is_malformed: sample.is_malformed };
+    let spelled = |reading, keys| Spelled {
+        reading,
+        keys,
+        records: sample.len(),
+        is_malformed: sample.is_malformed,
+    };
     if !matches!(reading.layout.key, Key::One) {
         return vec![spelled(reading.clone(), Keys::new())];
     }
