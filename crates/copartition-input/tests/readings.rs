@@ -498,6 +498,11 @@ fn a_short_list_of_keys_with_numbers_is_a_list() {
 
 #[test]
 fn the_only_possible_columns_need_no_proof_if_java_fits_or_partitions_are_ignored() {
+    let like_header = placed(["user:1".to_owned()].into_iter());
+    assert_eq!(
+        read(&written("", "Partition:$P\t$K\tv", &like_header)).unwrap().records(),
+        like_header
+    );
     assert_eq!(read(&written("", "$P\t$K", &orders()[..1])).unwrap().records(), orders()[..1]);
     let text = Cursor::new(written("", "$P\t$K", &at_random()));
     assert_eq!(read_from(text, &read_for(Purpose::EachKey)).unwrap().records(), at_random());

@@ -92,9 +92,10 @@ fn columns(start: &Start, table: Option<InputFormat>, fields: &Fields) -> Result
     if fields.key.is_none() {
         all = labelled::readings(start, fields);
         // A command that prints each key shows what it has read, so it needs a surer sign.
+        let is_log = !all.is_empty() && key_list::has_spaces(start);
         has_records |= match fields.purpose {
-            Purpose::EachKey => start.may_wait() && !all.is_empty() && key_list::has_spaces(start),
-            _ => !all.is_empty() || columns.iter().any(|it| it.has_offsets(fields)),
+            Purpose::EachKey => is_log && start.may_wait(),
+            _ => is_log || columns.iter().any(|it| it.has_offsets(fields)),
         };
         // Labels show more than columns do, so only their formats are offered.
         let has_labels = !all.is_empty();

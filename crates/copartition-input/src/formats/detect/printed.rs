@@ -73,7 +73,7 @@ fn of_console_consumer(start: &Start, fields: &Fields) -> Result<Readings, Error
     let sample = Sample::of(&reading, start);
     let mut otherwise = Otherwise::UNPROVED;
     if sample.key_cells().all(|key| key.text().is_some_and(|text| is_like_headers(&text))) {
-        reading.basis = Basis::Guessed;
+        (reading.basis, reading.is_only_pair) = (Basis::Guessed, true);
         otherwise = Otherwise::Error(proof::cannot_tell(
             start,
             &format!(

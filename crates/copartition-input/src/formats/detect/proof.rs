@@ -15,6 +15,7 @@ use super::spellings::{self, BASE64, Spelled};
 use crate::formats::cell::{KEY, PARTITION};
 use crate::formats::encoding::Start;
 use crate::formats::fields::Purpose;
+use crate::formats::format::InputFormat;
 use crate::formats::key_text::KeyText;
 use crate::formats::layout::Layout;
 use crate::formats::tools;
@@ -136,7 +137,9 @@ impl Spelled {
     /// Java explains all keys, however few they are.
     fn needs_no_proof(&self) -> bool {
         let fields = &self.reading.layout.fields;
-        matches!(fields.purpose, Purpose::EachKey | Purpose::Keys)
+        // In the other formats, the doubt is about the key itself.
+        let is_key_sure = matches!(self.reading.format, InputFormat::Lines | InputFormat::Csv);
+        is_key_sure && matches!(fields.purpose, Purpose::EachKey | Purpose::Keys)
             || fields.partitions.is_some()
                 && fits_java(&observations(&self.keys), fields.partitions)
     }

@@ -65,7 +65,11 @@ pub(super) fn of(reading: &Reading, sample: &Sample) -> Vec<Spelled> {
             }
             _ => None,
         });
-        all.push(spelled(Reading { layout, basis, options, ..reading.clone() }, keys));
+        let is_only_pair = reading.is_only_pair || reading.basis == Basis::Given;
+        all.push(spelled(
+            Reading { layout, basis, options, is_only_pair, ..reading.clone() },
+            keys,
+        ));
         let is_exact = fields.exact_bytes && text == TEXT;
         if is_exact {
             break;

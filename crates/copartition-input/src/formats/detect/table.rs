@@ -115,7 +115,9 @@ impl Header {
                 } else {
                     row.columns()
                 };
-                if is_named || !is_in_table && !cells().any(ends_in_number) {
+                // librdkafka's messages start like `%3|`, which looks like the name of column 3.
+                let is_message = matches!(rest, [b'%', b'0'..=b'7', b'|', ..]);
+                if !is_message && (is_named || !is_in_table && !cells().any(ends_in_number)) {
                     rows.push(row);
                 }
                 widths.push(splitter.len());
