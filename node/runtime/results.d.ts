@@ -1512,7 +1512,8 @@ export interface CheckedConfig {
   /** Each producer, if the settings describe more than one. */
   readonly scopes: ProducerScope[];
   /**
-   * The services and containers that are not counted as producers: servers, consumers, unrelated ones.
+   * The services and containers that are not counted as producers: servers, consumers, unrelated
+   * ones.
    */
   readonly otherServices: string[];
   /** @deprecated Use `nullKey`. */

@@ -2799,8 +2799,8 @@ class CheckedConfig(Answer):
 
     @property
     def other_services(self) -> list[str]:
-        """The services and containers that are not counted as producers: known servers, and
-        consumers.
+        """The services and containers that are not counted as producers: servers, consumers,
+        unrelated ones.
         """
         return self._given["other_services"]
 
