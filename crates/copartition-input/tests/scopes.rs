@@ -52,7 +52,12 @@ fn each_service_of_compose_has_its_own_settings() {
         (DOTNET, "a.yml", &with("environment: {KAFKA_BROKERS: k}"), differ),
         (DOTNET, "a.yml", &with("{image: billing, depends_on: [kafka]}"), differ),
         (DOTNET, "a.yml", &with("image: shop").replace("a:\n", "a:\n    image: shop\n"), differ),
-        (DOTNET, "a.yml", &with("{image: web, environment: {PORT: 80}}"), "0 murmur2_random"),
+        (
+            DOTNET,
+            "a.yml",
+            &with("{image: web, networks: [kafka], environment: {PORT: 80}}"),
+            "0 murmur2_random",
+        ),
         (
             DOTNET,
             "a.yml",
@@ -90,7 +95,13 @@ fn the_source_of_debezium_server_is_no_producer() {
                       debezium.source.bootstrap.servers=k\n";
     let variables = "DEBEZIUM_SINK_KAFKA_PRODUCER_PARTITIONER_CLASS=RR\n\
                      DEBEZIUM_SOURCE_CONNECTOR_CLASS=a.PostgresConnector\n";
+    let routed = "debezium.sink.kafka.producer.bootstrap.servers=k\n\
+                  debezium.transforms=r\n\
+                  debezium.transforms.r.type=io.debezium.transforms.partitions.PartitionRouting\n\
+                  debezium.transforms.r.partition.payload.fields=change.name\n\
+                  debezium.transforms.r.partition.topic.num=2\n";
     assert_all(&[
+        ("debezium", "a.properties", routed, "0 partition_routing"),
         ("debezium", "a.properties", properties, "0 round_robin"),
         ("debezium", "a.env", variables, "0 round_robin"),
     ]);

@@ -105,9 +105,7 @@ impl Signs {
             .flatten()
             .map(|own| (mark, entry.outer.len() + own));
         // Debezium Server's connector has no producer of its own: its sink writes the records.
-        let is_source = outer
-            .windows(2)
-            .any(|it| matches!(it, [one, next] if one.is(&["debezium"]) && next.is(&["source"])));
+        let is_source = outer.windows(2).any(|pair| ends_in_debezium(pair, "source"));
         let by_name = if is_source { Vec::new() } else { marks(&levels, setting) };
         let marks = chooses.into_iter().chain(by_name).filter_map(|(mark, depth)| {
             let block = levels.get(..depth)?;
@@ -186,11 +184,18 @@ fn marks(levels: &[Level], setting: &Setting<'_>) -> Vec<(Mark, usize)> {
     marks
 }
 
+fn ends_in_debezium(levels: &[Level], part: &str) -> bool {
+    matches!(levels, [.., one, next] if one.is(&["debezium"]) && next.is(&[part]))
+}
+
 fn path(levels: &[Level]) -> Path {
     let is_member =
         |at: usize| at.checked_sub(1).and_then(|it| levels.get(it)).is_some_and(has_named_members);
-    let telling =
-        levels.iter().enumerate().filter(|(at, level)| is_member(*at) || !level.is_filler());
+    // Debezium Server has only one sink, which also sends the records of its transforms.
+    let is_only_sink = |at| ends_in_debezium(levels.get(..=at).unwrap_or_default(), "sink");
+    let tells =
+        |(at, level): &(usize, &Level)| is_member(*at) || !level.is_filler() && !is_only_sink(*at);
+    let telling = levels.iter().enumerate().filter(tells);
     telling.map(|(_, level)| level.letters.clone()).collect()
 }
 

@@ -32,7 +32,7 @@ const COMPOSE_KEYS: [&str; 6] =
 const VARIABLES: [&str; 5] = ["binaryData", "data", "env", "environment", "stringData"];
 /// Parts of the names and values with which a service refers to Kafka.
 const OF_KAFKA: [&str; 7] =
-    ["9092", "bootstrap", "broker", "kafka", "producer", "redpanda", "topic"];
+    ["9092", "bootstrap", "brokers", "kafka", "producer", "redpanda", "topic"];
 /// How the names of images end that run a server or a tool, and no producer of the user's records.
 const SERVERS: &[&str] = &[
     "akhq",
@@ -109,6 +109,10 @@ pub(super) fn of(file: &[FileSetting]) -> (Vec<Program>, Vec<Part>) {
 }
 
 fn refers_to_kafka(setting: &FileSetting) -> bool {
+    // All services of a file are mostly in the same network.
+    if setting.place.iter().any(|step| step.name() == Some("networks")) {
+        return false;
+    }
     let texts = setting.place.iter().filter_map(Step::name).chain(setting.text());
     texts.map(str::to_ascii_lowercase).any(|text| OF_KAFKA.iter().any(|part| text.contains(part)))
 }
