@@ -201,8 +201,10 @@ impl PrintedTable {
             && fields.iter().rev().skip(1).any(|it| it.ends_with(b"+"));
         if got != wanted || is_wrapped {
             return Err(format!(
-                "row of a printed table must be one line with {wanted} fields, each in its column; export the table as CSV"
-            ).into());
+                "row of a printed table must be one line with {wanted} fields, each in its column; \
+                 export the table as CSV"
+            )
+            .into());
         }
         let parts = self.slots.last().map_or(0, |(slot, _)| (slot + 1).saturating_sub(SLOTS));
         let mut row = Row::new(number, parts);

@@ -187,7 +187,8 @@ impl Recorder {
             (_, Some("")) => "empty keys, read as null keys; the tool writes both in the same way",
             (_, Some(_)) => "keys printed as null, read as null keys",
             (_, None) => {
-                "keys that are empty or a word such as NULL, read as null keys (--null-token names the only text for these)"
+                "keys that are empty or a word such as NULL, read as null keys (--null-token names the \
+                 only text for these)"
             }
         };
         let kept = match tally.why_lost.unwrap_or_default() {

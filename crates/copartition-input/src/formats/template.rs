@@ -225,9 +225,8 @@ fn is_in_quotes(start: &str) -> bool {
 
 /// Whether a word of a text ends in `key`, as the label of a key does. `key.serializer` is another word.
 pub(super) fn names_key(text: &[u8]) -> bool {
-    text.windows(4).any(|it| {
-        matches!(it, [word @ .., b' ' | b':' | b'=' | b'"' | b'\'' | b'\\' | b'('] if word.eq_ignore_ascii_case(b"key"))
-    })
+    let mut words = text.windows(4).filter_map(<[u8]>::split_last);
+    words.any(|(next, word)| word.eq_ignore_ascii_case(b"key") && b" :=\"'\\(".contains(next))
 }
 
 /// Writes a text so that a line format has it as it is.

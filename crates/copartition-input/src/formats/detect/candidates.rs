@@ -4,7 +4,7 @@ use copartition_analysis::Error;
 
 use super::reading::{Basis, Otherwise, Reading, Readings};
 use super::table::{self, Header};
-use super::{borders, headerless, json, key_list, labelled, printed, sample};
+use super::{borders, columns, headerless, json, key_list, labelled, printed, sample};
 use crate::formats::container::shown;
 use crate::formats::encoding::Start;
 use crate::formats::fields::{Fields, Purpose};
@@ -83,7 +83,7 @@ fn columns(start: &Start, table: Option<InputFormat>, fields: &Fields) -> Result
     if let Some(header) = named {
         return Ok(header.readings(start, fields, table));
     }
-    let columns = headerless::split(start);
+    let columns = columns::split(start);
     if let Some(reading) = headerless::numbered(start, fields, &columns)? {
         return Ok(reading.into());
     }

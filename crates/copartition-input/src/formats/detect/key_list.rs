@@ -24,6 +24,7 @@ const SPACED_SEPARATORS: [&str; 7] = [": ", " | ", " - ", " = ", " -> ", " => ",
 
 const EXPORT: &str = "export it as CSV, JSON or Parquet";
 const IF_KEYS: &str = "--input lines says that this is right";
+const NO_PARTITION: &str = "no field was found that has the partition of each record";
 const UNPACK: &str = "unpack it";
 pub(super) const OR_LINES: &str = "; or use --input lines if each line is a key";
 
@@ -87,10 +88,16 @@ pub(super) fn lack(start: &Start, fields: &Fields) -> Error {
     let has_partitions = memmem::find(&text, b"partition").is_some();
     let is_for_verdict = fields.purpose == Purpose::Partitions;
     let why = match fields.partitions {
-        _ if has_partitions && names_key(&text) => "each record must be one line or one JSON object, with its key and its partition in the same places".into(),
-        _ if has_partitions || !is_for_verdict => "no field was found that has the key of each record".into(),
-        Some(count) => format!("no field was found that has the partition of each record, from 0 to {}", count.get() - 1),
-        None => "no field was found that has the partition of each record".into(),
+        _ if has_partitions && names_key(&text) => {
+            "each record must be one line or one JSON object, with \
+             its key and its partition in the same places"
+                .into()
+        }
+        _ if has_partitions || !is_for_verdict => {
+            "no field was found that has the key of each record".into()
+        }
+        Some(count) => format!("{NO_PARTITION}, from 0 to {}", count.get() - 1),
+        None => NO_PARTITION.into(),
     };
     let or_lines = if is_for_verdict { "" } else { OR_LINES };
     Error::got(why, shown(records(start).next().unwrap_or_default()))

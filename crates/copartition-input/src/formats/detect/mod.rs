@@ -6,6 +6,7 @@
 
 mod borders;
 mod candidates;
+mod columns;
 mod headerless;
 mod hints;
 mod json;

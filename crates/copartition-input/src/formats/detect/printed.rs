@@ -8,7 +8,7 @@ use copartition_analysis::records::By;
 use super::options::Options;
 use super::reading::{Basis, Otherwise, Reading, Readings};
 use super::sample::Sample;
-use super::{headerless, proof};
+use super::{columns, headerless, proof};
 use crate::formats::cell::{KEY, KEY_SIZE, OFFSET, PARTITION, TIME, TOPIC, VALUE};
 use crate::formats::console_consumer::{self, ConsoleConsumer};
 use crate::formats::dump_log::DumpLog;
@@ -77,7 +77,8 @@ fn of_console_consumer(start: &Start, fields: &Fields) -> Result<Readings, Error
         otherwise = Otherwise::Error(proof::cannot_tell(
             start,
             &format!(
-                "the key's column looks like headers, and no known partitioner explains it. {}; or add --input console-consumer if these are the keys",
+                "the key's column looks like headers, and no known partitioner explains it. {}; or add \
+                 --input console-consumer if these are the keys",
                 tools::HOW_TO_DUMP
             ),
         ));
@@ -102,8 +103,8 @@ pub(super) fn without_values(start: &Start, reading: &Reading) -> Option<Reading
 }
 
 fn between_tabs(start: &Start, fields: &Fields) -> Vec<Reading> {
-    let mut columns = headerless::split(start);
-    columns.retain(headerless::Columns::has_tabs);
+    let mut columns = columns::split(start);
+    columns.retain(columns::Columns::has_tabs);
     headerless::readings(start, fields, &columns, false)
 }
 
