@@ -21,10 +21,10 @@ use file::File;
 use reading::{Verdicts, hints, read};
 
 /// Later seeds with rare files: a cut key in hex or base64, and a value that takes the key's column.
-const RARE_SEEDS: [u64; 5] = [1747, 2214, 2593, 3187, 3997];
+const RARE_SEEDS: [u64; 6] = [1747, 2214, 2228, 2593, 3187, 3997];
 
 /// The same for tricky topics: thousands of null keys before the first key, and a cut last line.
-const RARE_TRICKY_SEEDS: [u64; 5] = [664, 815, 1002, 1399, 1613];
+const RARE_TRICKY_SEEDS: [u64; 6] = [541, 664, 815, 1002, 1399, 1613];
 
 #[test]
 fn no_file_gets_the_opposite_verdict() {

@@ -219,7 +219,9 @@ impl Columns {
         let mut formats = Vec::new();
         let mut add =
             |before: usize, partition: Option<usize>, after: Vec<&str>, is_likely: bool| {
-                if before + after.len() < self.count {
+                // Keys seldom have tabs, and a further column must not pass as a part of one.
+                let most_others = if self.has_tabs() { 1 } else { self.count - 1 };
+                if before + after.len() <= most_others {
                     let first = (0..=before).map(|at| self.letter(at, before, partition));
                     let all: Vec<_> = first.chain(after.into_iter().map(String::from)).collect();
                     formats.push((all.join(&separator), is_likely && !self.has_tabs()));
