@@ -9,7 +9,9 @@ use super::cell::{Cell, KEY, Row, SLOTS};
 use super::container::{At, Container, Piece, Role, Sink, shown, start_of_line};
 use super::fields::Fields;
 use super::json_document::{Document, Step};
+use super::json_order::Order;
 use super::json_paths::Paths;
+use super::json_rows::{self, JsonRows};
 use super::json_scanner::{Scanner, Stop};
 use super::json_shapes::{Examined, Shape, Shapes};
 use super::tools::is_notice;
@@ -18,6 +20,7 @@ use super::tools::is_notice;
 #[derive(Clone)]
 pub(super) struct Json {
     wanted: Arc<Wanted>,
+    order: Order,
     /// The member of a document that has the records: an array, or an object of arrays.
     wrapper: Option<String>,
     document: Document,
@@ -25,6 +28,8 @@ pub(super) struct Json {
     is_line_start: bool,
     /// `None` if every object counts as a record, whatever members it has.
     shapes: Option<Box<Shapes>>,
+    /// The columns, if the records are arrays.
+    rows: Option<JsonRows>,
 }
 
 struct Wanted {
@@ -47,7 +52,20 @@ impl Json {
     /// `names` has the field of each slot. If the key has none, it gets the whole record.
     pub(super) fn new(names: Vec<Option<String>>, wrapper: Option<String>) -> Self {
         let document = Document::new(wrapper.as_deref(), &names);
-        Self { wanted: Wanted::new(names), wrapper, document, is_line_start: true, shapes: None }
+        Self {
+            wanted: Wanted::new(names),
+            order: Order::default(),
+            wrapper,
+            document,
+            is_line_start: true,
+            shapes: None,
+            rows: None,
+        }
+    }
+
+    /// Reads arrays as records.
+    pub(super) fn of_rows(rows: JsonRows) -> Self {
+        Self { rows: Some(rows), ..Self::new(Vec::new(), None) }
     }
 
     /// Follows fields that change their names, as far as these options allow it.
@@ -64,6 +82,15 @@ impl Json {
         line: u64,
         sink: &mut dyn Sink,
     ) -> Step {
+        if let Some(rows) = &self.rows {
+            match scanner.rest() {
+                [b'{', ..] => return Err(Stop::Expected(&"an array")),
+                rest @ [b'[', ..] if json_rows::is_row(rest)? => {
+                    return rows.read(scanner, line, sink);
+                }
+                _ => {}
+            }
+        }
         let kind = match scanner.rest() {
             [b'{', ..] if self.document.is_at_records() => return self.record(scanner, line, sink),
             [b' ' | b'\t' | b'\r' | b'\n', ..] => return Ok(Ok(Role::Header)),
@@ -97,10 +124,17 @@ impl Json {
         let Wanted { names, paths } = &*self.wanted;
         let mut in_texts = Vec::new();
         let mut row = Row::new(line, names.len().saturating_sub(SLOTS));
-        paths.read(scanner, &mut row, &mut in_texts)?;
-        let mut row: Row<'_> = row;
-        for (slot, found) in &in_texts {
-            row.set(*slot, found.cell());
+        let mut object: Scanner<'_> = Scanner::new(scanner.rest());
+        if self.order.read(&mut object, &mut row) {
+            (scanner.at, scanner.lines, scanner.names) = (object.at, object.lines, object.names);
+        } else {
+            let mut found = Row::new(line, row.parts.len());
+            paths.read(scanner, &mut found, &mut in_texts)?;
+            self.order.miss(scanner, paths);
+            row = found;
+            for (slot, found) in &in_texts {
+                row.set(*slot, found.cell());
+            }
         }
         if names.first().is_none_or(Option::is_none) {
             row.set(KEY, Cell::Nested(scanner.since(0)));
@@ -118,7 +152,7 @@ impl Json {
                 }
                 Ok(Examined::Renamed(names)) => {
                     // An empty piece makes the same text come again.
-                    self.wanted = Wanted::new(names);
+                    (self.wanted, self.order) = (Wanted::new(names), Order::default());
                     (scanner.at, scanner.lines) = (0, 0);
                     return Ok(Ok(Role::Header));
                 }
