@@ -274,6 +274,9 @@ fn is_repeated_delete(pair: &Pair<'_>, observed: &Observed) -> bool {
     let deleted_at = |on: &Seen| on.last().timestamp.filter(|_| on.last().tombstone == Some(true));
     pair.seen.iter().filter_map(|on| deleted_at(on)).any(|again| {
         let others = observed.seen(pair.key).iter().filter(|on| on.partition != pair.partition);
-        others.filter_map(deleted_at).any(|first| first < again)
+        // The key may have got a new value there since.
+        others
+            .filter(|on| on.has_tombstone)
+            .any(|on| deleted_at(on).or(on.first().timestamp) < Some(again))
     })
 }

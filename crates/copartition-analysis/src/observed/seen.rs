@@ -18,6 +18,8 @@ pub struct Seen {
     first: Position,
     last: Position,
     last_is_tombstone: Option<bool>,
+    /// Whether any of the records is a tombstone.
+    pub(crate) has_tombstone: bool,
     /// The longest time between two of the records, rounded up. Minutes fit into the struct's padding.
     pause_minutes: u16,
 }
@@ -35,6 +37,7 @@ impl Seen {
             first,
             last,
             last_is_tombstone: log.tombstone,
+            has_tombstone: log.tombstone == Some(true),
             pause_minutes: 0,
         }
     }
@@ -76,6 +79,7 @@ impl Seen {
 
     pub(super) fn add(&mut self, records: u64, log: LogEntry) {
         self.records = self.records.saturating_add(records);
+        self.has_tombstone |= log.tombstone == Some(true);
         // Without offsets and timestamps, the input counts as being in the log's order.
         if log.place() < self.first().place() {
             self.add_pause(self.first(), log);

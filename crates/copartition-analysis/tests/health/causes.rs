@@ -168,6 +168,14 @@ fn deletes_that_were_sent_again_do_not_change_who_writes() -> Outcome {
         };
         let deletes: Vec<_> = topic.records.iter().filter(is_missed).map(again).collect();
         topic.records.extend(deletes);
+        let new_value = |it: Record| Record {
+            time: start_of(TODAY) + 1,
+            offset: 1001,
+            is_tombstone: false,
+            ..it
+        };
+        let recreated = newest.into_values().filter(|it| it.time > start_of(24)).step_by(2);
+        topic.records.extend(recreated.map(new_value));
         let after = commands::identify(&topic)?;
         for member in ["/partitioner", "/findings/0/kind"] {
             assert_eq!(after.text(member)?, before.text(member)?);
