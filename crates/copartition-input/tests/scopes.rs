@@ -460,3 +460,15 @@ fn an_argument_says_what_a_program_makes_of_its_variable() {
         assert_eq!(summary(&told), "0 murmur2_random", "{name}");
     }
 }
+
+#[test]
+fn a_tool_with_the_address_of_a_broker_is_no_producer() {
+    let compose = "services:
+  ui: {image: provectuslabs/kafka-ui, environment: {KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS: 'k:9092'}}
+  init: {image: confluentinc/cp-kafka, command: 'kafka-topics --create --bootstrap-server k:9092'}
+  metrics: {image: danielqsj/kafka-exporter, command: ['--kafka.server=k:9092']}
+  orders: {build: ., environment: {KAFKA_BROKERS: 'k:9092'}}
+";
+    let others = checked("java", "compose.yml", compose, &[]).other_services;
+    assert_eq!(others, ["service ui", "service init", "service metrics"]);
+}

@@ -107,7 +107,7 @@ impl<'a> Grouping<'a> {
         let signs = || program.settings.iter().filter_map(|at| self.signs.get(*at));
         // A client may have its other settings in its image, so only a known consumer is left out.
         let may_produce = program.may_be_client && signs().all(|signs| signs.role != Role::Reader);
-        may_produce || signs().any(Signs::shows_producer)
+        may_produce || !program.is_tool && signs().any(Signs::shows_producer)
     }
 
     /// Any profile can be chosen when the program starts. `None` stands for a start without one, which

@@ -14,6 +14,8 @@ pub(super) struct Program {
     pub(super) is_service: bool,
     /// Whether it is a service with a sign of Kafka, and is not known to be a broker or the like.
     pub(super) may_be_client: bool,
+    /// Whether it only shows or manages the cluster, although it has the address of a broker.
+    pub(super) is_tool: bool,
 }
 
 /// What a setting is to its program.
@@ -33,18 +35,17 @@ const VARIABLES: [&str; 5] = ["binaryData", "data", "env", "environment", "strin
 /// Parts of the names and values with which a service refers to Kafka.
 const OF_KAFKA: [&str; 7] =
     ["9092", "bootstrap", "brokers", "kafka", "producer", "redpanda", "topic"];
-/// How the names of images end that run a server or a tool, and no producer of the user's records.
+/// How the names of images end that only show or manage a cluster.
+const TOOLS: [&str; 5] = ["akhq", "kafdrop", "kafka-exporter", "kafka-ui", "schema-registry"];
+/// How the names of images end that mostly run a server, and no producer of the user's records.
 const SERVERS: &[&str] = &[
-    "akhq",
     "busybox",
     "console",
     "cp-server",
     "elasticsearch",
     "envoy",
     "grafana",
-    "kafdrop",
     "kafka",
-    "kafka-ui",
     "mariadb",
     "minio",
     "mongo",
@@ -55,7 +56,6 @@ const SERVERS: &[&str] = &[
     "rabbitmq",
     "redis",
     "redpanda",
-    "schema-registry",
     "traefik",
     "zookeeper",
 ];
@@ -188,11 +188,23 @@ impl<'a> Layout<'a> {
         let image = own("image").and_then(|image| image.rsplit('/').next()).unwrap_or_default();
         let image = image.split([':', '@']).next().unwrap_or_default();
         let is_server = SERVERS.iter().any(|server| image.ends_with(server));
+        let mentions = |word: &str| {
+            let own = self.file.iter().filter(|setting| setting.place.starts_with(root));
+            let mut texts = own
+                .flat_map(|it| it.place.last().and_then(Step::name).into_iter().chain(it.text()));
+            texts.any(|text| text.contains(word))
+        };
+        // A broker's image often runs `kafka-topics --create`. Its console producer sends keys only with `parse.key`.
+        let only_creates_topics =
+            || mentions("create") && !["parse.key", "produce"].into_iter().any(mentions);
+        let is_tool =
+            TOOLS.iter().any(|tool| image.ends_with(tool)) || is_server && only_creates_topics();
         Program {
+            is_tool: is_service && is_tool,
             name: names.join(", "),
             settings: vec![first],
             is_service,
-            may_be_client: is_service && !is_server,
+            may_be_client: is_service && !is_server && !is_tool,
         }
     }
 
