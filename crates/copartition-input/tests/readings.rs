@@ -520,3 +520,33 @@ fn a_dump_that_no_option_can_read_gets_the_commands_for_a_new_one() {
         assert!(why.contains(lacks) && why.ends_with("print.partition=true`"), "{why}");
     }
 }
+
+#[test]
+fn single_quotes_are_no_part_of_a_key_also_if_it_has_an_apostrophe() {
+    let records = placed((0..30).map(|number| format!("user-{number}")).chain(["O'Neil".into()]));
+    for (header, pattern, with_apostrophe) in [
+        ("", "sent key='$K' partition=$P", "\"O'Neil\""),
+        ("", "sent key=b'$K' partition=$P", "\"O'Neil\""),
+        ("| key | partition |\n|---|---|\n", "| '$K' | $P |", "\"O'Neil\""),
+        ("'key','partition'\n", "'$K',$P", "'O''Neil'"),
+    ] {
+        let text = written(header, pattern, &records).replace("'O'Neil'", with_apostrophe);
+        assert_eq!(read(&text).unwrap().records(), records, "{pattern}");
+        if !header.is_empty() {
+            assert_eq!(
+                read(&written(header, pattern, &records[..2])).unwrap().records(),
+                records[..2]
+            );
+        }
+    }
+}
+
+#[test]
+fn keys_that_come_again_on_their_partitions_prove_two_columns() {
+    let twice = [at_random(), at_random()].concat();
+    assert_eq!(read(&written("", "$P $K", &twice)).unwrap().records(), twice);
+    let anywhere =
+        [at_random(), at_random().into_iter().map(|(key, at)| (key, (at + 1) % 12)).collect()]
+            .concat();
+    assert_eq!(read(&written("", "$P $K", &anywhere)).unwrap_err().kind(), ErrorKind::CannotTell);
+}

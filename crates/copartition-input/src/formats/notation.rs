@@ -31,6 +31,8 @@ enum Inside {
     BackslashEscapes,
     /// Text with the escapes of JSON.
     JsonEscapes,
+    /// Text in single quotes. SQL doubles an apostrophe in it, and Python and Node.js use double quotes then.
+    SingleQuotes,
 }
 
 /// Spark's `show()`.
@@ -92,10 +94,10 @@ pub(super) const AS_FRACTION: Notation = Notation {
     wanted: "a number such as 7.0, as the first keys are",
 };
 
-/// SQL.
+/// SQL, Python and Node.js.
 pub(super) const SINGLE_QUOTED: Notation = Notation {
-    ends: &[("'", "'")],
-    inside: Inside::Text,
+    ends: &[("", "")],
+    inside: Inside::SingleQuotes,
     told: "keys without the single quotes around them",
     wanted: "text such as 'us', as the first keys are",
 };
@@ -142,6 +144,19 @@ impl Inside {
             }
             Self::JsonEscapes => {
                 json_string::decode(text, key);
+                Some(())
+            }
+            Self::SingleQuotes => {
+                match text {
+                    [b'"', inside @ .., b'"'] if inside.contains(&b'\'') => {
+                        key.extend_from_slice(inside)
+                    }
+                    [b'\'', inside @ .., b'\''] => {
+                        let runs = inside.chunk_by(|one, next| [one, next] == [&b'\''; 2]);
+                        key.extend(runs.flat_map(|run| run.iter().step_by(2)));
+                    }
+                    _ => return None,
+                }
                 Some(())
             }
             Self::Hex => KeyFormat::Hex.encode(text, key).ok(),

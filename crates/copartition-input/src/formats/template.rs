@@ -120,8 +120,18 @@ impl Template {
         let Some(mut row) = self.split_exactly(line, number) else {
             let is_bare =
                 |key: &[u8]| may_be_null(key) || self.has_optional_quotes && !key.contains(&b'"');
-            let row = self.unquoted.as_ref()?.split_exactly(line, number);
-            return row.filter(|row| matches!(row.get(KEY), Cell::Text(key) if is_bare(key)));
+            let mut row = self.unquoted.as_ref()?.split_exactly(line, number)?;
+            match row.get(KEY) {
+                Cell::Text(key) if is_bare(key) => {}
+                // Python and Node.js change to double quotes for a key with an apostrophe.
+                Cell::Text([b'"', key @ .., b'"'] | [b'b', b'"', key @ .., b'"'])
+                    if key.contains(&b'\'') =>
+                {
+                    row.set(KEY, Cell::Text(key));
+                }
+                _ => return None,
+            }
+            return Some(row);
         };
         if let Cell::Text(key) = row.get(KEY)
             && self.has_double_quotes

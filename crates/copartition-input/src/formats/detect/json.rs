@@ -4,10 +4,10 @@ use std::collections::HashSet;
 
 use copartition_analysis::Error;
 
-use super::named;
 use super::reading::{Otherwise, Reading, Readings};
 use super::sample::{self, Sample};
 use super::table::columns_of;
+use super::{key_list, named};
 use crate::formats::cell::{Cell, KEY, OFFSET, PARTITION};
 use crate::formats::encoding::Start;
 use crate::formats::fields::{Fields, Purpose};
@@ -133,7 +133,10 @@ pub(super) fn of_rows(start: &Start, fields: &Fields, is_sure: bool) -> Option<R
         Ok(Reading::new(InputFormat::Ndjson, "JSON arrays".into(), layout, move || json.clone()))
     });
     if is_guessed {
-        let has_records = next.is_some() && (is_sure || fields.purpose == Purpose::Partitions);
+        let has_records = next.is_some()
+            && (is_sure
+                || fields.purpose == Purpose::Partitions
+                || key_list::refuse_documents(start, fields).is_err());
         readings.otherwise = if has_records { Otherwise::UNPROVED } else { Otherwise::KeyList };
     }
     Some(readings)

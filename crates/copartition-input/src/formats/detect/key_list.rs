@@ -230,8 +230,14 @@ pub(in crate::formats) fn doubt(start: &Start) -> Option<String> {
     let (looks_like, way_out) = match records(start).next()? {
         _ if is_binary(start.text()) => ("binary data", IF_KEYS),
         _ if records(start).all(is_notice) => ("a log", IF_KEYS),
-        [b'{', ..] => ("JSON", "if the key is one of their fields, name it with --key-field"),
-        _ if sign_of_records(start).is_some() || SPACED_SEPARATORS.iter().any(is_in_all) => {
+        [b'{'] | [b'{', .., b'}' | b','] => {
+            ("JSON", "if the key is one of their fields, name it with --key-field")
+        }
+        first
+            if first.starts_with(b"{")
+                || sign_of_records(start).is_some()
+                || SPACED_SEPARATORS.iter().any(is_in_all) =>
+        {
             ("records", "--line-format names their fields")
         }
         _ if records(start).all(is_yaml) => ("YAML", IF_KEYS),

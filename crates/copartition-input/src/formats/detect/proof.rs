@@ -2,7 +2,7 @@
 //! a known partitioner explains its keys beyond chance.
 
 use std::cmp::Reverse;
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use copartition::key::KeyFormat;
 use copartition::{PartitionCount, Rule};
@@ -44,7 +44,9 @@ pub(super) fn decide(start: &Start, readings: Readings) -> Decision {
             match guesses.iter_mut().find(|other| other.keys == guess.keys) {
                 _ if given.as_ref().is_some_and(|given| given.keys == guess.keys) => {}
                 Some(same) if same.is_malformed && !guess.is_malformed => *same = guess,
-                Some(_) => {}
+                Some(same) => {
+                    same.reading.options = same.reading.options.take().or(guess.reading.options)
+                }
                 None => guesses.push(guess),
             }
         }
@@ -133,13 +135,14 @@ impl Spelled {
         Fit::find(&observations(&self.keys), self.reading.layout.fields.partitions, tried)
     }
 
-    /// Whether the only possible columns can be used as they are: the command ignores the partitions, or
-    /// Java explains all keys, however few they are.
+    /// Whether the only possible columns can be used as they are: the command ignores the partitions, the
+    /// keys decide them, or Java explains all keys, however few they are.
     fn needs_no_proof(&self) -> bool {
         let fields = &self.reading.layout.fields;
         // In the other formats, the doubt is about the key itself.
         let is_key_sure = matches!(self.reading.format, InputFormat::Lines | InputFormat::Csv);
         is_key_sure && matches!(fields.purpose, Purpose::EachKey | Purpose::Keys)
+            || is_key_sure && do_keys_decide(&observations(&self.keys))
             || fields.partitions.is_some()
                 && fits_java(&observations(&self.keys), fields.partitions)
     }
@@ -184,6 +187,25 @@ fn fits_java(observations: &[(&[u8], u32)], count: Option<PartitionCount>) -> bo
     count.zip(java()).is_some_and(|(count, java)| {
         observations.iter().all(|(key, partition)| java.partition(key, count) == *partition)
     })
+}
+
+/// Whether keys come again after others, always on the same partition, and too often for chance. That
+/// proves the columns of a topic with a partitioner of its own.
+fn do_keys_decide(observations: &[(&[u8], u32)]) -> bool {
+    const MAX_CHANCE: f64 = 1e-6;
+    let mut records = observations.to_vec();
+    records.dedup();
+    let (mut places, mut chance) = (HashMap::new(), 1.0);
+    for (key, partition) in &records {
+        let share =
+            || records.iter().filter(|it| it.1 == *partition).count() as f64 / records.len() as f64;
+        match places.insert(key, partition) {
+            Some(before) if before != partition => return false,
+            Some(_) => chance *= share(),
+            None => {}
+        }
+    }
+    chance <= MAX_CHANCE
 }
 
 fn java() -> Option<&'static Rule> {

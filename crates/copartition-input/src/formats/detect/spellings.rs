@@ -7,10 +7,11 @@ use copartition::key::KeyFormat;
 use super::options::Options;
 use super::reading::{Basis, Reading};
 use super::sample::{Keys, Sample};
+use crate::formats::cell::{KEY, PARTITION};
 use crate::formats::key_text::KeyText;
 use crate::formats::layout::{Key, Layout};
-use crate::formats::notation::DOUBLE_QUOTED;
-use crate::formats::tools::HEX_IN_BRACKETS;
+use crate::formats::notation::{DOUBLE_QUOTED, SINGLE_QUOTED};
+use crate::formats::tools::{self, HEX_IN_BRACKETS};
 
 /// A reading with the keys that it gives for the sample.
 #[derive(Clone)]
@@ -91,6 +92,13 @@ fn texts(reading: &Reading, sample: &Sample) -> Vec<KeyText> {
     let mut texts = layout.tool.texts.to_vec();
     if layout.tool.has_common_fields && is_plain(layout, sample) {
         texts.sort_by_key(|text| *text != TEXT);
+    }
+    // A table that quotes its names, or is printed for people, has mostly added the quotes of its keys.
+    let may_quote = matches!(layout.tool.keys, tools::Keys::PerhapsCut)
+        || layout.name(KEY).is_some_and(|name| name.starts_with('\''));
+    let has_quotes = || sample.key_texts(layout).any(|(text, _)| text.starts_with(b"'"));
+    if may_quote && layout.has(PARTITION) && !layout.fields.exact_bytes && has_quotes() {
+        texts.sort_by_key(|text| *text != KeyText::Written(&SINGLE_QUOTED));
     }
     // Where the ends of a key are guessed, its quotes may be those of the program that printed it.
     texts.extend((reading.basis == Basis::Guessed).then_some(KeyText::Written(&DOUBLE_QUOTED)));
