@@ -58,7 +58,8 @@ const EXAMPLES: &str = r#"Examples:
              longest pause so far was up to 12 s
 
   What to do
-  1. Make the librdkafka producers match java, also jobs that are not running now. Set:
+  1. Make the librdkafka producers match java, also jobs that are not running now, and other clients
+     that hash with crc32 (identify --all lists them). Set:
        partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
        (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
        setting too: it inherits nothing from the producer)

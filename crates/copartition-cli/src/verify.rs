@@ -119,8 +119,9 @@ const EXAMPLES: &str = r#"Examples:
   harm  a join or a lookup that expects this partitioner misses the wrong records
 
   What to do
-  1. Make the librdkafka producers match java, also jobs that are not running now. That also moves 36
-     keys that only they wrote. Set:
+  1. Make the librdkafka producers match java, also jobs that are not running now, and other clients
+     that hash with crc32 (identify --all lists them). That also moves 36 keys that only they wrote.
+     Set:
        partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
        (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
        setting too: it inherits nothing from the producer)

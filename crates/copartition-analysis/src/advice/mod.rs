@@ -103,10 +103,10 @@ impl Advice {
         Evidence { observed, inference, health, writers: inference, like }.advice(None)
     }
 
-    /// Advises on a topic that has just grown from this many partitions.
-    pub(crate) fn after_growth(old_count: u32, like: Option<&'static str>) -> Self {
+    /// Advises on a topic that has just grown from `old_count` to `current` partitions.
+    pub(crate) fn after_growth(old_count: u32, current: u32, like: Option<&'static str>) -> Self {
         let steps = vec![
-            Step::DropOldCounts { counts: vec![old_count], is_stale: false },
+            Step::DropOldCounts { counts: vec![old_count], current, is_stale: false },
             Step::Copy { like, is_compacted: None },
             Step::CheckCopy { like },
         ];

@@ -21,7 +21,7 @@ type Like = Option<&'static str>;
 pub(super) enum Step {
     KeepDeletes { saves_list: bool },
     Match { fix: Fix, moved_keys: usize },
-    DropOldCounts { counts: Vec<u32>, is_stale: bool },
+    DropOldCounts { counts: Vec<u32>, current: u32, is_stale: bool },
     FindProducers { lead: Lead, like: Like },
     OneKeyForm { fixes: BTreeSet<&'static str>, kept: String },
     StopOtherProducers { has_dead_letters: bool },
@@ -136,11 +136,14 @@ impl Evidence<'_> {
             moved_keys: self.moved_keys(std::slice::from_ref(fix)),
         };
         let mut steps: Vec<Step> = fixes.iter().map(matched).collect();
-        let mut counts = writers.counts();
-        counts.retain(|count| *count != writers.count.get());
+        let (mut counts, current) = (writers.counts(), writers.count.get());
+        counts.retain(|count| *count != current);
+        // A count of 1 looks the same as a producer that always names partition 0.
+        let may_name_zero = counts.contains(&1);
         if !counts.is_empty() {
             steps.push(Step::DropOldCounts {
                 counts,
+                current,
                 is_stale: self.inference.stale_part().is_some(),
             });
         }
@@ -154,6 +157,8 @@ impl Evidence<'_> {
             && (remedy == Remedy::Placement || self.health.has(FindingKind::SplitKeys));
         if has_unexplained || is_cause_missing || like.is_none() {
             steps.push(Step::FindProducers { lead: self.lead(), like });
+        } else if may_name_zero {
+            steps.push(Step::FindProducers { lead: Lead::OnePartition(0), like });
         }
         steps
     }

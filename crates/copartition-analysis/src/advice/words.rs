@@ -85,12 +85,14 @@ impl Step {
                     .with_command(Command::OnInput("split-keys --format csv".into()))
             }
             Self::Match { fix, moved_keys } => match_instruction(fix, *moved_keys),
-            Self::DropOldCounts { counts, is_stale } => {
+            Self::DropOldCounts { counts, current, is_stale } => {
                 let counts = counts.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or ");
+                // A few records fit several counts, so the producer's own may be another one.
+                let counts = format!("{counts} partitions, or with any count other than {current}");
                 text(&match is_stale {
-                    true => format!("Find each producer that computes with {counts} partitions. {DROP_COUNT}."),
+                    true => format!("Find each producer that computes with {counts}. {DROP_COUNT}."),
                     false => format!(
-                        "Make sure that no producer still computes with {counts} partitions. Clients learn \
+                        "Make sure that no producer still computes with {counts}. Clients learn \
                          a new count within 5 minutes, but a number in the code stays."
                     ),
                 })

@@ -71,11 +71,9 @@ impl User {
             let old = Placing::Rule(rule_of(client)?);
             let named = self.history.producers.iter_mut().filter(|it| it.placing == old);
             named.for_each(|producer| producer.placing = Placing::Rule(like));
-        } else if let Some(counts) = between(text, "computes with ", " partitions") {
+        } else if let Some(current) = between(text, "with any count other than ", ". ") {
             for producer in &mut self.history.producers {
-                producer
-                    .stale_count
-                    .take_if(|it| counts.split(" or ").any(|old| old == it.to_string()));
+                producer.stale_count.take_if(|it| it.to_string() != current);
             }
         } else if let Some(like) = between(text, "and make them match ", ". ") {
             self.mend_producers_of_misplaced_records(rule_of(like)?)?;

@@ -101,7 +101,7 @@ impl WatchFinding {
             before.get()
         );
         let mut guidance = Guidance {
-            advice: Advice::after_growth(before.get(), expected),
+            advice: Advice::after_growth(before.get(), count.get(), expected),
             ..Guidance::default()
         };
         guidance.health.add(FindingKind::Grown);

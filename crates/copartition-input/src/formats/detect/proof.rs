@@ -141,8 +141,8 @@ impl Spelled {
         let fields = &self.reading.layout.fields;
         // In the other formats, the doubt is about the key itself.
         let is_key_sure = matches!(self.reading.format, InputFormat::Lines | InputFormat::Csv);
-        is_key_sure && matches!(fields.purpose, Purpose::EachKey | Purpose::Keys)
-            || is_key_sure && do_keys_decide(&observations(&self.keys))
+        let ignores_partitions = matches!(fields.purpose, Purpose::EachKey | Purpose::Keys);
+        is_key_sure && (ignores_partitions || do_keys_decide(&observations(&self.keys)))
             || fields.partitions.is_some()
                 && fits_java(&observations(&self.keys), fields.partitions)
     }
