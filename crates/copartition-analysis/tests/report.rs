@@ -179,6 +179,14 @@ fn a_page_of_identify_has_the_shares_of_each_label() -> Result {
 }
 
 #[test]
+fn a_page_has_each_setting_of_a_step_on_its_own_line() -> Result {
+    let page = Identified::new(&observed(&[], 6)?).report("orders", usize::MAX).page();
+    assert!(page.contains("\nother clients: copartition settings"), "{page}");
+    assert!(!page.contains('␊'), "{page}");
+    Ok(())
+}
+
+#[test]
 fn a_page_of_split_keys_has_their_last_records() -> Result {
     let mut observed = Observed::new(count(6)?, usize::MAX);
     for (partition, offset, tombstone) in [(1, 40, Some(true)), (4, 71, Some(false))] {

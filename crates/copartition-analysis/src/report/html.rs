@@ -120,7 +120,9 @@ fn written(block: &Block, input: &str) -> String {
 }
 
 fn code(text: &str) -> String {
-    format!("<pre tabindex=\"0\">{}</pre>\n", escaped(text))
+    // `escaped` would turn a line break into a visible sign, which cannot be pasted.
+    let lines: Vec<_> = text.split_terminator('\n').map(escaped).collect();
+    format!("<pre tabindex=\"0\">{}</pre>\n", lines.join("\n"))
 }
 
 fn finding(finding: &Finding) -> String {
