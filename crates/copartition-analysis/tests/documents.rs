@@ -138,8 +138,7 @@ fn documents(shown: &Shown) -> Outcome<Vec<(&'static str, Value)>> {
         KeysForOptions { partition: vec![3, 4], each: Some(2), ..Default::default() }.answer(n)?;
     let given = ["partitioner=consistent".into(), "sticky.partitioning.linger.ms=50".into()];
     let config = CheckConfigOptions { settings: given.into(), like: None };
-    let services =
-        "services:\n  a: {environment: {Kafka__Partitioner: Murmur2}}\n  b: {image: b}\n";
+    let services = "services:\n  a: {environment: {Kafka__Partitioner: Murmur2}}\n  b: {environment: {Kafka__Partitioner: Consistent}}\n";
     let services = settings_of("compose.yml", services.as_bytes())?;
     let services =
         CheckConfigOptions::default().answer_with_file("confluent-kafka-dotnet", &services)?;

@@ -189,7 +189,7 @@ fn a_page_has_each_setting_of_a_step_on_its_own_line() -> Result {
 #[test]
 fn a_page_of_split_keys_has_their_last_records() -> Result {
     let mut observed = Observed::new(count(6)?, usize::MAX);
-    for (partition, offset, tombstone) in [(1, 40, Some(true)), (4, 71, Some(false))] {
+    for (partition, offset, tombstone) in [(1, 40, Some(false)), (4, 71, Some(true))] {
         let log = LogEntry {
             offset: Some(offset),
             timestamp: Some(1_796_004_608_500 + offset),
@@ -202,8 +202,8 @@ fn a_page_of_split_keys_has_their_last_records() -> Result {
     has(&page, "1 of 1 key is on more than one partition");
     has(&page, "user-1");
     has(&page, "40");
-    has(&page, "2026-11-30 02:10:08.540Z, deleted here");
-    has(&page, "2026-11-30 02:10:08.571Z, not deleted here");
+    has(&page, "2026-11-30 02:10:08.540Z, not deleted here");
+    has(&page, "2026-11-30 02:10:08.571Z, deleted here");
     has(&page, "1 delete missed its value");
     Ok(())
 }

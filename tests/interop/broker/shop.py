@@ -83,8 +83,7 @@ class Shop:
         """Sends a record per key. `more` returns further arguments for the record with a number."""
         failed = []
         settings = {"bootstrap.servers": self.servers, "enable.idempotence": True}
-        # A new partition can refuse one batch and accept the next, which breaks their sequence.
-        producer = Producer(settings | {"partitioner": partitioner, "max.in.flight": 1})
+        producer = Producer(settings | {"partitioner": partitioner})
         # Without this, the first records would wait a second for the topic's partitions.
         producer.list_topics(name, SECONDS)
         for at, key in enumerate(keys):
@@ -181,7 +180,7 @@ class Shop:
         self.deny_reading("secret")
 
     def plant_faults(self):
-        self.create(*(FAULTS.keys() - {"grown-table"}))
+        self.create(*FAULTS, "grown-idle")
         self.create("grown-table", policy="compact")
         self.send("grown-table", CUSTOMERS)
         self.grow("grown-table", 12)
