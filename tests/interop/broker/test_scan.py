@@ -65,7 +65,8 @@ def test_healthy_topics_are_known_to_be_healthy(shop, scanned):
 
 def test_topics_that_share_keys_but_not_partitions_are_hints(scanned):
     hints = {tuple(hint["topics"]): hint for hint in scanned["hints"]}
-    assert set(hints) == {("python-only",), ("wide",)}
+    # The two idle topics now have 12 partitions, and the other topics with their keys have 6.
+    assert set(hints) == {("python-only",), ("wide",), ("grown-idle", "grown-table")}
     assert "different partitioners" in hints["python-only",]["evidence"]
     assert "different partition counts" in hints["wide",]["evidence"]
     assert {"orders", "payments", "out-counts"} <= set(hints["wide",]["others"])
