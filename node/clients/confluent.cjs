@@ -41,7 +41,15 @@ function partitioned(producer, partitioner, options) {
   // The error of a held record of this transaction. librdkafka has never seen that record.
   let lostInTransaction
 
+  function connect(...given) {
+    // The client makes its inner client after a few awaits, and asks for a token in a later turn of
+    // the event loop. This runs between the two.
+    queueMicrotask(() => process.nextTick(() => admin.followTokens()))
+    return producer.connect(...given)
+  }
+
   async function request(topic, timeout) {
+    admin.followTokens()
     const count = isStandIn ? 0 : await requestCount(inner(), topic, timeout)
     return count > 0 ? count : admin.requestCount(topic, timeout)
   }
@@ -147,7 +155,13 @@ function partitioned(producer, partitioner, options) {
     admin.setSaslCredentials(credentials)
   }
 
-  const own = { __proto__: null, send: (options) => send(options), sendBatch, setSaslCredentials }
+  const own = {
+    __proto__: null,
+    send: (options) => send(options),
+    sendBatch,
+    setSaslCredentials,
+    ...(!isStandIn && { connect }),
+  }
   const wrapped = new Proxy(producer, {
     get(target, name) {
       if (name in own) return own[name]

@@ -9,10 +9,12 @@
 // is never released, and every request hangs. The copy also does not stop `disconnect` from freeing
 // the connection during a request.
 
+const { SharedToken } = require('./confluent_token.cjs')
 const { CODES, clientError } = require('./librdkafka_client.cjs')
 
 /**
  * @typedef {import('./librdkafka_client.cjs').Config} Config
+ * @typedef {import('./confluent_token.cjs').Provider} Provider
  * @typedef {object} Admin
  * @property {() => Promise<void>} connect
  * @property {() => Promise<void>} disconnect
@@ -22,6 +24,8 @@ const { CODES, clientError } = require('./librdkafka_client.cjs')
  * @property {() => Inner} [_getInternalClient]
  * @typedef {object} Inner
  * @property {Config} globalConfig
+ * @property {() => boolean} isConnected
+ * @property {() => import('./confluent_token.cjs').NativeClient} [getClient]
  * @property {(event: string, listener: () => void) => void} once
  */
 
@@ -31,12 +35,17 @@ const LEFT_OUT = ['transactional.id', 'enable.idempotence', 'enable.gapless.guar
 const SILENT = { log_level: 0, 'statistics.interval.ms': 0 }
 // An idle admin client disconnects after this many milliseconds.
 const IDLE = 10_000
+// The admin client may take this many milliseconds to log in, like a producer by default.
+const LOGIN = 30_000
+const PROVIDER = 'oauthbearer_token_refresh_cb'
+const CANNOT_TELL = 'the topic is missing or denied: the admin connection got no answer'
 
 class ConfluentAdmin {
   #producer
   /** @type {Admin | undefined} */
   #admin
   #hasOwnConnection = false
+  #isAsking = false
   #idle = IDLE
   /** @type {NodeJS.Timeout | undefined} */
   #timer
@@ -44,10 +53,19 @@ class ConfluentAdmin {
   #credentials = {}
   /** @type {Set<Promise<unknown>>} */
   #flushes = new Set()
+  #token = new SharedToken()
+  /** @type {number | undefined} */
+  #silentSince
 
   /** @param {Producer} producer */
   constructor(producer) {
     this.#producer = producer
+  }
+
+  /** Keeps the producer's OAuth tokens from now on, if it has its inner client. */
+  followTokens() {
+    const inner = this.#producer._getInternalClient?.()
+    if (inner?.globalConfig[PROVIDER]) this.#token.follow(inner.getClient?.())
   }
 
   /**
@@ -59,18 +77,22 @@ class ConfluentAdmin {
    */
   async requestCount(topic, timeout) {
     clearTimeout(this.#timer)
-    this.#timer = undefined
+    this.#isAsking = true
+    const silentSince = this.#silentSince ?? performance.now()
+    this.#silentSince = undefined
     try {
       this.#admin ??= await this.#connect()
       const [{ partitions }] = await this.#admin.fetchTopicMetadata({ topics: [topic], timeout })
       return partitions.length
     } catch (error) {
-      // The producer has found no such topic. That stands if only the second connection has a
-      // problem, which librdkafka reports with a code below 0.
+      // librdkafka reports a problem of the connection with a code below 0.
       const { code } = /** @type {{ code: number }} */ (error)
       if (!this.#hasOwnConnection || code > 0) throw error
-      throw clientError(CODES.UNKNOWN_TOPIC, 'Broker: Unknown topic or partition', { cause: error })
+      this.#silentSince = silentSince
+      const isProvisional = code === CODES.TIMED_OUT && performance.now() - silentSince < LOGIN
+      throw clientError(CODES.UNKNOWN_TOPIC, CANNOT_TELL, { cause: error, isProvisional })
     } finally {
+      this.#isAsking = false
       if (this.#hasOwnConnection) this.#disconnectWhenIdle()
     }
   }
@@ -107,27 +129,45 @@ class ConfluentAdmin {
       await dependent.connect()
       return dependent
     }
-    if (!this.#hasOwnConnection) inner.once('disconnected', () => this.#stop())
+    // Nothing would close a connection that opens after the producer has closed.
+    if (!inner.isConnected()) throw new Error('Client is disconnected')
+    if (!this.#hasOwnConnection) {
+      inner.once('disconnected', () => this.#stop())
+      // With this method librdkafka fetches tokens itself. `disconnect` would block the event loop
+      // of a running service until the token endpoint answers, for up to 20 seconds.
+      if (/oidc/i.test(`${inner.globalConfig['sasl.oauthbearer.method']}`)) this.#idle = Infinity
+    }
     this.#hasOwnConnection = true
     const Admin = /** @type {new (config: Config) => Admin} */ (dependent.constructor)
-    const kept = Object.entries(inner.globalConfig).filter(([name]) => !LEFT_OUT.includes(name))
-    const admin = new Admin({ ...Object.fromEntries(kept), ...this.#credentials, ...SILENT })
+    const admin = new Admin(this.#settings(inner.globalConfig))
     await admin.connect()
     return admin
+  }
+
+  /** @param {Config} ofProducer Its callbacks are left out: the user wrote them for the producer. */
+  #settings(ofProducer) {
+    const kept = Object.entries(ofProducer).filter(
+      ([name, value]) => typeof value !== 'function' && !LEFT_OUT.includes(name),
+    )
+    const provider = /** @type {Provider | undefined} */ (ofProducer[PROVIDER])
+    if (provider) kept.push([PROVIDER, this.#token.inPlaceOf(provider)])
+    return { ...Object.fromEntries(kept), ...this.#credentials, ...SILENT }
   }
 
   /** Disconnects at once, or after the running request: `disconnect` would block until its end. */
   #stop() {
     this.#idle = 0
-    if (this.#timer !== undefined) this.#disconnectWhenIdle()
+    if (!this.#isAsking) this.#disconnectWhenIdle()
   }
 
   #disconnectWhenIdle() {
     clearTimeout(this.#timer)
+    if (this.#idle === Infinity) return
     this.#timer = setTimeout(() => {
+      this.#token.detach()
       // No caller waits for this connection, so its error has nowhere to go.
       this.#admin?.disconnect().catch(() => {})
-      this.#admin = undefined
+      this.#admin = this.#silentSince = undefined
     }, this.#idle).unref()
   }
 }

@@ -7,7 +7,7 @@
 /**
  * @typedef {Record<string, unknown>} Config
  * @typedef {{ topics: { name: string, partitions: unknown[] }[] }} Metadata
- * @typedef {Error & { code?: number | string }} ClientError
+ * @typedef {Error & { code?: number | string, isProvisional?: boolean }} ClientError
  * @typedef {object} Client
  * @property {Config} [globalConfig]
  * @property {Config} [topicConfig]

@@ -59,7 +59,7 @@ class PartitionCounts {
 
   /**
    * Resolves to the brokers' current count, or to 0. Like librdkafka, it waits only once for a
-   * missing topic to appear.
+   * missing topic to appear. After an error with `isProvisional` it asks again in any case.
    *
    * @param {string} topic
    * @param {() => boolean} isWanted Whether to try again.
@@ -73,8 +73,10 @@ class PartitionCounts {
         const count = await this.#read(topic)
         if (count > 0 || !mayAppear() || !isWanted()) return count
       } catch (error) {
-        const { code } = /** @type {ClientError} */ (error)
-        const mayPass = MISSING.includes(code) ? mayAppear() : NO_ANSWER.includes(code)
+        const { code, isProvisional } = /** @type {ClientError} */ (error)
+        const mayPass = MISSING.includes(code)
+          ? mayAppear() || isProvisional
+          : NO_ANSWER.includes(code)
         if (!mayPass || !isWanted()) throw error
       }
       await new Promise((resolve) => void setTimeout(resolve, ASK_AGAIN))

@@ -27,13 +27,19 @@ authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
 allow.everyone.if.no.acl.found=true
 broker.heartbeat.interval.ms=500
 """
+OAUTH = """\
+sasl.enabled.mechanisms=OAUTHBEARER
+listener.name.sasl_plaintext.oauthbearer.sasl.jaas.config=\
+org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required \
+unsecuredLoginStringClaim_sub="broker";
+"""
 
 
 class Cluster(Broker):
     """Two nodes. Node 1 is the one that clients ask first, and leads most partitions."""
 
-    def __init__(self):
-        super().__init__(racks=("one", "two"), properties=PROPERTIES, start_within=150)
+    def __init__(self, racks=("one", "two"), protocols=(), properties=PROPERTIES):
+        super().__init__(racks=racks, protocols=protocols, properties=properties, start_within=150)
 
     def prepare(self):
         self.create("no_topic")
@@ -70,6 +76,16 @@ class Cluster(Broker):
             getattr(client, method)(argument)
         finally:
             client.close()
+
+
+class OAuthCluster(Cluster):
+    """One node, at which the programs log in with unsigned tokens."""
+
+    def __init__(self):
+        super().__init__(("one",), ("SASL_PLAINTEXT",), PROPERTIES + OAUTH)
+
+    def prepare(self):
+        return Topic(f"127.0.0.1:{self.ports['SASL_PLAINTEXT']}", super().prepare().name, N)
 
 
 def broker_down_at_the_start(cluster, fleet):
@@ -186,6 +202,40 @@ def commit_with_a_missing_topic(_, fleet):
     _commit_with(fleet, MISSING)
 
 
+def denied_topic_with_a_slow_provider(_, fleet):
+    _send_and_close(fleet, DENIED)
+
+
+def denied_topic_with_a_failing_provider(_, fleet):
+    _send_and_close(fleet, DENIED)
+
+
+def missing_topic_with_a_hanging_provider(_, fleet):
+    _send_and_close(fleet, MISSING)
+
+
+def token_arrives_after_close(_, fleet):
+    _send_and_close(fleet, "late-token", N)
+
+
+def provider_fails_after_close(_, fleet):
+    _send_and_close(fleet, "late-failure", N)
+
+
+def provider_throws(_, fleet):
+    _send_and_close(fleet, "thrown", N)
+
+
+def _send_and_close(fleet, topic, *counts):
+    # All programs must have connected, so that they ask for a new topic before it exists.
+    fleet.do("echo")
+    fleet.wait()
+    fleet.send(topic, *counts, keys=ONE_KEY)
+    fleet.wait()
+    fleet.end_input()
+    fleet.wait_for_the_end()
+
+
 def _commit_with(fleet, topic):
     fleet.do("begin")
     fleet.send("orders", N, keys=ONE_KEY)
@@ -206,6 +256,11 @@ class Run(NamedTuple):
 
     environment: dict[str, str]
     situations: list[Callable]
+    cluster: type[Cluster] = Cluster
+
+
+def _with_provider(provider, situation, **environment):
+    return Run({"TOKEN_PROVIDER": provider, **environment}, [situation], OAuthCluster)
 
 
 TABLE = [
@@ -231,4 +286,10 @@ TABLE = [
         {"GIVE_UP_MS": "10000", "TRANSACTIONAL_ID": "interop-{id}"},
         [commit, abort, commit_with_a_denied_topic, commit_with_a_missing_topic],
     ),
+    _with_provider("failing", denied_topic_with_a_failing_provider, GIVE_UP_MS="10000"),
+    _with_provider("hanging", missing_topic_with_a_hanging_provider, GIVE_UP_MS="10000"),
+    _with_provider("slow", denied_topic_with_a_slow_provider, GIVE_UP_MS="10000", WRAP_LATE="1"),
+    _with_provider("slow", token_arrives_after_close, WRAP_LATE="1"),
+    _with_provider("failing", provider_fails_after_close, WRAP_LATE="1"),
+    _with_provider("throwing", provider_throws, WRAP_LATE="1"),
 ]

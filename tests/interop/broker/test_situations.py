@@ -12,7 +12,7 @@ import pytest
 import situations
 from drop_in_programs import DROP_INS, Record, read_by_java
 from fleet import PARTITIONERS, PLAIN, Fleet, value_of
-from situations import DENIED, MISSING, TABLE, Cluster
+from situations import DENIED, MISSING, TABLE
 
 # The first test waits for the whole table.
 pytestmark = pytest.mark.timeout(1500)
@@ -26,9 +26,13 @@ ONLY_WITH_ALL = {"java", "sarama", "franz-go", "kafka-go"}
 OWN_ERRORS = {"node-rdkafka": 'the partition count of topic ".*" is not known'}
 # Where the plain client fails too. The client's page says so.
 FAILING = {("franz-go", "recreated_topic")}
+# No other drop-in for Node.js opens a second connection, which needs a token too.
+WITH_TOKEN_PROVIDER = "confluent-kafka-javascript"
 
 
 def programs_of(run):
+    if "TOKEN_PROVIDER" in run.environment:
+        return [it for it in DROP_INS if client_of(it["name"]) == WITH_TOKEN_PROVIDER]
     needs_transactions = "TRANSACTIONAL_ID" in run.environment
     left_out = WITHOUT_TRANSACTIONS if needs_transactions else set()
     if os.environ.get("COPARTITION_ALL") != "true":
@@ -41,12 +45,12 @@ def client_of(name):
 
 
 @pytest.fixture(scope="module")
-def outcome():
-    """The fleet of each situation, and the committed records by their value."""
+def outcome(request):
+    """The fleet of each situation on one cluster, and the committed records by their value."""
     fleets, topics = {}, set()
-    with Cluster() as cluster:
+    with request.param() as cluster:
         orders = cluster.prepare()
-        for run in TABLE:
+        for run in (it for it in TABLE if it.cluster is request.param):
             if run.situations[0] is situations.broker_down_at_the_start:
                 cluster.stop(1)
             with Fleet(programs_of(run), orders, **run.environment) as fleet:
@@ -66,13 +70,15 @@ def outcome():
 
 @pytest.mark.parametrize("partitioner", PARTITIONERS)
 @pytest.mark.parametrize(
-    ("situation", "name"),
+    ("outcome", "situation", "name"),
     [
-        (situation.__name__, program["name"])
+        (run.cluster, situation.__name__, program["name"])
         for run in TABLE
         for situation in run.situations
         for program in programs_of(run)
     ],
+    indirect=["outcome"],
+    scope="module",
 )
 def test_only_the_partition_differs(outcome, situation, name, partitioner):
     fleet, read = outcome[0][situation], outcome[1]
