@@ -46,6 +46,13 @@ class Delivered:
         return self.partitions
 
 
+def wait_for_leaders(producer: confluent_kafka.Producer, topic: str = "orders") -> None:
+    """librdkafka learns the leaders one after the other, and a partition without one is skipped."""
+    for partition in range(PARTITIONS):
+        producer.produce(topic, partition=partition)
+    assert producer.flush(30) == 0
+
+
 @pytest.fixture(params=["java", "platformatic"], ids=["setting", "callback"])
 def murmur2(request: pytest.FixtureRequest) -> str:
     """A partitioner that librdkafka has, and one that it lacks. They agree with 4 partitions."""
@@ -144,10 +151,7 @@ def answers(partitioner: str) -> Iterator[tuple[bytes | None, int | None]]:
 def test_a_key_that_the_partitioner_leaves_never_comes_to_librdkafkas_own() -> None:
     for partitioner, key in (("java:round_robin", b""), ("java:round_robin", b"user-3")):
         producer = confluent.Producer(MOCK, partitioner=partitioner)
-        # librdkafka avoids a partition until it knows its leader.
-        for partition in range(PARTITIONS):
-            producer.produce("orders", b"value", partition=partition)
-        assert producer.flush(30) == 0
+        wait_for_leaders(producer)
         delivered = Delivered()
         for _ in range(400):
             producer.produce("orders", b"value", key, on_delivery=delivered)
@@ -159,6 +163,7 @@ def test_a_key_that_the_partitioner_leaves_never_comes_to_librdkafkas_own() -> N
 def test_round_robin_takes_turns_and_each_topic_has_its_own() -> None:
     producer = confluent.Producer(MOCK, partitioner="java", unassigned="round_robin")
     for topic in ("orders", "payments"):
+        wait_for_leaders(producer, topic)
         delivered = Delivered()
         for _ in range(40):
             producer.produce(topic, b"value", on_delivery=delivered)
@@ -168,9 +173,7 @@ def test_round_robin_takes_turns_and_each_topic_has_its_own() -> None:
 
 def test_sticky_keeps_a_partition_for_ten_milliseconds() -> None:
     producer = confluent.Producer(MOCK, partitioner="java", unassigned="sticky")
-    # Until librdkafka knows the topic, it only collects the records.
-    producer.produce("orders", b"value")
-    producer.flush(30)
+    wait_for_leaders(producer)
     placed: dict[int, int | None] = {}
     started = time.monotonic()
     for number in range(4000):
@@ -295,6 +298,8 @@ def test_each_producer_has_its_own_round_robin() -> None:
         (confluent.Producer(MOCK, partitioner="java", unassigned="round_robin"), Delivered())
         for _ in range(2)
     ]
+    for producer, _ in both:
+        wait_for_leaders(producer)
     for producer, delivered in both * PARTITIONS:
         producer.produce("orders", b"value", on_delivery=delivered)
         producer.flush(30)
@@ -336,6 +341,7 @@ def test_a_batch_is_placed_record_by_record_and_its_errors_come_back(murmur2: st
 
 def test_threads_share_one_producer() -> None:
     producer = confluent.Producer(MOCK, partitioner="java", unassigned="round_robin")
+    wait_for_leaders(producer)
     delivered = Delivered()
 
     def work(thread: int) -> int:
@@ -388,6 +394,7 @@ def test_a_serializing_producer_speaks_the_partitioner_that_it_is_given() -> Non
     producer: confluent.SerializingProducer = confluent.SerializingProducer(
         conf, partitioner="librdkafka", unassigned="round_robin"
     )
+    wait_for_leaders(producer)
     delivered = Delivered()
     producer.produce("orders", "user-3", b"value", on_delivery=delivered)
     for _ in range(8):

@@ -117,10 +117,20 @@ fn records_that_waited_for_their_topic_are_spread_too() {
     let cluster = Cluster::start();
     let producer = cluster.producer(Partitioner::named("java", "round_robin").unwrap());
     let topic = &cluster.topic(6);
+    let set_leaders = |broker| {
+        (0..6)
+            .for_each(|partition| cluster.mock.partition_leader(topic, partition, broker).unwrap());
+        producer.client().fetch_metadata(Some(topic), Duration::from_secs(20)).unwrap();
+    };
+    // With leaders, chance would decide how many of them librdkafka knows at the first record.
+    set_leaders(None);
     for number in 0..600 {
         let record = BaseRecord::<[u8], str, _>::with_opaque_to(topic, number).payload("");
         producer.send(record).map_err(|(why, _)| why).unwrap();
     }
+    // The records are placed when this metadata arrives, at the latest.
+    set_leaders(None);
+    set_leaders(Some(1));
     let used = BTreeSet::from_iter(fates(&producer).into_values().map(Result::unwrap));
     assert_eq!(used, BTreeSet::from_iter(0..6));
 }
