@@ -914,6 +914,38 @@ mod parquet {
     }
 
     #[test]
+    fn a_page_is_read_unless_it_claims_too_many_values() -> Result<()> {
+        // As a count, this asks for 2^32 lengths or for 2^31 words of a dictionary.
+        const HUGE: [u8; 5] = [0xfe, 0xff, 0xff, 0xff, 0x0f];
+        let damaged =
+            std::env::temp_dir().join(format!("copartition-pages-{}", std::process::id()));
+        let keys = (0..200).map(|n| (n % 10 != 0).then(|| format!("user-{n}").into_bytes()));
+        for file in ["delta1", "delta2"].map(path) {
+            for column in ["lengths", "prefixes"] {
+                let records = read(&file, &fields(column))?.records;
+                assert!(
+                    records.into_iter().map(|(sent, _)| sent.key).eq(keys.clone()),
+                    "{file} {column}"
+                );
+            }
+            let (whole, mut refused) = (fs::read(&file)?, std::collections::BTreeSet::new());
+            for at in 0..whole.len() {
+                let mut bytes = whole.clone();
+                bytes.splice(at..=at, HUGE);
+                fs::write(&damaged, bytes)?;
+                refused.extend(["lengths", "prefixes", "dictionary"].into_iter().filter(
+                    |column| {
+                        let read = read(&damaged.to_string_lossy(), &fields(column));
+                        read.is_err_and(|why| why.ends_with("a page claims too many values"))
+                    },
+                ));
+            }
+            assert_eq!(refused.len(), 3, "{file}: {refused:?}");
+        }
+        Ok(fs::remove_file(damaged)?)
+    }
+
+    #[test]
     fn a_damaged_file_is_an_error_and_never_ends_the_process() -> Result<()> {
         let asked = Fields {
             partition: Some("log.partition".into()),

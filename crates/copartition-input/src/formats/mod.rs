@@ -39,6 +39,8 @@ mod null_words;
 mod parquet;
 #[cfg(feature = "parquet")]
 mod parquet_column;
+#[cfg(feature = "parquet")]
+mod parquet_pages;
 mod pipe;
 mod printed_table;
 mod recorder;

@@ -3,6 +3,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use copartition::key::KeyFormat;
 use parquet::basic::Compression;
+use parquet::column::reader::get_column_reader;
 use parquet::errors::ParquetError;
 use parquet::file::reader::{FileReader, SerializedFileReader};
 
@@ -14,6 +15,7 @@ use super::container::Sink;
 use super::fields::Fields;
 use super::layout::{Holder, Layout};
 use super::parquet_column::Column;
+use super::parquet_pages::CheckedPages;
 use super::recorder::Recorder;
 use super::tools;
 
@@ -125,7 +127,10 @@ impl Parquet {
             if starts.iter().chain(&sizes).flatten().any(|number| *number < 0) {
                 return Err(ParquetError::General("a negative size".into()));
             }
-            column.reader = Some(group.get_column_reader(column.at)?);
+            let (pages, kind) =
+                (group.get_column_page_reader(column.at)?, chunk.column_descr_ptr());
+            let pages = CheckedPages { pages, defined: kind.max_def_level() };
+            column.reader = Some(get_column_reader(kind, Box::new(pages)));
             let size = chunk.uncompressed_size();
             bytes += usize::try_from(size).unwrap_or(0);
         }

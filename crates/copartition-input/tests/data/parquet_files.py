@@ -50,6 +50,19 @@ for compression, options in {
 path = folder / f"pyarrow-{pyarrow.__version__}-brotli.parquet"
 parquet.write_table(table.select(["text"]), path, compression="brotli")
 
+keys = [None if n % 10 == 0 else f"user-{n}" for n in range(200)]
+encodings = {"lengths": "DELTA_LENGTH_BYTE_ARRAY", "prefixes": "DELTA_BYTE_ARRAY"}
+for version in "1", "2":
+    parquet.write_table(
+        pyarrow.table({"lengths": keys, "prefixes": keys, "dictionary": ["a"] * len(keys)}),
+        folder / f"pyarrow-{pyarrow.__version__}-delta{version}.parquet",
+        compression="none",
+        data_page_version=f"{version}.0",
+        use_dictionary=["dictionary"],
+        column_encoding=encodings,
+        store_schema=False,
+    )
+
 types = {
     "wide": pyarrow.array([Decimal(-42)], pyarrow.decimal128(38, 0)),
     "narrow": pyarrow.array([Decimal(42)], pyarrow.decimal128(9, 0)),

@@ -1,0 +1,97 @@
+//! Refuses Parquet pages that claim more values than they can hold.
+//!
+//! The Parquet crate (60.3) allocates for the claimed number before it reads a value, and an allocation
+//! that fails ends the process.
+
+use parquet::basic::Encoding;
+use parquet::column::page::{Page, PageMetadata, PageReader};
+use parquet::errors::{ParquetError, Result};
+
+/// Equal lengths take almost no bytes, so a page's size does not limit their number. Writers put up to
+/// about a million values into a page.
+const MOST_LENGTHS: u64 = 1 << 24;
+
+/// The pages of a column with one value per row.
+pub(super) struct CheckedPages {
+    pub(super) pages: Box<dyn PageReader>,
+    /// The column's highest definition level.
+    pub(super) defined: i16,
+}
+
+impl CheckedPages {
+    /// Returns `None` for a page that must not be decoded.
+    fn check(&self, page: &Page) -> Option<()> {
+        let (bytes, count) = (&**page.buffer(), page.num_values() as usize);
+        let lists_of_lengths = match page.encoding() {
+            _ if page.is_dictionary_page() => return (count <= bytes.len() + 1).then_some(()),
+            Encoding::DELTA_LENGTH_BYTE_ARRAY => 1,
+            Encoding::DELTA_BYTE_ARRAY => 2,
+            _ => return Some(()),
+        };
+        let level_bytes = match page {
+            Page::DataPageV2 { def_levels_byte_len, rep_levels_byte_len, .. } => {
+                def_levels_byte_len.checked_add(*rep_levels_byte_len)? as usize
+            }
+            _ if self.defined == 0 => 0,
+            Page::DataPage { def_level_encoding: Encoding::RLE, .. } => {
+                u32::from_le_bytes(*bytes.first_chunk()?).checked_add(4)? as usize
+            }
+            _ => count.checked_mul(self.defined.ilog2() as usize + 1)?.div_ceil(8),
+        };
+        let mut values = bytes.get(level_bytes..)?;
+        (0..lists_of_lengths).try_for_each(|_| skip_lengths(&mut values))
+    }
+}
+
+/// Skips a list in the encoding `DELTA_BINARY_PACKED`; `None` if it is too long or malformed.
+fn skip_lengths(bytes: &mut &[u8]) -> Option<()> {
+    let (per_block, miniblocks) = (varint(bytes)?, varint(bytes)?);
+    let count = varint(bytes).filter(|count| *count <= MOST_LENGTHS)?;
+    let _first_value = varint(bytes)?;
+    let per_miniblock = per_block.checked_div(miniblocks).filter(|values| *values > 0)?;
+    let mut left = count.saturating_sub(1);
+    while left > 0 {
+        let _least_delta = varint(bytes)?;
+        for bits in bytes.split_off(..usize::try_from(miniblocks).ok()?)? {
+            if left > 0 {
+                let size = per_miniblock.checked_mul((*bits).into())? / 8;
+                bytes.split_off(..usize::try_from(size).ok()?)?;
+                left = left.saturating_sub(per_miniblock);
+            }
+        }
+    }
+    Some(())
+}
+
+fn varint(bytes: &mut &[u8]) -> Option<u64> {
+    let last = bytes.iter().take(10).position(|byte| *byte < 0x80)?;
+    let groups = bytes.split_off(..=last)?.iter().rev();
+    Some(groups.fold(0, |number, byte| number << 7 | u64::from(byte & 0x7f)))
+}
+
+impl PageReader for CheckedPages {
+    fn get_next_page(&mut self) -> Result<Option<Page>> {
+        match self.pages.get_next_page()? {
+            Some(page) if self.check(&page).is_none() => {
+                Err(ParquetError::General("a page claims too many values".into()))
+            }
+            page => Ok(page),
+        }
+    }
+
+    fn peek_next_page(&mut self) -> Result<Option<PageMetadata>> {
+        self.pages.peek_next_page()
+    }
+
+    fn skip_next_page(&mut self) -> Result<()> {
+        self.pages.skip_next_page()
+    }
+}
+
+impl Iterator for CheckedPages {
+    type Item = Result<Page>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        self.get_next_page().transpose()
+    }
+}
