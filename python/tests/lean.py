@@ -3,6 +3,9 @@
 import pytest
 
 import copartition
+from copartition.copy._config import Login
+from copartition.copy._console import CopyError
+from copartition.copy._input import tell_input
 
 RECORDS = (["user-3"], [5], 6)
 CALLS = {
@@ -32,3 +35,16 @@ def test_a_function_of_the_analysis_says_how_to_get_it(name: str) -> None:
 
 def test_every_name_can_still_be_imported() -> None:
     assert all(hasattr(copartition, name) for name in copartition.__all__)
+
+
+def test_the_copy_takes_librdkafkas_properties_and_says_how_to_get_the_others() -> None:
+    tell_input(copartition.Partitioner("java", 1))
+    assert Login([], ["sasl.password=a=b", "acks=0"]).properties == {"sasl.password": "a=b"}
+    for pairs, token_command in (
+        (["sasl.jaas.config=hunter2"], None),
+        (["sasl.password=${file:hunter2:password}"], None),
+        ([], "echo hunter2"),
+    ):
+        with pytest.raises(CopyError, match="install it again without build-args") as raised:
+            Login([], pairs, token_command)
+        assert "hunter2" not in str(raised.value)

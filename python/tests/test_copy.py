@@ -14,7 +14,7 @@ from copartition import Partitioner
 from copartition.copy._absence import Log
 from copartition.copy._backlog import Backlog
 from copartition.copy._comparison import Comparison, Finding
-from copartition.copy._config import read_properties
+from copartition.copy._config import Login
 from copartition.copy._console import CannotTell, CopyError
 from copartition.copy._input import place
 from copartition.copy._keys import key_id, key_text
@@ -225,17 +225,17 @@ def test_stored_progress_is_read() -> None:
 def test_properties_cannot_weaken_the_copy_and_errors_show_no_secret(tmp_path: Path) -> None:
     file = tmp_path / "client.properties"
     file.write_text("# a\nsasl.password = a=b\ntopic.acks=0\ntransactional.id=app\nclient.id=1\n")
-    assert read_properties([str(file)], ["client.id=2"]) == {
+    assert Login([str(file)], ["client.id = 2"]).properties == {
         "sasl.password": "a=b",
         "client.id": "2",
     }
     for pair, message in (
         ("hunter2", "name=value"),
-        ("sasl.jaas.config=hunter2", "sasl.username"),
-        ("sasl.password=${file:hunter2:password}", "config provider"),
+        ("sasl.jaas.config=hunter2", "must be a login module"),
+        ("client.id=a sasl.password=hunter2", "got several"),
     ):
         with pytest.raises(CopyError, match=message) as raised:
-            read_properties([], [pair])
+            Login([], ["security.protocol=SASL_SSL", pair])
         assert "hunter2" not in str(raised.value)
 
 

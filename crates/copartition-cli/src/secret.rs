@@ -7,12 +7,14 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{ArgMatches, CommandFactory};
 use copartition::{KeyPart, Partitioner};
 use copartition_analysis::may_be_base64;
-use copartition_analysis::report::quoted;
-use copartition_input::split_login;
+use copartition_analysis::report::{quoted, quoted_option};
+use copartition_input::{TokenCommand, split_login};
 
 use crate::args::names_input_file;
 use crate::commands::Arguments;
 use crate::failure::{Failure, Outcome};
+
+const TOKEN_COMMAND: &str = "--token-command";
 
 /// The arguments of a command that may be secret, although no flag in front of them says so.
 #[derive(Default)]
@@ -38,12 +40,20 @@ fn without_secrets(given: &[OsString], operands: &Operands<'_>, redact: bool) ->
             _ if hides_next && words.last().is_some_and(|flag| flag == "-X") => {
                 shown_property(&word)
             }
+            _ if words.last().is_some_and(|flag| flag == TOKEN_COMMAND) => {
+                quoted(&TokenCommand::shown(&word))
+            }
             _ if hides_next => hidden(&word),
             Some("") => "-X".into(),
             Some(property) => format!("-X{}", shown_property(property)),
             // A null token is a part of the keys: do not show it.
             None if redact && word.starts_with("--null-token=") => "--null-token=...".into(),
-            None => quoted(&split_login(&word).0),
+            None => match word.split_once('=') {
+                Some((TOKEN_COMMAND, text)) => {
+                    quoted_option(TOKEN_COMMAND, &TokenCommand::shown(text))
+                }
+                _ => quoted(&split_login(&word).0),
+            },
         };
         hides_next = !hides_next && (word == "-X" || redact && word == "--null-token");
         words.push(shown);
@@ -193,6 +203,8 @@ mod tests {
             ),
             (&["scan", "-X", "client.id=a,sasl.password=b"], "copartition scan -X client.id=..."),
             (&["scan", "-X", "sasl.pasword=b"], "copartition scan -X sasl.pasword=..."),
+            (&["scan", "--token-command", "echo a"], "copartition scan --token-command 'echo ...'"),
+            (&["scan", "--token-command=echo a"], "copartition scan --token-command 'echo ...'"),
             (&["split-keys", "-X", "password"], "copartition split-keys -X ..."),
             (&["split-keys", "-X", "-X", "-t"], "copartition split-keys -X ... -t"),
             (

@@ -10,7 +10,8 @@ mod formats;
 mod schemas;
 mod topic;
 
-pub use config::{Properties, Property, read_settings, settings_of};
+pub use config::{read_settings, settings_of};
+pub use copartition_login::{Properties, TokenCommand};
 pub use formats::{
     DateOrder, Detected, Fields, InputFormat, KeyField, Pipe, Purpose, detect, open, open_parquet,
 };

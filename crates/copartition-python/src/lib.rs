@@ -6,7 +6,8 @@
 //! the [`shortcut`] for the calls that are made for every record, with its [`used_names`]; for `copartition.key`
 //! [`key_bytes`] and [`candidate`], for `copartition.assign` [`round_robin`], [`sticky_cache`] with
 //! its [`draw`], and [`java_partition_order`]; for the clients' modules [`drop_in`]
-//! and [`librdkafka_plugin`]; the questions about topics in `analysis`, a cargo feature; for
+//! and [`librdkafka_plugin`]; the questions about topics in `analysis` and the copy's `login`, behind
+//! a cargo feature; for
 //! Polars, which calls without Python, the plugin [`polars`]; for batches the [`given_keys`] from
 //! [`arrow`], [`mod@numpy`] or Python's objects, as [`integers`] or [`encoded_keys`], the functions
 //! of a [`batch`], and the returned [`column`]. Doc comments on `#[pyfunction]` and `#[pyclass]`
@@ -36,6 +37,8 @@ mod java_partition_order;
 mod key;
 mod key_bytes;
 mod librdkafka_plugin;
+#[cfg(feature = "analysis")]
+mod login;
 mod numpy;
 mod objects;
 mod partition_count;
@@ -74,6 +77,9 @@ mod _native {
     use crate::hash::{crc32, fnv1a, kafkajs_legacy, murmur2};
     #[pymodule_export]
     use crate::librdkafka_plugin::LibrdkafkaPlugin;
+    #[cfg(feature = "analysis")]
+    #[pymodule_export]
+    use crate::login::Login;
     #[pymodule_export]
     use crate::partitioner::{Partitioner, group_partition, partition};
     #[pymodule_export]

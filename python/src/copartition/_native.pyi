@@ -16,6 +16,7 @@ __all__ = [
     "Error",
     "KeyTypeError",
     "LibrdkafkaPlugin",
+    "Login",
     "Partitioner",
     "PartitionerInfo",
     "Settings",
@@ -242,6 +243,26 @@ class KeyTypeError(TypeError):
     key_type
     """
     code: str
+
+@final
+class Login:
+    """The user's properties, translated for librdkafka."""
+    def __new__(
+        cls, files: Sequence[str], pairs: Sequence[str], token_command: str | None, timeout: int
+    ) -> Self: ...
+    @property
+    def given_names(self) -> list[str]:
+        """The names of the properties before the translation."""
+    def settings(self) -> list[tuple[str, str, bool, bool]]:
+        """Returns each name and value, whether it is from a file, and whether it is essential."""
+    def token(self, _config: str | None) -> tuple[str, float, str, dict[str, str]]:
+        """Returns a valid token. This is the `oauth_cb` of confluent-kafka."""
+    def token_failure(self) -> str | None:
+        """Returns why the token's program has left no valid token."""
+    def explained(self, why: str) -> str:
+        """Returns a message of librdkafka with the way out, and without the token."""
+    def close(self) -> None:
+        """Stops the token's program, for which a client would wait when it is destroyed."""
 
 @final
 class LibrdkafkaPlugin:

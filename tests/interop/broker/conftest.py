@@ -9,6 +9,7 @@ from drop_in_programs import DROP_INS
 from installed import CLIENTS, RAN, installed
 from kafka.admin import KafkaAdminClient, NewTopic
 from kafka_broker import Broker
+from secured import secured_broker
 from topic import Topic
 
 # A shell makes its background jobs ignore these signals, and programs started by tests would
@@ -22,6 +23,12 @@ for number in (signal.SIGINT, signal.SIGHUP):
 def broker():
     with Broker() as broker:
         yield broker
+
+
+@pytest.fixture(scope="session")
+def secured(tmp_path_factory):
+    with secured_broker(tmp_path_factory.mktemp("logins")) as secured:
+        yield secured
 
 
 @pytest.fixture(scope="session")

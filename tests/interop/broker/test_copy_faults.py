@@ -29,6 +29,7 @@ from kafka_broker import cluster_at
 from topic import Topic
 
 from copartition.copy._cluster import Cluster
+from copartition.copy._config import Login
 
 IS_FULL = os.environ.get("COPARTITION_ALL") == "true"
 RECORDS, KILLS = (1_000_000, 20) if IS_FULL else (10_000, 4)
@@ -158,7 +159,7 @@ def test_a_copy_in_another_cluster_is_checked(lab, broker):
 
 def test_offsets_are_read_after_their_leader_has_changed(lab, own_broker):
     name = lab.topic(1, [Record(b"key", b"value")])
-    cluster = Cluster(lab.bootstrap, {}, 60)
+    cluster = Cluster(lab.bootstrap, Login(), 60)
     topic = cluster.topic(name)
     own_broker.stop(1)
     own_broker.start(1)

@@ -495,17 +495,10 @@ def test_a_file_that_java_connects_with_is_read_as_java_reads_it(own_topic, own,
     )
 
 
-def test_a_login_that_is_not_supported_has_the_way_out(own, tmp_path):
+def test_a_login_that_is_not_supported_has_the_way_out(own):
     servers = own.bootstrap_servers
     why = refused("a", "-X", "security.protocol=SASL_PLAINTEXT", servers=servers)
     assert "got Kerberos" in why and "kafka-console-consumer.sh" in why
-    old, new = tmp_path / "old.p12", own.certificate.with_name("broker.p12")
-    convert = ["keytool", "-J-Dkeystore.pkcs12.legacy", "-importkeystore", "-srckeystore", new]
-    convert += ["-srcstorepass", "secret", "-destkeystore", old, "-deststorepass", "secret"]
-    subprocess.run(convert, check=True, capture_output=True)
-    store = {"ssl.keystore.location": str(old), "ssl.keystore.password": "secret"}
-    why = refused("a", "-X", "security.protocol=SSL", *options(store), servers=servers)
-    assert "`openssl pkcs12 -legacy " in why
 
 
 def test_reading_leaves_nothing_behind(own_topic, own):

@@ -1,6 +1,7 @@
 """Keys with a schema, against a real registry. The expected bytes are confluent-kafka's."""
 
 import json
+import subprocess
 
 import pytest
 from confluent_kafka import murmur2
@@ -267,3 +268,21 @@ def test_login_and_certificates_come_from_the_properties(url, registry, tmp_path
         with_login = guarded.replace("//", f"//{LOGIN.replace('@', '%40')}@")
         done = run(*without("basic.auth.user.info"), with_login, "--html", page)
         assert "s3cret" not in done.stdout + done.stderr + page.read_text()
+
+
+def test_the_certificates_may_be_in_javas_stores(url, registry, tmp_path):
+    key = avro(registry, "stored", "string", "user-1")
+    stores = {"truststore": tmp_path / "trust.jks", "keystore": tmp_path / "client.p12"}
+    asked = ["where", "user-1", "-n", 6, "-t", "stored", f"-Xbasic.auth.user.info={LOGIN}"]
+    for store, path in stores.items():
+        asked += [f"-Xschema.registry.ssl.{store}.location={path}"]
+        asked += [f"-Xschema.registry.ssl.{store}.password=made-up"]
+    with gate(url, tmp_path) as guarded:
+        for command in (
+            "keytool -importcert -noprompt -file ca.pem -keystore trust.jks -storetype JKS "
+            "-storepass made-up",
+            "openssl pkcs12 -export -in client.pem -inkey client.key -out client.p12 "
+            "-passout pass:made-up",
+        ):
+            subprocess.run(command.split(), cwd=tmp_path, check=True, capture_output=True)
+        assert answer(*asked, "--schema-registry", guarded)["key_hex"] == key.hex()

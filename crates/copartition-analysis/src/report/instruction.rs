@@ -52,15 +52,17 @@ impl Command {
                 format!("copartition {command} -b BROKER -t TOPIC")
             }
             Self::OnInput(command) => format!("copartition {command} {input}"),
-            Self::OnNewTopic(command) => match repeated(&["-b", "-F", "-X"]).as_str() {
-                "" => format!("copartition {command} -b BROKER -t NEW"),
-                cluster => format!("copartition {command}{cluster} -t NEW"),
-            },
+            Self::OnNewTopic(command) => {
+                match repeated(&["-b", "-F", "--token-command", "-X"]).as_str() {
+                    "" => format!("copartition {command} -b BROKER -t NEW"),
+                    cluster => format!("copartition {command}{cluster} -t NEW"),
+                }
+            }
             Self::Copy(partitioner) => format!(
                 "python -m copartition.copy {} {} NEW -P {partitioner}{}",
                 value("-b", "BROKER"),
                 value("-t", "TOPIC"),
-                repeated(&["-F", "-X"])
+                repeated(&["-F", "--token-command", "-X"])
             ),
         }
     }

@@ -1,4 +1,5 @@
 use std::ffi::OsString;
+use std::sync::Arc;
 use std::time::Duration;
 
 use clap::builder::NonEmptyStringValueParser;
@@ -8,7 +9,7 @@ use copartition_analysis::Error;
 use copartition_analysis::records::{Batch, By, Description, Part, Source};
 use copartition_analysis::report::quoted_option;
 use copartition_analysis::whole_number;
-use copartition_input::{Offsets, Properties, Topic, TopicRequest};
+use copartition_input::{Offsets, Properties, TokenCommand, Topic, TopicRequest};
 
 use crate::failure::Outcome;
 use crate::progress::Progress;
@@ -72,7 +73,11 @@ pub(crate) struct Connection {
     /// A file with such properties [default: kcat's, which is $KCAT_CONFIG or ~/.config/kcat.conf]
     #[arg(help_heading = LIVE, short = 'F', long, value_name = "FILE", requires = "topic")]
     command_config: Option<OsString>,
-    /// How many seconds a broker may take to answer
+    /// Log in with OAUTHBEARER, as Amazon MSK's IAM needs. PROGRAM may have arguments, and runs without a
+    /// shell. It prints a token, a space, and the expiry in seconds or milliseconds since 1970
+    #[arg(help_heading = LIVE, long, value_name = "PROGRAM", requires = "topic")]
+    token_command: Option<String>,
+    /// How many seconds a broker or --token-command may take to answer
     #[arg(
         help_heading = LIVE,
         long,
@@ -201,6 +206,7 @@ impl Connection {
         self.bootstrap_server.is_some()
             || !self.property.is_empty()
             || self.command_config.is_some()
+            || self.token_command.is_some()
     }
 
     /// The flags with which a command reads a topic; `config` is as for
@@ -218,7 +224,13 @@ impl Connection {
         let Connection { bootstrap_server, property, command_config, .. } = self;
         let server = bootstrap_server.as_deref().filter(|_| config.is_none());
         let file = config.or(command_config.as_ref()).map(|file| file.to_string_lossy());
-        let flags = [("-b", server), ("-F", file.as_deref()), ("-t", topic)];
+        let token = self.token_command_for(config).map(TokenCommand::shown);
+        let flags = [
+            ("-b", server),
+            ("-F", file.as_deref()),
+            ("--token-command", token.as_deref()),
+            ("-t", topic),
+        ];
         let flags = flags.map(|(flag, value)| Some(quoted_option(flag, value?)));
         let properties = property.iter().map(|property| format!("-X {}", shown_property(property)));
         flags.into_iter().flatten().chain(properties).collect()
@@ -231,7 +243,19 @@ impl Connection {
         if let Some(servers) = self.bootstrap_server.as_ref().filter(|_| config.is_none()) {
             properties.add("bootstrap.servers", servers);
         }
+        if let Some(text) = self.token_command_for(config) {
+            let command = Arc::new(TokenCommand::new(text, self.timeout)?);
+            properties.set_token_command(Arc::clone(&command))?;
+            // The first run happens here, so that its time does not count as the broker's.
+            command.token(|| false).map_err(Error::asked)?;
+        }
         Ok(properties)
+    }
+
+    /// Of several clusters, only those get the token whose file asks for one.
+    fn token_command_for(&self, config: Option<&OsString>) -> Option<&str> {
+        let asks = || read_properties(config, &self.property).is_ok_and(|it| it.needs_token());
+        self.token_command.as_deref().filter(|_| config.is_none() || asks())
     }
 }
 

@@ -2,8 +2,7 @@
 
 use copartition_analysis::limits::MOST_SETTINGS;
 use copartition_analysis::{FileSetting, Step};
-
-use super::text::MOST_BYTES;
+use copartition_login::text::MOST_BYTES;
 
 pub(super) const MOST_LEVELS: usize = 64;
 const MOST_NAME_BYTES: usize = 1024;

@@ -3,7 +3,7 @@
 use copartition_analysis::limits::MOST_SETTINGS;
 use copartition_analysis::{FileSetting, SettingValue, Step};
 
-use super::lines;
+use super::line_setting::line_setting;
 
 /// Stands for `$` while the library reads. It would fill in variables of this process, which are not those
 /// of the service, and without a bound on their size.
@@ -17,7 +17,7 @@ pub(super) fn parse(text: &str) -> Option<Vec<FileSetting>> {
     let variables = dotenvy::from_read_iter(text.as_bytes()).take(MOST_SETTINGS + 1);
     let setting = |(name, value): (String, String)| {
         let value = SettingValue::Exact(value.replace(DOLLAR, "$").into());
-        lines::setting(vec![Step::Document(1)], name, value)
+        line_setting(vec![Step::Document(1)], name, value)
     };
     variables.map(|variable| variable.ok().map(setting)).collect()
 }

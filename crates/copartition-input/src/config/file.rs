@@ -3,9 +3,10 @@
 use std::ffi::OsStr;
 
 use copartition_analysis::{Error, FileSetting};
+use copartition_login::text;
 
 use super::syntax::Syntax;
-use super::{embedded, kubernetes, text};
+use super::{embedded, kubernetes};
 
 /// Reads a file, and returns its settings as [`settings_of`] does.
 ///

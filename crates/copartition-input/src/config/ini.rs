@@ -5,7 +5,7 @@ use copartition_analysis::limits::MOST_SETTINGS;
 use copartition_analysis::{Error, FileSetting, SettingValue, Step};
 
 use super::bounds::{Bounded, too_many};
-use super::lines;
+use super::line_setting::line_setting;
 
 /// Returns the name of the section that a line starts.
 pub(super) fn section(line: &str) -> Option<&str> {
@@ -52,7 +52,7 @@ pub(super) fn parse(name: &str, text: &str) -> Result<Vec<FileSetting>, Error> {
             // A name with a space may be a line of code, or hold a value.
             let value = value.filter(|_| !own.contains(char::is_whitespace));
             let value = value.map_or(SettingValue::None, |value| SettingValue::Ini(value.into()));
-            let setting = lines::setting(place.clone(), own, value);
+            let setting = line_setting(place.clone(), own, value);
             settings.add(setting).map_err(|why| Error::of(name, why))?;
         }
     }

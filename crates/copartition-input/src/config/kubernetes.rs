@@ -4,7 +4,7 @@ use copartition::key::KeyFormat;
 use copartition_analysis::{FileSetting, SettingValue, Step};
 
 use super::bounds::Bounded;
-use super::text;
+use copartition_login::text;
 
 /// Decodes the values of Secrets, and gives each variable with `valueFrom` its value.
 pub(super) fn with_values(mut settings: Vec<FileSetting>) -> Result<Vec<FileSetting>, String> {

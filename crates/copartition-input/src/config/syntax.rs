@@ -3,7 +3,10 @@
 use copartition_analysis::{Error, ErrorKind, FileSetting, SettingValue, Step};
 
 use super::bounds::check_signs;
-use super::{dotenv, ini, json, lines, toml, yaml};
+use copartition_login::lines;
+
+use super::line_setting::line_setting;
+use super::{dotenv, ini, json, toml, yaml};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Syntax {
@@ -101,7 +104,7 @@ fn properties(name: &str, text: &str) -> Result<Vec<FileSetting>, Error> {
         };
         let document = 1 + borders.partition_point(|border| *border < line.number);
         let place = vec![Step::Document(document)];
-        Ok(lines::setting(place, own, SettingValue::Property(value.into())))
+        Ok(line_setting(place, own, SettingValue::Property(value.into())))
     };
     lines::parse(name, text)?.into_iter().map(setting).collect()
 }

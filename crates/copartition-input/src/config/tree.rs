@@ -4,7 +4,7 @@ use copartition_analysis::limits::MOST_SETTINGS;
 use copartition_analysis::{FileSetting, SettingValue, Step};
 
 use super::bounds::{Bounded, MOST_LEVELS, check_name, too_deep, too_many};
-use super::lines;
+use super::line_setting::line_setting;
 
 /// A value. Its parts are places in the [`Tree`], so that an alias of YAML costs no memory.
 pub(super) enum Node {
@@ -106,7 +106,7 @@ impl<'a> Flat<'a> {
                 None => (text, SettingValue::Elsewhere),
             };
             if is_name(name) {
-                return self.settings.add(lines::setting(self.place.clone(), name.into(), value));
+                return self.settings.add(line_setting(self.place.clone(), name.into(), value));
             }
         }
         if let [one, other] = self.members(at, level)?[..]

@@ -7,13 +7,13 @@ use std::time::{Duration, Instant};
 
 use copartition::key::{Candidate, candidates};
 use copartition_analysis::{Decode, Error, SchemaKey};
+use copartition_login::Properties;
 
 use super::format::Schema;
 use super::registry::{Refusal, Registered, Registry};
 use super::text::SchemaText;
 use super::versions::{Version, keys_of};
 use super::wanted::Wanted;
-use crate::config::Properties;
 
 /// Turns values into key bytes and back.
 pub struct KeySchemas {

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
+use copartition_login::{Properties, Store, StoreError};
 use percent_encoding::percent_decode_str;
 use ureq::tls::{Certificate, ClientCert, PemItem, PrivateKey, RootCerts, TlsConfig, parse_pem};
 
 use super::text::read;
-use crate::config::Properties;
 
 /// Returns a property that only the registry has: with the prefix `schema.registry.`, or without.
 pub(super) fn get<'a>(properties: &'a Properties, name: &str) -> Option<&'a str> {
@@ -55,9 +55,8 @@ pub(super) fn headers(
 }
 
 fn of_broker(properties: &Properties) -> Result<String, String> {
-    let settings = properties.for_librdkafka().map_err(|why| why.to_string())?;
-    let value = |name: &str| settings.iter().rfind(|it| it.name == name).map(|it| &it.value);
-    match value("sasl.username").zip(value("sasl.password")) {
+    let config = properties.for_librdkafka().map_err(|why| why.to_string())?;
+    match config.get("sasl.username").zip(config.get("sasl.password")) {
         Some((user, password)) => Ok(format!("{user}:{password}")),
         None => Err("SASL_INHERIT needs the user and the password for the broker, got none".into()),
     }
@@ -70,23 +69,16 @@ pub(super) fn tls(properties: &Properties) -> Result<TlsConfig, String> {
         first(&["ssl.ca.location", "ssl.truststore.location"]),
         first(&["ssl.truststore.certificates"]),
     ) {
-        (Some(file), _) => certificates(file)?,
+        (Some(file), _) => trusted(file, properties)?,
         (None, Some(text)) => in_pem(text),
         (None, None) => {
             // One authority often signs the certificates of both the brokers and the registry.
-            let of_broker = properties.get("ssl.ca.location").and_then(|it| certificates(it).ok());
+            let of_broker = properties.get("ssl.ca.location").map(in_pem_file);
             of_system().into_iter().chain(of_broker.into_iter().flatten()).collect()
         }
     };
     let certificate = first(&["ssl.certificate.location", "ssl.keystore.location"]);
-    let certificate = certificate.map(|file| {
-        let key = first(&["ssl.key.location"]).unwrap_or(file);
-        let text = read(key.as_ref()).map_err(|why| format!("{key}: {why}"))?;
-        let private = PrivateKey::from_pem(text.as_bytes()).map_err(|_| {
-            format!("{key}: the registry's client key must be PEM without a password, got something else")
-        })?;
-        Ok::<_, String>(ClientCert::new_with_certs(&certificates(file)?, private))
-    });
+    let certificate = certificate.map(|file| client_certificate(file, properties));
     #[expect(
         deprecated,
         reason = "it lacks post-quantum ciphers, but aws-lc takes minutes to build"
@@ -95,18 +87,50 @@ pub(super) fn tls(properties: &Properties) -> Result<TlsConfig, String> {
     Ok(TlsConfig::builder()
         .unversioned_rustls_crypto_provider(Arc::new(ciphers))
         .root_certs(RootCerts::new_with_certs(&roots))
-        .client_cert(certificate.transpose()?)
+        .client_cert(certificate.transpose()?.flatten())
         .build())
 }
 
-fn certificates(file: &str) -> Result<Vec<Certificate<'static>>, String> {
-    let convert =
-        "a Java store must first be converted: keytool -list -rfc -keystore STORE > ca.pem";
-    match read(file.as_ref()).map(|text| in_pem(&text)) {
-        Ok(certificates) if !certificates.is_empty() => Ok(certificates),
-        Ok(_) => Err(format!("{file}: certificates must be PEM; {convert}")),
-        Err(why) => Err(format!("{file}: certificates must be a PEM file ({why}); {convert}")),
+fn trusted(file: &str, properties: &Properties) -> Result<Vec<Certificate<'static>>, String> {
+    let pem = Store::read(file, own(properties, "ssl.truststore.password"));
+    let pem = pem.and_then(|store| store.trusted_pem());
+    Ok(in_pem(&pem.map_err(|why| why.message("schema.registry.ssl.truststore", file))?))
+}
+
+/// Returns `None` for a keystore without a key, with which Java sends no certificate.
+fn client_certificate(file: &str, properties: &Properties) -> Result<Option<ClientCert>, String> {
+    let failed = |why: StoreError| why.message("schema.registry.ssl.keystore", file);
+    let password = own(properties, "ssl.keystore.password");
+    let key_file = own(properties, "ssl.key.location");
+    let store = Store::read(file, password).map_err(failed)?;
+    let (chain, key) = match (store.as_pem(), store.keys().first(), key_file) {
+        (Some(pem), _, None) => (pem.into(), pem.into()),
+        (Some(pem), _, Some(key)) => {
+            (pem.into(), read(key.as_ref()).map_err(|why| format!("{key}: {why}"))?)
+        }
+        (None, Some(key), _) => {
+            let password = own(properties, "ssl.key.password").or(password);
+            (key.chain_pem(), key.key_pem(password).map_err(failed)?)
+        }
+        (None, None, _) => return Ok(None),
+    };
+    let key = PrivateKey::from_pem(key.as_bytes()).map_err(|_| {
+        let file = key_file.unwrap_or(file);
+        format!(
+            "{file}: the registry's client key must be PEM without a password, got something else"
+        )
+    })?;
+    match in_pem(&chain).as_slice() {
+        [] => {
+            Err(format!("{file}: the registry's client certificate must be in this file, got none"))
+        }
+        chain => Ok(Some(ClientCert::new_with_certs(chain, key))),
     }
+}
+
+/// Returns the certificates of a file that may be missing.
+fn in_pem_file(file: &str) -> Vec<Certificate<'static>> {
+    in_pem(&read(file.as_ref()).unwrap_or_default())
 }
 
 fn in_pem(text: &str) -> Vec<Certificate<'static>> {
@@ -125,5 +149,5 @@ fn of_system() -> Vec<Certificate<'static>> {
 
 #[cfg(target_os = "macos")]
 fn of_system() -> Vec<Certificate<'static>> {
-    certificates("/etc/ssl/cert.pem").unwrap_or_default()
+    in_pem_file("/etc/ssl/cert.pem")
 }

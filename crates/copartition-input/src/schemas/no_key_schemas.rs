@@ -3,9 +3,9 @@
 use std::path::Path;
 
 use copartition_analysis::{Decode, Error, SchemaKey};
+use copartition_login::Properties;
 
 use super::wanted::Wanted;
-use crate::config::Properties;
 
 /// Has no value, since this build cannot read schemas.
 pub enum KeySchemas {}

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use copartition_login::Properties;
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use ureq::Agent;
@@ -10,7 +11,6 @@ use super::login::{headers, tls};
 use super::retries::Retries;
 use super::text::{Language, MOST_BYTES, SchemaText};
 use super::url::split_login;
-use crate::config::Properties;
 
 /// How long the registry may take for one answer.
 const TIMEOUT: Duration = Duration::from_secs(10);

@@ -6,11 +6,11 @@ use std::io::ErrorKind;
 use std::thread::sleep;
 use std::time::Duration;
 
+use copartition_login::Properties;
 use ureq::Body;
 use ureq::http::Response;
 
 use super::login::get;
-use crate::config::Properties;
 
 type Attempt = Result<Response<Body>, ureq::Error>;
 

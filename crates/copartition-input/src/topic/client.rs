@@ -3,23 +3,45 @@
 use std::ffi::{CStr, CString, c_char, c_int, c_void};
 use std::ptr::{self, NonNull};
 use std::rc::Rc;
-use std::sync::{Mutex, PoisonError};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
+use copartition_login::{ClientConfig, Property};
 use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_conf_res_t::{RD_KAFKA_CONF_OK, RD_KAFKA_CONF_UNKNOWN};
 use rdkafka_sys::rd_kafka_resp_err_t::{self as ErrorCode, *};
 
 use super::connection::NO_TOPIC;
-use crate::config::{Property, with_way_out};
+use super::token::set_token;
 
 /// A connection to a cluster, which several topics may share.
 ///
-/// It stays on its thread: librdkafka's own threads only use `heard`.
+/// It stays on its thread: librdkafka's own threads only use `shared`.
 pub(super) struct Client {
     native: NonNull<librdkafka::rd_kafka_t>,
-    /// librdkafka's messages about its connections. Boxed, since librdkafka has its address.
-    heard: Box<Mutex<Heard>>,
+    /// It is boxed, since librdkafka has its address.
+    shared: Box<Shared>,
+}
+
+/// What librdkafka's callbacks use.
+struct Shared {
+    config: ClientConfig,
+    /// librdkafka's messages about its connections.
+    heard: Mutex<Heard>,
+    /// This stops the token's program, for which librdkafka would wait when the client is destroyed.
+    is_closing: AtomicBool,
+}
+
+impl Shared {
+    fn heard(&self) -> MutexGuard<'_, Heard> {
+        self.heard.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Without a valid token, librdkafka's messages are only consequences.
+    fn token_failure(&self) -> Option<String> {
+        self.config.token_command.as_ref()?.failure()
+    }
 }
 
 #[derive(Default)]
@@ -42,12 +64,12 @@ impl Client {
     /// Makes a client without connecting to a broker, and returns the names from files that
     /// librdkafka does not have.
     pub(super) fn new(
-        settings: &[Property],
+        config: &ClientConfig,
         own: &[(&str, &str)],
     ) -> Result<(Rc<Self>, Vec<String>), String> {
         let conf = Conf::new();
         let mut unknown = Vec::new();
-        for setting @ Property { name, value, in_file } in settings {
+        for setting @ Property { name, value, in_file } in &config.settings {
             match conf.set(name, value) {
                 Err(None) if *in_file => unknown.push(name.clone()),
                 Err(None) => return Err(format!("librdkafka has no property {name}")),
@@ -55,17 +77,18 @@ impl Client {
                 Err(Some(_)) if *in_file && !setting.is_essential() => {
                     unknown.push(format!("{name} with this value"));
                 }
-                Err(Some(why)) => return Err(with_way_out(why)),
+                Err(Some(why)) => return Err(config.explained(&why)),
                 Ok(()) => {}
             }
         }
         for (name, value) in own {
             conf.set(name, value).map_err(|why| why.unwrap_or_default())?;
         }
-        let heard = Box::new(Mutex::new(Heard::default()));
-        let opaque = ptr::from_ref(&*heard).cast_mut().cast::<c_void>();
+        let (heard, is_closing) = Default::default();
+        let shared = Box::new(Shared { config: config.clone(), heard, is_closing });
+        let opaque = ptr::from_ref(&*shared).cast_mut().cast::<c_void>();
         let mut why = ErrorText::new();
-        // SAFETY: `conf` is live, and librdkafka owns it once it has made a client. `heard`
+        // SAFETY: `conf` is live, and librdkafka owns it once it has made a client. `shared`
         // outlives the client, which `drop` destroys first.
         let native = unsafe {
             librdkafka::rd_kafka_conf_set_opaque(conf.0, opaque);
@@ -73,10 +96,13 @@ impl Client {
             // Otherwise its log would go to stderr.
             librdkafka::rd_kafka_conf_set_log_cb(conf.0, None);
             librdkafka::rd_kafka_conf_enable_sasl_queue(conf.0, 1);
+            if config.token_command.is_some() {
+                librdkafka::rd_kafka_conf_set_oauthbearer_token_refresh_cb(conf.0, Some(refresh));
+            }
             let kind = librdkafka::rd_kafka_type_t::RD_KAFKA_CONSUMER;
             librdkafka::rd_kafka_new(kind, conf.0, why.as_mut_ptr(), ErrorText::SIZE)
         };
-        let native = NonNull::new(native).ok_or_else(|| with_way_out(why.text()))?;
+        let native = NonNull::new(native).ok_or_else(|| config.explained(&why.text()))?;
         std::mem::forget(conf);
         // SAFETY: the client is live. The background thread fetches tokens while we wait in calls that
         // serve no callbacks.
@@ -86,7 +112,7 @@ impl Client {
                 librdkafka::rd_kafka_error_destroy(failed);
             }
         }
-        Ok((Rc::new(Self { native, heard }), unknown))
+        Ok((Rc::new(Self { native, shared }), unknown))
     }
 
     pub(super) fn as_ptr(&self) -> *mut librdkafka::rd_kafka_t {
@@ -155,13 +181,16 @@ impl Client {
 
     /// Returns librdkafka's last message about its connections.
     pub(super) fn heard(&self) -> Option<String> {
-        self.heard.lock().unwrap_or_else(PoisonError::into_inner).last.clone()
+        self.shared.token_failure().or_else(|| self.shared.heard().last.clone())
     }
 
     /// Returns an explanation if brokers closed every connection: they do so, mostly without a
     /// message, if the security protocol is wrong.
     fn hung_up(&self) -> String {
-        let heard = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(why) = self.shared.token_failure() {
+            return why;
+        }
+        let heard = self.shared.heard();
         let explains = |why: &String| {
             let starts = ["Connect to ", "Failed to resolve "];
             heard.is_refused || starts.iter().any(|start| why.starts_with(start))
@@ -175,13 +204,13 @@ impl Client {
 
     /// Forgets the messages about connections after a record arrived.
     pub(super) fn forget(&self) {
-        *self.heard.lock().unwrap_or_else(PoisonError::into_inner) = Heard::default();
+        *self.shared.heard() = Heard::default();
     }
 
     /// Whether waiting longer is useless. If a host has two addresses, perhaps only the second one
     /// answers: so several connections must be refused.
     fn is_hopeless(&self, waited: Duration) -> bool {
-        let heard = self.heard.lock().unwrap_or_else(PoisonError::into_inner);
+        let heard = self.shared.heard();
         heard.is_refused || heard.is_down && waited >= Duration::from_secs(1)
     }
 
@@ -194,8 +223,9 @@ impl Client {
 
 impl Drop for Client {
     fn drop(&mut self) {
+        self.shared.is_closing.store(true, Ordering::Relaxed);
         // SAFETY: the client is live and not used again. This waits for librdkafka's threads, so that
-        // nothing holds `heard` any longer.
+        // nothing holds `shared` any longer.
         unsafe { librdkafka::rd_kafka_destroy(self.as_ptr()) };
     }
 }
@@ -264,16 +294,31 @@ unsafe extern "C" fn hear(
     why: *const c_char,
     opaque: *mut c_void,
 ) {
-    // SAFETY: `Consumer::new` passes its `heard`, which outlives the client; `why` is librdkafka's.
-    let (heard, why) = unsafe { (&*opaque.cast::<Mutex<Heard>>(), text(why)) };
-    let mut heard = heard.lock().unwrap_or_else(PoisonError::into_inner);
+    // SAFETY: `Client::new` passes its `shared`, which outlives the client; `why` is librdkafka's.
+    let (shared, why) = unsafe { (&*opaque.cast::<Shared>(), text(why)) };
+    let mut heard = shared.heard();
     if code == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN as c_int {
         // This message only has the number of brokers.
         heard.is_down = true;
     } else {
         let refusals = [RD_KAFKA_RESP_ERR__AUTHENTICATION, RD_KAFKA_RESP_ERR__SSL];
         heard.is_refused |= refusals.iter().any(|refusal| *refusal as c_int == code);
-        heard.last = Some(plain(&why));
+        heard.last = Some(shared.config.explained(&plain(&why)));
+    }
+}
+
+/// librdkafka calls this on its background thread when it wants a token.
+unsafe extern "C" fn refresh(
+    client: *mut librdkafka::rd_kafka_t,
+    _: *const c_char,
+    opaque: *mut c_void,
+) {
+    // SAFETY: `Client::new` passes its `shared`, which outlives the client.
+    let Shared { config, is_closing, .. } = unsafe { &*opaque.cast::<Shared>() };
+    if let Some(command) = &config.token_command {
+        let token = command.token(|| is_closing.load(Ordering::Relaxed));
+        // SAFETY: a client is live during its callbacks.
+        unsafe { set_token(client, config, token) };
     }
 }
 
@@ -337,7 +382,7 @@ impl ErrorText {
         self.0.as_mut_ptr().cast()
     }
 
-    fn text(&self) -> String {
+    pub(super) fn text(&self) -> String {
         let text = CStr::from_bytes_until_nul(&self.0).unwrap_or_default();
         text.to_string_lossy().into_owned()
     }

@@ -3,8 +3,7 @@
 use std::time::Duration;
 
 use copartition_analysis::Error;
-
-use crate::config::{Properties, Property};
+use copartition_login::{ClientConfig, Properties};
 
 pub(super) const NO_SERVERS: &str = "the broker must be given, such as -b localhost:9092, got none";
 
@@ -52,7 +51,7 @@ pub(super) fn fetching(partitions: usize, bytes: usize) -> [(&'static str, Strin
 pub(super) fn properties_for(
     given: &Properties,
     defaults: &[(&str, String)],
-) -> Result<Vec<Property>, Error> {
+) -> Result<ClientConfig, Error> {
     let defaults = defaults.iter().map(|(name, value)| (*name, value.as_str()));
     given.with_defaults(DEFAULTS.into_iter().chain(defaults)).for_librdkafka()
 }

@@ -2,10 +2,10 @@ use std::time::{Duration, Instant};
 
 use copartition::PartitionCount;
 use copartition_analysis::{Coordinator, Error};
+use copartition_login::Properties;
 
 use super::connection::{NO_SERVERS, OFFSETS, OWN, within};
 use super::consumer::{Client, Consumer, Unanswered};
-use crate::config::Properties;
 
 /// Asks a cluster for a consumer group's coordinator.
 ///

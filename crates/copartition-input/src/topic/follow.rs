@@ -6,12 +6,12 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use copartition::PartitionCount;
 use copartition_analysis::Error;
+use copartition_login::Properties;
 
 use super::connection::{NO_SERVERS, OWN, fetching, properties_for, within};
 use super::consumer::{Client, Consumer, END, Unanswered};
 use super::followed_topic::FollowedTopic;
 use super::names::Names;
-use crate::config::Properties;
 
 /// Which topics to follow, and how.
 pub struct FollowRequest {

@@ -7,13 +7,13 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use copartition_analysis::Error;
+use copartition_login::{ClientConfig, Properties};
 
 use super::connection::{NO_SERVERS, OWN, properties_for, within};
 use super::consumer::{Client, Consumer, END, START, Unanswered};
 use super::names::Names;
 use super::sample::{Sampling, TopicLogs, TopicSample};
 use super::transactions::{POLL_INTERVAL, WrittenEnds};
-use crate::config::{Properties, Property};
 
 /// Which topics to read, and how much of each.
 pub struct SampleRequest {
@@ -44,7 +44,7 @@ pub struct UnreadTopic {
 /// Read-only: joins no consumer group, and commits, creates and writes nothing.
 pub struct TopicSamples<'a> {
     client: Rc<Client>,
-    settings: Vec<Property>,
+    settings: ClientConfig,
     /// How many partitions this client was asked for.
     used_for: usize,
     servers: String,
@@ -362,7 +362,7 @@ impl Iterator for TopicSamples<'_> {
     }
 }
 
-fn connect(settings: &[Property]) -> Result<(Rc<Client>, Vec<String>), String> {
+fn connect(settings: &ClientConfig) -> Result<(Rc<Client>, Vec<String>), String> {
     Client::new(settings, &OWN.into_iter().chain(SAMPLING).collect::<Vec<_>>())
 }
 

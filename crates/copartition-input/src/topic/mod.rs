@@ -23,6 +23,8 @@ mod sample;
 mod sample_plan;
 #[cfg(feature = "librdkafka")]
 mod suggestion;
+#[cfg(feature = "librdkafka")]
+mod token;
 mod transactions;
 mod value_field;
 

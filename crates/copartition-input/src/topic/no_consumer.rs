@@ -9,9 +9,10 @@ use std::ops::ControlFlow;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
+use copartition_login::ClientConfig;
+
 use super::connection::OFFSETS;
 use super::description::Description;
-use crate::config::Property;
 
 pub(super) struct Client {
     servers: String,
@@ -45,11 +46,10 @@ const WHY: &str = "this build cannot connect to a broker: build it with `--featu
 
 impl Client {
     pub(super) fn new(
-        properties: &[Property],
+        config: &ClientConfig,
         _: &[(&str, &str)],
     ) -> Result<(Rc<Self>, Vec<String>), String> {
-        let servers = properties.iter().find(|property| property.name == "bootstrap.servers");
-        let servers = servers.map_or("localhost:9092", |property| &property.value);
+        let servers = config.get("bootstrap.servers").unwrap_or("localhost:9092");
         Ok((Rc::new(Self { servers: servers.into() }), Vec::new()))
     }
 

@@ -11,13 +11,13 @@ use copartition_analysis::SOURCE_PARTITION_HEADERS;
 use copartition_analysis::records::{
     Batch, By, Description, FirstValues, HiddenOffsets, Labels, LogEntry, Source,
 };
+use copartition_login::Properties;
 
 use super::connection::{NO_SERVERS, OWN, fetching, properties_for, within};
 use super::consumer::{Client, Consumer, END, Event, Message, START, Unanswered};
 use super::offsets::{Offsets, length, shares};
 use super::transactions::{POLL_INTERVAL, WrittenEnds};
 use super::value_field::value_field;
-use crate::config::Properties;
 
 /// What to read of a topic, and how.
 #[derive(Clone)]

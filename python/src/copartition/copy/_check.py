@@ -3,7 +3,7 @@
 from copartition.copy._absence import Log
 from copartition.copy._cluster import Cluster
 from copartition.copy._comparison import Comparison, Finding
-from copartition.copy._config import read_properties
+from copartition.copy._config import Login
 from copartition.copy._console import CopyError, counted, note
 from copartition.copy._options import Options
 from copartition.copy._progress import Progress
@@ -13,11 +13,18 @@ from copartition.copy._topic import Topic
 
 def check(options: Options) -> bool:
     """Prints the verdict, and returns whether the copy is right."""
-    properties = read_properties(options.config, options.properties)
-    source = target = Cluster(options.bootstrap, properties, options.timeout)
-    if options.new_bootstrap:
-        properties = read_properties(options.new_config, [])
-        target = Cluster(options.new_bootstrap, properties, options.timeout)
+    timeout, flag = options.timeout, "--new-token-command"
+    with (
+        Login(options.config, options.properties, options.token_command, timeout) as login,
+        Login(options.new_config, [], options.new_token_command, timeout, flag) as new_login,
+    ):
+        source = target = Cluster(options.bootstrap, login, timeout)
+        if options.new_bootstrap:
+            target = Cluster(options.new_bootstrap, new_login, timeout)
+        return _check(source, target, options)
+
+
+def _check(source: Cluster, target: Cluster, options: Options) -> bool:
     found = _compare(source, target, options)
     old, new = found.old.topic, found.new.topic
     failed = {finding for finding, keys in found.findings.items() if keys.count}

@@ -19,6 +19,7 @@ from confluent_kafka.admin import (  # type: ignore[attr-defined]
     OffsetSpec,
 )
 
+from copartition.copy._config import Login
 from copartition.copy._console import CopyError, Meter
 from copartition.copy._topic import Record, Topic
 
@@ -31,9 +32,9 @@ _DENIED = {
     KafkaError.TOPIC_AUTHORIZATION_FAILED,
 }
 # Fetches are small because librdkafka decompresses a whole response at once.
+_FETCH_BYTES = 512 << 10
 _FETCHING = {
-    "message.max.bytes": 512 << 10,
-    "fetch.max.bytes": 512 << 10,
+    "fetch.max.bytes": _FETCH_BYTES,
     "fetch.queue.backoff.ms": 5,
     "fetch.wait.max.ms": 50,
     "queued.max.messages.kbytes": 8 << 10,
@@ -45,13 +46,14 @@ _FETCHING = {
 class Cluster:
     """A cluster, whose brokers may be away for `timeout` seconds."""
 
-    def __init__(self, bootstrap: str, properties: dict[str, str], timeout: int) -> None:
+    def __init__(self, bootstrap: str, login: Login, timeout: int) -> None:
         self.timeout = timeout
         self._errors: list[KafkaError] = []
-        self.config: dict[str, Any] = {
+        self.login, properties = login, login.properties
+        self._config: dict[str, Any] = {
             "client.id": "copartition-copy",
             "log_level": 7 if "debug" in properties else 0,
-            "reconnect.backoff.max.ms": 1000,
+            "reconnect.backoff.max.ms": max(1000, login.number("reconnect.backoff.ms", 0)),
             # After a rebootstrap, librdkafka can wait forever for a coordinator that it dropped.
             "metadata.recovery.strategy": "none",
             **properties,
@@ -61,7 +63,14 @@ class Cluster:
         try:
             self._admin = self._new_admin()
         except KafkaException as error:
-            raise CopyError(f"librdkafka rejects a property: {error.args[0].str()}") from error
+            why = login.explained(error.args[0].str())
+            raise CopyError(f"librdkafka rejects a property: {why}") from error
+
+    @property
+    def config(self) -> dict[str, Any]:
+        """The settings for a new client."""
+        self.login.renew_token()
+        return self._config
 
     def topic(self, name: str) -> Topic:
         identity, partitions = self._identity(name)
@@ -118,6 +127,8 @@ class Cluster:
     def consumer(self, group: str, *, uncommitted: bool = False) -> Consumer:
         own = {
             "group.id": group,
+            # librdkafka refuses a fetch that is smaller than this.
+            "message.max.bytes": min(_FETCH_BYTES, self.login.number("fetch.max.bytes", _FETCH_BYTES)),
             "enable.auto.commit": False,
             "enable.auto.offset.store": False,
             "enable.partition.eof": True,

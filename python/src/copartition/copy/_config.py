@@ -1,56 +1,121 @@
-"""The user's properties for librdkafka."""
+"""The user's properties and token, as settings of confluent-kafka."""
 
+import atexit
+import gc
 import re
-from pathlib import Path
+from collections.abc import Sequence
+from typing import Any
 
+from copartition import Error, _native
 from copartition.copy._console import CopyError, note
+from copartition.copy._plain_config import read_plain
 
 # A file may be shared with an application, whose group and transactions the copy must not touch.
 _OWN = re.compile(
     r"group\..*|transactional\.id|isolation\.level|enable\.(auto\..*|idempotence|partition\.eof)"
     r"|auto\.(commit\..*|offset\.reset)|(request\.required\.)?acks|(message\.send\.max\.)?retries"
     r"|max\.in\.flight.*|partitioner|batch\.size|message\.max\.bytes|allow\.auto\.create\.topics"
-    r"|queue\.buffering\.max\.(messages|kbytes)|compression\.level"
+    r"|queue\.buffering\.max\.(messages|kbytes)|compression\.level|(delivery|message)\.timeout\.ms"
     r"|bootstrap\.servers|metadata\.broker\.list"
 )
-_JAVA = {
-    "sasl.jaas.config": "sasl.username and sasl.password",
-    "ssl.truststore.location": "ssl.ca.location, with a PEM file",
-}
+_PLUGINS = "plugin.library.paths"
+_NO_PROPERTY = "copartition.no.such.property"
 
 
-def read_properties(files: list[str], pairs: list[str]) -> dict[str, str]:
-    """Returns the properties; the last of a name wins. Errors omit values, which may be secret."""
-    lines = [
-        (f"{file}:{number}", line)
-        for file in files
-        for number, line in enumerate(_text(file).split("\n"), 1)
-        if line.strip() and not line.lstrip().startswith(("#", "!"))
-    ]
-    properties = {}
-    for place, line in lines + [("-X", pair) for pair in pairs]:
-        name, equals, value = (part.strip() for part in line.partition("="))
-        if not equals or not re.fullmatch(r"[\w.]+", name):
-            raise CopyError(f"{place}: property must be name=value, got something else")
-        if name in _JAVA:
-            raise CopyError(f"{place}: {name} is for Java; librdkafka needs {_JAVA[name]}")
-        if re.search(r"\$\{\w+:.*\}", value):
-            raise CopyError(f"{place}: {name} has a config provider of Java; write its value")
-        # librdkafka accepts a topic's properties with this prefix too.
-        plain = name.removeprefix("topic.")
-        if _OWN.fullmatch(plain):
-            note(f"{place}: ignoring {name}, which the copy sets itself")
-        elif plain in ("compression.codec", "compression.type"):
-            properties["compression.type"] = value
+class Login:
+    """How to connect to one cluster. Errors omit values, which may be secret.
+
+    In a `with` block, an error is replaced by that of the token's program if that is its cause.
+    """
+
+    def __init__(
+        self,
+        files: Sequence[str] = (),
+        pairs: Sequence[str] = (),
+        token_command: str | None = None,
+        timeout: int = 0,
+        token_flag: str = "--token-command",
+    ) -> None:
+        self._translated: _native.Login | None = None
+        self._token_flag = token_flag
+        self.properties: dict[str, Any] = {}
+        if hasattr(_native, "Login"):
+            stripped = ["=".join(part.strip() for part in it.split("=", 1)) for it in pairs]
+            try:
+                self._translated = _native.Login(files, stripped, token_command, timeout)
+            except Error as error:
+                raise self._refusal(str(error)) from None
+            names, settings = self._translated.given_names, self._translated.settings()
+            if token_command is not None:
+                self.properties["oauth_cb"] = self._translated.token
+                # A client that calls back while Python shuts down can hang, so none may be left.
+                atexit.register(gc.collect)
         else:
-            properties[name] = value
-    return properties
+            plain = read_plain(files, pairs, token_command)
+            names, settings = [*plain], [(*it, False, True) for it in plain.items()]
+        if own := dict.fromkeys(filter(_is_own, names)):
+            note(f"ignored properties, which the copy sets itself: {', '.join(own)}")
+        self.properties |= _usable([it for it in settings if not _is_own(it[0])])
+
+    def __enter__(self) -> "Login":
+        return self
+
+    def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> None:
+        if self._translated:
+            self._translated.close()
+            if isinstance(error, Exception) and (failure := self._translated.token_failure()):
+                raise self._refusal(failure) from None
+
+    def number(self, name: str, default: int) -> int:
+        """Returns a property that limits one of the copy's own settings."""
+        text = self.properties.get(name, "")
+        return int(text) if text.isdecimal() else default
+
+    def renew_token(self) -> None:
+        """Runs the token's program if it is due. A new client would wait only 10 seconds for it."""
+        if fetch := self.properties.get("oauth_cb"):
+            fetch(None)
+
+    def explained(self, message: str) -> str:
+        """Returns a message of librdkafka with the way out, and without the token."""
+        return self._translated.explained(message) if self._translated else message
+
+    def _refusal(self, message: str) -> CopyError:
+        return CopyError(message.replace("--token-command", self._token_flag))
 
 
-def _text(file: str) -> str:
+def _is_own(name: str) -> bool:
+    # librdkafka accepts a topic's properties with this prefix too.
+    return _OWN.fullmatch(name.removeprefix("topic.")) is not None
+
+
+def _usable(settings: list[tuple[str, str, bool, bool]]) -> dict[str, str]:
+    """Leaves out, as the command does, what a file has for other clients than librdkafka."""
+    plugins = {name: value for name, value, _, _ in settings if name == _PLUGINS}
+    usable, ignored = {}, []
+    for name, value, in_file, is_essential in settings:
+        rejection = _rejection(plugins | {name: value}) if in_file else ""
+        if "No such configuration property" in rejection:
+            ignored.append(name)
+        elif rejection and not is_essential and not plugins:
+            ignored.append(f"{name} with this value")
+        elif name.removeprefix("topic.") in ("compression.codec", "compression.type"):
+            usable["compression.type"] = value
+        else:
+            usable[name] = value
+    if ignored:
+        note(f"ignored properties, which librdkafka does not have: {', '.join(ignored)}")
+    return usable
+
+
+def _rejection(settings: dict[str, Any]) -> str:
+    """Returns why confluent-kafka rejects some settings, or nothing."""
+    from confluent_kafka import KafkaException, Producer
+
     try:
-        return Path(file).read_text("utf-8-sig")
-    except UnicodeError:
-        raise CopyError(f"{file}: properties must be UTF-8, got other bytes") from None
-    except OSError as error:
-        raise CopyError(f"{file}: {error.strerror}") from error
+        # The settings are applied in their order, and the last one prevents a client.
+        Producer(settings | {_NO_PROPERTY: ""})
+    except (KafkaException, TypeError, ValueError) as error:
+        if _NO_PROPERTY not in str(error):
+            return str(error)
+    return ""

@@ -3,6 +3,11 @@
 import sys
 import time
 
+NEEDS_ANALYSIS = (
+    "needs the whole package, and this copartition was built without the analysis: install it "
+    "again without build-args=--no-default-features, and with --force-reinstall --no-cache-dir"
+)
+
 
 class CopyError(Exception):
     """Says why the work stops, and the way out."""

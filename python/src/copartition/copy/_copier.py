@@ -9,7 +9,7 @@ from copartition import Partitioner
 from copartition.copy._advice import require_no_undeleted, start_again, such_as
 from copartition.copy._backlog import Backlog
 from copartition.copy._cluster import Cluster
-from copartition.copy._config import read_properties
+from copartition.copy._config import Login
 from copartition.copy._console import CopyError, Meter, counted, note
 from copartition.copy._fit import fit
 from copartition.copy._input import tell_input
@@ -28,8 +28,8 @@ def copy(options: Options) -> None:
     """Copies the records that the old topic has now, and prints the result."""
     # A misspelled name must fail before this run fences another one.
     Partitioner(options.partitioner or "java", 1)
-    properties = read_properties(options.config, options.properties)
-    _Copier(Cluster(options.bootstrap, properties, options.timeout), options).run()
+    with Login(options.config, options.properties, options.token_command, options.timeout) as login:
+        _Copier(Cluster(options.bootstrap, login, options.timeout), options).run()
 
 
 class _Copier:

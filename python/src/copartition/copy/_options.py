@@ -26,10 +26,12 @@ class Options:
     partitioner: str | None
     config: list[str]
     properties: list[str]
+    token_command: str | None
     dry_run: bool
     check: bool
     new_bootstrap: str | None
     new_config: list[str]
+    new_token_command: str | None
     allow: list[str]
     temp_dir: str | None
     transaction_records: int
@@ -61,13 +63,15 @@ def parse(arguments: list[str]) -> Options:
     add("old", metavar="OLD", type=_topic, help="the topic to read")
     add("new", metavar="NEW", type=_topic, help="the topic to write; it must exist")
     add("-P", "--partitioner", metavar="NAME", help="default: that of the last run, or java")
-    add_list("-F", "--config", dest="config", metavar="FILE", text="librdkafka's properties")
-    add_list("-X", dest="properties", metavar="NAME=VALUE", text="one such property")
+    add_list("-F", "--config", dest="config", metavar="FILE", text="the login, for Java or kcat")
+    add_list("-X", dest="properties", metavar="NAME=VALUE", text="one property")
+    add("--token-command", metavar="PROGRAM", help="prints a token, a space, and its expiry")
     mode = parser.add_mutually_exclusive_group().add_argument
     mode("--dry-run", action="store_true", help="read-only: print what a run would do")
     mode("--check", action="store_true", help="read-only: compare the records of both topics")
     add("--new-bootstrap", metavar="BOOTSTRAP", help="for --check: NEW is in this other cluster")
     add_list("--new-config", dest="new_config", metavar="FILE", text="that cluster's properties")
+    add("--new-token-command", metavar="PROGRAM", help="prints that cluster's token")
     add("--allow", action="append", default=[], choices=ALLOWED, metavar="WHAT", help="see below")
     add("--temp-dir", metavar="FOLDER", help="where records are sorted (default: TMPDIR)")
     add_number("--transaction-records", 100_000, "the most records per transaction")
@@ -79,8 +83,8 @@ def parse(arguments: list[str]) -> Options:
         parser.error("--new-bootstrap needs --check: a transaction cannot span two clusters")
     if options.partitioner and options.check:
         parser.error("--check compares the content; for the partitions, use copartition verify -P")
-    if options.new_config and not options.new_bootstrap:
-        parser.error("--new-config needs --new-bootstrap")
+    if (options.new_config or options.new_token_command) and not options.new_bootstrap:
+        parser.error("--new-config or --new-token-command needs --new-bootstrap")
     if options.old == options.new and not options.new_bootstrap:
         parser.error(f"OLD and NEW must differ, got {options.old} twice")
     return options

@@ -1,11 +1,9 @@
 //! Certificates, keys and ciphers: from Java's forms to OpenSSL's.
 
-use std::fs::File;
-use std::io::Read;
-use std::path::Path;
+use base64::prelude::{BASE64_STANDARD, Engine as _};
 
 /// Gives PEM its line ends again. A value that is continued with `\` has none, and OpenSSL needs them.
-pub(super) fn pem(text: &str) -> String {
+pub(crate) fn pem(text: &str) -> String {
     let mut pem = String::new();
     for part in text.split("-----").map(str::trim).filter(|part| !part.is_empty()) {
         if part.starts_with("BEGIN ") || part.starts_with("END ") {
@@ -23,7 +21,7 @@ pub(super) fn pem(text: &str) -> String {
 
 /// Returns a list of ciphers with OpenSSL's names. Those of TLS 1.3 are left out, since librdkafka cannot
 /// choose among them.
-pub(super) fn ciphers(list: &str) -> String {
+pub(crate) fn ciphers(list: &str) -> String {
     let cipher = |name: &str| match name.strip_prefix("TLS_").or(name.strip_prefix("SSL_")) {
         None => Some(name.to_string()),
         Some(standard) => {
@@ -38,13 +36,15 @@ pub(super) fn ciphers(list: &str) -> String {
     names.filter_map(cipher).collect::<Vec<_>>().join(":")
 }
 
-/// Whether a store is PKCS#12. keytool writes that also into a file named `.jks`, and Java reads it as
-/// either type.
-pub(super) fn is_pkcs12(path: &str) -> bool {
-    const DER_SEQUENCE: u8 = 0x30;
-    let mut first = [0];
-    // A pipe can be read only once.
-    Path::new(path).is_file()
-        && File::open(path).and_then(|mut file| file.read_exact(&mut first)).is_ok()
-        && first == [DER_SEQUENCE]
+/// Encodes DER as PEM. `label` is a kind such as `CERTIFICATE`.
+pub(crate) fn to_pem(label: &str, der: &[u8]) -> String {
+    pem(&format!("-----BEGIN {label}-----{}-----END {label}-----", BASE64_STANDARD.encode(der)))
+}
+
+/// Returns the DER of each certificate in a PEM text.
+pub(crate) fn from_pem(text: &str) -> impl Iterator<Item = Vec<u8>> {
+    text.split("-----BEGIN CERTIFICATE-----").skip(1).filter_map(|rest| {
+        let base64: String = rest.split('-').next()?.split_whitespace().collect();
+        BASE64_STANDARD.decode(base64).ok()
+    })
 }

@@ -2,7 +2,8 @@
 
 use copartition_analysis::Error;
 
-use super::jaas::login_module;
+use crate::jaas::login_module;
+use crate::properties::Properties;
 
 /// Kafka's own tools have every login.
 const DUMP: &str = "dump the topic with `kafka-console-consumer.sh --consumer.config FILE \
@@ -11,18 +12,21 @@ const DUMP: &str = "dump the topic with `kafka-console-consumer.sh --consumer.co
                     that file";
 
 /// Returns the error for a login that librdkafka does not have.
-pub(super) fn refused(login: &str) -> Error {
+pub(crate) fn refused(login: &str) -> Error {
     Error::asked(format_args!(
-        "the login must be PLAIN, SCRAM, OAUTHBEARER with a token endpoint, or a TLS certificate, got \
+        "the login must be PLAIN, SCRAM, OAUTHBEARER or a TLS certificate, got \
          {login}; {DUMP}"
     ))
 }
 
-pub(super) const MSK_IAM: &str = "MSK IAM";
+pub(crate) const MSK_IAM: &str = "MSK IAM needs a token: keep this file, and add --token-command PROGRAM. \
+    The manual has a program for AWS's signer, under \"Amazon MSK\" in docs/logins.md";
+pub(crate) const NO_TOKEN: &str = "OAUTHBEARER needs a token: set sasl.oauthbearer.token.endpoint.url to an \
+    https address, or add --token-command PROGRAM, as docs/logins.md describes";
 const KERBEROS: &str = "Kerberos (GSSAPI, the default of sasl.mechanism)";
 
 /// Returns librdkafka's settings for the value of `sasl.jaas.config`.
-pub(super) fn settings(jaas: &str) -> Result<Vec<(&'static str, String)>, Error> {
+pub(crate) fn settings(jaas: &str) -> Result<Vec<(&'static str, String)>, Error> {
     let Some((module, options)) = login_module(jaas) else {
         return Err(Error::asked(
             "sasl.jaas.config must be a login module, required, its options and a semicolon, got \
@@ -62,9 +66,20 @@ pub(super) fn settings(jaas: &str) -> Result<Vec<(&'static str, String)>, Error>
             Ok(settings)
         }
         "Krb5LoginModule" => Err(refused(KERBEROS)),
-        "IAMLoginModule" => Err(refused(MSK_IAM)),
+        // Its options choose credentials, which is the job of the token's program.
+        "IAMLoginModule" => Ok(Vec::new()),
         _ => Err(refused(&module)),
     }
+}
+
+/// Returns the options of `sasl.jaas.config` with which Java connects to a token endpoint.
+pub(crate) fn tls_options(jaas: &str) -> Properties {
+    let (_, options) = login_module(jaas).unwrap_or_default();
+    let mut tls = Properties::default();
+    for (name, value) in options.iter().filter(|(name, _)| name.starts_with("ssl.")) {
+        tls.add(name, value);
+    }
+    tls
 }
 
 /// The options of Kafka's login module, and librdkafka's names.
@@ -75,18 +90,12 @@ const OAUTH: [(&str, &str); 3] = [
 ];
 
 /// Adds the way out to a message of librdkafka about a login that it cannot use.
-#[cfg(any(feature = "librdkafka", test))]
 pub(crate) fn with_way_out(why: String) -> String {
-    if why.starts_with("No provider for SASL mechanism GSSAPI") {
+    if why.contains("No provider for SASL mechanism GSSAPI") {
         refused(KERBEROS).to_string()
     } else if why.contains("OAuth/OIDC depends on libcurl") {
         "this build has no OAUTHBEARER with a token endpoint, since the headers of libcurl were \
          missing: install them (Debian: libcurl4-openssl-dev), and build it again from nothing"
-            .into()
-    } else if why.contains("PKCS#12") && why.contains("unsupported") {
-        "ssl.keystore.location must be encrypted with AES, got a PKCS12 file with an old cipher; \
-         `openssl pkcs12 -legacy -in STORE -out key.pem` converts it, for ssl.keystore.type=PEM, \
-         ssl.keystore.location=key.pem and ssl.key.password"
             .into()
     } else {
         why

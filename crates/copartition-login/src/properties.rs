@@ -1,22 +1,24 @@
 //! Reads settings from files and arguments.
 
 use std::ffi::OsStr;
+use std::sync::Arc;
 
 use copartition_analysis::{Error, may_be_base64};
 
-use super::providers::Providers;
-use super::{lines, text, tls};
+use crate::providers::Providers;
+use crate::token::TokenCommand;
+use crate::{lines, text};
 
 /// The settings of a client, from files and single arguments. If a name is set several times, the
 /// last one wins.
 ///
 /// Names are those of librdkafka or of the Java client. Java's own ones are converted to
 /// librdkafka's: the login modules of `sasl.jaas.config` (PLAIN, SCRAM, OAUTHBEARER), and
-/// truststores and keystores in PEM. Messages never have a value or a line of a file, since it may
+/// truststores and keystores. Messages never have a value or a line of a file, since it may
 /// be a password.
 ///
 /// ```
-/// use copartition_input::Properties;
+/// use copartition_login::Properties;
 ///
 /// let mut properties = Properties::default();
 /// properties.add_file("a.properties", b"security.protocol=SASL_SSL\nclient.id = a\\\n  udit\n")?;
@@ -30,6 +32,7 @@ pub struct Properties {
     given: Vec<Property>,
     /// The places in `given` of values that a config provider did not give, each with the reason.
     unresolved: Vec<(usize, String)>,
+    pub(crate) token_command: Option<Arc<TokenCommand>>,
 }
 
 /// One setting of a client.
@@ -46,7 +49,7 @@ pub struct Property {
 
 impl Properties {
     /// Reads a file, and adds its settings as [`add_file`](Self::add_file). It also reads what they refer
-    /// to: `${file:PATH:NAME}`, `${dir:PATH:FILE}`, `${env:NAME}`, and the type of the keystore.
+    /// to: `${file:PATH:NAME}`, `${dir:PATH:FILE}` and `${env:NAME}`.
     ///
     /// # Errors
     ///
@@ -60,11 +63,6 @@ impl Properties {
                 Ok(value) => given.value = value,
                 Err(why) => self.unresolved.push((at, format!("{name}: {}: {why}", given.name))),
             }
-        }
-        let store = self.get("ssl.keystore.location").unwrap_or_default();
-        let kind = self.get("ssl.keystore.type").unwrap_or(store);
-        if kind.to_ascii_lowercase().ends_with("jks") && tls::is_pkcs12(store) {
-            self.add("ssl.keystore.type", "PKCS12");
         }
         Ok(())
     }
@@ -125,7 +123,7 @@ impl Properties {
     /// under each of its names, such as `max.partition.fetch.bytes` for `fetch.message.max.bytes`.
     #[must_use]
     pub fn with_defaults<'a>(&self, defaults: impl Iterator<Item = (&'a str, &'a str)>) -> Self {
-        let mut all = Self::default();
+        let mut all = Self { token_command: self.token_command.clone(), ..Self::default() };
         defaults.for_each(|(name, value)| all.add(name, value));
         let start = all.given.len();
         all.given.extend_from_slice(&self.given);
@@ -156,8 +154,9 @@ impl Properties {
 
 impl Property {
     /// Returns whether it decides where to connect, as whom, or what is read, and not only how fast.
-    pub(crate) fn is_essential(&self) -> bool {
-        let words = ["bootstrap.", "broker.list", "isolation.", "sasl.", "security.", "ssl."];
+    pub fn is_essential(&self) -> bool {
+        let words =
+            ["bootstrap.", "broker.list", "https.", "isolation.", "sasl.", "security.", "ssl."];
         words.iter().any(|word| self.name.contains(word))
     }
 }

@@ -1,18 +1,19 @@
 //! The lines of a properties file, in Java's dialect and in kcat's.
 
+use copartition_analysis::Error;
 use copartition_analysis::limits::MOST_SETTINGS;
-use copartition_analysis::{Error, FileSetting, SettingValue, Step, may_be_base64};
 
 /// A line that is no comment, with the lines that continue it.
-pub(super) struct Line {
-    pub(super) number: u64,
+pub struct Line {
+    /// The number of its first line, from 1.
+    pub number: u64,
     /// Its name and its value; `None` if it is no setting, such as a part of a password.
-    pub(super) pair: Option<(String, String)>,
+    pub pair: Option<(String, String)>,
 }
 
 /// Parses the text of the file `name`. In a file for Java, `\` is an escape character; in one for kcat it
 /// is a normal character.
-pub(super) fn parse(name: &str, text: &str) -> Result<Vec<Line>, Error> {
+pub fn parse(name: &str, text: &str) -> Result<Vec<Line>, Error> {
     let lines = logical_lines(name, text)?;
     let is_java = lines.iter().filter_map(|(_, line)| split(line)).any(is_for_java);
     let read = |text: &str| if is_java { unescaped(text) } else { text.into() };
@@ -24,22 +25,10 @@ pub(super) fn parse(name: &str, text: &str) -> Result<Vec<Line>, Error> {
 }
 
 /// Parses a file in which `\` always is an escape character.
-pub(super) fn parse_java(name: &str, text: &str) -> Result<Vec<(String, String)>, Error> {
+pub(crate) fn parse_java(name: &str, text: &str) -> Result<Vec<(String, String)>, Error> {
     let lines = logical_lines(name, text)?;
     let pairs = lines.iter().map(|(_, line)| split_java(line));
     Ok(pairs.map(|(name, value, _)| (unescaped(name), unescaped(value))).collect())
-}
-
-/// Makes the setting of a line in the section or document `place`. The line may be a part of a key or a
-/// password that takes several lines, and its name is then not public.
-pub(super) fn setting(mut place: Vec<Step>, name: String, value: SettingValue) -> FileSetting {
-    let outer = place.len();
-    place.push(Step::Name(name.clone()));
-    let setting = FileSetting::new(place, value);
-    match setting.text().is_none_or(|value| may_be_base64(&name, value)) {
-        true => FileSetting { public_steps: outer, ..setting },
-        false => setting,
-    }
 }
 
 /// Whether a file with this setting is for Java.
@@ -76,7 +65,9 @@ fn logical_lines(name: &str, text: &str) -> Result<Vec<(u64, String)>, Error> {
             return Err(Error::at(name, number, why));
         }
         let mut line = String::from(part);
-        while (part.len() - part.trim_end_matches('\\').len()) % 2 == 1 {
+        // Only librdkafka has this name, and in kcat's files a password may end with a backslash.
+        let may_continue = split_java(part).0 != "sasl.password";
+        while may_continue && (part.len() - part.trim_end_matches('\\').len()) % 2 == 1 {
             line.pop();
             part = numbered.next().map_or("", |(_, next)| next);
             line.push_str(part);

@@ -7,15 +7,15 @@ use std::io::Read;
 use copartition_analysis::Error;
 
 /// The most bytes of a file, whose values may be certificates.
-pub(super) const MOST_BYTES: usize = 4 << 20;
+pub const MOST_BYTES: usize = 4 << 20;
 
 /// Returns the bytes of a file of at most [`MOST_BYTES`].
-pub(super) fn read(path: &OsStr) -> Result<Vec<u8>, Error> {
+pub fn read(path: &OsStr) -> Result<Vec<u8>, Error> {
     let (name, mut bytes) = (path.to_string_lossy(), Vec::new());
     let read =
         File::open(path).and_then(|file| file.take(MOST_BYTES as u64 + 1).read_to_end(&mut bytes));
     if read.map_err(|why| Error::of(&name, why))? > MOST_BYTES {
-        let why = format_args!("properties must have at most {MOST_BYTES} bytes, got more");
+        let why = format_args!("file must have at most {MOST_BYTES} bytes, got more");
         return Err(Error::of(&name, why));
     }
     Ok(bytes)
@@ -23,7 +23,7 @@ pub(super) fn read(path: &OsStr) -> Result<Vec<u8>, Error> {
 
 /// Decodes UTF-16 or UTF-8, and ends each line with `\n`. Bytes that are neither are Latin-1, in which
 /// Java reads its properties.
-pub(super) fn decoded(bytes: &[u8]) -> String {
+pub fn decoded(bytes: &[u8]) -> String {
     let utf16 = |unit: fn([u8; 2]) -> u16| {
         let units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(unit).collect();
         String::from_utf16_lossy(&units)

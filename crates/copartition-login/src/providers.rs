@@ -2,13 +2,13 @@
 
 use std::path::Path;
 
-use super::{lines, text};
+use crate::{lines, text};
 
 /// Each one reads a file, so that very many would take long.
 const MOST_REFERENCES: usize = 100;
 
 /// The providers that a file declares, and how much they have read.
-pub(super) struct Providers {
+pub(crate) struct Providers {
     /// The name of each, and its class without the package.
     classes: Vec<(String, String)>,
     references: usize,
@@ -18,7 +18,7 @@ pub(super) struct Providers {
 impl Providers {
     /// Takes the settings of a file. The usual names need no declaration: a connector's settings
     /// rely on that of its worker.
-    pub(super) fn new<'a>(settings: impl Iterator<Item = (&'a str, &'a str)>) -> Self {
+    pub(crate) fn new<'a>(settings: impl Iterator<Item = (&'a str, &'a str)>) -> Self {
         let usual = [("file", FILE), ("env", ENVIRONMENT), ("dir", FOLDER), ("directory", FOLDER)];
         let declared = settings.filter_map(|(name, class)| {
             let name = name.strip_prefix("config.providers.")?.strip_suffix(".class")?;
@@ -29,7 +29,7 @@ impl Providers {
     }
 
     /// Replaces the references in a value. The error has no part of a secret.
-    pub(super) fn resolved(&mut self, value: &str) -> Result<String, String> {
+    pub(crate) fn resolved(&mut self, value: &str) -> Result<String, String> {
         let mut resolved = String::new();
         for part in value.split_inclusive('}') {
             let reference = part.strip_suffix('}').and_then(|part| part.rsplit_once("${"));

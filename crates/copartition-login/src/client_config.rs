@@ -1,0 +1,55 @@
+//! All that librdkafka needs to connect, and the ways out if that fails.
+
+use std::sync::Arc;
+
+use crate::login;
+use crate::properties::Property;
+use crate::token::TokenCommand;
+
+/// The result of [`Properties::for_librdkafka`](crate::Properties::for_librdkafka).
+#[derive(Clone, Default)]
+pub struct ClientConfig {
+    /// The settings with librdkafka's names. The last one of a name wins.
+    pub settings: Vec<Property>,
+    /// Where the tokens for OAUTHBEARER come from, unless librdkafka fetches them.
+    pub token_command: Option<Arc<TokenCommand>>,
+    pub(crate) hints: Vec<Hint>,
+}
+
+/// Something that was seen in the settings, and that matters only if a connection fails.
+#[derive(Clone)]
+pub(crate) struct Hint {
+    /// The hint applies if librdkafka's message has one of these texts.
+    pub(crate) symptoms: &'static [&'static str],
+    pub(crate) text: String,
+}
+
+impl ClientConfig {
+    /// Returns the value of a setting.
+    pub fn get(&self, name: &str) -> Option<&str> {
+        self.settings.iter().rfind(|it| it.name == name).map(|it| it.value.as_str())
+    }
+
+    /// Returns the SASL extensions that are sent with each token, as names and values.
+    pub fn extensions(&self) -> impl Iterator<Item = (&str, &str)> {
+        let pairs = self.get("sasl.oauthbearer.extensions").unwrap_or_default().split(',');
+        pairs.filter_map(|pair| pair.trim().split_once('='))
+    }
+
+    /// Returns a message of librdkafka with the way out, and without a token that a broker has repeated.
+    pub fn explained(&self, why: &str) -> String {
+        let why = match &self.token_command {
+            Some(command) => command.without_token(why),
+            None => why.into(),
+        };
+        let applies = |hint: &&Hint| hint.symptoms.iter().any(|symptom| why.contains(symptom));
+        match self.hints.iter().find(applies) {
+            Some(hint) => {
+                // librdkafka's own advice is about settings that a file for Java does not have.
+                let fact = why.split(", verify that ssl.ca.location").next().unwrap_or_default();
+                format!("{}; {}", fact.trim_end_matches('.'), hint.text)
+            }
+            None => login::with_way_out(why),
+        }
+    }
+}

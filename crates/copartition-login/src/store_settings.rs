@@ -1,0 +1,156 @@
+//! Translates Java's properties for truststores and keystores into librdkafka's.
+
+use std::collections::HashSet;
+use std::path::Path;
+
+use copartition_analysis::report::quoted;
+use copartition_analysis::{Error, visible};
+
+use crate::client_config::{ClientConfig, Hint};
+use crate::properties::{Properties, Property};
+use crate::store::{Store, StoreError, conversion, import_command, subject_and_issuer};
+use crate::{text, tls};
+
+/// A server whose certificate the client checks.
+pub(crate) struct Server {
+    name: &'static str,
+    /// librdkafka's settings for a file of trusted certificates, and for their text.
+    pub(crate) settings: [&'static str; 2],
+    /// What librdkafka says if the check fails.
+    symptoms: &'static [&'static str],
+}
+
+pub(crate) const BROKER: Server = Server {
+    name: "broker",
+    settings: ["ssl.ca.location", "ssl.ca.pem"],
+    symptoms: &["certificate verify failed"],
+};
+
+pub(crate) const TOKEN_ENDPOINT: Server = Server {
+    name: "token endpoint",
+    settings: ["https.ca.location", "https.ca.pem"],
+    symptoms: &["SSL certificate "],
+};
+
+/// What librdkafka says if a broker does not accept the client's certificate.
+const CLIENT_REJECTED: &[&str] = &["alert bad certificate", "alert certificate "];
+
+impl ClientConfig {
+    /// Adds the truststore that `java` names, if there is one.
+    pub(crate) fn add_truststore(&mut self, java: &Properties, of: &Server) -> Result<(), Error> {
+        const STORE: &str = "ssl.truststore";
+        let [as_file, as_text] = of.settings;
+        if let Some(path) = java.get("ssl.truststore.location").filter(|it| !it.is_empty()) {
+            let pem =
+                read(java, STORE, path).and_then(|it| it.map(|it| it.trusted_pem()).transpose());
+            match pem.map_err(|why| why.message(STORE, path))? {
+                Some(pem) => {
+                    self.set(as_text, &pem);
+                    let command = import_command("root", path);
+                    self.hint_at_trust(of, path, &pem, &format!("add it with {command}"));
+                }
+                None => self.set(as_file, path),
+            }
+        }
+        Ok(())
+    }
+
+    /// Prepares the way out for certificates that are PEM already.
+    pub(crate) fn check_pem(&mut self, of: &Server) {
+        let [file, pem] = of.settings.map(|name| self.get(name).map(String::from));
+        // A pipe can be read only once, and librdkafka needs it.
+        if let Some(path) = file.filter(|path| Path::new(path).is_file()) {
+            let pem = text::decoded(&text::read(path.as_ref()).unwrap_or_default());
+            let add = format!("add it with `(echo; cat root.pem) >> {}`", quoted(&path));
+            self.hint_at_trust(of, &path, &pem, &add);
+        } else if let Some(pem) = pem {
+            self.hint_at_trust(of, "the truststore", &pem, "add its text to these certificates");
+        }
+    }
+
+    /// Java trusts any certificate of a truststore, but OpenSSL needs a chain that ends in a root.
+    fn hint_at_trust(&mut self, of: &Server, store: &str, pem: &str, how_to_add: &str) {
+        let names: Vec<_> = tls::from_pem(pem).filter_map(|it| subject_and_issuer(&it)).collect();
+        let subjects: HashSet<_> = names.iter().map(|(subject, _)| subject).collect();
+        let mut text = format!(
+            "the {}'s certificate must come from a CA in {store}, be valid today, and name the host \
+             that you connect to",
+            of.name
+        );
+        if let Some((subject, issuer)) = names.iter().find(|it| !subjects.contains(&it.1)) {
+            text += &format!(
+                ". The root CA is missing there: it has {}, but not its issuer {}. Java accepts an \
+                 intermediate certificate alone, and librdkafka does not. Save that issuer's \
+                 certificate as root.pem, and {how_to_add}",
+                visible(subject),
+                visible(issuer)
+            );
+        }
+        self.hints.push(Hint { symptoms: of.symptoms, text });
+    }
+
+    /// Adds the client's certificate and key from a keystore.
+    pub(crate) fn add_keystore(&mut self, java: &Properties, path: &str) -> Result<(), Error> {
+        const STORE: &str = "ssl.keystore";
+        let password = java.get("ssl.keystore.password");
+        match read(java, STORE, path) {
+            Ok(None) => {
+                self.set("ssl.certificate.location", path);
+                self.set("ssl.key.location", path);
+            }
+            Ok(Some(store)) => {
+                // Without a key Java sends no certificate, and many brokers ask for none.
+                if let Some(first) = store.keys().first() {
+                    let key = first.key_pem(java.get("ssl.key.password").or(password));
+                    self.set("ssl.key.pem", &key.map_err(|why| why.message(STORE, path))?);
+                    self.set("ssl.certificate.pem", &first.chain_pem());
+                }
+                self.hint_at_keys(&store, path);
+            }
+            // librdkafka reads some rare kinds itself.
+            Err(why @ StoreError::OtherPkcs12) => {
+                self.set("ssl.keystore.location", path);
+                self.set("ssl.keystore.password", password.unwrap_or_default());
+                let symptoms = &["ssl.keystore.location"];
+                self.hints.push(Hint { symptoms, text: why.message(STORE, path) });
+            }
+            Err(why) => return Err(why.message(STORE, path).into()),
+        }
+        Ok(())
+    }
+
+    /// Java picks the key whose issuer the broker asks for, but librdkafka takes only one.
+    fn hint_at_keys(&mut self, store: &Store, path: &str) {
+        let aliases: Vec<_> = store.keys().iter().map(|key| visible(&key.alias)).collect();
+        let text = match aliases.len() {
+            0 => format!(
+                "{path} has no private key: set ssl.keystore.location to the client's store"
+            ),
+            1 => format!(
+                "the certificate in {path} must be valid, and from a CA that the broker trusts"
+            ),
+            _ => format!(
+                "{path} has the keys {}, and the first was used. For another one, {}",
+                aliases.join(", "),
+                conversion("ssl.keystore", path, "-srcalias ALIAS")
+            ),
+        };
+        self.hints.push(Hint { symptoms: CLIENT_REJECTED, text });
+    }
+
+    /// Adds a setting that librdkafka must not ignore.
+    pub(crate) fn set(&mut self, name: &str, value: &str) {
+        self.settings.push(Property { name: name.into(), value: value.into(), in_file: false });
+    }
+}
+
+/// Reads the store whose properties start with `store`; `None` means that librdkafka can read it as PEM.
+fn read(java: &Properties, store: &str, path: &str) -> Result<Option<Store>, StoreError> {
+    match java.get(&format!("{store}.type")) {
+        Some(kind) if kind.eq_ignore_ascii_case("PEM") => Ok(None),
+        _ => {
+            let store = Store::read(path, java.get(&format!("{store}.password")))?;
+            Ok(store.as_pem().is_none().then_some(store))
+        }
+    }
+}

@@ -1,0 +1,163 @@
+"""`--token-command` in the command and the copy. The tokens are made up, and no cloud is asked."""
+
+import re
+import shlex
+import subprocess
+import sys
+import time
+
+import pytest
+from copy_lab import after_first_transaction, by_key, numbered, wait_until
+from kafka_broker import TARGET
+from login_files import SASL_SSL, TRUST
+from secured import SECRET
+from staged import CLI
+from test_watch import watching
+
+from copartition.copy.__main__ import main
+
+# It prints an unsigned JWT, and notes its expiry. It fails if the file `down` exists.
+PROGRAM = """\
+import base64, json, pathlib, sys, time
+here, now = pathlib.Path(__file__).parent, int(time.time())
+if (here / "down").exists():
+    sys.exit(7)
+parts = {"alg": "none"}, {"sub": "app", "iat": now - 1, "exp": now + 10}
+print(*(base64.urlsafe_b64encode(json.dumps(it).encode()).decode().rstrip("=") for it in parts), "", sep=".")
+with open(here / "expiries", "a") as expiries:
+    print(now + 10, file=expiries)
+"""
+MSK = """\
+sasl.mechanism=AWS_MSK_IAM
+sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;
+sasl.client.callback.handler.class=software.amazon.msk.auth.iam.IAMClientCallbackHandler
+"""
+COPY = [sys.executable, "-m", "copartition.copy"]
+WITHOUT_TLS = ["-X", "security.protocol=SASL_PLAINTEXT"]
+
+
+class ShortTokens:
+    def __init__(self, folder):
+        self.folder = folder
+        (folder / "make token.py").write_text(PROGRAM)
+        program = shlex.join([sys.executable, "-S", str(folder / "make token.py")])
+        self.flags = [*WITHOUT_TLS, "--token-command", program]
+
+    def expiries(self):
+        return [int(it) for it in (self.folder / "expiries").read_text().split()]
+
+    def wait_until_expired(self):
+        time.sleep(max(0, self.expiries()[-1] + 1 - time.time()))
+
+
+def run(secured, command, exits):
+    done = subprocess.run(
+        command,
+        cwd=secured.folder,
+        env={"KCAT_CONFIG": "", "PATH": "/usr/bin:/bin"},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    printed = done.stdout + done.stderr
+    assert done.returncode == exits, printed
+    assert SECRET not in printed
+    assert secured.token[:30] not in printed
+    return printed
+
+
+def test_tokens_that_expire_during_a_copy_and_during_watch_are_renewed(secured, tmp_path):
+    lab, tokens, at = secured.lab, ShortTokens(tmp_path), secured.address("SASL_PLAINTEXT")
+    old, new = lab.topic(2, numbered(0, 40)), lab.topic(3)
+    started = time.monotonic()
+    with watching(secured.broker, "-b", at, "-t", new, "-P", "java", *tokens.flags) as watch:
+        with after_first_transaction(tokens.wait_until_expired):
+            assert main([at, old, new, "--transaction-records", "20", *tokens.flags]) == 0
+        watch.wait_for_records(40)
+    assert by_key(lab.read(new)) == by_key(numbered(0, 40))
+    # All clients of a process share a token, so each process runs the program every few seconds.
+    assert 4 <= len(tokens.expiries()) <= 2 + (time.monotonic() - started) * 2 / 3
+
+
+def test_a_program_that_starts_to_fail_is_named_and_the_work_continues_later(secured, tmp_path, capsys):
+    lab, tokens, at = secured.lab, ShortTokens(tmp_path), secured.address("SASL_PLAINTEXT")
+    old, new = lab.topic(2, numbered(0, 40)), lab.topic(3)
+
+    def go_down():
+        (tmp_path / "down").touch()
+        tokens.wait_until_expired()
+
+    with watching(secured.broker, "-b", at, "-t", new, "-P", "java", *tokens.flags) as watch:
+        with after_first_transaction(go_down):
+            assert main([at, old, new, "--transaction-records", "20", *tokens.flags]) == 2
+        assert "must succeed, got exit status: 7" in capsys.readouterr().err
+        assert "must succeed, got exit status: 7" in str(watch.finding())
+        (tmp_path / "down").unlink()
+        assert main([lab.bootstrap, old, new]) == 0
+        watch.wait_for_records(40)
+    assert by_key(lab.read(new)) == by_key(numbered(0, 40))
+
+
+def test_the_error_for_an_msk_file_leads_through_the_manual_to_a_repaired_topic(secured):
+    lab, folder, at = secured.lab, secured.folder, secured.address("SASL_SSL")
+    old, new = lab.topic(2, numbered(0, 20)), lab.topic(3)
+    (folder / "msk").write_text(SASL_SSL + TRUST + MSK)
+    verify = [CLI, "verify", "-b", at, "-t", old, "-P", "java", "-F", "msk", "--timeout", "60"]
+    for command in (verify, [*COPY, at, old, new, "-F", "msk"]):
+        heading, page = re.search(r'under "(.*)" in (\S+)', run(secured, command, 2)).groups()
+    section = (TARGET.parent / page).read_text().split(f"# {heading}\n")[1]
+    (folder / "msk_token.py").write_text(re.search("```text\n(.*?)```", section, re.DOTALL)[1])
+    # This stands in for AWS's signer 1.0.2, which returns a token and its expiry in milliseconds.
+    token = (secured.token, int(time.time() + 900) * 1000)
+    signer = f"class MSKAuthTokenProvider:\n    generate_auth_token = lambda region: {token}\n"
+    (folder / "aws_msk_iam_sasl_signer.py").write_text(signer)
+
+    program = ["--token-command", shlex.join([sys.executable, "msk_token.py"])]
+    report = run(secured, [*verify, *program, "--html", "report.html"], 1)
+    assert secured.token[:30] not in (folder / "report.html").read_text()
+    copy, check = (shlex.split(it.replace("NEW", new)) for it in re.findall(r"(?m)^ +((?:python|copartition) .* NEW.*)", report))
+    run(secured, [sys.executable, *copy[1:], "-X", "debug=all"], 0)
+    assert "20 records" in run(secured, [CLI, *check[1:]], 0)
+
+    # Of two clusters, only one gets the token.
+    (folder / "msk").write_text(f"bootstrap.servers={at}\n{SASL_SSL}{TRUST}{MSK}")
+    (folder / "open").write_text(f"bootstrap.servers={lab.bootstrap}\n")
+    clusters = [f"a:{new}", f"b:{new}", "--config", "a=open", "--config", "b=msk"]
+    run(secured, [CLI, "compare", *clusters, *program], 0)
+    other = [*COPY, lab.bootstrap, old, new, "--check", "--new-bootstrap", at, "--new-config", "msk"]
+    assert "add --new-token-command" in run(secured, other, 2)
+    run(secured, [*other, "--new-token-command", program[1]], 0)
+
+
+@pytest.mark.parametrize(
+    ("program", "said"),
+    [
+        (f"sh -c 'echo {SECRET}; echo {SECRET} >&2; exit 3'", "sh must succeed, got exit status: 3"),
+        (f"yes {SECRET}", "yes must print at most 65536 bytes"),
+        (f"echo {SECRET} 900", "got an expiry that was"),
+        (f"KEY={SECRET} ./token", "cannot be started"),
+        (f"echo {SECRET} 99999999999", "invalid_token"),
+    ],
+)
+def test_a_program_without_a_good_token_is_a_clear_error(secured, program, said):
+    at = secured.address("SASL_PLAINTEXT")
+    for command in ([CLI, "scan", "-b", at], [*COPY, at, "a", "b"]):
+        assert said in run(secured, [*command, *WITHOUT_TLS, "--token-command", program], 2)
+
+
+def test_a_program_that_hangs_is_stopped_with_its_children(secured, tmp_path):
+    at, lock = secured.address("SASL_SSL"), tmp_path / "lock"
+    flags = ["--timeout", "1", "--token-command", f"flock {lock} sleep 600"]
+    for command in ([CLI, "scan", "-b", at], [*COPY, at, "a", "b"]):
+        assert "flock must end within 1 s" in run(secured, [*command, *flags], 2)
+        wait_until(lambda: subprocess.run(["flock", "-n", lock, "true"], check=False).returncode == 0)
+
+
+def test_a_file_starts_no_program(secured, tmp_path):
+    at, file = secured.address("SASL_SSL"), tmp_path / "client.properties"
+    names = ("token-command", "token.command", "--token-command", "oauth_cb")
+    lines = "".join(f"{name}=touch {tmp_path}/ran\n" for name in names)
+    file.write_text(f"{SASL_SSL}sasl.mechanism=OAUTHBEARER\n{lines}")
+    for command in ([CLI, "scan", "-b", at], [*COPY, at, "a", "b"]):
+        assert "OAUTHBEARER needs a token" in run(secured, [*command, "-F", file], 2)
+    assert not (tmp_path / "ran").exists()
