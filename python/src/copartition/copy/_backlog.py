@@ -160,7 +160,7 @@ class Backlog:
     def transactions(
         self, most_records: int, most_bytes: int
     ) -> Iterator[tuple[list[bytes], bytes]]:
-        """Yields records and the rank of the last one.
+        """Yields records and the rank of the last one, after which a transaction can end.
 
         A record is its key, value, headers, time and new partition, marshalled.
         """

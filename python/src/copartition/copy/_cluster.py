@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Callable, Iterator
-from contextlib import closing
+from contextlib import closing, suppress
 from typing import Any, TypeVar
 
 from confluent_kafka import (
@@ -20,16 +20,12 @@ from confluent_kafka.admin import (  # type: ignore[attr-defined]
 )
 
 from copartition.copy._console import CopyError, Meter
+from copartition.copy._failure import is_denial, needing
 from copartition.copy._topic import Record, Topic
 
 T = TypeVar("T")
 
 _EARLIEST, _LATEST = OffsetSpec.earliest(), OffsetSpec.latest()  # type: ignore[no-untyped-call]
-_DENIED = {
-    KafkaError._AUTHENTICATION,
-    KafkaError.GROUP_AUTHORIZATION_FAILED,
-    KafkaError.TOPIC_AUTHORIZATION_FAILED,
-}
 # Fetches are small because librdkafka decompresses a whole response at once.
 _FETCHING = {
     "message.max.bytes": 512 << 10,
@@ -66,12 +62,13 @@ class Cluster:
     def topic(self, name: str) -> Topic:
         identity, partitions = self._identity(name)
         resource = ConfigResource("topic", name)
-        entries = self._ask(
-            f"read the settings of {name}",
-            lambda wait: self._admin.describe_configs([resource], request_timeout=wait)[
-                resource
-            ].result(),
-        )
+        with needing("DescribeConfigs", "topic", name):
+            entries = self._ask(
+                f"read the settings of {name}",
+                lambda wait: self._admin.describe_configs([resource], request_timeout=wait)[
+                    resource
+                ].result(),
+            )
         config = {key: entry.value for key, entry in entries.items() if entry.value is not None}
         starts = self._offsets(name, partitions, _EARLIEST)
         ends = self._offsets(name, partitions, _LATEST)
@@ -98,21 +95,52 @@ class Cluster:
                 f"{topic.name} was recreated or got more partitions during this run. Run it again"
             )
 
+    def require_login(self) -> None:
+        """Raises if the brokers refuse the login now. Other clients only time out then."""
+        self._errors.clear()
+        admin = self._new_admin()
+        with suppress(KafkaException):
+            admin.describe_cluster(request_timeout=min(3, self.timeout)).result()
+        admin.poll(0)
+        for error in self._errors:
+            if error.code() == KafkaError._AUTHENTICATION:
+                raise CopyError(f"the login no longer works: {error.str()}")
+
+    def allowed(self, resource: str, name: str) -> set[str]:
+        """Returns the login's operations on a topic or group; none if the brokers do not tell."""
+        how = {"include_authorized_operations": True, "request_timeout": min(10, self.timeout)}
+        if resource == "topic":
+            asked = self._admin.describe_topics(TopicCollection([name]), **how)[name]
+        else:
+            asked = self._admin.describe_consumer_groups([name], **how)[name]
+        if asked.exception():
+            return set()
+        return {it.name for it in asked.result().authorized_operations or ()}
+
     def committed(self, group: str, topic: Topic) -> list[tuple[int, str]]:
         """Returns a group's offset and its metadata for each partition; negative if it has none."""
         partitions = [TopicPartition(topic.name, number) for number in range(topic.partitions)]
+        # If the group is denied, the request only times out, and the reason is queued.
+        first_waits = iter([1])
 
         def fetch(wait: float) -> list[tuple[int, str]]:
-            # If the group is denied, the request only times out, and the reason is queued.
-            if (event := consumer.poll(0)) is not None:
-                raise KafkaException(event.error())
-            found = sorted(consumer.committed(partitions, wait), key=lambda it: it.partition)
+            try:
+                found = consumer.committed(partitions, next(first_waits, wait))
+            except KafkaException as error:
+                if (event := consumer.poll(0)) is not None:
+                    raise KafkaException(event.error()) from error
+                raise
+            found.sort(key=lambda it: it.partition)
             for partition in found:
                 if partition.error:
                     raise KafkaException(partition.error)
             return [(it.offset, it.metadata or "") for it in found]
 
-        with closing(self.consumer(group)) as consumer:
+        with (
+            closing(self.consumer(group)) as consumer,
+            needing("Read", "group", group),
+            needing("Read", "topic", topic.name),
+        ):
             return self._ask(f"read the offsets of the group {group}", fetch)
 
     def consumer(self, group: str, *, uncommitted: bool = False) -> Consumer:
@@ -140,11 +168,13 @@ class Cluster:
         with (
             closing(self.consumer(f"copy-{topic}", uncommitted=uncommitted)) as consumer,
             Meter(f"reading {topic}", sum(ends) - before) as meter,
+            needing("Read", "topic", topic),
         ):
             consumer.assign([TopicPartition(topic, number, starts[number]) for number in unread])
             while unread:
                 messages = self._fetch(consumer)
                 if not messages:
+                    self.require_login()
                     raise CopyError(
                         f"{topic}: partition {min(unread)} gave no record at offset "
                         f"{positions[min(unread)]} for {self.timeout} s. A transaction is open "
@@ -183,7 +213,9 @@ class Cluster:
                 raise CopyError(f"the topic {name} does not exist: check its name, or create it")
             return asked[name].result()
 
-        found = self._ask(f"describe {name}", describe)
+        # Describe would do here, but Read includes it and is needed next.
+        with needing("Read", "topic", name):
+            found = self._ask(f"describe {name}", describe)
         return str(found.topic_id), len(found.partitions)
 
     def _offsets(
@@ -202,7 +234,8 @@ class Cluster:
                 raise KafkaException(KafkaError(KafkaError.OFFSET_NOT_AVAILABLE))
             return offsets
 
-        return self._ask(f"read the offsets of {name}", fetch)
+        with needing("Read", "topic", name):
+            return self._ask(f"read the offsets of {name}", fetch)
 
     def _ask(self, action: str, request: Callable[[float], T]) -> T:
         """Repeats a request that fails, since librdkafka's admin client does not."""
@@ -212,9 +245,11 @@ class Cluster:
             try:
                 return request(min(10, self.timeout))
             except KafkaException as error:
+                if is_denial(error.args[0]):
+                    raise
                 self._admin.poll(0.2)
                 errors = [error.args[0], *self._errors]
-                denied = [it for it in errors if it.code() in _DENIED]
+                denied = [it for it in errors if it.code() == KafkaError._AUTHENTICATION]
                 if denied or time.monotonic() > deadline:
                     reasons = "; ".join(it.str() for it in denied[:1] or errors[:2])
                     raise CopyError(f"cannot {action}: {reasons}") from error

@@ -1,5 +1,6 @@
 """Errors, notes and progress, on stderr."""
 
+import os
 import sys
 import time
 
@@ -26,19 +27,29 @@ class Meter:
 
     def __exit__(self, *exception: object) -> None:
         if self._is_terminal:
-            print("\r\x1b[K", end="", file=sys.stderr, flush=True)
+            write("\r\x1b[K")
 
     def show(self, done: int) -> None:
         if time.monotonic() - self._shown_at >= self._interval:
             self._shown_at = time.monotonic()
             line = f"{self._step}: {done / self._total:.0%}"
-            print(line, end="\x1b[K\r" if self._is_terminal else "\n", file=sys.stderr, flush=True)
+            write(line + ("\x1b[K\r" if self._is_terminal else "\n"))
 
 
 def note(text: str) -> None:
     """Prints a line, with the characters escaped that a terminal would execute."""
     visible = "".join(it if it.isprintable() else ascii(it)[1:-1] for it in text)
-    print(f"copartition.copy: {visible}", file=sys.stderr)
+    write(f"copartition.copy: {visible}\n")
+
+
+def write(text: str) -> None:
+    """Prints to stderr if it can, because a closed terminal must not abort a transaction."""
+    try:
+        print(text, end="", file=sys.stderr, flush=True)
+    except OSError:
+        # Python flushes the text again when it exits, and a failure would change the exit status.
+        with open(os.devnull, "wb") as nowhere:
+            os.dup2(nowhere.fileno(), sys.stderr.fileno())
 
 
 def counted(count: int, noun: str) -> str:

@@ -11,17 +11,17 @@ from copartition.copy._backlog import Backlog
 from copartition.copy._cluster import Cluster
 from copartition.copy._config import read_properties
 from copartition.copy._console import CopyError, Meter, counted, note
+from copartition.copy._feed import CHUNK_BYTES, Feed
 from copartition.copy._fit import fit
 from copartition.copy._input import tell_input
 from copartition.copy._options import Options
+from copartition.copy._permissions import require_permissions
 from copartition.copy._progress import Progress
 from copartition.copy._resume import Resumption
 from copartition.copy._retention import Retention
 from copartition.copy._target import COMPRESSION, Target
 from copartition.copy._topic import Record, is_kept_by_last_value
 from copartition.copy._writer import Writer
-
-_TRANSACTION_BYTES = 16 << 20
 
 
 def copy(options: Options) -> None:
@@ -63,6 +63,8 @@ class _Copier:
             )
         if self._cluster.topic(old.name).ends != old.ends:
             note(f"{old.name} has grown during this run. Stop its producers, and run this again")
+        if not self._writer:
+            require_permissions(self._cluster, old.name, new.name)
 
     def _round(self, starts: list[int], ends: list[int]) -> int:
         old, new, options = self._old, self._new, self._options
@@ -146,7 +148,7 @@ class _Copier:
         require_no_undeleted(fit(self._cluster, options, self._progress, back).undeleted, old, new)
 
     def _write(self, writer: Writer, backlog: Backlog, ends: list[int]) -> None:
-        stamp, done = self._stamp, 0
+        stamp, most = self._stamp, self._options.transaction_records
         if self._progress.lag is not None:
             self._progress = replace(self._progress, lag=max(self._progress.lag, backlog.lag))
 
@@ -155,12 +157,16 @@ class _Copier:
                 offsets
             )
 
-        transactions = backlog.transactions(self._options.transaction_records, _TRANSACTION_BYTES)
+        feed = Feed(backlog.transactions(most, CHUNK_BYTES), writer.flush, self._new.partitions)
         with Meter(f"writing {counted(backlog.uncopied, 'record')}", backlog.uncopied) as meter:
-            for contents, rank in transactions:
-                writer.commit(contents, reached(backlog.offsets(rank), rank.hex()), self._back)
-                done += len(contents)
-                meter.show(done)
+            while feed.has_more:
+                writer.commit(
+                    # Most of the time is left for the queued records and for a broker's restart.
+                    feed.transaction(most, writer.timeout / 9),
+                    lambda: reached(backlog.offsets(feed.rank), feed.rank.hex()),
+                    self._back,
+                )
+                meter.show(feed.count)
         # Even without new records this is written, since it restarts the offsets' expiry.
         self._progress = reached(ends, "")
-        writer.commit([], self._progress, self._back)
+        writer.commit([], lambda: self._progress, self._back)

@@ -83,6 +83,10 @@ def group(old: str, new: str) -> str:
     return f"copy-{old}-to-{new}"
 
 
+def transactional_id(old: str, new: str) -> str:
+    return "copy-" + "+".join(sorted([old, new]))
+
+
 def encode(progress: Progress) -> list[tuple[int, str]]:
     """Returns the offset and the metadata of each partition."""
     shared = {

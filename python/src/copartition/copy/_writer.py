@@ -2,20 +2,23 @@
 
 import marshal
 import signal
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future
 from contextlib import closing, contextmanager
 from threading import Thread
+from time import monotonic
 
 from confluent_kafka import KafkaError, KafkaException, Producer, TopicPartition
 
 from copartition.copy._cluster import Cluster
 from copartition.copy._console import CopyError
-from copartition.copy._progress import Progress, encode, group
+from copartition.copy._failure import TIMEOUTS, needing
+from copartition.copy._progress import Progress, encode, group, transactional_id
 from copartition.copy._target import COMPRESSION, GZIP_LEVEL, batch_limit
 from copartition.copy._topic import Topic
 
-_NO_ANSWER = "a broker did not answer within --timeout. It is safe to run this again"
+# Windows has no SIGHUP.
+_SIGNALS = [it for it in signal.Signals if it.name in ("SIGINT", "SIGTERM", "SIGHUP")]
 
 
 class Writer:
@@ -27,9 +30,10 @@ class Writer:
 
     def __init__(self, cluster: Cluster, old: Topic, new: Topic) -> None:
         self._cluster, self._old = cluster, old.name
+        self._id = transactional_id(old.name, new.name)
         own = {
             # Both directions have one id, so that they cannot run at the same time.
-            "transactional.id": "copy-" + "+".join(sorted([old.name, new.name])),
+            "transactional.id": self._id,
             "message.max.bytes": 1_000_000_000,
             # Half the limit leaves room for a broker that compresses a batch again.
             "batch.size": min(batch_limit(new) // 2 + 1, 256 << 10),
@@ -50,38 +54,85 @@ class Writer:
         self._producer = Producer(defaults | cluster.config | own)
         # Otherwise the first records wait up to a second for the topic's metadata.
         self._producer.list_topics(new.name, cluster.timeout)
-        self._producer.init_transactions(cluster.timeout)
+        self._fence_others()
+        self.flush = self._producer.flush
+        # A transaction has so many seconds.
+        lifetime = str((defaults | cluster.config)["transaction.timeout.ms"])
+        self.timeout = min(cluster.timeout, int(lifetime) / 1000)
+        self._has_tried_groups = False
         self._groups = {}
         for source, target in ((old.name, new.name), (new.name, old.name)):
             with closing(cluster.consumer(group(source, target))) as consumer:
-                self._groups[source] = consumer.consumer_group_metadata()
+                self._groups[source] = group(source, target), consumer.consumer_group_metadata()
         # The transaction of a killed run has ended now, so the topic's ends stand still.
         self.new = cluster.topic(new.name)
         self._ends = self.new.ends
         self._markers = [0] * self.new.partitions
 
-    def commit(self, contents: list[bytes], progress: Progress, back: Progress) -> None:
+    def commit(
+        self, chunks: Iterable[list[bytes]], progress: Callable[[], Progress], back: Progress
+    ) -> None:
         """Writes marshalled records and the progress after them, or neither.
 
-        `back` is the progress of the other direction from before this writer's first record.
+        After a signal it takes no further chunk. `back` is the progress of the other direction
+        from before this writer's first record.
         """
         new, produce = self.new.name, self._producer.produce
         counts = [0] * self.new.partitions
-        with _uninterrupted(), self._transaction():
-            for key, value, headers, time, partition in map(marshal.loads, contents):
-                # librdkafka would replace the time 0 by the current time.
-                produce(new, value, key, partition, None, None, time or 1, headers)
-                counts[partition] += 1
-            if self._producer.flush(self._cluster.timeout):
-                raise CopyError(_NO_ANSWER)
-            # This fails if a record has failed, and waits for the last transaction's markers.
-            self._send_offsets(self._old, encode(progress))
+        with _uninterrupted() as signals, self._transaction():
+            self._try_groups()
+            with needing("Write", "topic", new), self._delivery():
+                for contents in chunks:
+                    for key, value, headers, time, partition in map(marshal.loads, contents):
+                        # librdkafka would replace the time 0 by the current time.
+                        produce(new, value, key, partition, None, None, time or 1, headers)
+                        counts[partition] += 1
+                    if signals:
+                        break
+            # This waits for the last transaction's markers.
+            self._send_offsets(self._old, encode(progress()))
             self._advance(counts)
             self._send_offsets(new, encode(self.way_back(back)))
 
     def way_back(self, before: Progress) -> Progress:
         """Returns the progress of the other direction, with the records of this writer."""
         return before.including(self.new.ends, self._ends)
+
+    def _fence_others(self) -> None:
+        try:
+            with needing("Write", "transactional id", self._id):
+                self._producer.init_transactions(self._cluster.timeout)
+        except KafkaException as error:
+            if not error.args[0].retriable():
+                raise
+            raise CopyError(
+                f"cannot start a transaction: {error.args[0].str()}. Check that all brokers are "
+                "up, and no fewer than their transaction.state.log.replication.factor"
+            ) from error
+
+    def _try_groups(self) -> None:
+        """Fails before the first record if the progress is denied, so that none is aborted."""
+        if not self._has_tried_groups:
+            self._has_tried_groups = True
+            for topic in self._groups:
+                # The same transaction replaces this offset.
+                self._add_to_transaction(topic, [TopicPartition(topic, 0, 0)])
+
+    @contextmanager
+    def _delivery(self) -> Iterator[None]:
+        """Waits for the records that were produced inside, and raises the reason if one failed."""
+        try:
+            yield
+            if self.flush(self._cluster.timeout):
+                raise KafkaException(KafkaError(KafkaError._TIMED_OUT))
+        finally:
+            # After a failure, produce() says only "Erroneous state". This call raises the reason,
+            # and changes nothing in a healthy transaction.
+            try:
+                self._producer.begin_transaction()
+            except KafkaException as error:
+                if error.args[0].code() != KafkaError._STATE:
+                    raise
 
     def _advance(self, counts: list[int]) -> None:
         """Moves to the new topic's ends, if it has grown only by this transaction."""
@@ -97,54 +148,73 @@ class Writer:
 
     def _send_offsets(self, topic: str, committed: list[tuple[int, str]]) -> None:
         offsets = [TopicPartition(topic, number, *it) for number, it in enumerate(committed)]
-        timeout = self._cluster.timeout
+        self._add_to_transaction(topic, offsets)
+
+    def _add_to_transaction(self, topic: str, offsets: list[TopicPartition]) -> None:
+        (name, metadata), timeout = self._groups[topic], self._cluster.timeout
         sent: Future[None] = Future()
 
         def send() -> None:
             try:
-                self._producer.send_offsets_to_transaction(offsets, self._groups[topic], timeout)
+                self._producer.send_offsets_to_transaction(offsets, metadata, timeout)
                 sent.set_result(None)
-            except KafkaException as error:
+            except Exception as error:
                 sent.set_exception(error)
 
         # librdkafka ignores the timeout while it waits for the group's coordinator.
         Thread(target=send, daemon=True).start()
         try:
-            sent.result(timeout + 1)
+            with needing("Read", "group", name), needing("Read", "topic", topic):
+                sent.result(timeout + 1)
         except TimeoutError:
-            raise CopyError(_NO_ANSWER) from None
+            raise KafkaException(KafkaError(KafkaError._TIMED_OUT)) from None
 
     @contextmanager
     def _transaction(self) -> Iterator[None]:
+        began = monotonic()
         try:
-            self._producer.begin_transaction()
-            yield
-            self._producer.commit_transaction(self._cluster.timeout)
-        except (KafkaException, CopyError) as error:
-            errors = [error.args[0]]
+            with needing("Write", "transactional id", self._id):
+                self._producer.begin_transaction()
+                yield
+                self._producer.commit_transaction(self._cluster.timeout)
+        except Exception as error:
+            seconds = monotonic() - began
+            code = error.args[0].code() if isinstance(error, KafkaException) else None
             try:
                 self._producer.abort_transaction(min(10, self._cluster.timeout))
             except KafkaException as second:
                 # The next run or the broker's timeout aborts it then.
-                errors.append(second.args[0])
-            if any(isinstance(it, KafkaError) and it.code() == KafkaError._FENCED for it in errors):
+                if second.args[0].code() == KafkaError._FENCED:
+                    code = KafkaError._FENCED
+            # A broker also fences the producer of a transaction that has timed out.
+            if code == KafkaError._FENCED and seconds < self.timeout:
                 raise CopyError(
-                    "another copy between these topics has taken over, or a transaction timed out. "
-                    "If no other copy is running, run this again"
+                    "another copy between these topics has taken over. Let it finish. If no other "
+                    "copy is running, run this again"
+                ) from error
+            if code == KafkaError._FENCED or code in TIMEOUTS:
+                self._cluster.require_login()
+                raise CopyError(
+                    f"a transaction was not done after {seconds:.0f} s. If a broker is down, or "
+                    f"{self.new.name} has too few in-sync replicas, run this again when that has "
+                    "ended. If the brokers are slow or have a quota, raise --timeout (and "
+                    "transaction.timeout.ms if you set it), or lower --transaction-records"
                 ) from error
             raise
 
 
 @contextmanager
-def _uninterrupted() -> Iterator[None]:
-    """Delays Ctrl-C and SIGTERM, because consumers with read_uncommitted see aborted records."""
+def _uninterrupted() -> Iterator[list[int]]:
+    """Delays and yields signals, because consumers with read_uncommitted see aborted records."""
     received: list[int] = []
     handlers = {
         number: signal.signal(number, lambda number, _: received.append(number))
-        for number in (signal.SIGINT, signal.SIGTERM)
+        for number in _SIGNALS
+        # nohup ignores SIGHUP.
+        if signal.getsignal(number) != signal.SIG_IGN
     }
     try:
-        yield
+        yield received
     finally:
         for number, handler in handlers.items():
             signal.signal(number, handler)

@@ -1,0 +1,75 @@
+"""The way out of each error of Kafka. Only an error that can pass by itself says to run again."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from confluent_kafka import KafkaError, KafkaException
+
+from copartition.copy._console import CopyError
+
+_RESOURCES = {
+    KafkaError.TOPIC_AUTHORIZATION_FAILED: "topic",
+    KafkaError.GROUP_AUTHORIZATION_FAILED: "group",
+    KafkaError.TRANSACTIONAL_ID_AUTHORIZATION_FAILED: "transactional id",
+}
+TIMEOUTS = {KafkaError._TIMED_OUT, KafkaError._MSG_TIMED_OUT, KafkaError._TIMED_OUT_QUEUE}
+_UNAVAILABLE = TIMEOUTS | {
+    KafkaError._ALL_BROKERS_DOWN,
+    KafkaError._TRANSPORT,
+    KafkaError.COORDINATOR_NOT_AVAILABLE,
+    KafkaError.NOT_COORDINATOR,
+    KafkaError.REQUEST_TIMED_OUT,
+}
+# The producer's view of the cluster is out of date, as after a topic was recreated.
+_OUTDATED = {
+    KafkaError._UNKNOWN_PARTITION,
+    KafkaError._UNKNOWN_TOPIC,
+    KafkaError.INVALID_PRODUCER_ID_MAPPING,
+    KafkaError.INVALID_TXN_STATE,
+    KafkaError.OUT_OF_ORDER_SEQUENCE_NUMBER,
+    KafkaError.UNKNOWN_PRODUCER_ID,
+    KafkaError.UNKNOWN_TOPIC_OR_PART,
+}
+_WAYS_OUT = {
+    **dict.fromkeys(_UNAVAILABLE, "Run this again when the brokers answer"),
+    **dict.fromkeys(_OUTDATED, "It is safe to run this again"),
+    KafkaError.MSG_SIZE_TOO_LARGE: "Raise max.message.bytes of the new topic",
+    KafkaError.RECORD_LIST_TOO_LARGE: "Raise segment.bytes of the new topic",
+    KafkaError.INVALID_TIMESTAMP: (
+        "Raise message.timestamp.before.max.ms and message.timestamp.after.max.ms of the new topic"
+    ),
+    KafkaError.INVALID_TRANSACTION_TIMEOUT: (
+        "Add -X transaction.timeout.ms=N, with the brokers' transaction.max.timeout.ms as N"
+    ),
+    KafkaError.OFFSET_METADATA_TOO_LARGE: "Raise the brokers' offset.metadata.max.bytes to 4096",
+}
+
+
+def explain(error: KafkaError) -> str:
+    """Returns the error's text, with the way out if one is known."""
+    text, way_out = error.str().rstrip("."), _WAYS_OUT.get(error.code())
+    return f"{text}. {way_out}" if way_out else text
+
+
+def is_denial(error: KafkaError) -> bool:
+    return error.code() in _RESOURCES
+
+
+def permission(operation: str, resource: str, name: str) -> str:
+    return f"{operation} on the {resource} {name}"
+
+
+def denial(*permissions: str) -> str:
+    return f"this login needs {', '.join(permissions)}. Grant that, or use another login"
+
+
+@contextmanager
+def needing(operation: str, resource: str, name: str) -> Iterator[None]:
+    """Names the permission if it is denied. Kafka's own error has only the kind of resource."""
+    try:
+        yield
+    except KafkaException as error:
+        if _RESOURCES.get(error.args[0].code()) != resource:
+            raise
+        lacking = permission(operation, resource, name)
+        raise CopyError(f"permission denied: {denial(lacking)}") from error

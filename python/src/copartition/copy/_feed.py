@@ -1,0 +1,63 @@
+"""Decides which records a transaction takes, so that it ends in time also under a quota.
+
+A queued record can only be sent or aborted. So a deadline is not enough: the producer's queue must
+also stay short enough to drain soon after it.
+"""
+
+import time
+from collections.abc import Callable, Iterator
+
+CHUNK_BYTES = 32 << 10
+
+_TRANSACTION_BYTES = 16 << 20
+# The speed can drop at any time, as when records stop compressing. At 40 kB/s, so much still
+# drains within the default timeout.
+_QUEUE_BYTES = 2 << 20
+# With less, a topic of many partitions would get small batches, which are slow.
+_QUEUE_BYTES_PER_PARTITION = 64 << 10
+
+
+class Feed:
+    """Divides chunks of records, each with the rank of its last one, into transactions.
+
+    `flush` waits up to some seconds, and returns how many records the producer still has.
+    """
+
+    def __init__(
+        self,
+        chunks: Iterator[tuple[list[bytes], bytes]],
+        flush: Callable[[float], int],
+        partitions: int,
+    ) -> None:
+        self._chunks, self._flush = chunks, flush
+        self._next = next(chunks, None)
+        # The window is how many bytes may be queued.
+        self._window: float = CHUNK_BYTES
+        self._widest = max(_QUEUE_BYTES, partitions * _QUEUE_BYTES_PER_PARTITION)
+        self.count, self.rank = 0, b""
+
+    @property
+    def has_more(self) -> bool:
+        return self._next is not None
+
+    def transaction(self, most_records: int, seconds: float) -> Iterator[list[bytes]]:
+        """Yields at least one chunk, and none after `seconds`. The caller produces each of them."""
+        deadline, last = time.monotonic() + seconds, self.count + most_records
+        size = queued = largest = 0
+        while self._next and self.count + len(self._next[0]) <= last and size < _TRANSACTION_BYTES:
+            while queued > self._window and time.monotonic() < deadline:
+                # The producer counts only records, and those that are left may be the largest.
+                queued = min(queued, self._flush(0.005) * largest)
+                # A quota lets the bytes of ten seconds pass at once, so a measured speed would
+                # mislead. Half of what has arrived drains in a few seconds under any quota.
+                self._window = min(max(self._window, (size - queued) / 2), self._widest)
+            if size and time.monotonic() >= deadline:
+                self._window = max(min(self._window, (size - queued) / 2), CHUNK_BYTES)
+                return
+            contents, self.rank = self._next
+            self._next = next(self._chunks, None)
+            self.count += len(contents)
+            lengths = list(map(len, contents))
+            largest, added = max(largest if queued else 0, *lengths), sum(lengths)
+            size, queued = size + added, queued + added
+            yield contents

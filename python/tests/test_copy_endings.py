@@ -1,0 +1,105 @@
+"""When a transaction of the copy ends, and with which status the program ends."""
+
+import os
+import subprocess
+import sys
+from types import SimpleNamespace
+from unittest import mock
+
+import pytest
+
+from copartition.copy import __main__ as program
+from copartition.copy import _feed
+from copartition.copy._feed import Feed
+
+
+class Quota:
+    """A producer on a simulated clock, whose first `burst` bytes pass at once."""
+
+    def __init__(self, rate: int, burst: int) -> None:
+        self.rate, self.credit, self.now = rate, float(burst), 0.0
+        self.queue: list[bytes] = []
+
+    def flush(self, seconds: float) -> int:
+        self.now += seconds
+        self.credit += seconds * self.rate
+        # Small records overtake large ones, as those for another broker can.
+        self.queue.sort(key=len, reverse=True)
+        while self.queue and len(self.queue[-1]) <= self.credit:
+            self.credit -= len(self.queue.pop())
+        return len(self.queue)
+
+    def copy(self, chunk: list[bytes], chunks: int, most: int = 10**5) -> list[tuple[float, int]]:
+        """Returns the seconds and the records of each transaction."""
+        feed = Feed(((chunk, b"%d" % (n + 1)) for n in range(chunks)), self.flush, 6)
+        found, taken = [], 0
+        with mock.patch.object(_feed, "time", SimpleNamespace(monotonic=lambda: self.now)):
+            while feed.has_more:
+                began, before = self.now, taken
+                for contents in feed.transaction(most, 10):
+                    self.queue += contents
+                    taken += 1
+                while self.flush(0.1):
+                    pass
+                assert int(feed.rank) == taken
+                found.append((self.now - began, (taken - before) * len(chunk)))
+        assert taken == chunks
+        return found
+
+
+@pytest.mark.parametrize("rate", [5_000, 40_000, 500_000])
+@pytest.mark.parametrize("sizes", [[8000] * 4, [10, 10, 10, 32_000]])
+def test_a_transaction_ends_in_time_under_a_quota(rate: int, sizes: list[int]) -> None:
+    found = Quota(rate, 10 * rate).copy([bytes(it) for it in sizes], rate // 300)
+    assert all(10 <= seconds < 30 for seconds, _ in found[:-1]) and len(found) > 2
+
+
+def test_a_sudden_drop_to_40_kb_per_second_stays_within_the_default_timeout() -> None:
+    found = Quota(40_000, 12_000_000).copy([bytes(32_000)], 560)
+    assert found[0][0] < 70 and found[1][0] < 70 and found[2][0] < 30
+
+
+def test_without_a_quota_only_records_and_bytes_end_a_transaction() -> None:
+    fast, chunk = Quota(10**10, 0), [bytes(8192)] * 4
+    assert [records for _, records in fast.copy(chunk, 600)] == [2048, 352]
+    assert [records for _, records in fast.copy(chunk, 5, most=11)] == [8, 8, 4]
+
+
+@pytest.mark.parametrize(
+    ("package", "library", "status"),
+    [
+        ("2.3.0", "2.3.0", 2),
+        ("2.9.0", "2.8.0", 2),
+        ("2.4.0", "2.16.0", 2),
+        ("2.10.0", "2.10.0", 0),
+        ("3.0.0rc1", "3.0.0-RC1", 0),
+    ],
+)
+def test_a_client_that_is_too_old_is_named(
+    package: str, library: str, status: int, capsys: pytest.CaptureFixture[str]
+) -> None:
+    client = SimpleNamespace(__spec__=True, __version__=package, libversion=lambda: (library, 0))
+    with (
+        mock.patch.dict(sys.modules, confluent_kafka=client),
+        mock.patch.object(program, "_run", return_value=0),
+    ):
+        assert program.main(["b", "old", "new", "--check"]) == status
+    assert (f"2.10.0 or later, got {package}" in capsys.readouterr().err) == bool(status)
+
+
+@pytest.mark.parametrize("kind", [ImportError, MemoryError, BaseException])
+def test_an_unexpected_error_is_not_a_failed_check(
+    kind: type[BaseException], capsys: pytest.CaptureFixture[str]
+) -> None:
+    with mock.patch.object(program, "_require_client", side_effect=kind("odd")):
+        assert program.main(["b", "old", "new", "--check"]) == 2
+    assert f"{kind.__name__}: odd" in capsys.readouterr().err
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="needs a pseudo-terminal")
+def test_a_closed_terminal_does_not_change_the_exit_status() -> None:
+    window, terminal = os.openpty()
+    os.close(window)
+    command = [sys.executable, "-m", "copartition.copy", "b", "old", "new", "-P", "misspelled"]
+    with open(terminal, "wb") as closed:
+        assert subprocess.run(command, stderr=closed, timeout=120).returncode == 2
