@@ -208,13 +208,16 @@ fn check(keys: &Keys<'_>) {
 }
 
 /// The command's arguments, one per line. A name of a file in `examples/data` stands for that file; no
-/// other folder is read, nothing is written, and stdin is not read.
+/// other folder is read, nothing is written, no program is started, and stdin is not read.
 pub fn arguments(data: &[u8]) {
     let folders = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors();
     let examples = folders.map(|folder| folder.join("examples/data")).find(|it| it.is_dir());
     let text = String::from_utf8_lossy(data);
-    let is_other =
-        |word: &str| word.contains('/') || word.ends_with('-') || word.starts_with("--html");
+    let is_other = |word: &str| {
+        word.contains('/')
+            || word.ends_with('-')
+            || ["--html", "--token-command"].iter().any(|it| word.starts_with(it))
+    };
     if text.lines().any(is_other) {
         return;
     }

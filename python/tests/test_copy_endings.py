@@ -84,7 +84,9 @@ def test_a_client_that_is_too_old_is_named(
         mock.patch.object(program, "_run", return_value=0),
     ):
         assert program.main(["b", "old", "new", "--check"]) == status
-    assert (f"2.10.0 or later, got {package}" in capsys.readouterr().err) == bool(status)
+        assert (f"2.10.0 or later, got {package}" in capsys.readouterr().err) == bool(status)
+        program.main(["b", "old", "new", "--token-command", "true"])
+        assert ("2.13.0 or later" in capsys.readouterr().err) == (package == "2.10.0")
 
 
 @pytest.mark.parametrize("kind", [ImportError, MemoryError, BaseException])

@@ -4,6 +4,7 @@ use copartition_analysis::Error;
 
 use crate::jaas::login_module;
 use crate::properties::Properties;
+use crate::store_settings::{BROKER, CLIENT_REJECTED, TOKEN_ENDPOINT};
 
 /// Kafka's own tools have every login.
 const DUMP: &str = "dump the topic with `kafka-console-consumer.sh --consumer.config FILE \
@@ -91,12 +92,21 @@ const OAUTH: [(&str, &str); 3] = [
 
 /// Adds the way out to a message of librdkafka about a login that it cannot use.
 pub(crate) fn with_way_out(why: String) -> String {
+    let has = |symptoms: &[&str]| symptoms.iter().any(|symptom| why.contains(symptom));
     if why.contains("No provider for SASL mechanism GSSAPI") {
         refused(KERBEROS).to_string()
     } else if why.contains("OAuth/OIDC depends on libcurl") {
         "this build has no OAUTHBEARER with a token endpoint, since the headers of libcurl were \
          missing: install them (Debian: libcurl4-openssl-dev), and build it again from nothing"
             .into()
+    } else if has(CLIENT_REJECTED) {
+        format!(
+            "{why}; the broker wants a valid certificate from a CA that it trusts, in ssl.keystore.location"
+        )
+    } else if has(BROKER.symptoms) {
+        format!("{why}; in a file for Java, set ssl.truststore.location")
+    } else if has(TOKEN_ENDPOINT.symptoms) {
+        format!("{why}; set https.ca.location to the CA of the token endpoint, in PEM")
     } else {
         why
     }

@@ -17,7 +17,7 @@ pub(crate) struct Server {
     /// librdkafka's settings for a file of trusted certificates, and for their text.
     pub(crate) settings: [&'static str; 2],
     /// What librdkafka says if the check fails.
-    symptoms: &'static [&'static str],
+    pub(crate) symptoms: &'static [&'static str],
 }
 
 pub(crate) const BROKER: Server = Server {
@@ -33,7 +33,7 @@ pub(crate) const TOKEN_ENDPOINT: Server = Server {
 };
 
 /// What librdkafka says if a broker does not accept the client's certificate.
-const CLIENT_REJECTED: &[&str] = &["alert bad certificate", "alert certificate "];
+pub(crate) const CLIENT_REJECTED: &[&str] = &["alert bad certificate", "alert certificate "];
 
 impl ClientConfig {
     /// Adds the truststore that `java` names, if there is one.

@@ -31,6 +31,8 @@ SSL, SASL_SSL, SASL = (f"security.protocol={it}\n" for it in ("SSL", "SASL_SSL",
 BEARER = "oauthbearer.OAuthBearerLoginModule"
 TRUST, KEY = store("truststore", "trust.jks"), store("keystore", "client.p12")
 PEM = "ssl.truststore.type=PEM\nssl.truststore.location="
+# After some errors, Java would try again for a minute.
+IMPATIENT = "default.api.timeout.ms=2000\nrequest.timeout.ms=2000\n"
 APPLICATION = """\
 key.serializer=org.apache.kafka.common.serialization.StringSerializer
 client.dns.lookup=use_all_dns_ips
@@ -53,34 +55,61 @@ config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigP
 CONNECTS = {
     "an application's file": f"{SASL}{plain()}{APPLICATION}basic.auth.user.info=a:{SECRET}\n",
     "a config provider": SASL + PROVIDER + plain("${env:PASSWORD}"),
-    "SCRAM": SASL_SSL + TRUST + jaas("SCRAM-SHA-512", "scram.ScramLoginModule", f"username=app password='{SECRET} \"=;'"),
+    "SCRAM": SASL_SSL
+    + TRUST
+    + jaas("SCRAM-SHA-512", "scram.ScramLoginModule", f"username=app password='{SECRET} \"=;'"),
     "an unsigned token": SASL + jaas("OAUTHBEARER", BEARER, 'unsecuredLoginStringClaim_sub="app"'),
     "a token endpoint with its own truststore": oauth("trust.jks"),
     "a truststore without its password": f"{SASL_SSL}{plain()}ssl.truststore.location=trust.jks\n",
     "a keystore without a key": SASL_SSL + plain() + TRUST + store("keystore", "trust.jks"),
-    "JKS": f"{SSL}{TRUST}{store('keystore', 'client.jks')}ssl.key.password={SECRET}-\\u00e9\\u20ac\n",
+    "JKS": SSL
+    + TRUST
+    + store("keystore", "client.jks")
+    + f"ssl.key.password={SECRET}-\\u00e9\\u20ac\n",
     "PKCS12 named JKS": SSL + store("truststore", "trust-p12.jks") + KEY,
-    "PKCS12 of Java 8": SSL + "ssl.truststore.type=PKCS12\nssl.keystore.type=PKCS12\n" + store("truststore", "trust-java8.p12") + store("keystore", "client-java8.p12"),
+    "PKCS12 of Java 8": SSL
+    + "ssl.truststore.type=PKCS12\nssl.keystore.type=PKCS12\n"
+    + store("truststore", "trust-java8.p12")
+    + store("keystore", "client-java8.p12"),
     "PEM": f"{SSL}{PEM}root.pem\nssl.keystore.type=PEM\nssl.keystore.location=client-all.pem\n",
 }
 
 # Java connects. The command and the copy say these words, and connect after the printed steps.
 NEEDS_A_STEP = {
-    "only the issuing CA": (SSL + KEY + store("truststore", "issuing-only.jks"), "root CA is missing"),
+    "only the issuing CA": (
+        SSL + KEY + store("truststore", "issuing-only.jks"),
+        "root CA is missing",
+    ),
     "only the issuing CA in PEM": (f"{SSL}{KEY}{PEM}issuing-only.pem\n", "not its issuer CN=root"),
     "a rare cipher": (SSL + KEY + store("truststore", "trust-rc4.p12"), "rare cipher"),
-    "JCEKS": (f"{SSL}{TRUST}ssl.keystore.type=JCEKS\n" + store("keystore", "client.jceks"), "JCEKS"),
+    "JCEKS": (
+        f"{SSL}{TRUST}ssl.keystore.type=JCEKS\n" + store("keystore", "client.jceks"),
+        "JCEKS",
+    ),
     "two keys": (SSL + TRUST + store("keystore", "two-keys.p12"), "the keys stranger, client"),
 }
 
 # None of the three connects. The command and the copy say these words.
 REFUSED = {
     "a wrong password": (SASL + plain(f"{SECRET}x"), "Authentication failed"),
-    "a wrong password for JKS": (SSL + KEY + store("truststore", "trust.jks", f"{SECRET}x"), "ssl.truststore.password must"),
-    "a wrong password for PKCS12": (SSL + TRUST + store("keystore", "client.p12", f"{SECRET}x"), "ssl.keystore.password must"),
-    "no password for the key": (SSL + TRUST + store("keystore", "client.jks"), "ssl.key.password must"),
+    "a wrong password for JKS": (
+        SSL + KEY + store("truststore", "trust.jks", f"{SECRET}x"),
+        "ssl.truststore.password must",
+    ),
+    "a wrong password for PKCS12": (
+        SSL + TRUST + store("keystore", "client.p12", f"{SECRET}x"),
+        "ssl.keystore.password must",
+    ),
+    "no password for the key": (
+        SSL + TRUST + store("keystore", "client.jks"),
+        "ssl.key.password must",
+    ),
+    "no keystore": (SSL + TRUST + IMPATIENT, "in ssl.keystore.location"),
     "another CA": (SSL + KEY + store("truststore", "stranger.jks"), "from a CA in stranger.jks"),
     "another CA for the token endpoint": (oauth("stranger.jks"), "from a CA in stranger.jks"),
     "another host name": (f"{SSL}{TRUST}{KEY}bootstrap.servers=localhost:PORT\n", "name the host"),
-    "nothing marked as trusted": (SSL + KEY + store("truststore", "unmarked.p12"), "must have a trusted certificate"),
+    "nothing marked as trusted": (
+        SSL + KEY + store("truststore", "unmarked.p12") + IMPATIENT,
+        "must have a trusted certificate",
+    ),
 }

@@ -59,7 +59,11 @@ connections.max.reauth.ms=3600000
         for mechanism, module, options in (
             ("plain", "plain.PlainLoginModule", f'user_app="{SECRET}"'),
             ("scram-sha-512", "scram.ScramLoginModule", ""),
-            ("oauthbearer", "oauthbearer.OAuthBearerLoginModule", "unsecuredLoginStringClaim_sub=b"),
+            (
+                "oauthbearer",
+                "oauthbearer.OAuthBearerLoginModule",
+                "unsecuredLoginStringClaim_sub=b",
+            ),
         ):
             name = f"listener.name.{listener}.{mechanism}.sasl.jaas.config"
             properties += f"{name}={MODULES}.{module} required {options};\n"

@@ -25,6 +25,7 @@ from copy_lab import START, Lab, Record, after_first_transaction, by_key, wait_u
 from kafka_broker import Broker, jars
 
 from copartition.copy._cluster import Cluster
+from copartition.copy._config import Login
 
 IS_FULL = os.environ.get("COPARTITION_ALL") == "true"
 SECURED = """\
@@ -122,7 +123,7 @@ def noise(count, size=1000):
 
 def written(lab, name):
     """Counts the records, with aborted ones."""
-    cluster = Cluster(lab.bootstrap, {}, 120)
+    cluster = Cluster(lab.bootstrap, Login(), 120)
     return sum(map(len, cluster.read(name, lab.starts(name), lab.ends(name), uncommitted=True)))
 
 
@@ -237,7 +238,7 @@ def test_errors_that_would_repeat_do_not_say_to_run_again(lab, user, topics):
 
     def limit(size):
         lab.configure(new, "max.message.bytes", size)
-        cluster = Cluster(lab.bootstrap, {}, 120)
+        cluster = Cluster(lab.bootstrap, Login(), 120)
         wait_until(lambda: cluster.topic(new).limit("max.message.bytes") == size)
 
     with after_first_transaction(lambda: limit(600)):

@@ -33,7 +33,11 @@ def java(secured):
     options = [*JVM_OPTIONS, f"{ALLOWED_URLS}={secured.endpoint}", "-cp", f"{jars()}/*"]
     done = subprocess.run(
         [shutil.which("java"), *options, program, *FILES],
-        cwd=secured.folder, env=ENVIRONMENT, capture_output=True, text=True, check=True,
+        cwd=secured.folder,
+        env=ENVIRONMENT,
+        capture_output=True,
+        text=True,
+        check=True,
     )
     return dict(zip(FILES, done.stdout.splitlines(), strict=True))
 
@@ -53,7 +57,11 @@ def copy_and_verify(secured, old, file, exits):
     ):
         done = subprocess.run(
             [*command, "-F", file],
-            cwd=secured.folder, env=ENVIRONMENT, capture_output=True, text=True, check=False,
+            cwd=secured.folder,
+            env=ENVIRONMENT,
+            capture_output=True,
+            text=True,
+            check=False,
         )
         printed.append(done.stdout + done.stderr)
         assert done.returncode == exits, printed[-1]
@@ -86,7 +94,9 @@ def test_the_printed_steps_make_the_other_files_work(secured, java, old, file):
     for earlier in secured.folder.glob("*-new.jks"):
         earlier.unlink()
     # keytool reads each answer through a new buffer, so the answers cannot be typed ahead.
-    answers = f" -noprompt -storepass {SECRET} -srcstorepass {SECRET}" * command.startswith("keytool")
+    answers = f" -noprompt -storepass {SECRET} -srcstorepass {SECRET}" * command.startswith(
+        "keytool"
+    )
     subprocess.run(["sh", "-c", command + answers], cwd=secured.folder, check=True)
     with (secured.folder / file).open("a") as properties:
         properties.writelines(re.findall(r"and set (\S+=[\w-]+\.jks)", both[0]))

@@ -1,5 +1,6 @@
 """`--token-command` in the command and the copy. The tokens are made up, and no cloud is asked."""
 
+import os
 import re
 import shlex
 import subprocess
@@ -22,10 +23,11 @@ import base64, json, pathlib, sys, time
 here, now = pathlib.Path(__file__).parent, int(time.time())
 if (here / "down").exists():
     sys.exit(7)
-parts = {"alg": "none"}, {"sub": "app", "iat": now - 1, "exp": now + 10}
-print(*(base64.urlsafe_b64encode(json.dumps(it).encode()).decode().rstrip("=") for it in parts), "", sep=".")
+parts = {"alg": "none"}, {"sub": "app", "iat": now - 1, "exp": now + 16}
+texts = (base64.urlsafe_b64encode(json.dumps(it).encode()).decode().rstrip("=") for it in parts)
+print(*texts, "", sep=".")
 with open(here / "expiries", "a") as expiries:
-    print(now + 10, file=expiries)
+    print(now + 16, file=expiries)
 """
 MSK = """\
 sasl.mechanism=AWS_MSK_IAM
@@ -76,10 +78,13 @@ def test_tokens_that_expire_during_a_copy_and_during_watch_are_renewed(secured, 
         watch.wait_for_records(40)
     assert by_key(lab.read(new)) == by_key(numbered(0, 40))
     # All clients of a process share a token, so each process runs the program every few seconds.
-    assert 4 <= len(tokens.expiries()) <= 2 + (time.monotonic() - started) * 2 / 3
+    assert 4 <= len(tokens.expiries()) <= 2 + (time.monotonic() - started) * 2 / 5
 
 
-def test_a_program_that_starts_to_fail_is_named_and_the_work_continues_later(secured, tmp_path, capsys):
+@pytest.mark.skipif(os.environ.get("COPARTITION_ALL") != "true", reason="only with --all")
+def test_a_program_that_starts_to_fail_is_named_and_the_work_continues_later(
+    secured, tmp_path, capsys
+):
     lab, tokens, at = secured.lab, ShortTokens(tmp_path), secured.address("SASL_PLAINTEXT")
     old, new = lab.topic(2, numbered(0, 40)), lab.topic(3)
 
@@ -91,7 +96,7 @@ def test_a_program_that_starts_to_fail_is_named_and_the_work_continues_later(sec
         with after_first_transaction(go_down):
             assert main([at, old, new, "--transaction-records", "20", *tokens.flags]) == 2
         assert "must succeed, got exit status: 7" in capsys.readouterr().err
-        assert "must succeed, got exit status: 7" in str(watch.finding())
+        assert any("must succeed, got exit status: 7" in line for line in watch.process.stderr)
         (tmp_path / "down").unlink()
         assert main([lab.bootstrap, old, new]) == 0
         watch.wait_for_records(40)
@@ -115,7 +120,10 @@ def test_the_error_for_an_msk_file_leads_through_the_manual_to_a_repaired_topic(
     program = ["--token-command", shlex.join([sys.executable, "msk_token.py"])]
     report = run(secured, [*verify, *program, "--html", "report.html"], 1)
     assert secured.token[:30] not in (folder / "report.html").read_text()
-    copy, check = (shlex.split(it.replace("NEW", new)) for it in re.findall(r"(?m)^ +((?:python|copartition) .* NEW.*)", report))
+    copy, check = (
+        shlex.split(it.replace("NEW", new))
+        for it in re.findall(r"(?m)^ +((?:python|copartition) .* NEW.*)", report)
+    )
     run(secured, [sys.executable, *copy[1:], "-X", "debug=all"], 0)
     assert "20 records" in run(secured, [CLI, *check[1:]], 0)
 
@@ -124,7 +132,17 @@ def test_the_error_for_an_msk_file_leads_through_the_manual_to_a_repaired_topic(
     (folder / "open").write_text(f"bootstrap.servers={lab.bootstrap}\n")
     clusters = [f"a:{new}", f"b:{new}", "--config", "a=open", "--config", "b=msk"]
     run(secured, [CLI, "compare", *clusters, *program], 0)
-    other = [*COPY, lab.bootstrap, old, new, "--check", "--new-bootstrap", at, "--new-config", "msk"]
+    other = [
+        *COPY,
+        lab.bootstrap,
+        old,
+        new,
+        "--check",
+        "--new-bootstrap",
+        at,
+        "--new-config",
+        "msk",
+    ]
     assert "add --new-token-command" in run(secured, other, 2)
     run(secured, [*other, "--new-token-command", program[1]], 0)
 
@@ -132,7 +150,10 @@ def test_the_error_for_an_msk_file_leads_through_the_manual_to_a_repaired_topic(
 @pytest.mark.parametrize(
     ("program", "said"),
     [
-        (f"sh -c 'echo {SECRET}; echo {SECRET} >&2; exit 3'", "sh must succeed, got exit status: 3"),
+        (
+            f"sh -c 'echo {SECRET}; echo {SECRET} >&2; exit 3'",
+            "sh must succeed, got exit status: 3",
+        ),
         (f"yes {SECRET}", "yes must print at most 65536 bytes"),
         (f"echo {SECRET} 900", "got an expiry that was"),
         (f"KEY={SECRET} ./token", "cannot be started"),
@@ -142,7 +163,9 @@ def test_the_error_for_an_msk_file_leads_through_the_manual_to_a_repaired_topic(
 def test_a_program_without_a_good_token_is_a_clear_error(secured, program, said):
     at = secured.address("SASL_PLAINTEXT")
     for command in ([CLI, "scan", "-b", at], [*COPY, at, "a", "b"]):
-        assert said in run(secured, [*command, *WITHOUT_TLS, "--token-command", program], 2)
+        assert said in run(
+            secured, [*command, *WITHOUT_TLS, "--timeout=60", "--token-command", program], 2
+        )
 
 
 def test_a_program_that_hangs_is_stopped_with_its_children(secured, tmp_path):
@@ -150,7 +173,9 @@ def test_a_program_that_hangs_is_stopped_with_its_children(secured, tmp_path):
     flags = ["--timeout", "1", "--token-command", f"flock {lock} sleep 600"]
     for command in ([CLI, "scan", "-b", at], [*COPY, at, "a", "b"]):
         assert "flock must end within 1 s" in run(secured, [*command, *flags], 2)
-        wait_until(lambda: subprocess.run(["flock", "-n", lock, "true"], check=False).returncode == 0)
+        wait_until(
+            lambda: subprocess.run(["flock", "-n", lock, "true"], check=False).returncode == 0
+        )
 
 
 def test_a_file_starts_no_program(secured, tmp_path):

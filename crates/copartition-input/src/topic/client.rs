@@ -302,8 +302,13 @@ unsafe extern "C" fn hear(
         heard.is_down = true;
     } else {
         let refusals = [RD_KAFKA_RESP_ERR__AUTHENTICATION, RD_KAFKA_RESP_ERR__SSL];
-        heard.is_refused |= refusals.iter().any(|refusal| *refusal as c_int == code);
-        heard.last = Some(shared.config.explained(&plain(&why)));
+        let why = plain(&why);
+        let explained = shared.config.explained(&why);
+        // With TLS 1.3, a rejected certificate has the code of any broken connection.
+        let is_refused = explained != why || refusals.iter().any(|it| *it as c_int == code);
+        if is_refused || !heard.is_refused {
+            (heard.last, heard.is_refused) = (Some(explained), is_refused);
+        }
     }
 }
 

@@ -174,24 +174,24 @@ mod tests {
     use super::*;
 
     fn command(text: &str) -> TokenCommand {
-        TokenCommand::new(text, Duration::from_secs(60)).unwrap()
+        TokenCommand::new(text, Duration::from_secs(60)).expect("the text is a command")
     }
 
     #[test]
     fn a_token_is_kept_for_half_of_its_life_and_outlives_a_failing_program() {
         let expiry = now_ms() + 1_000_000;
         let mut command = command(&format!("sh -c 'echo token-$$ {expiry}'"));
-        let first = command.token(|| false).unwrap();
+        let first = command.token(|| false).expect("a token");
         assert!((400_000..=501_000).contains(&((first.lifetime_ms - now_ms()) * 4 / 5)));
-        assert_eq!(command.token(|| false).unwrap().value, first.value);
+        assert_eq!(command.token(|| false).expect("a token").value, first.value);
 
         locked(&command.state).due_at = 0;
-        let second = command.token(|| false).unwrap().value;
+        let second = command.token(|| false).expect("a token").value;
         assert_ne!(second, first.value);
 
         command.program = "false".into();
         locked(&command.state).due_at = 0;
-        assert_eq!(command.token(|| false).unwrap().value, second);
+        assert_eq!(command.token(|| false).expect("a token").value, second);
         locked(&command.state).expires_at = 0;
         assert!(command.token(|| false).is_err_and(|why| why.contains("false must succeed")));
     }
@@ -199,7 +199,7 @@ mod tests {
     #[test]
     fn no_shell_reads_the_arguments() {
         let command = command("echo '$HOME;*' 99999999999");
-        assert_eq!(command.token(|| false).unwrap().value, "$HOME;*");
+        assert_eq!(command.token(|| false).expect("a token").value, "$HOME;*");
     }
 
     #[test]

@@ -73,7 +73,7 @@ mod tests {
             ("logged in\nhunter2 1800000900", "4 words"),
             ("hunter2\u{1} 1800000900", "ASCII"),
         ] {
-            let why = parse(printed.as_bytes(), NOW_MS).unwrap_err();
+            let why = parse(printed.as_bytes(), NOW_MS).expect_err(printed);
             assert!(why.contains(got) && !why.contains("hunter2"), "{why}");
         }
     }

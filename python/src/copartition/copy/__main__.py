@@ -15,7 +15,7 @@ def main(arguments: list[str]) -> int:
     """Copies or checks, and returns the exit status."""
     options = parse(arguments)
     try:
-        _require_client()
+        _require_client(options)
         return _run(options)
     except CannotTell as error:
         note(f"cannot tell: {error}")
@@ -33,7 +33,7 @@ def main(arguments: list[str]) -> int:
         return 2
 
 
-def _require_client() -> None:
+def _require_client(options: Options) -> None:
     if find_spec("confluent_kafka") is None:
         raise CopyError("confluent-kafka is missing: pip install confluent-kafka")
     import confluent_kafka
@@ -47,6 +47,12 @@ def _require_client() -> None:
     if number(package) < [2, 5] or number(library) < [2, 10]:
         raise CopyError(
             f"confluent-kafka must be 2.10.0 or later, got {package} with librdkafka {library}: "
+            "pip install --upgrade confluent-kafka"
+        )
+    # Earlier versions renew a token only while the program polls.
+    if (options.token_command or options.new_token_command) and number(package) < [2, 13]:
+        raise CopyError(
+            f"for --token-command, confluent-kafka must be 2.13.0 or later, got {package}: "
             "pip install --upgrade confluent-kafka"
         )
 

@@ -1,7 +1,9 @@
 """Reads from Kafka: topics, records and the offsets of groups. It joins no group."""
 
+import re
 import time
 from collections.abc import Callable, Iterator
+from concurrent import futures
 from contextlib import closing, suppress
 from typing import Any, TypeVar
 
@@ -27,6 +29,7 @@ from copartition.copy._topic import Record, Topic
 T = TypeVar("T")
 
 _EARLIEST, _LATEST = OffsetSpec.earliest(), OffsetSpec.latest()  # type: ignore[no-untyped-call]
+_CERTIFICATE = re.compile("certificate verify failed|alert (bad )?certificate")
 # Fetches are small because librdkafka decompresses a whole response at once.
 _FETCH_BYTES = 512 << 10
 _FETCHING = {
@@ -111,9 +114,8 @@ class Cluster:
         with suppress(KafkaException):
             admin.describe_cluster(request_timeout=min(3, self.timeout)).result()
         admin.poll(0)
-        for error in self._errors:
-            if error.code() == KafkaError._AUTHENTICATION:
-                raise CopyError(f"the login no longer works: {error.str()}")
+        if refusal := self._refusal():
+            raise CopyError(f"the login no longer works: {refusal}")
 
     def allowed(self, resource: str, name: str) -> set[str]:
         """Returns the login's operations on a topic or group; none if the brokers do not tell."""
@@ -156,7 +158,9 @@ class Cluster:
         own = {
             "group.id": group,
             # librdkafka refuses a fetch that is smaller than this.
-            "message.max.bytes": min(_FETCH_BYTES, self.login.number("fetch.max.bytes", _FETCH_BYTES)),
+            "message.max.bytes": min(
+                _FETCH_BYTES, self.login.number("fetch.max.bytes", _FETCH_BYTES)
+            ),
             "enable.auto.commit": False,
             "enable.auto.offset.store": False,
             "enable.partition.eof": True,
@@ -218,6 +222,11 @@ class Cluster:
 
         def describe(wait: float) -> Any:
             asked = self._admin.describe_topics(TopicCollection([name]), request_timeout=wait)
+            # If the login is refused, the request only times out.
+            while futures.wait([asked[name]], 0.2).not_done:
+                self._admin.poll(0)
+                if refusal := self._refusal():
+                    raise CopyError(f"cannot log in: {refusal}")
             error = asked[name].exception()
             is_missing = error and error.args[0].code() == KafkaError.UNKNOWN_TOPIC_OR_PART
             if is_missing and time.monotonic() > known_by:
@@ -259,13 +268,20 @@ class Cluster:
                 if is_denial(error.args[0]):
                     raise
                 self._admin.poll(0.2)
-                errors = [error.args[0], *self._errors]
-                denied = [it for it in errors if it.code() == KafkaError._AUTHENTICATION]
-                if denied or time.monotonic() > deadline:
-                    reasons = "; ".join(it.str() for it in denied[:1] or errors[:2])
+                self._errors.insert(0, error.args[0])
+                if (refusal := self._refusal()) or time.monotonic() > deadline:
+                    reasons = refusal or "; ".join(it.str() for it in self._errors[:2])
                     raise CopyError(f"cannot {action}: {reasons}") from error
                 # The client would keep asking a partition's old leader, or with its old epoch.
                 self._admin = self._new_admin()
+
+    def _refusal(self) -> str | None:
+        """Returns the error about a password, token or certificate, which no retry would mend."""
+        for error in self._errors:
+            # With TLS 1.3, a rejected certificate has the code of any broken connection.
+            if _CERTIFICATE.search(error.str()) or error.code() == KafkaError._AUTHENTICATION:
+                return self.login.explained(error.str().partition(" (after ")[0])
+        return None
 
     def _new_admin(self) -> AdminClient:
         return AdminClient(self.config, error_cb=self._errors.append)

@@ -79,6 +79,8 @@ class Writer:
         """
         new, produce = self.new.name, self._producer.produce
         counts = [0] * self.new.partitions
+        # Without a token, the transaction would only time out.
+        self._cluster.login.renew_token()
         with _uninterrupted() as signals, self._transaction():
             self._try_groups()
             with needing("Write", "topic", new), self._delivery():
