@@ -28,6 +28,7 @@ pub struct KeyEntry {
 }
 
 enum PrivateKey {
+    #[cfg_attr(target_family = "wasm", expect(dead_code, reason = "it reads no PKCS12"))]
     Pkcs8(Vec<u8>),
     /// In JKS, each key has a password of its own.
     Protected(Vec<u8>),
