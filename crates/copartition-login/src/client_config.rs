@@ -36,12 +36,20 @@ impl ClientConfig {
         pairs.filter_map(|pair| pair.trim().split_once('='))
     }
 
-    /// Returns a message of librdkafka with the way out, and without a token that a broker has repeated.
+    /// Returns a message of librdkafka with the way out, and without a token or client secret that a server
+    /// has repeated.
     pub fn explained(&self, why: &str) -> String {
-        let why = match &self.token_command {
+        let mut why = match &self.token_command {
             Some(command) => command.without_token(why),
             None => why.into(),
         };
+        let is_secret =
+            |it: &&Property| it.name.ends_with(".client.secret") && !it.value.is_empty();
+        for secret in self.settings.iter().filter(is_secret) {
+            if why.contains("OAUTHBEARER token") {
+                why = why.replace(&secret.value, "...");
+            }
+        }
         let applies = |hint: &&Hint| hint.symptoms.iter().any(|symptom| why.contains(symptom));
         match self.hints.iter().find(applies) {
             Some(hint) => {

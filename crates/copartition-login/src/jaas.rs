@@ -23,13 +23,19 @@ pub(crate) fn login_module(jaas: &str) -> Option<LoginModule> {
     }
 }
 
-/// Splits at white space; `=` and `;` outside quotes are words of their own.
+/// Splits at white space and comments; `=` and `;` outside quotes are words of their own.
 fn jaas_words(jaas: &str) -> Option<Vec<String>> {
     let mut words = Vec::new();
     let mut rest = jaas.chars().peekable();
     while let Some(c) = rest.next() {
         match c {
             _ if c.is_whitespace() => {}
+            '/' if rest.next_if_eq(&'/').is_some() => {
+                while rest.next_if(|c| *c != '\n').is_some() {}
+            }
+            '/' if rest.next_if_eq(&'*').is_some() => {
+                while rest.next()? != '*' || rest.next_if_eq(&'/').is_none() {}
+            }
             '=' | ';' => words.push(c.to_string()),
             '"' | '\'' => {
                 let mut word = String::new();

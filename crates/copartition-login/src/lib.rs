@@ -16,6 +16,7 @@ mod store_settings;
 pub mod text;
 mod tls;
 mod token;
+mod token_endpoint;
 mod translation;
 
 pub use client_config::ClientConfig;

@@ -46,7 +46,7 @@ impl ClientConfig {
             match pem.map_err(|why| why.message(STORE, path))? {
                 Some(pem) => {
                     self.set(as_text, &pem);
-                    let command = import_command("root", path);
+                    let command = import_command(path, tls::from_pem(&pem).count());
                     self.hint_at_trust(of, path, &pem, &format!("add it with {command}"));
                 }
                 None => self.set(as_file, path),
@@ -61,7 +61,7 @@ impl ClientConfig {
         // A pipe can be read only once, and librdkafka needs it.
         if let Some(path) = file.filter(|path| Path::new(path).is_file()) {
             let pem = text::decoded(&text::read(path.as_ref()).unwrap_or_default());
-            let add = format!("add it with `(echo; cat root.pem) >> {}`", quoted(&path));
+            let add = format!("add it with `(echo; cat ca.pem) >> {}`", quoted(&path));
             self.hint_at_trust(of, &path, &pem, &add);
         } else if let Some(pem) = pem {
             self.hint_at_trust(of, "the truststore", &pem, "add its text to these certificates");
@@ -73,15 +73,15 @@ impl ClientConfig {
         let names: Vec<_> = tls::from_pem(pem).filter_map(|it| subject_and_issuer(&it)).collect();
         let subjects: HashSet<_> = names.iter().map(|(subject, _)| subject).collect();
         let mut text = format!(
-            "the {}'s certificate must come from a CA in {store}, be valid today, and name the host \
-             that you connect to",
+            "the {}'s certificate must come from a CA in {store}, be valid today, not use SHA-1, and \
+             name the host that you connect to",
             of.name
         );
         if let Some((subject, issuer)) = names.iter().find(|it| !subjects.contains(&it.1)) {
             text += &format!(
                 ". The root CA is missing there: it has {}, but not its issuer {}. Java accepts an \
                  intermediate certificate alone, and librdkafka does not. Save that issuer's \
-                 certificate as root.pem, and {how_to_add}",
+                 certificate as ca.pem, and {how_to_add}",
                 visible(subject),
                 visible(issuer)
             );
@@ -96,7 +96,7 @@ impl ClientConfig {
         match read(java, STORE, path) {
             Ok(None) => {
                 self.set("ssl.certificate.location", path);
-                self.set("ssl.key.location", path);
+                self.set("ssl.key.location", java.get("ssl.key.location").unwrap_or(path));
             }
             Ok(Some(store)) => {
                 // Without a key Java sends no certificate, and many brokers ask for none.
@@ -117,6 +117,22 @@ impl ClientConfig {
             Err(why) => return Err(why.message(STORE, path).into()),
         }
         Ok(())
+    }
+
+    /// OpenSSL does not say why it cannot read a key.
+    pub(crate) fn hint_at_pem_key(&mut self) {
+        let mut text =
+            String::from("the private key must be PEM, and ssl.key.password its password");
+        if let Some(path) = self.get("ssl.key.location") {
+            text += &format!(
+                ". If it has an old cipher, `openssl pkey -provider legacy -provider default -aes256 \
+                 -in {} -out key-new.pem` converts it: give it the same password, and set \
+                 ssl.key.location=key-new.pem",
+                quoted(path)
+            );
+        }
+        self.hints
+            .push(Hint { symptoms: &["ssl.key.location failed", "ssl.key.pem failed"], text });
     }
 
     /// Java picks the key whose issuer the broker asks for, but librdkafka takes only one.

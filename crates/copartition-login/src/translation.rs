@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use copartition_analysis::Error;
 
-use crate::client_config::{ClientConfig, Hint};
+use crate::client_config::ClientConfig;
 use crate::properties::{Properties, Property};
-use crate::store_settings::{BROKER, TOKEN_ENDPOINT};
+use crate::store_settings::BROKER;
 use crate::token::TokenCommand;
 use crate::{login, tls};
 
@@ -45,11 +45,10 @@ impl Properties {
         }
         if self.protocol_has("SSL") {
             self.add_broker_stores(&mut config)?;
+            config.hint_at_pem_key();
         }
-        if self.protocol_has("SASL")
-            && config.get(ENDPOINT).is_some_and(|it| it.starts_with("https:"))
-        {
-            self.add_endpoint_stores(&mut config)?;
+        if self.protocol_has("SASL") {
+            self.add_token_endpoint(&mut config)?;
         }
         fit_bounds(&mut config.settings);
         Ok(config)
@@ -116,34 +115,6 @@ impl Properties {
         }
     }
 
-    /// Java takes the TLS settings for a token endpoint from the options of the login module.
-    fn add_endpoint_stores(&self, config: &mut ClientConfig) -> Result<(), Error> {
-        let options = login::tls_options(self.get(JAAS).unwrap_or_default());
-        if !TOKEN_ENDPOINT.settings.iter().any(|own| self.has(own)) {
-            config.add_truststore(&options, &TOKEN_ENDPOINT).map_err(|why| Error::of(JAAS, why))?;
-            if let Some(certificates) = options.get("ssl.truststore.certificates") {
-                config.set("https.ca.pem", &tls::pem(certificates));
-            }
-        }
-        config.check_pem(&TOKEN_ENDPOINT);
-        for Property { name, .. } in options.given() {
-            // librdkafka has no such name, so the client lists it among the ignored properties.
-            let name = format!("{name} in {JAAS}");
-            if ["ssl.keystore.location ", "ssl.keystore.key "].iter().any(|it| name.starts_with(it))
-            {
-                let text = format!(
-                    "{name} was not used, since librdkafka sends no certificate to a token endpoint. \
-                     Fetch the token with --token-command"
-                );
-                config.hints.push(Hint { symptoms: &["OAUTHBEARER token"], text });
-            }
-            if !name.starts_with("ssl.truststore.") {
-                config.settings.push(Property { name, value: String::new(), in_file: true });
-            }
-        }
-        Ok(())
-    }
-
     fn translate(&self, given: &Property, settings: &mut Vec<Property>) -> Result<(), Error> {
         // kcat's prefix for topic properties. Some global ones have names that start like this too.
         let name = given.name.strip_prefix("topic.");
@@ -166,6 +137,11 @@ impl Properties {
                     given.value.split(',').filter_map(|it| it.trim().rsplit("://").next());
                 set(name, &servers.collect::<Vec<_>>().join(","));
             }
+            // An application may wait long for a full fetch, which here would look like a silent broker.
+            "fetch.min.bytes" if given.in_file => {}
+            "fetch.max.wait.ms" | "fetch.wait.max.ms"
+                if given.in_file
+                    && given.value.parse().is_ok_and(|ms: u64| ms > MOST_FETCH_WAIT_MS) => {}
             "fetch.max.wait.ms" => set("fetch.wait.max.ms", &given.value),
             "connections.max.idle.ms" if given.value.starts_with('-') => set(name, "0"),
             "ssl.endpoint.identification.algorithm" if given.value.is_empty() => set(name, "none"),
@@ -196,14 +172,19 @@ impl Properties {
             | "ssl.keystore.location"
             | "ssl.keystore.password"
             | "ssl.keystore.type" => {}
-            "sasl.login.callback.handler.class" => {}
+            "sasl.login.callback.handler.class" | "sasl.oauthbearer.header.urlencode" => {}
+            "sasl.oauthbearer.jwt.retriever.class"
+                if given.value.ends_with(".JwtBearerJwtRetriever") =>
+            {
+                set("sasl.oauthbearer.grant.type", "urn:ietf:params:oauth:grant-type:jwt-bearer");
+            }
             "sasl.client.callback.handler.class" if self.token_command.is_some() => {}
             _ => set(name, &given.value),
         }
         Ok(())
     }
 
-    fn has(&self, name: &str) -> bool {
+    pub(crate) fn has(&self, name: &str) -> bool {
         self.get(name).is_some_and(|value| !value.is_empty())
     }
 
@@ -214,8 +195,11 @@ impl Properties {
     }
 }
 
-const JAAS: &str = "sasl.jaas.config";
-const ENDPOINT: &str = "sasl.oauthbearer.token.endpoint.url";
+pub(crate) const JAAS: &str = "sasl.jaas.config";
+pub(crate) const ENDPOINT: &str = "sasl.oauthbearer.token.endpoint.url";
+
+/// This is the default of both clients.
+const MOST_FETCH_WAIT_MS: u64 = 500;
 
 /// Pairs of settings, each with its default, of which librdkafka needs the first to be at most the
 /// second. Java does not. The default of `fetch.max.bytes` grows as far as needed.

@@ -76,6 +76,11 @@ impl Login {
         self.config.token_command.as_ref()?.failure()
     }
 
+    /// Returns whether the token expires so soon, and its renewal has failed so far.
+    fn is_running_out(&self, within_ms: i64) -> bool {
+        self.config.token_command.as_ref().is_some_and(|it| it.is_running_out(within_ms))
+    }
+
     /// Returns a message of librdkafka with the way out, and without the token.
     fn explained(&self, why: &str) -> String {
         self.config.explained(why)

@@ -259,6 +259,8 @@ class Login:
         """Returns a valid token. This is the `oauth_cb` of confluent-kafka."""
     def token_failure(self) -> str | None:
         """Returns why the token's program has left no valid token."""
+    def is_running_out(self, within_ms: int) -> bool:
+        """Returns whether the token expires so soon, and its renewal has failed so far."""
     def explained(self, why: str) -> str:
         """Returns a message of librdkafka with the way out, and without the token."""
     def close(self) -> None:

@@ -1,4 +1,4 @@
-"""The table of login files. Paths are those of stores.sh, and ENDPOINT is the token endpoint."""
+"""The table of login files. stores.sh writes the stores, and the test fills in the capitals."""
 
 from secured import MODULES, SECRET
 
@@ -18,8 +18,8 @@ def plain(password=SECRET):
     return jaas("PLAIN", "plain.PlainLoginModule", f'username="app" password="{password}"')
 
 
-def oauth(truststore):
-    options = f'clientId="app" clientSecret="{SECRET}" ssl.truststore.location="{truststore}"'
+def oauth(truststore, secret=SECRET):
+    options = f'clientId="app" clientSecret="{secret}" ssl.truststore.location="{truststore}"'
     handler = f"{MODULES}.oauthbearer.OAuthBearerLoginCallbackHandler"
     return (
         f"{SASL_SSL}{TRUST}sasl.login.callback.handler.class={handler}\n"
@@ -41,10 +41,19 @@ group.id=application
 acks=1
 delivery.timeout.ms=1200000
 fetch.max.bytes=100000
+fetch.min.bytes=50000
+fetch.max.wait.ms=200000
 reconnect.backoff.ms=1100
 retry.backoff.ms=0
 max.poll.records=100
 basic.auth.credentials.source=USER_INFO
+"""
+ASSERTION = f"""\
+sasl.oauthbearer.jwt.retriever.class={MODULES}.oauthbearer.JwtBearerJwtRetriever
+sasl.oauthbearer.assertion.private.key.file=FOLDER/tokens.key
+sasl.oauthbearer.assertion.claim.sub=app
+sasl.oauthbearer.assertion.claim.iss=app
+sasl.oauthbearer.assertion.claim.aud=kafka
 """
 PROVIDER = """\
 config.providers=env
@@ -57,9 +66,16 @@ CONNECTS = {
     "a config provider": SASL + PROVIDER + plain("${env:PASSWORD}"),
     "SCRAM": SASL_SSL
     + TRUST
-    + jaas("SCRAM-SHA-512", "scram.ScramLoginModule", f"username=app password='{SECRET} \"=;'"),
+    + jaas(
+        "SCRAM-SHA-512",
+        "scram.ScramLoginModule",
+        f"username=app /* a * b */ password='{SECRET} \"=;'",
+    ),
     "an unsigned token": SASL + jaas("OAUTHBEARER", BEARER, 'unsecuredLoginStringClaim_sub="app"'),
     "a token endpoint with its own truststore": oauth("trust.jks"),
+    "an encoded client secret": oauth("trust.jks", f"{SECRET}+ ~*")
+    + "sasl.oauthbearer.header.urlencode=true\n",
+    "a signed assertion": oauth("trust.jks", "unused") + ASSERTION,
     "a truststore without its password": f"{SASL_SSL}{plain()}ssl.truststore.location=trust.jks\n",
     "a keystore without a key": SASL_SSL + plain() + TRUST + store("keystore", "trust.jks"),
     "JKS": SSL
@@ -81,6 +97,15 @@ NEEDS_A_STEP = {
         "root CA is missing",
     ),
     "only the issuing CA in PEM": (f"{SSL}{KEY}{PEM}issuing-only.pem\n", "not its issuer CN=root"),
+    "only the broker's certificate": (
+        SSL + KEY + store("truststore", "server-only.jks"),
+        "not its issuer",
+    ),
+    "a PEM key with DES": (
+        f"{SSL}{TRUST}ssl.keystore.type=PEM\nssl.keystore.location=client-des.pem\n"
+        f"ssl.key.password={SECRET}\n",
+        "old cipher",
+    ),
     "a rare cipher": (SSL + KEY + store("truststore", "trust-rc4.p12"), "rare cipher"),
     "JCEKS": (
         f"{SSL}{TRUST}ssl.keystore.type=JCEKS\n" + store("keystore", "client.jceks"),
@@ -104,6 +129,7 @@ REFUSED = {
         SSL + TRUST + store("keystore", "client.jks"),
         "ssl.key.password must",
     ),
+    "a wrong client secret": (oauth("trust.jks", f"{SECRET}x"), "app:..."),
     "no keystore": (SSL + TRUST + IMPATIENT, "in ssl.keystore.location"),
     "another CA": (SSL + KEY + store("truststore", "stranger.jks"), "from a CA in stranger.jks"),
     "another CA for the token endpoint": (oauth("stranger.jks"), "from a CA in stranger.jks"),

@@ -95,10 +95,11 @@ def _signed_token(folder):
 def _token_endpoint(folder, token):
     class Endpoint(http.server.BaseHTTPRequestHandler):
         def do_POST(self):
-            self.rfile.read(int(self.headers["Content-Length"]))
-            login = base64.b64decode(self.headers["Authorization"].removeprefix("Basic "))
-            is_known = login.decode() == f"app:{SECRET}"
-            body = json.dumps({"access_token": token} if is_known else {}).encode()
+            form = self.rfile.read(int(self.headers["Content-Length"]))
+            basic = self.headers.get("Authorization", "").removeprefix("Basic ")
+            login = base64.b64decode(basic).decode()
+            is_known = login in (f"app:{SECRET}", f"app:{SECRET}%2B+%7E*") or b"assertion=" in form
+            body = json.dumps({"access_token": token} if is_known else {"error": login}).encode()
             self.send_response(200 if is_known else 401)
             self.send_header("Content-Type", "application/json")
             self.send_header("Content-Length", str(len(body)))

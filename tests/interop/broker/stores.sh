@@ -28,6 +28,8 @@ for leaf in server client; do
 done
 openssl genrsa -out tokens.key 2048
 cp issuing.pem issuing-only.pem
+openssl pkcs8 -topk8 -v1 PBE-MD5-DES -provider legacy -provider default -in client.key \
+    -passout "pass:$password" | cat - client.pem issuing.pem >client-des.pem
 
 trust -file root.pem -keystore trust.jks -storetype JKS
 trust -file root.pem -keystore trust.p12 -storetype PKCS12
@@ -35,6 +37,7 @@ trust -file root.pem -keystore trust-java8.p12 -storetype PKCS12 -J-Dkeystore.pk
 trust -file root.pem -keystore trust-rc4.p12 -storetype PKCS12 \
     -J-Dkeystore.pkcs12.certProtectionAlgorithm=PBEWithSHA1AndRC4_128
 trust -file issuing.pem -keystore issuing-only.jks -storetype JKS
+trust -file server.pem -keystore server-only.jks -storetype JKS
 trust -file stranger.pem -keystore stranger.jks -storetype JKS
 cp trust.p12 trust-p12.jks
 openssl pkcs12 -export -nokeys -in root.pem -passout "pass:$password" -out unmarked.p12

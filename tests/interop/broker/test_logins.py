@@ -28,9 +28,11 @@ def java(secured):
     for name, text in FILES.items():
         port = secured.broker.ports[re.search("security.protocol=(.*)", text)[1]]
         whole = f"bootstrap.servers=127.0.0.1:PORT\n{text}".replace("PORT", str(port))
+        whole = whole.replace("FOLDER", str(secured.folder))
         (secured.folder / name).write_text(whole.replace("ENDPOINT", secured.endpoint))
     program = Path(__file__).parents[1] / "clients/jvm/LogIn.java"
     options = [*JVM_OPTIONS, f"{ALLOWED_URLS}={secured.endpoint}", "-cp", f"{jars()}/*"]
+    options.append(f"{ALLOWED_URLS.replace('urls', 'files')}={secured.folder}/tokens.key")
     done = subprocess.run(
         [shutil.which("java"), *options, program, *FILES],
         cwd=secured.folder,
@@ -88,19 +90,39 @@ def test_what_java_refuses_is_refused_with_the_reason(secured, java, old, file):
 @pytest.mark.parametrize("file", NEEDS_A_STEP)
 def test_the_printed_steps_make_the_other_files_work(secured, java, old, file):
     assert java[file] == "connects"
-    both = copy_and_verify(secured, old, file, exits=2)
-    assert all(NEEDS_A_STEP[file][1] in printed for printed in both), both
-    (command,) = {printed.split("`")[1].replace("ALIAS", "client") for printed in both}
-    for earlier in secured.folder.glob("*-new.jks"):
-        earlier.unlink()
-    # keytool reads each answer through a new buffer, so the answers cannot be typed ahead.
-    answers = f" -noprompt -storepass {SECRET} -srcstorepass {SECRET}" * command.startswith(
-        "keytool"
-    )
-    subprocess.run(["sh", "-c", command + answers], cwd=secured.folder, check=True)
-    with (secured.folder / file).open("a") as properties:
-        properties.writelines(re.findall(r"and set (\S+=[\w-]+\.jks)", both[0]))
+    # The broker's certificate has two issuers above it.
+    for _ in range(2 if "broker's" in file else 1):
+        both = copy_and_verify(secured, old, file, exits=2)
+        assert all(NEEDS_A_STEP[file][1] in printed for printed in both), both
+        assert len({printed.split("`")[1] for printed in both}) == 1
+        follow(both[0], secured.folder, file)
     copy_and_verify(secured, old, file, exits=0)
+
+
+def follow(error, folder, file):
+    command = error.split("`")[1].replace("ALIAS", "client")
+    for earlier in folder.glob("*-new.*"):
+        earlier.unlink()
+    for issuer in re.findall(r"its issuer CN=(\w+)", error):
+        shutil.copy(folder / f"{issuer}.pem", folder / "ca.pem")
+    # A user would type these answers at a prompt.
+    answers = {
+        "keytool": f" -noprompt -storepass {SECRET} -srcstorepass {SECRET}",
+        "openssl": f" -passin pass:{SECRET} -passout pass:{SECRET}",
+    }
+    command += answers.get(command.split()[0], "")
+    subprocess.run(["sh", "-c", command], cwd=folder, check=True)
+    with (folder / file).open("a") as properties:
+        properties.writelines(re.findall(r"and set (\S+=[\w-]+\.\w+)", error))
+
+
+def test_a_token_endpoint_is_checked_with_the_systems_certificates(secured, java, old, monkeypatch):
+    text = (secured.folder / "a token endpoint with its own truststore").read_text()
+    (secured.folder / "system").write_text(re.sub(" ssl.truststore.*;", ";", text))
+    for printed in copy_and_verify(secured, old, "system", exits=2):
+        assert "set https.ca.location" in printed
+    monkeypatch.setitem(ENVIRONMENT, "SSL_CERT_FILE", "root.pem")
+    copy_and_verify(secured, old, "system", exits=0)
 
 
 def test_an_option_of_the_login_module_that_is_not_used_is_named(secured, java, old):

@@ -142,7 +142,7 @@ impl StoreError {
             ),
             Self::NoCertificate => format!(
                 "{path}: {store}.location must have a trusted certificate, got none; {} adds one",
-                import_command("ca", path)
+                import_command(path, 0)
             ),
             Self::Damaged => format!(
                 "{wanted}, got a damaged file or another kind; get it again, and decode it if it is \
@@ -170,7 +170,11 @@ pub(crate) fn conversion(store: &str, path: &str, options: &str) -> String {
     )
 }
 
-/// Returns the command that adds the certificate `NAME.pem` to a truststore.
-pub(crate) fn import_command(name: &str, path: &str) -> String {
-    format!("`keytool -importcert -alias added-{name} -file {name}.pem -keystore {}`", quoted(path))
+/// Returns the command that adds `ca.pem` to a truststore. The number of its certificates makes a new
+/// alias each time.
+pub(crate) fn import_command(path: &str, certificates: usize) -> String {
+    format!(
+        "`keytool -importcert -alias added-{certificates} -file ca.pem -keystore {}`",
+        quoted(path)
+    )
 }

@@ -4,7 +4,7 @@ mod output;
 mod program;
 
 use std::path::Path;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError, TryLockError};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use copartition_analysis::report::quoted;
@@ -35,7 +35,7 @@ struct State {
     previous_token: String,
     expires_at: i64,
     due_at: i64,
-    /// Why the last run gave no token.
+    /// Why the last run has given no token.
     failure: Option<String>,
 }
 
@@ -92,17 +92,29 @@ impl TokenCommand {
     ///
     /// There is no valid token. The text has nothing of the program's output.
     pub fn token(&self, mut is_cancelled: impl FnMut() -> bool) -> Result<Token, String> {
-        let _running = locked(&self.running);
+        let _running = loop {
+            match self.running.try_lock() {
+                Err(TryLockError::WouldBlock) if is_cancelled() => {
+                    return Err(self.told("was interrupted"));
+                }
+                Err(TryLockError::WouldBlock) => std::thread::sleep(program::POLL_EVERY),
+                held => break held,
+            }
+        };
         let is_due = {
             let state = locked(&self.state);
             now_ms() >= state.due_at || state.failure.is_none() && now_ms() >= state.expires_at
         };
         if is_due {
+            // This is the reason if the token expires during the run.
+            locked(&self.state)
+                .failure
+                .get_or_insert_with(|| self.told("has printed no new token in time"));
             let printed =
                 program::run(&self.program, &self.arguments, self.timeout, &mut is_cancelled);
             let token = printed.and_then(|printed| output::parse(&printed, now_ms()));
             if token.is_err() && is_cancelled() {
-                return Err("--token-command was interrupted".into());
+                return Err(self.told("was interrupted"));
             }
             self.store(token);
         }
@@ -121,13 +133,23 @@ impl TokenCommand {
                 state.previous_token = std::mem::replace(&mut state.token, token);
                 (state.expires_at, state.failure) = (expires_at, None);
             }
-            Err(why) => {
-                let is_public = Self::shown(&quoted(&self.program)) != HIDDEN;
-                let name = visible(if is_public { &self.program } else { "the program" });
-                state.failure = Some(format!("--token-command: {name} {why}"));
-            }
+            Err(why) => state.failure = Some(self.told(&why)),
         }
         state.due_at = now + ((state.expires_at - now) / 2).max(LEAST_PAUSE_MS);
+    }
+
+    fn told(&self, why: &str) -> String {
+        let is_public = Self::shown(&quoted(&self.program)) != HIDDEN;
+        format!(
+            "--token-command: {} {why}",
+            visible(if is_public { &self.program } else { "the program" })
+        )
+    }
+
+    /// Whether the token expires within some milliseconds, and its renewal has failed so far.
+    pub fn is_running_out(&self, within_ms: i64) -> bool {
+        let state = locked(&self.state);
+        state.failure.is_some() && state.expires_at - now_ms() < within_ms
     }
 
     /// Returns why there is no valid token, if the program is the reason.
@@ -192,8 +214,16 @@ mod tests {
         command.program = "false".into();
         locked(&command.state).due_at = 0;
         assert_eq!(command.token(|| false).expect("a token").value, second);
+        assert!(command.is_running_out(2_000_000) && !command.is_running_out(1000));
         locked(&command.state).expires_at = 0;
         assert!(command.token(|| false).is_err_and(|why| why.contains("false must succeed")));
+    }
+
+    #[test]
+    fn a_program_that_still_runs_is_the_reason_for_a_missing_token() {
+        let command = command("sleep 600");
+        let is_named = || command.failure().is_some_and(|it| it.contains("sleep has printed no"));
+        assert!(command.token(is_named).is_err_and(|why| why.ends_with("was interrupted")));
     }
 
     #[test]

@@ -8,7 +8,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 const MOST_BYTES: usize = 64 << 10;
-const POLL_EVERY: Duration = Duration::from_millis(10);
+pub(super) const POLL_EVERY: Duration = Duration::from_millis(10);
 const TRY_IT: &str = "run it yourself to see its messages";
 
 /// Returns what a program prints. An error continues a sentence that starts with the program's name.
@@ -58,7 +58,7 @@ pub(super) fn run(
         if started.elapsed() > timeout || is_cancelled() {
             let seconds = timeout.as_secs();
             break format!(
-                "must end within {seconds} s, and was stopped; {TRY_IT}, or raise --timeout"
+                "must end within {seconds} s, with all that it starts, and was stopped; {TRY_IT}, or raise --timeout"
             );
         }
         thread::sleep(POLL_EVERY);

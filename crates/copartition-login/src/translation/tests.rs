@@ -136,14 +136,14 @@ fn an_oauthbearer_login_becomes_a_client_at_its_token_endpoint() {
         &format!(
             "security.protocol=sasl_ssl\nsasl.mechanism=OAUTHBEARER\n\
              sasl.login.callback.handler.class=a.OAuthBearerLoginCallbackHandler\n\
-             sasl.oauthbearer.token.endpoint.url=https://issuer/token\n\
+             sasl.oauthbearer.token.endpoint.url=http://issuer/token\n\
              sasl.jaas.config={OAUTH} required clientId=c clientSecret=\"s\" scope=\"a b\" \
              extension_logicalCluster=lkc-1 extension_identityPoolId=p;"
         ),
         &[
             ("security.protocol", "sasl_ssl"),
             ("sasl.mechanism", "OAUTHBEARER"),
-            ("sasl.oauthbearer.token.endpoint.url", "https://issuer/token"),
+            ("sasl.oauthbearer.token.endpoint.url", "http://issuer/token"),
             ("sasl.oauthbearer.method", "oidc"),
             ("sasl.oauthbearer.client.id", "c"),
             ("sasl.oauthbearer.client.secret", "s"),

@@ -3,6 +3,7 @@
 import atexit
 import gc
 import re
+import time
 from collections.abc import Sequence
 from typing import Any
 
@@ -75,6 +76,13 @@ class Login:
         """Runs the token's program if it is due. A new client would wait only 10 seconds for it."""
         if fetch := self.properties.get("oauth_cb"):
             fetch(None)
+
+    def wait_for_token(self, seconds: float) -> None:
+        """Waits while the program fails and the token has less time left. Raises if it expires."""
+        self.renew_token()
+        while self._translated and self._translated.is_running_out(int(seconds * 1000)):
+            time.sleep(0.2)
+            self.renew_token()
 
     def explained(self, message: str) -> str:
         """Returns a message of librdkafka with the way out, and without the token."""

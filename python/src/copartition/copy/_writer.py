@@ -79,8 +79,8 @@ class Writer:
         """
         new, produce = self.new.name, self._producer.produce
         counts = [0] * self.new.partitions
-        # Without a token, the transaction would only time out.
-        self._cluster.login.renew_token()
+        # A token that expires during the transaction would leave aborted records.
+        self._cluster.login.wait_for_token(self.timeout)
         with _uninterrupted() as signals, self._transaction():
             self._try_groups()
             with needing("Write", "topic", new), self._delivery():
