@@ -67,7 +67,7 @@ static FILE: LazyLock<String> = LazyLock::new(|| {
 });
 
 #[test]
-fn a_spread_of_few_keys_takes_at_most_5_mib_besides_its_code() {
+fn a_spread_of_few_keys_takes_at_most_3600_kib_besides_its_code() {
     let by_assigner = ["-P", "kafka-go:round_robin", "--unassigned", "builtin:16384"];
     for flags in [&[][..], &by_assigner] {
         let arguments = ["spread", "-", "-n", "12", "--format", "json"];
@@ -81,6 +81,7 @@ fn a_spread_of_few_keys_takes_at_most_5_mib_besides_its_code() {
         }
         // Read before the end, since `/proc` has no finished processes.
         let status = std::fs::read_to_string(format!("/proc/{}/status", child.id())).unwrap();
+        let relocated = relocated_kib(child.id());
         drop(stdin);
         let report: Value =
             serde_json::from_slice(&child.wait_with_output().unwrap().stdout).unwrap();
@@ -90,7 +91,15 @@ fn a_spread_of_few_keys_takes_at_most_5_mib_besides_its_code() {
             value.split_whitespace().next().unwrap().parse().unwrap()
         };
         // The code of a build for tests takes 14 MiB, whatever the input is.
-        let kib = field("VmHWM:").saturating_sub(field("RssFile:"));
-        assert!(kib <= 5 * 1024, "{arguments:?} {flags:?} took {kib} KiB");
+        let kib = field("VmHWM:").saturating_sub(field("RssFile:") + relocated);
+        assert!(kib <= 3600, "{arguments:?} {flags:?} took {kib} KiB");
     }
+}
+
+/// Returns the size of the code's tables of addresses. The loader writes them, so `RssFile` lacks them.
+fn relocated_kib(process: u32) -> u32 {
+    let maps = std::fs::read_to_string(format!("/proc/{process}/smaps")).unwrap();
+    let of_program = maps.split("/copartition\n").skip(1);
+    let sizes = of_program.map(|fields| fields.split_once("Anonymous:").unwrap().1);
+    sizes.map(|size| size.split_whitespace().next().unwrap().parse::<u32>().unwrap()).sum()
 }
