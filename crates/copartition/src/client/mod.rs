@@ -237,7 +237,7 @@ pub struct Resolved {
 /// A version is looked up in the client's ranges, so `kafkajs@1.16.0` is `kafkajs@1`; `java@3` is the
 /// newest 3.x, and a `v` before the numbers or a label after them is left out. A version that was not
 /// checked gets the nearest row, and a [`VersionNote`]. A client can also be named by its package: `confluent-kafka-python`,
-/// `@platformatic/kafka`, `IBM/sarama`.
+/// `@platformatic/kafka`, `IBM/sarama`. In the client's name, letter case is ignored and `_` equals `-`.
 ///
 /// # Errors
 ///
@@ -323,7 +323,7 @@ fn row_of(partitioner: &Partitioner, alias: &str) -> Option<&'static Client> {
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn client_rows(name: &str) -> Result<impl Iterator<Item = &'static Client>, Error> {
-    match CLIENTS.iter().find(|row| row.name == client_of(name)) {
+    match index::rows(client_of(name)).next() {
         Some(client) => Ok(CLIENTS.iter().filter(|row| row.name == client.name)),
         None => Err(Error::unknown(ErrorId::UnknownClient, name, &suggestion::for_client(name))),
     }

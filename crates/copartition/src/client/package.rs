@@ -1,3 +1,5 @@
+use super::CLIENTS;
+
 /// Names of packages and projects that differ from the client's name here.
 pub(super) const PACKAGES: &[(&str, &str)] = &[
     ("@azure/event-hubs", "event-hubs"),
@@ -21,7 +23,6 @@ pub(super) const PACKAGES: &[(&str, &str)] = &[
     ("cockroach", "cockroachdb"),
     ("confluent-kafka-python", "confluent-kafka"),
     ("confluent-rest-proxy", "kafka-rest"),
-    ("confluent_kafka", "confluent-kafka"),
     ("cp-kafka-rest", "kafka-rest"),
     ("elastic-agent", "beats"),
     ("eventhub", "event-hubs"),
@@ -90,9 +91,10 @@ const NUMBERINGS: &[(&str, &str)] = &[
 ];
 const OF_KAFKA: &str = "Apache Kafka's, not Confluent Platform's: Confluent's 7.6 is Kafka 3.6";
 
-/// Returns the client of a package; the name itself if it is not a known package.
+/// Returns the table's name for a client or its package; the name itself if it is unknown.
 pub(super) fn client_of(name: &str) -> &str {
-    value_of(PACKAGES, name).or_else(|| value_of(BUILT_ON, name)).unwrap_or(name)
+    let client = || CLIENTS.iter().map(|row| row.name).find(|known| is_same_name(known, name));
+    value_of(PACKAGES, name).or_else(|| value_of(BUILT_ON, name)).or_else(client).unwrap_or(name)
 }
 
 /// Returns whether a package's versions are not those of its client.
@@ -106,5 +108,11 @@ pub(super) fn numbering(client: &str) -> Option<&'static str> {
 }
 
 fn value_of(table: &[(&str, &'static str)], name: &str) -> Option<&'static str> {
-    table.iter().find(|(key, _)| *key == name).map(|(_, value)| *value)
+    table.iter().find(|(key, _)| is_same_name(key, name)).map(|(_, value)| *value)
+}
+
+/// People write `KafkaJS` and `kafka_python`, so letter case is ignored, and `_` equals `-`.
+fn is_same_name(one: &str, other: &str) -> bool {
+    let plain = |byte: u8| if byte == b'_' { b'-' } else { byte.to_ascii_lowercase() };
+    one.len() == other.len() && one.bytes().map(plain).eq(other.bytes().map(plain))
 }
