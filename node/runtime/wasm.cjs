@@ -191,7 +191,7 @@ function instantiate(compiled) {
     napi_get_value_string_utf8(_, id, at, room, out) {
       const value = values[id]
       if (typeof value !== 'string') return EXPECTED.string
-      return setWord(out, at ? encoder.encodeInto(value, view(at, room - 1)).written : encoder.encode(value).length)
+      return setWord(out, at ? writeUtf8(value, view(at, room - 1)) : encoder.encode(value).length)
     },
     napi_get_value_string_utf16(_, id, at, room, out) {
       const value = values[id]
@@ -287,6 +287,17 @@ function instantiate(compiled) {
   }
 
   return start()
+}
+
+// Writes all of a text, or else fills the room, and returns the number of bytes. Rust takes a text that
+// leaves room for complete, but `encodeInto` can stop early (nodejs/node issue 65994).
+function writeUtf8(text, room) {
+  const { read, written } = encoder.encodeInto(text, room)
+  if (read === text.length) return written
+  // Each UTF-16 unit needs at least one byte, so later units cannot fit.
+  const bytes = encoder.encode(text.slice(0, room.length)).subarray(0, room.length)
+  room.set(bytes)
+  return bytes.length
 }
 
 const status = (isDone) => (isDone ? OK : INVALID)
