@@ -7,7 +7,7 @@ const native = require('#native')
 const deprecated = require('./runtime/deprecated.cjs')
 const { document } = require('./runtime/document.cjs')
 const { copyOfRecord, list } = require('./runtime/list.cjs')
-const { formatted, isObject, refuseOptions, withoutOptions, withoutStrayFormat } = require('./runtime/options.cjs')
+const { formatted, isCallback, isObject, refuseOptions, withoutOptions, withoutStrayFormat } = require('./runtime/options.cjs')
 const { pack } = require('./runtime/pack.cjs')
 const { partition } = require('./runtime/partition.cjs')
 const { random } = require('./runtime/random.cjs')
@@ -32,13 +32,26 @@ class Partitioner {
     this.#handle = native.open(this, name, partitions)
   }
 
-  partition(key, options, next) {
+  partition(key, options, next, last) {
     const isAlone = options === undefined && next === undefined
-    return place(isAlone ? key : formatted(key, options, next), this.#handle)
+    return place(isAlone ? key : this.#formatted(key, options, next, last), this.#handle)
   }
 
-  hash(key, options, next) {
-    return native.hash(formatted(key, options, next), this.#handle)
+  hash(key, options, next, last) {
+    return native.hash(this.#formatted(key, options, next, last), this.#handle)
+  }
+
+  // A method may be called like the function, with a count and a name, if they agree with this object.
+  #formatted(key, count, name, options) {
+    const isLikeFunction = typeof count === 'number' && (typeof name === 'string' || isObject(name))
+    if (!isLikeFunction || isCallback(key, count, name)) return formatted(key, count, name)
+    if (isObject(name)) return this.#formatted(formatted(key, name, options), count, this.name)
+    const [bytes, named] = [formatted(key, options), new Partitioner(name, count)]
+    const isSameRule = count === this.partitions && named.keyed === this.keyed
+    // Two clients with one rule can still differ for an empty or a null key.
+    if (isSameRule && place(bytes, named.#handle) === place(bytes, this.#handle)) return bytes
+    const why = `${this} got the arguments of ${named}: pass only the key, or call partition(key, count, name)`
+    throw Object.assign(new TypeError(why), { code: 'key_type' })
   }
 
   partitionBatch(keys, options, next) {

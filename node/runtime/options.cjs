@@ -13,16 +13,30 @@ const native = require('#native')
 const isObject = (value) => typeof value === 'object' && value !== null
 
 /**
- * Whether an argument was meant as options. A callback gets an index there instead, or a name and
- * then the collection, or from a stream its signal. Throws if a name or options come after it.
+ * Whether a function was called as a callback. After its value, it then gets an index or a name, and
+ * the collection. From `String.replace` it gets the offset of the match, and the whole text.
  *
- * @param {any} argument
- * @param {unknown} next The argument after it.
+ * @param {unknown} value
+ * @param {any} position
+ * @param {unknown} whole
  */
-function areOptions(argument, next) {
-  if (isObject(next) && (Symbol.iterator in next || (!isObject(argument) && argument in next))) {
-    return false
+function isCallback(value, position, whole) {
+  if (typeof whole === 'string' && typeof value === 'string' && typeof position === 'number') {
+    return position <= whole.length && whole.startsWith(value, position)
   }
+  return isObject(whole) && (Symbol.iterator in whole || (!isObject(position) && position in whole))
+}
+
+/**
+ * Whether an argument was meant as options. `Array.from` passes an index there instead, and a stream
+ * its signal. Throws if a name or options come after it.
+ *
+ * @param {unknown} argument
+ * @param {unknown} next The argument after it.
+ * @param {unknown} first The function's first argument.
+ */
+function areOptions(argument, next, first) {
+  if (isCallback(first, argument, next)) return false
   if (isObject(next) || typeof next === 'string') {
     const wanted =
       'left out: only partition(key, count, name, options) takes a count and a name with the key'
@@ -40,7 +54,7 @@ function areOptions(argument, next) {
  * @param {unknown} [next]
  */
 const formatted = (key, options, next) =>
-  areOptions(options, next) ? native.formattedKey(key, options) : key
+  areOptions(options, next, key) ? native.formattedKey(key, options) : key
 
 /**
  * Throws if a function got options after its last argument.
@@ -48,9 +62,10 @@ const formatted = (key, options, next) =>
  * @param {string} name
  * @param {unknown} argument
  * @param {unknown} [next]
+ * @param {unknown} [first]
  */
-function refuseOptions(name, argument, next) {
-  if (areOptions(argument, next)) {
+function refuseOptions(name, argument, next, first) {
+  if (areOptions(argument, next, first)) {
     native.refuseArgument(
       'options',
       `left out here, since ${name} takes no further argument`,
@@ -72,7 +87,7 @@ function withoutOptions(functions, counts) {
     return {
       /** @param {unknown[]} given */
       [name](...given) {
-        if (given.length > count) refuseOptions(name, given[count], given[count + 1])
+        if (given.length > count) refuseOptions(name, given[count], given[count + 1], given[0])
         return call(...given)
       },
     }
@@ -97,4 +112,11 @@ function withoutStrayFormat(object, allowed) {
   throw Object.assign(new TypeError(`${stray} has no effect here: ${wayOut}`), { code: 'key_type' })
 }
 
-module.exports = { formatted, isObject, refuseOptions, withoutStrayFormat, withoutOptions }
+module.exports = {
+  formatted,
+  isCallback,
+  isObject,
+  refuseOptions,
+  withoutStrayFormat,
+  withoutOptions,
+}

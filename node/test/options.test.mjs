@@ -68,6 +68,30 @@ test('functions still work as callbacks', async () => {
   assert.equal([42].map(key.long)[0].toString('hex'), '000000000000002a')
 })
 
+test('functions work as callbacks of String.replace', () => {
+  assert.equal('user-1, user-3'.replace(/user-\d/g, java.partition.bind(java)), '2, 5')
+  assert.equal('of ab'.replace('ab', java.hash.bind(java)), 'of 316155434')
+  assert.equal('of ab'.replace('ab', murmur2), 'of 316155434')
+  assert.equal('of ab'.replace('ab', key.jsonString), 'of "ab"')
+})
+
+test('a method takes a count and a name unless they contradict its object', () => {
+  for (const name of ['java', 'kafka-python', 'librdkafka:murmur2']) {
+    assert.equal(java.partition('user-3', 6, name), 5)
+    assert.equal(java.partition('757365722d33', 6, name, { keyFormat: 'hex' }), 5)
+  }
+  assert.equal(java.partition('757365722d33', 6, { keyFormat: 'hex' }), 5)
+  assert.equal(java.hash('ab', 6, 'java'), 316155434)
+  const contradictions = [
+    ['user-3', 12, 'java'],
+    ['user-3', 6, 'platformatic'],
+    [null, 6, 'librdkafka:murmur2'],
+  ]
+  for (const given of contradictions) {
+    assert.throws(() => java.partition(...given), { code: 'key_type', message: /only the key/ })
+  }
+})
+
 test('a number that is too large to be exact is no long', () => {
   assert.throws(() => partition(2 ** 60, 6, { keyFormat: 'long' }), { code: 'key_range' })
   assert.throws(() => java.partitionBatch([2 ** 60], { keyFormat: 'long' }), { code: 'key_range' })
