@@ -55,11 +55,16 @@ function fallBack(why, cause) {
 function notInstalled() {
   return (
     `copartition has no native module for ${platform}. ` +
-    'Install it again on this machine, without --omit=optional: see docs/install.md in its repository'
+    'If the program is bundled, let the bundler copy copartition.node, or mark copartition as external. ' +
+    'Otherwise the package was installed for another platform, or without its optional packages: install it ' +
+    'again on this one. See docs/node.md in its repository'
   )
 }
 
 function notLoaded({ message }) {
   const [reason] = message.split('\n', 1)
-  return `Node.js ${process.version} on ${platform} cannot load the native module of copartition: ${reason}`
+  return (
+    `Node.js ${process.version} on ${platform} cannot load the native module of copartition: ${reason}. ` +
+    'If it was built for another platform or a newer glibc, build it for this one: see docs/install.md in its repository'
+  )
 }

@@ -180,7 +180,9 @@ test('without the package of its platform it says how to install it', () => {
   assert.equal(
     refused({}),
     `copartition has no native module for ${here}. ` +
-      'Install it again on this machine, without --omit=optional: see docs/install.md in its repository',
+      'If the program is bundled, let the bundler copy copartition.node, or mark copartition as external. ' +
+      'Otherwise the package was installed for another platform, or without its optional packages: install it ' +
+      'again on this one. See docs/node.md in its repository',
   )
 })
 
@@ -192,5 +194,5 @@ test('a native module that does not load is named, with the reason', () => {
 })
 
 test('a platform without a package is named', () => {
-  assert.match(refused({ platform: 'aix-ppc64' }), /^copartition has no native module for aix-ppc64\. Install/)
+  assert.match(refused({ platform: 'aix-ppc64' }), /^copartition has no native module for aix-ppc64\. If the program is bundled/)
 })
