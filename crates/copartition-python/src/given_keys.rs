@@ -196,8 +196,8 @@ fn each_object<'py>(
                 Exact::Other if object.is_none() || missing.is_some_and(|it| it.is(object)) => None,
                 Exact::Other => {
                     let name = || format!("{NAME}[{}]", first + row);
-                    let copy = read_given(&object, format, name)?.unwrap_or_default();
-                    copies.push((row, copy.into_owned()));
+                    let copy = read_given(&object, format, name)?;
+                    copies.extend(copy.map(|copy| (row, copy.into_owned())));
                     None
                 }
             });

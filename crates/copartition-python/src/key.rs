@@ -22,10 +22,7 @@ use crate::whole_number::WholeNumber;
 /// buffer itself, such as a released memoryview.
 #[inline]
 pub(crate) fn read<'a>(key: &'a Bound<'_, PyAny>) -> PyResult<Option<Cow<'a, [u8]>>> {
-    if key.is_none() {
-        return Ok(None);
-    }
-    bytes_of(key, "key", KEY).map(Some)
+    read_as(key, || "key".into())
 }
 
 /// Reads the arguments `key` and `key_format` of a function for one key.
@@ -48,8 +45,8 @@ pub(crate) fn read_hashed<'a>(
     key_format: Option<&Bound<'_, PyAny>>,
 ) -> PyResult<Cow<'a, [u8]>> {
     match key_format {
-        Some(_) if !key.is_none() => Ok(read_formatted(key, key_format)?.unwrap_or_default()),
-        _ => read_data(key),
+        Some(_) => read_formatted(key, key_format)?.map_or_else(|| read_data(key), Ok),
+        None => read_data(key),
     }
 }
 
@@ -68,7 +65,7 @@ pub(crate) fn read_as<'a>(
     }
     match plain_bytes(key) {
         Some(bytes) => bytes.map(Some),
-        None => copy_of_buffer(key, &name(), KEY).map(|bytes| Some(Cow::Owned(bytes))),
+        None => or_null(key, copy_of_buffer(key, &name(), KEY).map(|bytes| Some(bytes.into()))),
     }
 }
 
@@ -79,11 +76,23 @@ pub(crate) fn read_given<'a>(
     name: impl FnOnce() -> String,
 ) -> PyResult<Option<Cow<'a, [u8]>>> {
     if let Some(format) = format.filter(|_| plain_bytes(key).is_none())
-        && let Some(text) = text_of_value(key, format)?
+        && let Some(text) = or_null(key, text_of_value(key, format))?
     {
         return Ok(Some(text.into_bytes().into()));
     }
     read_as(key, name)
+}
+
+/// Reading a null scalar of Arrow fails in a different way for each type. It is looked for only after
+/// a failure, so that other keys do not get slower.
+fn or_null<T>(key: &Bound<'_, PyAny>, read: PyResult<Option<T>>) -> PyResult<Option<T>> {
+    if read.is_err() && is_null_scalar(key)? { Ok(None) } else { read }
+}
+
+fn is_null_scalar(value: &Bound<'_, PyAny>) -> PyResult<bool> {
+    let is_false = |flag: Bound<'_, PyAny>| matches!(flag.extract(), Ok(false));
+    Ok(type_name(value)?.ends_with("Scalar")
+        && value.getattr_opt("is_valid")?.is_some_and(is_false))
 }
 
 /// Writes a number, a `bool` or a `uuid.UUID` as text, if the format is for its type.
@@ -293,6 +302,7 @@ fn copy_of_buffer(key: &Bound<'_, PyAny>, what: &str, wanted: &str) -> PyResult<
                     false => " that is not a row of bytes",
                 },
         ),
+        Err(_) if is_null_scalar(key)? => refused(format!("a null {}", type_name(key)?)),
         // NumPy raises `ValueError` for an array whose dtype has no buffer format.
         Err(why) if is_no_buffer(py, &why) || is_many(key)? => {
             let is_number =

@@ -1,0 +1,25 @@
+"""A loop over an Arrow column yields scalars, and a null one is a null key."""
+
+import pyarrow as pa
+import pytest
+
+import copartition
+
+TYPES = [pa.string(), pa.large_binary(), pa.string_view(), pa.int64(), pa.float64(), pa.null()]
+
+
+@pytest.mark.parametrize("kind", TYPES, ids=str)
+@pytest.mark.parametrize("key_format", [None, "long", "uuid", "boolean"])
+def test_a_null_scalar_is_a_null_key(kind, key_format):
+    null, java = pa.scalar(None, kind), copartition.Partitioner("java", 6)
+    assert copartition.partition(null, 6, key_format=key_format) is None
+    assert copartition.partition(null, 6, "librdkafka:murmur2", key_format=key_format) == 3
+    assert java.partition(null, key_format=key_format) is None
+    assert java.partition_batch([null], key_format=key_format) == [None]
+    assert java.hash_batch(iter([null]), key_format=key_format) == [None]
+    with pytest.raises(copartition.KeyTypeError, match="got a null"):
+        copartition.murmur2(null, key_format=key_format)
+
+
+def test_a_loop_over_a_column_tells_an_empty_key_from_a_null_key():
+    assert [copartition.partition(key, 6) for key in pa.array(["user-3", "", None])] == [5, 3, None]
