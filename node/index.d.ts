@@ -99,7 +99,8 @@ export class Partitioner {
   constructor(name: string, partitions: number)
 
   /**
-   * Returns the key's partition, or `null` when the key does not decide it.
+   * Returns the key's partition, or `null` when the key does not decide it. The type of a kafkajs
+   * message allows no `null`, so write `partition: p.partition(key) ?? undefined` there.
    *
    * @throws RangeError `refused`
    * @throws TypeError `key_type`
@@ -125,6 +126,9 @@ export class Partitioner {
   /**
    * Returns the partition of each key in a column, or -1 if the key does not decide it. The
    * column's memory is not copied, unless threads share it.
+   *
+   * **kafkajs drops a record whose partition is -1, and reports no error.** In its messages, write
+   * `partition: placed[i] === -1 ? undefined : placed[i]`.
    *
    * If offsets, bitmap or dictionary of a column point outside its memory, that is an error.
    *
@@ -244,6 +248,7 @@ export interface NumberOptions extends BatchOptions {
 
 /**
  * A format that converts text or a number to key bytes; `int` and `long` are Java's serializers.
+ * `json` is `JSON.stringify`: Python's `json.dumps` writes other bytes for text that is not ASCII.
  */
 export type KeyFormat =
   | 'utf8'
@@ -447,8 +452,13 @@ export interface Settings {
   versionNote: string | null
   /** The same for a version in the name of the other partitioner. */
   likeVersionNote: string | null
-  /** What else must be true for the client to match, as the words after "only if"; null if the setting is enough. */
+  /**
+   * What else must be true for the client to match, as the words after "only if"; null if the setting
+   * is enough. Without a setting, it is the condition of `dropIn`.
+   */
   condition: string | null
+  /** What must be true for the other client to use the partitioner `like`, in the same form. */
+  likeCondition: string | null
 }
 
 /**

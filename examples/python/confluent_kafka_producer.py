@@ -25,7 +25,8 @@ def delivered(error: KafkaError | None, message: Message) -> None:
         failed.append(f"{name}: {error}")
 
 
-producer = copartition.confluent.Producer({"bootstrap.servers": bootstrap}, partitioner="java")
+conf = {"bootstrap.servers": bootstrap}
+producer = copartition.confluent.Producer(conf, partitioner="java")
 partitions = len(producer.list_topics(topic, timeout=30).topics[topic].partitions)
 for number in range(1, 7):
     producer.produce(topic, value="hello", key=f"user-{number}", on_delivery=delivered)

@@ -4,7 +4,7 @@ use clap::Args;
 use copartition::resolve;
 use copartition_analysis::{defaults, settings};
 
-use crate::args::{Plain, say};
+use crate::args::{Form, Plain, say_row};
 use crate::failure::Outcome;
 use crate::output::Out;
 use crate::stderr::note;
@@ -27,10 +27,12 @@ pub(crate) struct Settings {
 
 pub(crate) fn run(args: &Settings, out: &mut Out) -> Outcome {
     let answer = settings(&args.client, &args.like)?;
-    if let Some(text) = &answer.version_note {
-        note(text);
+    // The table has these notes beside the advice.
+    if args.printed.format.format == Form::Table {
+        say_row(&args.like, &resolve(&args.like)?);
+    } else {
+        answer.version_note.iter().chain(&answer.like_version_note).for_each(|text| note(text));
     }
-    say(&args.like, &resolve(&args.like)?, args.printed.format.format);
     out.plain_answer(&args.printed, &answer)
 }
 

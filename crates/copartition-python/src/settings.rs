@@ -1,6 +1,8 @@
 //! The setting that makes one client match another.
 
-use copartition::{Client, ErrorId, MatchingSetting, Partitioner, drop_in, hook};
+use std::hash::{Hash, Hasher};
+
+use copartition::{ErrorId, MatchingSetting, Partitioner, drop_in, hook};
 use pyo3::IntoPyObjectExt;
 use pyo3::prelude::*;
 use pyo3::types::PyString;
@@ -64,14 +66,32 @@ pub(crate) struct Settings {
     #[pyo3(get)]
     like_version_note: Option<String>,
     /// What else must be true for the client to match, as the words after "only if"; `None` if the
-    /// setting is enough.
+    /// setting is enough. Without a setting, it is the condition of `drop_in`.
     #[pyo3(get)]
     condition: Option<&'static str>,
-    /// The names as they were given, where a note depends on how they are written.
-    asked: Option<(String, String)>,
+    /// What must be true for the other client to use the partitioner `like`, in the same form.
+    #[pyo3(get)]
+    like_condition: Option<&'static str>,
+    /// The names as they were given, for pickle: the notes depend on how they are written.
+    asked: Asked,
 }
 
-const FIELDS: [&str; 14] = [
+/// Two results are equal whichever names led to them, so these count for neither `==` nor `hash`.
+struct Asked(String, String);
+
+impl PartialEq for Asked {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for Asked {}
+
+impl Hash for Asked {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+const FIELDS: [&str; 15] = [
     "client",
     "version",
     "like",
@@ -86,6 +106,7 @@ const FIELDS: [&str; 14] = [
     "version_note",
     "like_version_note",
     "condition",
+    "like_condition",
 ];
 
 #[pymethods]
@@ -95,9 +116,7 @@ impl Settings {
     }
 
     fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<Reduced<'py>> {
-        let version = self.version.as_ref().map(|version| format!("@{version}"));
-        let client = format!("{}{}", self.client, version.unwrap_or_default());
-        let arguments = self.asked.clone().unwrap_or((client, self.like.into()));
+        let arguments = (&self.asked.0, &self.asked.1);
         Ok((py.import("copartition")?.getattr("settings")?, arguments.into_bound_py_any(py)?))
     }
 }
@@ -127,7 +146,6 @@ pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> Py
     let like = text(like, ErrorId::UnknownPartitioner)?;
     let found = MatchingSetting::find(client_name, like);
     let found = found.map_err(|error| raise(client.py(), &error))?;
-    let any_note = found.version_note.or(found.like_version_note);
     Ok(Settings {
         client: found.client,
         version: found.version.map(Into::into),
@@ -142,8 +160,9 @@ pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> Py
         null_key_differs: found.null_key_differs(),
         version_note: found.version_note.map(|note| note.to_string()),
         like_version_note: found.like_version_note.map(|note| note.to_string()),
-        condition: found.row.and_then(Client::condition),
-        asked: any_note.map(|_| (client_name.into(), like.into())),
+        condition: found.condition(),
+        like_condition: found.like_condition,
+        asked: Asked(client_name.into(), like.into()),
     })
 }
 

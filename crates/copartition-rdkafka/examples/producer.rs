@@ -3,7 +3,6 @@
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use copartition_rdkafka::Partitioner;
 use rdkafka::message::Message;
 use rdkafka::producer::{BaseRecord, DeliveryResult, Producer, ProducerContext};
 use rdkafka::{ClientConfig, ClientContext};
@@ -44,8 +43,9 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
 
     let mut config = ClientConfig::new();
     config.set("bootstrap.servers", bootstrap);
-    let java = Partitioner::named("java", "client")?;
-    let producer = copartition_rdkafka::threaded_producer(&config, Reports::default(), java)?;
+    let context = Reports::default();
+    let partitioner = copartition_rdkafka::Partitioner::named("java", "client")?;
+    let producer = copartition_rdkafka::threaded_producer(&config, context, partitioner)?;
 
     for number in 1..=6 {
         let key = format!("user-{number}");

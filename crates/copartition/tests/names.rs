@@ -61,6 +61,39 @@ fn every_name_of_an_earlier_release_is_still_found() {
 }
 
 #[test]
+fn a_client_is_found_in_any_letter_case_and_with_underscores() {
+    let rows = copartition::CLIENTS.iter().map(copartition::Client::full_name);
+    let partitioners = copartition::PARTITIONERS.iter().map(|it| it.name().to_owned());
+    let others = ["IBM/sarama", "nestjs@10", "kafka-python+before=_", "java+after-last=-"];
+    let mut tried = 0;
+    for name in rows.chain(partitioners).chain(others.map(Into::into)) {
+        let (client, rest) = name.split_at(name.find(['@', ':', '+']).unwrap_or(name.len()));
+        if client_rows(client).is_ok() && resolve(&name).is_ok() {
+            let written = client.to_uppercase().replace('-', "_");
+            assert_eq!(found(&format!("{written}{rest}")), found(&name));
+            tried += 1;
+        }
+    }
+    assert!(tried >= 300, "only {tried} names");
+    assert_eq!(found("Kafka_Python+before=_").0, "java+before=_");
+    assert_eq!(MatchingSetting::find("KafkaJS", "Java").unwrap().client, "kafkajs");
+}
+
+#[test]
+fn a_matching_setting_has_the_conditions_of_both_clients() {
+    let find = |client, like| MatchingSetting::find(client, like).unwrap();
+    let note = find("kafkajs", "@confluentinc/kafka-javascript").like_version_note.unwrap();
+    let note = note.to_string();
+    let with_block = find("kafkajs", note.rsplit(' ').next().unwrap());
+    assert!(with_block.row.unwrap().default && with_block.like_version_note.is_none());
+
+    assert!(find("kafkajs", "faststream.kafka").like_condition.unwrap().contains("publish_batch"));
+    for like in ["java", "librdkafka"] {
+        assert!(find("faststream.kafka", like).condition().unwrap().contains("publish_batch"));
+    }
+}
+
+#[test]
 fn a_version_is_read_as_people_write_it() {
     for version in
         ["7.6.2", "v7.6.2", "V7.6", "7.6", "6", "6.x", "7.6.*", "7.6.2-SNAPSHOT", "7.0.0rc1"]

@@ -1,6 +1,7 @@
 // Compiled by `tsc --strict` beside the clients' own types, never run.
 
 import { Producer, stringSerializers } from '@platformatic/kafka'
+import { Partitioner } from 'copartition'
 import { createPartitioner, type Options, type Unassigned } from 'copartition/kafkajs'
 import { partitioner } from 'copartition/platformatic'
 import { Kafka, type ICustomPartitioner, type ProducerConfig } from 'kafkajs'
@@ -29,3 +30,13 @@ createPartitioner('java', { unassigned: 'random' })
 createPartitioner('java', { refreshInterval: 1 })
 // @ts-expect-error a name is text
 partitioner(5)
+
+export async function send(topic: string, partitions: number, key: string | null, keys: (string | null)[], value: string) {
+  const producer = new Kafka({ brokers: ['a:1'] }).producer()
+  const java = new Partitioner('java', partitions)
+  await producer.send({ topic, messages: [{ key, value, partition: java.partition(key) ?? undefined }] })
+
+  const placed = java.partitionBatch(keys)
+  const messages = keys.map((key, i) => ({ key, value, partition: placed[i] === -1 ? undefined : placed[i] }))
+  await producer.send({ topic, messages })
+}

@@ -22,8 +22,9 @@ if TYPE_CHECKING:
 __all__ = ["Partitioner", "partitioner"]
 
 
+# aiokafka has no annotations, so pyright accepts only the class of its default partitioner.
 @takes_unkeyed
-class Partitioner(DropIn):
+class Partitioner(DropIn, DefaultPartitioner):  # type: ignore[misc]
     """The partitioner of an `AIOKafkaProducer`: `partitioner` makes one.
 
     aiokafka does not pass the topic: all topics of a producer share one round robin or sticky

@@ -37,8 +37,10 @@ pub struct Settings {
     /// The first version of the client with which this setting matches; null if all known ones do.
     pub since: Option<&'static str>,
     /// What else must be true for the client to match, as the words after "only if"; null if the
-    /// setting is enough.
+    /// setting is enough. Without a setting, it is the condition of `drop_in`.
     pub condition: Option<&'static str>,
+    /// What must be true for the other client to use the partitioner `like`, in the same form.
+    pub like_condition: Option<&'static str>,
     /// The partitioner that it gives the client; null where there is no such setting.
     pub partitioner: Option<&'static str>,
     /// Where the client accepts code that does this, in the client's own words; null if it accepts
@@ -56,6 +58,11 @@ pub struct Settings {
     /// The client's row with that setting.
     #[serde(skip)]
     pub row: Option<&'static Client>,
+    /// The setting that the client has now, if its name has one that is not the default.
+    #[serde(skip)]
+    current_setting: Option<&'static str>,
+    #[serde(skip)]
+    drop_in_condition: Option<&'static str>,
 }
 
 /// What the other partitioner does, and what the client does with the setting.
@@ -102,6 +109,7 @@ impl deprecated::Reworded for PolicyDifference {
 /// ```
 pub fn settings(client: &str, like: &str) -> Result<Settings, Error> {
     let found = MatchingSetting::find(client, like)?;
+    let current = resolve(client)?.client.filter(|row| !row.default);
     let MatchingSetting { client, version, like, row, possible, since, .. } = found;
     let set = found.partitioner();
     Ok(Settings {
@@ -114,13 +122,16 @@ pub fn settings(client: &str, like: &str) -> Result<Settings, Error> {
         possible,
         written: row.map(|row| row.written),
         since,
-        condition: row.and_then(Client::condition),
+        condition: found.condition(),
+        like_condition: found.like_condition,
         partitioner: set.map(Partitioner::name),
         hook: hook(client),
         drop_in: drop_in(client, like),
         empty_key: PolicyDifference::new(like.empty_key(), set.map(Partitioner::empty_key)),
         null_key: PolicyDifference::new(like.null_key(), set.map(Partitioner::null_key)),
         row,
+        current_setting: current.and_then(Client::setting_name),
+        drop_in_condition: found.drop_in_condition(),
     })
 }
 
@@ -175,6 +186,28 @@ impl PolicyDifference {
     }
 }
 
+impl Settings {
+    /// Returns the client's name with its version and its current setting.
+    fn client_name(&self) -> String {
+        let version = self.version.as_ref().map(|version| format!("@{version}"));
+        let setting = self.current_setting.map(|setting| format!(":{setting}"));
+        format!("{}{}{}", self.client, version.unwrap_or_default(), setting.unwrap_or_default())
+    }
+
+    /// Returns what the advice assumes about both clients. It stands beside the line to paste, because
+    /// that line moves keys to wrong partitions if an assumption is false.
+    fn assumptions(&self) -> impl Iterator<Item = (&'static str, String)> {
+        let of_other = |condition| format!("it uses {} only if {condition}", self.like);
+        let facts = [
+            ("only if", self.condition.map(Into::into)),
+            ("note", self.version_note.clone()),
+            ("other client", self.like_condition.map(of_other)),
+            ("other client", self.like_version_note.clone()),
+        ];
+        facts.into_iter().filter_map(|(name, text)| Some((name, text?)))
+    }
+}
+
 impl Answer for Settings {
     fn status(&self) -> Status {
         let needs_update = self.since.is_some() && !self.possible;
@@ -187,10 +220,7 @@ impl Answer for Settings {
 
     fn report(&self, _: &str, _: usize) -> Report {
         let Self { client, like, .. } = self;
-        let name = match &self.version {
-            Some(version) => format!("{client}@{version}"),
-            None => (*client).into(),
-        };
+        let name = self.client_name();
         let title = format!("What makes {name} match {like}");
         let Some((written, row)) = self.written.zip(self.row) else {
             let verdict = format!("no setting makes {name} match {like}");
@@ -206,6 +236,7 @@ impl Answer for Settings {
                 report.paragraph(format!("With copartition installed, {what} it:"));
                 report.put(Block::Code(drop_in.clone()));
             }
+            report.facts(self.assumptions());
             let other = resolve(like).ok().and_then(|resolved| resolved.client);
             let other = other.map(|row| row.name).filter(|_| self.drop_in.is_none());
             let can_match = |other: &&str| {
@@ -217,6 +248,7 @@ impl Answer for Settings {
             }
             return report;
         };
+        let is_in_use = row.default && self.current_setting.is_none();
         let later = and_later(self.since);
         let (verdict, mood) = match self.since.filter(|_| !self.possible) {
             Some(since) => {
@@ -226,18 +258,18 @@ impl Answer for Settings {
                 );
                 (verdict, Mood::Differs)
             }
-            None if row.default => (
+            None if is_in_use => (
                 format!("{name}{later} matches {like} by default: no setting is needed"),
                 Mood::Fine,
             ),
             None => (format!("this makes {name}{later} match {like}"), Mood::Fine),
         };
         let mut report = Report::new(title, verdict, mood);
-        match row.default && self.possible {
+        match is_in_use && self.possible {
             true => report.facts([("the default is", written.into())]),
             false => report.put(Block::Code(pasted(written))),
         }
-        report.facts(self.condition.map(|condition| ("only if", condition.into())));
+        report.facts(self.assumptions());
         report.facts(input_condition(row.partitioner, like));
         let earlier = row.earlier_default().filter(|_| row.default && self.since.is_some());
         if let Some(earlier) = earlier.filter(|_| self.possible) {
@@ -250,7 +282,7 @@ impl Answer for Settings {
             policies.map(|(name, policy)| (name, policy.told(self)))
         };
         report.facts(told(true));
-        if !row.default {
+        if !is_in_use {
             let command =
                 format!("plan -n PARTITIONS --partitioner {name} --to-partitioner {like}");
             report.next("old records do not move: what that means for a topic", command);
@@ -264,6 +296,7 @@ impl Answer for Settings {
                 self.drop_in
                     .clone()
                     .map(|drop_in| ("with copartition", drop_in.replace('\n', " and "))),
+                self.drop_in_condition.map(|condition| ("", format!("only if {condition}"))),
             ]
             .into_iter()
             .flatten(),

@@ -1,6 +1,6 @@
 //! `settings(client, like)`: the setting that makes one client match another.
 
-use copartition::{Client, MatchingSetting, Partitioner, drop_in, hook};
+use copartition::{MatchingSetting, Partitioner, drop_in, hook};
 use napi::{Env, Result};
 use napi_derive::napi;
 
@@ -24,6 +24,7 @@ struct Settings {
     pub version_note: Option<String>,
     pub like_version_note: Option<String>,
     pub condition: Option<&'static str>,
+    pub like_condition: Option<&'static str>,
 }
 
 #[napi(catch_unwind)]
@@ -44,6 +45,7 @@ fn settings(env: Env, client: ClientName, like: Like) -> Result<Settings> {
         null_key_differs: found.null_key_differs().map(both),
         version_note: found.version_note.map(|note| note.to_string()),
         like_version_note: found.like_version_note.map(|note| note.to_string()),
-        condition: found.row.and_then(Client::condition),
+        condition: found.condition(),
+        like_condition: found.like_condition,
     })
 }

@@ -14,6 +14,11 @@ const ASSUMED: &[(&str, &str)] = &[
         "this assumes that canal.mq.partitionHash names columns, and that canal.mq.partitionsNum is \
          the partition count. Without partitionHash, name canal:no_partition_hash",
     ),
+    (
+        "confluent-kafka-javascript",
+        "this assumes that confluent-kafka-javascript has no kafkaJS block in its configuration. With \
+         that block, it matches Java by default: name confluent-kafka-javascript:kafkajs",
+    ),
     ("kafka-rest", KEY_AS_JSON),
     (
         "materialize",

@@ -1,4 +1,4 @@
-//! What must be true besides a row's setting, or else the client silently uses other partitions.
+//! What must be true besides a setting or a drop-in line, or else the client silently uses other partitions.
 
 use super::Client;
 
@@ -21,6 +21,27 @@ const OF_SETTINGS: &[(&str, &str)] = &[
 const OF_AIOKAFKA: &str = "it runs on CPython: on PyPy, aiokafka does not sort the partitions, so keys \
     can go to other ones";
 
+/// FastStream gives a whole batch to aiokafka's `send_batch`, which asks for only one partition.
+const OF_FASTSTREAM: &str = "it runs on CPython, and sends each record with publish: publish_batch and \
+    publishers with batch=True ignore keys, and put a whole batch on one partition";
+
+const OF_DROP_INS: &[(&str, &str)] = &[
+    ("confluent-kafka-javascript", OF_WRAPPERS),
+    ("debezium", OF_CONNECT),
+    ("faststream.kafka", OF_FASTSTREAM),
+    ("kafka-connect", OF_CONNECT),
+    ("node-rdkafka", OF_WRAPPERS),
+    ("platformatic", "the client has version 1.33.0 or later: older ones do not pass it the key"),
+];
+const OF_CONNECT: &str = "you replace TOPIC with the name of the topic";
+const OF_WRAPPERS: &str = "producer is declared with let, and all your code sends with its new value: \
+    the original object keeps its old partitioner";
+
+/// Returns what else must be true for a client's drop-in line to work.
+pub(super) fn of_drop_in(client: &str) -> Option<&'static str> {
+    OF_DROP_INS.iter().find(|(name, _)| *name == client).map(|&(_, condition)| condition)
+}
+
 impl Client {
     /// Returns what else must be true for the client to use this row's partitioner, as the words after
     /// "only if"; `None` if the setting is enough.
@@ -33,7 +54,7 @@ impl Client {
     /// ```
     pub fn condition(&self) -> Option<&'static str> {
         if self.partitioner == "aiokafka" {
-            return Some(OF_AIOKAFKA);
+            return Some(if self.name == "faststream.kafka" { OF_FASTSTREAM } else { OF_AIOKAFKA });
         }
         let found = OF_SETTINGS.iter().find(|(client, _)| *client == self.name && !self.default);
         found.map(|&(_, condition)| condition)

@@ -1,5 +1,6 @@
 use alloc::string::String;
 
+use super::package::client_of;
 use crate::{HashedInput, Keyed, Partitioner};
 
 /// How a client can use a partitioner for which it has no setting: the client, and its hook in its
@@ -45,7 +46,10 @@ pub static HOOKS: &[(&str, &str)] = &[
     ("cppkafka", "the partition of each MessageBuilder"),
     ("modern-cpp-kafka", "the partition of each ProducerRecord"),
     ("rdkafka-ruby", "partition: of each produce()"),
-    ("quixstreams", "the argument partition= of each Producer.produce()"),
+    (
+        "quixstreams",
+        "the argument partition= of each produce() of app.get_producer(); to_topic() has no such argument",
+    ),
     ("faststream.confluent", "the argument partition= of each publish()"),
     ("sarama", "a sarama.PartitionerConstructor, in config.Producer.Partitioner"),
     ("goka", "a hash.Hash32, the same in WithHasher, WithEmitterHasher and WithViewHasher"),
@@ -82,11 +86,12 @@ const IN_CONNECT: &str =
 
 /// Returns a client's hook; `None` if other code cannot choose its partitions.
 pub fn hook(client: &str) -> Option<&'static str> {
+    let client = client_of(client);
     HOOKS.iter().find(|(name, _)| *name == client).map(|&(_, hook)| hook)
 }
 
 /// How to use a partitioner of this project in a client: the client, and the lines in its language,
-/// with `NAME` for the partitioner's name.
+/// with `NAME` for the partitioner's name. `test_pasted_lines.py` needs a producer for each client here.
 static DROP_INS: &[(&str, &str)] = &[
     (
         "java",
@@ -119,13 +124,21 @@ static DROP_INS: &[(&str, &str)] = &[
         "cop_rdkafka_conf_set_partitioner(conf, \"NAME\", COP_UNASSIGNED_CLIENT, why, sizeof why)\n\
          /* Make each topic configuration with rd_kafka_default_topic_conf_dup(producer). */",
     ),
-    ("rdkafka", "copartition_rdkafka::Partitioner::named(\"NAME\", \"client\")?"),
+    (
+        "rdkafka",
+        "let partitioner = copartition_rdkafka::Partitioner::named(\"NAME\", \"client\")?;\n\
+         let producer = copartition_rdkafka::threaded_producer(&config, context, partitioner)?;",
+    ),
     ("confluent-kafka", "copartition.confluent.Producer(conf, partitioner=\"NAME\")"),
     (
         "confluent-kafka-javascript",
-        "require('copartition/confluent').partitioned(producer, 'NAME')",
+        "producer = require('copartition/confluent').partitioned(producer, 'NAME')",
     ),
-    ("node-rdkafka", "require('copartition/node-rdkafka').partitioned(producer, 'NAME')"),
+    (
+        "node-rdkafka",
+        "producer = require('copartition/node-rdkafka').partitioned(producer, 'NAME')\n\
+         await producer.fetchPartitionCount(topic) // for each topic, after the event 'ready'",
+    ),
     ("kafkajs", "createPartitioner: require('copartition/kafkajs').createPartitioner('NAME')"),
     ("platformatic", "partitioner: require('copartition/platformatic').partitioner('NAME')"),
     ("kafka-python", "partitioner=copartition.kafka_python.partitioner(\"NAME\")"),
@@ -155,6 +168,7 @@ pub fn drop_in(client: &str, partitioner: &Partitioner) -> Option<String> {
         && partitioner.hashed_input().can_be_the_key()
         // A drop-in hashes the whole key, because bytes do not show whether they start with a schema id.
         && partitioner.hashed_input() != HashedInput::KeyWithoutSchemaId;
+    let client = client_of(client);
     let (_, written) = DROP_INS.iter().find(|(name, _)| *name == client && places)?;
     Some(written.replace("NAME", partitioner.name()))
 }

@@ -4,7 +4,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use super::version::{self, is_within};
-use super::{Client, Resolved, VersionNote, client_rows, parts, resolve};
+use super::{Client, VersionNote, client_rows, condition, drop_in, parts, resolve};
 use crate::{EmptyKey, Error, Keyed, NullKey, Partitioner};
 
 /// The setting that makes a client put every key where another partitioner does.
@@ -27,6 +27,9 @@ pub struct MatchingSetting<'a> {
     pub version_note: Option<VersionNote>,
     /// The same for a version in the name of the partitioner to match.
     pub like_version_note: Option<VersionNote>,
+    /// What must be true for the other client to use the partitioner `like`, as the words after
+    /// "only if"; `None` if nothing else is needed.
+    pub like_condition: Option<&'static str>,
 }
 
 impl<'a> MatchingSetting<'a> {
@@ -54,13 +57,35 @@ impl<'a> MatchingSetting<'a> {
         let mut rows = client_rows(name).or_else(|_| client_rows(client))?.peekable();
         resolve(client)?;
         let asked = client;
-        let Resolved { partitioner: like, version_note: like_version_note, .. } = resolve(like)?;
+        let other = resolve(like)?;
+        let like = other.partitioner;
         let client = rows.peek().map_or("", |row| row.name);
         let row = nearest(rows, version, like);
         let possible = row.is_some_and(|row| is_within(version, row.since, row.until));
         let since = row.and_then(|row| since(row, like));
         let version_note = VersionNote::with_setting(asked, row)?;
-        Ok(Self { client, version, like, row, possible, since, version_note, like_version_note })
+        Ok(Self {
+            client,
+            version,
+            like,
+            row,
+            possible,
+            since,
+            version_note,
+            like_version_note: other.version_note,
+            like_condition: other.client.and_then(Client::condition),
+        })
+    }
+
+    /// Returns what else must be true for the client to match, as the words after "only if". Without a
+    /// setting, it is the condition of the [`drop_in`] line.
+    pub fn condition(&self) -> Option<&'static str> {
+        self.row.map_or_else(|| self.drop_in_condition(), Client::condition)
+    }
+
+    /// Returns what else must be true for the [`drop_in`] line to work, also if there is a setting.
+    pub fn drop_in_condition(&self) -> Option<&'static str> {
+        drop_in(self.client, self.like).and(condition::of_drop_in(self.client))
     }
 
     /// Returns the partitioner that the setting gives the client.
