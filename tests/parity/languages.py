@@ -6,7 +6,8 @@ import subprocess
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
-PROGRAMS = json.loads((ROOT / "target/place/hosts.json").read_text("utf-8"))
+HOSTS = Path(os.environ.get("COPARTITION_HOSTS", ROOT / "target/place/hosts.json"))
+PROGRAMS = json.loads(HOSTS.read_text("utf-8"))
 
 COMMAND = "the command"
 REQUIRED = {"Python", "Node.js", "C", "Rust", COMMAND}
@@ -15,7 +16,9 @@ REQUIRED = {"Python", "Node.js", "C", "Rust", COMMAND}
 WITH_HASHES = [name for name in PROGRAMS if name in REQUIRED]
 
 # These get text keys as their own strings, and make the bytes themselves.
-WITH_TEXT = ("Python", "Node.js")
+WITH_TEXT = ("Python", "Node.js", "Java")
+
+WITH_FORMATS = ("Python", "Node.js")
 
 
 def run(language, lines, *arguments, program=None):
@@ -46,10 +49,7 @@ def place(language, questions):
     """Answers each question `(partitioner, key, partitions)`. For `"hash"` it is the hash."""
     if language == COMMAND:
         return place_by_command(questions)
-    lines = []
-    for name, key, partitions in questions:
-        mark = "text:" if isinstance(key, str) and language in WITH_TEXT else ""
-        lines.append(f"{name}\t{partitions}\t{mark}{encoded(key).hex()}")
+    lines = [f"{name}\t{n}\t{written(language, key)}" for name, key, n in questions]
     return [int(answer) for answer in ask(language, lines)]
 
 
@@ -65,6 +65,11 @@ def place_by_command(questions):
         for key, line in zip(keys, lines, strict=True):
             answers[name, key, asked] = json.loads(line)[member]
     return [answers[name, encoded(key), partitions] for name, key, partitions in questions]
+
+
+def written(language, key):
+    is_text = isinstance(key, str) and language.startswith(WITH_TEXT)
+    return ("text:" if is_text else "") + encoded(key).hex()
 
 
 def encoded(key):

@@ -12,7 +12,7 @@ from uuid import UUID
 
 import pytest
 import real_client
-from languages import COMMAND, ROOT, WITH_TEXT, ask, run
+from languages import COMMAND, ROOT, WITH_FORMATS, ask, run
 
 HERE = Path(__file__).parent
 PARTITIONS = 997
@@ -51,7 +51,7 @@ def expected(call, spelling):
     return real_client.partition(key, PARTITIONS)
 
 
-@pytest.mark.parametrize("language", WITH_TEXT)
+@pytest.mark.parametrize("language", WITH_FORMATS)
 def test_every_spelling_of_a_call_gives_the_same_answer(language, agreed):
     lines = [json.dumps(call | {"partitions": PARTITIONS}) for call in CALLS]
     program = HERE / ("call.py" if language == "Python" else "call.mjs")

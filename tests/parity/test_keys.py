@@ -7,24 +7,7 @@ from random import Random
 import pytest
 import real_client
 from languages import PROGRAMS, REQUIRED, WITH_HASHES, encoded, place
-from seeded_keys import EDGES, seeded_keys
-
-KEYS = seeded_keys(seed=8, count=50_000)
-
-# Powers of two alone would hide a missing mask. Their number is odd, so that each kind of key meets
-# each count.
-COUNTS = [1, 2, 3, 6, 7, 8, 10, 12, 16, 50, 100, 1000, real_client.LARGEST_COUNT]
-
-
-@pytest.fixture(scope="module")
-def hashes():
-    return [real_client.murmur2(encoded(key)) for key in KEYS]
-
-
-@pytest.fixture(scope="module")
-def partitions():
-    questions = [("java", key, COUNTS[at % len(COUNTS)]) for at, key in enumerate(KEYS)]
-    return questions, [real_client.partition(encoded(key), n) for _, key, n in questions]
+from seeded_keys import EDGES, KEYS
 
 
 @pytest.mark.parametrize("language", WITH_HASHES)

@@ -17,9 +17,17 @@ final class Place {
     }
 
     private static String place(String[] fields) {
-        byte[] key = fields[2].equals("null") ? null : HexFormat.of().parseHex(fields[2]);
+        String hex = fields[2].replace("text:", "");
+        byte[] key = hex.equals("null") ? null : HexFormat.of().parseHex(hex);
+        int count = Integer.parseInt(fields[1]);
         try {
-            int partition = Copartition.partition(key, Integer.parseInt(fields[1]), fields[0]);
+            int partition = Copartition.partition(key, count, fields[0]);
+            if (fields[2].startsWith("text:")) {
+                String text = new String(key, StandardCharsets.UTF_8);
+                if (Copartition.partition(text, count, fields[0]) != partition) {
+                    throw new AssertionError("the text and its bytes differ: " + hex);
+                }
+            }
             return partition == Copartition.UNASSIGNED ? "unassigned" : String.valueOf(partition);
         } catch (CopartitionException error) {
             if (!error.code().equals("refused")) {

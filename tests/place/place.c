@@ -1,6 +1,7 @@
 /*
  * The place protocol in C. A line `NAME<TAB>N<TAB>KEY` on stdin, KEY in lower-case hex or `null`,
  * gives a line on stdout: the partition, `unassigned` or `refused`. With `hash` for N it is the hash.
+ * Several keys with commas between them are a batch.
  */
 
 #include <copartition.h>
@@ -35,6 +36,40 @@ static long decode(char *hex) {
     return len;
 }
 
+/* Prints the partitions of a batch, or its hashes if `count` is 0. */
+static const char *place_batch(const cop_partitioner *partitioner, int32_t count, char *hex) {
+    enum { MOST = 1 << 16 };
+    static const void *starts[MOST];
+    static size_t lens[MOST];
+    static uint32_t results[MOST];
+    size_t rows, row;
+    cop_keys keys;
+    cop_status status;
+    for (rows = 0; hex != NULL; rows++) {
+        char *next = strchr(hex, ',');
+        long len;
+        if (next != NULL) {
+            *next++ = '\0';
+        }
+        if (rows == MOST || (len = decode(hex)) < 0) {
+            return "too many keys, or a key is not lower-case hex";
+        }
+        starts[rows] = hex;
+        lens[rows] = (size_t)len;
+        hex = next;
+    }
+    keys = cop_keys_pointers(starts, lens, rows);
+    status = count == 0 ? cop_hash_batch(partitioner, &keys, results, rows)
+                        : cop_partition_batch(partitioner, &keys, count, (int32_t *)results, rows);
+    if (status != COP_STATUS_OK) {
+        return cop_status_message(status);
+    }
+    for (row = 0; row < rows; row++) {
+        printf("%lu%c", (unsigned long)results[row], row + 1 < rows ? ',' : '\n');
+    }
+    return NULL;
+}
+
 /* Answers one line, which it overwrites. Returns NULL, or why it could not. */
 static const char *place(char *line) {
     char *partitions = strchr(line, '\t');
@@ -49,6 +84,9 @@ static const char *place(char *line) {
     }
     *partitions++ = '\0';
     *key++ = '\0';
+    if (strchr(key, ',') != NULL) {
+        return place_batch(cop_partitioner_find(line), atoi(partitions), key);
+    }
     if (strcmp(key, "null") == 0) {
         key = NULL;
     } else if ((len = decode(key)) < 0) {
@@ -85,7 +123,7 @@ static const char *place(char *line) {
 }
 
 int main(void) {
-    static char line[1 << 20];
+    static char line[1 << 24];
     unsigned long number = 0;
     const char *why = NULL;
     while (why == NULL && fgets(line, sizeof line, stdin) != NULL) {

@@ -16,7 +16,9 @@ import (
 )
 
 func main() {
-	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+	lines := bufio.NewScanner(os.Stdin)
+	lines.Buffer(nil, 1<<20)
+	for lines.Scan() {
 		partition, err := place(strings.Split(lines.Text(), "\t"))
 		switch {
 		case errors.Is(err, copartition.ErrRefused):
@@ -40,5 +42,13 @@ func place(fields []string) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	return copartition.Partition(key, partitions, fields[0])
+	partition, err := copartition.Partition(key, partitions, fields[0])
+	if err != nil || key == nil {
+		return partition, err
+	}
+	ofText, err := copartition.MustNew(fields[0]).PartitionString(string(key), partitions)
+	if ofText != partition {
+		log.Fatalf("the string and its bytes differ: %x", key)
+	}
+	return partition, err
 }

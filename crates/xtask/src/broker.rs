@@ -45,6 +45,8 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     write_lines(&workspace.target("broker/drop_ins.ndjson"), &drop_ins)?;
     let streams = Vec::from_iter(failures.unless(programs::streams(workspace, &clients)));
     write_lines(&workspace.target("broker/streams.ndjson"), &streams)?;
+    let runners = failures.unless(programs::runners(workspace, &clients));
+    write_lines(&workspace.target("broker/runners.ndjson"), &runners.unwrap_or_default())?;
     workspace.build(&["--package", "copartition", "--example", "obeys"])?;
     let frameworks = failures.unless(frameworks::download(workspace, &clients, all));
     write_lines(&workspace.target("broker/frameworks.ndjson"), &frameworks.unwrap_or_default())?;

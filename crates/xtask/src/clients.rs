@@ -100,6 +100,11 @@ impl Clients {
         self.client.iter().find(found).ok_or_else(|| format!("{PATH}: no {package}"))
     }
 
+    /// Returns the same as a requirement for pip.
+    pub fn pinned(&self, package: &str) -> Result<String> {
+        self.newest(package).map(|client| format!("{}=={}", client.package, client.version))
+    }
+
     /// Finds all clients whose package name contains the text: `kafkajs`, `sarama@1.61`.
     pub fn matching(&self, pattern: &str) -> Result<Vec<&Client>> {
         let (name, version) = split(pattern);
@@ -155,8 +160,10 @@ impl Clients {
 
     /// Finds the shared librdkafka that the newest confluent-kafka has in its wheel.
     pub fn librdkafka(&self, workspace: &Workspace) -> Result<PathBuf> {
-        let mut python = self.newest("confluent-kafka")?.python(workspace)?;
-        let found = output(python.args([
+        let (pinned, interpreter) = (self.pinned("confluent-kafka")?, tools::any_python()?);
+        let python =
+            tools::venv_of_wheels(workspace, "tools/librdkafka-wheel", &interpreter, &[&pinned])?;
+        let found = output(workspace.command(python).args([
             "-c",
             "import confluent_kafka, glob, os; print(*glob.glob(os.path.join(os.path.dirname(\
              confluent_kafka.__file__) + '.libs', 'librdkafka-*')))",

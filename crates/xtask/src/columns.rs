@@ -2,12 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::python::install_wheel;
+use crate::parity;
+use crate::python::{NUMPY, install_wheel};
 use crate::tools::{self, PYTEST};
 use crate::workspace::{Result, Workspace, tests};
 
 const MYPY: &str = "mypy==2.4.1";
-const NUMPY: &str = "numpy==2.4.6";
 const PYARROW: &str = "pyarrow==26.0.1";
 
 /// Everything that runs in one process.
@@ -19,7 +19,8 @@ const TOOLS: &[&str] = &[
     "duckdb==2.0.1",
     MYPY,
     "nanoarrow==0.9.0",
-    NUMPY,
+    NUMPY[0],
+    NUMPY[1],
     "pandas==3.1.1",
     "pandas-stubs==3.1.0.261029",
     "polars==2.1.0",
@@ -39,9 +40,11 @@ const SPARK: &[&str] = &[MYPY, "pandas==2.3.3", PYARROW, "pyspark==4.3.0", PYTES
 /// Runs the tests of each tool's module, and the recipes of `docs/columns/`, with the staged wheel.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let mut passed = test_with(workspace, &python(workspace)?, "python/tests/columns/tools")?;
+    let with_columns = workspace.command(python(workspace)?);
+    passed += parity::test_builds(workspace, "columns", [("Python (in columns)", with_columns)])?;
     for (tool, tests) in OLDEST.iter().filter(|_| all) {
         let inside = format!("tools/columns-{}", tool.replace("==", "-"));
-        let python = environment(workspace, &inside, &[tool, NUMPY, PYARROW, PYTEST])?;
+        let python = environment(workspace, &inside, &[tool, NUMPY[0], NUMPY[1], PYARROW, PYTEST])?;
         passed += test_with(workspace, &python, &format!("python/tests/columns/tools/{tests}"))?;
     }
     if tools::optional(tools::java).is_some() {

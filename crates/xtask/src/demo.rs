@@ -1,11 +1,11 @@
 //! The demo: two real clients disagree about the same keys, and every language matches each of them.
 
 use std::io::Write;
-use std::path::Path;
 use std::process::Command;
 
 use serde_json::Value;
 
+use crate::clients::Clients;
 use crate::place::Libraries;
 use crate::steps::step;
 use crate::workspace::{Result, Workspace, output, pipe};
@@ -49,13 +49,17 @@ pub fn run(workspace: &Workspace) -> Result {
     say(&format!("\nOn which of {PARTITIONS} partitions is each key?\n"));
     row("", &KEYS.map(|(heading, _)| heading.to_owned()));
     let of_kafka_python = show_client(workspace, &libraries, &KAFKA_PYTHON)?;
-    let of_confluent = show_client(workspace, &libraries, &CONFLUENT_KAFKA)?;
-    let differ =
-        of_kafka_python.iter().zip(&of_confluent).filter(|(one, other)| one != other).count();
-    say(&format!(
-        "With their defaults, the two clients disagree on {differ} of {} keys.",
-        KEYS.len()
-    ));
+    match tools::unless_missing(show_client(workspace, &libraries, &CONFLUENT_KAFKA))? {
+        Some(of_confluent) => {
+            let differ =
+                of_kafka_python.iter().zip(&of_confluent).filter(|(one, other)| one != other);
+            let (differ, all) = (differ.count(), KEYS.len());
+            say(&format!(
+                "With their defaults, the two clients disagree on {differ} of {all} keys."
+            ));
+        }
+        None => say("confluent-kafka is left out: it has no wheel for this Python."),
+    }
     say("copartition matches the client that you name, in every language.\n");
     show_command(workspace)?;
     show_java_and_go(workspace, &of_kafka_python)?;
@@ -69,7 +73,7 @@ fn show_client(
     libraries: &Libraries,
     client: &Client,
 ) -> Result<Vec<String>> {
-    let wanted = ask_client(workspace, &libraries.python, client)?;
+    let wanted = ask_client(workspace, client)?;
     compare(client, &wanted, libraries.programs(workspace)).map(|()| wanted)
 }
 
@@ -120,7 +124,10 @@ fn compare(
     Ok(())
 }
 
-fn ask_client(workspace: &Workspace, python: &Path, client: &Client) -> Result<Vec<String>> {
+fn ask_client(workspace: &Workspace, client: &Client) -> Result<Vec<String>> {
+    let (inside, pinned) =
+        (format!("tools/demo-{}", client.name), Clients::read(workspace)?.pinned(client.name)?);
+    let python = tools::venv_of_wheels(workspace, &inside, &tools::default_python()?, &[&pinned])?;
     let questions =
         KEYS.map(|(_, key)| format!("{{\"key\":\"{}\",\"partitions\":{PARTITIONS}}}\n", hex(key)));
     let mut program = workspace.command(python);

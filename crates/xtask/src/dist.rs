@@ -12,7 +12,8 @@ use serde_json::{Value, json};
 use crate::clients::Clients;
 use crate::platforms::Platform;
 use crate::steps::step;
-use crate::workspace::{Result, WASM, Workspace, output, remove, run, transcript, write};
+use crate::wasm::WASM;
+use crate::workspace::{Result, Workspace, output, remove, run, transcript, write};
 use crate::{c, cli, go, java, node, python, tools};
 
 /// What is released.

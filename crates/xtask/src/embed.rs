@@ -6,7 +6,8 @@ use std::sync::OnceLock;
 
 use crate::steps::step;
 use crate::tools;
-use crate::workspace::{Result, WASM, Workspace, output, read, run, write};
+use crate::wasm::{self, WASM};
+use crate::workspace::{Result, Workspace, output, read, run, write};
 
 const MODULE: &str = "java/generated/core.wasm";
 const GO_SOURCE: &str = "go/internal/generated/core.go";
@@ -31,12 +32,8 @@ func WithMemory(memory []byte) Module {
 /// ones have no target for WebAssembly.
 pub fn make(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
     let mut cargo = match toolchain {
-        Some(folder) => {
-            let mut cargo = workspace.command(folder.join("cargo"));
-            cargo.env("RUSTC", folder.join("rustc")).env("CARGO_TARGET_DIR", workspace.target(""));
-            cargo
-        }
-        None => tools::wasm().map(|_| workspace.cargo())?,
+        Some(folder) => wasm::cargo_in(workspace, folder)?,
+        None => wasm::cargo(workspace)?,
     };
     let mut go = tools::go_command(workspace)?;
     cargo.args(["build", "--package", "copartition-embed", "--profile", "embed", "--target", WASM]);

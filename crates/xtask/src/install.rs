@@ -1,5 +1,6 @@
 //! The commands of `docs/install.md`, run outside the checkout.
 
+use crate::clients::Clients;
 use crate::workspace::{Result, Workspace, run, tests};
 use crate::{python, tools};
 
@@ -24,12 +25,13 @@ const OPTIONAL_TOOLS: [(tools::Finder, &str); 6] = [
     (tools::pkg_config, "pkg_config"),
 ];
 
-/// Runs `tests/install`. `all` adds the installs that compile for minutes.
+/// Runs `tests/install`. Only the README's installs really compile, unless `all` adds the others.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     for (folder, package) in PACKAGE_MANAGERS {
         tools::npm(workspace, folder, &[package])?;
     }
-    let packages = [tools::PYTEST, "pip==25.3", &format!("uv=={}", tools::UV)];
+    let kafka_python = Clients::read(workspace)?.pinned("kafka-python")?;
+    let packages = [tools::PYTEST, &kafka_python, "pip==25.3", &format!("uv=={}", tools::UV)];
     let python = tools::venv(workspace, "tools/installers", &tools::any_python()?, &packages)?;
     // pip, uv and npm then run without a registry, and fail if they need anything else.
     run(workspace.cargo().args(["fetch", "--locked"]))?;

@@ -29,8 +29,11 @@ const NODE_TESTS: [&str; 5] =
 /// Stages the libraries for C, Node.js and Python.
 pub fn stage(workspace: &Workspace) -> Result<Libraries> {
     thread::scope(|threads| {
-        // Python's packages are downloaded while the other libraries compile.
-        let python = threads.spawn(|| stage_python(workspace));
+        // maturin is downloaded while the other libraries compile.
+        let python = threads.spawn(|| {
+            let empty = tools::venv(workspace, "stage/venv-lean", &tools::default_python()?, &[])?;
+            install_wheel(workspace, empty)
+        });
         step("building the C library", || Host::C.stage(&workspace.lean()))?;
         let node = stage_node(workspace)?;
         Ok(Libraries { node, python: python.join().map_err(|_| "a thread panicked")?? })
@@ -39,7 +42,9 @@ pub fn stage(workspace: &Workspace) -> Result<Libraries> {
 
 /// Tests the wheel, and returns how many tests passed.
 pub fn test_python(workspace: &Workspace) -> Result<usize> {
-    let mut pytest = python::pytest(workspace, &stage_python(workspace)?);
+    let interpreter = tools::default_python()?;
+    let python = python::environment(workspace, "tools/python-lean", &interpreter, "kafka-python")?;
+    let mut pytest = python::pytest(workspace, &install_wheel(workspace, python)?);
     tests(pytest.args(PYTHON_TESTS.map(|file| Path::new("tests").join(file))))
 }
 
@@ -53,19 +58,19 @@ pub fn test_node(workspace: &Workspace, scope: Scope) -> Result<usize> {
     tests(node.args(NODE_TESTS.map(|file| Path::new("test").join(file))))
 }
 
-/// Builds and installs the wheel, once. Returns the Python of its environment, which has real clients too.
-fn stage_python(workspace: &Workspace) -> Result<PathBuf> {
-    static STAGED: OnceLock<Result<PathBuf>> = OnceLock::new();
-    let stage = || {
+/// Installs the wheel, which is built once, into the environment of a Python. Returns that Python.
+fn install_wheel(workspace: &Workspace, python: PathBuf) -> Result<PathBuf> {
+    static WHEEL: OnceLock<Result<PathBuf>> = OnceLock::new();
+    let build = || {
         let (interpreter, folder) = (tools::default_python()?, workspace.target("wheels-lean"));
-        let python =
-            python::environment(workspace, "tools/python-lean", &interpreter, "kafka-python")?;
         python::build_wheel(&workspace.lean(), &interpreter, &folder, &["--no-default-features"])?;
-        let mut install = tools::pip_install(workspace, &python)?;
-        run(install.args(["--no-deps", "--force-reinstall"]).arg(python::wheel_in(&folder)?))?;
-        Ok(python)
+        python::wheel_in(&folder)
     };
-    STAGED.get_or_init(|| step("building the Python wheel, without the analysis", stage)).clone()
+    let wheel =
+        WHEEL.get_or_init(|| step("building the Python wheel, without the analysis", build));
+    let mut install = tools::pip_install(workspace, &python)?;
+    run(install.args(["--no-deps", "--force-reinstall"]).arg(wheel.as_ref()?))?;
+    Ok(python)
 }
 
 /// Builds and installs the npm package, once. Returns its project.

@@ -43,6 +43,7 @@ mod templates;
 mod tools;
 mod unlinted;
 mod version;
+mod wasm;
 mod web;
 mod workspace;
 

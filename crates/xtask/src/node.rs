@@ -8,10 +8,13 @@ use crate::clients::Clients;
 use crate::platforms::Platform;
 use crate::scope::Scope;
 use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
-use crate::{binding_types, cli, notices, tools};
+use crate::{binding_types, cli, notices, tools, wasm};
 
 /// The Node.js releases beside the machine's own that the tests run on with `--full`.
-const RELEASES: [&str; 2] = ["22.23.3", "24.21.0"];
+const RELEASES: [&str; 3] = ["22.23.3", "24.21.0", NEWEST];
+
+/// Its `TextEncoder` can stop before the end of a text, which the tests of WebAssembly need.
+pub const NEWEST: &str = "26.11.1";
 
 const TYPESCRIPT: &str = "typescript@7.0.2";
 const NODE_TYPES: &str = "@types/node@20.19.43";
@@ -254,14 +257,13 @@ pub fn pack_command(workspace: &Workspace, platforms: &[&str], into: &Path) -> R
 ///
 /// It depends on the packages of `platforms`. Only a release names any: npm looks them up in its registry.
 pub fn pack_with_wasm(workspace: &Workspace, platforms: &[Platform], into: &Path) -> Result {
-    tools::wasm()?;
     let folder = scripts(workspace, "tools/npm-package-wasm")?;
     for Platform { npm, .. } in platforms {
         let version = env!("CARGO_PKG_VERSION");
         let dependency = format!("optionalDependencies.@copartition/{npm}={version}");
         run(workspace.command("npm").current_dir(&folder).args(["pkg", "set", &dependency]))?;
     }
-    let module = workspace.build_wasm("copartition-node", &[])?;
+    let module = wasm::build(workspace, "copartition-node", &[])?;
     copy(&module, &folder.join("runtime/copartition.wasm"))?;
     let script = "`module.exports = '${fs.readFileSync(process.argv[1], 'base64')}'`";
     let script = output(workspace.command(tools::node()?).args(["-p", script]).arg(module))?;

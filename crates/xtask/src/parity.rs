@@ -1,5 +1,6 @@
 //! Compares copartition in every language with kafka-python: runs `tests/parity`.
 
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde_json::{Map, Value};
@@ -20,26 +21,45 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
         Scope::Quick => (lean::stage(workspace)?, "not command"),
         _ => (Libraries::whole(workspace), ""),
     };
-    let hosts = hosts(workspace, &libraries, scope)?
-        .into_iter()
-        .map(|(name, it)| (name.into(), described(&it)));
-    let hosts = Value::Object(hosts.collect::<Map<_, _>>());
-    write(&workspace.target("place/hosts.json"), hosts.to_string())?;
-    let mut pythons = vec![libraries.python];
+    let hosts = write_hosts(workspace, "hosts", hosts(workspace, &libraries, scope)?)?;
+    let mut passed = compare(workspace, &hosts, "kafka-python", chosen)?;
     if scope >= Scope::Full {
-        let clients = Clients::read(workspace)?;
-        let old = format!("kafka-python=={}", clients.newest("kafka-python@2")?.version);
-        let packages = [tools::PYTEST, &old];
-        pythons.push(tools::venv(workspace, "tools/parity", &tools::any_python()?, &packages)?);
-    }
-    let mut passed = 0;
-    for python in pythons {
-        let pytest = ["-m", "pytest", "--quiet", "tests/parity", "-k", chosen];
-        let printed = transcript(workspace.command(python).args(pytest))?;
-        printed.lines().filter(|line| line.starts_with("parity:")).for_each(|it| println!("{it}"));
-        passed += passed_in(&printed)?;
+        passed += compare(workspace, &hosts, "kafka-python@2", chosen)?;
     }
     Ok(passed)
+}
+
+/// Sends the keys through other builds, for another suite. Each has a name that starts with Python or
+/// Node.js, and the command that starts this language with the build.
+pub fn test_builds(
+    workspace: &Workspace,
+    suite: &str,
+    builds: impl IntoIterator<Item = (&'static str, Command)>,
+) -> Result<usize> {
+    compare(workspace, &write_hosts(workspace, suite, builds)?, "kafka-python", "test_ways")
+}
+
+/// Writes the list that `tests/parity/languages.py` reads, and returns its path.
+fn write_hosts(
+    workspace: &Workspace,
+    name: &str,
+    hosts: impl IntoIterator<Item = (&'static str, Command)>,
+) -> Result<PathBuf> {
+    let hosts = hosts.into_iter().map(|(name, command)| (name.into(), described(&command)));
+    let file = workspace.target(&format!("place/{name}.json"));
+    write(&file, Value::Object(hosts.collect::<Map<_, _>>()).to_string()).map(|()| file)
+}
+
+/// Runs the tests whose names match `chosen`, with a release of kafka-python.
+fn compare(workspace: &Workspace, hosts: &Path, release: &str, chosen: &str) -> Result<usize> {
+    let packages = [tools::PYTEST, &Clients::read(workspace)?.pinned(release)?];
+    let (inside, interpreter) = (format!("tools/parity-{release}"), tools::default_python()?);
+    let mut python =
+        workspace.command(tools::venv_of_wheels(workspace, &inside, &interpreter, &packages)?);
+    python.args(["-m", "pytest", "--quiet", "tests/parity", "-k", chosen]);
+    let printed = transcript(python.env("COPARTITION_HOSTS", hosts))?;
+    printed.lines().filter(|line| line.starts_with("parity:")).for_each(|it| println!("{it}"));
+    passed_in(&printed)
 }
 
 /// Returns the commands that start the program of each language in `tests/place/` with the staged

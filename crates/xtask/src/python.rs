@@ -17,6 +17,10 @@ const PYTHONS: [(&str, &str); 3] =
 /// Not supported yet: only tested with `--all`, if it is installed.
 const NEXT_PYTHON: &str = "3.14";
 
+/// No release of NumPy has wheels for both the oldest and the newest CPython.
+pub const NUMPY: [&str; 2] =
+    ["numpy==2.4.6; python_version < '3.15'", "numpy==2.5.5; python_version >= '3.15'"];
+
 /// Builds the wheel, and installs it and the packages for its tests into `target/stage/venv`.
 pub fn stage(workspace: &Workspace) -> Result {
     let interpreter = tools::default_python()?;
@@ -68,11 +72,14 @@ pub fn interpreters() -> BTreeMap<&'static str, Option<PathBuf>> {
     versions.map(|version| (version, tools::python(version))).collect()
 }
 
-/// Checks the typed sample with pyright, as the tests do with mypy.
+/// Checks the typed sample with pyright, as the tests do with mypy, and the producers that the docs show.
+/// Unlike mypy, pyright infers types for the clients that have no annotations.
 fn pyright(workspace: &Workspace) -> Result {
     let folder = tools::npm(workspace, "tools/pyright", &["pyright@1.1.414"])?;
+    let producers = ["aiokafka", "confluent_kafka", "confluent_kafka_aio", "kafka_python"];
     run(workspace
         .command(folder.join("node_modules/.bin/pyright"))
+        .args(producers.map(|client| format!("examples/python/{client}_producer.py")))
         .args(["--warnings", "python/tests/typed_sample.py", "--pythonpath"])
         .arg(workspace.stage("venv/bin/python")))
 }
@@ -105,12 +112,11 @@ pub fn environment(
     kafka_python: &str,
 ) -> Result<PathBuf> {
     let clients = Clients::read(workspace)?;
-    let pinned = ["aiokafka", "confluent-kafka", kafka_python]
-        .map(|name| clients.newest(name).map(|it| format!("{}=={}", it.package, it.version)));
+    let pinned = ["aiokafka", "confluent-kafka", kafka_python].map(|name| clients.pinned(name));
     let pinned = pinned.into_iter().collect::<Result<Vec<_>>>()?;
-    let mut requirements = vec!["mypy==2.4.1", "numpy==2.4.6", PYTEST];
+    let mut requirements = vec!["mypy==2.4.1", NUMPY[0], NUMPY[1], PYTEST];
     requirements.extend(pinned.iter().map(String::as_str));
-    tools::venv(workspace, inside, interpreter, &requirements)
+    tools::venv_of_wheels(workspace, inside, interpreter, &requirements)
 }
 
 /// Builds a wheel as the only file of a folder, with these options of maturin.

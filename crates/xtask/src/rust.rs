@@ -5,7 +5,8 @@ use std::process::Command;
 use crate::scope::Scope;
 use crate::steps::announce;
 use crate::tools::{self, MISSING};
-use crate::workspace::{Result, WASM, Workspace, output, run, tests};
+use crate::wasm::{self, WASM};
+use crate::workspace::{Result, Workspace, output, run, tests};
 use crate::{cli, dependencies};
 
 /// The oldest supported compiler: `rust-version` of the workspace.
@@ -114,10 +115,17 @@ pub fn checks(workspace: &Workspace, fix: bool, all: bool) -> Result<Vec<Command
     checks.push(rustfmt);
     let mut builds = vec![all_crates.to_owned()];
     builds.extend(SMALLER_BUILDS.map(str::to_owned));
-    if all && tools::optional(tools::wasm).is_some() {
-        builds.extend(WASM_BUILDS.map(|build| format!("{build} --target {WASM}")));
-    }
     checks.extend(builds.iter().map(|build| clippy(build, &["-D", "warnings"])));
+    if all && tools::optional(wasm::toolchain).is_some() {
+        for build in WASM_BUILDS {
+            let mut clippy = wasm::cargo(workspace)?;
+            clippy
+                .arg("clippy")
+                .args(build.split(' '))
+                .args(["--target", WASM, "--", "-D", "warnings"]);
+            checks.push(clippy);
+        }
+    }
     Ok(checks)
 }
 

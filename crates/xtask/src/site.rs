@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
 use crate::tools;
+use crate::wasm;
 use crate::workspace::{Result, Workspace, copy, read, remove, run, write};
 
 /// The generator of the docs. Its authors end Material for MkDocs in 2027, and continue with this one.
@@ -14,7 +15,6 @@ const PAGE: [&str; 6] =
 
 /// Writes the site to `target/site`. A broken link in the docs is an error.
 pub fn make(workspace: &Workspace) -> Result {
-    tools::wasm()?;
     let site = workspace.target("site");
     remove(&site)?;
     docs(workspace)?;
@@ -28,7 +28,7 @@ const MODULES: [(&str, &[&str]); 2] =
 /// Writes the page and its modules into a folder.
 pub fn page(workspace: &Workspace, into: &Path) -> Result {
     for (module, options) in MODULES {
-        let built = workspace.build_wasm("copartition-wasm", options)?;
+        let built = wasm::build(workspace, "copartition-wasm", options)?;
         copy(&built, &into.join(module))?;
     }
     for file in PAGE {

@@ -14,7 +14,7 @@ use crate::tools::{self, MISSING};
 use crate::workspace::{Result, Workspace, remove};
 use crate::{
     broker, c, cli, columns, docs, go, install, java, lean, lint, node, oracle, parity, python,
-    rust, surface, web,
+    rust, surface, wasm, web,
 };
 
 /// A package that a suite tests: a folder of `target/stage/`, installed like by a user.
@@ -136,7 +136,7 @@ impl Suite {
         match self {
             Self::Rust | Self::Lint | Self::Python | Self::Node | Self::Surface => &[],
             Self::C | Self::Install => &[],
-            Self::Web => &[tools::chromium, tools::wasm],
+            Self::Web => &[tools::chromium, wasm::toolchain],
             Self::Java => &[tools::java],
             Self::Go => &[tools::go_compiler, tools::cc],
             // Go downloads the librdkafka of the command.
@@ -289,7 +289,7 @@ struct Outcome {
 /// The packages that suites test: the first suite that needs one builds it, and others wait.
 struct Staged {
     with_topics: bool,
-    outcomes: [OnceLock<bool>; Host::ALL.len()],
+    outcomes: [OnceLock<Result>; Host::ALL.len()],
 }
 
 impl Staged {
@@ -303,10 +303,15 @@ impl Staged {
         let host = if host == Host::Bin && self.with_topics { Host::BinWithTopics } else { host };
         let at = Host::ALL.iter().position(|other| other.folder() == host.folder());
         let outcome = self.outcomes[at.unwrap_or(0)].get_or_init(|| {
-            let outcome = host.stage_as_step(workspace);
-            outcome.map_err(|why| eprintln!("{why}")).is_ok()
+            host.stage_as_step(workspace).map_err(|why| {
+                if why.starts_with(MISSING) {
+                    return why;
+                }
+                eprintln!("{why}");
+                format!("{} could not be built", host.what())
+            })
         });
-        if *outcome { Ok(()) } else { Err(format!("{} could not be built", host.what())) }
+        outcome.clone()
     }
 }
 

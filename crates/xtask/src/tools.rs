@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
-use crate::workspace::{Result, WASM, Workspace, alone, output, remove, run, write};
+use crate::workspace::{Result, Workspace, alone, output, remove, run, write};
 
 /// A function that finds a tool, or reports it as missing.
 pub type Finder = fn() -> Result<PathBuf>;
@@ -158,12 +158,6 @@ pub fn librdkafka_dev() -> Result<PathBuf> {
     headers("rdkafka", "librdkafka's headers (Debian: librdkafka-dev)")
 }
 
-/// Finds Rust's standard library for WebAssembly.
-pub fn wasm() -> Result<PathBuf> {
-    standard_library(WASM)?
-        .ok_or_else(|| missing(&format!("Rust for WebAssembly (rustup target add {WASM})")))
-}
-
 /// Returns the folder of Rust's standard library for a target, if it is installed.
 pub fn standard_library(target: &str) -> Result<Option<PathBuf>> {
     let folder =
@@ -252,6 +246,28 @@ pub fn venv(
     }
     write(&stamp, wanted)?;
     Ok(python)
+}
+
+/// The same with only ready-made wheels. Compiling another project's package can take many minutes and
+/// need more tools, so a package without a wheel for this Python counts as missing.
+pub fn venv_of_wheels(
+    workspace: &Workspace,
+    inside: &str,
+    interpreter: &Path,
+    requirements: &[&str],
+) -> Result<PathBuf> {
+    let arguments = [&["--only-binary=:all:"], requirements].concat();
+    venv(workspace, inside, interpreter, &arguments).map_err(|why| {
+        let words = why.split_whitespace().collect::<Vec<_>>().join(" ");
+        let phrases = [" has no usable wheels", " has no wheels"];
+        let before = phrases.into_iter().find_map(|phrase| Some(words.split_once(phrase)?.0));
+        match before.and_then(|before| before.rsplit(' ').next()) {
+            Some(package) => {
+                missing(&format!("a wheel of {package} for {}", interpreter.display()))
+            }
+            None => why,
+        }
+    })
 }
 
 /// Returns a program of a virtual environment.

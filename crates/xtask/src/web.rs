@@ -2,7 +2,7 @@
 
 use crate::scope::Scope;
 use crate::workspace::{Result, Workspace, remove, tests};
-use crate::{node, site, tools};
+use crate::{node, parity, site, tools};
 
 /// A browser without a window, the rules for accessibility, bundlers, and other hosts for JavaScript.
 const TOOLS: [&str; 7] = [
@@ -15,13 +15,23 @@ const TOOLS: [&str; 7] = [
     "workerd@1.20261211.1",
 ];
 
-/// Runs the tests of `tests/web`, and the npm package's own tests with WebAssembly.
+/// Runs the tests of `tests/web`, and with WebAssembly the npm package's own tests and the parity.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let page = workspace.target("page");
     remove(&page)?;
     site::page(workspace, &page)?;
     let project = node::stage_wasm(workspace)?;
-    let passed = tests(
+    let nodes = [
+        ("Node.js (with WebAssembly)", tools::node()?),
+        ("Node.js (the newest, with WebAssembly)", tools::released_node(workspace, node::NEWEST)?),
+    ];
+    let builds = nodes.map(|(name, node)| {
+        let mut node = workspace.command(node);
+        node.current_dir(&project);
+        (name, node)
+    });
+    let mut passed = parity::test_builds(workspace, "web", builds)?;
+    passed += tests(
         workspace
             .command(tools::node()?)
             .args(["--test", "--test-reporter=spec"])

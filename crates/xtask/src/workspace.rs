@@ -37,9 +37,6 @@ fn shared_musl(target: &str) -> Option<(String, &'static str)> {
     target.ends_with("-musl").then_some(setting)
 }
 
-/// Rust's name of WebAssembly without an operating system.
-pub const WASM: &str = "wasm32-unknown-unknown";
-
 /// The oldest glibc that released programs run with, as cargo-zigbuild takes it: CentOS 7 has it.
 const GLIBC: &str = ".2.17";
 
@@ -152,16 +149,6 @@ impl Workspace {
             Some(cross) => Ok(cross.target.clone()),
             None => Ok(output(self.command("rustc").arg("--print=host-tuple"))?.trim().to_owned()),
         }
-    }
-
-    /// Builds a package as WebAssembly, and returns the module.
-    pub fn build_wasm(&self, package: &str, options: &[&str]) -> Result<PathBuf> {
-        let build = ["rustc", "--package", package, "--target", WASM, "--profile", "web"];
-        // Cargo optimizes across crates only if it builds no `rlib` too. The linker writes each address
-        // with five bytes unless it is asked for the shortest form.
-        let small = ["--crate-type=cdylib", "--", "-Clink-arg=--compress-relocations"];
-        run(self.cargo().args(build).args(options).args(small))?;
-        Ok(self.target(WASM).join("web").join(package.replace('-', "_")).with_extension("wasm"))
     }
 
     /// `cargo build`, or for another platform `cargo rustc`, which also takes options for the compiler.

@@ -9,14 +9,39 @@ import time
 import urllib.error
 import urllib.request
 
-from frameworks import JAR
-from kafka_broker import JARS, JVM_OPTIONS, _die_with, free_ports
+from frameworks import JAR, compiled
+from kafka_broker import JARS, JVM_OPTIONS, TARGET, _die_with, free_ports
 
 CONNECTOR = "connectors/copy-orders"
+EXAMPLE = json.loads((TARGET.parent / "examples/connect/copy-orders.json").read_text())
+
+
+def example_connector(bootstrap):
+    return {
+        name: bootstrap if name.endswith("bootstrap.servers") else value
+        for name, value in EXAMPLE.items()
+    }
+
+
+def source_connector(worker, source, target):
+    """Returns the classes and settings of a connector that leaves partitions to its producer."""
+    classes = worker.folder / "classes"
+    compiled(map(str, worker.class_path), classes, "ClearPartition")
+    services = classes / "META-INF/services"
+    services.mkdir(parents=True)
+    (services / "org.apache.kafka.connect.transforms.Transformation").write_text("ClearPartition")
+    example = example_connector(worker.bootstrap)
+    return classes, {name: it for name, it in example.items() if ".place." not in name} | {
+        "topics": source,
+        "transforms.rename.regex": f"old[.]{source}",
+        "transforms.rename.replacement": target,
+        "transforms.place.type": "ClearPartition",
+    }
 
 
 class Worker:
     def __init__(self, bootstrap, folder, class_path):
+        self.bootstrap = bootstrap
         self.class_path = [*class_path, *JARS.glob("slf4j-simple*")]
         [self.port], self.folder, self.process = free_ports(1), folder, None
         (folder / "plugins").mkdir()

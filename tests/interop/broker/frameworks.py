@@ -34,9 +34,9 @@ def shown_settings(prefix):
     return settings
 
 
-def compiled(class_path, folder, program, *others):
-    """Compiles a program of `PROGRAMS` into a folder, and returns the command that starts it."""
+def compiled(class_path, folder, program, *others, sources=PROGRAMS):
+    """Compiles a program of `sources` into a folder, and returns the command that starts it."""
     joined = os.pathsep.join([str(folder), str(JAR), *class_path])
     options = ["-J-XX:TieredStopAtLevel=1", "-proc:none", "-nowarn", "-d", folder, "-cp", joined]
-    subprocess.run(["javac", *options, PROGRAMS / f"{program}.java", *others], check=True)
+    subprocess.run(["javac", *options, sources / f"{program}.java", *others], check=True)
     return ["java", *JVM_OPTIONS, "-cp", joined, program]

@@ -3,17 +3,15 @@
 MirrorMaker 2 copies a topic with copartition's transformation and the connector of `examples/`.
 """
 
-import json
 import random
 
 import pytest
 import staged
-from connect_worker import CONNECTOR, Worker
+from connect_worker import CONNECTOR, Worker, example_connector, source_connector
 from copy_lab import START, Lab, Record, by_key, java
-from frameworks import JAR, compiled, shown_settings, versions_of
-from kafka_broker import TARGET, Broker
+from frameworks import JAR, shown_settings, versions_of
+from kafka_broker import Broker
 
-EXAMPLE = json.loads((TARGET.parent / "examples/connect/copy-orders.json").read_text())
 OLD, NEW = 5, 12
 KEYS = [b"key-%d" % number for number in range(1000)]
 LARGE_RECORDS = {"max.message.bytes": "3000000"}
@@ -48,10 +46,7 @@ def worker(lab, tmp_path, class_path):
 
 
 def example(lab, **of_transformation):
-    settings = {
-        name: lab.bootstrap if name.endswith("bootstrap.servers") else value
-        for name, value in EXAMPLE.items()
-    }
+    settings = example_connector(lab.bootstrap)
     return settings | {f"transforms.place.{name}": it for name, it in of_transformation.items()}
 
 
@@ -174,24 +169,11 @@ def test_a_wrong_configuration_fails_before_anything_is_written(lab, worker):
         assert "with partition count 12 is not present in metadata" in worker.failure()
 
 
-def test_a_source_connector_takes_the_partitioner_of_the_producer(
-    lab, worker, class_path, tmp_path
-):
-    classes = tmp_path / "classes"
-    compiled(class_path, classes, "ClearPartition")
-    services = classes / "META-INF/services"
-    services.mkdir(parents=True)
-    (services / "org.apache.kafka.connect.transforms.Transformation").write_text("ClearPartition")
+def test_a_source_connector_takes_the_partitioner_of_the_producer(lab, worker):
     written = records(0, len(KEYS) + 2)
     lab.topic(OLD, written, name="input")
     lab.topic(NEW, name="orders")
-    settings = {name: it for name, it in example(lab).items() if ".place." not in name}
-    settings |= {
-        "topics": "input",
-        "transforms.rename.regex": "old[.]input",
-        "transforms.rename.replacement": "orders",
-        "transforms.place.type": "ClearPartition",
-    }
+    classes, settings = source_connector(worker, "input", "orders")
     with worker.running(JAR, classes):
         worker.start_connector(settings | shown_settings("producer.override."))
         worker.wait_until(lambda: len(lab.read("orders")) >= len(written))

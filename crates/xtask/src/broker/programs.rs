@@ -43,6 +43,15 @@ pub(super) fn streams(workspace: &Workspace, clients: &Clients) -> Result<Value>
     Ok(described(&clients.start(workspace, clients.newest("kafka-streams")?, &program)?))
 }
 
+/// Returns the commands that run a source file with Go's clients and with FastStream.
+pub(super) fn runners(workspace: &Workspace, clients: &Clients) -> Result<Vec<Value>> {
+    let mut go = tools::go_command(workspace)?;
+    go.current_dir(workspace.path("examples/go")).arg("run").args(tools::QUICK_GO);
+    let faststream = clients.newest("faststream")?.python(workspace)?;
+    python::install_wheel(workspace, faststream.get_program().as_ref())?;
+    Ok(vec![sender("go".into(), &go, ""), sender("faststream".into(), &faststream, "")])
+}
+
 fn sender(name: String, command: &Command, setting: &str) -> Value {
     let mut sender = described(command);
     sender["name"] = name.into();

@@ -1,0 +1,60 @@
+"""The README's three installs, really compiled, give kafka-python's results for the parity keys."""
+
+import json
+import os
+import re
+import shlex
+import sys
+from pathlib import Path
+
+import pytest
+from user import ROOT, TOOLS
+
+
+def run_as_shown(user, repository, start):
+    """Runs the line of the README that starts with these words."""
+    [line] = re.findall(rf"^{re.escape(start)}.*", (ROOT / "README.md").read_text("utf-8"), re.M)
+    user.run("sh", "-c", line.replace("CHECKOUT", shlex.quote(str(repository))))
+
+
+def equals_kafka_python(user, language, program, tests):
+    hosts = user.home / "hosts.json"
+    started = {"command": [str(program)], "folder": str(user.folder), "environment": {}}
+    hosts.write_text(json.dumps({language: started}))
+    user.env["COPARTITION_HOSTS"] = str(hosts)
+    printed = user.run(sys.executable, "-m", "pytest", ROOT / "tests/parity", "-k", tests)
+    assert re.search(rf"^parity: 50,000 keys .* in {language}$", printed, re.M), printed
+
+
+def test_pip_install(user, repository):
+    programs = user.home / "venv/bin"
+    user.run(sys.executable, "-m", "venv", programs.parent)
+    user.env |= {
+        "PATH": f"{programs}{os.pathsep}{user.env['PATH']}",
+        "PIP_NO_INDEX": "1",
+        "PIP_FIND_LINKS": (TOOLS / "installers/wheels").as_uri(),
+    }
+    run_as_shown(user, repository, "pip install")
+    equals_kafka_python(user, "Python", programs / "python", "test_ways")
+
+
+@pytest.mark.usefixtures("node_project")
+def test_npm_install(user, repository):
+    run_as_shown(user, repository, "npm install")
+    equals_kafka_python(user, "Node.js", "node", "test_ways")
+
+
+def test_install_c(user, repository):
+    # The line installs into the home folder, but Rust stays in the real one.
+    user.env.setdefault("CARGO_HOME", str(Path.home() / ".cargo"))
+    user.env.setdefault("RUSTUP_HOME", str(Path.home() / ".rustup"))
+    user.env["HOME"] = str(user.home)
+    # The task runner remembers where it was compiled, so no other checkout may share its folder.
+    del user.env["CARGO_TARGET_DIR"]
+    run_as_shown(user, repository, "(cd CHECKOUT && cargo xtask install-c")
+    [compile_line] = re.findall(
+        r"^// (cc key\.c .*)", (ROOT / "README.md").read_text("utf-8"), re.M
+    )
+    (user.folder / "key.c").symlink_to(ROOT / "tests/place/place.c")
+    user.run("sh", "-c", compile_line)
+    equals_kafka_python(user, "C", user.folder / "a.out", "equal")

@@ -1,0 +1,209 @@
+"""For each client, a function that pastes a drop-in line into a producer and sends `KEYS` with it.
+
+Most producers are those of examples/, without their own line. The large frameworks and the Node.js
+clients that compile librdkafka are only installed with `--all`.
+"""
+
+import json
+import os
+import re
+import subprocess
+from pathlib import Path
+from typing import NamedTuple
+
+import pytest
+from connect_worker import Worker, source_connector
+from copy_lab import Lab, Record, wait_until
+from drop_in_programs import DROP_INS
+from frameworks import FRAMEWORKS, JAR, PROGRAMS, compiled
+from installed import listed, parts
+from kafka_broker import TARGET
+
+ROOT = TARGET.parent
+KEYS = [b"user-%d" % number for number in range(1, 7)]
+
+
+class Job(NamedTuple):
+    line: str
+    like: str
+    lab: Lab
+    topic: str
+    folder: Path
+
+    def pasted(self, source, own_line, new_line=None):
+        """Writes a copy of a program with the line in place of the pattern `own_line`."""
+        before, after = re.split(own_line, (ROOT / source).read_text("utf-8"))
+        # Some examples check their own results, and name the partitioner for that.
+        after = re.sub(r"""(partitions, ["'])java""", rf"\g<1>{self.like}", after)
+        copy = self.folder / Path(source).name
+        copy.write_text(before + (new_line or self.line) + after, "utf-8")
+        return copy
+
+    def run(self, program, *command):
+        subprocess.run(
+            [*command, self.lab.bootstrap, self.topic],
+            cwd=program["folder"],
+            env=os.environ | program["environment"],
+            check=True,
+            timeout=240,
+        )
+
+
+def newest(programs, name):
+    found = [it for it in programs if parts(it["name"])[0] == name]
+    if not found and os.environ.get("COPARTITION_ALL") != "true":
+        pytest.skip(f"{name} is not installed: some clients need --all")
+    return found[0]
+
+
+def drop_in(name):
+    return newest(DROP_INS, name)
+
+
+def runner(name):
+    return newest(listed("COPARTITION_RUNNERS", "runners.ndjson"), name)
+
+
+def class_path(name):
+    return newest(FRAMEWORKS, name)["class_path"]
+
+
+PYTHON_ARGUMENT = r"\w*partitioner=copartition.*\)"
+
+
+def python(name, own_line=PYTHON_ARGUMENT):
+    def send(job):
+        interpreter, example = drop_in(name)["example"]
+        job.run(drop_in(name), interpreter, job.pasted(example, own_line))
+
+    return send
+
+
+def faststream(job):
+    source = job.pasted("tests/interop/clients/python/faststream_send.py", PYTHON_ARGUMENT)
+    job.run(runner("faststream"), *runner("faststream")["command"], source)
+
+
+def node(name, own_line, before=""):
+    """`before` is the code of a plain producer that the pattern removes too."""
+
+    def send(job):
+        program = drop_in(name)
+        interpreter, example = program["example"]
+        source = job.pasted(f"examples/node/{example}", own_line, before + job.line)
+        require = "const require = (await import('node:module')).createRequire(import.meta.url)\n"
+        source.write_text(require + source.read_text("utf-8"), "utf-8")
+        (job.folder / "node_modules").symlink_to(Path(program["folder"], "node_modules"))
+        job.run(program, interpreter, source)
+
+    return send
+
+
+PLAIN_NODE_RDKAFKA = """let producer = new rdkafka.Producer(settings)
+producer.setPollInterval(10)
+producer.connect()
+await once(producer, 'ready')
+"""
+
+
+def go(example):
+    def send(job):
+        source = job.pasted(f"examples/go/{example}_producer/main.go", r"\S.*MustNew.*\)")
+        job.run(runner("go"), *runner("go")["command"], source)
+
+    return send
+
+
+def c(job):
+    program, prefix, built = drop_in("librdkafka"), TARGET / "stage/c", job.folder / "producer"
+    source = job.pasted("examples/c/rdkafka_producer.c", r"cop_rdkafka_conf_set_partitioner.*?\)")
+    libraries = [f"-I{prefix}/include", f"-L{prefix}/lib", "-lcopartition", "-lrdkafka"]
+    subprocess.run(["cc", source, *libraries, "-o", built], check=True)
+    job.run(program, built)
+
+
+def rust(job):
+    """A copy of the example would compile rdkafka again, so the example itself has the lines."""
+    source = (ROOT / "crates/copartition-rdkafka/examples/producer.rs").read_text("utf-8")
+    own_lines = [line.strip() for line in source.splitlines() if "copartition_rdkafka" in line]
+    assert own_lines == job.line.splitlines()
+    job.run(drop_in("rdkafka"), *drop_in("rdkafka")["example"])
+
+
+def java(job):
+    load = f"settings.load(new java.io.StringReader({json.dumps(job.line)}));"
+    own_lines = r'settings.put\("partitioner.class".*\n.*'
+    source = job.pasted("examples/java/ExampleProducer.java", own_lines, load)
+    job.run(drop_in("java"), *drop_in("java")["example"][:-1], source)
+
+
+def input_topic(job):
+    return job.lab.topic(1, [Record(key, b"paid") for key in KEYS])
+
+
+def has_all_keys(job):
+    return len(job.lab.read(job.topic)) >= len(KEYS)
+
+
+def streams(job):
+    job.pasted(PROGRAMS / "StreamsCopy.java", r"Produced\.with\(null, null\)")
+    command = compiled(class_path("kafka-streams"), job.folder, "StreamsCopy", sources=job.folder)
+    command += [job.lab.bootstrap, input_topic(job), job.topic]
+    with subprocess.Popen(command, cwd=job.folder) as application:
+        try:
+            wait_until(lambda: has_all_keys(job) or application.poll() is not None)
+        finally:
+            application.kill()
+
+
+def spring(job):
+    command = compiled(class_path("spring-boot"), job.folder, "SpringSend")
+    properties = f"spring.kafka.bootstrap-servers={job.lab.bootstrap}\n{job.line}\n"
+    (job.folder / "application.properties").write_text(properties)
+    subprocess.run([*command, job.topic, *KEYS], cwd=job.folder, check=True)
+
+
+def flink(job):
+    command = compiled(class_path("flink"), job.folder, "FlinkSend")
+    arguments = [job.lab.bootstrap, job.topic, job.line, job.lab.topic(6), *KEYS]
+    subprocess.run([*command, *arguments], cwd=job.folder, check=True)
+
+
+def connect(job):
+    """Debezium is a source connector too, and the worker makes the producer of each."""
+    worker = Worker(job.lab.bootstrap, job.folder, class_path("connect"))
+    classes, settings = source_connector(worker, input_topic(job), job.topic)
+    # The condition beside the lines asks for this replacement.
+    lines = job.line.replace("TOPIC", job.topic).splitlines()
+    with worker.running(JAR, classes):
+        worker.start_connector(settings | dict(line.split("=", 1) for line in lines))
+        worker.wait_until(lambda: has_all_keys(job))
+        worker.remove_connector()
+
+
+PRODUCERS = {
+    "aiokafka": python("aiokafka"),
+    "confluent-kafka": python("confluent-kafka", r"copartition\.confluent\.Producer.*"),
+    "confluent-kafka-javascript": node(
+        "confluent-kafka-javascript", "const producer = .*", "let producer = kafka.producer()\n"
+    ),
+    "debezium": connect,
+    "faststream.kafka": faststream,
+    "faust": python("faust-streaming"),
+    "flink": flink,
+    "franz-go": go("franz_go"),
+    "java": java,
+    "kafka-connect": connect,
+    "kafka-go": go("kafka_go"),
+    "kafka-python": python("kafka-python"),
+    "kafka-streams": streams,
+    "kafkajs": node("kafkajs", r"createPartitioner: .*?\)"),
+    "librdkafka": c,
+    "node-rdkafka": node(
+        "node-rdkafka", r"(?s)const producer = .*fetchPartitionCount\(topic\)", PLAIN_NODE_RDKAFKA
+    ),
+    "platformatic": node("platformatic", r"partitioner: .*\)"),
+    "rdkafka": rust,
+    "sarama": go("sarama"),
+    "spring-kafka": spring,
+}
