@@ -14,6 +14,7 @@ mod lookup3;
 #[cfg(feature = "digests")]
 mod md5;
 pub(crate) mod murmur2;
+mod murmur2_variants;
 mod murmur3;
 mod no_kafka;
 mod parts;
@@ -41,7 +42,7 @@ pub(crate) use kafka_node::kafka_node;
 pub(crate) use lookup3::{lookup3_16, lookup3_python_modulo};
 #[cfg(feature = "digests")]
 pub(crate) use md5::{md5_modulo, md5_prefix, md5_sum};
-pub(crate) use murmur2::{
+pub(crate) use murmur2_variants::{
     murmur2_seed0, murmur2_session_windowed, murmur2_signed_tail, murmur2_windowed,
 };
 pub(crate) use murmur3::{murmur3_maxwell, murmur3_seed0};

@@ -1,3 +1,8 @@
+//! The hash of Java's client. Its partition is `(murmur2(key) & 0x7fffffff) % partitions`.
+
+pub(crate) const SEED: u32 = 0x9747_b28c;
+pub(crate) const M: u32 = 0x5bd1_e995;
+
 /// Hashes `data` with Kafka's murmur2 (32 bit, seed 0x9747b28c).
 ///
 /// Behaviour: apache/kafka `Utils.murmur2`, unchanged from 0.8.2 to 4.2. Java prints the result
@@ -12,53 +17,12 @@
 /// ```
 #[inline]
 pub fn murmur2(data: &[u8]) -> u32 {
-    seeded(data, SEED)
-}
-
-/// The same with seed 0, as in ports that people write by hand.
-pub(crate) fn murmur2_seed0(data: &[u8]) -> u32 {
-    seeded(data, 0)
-}
-
-/// The same with the last one to three bytes read as C's signed `char`.
-///
-/// Behaviour: the Ruby gem digest-murmurhash 1.1.1 (`ext/digest/murmurhash/2.c`) where `char` is
-/// signed, as on x86; ruby-kafka's murmur2.
-pub(crate) fn murmur2_signed_tail(data: &[u8]) -> u32 {
-    let (words, tail) = data.as_chunks::<4>();
-    let h = blocks(words, SEED ^ data.len() as u32);
-    if tail.is_empty() {
-        return finish(h);
-    }
-    let shifted = tail.iter().enumerate();
-    let tail = shifted.fold(0, |tail, (i, &byte)| {
-        tail ^ i32::from(byte.cast_signed()).cast_unsigned() << (8 * i)
-    });
-    finish((h ^ tail).wrapping_mul(M))
-}
-
-/// The same over all but the last eight bytes.
-///
-/// Behaviour: apache/kafka `WindowedStreamPartitioner`, run at kafka-streams 3.9.2 and 4.4.0: a
-/// time-windowed key is the inner key and the window's start, and Streams hashes only the inner
-/// key. Streams refuses shorter keys; here they are hashed whole.
-pub(crate) fn murmur2_windowed(key: &[u8]) -> u32 {
-    murmur2(key.split_last_chunk::<8>().map_or(key, |(inner, _)| inner))
-}
-
-/// The same over all but the last sixteen bytes: a session's end and start.
-pub(crate) fn murmur2_session_windowed(key: &[u8]) -> u32 {
-    murmur2(key.split_last_chunk::<16>().map_or(key, |(inner, _)| inner))
-}
-
-#[inline]
-fn seeded(data: &[u8], seed: u32) -> u32 {
     // Lengths are cut to 32 bits, as Java's int is; a Kafka key cannot be longer.
-    rest(data, seed ^ data.len() as u32)
+    rest(data, SEED ^ data.len() as u32)
 }
 
-/// Continues the hash `h` with the bytes of `data`. The bytes before must be a number of whole
-/// words.
+/// Mixes each word of four bytes into `h`, then the last one to three bytes, and finishes the hash.
+/// A batch calls this for the rest of a key whose first words it has mixed itself.
 #[inline]
 pub(crate) fn rest(data: &[u8], h: u32) -> u32 {
     let (words, tail) = data.as_chunks::<4>();
@@ -75,22 +39,12 @@ pub(crate) fn rest(data: &[u8], h: u32) -> u32 {
     finish((h ^ tail).wrapping_mul(M))
 }
 
-pub(crate) const SEED: u32 = 0x9747_b28c;
-pub(crate) const M: u32 = 0x5bd1_e995;
-
 #[inline]
 pub(crate) fn blocks(words: &[[u8; 4]], mut h: u32) -> u32 {
     for word in words {
         h = h.wrapping_mul(M) ^ mix(u32::from_le_bytes(*word));
     }
     h
-}
-
-/// The murmur2 of a key of whole words.
-#[inline]
-pub(crate) fn of_words<const WORDS: usize>(words: [u32; WORDS]) -> u32 {
-    let seed = SEED ^ (4 * WORDS as u32);
-    finish(words.into_iter().fold(seed, |h, word| h.wrapping_mul(M) ^ mix(word)))
 }
 
 #[inline]
@@ -103,4 +57,11 @@ pub(crate) fn mix(word: u32) -> u32 {
 pub(crate) fn finish(h: u32) -> u32 {
     let h = (h ^ (h >> 13)).wrapping_mul(M);
     h ^ (h >> 15)
+}
+
+/// The murmur2 of a key of whole words.
+#[inline]
+pub(crate) fn of_words<const WORDS: usize>(words: [u32; WORDS]) -> u32 {
+    let seed = SEED ^ (4 * WORDS as u32);
+    finish(words.into_iter().fold(seed, |h, word| h.wrapping_mul(M) ^ mix(word)))
 }

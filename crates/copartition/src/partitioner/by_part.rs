@@ -7,33 +7,9 @@
 
 use core::mem::discriminant;
 
-use super::Assigner::{BuiltIn, Random, Sticky};
-use super::EmptyKey::{self, Hashed};
-use super::NullKey::Unassigned;
+use super::defaults::{JAVA, LIBRDKAFKA, SARAMA};
 use super::{Keyed, Partitioner};
-use crate::{KeyPart, Rule, rule};
-
-pub(super) const JAVA: Partitioner = Partitioner::new(
-    "java",
-    &["BuiltInPartitioner", "org.apache.kafka.clients.producer.internals.BuiltInPartitioner"],
-    &rule::MURMUR2,
-    Hashed,
-    Unassigned(BuiltIn),
-);
-pub(super) const LIBRDKAFKA: Partitioner = Partitioner::new(
-    "librdkafka:consistent_random",
-    &["consistent_random"],
-    &rule::CRC32,
-    EmptyKey::Unassigned(Sticky),
-    Unassigned(Sticky),
-);
-pub(super) const SARAMA: Partitioner = Partitioner::new(
-    "sarama:hash",
-    &["NewHashPartitioner"],
-    &rule::FNV1A_ABS,
-    Hashed,
-    Unassigned(Random),
-);
+use crate::{KeyPart, Rule};
 
 /// The partitioners that can place a part.
 const BASES: [Partitioner; 3] = [JAVA, LIBRDKAFKA, SARAMA];

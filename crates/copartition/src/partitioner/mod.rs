@@ -1,16 +1,19 @@
 //! Partitioners: a rule, and what the client does with an empty and with a null key.
 
-use core::{fmt, ptr};
+use core::ptr;
 
 use crate::hash::{fnv1a, murmur2};
 use crate::rule::{FNV1A_ABS, MURMUR2};
 use crate::{Error, KeyPart, PartitionCount, Reduction, Rule, client};
 
 mod by_part;
+mod defaults;
 mod hashed_input;
+mod policy;
 mod table;
 
 pub use hashed_input::HashedInput;
+pub use policy::{Assigner, EmptyKey, Keyed, NullKey};
 pub use table::{PARTITIONER_ROWS, PARTITIONERS};
 
 /// The partition of a record, if its key decides it.
@@ -22,74 +25,6 @@ pub enum Placement {
     Unassigned,
     /// The client itself fails for such a key.
     Refused,
-}
-
-/// What a partitioner does with a key of one byte or more.
-#[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
-pub enum Keyed {
-    /// The rule decides.
-    Rule(&'static Rule),
-    /// Keys are ignored; each record is placed by the assigner.
-    Ignored(Assigner),
-    /// Keys are ignored; every record goes to partition 0.
-    Partition0,
-    /// The caller chooses the partition of each record; the client has no rule.
-    Caller,
-}
-
-/// What a partitioner does with an empty key (zero bytes).
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum EmptyKey {
-    /// Hashed like any key.
-    Hashed,
-    /// Placed by the assigner, like a null key.
-    Unassigned(Assigner),
-    /// Always partition 0.
-    Partition0,
-    /// The client fails.
-    Refused,
-}
-
-/// What a partitioner does without a key.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum NullKey {
-    /// Placed by the assigner.
-    Unassigned(Assigner),
-    /// Hashed like an empty key: all such records go to one partition.
-    HashedAsEmpty,
-    /// Placed like a key with this hash.
-    HashedAs(u32),
-    /// Always partition 0.
-    Partition0,
-    /// The client fails.
-    Refused,
-}
-
-/// The client's own strategy for unassigned records.
-///
-/// Most are state machines in [`assign`](crate::assign), which also lists the clients that use
-/// them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Assigner {
-    /// A random partition for each record.
-    Random,
-    /// One partition after the other: [`RoundRobin`](crate::assign::RoundRobin), Java's class
-    /// [`RoundRobinPartitioner`](crate::assign::RoundRobinPartitioner).
-    RoundRobin,
-    /// One partition for a batch, a number of bytes or a time (KIP-480 and similar): for Java and
-    /// kafka-python this is [`StickyCache`](crate::assign::StickyCache).
-    Sticky,
-    /// The least busy partition, by sent bytes or waiting records.
-    Balanced,
-    /// Java's built-in one since 3.3: sticky by bytes, adaptive (KIP-794):
-    /// [`BuiltIn`](crate::assign::BuiltIn).
-    BuiltIn,
-    /// The caller chooses; the client has no strategy.
-    Caller,
 }
 
 /// A client's partitioner: a rule, and the policies for empty and null keys.
@@ -120,6 +55,22 @@ pub struct Partitioner {
 impl Partitioner {
     /// The name of the partitioner that every function uses if the caller names none.
     pub const DEFAULT_NAME: &str = "java";
+
+    /// Places one record by its key; `None` is no key, zero bytes are an empty key.
+    #[inline]
+    pub fn place(&self, key: Option<&[u8]>, n: PartitionCount) -> Placement {
+        match (self.keyed, key) {
+            (Keyed::Rule(rule), Some(key))
+                if self.empty_key == EmptyKey::Hashed || !rule.input(key).is_empty() =>
+            {
+                Placement::Partition(rule.partition(key, n))
+            }
+            (Keyed::Rule(_), Some(_)) | (_, Some([])) => self.place_empty(),
+            (_, None) => self.place_missing(n),
+            (Keyed::Partition0, _) => Placement::Partition(0),
+            _ => Placement::Unassigned,
+        }
+    }
 
     const fn new(
         name: &'static str,
@@ -171,22 +122,6 @@ impl Partitioner {
     /// one gives the partitions of Java's, librdkafka's or Sarama's default.
     pub fn by_part(&self, part: KeyPart) -> Option<&'static Self> {
         PARTITIONER_ROWS.get(PARTITIONERS.len() + by_part::find(self, part)?)
-    }
-
-    /// Places one record by its key; `None` is no key, zero bytes are an empty key.
-    #[inline]
-    pub fn place(&self, key: Option<&[u8]>, n: PartitionCount) -> Placement {
-        match (self.keyed, key) {
-            (Keyed::Rule(rule), Some(key))
-                if self.empty_key == EmptyKey::Hashed || !rule.input(key).is_empty() =>
-            {
-                Placement::Partition(rule.partition(key, n))
-            }
-            (Keyed::Rule(_), Some(_)) | (_, Some([])) => self.place_empty(),
-            (_, None) => self.place_missing(n),
-            (Keyed::Partition0, _) => Placement::Partition(0),
-            _ => Placement::Unassigned,
-        }
     }
 
     /// Returns the partition if the rule is Java's or Sarama's and the key is not empty, and otherwise `None`.
@@ -350,69 +285,5 @@ impl Partitioner {
     /// Returns the client's setting that chooses the input; `None` if the input is the key.
     pub const fn input_setting(&self) -> Option<&'static str> {
         self.input_setting
-    }
-}
-
-impl Assigner {
-    /// Every assigner.
-    pub const ALL: &[Self] = &[
-        Self::Random,
-        Self::RoundRobin,
-        Self::Sticky,
-        Self::Balanced,
-        Self::BuiltIn,
-        Self::Caller,
-    ];
-
-    /// Returns the assigner's name, such as `round_robin`.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Random => "random",
-            Self::RoundRobin => "round_robin",
-            Self::Sticky => "sticky",
-            Self::Balanced => "balanced",
-            Self::BuiltIn => "built_in",
-            Self::Caller => "caller",
-        }
-    }
-}
-
-impl fmt::Display for Keyed {
-    /// Writes the policy, the same in every language: a rule's name; `ignored:` and the assigner or
-    /// `partition_0`; or `caller`.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Rule(rule) => f.write_str(rule.name()),
-            Self::Ignored(assigner) => write!(f, "ignored:{}", assigner.name()),
-            Self::Partition0 => f.write_str("ignored:partition_0"),
-            Self::Caller => f.write_str("caller"),
-        }
-    }
-}
-
-impl fmt::Display for EmptyKey {
-    /// Writes the policy, the same in every language: `hashed`, the name of the assigner,
-    /// `partition_0` or `refused`.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Hashed => f.write_str("hashed"),
-            Self::Unassigned(assigner) => f.write_str(assigner.name()),
-            Self::Partition0 => f.write_str("partition_0"),
-            Self::Refused => f.write_str("refused"),
-        }
-    }
-}
-
-impl fmt::Display for NullKey {
-    /// Writes the policy, the same in every language: the name of the assigner, `hashed_as_empty`,
-    /// `hashed_as:` and a hash, `partition_0` or `refused`.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Unassigned(assigner) => f.write_str(assigner.name()),
-            Self::HashedAsEmpty => f.write_str("hashed_as_empty"),
-            Self::HashedAs(hash) => write!(f, "hashed_as:{hash}"),
-            Self::Partition0 => f.write_str("partition_0"),
-            Self::Refused => f.write_str("refused"),
-        }
     }
 }

@@ -2,8 +2,8 @@ use super::Assigner::{Balanced, BuiltIn, Caller, Random, RoundRobin, Sticky};
 use super::EmptyKey::{self, Hashed};
 use super::HashedInput::{self, Columns, Database, Fields, PartitionKey, PrimaryKey, Table};
 use super::NullKey::{HashedAs, HashedAsEmpty, Partition0, Refused, Unassigned};
-use super::by_part::{self, JAVA, LIBRDKAFKA, SARAMA};
-use super::{Assigner, Keyed, Partitioner};
+use super::defaults::{JAVA, LIBRDKAFKA, SARAMA};
+use super::{Assigner, Keyed, Partitioner, by_part};
 use crate::rule::{self, RULES, Rule};
 
 /// Every partitioner: those of the clients, then each rule under its own name.
