@@ -1,25 +1,74 @@
 'use strict'
 
-// The JavaScript API of the native functions. It only passes values on: all checks and error texts
-// are in the core.
+// The package's functions, `partition` and `Partitioner` first. They pass their arguments on to the
+// native module, whose source is crates/copartition-node.
 
 const native = require('#native')
+const { checkConfig, probeKeys, ...analysis } = require('./runtime/analysis.cjs')
 const deprecated = require('./runtime/deprecated.cjs')
-const { document } = require('./runtime/document.cjs')
-const { copyOfRecord, list } = require('./runtime/list.cjs')
+const { list } = require('./runtime/list.cjs')
 const { formatted, isCallback, isObject, refuseOptions, withoutOptions, withoutStrayFormat } = require('./runtime/options.cjs')
 const { pack } = require('./runtime/pack.cjs')
-const { partition } = require('./runtime/partition.cjs')
 const { random } = require('./runtime/random.cjs')
 
-const analysis = native.identify ? native : require('./runtime/no_analysis.cjs')
-
 // Stored before other code can replace it.
-const { entries } = Object
 const { Float64Array, Int32Array, Uint32Array } = globalThis
 
-// Looking it up in the module took a twentieth of each call.
-const { place } = native
+// Looking these up in the module took a twentieth of each call.
+const { partition: placeByRow, place } = native
+
+// To pass a name to the native module and to look it up there takes longer than the hash. So this is
+// done once for each name.
+/** @type {Map<string | undefined, number>} */
+const rows = new Map()
+
+// A version can be written in any number of ways, and memory must stay bounded.
+const MOST_NAMES = 1024
+
+/** @type {string | undefined} */
+let lastName
+let lastRow = native.row(lastName)
+
+/**
+ * @param {unknown} key
+ * @param {number} partitions
+ * @param {any} [partitioner] It can be left out before the options.
+ * @param {unknown} [options]
+ * @param {unknown} [next]
+ * @returns {number | null}
+ */
+function partition(key, partitions, partitioner, options, next) {
+  if (next !== undefined) refuseOptions('partition', next)
+  // A getter of the options may call this function again, so they are read before `lastRow` is set.
+  if (options !== undefined) return partition(formatted(key, options), partitions, partitioner)
+  if (partitioner !== lastName) {
+    if (isOptions(partitioner)) return partition(key, partitions, undefined, partitioner)
+    lastRow = rows.get(partitioner) ?? addRow(partitioner)
+    lastName = partitioner
+  }
+  return placeByRow(key, partitions, lastRow)
+}
+
+/**
+ * Options can come from another realm. An object such as the promise of a name has no members either,
+ * and must not pass for empty options.
+ *
+ * @param {unknown} value
+ */
+function isOptions(value) {
+  if (!isObject(value)) return false
+  const names = Object.keys(value)
+  if (names.length > 0) return names.some((name) => /^key/i.test(name))
+  return Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) === null
+}
+
+/** @param {string | undefined} name */
+function addRow(name) {
+  const row = native.row(name)
+  if (rows.size === MOST_NAMES) rows.clear()
+  rows.set(name, row)
+  return row
+}
 
 class Partitioner {
   // One number for a partitioner and a count. A native object would have to be unwrapped in each
@@ -117,108 +166,10 @@ const clients = () => native.clients().map(withMissingKey)
 const settings = (client, like) =>
   deprecated.withMember(native.settings(client, like), 'missingKeyDiffers')
 
-function identify(keys, observed, partitions, options) {
-  if (areRecords(observed, partitions)) {
-    const { keys: of, observed: at, ...log } = columns(keys)
-    return identify(of, at, observed, { ...log, ...partitions })
-  }
-  return document(analysis.identify(list, keys, observed, partitions, options))
-}
-
-function splitKeys(keys, observed, partitions, options) {
-  if (areRecords(observed, partitions)) {
-    const { keys: of, observed: at, ...log } = columns(keys)
-    return splitKeys(of, at, observed, { ...log, ...partitions })
-  }
-  return document(analysis.splitKeys(list, keys, observed, partitions, options))
-}
-
-function verify(keys, observed, partitions, partitioner, options) {
-  if (areRecords(observed, partitions)) {
-    const { keys: of, observed: at, tombstones, ...log } = columns(keys)
-    const [by, others] = named(partitions, partitioner)
-    return verify(of, at, observed, by, { ...log, ...others })
-  }
-  return document(analysis.verify(list, keys, observed, partitions, ...named(partitioner, options)))
-}
-
-function spread(keys, partitions, partitioner, options) {
-  const [by, others] = named(partitioner, options)
-  return document(analysis.spread(list, keys, partitions, by, deprecated.withUnassigned(others)))
-}
-
-function compare(topics, options) {
-  const checked = list(topics)?.map((topic) => withoutStrayFormat(topic, 'keyFormat'))
-  return document(analysis.compare(list, checked ?? topics, options))
-}
-
-function plan(options) {
-  return document(analysis.plan(list, options))
-}
-
-function explain(key, partitions, options) {
-  return document(analysis.explain(key, partitions, options))
-}
-
-function chooseKey(events, partitions, options) {
-  return document(analysis.chooseKey(list, list(events, json) ?? events, partitions, options))
-}
-
-function keysFor(partitions, partitioner, options) {
-  return document(analysis.keysFor(list, partitions, ...named(partitioner, options)))
-}
-
-function probeKeys(partitions) {
-  return document(analysis.probeKeys(partitions))
-}
-
-function checkConfig(client, settings, like) {
-  return document(analysis.checkConfig(list, client, written(settings), like))
-}
-
-// Whether a function was called with records and their partition count, not with two columns.
-const areRecords = (observed, partitions) =>
-  typeof observed !== 'object' && typeof partitions !== 'number'
-
-// The partitioner and the options. The partitioner can be left out.
-const named = (partitioner, options) =>
-  typeof partitioner === 'object' && partitioner !== null && options === undefined
-    ? [undefined, partitioner]
-    : [partitioner, options]
-
-// Makes columns of records. kafkajs has offsets and timestamps as text.
-function columns(records) {
-  const all = list(records, copyOfRecord)
-  const first = all?.[0]
-  if (isObject(first) && !all.some((record) => 'key' in Object(record))) {
-    const why = `records must have a key, got one with ${Object.keys(first)}`
-    throw Object.assign(new TypeError(why), { code: 'key_type' })
-  }
-  const column = (read) => all?.map(read)
-  const long = (value) => (typeof value === 'string' ? BigInt(value) : value)
-  return {
-    keys: column((record) => record.key),
-    observed: column((record) => record.partition),
-    offsets: column((record) => long(record.offset)),
-    timestamps: column((record) => long(record.timestamp)),
-    tombstones: column(({ value }) => (value === undefined ? undefined : value === null)),
-  }
-}
-
-// Writes an event as JSON, with BigInts as numbers.
-const json = (event) =>
-  JSON.stringify(event, (_, value) => (typeof value === 'bigint' ? String(value) : value))
-
 // Makes an array for results. It throws if there is no memory; Node-API would end the process.
 const int32s = (length) => new Int32Array(length)
 const uint32s = (length) => new Uint32Array(length)
 const float64s = (length) => new Float64Array(length)
-
-// Writes an object of settings as lines of a properties file.
-const written = (settings) =>
-  typeof settings === 'object' && settings && !settings[Symbol.iterator]
-    ? entries(settings).map(([name, value]) => `${name}=${value}`)
-    : settings
 
 const plain = withoutOptions(
   { groupPartition: native.groupPartition, partitioners, clients, settings, probeKeys, checkConfig },
@@ -227,7 +178,7 @@ const plain = withoutOptions(
 
 // The counts include the options.
 const checks = withoutOptions(
-  { identify, splitKeys, verify, spread, compare, plan, explain, chooseKey, keysFor },
+  analysis,
   { identify: 4, splitKeys: 4, verify: 5, spread: 4, compare: 2, explain: 3, chooseKey: 3, keysFor: 3 },
 )
 
@@ -258,5 +209,5 @@ module.exports = {
   key,
   assign: { RoundRobin, StickyCache, javaPartitionOrder },
   version: native.version(),
-  ...deprecated.functions({ checkConfig: plain.checkConfig, plan, splitKeys }),
+  ...deprecated.functions({ ...analysis, checkConfig: plain.checkConfig }),
 }

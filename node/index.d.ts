@@ -5,63 +5,16 @@
  * becomes UTF-8. Clients differ for an empty key and for no key (`null`, `undefined`): see the
  * properties of each partitioner.
  *
- * Every error has a stable `code`:
- *
- * - `partition_count` (`RangeError`): not a whole number from 1 to 2147483647, or a BigInt
- * - `unknown_partitioner` (`RangeError`): no partitioner has this name; the message suggests some;
- *   a `TypeError` if it is not a string
- * - `unknown_client` (`RangeError`): no client has this name; the message suggests some
- * - `refused` (`RangeError`): the client itself refuses such a key
- * - `no_hash` (`RangeError`): the partitioner has no 32-bit hash
- * - `offsets` (`RangeError`): an invalid column of keys, such as offsets outside its bytes
- * - `unknown_unassigned`, `unassigned`, `count_unknown` (`RangeError`): only from the partitioners
- *   for clients, such as `copartition/kafkajs`
- * - `key_range` (`RangeError`): a number is out of range, or not whole, in {@link key} and {@link
- *   assign}
- * - `input` (`RangeError`): invalid records, with their index, or an invalid question about them
- * - `key_type` (`TypeError`): any other type, text with a lone surrogate, a view whose buffer is
- *   detached or too short, an option that the function does not have
- * - `no_analysis` (`Error`): a function about topics, in a package that was built without them
+ * A producer needs {@link partition} or {@link Partitioner}, which come first here, or the drop-in for
+ * its client, such as `copartition/kafkajs`. The hashes, the catalogue and the checks of a topic follow.
  */
-
-import type {
-  CheckedConfig,
-  Compared,
-  Explanation,
-  Identified,
-  KeyChoice,
-  KeysFor,
-  Plan,
-  ProbeKeys,
-  SplitKeys,
-  Spread,
-  Verified,
-} from './runtime/results'
-
-export * from './runtime/results'
-
-/** A key. Text means its UTF-8 bytes; `null` and `undefined` mean no key. */
-export type Key = Data | null | undefined
-
-/**
- * Key bytes, not null. If they are in a `SharedArrayBuffer`, they are copied before they are
- * hashed.
- */
-export type Data = string | Uint8Array
-
-/** What the option `keyFormat` makes key bytes of. */
-export type KeyValue = Data | number | bigint | boolean
-
-/** Bytes that this package returns: a `Buffer`, if the types of Node.js are installed. */
-export type Bytes = typeof globalThis extends { Buffer: { alloc(size: number): infer Buffer } }
-  ? Buffer
-  : Uint8Array
 
 /**
  * Returns the partition of a key in a topic with `partitions` partitions. Returns `null` if the key
  * does not decide it: then the client or its caller chooses one when it sends.
  *
- * `partitioner` is a name such as `java` (the default), `librdkafka:murmur2` or `kafkajs@1`, or the
+ * The default is Java's `(murmur2(key) & 0x7fffffff) % partitions`. `partitioner` is a name such as
+ * `java`, `librdkafka:murmur2`, `kafkajs@1` or, for a part of the key, `java+before=:`. It can also be the
  * name of a setting, a class or a rule; {@link partitioners} lists them. Java gives every key
  * but a null key a partition, so with `java` the result's type is `number`.
  *
@@ -185,6 +138,43 @@ export class Partitioner {
   /** The client's setting that chooses the hashed input; null if the key is hashed. */
   readonly inputSetting: string | null
 }
+
+/** A key. Text means its UTF-8 bytes; `null` and `undefined` mean no key. */
+export type Key = Data | null | undefined
+
+/**
+ * Key bytes, not null. If they are in a `SharedArrayBuffer`, they are copied before they are
+ * hashed.
+ */
+export type Data = string | Uint8Array
+
+/** What the option `keyFormat` makes key bytes of. */
+export type KeyValue = Data | number | bigint | boolean
+
+/** Bytes that this package returns: a `Buffer`, if the types of Node.js are installed. */
+export type Bytes = typeof globalThis extends { Buffer: { alloc(size: number): infer Buffer } }
+  ? Buffer
+  : Uint8Array
+
+/*
+ * Every error has a stable `code`:
+ *
+ * - `partition_count` (`RangeError`): not a whole number from 1 to 2147483647, or a BigInt
+ * - `unknown_partitioner` (`RangeError`): no partitioner has this name; the message suggests some;
+ *   a `TypeError` if it is not a string
+ * - `unknown_client` (`RangeError`): no client has this name; the message suggests some
+ * - `refused` (`RangeError`): the client itself refuses such a key
+ * - `no_hash` (`RangeError`): the partitioner has no 32-bit hash
+ * - `offsets` (`RangeError`): an invalid column of keys, such as offsets outside its bytes
+ * - `unknown_unassigned`, `unassigned`, `count_unknown` (`RangeError`): only from the partitioners
+ *   for clients, such as `copartition/kafkajs`
+ * - `key_range` (`RangeError`): a number is out of range, or not whole, in {@link key} and {@link
+ *   assign}
+ * - `input` (`RangeError`): invalid records, with their index, or an invalid question about them
+ * - `key_type` (`TypeError`): any other type, text with a lone surrogate, a view whose buffer is
+ *   detached or too short, an option that the function does not have
+ * - `no_analysis` (`Error`): a function about topics, in a package that was built without them
+ */
 
 /**
  * A column of keys: an array or another iterable of keys, packed bytes, a vector of apache-arrow,
@@ -1318,3 +1308,20 @@ export interface SpreadOptions {
   /** @deprecated Use `unassigned`. */
   unkeyed?: string | undefined
 }
+
+// The results of the checks of a topic.
+import type {
+  CheckedConfig,
+  Compared,
+  Explanation,
+  Identified,
+  KeyChoice,
+  KeysFor,
+  Plan,
+  ProbeKeys,
+  SplitKeys,
+  Spread,
+  Verified,
+} from './runtime/results'
+
+export * from './runtime/results'

@@ -1,5 +1,7 @@
 //! copartition for Node.js: converts JavaScript values, and calls the core.
 //!
+//! Start with `partition` in [`raw`]. It reads its key with [`convert::key`], and the core does the rest.
+//!
 //! [`exports`] has the `#[napi]` functions, and [`raw`] those that are called for every record. They
 //! read single values with [`convert`], and many keys with [`columns`]. The functions about topics are
 //! in `analysis`, a cargo feature. `node/index.cjs` has the public JavaScript functions.

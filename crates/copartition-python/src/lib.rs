@@ -1,17 +1,11 @@
-//! The Python package's native module, `copartition._native`: types in, types out.
+//! copartition for Python, `copartition._native`: converts Python's values, and calls the core.
 //!
-//! One file per noun: how a [`key`], a [`partition_count`], an assigner's partitions
-//! ([`topic_partitions`]) and other numbers ([`whole_number`]) are read, how an [`error`] is
-//! raised, the classes of [`partitioner`], [`partitioner_info`], [`clients`] and [`settings`], and
-//! the [`shortcut`] for the calls that are made for every record, with its [`used_names`]; for `copartition.key`
-//! [`key_bytes`] and [`candidate`], for `copartition.assign` [`round_robin`], [`sticky_cache`] with
-//! its [`draw`], and [`java_partition_order`]; for the clients' modules [`drop_in`]
-//! and [`librdkafka_plugin`]; the questions about topics in `analysis` and the copy's `login`, behind
-//! a cargo feature; for
-//! Polars, which calls without Python, the plugin [`polars`]; for batches the [`given_keys`] from
-//! [`arrow`], [`mod@numpy`] or Python's objects, as [`integers`] or [`encoded_keys`], the functions
-//! of a [`batch`], and the returned [`column`]. Doc comments on `#[pyfunction]` and `#[pyclass]`
-//! items are the docstrings; their examples are run against the installed wheel.
+//! Start with `partition` in [`exports::partitioner`]. It reads its key with [`convert::key`], and the
+//! core does the rest.
+//!
+//! [`exports`] has what users call, and [`raw`] a faster entry to the two calls that are made for every
+//! record. They read single values with [`convert`], and many keys with [`columns`]. The functions about
+//! topics are in `analysis`, a cargo feature. The wrapper for Node.js has the same folders.
 
 #![cfg_attr(
     not(feature = "analysis"),
@@ -20,72 +14,36 @@
 
 #[cfg(feature = "analysis")]
 mod analysis;
-mod arrow;
-mod batch;
-mod candidate;
-mod clients;
-mod column;
-mod deprecated;
-mod draw;
-mod drop_in;
-mod encoded_keys;
-mod error;
-mod given_keys;
-mod hash;
-mod integers;
-mod java_partition_order;
-mod key;
-mod key_bytes;
-mod librdkafka_plugin;
-#[cfg(feature = "analysis")]
-mod login;
-mod numpy;
-mod objects;
-mod partition_count;
-mod partitioner;
-mod partitioner_info;
-mod pickle;
-mod polars;
-mod round_robin;
-mod settings;
-mod shortcut;
-mod sticky_cache;
-mod topic_partitions;
-mod used_names;
-mod whole_number;
+mod columns;
+mod convert;
+mod exports;
+mod raw;
 
 /// Kafka partitioners: the partition each client gives a key, bit for bit.
 #[pyo3::pymodule(gil_used = false)]
 mod _native {
     use pyo3::prelude::*;
 
+    #[pymodule_export]
+    use crate::exports::partitioner::{Partitioner, group_partition, partition};
+
     #[cfg(feature = "analysis")]
     #[pymodule_export]
     use crate::analysis::{
-        check_config, choose_key, compare, explain, identify, input_note, keys_for, place_records,
-        plan, probe_keys, split_keys, spread, verify,
+        check_config, choose_key, compare, explain, identify, input_note, keys_for, login::Login,
+        place_records, plan, probe_keys, split_keys, spread, verify,
     };
     #[pymodule_export]
-    use crate::clients::{ClientInfo, clients};
-    #[pymodule_export]
-    use crate::column::Column;
-    #[pymodule_export]
-    use crate::drop_in::DropIn;
-    #[pymodule_export]
-    use crate::error::{Error, KeyTypeError};
-    #[pymodule_export]
-    use crate::hash::{crc32, fnv1a, kafkajs_legacy, murmur2};
-    #[pymodule_export]
-    use crate::librdkafka_plugin::LibrdkafkaPlugin;
-    #[cfg(feature = "analysis")]
-    #[pymodule_export]
-    use crate::login::Login;
-    #[pymodule_export]
-    use crate::partitioner::{Partitioner, group_partition, partition};
-    #[pymodule_export]
-    use crate::partitioner_info::{PartitionerInfo, partitioners};
-    #[pymodule_export]
-    use crate::settings::{Settings, settings};
+    use crate::{
+        columns::column::Column,
+        convert::error::{Error, KeyTypeError},
+        exports::clients::{ClientInfo, clients},
+        exports::drop_in::DropIn,
+        exports::hash::{crc32, fnv1a, kafkajs_legacy, murmur2},
+        exports::librdkafka_plugin::LibrdkafkaPlugin,
+        exports::partitioner_info::{PartitionerInfo, partitioners},
+        exports::settings::{Settings, settings},
+    };
 
     #[pymodule_export]
     #[expect(non_upper_case_globals, reason = "Python's own spelling")]
@@ -105,9 +63,9 @@ mod _native {
     #[pymodule(module = "copartition", gil_used = false)]
     mod key {
         #[pymodule_export]
-        use crate::candidate::{Candidate, candidates};
+        use crate::exports::candidate::{Candidate, candidates};
         #[pymodule_export]
-        use crate::key_bytes::{
+        use crate::exports::key_bytes::{
             boolean, byte_buffer, double, float, int, json_string, kafkajs_number, kafkajs_string,
             kafkajs_uint8_array, long, raw_double, schema_id_header, schema_id_prefix,
             schema_id_prefix_protobuf, session_windowed, short, string, time_windowed, uuid,
@@ -126,16 +84,16 @@ mod _native {
     #[pymodule(module = "copartition", gil_used = false)]
     mod assign {
         #[pymodule_export]
-        use crate::java_partition_order::java_partition_order;
+        use crate::exports::java_partition_order::java_partition_order;
         #[pymodule_export]
-        use crate::round_robin::RoundRobin;
+        use crate::exports::round_robin::RoundRobin;
         #[pymodule_export]
-        use crate::sticky_cache::StickyCache;
+        use crate::exports::sticky_cache::StickyCache;
     }
 
     #[pymodule_init]
     fn init(module: &Bound<'_, PyModule>) -> PyResult<()> {
-        crate::deprecated::add_members(module)?;
-        crate::shortcut::install(module)
+        crate::exports::deprecated::add_members(module)?;
+        crate::raw::shortcut::install(module)
     }
 }

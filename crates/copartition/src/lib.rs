@@ -1,7 +1,7 @@
 //! The partition that each Kafka client gives a key, bit for bit.
 //!
 //! The client chooses a Kafka record's partition, and clients differ. This crate computes it for
-//! all of them: [`hash`] -> [`Rule`] -> [`Partitioner`].
+//! all of them: [`hash`] -> [`Rule`] -> [`Partitioner`]. Java's is `(murmur2(key) & 0x7fffffff) % n`.
 //!
 //! ```
 //! use copartition::{PartitionCount, Partitioner, Placement};
@@ -42,6 +42,8 @@ extern crate std;
 pub mod assign;
 mod batch;
 mod client;
+#[doc(hidden)]
+pub mod column;
 mod deprecated;
 mod drop_in;
 mod error;

@@ -834,3 +834,5 @@ def spread(columns: _Asked, asked: _Asked) -> _Reported:
     """How records spread over partitions."""
 def verify(columns: _Asked, asked: _Asked) -> _Reported:
     """Whether records are where a partitioner puts them."""
+
+def _calls_passed_on() -> int: ...

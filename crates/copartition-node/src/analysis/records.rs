@@ -3,13 +3,13 @@
 use std::fmt::{self, Display, Formatter};
 
 use copartition::Error;
+use copartition::column::KeyStore;
 use copartition::key::KeyFormat;
 use copartition_analysis as analysis;
 use copartition_analysis::records::{Given, LogEntry, Rows, Source};
 use napi::{Env, ValueType};
 
 use crate::columns::key_column;
-use crate::columns::written_keys::WrittenKeys;
 use crate::convert::failure::Failure;
 use crate::convert::key::{self, KeyName};
 use crate::convert::text::KeyBuffer;
@@ -49,7 +49,7 @@ struct GivenKeys<'env> {
     /// The array; `None` if the keys were copied.
     listed: Option<Value<'env>>,
     /// Copied, since the user's code (a getter) could move or free the memory.
-    written: WrittenKeys,
+    written: KeyStore,
     length: u32,
 }
 
@@ -62,11 +62,11 @@ impl<'env> GivenKeys<'env> {
     ) -> Result<Self, Failure> {
         if let Some(written) = key_column::read_memory(name, keys, format)? {
             let most = |_| Error::column("a column here has at most 4294967295 keys");
-            let length = u32::try_from(written.len()).map_err(most)?;
+            let length = u32::try_from(written.rows()).map_err(most)?;
             return Ok(Self { name: name.into(), format, listed: None, written, length });
         }
         let Column { name, values, length } = Column::read(list, name, keys)?;
-        Ok(Self { name, format, listed: Some(values), written: WrittenKeys::default(), length })
+        Ok(Self { name, format, listed: Some(values), written: KeyStore::default(), length })
     }
 }
 

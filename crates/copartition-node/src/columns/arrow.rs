@@ -158,9 +158,9 @@ fn chunk<'env>(
             Layout::Dictionary { indices: values, values: keys }
         }
         type_id::STRUCT => {
-            return Err(unfit(&name, "one column, which column names in a table", kind));
+            return Err(wrong_type(&name, "one column, which column names in a table", kind));
         }
-        _ => return Err(unfit(&name, "text, bytes or whole numbers", kind)),
+        _ => return Err(wrong_type(&name, "text, bytes or whole numbers", kind)),
     };
     Ok(Chunk { name, layout, len: Some(len), validity })
 }
@@ -175,7 +175,7 @@ fn each<'env, T>(
 
 /// Returns the type as apache-arrow prints it.
 #[cold]
-fn unfit(name: &str, wanted: &str, kind: Value<'_>) -> Failure {
+fn wrong_type(name: &str, wanted: &str, kind: Value<'_>) -> Failure {
     let printed = kind.printed();
     printed.map_or_else(|failure| failure, |got| Error::argument_type(name, wanted, got).into())
 }

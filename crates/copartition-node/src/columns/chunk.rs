@@ -1,9 +1,15 @@
-//! Pieces of columns: JavaScript's typed arrays, borrowed as the core's keys.
+//! A chunk is a run of keys in typed arrays, such as one piece of an Arrow vector. Its arrays are borrowed
+//! as the core's [`Keys`], without a copy.
+//!
+//! JavaScript could free an array while it is borrowed. So [`Chunk::check`] first does all that may run
+//! JavaScript, and [`Chunk::lend`] then borrows the arrays and runs none.
 
-use copartition::key::{KeyFormat, uuid};
+use std::borrow::Cow;
+
+use copartition::column::{Integers, KeyStore, bitmap, is_valid, with_nulls};
+use copartition::key::KeyFormat;
 use copartition::{Error, Keys, Validity};
 
-use crate::columns::written_keys::WrittenKeys;
 use crate::convert::failure::Failure;
 use crate::convert::key_format;
 use crate::convert::type_error::type_error;
@@ -81,32 +87,34 @@ impl<'env> Chunk<'env> {
 
     /// Checks that the memory of all its arrays is there, before the first is borrowed.
     fn check(&self) -> Result<(), Failure> {
-        let there = |array: &Array<'_>, wanted| match array.1.typed_array()? {
-            Some(typed) if typed.is_gone()? => Err(self.unfit(*array, wanted)),
+        let require_memory = |array: &Array<'_>, wanted| match array.1.typed_array()? {
+            Some(typed) if typed.is_gone()? => Err(self.wrong_type(*array, wanted)),
             _ => Ok(()),
         };
         if let Some((bits, _)) = &self.validity {
-            there(bits, BYTES)?;
+            require_memory(bits, BYTES)?;
         }
         match &self.layout {
             Layout::Offsets { data, offsets } => {
-                there(data, BYTES)?;
-                there(offsets, OFFSETS)
+                require_memory(data, BYTES)?;
+                require_memory(offsets, OFFSETS)
             }
-            Layout::Fixed { data, .. } | Layout::Uuids(data) => there(data, BYTES),
+            Layout::Fixed { data, .. } | Layout::Uuids(data) => require_memory(data, BYTES),
             Layout::Views { views, buffers } => {
-                there(views, BYTES)?;
-                buffers.iter().try_for_each(|buffer| there(buffer, BYTES))
+                require_memory(views, BYTES)?;
+                buffers.iter().try_for_each(|buffer| require_memory(buffer, BYTES))
             }
-            Layout::Numbers(numbers) => there(numbers, NUMBERS),
+            Layout::Numbers(numbers) => require_memory(numbers, NUMBERS),
             Layout::Dictionary { indices, values } => {
-                there(indices, NUMBERS)?;
+                require_memory(indices, NUMBERS)?;
                 values.iter().try_for_each(Self::check)
             }
             Layout::Missing => Ok(()),
         }
     }
 
+    /// Calls `take` with the keys of a chunk that was checked.
+    ///
     /// For the values of a dictionary, `used` has those that a row refers to. The others become null,
     /// because they need not be valid in the format.
     fn lend(
@@ -117,153 +125,85 @@ impl<'env> Chunk<'env> {
         take: &mut Take<'_>,
     ) -> Result<(), Failure> {
         let len = self.len()?;
-        let mut copy = Vec::new();
-        let validity = match self.validity {
-            Some((bits, first)) => {
-                let bits = self.borrow(bits, BYTES, &mut copy)?;
-                // Arrow's bitmap is empty if no key is null.
-                let none_missing = bits.is_empty() && self.len.is_some();
-                if none_missing { None } else { Some(Validity::new(bits, first, len)?) }
-            }
-            None => None,
-        };
-        let used = used.map(|used| {
+        let bits = self.validity.map(|(bits, _)| self.borrow(bits, BYTES)).transpose()?;
+        // apache-arrow's bitmap is empty if no key is null.
+        let bits = bits.as_deref().filter(|bits| !bits.is_empty() || self.len.is_none());
+        let first_bit = self.validity.map_or(0, |(_, first_bit)| first_bit);
+        let mut validity = bits.map(|bits| Validity::new(bits, first_bit, len)).transpose()?;
+        let used_bits;
+        if let Some(used) = used {
             let rows = used.iter().filter_map(|&index| (index as usize).checked_sub(start));
-            bitmap(len, rows.filter(|&row| row < len && validity.is_none_or(|it| it.has(row))))
-        });
-        let validity =
-            used.as_ref().map(|bits| Validity::new(bits, 0, len)).transpose()?.or(validity);
-        let mut copy = Vec::new();
+            used_bits = bitmap(len, rows.filter(|&row| row < len && is_valid(validity, row)))?;
+            validity = Some(Validity::new(&used_bits, 0, len)?);
+        }
+        let mut store = KeyStore::starting_at(start);
+        let mut take_texts =
+            |texts: Keys<'_>| take(&store.of_texts(with_nulls(texts, validity)?, format)?);
         match &self.layout {
+            Layout::Offsets { data, offsets } if has::<i64>(*offsets)? => {
+                let (bytes, offsets) =
+                    (self.borrow(*data, BYTES)?, self.borrow(*offsets, OFFSETS)?);
+                take_texts(Keys::with_large_offsets(&bytes, first_offsets(&offsets, len)?)?)
+            }
             Layout::Offsets { data, offsets } => {
-                let bytes = self.borrow(*data, BYTES, &mut copy)?;
-                let (mut copy, mut large) = (Vec::new(), Vec::new());
-                let keys = if has::<i64>(*offsets)? {
-                    let offsets = self.borrow(*offsets, OFFSETS, &mut large)?;
-                    Keys::with_large_offsets(bytes, first_offsets(offsets, len)?)?
-                } else {
-                    let offsets = self.borrow(*offsets, OFFSETS, &mut copy)?;
-                    Keys::with_offsets(bytes, first_offsets(offsets, len)?)?
-                };
-                in_format(valid(keys, validity)?, start, format, take)
+                let (bytes, offsets) =
+                    (self.borrow(*data, BYTES)?, self.borrow(*offsets, OFFSETS)?);
+                take_texts(Keys::with_offsets(&bytes, first_offsets(&offsets, len)?)?)
             }
             Layout::Fixed { data, width } => {
-                let keys = Keys::fixed(self.borrow(*data, BYTES, &mut copy)?, *width, len)?;
-                in_format(valid(keys, validity)?, start, format, take)
+                take_texts(Keys::fixed(&self.borrow(*data, BYTES)?, *width, len)?)
             }
             Layout::Uuids(data) => {
-                let (uuids, _) = self.borrow(*data, BYTES, &mut copy)?.as_chunks();
-                let texts: Vec<_> = first(uuids, len)?.iter().copied().map(uuid).collect();
-                let keys = Keys::fixed(texts.as_flattened(), 36, len)?;
-                in_format(valid(keys, validity)?, start, format, take)
+                let bytes = self.borrow(*data, BYTES)?;
+                take_texts(KeyStore::default().of_uuids(first(bytes.as_chunks().0, len)?)?)
             }
             Layout::Views { views, buffers } => {
-                let (views, _) = self.borrow(*views, BYTES, &mut copy)?.as_chunks();
-                let mut copies = vec![Vec::new(); buffers.len()];
-                let borrowed: Result<Vec<_>, _> = buffers
-                    .iter()
-                    .zip(&mut copies)
-                    .map(|(buffer, copy)| self.borrow(*buffer, BYTES, copy))
-                    .collect();
-                let (views, borrowed) = (first(views, len)?, borrowed?);
-                in_format(Keys::views(views, &borrowed, validity)?, start, format, take)
+                let views = self.borrow(*views, BYTES)?;
+                let buffers = buffers.iter().map(|buffer| self.borrow(*buffer, BYTES));
+                let buffers = buffers.collect::<Result<Vec<_>, _>>()?;
+                let buffers: Vec<&[u8]> = buffers.iter().map(AsRef::as_ref).collect();
+                let texts = Keys::views(first(views.as_chunks().0, len)?, &buffers, validity)?;
+                take(&store.of_texts(texts, format)?)
             }
             Layout::Numbers(numbers) => {
                 let format = key_format::of_numbers(format)?;
-                self.with_numbers(*numbers, [start, len], format, validity, take)
+                take(&store.of_integers(&self.integers(*numbers, len)?, validity, format)?)
             }
             Layout::Dictionary { indices, values } => {
-                let mut copy = Vec::new();
-                let indices = if has::<u32>(*indices)? {
-                    self.borrow(*indices, NUMBERS, &mut copy)?
-                } else {
-                    for (row, index) in self.whole_numbers(*indices)?.iter().enumerate() {
-                        let there = validity.is_none_or(|validity| validity.has(row));
-                        match u32::try_from(*index) {
-                            Err(_) if row < len && there => {
-                                return Err(Failure::from(Error::column(format_args!(
-                                    "row {row} has value {index} of the dictionary"
-                                ))));
-                            }
-                            at => copy.push(at.unwrap_or(u32::MAX)),
-                        }
-                    }
-                    &copy
-                };
-                let indices = first(indices, len)?;
-                let used: Option<Vec<u32>> = format.map(|_| {
-                    let is_there = |(row, _): &(usize, _)| validity.is_none_or(|it| it.has(*row));
-                    indices.iter().enumerate().filter(is_there).map(|(_, &index)| index).collect()
-                });
-                with_all_keys(values, format, used.as_deref(), &mut |values| {
-                    take(&Keys::dictionary(indices, values, validity)?)
-                })
-            }
-            Layout::Missing => {
-                let bits = vec![0; len.div_ceil(8)];
-                take(&Keys::fixed(&[], 0, len)?.with_validity(Validity::new(&bits, 0, len)?)?)
-            }
-        }
-    }
-
-    /// Numbers with the format's own width are borrowed; for others the keys are written.
-    fn with_numbers(
-        &self,
-        numbers: Array<'_>,
-        [start, len]: [usize; 2],
-        format: KeyFormat,
-        validity: Option<Validity<'_>>,
-        take: &mut Take<'_>,
-    ) -> Result<(), Failure> {
-        match format {
-            KeyFormat::Int if has::<i32>(numbers)? => {
-                let mut copy = Vec::new();
-                let numbers = self.borrow(numbers, NUMBERS, &mut copy)?;
-                take(&valid(Keys::ints(first(numbers, len)?), validity)?)
-            }
-            KeyFormat::Long if has::<i64>(numbers)? => {
-                let mut copy = Vec::new();
-                let numbers = self.borrow(numbers, NUMBERS, &mut copy)?;
-                take(&valid(Keys::longs(first(numbers, len)?), validity)?)
-            }
-            _ => {
-                let numbers = self.whole_numbers(numbers)?;
-                let is_there = |row| validity.is_none_or(|validity| validity.has(row));
-                let mut written = WrittenKeys::default();
-                for (row, number) in first(&numbers, len)?.iter().enumerate() {
-                    // The value of a null number is undefined.
-                    let text = is_there(row).then(|| number.to_string());
-                    written.encode(text.as_deref().map(str::as_bytes), format, start + row)?;
+                let indices = self.integers(*indices, len)?.into_indices(validity)?;
+                let valid = indices.iter().enumerate().filter(|(row, _)| is_valid(validity, *row));
+                let used: Option<Vec<u32>> = format.map(|_| valid.map(|(_, &at)| at).collect());
+                let mut look_up =
+                    |values: &Keys<'_>| take(&Keys::dictionary(&indices, values, validity)?);
+                match values.as_slice() {
+                    [values] => values.lend(0, format, used.as_deref(), &mut look_up),
+                    _ => look_up(&concatenate(values, format, used.as_deref())?.keys()?),
                 }
-                take(&written.keys()?)
             }
+            Layout::Missing => take(&store.of_nulls(len)?),
         }
     }
 
-    /// Borrows a typed array; `wanted` is what it should be.
-    fn borrow<'a, T: Element>(
+    /// Borrows a typed array; `wanted` names its right type in the error.
+    fn borrow<T: Element>(
         &self,
-        array: Array<'a>,
+        array: Array<'env>,
         wanted: &str,
-        copy: &'a mut Vec<T>,
-    ) -> Result<&'a [T], Failure> {
-        let elements = match array.1.typed_array()? {
-            Some(array) => array.lent(copy)?,
-            None => None,
-        };
-        elements.ok_or_else(|| self.unfit(array, wanted))
+    ) -> Result<Cow<'env, [T]>, Failure> {
+        let elements = array.1.typed_array()?.map_or(Ok(None), |array| array.borrow())?;
+        elements.ok_or_else(|| self.wrong_type(array, wanted))
     }
 
-    fn whole_numbers(&self, array: Array<'_>) -> Result<Vec<i128>, Failure> {
-        let numbers = match array.1.typed_array()? {
-            Some(array) => array.whole_numbers()?,
-            None => None,
-        };
-        numbers.ok_or_else(|| self.unfit(array, NUMBERS))
+    /// Borrows the first `len` numbers of a typed array.
+    fn integers(&self, array: Array<'env>, len: usize) -> Result<Integers<'env>, Failure> {
+        match array.1.typed_array()?.map_or(Ok(None), |array| array.integers(len))? {
+            Some(numbers) if numbers.len() < len => Err(too_short(len, numbers.len()).into()),
+            numbers => numbers.ok_or_else(|| self.wrong_type(array, NUMBERS)),
+        }
     }
 
     #[cold]
-    fn unfit(&self, (name, array): Array<'_>, wanted: &str) -> Failure {
+    fn wrong_type(&self, (name, array): Array<'_>, wanted: &str) -> Failure {
         type_error(format_args!("{}{name}", self.name), wanted, array)
     }
 }
@@ -276,24 +216,9 @@ fn has<T: Element>((_, array): Array<'_>) -> Result<bool, Failure> {
     Ok(array.typed_array()?.is_some_and(|array| array.has::<T>()))
 }
 
-/// Returns `len` bits, of which those of `rows` are set.
-fn bitmap(len: usize, rows: impl Iterator<Item = usize>) -> Vec<u8> {
-    let mut bits = vec![0; len.div_ceil(8)];
-    for row in rows {
-        if let Some(byte) = bits.get_mut(row / 8) {
-            *byte |= 1 << (row % 8);
-        }
-    }
-    bits
-}
-
-fn valid<'a>(keys: Keys<'a>, validity: Option<Validity<'a>>) -> Result<Keys<'a>, Error> {
-    validity.map_or(Ok(keys), |validity| keys.with_validity(validity))
-}
-
 /// Only the first `len`, since Arrow's arrays may be longer.
 fn first<T>(elements: &[T], len: usize) -> Result<&[T], Error> {
-    elements.get(..len).ok_or_else(|| short(len, elements.len()))
+    elements.get(..len).ok_or_else(|| too_short(len, elements.len()))
 }
 
 /// The offsets of the first `len` keys.
@@ -301,46 +226,15 @@ fn first_offsets<T>(offsets: &[T], len: usize) -> Result<&[T], Error> {
     match offsets {
         [] if len == 0 => Ok(offsets),
         _ => {
-            let wrong = || short(len, offsets.len().saturating_sub(1));
+            let wrong = || too_short(len, offsets.len().saturating_sub(1));
             offsets.get(..len.saturating_add(1)).ok_or_else(wrong)
         }
     }
 }
 
 #[cold]
-fn short(wanted: usize, got: usize) -> Error {
+fn too_short(wanted: usize, got: usize) -> Error {
     Error::column(format_args!("a column of {wanted} keys has offsets or values for {got}"))
-}
-
-/// Calls `take` with the keys, or with the bytes that a format makes from their text.
-fn in_format(
-    keys: Keys<'_>,
-    start: usize,
-    format: Option<KeyFormat>,
-    take: &mut Take<'_>,
-) -> Result<(), Failure> {
-    let Some(format) = format.filter(|format| *format != KeyFormat::Utf8) else {
-        return take(&keys);
-    };
-    let mut written = WrittenKeys::default();
-    for row in 0..keys.len() {
-        written.encode(keys.get(row).as_deref(), format, start + row)?;
-    }
-    take(&written.keys()?)
-}
-
-/// Calls `take` with the keys of all pieces, which were checked. If there is more than one, they are
-/// copied to one column.
-fn with_all_keys(
-    chunks: &[Chunk<'_>],
-    format: Option<KeyFormat>,
-    used: Option<&[u32]>,
-    take: &mut Take<'_>,
-) -> Result<(), Failure> {
-    if let [chunk] = chunks {
-        return chunk.lend(0, format, used, take);
-    }
-    take(&written(chunks, format, used)?.keys()?)
 }
 
 /// Copies the keys of all pieces of a column.
@@ -348,25 +242,22 @@ fn with_all_keys(
 /// # Errors
 ///
 /// As [`Chunk::with_keys`].
-pub(crate) fn copied(
-    chunks: &[Chunk<'_>],
-    format: Option<KeyFormat>,
-) -> Result<WrittenKeys, Failure> {
+pub(crate) fn copied(chunks: &[Chunk<'_>], format: Option<KeyFormat>) -> Result<KeyStore, Failure> {
     chunks.iter().try_for_each(Chunk::check)?;
-    written(chunks, format, None)
+    concatenate(chunks, format, None)
 }
 
-fn written(
+fn concatenate(
     chunks: &[Chunk<'_>],
     format: Option<KeyFormat>,
     used: Option<&[u32]>,
-) -> Result<WrittenKeys, Failure> {
-    let mut written = WrittenKeys::default();
+) -> Result<KeyStore, Failure> {
+    let mut store = KeyStore::default();
     for chunk in chunks {
-        chunk.lend(written.len(), format, used, &mut |keys| {
-            (0..keys.len()).for_each(|row| written.push(keys.get(row).as_deref()));
-            Ok(())
+        chunk.lend(store.rows(), format, used, &mut |keys| {
+            let push = |row| store.push(keys.get(row).as_deref(), KeyFormat::Utf8);
+            Ok((0..keys.len()).try_for_each(push)?)
         })?;
     }
-    Ok(written)
+    Ok(store)
 }

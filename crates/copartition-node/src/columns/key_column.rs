@@ -6,13 +6,13 @@
 use std::ops::Range;
 
 use copartition::Keys;
+use copartition::column::KeyStore;
 use copartition::key::ArrowExtension;
 use copartition::key::KeyFormat;
 use napi::bindgen_prelude::{FnArgs, JsValue, ValueType};
 
 use crate::columns::arrow;
 use crate::columns::chunk::{Chunk, Layout, copied};
-use crate::columns::written_keys::WrittenKeys;
 use crate::convert::failure::Failure;
 use crate::convert::key::{self, KeyName};
 use crate::convert::key_format;
@@ -37,7 +37,7 @@ enum Shape<'env> {
 struct Listed<'env> {
     keys: Value<'env>,
     length: u32,
-    /// Packs a part of it.
+    /// The function of `pack.cjs`, which copies many elements into one buffer faster than Node-API can.
     pack: Value<'env>,
 }
 
@@ -109,7 +109,7 @@ impl<'env> Shape<'env> {
         if let Some(array) = keys.typed_array()? {
             // A `Uint8Array` may be one key, or a column of small numbers.
             if array.has::<u8>() {
-                return Err(unfit(keys));
+                return Err(not_a_column(keys));
             }
             return Ok(Self::Chunks(vec![Chunk::of("keys", Layout::Numbers(("", keys)))]));
         }
@@ -117,7 +117,7 @@ impl<'env> Shape<'env> {
             return Ok(Self::Chunks(chunks));
         }
         let listed = list.call(keys)?;
-        let length = listed.array_length()?.ok_or_else(|| unfit(keys))?;
+        let length = listed.array_length()?.ok_or_else(|| not_a_column(keys))?;
         Ok(Self::Listed(Listed { keys: listed, length, pack }))
     }
 }
@@ -132,7 +132,7 @@ pub(crate) fn read_memory(
     name: &str,
     keys: Value<'_>,
     format: Option<KeyFormat>,
-) -> Result<Option<WrittenKeys>, Failure> {
+) -> Result<Option<KeyStore>, Failure> {
     match chunks(name, keys, ArrowExtension::Storage)? {
         Some(chunks) => copied(&chunks, format).map(Some),
         None => Ok(None),
@@ -170,7 +170,7 @@ fn packed<'env>(name: &str, keys: Value<'env>) -> Result<Chunk<'env>, Failure> {
 }
 
 #[cold]
-fn unfit(keys: Value<'_>) -> Failure {
+fn not_a_column(keys: Value<'_>) -> Failure {
     type_error("keys", "an array or a column of keys", keys)
 }
 
@@ -194,31 +194,29 @@ impl Listed<'_> {
                         return chunk.with_keys(start, format, &mut |keys| take(start, keys));
                     }
                 }
-                self.ask(start..end, format, take)
+                self.read_one_by_one(start..end, format, take)
             })?;
             start = end;
         }
         Ok(())
     }
 
-    fn ask(
+    fn read_one_by_one(
         &self,
         rows: Range<u32>,
         format: Option<KeyFormat>,
         take: &mut Take<'_>,
     ) -> Result<(), Failure> {
-        let (mut written, mut buffer) = (WrittenKeys::default(), KeyBuffer::new());
         let start = rows.start as usize;
+        let (mut store, mut buffer) = (KeyStore::starting_at(start), KeyBuffer::new());
         for at in rows {
             let (key, place) = (self.keys.element(at)?, format_args!("keys[{at}]"));
-            match format {
-                None => written.push(key::read_as(key, KeyName::Row(&place), &mut buffer)?),
-                Some(format) => {
-                    let text = key_format::text(key, KeyName::Row(&place), format, &mut buffer)?;
-                    written.encode(text, format, at as usize)?;
-                }
-            }
+            let text = match format {
+                None => key::read_as(key, KeyName::Row(&place), &mut buffer)?,
+                Some(format) => key_format::text(key, KeyName::Row(&place), format, &mut buffer)?,
+            };
+            store.push(text, format.unwrap_or_default())?;
         }
-        take(start, &written.keys()?)
+        take(start, &store.keys()?)
     }
 }

@@ -3,4 +3,3 @@
 mod arrow;
 mod chunk;
 pub(crate) mod key_column;
-pub(crate) mod written_keys;

@@ -1,10 +1,12 @@
 //! Typed arrays: the bytes of a `Uint8Array` and its subclass `Buffer`, and arrays of numbers.
 //! napi's slices check neither for detached nor for shared memory.
 
+use std::borrow::Cow;
 use std::ptr;
 use std::slice;
 use std::sync::atomic::{AtomicU8, Ordering};
 
+use copartition::column::Integers;
 use napi::bindgen_prelude::{Env, JsObjectValue, JsValue, Object, ObjectRef, sys};
 
 use crate::convert::failure::{Failure, done};
@@ -121,7 +123,16 @@ impl<'env> TypedArray<'env> {
     /// No JavaScript may run while the bytes are borrowed: it could move or free them.
     #[inline(always)]
     pub(crate) fn bytes(self, copy: &'env mut Vec<u8>) -> Result<Option<&'env [u8]>, Failure> {
-        self.elements(copy)
+        if self.is_gone()? {
+            return Ok(None);
+        }
+        Ok(self.borrow()?.map(|bytes| match bytes {
+            Cow::Borrowed(bytes) => bytes,
+            Cow::Owned(bytes) => {
+                *copy = bytes;
+                copy
+            }
+        }))
     }
 
     /// Whether its memory is no longer there. For an empty array this calls JavaScript, see
@@ -131,35 +142,23 @@ impl<'env> TypedArray<'env> {
         Ok(self.length == 0 && (self.buffer.is_detached()? || self.view.is_out_of_bounds()?))
     }
 
-    /// The same for numbers, which are also copied if they are not aligned.
+    /// The elements in place, or a copy if they are shared between threads or not aligned; `None` if they
+    /// have another type. This runs no JavaScript, so the caller must have asked [`Self::is_gone`].
     #[inline(always)]
-    pub(crate) fn elements<T: Element>(
-        self,
-        copy: &'env mut Vec<T>,
-    ) -> Result<Option<&'env [T]>, Failure> {
-        if self.is_gone()? { Ok(None) } else { self.lent(copy) }
-    }
-
-    /// The same while other arrays are borrowed: this one was checked before.
-    #[inline(always)]
-    pub(crate) fn lent<T: Element>(
-        self,
-        copy: &'env mut Vec<T>,
-    ) -> Result<Option<&'env [T]>, Failure> {
+    pub(crate) fn borrow<T: Element>(self) -> Result<Option<Cow<'env, [T]>>, Failure> {
         if !self.has::<T>() {
             return Ok(None);
         }
         if self.length == 0 {
-            return Ok(if self.buffer.is_detached()? { None } else { Some(&[]) });
+            return Ok(if self.buffer.is_detached()? { None } else { Some(Cow::Borrowed(&[])) });
         }
         let start = self.start.cast_const().cast::<T>();
         if !self.buffer.object().is_arraybuffer()? || !start.is_aligned() {
-            *copy = self.copied();
-            return Ok(Some(copy));
+            return Ok(Some(self.copied().into()));
         }
         // SAFETY: Node gives `length` readable elements, which the argument keeps alive; only this
         // thread can reach them, and it is here.
-        Ok(Some(unsafe { slice::from_raw_parts(start, self.length) }))
+        Ok(Some(unsafe { slice::from_raw_parts(start, self.length) }.into()))
     }
 
     /// The elements of an array that was made for this call, for writing; `None` if it is of
@@ -181,26 +180,20 @@ impl<'env> TypedArray<'env> {
         Ok(Some(unsafe { slice::from_raw_parts_mut(start, self.length) }))
     }
 
-    /// The numbers of an array that was checked before, converted to the widest type; `None` if they
-    /// are not whole, or no longer there.
-    pub(crate) fn whole_numbers(self) -> Result<Option<Vec<i128>>, Failure> {
-        match self.kind {
-            sys::TypedarrayType::int8_array => self.widened::<i8>(),
-            sys::TypedarrayType::uint8_array => self.widened::<u8>(),
-            sys::TypedarrayType::int16_array => self.widened::<i16>(),
-            sys::TypedarrayType::uint16_array => self.widened::<u16>(),
-            sys::TypedarrayType::int32_array => self.widened::<i32>(),
-            sys::TypedarrayType::uint32_array => self.widened::<u32>(),
-            sys::TypedarrayType::bigint64_array => self.widened::<i64>(),
-            sys::TypedarrayType::biguint64_array => self.widened::<u64>(),
-            _ => Ok(None),
-        }
-    }
-
-    fn widened<T: Element + Into<i128>>(self) -> Result<Option<Vec<i128>>, Failure> {
-        let mut copy = Vec::<T>::new();
-        let numbers = self.lent(&mut copy)?;
-        Ok(numbers.map(|numbers| numbers.iter().map(|&number| number.into()).collect()))
+    /// Borrows the first `most` numbers; `None` if the elements are not whole numbers.
+    pub(crate) fn integers(self, most: usize) -> Result<Option<Integers<'env>>, Failure> {
+        let first = Self { length: self.length.min(most), ..self };
+        Ok(match first.kind {
+            sys::TypedarrayType::int8_array => first.borrow()?.map(Integers::Int8),
+            sys::TypedarrayType::uint8_array => first.borrow()?.map(Integers::UInt8),
+            sys::TypedarrayType::int16_array => first.borrow()?.map(Integers::Int16),
+            sys::TypedarrayType::uint16_array => first.borrow()?.map(Integers::UInt16),
+            sys::TypedarrayType::int32_array => first.borrow()?.map(Integers::Int32),
+            sys::TypedarrayType::uint32_array => first.borrow()?.map(Integers::UInt32),
+            sys::TypedarrayType::bigint64_array => first.borrow()?.map(Integers::Int64),
+            sys::TypedarrayType::biguint64_array => first.borrow()?.map(Integers::UInt64),
+            _ => None,
+        })
     }
 
     /// Whether its elements can be borrowed as this type.

@@ -6,7 +6,6 @@
 //! Their TypeScript types are in `header.d.ts`.
 
 mod drop_in;
-mod partitioner;
 
 use std::ptr;
 
@@ -15,7 +14,34 @@ use napi::Callback;
 use napi::bindgen_prelude::{Env, JsObjectValue, Null, Object, sys};
 
 use crate::convert::failure::{Failure, throwing};
+use crate::convert::text::KeyBuffer;
 use crate::convert::value::Value;
+use crate::convert::{count, handle, key};
+
+/// `partition(key, partitions, partitioner)`, with the partitioner's row in place of its name.
+#[inline]
+fn partition([key, partitions, row]: [Value<'_>; 3]) -> Result<Option<u32>, Failure> {
+    let (n, partitioner) = (count::read(partitions)?, handle::row(row)?);
+    Ok(partitioner.partition(key::read(key, &mut KeyBuffer::new())?, n)?)
+}
+
+/// `Partitioner#partition`.
+#[inline]
+fn place([key, handle]: [Value<'_>; 2]) -> Result<Option<u32>, Failure> {
+    let (partitioner, n) = handle::partitioner(handle)?;
+    Ok(partitioner.partition(key::read(key, &mut KeyBuffer::new())?, n)?)
+}
+
+/// `Partitioner#hash`.
+fn hash([key, handle]: [Value<'_>; 2]) -> Result<u32, Failure> {
+    let (partitioner, _) = handle::partitioner(handle)?;
+    Ok(partitioner.hash(key::read_data(key, &mut KeyBuffer::new())?)?)
+}
+
+/// `murmur2(key)` and the other hash functions.
+fn hash_with([key]: [Value<'_>; 1], hash: fn(&[u8]) -> u32) -> Result<u32, Failure> {
+    Ok(hash(key::read_data(key, &mut KeyBuffer::new())?))
+}
 
 /// Makes the callback of a closure, as for [`call`].
 macro_rules! callback {
@@ -33,13 +59,13 @@ macro_rules! callback {
 }
 
 const FUNCTIONS: [(&str, Callback); 12] = [
-    ("partition", callback!(partitioner::partition)),
-    ("place", callback!(partitioner::place)),
-    ("hash", callback!(partitioner::hash)),
-    ("murmur2", callback!(|values| partitioner::hash_with(values, hash::murmur2))),
-    ("crc32", callback!(|values| partitioner::hash_with(values, hash::crc32))),
-    ("fnv1a", callback!(|values| partitioner::hash_with(values, hash::fnv1a))),
-    ("kafkajsLegacy", callback!(|values| partitioner::hash_with(values, hash::kafkajs_legacy))),
+    ("partition", callback!(partition)),
+    ("place", callback!(place)),
+    ("hash", callback!(hash)),
+    ("murmur2", callback!(|values| hash_with(values, hash::murmur2))),
+    ("crc32", callback!(|values| hash_with(values, hash::crc32))),
+    ("fnv1a", callback!(|values| hash_with(values, hash::fnv1a))),
+    ("kafkajsLegacy", callback!(|values| hash_with(values, hash::kafkajs_legacy))),
     ("dropInPartition", callback!(drop_in::partition)),
     ("dropInDividend", callback!(drop_in::dividend)),
     ("unassignedPartition", callback!(drop_in::unassigned_partition)),

@@ -7,9 +7,9 @@ use pyo3::exceptions::PyException;
 use pyo3::prelude::*;
 use pyo3::types::{PyBytes, PyList, PyString};
 
-use crate::arrow::c_data::ArrowArray;
-use crate::arrow::{ALL_ROWS, Arrays, ColumnType};
-use crate::error::{self, raise};
+use crate::columns::arrow::c_data::ArrowArray;
+use crate::columns::arrow::{ALL_ROWS, Arrays, ColumnType};
+use crate::convert::error::{self, raise};
 
 /// The values of an Arrow column as Python's own objects, a block of them at a time.
 pub(crate) struct Blocks {

@@ -8,12 +8,12 @@ use pyo3::prelude::*;
 use pyo3::types::{PyIterator, PyList, PyString};
 
 use super::blocks::{Blocks, Kind};
-use crate::error::{raise, raise_input, type_name};
-use crate::given_keys::{self, readable};
-use crate::key;
-use crate::numpy::Array;
-use crate::objects::iterator;
-use crate::whole_number::{self, WholeNumber};
+use crate::columns::given_keys::{self, readable};
+use crate::columns::numpy::Array;
+use crate::columns::objects::iterator;
+use crate::convert::error::{raise, raise_input, type_name};
+use crate::convert::whole_number::{self, WholeNumber};
+use crate::convert::{key, key_format};
 
 /// The iterables, by their names; missing ones are `None`.
 #[derive(FromPyObject)]
@@ -32,7 +32,7 @@ pub(crate) struct Columns {
 impl Columns {
     /// Returns how the keys become bytes.
     pub(crate) fn key_format(&self, py: Python<'_>) -> PyResult<Option<KeyFormat>> {
-        self.key_format.as_ref().map(|name| key::read_format(name.bind(py))).transpose()
+        self.key_format.as_ref().map(|name| key_format::read(name.bind(py))).transpose()
     }
 
     /// Returns the timestamps, in milliseconds where a library has them as points in time.

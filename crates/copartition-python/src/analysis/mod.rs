@@ -4,6 +4,7 @@
 
 mod blocks;
 mod columns;
+pub(crate) mod login;
 
 use std::collections::HashSet;
 
@@ -22,11 +23,12 @@ use pyo3::pybacked::PyBackedBytes;
 use pyo3::types::{PyDict, PyString};
 
 use self::columns::Columns;
-use crate::error::{raise, raise_input};
-use crate::objects::iterator;
-use crate::settings::text;
-use crate::whole_number::{self, WholeNumber};
-use crate::{key, partition_count};
+use crate::columns::objects::iterator;
+use crate::convert::error::{raise, raise_input};
+use crate::convert::text::read_text;
+use crate::convert::whole_number::{self, WholeNumber};
+use crate::convert::{key, partition_count};
+use crate::exports::settings::text;
 
 /// A document's JSON; its report as a sentence, text, a part of a page, and a page; and whether the
 /// command would exit with 0.
@@ -285,7 +287,7 @@ fn resolved(name: &Bound<'_, PyAny>, _what: &str) -> PyResult<Resolved> {
 }
 
 fn string(text: &Bound<'_, PyAny>, what: &str) -> PyResult<String> {
-    key::read_text(text, what).map(Into::into)
+    read_text(text, what).map(Into::into)
 }
 
 fn partition_list(partitions: &Bound<'_, PyAny>, what: &str) -> PyResult<Vec<u32>> {
@@ -324,7 +326,7 @@ fn allowed(allowed: &Bound<'_, PyAny>, what: &str) -> PyResult<Allowed> {
 }
 
 fn assigner(text: &Bound<'_, PyAny>, what: &str) -> PyResult<SimulatedAssigner> {
-    let assigner = SimulatedAssigner::read(what, key::read_text(text, what)?);
+    let assigner = SimulatedAssigner::read(what, read_text(text, what)?);
     assigner.map_err(|why| raise_input(text.py(), &why))
 }
 

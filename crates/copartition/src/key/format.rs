@@ -178,7 +178,7 @@ impl KeyFormat {
     }
 
     #[cold]
-    fn malformed(self, text: &[u8]) -> Error {
+    pub(crate) fn malformed(self, text: &[u8]) -> Error {
         let wanted = match self {
             Self::Utf8 => "text",
             Self::Hex => "an even number of hexadecimal digits",

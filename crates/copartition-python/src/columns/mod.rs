@@ -1,0 +1,9 @@
+//! Many keys at once: lists, Arrow, NumPy, and the plugin that Polars calls.
+
+pub(crate) mod arrow;
+pub(crate) mod batch;
+pub(crate) mod column;
+pub(crate) mod given_keys;
+pub(crate) mod numpy;
+pub(crate) mod objects;
+pub(crate) mod polars;

@@ -1,0 +1,97 @@
+//! Python's own objects from an iterable, read in blocks.
+
+use pyo3::ffi;
+use pyo3::prelude::*;
+use pyo3::types::{PyBytes, PyIterator, PyList, PyString, PyTuple};
+
+use crate::convert::error::{raise_key_type, type_name};
+
+/// How many Python keys are read before they are placed: they are then still in the cache.
+pub(crate) const BLOCK: usize = 1024;
+
+/// Python's own objects.
+pub(crate) enum Objects<'py> {
+    List(Bound<'py, PyList>),
+    Tuple(Bound<'py, PyTuple>),
+    Others(Bound<'py, PyIterator>),
+}
+
+impl<'py> Objects<'py> {
+    /// Uses a list or a tuple directly, and iterates over everything else.
+    pub(crate) fn of(name: &str, objects: &Bound<'py, PyAny>) -> PyResult<Self> {
+        if let Ok(list) = objects.cast_exact::<PyList>() {
+            return Ok(Self::List(list.clone()));
+        }
+        if let Ok(tuple) = objects.cast_exact::<PyTuple>() {
+            return Ok(Self::Tuple(tuple.clone()));
+        }
+        Ok(Self::Others(iterator(name, objects)?))
+    }
+
+    /// Returns up to one block of objects from `first` on.
+    ///
+    /// A generator may change an object to make the next one. So `copy` gets each object of an iterator
+    /// at once, with its row, and returns one that cannot change.
+    pub(crate) fn block(
+        &self,
+        py: Python<'py>,
+        first: usize,
+        copy: impl Fn(usize, Bound<'py, PyAny>) -> PyResult<Bound<'py, PyAny>>,
+    ) -> PyResult<Block<'py>> {
+        let objects = match self {
+            Self::List(list) => list.get_slice(first, first + BLOCK),
+            Self::Tuple(tuple) => {
+                let len = tuple.len().saturating_sub(first).min(BLOCK);
+                let objects = tuple.clone().into_any();
+                return Ok(Block { objects, first, len, item: ffi::PyTuple_GetItem });
+            }
+            Self::Others(iterator) => {
+                let rows = (first..first + BLOCK).zip(iterator.clone());
+                let taken: PyResult<Vec<_>> =
+                    rows.map(|(row, object)| copy(row, object?)).collect();
+                PyList::new(py, taken?)?
+            }
+        };
+        let len = objects.len();
+        Ok(Block { objects: objects.into_any(), first: 0, len, item: ffi::PyList_GetItem })
+    }
+}
+
+type Item = unsafe extern "C" fn(*mut ffi::PyObject, isize) -> *mut ffi::PyObject;
+
+/// Some objects of a tuple, or of a copied part of a list: they stay the same and alive even if the
+/// original list changes.
+pub(crate) struct Block<'py> {
+    objects: Bound<'py, PyAny>,
+    first: usize,
+    pub(crate) len: usize,
+    item: Item,
+}
+
+impl<'py> Block<'py> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = Borrowed<'_, 'py, PyAny>> {
+        (self.first..self.first + self.len).map(|row| {
+            // SAFETY: the function is for this type, the row exists and fits in an isize, and the
+            // borrowed object stays in the tuple or list.
+            unsafe {
+                let object = (self.item)(self.objects.as_ptr(), row as isize);
+                Borrowed::from_ptr(self.objects.py(), object)
+            }
+        })
+    }
+}
+
+/// Iterates over the argument `name`. Text and bytes are refused: their characters would be read as
+/// elements.
+pub(crate) fn iterator<'py>(
+    name: &str,
+    values: &Bound<'py, PyAny>,
+) -> PyResult<Bound<'py, PyIterator>> {
+    let is_text = values.is_instance_of::<PyString>() || values.is_instance_of::<PyBytes>();
+    if is_text || !values.hasattr("__iter__")? {
+        let got = type_name(values)?;
+        let wanted = copartition::Error::argument_type(name, "an iterable", got);
+        return Err(raise_key_type(values.py(), &wanted));
+    }
+    values.try_iter()
+}

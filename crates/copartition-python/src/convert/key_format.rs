@@ -1,0 +1,58 @@
+//! The argument `key_format`, which says how a number, a `bool` or a UUID becomes key bytes.
+
+use copartition::Error;
+use copartition::key::KeyFormat;
+use pyo3::prelude::*;
+use pyo3::sync::PyOnceLock;
+use pyo3::types::{PyFloat, PyType};
+
+use crate::convert::error::raise_input;
+use crate::convert::text::read_text;
+use crate::convert::whole_number::WholeNumber;
+
+/// The way out for a column of numbers without a format.
+pub(crate) const FOR_NUMBERS: &str =
+    ": use key_format=\"long\" for Java Longs, or key_format=\"utf8\" for text";
+
+/// Reads the name of a key format.
+pub(crate) fn read(name: &Bound<'_, PyAny>) -> PyResult<KeyFormat> {
+    let given = read_text(name, "key_format")?;
+    KeyFormat::named(given).ok_or_else(|| {
+        let names = KeyFormat::ALL.map(KeyFormat::name).join(", ");
+        let why = format!("key_format must be one of {names}, got {given:?}");
+        raise_input(name.py(), &why)
+    })
+}
+
+/// Writes a number, a `bool` or a `uuid.UUID` as text, if the format is for its type.
+pub(crate) fn text_of_value(
+    value: &Bound<'_, PyAny>,
+    format: KeyFormat,
+) -> PyResult<Option<String>> {
+    if let Ok(number) = value.cast::<PyFloat>() {
+        return Ok(format.text_of_float(number.value()));
+    }
+    Ok(match format {
+        KeyFormat::Boolean => value.extract::<bool>().ok().map(|flag| flag.to_string()),
+        KeyFormat::Uuid | KeyFormat::UuidBytes if is_uuid(value)? => Some(value.str()?.to_string()),
+        _ if format.takes_whole_numbers() => match WholeNumber::of(value)? {
+            WholeNumber::Is(number) => Some(number.to_string()),
+            WholeNumber::TooLarge(number) => Some(number),
+            WholeNumber::Not(_) => None,
+        },
+        _ => None,
+    })
+}
+
+/// Returns whether an object is a `uuid.UUID`.
+pub(crate) fn is_uuid(value: &Bound<'_, PyAny>) -> PyResult<bool> {
+    static UUID: PyOnceLock<Py<PyType>> = PyOnceLock::new();
+    value.is_instance(UUID.import(value.py(), "uuid", "UUID")?)
+}
+
+/// Returns the format of a column of whole numbers, which needs one.
+pub(crate) fn of_numbers(format: Option<KeyFormat>, name: &str) -> Result<KeyFormat, Error> {
+    let missing =
+        || Error::argument_type(name, "text or bytes", format!("whole numbers{FOR_NUMBERS}"));
+    format.filter(|format| format.takes_whole_numbers()).ok_or_else(missing)
+}

@@ -1,0 +1,15 @@
+//! What users call. The doc comments here are the docstrings, and tests run their examples.
+
+pub(crate) mod candidate;
+pub(crate) mod clients;
+pub(crate) mod deprecated;
+pub(crate) mod drop_in;
+pub(crate) mod hash;
+pub(crate) mod java_partition_order;
+pub(crate) mod key_bytes;
+pub(crate) mod librdkafka_plugin;
+pub(crate) mod partitioner;
+pub(crate) mod partitioner_info;
+pub(crate) mod round_robin;
+pub(crate) mod settings;
+pub(crate) mod sticky_cache;

@@ -1,0 +1,86 @@
+//! Information about a partitioner, to choose one.
+
+use copartition::{CLIENTS, PARTITIONERS};
+use pyo3::prelude::*;
+use pyo3::types::PyTuple;
+
+use crate::convert::pickle::{self, Reduced};
+
+/// Describes a partitioner: its names, its three policies and the clients that use it.
+///
+/// >>> java = copartition.partitioners()[0]
+/// >>> java
+/// PartitionerInfo('java')
+/// >>> java.clients[0]
+/// 'java 3.3.0 and later, partitioner.class unset (default)'
+#[pyclass(frozen, module = "copartition")]
+pub(crate) struct PartitionerInfo(&'static copartition::Partitioner);
+
+#[pymethods]
+impl PartitionerInfo {
+    /// The name that always means this partitioner.
+    #[getter]
+    fn name(&self) -> &'static str {
+        self.0.name()
+    }
+
+    /// The other names under which it is found, such as settings and class names.
+    #[getter]
+    fn aliases<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyTuple>> {
+        PyTuple::new(py, self.0.aliases())
+    }
+
+    /// What happens to a key, as `Partitioner.keyed`.
+    #[getter]
+    fn keyed(&self) -> String {
+        self.0.keyed().to_string()
+    }
+
+    /// What happens to an empty key, as `Partitioner.empty_key`.
+    #[getter]
+    fn empty_key(&self) -> String {
+        self.0.empty_key().to_string()
+    }
+
+    /// What happens without a key, as `Partitioner.null_key`.
+    #[getter]
+    fn null_key(&self) -> String {
+        self.0.null_key().to_string()
+    }
+
+    /// What the client hashes, as `Partitioner.hashed_input`.
+    #[getter]
+    fn hashed_input(&self) -> &'static str {
+        self.0.hashed_input().name()
+    }
+
+    /// The setting that chooses this, as `Partitioner.input_setting`.
+    #[getter]
+    fn input_setting(&self) -> Option<&'static str> {
+        self.0.input_setting()
+    }
+
+    /// The clients that have it: by which setting, since when, and whether it is their default.
+    #[getter]
+    fn clients<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyTuple>> {
+        let rows = CLIENTS.iter().filter(|row| row.partitioner == self.0.name());
+        PyTuple::new(py, rows.map(ToString::to_string).collect::<Vec<_>>())
+    }
+
+    fn __repr__(&self) -> String {
+        format!("PartitionerInfo('{}')", self.0.name())
+    }
+
+    fn __reduce__<'py>(slf: &Bound<'py, Self>) -> PyResult<Reduced<'py>> {
+        pickle::row(slf, "partitioners", &["name"])
+    }
+}
+
+/// Lists every partitioner, as `PartitionerInfo`.
+///
+/// >>> [it.name for it in copartition.partitioners() if it.keyed == 'ignored:sticky']
+/// ['java:uniform_sticky', 'franz-go:sticky']
+#[pyfunction]
+pub(crate) fn partitioners() -> Vec<PartitionerInfo> {
+    PARTITIONERS.iter().map(PartitionerInfo).collect()
+}
