@@ -4,7 +4,7 @@ use core::ffi::c_void;
 
 use copartition::hash;
 
-use crate::bytes::bytes;
+use crate::partition::bytes;
 
 /// Hashes `len` bytes with Kafka's murmur2: the Java client's hash.
 ///

@@ -5,8 +5,8 @@ use core::ptr;
 
 use copartition::{Keys, Validity};
 
-use crate::bytes::bytes;
 use crate::cop_status;
+use crate::partition::bytes;
 
 /// A column of keys in the caller's memory, for the batch functions.
 ///

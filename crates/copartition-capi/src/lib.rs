@@ -1,21 +1,20 @@
-//! copartition for C: types in, types out.
+//! copartition for C: types in, types out. Start with `cop_partition` in `partition.rs`.
 //!
 //! cbindgen copies the comments on exported items into `include/copartition.h`, so write them for C
-//! programmers. The conventions are at the top of that file (`cbindgen.toml`). Nothing here
-//! allocates or panics. A panic could not unwind into C: `extern "C"` aborts.
+//! programmers. The conventions are at the top of that file (`cbindgen.toml`). A panic is not
+//! caught: it cannot unwind into C, so `extern "C"` aborts the program.
 
 #![expect(
     clippy::missing_safety_doc,
     reason = "these comments are for C programmers, without Rust's headings"
 )]
 
-mod bytes;
+mod partition;
+mod status;
 mod text;
 
-// The header's order; a blank line keeps rustfmt from sorting.
+// The order of the header's second part; a blank line keeps rustfmt from sorting.
 mod version;
-
-mod status;
 
 mod partitioner;
 
@@ -48,10 +47,11 @@ pub use keys::{
     cop_keys, cop_keys_fixed, cop_keys_i32, cop_keys_i64, cop_keys_offsets32, cop_keys_offsets64,
     cop_keys_pointers, cop_keys_set_validity,
 };
+pub use partition::{COP_UNASSIGNED, cop_partition, cop_partitioner_find};
 pub use partitioner::{
-    COP_UNASSIGNED, cop_hash, cop_partition, cop_partitioner_at, cop_partitioner_count,
-    cop_partitioner_find, cop_partitioner_hashed_input, cop_partitioner_input_setting,
-    cop_partitioner_name, cop_partitioner_version_note, cop_partitioner_why,
+    cop_hash, cop_partitioner_at, cop_partitioner_count, cop_partitioner_hashed_input,
+    cop_partitioner_input_setting, cop_partitioner_name, cop_partitioner_version_note,
+    cop_partitioner_why,
 };
 pub use rdkafka::{
     cop_rdkafka_available, cop_rdkafka_partitioner, cop_rdkafka_random, cop_rdkafka_state,

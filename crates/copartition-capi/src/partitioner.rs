@@ -1,30 +1,11 @@
 use core::ffi::{c_char, c_void};
 use core::ptr;
 
-use copartition::{PARTITIONER_ROWS, PARTITIONERS, PartitionCount, Partitioner, Placement};
+use copartition::{PARTITIONER_ROWS, PARTITIONERS, Partitioner};
 
-use crate::bytes::bytes;
 use crate::cop_status;
+use crate::partition::bytes;
 use crate::text::{nul_terminated, text};
-
-/// What cop_partition writes if the key does not decide the partition: the client or its caller
-/// chooses one when the record is sent. It is never a valid partition.
-pub const COP_UNASSIGNED: i32 = -1;
-
-/// Finds a partitioner by the name of a client, a setting or a rule.
-///
-/// `name` is `client[@version][:setting]` in the client's own words ("java", "librdkafka:murmur2",
-/// "kafkajs@1.16.0"), or another name of the partitioner ("murmur2_random"). Without a version it
-/// is the current one, and without a setting the client's default. An ending as in "java+before=:"
-/// places only that part of each key.
-///
-/// Returns NULL when there is no such name, and when `name` is NULL or not UTF-8. Functions that get
-/// this NULL return COP_STATUS_UNKNOWN_PARTITIONER.
-#[unsafe(no_mangle)]
-pub unsafe extern "C" fn cop_partitioner_find(name: *const c_char) -> Option<&'static Partitioner> {
-    // SAFETY: the caller passes NULL or NUL-terminated text.
-    unsafe { text(name) }.and_then(Partitioner::find)
-}
 
 /// Says why there is no partitioner of this name, and which names are near.
 ///
@@ -131,67 +112,6 @@ pub extern "C" fn cop_partitioner_at(index: usize) -> Option<&'static Partitione
     PARTITIONERS.get(index)
 }
 
-/// Finds the partition to which the client sends a key.
-///
-/// `key` is the serialized key of `len` bytes. NULL is a null key; `len` is then ignored. A pointer
-/// with `len` 0 is an empty key, which is a key. `partitions` is the topic's partition count.
-///
-/// Returns COP_STATUS_OK and writes the partition to `*out`, or COP_UNASSIGNED when the key does not
-/// decide it. Otherwise `*out` stays as it was: COP_STATUS_UNKNOWN_PARTITIONER when `partitioner` is
-/// NULL, COP_STATUS_NULL_POINTER when `out` is, COP_STATUS_PARTITION_COUNT, or COP_STATUS_REFUSED
-/// when the client itself refuses such a key.
-#[unsafe(no_mangle)]
-pub unsafe extern "C" fn cop_partition(
-    partitioner: Option<&Partitioner>,
-    key: *const c_void,
-    len: usize,
-    partitions: i32,
-    out: *mut i32,
-) -> cop_status {
-    // SAFETY: the caller passes NULL or `len` readable bytes, and NULL or a writable int32_t.
-    unsafe {
-        if let Some(partitioner) = partitioner
-            && let Some(key) = bytes(key, len)
-            && let Some(n) = PartitionCount::new(partitions.cast_unsigned())
-            && !out.is_null()
-            && let Some(partition) = partitioner.place_inline(key, n)
-        {
-            out.write(partition.cast_signed());
-            return cop_status::Ok;
-        }
-        partition_by_any_rule(partitioner, key, len, partitions, out)
-    }
-}
-
-/// It has the signature of [`cop_partition`], so that the call from there is a jump.
-#[inline(never)]
-unsafe extern "C" fn partition_by_any_rule(
-    partitioner: Option<&Partitioner>,
-    key: *const c_void,
-    len: usize,
-    partitions: i32,
-    out: *mut i32,
-) -> cop_status {
-    let Some(partitioner) = partitioner else {
-        return cop_status::UnknownPartitioner;
-    };
-    if out.is_null() {
-        return cop_status::NullPointer;
-    }
-    let Some(partitions) = PartitionCount::new(partitions.cast_unsigned()) else {
-        return cop_status::PartitionCount;
-    };
-    // SAFETY: the caller passes NULL or `len` readable bytes.
-    let partition = match partitioner.place(unsafe { bytes(key, len) }, partitions) {
-        Placement::Partition(partition) => partition.cast_signed(),
-        Placement::Unassigned => unassigned(),
-        Placement::Refused => return cop_status::Refused,
-    };
-    // SAFETY: `out` is not NULL, and the caller passes a writable int32_t.
-    unsafe { out.write(partition) };
-    cop_status::Ok
-}
-
 /// Hashes a key with the partitioner's own 32-bit hash.
 ///
 /// `key` is the serialized key of `len` bytes; a pointer with `len` 0 is an empty key. NULL is a
@@ -222,14 +142,6 @@ pub unsafe extern "C" fn cop_hash(
     // SAFETY: `out` is not NULL, and the caller passes a writable uint32_t.
     unsafe { out.write(hash) };
     cop_status::Ok
-}
-
-/// Not inlined: as a constant it would use a register that every call saves and restores, which is
-/// a tenth of the time for a short key.
-#[cold]
-#[inline(never)]
-fn unassigned() -> i32 {
-    COP_UNASSIGNED
 }
 
 /// A partitioner's words as C's text. Longer ones would not compile.

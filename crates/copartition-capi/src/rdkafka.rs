@@ -8,8 +8,8 @@ use copartition::hash::murmur2;
 use copartition::librdkafka::{self, NO_PARTITION};
 use copartition::{DropIn, Partitioner, Unassigned};
 
-use crate::bytes::bytes;
 use crate::cop_status;
+use crate::partition::bytes;
 
 /// What to do with unassigned records when a partitioner is used in librdkafka.
 ///

@@ -12,8 +12,8 @@ use copartition::Partitioner;
 use copartition::hash::murmur2;
 use copartition::librdkafka::NO_PARTITION;
 
-use crate::bytes::bytes;
 use crate::cop_status;
+use crate::partition::bytes;
 use crate::rdkafka::{
     Call, Settings, cop_rdkafka_available, cop_rdkafka_random, first_turn, rd_kafka_topic_s,
 };

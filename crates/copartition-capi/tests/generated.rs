@@ -9,7 +9,12 @@ mod templates;
 
 use std::path::Path;
 
+use cbindgen::{Builder, Config};
 use snapbox::Data;
+
+/// What a producer needs. The header declares these first.
+const FIRST_NAMES: [&str; 5] =
+    ["COP_UNASSIGNED", "cop_status", "cop_partitioner_find", "cop_partition", "cop_status_message"];
 
 const MEMBER: &str = "  uint32_t unassigned;\n";
 
@@ -27,16 +32,24 @@ const MEMBER_WITH_OLD_NAME: &str = "\
 #[test]
 fn the_header_matches_the_library() {
     let here = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut header = Vec::new();
-    // Only the source: for a whole crate, cbindgen would ask cargo for all dependencies.
-    cbindgen::Builder::new()
-        .with_config(cbindgen::Config::from_file(here.join("cbindgen.toml")).unwrap())
-        .with_src(here.join("src/lib.rs"))
-        .generate()
-        .unwrap()
-        .write(&mut header);
-    let header = templates::with_version(&String::from_utf8(header).unwrap()) + "\n";
+    let mut config = Config::from_file(here.join("cbindgen.toml")).unwrap();
+    // cbindgen writes all types before the first function, so the first part needs a run of its own.
+    let mut bare = config.clone();
+    (bare.header, bare.trailer, bare.after_includes) = (None, None, None);
+    (bare.include_guard, bare.autogen_warning, bare.sys_includes) = (None, None, Vec::new());
+    let first_part = declarations(bare, &["src/partition.rs", "src/status.rs"]);
+    config.export.exclude.extend(FIRST_NAMES.map(String::from));
+    let header = declarations(config, &["src/lib.rs"]).replace("@FIRST_PART@", &first_part);
+    let header = templates::with_version(&header) + "\n";
     let header = header.replace(MEMBER, MEMBER_WITH_OLD_NAME);
     let committed = Data::read_from(&here.join("../../include/copartition.h"), None).raw();
     snapbox::assert_data_eq!(header, committed);
+}
+
+fn declarations(config: Config, files: &[&str]) -> String {
+    let mut header = Vec::new();
+    // Only the source: for a whole crate, cbindgen would ask cargo for all dependencies.
+    let builder = files.iter().fold(Builder::new().with_config(config), Builder::with_src);
+    builder.generate().unwrap().write(&mut header);
+    String::from_utf8(header).unwrap()
 }
