@@ -311,9 +311,3 @@ pub(crate) fn named<T: Clone + Send + Sync + 'static, const N: usize>(
 ) -> impl TypedValueParser<Value = T> {
     PossibleValuesParser::new(names).try_map(move |name| find(&name).ok_or("no such name"))
 }
-
-/// Whether the values of an argument are files that the command reads.
-pub(crate) fn names_input_file(arg: &clap::Arg) -> bool {
-    let mut kinds = arg.get_value_names().into_iter().flatten();
-    arg.get_id() != "html" && kinds.any(|kind| kind == "FILE" || kind == "INPUT")
-}

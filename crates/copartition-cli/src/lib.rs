@@ -60,9 +60,11 @@ pub fn run(given: &[OsString], out: Box<dyn Write>, has_color: bool) -> ExitCode
         Ok(parsed) => parsed,
         Err(why) => return misused(&secret::without_passwords(with_better_tip(why, given)), given),
     };
-    let mut out = Out::new(out, has_color, secret::command_line(given, &arguments));
-    let opened = secret::refuse_misplaced(given, &matches).and_then(|()| {
-        page::refuse_input_as_page(&matches)?;
+    let words = given.get(1..).unwrap_or_default();
+    let command_line = secret::without_secrets(words, &arguments.operands(), arguments.redacts());
+    let mut out = Out::new(out, has_color, command_line);
+    let opened = secret::refuse_misplaced(given, &matches, parser).and_then(|()| {
+        page::refuse_input_as_page(&matches, parser)?;
         let schemas = arguments.schemas();
         schemas.map_or(Ok(()), |schemas| schemas.open(subjects(&matches), || properties(&matches)))
     });

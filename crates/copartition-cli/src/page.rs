@@ -7,12 +7,10 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use clap::{ArgMatches, Args, CommandFactory};
+use clap::{ArgMatches, Args, Command};
 use copartition_analysis::report::Report;
 use copartition_analysis::time_text;
 
-use crate::args::names_input_file;
-use crate::commands::Arguments;
 use crate::failure::{Failure, Outcome};
 
 #[derive(Args, Clone, Default)]
@@ -87,14 +85,14 @@ impl Page {
 }
 
 /// Refuses a page that would replace a file which the command reads.
-pub(crate) fn refuse_input_as_page(matches: &ArgMatches) -> Outcome<()> {
+pub(crate) fn refuse_input_as_page(matches: &ArgMatches, parser: fn() -> Command) -> Outcome<()> {
     let Some((name, matches)) = matches.subcommand() else { return Ok(()) };
     let Ok(Some(given)) = matches.try_get_one::<OsString>("html") else { return Ok(()) };
     let Some(page) = fs::canonicalize(given).ok().filter(|page| page.is_file()) else {
         return Ok(());
     };
-    let parser = Arguments::command();
-    let args = parser.find_subcommand(name).into_iter().flat_map(clap::Command::get_arguments);
+    let parser = parser();
+    let args = parser.find_subcommand(name).into_iter().flat_map(Command::get_arguments);
     let files = args
         .filter(|arg| names_input_file(arg))
         .filter_map(|arg| matches.try_get_raw(arg.get_id().as_str()).ok()?);
@@ -122,4 +120,10 @@ fn create(file: &Path) -> io::Result<File> {
 
 fn failed(given: &OsStr, why: &io::Error) -> Failure {
     Failure::Error(format!("{}: {why}", given.display()))
+}
+
+/// Whether the values of an argument are files that the command reads.
+pub(crate) fn names_input_file(arg: &clap::Arg) -> bool {
+    let mut kinds = arg.get_value_names().into_iter().flatten();
+    arg.get_id() != "html" && kinds.any(|kind| kind == "FILE" || kind == "INPUT")
 }

@@ -4,15 +4,14 @@ use std::ffi::{OsStr, OsString};
 use std::path::Path;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use clap::{ArgMatches, CommandFactory};
+use clap::{ArgMatches, Command};
 use copartition::{KeyPart, Partitioner};
 use copartition_analysis::may_be_base64;
 use copartition_analysis::report::{quoted, quoted_option};
 use copartition_input::{TokenCommand, split_login};
 
-use crate::args::names_input_file;
-use crate::commands::Arguments;
 use crate::failure::{Failure, Outcome};
+use crate::page::names_input_file;
 
 const TOKEN_COMMAND: &str = "--token-command";
 
@@ -23,13 +22,8 @@ pub(crate) struct Operands<'a> {
     pub(crate) settings: &'a [String],
 }
 
-/// The command, quoted for a shell, without its secrets. `given` starts with the name of the program.
-pub(crate) fn command_line(given: &[OsString], arguments: &Arguments) -> String {
-    let words = given.get(1..).unwrap_or_default();
-    without_secrets(words, &arguments.operands(), arguments.redacts())
-}
-
-fn without_secrets(given: &[OsString], operands: &Operands<'_>, redact: bool) -> String {
+/// Returns the command, quoted for a shell, without its secrets. `given` has only the arguments.
+pub(crate) fn without_secrets(given: &[OsString], operands: &Operands<'_>, redact: bool) -> String {
     let mut words = vec!["copartition".to_string()];
     let mut hides_next = false;
     for given in given {
@@ -129,11 +123,15 @@ pub(crate) fn without_passwords(mut why: clap::Error) -> clap::Error {
 }
 
 /// Refuses a property in the place of a client, a partitioner or a file, whose error would repeat it.
-pub(crate) fn refuse_misplaced(given: &[OsString], matches: &ArgMatches) -> Outcome<()> {
+pub(crate) fn refuse_misplaced(
+    given: &[OsString],
+    matches: &ArgMatches,
+    parser: fn() -> Command,
+) -> Outcome<()> {
     let has_pair = given.iter().any(|word| word.as_encoded_bytes().contains(&b'='));
     let Some((name, matches)) = matches.subcommand().filter(|_| has_pair) else { return Ok(()) };
-    let parser = Arguments::command();
-    for arg in parser.find_subcommand(name).into_iter().flat_map(clap::Command::get_arguments) {
+    let parser = parser();
+    for arg in parser.find_subcommand(name).into_iter().flat_map(Command::get_arguments) {
         let id = arg.get_id().as_str();
         let is_name = ["client", "like"].contains(&id)
             || arg.get_long().is_some_and(|flag| flag.ends_with("partitioner"));
