@@ -19,6 +19,11 @@
 //! [`report`] writes as text or as a page. No function here writes anything, reads arguments or keeps
 //! global state.
 
+#![cfg_attr(
+    not(feature = "command"),
+    allow(dead_code, unused_imports, reason = "only the command's questions use some functions")
+)]
+
 mod advice;
 mod analysis;
 mod answer;
@@ -27,7 +32,6 @@ mod clients;
 pub mod defaults;
 pub mod deprecated;
 mod digest;
-mod error;
 mod forms;
 mod health;
 mod inference;
@@ -39,9 +43,9 @@ pub mod records;
 pub mod report;
 #[cfg(feature = "schema")]
 mod schemas;
-mod secret;
 mod status;
-mod visible;
+
+use copartition_message::{error, secret};
 
 // These names are for other crates. Inside this one, modules import each other by their path.
 pub use analysis::Analysis;
@@ -53,6 +57,7 @@ pub use clients::{
     ClientSetting, Clients, Fix, PartitionerNames, PolicyDifference, RemedySetting, Settings,
     clients, clients_of, settings,
 };
+pub use copartition_message::visible;
 pub use error::{Error, ErrorKind};
 pub use forms::{KeysOfForm, TwoEncodings};
 pub use health::{Check, FindingKind, ScanFinding, ScanState, TopicFinding};
@@ -68,7 +73,7 @@ pub use key::{
 pub use observed::{Observed, SOURCE_PARTITION_HEADERS, Seen};
 pub use questions::check_config::{
     CheckConfigOptions, CheckedConfig, ClientLikeness, ClientNote, Effect, FileSetting,
-    ProducerScope, SettingFinding, SettingValue, Step, may_be_base64,
+    ProducerScope, SettingFinding, SettingValue, Step,
 };
 pub use questions::choose_key::{
     ChooseKey, ChooseKeyOptions, KeyChoice, KeyVerdict, MadeFrom, PossibleKey,
@@ -81,11 +86,14 @@ pub use questions::explain::{
     ExplainOptions, ExplainedKey, Explanation, OnePartition, PartitionerAnswer, SameClients,
     SameHere,
 };
+#[cfg(feature = "command")]
 pub use questions::find::{Elsewhere, Find, FindOptions, FoundOn, FoundRecord, Written};
+#[cfg(feature = "command")]
 pub use questions::group::{Coordinator, GroupCoordinator, GroupOptions, GroupPartition};
 pub use questions::identify::{
     Identification, Identified, IdentifyAnalysis, IdentifyOptions, RecordCounts, identify,
 };
+#[cfg(feature = "command")]
 pub use questions::key_forms::{
     GivenKey, KeyForm, KeyOptions, KeyQuestion, Keys, PlacedBytes, PlacedForm, PlacedReading,
     Wrapping, is_spelling, key_forms, written_by,
@@ -96,6 +104,7 @@ pub use questions::plan::{
     PlanSide, PlanTotals, Policies, PolicyMet, Side,
 };
 pub use questions::probe_keys::{ProbeKeys, probe_keys};
+#[cfg(feature = "command")]
 pub use questions::scan::{
     Extent, Sample, Scan, ScanAnalysis, ScanHint, ScanOptions, ScanTotals, ScannedTopic,
     TopicWriter,
@@ -110,15 +119,17 @@ pub use questions::spread::{
     SpreadOptions,
 };
 pub use questions::verify::{Mismatch, Verified, VerifiedTotals, Verify, VerifyOptions};
+#[cfg(feature = "command")]
 pub use questions::watch::{Watch, WatchFinding, WatchTotals, WatchedTopic, WrongRecords, watched};
+#[cfg(feature = "command")]
 pub use questions::where_key::{
     KeyThen, ReadCommands, WhereKey, WhereOptions, read_commands, where_key,
 };
 #[cfg(feature = "schema")]
 pub use schemas::schemas;
-pub use secret::Secret;
+pub use secret::{Secret, may_be_base64};
 pub use status::Status;
-pub use visible::{is_hidden, visible};
+pub use visible::is_hidden;
 
 /// The earlier name of [`TopicToCompare`].
 #[deprecated(note = "use TopicToCompare")]

@@ -1,6 +1,8 @@
 //! The limits that no input exceeds, so that none takes all memory. A limit that only one module needs
 //! is in that module.
 
+pub use copartition_message::MOST_SETTINGS;
+
 /// The most bytes that a line or a row may have: an input without line ends, such as a disk image,
 /// must not take all memory.
 pub const MOST_LINE_BYTES: usize = 64 << 20;
@@ -23,9 +25,6 @@ pub const SCANNED_KEY_MEMORY: usize = 32 << 20;
 
 /// The most partitions for which something is counted one by one. Kafka has fewer in a whole cluster.
 pub const MOST_COUNTED_PARTITIONS: u32 = 1 << 20;
-
-/// The most settings that a client's configuration may have. Clients know some 200.
-pub const MOST_SETTINGS: usize = 1000;
 
 /// The most records that `find` keeps to list them in one answer.
 pub const MOST_LISTED_RECORDS: usize = 100_000;

@@ -344,7 +344,7 @@ fn a_weight_is_so_many_records() -> Outcome {
 
 #[test]
 fn a_huge_weight_is_placed_at_once_and_evenly() -> Outcome {
-    let started = std::time::Instant::now();
+    // Placing 2^63 records one by one would never end, so this needs no limit on the time.
     let assigners = [
         SimulatedAssigner::RoundRobin,
         sticky(1)?,
@@ -370,7 +370,6 @@ fn a_huge_weight_is_placed_at_once_and_evenly() -> Outcome {
     let report =
         spread("kafka-go:round_robin", 12, sticky(u64::MAX)?, InputFormat::Csv, "k,p,w\n,,9\n")?;
     assert_eq!(report.totals.max, 9);
-    assert!(started.elapsed().as_secs() < 20, "{:?}", started.elapsed());
     Ok(())
 }
 

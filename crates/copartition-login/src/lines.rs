@@ -1,7 +1,6 @@
 //! The lines of a properties file, in Java's dialect and in kcat's.
 
-use copartition_analysis::Error;
-use copartition_analysis::limits::MOST_SETTINGS;
+use copartition_message::{Error, MOST_SETTINGS};
 
 /// A line that is no comment, with the lines that continue it.
 pub struct Line {

@@ -1,6 +1,6 @@
 //! Java's logins as settings of librdkafka, and the way out for those that it does not have.
 
-use copartition_analysis::Error;
+use copartition_message::Error;
 
 use crate::jaas::login_module;
 use crate::properties::Properties;

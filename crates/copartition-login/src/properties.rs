@@ -3,7 +3,7 @@
 use std::ffi::OsStr;
 use std::sync::Arc;
 
-use copartition_analysis::{Error, may_be_base64};
+use copartition_message::{Error, may_be_base64};
 
 use crate::providers::Providers;
 use crate::token::TokenCommand;
@@ -25,7 +25,7 @@ use crate::{lines, text};
 /// properties.add_pair("security.protocol=ssl")?;
 /// assert_eq!(properties.get("client.id"), Some("audit"));
 /// assert_eq!(properties.get("security.protocol"), Some("ssl"));
-/// # Ok::<(), copartition_analysis::Error>(())
+/// # Ok::<(), copartition_message::Error>(())
 /// ```
 #[derive(Clone, Default)]
 pub struct Properties {
@@ -76,7 +76,7 @@ impl Properties {
     ///
     /// # Errors
     ///
-    /// More than [`MOST_SETTINGS`](copartition_analysis::limits::MOST_SETTINGS), and several settings
+    /// More than [`MOST_SETTINGS`](copartition_message::MOST_SETTINGS), and several settings
     /// in one line, as for [`add_pair`](Self::add_pair).
     pub fn add_file(&mut self, name: &str, bytes: &[u8]) -> Result<(), Error> {
         for lines::Line { number, pair } in lines::parse(name, &text::decoded(bytes))? {

@@ -3,8 +3,7 @@
 use std::collections::HashSet;
 use std::path::Path;
 
-use copartition_analysis::report::quoted;
-use copartition_analysis::{Error, visible};
+use copartition_message::{Error, quoted, visible};
 
 use crate::client_config::{ClientConfig, Hint};
 use crate::properties::{Properties, Property};

@@ -4,7 +4,7 @@ use std::ffi::OsStr;
 use std::fs::File;
 use std::io::Read;
 
-use copartition_analysis::Error;
+use copartition_message::Error;
 
 /// The most bytes of a file, whose values may be certificates.
 pub const MOST_BYTES: usize = 4 << 20;

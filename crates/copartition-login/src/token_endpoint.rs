@@ -1,6 +1,6 @@
 //! Translates how Java connects to the endpoint that issues OAuth tokens.
 
-use copartition_analysis::Error;
+use copartition_message::Error;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use crate::client_config::{ClientConfig, Hint};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use copartition_analysis::Error;
+use copartition_message::Error;
 
 use crate::client_config::ClientConfig;
 use crate::properties::{Properties, Property};

@@ -15,7 +15,7 @@ use crate::{go, python, tools};
 /// The releases of kafka-python and what each runs; only its own tests need more than one.
 const RELEASES: [(&str, &str); 2] = [
     ("kafka-python", "tests/interop/broker"),
-    ("kafka-python@2", "tests/interop/broker/test_kafka_python.py"),
+    ("kafka-python@2", "tests/interop/broker/plain_clients/test_kafka_python.py"),
 ];
 
 /// With it kafka-python can read the default compression of some clients.

@@ -9,16 +9,15 @@ mod escaped;
 mod html;
 mod instruction;
 mod key_versions;
-mod shell_word;
 mod text;
 
 pub(crate) use self::instruction::{Command, Instruction};
-pub use self::shell_word::{quoted, quoted_option, quoted_path};
 pub use self::text::Screen;
 use crate::arguments::time_text;
 use crate::limits::MOST_COUNTED_PARTITIONS;
 use crate::records::Coverage;
 use crate::status::Status;
+pub use copartition_message::{quoted, quoted_option, quoted_path};
 
 /// The answer to one question about a topic, for a browser or a notebook.
 ///

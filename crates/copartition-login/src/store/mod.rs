@@ -4,7 +4,7 @@ mod jks;
 #[cfg_attr(target_family = "wasm", path = "no_pkcs12.rs")]
 mod pkcs12;
 
-use copartition_analysis::report::quoted;
+use copartition_message::quoted;
 
 pub(crate) use self::pkcs12::subject_and_issuer;
 use crate::{text, tls};

@@ -7,8 +7,7 @@ use std::path::Path;
 use std::sync::{Mutex, MutexGuard, PoisonError, TryLockError};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use copartition_analysis::report::quoted;
-use copartition_analysis::{Error, visible};
+use copartition_message::{Error, quoted, visible};
 
 /// What a suggested command has in the place of arguments that may be secret.
 const HIDDEN: &str = "...";

@@ -89,20 +89,6 @@ impl Step {
     }
 }
 
-/// Returns whether `name=value` may be the end of a key or a password in base64, and no setting.
-///
-/// ```
-/// use copartition_analysis::may_be_base64;
-///
-/// assert!(may_be_base64("bWFkZXVwcHc", ""));
-/// assert!(!may_be_base64("client.id", "") && !may_be_base64("KAFKA_USER", ""));
-/// ```
-pub fn may_be_base64(name: &str, value: &str) -> bool {
-    let is_variable = name.contains('_') && !name.contains(char::is_lowercase);
-    let is_property = name.contains('.') && name.starts_with(|c: char| c.is_ascii_lowercase());
-    value.chars().all(|c| c == '=') && !is_variable && !is_property
-}
-
 /// Joins steps with dots. A name must not have a sign that ends one, or its value would be shown as a
 /// part of it. .NET writes `:` between levels.
 pub(super) fn dotted(steps: &[Step]) -> String {

@@ -19,7 +19,7 @@ use copartition::{
 };
 use serde::Serialize;
 
-pub use self::file_setting::{FileSetting, SettingValue, Step, may_be_base64};
+pub use self::file_setting::{FileSetting, SettingValue, Step};
 use self::given::Given;
 use self::merged::Merged;
 use self::scopes::{Entries, Scopes};

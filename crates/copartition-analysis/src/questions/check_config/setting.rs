@@ -2,9 +2,10 @@
 
 use copartition::Client;
 
-use super::file_setting::{SettingValue, may_be_base64};
+use super::file_setting::SettingValue;
 use super::quotes::Quotes;
 use super::suspicion::words;
+use crate::secret::may_be_base64;
 
 /// Stands for the name of a setting that may be a password.
 const NOT_SHOWN: &str = "(not shown)";

@@ -1,10 +1,12 @@
+//! The error of the tools.
+
 use std::{fmt, io};
 
 use copartition::ErrorId;
 
 use crate::secret::Secret;
 
-/// Why an analysis stopped, in one line: the input, the line number if there is one, what was
+/// Why a tool stopped, in one line: the input, the line number if there is one, what was
 /// expected and what was found.
 ///
 /// What was found may be a key. [`got`](Self::got) keeps it apart from the text, so that the error can
@@ -47,7 +49,7 @@ impl Error {
     /// texts, since a host may not know them exactly.
     ///
     /// ```
-    /// let error = copartition_analysis::Error::lengths("weights", 5, "more than 5");
+    /// let error = copartition_message::Error::lengths("weights", 5, "more than 5");
     /// assert_eq!(error.to_string(), "weights must have one value per key (5), got more than 5");
     /// ```
     #[cold]
@@ -76,7 +78,7 @@ impl Error {
     /// Makes an error that quotes a key, or any other part of the records.
     ///
     /// ```
-    /// let error = copartition_analysis::Error::got("key must be a number", "ann").with_place("a.csv");
+    /// let error = copartition_message::Error::got("key must be a number", "ann").with_place("a.csv");
     /// assert_eq!(error.to_string(), "a.csv: key must be a number, got ann");
     /// assert_eq!(error.redacted(), "a.csv: key must be a number");
     /// ```
@@ -117,23 +119,23 @@ impl Error {
         }
     }
 
-    pub(crate) fn missing_option(
-        names: &'static [&'static str],
-        spell: fn(&str) -> String,
-    ) -> Self {
+    /// Makes the error for a call without any of these options; `spell` writes the name of each.
+    pub fn missing_option(names: &'static [&'static str], spell: fn(&str) -> String) -> Self {
         let spelled: Vec<String> = names.iter().copied().map(spell).collect();
         Self::asked(format_args!("{} must be given", spelled.join(" or ")))
             .with_kind(ErrorKind::MissingOption(names))
     }
 
+    /// Makes the error for a record without a partition.
     #[cold]
-    pub(crate) fn no_partition() -> Self {
+    pub fn no_partition() -> Self {
         Self::asked("partition must be given for each record, got none")
             .with_kind(ErrorKind::NoPartition)
     }
 
+    /// Makes the error for a record without a time.
     #[cold]
-    pub(crate) fn no_time() -> Self {
+    pub fn no_time() -> Self {
         Self::asked("time must be given for each record, got none").with_kind(ErrorKind::NoTime)
     }
 

@@ -5,7 +5,7 @@ use crate::visible::is_hidden;
 /// Quotes a word for a POSIX shell, where it needs to be.
 ///
 /// ```
-/// use copartition_analysis::report::quoted;
+/// use copartition_message::quoted;
 ///
 /// assert_eq!(quoted("orders.csv"), "orders.csv");
 /// assert_eq!(quoted("my file.csv"), "'my file.csv'");
@@ -22,7 +22,7 @@ pub fn quoted(word: &str) -> String {
 /// Writes an option with its value. A value that starts with `-` would be read as another option.
 ///
 /// ```
-/// use copartition_analysis::report::quoted_option;
+/// use copartition_message::quoted_option;
 ///
 /// assert_eq!(quoted_option("--null-token", "no key"), "--null-token 'no key'");
 /// assert_eq!(quoted_option("--null-token", "-1"), "--null-token=-1");
@@ -34,7 +34,7 @@ pub fn quoted_option(flag: &str, value: &str) -> String {
 /// Quotes the name of a file, so that it is not read as an option. `-` stays stdin.
 ///
 /// ```
-/// use copartition_analysis::report::quoted_path;
+/// use copartition_message::quoted_path;
 ///
 /// assert_eq!(quoted_path("-old.csv"), "./-old.csv");
 /// assert_eq!(quoted_path("-"), "-");

@@ -33,7 +33,7 @@ pub fn is_hidden(character: char) -> bool {
 /// Returns text with such characters escaped.
 ///
 /// ```
-/// use copartition_analysis::visible;
+/// use copartition_message::visible;
 ///
 /// assert_eq!(visible("café"), "café");
 /// assert_eq!(visible("user-1\u{200b}"), r"user-1\u{200b}");
