@@ -17,7 +17,7 @@ from copartition.copy._input import tell_input
 from copartition.copy._options import Options
 from copartition.copy._permissions import require_permissions
 from copartition.copy._progress import Progress
-from copartition.copy._resume import Resumption
+from copartition.copy._resume import resume
 from copartition.copy._retention import Retention
 from copartition.copy._target import COMPRESSION, Target
 from copartition.copy._topic import Record, is_kept_by_last_value
@@ -40,7 +40,7 @@ class _Copier:
         if self._writer:
             # Another copy may have written until the writer fenced it.
             self._old, self._new = cluster.topic(options.old), self._writer.new
-        self._progress, self._back = Resumption(cluster, self._old, self._new, options).run()
+        self._progress, self._back = resume(cluster, self._old, self._new, options)
         assert self._progress.stamp
         self._stamp = self._progress.stamp
         tell_input(Partitioner(str(self._stamp.partitioner), 1))
