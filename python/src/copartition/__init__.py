@@ -1,4 +1,21 @@
-"""Kafka partitioners: the partition each client gives a key, bit for bit."""
+"""Kafka partitioners: the partition each client gives a key, bit for bit.
+
+>>> import copartition
+>>> copartition.partition("user-3", 6)  # Java's: (murmur2(key) & 0x7fffffff) % 6
+5
+>>> copartition.partition("user-3", 6, "confluent-kafka")  # as another client does
+0
+>>> copartition.partition("user-3:order-1", 6, "java+before=:")  # by a part of the key
+5
+>>> copartition.Partitioner("java", 6).partition_batch(["user-1", "user-3", None])
+[2, 5, None]
+
+`None` means that the client chooses a partition when it sends. See `help(copartition.partition)`.
+
+To make a producer match another client, ask `settings`. If no setting does it, use the drop-in of
+`copartition.kafka_python`, `copartition.aiokafka` or `copartition.confluent`.
+To check a topic's records, use `identify`, `verify`, `split_keys` or `compare`.
+"""
 
 from copartition._native import (
     ClientInfo,
@@ -65,7 +82,8 @@ else:
         return found
 
     def __dir__():
-        return sorted({*globals(), *__all__} - _DEPRECATED)
+        loaded = {name for name in globals() if name in _MODULES or name.startswith("__")}
+        return sorted({*loaded, *__all__} - _DEPRECATED)
 
 
 # `import *` has them, and `help` does not.

@@ -10,6 +10,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NoReturn
 
 from copartition._deprecated.keywords import takes_unkeyed
+from copartition._extra_arguments import explains_extra_arguments
 from copartition._native import DropIn
 from copartition._requirement import requirement
 
@@ -36,16 +37,9 @@ class Partitioner(DropIn, DefaultPartitioner):  # type: ignore[misc]
     5
     """
 
-    def __new__(
-        cls, partitioner: str = "java", unassigned: Unassigned = "client", *misplaced: object
-    ) -> Partitioner:
+    @explains_extra_arguments("aiokafka", most=3)
+    def __new__(cls, partitioner: str = "java", unassigned: Unassigned = "client") -> Partitioner:
         """Makes one from two names, like `partitioner`."""
-        if misplaced and isinstance(misplaced[0], int):
-            raise TypeError("partitioner takes no partition count: aiokafka passes it")
-        if misplaced:
-            raise TypeError(
-                "partitioner must be the result of copartition.aiokafka.partitioner(): call it"
-            )
         return super().__new__(cls, partitioner, unassigned, DefaultPartitioner())
 
     def partition(self, *_: object) -> NoReturn:
@@ -62,9 +56,8 @@ class Partitioner(DropIn, DefaultPartitioner):  # type: ignore[misc]
 
 
 @takes_unkeyed
-def partitioner(
-    partitioner: str = "java", *misplaced: object, unassigned: Unassigned = "client"
-) -> Partitioner:
+@explains_extra_arguments("aiokafka", most=1)
+def partitioner(partitioner: str = "java", *, unassigned: Unassigned = "client") -> Partitioner:
     """Makes the partitioner of an `AIOKafkaProducer`, or the `producer_partitioner` of faust.
 
     `partitioner` is `client[@version][:setting]`, as `copartition.partitioners()` lists them.
@@ -79,4 +72,4 @@ def partitioner(
     ...     place = copartition.aiokafka.partitioner('librdkafka:consistent_random')
     ...     return AIOKafkaProducer(bootstrap_servers=servers, partitioner=place)
     """
-    return Partitioner(partitioner, unassigned, *misplaced)
+    return Partitioner(partitioner, unassigned)

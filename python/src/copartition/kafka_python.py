@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from copartition import assign
 from copartition._deprecated.keywords import takes_unkeyed
+from copartition._extra_arguments import explains_extra_arguments, not_called
 from copartition._native import DropIn
 from copartition._requirement import requirement
 
@@ -38,14 +39,9 @@ class Partitioner(DropIn):
     5
     """
 
-    def __new__(
-        cls, partitioner: str = "java", unassigned: Unassigned = "client", *misplaced: object
-    ) -> Partitioner:
+    @explains_extra_arguments("kafka-python", most=3)
+    def __new__(cls, partitioner: str = "java", unassigned: Unassigned = "client") -> Partitioner:
         """Makes one from two names, like `partitioner`."""
-        if misplaced and isinstance(misplaced[0], int):
-            raise TypeError("partitioner takes no partition count: kafka-python passes it")
-        if misplaced:
-            raise TypeError(_NOT_CALLED)
         return super().__new__(cls, partitioner, unassigned, _called_without_key)
 
     def __init__(self, partitioner: str = "java", unassigned: Unassigned = "client") -> None:
@@ -73,7 +69,7 @@ class Partitioner(DropIn):
         5
         """
         if cluster is None:
-            raise TypeError(_NOT_CALLED)
+            raise not_called("kafka-python")
         partitions = cluster.partitions_for_topic(topic)
         if not partitions:
             raise ValueError(f"Topic {topic} not found in ClusterMetadata")
@@ -127,9 +123,8 @@ class Partitioner(DropIn):
 
 
 @takes_unkeyed
-def partitioner(
-    partitioner: str = "java", *misplaced: object, unassigned: Unassigned = "client"
-) -> Partitioner:
+@explains_extra_arguments("kafka-python", most=1)
+def partitioner(partitioner: str = "java", *, unassigned: Unassigned = "client") -> Partitioner:
     """Makes the partitioner of a `KafkaProducer`, of kafka-python 2 and 3.
 
     `partitioner` is `client[@version][:setting]`, as `copartition.partitioners()` lists them.
@@ -145,7 +140,7 @@ def partitioner(
     ...     place = copartition.kafka_python.partitioner('librdkafka:consistent_random')
     ...     return KafkaProducer(bootstrap_servers=servers, partitioner=place)
     """
-    return Partitioner(partitioner, unassigned, *misplaced)
+    return Partitioner(partitioner, unassigned)
 
 
 # kafka-python 2 does not have this class: it calls the partitioner.
@@ -164,4 +159,3 @@ def _called_without_key(key: None, all_partitions: list[int], available: list[in
 
 
 _CLIENT = kafka.partitioner.DefaultPartitioner()
-_NOT_CALLED = "partitioner must be the result of copartition.kafka_python.partitioner(): call it"
