@@ -262,7 +262,7 @@ def test_command_reads_live_topics(tmp_path: Path) -> None:
     command = [sys.executable, "-P", "-m", "pytest", "-p", "no:cacheprovider", "-c", tests / "pytest.ini"]
     program = str(unpack(archive, tmp_path) / "bin/copartition")
     environment = os.environ | {"COPARTITION_CLI": program}
-    subprocess.run([*command, tests / "test_live_topic.py"], env=environment, check=True)
+    subprocess.run([*command, tests / "command/test_live_topic.py"], env=environment, check=True)
 
 
 def test_command_by_pip_and_npx(tmp_path: Path) -> None:

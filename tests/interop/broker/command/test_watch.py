@@ -30,6 +30,7 @@ from kafka.admin import (
 )
 from kafka_broker import Broker
 from topic import Topic
+from waiting import wait_until
 
 CLI = os.environ.get("COPARTITION_CLI", str(kafka_broker.TARGET / "stage/bin/copartition"))
 # The issue's promise: a finding comes within 10 seconds. The machine may be slow.
@@ -118,11 +119,14 @@ class Watch:
             assert time.monotonic() < deadline, f"{name} is {got}, wanted {value}"
             time.sleep(0.2)
 
+    def records(self):
+        return sum(n for name, n in self.metrics().items() if name.startswith(RECORDS))
+
     def wait_for_records(self, count):
         """Waits until so many records of all topics are read, for as long as the reading goes on."""
         deadline, before = time.monotonic() + SECONDS, 0
         while True:
-            got = sum(n for name, n in self.metrics().items() if name.startswith(RECORDS))
+            got = self.records()
             if got == count:
                 return
             if before < got < count:
@@ -229,7 +233,8 @@ def test_nothing_is_missed_while_the_broker_restarts(own, own_admin):
                     watch.wait_for(readable.replace("readable", "unread_records"), None)
                 finally:
                     own.start(1)
-            time.sleep(0.001)
+            if n % 100 == 99:
+                producer.flush(timeout=SECONDS)
         producer.flush(timeout=SECONDS)
         producer.close()
         written = topic.read()
@@ -419,24 +424,29 @@ class Writer(threading.Thread):
 
 def test_nothing_is_missed_at_50000_records_per_second(own, own_admin):
     """COPARTITION_WATCH_SECONDS=600 makes it last ten minutes."""
-    pause = float(os.environ.get("COPARTITION_WATCH_SECONDS", "16")) / 4
+    seconds = float(os.environ.get("COPARTITION_WATCH_SECONDS", "16")) / 4
+
+    def read_on(watch):
+        goal = watch.records() + 50_000 * seconds
+        wait_until(lambda: watch.records() >= goal, "more records are read", seconds + 120)
+
     topic = new_topic(own, own_admin, f"busy-{uuid.uuid4().hex}", 6)
     with watching(own, "-t", topic.name) as watch:
         right = Writer(topic, 50_000, "-X", "partitioner=murmur2_random")
-        time.sleep(pause)
+        read_on(watch)
         wrong, started = Writer(topic, 100), time.monotonic()
         found = watch.finding()
         print(f"wrong producer found after {time.monotonic() - started:.1f} s")
         assert found["rule"] == "crc32"
-        time.sleep(pause)
+        read_on(watch)
         own_admin.create_partitions({topic.name: NewPartitions(total_count=8)})
         started = time.monotonic()
         assert watch.finding()["finding"] == "partitions_added"
         print(f"growth found after {time.monotonic() - started:.1f} s")
-        time.sleep(pause)
+        read_on(watch)
         own.stop(1)
         own.start(1)
-        time.sleep(pause)
+        read_on(watch)
         right.stop()
         wrong.stop()
         consumer = KafkaConsumer(bootstrap_servers=own.bootstrap_servers)

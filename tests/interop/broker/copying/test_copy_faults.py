@@ -22,11 +22,11 @@ from copy_lab import (
     cleaning_broker,
     java,
     numbered,
-    wait_until,
 )
 from kafka import KafkaConsumer, TopicPartition
 from kafka_broker import cluster_at
 from topic import Topic
+from waiting import wait_until
 
 from copartition.copy._cluster import Cluster
 from copartition.copy._config import Login
@@ -190,6 +190,7 @@ def test_nothing_is_lost_doubled_or_reordered_by_kills_and_a_restart(lab, own_br
         )
         try:
             wait_for_records(lab, new, goal, copier)
+            # The kill should come at any moment of a transaction.
             time.sleep(draw.random() / 20)
         finally:
             copier.kill()

@@ -23,10 +23,10 @@ from copy_lab import (
     by_key,
     java,
     numbered,
-    wait_until,
 )
 from kafka import KafkaProducer
 from test_copy_topic import PROGRAM
+from waiting import wait_until
 
 from copartition.copy._cluster import Cluster
 from copartition.copy._config import Login

@@ -6,8 +6,9 @@ import time
 
 import copy_process
 from confluent_kafka import Producer
-from copy_lab import Lab, java, wait_until
+from copy_lab import Lab, java
 from copy_truth import WEEK, Side, Truth, Write
+from waiting import wait_until
 
 from copartition.copy._options import ALLOWED
 

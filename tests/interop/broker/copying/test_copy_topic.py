@@ -7,7 +7,7 @@ from pathlib import Path
 from kafka import KafkaConsumer, KafkaProducer, TopicPartition
 from test_examples import LIES
 
-PROGRAM = Path(__file__).parents[3] / "examples/python/copy_topic.py"
+PROGRAM = Path(__file__).parents[4] / "examples/python/copy_topic.py"
 START = 1_700_000_000_000
 
 

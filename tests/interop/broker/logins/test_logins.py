@@ -30,7 +30,7 @@ def java(secured):
         whole = f"bootstrap.servers=127.0.0.1:PORT\n{text}".replace("PORT", str(port))
         whole = whole.replace("FOLDER", str(secured.folder))
         (secured.folder / name).write_text(whole.replace("ENDPOINT", secured.endpoint))
-    program = Path(__file__).parents[1] / "clients/jvm/LogIn.java"
+    program = Path(__file__).parents[2] / "clients/jvm/LogIn.java"
     options = [*JVM_OPTIONS, f"{ALLOWED_URLS}={secured.endpoint}", "-cp", f"{jars()}/*"]
     options.append(f"{ALLOWED_URLS.replace('urls', 'files')}={secured.folder}/tokens.key")
     done = subprocess.run(

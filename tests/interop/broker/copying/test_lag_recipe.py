@@ -9,9 +9,10 @@ import subprocess
 
 import pytest
 from confluent_kafka import Consumer
-from copy_lab import Lab, Record, wait_until
+from copy_lab import Lab, Record
 from frameworks import versions_of
 from kafka_broker import JVM_OPTIONS, TARGET
+from waiting import wait_until
 
 PAGE = (TARGET.parent / "docs/tasks/new-topic.md").read_text("utf-8")
 SECTION = PAGE.partition("## Have the consumers read everything?")[2].partition("\n## ")[0]

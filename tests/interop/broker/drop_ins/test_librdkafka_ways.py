@@ -19,7 +19,7 @@ pytestmark = pytest.mark.skipif(
 
 N = 12
 KEYS = [b"", "café".encode(), *(b"order-%d" % number for number in range(58))]
-SOURCES = Path(__file__).parents[1] / "clients/c"
+SOURCES = Path(__file__).parents[2] / "clients/c"
 COMPILERS = {"ways.c": ["cc", "-std=c99"], "ways.cpp": ["c++", "-std=c++17"]}
 each_way = pytest.mark.parametrize("way", ["name", "handle", "copied", "own"])
 

@@ -8,12 +8,13 @@ import sys
 import time
 
 import pytest
-from copy_lab import after_first_transaction, by_key, numbered, wait_until
+from copy_lab import after_first_transaction, by_key, numbered
 from kafka_broker import TARGET
 from login_files import SASL_SSL, TRUST
 from secured import SECRET
 from staged import CLI
 from test_watch import watching
+from waiting import wait_until
 
 from copartition.copy.__main__ import main
 
@@ -49,7 +50,8 @@ class ShortTokens:
         return [int(it) for it in (self.folder / "expiries").read_text().split()]
 
     def wait_until_expired(self):
-        time.sleep(max(0, self.expiries()[-1] + 1 - time.time()))
+        expiry = self.expiries()[-1]
+        wait_until(lambda: time.time() > expiry + 1, "the token has expired")
 
 
 def run(secured, command, exits):

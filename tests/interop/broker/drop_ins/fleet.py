@@ -95,7 +95,8 @@ class Fleet(ExitStack):
 
     def _behind_plain(self, has_happened):
         self._until(lambda *_: any(has_happened((name, PLAIN)) for name, _ in self.programs))
-        time.sleep(2)
+        # Some plain clients never get that far, so the wait for the others is short.
+        self._until(lambda who, _: who[1] != PLAIN or has_happened(who), seconds=2)
         wanted = {who for who in self.programs if has_happened((who[0], PLAIN))}
         assert wanted, "no plain client got that far"
         # This is less than the 30 seconds for which clients wait for a topic.

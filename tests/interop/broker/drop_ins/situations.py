@@ -11,6 +11,7 @@ from kafka import admin
 from kafka.errors import TopicAlreadyExistsError
 from kafka_broker import Broker, cluster_at
 from topic import Topic
+from waiting import wait_until
 
 N = 6
 # The programs refresh their metadata each second.
@@ -52,10 +53,9 @@ class Cluster(Broker):
     def restart(self, *nodes):
         for node in nodes:
             self.start(node)
-        deadline = time.monotonic() + self.start_within
-        while cluster_at(self.port, len(self.racks)) is None:
-            assert time.monotonic() < deadline, "the cluster has not come back"
-            time.sleep(0.2)
+        wait_until(
+            lambda: cluster_at(self.port, len(self.racks)), "the cluster is back", self.start_within
+        )
 
     def create(self, name, leaders=(1,) * N):
         replicas = {partition: [node] for partition, node in enumerate(leaders)}
@@ -109,7 +109,7 @@ def growth_while_busy(cluster, fleet):
     cluster.grow("busy", 12)
     for number in range(2 * IDLE_SECONDS):
         fleet.send("busy", N, 12, keys=[b"user-%d" % number])
-        time.sleep(0.5)
+        _stay_idle(0.5)
     fleet.send("busy", 12)
 
 
@@ -117,7 +117,7 @@ def growth_while_idle(cluster, fleet):
     _known(cluster, fleet, "idle")
     cluster.grow("idle", 12)
     cluster.led("idle", 12)
-    time.sleep(IDLE_SECONDS)
+    _stay_idle(IDLE_SECONDS)
     fleet.send("idle", 12)
 
 
@@ -131,14 +131,15 @@ def recreated_topic(cluster, fleet):
     except TopicAlreadyExistsError:
         # A producer has asked for it first.
         cluster.led("recreated")
-    time.sleep(IDLE_SECONDS)
+    _stay_idle(IDLE_SECONDS)
     fleet.send("recreated", N)
 
 
 def leaderless_partition(cluster, fleet):
     _known(cluster, fleet, "leaderless", (1, 2) * (N // 2))
     cluster.stop(2)
-    time.sleep(2)
+    wait_until(lambda: cluster_at(cluster.port, 2) is None, "node 1 knows that node 2 is gone")
+    _stay_idle(2)
     fleet.send("leaderless", N)
     fleet.note_who_waits()
     cluster.restart(2)
@@ -148,7 +149,7 @@ def broker_down_later(cluster, fleet):
     cluster.create("unknown")
     cluster.stop(2)
     cluster.stop(1)
-    time.sleep(2)
+    _stay_idle(2)
     fleet.send("orders", N)
     fleet.note_who_waits()
     fleet.send("unknown", N)
@@ -243,6 +244,11 @@ def _commit_with(fleet, topic):
     fleet.send(topic, keys=ONE_KEY)
     fleet.do("commit")
     fleet.do("abort")
+
+
+def _stay_idle(seconds):
+    """The pause is a part of the situation: each client must refresh its metadata unasked."""
+    time.sleep(seconds)
 
 
 def _known(cluster, fleet, name, leaders=(1,) * N):

@@ -13,11 +13,12 @@ from typing import NamedTuple
 
 import pytest
 from connect_worker import Worker, source_connector
-from copy_lab import Lab, Record, wait_until
+from copy_lab import Lab, Record
 from drop_in_programs import DROP_INS
 from frameworks import FRAMEWORKS, JAR, PROGRAMS, compiled
 from installed import listed, parts
 from kafka_broker import TARGET
+from waiting import wait_until
 
 ROOT = TARGET.parent
 KEYS = [b"user-%d" % number for number in range(1, 7)]

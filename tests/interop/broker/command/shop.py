@@ -24,6 +24,7 @@ from confluent_kafka.admin import (
 from confluent_kafka.schema_registry import SchemaRegistryClient
 from confluent_kafka.schema_registry.avro import AvroSerializer
 from confluent_kafka.serialization import MessageField, SerializationContext
+from waiting import wait_until
 
 SECONDS = 240
 JAVA, LIBRDKAFKA = "murmur2_random", "consistent_random"
@@ -211,10 +212,3 @@ class Shop:
 def uuids(seed):
     bits = random.Random(seed)
     return [str(uuid.UUID(int=bits.getrandbits(128), version=4)) for _ in range(80)]
-
-
-def wait_until(is_so, what):
-    deadline = time.monotonic() + SECONDS
-    while not is_so():
-        assert time.monotonic() < deadline, f"waited in vain until {what}"
-        time.sleep(0.5)

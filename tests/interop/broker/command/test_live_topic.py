@@ -21,6 +21,7 @@ from kafka.admin import (
 )
 from kafka_broker import Broker
 from topic import Topic
+from waiting import wait_until
 
 CLI = os.environ.get("COPARTITION_CLI", str(kafka_broker.TARGET / "stage/bin/copartition"))
 SECONDS = 150
@@ -233,7 +234,8 @@ def test_missing_offsets_of_a_compacted_topic_are_not_records(own, own_topic):
     )
     for _ in range(3):
         topic.send([b"%d" % n for n in range(50)])
-        time.sleep(0.2)
+        newest = max(it.timestamp for it in topic.read()) / 1000
+        wait_until(lambda: time.time() > newest + 0.2, "the next record starts a segment")
     topic.send([b"last"])
     end = TopicPartition(topic.name, 0)
     with_consumer = KafkaConsumer(bootstrap_servers=own.bootstrap_servers)

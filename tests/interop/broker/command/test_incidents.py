@@ -16,6 +16,7 @@ from installed import kcat_program
 from kafka import KafkaProducer
 from kafka.admin import NewPartitions, NewTopic
 from topic import Topic
+from waiting import wait_until
 
 CLI = os.environ.get("COPARTITION_CLI", str(kafka_broker.TARGET / "stage/bin/copartition"))
 SECONDS = 150
@@ -127,7 +128,8 @@ def test_one_wrong_service_of_three_is_named_with_the_second_when_it_began(new_t
         producer.close()
 
     right_services()
-    time.sleep(2)
+    newest = max(it.timestamp for it in topic.read()) / 1000
+    wait_until(lambda: time.time() > newest + 2, "the next record's time differs by two seconds")
     by_kcat("refunds", USERS[:500])
     right_services()
     began = min(it.timestamp for it in topic.read() if it.headers == [("service", b"refunds")])

@@ -2,7 +2,6 @@
 
 import contextlib
 import io
-import time
 import uuid
 from collections import defaultdict
 from typing import NamedTuple
@@ -27,6 +26,7 @@ from confluent_kafka.admin import (
 from kafka.partitioner import murmur2
 from kafka_broker import Broker
 from topic import Topic
+from waiting import wait_until
 
 from copartition.copy.__main__ import main
 from copartition.copy._writer import Writer
@@ -71,13 +71,6 @@ def by_key(records):
     for record in records:
         found[record.key].append((record.value, record.timestamp, record.headers))
     return found
-
-
-def wait_until(condition):
-    deadline = time.monotonic() + 120
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.05)
 
 
 @contextlib.contextmanager

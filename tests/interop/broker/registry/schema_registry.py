@@ -11,7 +11,7 @@ import threading
 from urllib.parse import urlsplit
 
 from kafka_broker import JVM_OPTIONS, TARGET, free_ports
-from shop import wait_until
+from waiting import wait_until
 
 VERSION = "2.3.1.Final"
 FOLDER = TARGET / "tools" / f"apicurio-{VERSION}"

@@ -21,8 +21,9 @@ from confluent_kafka.admin import (
     UserScramCredentialDeletion,
     UserScramCredentialUpsertion,
 )
-from copy_lab import START, Lab, Record, after_first_transaction, by_key, wait_until
+from copy_lab import START, Lab, Record, after_first_transaction, by_key
 from kafka_broker import Broker, jars
+from waiting import wait_until
 
 from copartition.copy._cluster import Cluster
 from copartition.copy._config import Login
