@@ -68,14 +68,6 @@ def test_from_a_git_url(user, repository, installer, settings):
     has_analysis(user.attempt(sys.executable, "-c", probe), not settings)
 
 
-@pytest.mark.slow
-def test_a_wheel_of_a_checkout_installs_without_rust(user, repository):
-    user.run(*PIP, "wheel", *OFFLINE, repository / "python")
-    user.keep_only()
-    user.run(*INSTALL["pip"], *user.folder.glob("*.whl"))
-    places_the_keys(user)
-
-
 def test_the_package_of_the_sources_has_its_build_backend(user, repository):
     options = ["--sdist", *OFFLINE, f"--python={sys.executable}", "--out-dir=."]
     user.run(*UV, "build", *options, repository / "python")

@@ -1,14 +1,16 @@
-"""The README's three installs, really compiled, give kafka-python's results for the parity keys."""
+"""The README's three installs and the recipe for a container, really compiled and optimized."""
 
 import json
 import os
+import platform
 import re
 import shlex
 import sys
 from pathlib import Path
 
 import pytest
-from user import ROOT, TOOLS
+from npm_project import places_the_keys
+from user import KEYS, PARTITIONS, ROOT, TOOLS
 
 
 def run_as_shown(user, repository, start):
@@ -26,7 +28,9 @@ def equals_kafka_python(user, language, program, tests):
     assert re.search(rf"^parity: 50,000 keys .* in {language}$", printed, re.M), printed
 
 
-def test_pip_install(user, repository):
+@pytest.fixture
+def programs(user):
+    """Activates a new virtual environment, and returns the folder of its programs."""
     programs = user.home / "venv/bin"
     user.run(sys.executable, "-m", "venv", programs.parent)
     user.env |= {
@@ -34,6 +38,10 @@ def test_pip_install(user, repository):
         "PIP_NO_INDEX": "1",
         "PIP_FIND_LINKS": (TOOLS / "installers/wheels").as_uri(),
     }
+    return programs
+
+
+def test_pip_install(user, repository, programs):
     run_as_shown(user, repository, "pip install")
     equals_kafka_python(user, "Python", programs / "python", "test_ways")
 
@@ -42,6 +50,34 @@ def test_pip_install(user, repository):
 def test_npm_install(user, repository):
     run_as_shown(user, repository, "npm install")
     equals_kafka_python(user, "Node.js", "node", "test_ways")
+
+
+def ship_as_shown(user, repository, language, *programs):
+    """Follows the recipe for a container, with only these programs for its second step."""
+    page = (ROOT / "docs/install.md").read_text("utf-8")
+    [(build, install)] = re.findall(rf"^\| {language} \| `(.*)` \| `(.*)` \|$", page, re.M)
+    user.run("sh", "-c", build.replace("CHECKOUT", shlex.quote(str(repository))))
+    folder = user.keep_only("sh", "node", "npm", "objdump")
+    for program in programs:
+        (folder / program.name).symlink_to(program)
+    user.run("sh", "-c", install)
+    [module] = [it for it in user.folder.rglob("*") if it.suffix in (".so", ".node")]
+    # The page names the glibc for a build on Debian 12, which has 2.36.
+    if platform.libc_ver() == ("glibc", "2.36"):
+        minors = re.findall(r"GLIBC_2\.(\d+)", user.run("objdump", "-p", module))
+        assert f"needs glibc 2.{max(map(int, minors))} or later" in page
+
+
+def test_a_wheel_installs_where_rust_is_not(user, repository, programs):
+    ship_as_shown(user, repository, "Python", programs / "pip")
+    program = f"import copartition; print(*(copartition.partition(key, 6) for key in {KEYS}))"
+    assert user.run(programs / "python", "-c", program).split() == PARTITIONS
+
+
+@pytest.mark.usefixtures("node_project")
+def test_an_npm_package_installs_where_rust_is_not(user, repository):
+    ship_as_shown(user, repository, "Node.js")
+    places_the_keys(user)
 
 
 def test_install_c(user, repository):
