@@ -1,4 +1,9 @@
-"""The reasons for which only one of two topics can have a record."""
+"""Decides whether Kafka can have deleted a record that only the other topic has.
+
+Retention and compaction go on during a copy, so two topics can differ although the copy is right. A
+missing record is "excused" if deletion explains it. Excusing too much would hide a lost record, so
+each excuse needs evidence from the topic's settings, offsets or timestamps.
+"""
 
 import math
 import time
@@ -10,7 +15,7 @@ from copartition.copy._topic import Record, Topic
 
 
 class Log:
-    """What the records of a topic tell about those that it has deleted, or must keep."""
+    """One topic of a comparison, with evidence of what Kafka has deleted and must still keep."""
 
     def __init__(self, topic: Topic, progress: Progress | None) -> None:
         """Takes the progress of the copy from this topic, if there is one."""
@@ -19,32 +24,34 @@ class Log:
         self._deleted = sum(topic.starts)
         now = time.time() * 1000
         self._now = now
-        self._due, self._young = now - topic.retention("ms"), topic.young_since(now)
+        self._expired_before, self._kept_since = now - topic.retention("ms"), topic.young_since(now)
         self._counts = [0] * topic.partitions
         self._first_times: dict[int, int] = {}
         self._kept_from: dict[int, int] = {}
-        self._horizon = self._due
+        self._deleted_until = self._expired_before
 
     def watch(self, batches: Iterable[list[Record]]) -> Iterator[list[Record]]:
-        """Passes all records on. The other methods need that first."""
+        """Yields the batches and gathers the evidence. Exhaust it before judging a record."""
         counts, first_times, kept_from = self._counts, self._first_times, self._kept_from
         for records in batches:
             self.records += len(records)
             for _, _, _, timestamp, partition, offset in records:
                 counts[partition] += 1
-                # A time in the future comes from a wrong clock, and tells nothing of deleted ages.
+                # A future timestamp comes from a wrong clock, and would excuse records of any age.
                 if partition not in first_times and timestamp <= self._now:
                     first_times[partition] = timestamp
-                if partition not in kept_from and (timestamp >= self._young or timestamp < 0):
+                if partition not in kept_from and (timestamp >= self._kept_since or timestamp < 0):
                     kept_from[partition] = offset
             yield records
-        # This covers what retention.bytes or an operator has deleted. But after compaction the
-        # first record can be much newer than a key that was deleted.
+        # retention.bytes or an operator can delete records before they expire. So anything up to
+        # the time of a trimmed partition's first record may be gone. This does not hold after
+        # compaction, which can leave a first record that is much newer than the deleted ones.
         if not self.topic.is_compacted:
             trimmed = [first for at, first in first_times.items() if self.topic.starts[at]]
-            self._horizon = max([self._due, *trimmed])
+            self._deleted_until = max([self._expired_before, *trimmed])
 
     def is_uncopied(self, partition: int, offset: int) -> bool:
+        """Returns whether the progress lacks a record. Without a progress, that is not known."""
         return self.progress is not None and not self.progress.has(partition, offset)
 
     def was_copied(self, partition: int, offset: int) -> bool:
@@ -53,12 +60,19 @@ class Log:
         return progress is not None and progress.is_exact and progress.has(partition, offset)
 
     def must_keep(self, partition: int, offset: int) -> bool:
-        """Kafka deletes from the start, so a young record protects all records after it."""
+        """Returns whether retention.ms still keeps a record.
+
+        Kafka deletes a partition from its start, so an unexpired record protects all after it.
+        """
         return offset >= self._kept_from.get(partition, math.inf)
 
     def excuse(self, pair: Pair, *, of_any_age: bool) -> bool:
-        """Returns whether this topic can have deleted a record, and counts it."""
-        is_excused = (of_any_age or pair.time <= self._horizon) and self.excused < self._deleted
+        """Returns whether this topic can have deleted a record, and if so counts it as excused.
+
+        The record must be old enough, and no more records are excused than offsets were deleted.
+        """
+        is_old_enough = of_any_age or pair.time <= self._deleted_until
+        is_excused = is_old_enough and self.excused < self._deleted
         self.excused += is_excused
         return is_excused
 
@@ -75,6 +89,7 @@ class Log:
         return any(start and not count for count, start in spans)
 
     def is_trimmed_beside(self, partition: int) -> bool:
+        """Returns whether records were deleted from the start of another partition."""
         return self._deleted > self.topic.starts[partition]
 
     def has_only_compacted_copies(self) -> bool:

@@ -1,4 +1,4 @@
-"""The ways out that several refusals share."""
+"""Advice that several error messages share."""
 
 from copartition.copy._comparison import Finding
 from copartition.copy._console import CopyError
@@ -7,7 +7,7 @@ from copartition.copy._topic import Topic
 
 
 def start_again(old: Topic, new: Topic) -> str:
-    """Returns how to start again without losing what only the new topic knows."""
+    """Returns how to start again without losing records that only the new topic has."""
     advice = f"Copy to an empty topic. If {new.name} has records of its own, copy them back first"
     if old.is_compacted:
         advice += (
@@ -18,7 +18,7 @@ def start_again(old: Topic, new: Topic) -> str:
 
 
 def require_no_undeleted(keys: KeyList, old: Topic, new: Topic) -> None:
-    """Takes the keys whose last value only the new topic has."""
+    """Raises if `keys` has any: these are deleted in the old topic, but not in the new one."""
     if keys.count:
         keys.show(f"keys that {new.name} has, and {old.name} has deleted")
         raise CopyError(
@@ -29,4 +29,5 @@ def require_no_undeleted(keys: KeyList, old: Topic, new: Topic) -> None:
 
 
 def such_as(keys: KeyList) -> str:
+    """Returns the number of keys and an example, such as `3, such as user-1`."""
     return f"{keys.count:,}, such as {keys.names[0]}"

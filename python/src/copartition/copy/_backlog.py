@@ -8,6 +8,7 @@ record and the later records of its key on its partition. This has three effects
 - Retention and compaction remove a key's earlier records, so they change no rank. A later run can
   therefore continue after the rank that an interrupted one has stored.
 
+A key is split if it is on several partitions of the old topic.
 A record is late if the new topic has a newer one of its key from another partition or producer.
 """
 
@@ -27,7 +28,8 @@ from copartition.copy._topic import Record
 _BIAS = 1 << 63
 _RANK = struct.Struct(">QIQ")
 _RANK_BYTES = _RANK.size
-# This follows the key: the partition, the inverted offset (so the last is first) and the time.
+# An entry of the first sort is the key's id, this struct and the content. The struct has the
+# partition, the inverted offset (so that a key's last record comes first) and the timestamp.
 _PLACE = struct.Struct(">Iqq")
 # Larger records stay in a file of their own, and only their position is sorted.
 _INLINE_BYTES = 256
@@ -48,9 +50,10 @@ class Backlog:
         self._steps = [
             (end - start) // _CHECKPOINTS for start, end in zip(starts, ends, strict=True)
         ]
-        self._due = list(starts)
+        self._next_checkpoint = list(starts)
         self._newest = [-_BIAS] * len(starts)
-        # A checkpoint is an offset, with the newest time before it.
+        # Records are written by rank, but the progress needs offsets. Checkpoints translate: each
+        # is an offset of a partition, with the newest timestamp before that offset.
         self._checkpoints = [(array("q", [start]), array("q", [-_BIAS])) for start in starts]
         self.split, self.unordered = KeyList(top), KeyList(top)
         self.late = KeyList(top)
@@ -70,11 +73,12 @@ class Backlog:
     ) -> None:
         """Adds records with their new partitions. Those of a partition must come in its order."""
         entries = []
-        due, newest, pack, dumps = self._due, self._newest, _PLACE.pack, marshal.dumps
+        next_checkpoint, newest = self._next_checkpoint, self._newest
+        pack, dumps = _PLACE.pack, marshal.dumps
         for record, target in zip(records, targets, strict=True):
             key, value, headers, time, partition, offset = record
-            if offset >= due[partition]:
-                due[partition] = offset + self._steps[partition]
+            if offset >= next_checkpoint[partition]:
+                next_checkpoint[partition] = offset + self._steps[partition]
                 offsets, times = self._checkpoints[partition]
                 offsets.append(offset)
                 times.append(newest[partition])
@@ -90,10 +94,11 @@ class Backlog:
         self._by_key.extend(entries)
 
     def add_written(self, records: list[Record], origin: int) -> None:
-        """Adds records that the new topic has.
+        """Adds records that the new topic already has, so that `sort` can find late records.
 
-        With the origin 0 they were copied from their partition, so the records after them on it
-        are never late. Any other origin stands for partitions of its own.
+        Origin 0 means that they were copied from their partition of the old topic. The records that
+        follow them there are in order, whatever their timestamps. With any other origin, they count
+        as being from another partition than every uncopied record.
         """
         self._written.extend(
             [
@@ -104,12 +109,18 @@ class Backlog:
         )
 
     def sort(self, after: bytes, *, drops_late: bool = False) -> None:
-        """Ranks the records, drops those up to the rank `after`, and finds split and late keys."""
+        """Ranks the records, and finds split and late keys.
+
+        Records up to the rank `after` are dropped, since an interrupted run has copied them. With
+        `drops_late`, so are late records, which would overwrite a newer value.
+        """
         written = self._last_written()
         written_key, written_times = next(written)
         newer: dict[int, int] | None = None
         late_key = b""
         unpack, pack, size = _PLACE.unpack_from, _RANK.pack, _PLACE.size
+        # A key's entries come partition by partition, each from its last record to its first. So
+        # `earliest`, the lowest timestamp so far on the partition `on`, is the record's sort time.
         key, on, earliest, done = NULL_KEY, -1, 0, 0
         is_split = is_unordered = False
         partition_at: dict[int, int] = {}
@@ -133,6 +144,8 @@ class Backlog:
                             on, earliest, is_split = partition, time, key != NULL_KEY
                         elif time < earliest:
                             earliest = time
+                        # Timestamps cannot order a split key if they go back within a partition, or
+                        # if two partitions have the same one. With too many, that is not checked.
                         is_unordered = (
                             is_unordered
                             or time > earliest

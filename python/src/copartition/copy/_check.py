@@ -84,11 +84,11 @@ def _compare(source: Cluster, target: Cluster, options: Options) -> Comparison:
 
 
 def _own_progress(cluster: Cluster, old: Topic, new: Topic) -> Progress | None:
-    """Returns what this program has stored, which tells an uncopied record from a deleted one."""
+    """Returns the copy's stored progress, which tells an uncopied record from a deleted one."""
     try:
         progress = stored_progress(cluster, old, new)
     except CopyError as error:
-        # The check works with the permission to read both topics.
+        # A login that may only read the two topics must still be able to check them.
         note(f"checking without the copy's progress: {error}")
         return None
     return progress if progress and progress.stamp else None

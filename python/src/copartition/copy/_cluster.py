@@ -43,7 +43,7 @@ _FETCHING = {
 
 
 class Cluster:
-    """A cluster, whose brokers may be away for `timeout` seconds."""
+    """A connection to a cluster. Requests are retried for `timeout` seconds."""
 
     def __init__(self, bootstrap: str, login: Login, timeout: int) -> None:
         self.timeout = timeout
@@ -72,49 +72,49 @@ class Cluster:
         return self._config
 
     def topic(self, name: str) -> Topic:
-        identity, partitions = self._identity(name)
+        identity, partitions = self._describe(name)
         resource = ConfigResource("topic", name)
         with needing("DescribeConfigs", "topic", name):
-            entries = self._ask(
+            entries = self._retry(
                 f"read the settings of {name}",
                 lambda wait: self._admin.describe_configs([resource], request_timeout=wait)[
                     resource
                 ].result(),
             )
         config = {key: entry.value for key, entry in entries.items() if entry.value is not None}
-        starts = self._offsets(name, partitions, _EARLIEST)
-        ends = self._offsets(name, partitions, _LATEST)
+        starts = self._list_offsets(name, partitions, _EARLIEST)
+        ends = self._list_offsets(name, partitions, _LATEST)
         return Topic(name, identity, config, starts, ends)
 
     def ends(self, topic: Topic) -> list[int]:
         """Returns the high watermarks now."""
-        return self._offsets(topic.name, topic.partitions, _LATEST)
+        return self._list_offsets(topic.name, topic.partitions, _LATEST)
 
     def offsets_at(self, topic: Topic, moment: float) -> list[int]:
         """Returns each partition's first offset with a time from `moment` on, or else its end."""
         if moment <= 0:
             return topic.starts
         which = OffsetSpec.for_timestamp(int(moment))
-        found = self._offsets(topic.name, topic.partitions, which, may_be_absent=True)
+        found = self._list_offsets(topic.name, topic.partitions, which, may_be_absent=True)
         return [
             end if at < 0 else min(max(at, start), end)
             for at, start, end in zip(found, topic.starts, topic.ends, strict=True)
         ]
 
     def require_unchanged(self, topic: Topic) -> None:
-        if self._identity(topic.name) != (topic.id, topic.partitions):
+        if self._describe(topic.name) != (topic.id, topic.partitions):
             raise CopyError(
                 f"{topic.name} was recreated or got more partitions during this run. Run it again"
             )
 
     def require_login(self) -> None:
-        """Raises if the brokers refuse the login now. Other clients only time out then."""
+        """Raises if the brokers now refuse the login, which a running client sees as a timeout."""
         self._errors.clear()
         admin = self._new_admin()
         with suppress(KafkaException):
             admin.describe_cluster(request_timeout=min(3, self.timeout)).result()
         admin.poll(0)
-        if refusal := self._refusal():
+        if refusal := self._find_login_error():
             raise CopyError(f"the login no longer works: {refusal}")
 
     def allowed(self, resource: str, name: str) -> set[str]:
@@ -131,7 +131,8 @@ class Cluster:
     def committed(self, group: str, topic: Topic) -> list[tuple[int, str]]:
         """Returns a group's offset and its metadata for each partition; negative if it has none."""
         partitions = [TopicPartition(topic.name, number) for number in range(topic.partitions)]
-        # If the group is denied, the request only times out, and the reason is queued.
+        # If the group is denied, the request only times out, and poll() has the real error. So the
+        # first attempt waits just one second.
         first_waits = iter([1])
 
         def fetch(wait: float) -> list[tuple[int, str]]:
@@ -152,7 +153,7 @@ class Cluster:
             needing("Read", "group", group),
             needing("Read", "topic", topic.name),
         ):
-            return self._ask(f"read the offsets of the group {group}", fetch)
+            return self._retry(f"read the offsets of the group {group}", fetch)
 
     def consumer(self, group: str, *, uncommitted: bool = False) -> Consumer:
         own = {
@@ -196,13 +197,14 @@ class Cluster:
                         "there (see kafka-transactions.sh), or its broker is down. "
                         "Run this again when that has ended"
                     )
-                yield _records(topic, messages, positions, ends)
+                yield _take_records(topic, messages, positions, ends)
                 if finished := {number for number in unread if positions[number] >= ends[number]}:
                     consumer.pause([TopicPartition(topic, number) for number in finished])
                     unread -= finished
                 meter.show(sum(positions) - before)
 
     def _fetch(self, consumer: Consumer) -> list[Any]:
+        """Returns the next messages, or none if the consumer has not advanced for the timeout."""
         # Without a wait this takes only what is queued, so large records cannot pile up.
         if messages := consumer.consume(1000, 0):
             return messages
@@ -216,7 +218,8 @@ class Cluster:
                 deadline, positions = time.monotonic() + self.timeout, now
         return []
 
-    def _identity(self, name: str) -> tuple[str, int]:
+    def _describe(self, name: str) -> tuple[str, int]:
+        """Returns a topic's id and its partition count."""
         # A broker learns of a new topic a moment after it was created.
         known_by = time.monotonic() + min(3, self.timeout)
 
@@ -225,7 +228,7 @@ class Cluster:
             # If the login is refused, the request only times out.
             while futures.wait([asked[name]], 0.2).not_done:
                 self._admin.poll(0)
-                if refusal := self._refusal():
+                if refusal := self._find_login_error():
                     raise CopyError(f"cannot log in: {refusal}")
             error = asked[name].exception()
             is_missing = error and error.args[0].code() == KafkaError.UNKNOWN_TOPIC_OR_PART
@@ -235,10 +238,10 @@ class Cluster:
 
         # Describe would do here, but Read includes it and is needed next.
         with needing("Read", "topic", name):
-            found = self._ask(f"describe {name}", describe)
+            found = self._retry(f"describe {name}", describe)
         return str(found.topic_id), len(found.partitions)
 
-    def _offsets(
+    def _list_offsets(
         self, name: str, count: int, which: Any, *, may_be_absent: bool = False
     ) -> list[int]:
         partitions = [TopicPartition(name, number) for number in range(count)]
@@ -255,9 +258,9 @@ class Cluster:
             return offsets
 
         with needing("Read", "topic", name):
-            return self._ask(f"read the offsets of {name}", fetch)
+            return self._retry(f"read the offsets of {name}", fetch)
 
-    def _ask(self, action: str, request: Callable[[float], T]) -> T:
+    def _retry(self, action: str, request: Callable[[float], T]) -> T:
         """Repeats a request that fails, since librdkafka's admin client does not."""
         deadline = time.monotonic() + self.timeout
         while True:
@@ -269,13 +272,13 @@ class Cluster:
                     raise
                 self._admin.poll(0.2)
                 self._errors.insert(0, error.args[0])
-                if (refusal := self._refusal()) or time.monotonic() > deadline:
+                if (refusal := self._find_login_error()) or time.monotonic() > deadline:
                     reasons = refusal or "; ".join(it.str() for it in self._errors[:2])
                     raise CopyError(f"cannot {action}: {reasons}") from error
                 # The client would keep asking a partition's old leader, or with its old epoch.
                 self._admin = self._new_admin()
 
-    def _refusal(self) -> str | None:
+    def _find_login_error(self) -> str | None:
         """Returns the error about a password, token or certificate, which no retry would mend."""
         for error in self._errors:
             # With TLS 1.3, a rejected certificate has the code of any broken connection.
@@ -287,7 +290,7 @@ class Cluster:
         return AdminClient(self.config, error_cb=self._errors.append)
 
 
-def _records(
+def _take_records(
     topic: str, messages: list[Any], positions: list[int], ends: list[int]
 ) -> list[Record]:
     """Returns the records before `ends`, and moves `positions`."""

@@ -1,4 +1,12 @@
-"""Judges each key of two topics, from its last record to its first."""
+"""Compares the old topic with the new one, key by key.
+
+`_pairs.py` matches equal records. A pair has a record's place in both topics, with the partition -1
+for a topic that lacks it. A key's pairs come from its last record in the new topic to its first,
+followed by those that only the old topic has.
+
+Usually every record must be in both topics, in the same order. With compaction only each key's last
+value must match. A key is split if it is on several partitions of the old topic.
+"""
 
 import math
 from collections.abc import Iterable, Iterator
@@ -32,7 +40,7 @@ class Comparison:
         self.old, self.new, self._options = old, new, options
         self.by_last_value = is_kept_by_last_value(old.topic, new.topic, options.allow)
         self.findings = {finding: KeyList(options.top) for finding in Finding}
-        # These keys are right, but the user must know them.
+        # These keys are reported, but do not fail the check.
         self.still_split, self.outlived = KeyList(options.top), KeyList(options.top)
         self.keys = 0
 
@@ -47,6 +55,7 @@ class Comparison:
                 self.findings[finding].add(key, self.place(pair))
 
     def judge(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
+        """Returns what is wrong with a key, with one record as the example of each finding."""
         if self.by_last_value and key != NULL_KEY:
             return self._judge_last_value(key, pairs)
         return self._judge_records(key, pairs)
@@ -59,7 +68,11 @@ class Comparison:
         return f"({name}, partition {partition}, offset {offset})"
 
     def judge_single(self, pair: Pair, *, is_first: bool = True) -> Finding | None:
-        """Judges a record that only one topic has. Retention deletes only a key's first records."""
+        """Judges a record that only one topic has. Returns None if deletion explains that.
+
+        Retention deletes a key's oldest records first. So it cannot explain a missing record if the
+        new topic has an earlier one of that key and partition. `is_first` is then false.
+        """
         old, new, allow = self.old, self.new, self._options.allow
         if pair.old_partition < 0:
             place = pair.new_partition, pair.new_offset
@@ -76,6 +89,7 @@ class Comparison:
         if not new.excuse(pair, of_any_age=self._counts_as_copied(*place)):
             return Finding.MISSING
         if old.must_keep(*place) and "retention" not in allow:
+            # The new topic has deleted the record too early, so the excuse is taken back.
             new.excused -= 1
             return Finding.DROPPED
         return None
@@ -84,6 +98,7 @@ class Comparison:
         return self.old.was_copied(partition, offset)
 
     def _judge_records(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
+        """Requires each record once, in its old order, and the key on one partition."""
         found: dict[Finding, Pair] = {}
         # For each old partition, these have the offset and the earliest time of the later records.
         offsets: dict[int, int] = {}
@@ -117,6 +132,7 @@ class Comparison:
                     and expired.time < times[partition]
                 ):
                     found[Finding.EXTRA] = expired
+        # A key may stay split only if each of its records has kept its partition number.
         if len(new_partitions) > 1 and moved:
             found.pop(Finding.REORDERED, None)
             found[Finding.SCATTERED] = moved
@@ -127,6 +143,8 @@ class Comparison:
         return found
 
     def _judge_last_value(self, key: bytes, pairs: Iterator[Pair]) -> dict[Finding, Pair]:
+        """Requires the same last value in both topics. A tombstone equals an absent key."""
+        # These have the key's last record on each partition. The newest of them is its last value.
         olds: dict[int, Pair] = {}
         news: dict[int, Pair] = {}
         for pair in pairs:

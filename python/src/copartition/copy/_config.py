@@ -12,7 +12,7 @@ from copartition.copy._console import CopyError, note
 from copartition.copy._plain_config import read_plain
 
 # A file may be shared with an application, whose group and transactions the copy must not touch.
-_OWN = re.compile(
+_RESERVED = re.compile(
     r"group\..*|transactional\.id|isolation\.level|enable\.(auto\..*|idempotence|partition\.eof)"
     r"|auto\.(commit\..*|offset\.reset)|(request\.required\.)?acks|(message\.send\.max\.)?retries"
     r"|max\.in\.flight.*|partitioner|batch\.size|message\.max\.bytes|allow\.auto\.create\.topics"
@@ -45,7 +45,7 @@ class Login:
             try:
                 self._translated = _native.Login(files, stripped, token_command, timeout)
             except Error as error:
-                raise self._refusal(str(error)) from None
+                raise self._make_error(str(error)) from None
             names, settings = self._translated.given_names, self._translated.settings()
             if token_command is not None:
                 self.properties["oauth_cb"] = self._translated.token
@@ -54,9 +54,9 @@ class Login:
         else:
             plain = read_plain(files, pairs, token_command)
             names, settings = [*plain], [(*it, False, True) for it in plain.items()]
-        if own := dict.fromkeys(filter(_is_own, names)):
+        if own := dict.fromkeys(filter(_is_reserved, names)):
             note(f"ignored properties, which the copy sets itself: {', '.join(own)}")
-        self.properties |= _usable([it for it in settings if not _is_own(it[0])])
+        self.properties |= _drop_unsupported([it for it in settings if not _is_reserved(it[0])])
 
     def __enter__(self) -> "Login":
         return self
@@ -65,10 +65,10 @@ class Login:
         if self._translated:
             self._translated.close()
             if isinstance(error, Exception) and (failure := self._translated.token_failure()):
-                raise self._refusal(failure) from None
+                raise self._make_error(failure) from None
 
     def number(self, name: str, default: int) -> int:
-        """Returns a property that limits one of the copy's own settings."""
+        """Returns a numeric property of the user, or the default."""
         text = self.properties.get(name, "")
         return int(text) if text.isdecimal() else default
 
@@ -78,7 +78,10 @@ class Login:
             fetch(None)
 
     def wait_for_token(self, seconds: float) -> None:
-        """Waits while the program fails and the token has less time left. Raises if it expires."""
+        """Waits while the token cannot be renewed and has less than `seconds` left.
+
+        Raises if the token expires in the meantime.
+        """
         self.renew_token()
         while self._translated and self._translated.is_running_out(int(seconds * 1000)):
             time.sleep(0.2)
@@ -88,21 +91,21 @@ class Login:
         """Returns a message of librdkafka with the way out, and without the token."""
         return self._translated.explained(message) if self._translated else message
 
-    def _refusal(self, message: str) -> CopyError:
+    def _make_error(self, message: str) -> CopyError:
         return CopyError(message.replace("--token-command", self._token_flag))
 
 
-def _is_own(name: str) -> bool:
+def _is_reserved(name: str) -> bool:
     # librdkafka accepts a topic's properties with this prefix too.
-    return _OWN.fullmatch(name.removeprefix("topic.")) is not None
+    return _RESERVED.fullmatch(name.removeprefix("topic.")) is not None
 
 
-def _usable(settings: list[tuple[str, str, bool, bool]]) -> dict[str, str]:
-    """Leaves out, as the command does, what a file has for other clients than librdkafka."""
+def _drop_unsupported(settings: list[tuple[str, str, bool, bool]]) -> dict[str, str]:
+    """Drops the properties of a file that librdkafka rejects, such as those of Java's client."""
     plugins = {name: value for name, value, _, _ in settings if name == _PLUGINS}
     usable, ignored = {}, []
     for name, value, in_file, is_essential in settings:
-        rejection = _rejection(plugins | {name: value}) if in_file else ""
+        rejection = _try_settings(plugins | {name: value}) if in_file else ""
         if "No such configuration property" in rejection:
             ignored.append(name)
         elif rejection and not is_essential and not plugins:
@@ -116,12 +119,13 @@ def _usable(settings: list[tuple[str, str, bool, bool]]) -> dict[str, str]:
     return usable
 
 
-def _rejection(settings: dict[str, Any]) -> str:
+def _try_settings(settings: dict[str, Any]) -> str:
     """Returns why confluent-kafka rejects some settings, or nothing."""
     from confluent_kafka import KafkaException, Producer
 
     try:
-        # The settings are applied in their order, and the last one prevents a client.
+        # The settings are checked in order. The last one is invalid on purpose, so that no client
+        # is created and nothing connects.
         Producer(settings | {_NO_PROPERTY: ""})
     except (KafkaException, TypeError, ValueError) as error:
         if _NO_PROPERTY not in str(error):

@@ -1,4 +1,4 @@
-"""The way out of each error of Kafka. Only an error that can pass by itself says to run again."""
+"""Adds advice to Kafka's errors. Only for a temporary error is the advice to run again."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -30,7 +30,7 @@ _OUTDATED = {
     KafkaError.UNKNOWN_PRODUCER_ID,
     KafkaError.UNKNOWN_TOPIC_OR_PART,
 }
-_WAYS_OUT = {
+_ADVICE = {
     **dict.fromkeys(_UNAVAILABLE, "Run this again when the brokers answer"),
     **dict.fromkeys(_OUTDATED, "It is safe to run this again"),
     KafkaError.MSG_SIZE_TOO_LARGE: "Raise max.message.bytes of the new topic",
@@ -47,8 +47,8 @@ _WAYS_OUT = {
 
 def explain(error: KafkaError) -> str:
     """Returns the error's text, with the way out if one is known."""
-    text, way_out = error.str().rstrip("."), _WAYS_OUT.get(error.code())
-    return f"{text}. {way_out}" if way_out else text
+    text, advice = error.str().rstrip("."), _ADVICE.get(error.code())
+    return f"{text}. {advice}" if advice else text
 
 
 def is_denial(error: KafkaError) -> bool:

@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterator
 CHUNK_BYTES = 32 << 10
 
 _TRANSACTION_BYTES = 16 << 20
-# The speed can drop at any time, as when records stop compressing. At 40 kB/s, so much still
-# drains within the default timeout.
+# Throughput can drop at any time, for example when records stop compressing. A queue of this size
+# still drains within the default timeout at 40 kB/s.
 _QUEUE_BYTES = 2 << 20
 # With less, a topic of many partitions would get small batches, which are slow.
 _QUEUE_BYTES_PER_PARTITION = 64 << 10
@@ -33,7 +33,8 @@ class Feed:
         self._next = next(chunks, None)
         # The window is how many bytes may be queued.
         self._window: float = CHUNK_BYTES
-        self._widest = max(_QUEUE_BYTES, partitions * _QUEUE_BYTES_PER_PARTITION)
+        self._max_window = max(_QUEUE_BYTES, partitions * _QUEUE_BYTES_PER_PARTITION)
+        # These are the number of records that were yielded, and the rank of the last one.
         self.count, self.rank = 0, b""
 
     @property
@@ -46,11 +47,12 @@ class Feed:
         size = queued = largest = 0
         while self._next and self.count + len(self._next[0]) <= last and size < _TRANSACTION_BYTES:
             while queued > self._window and time.monotonic() < deadline:
-                # The producer counts only records, and those that are left may be the largest.
+                # flush() counts records, not bytes, so assume that each is as large as the largest.
                 queued = min(queued, self._flush(0.005) * largest)
-                # A quota lets the bytes of ten seconds pass at once, so a measured speed would
-                # mislead. Half of what has arrived drains in a few seconds under any quota.
-                self._window = min(max(self._window, (size - queued) / 2), self._widest)
+                # A quota allows a burst of ten seconds' bytes, so a measured speed would be too
+                # high. The window grows to half of the delivered bytes, which drain in a few
+                # seconds.
+                self._window = min(max(self._window, (size - queued) / 2), self._max_window)
             if size and time.monotonic() >= deadline:
                 self._window = max(min(self._window, (size - queued) / 2), CHUNK_BYTES)
                 return

@@ -1,4 +1,10 @@
-"""Tests a progress against the records of both topics, and finds the right one."""
+"""Tests whether a progress fits the records of both topics, and computes one that does.
+
+A progress says which records of the old topic are copied. It can be wrong, for example if another
+program has set the offsets. Continuing from it would then lose or duplicate records. So both topics
+are compared, and each old record can get a "mark": done, or still to copy. `Fit.corrected` turns
+the marks into offsets. A record of the new topic is "foreign" if another producer wrote it.
+"""
 
 import math
 import struct
@@ -16,7 +22,8 @@ from copartition.copy._progress import MOST_SKIPS, Progress, Ranges
 from copartition.copy._sorter import Sorter
 from copartition.copy._topic import Record, Topic
 
-# Transactions leave offsets without records, so with them no pass over a busy topic is complete.
+# `_read_latest` reads on until a pass has no gap in its offsets. Transaction markers are gaps too,
+# so on a busy topic it might never end without this limit.
 _MOST_PASSES = 8
 # This has a partition, an offset, and whether the record needs no copy.
 _MARK = struct.Struct(">Iq?")
@@ -31,15 +38,17 @@ class Fit(Comparison):
     def __init__(self, old: Log, new: Log, options: Options, marks: Sorter | None) -> None:
         super().__init__(old, new, options)
         self._marks = marks
-        # Only the user can tell whether offsets from another program are right, if the records
-        # that they count as copied can have been deleted.
-        self._is_claim = old.progress is not None and old.progress.stamp is None
-        # The new topic lacks records that count as copied, or has some that count as uncopied.
+        # Offsets without a stamp were not stored by this copy, so they prove nothing.
+        self._is_from_other_program = old.progress is not None and old.progress.stamp is None
+        # `lacking` has keys with a record that counts as copied, but is not in the new topic.
+        # `early` has keys with a record that counts as uncopied, but is already there.
         self.lacking, self.early = KeyList(options.top), KeyList(options.top)
+        # The new topic has deleted records of these keys, although the old one keeps them.
         self.dropped = KeyList(options.top)
         # These keys lack a record and have another one, which may be the same with a new time.
         self.changed = KeyList(options.top)
-        # Only the new topic has these. The offsets are those of the first ones.
+        # These keys have records that only the new topic has, and that are not known to be foreign.
+        # `surplus_from` has the offset of the first such record on each partition.
         self.surplus, self.surplus_from = KeyList(options.top), list(new.topic.ends)
         # The last value in the new topic is gone from the old one, and nothing follows it there.
         self.undeleted = KeyList(options.top)
@@ -52,11 +61,14 @@ class Fit(Comparison):
         return {}
 
     def corrected(self, progress: Progress) -> Progress | None:
-        """Returns what the marks say, or None if that has too many ranges to be stored."""
+        """Returns the progress that the marks show, or None if it has too many ranges to store.
+
+        Each partition continues at its first lacking record, and skips the done ones after it.
+        """
         marks = chain.from_iterable(self._marks.batches()) if self._marks else ()
         offsets, skips = list(progress.offsets), {}
         for partition, found in groupby(map(_MARK.unpack, marks), lambda it: it[0]):
-            # Of two marks of a record, the first one says that it is lacking.
+            # A record can have both marks. "Still to copy" sorts first, and wins.
             records = (next(same) for _, same in groupby(found, lambda it: it[1]))
             ranges: Ranges = []
             first_lacking = None
@@ -77,6 +89,7 @@ class Fit(Comparison):
         return replace(progress, offsets=offsets, ends=offsets, skips=skips)
 
     def _fit_records(self, key: bytes, pairs: Iterator[Pair]) -> None:
+        """Marks the records of a key, all of which must reach the new topic."""
         lacking = early = dropped = surplus = None
         first_paired: dict[int, int] = {}
         for pair in pairs:
@@ -105,9 +118,10 @@ class Fit(Comparison):
         self._add(key, (self.changed, surplus and lacking))
 
     def _fit_last_value(self, key: bytes, pairs: Iterator[Pair]) -> None:
+        """Marks the records of a compacted key. A copied value makes earlier ones needless."""
         early, has_uncopied, has_foreign = None, False, False
 
-        def watched() -> Iterator[Pair]:
+        def mark_pairs() -> Iterator[Pair]:
             nonlocal early, has_uncopied, has_foreign
             last_paired: dict[int, int] = {}
             for pair in pairs:
@@ -124,7 +138,7 @@ class Fit(Comparison):
                     self._mark(pair, is_done=is_done)
                 yield pair
 
-        for finding, pair in self._judge_last_value(key, watched()).items():
+        for finding, pair in self._judge_last_value(key, mark_pairs()).items():
             if has_foreign or finding in (Finding.SPLIT_ORDER, Finding.SCATTERED):
                 continue
             if pair.old_partition < 0:
@@ -140,7 +154,7 @@ class Fit(Comparison):
 
     def cannot_tell_deleted(self) -> bool:
         """Returns whether a lacking record can also have been copied, and then deleted."""
-        return self._is_claim and self.new.has_emptied_partition()
+        return self._is_from_other_program and self.new.has_emptied_partition()
 
     def _counts_as_copied(self, partition: int, offset: int) -> bool:
         is_trusted = "retention" in self._options.allow and self.cannot_tell_deleted()

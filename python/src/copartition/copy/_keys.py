@@ -1,4 +1,8 @@
-"""Short stand-ins for keys, by which records are sorted and keys are named."""
+"""Key ids: byte strings of limited length that stand for keys in sorting and in messages.
+
+An id is its own length in one byte, the key, and a `.`. A long key is cut, and ends with a digest
+and a `+` instead. So `entry[: entry[0]]` is the id at the start of a sorted entry.
+"""
 
 from dataclasses import dataclass, field
 from hashlib import blake2b
@@ -7,7 +11,6 @@ _LONGEST = 80
 _LENGTHS = [bytes([length + 1]) for length in range(_LONGEST + 2)]
 _DIGEST_BYTES = 16
 
-# The first byte of an id is the id's length, so no id is the start of another one.
 NULL_KEY = b"\x01"
 
 

@@ -2,6 +2,11 @@
 
 Both sides are sorted by key and content, which pairs equal records. The pairs are then sorted by
 their place in the new topic.
+
+The sorter compares bytes, so each entry is packed with its fields in the order of the sort:
+
+- A record is the key's id, a digest of the content, and a `_RECORD`.
+- A pair is the key's id and a `_PAIR`, which has the fields of `Pair`.
 """
 
 import marshal
@@ -24,8 +29,9 @@ _PLACE_BYTES = 12
 _NOWHERE = struct.pack(">iq", -1, -1)
 # This has whether the record is uncopied, its inverted sort time, place, time, and tombstone flag.
 _RECORD = struct.Struct(">?Qiqq?")
+# The first two fields of a `_RECORD` only order equal records, and are left out of a pair.
 _ORDER_BYTES = 9
-_LAST = (1 << 31) - 1
+_MAX_PARTITION = (1 << 31) - 1
 _PAIR = struct.Struct(">iqiqq??")
 
 
@@ -38,6 +44,7 @@ class Pair(NamedTuple):
     old_offset: int
     time: int
     is_tombstone: bool
+    # The record is a duplicate: both topics have it, but the new one has it more often.
     is_repeated: bool
 
 
@@ -55,18 +62,18 @@ def pairs_by_key(old: Side, new: Side, options: Options) -> Iterator[tuple[bytes
         with closing(Sorter(folder)) as olds, closing(Sorter(folder)) as news:
             if "times" in options.allow:
                 _fill_by_sort_time(
-                    _digests(old, options), _digests(new, options), olds, news, folder
+                    _pack_records(old, options), _pack_records(new, options), olds, news, folder
                 )
             else:
                 for side, sorter in ((old, olds), (new, news)):
-                    for entries in _digests(side, options):
+                    for entries in _pack_records(side, options):
                         sorter.extend(entries)
-            _fill(pairs, _pair(_entries(olds, "pairing"), chain.from_iterable(news.batches())))
-        for key, found in groupby(_entries(pairs, "comparing"), lambda it: it[: it[0]]):
+            _fill(pairs, _join(_read_sorted(olds, "pairing"), chain.from_iterable(news.batches())))
+        for key, found in groupby(_read_sorted(pairs, "comparing"), lambda it: it[: it[0]]):
             yield key, map(_unpack, found)
 
 
-def _digests(side: Side, options: Options) -> Iterator[list[bytes]]:
+def _pack_records(side: Side, options: Options) -> Iterator[list[bytes]]:
     """Yields for each record the key's id, a digest of the content, and a `_RECORD`."""
     with_headers, with_times = (it not in options.allow for it in ("headers", "times"))
     is_uncopied, pack = side.is_uncopied, _RECORD.pack
@@ -76,9 +83,10 @@ def _digests(side: Side, options: Options) -> Iterator[list[bytes]]:
             content = (value, with_headers and (headers or None), with_times and time)
             # Version 2 has no references, so equal values give equal bytes.
             digest = blake2b(marshal.dumps(content, 2), digest_size=_DIGEST_BYTES).digest()
-            # An equal record that is still to come must not take the pair of a copied one.
+            # Among equal records, uncopied ones sort last, so that the copied ones are paired
+            # first.
             is_later = is_uncopied and is_uncopied(partition, offset)
-            record = pack(is_later, 0, _LAST - partition, ~offset, time, value is None)
+            record = pack(is_later, 0, _MAX_PARTITION - partition, ~offset, time, value is None)
             entries.append(key_id(key) + digest + record)
         yield entries
 
@@ -105,10 +113,15 @@ def _fill_by_sort_time(
         for entries in new:
             news.extend(entries)
             both.extend([it[: it[0]] + b"\0" + it[start:][:4] for it in entries])
-        _fill(olds, _with_sort_times(_entries(both, "sorting")))
+        _fill(olds, _with_sort_times(_read_sorted(both, "sorting")))
 
 
 def _with_sort_times(entries: Iterator[bytes]) -> Iterator[bytes]:
+    """Yields the old topic's records, each with the sort time that `_backlog.py` defines.
+
+    The byte after the key's id is 1 for such a record. It is 0 for an entry that only names a
+    partition of the key in the new topic, so those entries come first.
+    """
     for key, found in groupby(entries, lambda it: it[: it[0]]):
         new_partitions, on, earliest = set(), -1, 0
         for entry in found:
@@ -128,7 +141,7 @@ def _fill(sorter: Sorter, entries: Iterator[bytes]) -> None:
         sorter.extend(batch)
 
 
-def _entries(sorter: Sorter, step: str) -> Iterator[bytes]:
+def _read_sorted(sorter: Sorter, step: str) -> Iterator[bytes]:
     done = 0
     with Meter(step, sorter.count) as meter:
         for batch in sorter.batches():
@@ -137,7 +150,7 @@ def _entries(sorter: Sorter, step: str) -> Iterator[bytes]:
             meter.show(done)
 
 
-def _pair(olds: Iterator[bytes], news: Iterator[bytes]) -> Iterator[bytes]:
+def _join(olds: Iterator[bytes], news: Iterator[bytes]) -> Iterator[bytes]:
     """Joins two sorted sides by key and digest. Yields the key's id, followed by a `_PAIR`."""
     tail, size = _RECORD.size, _RECORD.size - _ORDER_BYTES
     # No key's id starts with this byte, so it sorts last.
@@ -161,5 +174,5 @@ def _unpack(entry: bytes) -> Pair:
     new, new_offset, old, old_offset, time, is_null, is_repeated = _PAIR.unpack_from(
         entry, entry[0]
     )
-    new, old = -1 if new < 0 else _LAST - new, -1 if old < 0 else _LAST - old
+    new, old = -1 if new < 0 else _MAX_PARTITION - new, -1 if old < 0 else _MAX_PARTITION - old
     return Pair(new, ~new_offset, old, ~old_offset, time, is_null, is_repeated)

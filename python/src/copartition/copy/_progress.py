@@ -1,4 +1,9 @@
-"""How far a copy is: the offsets of the group `copy-OLD-to-NEW`, and JSON in their metadata."""
+"""The progress of a copy: which records of the old topic the new one has got.
+
+It is stored as the offsets of the consumer group `copy-OLD-to-NEW`, so that one transaction can
+commit it together with the records. The rest is JSON in the metadata of each offset. Each direction
+has its own group. `_backlog.py` defines the rank, which is the order in which records are copied.
+"""
 
 import json
 from bisect import bisect_left
@@ -15,7 +20,10 @@ Ranges = list[tuple[int, int]]
 
 @dataclass(frozen=True)
 class Stamp:
-    """What the offsets are valid for. All partitions have the same one."""
+    """Identifies the topics and the partitioner that the offsets are valid for.
+
+    It is stored with each partition's offset, and shows if a topic was recreated or has grown.
+    """
 
     old_id: str
     new_id: str
@@ -40,19 +48,22 @@ class Progress:
     offsets: list[int]
     ends: list[int]
     stamp: Stamp | None
-    # By partition. A copy in the other direction leaves them if it writes after uncopied records.
+    # These ranges of each partition are beyond its offset, but need no copy. They arise when a copy
+    # in the other direction writes after records that are still uncopied.
     skips: dict[int, Ranges] = field(default_factory=dict)
-    # Without this, the offsets are only a claim, and a run first compares both topics.
+    # If this is false, the offsets are unverified, and a run first compares both topics.
     is_exact: bool = False
-    # So many offsets had the new topic deleted when a run last found that nothing is lost.
+    # This is the sum of the new topic's start offsets when a run last verified that nothing is
+    # lost.
     deleted: int = 0
     # It is certain that no run has copied in this direction.
     is_unused: bool = False
-    # No copied record's time is more than this behind one before it. None stands for unknown.
+    # This is the most milliseconds by which a copied record is older than one before it on its
+    # partition. None means unknown.
     lag: int | None = None
 
     def has(self, partition: int, offset: int) -> bool:
-        """Returns whether a record is copied, apart from the rank."""
+        """Returns whether a record is before `offsets` or in `skips`. The rank is ignored."""
         if partition < len(self.offsets) and offset < self.offsets[partition]:
             return True
         ranges = self.skips.get(partition, [])
@@ -110,7 +121,9 @@ def decode(committed: list[tuple[int, str]]) -> Progress | None:
     offsets = [offset for offset, _ in committed]
     if max(offsets) < 0:
         return None
-    parts = [_partition(*it) for it in committed]
+    parts = [_decode_partition(*it) for it in committed]
+    # The stamp counts only if all partitions that it covers have it, and those that were added
+    # since have no offset. Otherwise another program has changed the group.
     if (first := parts[0]) and first.stamp:
         count = first.stamp.old_partitions
         own = [it for it in parts[:count] if it and it.stamp == first.stamp]
@@ -122,7 +135,7 @@ def decode(committed: list[tuple[int, str]]) -> Progress | None:
     return Progress(offsets, offsets, None)
 
 
-def _partition(offset: int, text: str) -> Progress | None:
+def _decode_partition(offset: int, text: str) -> Progress | None:
     """Returns the progress of one partition, or None if another program has set its offset."""
     try:
         found = json.loads(text)
@@ -133,7 +146,8 @@ def _partition(offset: int, text: str) -> Progress | None:
         stamp = Stamp(**found["stamp"])
         skips = {0: [(start, end) for start, end in found.get("skips", [])]}
         is_unused = found.get("is_unused", stamp.partitioner is None)
-        # Programs that did not store this could move the way back past uncopied records.
+        # Versions without `is_exact` could move the offsets of the unused direction past uncopied
+        # records, so such offsets must be verified.
         is_exact, deleted = found.get("is_exact", not is_unused), found.get("deleted", 0)
         ends, lag = [found["end"]], found.get("lag")
         return Progress([offset], ends, stamp, skips, is_exact, deleted, is_unused, lag)

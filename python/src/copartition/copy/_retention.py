@@ -15,16 +15,17 @@ class _Moment(NamedTuple):
     """What retention.ms has done to both topics at some time."""
 
     # The new topic deletes records before this time, unless a younger one precedes them.
-    due: float
+    expired_before: float
+    # This says for each new partition whether it already has such a younger record.
     is_protected: list[bool]
     # The old topic keeps all records from these offsets on.
     kept_from: list[int]
 
 
 class Retention:
-    """Equal settings are not enough.
+    """Finds records that the new topic would delete too early, even with equal settings.
 
-    Kafka deletes a partition from its start, so a record with an old time stays as long as a
+    Kafka deletes a partition from its start, so a record with an old timestamp stays as long as a
     younger one precedes it. The copy sorts by time, which takes that protection away.
     """
 
@@ -43,20 +44,25 @@ class Retention:
                 self._moments.append(_Moment(moment - span, is_protected, kept_from))
 
     def add(self, records: list[Record], targets: list[int]) -> None:
-        for due, is_protected, kept_from in self._moments:
-            doomed = [
-                it[3]
-                for it, target in zip(records, targets, strict=True)
-                if 0 <= it[3] < due and it[5] >= kept_from[it[4]] and not is_protected[target]
+        """Notes the ages and the sizes of records. `targets` has their new partitions."""
+        for expired_before, is_protected, kept_from in self._moments:
+            lost_times = [
+                timestamp
+                for (_, _, _, timestamp, partition, offset), target in zip(
+                    records, targets, strict=True
+                )
+                if 0 <= timestamp < expired_before
+                and offset >= kept_from[partition]
+                and not is_protected[target]
             ]
-            self._oldest = min([self._oldest, *doomed])
+            self._oldest = min([self._oldest, *lost_times])
         if self._new.retention("bytes") < math.inf:
             for (key, value, headers, *_), target in zip(records, targets, strict=True):
                 parts = [key, value, *(part for header in headers or () for part in header)]
                 self._sizes[target] += sum(len(it) for it in parts if it) + _RECORD_OVERHEAD
 
     def check(self) -> None:
-        """Judges all records that were added."""
+        """Raises if the new topic could delete some of the added records too early."""
         new = self._new
         if self._oldest < math.inf:
             hours = (self._now - self._oldest) / 3_600_000

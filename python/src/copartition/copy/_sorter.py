@@ -61,7 +61,11 @@ class Spool:
 
 
 class Sorter:
-    """An external merge sort of byte strings. They must be short: the limits count entries."""
+    """An external merge sort of byte strings. They must be short, since the limits count entries.
+
+    Each `run_entries` entries are sorted and written to disk as a run. At most `fan_in` runs are
+    merged at once.
+    """
 
     def __init__(self, folder: str | None, run_entries: int = 100_000, fan_in: int = 256) -> None:
         self._spool = Spool(folder)
@@ -110,7 +114,8 @@ class Sorter:
                     loaded += marshal.loads(block)
                     heapq.heappush(heap, (loaded[-1], number, blocks))
             loaded.sort()
-            # No run has an unread entry below the last one that it gave.
+            # The heap has the last loaded entry of each run. No unread entry is below the smallest
+            # of these, so all entries up to it are in their final order.
             ready = bisect_right(loaded, heap[0][0]) if heap else len(loaded)
             yield loaded[:ready]
             del loaded[:ready]

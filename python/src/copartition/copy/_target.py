@@ -1,4 +1,4 @@
-"""Where the new topic gets each record, and whether it would take and keep it unchanged."""
+"""Chooses each record's new partition, and checks that the new topic would accept and keep it."""
 
 import math
 import time
@@ -32,7 +32,7 @@ def batch_limit(topic: Topic) -> int:
 
 
 class Target:
-    """Places records. Each method raises `CopyError` for what would not arrive unchanged."""
+    """Places a round's records, and raises `CopyError` if one would not arrive unchanged."""
 
     def __init__(
         self, old: Topic, new: Topic, partitioner: str, compression: str, allow: list[str]
@@ -43,7 +43,7 @@ class Target:
         self._limit = batch_limit(new)
         stored = new.config.get("compression.type", "producer")
         self._is_gzip = compression == "gzip" and stored in ("producer", "gzip")
-        self._too_large = 0 if self._limit >= _SMALLEST_LIMIT else _SMALLEST_LIMIT
+        self._oversize = 0 if self._limit >= _SMALLEST_LIMIT else _SMALLEST_LIMIT
         self.oldest, self._newest = math.inf, -math.inf
         self._sample: dict[bytes, int] = {}
         self._check_settings()
@@ -62,26 +62,26 @@ class Target:
             self._sample |= {it[0]: it[4] for it in records if it[0] and len(it[0]) < 4096}
         placed = place(self._partitioner, keys)
         return [
-            self._unassigned(record) if partition is None else partition
+            self._place_unassigned(record) if partition is None else partition
             for partition, record in zip(placed, records, strict=True)
         ]
 
     def check_size(self, content: bytes) -> None:
-        """Takes a marshalled record, which is a few bytes larger than in Kafka's format."""
+        """Notes a record that is too large. Marshalled, it is a few bytes larger than in Kafka."""
         size = len(content) + _BATCH_OVERHEAD
-        if size <= max(self._limit, self._too_large):
+        if size <= max(self._limit, self._oversize):
             return
         # The limit is for compressed bytes. The margin is for librdkafka's other build of zlib.
         if not self._is_gzip or len(zlib.compress(content, GZIP_LEVEL)) * 1.25 + 200 > self._limit:
-            self._too_large = size
+            self._oversize = size
 
     def check_records(self) -> None:
-        """Judges all records that were placed."""
+        """Raises if the sizes, timestamps or keys of the placed records forbid the copy."""
         new, now = self._new, time.time() * 1000
-        if self._too_large:
+        if self._oversize:
             raise CopyError(
                 f"{new.name} accepts {self._limit:,} bytes, which is too little for the largest "
-                f"record. Set its max.message.bytes and segment.bytes to {self._too_large} or more"
+                f"record. Set its max.message.bytes and segment.bytes to {self._oversize} or more"
             )
         age, lead = now - self.oldest, self._newest - now
         for side, distance in (("before", age), ("after", lead), ("difference", max(age, lead))):
@@ -96,8 +96,9 @@ class Target:
         if "windowed" not in self._allow:
             self._check_windows()
 
-    def _unassigned(self, record: Record) -> int:
-        # A client would choose freely. Here a key stays on one partition, which keeps its order.
+    def _place_unassigned(self, record: Record) -> int:
+        # The partitioner leaves this record to the client, which could scatter a key and lose its
+        # order. So a key is placed as in Java, and a null key by its old partition.
         partition = self._java.partition(record[0])
         return record[4] % self._new.partitions if partition is None else partition
 
@@ -133,6 +134,10 @@ class Target:
             )
 
     def _check_windows(self) -> None:
+        """Raises if most keys look windowed, and the partitioner would hash their windows too.
+
+        Kafka Streams hashes only the key inside, so that all its windows are on one partition.
+        """
         for length, places, advice in _WINDOWS:
             keys = [
                 key
@@ -156,6 +161,7 @@ class Target:
         return len(partitions) > 1 or None in partitions
 
     def _were_hashed_whole(self, keys: list[bytes]) -> bool:
+        """Returns whether hashing the whole keys explains their partitions in the old topic."""
         count, found = self._old.partitions, [self._sample[key] for key in keys]
         # A few keys, or a single partition, fit any partitioner by chance.
         return count ** len(keys) > 1e6 and any(

@@ -22,10 +22,10 @@ _SIGNALS = [it for it in signal.Signals if it.name in ("SIGINT", "SIGTERM", "SIG
 
 
 class Writer:
-    """The only writer between two topics: making one fences the one before it.
+    """The transactional producer of a copy. Creating it fences any other copy between the topics.
 
-    Each transaction also adds the records that it wrote to the progress of the opposite direction.
-    So a copy back takes only the other records, which are someone else's.
+    Each transaction also marks the records that it wrote as copied in the opposite direction. So a
+    copy back takes only the records of other producers.
     """
 
     def __init__(self, cluster: Cluster, old: Topic, new: Topic) -> None:
@@ -56,7 +56,7 @@ class Writer:
         self._producer.list_topics(new.name, cluster.timeout)
         self._fence_others()
         self.flush = self._producer.flush
-        # A transaction has so many seconds.
+        # `timeout` is how many seconds a transaction may take.
         lifetime = str((defaults | cluster.config)["transaction.timeout.ms"])
         self.timeout = min(cluster.timeout, int(lifetime) / 1000)
         self._has_tried_groups = False
@@ -67,6 +67,7 @@ class Writer:
         # The transaction of a killed run has ended now, so the topic's ends stand still.
         self.new = cluster.topic(new.name)
         self._ends = self.new.ends
+        # A commit marker takes one offset on each partition that the last transaction wrote to.
         self._markers = [0] * self.new.partitions
 
     def commit(
@@ -81,9 +82,9 @@ class Writer:
         counts = [0] * self.new.partitions
         # A token that expires during the transaction would leave aborted records.
         self._cluster.login.wait_for_token(self.timeout)
-        with _uninterrupted() as signals, self._transaction():
-            self._try_groups()
-            with needing("Write", "topic", new), self._delivery():
+        with _defer_signals() as signals, self._transaction():
+            self._require_group_access()
+            with needing("Write", "topic", new), self._await_delivery():
                 for contents in chunks:
                     for key, value, headers, time, partition in map(marshal.loads, contents):
                         # librdkafka would replace the time 0 by the current time.
@@ -91,7 +92,7 @@ class Writer:
                         counts[partition] += 1
                     if signals:
                         break
-            # This waits for the last transaction's markers.
+            # This also waits for the previous transaction's markers, which `_advance` counts.
             self._send_offsets(self._old, encode(progress()))
             self._advance(counts)
             self._send_offsets(new, encode(self.way_back(back)))
@@ -112,8 +113,8 @@ class Writer:
                 "up, and no fewer than their transaction.state.log.replication.factor"
             ) from error
 
-    def _try_groups(self) -> None:
-        """Fails before the first record if the progress is denied, so that none is aborted."""
+    def _require_group_access(self) -> None:
+        """Fails before the first record if a group is denied, so no aborted record is left."""
         if not self._has_tried_groups:
             self._has_tried_groups = True
             for topic in self._groups:
@@ -121,7 +122,7 @@ class Writer:
                 self._add_to_transaction(topic, [TopicPartition(topic, 0, 0)])
 
     @contextmanager
-    def _delivery(self) -> Iterator[None]:
+    def _await_delivery(self) -> Iterator[None]:
         """Waits for the records that were produced inside, and raises the reason if one failed."""
         try:
             yield
@@ -137,7 +138,10 @@ class Writer:
                     raise
 
     def _advance(self, counts: list[int]) -> None:
-        """Moves to the new topic's ends, if it has grown only by this transaction."""
+        """Notes the new topic's end offsets, and raises if another producer has written to it.
+
+        Its records would otherwise count as the copy's own, and a copy back would skip them.
+        """
         cluster, new = self._cluster, self.new
         cluster.require_unchanged(new)
         ends = cluster.ends(new)
@@ -206,8 +210,12 @@ class Writer:
 
 
 @contextmanager
-def _uninterrupted() -> Iterator[list[int]]:
-    """Delays and yields signals, because consumers with read_uncommitted see aborted records."""
+def _defer_signals() -> Iterator[list[int]]:
+    """Holds signals back until the block ends, and yields the list of those that came.
+
+    Stopping inside a transaction would leave aborted records, which consumers with read_uncommitted
+    would read.
+    """
     received: list[int] = []
     handlers = {
         number: signal.signal(number, lambda number, _: received.append(number))
