@@ -34,9 +34,9 @@ const { CODES, clientError } = require('./librdkafka_client.cjs')
 const LEFT_OUT = ['transactional.id', 'enable.idempotence', 'enable.gapless.guarantee', 'debug']
 const SILENT = { log_level: 0, 'statistics.interval.ms': 0 }
 // An idle admin client disconnects after this many milliseconds.
-const IDLE = 10_000
+const IDLE_MS = 10_000
 // The admin client may take this many milliseconds to log in, like a producer by default.
-const LOGIN = 30_000
+const LOGIN_MS = 30_000
 const PROVIDER = 'oauthbearer_token_refresh_cb'
 const CANNOT_TELL = 'the topic is missing or denied: the admin connection got no answer'
 
@@ -46,7 +46,7 @@ class ConfluentAdmin {
   #admin
   #hasOwnConnection = false
   #isAsking = false
-  #idle = IDLE
+  #idle = IDLE_MS
   /** @type {NodeJS.Timeout | undefined} */
   #timer
   /** @type {Config} */
@@ -88,8 +88,10 @@ class ConfluentAdmin {
       // librdkafka reports a problem of the connection with a code below 0.
       const { code } = /** @type {{ code: number }} */ (error)
       if (!this.#hasOwnConnection || code > 0) throw error
+      // A timeout may only mean that the admin client is still logging in. Until the time for that
+      // is over, the error is provisional, and the caller asks again.
       this.#silentSince = silentSince
-      const isProvisional = code === CODES.TIMED_OUT && performance.now() - silentSince < LOGIN
+      const isProvisional = code === CODES.TIMED_OUT && performance.now() - silentSince < LOGIN_MS
       throw clientError(CODES.UNKNOWN_TOPIC, CANNOT_TELL, { cause: error, isProvisional })
     } finally {
       this.#isAsking = false

@@ -29,7 +29,7 @@ const CODES = {
 
 // Only the settings that are read here are listed.
 const ALIASES = new Map([['delivery.timeout.ms', 'message.timeout.ms']])
-const OF_TOPICS = ['partitioner', 'message.timeout.ms', 'delivery.timeout.ms']
+const TOPIC_SETTINGS = ['partitioner', 'message.timeout.ms', 'delivery.timeout.ms']
 
 /**
  * Returns the settings as librdkafka reads them: a topic setting may start with `topic.`, a value
@@ -37,11 +37,11 @@ const OF_TOPICS = ['partitioner', 'message.timeout.ms', 'delivery.timeout.ms']
  *
  * @param {(Config | undefined)[]} configs
  */
-function settingsOf(...configs) {
+function readSettings(...configs) {
   /** @type {Map<string, string>} */
   const settings = new Map()
   for (const [given, value] of configs.flatMap((config) => Object.entries(config ?? {}))) {
-    const name = OF_TOPICS.find((known) => given === `topic.${known}`) ?? given
+    const name = TOPIC_SETTINGS.find((known) => given === `topic.${known}`) ?? given
     if (typeof value !== 'function') settings.set(ALIASES.get(name) ?? name, `${value}`.trimStart())
   }
   return settings
@@ -52,7 +52,7 @@ function settingsOf(...configs) {
  *
  * @param {Config} config
  */
-const partitionerIn = (config) => settingsOf(config).get('partitioner') ?? 'consistent_random'
+const partitionerIn = (config) => readSettings(config).get('partitioner') ?? 'consistent_random'
 
 /**
  * Returns the client's limits, with librdkafka's defaults. Times are in milliseconds.
@@ -60,9 +60,9 @@ const partitionerIn = (config) => settingsOf(config).get('partitioner') ?? 'cons
  * @param {Client | null | undefined} client
  */
 function limitsOf(client) {
-  const settings = settingsOf(client?.globalConfig, client?.topicConfig)
+  const settings = readSettings(client?.globalConfig, client?.topicConfig)
   /** @type {(name: string, byDefault: number) => number} */
-  const read = (name, byDefault) => integerOf(settings.get(name)) ?? byDefault
+  const read = (name, byDefault) => parseInteger(settings.get(name)) ?? byDefault
   const isTransactional = Boolean(settings.get('transactional.id'))
   const delivery = isTransactional ? read('transaction.timeout.ms', 60_000) : 300_000
   return {
@@ -108,7 +108,7 @@ const clientError = (code, message, members) => Object.assign(new Error(message)
  *
  * @param {string | undefined} text
  */
-function integerOf(text) {
+function parseInteger(text) {
   return text === undefined ? undefined : parseInt(text, /^[+-]?0\d/.test(text) ? 8 : undefined)
 }
 

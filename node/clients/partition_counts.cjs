@@ -20,8 +20,8 @@ const { CODES } = require('./librdkafka_client.cjs')
 const MISSING = [CODES.UNKNOWN_TOPIC, CODES.LEADER_NOT_AVAILABLE]
 /** @type {unknown[]} */
 const NO_ANSWER = [CODES.TIMED_OUT, CODES.TRANSPORT]
-const ASK_AGAIN = 100
-const REFRESH_AGAIN = 1_000
+const FETCH_RETRY_MS = 100
+const REFRESH_RETRY_MS = 1_000
 // The client cannot disconnect during a request, so only slow brokers get the long timeout.
 const TIMEOUT = { short: 1_000, long: 10_000 }
 
@@ -52,7 +52,8 @@ class PartitionCounts {
   known(topic) {
     const entry = this.#topics.get(topic)
     if (entry?.count === undefined) return undefined
-    // The timer ends when a request finds the client disconnected, and it may be connected again.
+    // A request that finds the client disconnected sets no new timer. The client may have connected
+    // again since then, so an overdue count is refreshed here.
     if (performance.now() >= entry.due) this.refresh(topic)
     return entry.count
   }
@@ -74,12 +75,12 @@ class PartitionCounts {
         if (count > 0 || !mayAppear() || !isWanted()) return count
       } catch (error) {
         const { code, isProvisional } = /** @type {ClientError} */ (error)
-        const mayPass = MISSING.includes(code)
+        const isTemporary = MISSING.includes(code)
           ? mayAppear() || isProvisional
           : NO_ANSWER.includes(code)
-        if (!mayPass || !isWanted()) throw error
+        if (!isTemporary || !isWanted()) throw error
       }
-      await new Promise((resolve) => void setTimeout(resolve, ASK_AGAIN))
+      await new Promise((resolve) => void setTimeout(resolve, FETCH_RETRY_MS))
     }
   }
 
@@ -137,7 +138,7 @@ class PartitionCounts {
   async #readNow(topic, entry) {
     if (this.#isStopped) throw new Error('Client is disconnected')
     const { refresh } = this.#limits()
-    let pause = Math.min(refresh, REFRESH_AGAIN)
+    let pause = Math.min(refresh, REFRESH_RETRY_MS)
     let isConnected = true
     try {
       const count = await this.#request(topic, this.#timeout)

@@ -3,6 +3,9 @@
 
 // The KafkaJS-style producer of @confluentinc/kafka-javascript serializes a message, and then calls
 // `produce` of its inner client. Only that call has the key bytes that go on the wire.
+//
+// So the drop-in sends a message with a `Diversion` in place of its partition. `divert` patches the
+// inner `produce` to hand such a record back to the drop-in, which can then hash the key.
 
 /**
  * @typedef {object} Serialized
@@ -16,7 +19,7 @@
  * @typedef {{ produce(...record: any[]): unknown }} Client
  */
 
-/** A message has this as its partition. The inner client passes such records to `receive`. */
+/** Stands in for a message's partition, and has the function that gets the serialized record. */
 class Diversion {
   /**
    * @param {unknown} partition The message's own.
@@ -27,7 +30,7 @@ class Diversion {
     this.receive = receive
   }
 
-  /** If a version of the client takes another way, the record fails: no topic has this partition. */
+  /** If a client bypasses the patch, the record must fail: no topic has this partition. */
   valueOf() {
     return 2 ** 31 - 1
   }

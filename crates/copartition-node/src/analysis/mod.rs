@@ -82,10 +82,11 @@ fn verify(
                 partitioner: partitioner.0.as_ref().map(|name| name.0),
                 since: given.get(c"since", time)?,
                 history: given.get(c"history", key::read_text)?,
-                only: given.get(c"only", |keys, name| key_set(list, name, keys, records.format))?,
-                max_mismatch: given.get(c"maxMismatch", allowed)?,
-                min_keys: given.get(c"minKeys", size)?,
-                top: given.get(c"top", size)?,
+                only: given
+                    .get(c"only", |keys, name| read_key_set(list, name, keys, records.format))?,
+                max_mismatch: given.get(c"maxMismatch", read_allowed)?,
+                min_keys: given.get(c"minKeys", read_size)?,
+                top: given.get(c"top", read_size)?,
                 ..Default::default()
             };
             Ok((records, options))
@@ -111,7 +112,7 @@ fn spread(
                 partitioner: partitioner.0.as_ref().map(|name| name.0),
                 unassigned: given.get(c"unassigned", assigner)?,
                 seed: given.get(c"seed", seed)?,
-                top: given.get(c"top", size)?,
+                top: given.get(c"top", read_size)?,
                 ..Default::default()
             };
             Ok((records, options))
@@ -125,7 +126,7 @@ fn spread(
 fn compare(list: Value<'_>, topics: Value<'_>, options: Value<'_>) -> napi::Result<String> {
     json(list.env, || {
         let options = Options::read(options, |given| {
-            Ok(CompareOptions { top: given.get(c"top", size)?, ..Default::default() })
+            Ok(CompareOptions { top: given.get(c"top", read_size)?, ..Default::default() })
         })?;
         let topics = Column::read(list, "topics", topics)?.elements(|given, place| {
             if given.kind()? != ValueType::Object {
@@ -270,6 +271,7 @@ fn run<A: Analysis>(mut analysis: A, columns: Columns<'_>) -> Result<A::Answer, 
     Ok(analysis.finish()?)
 }
 
+/// Collects a topic's columns besides its keys. `observed` has the partition of each record.
 fn topic_records<'env>(
     observed: Value<'env>,
     given: &mut Options<'env>,
@@ -294,7 +296,7 @@ fn weighted_records<'env>(given: &mut Options<'env>) -> Result<Records<'env>, Fa
     })
 }
 
-fn size(number: Value<'_>, what: &str) -> Result<usize, Failure> {
+fn read_size(number: Value<'_>, what: &str) -> Result<usize, Failure> {
     Ok(whole_number::unsigned(number, what)? as usize)
 }
 
@@ -317,14 +319,14 @@ fn time(time: Value<'_>, what: &str) -> Result<i64, Failure> {
     }
 }
 
-fn allowed(most: Value<'_>, what: &str) -> Result<Allowed, Failure> {
+fn read_allowed(most: Value<'_>, what: &str) -> Result<Allowed, Failure> {
     match most.kind()? {
         ValueType::String | ValueType::Number => Ok(Allowed::read(what, &most.printed()?)?),
         _ => Err(type_error(what, "a number or a string", most)),
     }
 }
 
-fn key_set(
+fn read_key_set(
     list: Value<'_>,
     what: &str,
     keys: Value<'_>,

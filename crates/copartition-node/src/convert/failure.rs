@@ -14,7 +14,8 @@ pub(crate) enum Failure {
     /// The analysis' error: its code and its text.
     #[cfg(feature = "analysis")]
     Range(&'static str, String),
-    /// A name that is not text: its class, and the error for an unknown name of this kind.
+    /// A name that is not a string. It has the error code for an unknown name, and the value's
+    /// class.
     NotText(ErrorId, &'static str),
     /// Node-API failed, usually because an exception is pending or the worker is ending.
     Node(sys::napi_status),
@@ -36,19 +37,20 @@ pub(crate) fn throwing<T>(env: Env, work: impl FnOnce() -> Result<T, Failure>) -
 #[cold]
 fn throw(env: Env, failure: Failure) {
     let plain = |code, text| JsError::from(napi::Error::new(code, text)).into_unknown(env);
-    let of_type = |code, text| JsTypeError::from(napi::Error::new(code, text)).into_unknown(env);
-    let of_range = |code, text| JsRangeError::from(napi::Error::new(code, text)).into_unknown(env);
+    let type_error = |code, text| JsTypeError::from(napi::Error::new(code, text)).into_unknown(env);
+    let range_error =
+        |code, text| JsRangeError::from(napi::Error::new(code, text)).into_unknown(env);
     let exception = match failure {
         Failure::Error(error) => match error.id() {
-            id @ ErrorId::KeyType => of_type(id.as_str(), error.to_string()),
-            id => of_range(id.as_str(), error.to_string()),
+            id @ ErrorId::KeyType => type_error(id.as_str(), error.to_string()),
+            id => range_error(id.as_str(), error.to_string()),
         },
         #[cfg(feature = "analysis")]
-        Failure::Range(code, text) => of_range(code, text),
+        Failure::Range(code, text) => range_error(code, text),
         Failure::NotText(id, got) => {
-            of_type(id.as_str(), Error::not_text(id, "a string", got).to_string())
+            type_error(id.as_str(), Error::not_text(id, "a string", got).to_string())
         }
-        Failure::Node(_) if is_throwing(env) => return,
+        Failure::Node(_) if is_exception_pending(env) => return,
         Failure::Node(status) => plain("node_api", format!("Node-API failed with status {status}")),
         Failure::Panic(text) => plain("panic", text),
     };
@@ -56,7 +58,7 @@ fn throw(env: Env, failure: Failure) {
     let _ = env.throw(exception);
 }
 
-fn is_throwing(env: Env) -> bool {
+fn is_exception_pending(env: Env) -> bool {
     let mut pending = false;
     // SAFETY: the environment is current, and `pending` is valid for a write.
     unsafe { sys::napi_is_exception_pending(env.raw(), &mut pending) };

@@ -1,4 +1,8 @@
-//! Reads keys from JavaScript values. Values without a single form as bytes are errors.
+//! Reads keys from JavaScript values: a string as UTF-8, and a `Uint8Array` as it is.
+//!
+//! Every reader fails with `key_type` for other types, such as a number, which has several forms as
+//! bytes. It also fails for a view whose buffer is detached or too short and, except for
+//! [`read_sent`], for a lone surrogate. `what` is the value's name in the message.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -6,7 +10,7 @@ use copartition::Error;
 use napi::ValueType;
 
 use crate::convert::failure::Failure;
-use crate::convert::text::{KeyBuffer, Written};
+use crate::convert::text::KeyBuffer;
 use crate::convert::type_error::{class, type_error};
 use crate::convert::value::Value;
 
@@ -33,12 +37,7 @@ impl Display for KeyName<'_> {
     }
 }
 
-/// Reads a key: text as UTF-8, bytes as they are, `None` for null and undefined.
-///
-/// # Errors
-///
-/// `key_type` for every other type, a lone surrogate, and a view whose buffer is detached or too
-/// short.
+/// Reads the argument `key`; `None` for null and undefined.
 #[inline(always)]
 pub(crate) fn read<'call>(
     value: Value<'call>,
@@ -47,11 +46,7 @@ pub(crate) fn read<'call>(
     read_as(value, KeyName::Single, buffer)
 }
 
-/// The same for a key with another name in messages.
-///
-/// # Errors
-///
-/// As for [`read`].
+/// Reads a key that has another name in messages; `None` for null and undefined.
 #[inline(always)]
 pub(crate) fn read_as<'call>(
     value: Value<'call>,
@@ -64,11 +59,7 @@ pub(crate) fn read_as<'call>(
     }
 }
 
-/// Reads a key like the clients that send it: like [`read`], but a lone surrogate becomes U+FFFD.
-///
-/// # Errors
-///
-/// `key_type`, as for [`read`], except for lone surrogates.
+/// Reads a key for a drop-in. A lone surrogate becomes U+FFFD, because the client sends it so.
 #[inline(always)]
 pub(crate) fn read_sent<'call>(
     value: Value<'call>,
@@ -77,21 +68,13 @@ pub(crate) fn read_sent<'call>(
     if let Some(written) = value.write_utf8(buffer)? {
         return Ok(Some(buffer.text(written)));
     }
-    let bytes = match value.typed_array()? {
-        Some(array) => array.bytes(&mut buffer.long)?,
-        None => None,
-    };
-    match bytes {
+    match array_bytes(value, buffer)? {
         None if !value.is_nullish()? => Err(key_error(KeyName::Single, KEY, value)),
         key => Ok(key),
     }
 }
 
 /// Reads the argument of a hash function: a key that must not be null.
-///
-/// # Errors
-///
-/// `key_type`, as for [`read`], and for null and undefined.
 #[inline]
 pub(crate) fn read_data<'call>(
     value: Value<'call>,
@@ -100,40 +83,27 @@ pub(crate) fn read_data<'call>(
     read_part(value, KeyName::Single, buffer)
 }
 
-/// Reads a part of a key; `what` is its name.
+/// Reads a part of a key, which must not be null.
 #[inline]
 pub(crate) fn read_part<'call>(
     value: Value<'call>,
     what: KeyName<'_>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<&'call [u8], Failure> {
-    let unfit = || key_error(what, DATA, value);
-    bytes(value, what, buffer)?.ok_or_else(unfit)
+    bytes(value, what, buffer)?.ok_or_else(|| key_error(what, DATA, value))
 }
 
-/// Reads bytes that cannot be given as text; `what` is their name, and `wanted` the valid types.
-///
-/// # Errors
-///
-/// `key_type`, as for [`read_data`], and for text.
+/// Reads bytes that cannot be given as text. `wanted` lists the valid types for the message.
 pub(crate) fn read_bytes<'call>(
     value: Value<'call>,
     what: &str,
     wanted: &str,
     buffer: &'call mut KeyBuffer,
 ) -> Result<&'call [u8], Failure> {
-    let bytes = match value.typed_array()? {
-        Some(array) => array.bytes(&mut buffer.long)?,
-        None => None,
-    };
-    bytes.ok_or_else(|| type_error(what, wanted, value))
+    array_bytes(value, buffer)?.ok_or_else(|| type_error(what, wanted, value))
 }
 
-/// Reads text; `what` is its name.
-///
-/// # Errors
-///
-/// `key_type` when it is not a string, or has a lone surrogate.
+/// Reads text that cannot be given as bytes.
 pub(crate) fn read_text(value: Value<'_>, what: impl Display) -> Result<String, Failure> {
     let text = value.string()?.ok_or_else(|| type_error(&what, "a string", value))?;
     if has_replacement(text.as_bytes()) {
@@ -142,34 +112,29 @@ pub(crate) fn read_text(value: Value<'_>, what: impl Display) -> Result<String, 
     Ok(text)
 }
 
-/// Tries the most common types first, by reading the value: asking for its type would take as long.
-/// Inlined into the two hot calls, which saves a tenth of their time.
+/// Returns the bytes of a string or a `Uint8Array`, or else `None`. It just tries to read a string,
+/// since asking for the type would take as long. Inlining saves a tenth of a call's time.
 #[inline(always)]
 fn bytes<'call>(
     value: Value<'call>,
     what: KeyName<'_>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
-    if let Some(written) = write_text(value, what, buffer)? {
-        return Ok(Some(buffer.text(written)));
+    let Some(written) = value.write_utf8(buffer)? else { return array_bytes(value, buffer) };
+    let text = buffer.text(written);
+    if has_replacement(text) {
+        refuse_lone_surrogate(value, what)?;
     }
-    match value.typed_array()? {
-        Some(array) => array.bytes(&mut buffer.long),
-        None => Ok(None),
-    }
+    Ok(Some(text))
 }
 
 #[inline(always)]
-fn write_text(
-    value: Value<'_>,
-    what: KeyName<'_>,
-    buffer: &mut KeyBuffer,
-) -> Result<Option<Written>, Failure> {
-    let written = value.write_utf8(buffer)?;
-    if written.is_some_and(|written| has_replacement(buffer.text(written))) {
-        refuse_lone_surrogate(value, what)?;
-    }
-    Ok(written)
+fn array_bytes<'call>(
+    value: Value<'call>,
+    buffer: &'call mut KeyBuffer,
+) -> Result<Option<&'call [u8]>, Failure> {
+    let Some(array) = value.typed_array()? else { return Ok(None) };
+    array.bytes(&mut buffer.long)
 }
 
 /// Whether U+FFFD occurs: the user wrote it, or Node replaced a lone surrogate by it.

@@ -1,4 +1,6 @@
-//! The option `keyFormat`: how to convert text or numbers to key bytes.
+//! The option `keyFormat`, which names the serializer of a key, such as `long`.
+//!
+//! The core encodes keys from text, so a number is first printed, and then encoded.
 
 use copartition::Error;
 use copartition::key::KeyFormat;
@@ -11,11 +13,7 @@ use crate::convert::text::KeyBuffer;
 use crate::convert::value::Value;
 use crate::convert::whole_number;
 
-/// Reads the option; `None` if it is missing.
-///
-/// # Errors
-///
-/// `key_type` for an unknown format.
+/// Reads the option; `None` if it is missing. An unknown format is a `key_type` error.
 pub(crate) fn option(given: &mut Options<'_>) -> Result<Option<KeyFormat>, Failure> {
     let Some(text) = given.get(c"keyFormat", key::read_text)? else { return Ok(None) };
     KeyFormat::named(&text).map(Some).ok_or_else(|| {
@@ -25,11 +23,7 @@ pub(crate) fn option(given: &mut Options<'_>) -> Result<Option<KeyFormat>, Failu
     })
 }
 
-/// Finds the format for numbers.
-///
-/// # Errors
-///
-/// `key_type` if no format is given, or a format for text.
+/// Returns the format for numeric keys. A missing format, or one for text, is a `key_type` error.
 pub(crate) fn of_numbers(format: Option<KeyFormat>) -> Result<KeyFormat, Error> {
     match format {
         Some(format) if format.takes_whole_numbers() => Ok(format),
@@ -41,12 +35,8 @@ pub(crate) fn of_numbers(format: Option<KeyFormat>) -> Result<KeyFormat, Error> 
     }
 }
 
-/// Reads a key as the text for a format.
-///
-/// # Errors
-///
-/// `key_type`, as [`key::read_as`], and for numbers as [`of_numbers`]; `key_range` for a number that is
-/// too large to be exact, in the format `long`.
+/// Reads a key as the text that `format` encodes. With `long`, a number that is too large to be
+/// exact is a `key_range` error.
 pub(crate) fn text<'call>(
     value: Value<'call>,
     what: KeyName<'_>,
@@ -64,7 +54,8 @@ pub(crate) fn text<'call>(
     Ok(Some(&buffer.long))
 }
 
-/// JavaScript's own text of a number has no sign for -0, and rounds the digits of large ones.
+/// Prints a number for the core. JavaScript alone would drop the sign of -0 and round large
+/// numbers.
 fn text_of_number(
     value: Value<'_>,
     what: KeyName<'_>,
@@ -80,11 +71,8 @@ fn text_of_number(
     }
 }
 
-/// Reads a key, and makes its bytes in `encoded`; `None` for a null key.
-///
-/// # Errors
-///
-/// As [`text`], and `key_type` for text that is invalid in this format.
+/// Reads a key and writes its bytes to `encoded`; `None` for a null key. Text that is invalid in
+/// the format is a `key_type` error.
 pub(crate) fn encode<'call>(
     value: Value<'call>,
     what: KeyName<'_>,

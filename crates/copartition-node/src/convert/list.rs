@@ -5,8 +5,8 @@ use napi::bindgen_prelude::{Env, PropertyAttributes, Result, ToNapiValue, sys};
 use crate::convert::failure::throwing;
 use crate::convert::value::Value;
 
-/// An array whose elements are defined. napi assigns those of a `Vec`, so that a setter in
-/// `Object.prototype` would get them.
+/// Becomes a JavaScript array. napi fills the array of a `Vec` by assignment, which would run any
+/// setter that `Object.prototype` has for an index. This type defines the elements instead.
 pub(crate) struct List<T>(pub(crate) Vec<T>);
 
 impl<T: ToNapiValue> ToNapiValue for List<T> {

@@ -16,7 +16,7 @@ use crate::convert::value::Value;
 pub(crate) enum Options<'env> {
     /// The caller passed none.
     Undefined,
-    /// None are given, and the names that are asked for are collected.
+    /// A dry run, in which every option is missing. It collects the names that the function reads.
     Names(Vec<&'static CStr>),
     /// The caller's object.
     Given(Value<'env>),
@@ -39,7 +39,7 @@ impl<'env> Options<'env> {
         let mut listing = Self::Names(Vec::new());
         read(&mut listing)?;
         if let Self::Names(names) = listing {
-            check(value, &names)?;
+            refuse_unknown_names(value, &names)?;
         }
         read(&mut Self::Given(value))
     }
@@ -72,7 +72,7 @@ impl<'env> Options<'env> {
     }
 }
 
-fn check(options: Value<'_>, names: &[&CStr]) -> Result<(), Failure> {
+fn refuse_unknown_names(options: Value<'_>, names: &[&CStr]) -> Result<(), Failure> {
     if options.kind()? != ValueType::Object {
         return Err(type_error("options", "an object", options));
     }

@@ -1,4 +1,7 @@
 //! Whole numbers, read as doubles or BigInts, without rounding or truncation.
+//!
+//! Every reader fails with `key_range` for a fraction or a number out of range, and with `key_type`
+//! for another type. `what` is the value's name in the message.
 
 use std::fmt::Display;
 use std::ops::RangeInclusive;
@@ -12,11 +15,7 @@ use crate::convert::value::Value;
 /// The whole numbers that doubles represent exactly.
 pub(crate) const SAFE: RangeInclusive<i64> = -((1 << 53) - 1)..=(1 << 53) - 1;
 
-/// Reads a number in `range`, whose ends must be exact as doubles; `what` is its name.
-///
-/// # Errors
-///
-/// `key_range` when it is not whole or out of range, `key_type` when it is not a number.
+/// Reads a number in `range`, whose ends must be exact as doubles.
 pub(crate) fn read(
     value: Value<'_>,
     what: impl Display,
@@ -29,7 +28,7 @@ pub(crate) fn read(
     if whole as f64 == number && range.contains(&whole) {
         return Ok(whole);
     }
-    Err(out_of(range, what, value))
+    Err(range_error(range, what, value))
 }
 
 /// Reads a number from 0 to 2^32-1.
@@ -47,11 +46,7 @@ pub(crate) fn partition(value: Value<'_>, what: &str, n: PartitionCount) -> Resu
     Ok(read(value, what, 0..=i64::from(n.get()) - 1)? as u32)
 }
 
-/// Reads a number in `range`, or a BigInt, which columns of 64 bits have.
-///
-/// # Errors
-///
-/// As for [`read`].
+/// Reads a number or a BigInt in `range`. Columns of 64 bits have BigInts.
 pub(crate) fn read_either(
     value: Value<'_>,
     what: impl Display,
@@ -59,27 +54,23 @@ pub(crate) fn read_either(
 ) -> Result<i64, Failure> {
     match value.bigint()? {
         Some((whole, true)) if range.contains(&whole) => Ok(whole),
-        Some(_) => Err(out_of(range, what, value)),
+        Some(_) => Err(range_error(range, what, value)),
         None => read(value, what, range),
     }
 }
 
-/// Reads 64 bits: a BigInt, or a number as far as numbers are exact.
-///
-/// # Errors
-///
-/// As for [`read`]; the range in the text is that of the given type.
+/// Reads a Java long: a BigInt of 64 bits, or a number in [`SAFE`].
 pub(crate) fn read_long(value: Value<'_>, what: impl Display) -> Result<i64, Failure> {
     match value.bigint()? {
         Some((whole, true)) => Ok(whole),
-        Some((_, false)) => Err(out_of(i64::MIN..=i64::MAX, what, value)),
+        Some((_, false)) => Err(range_error(i64::MIN..=i64::MAX, what, value)),
         None if value.number()?.is_some() => read(value, format_args!("{what} as a number"), SAFE),
         None => Err(type_error(what, "a bigint or a number", value)),
     }
 }
 
 #[cold]
-fn out_of(range: RangeInclusive<i64>, what: impl Display, value: Value<'_>) -> Failure {
+fn range_error(range: RangeInclusive<i64>, what: impl Display, value: Value<'_>) -> Failure {
     match value.printed() {
         // Printed like in JavaScript: 1e+300, not 300 zeros.
         Ok(got) => Error::key_range(&what.to_string(), range.start(), range.end(), got).into(),

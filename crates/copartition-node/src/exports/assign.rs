@@ -1,7 +1,8 @@
 //! `assign`: how clients spread records whose key does not decide the partition.
 //!
-//! JavaScript keeps the state in an array and passes it. A call reads it before it draws, and
-//! writes it at the end: a failed call changes nothing, and a draw may use the same object.
+//! JavaScript keeps an assigner's state in an array, and passes it to each call. A **draw** is a
+//! random number, which may come from a function of the user. That function can throw, or call the
+//! same assigner. So a call copies the state first, and stores it only after it has succeeded.
 
 use std::cell::{Cell, RefCell};
 
@@ -116,7 +117,7 @@ fn java_partition_order(
 fn advance(
     [state, random, options]: [Value<'_>; 3],
     partitions: Count,
-    step: impl FnOnce(&mut StickyCache, Partitions<'_>, &Calls<'_>),
+    step: impl FnOnce(&mut StickyCache, Partitions<'_>, &Callbacks<'_>),
 ) -> napi::Result<Option<u32>> {
     throwing(state.env, || {
         let (topic, draw) = Options::read(options, |given| {
@@ -127,7 +128,7 @@ fn advance(
             _ => StickyCache::new(),
         };
         let mut cache = cache.at(state.element(0)?.number()?.map(|partition| partition as u32));
-        let calls = Calls { draw, failure: RefCell::new(None), since: Cell::new(0) };
+        let calls = Callbacks { draw, failure: RefCell::new(None), fallback: Cell::new(0) };
         step(&mut cache, topic.partitions(), &calls);
         if let Some(failure) = calls.failure.into_inner() {
             return Err(failure);
@@ -168,19 +169,22 @@ impl Topic {
 }
 
 /// Calls the user's functions during one call, and keeps the error if one fails.
-struct Calls<'env> {
+struct Callbacks<'env> {
     draw: Value<'env>,
     failure: RefCell<Option<Failure>>,
-    since: Cell<i32>,
+    fallback: Cell<i32>,
 }
 
-impl<'env> Calls<'env> {
-    /// Counts up after a function has failed: a change to another partition only ends if the draws
-    /// differ.
+impl<'env> Callbacks<'env> {
+    /// Returns the next draw. The core cannot be interrupted, and draws until it gets another
+    /// partition. So after a failure this returns 0, 1, 2 and so on, which ends that loop.
     fn draw(&self) -> i32 {
         let range = i32::MIN.into()..=i32::MAX.into();
         let drawn = self.attempt(|| whole_number::read(self.draw.call(())?, "draw", range));
-        drawn.map_or_else(|| self.since.replace(self.since.get().wrapping_add(1)), |it| it as i32)
+        drawn.map_or_else(
+            || self.fallback.replace(self.fallback.get().wrapping_add(1)),
+            |it| it as i32,
+        )
     }
 
     fn has_room(&self, has_room: Value<'env>, partition: u32) -> bool {

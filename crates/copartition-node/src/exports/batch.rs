@@ -1,8 +1,8 @@
 //! The functions that `node/index.cjs` calls with a whole column of keys.
 //!
-//! `list` converts an iterable to an array; `pack` converts a part of an array to a packed column,
-//! if it can; and `lend` makes a typed array and keeps no reference to it. It throws if there is
-//! not enough memory; Node-API would end the process.
+//! Each takes three JavaScript functions. `list` converts an iterable to an array. `pack` converts
+//! a part of an array to a packed column, if it can. `lend` allocates the typed array for the
+//! result: JavaScript throws if memory runs out, where Node-API would end the process.
 
 use copartition::{Keys, PartitionCount, Partitioner};
 use napi::sys;
@@ -33,7 +33,7 @@ fn place_batch<'env>(
         let column = KeyColumn::read([list, pack], keys, options)?;
         let partitions = lend.call(column.len()? as f64)?;
         column.each(&mut |start, keys| {
-            let out = from::<i32>(partitions, start)?;
+            let out = output_slice::<i32>(partitions, start)?;
             Ok(by.place_batch(keys, n, out).map_err(|error| error.behind(start))?)
         })?;
         Ok(partitions)
@@ -51,10 +51,13 @@ fn hash_batch<'env>(
 ) -> napi::Result<Value<'env>> {
     let (by, _) = handle.0;
     throwing(keys.env, || {
+        // A partitioner without a hash must fail even if the column is empty.
         by.hash_batch(&Keys::slices(&[]), &mut [])?;
         let column = KeyColumn::read([list, pack], keys, options)?;
         let hashes = lend.call(column.len()? as f64)?;
-        column.each(&mut |start, keys| Ok(by.hash_batch(keys, from::<u32>(hashes, start)?)?))?;
+        column.each(&mut |start, keys| {
+            Ok(by.hash_batch(keys, output_slice::<u32>(hashes, start)?)?)
+        })?;
         Ok(hashes)
     })
 }
@@ -81,21 +84,25 @@ fn count_batch<'env>(
         let counts = lend.call(n.get())?;
         let mut unassigned = 0;
         column.each(&mut |start, keys| {
-            let counted = by.count_batch(keys, n, from::<u64>(counts, 0)?);
+            let counted = by.count_batch(keys, n, output_slice::<u64>(counts, 0)?);
             unassigned += counted.map_err(|error| error.behind(start))?;
             Ok(())
         })?;
-        // Counts in place, as whole numbers. 0 has the same bits, so that memory without counts is
-        // not touched.
-        for count in from::<u64>(counts, 0)?.iter_mut().filter(|count| **count != 0) {
+        // The core has counted in integers, inside the Float64Array, so they are converted in
+        // place. Zero has the same bits in both types, and skipping it leaves unused memory
+        // unwritten.
+        for count in output_slice::<u64>(counts, 0)?.iter_mut().filter(|count| **count != 0) {
             *count = (*count as f64).to_bits();
         }
         Ok(Counts { counts, unassigned: unassigned as f64 })
     })
 }
 
-/// The lent array from an element on.
-fn from<'env, T: Element>(lent: Value<'env>, start: usize) -> Result<&'env mut [T], Failure> {
+/// Returns the elements of the array from `lend`, from index `start` on.
+fn output_slice<'env, T: Element>(
+    lent: Value<'env>,
+    start: usize,
+) -> Result<&'env mut [T], Failure> {
     let elements = match lent.typed_array()? {
         // SAFETY: `lend` made it for this call and kept no reference to it. Each caller has
         // finished with it before the next call.

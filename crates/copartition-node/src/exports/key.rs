@@ -179,7 +179,7 @@ fn candidates(env: Env, key: Value<'_>) -> napi::Result<List<Value<'_>>> {
     throwing(env, || {
         let mut buffer = KeyBuffer::new();
         let candidates = serializer::candidates(key::read_data(key, &mut buffer)?);
-        candidates.iter().map(|it| described(env, it)).collect::<Result<_, _>>().map(List)
+        candidates.iter().map(|it| to_object(env, it)).collect::<Result<_, _>>().map(List)
     })
 }
 
@@ -195,8 +195,8 @@ fn wrap<'env>(
     })
 }
 
-/// The time of a window is far below 2^53.
-fn described<'env>(env: Env, candidate: &Candidate<'_>) -> Result<Value<'env>, Failure> {
+/// Converts a candidate for JavaScript. A window's times are far below 2^53, so doubles are exact.
+fn to_object<'env>(env: Env, candidate: &Candidate<'_>) -> Result<Value<'env>, Failure> {
     let (object, plain) = (Value::new(env, Object::new(&env)?)?, PropertyAttributes::default());
     object.define("form", candidate.form(), plain)?;
     object.define("value", candidate.value(), plain)?;
