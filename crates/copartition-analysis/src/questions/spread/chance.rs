@@ -54,8 +54,8 @@ pub enum ChanceVerdict {
 /// The least number of expected keys per partition for which the chi-square distribution is a good
 /// approximation.
 const LEAST_EXPECTED: f64 = 5.0;
-/// The chance that a verdict against chance is wrong.
-const RARE: f64 = 0.001;
+/// A good hash is called uneven with this probability, and too even with the same one.
+const SIGNIFICANCE: f64 = 0.001;
 /// The share of keys with several records that may be on several partitions: a topic that grew has
 /// some.
 const FEW_SPLIT: f64 = 0.05;
@@ -63,20 +63,20 @@ const FEW_SPLIT: f64 = 0.05;
 impl HashChance {
     /// Tests the keys, each of which stands for `scale` keys; `None` with one partition, and if no
     /// key is on a partition. Keys with the same bytes in the `hashed` form count once.
-    pub(super) fn of(keys: &KeyCounts, hashed: HashedForm, n: u32, scale: f64) -> Option<Self> {
-        let mut of_partition = vec![0_u64; n as usize];
-        let (mut tested, mut again, mut split) = (0_u64, 0_u64, 0_u64);
+    pub(super) fn test(keys: &KeyCounts, hashed: HashedForm, n: u32, scale: f64) -> Option<Self> {
+        let mut key_counts = vec![0_u64; n as usize];
+        let (mut tested, mut repeated, mut split) = (0_u64, 0_u64, 0_u64);
         let mut inner_keys = HashSet::new();
         for key in keys.iter() {
             if hashed.inside(key.key).is_some_and(|inner| !inner_keys.insert(inner)) {
                 continue;
             }
-            again += u64::from(key.records > 1);
+            repeated += u64::from(key.records > 1);
             match key.partitions {
                 Partitions::None => {}
                 &Partitions::One(partition) => {
                     tested += 1;
-                    if let Some(keys) = of_partition.get_mut(partition as usize) {
+                    if let Some(keys) = key_counts.get_mut(partition as usize) {
                         *keys += 1;
                     }
                 }
@@ -88,14 +88,14 @@ impl HashChance {
         }
         let mean = tested as f64 / f64::from(n);
         let square = |&keys: &u64| (keys as f64 - mean).powi(2) / mean;
-        let chi_square = of_partition.iter().map(square).sum::<f64>();
+        let chi_square = key_counts.iter().map(square).sum::<f64>();
         let distribution = ChiSquared::new(f64::from(n - 1)).ok();
         let p = distribution.map(|distribution| distribution.sf(chi_square));
         let verdict = match p {
-            _ if split > 1 && split as f64 > FEW_SPLIT * again as f64 => ChanceVerdict::NotByKey,
+            _ if split > 1 && split as f64 > FEW_SPLIT * repeated as f64 => ChanceVerdict::NotByKey,
             Some(_) if mean < LEAST_EXPECTED => ChanceVerdict::TooFewKeys,
-            Some(p) if p < RARE => ChanceVerdict::Uneven,
-            Some(p) if p > 1.0 - RARE => ChanceVerdict::TooEven,
+            Some(p) if p < SIGNIFICANCE => ChanceVerdict::Uneven,
+            Some(p) if p > 1.0 - SIGNIFICANCE => ChanceVerdict::TooEven,
             Some(_) => ChanceVerdict::Even,
             None => ChanceVerdict::TooFewKeys,
         };
@@ -111,27 +111,26 @@ impl HashChance {
             p: p.filter(|_| is_tested),
             fewest: fewest as f64 * scale,
             most: most as f64 * scale,
-            used: of_partition.iter().filter(|&&keys| keys > 0).count() as u32,
+            used: key_counts.iter().filter(|&&keys| keys > 0).count() as u32,
             expected_used: (expected_used * 100.0).round() / 100.0,
         })
     }
 }
 
-/// The fewest and the most keys that are expected on a partition. The chance that one of the n
-/// partitions has fewer is 1 in 40, and the same for more. The chances of the partitions are added
-/// up.
+/// Returns the range in which the key counts of all `n` partitions are with a chance of 95%. Each
+/// end of the range may be missed in 2.5% of the cases, and the partitions share that chance.
 fn expected_range(keys: u64, n: u32) -> (u64, u64) {
-    let Ok(of_one) = Binomial::new(1.0 / f64::from(n), keys) else { return (0, keys) };
+    let Ok(binomial) = Binomial::new(1.0 / f64::from(n), keys) else { return (0, keys) };
     let chance = 0.025 / f64::from(n);
-    let first = |is_so: &dyn Fn(u64) -> bool| {
+    let first_count_where = |holds: &dyn Fn(u64) -> bool| {
         let (mut low, mut high) = (0, keys);
         while low < high {
             let middle = low + (high - low) / 2;
-            (low, high) = if is_so(middle) { (low, middle) } else { (middle + 1, high) };
+            (low, high) = if holds(middle) { (low, middle) } else { (middle + 1, high) };
         }
         low
     };
-    let fewest = first(&|fewest| of_one.cdf(fewest) > chance);
-    let most = first(&|most| of_one.sf(most) <= chance);
+    let fewest = first_count_where(&|fewest| binomial.cdf(fewest) > chance);
+    let most = first_count_where(&|most| binomial.sf(most) <= chance);
     (fewest, most)
 }

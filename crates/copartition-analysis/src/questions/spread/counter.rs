@@ -5,7 +5,7 @@ use super::answer::{FullestPartition, KeyTotals, KeylessLoad, PartitionLoad, Spr
 use super::chance::HashChance;
 use super::kept_keys::{KeptKeys, KeyHash};
 use super::key_counts::Hint;
-use super::key_health::{Facts, FormCounts, findings};
+use super::key_health::{FormCounts, KeyStatistics, findings};
 use super::key_weight::KeyWeight;
 use super::pattern::LoadPattern;
 use super::record_counter::RecordCounter;
@@ -18,15 +18,16 @@ use crate::key::{HashedForm, NULL_LIKE, Shown};
 use crate::limits::KEY_MEMORY;
 use crate::records::{At, Placed, Record, Source, each_batch};
 
-/// Compaction does not touch the newest records: this share of the keys may have several records.
-const SURVIVE_ONCE: f64 = 0.95;
-/// Transactions leave gaps too.
+/// A topic looks compacted if this share of its keys has one record. It is below 1, because
+/// compaction leaves the newest records alone.
+const LEAST_SINGLE_SHARE: f64 = 0.95;
+/// This share of the offsets must be missing too. Smaller gaps may be the markers of transactions.
 const LEAST_GONE: f64 = 0.05;
 /// With fewer records nothing is known about a topic.
-const LEAST_SURVIVORS: u64 = 20;
+const LEAST_ROWS: u64 = 20;
 
 /// How many keys are looked up at once: their data stays in the first-level cache.
-const LOOKED_UP: usize = 64;
+const KEYS_PER_LOOKUP: usize = 64;
 
 /// Counts the records and the keys of each partition, and which keys are hot.
 ///
@@ -54,7 +55,7 @@ const LOOKED_UP: usize = 64;
 /// ```
 pub struct SpreadCounter {
     records: RecordCounter,
-    /// Further numbers of each partition.
+    /// The bytes of each partition, and its records that no key has placed.
     loads: Vec<Load>,
     keys: KeptKeys,
     offsets: Offsets,
@@ -86,13 +87,13 @@ impl SpreadCounter {
         assigner: SimulatedAssigner,
         seed: u64,
     ) -> Result<Self, Error> {
-        RecordCounter::new(by, count, assigner, seed).map(Self::around)
+        RecordCounter::new(by, count, assigner, seed).map(Self::wrapping)
     }
 
     /// Counts keys in addition to what a new `records` counts.
-    pub(super) fn around(records: RecordCounter) -> Self {
+    pub(super) fn wrapping(records: RecordCounter) -> Self {
         Self {
-            loads: vec![Load::default(); records.partition_count().get() as usize],
+            loads: vec![Load::default(); records.count.get() as usize],
             records,
             keys: KeptKeys::new(Self::MAX_KEYS, KEY_MEMORY),
             offsets: Offsets::default(),
@@ -124,12 +125,12 @@ impl SpreadCounter {
         each_batch(source, |batch| {
             self.records.require_inputs(batch)?;
             match batch.is_keys_alone() {
-                true => self.records.place(batch, &mut placed),
+                true => placed.place(batch, self.records.partitioner, self.records.count),
                 false => placed.forget(),
             }
             let mut records = batch.records().enumerate();
-            for first in (0..batch.len()).step_by(LOOKED_UP) {
-                let rows = first..batch.len().min(first + LOOKED_UP);
+            for first in (0..batch.len()).step_by(KEYS_PER_LOOKUP) {
+                let rows = first..batch.len().min(first + KEYS_PER_LOOKUP);
                 hashes.clear();
                 hashes.extend(rows.map(|row| self.keys.hash(batch.key(row).unwrap_or_default())));
                 self.keys.look_up(&hashes, &mut hints);
@@ -173,11 +174,11 @@ impl SpreadCounter {
             keys_above_even: self.keys.above(totals.records / u64::from(totals.partitions)),
             most_even_partitions: totals.records / heaviest.records,
         });
-        let once = self.once();
-        let survivors = self.survivors(totals.rows, once);
-        let (by, n) = (self.records.partitioner(), self.records.partition_count());
+        let single_share = self.single_share();
+        let survivors = self.survivors(totals.rows, single_share);
+        let (by, n) = (self.records.partitioner, self.records.count);
         let hashed = self.hashed();
-        let key_health = findings(&Facts {
+        let key_health = findings(&KeyStatistics {
             n: totals.partitions,
             // The partitioner is not known if the input has the partitions.
             placement_of_empty: (totals.explicit_records == 0).then(|| by.place(Some(b""), n)),
@@ -186,11 +187,13 @@ impl SpreadCounter {
             empty: totals.empty_key_records,
             null_like: self.null_like_keys().iter().map(|(_, records)| records).sum(),
             distinct: self.keys.distinct(),
-            once,
-            is_survivors: survivors.is_some(),
+            single_share,
+            is_compacted: survivors.is_some(),
             weight: key_weight.as_ref(),
             forms: self.forms(hashed),
         });
+        let choices = self.keys.distinct() as u64 + totals.null_key_records;
+        let (sample, scale) = (self.keys.sample(), self.keys.scale());
         Spread {
             schema: SCHEMA,
             per_partition: per_partition.collect(),
@@ -198,16 +201,11 @@ impl SpreadCounter {
             keys: KeyTotals {
                 keys: self.keys.distinct().round() as u64,
                 keys_exact: self.keys.is_exact(),
-                hash_chance: HashChance::of(
-                    self.keys.sample(),
-                    hashed,
-                    totals.partitions,
-                    self.keys.scale(),
-                ),
+                hash_chance: HashChance::test(sample, hashed, totals.partitions, scale),
                 key_weight,
                 fullest: self.fullest(&keys),
                 keyless: self.keyless(totals.placed_records),
-                pattern: self.pattern(totals.null_key_records),
+                pattern: LoadPattern::find(&self.records.partition_records, choices),
                 survivors,
                 first_timestamp: seen.map(|seen| seen.first),
                 last_timestamp: seen.map(|seen| seen.last),
@@ -256,7 +254,7 @@ impl SpreadCounter {
 
     /// The records of each partition, and what else it holds.
     fn loads(&self) -> impl DoubleEndedIterator<Item = (u64, &Load)> + ExactSizeIterator {
-        self.records.partition_records().iter().copied().zip(&self.loads)
+        self.records.partition_records.iter().copied().zip(&self.loads)
     }
 
     /// The distinct keys of each partition, as far as they are known.
@@ -273,6 +271,8 @@ impl SpreadCounter {
         keys
     }
 
+    /// Finds the partition with the most keyed records, and whether it has more keys or busier
+    /// ones.
     fn fullest(&self, keys: &[f64]) -> Option<FullestPartition> {
         let keyed = |(records, load): (u64, &Load)| records - load.keyless;
         let all = self.loads().map(keyed).sum::<u64>() as f64;
@@ -281,16 +281,12 @@ impl SpreadCounter {
         // `max_by_key` returns the last of equal ones; the first one is wanted.
         let (partition, (load, &keys)) = loads.rev().max_by_key(|(_, (load, _))| keyed(*load))?;
         let partition = partition as u32;
-        let n = f64::from(self.records.partition_count().get());
+        let n = f64::from(self.records.count.get());
         let (times_mean, by_keys) = (keyed(load) as f64 / all * n, keys / all_keys * n);
         // A partition may have no key of the sample.
         let is_known = all > 0.0 && by_keys > 0.0;
-        is_known.then(|| FullestPartition {
-            partition,
-            times_mean,
-            by_keys,
-            by_weight: times_mean / by_keys,
-        })
+        let by_weight = times_mean / by_keys;
+        is_known.then_some(FullestPartition { partition, times_mean, by_keys, by_weight })
     }
 
     fn keyless(&self, placed_records: u64) -> Option<KeylessLoad> {
@@ -304,29 +300,25 @@ impl SpreadCounter {
         })
     }
 
-    fn pattern(&self, null_key_records: u64) -> Option<LoadPattern> {
-        let placed = self.keys.distinct() as u64 + null_key_records;
-        LoadPattern::of(self.records.partition_records(), placed)
-    }
-
     /// The share of the keys that have one record; 0 without keys.
-    fn once(&self) -> f64 {
-        let once = self.keys.sample().iter().filter(|key| key.records == 1).count();
-        share(once as u64, self.keys.sample().len() as u64)
+    fn single_share(&self) -> f64 {
+        let single_share = self.keys.sample().iter().filter(|key| key.records == 1).count();
+        share(single_share as u64, self.keys.sample().len() as u64)
     }
 
-    fn survivors(&self, rows: u64, once: f64) -> Option<f64> {
+    /// Returns the share of missing offsets if the topic looks compacted.
+    fn survivors(&self, rows: u64, single_share: f64) -> Option<f64> {
         let gone = self.offsets.gone()?;
-        let is_so = self.keyed_rows == rows
-            && rows >= LEAST_SURVIVORS
-            && once >= SURVIVE_ONCE
+        let looks_compacted = self.keyed_rows == rows
+            && rows >= LEAST_ROWS
+            && single_share >= LEAST_SINGLE_SHARE
             && gone >= LEAST_GONE;
-        is_so.then_some(gone)
+        looks_compacted.then_some(gone)
     }
 
     /// Which bytes of the keys decide their partitions: in Kafka's own topics, not all.
     fn hashed(&self) -> HashedForm {
-        let (sample, n) = (self.keys.sample(), self.records.partition_count());
+        let (sample, n) = (self.keys.sample(), self.records.count);
         let keys = sample.iter().filter_map(|it| Some((it.key, it.partitions.iter().next()?)));
         let layout = KeyLayout::of_keys(keys, sample.len(), n, "").filter(|layout| layout.is_kept);
         layout.map_or(HashedForm::Itself, |layout| layout.form)
@@ -336,11 +328,9 @@ impl SpreadCounter {
     fn forms(&self, hashed: HashedForm) -> FormCounts {
         let step = self.keys.sample().len().div_ceil(FormCounts::MOST).max(1);
         let mut forms = FormCounts::default();
-        self.keys
-            .sample()
-            .iter()
-            .step_by(step)
-            .for_each(|it| forms.add(hashed.inside(it.key).unwrap_or(it.key)));
+        for counted in self.keys.sample().iter().step_by(step) {
+            forms.add(hashed.inside(counted.key).unwrap_or(counted.key));
+        }
         forms
     }
 }

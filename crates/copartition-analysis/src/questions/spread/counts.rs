@@ -1,13 +1,12 @@
 //! Counts the records of each partition, without looking at keys.
 
-use copartition::Resolved;
 use serde::Serialize;
 
 use super::SimulatedAssigner;
 use super::key_health::LEAST_RECORDS;
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::deprecated;
-use crate::report::{Block, Mood, Report, partition_bars, percent, quoted};
+use crate::report::{Mood, Report, partition_bars, percent, quoted};
 use crate::status::Status;
 
 /// How many records each partition has, without data about keys. `spread --counts-only` prints this
@@ -27,7 +26,7 @@ pub struct SpreadCounts {
 }
 
 /// The records of all partitions.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct RecordTotals {
     /// The topic's partition count.
@@ -92,40 +91,12 @@ pub struct PartitionRecords {
 
 /// Up to a fifth more than the average counts as even.
 const EVEN: f64 = 1.2;
-/// A partition with half as many again as the average is worth a look, as for `choose-key`.
+/// Up to 1.5 times the average is no reason to change anything. `choose-key` has the same limit.
 const ENOUGH: f64 = 1.5;
 
 impl RecordTotals {
-    pub(super) fn new(
-        by: &Resolved,
-        partitions: u32,
-        assigner: SimulatedAssigner,
-        seed: u64,
-    ) -> Self {
-        Self {
-            partitions,
-            partitioner: by.partitioner.name(),
-            resolved_to: by.client.map(ToString::to_string),
-            version_note: by.version_note.map(|note| note.to_string()),
-            rows: 0,
-            records: 0,
-            placed_records: 0,
-            unassigned_records: 0,
-            explicit_records: 0,
-            assigned_records: 0,
-            null_key_records: 0,
-            empty_key_records: 0,
-            min: 0,
-            max: 0,
-            mean: 0.0,
-            skew: None,
-            assigner,
-            seed,
-        }
-    }
-
     /// Computes the totals that follow from the records of each partition.
-    pub(super) fn of(&self, records: &[u64]) -> Self {
+    pub(super) fn with_statistics(&self, records: &[u64]) -> Self {
         let (min, max) = (records.iter().min(), records.iter().max().copied().unwrap_or(0));
         let mean = self.placed_records as f64 / f64::from(self.partitions);
         Self {
@@ -203,7 +174,7 @@ impl RecordTotals {
     }
 
     /// Adds the numbers; `keys` are the distinct ones, where they were counted.
-    pub(super) fn tell(&self, report: &mut Report, keys: Option<String>) {
+    pub(super) fn add_totals(&self, report: &mut Report, keys: Option<String>) {
         let &Self { rows, records, min, mean, max, .. } = self;
         let by = self.resolved_to.as_ref().map_or(String::new(), |client| format!(" ({client})"));
         let skew = self.skew.map(|skew| format!("{skew:.2} (max / mean, 1 is even)"));
@@ -215,7 +186,7 @@ impl RecordTotals {
         };
         let explicit = self.explicit_records;
         // If the data has every partition, no partitioner was used.
-        let asked = explicit < records;
+        let has_placed_keys = explicit < records;
         let explicit = (explicit > 0).then(|| format!("{explicit}, whose partition the data says"));
         let simulated = match self.assigner {
             SimulatedAssigner::Apart => None,
@@ -226,7 +197,7 @@ impl RecordTotals {
         };
         let facts = [
             ("records", Some(format!("{records} in {rows} rows"))),
-            ("partitioner", asked.then(|| format!("{}{by}", self.partitioner))),
+            ("partitioner", has_placed_keys.then(|| format!("{}{by}", self.partitioner))),
             ("keys", keys),
             ("per partition", Some(format!("min {min}, mean {mean:.1}, max {max}"))),
             ("skew", skew),
@@ -237,8 +208,7 @@ impl RecordTotals {
             ("simulated", simulated),
         ];
         report.heading("Totals");
-        let facts = facts.into_iter().filter_map(|(name, value)| Some((name.into(), value?)));
-        report.put(Block::Facts(facts.collect()));
+        report.facts(facts.into_iter().filter_map(|(name, value)| Some((name, value?))));
     }
 }
 
@@ -249,12 +219,12 @@ pub(super) fn is_even(min: u64, mean: f64, max: u64) -> bool {
 impl SpreadCounts {
     pub(super) fn new(totals: RecordTotals, records: &[u64]) -> Self {
         let placed = totals.placed_records.max(1) as f64;
-        let of = |(partition, &records): (u32, &u64)| PartitionRecords {
+        let load = |(partition, &records): (u32, &u64)| PartitionRecords {
             partition,
             records,
             share: records as f64 / placed,
         };
-        Self { schema: SCHEMA, totals, per_partition: (0..).zip(records).map(of).collect() }
+        Self { schema: SCHEMA, totals, per_partition: (0..).zip(records).map(load).collect() }
     }
 }
 
@@ -272,7 +242,7 @@ impl Answer for SpreadCounts {
             report.next("why, and which keys are hot", command);
         }
         report.details();
-        self.totals.tell(&mut report, None);
+        self.totals.add_totals(&mut report, None);
         report
     }
 

@@ -8,16 +8,18 @@ use super::key_counts::{Hint, KeyCounts};
 /// [`floor`](Self::floor). With m keys kept and N records, the floor is at most N / m: each time it
 /// rises by some number, at least m counted keys have that many records and lose them.
 pub(super) struct HeavyKeys {
-    counts: KeyCounts,
+    pub(super) counts: KeyCounts,
     max_keys: usize,
     max_bytes: usize,
-    floor: u64,
+    /// The most records that a key without a count can have.
+    pub(super) floor: u64,
 }
 
 impl HeavyKeys {
     /// Starts with the heaviest of the keys, all of whose records were seen.
-    pub(super) fn of(all: &KeyCounts, max_keys: usize, max_bytes: usize) -> Self {
-        let mut heavy = Self { counts: KeyCounts::like(all), max_keys, max_bytes, floor: 0 };
+    pub(super) fn from_exact_counts(all: &KeyCounts, max_keys: usize, max_bytes: usize) -> Self {
+        let mut heavy =
+            Self { counts: KeyCounts::with_hasher_of(all), max_keys, max_bytes, floor: 0 };
         heavy.raise_floor(all);
         for counted in all.iter().filter(|counted| counted.records > heavy.floor) {
             heavy.counts.add_all_of(&counted);
@@ -31,15 +33,6 @@ impl HeavyKeys {
         if self.counts.len() > 2 * self.max_keys || self.counts.memory() > self.max_bytes {
             self.keep_heaviest();
         }
-    }
-
-    pub(super) fn counts(&self) -> &KeyCounts {
-        &self.counts
-    }
-
-    /// The most records that a key without a count can have.
-    pub(super) fn floor(&self) -> u64 {
-        self.floor
     }
 
     #[cold]

@@ -19,53 +19,52 @@ pub(super) struct KeptKeys {
     /// Every key, or a sample: the keys whose digest is below `digest_below`, each with all its
     /// records.
     counts: KeyCounts,
-    beyond: Option<Beyond>,
+    estimates: Option<Estimates>,
 }
 
 /// The hashes of a key.
 #[derive(Clone, Copy)]
 pub(super) struct KeyHash {
-    /// The one in the tables, which nobody can foresee.
+    /// The hash for the tables. Its seed is random, so that an input cannot force collisions.
     table: u64,
-    /// The one that decides whether the key is in the sample: the same in every run. `None` while all
-    /// keys are kept.
+    /// The digest that decides whether the key is in the sample. It is the same in every run, and
+    /// `None` while all keys are kept.
     sample: Option<u64>,
 }
 
-struct Beyond {
+/// Replaces the exact counts once the keys no longer fit in memory.
+struct Estimates {
     digest_below: u64,
     distinct: HyperLogLog<DefaultHashBuilder>,
     heavy: HeavyKeys,
 }
 
-/// If not all keys fit, the sample has one key for this many that would: it nearly fits in the
-/// processor's cache.
-const SAMPLED: usize = 4;
+/// The sample has at most `max_keys` divided by this, so that it nearly fits in the CPU's cache.
+const SAMPLE_DIVISOR: usize = 4;
 
 /// 64 KiB of registers: a standard error of 0.4 %.
 const PRECISION: u8 = 16;
 
-/// One heavy key is kept for this many that would fit: they are then in the processor's cache, and
-/// their error is still below 128 in a million records.
-const HEAVY: usize = 128;
+/// `max_keys` divided by this is the number of heavy keys, which then fit in the CPU's cache.
+const HEAVY_DIVISOR: usize = 128;
 
 impl KeptKeys {
     pub(super) fn new(max_keys: usize, max_bytes: usize) -> Self {
         let max_keys = max_keys.max(2);
-        Self { max_keys, max_bytes, counts: KeyCounts::default(), beyond: None }
+        Self { max_keys, max_bytes, counts: KeyCounts::default(), estimates: None }
     }
 
     /// Returns the hashes of a key, for the methods below.
     #[inline]
     pub(super) fn hash(&self, key: &[u8]) -> KeyHash {
-        let sample = self.beyond.is_some().then(|| digest(key));
+        let sample = self.estimates.is_some().then(|| digest(key));
         KeyHash { table: self.counts.hash(key), sample }
     }
 
     /// Looks up the keys that are added next, and returns a hint for each. Heavy keys need none:
     /// they are in the cache.
     pub(super) fn look_up(&self, hashes: &[KeyHash], hints: &mut Vec<Hint>) {
-        let below = self.beyond.as_ref().map_or(u64::MAX, |beyond| beyond.digest_below);
+        let below = self.estimates.as_ref().map_or(u64::MAX, |estimates| estimates.digest_below);
         let is_kept = |hash: &KeyHash| hash.sample.is_none_or(|sample| sample < below);
         let hashes = hashes.iter().map(|hash| is_kept(hash).then_some(hash.table));
         self.counts.look_up(hashes, hints);
@@ -80,30 +79,30 @@ impl KeptKeys {
         records: u64,
         partition: Option<u32>,
     ) {
-        if let Some(beyond) = &mut self.beyond {
-            // The limit may have been met since the key was hashed.
+        if let Some(estimates) = &mut self.estimates {
+            // The digest is missing if sampling began after this key was hashed.
             let digest = hash.sample.unwrap_or_else(|| digest(key));
-            beyond.distinct.insert_hash(digest);
-            beyond.heavy.add(key, hash.table, records, partition);
-            if digest >= beyond.digest_below {
+            estimates.distinct.insert_hash(digest);
+            estimates.heavy.add(key, hash.table, records, partition);
+            if digest >= estimates.digest_below {
                 return;
             }
         }
         self.counts.add(key, hash.table, hint, records, partition, 0);
         if self.counts.len() > self.max_keys || self.counts.memory() > self.max_bytes {
-            self.sample_fewer();
+            self.halve_sample();
         }
     }
 
     /// Whether all keys are kept, each with all its records.
     pub(super) fn is_exact(&self) -> bool {
-        self.beyond.is_none()
+        self.estimates.is_none()
     }
 
     /// How many distinct keys there are.
     pub(super) fn distinct(&self) -> f64 {
         let kept = self.counts.len() as f64;
-        self.beyond.as_ref().map_or(kept, |beyond| beyond.distinct.raw_count().max(kept))
+        self.estimates.as_ref().map_or(kept, |estimates| estimates.distinct.raw_count().max(kept))
     }
 
     /// How many keys each key of the sample stands for; 1 if all are kept.
@@ -121,24 +120,23 @@ impl KeptKeys {
 
     /// Returns the least number of records that a key has.
     pub(super) fn records(&self, key: &[u8]) -> u64 {
-        let heavy = self.beyond.as_ref().map_or(0, |beyond| beyond.heavy.counts().records(key));
+        let heavy =
+            self.estimates.as_ref().map_or(0, |estimates| estimates.heavy.counts.records(key));
         self.counts.records(key).max(heavy)
     }
 
     /// Returns the sum of the squares of all keys' records.
     pub(super) fn squares(&self) -> f64 {
-        let square = |key: &Counted<'_>| (key.records as f64).powi(2);
-        let Some(beyond) = &self.beyond else {
-            return self.counts.iter().map(|key| square(&key)).sum();
+        let square = |key: Counted<'_>| (key.records as f64).powi(2);
+        let Some(estimates) = &self.estimates else {
+            return self.counts.iter().map(square).sum();
         };
         // Every key is counted once: as a heavy one, or as one that the sample stands for.
-        let heavy = beyond.heavy.counts();
-        let is_heavy = |records: u64| records > beyond.heavy.floor();
-        let of_heavy: f64 =
-            heavy.iter().filter(|key| is_heavy(key.records)).map(|key| square(&key)).sum();
+        let heavy = &estimates.heavy.counts;
+        let is_heavy = |records: u64| records > estimates.heavy.floor;
+        let of_heavy: f64 = heavy.iter().filter(|key| is_heavy(key.records)).map(square).sum();
         let is_light = |key: &Counted<'_>| !is_heavy(heavy.records(key.key));
-        let of_light: f64 =
-            self.counts.iter().filter(|key| is_light(key)).map(|key| square(&key)).sum();
+        let of_light: f64 = self.counts.iter().filter(is_light).map(square).sum();
         of_heavy + of_light * self.scale()
     }
 
@@ -148,7 +146,7 @@ impl KeptKeys {
     }
 
     /// Returns the keys with the most records, most first; equal ones in the order of their bytes.
-    pub(super) fn hottest(&self, top: usize, of: u64, shown: &Shown) -> Vec<HotKey> {
+    pub(super) fn hottest(&self, top: usize, all_records: u64, shown: &Shown) -> Vec<HotKey> {
         // The heap's first is the lightest.
         let mut heap: BinaryHeap<(Reverse<u64>, &[u8])> = BinaryHeap::new();
         let keys = self.heaviest();
@@ -165,7 +163,11 @@ impl KeptKeys {
             Some(HotKey {
                 key: ShownKey::new(Some(key), shown),
                 records: counted.records,
-                share: if of == 0 { 0.0 } else { counted.records as f64 / of as f64 },
+                share: if all_records == 0 {
+                    0.0
+                } else {
+                    counted.records as f64 / all_records as f64
+                },
                 lies_on: counted.partitions.iter().collect(),
                 records_at_most: counted.records.saturating_add(counted.unseen),
             })
@@ -174,21 +176,21 @@ impl KeptKeys {
     }
 
     fn heaviest(&self) -> &KeyCounts {
-        self.beyond.as_ref().map_or(&self.counts, |beyond| beyond.heavy.counts())
+        self.estimates.as_ref().map_or(&self.counts, |estimates| &estimates.heavy.counts)
     }
 
     #[cold]
-    fn sample_fewer(&mut self) {
-        let beyond = self.beyond.get_or_insert_with(|| {
+    fn halve_sample(&mut self) {
+        let estimates = self.estimates.get_or_insert_with(|| {
             let mut distinct = HyperLogLog::with_hasher(PRECISION, DefaultHashBuilder::default());
             self.counts.iter().for_each(|key| distinct.insert_hash(digest(key.key)));
-            let heavy = (self.max_keys / HEAVY).max(1);
-            let heavy = HeavyKeys::of(&self.counts, heavy, self.max_bytes);
-            self.max_keys = (self.max_keys / SAMPLED).max(2);
-            Beyond { digest_below: u64::MAX / SAMPLED as u64, distinct, heavy }
+            let heavy = (self.max_keys / HEAVY_DIVISOR).max(1);
+            let heavy = HeavyKeys::from_exact_counts(&self.counts, heavy, self.max_bytes);
+            self.max_keys = (self.max_keys / SAMPLE_DIVISOR).max(2);
+            Estimates { digest_below: u64::MAX / SAMPLE_DIVISOR as u64, distinct, heavy }
         });
-        beyond.digest_below /= 2;
-        let below = beyond.digest_below;
+        estimates.digest_below /= 2;
+        let below = estimates.digest_below;
         self.counts.retain(|key| digest(key.key) < below);
     }
 }

@@ -1,7 +1,6 @@
 use std::collections::BTreeSet;
 use std::hash::BuildHasher;
 
-use hashbrown::hash_table::Entry;
 use hashbrown::{DefaultHashBuilder, HashTable};
 
 /// Counts records per key, with the partitions of each key.
@@ -17,7 +16,7 @@ pub(super) struct KeyCounts {
     numbers: Vec<Numbers>,
     /// The keys' bytes, in the same order.
     bytes: Vec<u8>,
-    /// How many partitions are in lists.
+    /// The size of all sets in [`Partitions::Several`] together, for the estimate of memory.
     listed: usize,
 }
 
@@ -53,7 +52,7 @@ pub(super) enum Partitions {
 }
 
 impl Partitions {
-    /// Adds a partition, and returns how many more are in the list.
+    /// Adds a partition, and returns by how much [`listed`](Self::listed) has grown.
     #[inline]
     fn add(&mut self, partition: u32) -> usize {
         match self {
@@ -68,7 +67,7 @@ impl Partitions {
         0
     }
 
-    /// Returns how many are in a list.
+    /// Returns how many partitions are stored on the heap.
     fn listed(&self) -> usize {
         match self {
             Self::None | Self::One(_) => 0,
@@ -98,7 +97,7 @@ pub(super) struct Counted<'a> {
     pub(super) partitions: &'a Partitions,
 }
 
-/// Where a key probably is.
+/// The index at which [`KeyCounts::look_up`] found a key's tag. Another key may be there.
 #[derive(Clone, Copy)]
 pub(super) struct Hint(Option<u32>);
 
@@ -109,7 +108,7 @@ impl Hint {
 
 impl KeyCounts {
     /// Starts without keys, with the same hashes as another table.
-    pub(super) fn like(other: &Self) -> Self {
+    pub(super) fn with_hasher_of(other: &Self) -> Self {
         Self { hasher: other.hasher.clone(), ..Self::default() }
     }
 
@@ -136,9 +135,10 @@ impl KeyCounts {
         found.clear();
         found.extend(hashes.map(|hash| {
             let tag = hash.map(|hash| hash as u32);
-            let find = |tag| self.index.find(spread_out(tag), |slot| slot.tag == tag);
+            let find = |tag| self.index.find(hash_of_tag(tag), |slot| slot.tag == tag);
             Hint(tag.and_then(find).map(|slot| slot.at))
         }));
+        // Reading a key's first byte brings it into the CPU's cache, where `add` then finds it.
         for at in found.iter().filter_map(|hint| hint.0) {
             let start = self.numbers.get(at as usize).map(|numbers| numbers.start);
             std::hint::black_box(start.and_then(|start| self.bytes.get(start)).copied());
@@ -158,30 +158,18 @@ impl KeyCounts {
         unseen: u64,
     ) {
         let Self { index, numbers, bytes, listed, .. } = self;
-        let is_it = |at: u32| is_at(numbers, bytes, at, key);
-        let at = match hint.0.filter(|&at| is_it(at)) {
-            Some(at) => at,
-            None => {
-                let tag = hash as u32;
-                let is_it = |slot: &Slot| slot.tag == tag && is_it(slot.at);
-                match index.entry(spread_out(tag), is_it, |slot| spread_out(slot.tag)) {
-                    Entry::Occupied(slot) => slot.get().at,
-                    Entry::Vacant(slot) => {
-                        let at = numbers.len() as u32;
-                        slot.insert(Slot { tag, at });
-                        numbers.push(Numbers {
-                            start: bytes.len(),
-                            len: key.len(),
-                            records: 0,
-                            unseen,
-                            partitions: Partitions::None,
-                        });
-                        bytes.extend_from_slice(key);
-                        at
-                    }
-                }
-            }
-        };
+        let at = hint.0.filter(|&at| is_at(numbers, bytes, at, key)).unwrap_or_else(|| {
+            let tag = hash as u32;
+            let is_key = |slot: &Slot| slot.tag == tag && is_at(numbers, bytes, slot.at, key);
+            let entry = index.entry(hash_of_tag(tag), is_key, |slot| hash_of_tag(slot.tag));
+            let slot = entry.or_insert_with(|| {
+                let (start, len, partitions) = (bytes.len(), key.len(), Partitions::None);
+                numbers.push(Numbers { start, len, records: 0, unseen, partitions });
+                bytes.extend_from_slice(key);
+                Slot { tag, at: (numbers.len() - 1) as u32 }
+            });
+            slot.get().at
+        });
         if let Some(numbers) = numbers.get_mut(at as usize) {
             numbers.records = numbers.records.saturating_add(records);
             if let Some(partition) = partition {
@@ -203,9 +191,9 @@ impl KeyCounts {
     /// Returns the counts of a key.
     pub(super) fn get(&self, key: &[u8]) -> Option<Counted<'_>> {
         let tag = self.hash(key) as u32;
-        let is_it =
+        let is_key =
             |slot: &Slot| slot.tag == tag && is_at(&self.numbers, &self.bytes, slot.at, key);
-        let slot = self.index.find(spread_out(tag), is_it)?;
+        let slot = self.index.find(hash_of_tag(tag), is_key)?;
         self.numbers.get(slot.at as usize).map(|numbers| counted(numbers, &self.bytes))
     }
 
@@ -230,7 +218,7 @@ impl KeyCounts {
             numbers.start = end;
             end += numbers.len;
             let tag = hasher.hash_one(key_of(numbers, bytes)) as u32;
-            index.insert_unique(spread_out(tag), Slot { tag, at }, |slot| spread_out(slot.tag));
+            index.insert_unique(hash_of_tag(tag), Slot { tag, at }, |slot| hash_of_tag(slot.tag));
         }
         bytes.truncate(end);
         *listed = numbers.iter().map(|numbers| numbers.partitions.listed()).sum();
@@ -242,12 +230,8 @@ fn key_of<'a>(numbers: &Numbers, bytes: &'a [u8]) -> &'a [u8] {
 }
 
 fn counted<'a>(numbers: &'a Numbers, bytes: &'a [u8]) -> Counted<'a> {
-    Counted {
-        key: key_of(numbers, bytes),
-        records: numbers.records,
-        unseen: numbers.unseen,
-        partitions: &numbers.partitions,
-    }
+    let &Numbers { records, unseen, ref partitions, .. } = numbers;
+    Counted { key: key_of(numbers, bytes), records, unseen, partitions }
 }
 
 #[inline]
@@ -256,8 +240,8 @@ fn is_at(numbers: &[Numbers], bytes: &[u8], at: u32, key: &[u8]) -> bool {
     numbers.is_some_and(|numbers| numbers.len == key.len() && key_of(numbers, bytes) == key)
 }
 
-/// The table takes its seven tag bits from the top and its place from the bottom.
-fn spread_out(tag: u32) -> u64 {
+/// Widens a tag to 64 bits, because hashbrown uses both the top and the bottom bits of a hash.
+fn hash_of_tag(tag: u32) -> u64 {
     u64::from(tag).wrapping_mul(0x9E37_79B9_7F4A_7C15)
 }
 

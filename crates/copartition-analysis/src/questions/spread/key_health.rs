@@ -74,7 +74,7 @@ pub enum KeyState {
 pub(super) const LEAST_RECORDS: u64 = 100;
 /// With fewer keys per partition, the fullest partition has 50 % more than the average by chance
 /// alone.
-const FEW_A_PARTITION: f64 = 10.0;
+const LEAST_PER_PARTITION: f64 = 10.0;
 /// Kafka cannot remove partitions from a topic.
 const FEWER_PARTITIONS: &str =
     "use a key with more values, or a new topic with fewer partitions, or accept it";
@@ -84,7 +84,7 @@ const MOST: f64 = 0.9;
 const FEW: f64 = 0.01;
 
 /// What is known of the keys.
-pub(super) struct Facts<'a> {
+pub(super) struct KeyStatistics<'a> {
     pub(super) n: u32,
     pub(super) placement_of_empty: Option<Placement>,
     pub(super) records: u64,
@@ -93,48 +93,49 @@ pub(super) struct Facts<'a> {
     pub(super) null_like: u64,
     pub(super) distinct: f64,
     /// The share of the keys that have one record.
-    pub(super) once: f64,
-    pub(super) is_survivors: bool,
+    pub(super) single_share: f64,
+    pub(super) is_compacted: bool,
     pub(super) weight: Option<&'a KeyWeight>,
     pub(super) forms: FormCounts,
 }
 
 /// Returns one finding per aspect, in the order of [`KeyAspect`].
-pub(super) fn findings(facts: &Facts<'_>) -> Vec<KeyHealth> {
+pub(super) fn findings(stats: &KeyStatistics<'_>) -> Vec<KeyHealth> {
     use KeyAspect::*;
     [
-        (Cardinality, cardinality(facts)),
-        (Evenness, evenness(facts)),
-        (Stability, stability(facts)),
-        (Missing, missing(facts)),
-        (Empty, empty(facts)),
-        (NullLike, null_like(facts)),
-        (Encoding, facts.forms.finding()),
+        (Cardinality, cardinality(stats)),
+        (Evenness, evenness(stats)),
+        (Stability, stability(stats)),
+        (Missing, missing(stats)),
+        (Empty, empty(stats)),
+        (NullLike, null_like(stats)),
+        (Encoding, stats.forms.finding()),
     ]
     .map(|(aspect, (state, verdict, advice))| KeyHealth { aspect, state, verdict, advice })
     .into()
 }
 
-type Said = (KeyState, String, Option<String>);
+/// The state, the verdict and the advice of a [`KeyHealth`].
+type Outcome = (KeyState, String, Option<String>);
 
-fn fine(verdict: impl Into<String>) -> Said {
+fn fine(verdict: impl Into<String>) -> Outcome {
     (KeyState::Fine, verdict.into(), None)
 }
 
-fn poor(verdict: impl Into<String>, advice: impl Into<String>) -> Said {
+fn poor(verdict: impl Into<String>, advice: impl Into<String>) -> Outcome {
     (KeyState::Poor, verdict.into(), Some(advice.into()))
 }
 
-fn cannot_tell(verdict: impl Into<String>) -> Said {
+fn cannot_tell(verdict: impl Into<String>) -> Outcome {
     (KeyState::CannotTell, verdict.into(), None)
 }
 
-impl Facts<'_> {
+impl KeyStatistics<'_> {
     fn keyed(&self) -> u64 {
         self.records - self.missing
     }
 
-    fn too_few(&self) -> Option<Said> {
+    fn too_few(&self) -> Option<Outcome> {
         let keyed = self.keyed();
         let text =
             format!("too few records with a key: {keyed} of the {LEAST_RECORDS} that are needed");
@@ -142,20 +143,20 @@ impl Facts<'_> {
     }
 
     /// A number of records and its share of all.
-    fn of_all(&self, records: u64) -> String {
+    fn with_share(&self, records: u64) -> String {
         let share = records as f64 / self.records.max(1) as f64;
         format!("{records} of {} records ({})", self.records, percent(share))
     }
 }
 
-fn cardinality(facts: &Facts<'_>) -> Said {
-    if let Some(said) = facts.too_few() {
-        return said;
+fn cardinality(stats: &KeyStatistics<'_>) -> Outcome {
+    if let Some(outcome) = stats.too_few() {
+        return outcome;
     }
-    let (n, keys) = (f64::from(facts.n), facts.distinct.round());
+    let (n, keys) = (f64::from(stats.n), stats.distinct.round());
     let of_keys = format!("{keys} distinct keys for {n} partitions");
     if keys < 2.0 {
-        return match facts.n {
+        return match stats.n {
             1 => fine("every key is the same, and there is one partition"),
             _ => poor(
                 "every key is the same, so that one partition gets everything",
@@ -169,7 +170,7 @@ fn cardinality(facts: &Facts<'_>) -> Said {
             format!("use a key with more values, or a new topic with at most {keys} partitions"),
         );
     }
-    if facts.n > 1 && keys < FEW_A_PARTITION * n {
+    if stats.n > 1 && keys < LEAST_PER_PARTITION * n {
         return poor(
             format!("{of_keys}, {:.1} each: too few for an even load", keys / n),
             FEWER_PARTITIONS,
@@ -178,16 +179,16 @@ fn cardinality(facts: &Facts<'_>) -> Said {
     fine(of_keys)
 }
 
-fn evenness(facts: &Facts<'_>) -> Said {
-    let Some(weight) = facts.weight else {
+fn evenness(stats: &KeyStatistics<'_>) -> Outcome {
+    let Some(weight) = stats.weight else {
         return cannot_tell("no record has a key");
     };
-    if let Some(said) = facts.too_few() {
-        return said;
+    if let Some(outcome) = stats.too_few() {
+        return outcome;
     }
-    let n = f64::from(facts.n);
+    let n = f64::from(stats.n);
     let effective = weight.effective_keys.round();
-    if facts.n > 1 && weight.keys_above_even > 0 {
+    if stats.n > 1 && weight.keys_above_even > 0 {
         let share = percent(weight.heaviest_share);
         return poor(
             format!("one key has {share} of the records, more than the average partition"),
@@ -195,7 +196,7 @@ fn evenness(facts: &Facts<'_>) -> Said {
              order), or send it to a topic of its own. More partitions do not help",
         );
     }
-    if facts.n > 1 && effective < FEW_A_PARTITION * n {
+    if stats.n > 1 && effective < LEAST_PER_PARTITION * n {
         return poor(
             format!(
                 "the load is as concentrated as if there were {effective} equally busy keys for {n} \
@@ -207,32 +208,31 @@ fn evenness(facts: &Facts<'_>) -> Said {
     fine(format!("the load spreads as if there were {effective} equally busy keys"))
 }
 
-fn stability(facts: &Facts<'_>) -> Said {
-    if let Some(said) = facts.too_few() {
-        return said;
+fn stability(stats: &KeyStatistics<'_>) -> Outcome {
+    if let Some(outcome) = stats.too_few() {
+        return outcome;
     }
-    if facts.is_survivors {
+    if stats.is_compacted {
         return cannot_tell(
             "the topic is compacted: each key is there only once, however often it was sent",
         );
     }
-    let of_keys = |part: f64| percent(part);
-    let forms = &facts.forms;
+    let forms = &stats.forms;
     let (times, uuids) = (forms.share(forms.times), forms.share(forms.time_uuids()));
     if times >= MOST {
         return poor(
-            format!("{} of the keys are timestamps", of_keys(times)),
+            format!("{} of the keys are timestamps", percent(times)),
             "use an id as the key, such as that of the customer: with a timestamp, the records of one \
              customer go to many partitions",
         );
     }
-    if facts.once >= MOST {
+    if stats.single_share >= MOST {
         let kind = match uuids >= MOST {
             true => format!(", and they are time-based UUIDs (version {})", forms.versions()),
             false => String::new(),
         };
         return poor(
-            format!("{} of the keys have only one record{kind}", of_keys(facts.once)),
+            format!("{} of the keys have only one record{kind}", percent(stats.single_share)),
             "use a key that several records share, such as the id of a customer, or no key: with a new \
              key per record nothing is in order, and compaction deletes nothing",
         );
@@ -243,42 +243,42 @@ fn stability(facts: &Facts<'_>) -> Said {
             "keys have several records, although they are time-based UUIDs (version {versions})"
         ));
     }
-    fine(format!("{} of the keys have several records", percent(1.0 - facts.once)))
+    fine(format!("{} of the keys have several records", percent(1.0 - stats.single_share)))
 }
 
-fn missing(facts: &Facts<'_>) -> Said {
-    match facts.missing {
+fn missing(stats: &KeyStatistics<'_>) -> Outcome {
+    match stats.missing {
         0 => fine("every record has a key"),
-        missing if missing == facts.records => poor(
+        missing if missing == stats.records => poor(
             "no record has a key",
             "send a key if order, joins or compaction matter; else this is fine",
         ),
         missing => poor(
-            format!("{} have no key", facts.of_all(missing)),
+            format!("{} have no key", stats.with_share(missing)),
             "find the producer that sends no key: its records are not in order with those that have a \
              key",
         ),
     }
 }
 
-fn empty(facts: &Facts<'_>) -> Said {
-    if facts.empty == 0 {
+fn empty(stats: &KeyStatistics<'_>) -> Outcome {
+    if stats.empty == 0 {
         return fine("no key is empty");
     }
-    let goes = match facts.placement_of_empty {
+    let goes = match stats.placement_of_empty {
         Some(Placement::Partition(partition)) => format!(": all go to partition {partition}"),
         Some(Placement::Unassigned) => ": this client treats them like null keys".into(),
         Some(Placement::Refused) => ": this client refuses them".into(),
         None => String::new(),
     };
-    poor(format!("{} have an empty key{goes}", facts.of_all(facts.empty)), FIX_OF_EMPTY_KEYS)
+    poor(format!("{} have an empty key{goes}", stats.with_share(stats.empty)), FIX_OF_EMPTY_KEYS)
 }
 
-fn null_like(facts: &Facts<'_>) -> Said {
-    match facts.null_like {
+fn null_like(stats: &KeyStatistics<'_>) -> Outcome {
+    match stats.null_like {
         0 => fine("no key is the text of a null"),
         records => poor(
-            format!("{} have a key such as the text null or None", facts.of_all(records)),
+            format!("{} have a key such as the text null or None", stats.with_share(records)),
             "send a null key in its place: the text is a key like any other, and all its records go to \
              one partition",
         ),
@@ -307,7 +307,7 @@ pub(super) struct FormCounts {
 const TIME_VERSIONS: [u8; 3] = [1, 6, 7];
 
 impl FormCounts {
-    /// This many keys are enough.
+    /// The most keys whose form is examined.
     pub(super) const MOST: usize = 10_000;
 
     pub(super) fn add(&mut self, key: &[u8]) {
@@ -354,8 +354,9 @@ impl FormCounts {
         versions.map(|(version, _)| version.to_string()).collect::<Vec<_>>().join(", ")
     }
 
-    fn finding(&self) -> Said {
-        // Some payloads are as long as numbers or UUIDs.
+    fn finding(&self) -> Outcome {
+        // A key with a schema id can have the length of a number or a UUID. Such keys count as
+        // having an id if all of them may have one, and some keys of the topic surely do.
         let is_payload = self.framed > 0 || self.long_framed > 1;
         let (framed, fixed) = match self.fixed == self.fixed_framed && is_payload {
             true => (self.framed + self.fixed, 0),
@@ -376,10 +377,8 @@ impl FormCounts {
             [] => cannot_tell("the keys are too few"),
             [(_, kind)] => fine(format!("the keys are {kind}")),
             kinds => {
-                let parts: Vec<_> = kinds
-                    .iter()
-                    .map(|(keys, kind)| format!("{} {kind}", percent(self.share(*keys))))
-                    .collect();
+                let part = |&(keys, kind)| format!("{} {kind}", percent(self.share(keys)));
+                let parts: Vec<_> = kinds.iter().map(part).collect();
                 poor(
                     format!("the keys are written in different ways: {}", parts.join(", ")),
                     "use the same key serializer in all producers: the same value, written in two ways, is \

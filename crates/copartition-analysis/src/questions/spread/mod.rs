@@ -1,4 +1,8 @@
-//! How even the load of partitions is, and why it is not.
+//! `spread`: how even the load of the partitions is, and why it is not.
+//!
+//! [`RecordCounter`] counts the records of each partition, which is all that `--counts-only` needs.
+//! [`SpreadCounter`] wraps it and also counts keys, to find hot keys and the cause of skew. A
+//! **row** of the input has a **weight**: the number of records that it stands for.
 
 mod answer;
 mod cause;
@@ -61,7 +65,7 @@ impl SpreadOptions {
     ///
     /// More partitions than [`MOST_COUNTED_PARTITIONS`](crate::limits::MOST_COUNTED_PARTITIONS).
     pub fn start(self, partitions: PartitionCount) -> Result<SpreadAnalysis, Error> {
-        let counter = SpreadCounter::around(self.start_counts_only(partitions)?)
+        let counter = SpreadCounter::wrapping(self.start_counts_only(partitions)?)
             .within(SpreadCounter::MAX_KEYS, self.key_memory.unwrap_or(KEY_MEMORY));
         Ok(SpreadAnalysis { options: self, counter, is_interrupted: false })
     }

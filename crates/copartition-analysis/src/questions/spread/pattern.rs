@@ -12,19 +12,16 @@ pub struct LoadPattern {
     pub step: Option<u32>,
 }
 
-/// With fewer partitions with records, or fewer keys and records placed, a pattern may be chance.
+/// A pattern may be chance if both the used partitions and the placed keys are fewer than this.
 const FEWEST_USED: usize = 4;
 const FEWEST_PLACED: u64 = 10;
 
 impl LoadPattern {
     /// Looks for a pattern in the records of each partition. `placed` is the number of independent
     /// choices: one per key, and one per record without a key.
-    pub(super) fn of(records: &[u64], placed: u64) -> Option<Self> {
-        let partitions = (0_u32..).zip(records);
-        let used: Vec<u32> = partitions
-            .filter(|(_, records)| **records > 0)
-            .map(|(partition, _)| partition)
-            .collect();
+    pub(super) fn find(records: &[u64], placed: u64) -> Option<Self> {
+        let used = (0_u32..).zip(records).filter(|(_, records)| **records > 0);
+        let used: Vec<u32> = used.map(|(partition, _)| partition).collect();
         if used.len() < FEWEST_USED && placed < FEWEST_PLACED {
             return None;
         }

@@ -7,12 +7,13 @@ use super::key_weight::KeyWeight;
 use crate::arguments::time_text;
 use crate::report::percent;
 
-/// Returns the subject of each, and a sentence without keys.
-pub(super) fn of(spread: &Spread) -> Vec<(String, String)> {
+/// Returns a label and a sentence for each statistic. No sentence contains a key.
+pub(super) fn describe_statistics(spread: &Spread) -> Vec<(&'static str, String)> {
     let (totals, keys) = (&spread.totals, &spread.keys);
     // With few records, many partitions are equally full.
-    let tells = totals.partitions > 1 && totals.records - totals.null_key_records >= LEAST_RECORDS;
-    let fullest = keys.fullest.as_ref().filter(|_| tells).map(|fullest| {
+    let is_meaningful =
+        totals.partitions > 1 && totals.records - totals.null_key_records >= LEAST_RECORDS;
+    let fullest = keys.fullest.as_ref().filter(|_| is_meaningful).map(|fullest| {
         format!(
             "partition {} has {:.2} times the mean of the keyed records: {:.2} times the keys, and \
              {:.2} times the records per key",
@@ -36,23 +37,21 @@ pub(super) fn of(spread: &Spread) -> Vec<(String, String)> {
             unseen.max().unwrap_or(0)
         )
     });
+    let chance = keys.hash_chance.as_ref();
     [
-        (
-            "keys",
-            keys.hash_chance.as_ref().map(|chance| of_chance(chance, totals.partitions, keys.keys)),
-        ),
-        ("hot keys", keys.key_weight.as_ref().filter(|_| tells).map(of_weight)),
+        ("keys", chance.map(|chance| describe_chance(chance, totals.partitions, keys.keys))),
+        ("hot keys", keys.key_weight.as_ref().filter(|_| is_meaningful).map(describe_weight)),
         ("fullest", fullest),
         ("no key", keyless),
         ("rate", rate(spread)),
         ("estimates", estimates),
     ]
     .into_iter()
-    .filter_map(|(about, sentence)| Some((about.into(), sentence?)))
+    .filter_map(|(about, sentence)| Some((about, sentence?)))
     .collect()
 }
 
-fn of_chance(chance: &HashChance, n: u32, keys: u64) -> String {
+fn describe_chance(chance: &HashChance, n: u32, keys: u64) -> String {
     let verdict = match chance.verdict {
         ChanceVerdict::Even => "are spread as evenly as a hash does it",
         ChanceVerdict::Uneven => "are spread less evenly than a hash does it",
@@ -86,7 +85,7 @@ fn of_chance(chance: &HashChance, n: u32, keys: u64) -> String {
     )
 }
 
-fn of_weight(weight: &KeyWeight) -> String {
+fn describe_weight(weight: &KeyWeight) -> String {
     let heaviest = format!(
         "the busiest key has {} of the records; the load is as concentrated as if there were {:.0} \
          equally busy keys",

@@ -5,7 +5,7 @@ use super::simulated_assigner::{Assigner, SimulatedAssigner};
 use crate::error::Error;
 use crate::key::{RuleInput, missing_input};
 use crate::limits::MOST_COUNTED_PARTITIONS;
-use crate::records::{At, Batch, Placed, Record, Source, counted, each_batch, outside};
+use crate::records::{At, Batch, Record, Source, counted, each_batch, outside};
 
 /// Counts the records of each partition, and keeps no keys.
 ///
@@ -28,11 +28,11 @@ use crate::records::{At, Batch, Placed, Record, Source, counted, each_batch, out
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 pub struct RecordCounter {
-    partitioner: &'static Partitioner,
-    count: PartitionCount,
+    pub(super) partitioner: &'static Partitioner,
+    pub(super) count: PartitionCount,
     assigner: Assigner,
-    partition_records: Vec<u64>,
-    /// Without the totals that follow from the records of each partition.
+    pub(super) partition_records: Vec<u64>,
+    /// The running sums. [`totals`](Self::totals) adds the minimum, the maximum and the skew.
     totals: RecordTotals,
 }
 
@@ -68,7 +68,15 @@ impl RecordCounter {
             count,
             assigner: Assigner::new(assigner, seed),
             partition_records: vec![0; count.get() as usize],
-            totals: RecordTotals::new(by, count.get(), assigner, seed),
+            totals: RecordTotals {
+                partitions: count.get(),
+                partitioner: by.partitioner.name(),
+                resolved_to: by.client.map(ToString::to_string),
+                version_note: by.version_note.map(|note| note.to_string()),
+                assigner,
+                seed,
+                ..RecordTotals::default()
+            },
         })
     }
 
@@ -117,7 +125,7 @@ impl RecordCounter {
         let (Some(records), Ok(keys)) = (totals.records.checked_add(rows), batch.keys()) else {
             return false;
         };
-        // Counting them one by one finds the line of a refused key.
+        // If the client refuses a key, the caller counts one by one, which finds the key's line.
         let Ok(unassigned) = partitioner.count_batch(&keys, *count, partition_records) else {
             return false;
         };
@@ -128,11 +136,6 @@ impl RecordCounter {
         totals.null_key_records += missing;
         totals.empty_key_records += empty;
         true
-    }
-
-    /// Places the keys of a batch.
-    pub(super) fn place(&self, batch: &Batch, placed: &mut Placed) {
-        placed.place(batch, self.partitioner, self.count);
     }
 
     /// Counts a record; `placed` is where its key goes, if that is known already. Calls `on` with
@@ -198,18 +201,6 @@ impl RecordCounter {
     }
 
     pub(super) fn totals(&self) -> RecordTotals {
-        self.totals.of(&self.partition_records)
-    }
-
-    pub(super) fn partitioner(&self) -> &'static Partitioner {
-        self.partitioner
-    }
-
-    pub(super) fn partition_count(&self) -> PartitionCount {
-        self.count
-    }
-
-    pub(super) fn partition_records(&self) -> &[u64] {
-        &self.partition_records
+        self.totals.with_statistics(&self.partition_records)
     }
 }

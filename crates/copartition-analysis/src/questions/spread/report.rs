@@ -31,25 +31,24 @@ impl Answer for Spread {
     fn report(&self, name: &str, _most: usize) -> Report {
         let records: Vec<u64> = self.per_partition.iter().map(|load| load.records).collect();
         let mut report = self.totals.report(name, &records, self.is_chance());
-        let causes = if self.is_partial { Vec::new() } else { cause::of(self) };
-        if !causes.is_empty() {
-            report.put(Block::Facts(causes));
+        if !self.is_partial {
+            report.facts(cause::find_cause(self));
         }
         partition_bars(&mut report, &records, self.totals.partitions.into());
-        self.tell_hot_keys(&mut report);
-        self.next(&mut report);
+        self.add_hot_keys(&mut report);
+        self.suggest_next(&mut report);
         report.details();
-        let reasons = reasons::of(self);
+        let reasons = reasons::describe_statistics(self);
         if !reasons.is_empty() {
             report.heading("Statistics");
-            report.put(Block::Facts(reasons));
+            report.facts(reasons);
         }
-        self.tell_keys(&mut report);
-        self.tell_bytes(&mut report);
+        self.add_key_bars(&mut report);
+        self.add_bytes_and_rates(&mut report);
         report.heading("Key health");
         report.put(Block::Findings(self.keys.key_health.iter().map(finding).collect()));
         let estimate = if self.keys.keys_exact { "" } else { " (an estimate)" };
-        self.totals.tell(&mut report, Some(format!("{}{estimate}", self.keys.keys)));
+        self.totals.add_totals(&mut report, Some(format!("{}{estimate}", self.keys.keys)));
         report
     }
 
@@ -76,7 +75,7 @@ impl Answer for Spread {
 const MOST_CHARACTERS: usize = 48;
 
 /// The share of an average partition's records that a hot key has at least.
-const FELT: f64 = 0.1;
+const LEAST_HOT_SHARE: f64 = 0.1;
 
 impl Spread {
     /// Whether nothing is known that makes the load uneven, except for chance.
@@ -85,13 +84,13 @@ impl Spread {
         !matches!(chance, Some(ChanceVerdict::Uneven | ChanceVerdict::NotByKey))
     }
 
-    fn tell_hot_keys(&self, report: &mut Report) {
-        // If there are many keys, the hot ones have at least twice the records of the average key,
-        // and enough to be felt on their partition.
+    fn add_hot_keys(&self, report: &mut Report) {
+        // Unless the list has all keys, it only shows keys that are really hot: they have at least
+        // twice the records of the average key, and a tenth of those of the average partition.
         let is_all = self.hot_keys.len() as u64 == self.keys.keys;
         let keyed = self.totals.records - self.totals.null_key_records;
         let hot = 2.0 * keyed as f64 / self.keys.keys.max(1) as f64;
-        let hot = hot.max(FELT * self.totals.mean);
+        let hot = hot.max(LEAST_HOT_SHARE * self.totals.mean);
         let hot_keys = || self.hot_keys.iter().filter(|key| is_all || key.records as f64 >= hot);
         let bars = hot_keys().map(|hot| {
             let place = match hot.lies_on.as_slice() {
@@ -120,7 +119,7 @@ impl Spread {
         report.left_out(hot_keys().count(), MAX_KEYS, "hot keys");
     }
 
-    fn next(&self, report: &mut Report) {
+    fn suggest_next(&self, report: &mut Report) {
         let totals = &self.totals;
         // If one partition has everything, the cause says so already.
         let is_on_one = totals.max == totals.placed_records;
@@ -134,7 +133,7 @@ impl Spread {
     }
 
     /// The keys of each partition, and how many are expected.
-    fn tell_keys(&self, report: &mut Report) {
+    fn add_key_bars(&self, report: &mut Report) {
         if self.keys.keys == 0 {
             return;
         }
@@ -159,7 +158,7 @@ impl Spread {
     }
 
     /// The bytes and the rates of each partition, if the input has them.
-    fn tell_bytes(&self, report: &mut Report) {
+    fn add_bytes_and_rates(&self, report: &mut Report) {
         type Cell = fn(&PartitionLoad) -> Option<String>;
         let columns: [(&str, Cell); 3] = [
             ("bytes", |load| Some(load.bytes?.to_string())),

@@ -71,18 +71,14 @@ impl FromStr for SimulatedAssigner {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let (how, number) = match text.split_once(':') {
-            Some((how, number)) => (how, Some(number.as_bytes())),
-            None => (text, None),
-        };
-        match (how, number) {
-            ("apart", None) => Ok(Self::Apart),
-            ("round-robin", None) => Ok(Self::RoundRobin),
-            ("sticky", Some(number)) => match whole_number(number).and_then(NonZeroU64::new) {
+        match text.split_once(':').map(|(how, number)| (how, number.as_bytes())) {
+            None if text == "apart" => Ok(Self::Apart),
+            None if text == "round-robin" => Ok(Self::RoundRobin),
+            Some(("sticky", number)) => match whole_number(number).and_then(NonZeroU64::new) {
                 Some(records_per_batch) => Ok(Self::Sticky { records_per_batch }),
                 None => Err("give the records per batch, 1 or more, such as sticky:100".into()),
             },
-            ("builtin", Some(number)) => match whole_number(number) {
+            Some(("builtin", number)) => match whole_number(number) {
                 Some(bytes @ 1..=Self::MOST_BYTES) => Ok(Self::BuiltIn { bytes }),
                 _ => Err(format!(
                     "give batch.size in bytes, from 1 to {}, such as builtin:16384",
@@ -141,12 +137,8 @@ impl Assigner {
             }),
             SimulatedAssigner::BuiltIn { bytes } => {
                 let bytes = bytes.clamp(1, SimulatedAssigner::MOST_BYTES);
-                Self::BuiltIn(BuiltInRuns {
-                    built_in: BuiltIn::new(bytes.cast_signed()),
-                    bytes: u64::from(bytes),
-                    produced: 0,
-                    rng,
-                })
+                let built_in = BuiltIn::new(bytes.cast_signed());
+                Self::BuiltIn(BuiltInRuns { built_in, bytes: bytes.into(), produced: 0, rng })
             }
         }
     }
@@ -163,35 +155,33 @@ impl Assigner {
         mut place: impl FnMut(u32, u64),
     ) -> bool {
         let key_bytes = key.map_or(0, <[u8]>::len) as u64;
+        let record_bytes = u64::from(SimulatedAssigner::RECORD_BYTES) + key_bytes;
         let (per_run, drawn) = match self {
             Self::Apart => return false,
             Self::RoundRobin(_) => (1, 0),
             Self::Sticky(runs) => (runs.per_batch, MOST_DRAWN_RUNS),
-            Self::BuiltIn(runs) => (runs.bytes.div_ceil(record_bytes(key_bytes)), MOST_DRAWN_RUNS),
+            Self::BuiltIn(runs) => (runs.bytes.div_ceil(record_bytes), MOST_DRAWN_RUNS),
         };
-        // Whole rounds add the same to each partition.
-        let a_round = per_run.saturating_mul(u64::from(n.get()));
+        // A round is one run on each partition. Beyond `drawn` runs, whole rounds are added at
+        // once.
+        let per_round = per_run.saturating_mul(u64::from(n.get()));
         let rounds = (records / per_run).saturating_sub(drawn) / u64::from(n.get());
         if rounds > 0 {
             (0..n.get()).for_each(|partition| place(partition, rounds * per_run));
         }
-        let mut left = records - rounds * a_round;
+        let mut left = records - rounds * per_round;
         while left > 0 {
             let (partition, run) = match self {
                 Self::Apart => return false,
                 Self::RoundRobin(round_robin) => (round_robin.partition(n), 1),
                 Self::Sticky(runs) => runs.next(n, left),
-                Self::BuiltIn(runs) => runs.next(n, left, record_bytes(key_bytes)),
+                Self::BuiltIn(runs) => runs.next(n, left, record_bytes),
             };
             place(partition, run);
             left -= run;
         }
         true
     }
-}
-
-fn record_bytes(key_bytes: u64) -> u64 {
-    u64::from(SimulatedAssigner::RECORD_BYTES) + key_bytes
 }
 
 pub(crate) struct StickyRuns {
@@ -225,8 +215,8 @@ pub(crate) struct BuiltInRuns {
 }
 
 impl BuiltInRuns {
-    /// One update for all records up to the one that reaches the threshold: the sum of the bytes is
-    /// the same.
+    /// Returns the partition and the length of the next run, which has at most `most` records. The
+    /// assigner only sums bytes, so one update for the run equals one update per record.
     fn next(&mut self, n: PartitionCount, most: u64, record_bytes: u64) -> (u32, u64) {
         let Self { built_in, bytes, produced, rng } = self;
         let sticky: Sticky = built_in.peek(n, || rng.i32(..));

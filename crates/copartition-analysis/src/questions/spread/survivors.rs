@@ -8,7 +8,7 @@ struct Span {
     records: u64,
 }
 
-/// The offsets of each partition, which show whether records are missing.
+/// The range of offsets of each partition. Many gaps in it are a sign of compaction.
 #[derive(Default)]
 pub(super) struct Offsets(Vec<Option<Span>>);
 
@@ -20,12 +20,10 @@ impl Offsets {
             self.0.resize(at + 1, None);
         }
         if let Some(span) = self.0.get_mut(at) {
-            let known = span.unwrap_or(Span { first: offset, last: offset, records: 0 });
-            *span = Some(Span {
-                first: known.first.min(offset),
-                last: known.last.max(offset),
-                records: known.records + 1,
-            });
+            let span = span.get_or_insert(Span { first: offset, last: offset, records: 0 });
+            span.first = span.first.min(offset);
+            span.last = span.last.max(offset);
+            span.records += 1;
         }
     }
 

@@ -31,13 +31,11 @@ impl Times {
             self.untimed_records = true;
             return;
         };
-        self.seen = Some(match self.seen {
-            Some(seen) => TimeSeen { first: seen.first.min(time), last: seen.last.max(time) },
-            None => TimeSeen { first: time, last: time },
-        });
+        let seen = self.seen.get_or_insert(TimeSeen { first: time, last: time });
+        (seen.first, seen.last) = (seen.first.min(time), seen.last.max(time));
     }
 
-    /// The time between them; `None` unless every record has one, and they are not all the same.
+    /// Returns the period; `None` if a record has no timestamp, or all have the same one.
     pub(super) fn seen(&self) -> Option<TimeSeen> {
         self.seen.filter(|seen| !self.untimed_records && seen.first < seen.last)
     }
