@@ -1,23 +1,23 @@
-//! Which of the settings that choose a partitioner decides.
+//! Finds the setting that wins, if several settings of one producer choose a partitioner.
 
 use copartition::{Client, Partitioner, resolve};
 
-/// Who decides partitions, as far as is known.
+/// The partitioner that a configuration selects. The default value means "cannot tell".
 #[derive(Clone, Copy, Default)]
-pub(super) struct Decides {
+pub(super) struct Decision {
     /// The client's row; `None` where the user's code or an unknown value decides.
     pub(super) row: Option<&'static Client>,
     /// The partitioner; `None` as for `row`.
     pub(super) partitioner: Option<&'static Partitioner>,
 }
 
-impl Decides {
-    pub(super) fn of_row(row: &'static Client) -> Self {
+impl Decision {
+    pub(super) fn from_row(row: &'static Client) -> Self {
         Self { row: Some(row), partitioner: row.partitioner() }
     }
 
     /// Takes a partitioner's name, or that of a client's row.
-    pub(super) fn of_name(name: &str) -> Self {
+    pub(super) fn from_name(name: &str) -> Self {
         let Ok(found) = resolve(name) else { return Self::default() };
         let row = found.client.filter(|_| found.partitioner.name() != name);
         Self { row, partitioner: Some(found.partitioner) }
@@ -39,13 +39,13 @@ pub(super) struct Choice<'a> {
     /// How closely its name is tied to the producer; `None` for an argument without a prefix.
     pub(super) precedence: Option<usize>,
     /// Whether it is a setting of Java's producer, which is not asked if a framework names the partition.
-    pub(super) is_javas: bool,
-    pub(super) decides: Decides,
+    pub(super) is_java_setting: bool,
+    pub(super) decision: Decision,
 }
 
 /// Removes the choices of one producer that others replace: a later one of the same setting, or one that
 /// is closer to the producer, as `producer.override.` is. An argument without a prefix replaces all before it.
-pub(super) fn in_force(choices: Vec<Choice<'_>>) -> Vec<Choice<'_>> {
+pub(super) fn remove_overridden(choices: Vec<Choice<'_>>) -> Vec<Choice<'_>> {
     let mut kept: Vec<Choice<'_>> = Vec::new();
     for choice in choices {
         let is_same = |other: &Choice<'_>| other.known == choice.known;
@@ -60,7 +60,8 @@ pub(super) fn in_force(choices: Vec<Choice<'_>>) -> Vec<Choice<'_>> {
     kept
 }
 
-/// Returns the choice that decides.
+/// Returns the choice that wins. A framework's setting beats one of the Java producer inside it.
+/// Next, an unknown partitioner beats a known one, and then the last choice wins.
 pub(super) fn deciding<'a, 'b>(choices: &'b [Choice<'a>]) -> Option<&'b Choice<'a>> {
-    choices.iter().max_by_key(|choice| (!choice.is_javas, choice.decides.partitioner.is_none()))
+    choices.iter().max_by_key(|it| (!it.is_java_setting, it.decision.partitioner.is_none()))
 }

@@ -21,8 +21,8 @@ const FRAMEWORKS: &[(&str, &[&str])] = &[
     ("spring-cloud-stream", &["configuration.", "properties.", "Properties.", ""]),
 ];
 
-/// Those whose versions are Kafka's.
-const OF_KAFKA: [&str; 3] = ["java", "kafka-streams", "kafka-connect"];
+/// The clients whose version is also that of their Java producer.
+const NUMBERED_LIKE_KAFKA: [&str; 3] = ["java", "kafka-streams", "kafka-connect"];
 
 /// The settings of Java that choose its partitioner.
 const CHOOSING: [&str; 2] = ["partitioner.class", "partitioner.ignore.keys"];
@@ -33,7 +33,7 @@ pub(super) fn is_on_java(client: &str) -> bool {
 
 /// Returns the version of Java's producer in a client; `None`, the current one, if it is not known.
 pub(super) fn java_version<'a>(client: &str, version: Option<&'a str>) -> Option<&'a str> {
-    version.filter(|_| OF_KAFKA.contains(&client))
+    version.filter(|_| NUMBERED_LIKE_KAFKA.contains(&client))
 }
 
 /// Whether a client passes Java's setting `known` to its producer, if it is written with this prefix.

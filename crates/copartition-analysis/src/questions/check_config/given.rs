@@ -1,4 +1,7 @@
-//! The settings of one producer, and what each of them does.
+//! Looks up the settings of one producer in the rows of [`CLIENTS`] and in [`FACTS`].
+//!
+//! Each known setting gets a **finding**, such as "used" or "ignored". A setting that selects a
+//! partitioner is also a [`Choice`].
 
 use copartition::version::is_within;
 use copartition::{
@@ -6,7 +9,7 @@ use copartition::{
     resolve,
 };
 
-use super::choice::{Choice, Decides, deciding, in_force};
+use super::choice::{Choice, Decision, deciding, remove_overridden};
 use super::facts::{self, FACTS, Fact, Value, When};
 use super::java_class;
 use super::setting::{Gap, Setting, name_of};
@@ -16,45 +19,45 @@ use super::{ClientNote, Effect, SettingFinding, frameworks, suspicion};
 const NUMBERED_LIKE_LIBRDKAFKA: [&str; 4] =
     ["librdkafka", "confluent-kafka", "confluent-kafka-go", "confluent-kafka-dotnet"];
 
-/// What was asked about.
-pub(super) struct Given<'a> {
+/// A client, its version, and the settings of one of its producers.
+pub(super) struct ClientConfig<'a> {
     pub(super) client: &'static str,
     pub(super) version: Option<&'a str>,
-    /// The client without settings.
-    start: Option<&'static Client>,
-    /// The client whose settings it accepts too.
+    /// The row that applies if no setting chooses a partitioner.
+    default_row: Option<&'static Client>,
+    /// `java` or `librdkafka`, if the client is built on it and so accepts its settings too.
     base: Option<&'static str>,
     settings: Vec<Setting<'a>>,
 }
 
 /// What the settings do together.
-pub(super) struct Understood {
-    pub(super) decides: Decides,
+pub(super) struct Evaluation {
+    pub(super) decision: Decision,
     /// What is known of each setting.
     pub(super) findings: Vec<Option<SettingFinding>>,
     /// The lines that bring back the default of Java's producer, if only its settings choose another.
     pub(super) undo: Option<String>,
 }
 
-impl<'a> Given<'a> {
+impl<'a> ClientConfig<'a> {
     /// Reads `client[@version][:setting]`. The client has no settings yet.
     pub(super) fn new(asked: &'a str) -> Result<Self, Error> {
         let (name, version, setting) = client_parts(asked);
-        // An error has the whole name.
+        // The second look-up is for its error, which quotes all that the user wrote.
         let rows: Vec<_> = client_rows(name).or_else(|_| client_rows(asked))?.collect();
         let client = rows.first().map_or("", |row| row.name);
         // The names of Spring Cloud Stream and Canal stand for hashes that a setting must turn on.
         let is_unset =
             |row: &&&Client| matches!(row.setting, "no_key_expression" | "no_partition_hash");
         let unset = rows.iter().filter(|_| setting.is_none()).find(is_unset);
-        let start = unset.copied().or(resolve(asked)?.client);
+        let default_row = unset.copied().or(resolve(asked)?.client);
         // Fluentd has librdkafka only in one of its outputs, and does not take its settings elsewhere.
         let is_binding = rows.iter().any(|row| {
             row.default && row.is_current() && row.partitioner.starts_with("librdkafka:")
         });
         let base = [("java", frameworks::is_on_java(client)), ("librdkafka", is_binding)];
         let base = base.into_iter().find(|&(base, is)| is && base != client).map(|(base, _)| base);
-        Ok(Self { client, version, start, base, settings: Vec::new() })
+        Ok(Self { client, version, default_row, base, settings: Vec::new() })
     }
 
     /// Returns the same client with these settings.
@@ -98,23 +101,25 @@ impl<'a> Given<'a> {
         settings.filter_map(|it| self.finding(it, None)).any(|it| it.effect != Effect::Used)
     }
 
-    /// Returns what decides the partition, and what each setting does. Nobody is known to decide if a
-    /// setting is not understood that might.
-    pub(super) fn understood(&self) -> Understood {
-        let choices = in_force(self.settings.iter().filter_map(|it| self.choice(it)).collect());
+    /// Returns the selected partitioner, and what each setting does. A setting that is not
+    /// understood could select any partitioner, so the result is then "cannot tell".
+    pub(super) fn evaluate(&self) -> Evaluation {
+        let choices =
+            remove_overridden(self.settings.iter().filter_map(|it| self.choice(it)).collect());
         let chosen = deciding(&choices);
-        let start = self.start.map(Decides::of_row).unwrap_or_default();
-        let mut decides = chosen.map_or(start, |choice| choice.decides);
+        let by_default = self.default_row.map(Decision::from_row).unwrap_or_default();
+        let mut decision = chosen.map_or(by_default, |choice| choice.decision);
         let findings: Vec<_> =
-            self.settings.iter().map(|it| self.finding(it, decides.partitioner)).collect();
+            self.settings.iter().map(|it| self.finding(it, decision.partitioner)).collect();
         if findings.iter().flatten().any(|finding| finding.effect == Effect::Unknown) {
-            decides = Decides::default();
+            decision = Decision::default();
         }
-        let undo = chosen.filter(|choice| choice.is_javas).map(|_| self.undo(&choices));
-        Understood { decides, findings, undo }
+        let undo = chosen.filter(|choice| choice.is_java_setting).map(|_| self.undo(&choices));
+        Evaluation { decision, findings, undo }
     }
 
-    /// A class hides `partitioner.ignore.keys`, which has an effect again when the class is removed.
+    /// Returns the lines that restore Java's default. Removing `partitioner.class` is not enough,
+    /// because `partitioner.ignore.keys` then takes effect again.
     fn undo(&self, choices: &[Choice<'_>]) -> String {
         let classes = choices.iter().filter(|choice| choice.known == "partitioner.class");
         let ignoring = self.settings.iter().filter(|setting| {
@@ -128,13 +133,13 @@ impl<'a> Given<'a> {
     /// Returns notes about the client with this configuration.
     pub(super) fn notes(&self, partitioner: Option<&'static Partitioner>) -> Vec<ClientNote> {
         let notes = FACTS.iter().filter(|fact| fact.setting.is_empty());
-        let notes = notes.filter(|fact| self.has(fact, partitioner));
+        let notes = notes.filter(|fact| self.applies(fact, partitioner));
         notes.map(|fact| ClientNote { text: fact.text, source: fact.source }).collect()
     }
 
     /// Whether the tool's back end is known: a setting chooses it, or the lack of one does.
     pub(super) fn has_choice(&self) -> bool {
-        self.start.is_some_and(|row| !row.default) || self.has_own_choice()
+        self.default_row.is_some_and(|row| !row.default) || self.has_own_choice()
     }
 
     /// Whether a setting chooses the partitioner.
@@ -168,32 +173,35 @@ impl<'a> Given<'a> {
         client == self.client || Some(client) == self.base
     }
 
+    /// Returns the partitioner that a setting selects; `None` if it selects none.
     fn choice<'b>(&self, setting: &'b Setting<'_>) -> Option<Choice<'b>> {
-        let choice = |client: &str, known: &'static str, decides| Choice {
+        let choice = |client: &str, known: &'static str, decision| Choice {
             shown: setting.shown(),
             known,
             prefix: setting.outer(known),
             precedence: Some(setting.precedence).filter(|_| !setting.is_bare_argument(known)),
-            is_javas: client == "java",
-            decides,
+            is_java_setting: client == "java",
+            decision,
         };
-        let of_row = |row: &'static Client| choice(row.name, name_of(row), Decides::of_row(row));
-        if let Some(partitioner) = self.dropped_in(setting) {
-            return Some(choice("", "", Decides::of_name(partitioner.name())));
+        let from_row =
+            |row: &'static Client| choice(row.name, name_of(row), Decision::from_row(row));
+        if let Some(partitioner) = self.installed_drop_in(setting) {
+            return Some(choice("", "", Decision::from_name(partitioner.name())));
         }
         if self.doubt(setting).is_some() {
             return None;
         }
-        let Some(fact) = self.fact(setting, None) else { return self.row(setting).map(of_row) };
-        let decides = match (fact.effect, fact.gives) {
+        let Some(fact) = self.fact(setting, None) else { return self.row(setting).map(from_row) };
+        let decision = match (fact.effect, fact.gives) {
             (Effect::Ignored | Effect::Refused, _) | (_, facts::WITH_ANOTHER) => return None,
-            (_, "") => return self.row(setting).map(of_row),
-            (_, facts::CODE) => {
-                Decides { row: None, partitioner: java_class::partitioner(setting, &self.settings) }
-            }
-            (_, gives) => Decides::of_name(gives),
+            (_, "") => return self.row(setting).map(from_row),
+            (_, facts::CODE) => Decision {
+                row: None,
+                partitioner: java_class::partitioner(setting, &self.settings),
+            },
+            (_, gives) => Decision::from_name(gives),
         };
-        Some(choice(fact.client, fact.setting, decides))
+        Some(choice(fact.client, fact.setting, decision))
     }
 
     /// Says why a known setting may not do what it seems to.
@@ -221,6 +229,7 @@ impl<'a> Given<'a> {
         })
     }
 
+    /// Returns what the client does with a setting; `None` if nothing links it to partitions.
     fn finding(
         &self,
         setting: &Setting<'_>,
@@ -239,7 +248,8 @@ impl<'a> Given<'a> {
             return (!self.has_own_choice()).then(|| finding(Effect::Unknown, text, ""));
         }
         let is_class = || self.is("java") && java_class::is_part(setting, &self.settings);
-        if self.dropped_in(setting).is_some() || is_class() && self.doubt(setting).is_none() {
+        if self.installed_drop_in(setting).is_some() || is_class() && self.doubt(setting).is_none()
+        {
             let text = "copartition's partitioner; `unassigned` says where unassigned records go";
             return Some(finding(Effect::Used, text, ""));
         }
@@ -256,7 +266,7 @@ impl<'a> Given<'a> {
             let source = row.known.version().or(row.known.source());
             return Some(finding(Effect::Used, "", source.unwrap_or_default()));
         }
-        if let Some((client, since)) = self.newer(setting) {
+        if let Some((client, since)) = self.required_version(setting) {
             let text = format!("{client} has this since {since}: update it first");
             return Some(finding(Effect::Unknown, &text, ""));
         }
@@ -264,14 +274,14 @@ impl<'a> Given<'a> {
             return Some(finding(Effect::Unknown, "unknown value", ""));
         }
         if setting.is_partitioner_variable() {
-            let (effect, text) = self.of_variable();
+            let (effect, text) = self.judge_variable();
             return Some(finding(effect, &text, ""));
         }
-        suspicion::of(setting).map(|text| finding(Effect::Unknown, text, ""))
+        suspicion::why_suspect(setting).map(|text| finding(Effect::Unknown, text, ""))
     }
 
     /// Says what becomes of a variable such as `APP_PARTITIONER`, whose name is not the client's own.
-    fn of_variable(&self) -> (Effect, String) {
+    fn judge_variable(&self) -> (Effect, String) {
         const EXAMPLE: &str = "partitioner=murmur2_random";
         if self.settings.iter().any(|it| it.is_argument() && self.choice(it).is_some()) {
             return (Effect::Used, "an argument says what the client gets".into());
@@ -286,7 +296,7 @@ impl<'a> Given<'a> {
 
     /// The copartition partitioner that a setting installs in the client, written as by
     /// [`settings()`].
-    fn dropped_in(&self, setting: &Setting<'_>) -> Option<&'static Partitioner> {
+    fn installed_drop_in(&self, setting: &Setting<'_>) -> Option<&'static Partitioner> {
         PARTITIONER_ROWS.iter().find(|partitioner| {
             let written = drop_in(self.client, partitioner);
             // The line for C has a comment below it.
@@ -299,15 +309,16 @@ impl<'a> Given<'a> {
     fn row(&self, setting: &Setting<'_>) -> Option<&'static Client> {
         let mut own = self.rows().filter(|row| row.name == self.client);
         let exact = own.find(|row| setting.is_exactly(row.written));
-        // What a client passes on to its base only from some version on does not reach it before.
-        let is_too_new = self.newer(setting).is_some_and(|(client, _)| client == self.client);
+        // If this version of the client is too old to pass the setting on, its base never gets it.
+        let is_too_new =
+            self.required_version(setting).is_some_and(|(client, _)| client == self.client);
         let mut rows = self.rows().filter(|row| row.name == self.client || !is_too_new);
-        exact.or_else(|| rows.find(|row| setting.is_written(row)))
+        exact.or_else(|| rows.find(|row| setting.matches_row(row)))
     }
 
     /// The client, and its first version that has the setting, if the given version is older.
-    fn newer(&self, setting: &Setting<'_>) -> Option<(&'static str, &'static str)> {
-        let row = self.all_rows().find(|row| row.is_current() && setting.is_written(row))?;
+    fn required_version(&self, setting: &Setting<'_>) -> Option<(&'static str, &'static str)> {
+        let row = self.all_rows().find(|row| row.is_current() && setting.matches_row(row))?;
         let version = self.version_of(row.name)?;
         let since = row.since.filter(|since| !is_within(Some(version), Some(since), None))?;
         Some((row.name, since))
@@ -336,15 +347,13 @@ impl<'a> Given<'a> {
         let named = FACTS.iter().filter(|fact| !is_unset || fact.gives == facts::WITH_ANOTHER);
         let named = named.filter(|fact| !fact.setting.is_empty() && self.is(fact.client));
         let named = named.filter_map(|fact| Some((fact, setting.prefix(fact.setting)?)));
-        let mut named: Vec<_> = named
-            .filter(|(fact, prefix)| {
-                // A single word among the flags or variables of a service is that service's own setting.
-                let is_own =
-                    !setting.name().contains(['.', '_']) && setting.shown() != setting.name();
-                fact.client != "java"
-                    || !is_own && frameworks::passes(self.client, prefix, fact.setting)
-            })
-            .collect();
+        // A single word among the flags or variables of a service is that service's own setting.
+        let is_own = !setting.name().contains(['.', '_']) && setting.shown() != setting.name();
+        let reaches_client = |(fact, prefix): &(&Fact, &str)| {
+            fact.client != "java"
+                || !is_own && frameworks::passes(self.client, prefix, fact.setting)
+        };
+        let mut named: Vec<_> = named.filter(reaches_client).collect();
         let longest = named.iter().map(|(fact, _)| fact.setting.len()).max()?;
         named.retain(|(fact, _)| fact.setting.len() == longest);
         named.sort_by_key(|(fact, _)| fact.client != self.client);
@@ -356,13 +365,13 @@ impl<'a> Given<'a> {
                 Value::Has(sign) => setting.value.is_some_and(|value| value.contains(sign)),
                 Value::Quoted => setting.is_quoted(),
             };
-            has_value && self.has(fact, partitioner)
+            has_value && self.applies(fact, partitioner)
         });
         found.map(|(fact, _)| fact)
     }
 
     /// Whether a fact is about this client, version and configuration.
-    fn has(&self, fact: &Fact, partitioner: Option<&'static Partitioner>) -> bool {
+    fn applies(&self, fact: &Fact, partitioner: Option<&'static Partitioner>) -> bool {
         let beside = |name| self.settings.iter().rfind(|setting| setting.is_named(name));
         let partitioner_is =
             |names: &[&str]| partitioner.is_some_and(|own| names.contains(&own.name()));

@@ -1,7 +1,7 @@
 //! Checks each producer by itself, and merges the results.
 
-use super::choice::Decides;
-use super::given::Given;
+use super::choice::Decision;
+use super::given::{ClientConfig, Evaluation};
 use super::scopes::Scopes;
 use super::{ClientNote, Effect, SettingFinding};
 
@@ -10,8 +10,8 @@ const DOUBTFUL: &str =
 
 /// What the settings of all producers do.
 pub(super) struct Merged {
-    /// Nobody is known to decide if the producers differ.
-    pub(super) decides: Decides,
+    /// The partitioner of all producers, or "cannot tell" if they differ.
+    pub(super) decision: Decision,
     /// A finding for each known setting.
     pub(super) findings: Vec<SettingFinding>,
     /// The names of the others.
@@ -19,13 +19,13 @@ pub(super) struct Merged {
     pub(super) notes: Vec<ClientNote>,
     /// Whether the tool's back end is known for every producer.
     pub(super) has_choice: bool,
-    pub(super) producers: Vec<Checked>,
+    pub(super) producers: Vec<CheckedProducer>,
 }
 
 /// What the settings of one producer do.
-pub(super) struct Checked {
+pub(super) struct CheckedProducer {
     pub(super) name: String,
-    pub(super) decides: Decides,
+    pub(super) decision: Decision,
     /// The names of its settings that have a finding.
     pub(super) settings: Vec<String>,
     /// The lines that bring back the default of Java's producer, if only its settings choose another.
@@ -33,47 +33,49 @@ pub(super) struct Checked {
 }
 
 impl Merged {
-    /// `client` has no settings yet.
-    pub(super) fn new<'a>(client: &Given<'a>, scopes: &Scopes<'a>) -> Self {
+    /// Checks each producer in `scopes`. `client` only gives the client's name and version.
+    pub(super) fn new<'a>(client: &ClientConfig<'a>, scopes: &Scopes<'a>) -> Self {
         let mut found: Vec<Option<SettingFinding>> = vec![None; scopes.settings.len()];
         let (mut producers, mut notes, mut has_choice) =
             (Vec::new(), Vec::<ClientNote>::new(), true);
         for producer in &scopes.producers {
             let settings = producer.settings.iter().filter_map(|at| scopes.settings.get(*at));
             let given = client.with(settings.map(|(setting, _)| setting.clone()).collect());
-            let mut understood = given.understood();
+            let Evaluation { mut decision, findings, undo } = given.evaluate();
             let mut names = Vec::new();
-            for (at, finding) in producer.settings.iter().zip(understood.findings) {
+            for (at, finding) in producer.settings.iter().zip(findings) {
                 let (Some(kept), Some(mut finding)) = (found.get_mut(*at), finding) else {
                     continue;
                 };
                 if producer.doubtful.contains(at) {
                     if matches!(finding.effect, Effect::Ignored | Effect::Refused) {
-                        // An argument has said what the producers get.
+                        // The setting would be wrong for Kafka, but may belong to a cache or a
+                        // database. So the result is "cannot tell", unless another setting chooses
+                        // the partitioner.
                         if given.has_own_choice() {
                             continue;
                         }
                         (finding.effect, finding.source) = (Effect::Unknown, "");
-                        understood.decides = Decides::default();
+                        decision = Decision::default();
                         finding.text = format!("{DOUBTFUL}. If it is Kafka's: {}", finding.text);
                     } else if finding.text.is_empty() && producer.doubtful == producer.settings {
                         finding.text = DOUBTFUL.into();
                     }
                 }
                 names.push(finding.setting.clone());
-                if kept.as_ref().is_none_or(|kept| weight(kept.effect) < weight(finding.effect)) {
+                if kept.as_ref().is_none_or(|it| severity(it.effect) < severity(finding.effect)) {
                     *kept = Some(finding);
                 }
             }
             // A note is shown only if it is true of every producer.
-            let own = given.notes(understood.decides.partitioner);
+            let own = given.notes(decision.partitioner);
             match producers.is_empty() {
                 true => notes = own,
                 false => notes.retain(|note| own.iter().any(|it| it.text == note.text)),
             }
             has_choice &= given.has_choice();
-            let (name, decides) = (producer.name.clone(), understood.decides);
-            producers.push(Checked { name, decides, settings: names, undo: understood.undo });
+            let name = producer.name.clone();
+            producers.push(CheckedProducer { name, decision, settings: names, undo });
         }
         let (mut findings, mut not_known) = (Vec::new(), Vec::<String>::new());
         for ((setting, role), finding) in scopes.settings.iter().zip(found) {
@@ -93,10 +95,10 @@ impl Merged {
                 None => not_known.push(setting.listed().into()),
             }
         }
-        let first = producers.first().map(|it| it.decides).unwrap_or_default();
-        let are_equal = producers.iter().all(|it| it.decides.name() == first.name());
-        let decides = if are_equal { first } else { Decides::default() };
-        Self { decides, findings, not_known, notes, has_choice, producers }
+        let first = producers.first().map(|it| it.decision).unwrap_or_default();
+        let are_equal = producers.iter().all(|it| it.decision.name() == first.name());
+        let decision = if are_equal { first } else { Decision::default() };
+        Self { decision, findings, not_known, notes, has_choice, producers }
     }
 
     /// The lines that bring back Java's default for all producers.
@@ -113,8 +115,8 @@ impl Merged {
     }
 }
 
-/// If a setting has different effects on several producers, the one with the most weight is shown.
-const fn weight(effect: Effect) -> u8 {
+/// If a setting has different effects on several producers, the most severe one is shown.
+const fn severity(effect: Effect) -> u8 {
     match effect {
         Effect::Used => 0,
         Effect::Ignored => 1,

@@ -1,4 +1,10 @@
-//! What a client's configuration does.
+//! `check-config`: which partitioner a client's configuration selects, and which settings are
+//! wrong.
+//!
+//! One file can configure several producers, so `scopes/` first groups the settings by producer.
+//! `given.rs` then looks up each producer's settings in two tables. A **row** of the core's
+//! [`CLIENTS`] says which partitioner a setting selects. A **fact** of `facts.rs` says what the
+//! rows cannot, such as that a version ignores the setting. `merged.rs` combines the results.
 
 mod choice;
 mod facts;
@@ -20,7 +26,7 @@ use copartition::{
 use serde::Serialize;
 
 pub use self::file_setting::{FileSetting, SettingValue, Step};
-use self::given::Given;
+use self::given::ClientConfig;
 use self::merged::Merged;
 use self::scopes::{Entries, Scopes};
 use crate::answer::SCHEMA;
@@ -239,11 +245,11 @@ impl CheckConfigOptions {
         if count > MOST_SETTINGS {
             return Err(Error::key_range("the number of settings", 0, MOST_SETTINGS, count));
         }
-        let (given, entries) = (Given::new(client)?, Entries::new(file, &self.settings));
+        let (given, entries) = (ClientConfig::new(client)?, Entries::new(file, &self.settings));
         let scopes = Scopes::new(&given, &entries)?;
         let merged = Merged::new(&given, &scopes);
-        let decides = merged.decides;
-        let own = decides.partitioner;
+        let decision = merged.decision;
+        let own = decision.partitioner;
         let other = resolve(self.like.as_deref().unwrap_or(defaults::PARTITIONER))?;
         let likeness = |own: Option<&Partitioner>, undo| {
             own.map(|own| ClientLikeness::new(client, own, other.partitioner, undo)).transpose()
@@ -251,13 +257,9 @@ impl CheckConfigOptions {
         let like = likeness(own, merged.undo())?;
         let has_several = merged.producers.len() > 1;
         let producers = merged.producers.into_iter().filter(|_| has_several).map(|it| {
-            let like = likeness(it.decides.partitioner, it.undo)?;
-            Ok(ProducerScope {
-                name: it.name,
-                partitioner: it.decides.name(),
-                like,
-                settings: it.settings,
-            })
+            let like = likeness(it.decision.partitioner, it.undo)?;
+            let partitioner = it.decision.name();
+            Ok(ProducerScope { name: it.name, partitioner, like, settings: it.settings })
         });
         let producers = producers.collect::<Result<_, Error>>()?;
         let defaults = CLIENTS.iter().filter(|row| {
@@ -267,7 +269,7 @@ impl CheckConfigOptions {
             own.zip(row.partitioner()).is_some_and(|(own, it)| same_keys(own, it))
         });
         let names = |rows: Vec<&copartition::Client>| rows.iter().map(|row| row.name).collect();
-        let mut version_note = VersionNote::with_setting(client, decides.row)?;
+        let mut version_note = VersionNote::with_setting(client, decision.row)?;
         if merged.has_choice {
             version_note = version_note.and_then(VersionNote::with_known_back_end);
         }
@@ -277,7 +279,7 @@ impl CheckConfigOptions {
             version: given.version.map(Into::into),
             version_note: version_note.map(|note| note.to_string()),
             like_version_note: other.version_note.map(|note| note.to_string()),
-            resolved_to: decides.row.map(ToString::to_string),
+            resolved_to: decision.row.map(ToString::to_string),
             partitioner: own.map(Partitioner::name),
             keyed: own.map(|own| own.keyed().to_string()),
             empty_key: own.map(|own| own.empty_key().to_string()),

@@ -27,7 +27,7 @@ const INI_KEEPS: [&str; 4] = ["confluent-kafka", "fluent-bit", "kcat", "librdkaf
 impl Quotes {
     /// `has_properties` is whether the client takes the properties of Java or of librdkafka. Neither
     /// Java's `Properties` nor kcat's `-F` knows quotes.
-    pub(super) fn of(value: &SettingValue, client: &str, has_properties: bool) -> Self {
+    pub(super) fn for_value(value: &SettingValue, client: &str, has_properties: bool) -> Self {
         match value {
             SettingValue::Exact(_) => Self::Kept,
             _ if !has_properties || WITH_STRINGS.contains(&client) => Self::Removed,

@@ -24,18 +24,15 @@ impl CheckedConfig {
     }
 
     /// Lists the producers if they differ, and otherwise says which ones were checked.
-    fn tell_scopes(&self, report: &mut Report) {
+    fn add_producers(&self, report: &mut Report) {
         if self.producers_differ() {
             let like = self.scopes.iter().find_map(|scope| scope.like.as_ref());
             let like = format!("same as {}", like.map_or("", |like| like.partitioner));
             let row = |scope: &ProducerScope| {
                 let is_same =
                     scope.like.as_ref().map(|like| if like.same_keys { "yes" } else { "no" });
-                let cells = [
-                    &scope.name,
-                    scope.partitioner.unwrap_or("cannot tell"),
-                    is_same.unwrap_or("-"),
-                ];
+                let partitioner = scope.partitioner.unwrap_or("cannot tell");
+                let cells = [&scope.name, partitioner, is_same.unwrap_or("-")];
                 Row::Cells(cells.map(String::from).into())
             };
             let columns = ["producer", "partitioner", &like].map(TableColumn::text);
@@ -88,7 +85,7 @@ impl CheckedConfig {
     }
 
     /// The setting that makes the client match, or what it takes.
-    fn fix(&self, report: &mut Report) {
+    fn add_fix(&self, report: &mut Report) {
         let Some(like) = self.like.as_ref().filter(|like| !like.same_keys) else { return };
         let other = like.partitioner;
         match (&like.remedy, like.hook) {
@@ -133,7 +130,7 @@ impl Answer for CheckedConfig {
         let mood = Mood::of(self.status(), false);
         let title = format!("What the configuration of {name} does");
         let mut report = Report::new(title, self.verdict(), mood).about(&name);
-        self.tell_scopes(&mut report);
+        self.add_producers(&mut report);
         report.facts(self.settings.iter().map(|finding| {
             let SettingFinding { setting, effect, text, .. } = finding;
             let text = if text.is_empty() { setting.clone() } else { format!("{setting}: {text}") };
@@ -146,14 +143,14 @@ impl Answer for CheckedConfig {
             report.facts(policies.map(|(name, _, text)| (name, text)));
         }
         self.notes.iter().for_each(|note| report.paragraph(note.text));
-        self.fix(&mut report);
+        self.add_fix(&mut report);
         let condition = self.like.as_ref().and_then(|like| like.condition);
         report.facts(condition.map(|condition| ("only if", condition.into())));
         let cuts_keys =
             |name: &&str| Partitioner::find(name).and_then(|by| by.rule()?.key_part()).is_some();
-        match self.like.iter().map(|like| like.partitioner).chain(self.partitioner).find(cuts_keys)
-        {
-            // The probe keys have no parts, so they cannot show a cut.
+        let names = self.like.iter().map(|like| like.partitioner);
+        match names.chain(self.partitioner).find(cuts_keys) {
+            // This partitioner hashes a part of the key, and the probe keys have no parts.
             Some(name) => report.next(
                 "to prove what really runs, check the service's new records",
                 format!("verify -P {} -b BROKERS -t TOPIC --since 1h", quoted(name)),
@@ -167,9 +164,9 @@ impl Answer for CheckedConfig {
         report.details();
         if let Some(own) = self.partitioner {
             report.heading("Partitioner");
-            let decides = self.resolved_to.iter().map(|row| ("decided by", row.clone()));
+            let decision = self.resolved_to.iter().map(|row| ("decided by", row.clone()));
             let policies = self.policies().into_iter().map(|(name, _, text)| (name, text));
-            report.facts(decides.chain([("partitioner", own.into())]).chain(policies));
+            report.facts(decision.chain([("partitioner", own.into())]).chain(policies));
         }
         let settings = self.settings.iter().map(|it| (it.setting.as_str(), it.source));
         let notes = self.notes.iter().map(|note| (self.client, note.source));
@@ -213,12 +210,12 @@ impl Answer for CheckedConfig {
 }
 
 impl CheckedConfig {
-    /// What happens to each kind of key, whether the same does with the other partitioner, and both in
-    /// words.
+    /// Compares both partitioners for keys, empty keys and null keys. Each item has the label,
+    /// whether the two agree, and the text.
     fn policies(&self) -> Vec<(&'static str, bool, String)> {
         let Some(like) = &self.like else { return Vec::new() };
         let Some(other) = Partitioner::find(like.partitioner) else { return Vec::new() };
-        let told = |name, is_same: bool, own: &Option<String>, other: String| {
+        let line = |name, is_same: bool, own: &Option<String>, other: String| {
             let own = policy(own.as_deref().unwrap_or_default());
             let text = match is_same {
                 true => own,
@@ -227,9 +224,9 @@ impl CheckedConfig {
             (name, is_same, text)
         };
         vec![
-            told("keys", like.same_keys, &self.keyed, other.keyed().to_string()),
-            told("empty key", like.same_empty_key, &self.empty_key, other.empty_key().to_string()),
-            told("null key", like.same_null_key, &self.null_key, other.null_key().to_string()),
+            line("keys", like.same_keys, &self.keyed, other.keyed().to_string()),
+            line("empty key", like.same_empty_key, &self.empty_key, other.empty_key().to_string()),
+            line("null key", like.same_null_key, &self.null_key, other.null_key().to_string()),
         ]
     }
 }

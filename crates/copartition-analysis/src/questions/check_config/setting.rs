@@ -1,4 +1,7 @@
-//! A setting as the client's users write it: a property, a keyword argument or a line of code.
+//! Parses a setting as its users write it: a property, a keyword argument or a line of code.
+//!
+//! A name has **levels**, which dots separate. In `producer.partitioner.class`, the **known** name
+//! `partitioner.class` is the client's own, and `producer.` is its **prefix**.
 
 use copartition::Client;
 
@@ -24,7 +27,7 @@ pub(super) enum Gap {
 }
 
 /// One setting as it was given.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(super) struct Setting<'a> {
     text: &'a str,
     /// The name that the client sees.
@@ -39,7 +42,7 @@ pub(super) struct Setting<'a> {
     /// Whether the client also takes `a-name` and `a_name` for `aName`, as Spring does.
     is_relaxed: bool,
     /// Whether it is set in the topic configuration.
-    of_topic: bool,
+    is_for_topic: bool,
     /// Whether it is the .NET property, whose enum writes librdkafka's values in CamelCase.
     is_enum: bool,
     /// Whether the client gets signs with the value that are left out in code, such as quotes. It is then
@@ -67,31 +70,28 @@ impl<'a> Setting<'a> {
         let is_variable = last.contains('_') && !last.contains(char::is_lowercase);
         // .NET's configuration ignores case, and librdkafka's own values are in lower case.
         let is_enum = client == "confluent-kafka-dotnet"
-            && last.eq_ignore_ascii_case(ENUM)
+            && last.eq_ignore_ascii_case(DOTNET_PROPERTY)
             && (last != "partitioner" || value.is_some_and(|it| it.contains(char::is_uppercase)));
         let path = match (is_variable, is_enum) {
             (true, _) => outer.to_string() + &last.to_ascii_lowercase().replace('_', "."),
-            (_, true) => outer.to_string() + ENUM,
+            (_, true) => outer.to_string() + DOTNET_PROPERTY,
             _ => path,
         };
         let has_two_configurations =
             ["node-rdkafka", "confluent-kafka-javascript"].contains(&client);
         let path = if has_two_configurations { with_topic_level(&path) } else { path };
-        let of_topic = text.ends_with(" in the topic configuration");
+        let is_for_topic = text.ends_with(" in the topic configuration");
         let is_relaxed = client.starts_with("spring-");
         Self {
             text,
             name,
-            file_names: None,
             path,
             value,
             is_variable,
             is_relaxed,
-            of_topic,
+            is_for_topic,
             is_enum,
-            has_extra_signs: false,
-            gap: None,
-            precedence: 0,
+            ..Self::default()
         }
     }
 
@@ -123,7 +123,7 @@ impl<'a> Setting<'a> {
         self
     }
 
-    /// Returns the name that the client sees, to look at and never to show.
+    /// Returns the name that the client sees. Never print it: a parsed "name" may hold a password.
     pub(super) const fn name(&self) -> &'a str {
         self.name
     }
@@ -191,7 +191,7 @@ impl<'a> Setting<'a> {
         self.path.rsplit('.').take(3).any(|level| words(level).contains(".partitioner."))
     }
 
-    /// Returns all after the name, to look at and never to show.
+    /// Returns the text after the name. Never print it, since it may be a password.
     pub(super) fn value(&self) -> &'a str {
         self.text.split_once(self.name).map_or("", |(_, value)| value)
     }
@@ -213,7 +213,7 @@ impl<'a> Setting<'a> {
         if let Some(block) = known.strip_suffix(".*") {
             return self.before_block(block);
         }
-        if self.of_topic && known.strip_prefix("topic.") == Some(self.name) {
+        if self.is_for_topic && known.strip_prefix("topic.") == Some(self.name) {
             return Some("");
         }
         let has_case = known.contains(char::is_uppercase);
@@ -246,7 +246,7 @@ impl<'a> Setting<'a> {
         known.iter().any(|known| is_same(&value, &bare(known)))
     }
 
-    /// Whether this is the text, such as that of a row.
+    /// Whether the whole setting equals `written`, apart from quotes and spaces.
     pub(super) fn is_exactly(&self, written: &str) -> bool {
         // A value may be a certificate of megabytes, and is compared with hundreds of texts.
         let may_be = !self.has_extra_signs && self.text.len() <= 4 * written.len();
@@ -254,7 +254,7 @@ impl<'a> Setting<'a> {
     }
 
     /// Whether this sets what the row sets.
-    pub(super) fn is_written(&self, row: &Client) -> bool {
+    pub(super) fn matches_row(&self, row: &Client) -> bool {
         let Some((_, known)) = row_pair(row) else {
             return self.has_name_of(row);
         };
@@ -274,7 +274,7 @@ impl<'a> Setting<'a> {
             _ if row.partitioner.starts_with("librdkafka:") => value == known,
             _ => {
                 let (value, known) = (bare(value), bare(known));
-                value == known || ends_behind_dot(&known, &value) || ends_behind_dot(&value, &known)
+                value == known || ends_with_path(&known, &value) || ends_with_path(&value, &known)
             }
         })
     }
@@ -284,7 +284,7 @@ impl<'a> Setting<'a> {
         match row_pair(row) {
             Some((known, _)) => {
                 let short = self.name.to_ascii_lowercase().contains("partitioner")
-                    && ends_behind_dot(known, self.name);
+                    && ends_with_path(known, self.name);
                 self.is_named(known) || short || known == "partitioner" && self.is_enum
             }
             // A block, such as Beats' partition.hash.
@@ -301,9 +301,8 @@ impl<'a> Setting<'a> {
 fn with_topic_level(path: &str) -> String {
     let is_topics = |level: &str| {
         let words = words(level);
-        [".topic.conf", ".topic.opt", ".topic.settings", ".topic.prop"]
-            .iter()
-            .any(|it| words.contains(it))
+        let names = [".topic.conf", ".topic.opt", ".topic.settings", ".topic.prop"];
+        names.iter().any(|name| words.contains(name))
     };
     let path = path.replace("topic.config.", "topic.").replace("topic.conf.", "topic.");
     let levels = path.split('.').map(|level| if is_topics(level) { "topic" } else { level });
@@ -329,10 +328,9 @@ fn is_same(value: &str, known: &str) -> bool {
     value == known || ["true", "false"].contains(&known) && value.eq_ignore_ascii_case(known)
 }
 
-/// .NET's property.
-const ENUM: &str = "Partitioner";
+const DOTNET_PROPERTY: &str = "Partitioner";
 
-/// The name and the value in a row's words; of several the last.
+/// Returns the name and the value of a row's setting. If the row has several, it is the last one.
 fn row_pair(row: &Client) -> Option<(&'static str, &'static str)> {
     let last = row.written.rsplit_once(", ").map(|(_, last)| last);
     let last = last.filter(|last| last.contains([':', '=']) && !last.ends_with([')', '}']));
@@ -348,7 +346,7 @@ fn nested(mut value: &str) -> (Vec<&str>, &str) {
     while let Some(entry) = value.strip_prefix('{').and_then(|rest| rest.strip_suffix('}'))
         && names.len() < MOST_LEVELS
         && !entry.contains(',')
-        && let Some((name, inner)) = pair(entry.trim())
+        && let Some((name, inner)) = split_pair(entry.trim())
     {
         names.push(name);
         value = inner;
@@ -356,7 +354,7 @@ fn nested(mut value: &str) -> (Vec<&str>, &str) {
     (names, value)
 }
 
-/// The name and the value in what people write.
+/// Finds the name and the value, also in a setter's call, after kcat's `-X` and in SQL.
 fn written_pair(text: &str) -> Option<(&str, &str)> {
     const SETTERS: [&str; 5] = [".put(", ".set(", ".Set(", "->set(", ".AddConfig("];
     let call = SETTERS.iter().find_map(|setter| text.split_once(setter));
@@ -369,11 +367,11 @@ fn written_pair(text: &str) -> Option<(&str, &str)> {
     let is_sql = ["SET ", "CREATE ", "WITH "].iter().any(|word| text.starts_with(word));
     let option = text.rsplit_once("WITH ").or_else(|| text.split_once("SETTING "));
     let text = option.filter(|_| is_sql).map_or(text, |(_, option)| option);
-    pair(text.split(" in ").next().unwrap_or(text))
+    split_pair(text.split(" in ").next().unwrap_or(text))
 }
 
 /// Splits at the first sign between a name and a value. A name has no spaces.
-fn pair(text: &str) -> Option<(&str, &str)> {
+fn split_pair(text: &str) -> Option<(&str, &str)> {
     // A name of Ruby's or Rust's may hold `::`.
     let colon = text.match_indices(':').map(|(at, _)| at).find(|&at| {
         let around = [at.checked_sub(1), Some(at + 1)];
@@ -405,6 +403,6 @@ fn bare(text: &str) -> String {
     text.chars().filter(|c| !c.is_whitespace() && !matches!(c, '"' | '\'')).collect()
 }
 
-fn ends_behind_dot(text: &str, end: &str) -> bool {
+fn ends_with_path(text: &str, end: &str) -> bool {
     text.strip_suffix(end).is_some_and(|head| head.ends_with('.'))
 }

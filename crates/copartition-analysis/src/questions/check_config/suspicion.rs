@@ -25,13 +25,13 @@ const HARMLESS: [&str; 18] = [
 ];
 
 /// Returns why a setting may choose the partitioner; `None` if nothing suggests it.
-pub(super) fn of(setting: &Setting<'_>) -> Option<&'static str> {
+pub(super) fn why_suspect(setting: &Setting<'_>) -> Option<&'static str> {
     let name = words(setting.name());
     let rest = HARMLESS.iter().fold(name.clone(), |it, word| it.replace(&format!(".{word}."), "."));
     if rest.contains("partit") || rest.contains("balancer") {
         return Some("unknown setting; its name suggests that it affects partitioning");
     }
-    // Such as the options of a JVM, or the class of a transform of Connect.
+    // A value can name a partitioner too: in the options of a JVM, or as a transform of Connect.
     let value = setting.value().to_ascii_lowercase();
     let is_class = name.ends_with(".type.") || name.ends_with(".class.");
     (value.contains("partitioner") || is_class && value.contains("partition"))

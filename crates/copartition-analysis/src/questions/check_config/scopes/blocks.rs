@@ -8,7 +8,7 @@
 //! Caches, databases and sinks have partitioners too. A block with no other sign of Kafka is doubtful: it
 //! is checked by itself, and never takes the place of a producer around or beside it.
 
-use super::super::given::Given;
+use super::super::given::ClientConfig;
 use super::super::setting::Setting;
 use super::entry::{Entry, Origin};
 use super::level::Level;
@@ -32,7 +32,7 @@ enum Mark {
 }
 
 /// The marks that only a Kafka client has.
-const SURE: [Mark; 3] = [Mark::Address, Mark::Client, Mark::Producer];
+const KAFKA_MARKS: [Mark; 3] = [Mark::Address, Mark::Client, Mark::Producer];
 
 /// How the names of such settings end, in letters only. The longer of two similar names is first.
 const MARKS: &[(&str, Mark)] = &[
@@ -61,9 +61,9 @@ const MARKS: &[(&str, Mark)] = &[
 /// Names that are the address of a broker only if the level before them says Kafka.
 const ADDRESSES: [&str; 6] = ["addresses", "broker", "host", "hosts", "servers", "url"];
 /// Parts of the words with which a name says that its partitioner is Kafka's.
-const OF_KAFKA: [&str; 3] = ["kafka", "producer", "redpanda"];
+const KAFKA_WORDS: [&str; 3] = ["kafka", "producer", "redpanda"];
 
-/// What one setting says about its scope.
+/// The evidence in one setting: which block it is in, and whether that block is a producer.
 pub(super) struct Signs {
     pub(super) role: Role,
     /// Of two settings with the same meaning, the one with the greater number counts.
@@ -79,20 +79,20 @@ pub(super) struct Signs {
     marks: Vec<(Mark, Path, String)>,
 }
 
-/// The levels that tell blocks apart.
+/// Identifies a block: the levels of its name, without fillers such as `config` or `properties`.
 type Path = Vec<String>;
 
 impl Signs {
-    pub(super) fn of(entry: &Entry, setting: &Setting<'_>, client: &Given<'_>) -> Self {
+    pub(super) fn read(entry: &Entry, setting: &Setting<'_>, client: &ClientConfig<'_>) -> Self {
         let levels = entry.outer.iter().map(String::as_str).chain(setting.levels());
         let mut levels: Vec<Level> = levels.map(Level::new).collect();
         // The items of a list of brokers are one setting.
         levels.pop_if(|last| last.is_index());
         let outer = levels.split_last().map_or(&[][..], |(_, outer)| outer);
-        let role = if entry.is_template { Role::Other } else { Role::of(outer) };
+        let role = if entry.is_template { Role::Other } else { Role::from_levels(outer) };
         let alone = client.with(vec![setting.clone()]);
         let is_relevant = alone.is_relevant();
-        let says_kafka = |level: &Level| OF_KAFKA.iter().any(|it| level.letters.contains(it));
+        let says_kafka = |level: &Level| KAFKA_WORDS.iter().any(|it| level.letters.contains(it));
         let is_kafkas = levels.iter().skip(entry.outer.len()).any(says_kafka);
         let mark = match is_kafkas {
             // A transform of Connect sends its records through the producer of its connector.
@@ -124,10 +124,11 @@ impl Signs {
         // Python's `configparser` gives the section DEFAULT to all others.
         let is_default = outer.iter().any(|level| level.written == "DEFAULT");
         let is_for_all = is_argument && chooses.is_some() && depth == 0;
-        // Such an argument is no sign of one more producer.
+        // An argument without a prefix applies to the file's producers, and does not add one.
         marks.retain(|(mark, ..)| !is_for_all || *mark != Mark::Partitioner);
         Self {
             role,
+            // The deeper block wins. Within a block, `override` wins, and then `producer`.
             precedence: 4 * depth + 2 * says("override") + says("producer"),
             is_relevant,
             is_problem: role == Role::Producer && is_relevant && alone.has_problem(),
@@ -138,7 +139,7 @@ impl Signs {
     }
 
     pub(super) fn shows_producer(&self) -> bool {
-        let shows = |mark| mark == Mark::Partitioner || SURE.contains(&mark);
+        let shows = |mark| mark == Mark::Partitioner || KAFKA_MARKS.contains(&mark);
         self.is_problem || self.marks.iter().any(|(mark, ..)| shows(*mark))
     }
 }
@@ -193,10 +194,10 @@ fn path(levels: &[Level]) -> Path {
         |at: usize| at.checked_sub(1).and_then(|it| levels.get(it)).is_some_and(has_named_members);
     // Debezium Server has only one sink, which also sends the records of its transforms.
     let is_only_sink = |at| ends_in_debezium(levels.get(..=at).unwrap_or_default(), "sink");
-    let tells =
+    let is_distinctive =
         |(at, level): &(usize, &Level)| is_member(*at) || !level.is_filler() && !is_only_sink(*at);
-    let telling = levels.iter().enumerate().filter(tells);
-    telling.map(|(_, level)| level.letters.clone()).collect()
+    let distinctive = levels.iter().enumerate().filter(is_distinctive);
+    distinctive.map(|(_, level)| level.letters.clone()).collect()
 }
 
 /// The levels as they were written, up to the last one that tells blocks apart.
@@ -220,7 +221,7 @@ pub(super) struct Block<'a> {
 }
 
 impl<'a> Blocks<'a> {
-    pub(super) fn of(settings: impl Iterator<Item = &'a Signs> + Clone) -> Self {
+    pub(super) fn find(settings: impl Iterator<Item = &'a Signs> + Clone) -> Self {
         let mut all = vec![Block { name: "", path: &[], marks: Vec::new(), is_doubtful: false }];
         let marks = settings.clone().flat_map(|signs| &signs.marks);
         for (mark, path, name) in marks.filter(|(mark, ..)| *mark != Mark::CalledProducer) {
@@ -231,7 +232,7 @@ impl<'a> Blocks<'a> {
         }
         let others = || all.iter().filter(|it| !it.has_only_partitioner() && !it.is_consumer());
         let has_other = others().any(|it| !it.marks.is_empty());
-        let has_sure = others().any(|it| SURE.iter().any(|mark| it.has(*mark)));
+        let has_sure = others().any(|it| KAFKA_MARKS.iter().any(|mark| it.has(*mark)));
         for block in &mut all {
             block.is_doubtful = has_other && block.has_only_partitioner();
         }
@@ -258,7 +259,7 @@ impl<'a> Blocks<'a> {
         Self(all)
     }
 
-    /// A block that another one inherits from only holds the defaults of that one.
+    /// Returns the producers. A block that another one inherits from only holds defaults.
     pub(super) fn producers(&self) -> impl Iterator<Item = &Block<'a>> {
         let possible = || self.0.iter().filter(|block| !block.is_consumer());
         possible().filter(move |block| {
@@ -298,7 +299,8 @@ impl<'a> Block<'a> {
         !self.path.is_empty() && self.has(Mark::Consumer) && !self.produces()
     }
 
-    /// A framework gives its defaults to each binding, even to one for another cluster.
+    /// Whether this block gets the settings of `outer`. A binding (`Mark::Client`) gets its
+    /// framework's defaults even if it has the address of another cluster.
     fn inherits(&self, outer: &Block<'_>) -> bool {
         let has_own_address = self.has(Mark::Address) && outer.has(Mark::Address);
         let is_apart = self.is_doubtful

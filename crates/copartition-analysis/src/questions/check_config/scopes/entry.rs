@@ -1,8 +1,8 @@
-//! A setting of a file or of the arguments, with its place divided into what its client sees as its name
-//! and what only says where it is.
+//! Splits the place of a setting in a file into the name that the client sees, and its
+//! surroundings: the profile, the YAML document, or the name of a file in a ConfigMap.
 
 use super::super::file_setting::{FileSetting, SettingValue, Step, dotted};
-use super::super::given::Given;
+use super::super::given::ClientConfig;
 use super::super::quotes::Quotes;
 use super::super::setting::Setting;
 use super::level::Level;
@@ -63,13 +63,10 @@ const CONDITIONS: [&str; 3] =
 
 impl Entries {
     pub(in super::super) fn new(file: &[FileSetting], arguments: &[String]) -> Self {
-        let (programs, parts) = programs::of(file);
-        let documents = Documents::of(file);
-        let mut all: Vec<_> = file
-            .iter()
-            .zip(parts)
-            .map(|(setting, part)| Entry::new(setting, part, &documents))
-            .collect();
+        let (programs, parts) = programs::find_programs(file);
+        let documents = Documents::find(file);
+        let entry = |(setting, part)| Entry::new(setting, part, &documents);
+        let mut all: Vec<_> = file.iter().zip(parts).map(entry).collect();
         let arguments: Vec<_> = arguments.iter().map(|text| Entry::argument(text, &all)).collect();
         all.extend(arguments);
         Self { all, programs }
@@ -88,7 +85,7 @@ impl Entry {
             match (step, step.name().and_then(profile_of_file)) {
                 (Step::Document(number), _) => match documents.profile(here) {
                     Some(name) => profile = Some(name),
-                    None if documents.is_apart(here) => outer.push(format!("document{number}")),
+                    None if documents.is_separate(here) => outer.push(format!("document{number}")),
                     None => {}
                 },
                 (_, Some(name)) => profile = Some(name.into()),
@@ -105,12 +102,10 @@ impl Entry {
         // A line with a quoted name is code, in which quotes are no part of the value either.
         let is_code =
             place.last().and_then(Step::name).is_some_and(|it| it.starts_with(['"', '\'']));
+        let public_name = dotted(place.get(..setting.public_steps).unwrap_or(place));
         Self {
             text: setting.text().map_or(name.clone(), |value| format!("{name}={}", value.trim())),
-            names: Some([
-                setting.name(),
-                dotted(place.get(..setting.public_steps).unwrap_or(place)),
-            ]),
+            names: Some([setting.name(), public_name]),
             value: if is_code { SettingValue::None } else { setting.value.clone() },
             is_other_file: part.is_other_file,
             outer,
@@ -156,10 +151,10 @@ impl Entry {
     }
 
     /// Reads the setting in the words of this client.
-    pub(super) fn setting(&self, client: &Given<'_>) -> Setting<'_> {
+    pub(super) fn setting(&self, client: &ClientConfig<'_>) -> Setting<'_> {
         let setting = Setting::parse(&self.text, client.client);
         let Some([whole, public]) = &self.names else { return setting };
-        let quotes = Quotes::of(&self.value, client.client, client.has_properties());
+        let quotes = Quotes::for_value(&self.value, client.client, client.has_properties());
         setting.in_file([whole, public], &self.value, quotes, self.is_other_file)
     }
 }
@@ -173,7 +168,7 @@ struct Documents<'a> {
 }
 
 impl<'a> Documents<'a> {
-    fn of(file: &'a [FileSetting]) -> Self {
+    fn find(file: &'a [FileSetting]) -> Self {
         let (mut profiles, mut with_several) = (Vec::new(), Vec::new());
         for setting in file {
             let at = setting.place.iter().rposition(|step| matches!(step, Step::Document(_)));
@@ -205,18 +200,16 @@ impl<'a> Documents<'a> {
     }
 
     /// Whether a document is one of several that do not add up to one configuration.
-    fn is_apart(&self, document: &[Step]) -> bool {
+    fn is_separate(&self, document: &[Step]) -> bool {
         document.split_last().is_some_and(|(_, outer)| self.with_several.contains(&outer))
     }
 }
 
-/// Returns the letters of a setting's name inside its document or its list of variables.
+/// Returns a Spring setting's name in lower case without separators, so all spellings are equal.
 fn letters(place: &[Step]) -> String {
     let names = place.rsplit(|step| matches!(step, Step::Document(_))).next().unwrap_or_default();
-    let names = names
-        .iter()
-        .filter_map(Step::name)
-        .skip_while(|name| !name.to_ascii_lowercase().starts_with("spring"));
+    let is_outside = |name: &&str| !name.to_ascii_lowercase().starts_with("spring");
+    let names = names.iter().filter_map(Step::name).skip_while(is_outside);
     names.map(|name| Level::new(name).letters).collect()
 }
 

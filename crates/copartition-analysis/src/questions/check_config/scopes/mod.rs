@@ -17,7 +17,7 @@ pub(super) use self::entry::Entries;
 use self::entry::{Entry, Origin};
 use self::programs::Program;
 pub(super) use self::role::Role;
-use super::given::Given;
+use super::given::ClientConfig;
 use super::setting::Setting;
 
 /// Each producer is checked with all settings that reach it, so their number bounds the time.
@@ -44,12 +44,12 @@ pub(super) struct Producer {
 }
 
 impl<'a> Scopes<'a> {
-    /// `client` has no settings yet.
-    pub(super) fn new(client: &Given<'a>, entries: &'a Entries) -> Result<Self, Error> {
+    /// Groups the entries. `client` only gives the client's name and version.
+    pub(super) fn new(client: &ClientConfig<'a>, entries: &'a Entries) -> Result<Self, Error> {
         let Entries { all, programs } = entries;
         let mut settings: Vec<_> = all.iter().map(|entry| entry.setting(client)).collect();
         let signs: Vec<_> =
-            all.iter().zip(&settings).map(|(entry, it)| Signs::of(entry, it, client)).collect();
+            all.iter().zip(&settings).map(|(entry, it)| Signs::read(entry, it, client)).collect();
         for (setting, signs) in settings.iter_mut().zip(&signs) {
             setting.precedence = signs.precedence;
         }
@@ -67,12 +67,8 @@ impl<'a> Scopes<'a> {
             for profile in grouping.profiles(program) {
                 producers.extend(grouping.producers(program, profile));
                 if producers.len() > MOST_PRODUCERS {
-                    return Err(Error::key_range(
-                        "the number of producers",
-                        1,
-                        MOST_PRODUCERS,
-                        "more",
-                    ));
+                    let what = "the number of producers";
+                    return Err(Error::key_range(what, 1, MOST_PRODUCERS, "more"));
                 }
             }
         }
@@ -93,7 +89,7 @@ struct Grouping<'a> {
 
 impl<'a> Grouping<'a> {
     /// The settings of a program and then the arguments, each with its index.
-    fn of(&self, program: &Program) -> Vec<(usize, &'a Entry, &'a Signs)> {
+    fn settings_of(&self, program: &Program) -> Vec<(usize, &'a Entry, &'a Signs)> {
         let arguments = (0..).zip(self.entries).filter(|(_, entry)| match entry.origin {
             Origin::Argument { replaces: Some(other) } => program.settings.contains(&other),
             Origin::Argument { replaces: None } => true,
@@ -113,7 +109,7 @@ impl<'a> Grouping<'a> {
     /// Any profile can be chosen when the program starts. `None` stands for a start without one, which
     /// does not happen if the file itself activates a profile that it describes.
     fn profiles(&self, program: &Program) -> Vec<Option<&'a str>> {
-        let entries = || self.of(program).into_iter().map(|(_, entry, _)| entry);
+        let entries = || self.settings_of(program).into_iter().map(|(_, entry, _)| entry);
         let mut profiles = vec![None];
         for profile in entries().map(|entry| entry.profile.as_deref()) {
             if !profiles.contains(&profile) {
@@ -128,11 +124,11 @@ impl<'a> Grouping<'a> {
     }
 
     fn producers(&self, program: &Program, profile: Option<&str>) -> Vec<Producer> {
-        let mut settings = self.of(program);
+        let mut settings = self.settings_of(program);
         settings
             .retain(|(_, entry, _)| entry.profile.is_none() || entry.profile.as_deref() == profile);
         settings.sort_by_key(|(_, entry, _)| (entry.origin.rank(), entry.profile.is_some()));
-        let blocks = Blocks::of(settings.iter().map(|(_, _, signs)| *signs));
+        let blocks = Blocks::find(settings.iter().map(|(_, _, signs)| *signs));
         settings.retain(|(_, _, signs)| signs.is_relevant);
         let producer = |block: &blocks::Block<'_>| {
             let profile = profile.map(|name| format!("profile {name}")).unwrap_or_default();

@@ -33,7 +33,7 @@ const COMPOSE_KEYS: [&str; 6] =
     ["build", "command", "entrypoint", "env_file", "environment", "image"];
 const VARIABLES: [&str; 5] = ["binaryData", "data", "env", "environment", "stringData"];
 /// Parts of the names and values with which a service refers to Kafka.
-const OF_KAFKA: [&str; 7] =
+const KAFKA_WORDS: [&str; 7] =
     ["9092", "bootstrap", "brokers", "kafka", "producer", "redpanda", "topic"];
 /// How the names of images end that only show or manage a cluster.
 const TOOLS: [&str; 5] = ["akhq", "kafdrop", "kafka-exporter", "kafka-ui", "schema-registry"];
@@ -61,8 +61,8 @@ const SERVERS: &[&str] = &[
 ];
 
 /// Returns the programs of a file, and what each setting is to its program.
-pub(super) fn of(file: &[FileSetting]) -> (Vec<Program>, Vec<Part>) {
-    let layout = Layout::of(file);
+pub(super) fn find_programs(file: &[FileSetting]) -> (Vec<Program>, Vec<Part>) {
+    let layout = Layout::read(file);
     let mut programs: Vec<(&[Step], Program)> = Vec::new();
     let mut parts = Vec::new();
     for (at, setting) in file.iter().enumerate() {
@@ -73,9 +73,10 @@ pub(super) fn of(file: &[FileSetting]) -> (Vec<Program>, Vec<Part>) {
         }
         parts.push(layout.part(&setting.place, root));
     }
+    // A ConfigMap or Secret that a container uses is no program. Its settings go to the container.
     let mut used = Vec::new();
     for (setting, part) in file.iter().zip(&mut parts) {
-        let Some(reference) = Reference::of(setting) else { continue };
+        let Some(reference) = Reference::read(setting) else { continue };
         let target = programs.iter().find(|(root, _)| layout.is_resource(root, &reference));
         let Some((target, included)) = target.map(|(root, it)| (*root, it.settings.clone())) else {
             part.is_other_file = reference.usage == Usage::Variables;
@@ -109,20 +110,21 @@ pub(super) fn of(file: &[FileSetting]) -> (Vec<Program>, Vec<Part>) {
 }
 
 fn refers_to_kafka(setting: &FileSetting) -> bool {
-    // All services of a file are mostly in the same network.
+    // Unrelated services often share a network called `kafka`, so that name proves nothing.
     if setting.place.iter().any(|step| step.name() == Some("networks")) {
         return false;
     }
     let texts = setting.place.iter().filter_map(Step::name).chain(setting.text());
-    texts.map(str::to_ascii_lowercase).any(|text| OF_KAFKA.iter().any(|part| text.contains(part)))
+    texts.map(str::to_ascii_lowercase).any(|text| KAFKA_WORDS.iter().any(|it| text.contains(it)))
 }
 
-/// Returns a value that names a resource or a profile, unless it has more than such a name has.
+/// Returns the name of a resource or profile for a report, or `?` if it does not look like a name.
 pub(super) fn label(value: &str) -> &str {
     let is_plain = |c: char| c.is_alphanumeric() || "-_.,!&| ".contains(c);
     if value.len() <= 80 && value.chars().all(is_plain) { value } else { "?" }
 }
 
+/// The structure of a file: Compose, resources of Kubernetes, or neither.
 struct Layout<'a> {
     file: &'a [FileSetting],
     is_compose: bool,
@@ -131,7 +133,7 @@ struct Layout<'a> {
 }
 
 impl<'a> Layout<'a> {
-    fn of(file: &'a [FileSetting]) -> Self {
+    fn read(file: &'a [FileSetting]) -> Self {
         let is_compose = file.iter().any(|setting| {
             let name = |at: usize| setting.place.get(at).and_then(Step::name).unwrap_or_default();
             name(1) == "services" && COMPOSE_KEYS.contains(&name(3))
@@ -239,7 +241,7 @@ enum Usage {
 }
 
 impl<'a> Reference<'a> {
-    fn of(setting: &'a FileSetting) -> Option<Self> {
+    fn read(setting: &'a FileSetting) -> Option<Self> {
         let [outer, last] = setting.place.last_chunk()?;
         let (kind, usage) = match (outer.name()?, last.name()?) {
             ("configMapRef", "name") => ("ConfigMap", Usage::Variables),

@@ -31,7 +31,7 @@ const OTHERS: [&str; 6] = ["interceptor", "kafkastore", "log4j", "logger", "logg
 
 impl Role {
     /// `outer` are the levels of a setting's name without the last one.
-    pub(super) fn of(outer: &[Level]) -> Self {
+    pub(super) fn from_levels(outer: &[Level]) -> Self {
         let (mut role, mut before) = (Self::Producer, &Level::new(""));
         for level in outer {
             let is_dead = level.has(&["dlq", "dlt"])
