@@ -33,7 +33,7 @@ impl Era {
     /// ```
     pub fn history(text: &str) -> Result<Vec<Self>, Error> {
         let mut eras: Vec<Self> = Vec::new();
-        let mut changed = None;
+        let mut last_change = None;
         for era in text.split(',') {
             let (count, since) = match era.split_once('@') {
                 Some((count, since)) => (count, Some(moment_of(since)?)),
@@ -46,12 +46,16 @@ impl Era {
             let count = count.map_err(Error::asked)?;
             match (eras.last_mut(), since) {
                 (None, None) => {}
-                (None, Some(_)) => return Err(not(text, "the first count without a time")),
+                (None, Some(_)) => {
+                    return Err(invalid_history(text, "the first count without a time"));
+                }
                 (Some(before), since) => {
-                    if since.is_some_and(|since| changed.is_some_and(|changed| since <= changed)) {
-                        return Err(not(text, "times that ascend"));
+                    if since.is_some_and(|since| {
+                        last_change.is_some_and(|last_change| since <= last_change)
+                    }) {
+                        return Err(invalid_history(text, "times that ascend"));
                     }
-                    changed = since.or(changed);
+                    last_change = since.or(last_change);
                     before.until = since;
                 }
             }
@@ -95,7 +99,7 @@ impl Era {
     }
 }
 
-fn not(text: &str, wanted: &str) -> Error {
+fn invalid_history(text: &str, wanted: &str) -> Error {
     Error::asked(format_args!("history must be like 12,24@TIME, with {wanted}, got {text:?}"))
 }
 

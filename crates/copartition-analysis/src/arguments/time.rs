@@ -32,7 +32,7 @@ pub fn moment_of(text: &str) -> Result<i64, Error> {
              got {text:?}"
         )));
     };
-    // In milliseconds, all of these are in the first years of Unix.
+    // Read as milliseconds, such a number would be in 1970, which the user hardly means.
     if SECONDS.contains(&time) && text.bytes().all(|byte| byte.is_ascii_digit()) {
         return Err(Error::asked(format_args!(
             "time must be in milliseconds since 1970, got seconds: write {text}000"

@@ -89,7 +89,8 @@ impl KeysForOptions {
         if let Some(why) = given.iter().find_map(|partition| outside(*partition, count)) {
             return Err(Error::asked(why));
         }
-        // On average, as many keys are tried for one partition as for all.
+        // The search for one partition takes about as long as for all, so the limit counts them
+        // all.
         let most = KEY_MEMORY / prefix.len().saturating_mul(8).saturating_add(BYTES_OF_A_KEY);
         if each.saturating_mul(count as usize) > most {
             return Err(Error::asked(format_args!(
@@ -165,20 +166,13 @@ impl Answer for KeysFor {
         };
         let mut report = Report::new("Keys for partitions".into(), verdict, mood);
         let part = Partitioner::find(partitioner).and_then(|by| by.rule()?.key_part());
-        report.facts(part.filter(|_| keys.len() < *wanted).map(|_| {
-            (
-                "why",
-                "all keys have the same part. Choose a prefix (--prefix) without the separator"
-                    .into(),
-            )
-        }));
+        let why = "all keys have the same part. Choose a prefix (--prefix) without the separator";
+        report.facts(part.filter(|_| keys.len() < *wanted).map(|_| ("why", why.into())));
         if !keys.is_empty() {
             let row =
                 |made: &KeyFor| Row::Cells(vec![made.partition.to_string(), made.key.clone()]);
-            report.table(
-                [TableColumn::number("partition"), TableColumn::key()],
-                keys.iter().map(row),
-            );
+            let columns = [TableColumn::number("partition"), TableColumn::key()];
+            report.table(columns, keys.iter().map(row));
             report.details();
             report.heading("Key bytes");
             let bytes = keys.iter().map(|made| (made.key.clone(), made.key_hex.clone()));

@@ -25,8 +25,8 @@ pub struct ProbeKeys {
 /// With this many keys only the right rule fits.
 const PROBE_KEYS: usize = 20;
 
-/// Makes keys that are on other partitions with each rule that differs with this count, and enough of
-/// them that no other rule fits them all by coincidence.
+/// Makes keys whose partitions tell apart all rules that differ with this partition count. There
+/// are enough keys that no wrong rule fits them all by coincidence.
 ///
 /// ```
 /// let n = copartition::PartitionCount::try_from(12)?;
@@ -34,8 +34,8 @@ const PROBE_KEYS: usize = 20;
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn probe_keys(n: PartitionCount) -> ProbeKeys {
-    let of_keys: Vec<_> = RULES.iter().copied().filter(|rule| rule.separator().is_none()).collect();
-    let keys = keys_that_part(&of_keys, n, PROBE_KEYS);
+    let rules: Vec<_> = RULES.iter().copied().filter(|rule| rule.separator().is_none()).collect();
+    let keys = keys_that_part(&rules, n, PROBE_KEYS);
     ProbeKeys { schema: SCHEMA, partitions: n.get(), partitioner: None, keys }
 }
 

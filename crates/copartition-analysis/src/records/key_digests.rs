@@ -46,6 +46,7 @@ impl<V: Default> KeyDigests<V> {
             if let Some(place) = digests.get_mut(held) {
                 *place = digest;
             }
+            // A key outside the sample is overwritten by the next one, which avoids a branch.
             held += usize::from(digest.leading_zeros() >= self.zeros);
         }
         black_box(digests.iter().take(held).filter(|it| self.values.contains_key(*it)).count());

@@ -26,8 +26,7 @@ impl KeyShare {
 
 const TWO_TO_THE_64: f64 = 18_446_744_073_709_551_616.0;
 
-/// Seeded, since later samples use the same digest without a seed: they must not depend on this
-/// one.
+/// Tables that run out of memory sample by the unseeded digest. The seed keeps both independent.
 const SEED: u64 = 0x6b65_7973;
 
 impl FromStr for KeyShare {

@@ -1,11 +1,10 @@
-use std::borrow::Borrow;
 use std::hint::black_box;
 
 use super::TableKey;
 use super::key_index::KeyIndex;
 use crate::digest::digest;
 
-/// Keys, and something about each.
+/// A map from record keys to values.
 ///
 /// Memory is bounded: if there are too many keys, or too long ones, those with the smallest digests
 /// are kept. The samples of two topics then have the same keys.
@@ -20,7 +19,7 @@ pub(crate) struct KeyTable<V> {
     bytes: usize,
     /// Only keys whose digest is below this are kept.
     digest_below: u64,
-    /// Whether all keys did not fit in memory.
+    /// Whether the table has ever exceeded `max_bytes`.
     is_full: bool,
 }
 
@@ -30,12 +29,11 @@ pub(super) const PREFETCHED_KEYS: usize = 64;
 /// A table with fewer keys is in the cache anyway.
 pub(super) const CACHED_KEYS: usize = 1 << 15;
 
-/// Has memory besides its own size.
+/// A value that reports its memory on the heap, so that the table can keep its limit.
 pub(crate) trait HeapBytes {
     /// The bytes that an answer needs for each such value, such as its place in a sorted list.
     const IN_ANSWER: usize = 0;
 
-    /// Returns how many bytes.
     fn heap_bytes(&self) -> usize;
 }
 
@@ -67,9 +65,9 @@ impl<V: Default + HeapBytes> KeyTable<V> {
         let before = allocated(value.heap_bytes());
         change(value);
         self.bytes = self.bytes + allocated(value.heap_bytes()) - before;
-        if self.is_over() {
+        if self.is_over_limit() {
             self.is_full |= self.bytes > self.max_bytes;
-            self.keep_fewer();
+            self.shrink_sample();
         }
     }
 
@@ -84,6 +82,7 @@ impl<V: Default + HeapBytes> KeyTable<V> {
             if let Some(hash) = hashes.get_mut(held) {
                 *hash = self.index.hash(key);
             }
+            // A key outside the sample is overwritten by the next one, which avoids a branch.
             held += usize::from(self.holds(key));
         }
         let hashes = hashes.get(..held).unwrap_or_default();
@@ -93,14 +92,14 @@ impl<V: Default + HeapBytes> KeyTable<V> {
             *entry = self.index.find(*hash, |_| true).and_then(|at| self.keys.get(at));
         }
         for (key, value) in entries.into_iter().flatten() {
-            let key: &[u8] = key.borrow();
+            let key = key.bytes();
             black_box((key.first().copied(), key.last().copied(), value.heap_bytes()));
         }
     }
 
     #[inline]
     fn find(&self, hash: u32, key: &[u8]) -> Option<usize> {
-        let is_key = |(other, _): &(TableKey, V)| Borrow::<[u8]>::borrow(other) == key;
+        let is_key = |(other, _): &(TableKey, V)| other.bytes() == key;
         self.index.find(hash, |at| self.keys.get(at).is_some_and(is_key))
     }
 
@@ -109,19 +108,19 @@ impl<V: Default + HeapBytes> KeyTable<V> {
         self.keys.len() >= self.max_keys / 2 || self.bytes >= self.max_bytes / 2
     }
 
-    fn is_over(&self) -> bool {
+    fn is_over_limit(&self) -> bool {
         self.keys.len() > self.max_keys || self.bytes > self.max_bytes
     }
 
     #[cold]
-    fn keep_fewer(&mut self) {
-        while self.is_over() {
+    fn shrink_sample(&mut self) {
+        while self.is_over_limit() {
             self.digest_below = match self.digest_below {
                 u64::MAX => 1 << 63,
                 below => below / 2,
             };
             let below = self.digest_below;
-            self.keys.retain(|(key, _)| digest(key.borrow()) < below);
+            self.keys.retain(|(key, _)| digest(key.bytes()) < below);
             let size = |(key, value): &(TableKey, V)| {
                 Self::ENTRY + allocated(key.heap_bytes()) + allocated(value.heap_bytes())
             };
@@ -129,7 +128,7 @@ impl<V: Default + HeapBytes> KeyTable<V> {
         }
         self.index.clear();
         for (key, _) in &self.keys {
-            self.index.push(self.index.hash(key.borrow()));
+            self.index.push(self.index.hash(key.bytes()));
         }
     }
 
@@ -164,7 +163,7 @@ impl<V: Default + HeapBytes> KeyTable<V> {
 
     /// The keys that were kept, in the order in which they were first seen.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&[u8], &V)> {
-        self.keys.iter().map(|(key, value)| (key.borrow(), value))
+        self.keys.iter().map(|(key, value)| (key.bytes(), value))
     }
 }
 

@@ -5,7 +5,8 @@ use crate::arguments::time_text;
 use crate::error::Error;
 use crate::key::key_digest;
 
-/// The labels of a source's records, in the order in which they were first read.
+/// Numbers the labels of records as they are first read. A label is the value that `--by` groups
+/// records by: a header, a field, a producer id or an hour.
 pub struct Labels {
     by: Option<By>,
     texts: Vec<String>,
@@ -36,28 +37,22 @@ impl Labels {
         format: &str,
         has: impl FnOnce(&By) -> bool,
     ) -> Result<Self, Error> {
-        match by.filter(|by| !has(by)) {
-            Some(by) => {
-                let why = match by {
-                    By::Header(header) => {
-                        format!("{format} has no headers; for a column use --by field:{header}")
-                    }
-                    By::Field(field) => {
-                        format!("{format} has no columns; for a header use --by header:{field}")
-                    }
-                    By::ProducerId => {
-                        format!(
-                            "{format} has no producer ids; only the output of kafka-dump-log has them"
-                        )
-                    }
-                    By::Hour => {
-                        "--by hour needs timestamps: name their field with --timestamp-field".into()
-                    }
-                };
-                Err(Error::of(name, why))
+        let Some(by) = by.filter(|by| !has(by)) else { return Ok(Self::of_all(by.cloned())) };
+        let why = match by {
+            By::Header(header) => {
+                format!("{format} has no headers; for a column use --by field:{header}")
             }
-            None => Ok(Self::of_all(by.cloned())),
-        }
+            By::Field(field) => {
+                format!("{format} has no columns; for a header use --by header:{field}")
+            }
+            By::ProducerId => {
+                format!("{format} has no producer ids; only the output of kafka-dump-log has them")
+            }
+            By::Hour => {
+                "--by hour needs timestamps: name their field with --timestamp-field".into()
+            }
+        };
+        Err(Error::of(name, why))
     }
 
     /// The same for records that always have what `by` needs.

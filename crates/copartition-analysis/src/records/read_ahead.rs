@@ -32,27 +32,30 @@ pub(crate) fn each_batch(
     mut each: impl FnMut(&Batch) -> Result<(), At> + Send,
 ) -> Result<(), Error> {
     let mut batch = Batch::new();
-    if !source.read(&mut batch)? {
-        return Ok(());
-    }
-    each(&batch).map_err(|at| Error::of(&source.place(at.line), at.why))?;
-    if !source.read(&mut batch)? {
-        return Ok(());
-    }
-    // WebAssembly has no threads.
-    while cfg!(target_family = "wasm") {
-        each(&batch).map_err(|at| Error::of(&source.place(at.line), at.why))?;
-        if !source.read(&mut batch)? {
-            return Ok(());
+    let mut is_first = true;
+    while source.read(&mut batch)? {
+        // WebAssembly has no threads.
+        if !is_first && !cfg!(target_family = "wasm") {
+            return continue_in_two_threads(source, batch, each);
         }
+        each(&batch).map_err(|at| Error::of(&source.place(at.line), at.why))?;
+        is_first = false;
     }
-    let (looked_at, read) = thread::scope(|scope| {
-        let (ready, to_look_at) = sync_channel::<Batch>(AHEAD);
+    Ok(())
+}
+
+fn continue_in_two_threads(
+    source: &mut dyn Source,
+    mut batch: Batch,
+    mut each: impl FnMut(&Batch) -> Result<(), At> + Send,
+) -> Result<(), Error> {
+    let (processed, read) = thread::scope(|scope| {
+        let (ready, to_process) = sync_channel::<Batch>(AHEAD);
         let (done, to_fill) = channel::<Batch>();
-        let looking = scope.spawn(move || {
-            for batch in to_look_at {
+        let worker = scope.spawn(move || {
+            for batch in to_process {
                 each(&batch)?;
-                // After the end it is not filled again.
+                // The batch goes back to be filled again, unless reading has ended.
                 let _ = done.send(batch);
             }
             Ok(())
@@ -69,9 +72,9 @@ pub(crate) fn each_batch(
             }
         };
         drop(ready);
-        (looking.join().unwrap_or_else(|panic| resume_unwind(panic)), read)
+        (worker.join().unwrap_or_else(|panic| resume_unwind(panic)), read)
     });
     // An error in a record comes before a read error after it.
-    looked_at.map_err(|at: At| Error::of(&source.place(at.line), at.why))?;
+    processed.map_err(|at: At| Error::of(&source.place(at.line), at.why))?;
     read
 }

@@ -1,6 +1,3 @@
-use std::borrow::Borrow;
-use std::hash::{Hash, Hasher};
-
 /// A key in a hash table. Most keys are short and are stored in place, so that a look-up needs one
 /// memory access and no allocation.
 #[derive(Clone)]
@@ -13,6 +10,13 @@ pub(crate) enum TableKey {
 const SHORT: usize = 22;
 
 impl TableKey {
+    pub(super) fn bytes(&self) -> &[u8] {
+        match self {
+            Self::Short { len, bytes } => bytes.get(..usize::from(*len)).unwrap_or_default(),
+            Self::Long(bytes) => bytes,
+        }
+    }
+
     /// Returns how many bytes the key takes besides its place in the table.
     pub(super) fn heap_bytes(&self) -> usize {
         match self {
@@ -34,29 +38,3 @@ impl From<&[u8]> for TableKey {
         }
     }
 }
-
-impl Borrow<[u8]> for TableKey {
-    fn borrow(&self) -> &[u8] {
-        match self {
-            Self::Short { len, bytes } => bytes.get(..usize::from(*len)).unwrap_or_default(),
-            Self::Long(bytes) => bytes,
-        }
-    }
-}
-
-/// Hashes like the bytes, as [`Borrow`] requires.
-impl Hash for TableKey {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        let bytes: &[u8] = self.borrow();
-        bytes.hash(state);
-    }
-}
-
-impl PartialEq for TableKey {
-    fn eq(&self, other: &Self) -> bool {
-        let (bytes, others): (&[u8], &[u8]) = (self.borrow(), other.borrow());
-        bytes == others
-    }
-}
-
-impl Eq for TableKey {}

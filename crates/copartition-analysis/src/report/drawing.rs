@@ -10,25 +10,24 @@ use super::{Bar, Bars, FlowLine, Lane, MOST_PARTITIONS, Stacks, minute, percent}
 pub(super) fn bars(bars: &Bars) -> String {
     let most = bars.bars.iter().map(|bar| bar.amount).max().unwrap_or(0) as f64;
     let most = most.max(bars.expected.map_or(0.0, |(_, most)| most)).max(bars.mean.unwrap_or(0.0));
-    let along = |amount: f64| amount / most.max(1.0) * 100.0;
+    let to_percent = |amount: f64| amount / most.max(1.0) * 100.0;
     let behind = bars.expected.map_or(String::new(), |(low, high)| {
-        let (low, high) = (along(low), along(high));
+        let (low, high) = (to_percent(low), to_percent(high));
         format!(
             "<rect class=\"expected\" x=\"{low:.2}%\" width=\"{:.2}%\" height=\"100%\"/>",
             (high - low).max(0.5)
         )
     });
     let line = bars.mean.map_or(String::new(), |mean| {
-        let at = along(mean);
+        let at = to_percent(mean);
         format!("<line class=\"mean\" x1=\"{at:.2}%\" x2=\"{at:.2}%\" y1=\"0\" y2=\"100%\"/>")
     });
     let class = if bars.is_named { "bars named" } else { "bars" };
     let mut text = format!("<table class=\"{class}\">\n<thead><tr>");
-    let name = format!("<th scope=\"col\">{}</th>", escaped(bars.of));
-    text += &if bars.is_named {
-        name
-    } else {
-        format!("{}<td></td>", name.replace("<th ", "<th class=\"number\" "))
+    let name = escaped(bars.of);
+    text += &match bars.is_named {
+        true => format!("<th scope=\"col\">{name}</th>"),
+        false => format!("<th class=\"number\" scope=\"col\">{name}</th><td></td>"),
     };
     for head in [bars.unit, bars.note] {
         text += &format!("<th scope=\"col\" class=\"number\">{}</th>", escaped(head));
@@ -52,7 +51,7 @@ pub(super) fn bars(bars: &Bars) -> String {
             "<td class=\"plot\"><svg aria-hidden=\"true\">{behind}<rect class=\"amount\" y=\"25%\" \
              width=\"{:.2}%\" height=\"50%\"/>{line}</svg></td><td class=\"number\">{}</td>\
              <td class=\"number dim\">{}</td></tr>\n",
-            along(bar.amount as f64),
+            to_percent(bar.amount as f64),
             bar.amount,
             escaped(&bar.note),
         );
@@ -123,7 +122,8 @@ pub(super) fn lanes(lanes: &[Lane]) -> String {
     const NARROWEST: f64 = 1.0;
     let start = lanes.iter().map(|lane| lane.first.min(lane.last)).min().unwrap_or(0) as f64;
     let end = lanes.iter().map(|lane| lane.first.max(lane.last)).max().unwrap_or(0) as f64;
-    let along = |time: i64| (time as f64 - start) / (end - start).max(1.0) * (100.0 - NARROWEST);
+    let to_percent =
+        |time: i64| (time as f64 - start) / (end - start).max(1.0) * (100.0 - NARROWEST);
     let items = lanes.iter().map(|Lane { name, first, last }| {
         format!(
             "<li><div class=\"label\"><b>{}</b><span class=\"dim\">{} to {}</span></div>\
@@ -132,8 +132,8 @@ pub(super) fn lanes(lanes: &[Lane]) -> String {
             escaped(name),
             minute(*first),
             minute(*last),
-            along(*first.min(last)),
-            (along(*last) - along(*first)).abs() + NARROWEST,
+            to_percent(*first.min(last)),
+            (to_percent(*last) - to_percent(*first)).abs() + NARROWEST,
         )
     });
     format!("<ul class=\"stacks\">\n{}</ul>\n", items.collect::<String>())
@@ -154,12 +154,12 @@ fn swatch(class: String) -> String {
 const LINE: f64 = 17.0;
 const GAP: f64 = 5.0;
 /// The height of the drawing before names need more room.
-const TALL: f64 = 420.0;
+const HEIGHT: f64 = 420.0;
 
 /// A ribbon for each flow, from the partitions before on the left to those after on the right.
 pub(super) fn flows(flows: &[FlowLine]) -> String {
     let all = flows.iter().map(|flow| flow.amount as f64).sum::<f64>().max(1.0);
-    let scale = TALL / all;
+    let scale = HEIGHT / all;
     let mut froms = nodes(flows, |flow| flow.from, scale);
     let mut tos = nodes(flows, |flow| flow.to, scale);
     let bottom = |nodes: &[Node]| nodes.last().map_or(0.0, |node| node.top + node.slot);
@@ -167,7 +167,7 @@ pub(super) fn flows(flows: &[FlowLine]) -> String {
     let mut ribbons = String::new();
     for flow in flows {
         let wide = flow.amount as f64 * scale;
-        let (from, to) = (taken(&mut froms, flow.from, wide), taken(&mut tos, flow.to, wide));
+        let (from, to) = (attach(&mut froms, flow.from, wide), attach(&mut tos, flow.to, wide));
         let (from_end, to_end) = (from + wide.max(0.3), to + wide.max(0.3));
         let class = if flow.from == flow.to { "stays" } else { "moves" };
         ribbons += &format!(
@@ -177,8 +177,9 @@ pub(super) fn flows(flows: &[FlowLine]) -> String {
             flow.from, flow.to, flow.amount, flow.keys,
         );
     }
+    let digits = |node: &Node| node.partition.to_string().len() + node.amount.to_string().len();
     let names = |nodes: &[Node], is_left: bool| {
-        let wide = 30.0 + 8.0 * nodes.iter().map(Node::letters).max().unwrap_or(0) as f64;
+        let wide = 30.0 + 8.0 * nodes.iter().map(digits).max().unwrap_or(0) as f64;
         let (bar, name, anchor) = match is_left {
             true => (wide - 4.0, wide - 10.0, "end"),
             false => (0.0, 10.0, "start"),
@@ -217,19 +218,13 @@ pub(super) fn flows(flows: &[FlowLine]) -> String {
 struct Node {
     partition: u32,
     amount: u64,
-    /// Where it starts, and how high it is: at least as high as its name.
+    /// The bar starts at `top` and is `tall` pixels high. `slot` includes room for its name and a
+    /// gap.
     top: f64,
     slot: f64,
     tall: f64,
     /// How much of its height the ribbons so far take.
     taken: f64,
-}
-
-impl Node {
-    /// The number of characters of its name.
-    fn letters(&self) -> usize {
-        self.partition.to_string().len() + self.amount.to_string().len()
-    }
 }
 
 /// The partitions on one side, in their order, one below the other.
@@ -249,14 +244,10 @@ fn nodes(flows: &[FlowLine], side: impl Fn(&FlowLine) -> u32, scale: f64) -> Vec
     sums.into_iter().map(node).collect()
 }
 
-/// Where the next ribbon of a partition starts.
-fn taken(nodes: &mut [Node], partition: u32, wide: f64) -> f64 {
-    match nodes.iter_mut().find(|node| node.partition == partition) {
-        Some(node) => {
-            let at = node.top + node.taken;
-            node.taken += wide;
-            at
-        }
-        None => 0.0,
-    }
+/// Reserves room for a ribbon at a partition's bar, and returns the ribbon's upper edge.
+fn attach(nodes: &mut [Node], partition: u32, wide: f64) -> f64 {
+    let Some(node) = nodes.iter_mut().find(|node| node.partition == partition) else { return 0.0 };
+    let top = node.top + node.taken;
+    node.taken += wide;
+    top
 }

@@ -1,4 +1,4 @@
-//! The page.
+//! A report as HTML: a whole page, a fragment with its style, or one whose details are folded.
 
 use super::escaped::escaped;
 use super::{Block, Finding, Mood, Report, Row, Table, TableColumn, drawing};
@@ -31,10 +31,10 @@ pub(super) fn folded(report: &Report) -> String {
     let (first, details) =
         report.blocks.split_at(report.details_from.unwrap_or(report.blocks.len()));
     let mut folded = format!("<div class=\"copartition\">\n{}", verdict(report));
-    folded.extend(first.iter().map(|block| written(block, &report.input)));
+    folded.extend(first.iter().map(|block| block_html(block, &report.input)));
     if !details.is_empty() {
         folded += "<details>\n<summary>Details</summary>\n";
-        folded.extend(details.iter().map(|block| written(block, &report.input)));
+        folded.extend(details.iter().map(|block| block_html(block, &report.input)));
         folded += "</details>\n";
     }
     folded + "</div>\n"
@@ -48,7 +48,7 @@ fn verdict(report: &Report) -> String {
 fn body(report: &Report) -> String {
     let title = escaped(&report.title);
     let mut body = format!("<div class=\"copartition\">\n<h1>{title}</h1>\n{}", verdict(report));
-    body.extend(report.blocks.iter().map(|block| written(block, &report.input)));
+    body.extend(report.blocks.iter().map(|block| block_html(block, &report.input)));
     if !report.next.is_empty() {
         body += "<h2>Next</h2>\n";
         for (what, command) in &report.next {
@@ -74,22 +74,22 @@ fn class(mood: Mood) -> &'static str {
     }
 }
 
-fn written(block: &Block, input: &str) -> String {
+fn block_html(block: &Block, input: &str) -> String {
     match block {
         Block::Heading(text) => format!("<h2>{}</h2>\n", escaped(text)),
         Block::Subheading(text) => format!("<h3>{}</h3>\n", escaped(text)),
         Block::Text(text) => format!("<p>{}</p>\n", escaped(text)),
-        Block::List(items) => format!("<ul>\n{}</ul>\n", list_items(items)),
+        Block::List(items) => {
+            let items = items.iter().map(|item| format!("<li>{}</li>\n", escaped(item)));
+            format!("<ul>\n{}</ul>\n", items.collect::<String>())
+        }
         Block::Instructions(steps) => {
             let items = steps.iter().map(|step| {
                 let lines =
                     step.lines.iter().cloned().chain(step.command.iter().map(|it| it.line(input)));
                 let lines = lines.reduce(|one, other| format!("{one}\n{other}"));
-                format!(
-                    "<li>{}{}</li>\n",
-                    escaped(&step.text),
-                    lines.as_deref().map(code).unwrap_or_default()
-                )
+                let lines = lines.as_deref().map(code).unwrap_or_default();
+                format!("<li>{}{lines}</li>\n", escaped(&step.text))
             });
             format!("<ol>\n{}</ol>\n", items.collect::<String>())
         }
@@ -100,13 +100,12 @@ fn written(block: &Block, input: &str) -> String {
             format!("<dl>\n{}</dl>\n", facts.collect::<String>())
         }
         Block::Findings(findings) => {
-            format!("<ul class=\"findings\">\n{}</ul>\n", {
-                findings.iter().map(finding).collect::<String>()
-            })
+            let items: String = findings.iter().map(finding).collect();
+            format!("<ul class=\"findings\">\n{items}</ul>\n")
         }
         Block::Bars(bars) => drawing::bars(bars),
         Block::Stacks(stacks) => drawing::stacks(stacks),
-        Block::Table(table) => written_table(table),
+        Block::Table(table) => table_html(table),
         Block::Timeline(timeline) => format!(
             "<h3>{}</h3>\n{}<details>\n<summary>Evidence</summary>\n<p>{}</p>\n{}</details>\n",
             escaped(&timeline.title),
@@ -144,30 +143,24 @@ fn finding(finding: &Finding) -> String {
     )
 }
 
-fn written_table(table: &Table) -> String {
+fn table_html(table: &Table) -> String {
     let mut text = String::from("<div class=\"wide\" tabindex=\"0\"><table>\n<thead><tr>");
     for column in &table.columns {
-        let (class, name) = match column {
-            TableColumn::Number(name) => (" class=\"number\"", name),
-            TableColumn::Text(name) | TableColumn::Name(name) | TableColumn::Key(name) => {
-                ("", name)
-            }
-        };
-        text += &format!("<th scope=\"col\"{class}>{}</th>", escaped(name));
+        let class = if matches!(column, TableColumn::Number(_)) { " class=\"number\"" } else { "" };
+        text += &format!("<th scope=\"col\"{class}>{}</th>", escaped(column.name()));
     }
     text += "</tr></thead>\n<tbody>\n";
+    let columns = table.columns.len();
     for row in &table.rows {
         text += "<tr>";
         match row {
             Row::Of(key) => {
-                let columns = table.columns.len();
                 text += &format!(
                     "<th scope=\"rowgroup\" class=\"key of\" colspan=\"{columns}\">key {}</th>",
                     escaped(key)
                 );
             }
             Row::Command(command) => {
-                let columns = table.columns.len();
                 text +=
                     &format!("<td class=\"key\" colspan=\"{columns}\">{}</td>", escaped(command));
             }
@@ -196,8 +189,4 @@ fn is_time(cell: &str) -> bool {
     };
     let words = || cell.split(' ');
     (2..=4).contains(&words().count()) && words().any(is_date)
-}
-
-fn list_items(items: &[String]) -> String {
-    items.iter().map(|item| format!("<li>{}</li>\n", escaped(item))).collect()
 }

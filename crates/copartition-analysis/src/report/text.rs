@@ -133,26 +133,24 @@ impl Text {
 
     /// Checks that passed are only printed with `--details`.
     fn findings(&mut self, findings: &[Finding]) {
-        let told: Vec<(String, String)> = findings
-            .iter()
-            .filter(|finding| finding.mood == Mood::Differs || self.screen.with_details)
-            .map(|finding| {
-                let advice = finding.advice.iter().map(|advice| format!("; {advice}"));
-                (finding.about.clone(), finding.found.clone() + &advice.collect::<String>())
-            })
-            .collect();
-        self.facts(&told);
+        let is_shown = |it: &&Finding| it.mood == Mood::Differs || self.screen.with_details;
+        let facts = findings.iter().filter(is_shown).map(|finding| {
+            let advice = finding.advice.iter().map(|advice| format!("; {advice}"));
+            (finding.about.clone(), finding.found.clone() + &advice.collect::<String>())
+        });
+        let facts: Vec<_> = facts.collect();
+        self.facts(&facts);
     }
 
     fn bars(&mut self, bars: &Bars) {
         let amounts = || bars.bars.iter().map(|bar| bar.amount);
         let most = amounts().max().unwrap_or(0);
-        let of = |head: &str, cells: &mut dyn Iterator<Item = usize>| {
+        let widest = |head: &str, cells: &mut dyn Iterator<Item = usize>| {
             cells.max().unwrap_or(0).max(columns(head))
         };
-        let names = of(bars.of, &mut bars.bars.iter().map(|bar| columns(&bar.name)));
-        let unit = of(bars.unit, &mut amounts().map(|amount| amount.to_string().len()));
-        let note = of(bars.note, &mut bars.bars.iter().map(|bar| columns(&bar.note)));
+        let names = widest(bars.of, &mut bars.bars.iter().map(|bar| columns(&bar.name)));
+        let unit = widest(bars.unit, &mut amounts().map(|amount| amount.to_string().len()));
+        let note = widest(bars.note, &mut bars.bars.iter().map(|bar| columns(&bar.note)));
         if bars.is_named {
             // A long name comes last, in place of the bar.
             let head =
@@ -202,12 +200,16 @@ impl Text {
     fn table(&mut self, table: &Table) {
         let heads = table.columns.iter().map(TableColumn::name);
         let mut widths: Vec<usize> = heads.map(columns).collect();
-        for row in &table.rows {
-            let Row::Cells(cells) = row else { continue };
+        let cell_rows = table.rows.iter().filter_map(|row| match row {
+            Row::Cells(cells) => Some(cells.as_slice()),
+            _ => None,
+        });
+        for cells in cell_rows.clone() {
             for (width, cell) in widths.iter_mut().zip(cells) {
                 *width = (*width).max(columns(&visible(cell)));
             }
         }
+        // If the table is too wide for the screen, a first column of topic names gets narrower.
         let excess = (widths.iter().sum::<usize>() + GAP * widths.len())
             .saturating_sub(self.screen.width + GAP);
         if let (Some(TableColumn::Name(_)), Some(width)) =
@@ -230,14 +232,7 @@ impl Text {
             let (name, width) = cells.first().zip(widths.first()).filter(|_| is_name)?;
             (columns(name) > *width).then(|| without_middle(name, *width))
         };
-        let short_names: Vec<String> = table
-            .rows
-            .iter()
-            .filter_map(|row| match row {
-                Row::Cells(cells) => short_name(cells),
-                _ => None,
-            })
-            .collect();
+        let short_names: Vec<String> = cell_rows.filter_map(short_name).collect();
         let is_ambiguous = |cells: &[String]| {
             short_name(cells)
                 .is_some_and(|own| short_names.iter().filter(|it| **it == own).count() > 1)
@@ -246,7 +241,7 @@ impl Text {
         self.bold(head.trim_end());
         for row in &table.rows {
             match row {
-                // Without the word, a number would be read as what the first column has.
+                // Without the label, a numeric key would look like a value of the first column.
                 Row::Of(key) => self.cut("key ", key),
                 // Always in one line: a wrapped command could not be pasted.
                 Row::Command(command) => self.line(&format!("  {command}")),
@@ -326,7 +321,7 @@ impl Text {
 }
 
 impl TableColumn {
-    fn name(&self) -> &str {
+    pub(super) fn name(&self) -> &str {
         match self {
             Self::Number(name) | Self::Text(name) | Self::Name(name) | Self::Key(name) => name,
         }

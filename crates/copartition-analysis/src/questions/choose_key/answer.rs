@@ -97,11 +97,11 @@ impl KeyVerdict {
 const NEW_EACH_TIME: f64 = 1.1;
 /// With more records without a key, the key is of little use.
 const MANY_MISSING: f64 = 0.1;
-/// The fullest partition may have half as many again as the average; more is a disadvantage.
+/// From this skew on, a key is only fair.
 const UNEVEN: f64 = 1.5;
-/// With more, one consumer falls behind while the others wait.
+/// From this skew on, a key is poor: one consumer falls behind while the others wait.
 const OVERLOADED: f64 = 2.5;
-/// So few entities with several keys are mistakes in the data.
+/// Up to this share of the entities may have several keys, because real data has mistakes.
 pub(super) const FEW_SPLIT: f64 = 0.01;
 
 impl KeyChoice {
@@ -123,7 +123,7 @@ impl KeyChoice {
                 _ => skew,
             };
             // Among poor keys, the ones that people are likely to consider come first.
-            (key.verdict, !is_entity, !key.names_things(), key.fields.len(), by_load)
+            (key.verdict, !is_entity, !key.looks_like_id(), key.fields.len(), by_load)
         });
         self.keys = keys;
     }
@@ -135,15 +135,15 @@ impl PossibleKey {
     }
 
     /// Whether values repeat, as ids of things with several records do.
-    pub(super) fn stays(&self) -> bool {
+    pub(super) fn has_repeating_values(&self) -> bool {
         self.made_from != Some(MadeFrom::Time)
             && self.amounts != Amounts::Sure
             && self.distinct_keys > 1
             && self.records_per_key.is_some_and(|records| records >= NEW_EACH_TIME)
     }
 
-    pub(super) fn names_things(&self) -> bool {
-        self.stays() && self.amounts == Amounts::No
+    pub(super) fn looks_like_id(&self) -> bool {
+        self.has_repeating_values() && self.amounts == Amounts::No
     }
 
     pub(super) fn keeps_entities(&self) -> bool {
@@ -160,7 +160,7 @@ impl PossibleKey {
     }
 
     /// If the current key is new each time, the topic is a table, such as one of customers.
-    fn is_of_table(&self) -> bool {
+    fn is_table_key(&self) -> bool {
         self.is_current() && self.made_from.is_none()
     }
 
@@ -176,7 +176,7 @@ impl PossibleKey {
         if self.made_from == Some(MadeFrom::Time) {
             return Some("a time: records that belong together go to many partitions".into());
         }
-        if self.is_new_each_time() && !self.is_of_table() {
+        if self.is_new_each_time() && !self.is_table_key() {
             return Some("different in nearly every record: no records stay in order".into());
         }
         if self.amounts == Amounts::Sure {

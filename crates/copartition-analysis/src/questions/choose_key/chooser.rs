@@ -3,7 +3,7 @@ use copartition::{PartitionCount, Resolved};
 use super::answer::{FEW_SPLIT, KeyChoice, KeyVerdict, PossibleKey};
 use super::entities::Entities;
 use super::events::{Events, FieldNames};
-use super::looks::Looks;
+use super::looks::ValueShapes;
 use super::redaction::shown_names;
 use crate::analysis::Analysis;
 use crate::answer::SCHEMA;
@@ -59,7 +59,7 @@ pub struct ChooseKey {
     /// The name of each field in the answer.
     shown_names: Vec<String>,
     /// What the values of each field look like.
-    looks: Vec<Looks>,
+    looks: Vec<ValueShapes>,
     /// The first events, until it is known what to count.
     first: Vec<Events>,
     first_bytes: usize,
@@ -90,8 +90,8 @@ const FIRST_BYTES: usize = 64 << 20;
 const MOST_FIELDS: usize = 12;
 /// More pairs would not help to decide.
 const MOST_PAIRS: usize = 3;
-/// A pair must have this many times as many keys per partition to be worth its second field.
-const BETTER: f64 = 1.5;
+/// A pair must support this many times as many partitions as the better one of its fields.
+const LEAST_GAIN: f64 = 1.5;
 /// With fewer entities that repeat, it is not known which fields stay the same for them.
 const LEAST_ENTITIES: usize = 20;
 
@@ -135,40 +135,36 @@ impl Analysis for ChooseKey {
         self.source = source.name().into();
         let mut batch = Batch::new();
         while source.read(&mut batch)? {
-            let events = Events::of(&batch, &mut self.names);
-            match &mut self.counted {
-                Some(counted) => counted.add(&events, &self.source)?,
-                None => {
-                    self.first_bytes += events.bytes();
-                    self.first.push(events);
-                    let events: usize = self.first.iter().map(Events::len).sum();
-                    if events >= FIRST_EVENTS || self.first_bytes >= FIRST_BYTES {
-                        let counted = self.choose()?;
-                        self.names.keep(&counted.fields());
-                        self.counted = Some(counted);
-                    }
-                }
+            let events = Events::from_batch(&batch, &mut self.names);
+            if let Some(counted) = &mut self.counted {
+                counted.add(&events, &self.source)?;
+                continue;
+            }
+            self.first_bytes += events.bytes();
+            self.first.push(events);
+            let events: usize = self.first.iter().map(Events::len).sum();
+            if events >= FIRST_EVENTS || self.first_bytes >= FIRST_BYTES {
+                let counted = self.pick_candidates()?;
+                self.names.keep(&counted.fields());
+                self.counted = Some(counted);
             }
         }
         Ok(())
     }
 
     fn finish(mut self) -> Result<KeyChoice, Error> {
-        let counted = match self.counted.take() {
-            Some(counted) => counted,
-            None => self.choose()?,
-        };
+        let counted = self.counted.take().map_or_else(|| self.pick_candidates(), Ok)?;
         Ok(self.choice(&counted, &self.options.shown))
     }
 }
 
 impl ChooseKey {
     /// Uses the first events to decide what to count, and then counts them.
-    fn choose(&mut self) -> Result<Counted, Error> {
+    fn pick_candidates(&mut self) -> Result<Counted, Error> {
         let first = std::mem::take(&mut self.first);
         let fields = 0..self.names.all().len();
         let columns = |field| first.iter().filter_map(move |events| events.column(field));
-        self.looks = fields.clone().map(|field| Looks::of(columns(field))).collect();
+        self.looks = fields.clone().map(|field| ValueShapes::count(columns(field))).collect();
         let ChooseKeyOptions { keys, entity, shown, .. } = &self.options;
         let given: Vec<_> = keys.iter().flatten().chain(entity).collect();
         self.shown_names = match shown.redact {
@@ -184,12 +180,12 @@ impl ChooseKey {
             return self.count(&first, keys, entity);
         }
 
-        let all = self.compare(&first, fields.map(|field| vec![field]).collect(), entity)?;
+        let all = self.rank_keys(&first, fields.map(|field| vec![field]).collect(), entity)?;
         let is_entity = |key: &PossibleKey| entity.is_some_and(|it| key.columns == [it.field]);
         let (best, others) = all.split_at(all.len().min(MOST_FIELDS));
         let best: Vec<&PossibleKey> =
             best.iter().chain(others.iter().find(|key| is_entity(key))).collect();
-        entity = entity.or_else(|| found_entity(&first, &best));
+        entity = entity.or_else(|| infer_entity(&first, &best));
         let mut keys: Vec<Vec<usize>> = best.iter().map(|key| key.columns.clone()).collect();
         keys.sort_unstable();
         keys.extend(self.pairs(&first, &best, entity)?);
@@ -214,27 +210,27 @@ impl ChooseKey {
         if fields.iter().any(|key| key.verdict == KeyVerdict::Good) {
             return Ok(Vec::new());
         }
-        let things = fields.iter().filter(|key| key.names_things());
-        let things: Vec<usize> = things.flat_map(|key| key.columns.clone()).collect();
+        let ids = fields.iter().filter(|key| key.looks_like_id());
+        let ids: Vec<usize> = ids.flat_map(|key| key.columns.clone()).collect();
         let mut pairs = Vec::new();
-        for one in &things {
-            pairs.extend(things.iter().filter(|other| one < other).map(|other| vec![*one, *other]));
+        for one in &ids {
+            pairs.extend(ids.iter().filter(|other| one < other).map(|other| vec![*one, *other]));
         }
-        let mut pairs = self.compare(first, pairs, entity)?;
+        let mut pairs = self.rank_keys(first, pairs, entity)?;
         pairs.retain(|pair| {
             let is_part =
                 |key: &&&PossibleKey| key.columns.iter().all(|field| pair.columns.contains(field));
-            let of_one = fields.iter().filter(is_part).map(|key| key.most_partitions);
-            let of_one = of_one.max().unwrap_or(0);
+            let best_single = fields.iter().filter(is_part).map(|key| key.most_partitions);
+            let best_single = best_single.max().unwrap_or(0);
             pair.verdict != KeyVerdict::Poor
                 && pair.keeps_entities()
-                && pair.most_partitions as f64 >= BETTER * of_one as f64
+                && pair.most_partitions as f64 >= LEAST_GAIN * best_single as f64
         });
         Ok(pairs.into_iter().take(MOST_PAIRS).map(|pair| pair.columns).collect())
     }
 
     /// Compares keys of these fields by the first events; the best is first.
-    fn compare(
+    fn rank_keys(
         &self,
         first: &[Events],
         keys: Vec<Vec<usize>>,
@@ -306,19 +302,20 @@ impl ChooseKey {
     }
 }
 
-/// Finds a field that determines most others, as an order determines its customer.
-fn found_entity(first: &[Events], fields: &[&PossibleKey]) -> Option<Entity> {
-    let staying: Vec<usize> =
-        fields.iter().filter(|key| key.stays()).flat_map(|key| key.columns.clone()).collect();
-    let things = fields.iter().filter(|key| key.names_things());
-    let found = things.filter_map(|key| {
+/// Guesses the entity: the id that determines most other fields, as an order determines its
+/// customer.
+fn infer_entity(first: &[Events], fields: &[&PossibleKey]) -> Option<Entity> {
+    let repeating = fields.iter().filter(|key| key.has_repeating_values());
+    let repeating: Vec<usize> = repeating.flat_map(|key| key.columns.clone()).collect();
+    let ids = fields.iter().filter(|key| key.looks_like_id());
+    let found = ids.filter_map(|key| {
         let field = *key.columns.first()?;
-        let mut entities = Entities::new(staying.len());
+        let mut entities = Entities::new(repeating.len());
         for events in first {
-            let columns = staying.iter().map(|field| events.column(*field));
+            let columns = repeating.iter().map(|field| events.column(*field));
             entities.add(events.column(field)?, columns);
         }
-        let is_enough = entities.coming_again() >= LEAST_ENTITIES;
+        let is_enough = entities.count_repeated() >= LEAST_ENTITIES;
         let split = entities.split().filter(|_| is_enough)?;
         // One of them is the field itself.
         let same = split.iter().filter(|split| **split <= FEW_SPLIT).count() - 1;
@@ -340,19 +337,19 @@ impl Counted {
             self.entities.add(entities, keys.iter().map(Some));
         }
         for ((_, spread), batch) in self.keys.iter_mut().zip(keys) {
-            spread.add(&mut Once { name: source, batch: Some(batch) })?;
+            spread.add(&mut SingleBatch { name: source, batch: Some(batch) })?;
         }
         Ok(())
     }
 }
 
 /// Gives one batch.
-struct Once<'a> {
+struct SingleBatch<'a> {
     name: &'a str,
     batch: Option<Batch>,
 }
 
-impl Source for Once<'_> {
+impl Source for SingleBatch<'_> {
     fn name(&self) -> &str {
         self.name
     }

@@ -13,8 +13,8 @@ pub(super) struct Entities {
 }
 
 struct Seen {
-    comes_again: bool,
-    /// The digest of its key for each way to make one.
+    is_repeated: bool,
+    /// The digest of the entity's key under each candidate, or [`SEVERAL`] or [`MISSING`].
     keys: Box<[u64]>,
 }
 
@@ -23,19 +23,19 @@ const SEVERAL: u64 = 0;
 /// Stored instead of a digest: no key. It counts as another key.
 const MISSING: u64 = 2;
 
-/// The most memory that they take.
+/// The most memory for all entities.
 const MOST_BYTES: usize = 64 << 20;
 /// The memory of an entity besides its digests.
 const ENTITY_BYTES: usize = 64;
 
 impl Entities {
-    /// Compares this many ways to make a key.
+    /// Starts without entities, for this number of candidate keys.
     pub(super) fn new(keys: usize) -> Self {
         let most = MOST_BYTES / (ENTITY_BYTES + 8 * keys);
         Self { seen: HashMap::new(), most, digest_below: u64::MAX, keys }
     }
 
-    /// Adds the events of a column of entities, and the column of keys that each way makes of them.
+    /// Adds events. `entities` has the entity of each event, and `keys` has a column per candidate.
     pub(super) fn add<'a>(
         &mut self,
         entities: &Batch,
@@ -49,19 +49,15 @@ impl Entities {
             // A digest must not be one of the two special values.
             let digest = |keys: Option<&Batch>| keys?.key(row).map(|key| digest(key) | 1);
             let digests = keys.clone().map(|keys| digest(keys).unwrap_or(MISSING));
-            match self.seen.get_mut(&entity) {
-                Some(seen) => {
-                    seen.comes_again = true;
-                    for (known, digest) in seen.keys.iter_mut().zip(digests) {
-                        if *known != digest {
-                            *known = SEVERAL;
-                        }
+            if let Some(seen) = self.seen.get_mut(&entity) {
+                seen.is_repeated = true;
+                for (known, digest) in seen.keys.iter_mut().zip(digests) {
+                    if *known != digest {
+                        *known = SEVERAL;
                     }
                 }
-                None => {
-                    let seen = Seen { comes_again: false, keys: digests.collect() };
-                    self.seen.insert(entity, seen);
-                }
+            } else {
+                self.seen.insert(entity, Seen { is_repeated: false, keys: digests.collect() });
             }
             if self.seen.len() > self.most {
                 self.digest_below /= 2;
@@ -72,14 +68,14 @@ impl Entities {
     }
 
     /// Returns how many entities have several records.
-    pub(super) fn coming_again(&self) -> usize {
-        self.seen.values().filter(|seen| seen.comes_again).count()
+    pub(super) fn count_repeated(&self) -> usize {
+        self.seen.values().filter(|seen| seen.is_repeated).count()
     }
 
-    /// Returns for each way to make a key the share of the entities with several records that have
-    /// several keys; `None` where no entity has several records.
+    /// Returns, per candidate, the share of the repeated entities that get several keys; `None` if
+    /// no entity is repeated.
     pub(super) fn split(&self) -> Option<Vec<f64>> {
-        let all = self.coming_again();
+        let all = self.count_repeated();
         let split = |at: usize| {
             let is_split = |seen: &&Seen| seen.keys.get(at) == Some(&SEVERAL);
             self.seen.values().filter(is_split).count() as f64 / all as f64

@@ -42,16 +42,18 @@ impl FieldNames {
 /// The memory of a value besides its bytes: its end, its line and its weight.
 const ROW_BYTES: usize = 24;
 
-/// Events as columns: of each field its values.
+/// Events as a table, with a column per field. A column stores its values as the keys of a
+/// [`Batch`].
 #[derive(Default)]
 pub(super) struct Events {
+    /// The weight and the line of each event.
     rows: Vec<(u64, u64)>,
     columns: Vec<Batch>,
 }
 
 impl Events {
     /// Reads the events that a source gave as its keys.
-    pub(super) fn of(batch: &Batch, names: &mut FieldNames) -> Self {
+    pub(super) fn from_batch(batch: &Batch, names: &mut FieldNames) -> Self {
         let mut events = Self::default();
         for record in batch.records() {
             for (name, value) in fields(record.key.unwrap_or_default()) {
@@ -60,13 +62,13 @@ impl Events {
                     events.columns.push(Batch::new());
                 }
                 if let Some(column) = events.columns.get_mut(at) {
-                    fill(column, &events.rows);
+                    pad_with_nulls(column, &events.rows);
                     // If a name occurs twice, the first value counts.
                     if column.len() == events.rows.len() {
                         let bytes = value.unwrap_or_default();
                         column.next_key().extend_from_slice(bytes);
                         let (weight, line) = (record.weight, record.line);
-                        // CSV has no other way to leave a field out.
+                        // An empty value counts as missing, because CSV cannot leave a field out.
                         let is_there = !bytes.is_empty();
                         column.push(is_there, None, weight, line, LogEntry::default());
                     }
@@ -74,7 +76,7 @@ impl Events {
             }
             events.rows.push((record.weight, record.line));
         }
-        events.columns.iter_mut().for_each(|column| fill(column, &events.rows));
+        events.columns.iter_mut().for_each(|column| pad_with_nulls(column, &events.rows));
         events
     }
 
@@ -84,12 +86,8 @@ impl Events {
 
     /// Returns about how many bytes they take.
     pub(super) fn bytes(&self) -> usize {
-        let bytes = |column: &Batch| {
-            (0..column.len())
-                .map(|row| ROW_BYTES + column.key(row).map_or(0, <[u8]>::len))
-                .sum::<usize>()
-        };
-        self.columns.iter().map(bytes).sum()
+        let values = self.columns.iter().flat_map(|it| (0..it.len()).map(|row| it.key(row)));
+        values.map(|value| ROW_BYTES + value.map_or(0, <[u8]>::len)).sum()
     }
 
     /// Returns the values of a field; `None` where no event here has it.
@@ -109,8 +107,8 @@ impl Events {
     }
 }
 
-/// Says that a column has no value in the rows that it lacks.
-fn fill(column: &mut Batch, rows: &[(u64, u64)]) {
+/// Appends a null for each event that did not have the column's field.
+fn pad_with_nulls(column: &mut Batch, rows: &[(u64, u64)]) {
     for (weight, line) in rows.iter().skip(column.len()) {
         column.push(false, None, *weight, *line, LogEntry::default());
     }

@@ -43,17 +43,17 @@ pub(super) enum Amounts {
 
 /// A field is of a kind if this share of its values is.
 const MOST: f64 = 0.9;
-/// Some prices are whole numbers.
-const MOST_WHOLE: f64 = 0.5;
+/// A field has amounts if more than this share are fractions. Some prices are whole numbers.
+const LEAST_FRACTIONS: f64 = 0.5;
 /// What the names of fields with ids end in.
 const IDS: [&str; 7] = ["id", "key", "no", "nr", "number", "code", "uuid"];
 
 /// What the names of fields with amounts end in.
 const AMOUNTS: [&str; 5] = ["amount", "price", "total", "quantity", "cost"];
 
-/// Counts what values look like, in the order of the events.
+/// Counts how many values of a field look like times, counters or amounts, to judge it as a key.
 #[derive(Default)]
-pub(super) struct Looks {
+pub(super) struct ValueShapes {
     values: u64,
     numbers: u64,
     fractions: u64,
@@ -64,8 +64,8 @@ pub(super) struct Looks {
     last: Option<u64>,
 }
 
-impl Looks {
-    pub(super) fn of<'a>(columns: impl Iterator<Item = &'a Batch>) -> Self {
+impl ValueShapes {
+    pub(super) fn count<'a>(columns: impl Iterator<Item = &'a Batch>) -> Self {
         let mut looks = Self::default();
         columns.for_each(|column| looks.add(column));
         looks
@@ -103,7 +103,7 @@ impl Looks {
         let name = name.to_ascii_lowercase();
         let ends_in = |ends: &[&str]| ends.iter().any(|end| name.ends_with(end));
         match self.is_most(self.numbers) {
-            true if self.fractions as f64 > MOST_WHOLE * self.values as f64 => Amounts::Sure,
+            true if self.fractions as f64 > LEAST_FRACTIONS * self.values as f64 => Amounts::Sure,
             true if ends_in(&AMOUNTS) => Amounts::Sure,
             true if !ends_in(&IDS) => Amounts::Perhaps,
             _ => Amounts::No,

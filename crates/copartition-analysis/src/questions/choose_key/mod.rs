@@ -1,7 +1,8 @@
-//! Which field, or which fields together, make a good key.
+//! `choose-key`: which field of some events, or which pair of fields, makes a good key.
 //!
-//! A healthy key has many values, spreads evenly, and stays the same; and it belongs to the entity
-//! whose order matters, since all records of one entity must have one key.
+//! A good key has many values that repeat and spread evenly. It also never splits an **entity**:
+//! the thing whose records must stay in order, such as a customer. `chooser.rs` picks **candidate**
+//! keys from the first events and counts the load of each, and `answer.rs` judges them.
 
 mod answer;
 mod chooser;

@@ -21,10 +21,11 @@ pub(super) fn shown_names(names: &[String], first: &[Events], given: &[&String])
         let has_sign = |text: &[u8]| text.iter().any(is_sign_of_value);
         let count = values(field).count();
         count >= LEAST_VALUES && !has_sign(name.as_bytes()) && values(field).all(has_sign)
-            || count >= RARELY && RARELY * single_values(values(field)) <= count
+            || count >= RARELY && RARELY * count_unique(values(field)) <= count
     };
     let fields = || names.iter().enumerate();
-    let may_be_record = fields().any(is_like_its_values) || !fields().any(is_unlike_its_values);
+    let header_may_be_data =
+        fields().any(is_like_its_values) || !fields().any(is_unlike_its_values);
     let events: usize = first.iter().map(Events::len).sum();
     // An id is a member of some events, and a field is one of nearly all.
     let is_often_missing = |field| 10 * values(field).count() < 9 * events;
@@ -41,7 +42,7 @@ pub(super) fn shown_names(names: &[String], first: &[Events], given: &[&String])
     };
     let shown = |(field, name): (usize, &String)| {
         let is_hidden = !given.contains(&name)
-            && (may_be_record || is_often_missing(field) || may_be_value(name));
+            && (header_may_be_data || is_often_missing(field) || may_be_value(name));
         if is_hidden { format!("{HIDDEN}{})", field + 1) } else { name.clone() }
     };
     fields().map(shown).collect()
@@ -49,11 +50,11 @@ pub(super) fn shown_names(names: &[String], first: &[Events], given: &[&String])
 
 /// Fewer values do not show what the values of a field look like.
 const LEAST_VALUES: usize = 20;
-/// If at most one value in this many occurs only once, a name that is none of them is hardly one more.
+/// If at most one value in this many is unique, a name that equals no value is unlikely to be data.
 const RARELY: usize = 100;
 
 /// Counts the values that occur only once.
-fn single_values<'a>(values: impl Iterator<Item = &'a [u8]>) -> usize {
+fn count_unique<'a>(values: impl Iterator<Item = &'a [u8]>) -> usize {
     let mut counts: HashMap<&[u8], usize> = HashMap::new();
     for value in values {
         *counts.entry(value).or_default() += 1;
@@ -61,7 +62,7 @@ fn single_values<'a>(values: impl Iterator<Item = &'a [u8]>) -> usize {
     counts.values().filter(|count| **count == 1).count()
 }
 
-/// Whether a shown name stands for another one.
+/// Whether a name is a placeholder such as `(field 3)`.
 pub(super) fn is_hidden(name: &str) -> bool {
     name.starts_with(HIDDEN)
 }

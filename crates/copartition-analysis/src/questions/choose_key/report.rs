@@ -4,7 +4,7 @@ use super::answer::{KeyChoice, KeyVerdict, PossibleKey};
 use super::looks::MadeFrom;
 use super::redaction::is_hidden;
 use crate::answer::{Answer, Csv, Rows};
-use crate::report::{Block, Mood, Report, Row, Table, TableColumn, percent, quoted_option};
+use crate::report::{Mood, Report, Row, TableColumn, percent, quoted_option};
 use crate::status::Status;
 
 /// With fewer records a key cannot be judged.
@@ -25,9 +25,9 @@ impl Answer for KeyChoice {
         let (mood, verdict) = self.verdict();
         let title = format!("A key for {name}");
         let mut report = Report::new(title, verdict, mood).about(name);
-        self.tell_keys(&mut report, most, mood);
+        self.add_key_tables(&mut report, most, mood);
         if let Some(best) = self.keys.first().filter(|_| mood != Mood::Unsure) {
-            self.tell_next(&mut report, best);
+            self.add_next_steps(&mut report, best);
         }
         report.details();
         report.heading("Columns");
@@ -93,7 +93,7 @@ impl KeyChoice {
     }
 
     /// The verdicts, and below them the numbers side by side.
-    fn tell_keys(&self, report: &mut Report, most: usize, mood: Mood) {
+    fn add_key_tables(&self, report: &mut Report, most: usize, mood: Mood) {
         if self.keys.is_empty() {
             return;
         }
@@ -103,10 +103,9 @@ impl KeyChoice {
             Row::Cells(vec![key.fields.join(","), verdict])
         };
         if mood != Mood::Unsure {
-            let columns = ["key", "verdict"].map(TableColumn::text).into();
-            report.put(Block::Table(Table { columns, rows: shown().map(verdict).collect() }));
+            report.table(["key", "verdict"].map(TableColumn::text), shown().map(verdict));
             report.left_out(self.keys.len() + self.left_out, most.min(self.keys.len()), "keys");
-            self.tell_entity(report);
+            self.add_entity_note(report);
         }
 
         let mut columns = vec![TableColumn::text("key")];
@@ -131,26 +130,26 @@ impl KeyChoice {
             cells.extend(self.entity.is_some().then(splits));
             Row::Cells(cells)
         };
-        report.put(Block::Table(Table { columns, rows: shown().map(numbers).collect() }));
+        report.table(columns, shown().map(numbers));
     }
 
-    fn tell_entity(&self, report: &mut Report) {
-        let entity = match (&self.entity, self.entity_assumed) {
-            (Some(_), false) => None,
-            (Some(entity), true) => Some(format!(
+    fn add_entity_note(&self, report: &mut Report) {
+        let note = match &self.entity {
+            Some(_) if !self.entity_assumed => return,
+            Some(entity) => format!(
                 "{entity} is assumed to be what must stay in order. If it is something else: --entity \
                  FIELD"
-            )),
-            (None, _) => Some(
-                "not known. Name the field whose records must stay in order: --entity FIELD".into(),
             ),
+            None => {
+                "not known. Name the field whose records must stay in order: --entity FIELD".into()
+            }
         };
-        report.facts(entity.map(|entity| ("entity", entity)));
+        report.facts([("entity", note)]);
     }
 
-    fn tell_next(&self, report: &mut Report, best: &PossibleKey) {
+    fn add_next_steps(&self, report: &mut Report, best: &PossibleKey) {
         if best.verdict == KeyVerdict::Poor {
-            if best.stays() && best.most_partitions < u64::from(self.partitions) {
+            if best.has_repeating_values() && best.most_partitions < u64::from(self.partitions) {
                 let fix = "send the busiest value to a topic of its own; or add a field to the key \
                            (--key ONE,OTHER), if only records with the same two values need an order";
                 report.facts([("fix", fix.into())]);

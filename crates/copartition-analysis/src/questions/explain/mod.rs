@@ -64,7 +64,8 @@ impl ExplainOptions {
                 is_assumed: matches!(input, RuleInput::Assumed(_)),
             });
         }
-        // The rules follow the clients, in the order of their table.
+        // Clients come first, grouped by partition: the largest group first, and defaults first in
+        // each. The rules follow in the order of their table.
         let place = |answer: &PartitionerAnswer| (answer.placement, answer.partition);
         let clients: Vec<_> = answers.iter().filter(|it| it.kind == "client").map(place).collect();
         answers.sort_by_cached_key(|answer| {
@@ -79,10 +80,11 @@ impl ExplainOptions {
     }
 }
 
-/// With one partition all rules are the same, so that this is not worth a line.
+/// Finds pairs of rules that agree on every key with `n` partitions, but not with 1.5 times as
+/// many. With one partition all rules agree, so none are listed.
 fn same_here(n: PartitionCount, answers: &[PartitionerAnswer]) -> Vec<SameHere> {
-    let half_as_many_again = n.get().checked_add(n.get() / 2).and_then(PartitionCount::new);
-    let (Some(part_at), 2..) = (half_as_many_again, n.get()) else {
+    let larger_count = n.get().checked_add(n.get() / 2).and_then(PartitionCount::new);
+    let (Some(part_at), 2..) = (larger_count, n.get()) else {
         return Vec::new();
     };
     let is_among = |rule: &&Rule| {

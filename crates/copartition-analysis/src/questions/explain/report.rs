@@ -7,7 +7,7 @@ use crate::answer::{Alone, Answer, Csv, Rows};
 use crate::deprecated;
 use crate::key::input_words;
 use crate::questions::plan::{Side, share_that_moves};
-use crate::report::{Block, Mood, Report, Row, TableColumn};
+use crate::report::{Block, Mood, Report, Row, TableColumn, number};
 
 impl Answer for Explanation {
     fn report(&self, _name: &str, _most: usize) -> Report {
@@ -33,7 +33,7 @@ impl Answer for Explanation {
         let title = format!("What clients do with {key} over {n} partitions");
         let mut report = Report::new(title, verdict, Mood::Fine).about(&key);
         if n > 1 {
-            self.by_default(&mut report, &lines);
+            self.add_defaults(&mut report, &lines);
         }
         // Rules under their own names are only there with the option `all`.
         if self.answers.iter().all(|answer| answer.kind == "client") {
@@ -41,7 +41,7 @@ impl Answer for Explanation {
             report.next(what, "explain --all");
         }
         report.details();
-        self.everybody(&mut report);
+        self.add_all_partitioners(&mut report);
         report.list("Defaults that depend on the version", self.by_version());
         let same = self.same_here.iter().map(|SameHere { rules: [one, other], part_at }| {
             format!("{one} and {other}: the same with {n} partitions, not with {part_at}")
@@ -95,7 +95,7 @@ struct ClientLine {
 }
 
 /// The clients that most people know come first.
-const KNOWN: [&str; 11] = [
+const POPULAR: [&str; 11] = [
     "java",
     "kafka-python",
     "aiokafka",
@@ -109,14 +109,14 @@ const KNOWN: [&str; 11] = [
     "kafka-go",
 ];
 
-/// A client's place among them; last if it is not one of them.
+/// Returns a client's position in [`POPULAR`]. All other clients come last.
 fn rank(name: &str) -> usize {
-    KNOWN.iter().position(|known| *known == name).unwrap_or(KNOWN.len())
+    POPULAR.iter().position(|known| *known == name).unwrap_or(POPULAR.len())
 }
 
 impl ClientLine {
     fn rank(&self) -> usize {
-        self.clients.first().map_or(KNOWN.len(), |name| rank(name))
+        self.clients.first().map_or(POPULAR.len(), |name| rank(name))
     }
 }
 
@@ -207,7 +207,6 @@ impl Explanation {
             Some([]) if answer.empty_key != "hashed" => &answer.empty_key,
             Some(_) => &answer.keyed,
         };
-        let words = |policy: &str| policy.replace('_', " ");
         match (answer.partition, policy.split_once(':')) {
             (Some(0), _) if answer.partitioner.rule().is_none() => "always partition 0".into(),
             (Some(_), _) if policy == &answer.keyed => policy.clone(),
@@ -220,23 +219,17 @@ impl Explanation {
 
     /// A line for each family of clients that people know; then the others. Two clients may agree
     /// on this key but not on others: the line says so.
-    fn by_default(&self, report: &mut Report, lines: &[ClientLine]) {
+    fn add_defaults(&self, report: &mut Report, lines: &[ClientLine]) {
         let has_key = self.asked.key.bytes().is_some();
         let (known, others): (Vec<&ClientLine>, Vec<&ClientLine>) =
-            lines.iter().partition(|line| line.rank() < KNOWN.len() || !has_key);
+            lines.iter().partition(|line| line.rank() < POPULAR.len() || !has_key);
         let row = |line: &&ClientLine| {
-            let partition = line.partition.map(|partition| partition.to_string());
-            let partition = partition.unwrap_or_else(|| "-".into());
-            Row::Cells(vec![partition, few(&line.clients), line.why.clone()])
+            let partition = number(line.partition.map(i64::from));
+            Row::Cells(vec![partition, abbreviate_names(&line.clients), line.why.clone()])
         };
-        report.table(
-            [
-                TableColumn::number("partition"),
-                TableColumn::text("clients, by default"),
-                TableColumn::text("rule"),
-            ],
-            known.iter().map(row),
-        );
+        let texts = ["clients, by default", "rule"].map(TableColumn::text);
+        let columns = [TableColumn::number("partition")].into_iter().chain(texts);
+        report.table(columns, known.iter().map(row));
         let mut facts: Vec<(String, String)> = Vec::new();
         for (at, line) in known.iter().chain(&others).enumerate() {
             let mut before = known.iter().take(at);
@@ -256,7 +249,7 @@ impl Explanation {
                 None => facts.push((name, text)),
             }
         }
-        // Each kind of sort makes the page in the browser larger.
+        // Coincidences come first. A sort would do, but each use of one enlarges the WebAssembly.
         let (mut facts, others): (Vec<_>, Vec<_>) =
             facts.into_iter().partition(|(name, _)| name.ends_with("too"));
         facts.extend(others);
@@ -285,11 +278,11 @@ impl Explanation {
     /// The clients of a line that agree on this key with another one, and how often they differ from it.
     /// Shorter if it follows another line.
     fn coincidence(&self, first: &ClientLine, line: &ClientLine, is_next: bool) -> String {
-        let names = match line.rank() < KNOWN.len() {
+        let names = match line.rank() < POPULAR.len() {
             true => line.clients.first().copied().unwrap_or_default().into(),
             false => line.clients.join(", "),
         };
-        match is_next && self.differ_at(first, line).is_none() {
+        match is_next && self.count_that_differs(first, line).is_none() {
             true => format!("{names} ({:.0}%)", self.percent_that_differ(first, line)),
             false => format!("{names} ({})", self.difference(first, line)),
         }
@@ -298,7 +291,7 @@ impl Explanation {
     /// How often two rules differ that agree on this key.
     fn difference(&self, first: &ClientLine, line: &ClientLine) -> String {
         let like = first.clients.first().copied().unwrap_or_default();
-        match self.differ_at(first, line) {
+        match self.count_that_differs(first, line) {
             Some(part_at) => {
                 format!("same as {like} for every key, but not with {part_at} partitions")
             }
@@ -310,7 +303,7 @@ impl Explanation {
     }
 
     /// For two rules that are the same with this partition count: one with which they are not.
-    fn differ_at(&self, first: &ClientLine, line: &ClientLine) -> Option<u32> {
+    fn count_that_differs(&self, first: &ClientLine, line: &ClientLine) -> Option<u32> {
         let rules = [first.why.as_str(), line.why.as_str()];
         let mut same = self.same_here.iter();
         same.find(|it| rules.iter().all(|rule| it.rules.contains(rule))).map(|it| it.part_at)
@@ -327,13 +320,11 @@ impl Explanation {
     }
 
     /// Every partitioner; a star marks the default of a current client.
-    fn everybody(&self, report: &mut Report) {
-        let words = |policy: &str| policy.replace('_', " ");
+    fn add_all_partitioners(&self, report: &mut Report) {
         let rows = self.answers.iter().map(|answer| {
-            let partition = answer.partition.map(|partition| partition.to_string());
             let star = if answer.default { "* " } else { "  " };
             Row::Cells(vec![
-                partition.unwrap_or_else(|| "-".into()),
+                number(answer.partition.map(i64::from)),
                 format!("{star}{}", answer.partitioner.name()),
                 answer.hash.map_or_else(|| "-".into(), |hash| hash.to_string()),
                 words(&answer.empty_key),
@@ -356,8 +347,12 @@ impl Explanation {
     }
 }
 
+fn words(policy: &str) -> String {
+    policy.replace('_', " ")
+}
+
 /// The names that fit in a line, and how many more there are.
-fn few(names: &[&str]) -> String {
+fn abbreviate_names(names: &[&str]) -> String {
     const ROOM: usize = 37;
     let mut width = 0;
     let fits = names.iter().take_while(|name| {
@@ -367,9 +362,6 @@ fn few(names: &[&str]) -> String {
     let fits = fits.count().max(1);
     match names.len() - fits {
         0 | 1 => names.join(", "),
-        more => {
-            let first: Vec<&str> = names.iter().take(fits).copied().collect();
-            format!("{} and {more} more", first.join(", "))
-        }
+        more => format!("{} and {more} more", names.split_at(fits).0.join(", ")),
     }
 }

@@ -41,7 +41,8 @@ impl FindOptions {
         let resolved = defaults::partitioner(self.partitioner)?;
         let by = resolved.partitioner;
         let input = match RuleInput::of(by, key) {
-            // This is the key of the wanted records, and so not a bare name.
+            // `where` accepts a bare name, such as a database for Maxwell. Here it is a record's
+            // key.
             RuleInput::Assumed(_) if !by.hashed_input().can_be_the_key() => RuleInput::Missing,
             input => input,
         };
@@ -137,7 +138,7 @@ impl Find {
                 let partition = record
                     .partition
                     .ok_or_else(|| Error::no_partition().with_place(&source.place(record.line)))?;
-                self.see(partition, &record, version);
+                self.add_record(partition, &record, version);
             }
             each(self)?;
             self.records.truncate(self.most_records);
@@ -149,7 +150,7 @@ impl Find {
         Ok(())
     }
 
-    fn see(&mut self, partition: u32, record: &Record<'_>, version: Option<usize>) {
+    fn add_record(&mut self, partition: u32, record: &Record<'_>, version: Option<usize>) {
         self.versions_on.extend(version.map(|version| (version, partition)));
         let log = LogEntry { label: None, ..record.log };
         self.records.push(FoundRecord {
@@ -183,35 +184,29 @@ impl Find {
             (self.key, self.placed_on) = (newest.key.clone(), newest.partition);
         }
         let Some(placed_on) = self.placed_on else { return };
-        let here = self.seen.iter().find(|on| on.partition == placed_on);
+        let on_expected = self.seen.iter().find(|on| on.partition == placed_on);
         let others = self.seen.iter().filter(|on| on.partition != placed_on);
-        self.elsewhere = others.map(|on| self.why(on, here)).collect();
+        self.elsewhere = others.map(|on| self.explain_misplaced(on, on_expected)).collect();
     }
 
-    fn why(&self, seen: &Seen, here: Option<&Seen>) -> Elsewhere {
-        let written = here.map_or(Written::NotKnown, |here| written(seen, here));
-        let of_here = self.versions_on.iter().rev().filter(|(_, on)| *on == seen.partition);
-        let versions: Vec<_> = of_here.filter_map(|(at, _)| self.versions.get(*at)).collect();
+    /// Finds what can have put the key on an unexpected partition: an older schema id, a smaller
+    /// partition count, or another client's default.
+    fn explain_misplaced(&self, seen: &Seen, on_expected: Option<&Seen>) -> Elsewhere {
+        let partition = seen.partition;
+        let written = on_expected.map_or(Written::NotKnown, |it| compare_times(seen, it));
+        let found_here = self.versions_on.iter().rev().filter(|(_, on)| *on == seen.partition);
+        let versions: Vec<_> = found_here.filter_map(|(at, _)| self.versions.get(*at)).collect();
         if let Some(older) = versions.iter().find(|it| it.partition == Some(seen.partition)) {
             let (counts, partitioners, schema_id) = (Vec::new(), Vec::new(), Some(older.schema_id));
-            return Elsewhere {
-                partition: seen.partition,
-                written,
-                counts,
-                partitioners,
-                schema_id,
-            };
+            return Elsewhere { partition, written, counts, partitioners, schema_id };
         }
         let key = versions.first().map_or(&self.key, |version| &version.key).bytes();
         let there = Placement::Partition(seen.partition);
         // The partition must exist with this count.
         let counts = (seen.partition.saturating_add(1)..self.partitions).rev();
-        let is_there = |count: &u32| {
-            let count = PartitionCount::new(*count);
-            count.is_some_and(|count| {
-                RuleInput::of(self.partitioner, key).place(self.partitioner, count) == there
-            })
-        };
+        let by = self.partitioner;
+        let place = |count| RuleInput::of(by, key).place(by, count);
+        let is_there = |count: &u32| PartitionCount::new(*count).map(place) == Some(there);
         let defaults = CLIENTS.iter().filter(|row| row.usage == Usage::Default);
         let mut partitioners: Vec<&'static str> = Vec::new();
         for partitioner in defaults.filter_map(|row| row.partitioner()) {
@@ -223,21 +218,16 @@ impl Find {
                 partitioners.push(partitioner.name());
             }
         }
-        Elsewhere {
-            partition: seen.partition,
-            written,
-            counts: counts.filter(is_there).take(10).collect(),
-            partitioners,
-            schema_id: None,
-        }
+        let counts = counts.filter(is_there).take(10).collect();
+        Elsewhere { partition, written, counts, partitioners, schema_id: None }
     }
 }
 
 /// Offsets of different partitions cannot be compared. Timestamps can, though most come from
 /// producers' clocks.
-fn written(seen: &Seen, here: &Seen) -> Written {
+fn compare_times(seen: &Seen, on_expected: &Seen) -> Written {
     let times = |seen: &Seen| Some((seen.first().timestamp?, seen.last().timestamp?));
-    match (times(seen), times(here)) {
+    match (times(seen), times(on_expected)) {
         (Some((_, last)), Some((first_here, _))) if last < first_here => Written::Before,
         (Some((first, _)), Some((_, last_here))) if first > last_here => Written::After,
         (Some(_), Some(_)) => Written::Among,

@@ -51,15 +51,8 @@ impl Answer for Find {
                 },
             ])
         });
-        report.table(
-            [
-                TableColumn::number("partition"),
-                TableColumn::number("offset"),
-                TableColumn::text("time"),
-                TableColumn::text("value"),
-            ],
-            rows,
-        );
+        let numbers = ["partition", "offset"].map(TableColumn::number);
+        report.table(numbers.into_iter().chain(["time", "value"].map(TableColumn::text)), rows);
         let all = self.lies_on.iter().map(|on| on.records).sum::<u64>();
         report.left_out(usize::try_from(all).unwrap_or(usize::MAX), most, "records");
         if !self.elsewhere.is_empty() {
@@ -77,16 +70,9 @@ impl Answer for Find {
                 time(on.last_timestamp),
             ])
         });
-        report.table(
-            [
-                TableColumn::number("partition"),
-                TableColumn::number("records"),
-                TableColumn::number("first offset"),
-                TableColumn::number("last offset"),
-                TableColumn::text("last record"),
-            ],
-            rows,
-        );
+        let numbers =
+            ["partition", "records", "first offset", "last offset"].map(TableColumn::number);
+        report.table(numbers.into_iter().chain([TableColumn::text("last record")]), rows);
         report
     }
 

@@ -1,4 +1,4 @@
-//! The forms that a text can take as a key.
+//! The forms of a value: the key bytes that each serializer writes for it, such as text or a long.
 
 use copartition::key::{
     KeyFormat, json_string, schema_id_prefix, schema_id_prefix_protobuf,
@@ -92,7 +92,7 @@ impl Wrapping {
             }
         }
         for KeyForm { names, key, .. } in self.framed(key) {
-            names.into_iter().for_each(|name| push(&mut forms, name, AS_IT_IS, key.clone()));
+            names.into_iter().for_each(|name| push(&mut forms, name, NOT_ENCODED, key.clone()));
         }
         self.in_windows(key, forms)
     }
@@ -133,7 +133,7 @@ impl Wrapping {
 }
 
 /// Stands for the serializer of a key that is not encoded behind its schema id.
-const AS_IT_IS: &str = "as-it-is";
+const NOT_ENCODED: &str = "as-it-is";
 
 /// Returns what Avro and JSON Schema write for a text whose schema is a plain string or number.
 fn payloads(text: &[u8]) -> Vec<(&'static str, Vec<u8>)> {
@@ -184,7 +184,7 @@ pub fn written_by(form: &str) -> &'static str {
         "avro" => "Avro with a schema registry",
         "protobuf" => "Protobuf with a schema registry",
         "json-schema" => "JSON Schema with a schema registry, without spaces",
-        AS_IT_IS => "your own code, which puts the id before bytes that are not encoded",
+        NOT_ENCODED => "your own code, which puts the id before bytes that are not encoded",
         "schema-id-prefix" => {
             "Avro and JSON Schema with a schema registry; Protobuf of @platformatic/kafka and \
              @kafkajs/confluent-schema-registry"
@@ -205,16 +205,13 @@ pub fn written_by(form: &str) -> &'static str {
     }
 }
 
+/// Adds a form. If another one has the same bytes, that one only gets a further name.
 fn push(forms: &mut Vec<KeyForm>, name: String, form: &str, key: Vec<u8>) {
-    let known = match forms.iter().position(|form| form.key == key) {
-        Some(at) => forms.get_mut(at),
-        None => {
-            forms.push(KeyForm { names: Vec::new(), written_by: Vec::new(), key });
-            forms.last_mut()
+    match forms.iter_mut().find(|known| known.key == key) {
+        Some(known) => {
+            known.names.push(name);
+            known.written_by.push(written_by(form));
         }
-    };
-    if let Some(known) = known {
-        known.names.push(name);
-        known.written_by.push(written_by(form));
+        None => forms.push(KeyForm { names: vec![name], written_by: vec![written_by(form)], key }),
     }
 }

@@ -51,7 +51,8 @@ impl KeyOptions {
     /// ```
     pub fn answer<'a>(&self, texts: impl IntoIterator<Item = &'a [u8]>) -> Result<Keys, Error> {
         let asked = self.question()?;
-        let keys = texts.into_iter().map(|text| asked.key(text, self.key_format, &self.wrapping));
+        let keys =
+            texts.into_iter().map(|text| asked.describe_key(text, self.key_format, &self.wrapping));
         let keys = keys.collect::<Result<_, _>>()?;
         Ok(Keys { schema: SCHEMA, asked, keys })
     }
@@ -64,8 +65,9 @@ impl KeyOptions {
     /// A text without a version, and a window that ends before it starts.
     pub fn answer_versions(&self, texts: &[(&[u8], Vec<SchemaKey>)]) -> Result<Keys, Error> {
         let asked = self.question()?;
-        let keys =
-            texts.iter().map(|(text, versions)| asked.versions(text, versions, &self.wrapping));
+        let keys = texts
+            .iter()
+            .map(|(text, versions)| asked.describe_versions(text, versions, &self.wrapping));
         let keys = keys.collect::<Result<_, _>>()?;
         Ok(Keys { schema: SCHEMA, asked, keys })
     }
@@ -89,7 +91,7 @@ impl KeyOptions {
 }
 
 impl KeyQuestion {
-    fn key(
+    fn describe_key(
         &self,
         text: &[u8],
         format: KeyFormat,
@@ -97,12 +99,14 @@ impl KeyQuestion {
     ) -> Result<GivenKey, copartition::Error> {
         let mut key = Vec::new();
         format.encode(text, &mut key)?;
-        let is_given = is_spelling(format);
-        let forms = match is_given {
+        // A value gets its forms. Hex and base64 are bytes already, and get the values they may
+        // encode.
+        let is_raw_bytes = is_spelling(format);
+        let forms = match is_raw_bytes {
             true => wrapping.forms(&key),
             false => [key_forms(text), wrapping.forms_of_value(text, &key)].concat(),
         };
-        let read = is_given.then(|| key_readings(&key));
+        let read = is_raw_bytes.then(|| key_readings(&key));
         let shown = std::str::from_utf8(text).ok().filter(|_| !self.shown.redact);
         Ok(GivenKey {
             text: shown.map(Into::into),
@@ -111,11 +115,11 @@ impl KeyQuestion {
             forms: forms.into_iter().map(|form| self.form(form)).collect(),
             ambiguous: read.as_ref().map(|read| read.is_ambiguous()),
             readings: read.map(|read| read.readings.iter().map(|it| self.reading(it)).collect()),
-            notes: key_notes(if is_given { &key } else { text }),
+            notes: key_notes(if is_raw_bytes { &key } else { text }),
         })
     }
 
-    fn versions(
+    fn describe_versions(
         &self,
         text: &[u8],
         versions: &[SchemaKey],
@@ -151,13 +155,8 @@ impl KeyQuestion {
             Some(inner) => Some(format!("{value}: {}", key_hex(inner))),
             None => Some(value),
         };
-        PlacedReading {
-            form,
-            within: reading.within.clone(),
-            value,
-            written_by: written_by(form),
-            bytes: self.place(reading.key),
-        }
+        let (within, bytes) = (reading.within.clone(), self.place(reading.key));
+        PlacedReading { form, within, value, written_by: written_by(form), bytes }
     }
 
     fn place(&self, key: &[u8]) -> PlacedBytes {

@@ -116,22 +116,23 @@ impl Keys {
             let value = it.value.clone().unwrap_or_else(|| "-".into());
             ([placed(&it.bytes), form, value], vec![(it.form, it.written_by)])
         });
-        table_of_forms(report, [place, "could be", "value"], readings.collect());
+        add_table(report, [place, "could be", "value"], readings.collect());
         let forms = key.forms.iter().map(|it| {
             let [_, bytes] = it.bytes.key.fields();
             let names = it.names.iter().map(String::as_str);
             let written_by = names.zip(it.written_by.iter().copied()).collect();
             ([placed(&it.bytes), it.names.join(", "), bytes], written_by)
         });
-        table_of_forms(report, [place, "as", "bytes"], forms.collect());
+        add_table(report, [place, "as", "bytes"], forms.collect());
     }
 }
 
 /// Cells, and who writes each form that they name.
 type FormRow<'a> = ([String; 3], Vec<(&'a str, &'a str)>);
 
-/// Puts a table. The last column names the serializer; if it does not fit, it is on the next line.
-fn table_of_forms(report: &mut Report, [place, form, bytes]: [&str; 3], rows: Vec<FormRow<'_>>) {
+/// Adds a table whose last column names the serializers. If that is too wide, they are listed
+/// below.
+fn add_table(report: &mut Report, [place, form, bytes]: [&str; 3], rows: Vec<FormRow<'_>>) {
     const ROOM: usize = 44;
     if rows.is_empty() {
         return;

@@ -69,13 +69,29 @@ impl WhereOptions {
         let placed = |version: &SchemaKey| version.placed(resolved.partitioner, n, &self.shown);
         answer.versions = versions.iter().map(placed).collect();
         if self.history.len() > 1 {
-            answer = answer.with_history(&self.history);
+            let place_in_era = |era: &Era| {
+                let by = resolved.partitioner;
+                let placement = RuleInput::of(by, answer.key.bytes()).place(by, era.count);
+                KeyThen {
+                    partitions: era.count.get(),
+                    until: era.until,
+                    placement: placement_kind(placement),
+                    partition: partition_of(placement),
+                }
+            };
+            answer.history = self.history.iter().map(place_in_era).collect();
         }
         let servers = self.bootstrap_servers.as_deref().unwrap_or(defaults::BOOTSTRAP_SERVERS);
-        match &self.topic {
-            Some(topic) => answer.with_commands(servers, topic),
-            None => Ok(answer),
+        let Some(topic) = &self.topic else { return Ok(answer) };
+        // Old records do not move, so each partition that the key has had gets its commands.
+        let before = answer.history.iter().rev().filter_map(|then| then.partition);
+        let older = answer.versions.iter().rev().filter_map(|version| version.partition);
+        for partition in answer.partition.into_iter().chain(before).chain(older) {
+            if answer.commands.iter().all(|known| known.partition != partition) {
+                answer.commands.push(read_commands(servers, topic, partition)?);
+            }
         }
+        Ok(answer)
     }
 }
 
@@ -115,36 +131,5 @@ pub fn where_key(
         versions: Vec::new(),
         commands: Vec::new(),
         shown: *shown,
-    }
-}
-
-impl WhereKey {
-    /// Adds the key's partition with each partition count that the topic had, the oldest first.
-    fn with_history(mut self, history: &[Era]) -> Self {
-        let then = |era: &Era| {
-            let placement = RuleInput::of(self.partitioner, self.key.bytes())
-                .place(self.partitioner, era.count);
-            KeyThen {
-                partitions: era.count.get(),
-                until: era.until,
-                placement: placement_kind(placement),
-                partition: partition_of(placement),
-            }
-        };
-        self.history = history.iter().map(then).collect();
-        self
-    }
-
-    /// Adds the commands that read each partition that the key has had; none if the client chooses
-    /// the partition.
-    fn with_commands(mut self, servers: &str, topic: &str) -> Result<Self, Error> {
-        let before = self.history.iter().rev().filter_map(|then| then.partition);
-        let older = self.versions.iter().rev().filter_map(|version| version.partition);
-        for partition in self.partition.into_iter().chain(before).chain(older) {
-            if self.commands.iter().all(|known| known.partition != partition) {
-                self.commands.push(read_commands(servers, topic, partition)?);
-            }
-        }
-        Ok(self)
     }
 }

@@ -33,7 +33,8 @@ impl Answer for WhereKey {
     fn report(&self, _name: &str, _most: usize) -> Report {
         let n = self.partitions;
         let title = format!("Partition of {} with {n} partitions", self.key.text());
-        let mut report = Report::new(title, word(self.partition, self.placement), Mood::Fine);
+        let mut report =
+            Report::new(title, partition_text(self.partition, self.placement), Mood::Fine);
         KeyVersion::table(&self.versions, &mut report);
         if !self.history.is_empty() {
             let last = self.history.len() - 1;
@@ -43,17 +44,11 @@ impl Answer for WhereKey {
                     None if at == last => "now".into(),
                     None => "not known".into(),
                 };
-                let on = word(then.partition, then.placement);
+                let on = partition_text(then.partition, then.placement);
                 Row::Cells(vec![then.partitions.to_string(), on, until])
             });
-            report.table(
-                [
-                    TableColumn::number("partitions"),
-                    TableColumn::number("partition"),
-                    TableColumn::text("until"),
-                ],
-                rows,
-            );
+            let numbers = ["partitions", "partition"].map(TableColumn::number);
+            report.table(numbers.into_iter().chain([TableColumn::text("until")]), rows);
         }
         for ReadCommands { kcat, console_consumer, .. } in &self.commands {
             report.put(Block::Code(format!("{kcat}\n{console_consumer}")));
@@ -74,9 +69,8 @@ impl Answer for WhereKey {
         // A row for each version, the newest first.
         let older =
             self.versions.iter().rev().skip(1).map(|KeyVersion { key, partition, .. }| {
-                let hash = self
-                    .shown
-                    .hash(RuleInput::of(self.partitioner, key.bytes()).hash(self.partitioner));
+                let input = RuleInput::of(self.partitioner, key.bytes());
+                let hash = self.shown.hash(input.hash(self.partitioner));
                 Self { key: key.clone(), hash, partition: *partition, ..self.clone() }.cells()
             });
         let rows = std::iter::once(self.cells()).chain(older);
@@ -84,6 +78,6 @@ impl Answer for WhereKey {
     }
 }
 
-fn word(partition: Option<u32>, placement: &str) -> String {
+fn partition_text(partition: Option<u32>, placement: &str) -> String {
     partition.map_or_else(|| placement.into(), |partition| partition.to_string())
 }
