@@ -22,6 +22,7 @@
  *           returns COP_STATUS_UNKNOWN_PARTITIONER, and cop_partitioner_why has the nearest names.
  * Errors    A function that can fail returns a cop_status. It writes its result through the last
  *           argument only if the status is COP_STATUS_OK. There is no errno and no last error.
+ *           A bug in the library (a Rust panic) or a failed allocation aborts the program.
  * Memory    There is nothing to free. Only a batch that fails, cop_partitioner_why and
  *           cop_partitioner_version_note allocate memory,
  *           and they free it at once. Partitioners and texts are static data: they are valid until the program ends
@@ -46,24 +47,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/** The version of this header. The library's is cop_version(). */
-#define COP_VERSION "0.1.0"
-#define COP_VERSION_MAJOR 0
-#define COP_VERSION_MINOR 1
-#define COP_VERSION_PATCH 0
-
 /** A client's partitioner: static data of the library, only used through pointers. */
 typedef struct cop_partitioner cop_partitioner;
-
-/** A cop_round_robin at its start, as in `cop_round_robin assigner = COP_ROUND_ROBIN_INIT;`. */
-#define COP_ROUND_ROBIN_INIT {0, 0}
-/** The same, of Sarama and franz-go. */
-#define COP_ROUND_ROBIN_RESETTING_INIT {0, 1}
-
-/** A cop_sticky_cache at its start, of kafka-clients. */
-#define COP_STICKY_CACHE_INIT {0, 0, 0}
-/** The same, of kafka-python 3. */
-#define COP_STICKY_CACHE_KAFKA_PYTHON_INIT {0, 0, 1}
 
 /**
  * What cop_partition writes if the key does not decide the partition: the client or its caller
@@ -117,6 +102,71 @@ typedef enum {
    */
   COP_STATUS_TOO_MANY_CALLBACKS = 9,
 } cop_status;
+
+#ifdef __cplusplus
+extern "C" {
+#endif // __cplusplus
+
+/**
+ * Finds a partitioner by the name of a client, a setting or a rule.
+ *
+ * `name` is `client[@version][:setting]` in the client's own words ("java", "librdkafka:murmur2",
+ * "kafkajs@1.16.0"), or another name of the partitioner ("murmur2_random"). Without a version it
+ * is the current one, and without a setting the client's default. An ending as in "java+before=:"
+ * places only that part of each key.
+ *
+ * Returns NULL when there is no such name, and when `name` is NULL or not UTF-8. Functions that get
+ * this NULL return COP_STATUS_UNKNOWN_PARTITIONER.
+ */
+const cop_partitioner *cop_partitioner_find(const char *name);
+
+/**
+ * Finds the partition to which the client sends a key. For "java" it is
+ * `(murmur2(key) & 0x7fffffff) % partitions`.
+ *
+ * `key` is the serialized key of `len` bytes. NULL is a null key; `len` is then ignored. A pointer
+ * with `len` 0 is an empty key, which is a key. `partitions` is the topic's partition count.
+ *
+ * Returns COP_STATUS_OK and writes the partition to `*out`, or COP_UNASSIGNED when the key does not
+ * decide it. Otherwise `*out` stays as it was: COP_STATUS_UNKNOWN_PARTITIONER when `partitioner` is
+ * NULL, COP_STATUS_NULL_POINTER when `out` is, COP_STATUS_PARTITION_COUNT, or COP_STATUS_REFUSED
+ * when the client itself refuses such a key.
+ */
+cop_status cop_partition(const cop_partitioner *partitioner,
+                         const void *key,
+                         size_t len,
+                         int32_t partitions,
+                         int32_t *out);
+
+/**
+ * Returns a status as an English text: lower case, without a period.
+ *
+ * For a number that is not a cop_status the text is "unknown status". The text is valid until the
+ * program ends. It is never NULL.
+ */
+const char *cop_status_message(uint32_t status);
+
+#ifdef __cplusplus
+}  // extern "C"
+#endif  // __cplusplus
+
+/* The rest: versions, the catalogue, batches, hashes, key bytes, assigners and librdkafka. */
+
+/** The version of this header. The library's is cop_version(). */
+#define COP_VERSION "0.1.0"
+#define COP_VERSION_MAJOR 0
+#define COP_VERSION_MINOR 1
+#define COP_VERSION_PATCH 0
+
+/** A cop_round_robin at its start, as in `cop_round_robin assigner = COP_ROUND_ROBIN_INIT;`. */
+#define COP_ROUND_ROBIN_INIT {0, 0}
+/** The same, of Sarama and franz-go. */
+#define COP_ROUND_ROBIN_RESETTING_INIT {0, 1}
+
+/** A cop_sticky_cache at its start, of kafka-clients. */
+#define COP_STICKY_CACHE_INIT {0, 0, 0}
+/** The same, of kafka-python 3. */
+#define COP_STICKY_CACHE_KAFKA_PYTHON_INIT {0, 0, 1}
 
 /**
  * What to do with unassigned records when a partitioner is used in librdkafka.
@@ -331,27 +381,6 @@ extern "C" {
 const char *cop_version(void);
 
 /**
- * Returns a status as an English text: lower case, without a period.
- *
- * For a number that is not a cop_status the text is "unknown status". The text is valid until the
- * program ends. It is never NULL.
- */
-const char *cop_status_message(uint32_t status);
-
-/**
- * Finds a partitioner by the name of a client, a setting or a rule.
- *
- * `name` is `client[@version][:setting]` in the client's own words ("java", "librdkafka:murmur2",
- * "kafkajs@1.16.0"), or another name of the partitioner ("murmur2_random"). Without a version it
- * is the current one, and without a setting the client's default. An ending as in "java+before=:"
- * places only that part of each key.
- *
- * Returns NULL when there is no such name, and when `name` is NULL or not UTF-8. Functions that get
- * this NULL return COP_STATUS_UNKNOWN_PARTITIONER.
- */
-const cop_partitioner *cop_partitioner_find(const char *name);
-
-/**
  * Says why there is no partitioner of this name, and which names are near.
  *
  * ```c
@@ -414,23 +443,6 @@ size_t cop_partitioner_count(void);
  * The order may change between versions: store names, not indexes.
  */
 const cop_partitioner *cop_partitioner_at(size_t index);
-
-/**
- * Finds the partition to which the client sends a key.
- *
- * `key` is the serialized key of `len` bytes. NULL is a null key; `len` is then ignored. A pointer
- * with `len` 0 is an empty key, which is a key. `partitions` is the topic's partition count.
- *
- * Returns COP_STATUS_OK and writes the partition to `*out`, or COP_UNASSIGNED when the key does not
- * decide it. Otherwise `*out` stays as it was: COP_STATUS_UNKNOWN_PARTITIONER when `partitioner` is
- * NULL, COP_STATUS_NULL_POINTER when `out` is, COP_STATUS_PARTITION_COUNT, or COP_STATUS_REFUSED
- * when the client itself refuses such a key.
- */
-cop_status cop_partition(const cop_partitioner *partitioner,
-                         const void *key,
-                         size_t len,
-                         int32_t partitions,
-                         int32_t *out);
 
 /**
  * Hashes a key with the partitioner's own 32-bit hash.
