@@ -18,38 +18,47 @@ const LEAN: [(&str, &[&str]); 4] = [
     ),
 ];
 
-/// The C library, the core, and the libraries of the core's digests.
-const MOST_CRATES_OF_C: usize = 13;
+/// How many crates each package compiles on Linux, its own too. Each one adds to the time of an install.
+const CRATES: [(&str, usize); 5] = [
+    ("--package copartition-capi", 12),
+    ("--package copartition-python", 126),
+    ("--package copartition-python --no-default-features", 38),
+    ("--package copartition-node", 67),
+    ("--package copartition-node --no-default-features", 42),
+];
 
-/// Checks that the wrappers need only the core and their binding libraries, and that no build has
-/// `workspace-hack`.
+/// Checks that the wrappers need only the core and their binding libraries, that no package has got more
+/// crates, and that no build has `workspace-hack`.
 pub fn check(workspace: &Workspace) -> Result {
     for (build, allowed) in LEAN {
         let direct = crates(workspace, &format!("{build} --depth 1"))?;
         let is_other = |name: &&String| {
             !allowed.contains(&name.as_str()) && !build.split(' ').any(|word| word == *name)
         };
-        if let Some(other) = direct.iter().find(is_other) {
+        if let Some(other) = direct.iter().map(|(name, _)| name).find(is_other) {
             return Err(format!(
                 "`cargo build {build}` may only use {allowed:?}, but uses {other}"
             ));
         }
     }
-    let of_c = crates(workspace, "--package copartition-capi")?;
-    if of_c.len() > MOST_CRATES_OF_C {
-        return Err(format!("the C library may have {MOST_CRATES_OF_C} crates, got {of_c:?}"));
+    for (build, most) in CRATES {
+        let count = crates(workspace, &format!("{build} --target x86_64-unknown-linux-gnu"))?.len();
+        if count > most {
+            return Err(format!("`cargo build {build}` may compile {most} crates, got {count}"));
+        }
     }
     // The crate `oracle` is a test, and in no package.
     let users = "--workspace --exclude workspace-hack --exclude oracle --all-features";
-    match crates(workspace, users)?.contains("workspace-hack") {
+    match crates(workspace, users)?.iter().any(|(name, _)| name == "workspace-hack") {
         true => Err("workspace-hack may only be in [dev-dependencies]".into()),
         false => Ok(()),
     }
 }
 
-/// The names of the crates that cargo compiles with these options, without those for tests.
-fn crates(workspace: &Workspace, options: &str) -> Result<BTreeSet<String>> {
+/// The name and version of each crate that cargo compiles with these options, without those for tests.
+fn crates(workspace: &Workspace, options: &str) -> Result<BTreeSet<(String, String)>> {
     let tree = ["tree", "--locked", "--edges", "normal,build", "--prefix", "none"];
     let tree = output(workspace.cargo().args(tree).args(options.split(' ')))?;
-    Ok(tree.lines().filter_map(|line| line.split_whitespace().next()).map(Into::into).collect())
+    let without_notes = tree.lines().filter_map(|line| line.split(" (").next()?.split_once(' '));
+    Ok(without_notes.map(|(name, version)| (name.into(), version.into())).collect())
 }
