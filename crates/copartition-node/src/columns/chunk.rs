@@ -170,11 +170,16 @@ impl<'env> Chunk<'env> {
                 take(&store.of_integers(&self.integers(*numbers, len)?, validity, format)?)
             }
             Layout::Dictionary { indices, values } => {
-                let indices = self.integers(*indices, len)?.into_indices(validity)?;
+                // Indices of 32 bits need no copy: as unsigned, a negative one is too large.
+                let indices = match has::<u32>(*indices)? {
+                    true => self.borrow(*indices, NUMBERS)?,
+                    false => self.integers(*indices, len)?.into_indices(validity)?,
+                };
+                let indices = first(&indices, len)?;
                 let valid = indices.iter().enumerate().filter(|(row, _)| is_valid(validity, *row));
                 let used: Option<Vec<u32>> = format.map(|_| valid.map(|(_, &at)| at).collect());
                 let mut look_up =
-                    |values: &Keys<'_>| take(&Keys::dictionary(&indices, values, validity)?);
+                    |values: &Keys<'_>| take(&Keys::dictionary(indices, values, validity)?);
                 match values.as_slice() {
                     [values] => values.lend(0, format, used.as_deref(), &mut look_up),
                     _ => look_up(&concatenate(values, format, used.as_deref())?.keys()?),
