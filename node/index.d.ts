@@ -447,8 +447,6 @@ export interface Settings {
    * is enough. Without a setting, it is the condition of `dropIn`.
    */
   condition: string | null
-  /** What must be true for the other client to use the partitioner `like`, in the same form. */
-  likeCondition: string | null
 }
 
 /**

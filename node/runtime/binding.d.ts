@@ -184,7 +184,6 @@ export interface Settings {
   versionNote: string | null
   likeVersionNote: string | null
   condition: string | null
-  likeCondition: string | null
 }
 
 export declare function splitKeys(list: any, keys: any, observed: any, partitions: Count, options: any): string

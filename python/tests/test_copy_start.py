@@ -19,7 +19,7 @@ OLD, NEW = Topic("old", "1", {}, [0], [15]), Topic("new", "2", {}, [0], [11])
 STAMP, BACK_STAMP = Stamp("1", "2", 1, 1, "sarama:hash"), Stamp("2", "1", 1, 1)
 PROGRESS = Progress([10], [10], STAMP, is_exact=True, lag=0)
 BACK = Progress([10], [10], BACK_STAMP, is_exact=True)
-INTERRUPTED = replace(PROGRESS, stamp=replace(STAMP, rank="7f" * 32))
+INTERRUPTED = replace(PROGRESS, stamp=replace(STAMP, rank="80" * 20))
 DELETED = {"new": replace(NEW, starts=[4]), "first_unexpired": [4]}
 
 

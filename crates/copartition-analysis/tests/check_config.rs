@@ -58,7 +58,7 @@ fn check_config_understands_every_row_of_the_client_table() -> Outcome {
         {
             broken.push(format!(
                 "{row}: must be read as {}, is read as {found} ({:?}): another row of the client \
-                 or a fact of src/check_config/facts.rs has these words",
+                 or a fact of src/questions/check_config/facts.rs has these words",
                 row.partitioner,
                 effects(&checked)
             ));

@@ -646,8 +646,6 @@ class Settings:
         the tool's back end open. It is `None` if there is no such doubt.
         """
     @property
-    def like_condition(self) -> str | None: ...
-    @property
     def condition(self) -> str | None:
         """What else must be true for the client to match, as the words after "only if"; `None` if the
         setting is enough.

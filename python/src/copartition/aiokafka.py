@@ -37,6 +37,7 @@ class Partitioner(DropIn, DefaultPartitioner):  # type: ignore[misc]
     5
     """
 
+    @staticmethod
     @explains_extra_arguments("aiokafka", most=3)
     def __new__(cls, partitioner: str = "java", unassigned: Unassigned = "client") -> Partitioner:
         """Makes one from two names, like `partitioner`."""

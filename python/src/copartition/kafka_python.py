@@ -39,6 +39,7 @@ class Partitioner(DropIn):
     5
     """
 
+    @staticmethod
     @explains_extra_arguments("kafka-python", most=3)
     def __new__(cls, partitioner: str = "java", unassigned: Unassigned = "client") -> Partitioner:
         """Makes one from two names, like `partitioner`."""

@@ -125,7 +125,7 @@ fn a_bare_name_is_the_clients_default() {
         assert_eq!(find(name).name(), full);
         assert!(std::ptr::eq(find(name), find(full)));
     }
-    assert!(look_up("").is_none() && look_up("Java").is_none());
+    assert!(look_up("").is_none() && look_up("Jaba").is_none() && look_up("Java").is_some());
 }
 
 #[test]

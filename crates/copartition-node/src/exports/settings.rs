@@ -24,7 +24,6 @@ struct Settings {
     pub version_note: Option<String>,
     pub like_version_note: Option<String>,
     pub condition: Option<&'static str>,
-    pub like_condition: Option<&'static str>,
 }
 
 #[napi(catch_unwind)]
@@ -46,6 +45,5 @@ fn settings(env: Env, client: ClientName, like: Like) -> Result<Settings> {
         version_note: found.version_note.map(|note| note.to_string()),
         like_version_note: found.like_version_note.map(|note| note.to_string()),
         condition: found.condition(),
-        like_condition: found.like_condition,
     })
 }

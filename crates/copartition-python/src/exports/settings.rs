@@ -1,7 +1,5 @@
 //! The setting that makes one client match another.
 
-use std::hash::{Hash, Hasher};
-
 use copartition::{ErrorId, MatchingSetting, Partitioner, drop_in, hook};
 use pyo3::IntoPyObjectExt;
 use pyo3::prelude::*;
@@ -69,29 +67,11 @@ pub(crate) struct Settings {
     /// setting is enough. Without a setting, it is the condition of `drop_in`.
     #[pyo3(get)]
     condition: Option<&'static str>,
-    /// What must be true for the other client to use the partitioner `like`, in the same form.
-    #[pyo3(get)]
-    like_condition: Option<&'static str>,
-    /// The names as they were given, for pickle: the notes depend on how they are written.
-    asked: Asked,
+    /// The names as they were given, where a note depends on how they are written.
+    asked: Option<(String, String)>,
 }
 
-/// Two results are equal whichever names led to them, so these count for neither `==` nor `hash`.
-struct Asked(String, String);
-
-impl PartialEq for Asked {
-    fn eq(&self, _: &Self) -> bool {
-        true
-    }
-}
-
-impl Eq for Asked {}
-
-impl Hash for Asked {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
-}
-
-const FIELDS: [&str; 15] = [
+const FIELDS: [&str; 14] = [
     "client",
     "version",
     "like",
@@ -106,7 +86,6 @@ const FIELDS: [&str; 15] = [
     "version_note",
     "like_version_note",
     "condition",
-    "like_condition",
 ];
 
 #[pymethods]
@@ -116,7 +95,9 @@ impl Settings {
     }
 
     fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<Reduced<'py>> {
-        let arguments = (&self.asked.0, &self.asked.1);
+        let version = self.version.as_ref().map(|version| format!("@{version}"));
+        let client = format!("{}{}", self.client, version.unwrap_or_default());
+        let arguments = self.asked.clone().unwrap_or((client, self.like.into()));
         Ok((py.import("copartition")?.getattr("settings")?, arguments.into_bound_py_any(py)?))
     }
 }
@@ -146,6 +127,7 @@ pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> Py
     let like = text(like, ErrorId::UnknownPartitioner)?;
     let found = MatchingSetting::find(client_name, like);
     let found = found.map_err(|error| raise(client.py(), &error))?;
+    let any_note = found.version_note.or(found.like_version_note);
     Ok(Settings {
         client: found.client,
         version: found.version.map(Into::into),
@@ -161,8 +143,7 @@ pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> Py
         version_note: found.version_note.map(|note| note.to_string()),
         like_version_note: found.like_version_note.map(|note| note.to_string()),
         condition: found.condition(),
-        like_condition: found.like_condition,
-        asked: Asked(client_name.into(), like.into()),
+        asked: any_note.map(|_| (client_name.into(), like.into())),
     })
 }
 
