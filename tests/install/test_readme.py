@@ -62,6 +62,7 @@ def ship_as_shown(user, repository, language, *programs):
         (folder / program.name).symlink_to(program)
     user.run("sh", "-c", install)
     [module] = [it for it in user.folder.rglob("*") if it.suffix in (".so", ".node")]
+    assert "no symbols" in user.run("objdump", "--syms", module)
     # The page names the glibc for a build on Debian 12, which has 2.36.
     if platform.libc_ver() == ("glibc", "2.36"):
         minors = re.findall(r"GLIBC_2\.(\d+)", user.run("objdump", "-p", module))
