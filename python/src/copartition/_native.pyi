@@ -648,7 +648,7 @@ class Settings:
     @property
     def condition(self) -> str | None:
         """What else must be true for the client to match, as the words after "only if"; `None` if the
-        setting is enough.
+        setting is enough. Without a setting, it is the condition of `drop_in`.
         """
     @property
     def like_version_note(self) -> str | None:
@@ -666,11 +666,15 @@ def partition(
 ) -> int:
     """Returns the partition to which a client sends a key, or `None` if the key does not decide it.
 
+    The default is Java's `(murmur2(key) & 0x7fffffff) % partitions`, which kafka-python has too.
+
     `key` is `str` (its UTF-8), a bytes-like object, or `None` for no key; zero bytes are an empty
     key, which is a key. `partitions` is the topic's partition count, 1 to 2147483647. `partitioner`
     is `client[@version][:setting]`, an alias or a rule's name. It returns `None` if the client or
     its caller chooses the partition when it sends. `key_format` is how text, a number, a `bool` or a
     `uuid.UUID` becomes bytes: `int`, `long`, `double`, `uuid`, `hex`, ...; all but text need one.
+    `json` is JavaScript's `JSON.stringify`. Python's `json.dumps` escapes text that is not ASCII, so for
+    such a producer pass `json.dumps(key)` as the key, without a format.
 
     Raises `KeyTypeError`, or `Error` with the code `partition_count`, `unknown_partitioner` or
     `refused`.

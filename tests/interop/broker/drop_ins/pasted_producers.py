@@ -33,9 +33,10 @@ class Job(NamedTuple):
 
     def pasted(self, source, own_line, new_line=None):
         """Writes a copy of a program with the line in place of the pattern `own_line`."""
-        before, after = re.split(own_line, (ROOT / source).read_text("utf-8"))
+        text = (ROOT / source).read_text("utf-8")
         # Some examples check their own results, and name the partitioner for that.
-        after = re.sub(r"""(partitions, ["'])java""", rf"\g<1>{self.like}", after)
+        text = re.sub(r"""(partitions, ["'])java""", rf"\g<1>{self.like}", text)
+        before, after = re.split(own_line, text)
         copy = self.folder / Path(source).name
         copy.write_text(before + (new_line or self.line) + after, "utf-8")
         return copy
