@@ -5,7 +5,7 @@ use copartition::Rule;
 use crate::clients::{clients_of, partitioner_of};
 use crate::defaults;
 use crate::health::Health;
-use crate::inference::{Inference, Verdict};
+use crate::inference::{Inference, Verdict, partitioner_name};
 use crate::key::HashedForm;
 use crate::observed::{Activity, TimeFrame};
 
@@ -23,8 +23,8 @@ pub(super) fn partitioner(inference: &Inference, health: &Health) -> Option<&'st
             || part.form.is_kafkas() && part.form != HashedForm::Coordinated
     });
     let rule = match inference.verdict {
-        Verdict::ByHand => return inference.own_formula()?.partitioner,
-        Verdict::None => return inference.mostly_by_part,
+        // Nobody hashes a part of the key by accident, and any other rule would scatter related keys.
+        _ if inference.key_part_rule().is_some() => inference.key_part_rule(),
         Verdict::Mixture if inference.kafkas_form().is_none() => rule_to_keep(inference, health),
         Verdict::One | Verdict::OtherBytes | Verdict::OtherCount | Verdict::Mixture => main?.rule(),
         // The candidates are the same with the topic's count.
@@ -33,7 +33,7 @@ pub(super) fn partitioner(inference: &Inference, health: &Health) -> Option<&'st
         }
         _ => None,
     };
-    rule.map(partitioner_of)
+    rule.map(partitioner_name)
 }
 
 /// Of the rules that still write, this returns Java's if it has a quarter of their records. Otherwise it

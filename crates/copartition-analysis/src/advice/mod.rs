@@ -58,10 +58,18 @@ impl Diagnosis {
         wrong: &Inference,
         observed: &Observed,
     ) -> Advice {
-        let Self { inference, health, .. } = self;
+        let Self { inference, health, advice } = self;
+        if self.is_scattered_by(expected) {
+            return Advice { fixes: Vec::new(), ..advice.clone() };
+        }
         let evidence =
             Evidence { observed, inference, health, writers: wrong, like: Some(expected.name()) };
         evidence.advice(Some(FindingKind::WrongPartition))
+    }
+
+    /// Whether the topic keeps related keys together by a part of the key, and this partitioner does not.
+    pub(crate) fn is_scattered_by(&self, other: &Partitioner) -> bool {
+        self.inference.key_part_rule().is_some() && other.rule().and_then(Rule::key_part).is_none()
     }
 
     /// Says why the topic itself does not need this partitioner, so that matching it is a choice.
@@ -70,7 +78,14 @@ impl Diagnosis {
         let own = advice.partitioner.filter(|own| rule_of(own) != expected.rule().map(Rule::name));
         let are_apart = health.has(FindingKind::SeparatePartitioners) && health.may_keys_repeat()
             || health.has(FindingKind::PinnedKeys) && !health.may_unexplained_split;
+        let name = expected.name();
         let why = match own {
+            Some(own) if self.is_scattered_by(expected) => {
+                return Some(format!(
+                    "keep {own}, which puts related keys on one partition: {name} would scatter them. If you \
+                     want that, plan --to-partitioner has the steps"
+                ));
+            }
             _ if are_apart && !health.has_fault() => {
                 "each key stays on one partition, which may be meant".into()
             }
@@ -89,7 +104,6 @@ impl Diagnosis {
             }
             own => format!("the topic's own partitioner is {}", own?),
         };
-        let name = expected.name();
         Some(format!(
             "{why}. Follow the steps only if the topic must match {name}, such as for a join"
         ))

@@ -150,8 +150,7 @@ impl Evidence<'_> {
         let has_unexplained = writers.unexplained_share > 0.0
             && !self.inference.unexplained.are_heartbeats
             || writers.parts.iter().any(|part| part.form != HashedForm::Itself)
-            || !self.are_writers_known()
-                && writers.own_formula().is_none_or(|it| it.partitioner != like);
+            || !self.are_writers_known();
         // A sample of the keys can lack the producer that split one of the others.
         let is_cause_missing = steps.is_empty()
             && (remedy == Remedy::Placement || self.health.has(FindingKind::SplitKeys));

@@ -166,7 +166,8 @@ fn match_instruction(fix: &Fix, moved_keys: usize) -> Instruction {
 }
 
 fn with_settings(text: String, fix: &Fix) -> Instruction {
-    let (whose, like) = (fix.whose(), quoted(fix.like.name()));
+    let whose = fix.rule.key_part().map_or_else(|| fix.whose(), |_| "CLIENT".into());
+    let like = quoted(fix.like.name());
     match fix.is_for_the_commonest() {
         true => Instruction { lines: fix.lines(), ..Instruction::new(format!("{text} Set:")) },
         false => {
@@ -206,6 +207,10 @@ fn find_instruction(lead: &Lead, like: Option<&str>) -> Instruction {
              partitioner of their own."
         ),
     };
+    let text = format!(
+        "{text} The records cannot show whether a producer keeps related keys together on purpose, such \
+         as a tenant's. If one does, use its rule instead, in all producers and in the copy."
+    );
     let command =
         like.map(|like| Command::Plain(format!("settings CLIENT --like {}", quoted(like))));
     Instruction { command, ..Instruction::new(text) }

@@ -1,5 +1,7 @@
 //! Judges a topic that was written in several ways: by two partitioners, or with two partition counts.
 
+use hashbrown::HashSet;
+
 use super::{FindingKind, Health, TopicFinding, is_split, records};
 use crate::inference::{Inference, Part, Verdict};
 use crate::key::HashedForm;
@@ -49,6 +51,7 @@ impl Health {
         });
         let share = main.iter().map(|part| part.share).sum();
         let share_keys = split + self.missed_deletes > 0
+            || splits_group(observed, inference, |own, other| !own.is_like(other))
             // Their keys will meet as soon as both write them in one form.
             || self.has(FindingKind::TwoKeyForms)
             // In a table, the next record of an old key comes from whoever writes now.
@@ -110,7 +113,9 @@ impl Health {
         };
         let split = self.count_split_keys(observed, inference, is_moved);
         let is_idle = old_parts().count() == parts.len();
-        let will_split = self.is_compacted == Some(true) || is_idle && self.repeated_keys > 0;
+        let will_split = self.is_compacted == Some(true)
+            || is_idle && self.repeated_keys > 0
+            || splits_group(observed, inference, Part::is_like);
         let is_stale = inference.stale_part().is_some();
         let are_unique = self.repeated_keys == 0
             && !observed.is_sampled()
@@ -170,6 +175,20 @@ impl Health {
             .filter(|(key, seen)| is_split(key, seen) && is_reason(key, seen))
             .count()
     }
+}
+
+/// Whether a rule over a part of the key keeps a group of keys together, such as a tenant's, and a rival
+/// has put one of them elsewhere. That does harm even if no key has two records.
+fn splits_group(observed: &Observed, found: &Inference, rival: fn(&Part, &Part) -> bool) -> bool {
+    let cutting = found.parts.iter().find_map(|part| Some((part, part.rule()?.key_part()?)));
+    let Some((own, cut)) = cutting else { return false };
+    let groups = |of: &Part, not_of: &Part| -> HashSet<_> {
+        let keys = observed.nonempty_keys().filter(|(key, seen)| {
+            seen.iter().any(|on| of.puts(key, on.partition) && !not_of.puts(key, on.partition))
+        });
+        keys.take(Observed::MOST_IDENTIFIED_KEYS).map(|(key, _)| cut.of(key)).collect()
+    };
+    found.parts.iter().any(|it| rival(own, it) && !groups(own, it).is_disjoint(&groups(it, own)))
 }
 
 /// Whether a split key may be among the records that were left out.

@@ -2,14 +2,14 @@
 
 use std::collections::HashSet;
 
-use copartition::{PartitionCount, Partitioner, Placement, Rule, Usage};
+use copartition::{PartitionCount, Rule, Usage};
 use serde::Serialize;
 
 use super::homemade_hash::{self, HomemadeHash};
-use super::hypothesis::Hypothesis;
+use super::hypothesis::{Hypothesis, bytes_in};
 use super::key_part::KeyPart;
 use super::{MAX_CHANCE_OF_A_RARE_ONE, Pair, chance, explains};
-use crate::clients::{partitioner_of, rules};
+use crate::clients::rules;
 
 /// Leads to `split-keys`, which needs no partitioner.
 pub(crate) const WITHOUT_A_NAME: &str =
@@ -26,7 +26,7 @@ pub struct ByHand {
     pub formula: String,
     /// The client's rule that the formula uses; null if it uses none.
     pub rule: Option<&'static str>,
-    /// The name of the partitioner with this formula, such as `java+before=:`; null if it has no name.
+    /// Always null: a formula with a name, such as `java+before=:`, is in `parts` like any partitioner.
     pub partitioner: Option<&'static str>,
 }
 
@@ -88,17 +88,8 @@ impl ByHand {
             _ => pairs.first().is_some_and(|pair| part.of(pair.key).is_some()),
         };
         KeyPart::all().filter(occurs).filter(cuts).find_map(|part| {
-            let named = |rule| match part {
-                KeyPart::Named(part) => Partitioner::find(partitioner_of(rule))?.by_part(part),
-                _ => None,
-            };
-            let places = |rule: &'static Rule, pair: &&Pair<'_>| {
-                let is_unassigned =
-                    |by: &Partitioner| by.place(Some(pair.key), n) == Placement::Unassigned;
-                part.of(pair.key).is_some_and(|part| {
-                    rule.partition(part, n) == pair.partition
-                        || part.is_empty() && named(rule).is_some_and(is_unassigned)
-                })
+            let places = |rule: &Rule, pair: &&Pair<'_>| {
+                part.of(pair.key).is_some_and(|part| rule.partition(part, n) == pair.partition)
             };
             let (rule, _) =
                 defaults().find(|(rule, _)| pairs.iter().all(|pair| places(rule, pair)))?;
@@ -109,27 +100,18 @@ impl ByHand {
                 parts.filter(|it| !it.is_empty()).map(|it| rule.hash(it)).collect();
             let chance = chance::of_inputs(tried, hashes.len(), n);
             let formula = format!("{} of {}", rule.name(), part.words());
-            let partitioner = named(rule).map(Partitioner::name);
             (chance <= MAX_CHANCE_OF_A_RARE_ONE).then(|| {
-                (Self { of: "part", formula, rule: Some(rule.name()), partitioner }, chance)
+                (Self { of: "part", formula, rule: Some(rule.name()), partitioner: None }, chance)
             })
         })
     }
 }
 
-/// Returns for each byte whether a key has it.
-fn bytes_in(pairs: &[&Pair<'_>]) -> [bool; 256] {
-    let mut found = [false; 256];
-    for &byte in pairs.iter().flat_map(|pair| pair.key) {
-        if let Some(found) = found.get_mut(usize::from(byte)) {
-            *found = true;
-        }
-    }
-    found
-}
-
 /// Every formula over the whole key that gives every partition, with its chance of coincidence.
-fn formulas(pairs: &[&Pair<'_>], n: PartitionCount) -> impl Iterator<Item = (ByHand, f64)> {
+pub(super) fn formulas(
+    pairs: &[&Pair<'_>],
+    n: PartitionCount,
+) -> impl Iterator<Item = (ByHand, f64)> {
     let remainders = NUMBERS.iter().filter_map(move |number| remainder(number, pairs, n));
     remainders.chain(hash(pairs, n))
 }

@@ -73,12 +73,39 @@ pub(super) fn of_trials(
     // Keys with the same hash are one trial.
     let inputs = hypothesis.inputs(pairs);
     let explained = (explained * inputs) / pairs.len().max(1);
-    let Ok(matches) = Binomial::new(right.min(1.0), inputs as u64) else { return 1.0 };
-    let at_least = match explained.checked_sub(1) {
-        Some(fewer) => matches.sf(fewer as u64),
-        None => 1.0,
+    (at_least(explained, inputs, right) * tried as f64).min(1.0)
+}
+
+/// The chance of this many hits or more, if each trial is a hit with the chance `right`.
+pub(super) fn at_least(hits: usize, trials: usize, right: f64) -> f64 {
+    let all = Binomial::new(right.min(1.0), trials as u64).ok();
+    all.zip(hits.checked_sub(1)).map_or(1.0, |(all, fewer)| all.sf(fewer as u64))
+}
+
+/// The chance that a rule over a part of the key fits by coincidence, and the share of the groups that it
+/// fits. A group is the keys with the same part, such as a tenant's. It is one trial however large it is,
+/// and fits if the rule gives one of its fullest partitions.
+pub(super) fn of_groups(hypothesis: &Hypothesis, pairs: &[&Pair<'_>]) -> (f64, f64) {
+    let Hypothesis { rule, count, .. } = *hypothesis;
+    let group = |pair: &&Pair<'_>| {
+        // A key that stays whole also fits the plain client, so it is no evidence.
+        let is_cut = (1..pair.key.len()).contains(&rule.key_part()?.of(pair.key).len());
+        is_cut.then(|| (rule.hash(pair.key), pair.partition, rule.partition(pair.key, count)))
     };
-    (at_least * tried as f64).min(1.0)
+    let mut keys: Vec<_> = pairs.iter().filter_map(group).collect();
+    keys.sort_unstable();
+    let (mut groups, mut hits, mut possible_hits) = (0, 0, 0.0);
+    for group in keys.chunk_by(|one, other| one.0 == other.0) {
+        let places = || group.chunk_by(PartialEq::eq);
+        let most = places().map(<[_]>::len).max().unwrap_or(0);
+        for (_, at, wanted) in places().filter(|it| it.len() * 2 > most).filter_map(<[_]>::first) {
+            hits += usize::from(at == wanted);
+            possible_hits += f64::from(*at < count.get());
+        }
+        groups += 1;
+    }
+    let right = possible_hits / groups as f64 / f64::from(count.get());
+    (at_least(hits, groups, right), hits as f64 / groups.max(1) as f64)
 }
 
 /// How many keys are enough to find two partitioners that wrote one half each, rounded up to tens.

@@ -4,7 +4,7 @@ use copartition::PartitionCount;
 
 use super::homemade_hash::HomemadeHash;
 use super::hypothesis::Hypothesis;
-use super::{Pair, explains, screened};
+use super::{Pair, explains, has_split_key, screened};
 
 /// If a greater share is unexplained, only a common client with the topic's own partition count is named.
 const LITTLE: f64 = 0.2;
@@ -21,7 +21,9 @@ pub(super) fn is_coincidence(
     let is_doubtful = |part: &Hypothesis| {
         !part.is_common() || part.count != n || is_matched(part, &screened(pairs))
     };
-    unexplained_share > MOST || unexplained_share > LITTLE && parts.iter().any(is_doubtful)
+    // Split keys show a second producer, beside which a rule over a part of the key may have any share.
+    !(parts.iter().any(Hypothesis::cuts_keys) && has_split_key(pairs))
+        && (unexplained_share > MOST || unexplained_share > LITTLE && parts.iter().any(is_doubtful))
 }
 
 /// If a homemade hash explains more than this share of what a client's rule explains, the client is a

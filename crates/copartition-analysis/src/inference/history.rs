@@ -166,8 +166,8 @@ impl Inference {
         groups
     }
 
-    /// Returns the rules that hashed whole keys, the biggest part first. No setting changes which bytes
-    /// are hashed.
+    /// Returns the rules that were given the keys themselves, the biggest part first. No setting changes
+    /// which bytes a rule gets.
     pub(crate) fn rules(&self) -> Vec<&'static Rule> {
         let firsts = self.partitioners().into_iter().filter_map(|parts| parts.first().copied());
         firsts.filter(|part| part.form == HashedForm::Itself).filter_map(Part::rule).collect()

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::HashSet;
 
-use copartition::{PartitionCount, Rule, Usage};
+use copartition::{KeyPart, PARTITIONER_ROWS, PartitionCount, Rule, Usage};
 
 use super::{HashedForm, MAX_CHANCE, MAX_CHANCE_OF_A_PART, MAX_CHANCE_OF_A_RARE_ONE, Pair};
 use crate::clients::{rules, usage_of};
@@ -24,6 +24,10 @@ impl Hypothesis {
     /// The partition of a key; `None` for a key that has no such form.
     pub(super) fn partition(&self, key: &[u8]) -> Option<u32> {
         self.form.partition(self.rule, key, self.count)
+    }
+
+    pub(super) const fn cuts_keys(&self) -> bool {
+        self.rule.key_part().is_some()
     }
 
     /// How many different hashes these keys have. A rule that uses only a part of each key may give all of
@@ -72,6 +76,30 @@ impl Hypothesis {
 pub(super) fn simple(pairs: &[&Pair<'_>], n: PartitionCount) -> Vec<Hypothesis> {
     let rules = rules_for(pairs.iter().map(|pair| pair.key));
     rules.map(|rule| Hypothesis { rule, form: HashedForm::Itself, count: n }).collect()
+}
+
+/// The rules over a part of the key, such as that of `java+before=:`. Of several cuts that give the same
+/// part of every key, only the first is taken.
+pub(super) fn of_key_parts(pairs: &[&Pair<'_>], n: PartitionCount) -> Vec<Hypothesis> {
+    let (bytes, mut parts) = (bytes_in(pairs), Vec::new());
+    for part in KeyPart::all().filter(|it| bytes.get(usize::from(it.separator())) == Some(&true)) {
+        let differs = |other: &KeyPart| pairs.iter().any(|it| other.of(it.key) != part.of(it.key));
+        parts.extend(parts.iter().all(differs).then_some(part));
+    }
+    let rules = PARTITIONER_ROWS.iter().filter_map(|by| by.rule());
+    let rules = rules.filter(|rule| rule.key_part().is_some_and(|part| parts.contains(&part)));
+    rules.map(|rule| Hypothesis { rule, form: HashedForm::Itself, count: n }).collect()
+}
+
+/// Returns for each byte whether a key has it.
+pub(super) fn bytes_in(pairs: &[&Pair<'_>]) -> [bool; 256] {
+    let mut found = [false; 256];
+    for &byte in pairs.iter().flat_map(|pair| pair.key) {
+        if let Some(found) = found.get_mut(usize::from(byte)) {
+            *found = true;
+        }
+    }
+    found
 }
 
 /// The clients' defaults over the key inside, for each of Kafka's own forms that all keys have. A changelog

@@ -26,7 +26,7 @@ pub(super) enum KeyPart {
 impl KeyPart {
     pub(super) fn all() -> impl Iterator<Item = Self> {
         let levels = |&separator| (1..LEVELS).map(move |level| Self::Before(separator, level));
-        // If several parts fit, the first one is taken, and one with a name is of more use.
+        // If several parts fit, the first one is taken, so the simplest come first.
         let separated =
             NamedPart::all().map(Self::Named).chain(NamedPart::SEPARATORS.iter().flat_map(levels));
         let times = [Self::WithoutTimes(1), Self::WithoutTimes(2)];

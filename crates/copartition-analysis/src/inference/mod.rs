@@ -14,8 +14,8 @@
 //!
 //! | explanation | where |
 //! |---|---|
-//! | one client's rule explains all pairs | this file, and `deciding` if several do |
-//! | a formula of the producer's own does | `by_hand`, `homemade_hash`, `key_part`, `mostly_by_part` |
+//! | one rule explains all pairs, by the whole key or by a part of it | this file, and `deciding` if several do |
+//! | a formula of the producer's own does | `by_hand`, `homemade_hash`, `key_part` |
 //! | several parts do | `split_up`, `few_keys` and `shares`; `rest` for a very large topic |
 //! | some records fit no part | `unexplained`, `heartbeat` |
 //! | no rule fits | `no_rule`, `tool` |
@@ -35,7 +35,6 @@ mod history;
 mod homemade_hash;
 mod hypothesis;
 mod key_part;
-mod mostly_by_part;
 mod names;
 mod no_rule;
 mod rest;
@@ -50,7 +49,7 @@ mod upgrade;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use copartition::{PartitionCount, Rule, Usage};
+use copartition::{PartitionCount, Partitioner, Placement, Rule, Usage};
 use hashbrown::HashMap;
 
 pub use self::by_hand::ByHand;
@@ -63,8 +62,8 @@ pub(crate) use self::deciding::keys_that_part;
 use self::deciding::{deciding_keys, parting_count};
 pub use self::fit::Fit;
 pub(crate) use self::heartbeat::heartbeat_keys;
-use self::hypothesis::{Hypothesis, of_kafka, simple, windows_of};
-pub(crate) use self::names::rule_name;
+use self::hypothesis::{Hypothesis, of_kafka, of_key_parts, simple, windows_of};
+pub(crate) use self::names::{partitioner_name, rule_name};
 pub(crate) use self::rest::{infer_from_sample, to_identify};
 pub(crate) use self::result::Inference;
 pub use self::result::{CandidateRule, Part, SameRule, Verdict};
@@ -111,7 +110,6 @@ pub(crate) fn infer(observed: &Observed) -> Inference {
         is_sampled: observed.is_sampled(),
         are_shares_sampled: observed.is_sampled(),
         partial_fit: None,
-        mostly_by_part: None,
         time_frame: observed.time_frame(),
         unexplained: Unexplained::default(),
         is_growth_doubtful: false,
@@ -151,6 +149,10 @@ impl Inference {
         } else if n.get() == 1 {
             self.verdict = Verdict::TooFew;
         } else if let Some(found) = self.explain_by_kafka(form, pairs) {
+            self.parts = parts(vec![found], pairs, self, observed);
+        } else if self.split_keys > 0 {
+            self.explain_by_parts(observed, pairs);
+        } else if let Some(found) = self.explain_by_key_part(pairs) {
             self.parts = parts(vec![found], pairs, self, observed);
         } else if let Some((by_hand, chance)) = ByHand::find(pairs, n) {
             (self.verdict, self.chance, self.by_hand) = (Verdict::ByHand, chance, Some(by_hand));
@@ -192,6 +194,18 @@ impl Inference {
         self.chance = chance;
         self.verdict = if is_enough { Verdict::OtherBytes } else { Verdict::TooFew };
         Some(Found { hypothesis: first, candidates: candidates(&fits, pairs, self.count) })
+    }
+
+    /// Finds a rule over a part of the key that gives every key's partition, unless a simple formula does.
+    fn explain_by_key_part(&mut self, pairs: &[&Pair<'_>]) -> Option<Found> {
+        let tried = of_key_parts(pairs, self.count);
+        let fits = tried.iter().filter(|it| pairs.iter().all(|pair| explains(it, pair)));
+        let (hypothesis, chance) = fits
+            .map(|fit| (*fit, chance::of_groups(fit, pairs).0 * tried.len() as f64))
+            .find(|(fit, chance)| *chance <= fit.max_chance())
+            .filter(|_| by_hand::formulas(pairs, self.count).next().is_none())?;
+        (self.verdict, self.chance) = (Verdict::One, chance);
+        Some(Found { hypothesis, candidates: candidates(&[hypothesis], pairs, self.count) })
     }
 
     /// Decides whether one rule that fits is the answer.
@@ -247,19 +261,18 @@ impl Inference {
                 verdict
             }
             [part] if self.unexplained_share == 0.0 => match part.form {
+                HashedForm::Itself
+                    if part.count == self.count && self.key_part_rule().is_some() =>
+                {
+                    Verdict::One
+                }
                 HashedForm::Itself => Verdict::OtherCount,
                 _ => Verdict::OtherBytes,
             },
             _ => Verdict::Mixture,
         };
-        if matches!(self.verdict, Verdict::None | Verdict::KeysIgnored)
-            && let Some((by, share)) = mostly_by_part::find(pairs, self.count)
-        {
-            (self.verdict, self.mostly_by_part) = (Verdict::None, Some(by.name()));
-            self.partial_fit = Some((by.name().into(), share));
-        }
         self.by_hand = match (self.verdict, hypotheses.as_slice()) {
-            (_, [client]) if client.form.is_kafkas() => None,
+            (_, [client]) if client.form.is_kafkas() || client.cuts_keys() => None,
             (Verdict::OtherBytes, [client]) => ByHand::in_place_of_other_bytes(client, pairs),
             (Verdict::Mixture, [client]) => ByHand::in_place_of_a_part(client, pairs),
             _ => None,
@@ -271,6 +284,11 @@ impl Inference {
         let part = self.parts.first()?;
         let of_rule = part.candidates.first().and_then(|first| windows_of(first.rule));
         of_rule.or(Some(part.form)).filter(|form| form.is_kafkas())
+    }
+
+    /// Returns the rule over a part of the key that placed the most records, if any did.
+    pub(crate) fn key_part_rule(&self) -> Option<&'static Rule> {
+        self.parts.iter().filter_map(Part::rule).find(|rule| rule.key_part().is_some())
     }
 
     /// Returns the formula that placed all keys, if no client's partitioner did.
@@ -503,10 +521,19 @@ fn candidates(fits: &[Hypothesis], pairs: &[&Pair<'_>], n: PartitionCount) -> Ve
 }
 
 fn explains(hypothesis: &Hypothesis, pair: &Pair<'_>) -> bool {
+    let Hypothesis { rule, count, .. } = *hypothesis;
+    // librdkafka sends a key with an empty part to any partition.
+    let is_unassigned = |by: &Partitioner| by.place(Some(pair.key), count) == Placement::Unassigned;
     hypothesis.partition(pair.key) == Some(pair.partition)
+        || matches!(rule.key_part(), Some(part) if part.of(pair.key).is_empty())
+            && names::with_key_part(rule).is_some_and(is_unassigned)
 }
 
 fn only_partition(pairs: &[&Pair<'_>]) -> Option<u32> {
     let first = pairs.first()?.partition;
     pairs.iter().all(|pair| pair.partition == first).then_some(first)
+}
+
+fn has_split_key(pairs: &[&Pair<'_>]) -> bool {
+    pairs.chunk_by(|one, other| one.key == other.key).any(|places| places.len() > 1)
 }

@@ -1,9 +1,10 @@
 //! Names a rule, or a part of the records, by its most common clients.
 
-use copartition::{Rule, Usage};
+use copartition::{PARTITIONER_ROWS, Partitioner, Rule, Usage};
 
 use super::{HashedForm, Part};
-use crate::clients::clients_of;
+use crate::clients::{clients_of, partitioner_of};
+use crate::report::quoted;
 
 impl Part {
     /// The same as [`Self::who`], and which bytes were hashed if these are not the key's own.
@@ -29,7 +30,7 @@ impl Part {
 }
 
 /// Names a rule by its most common client: `java (murmur2)`.
-pub(crate) fn rule_name(rule: &Rule) -> String {
+pub(crate) fn rule_name(rule: &'static Rule) -> String {
     match clients_of(rule).first() {
         Some(client) if client.usage == Usage::Default => {
             format!("{} ({})", client.name, rule.name())
@@ -37,6 +38,18 @@ pub(crate) fn rule_name(rule: &Rule) -> String {
         Some(client) if client.usage != Usage::Port => {
             format!("{} ({})", client.partitioner, rule.name())
         }
+        None if rule.key_part().is_some() => quoted(partitioner_name(rule)),
         _ => format!("a hand-made {}", rule.name()),
     }
+}
+
+/// Names the partitioner to match for a rule, such as `java` or `java+before=:`.
+pub(crate) fn partitioner_name(rule: &'static Rule) -> &'static str {
+    with_key_part(rule).map_or_else(|| partitioner_of(rule), Partitioner::name)
+}
+
+/// Returns the only partitioner of a rule over a part of the key.
+pub(super) fn with_key_part(rule: &Rule) -> Option<&'static Partitioner> {
+    rule.key_part()?;
+    PARTITIONER_ROWS.iter().find(|by| by.rule().is_some_and(|it| it.name() == rule.name()))
 }

@@ -43,8 +43,6 @@ pub(crate) struct Inference {
     pub(crate) are_shares_sampled: bool,
     /// A partitioner's name and its share, if it placed too few of the records to be a part.
     pub(crate) partial_fit: Option<(String, f64)>,
-    /// The partitioner for a part of the key that placed most of the records, but not all.
-    pub(crate) mostly_by_part: Option<&'static str>,
     pub(crate) time_frame: Option<TimeFrame>,
     /// Whether compaction has removed the records that tell a growth from a stale partition count.
     pub(crate) is_growth_doubtful: bool,

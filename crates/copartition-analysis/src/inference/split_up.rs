@@ -5,9 +5,10 @@ use std::cmp::Reverse;
 use copartition::PartitionCount;
 
 use super::coincidence::is_matched;
-use super::hypothesis::{Hypothesis, ranked, simple};
+use super::hypothesis::{Hypothesis, of_key_parts, ranked, simple};
 use super::{
     Found, HashedForm, MAX_CHANCE, MAX_CHANCE_OF_A_RARE_ONE, Pair, candidates, chance, explains,
+    has_split_key, only_partition,
 };
 
 /// How many pairs are checked against every hypothesis: enough to find two partitioners that wrote half of
@@ -42,24 +43,21 @@ pub(super) fn split_up(pairs: &[&Pair<'_>], n: PartitionCount, chance: &mut f64)
         let few = screened(&rest);
         let seen: Vec<(&[u8], u32)> = few.iter().map(|pair| (pair.key, pair.partition)).collect();
         let ranked = ranked(&seen, &counts, &HashedForm::ALL);
-        let Some((best, explained)) = best(&ranked, &few, &rest) else { break };
-        let by_chance = chance::of_matches(explained, &few, &best, ranked.len());
-        let whole = found.is_empty() && rest.iter().all(|pair| explains(&best, pair));
-        if by_chance > if whole { best.max_chance() } else { best.max_chance_of_a_part() } {
-            break;
-        }
+        let of_whole_key = best(&ranked, &few, &rest).and_then(|(best, explained)| {
+            let by_chance = chance::of_matches(explained, &few, &best, ranked.len());
+            let whole = found.is_empty() && rest.iter().all(|pair| explains(&best, pair));
+            let limit = if whole { best.max_chance() } else { best.max_chance_of_a_part() };
+            let equals = ranked.iter().filter(|(_, as_many)| *as_many == explained);
+            (by_chance <= limit).then(|| (best, by_chance, equals.map(|it| it.0).collect()))
+        });
+        let of_key_part = || best_cut(pairs, &few, &counts).map(|(it, odds)| (it, odds, vec![it]));
+        let Some((best, by_chance, mut fits)) = of_whole_key.or_else(of_key_part) else { break };
         *chance = if found.is_empty() { by_chance } else { chance.max(by_chance) };
         let (of_part, others): (Vec<_>, Vec<_>) =
             rest.into_iter().partition(|pair| explains(&best, pair));
         rest = others;
-        let fits: Vec<Hypothesis> = ranked
-            .iter()
-            .skip_while(|(_, more)| *more > explained)
-            .take_while(|(_, as_many)| *as_many == explained)
-            .map(|(hypothesis, _)| *hypothesis)
-            .filter(|fit| (fit.form, fit.count) == (best.form, best.count))
-            .filter(|fit| of_part.iter().all(|pair| explains(fit, pair)))
-            .collect();
+        fits.retain(|fit| (fit.form, fit.count) == (best.form, best.count));
+        fits.retain(|fit| of_part.iter().all(|pair| explains(fit, pair)));
         let candidates = candidates(&fits, &of_part, best.count);
         found.push(Found { hypothesis: best, candidates });
     }
@@ -72,7 +70,45 @@ pub(super) fn split_up(pairs: &[&Pair<'_>], n: PartitionCount, chance: &mut f64)
     if rest.len() as f64 > FEW_STRAYS * pairs.len() as f64 {
         found.retain(|found| !found.hypothesis.follows_digits());
     }
+    // A plain client also fits the keys that have no separator, which does not show that it wrote any.
+    let cuts: Vec<_> = found.iter().map(|it| it.hypothesis).filter(Hypothesis::cuts_keys).collect();
+    let others = || pairs.iter().filter(|pair| !cuts.iter().any(|cut| explains(cut, pair)));
+    found.retain(|it| it.hypothesis.cuts_keys() || others().any(|at| explains(&it.hypothesis, at)));
     found
+}
+
+/// Returns the rule over a part of the key that explains the most of a `few` pairs, and its chance of
+/// coincidence, if that is small enough. `counts` starts with the topic's own.
+fn best_cut(
+    all: &[&Pair<'_>],
+    few: &[&Pair<'_>],
+    counts: &[PartitionCount],
+) -> Option<(Hypothesis, f64)> {
+    let n = *counts.first()?;
+    let rules = of_key_parts(all, n);
+    let with = |&count| rules.iter().map(move |it| Hypothesis { count, ..*it });
+    let own = |it: Hypothesis| {
+        few.iter().filter(move |at| it.rule.partition(at.key, it.count) == at.partition)
+    };
+    let best = counts.iter().flat_map(with).min_by_key(|it| Reverse(own(*it).count()))?;
+    let (by_chance, share) = chance::of_groups(&best, few);
+    // CRC-32 and FNV agree in part with many formulas over the same digits, most of all in their low bits.
+    let least_share = if best.count.get().is_power_of_two() { 0.9 } else { 0.75 };
+    let may_be_formula = !best.rule.name().starts_with("murmur2")
+        && (share < least_share || best.count.get() == 2 || is_matched(&best, few));
+    // A few large groups that each share a partition prove the cut, and leave only the hash in question.
+    // That is enough if keys are split, because a repair with a plain client would scatter these groups.
+    let own: Vec<_> = own(best).copied().collect();
+    let followers = own.len() - best.inputs(&own);
+    let is_cut_proved = (share, best.count) == (1.0, n)
+        && only_partition(&own).is_none()
+        && chance::at_least(followers, few.len(), 1.0 / f64::from(n.get())) <= MAX_CHANCE_OF_A_PART
+        && has_split_key(all);
+    let rivals =
+        rules.iter().filter(|it| !is_cut_proved || it.rule.key_part() == best.rule.key_part());
+    let tried = rivals.count() * if best.count == n { 1 } else { counts.len() };
+    let limit = if is_cut_proved { MAX_CHANCE } else { best.max_chance() };
+    Some((best, by_chance * tried as f64)).filter(|(_, chance)| *chance <= limit && !may_be_formula)
 }
 
 /// Replaces a rare rule by a common one that explains all of its own pairs. The rare one came first only
@@ -99,7 +135,8 @@ fn prefer_common(found: &mut [Found], pairs: &[&Pair<'_>]) {
 /// that fewer pairs are evidence. `counts` starts with the topic's own.
 fn other_count(found: &[Found], rest: &[&Pair<'_>], counts: &[PartitionCount]) -> Option<Found> {
     let few = screened(rest);
-    let known = || found.iter().map(|it| it.hypothesis).filter(Hypothesis::is_common);
+    let known =
+        || found.iter().map(|it| it.hypothesis).filter(|it| it.is_common() || it.cuts_keys());
     let explained = |it: &Hypothesis| few.iter().filter(|pair| explains(it, pair)).count();
     // After a growth, each client is expected with today's count and with those of the others. Then it is
     // enough that they leave nothing over.

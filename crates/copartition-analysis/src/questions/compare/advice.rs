@@ -9,10 +9,10 @@ use super::same_values::SameValues;
 use super::side::ComparedSide;
 use super::{Checked, CoPartitioned};
 use crate::advice::fix_of_stale;
-use crate::clients::{Fix, partitioner_of};
+use crate::clients::Fix;
 use crate::defaults;
 use crate::health::FindingKind::{self, *};
-use crate::inference::Verdict;
+use crate::inference::{Verdict, partitioner_name};
 use crate::questions::identify::which_count;
 use crate::report::{quoted, time};
 
@@ -106,22 +106,20 @@ impl Pair<'_> {
         if let Some(remedy) = self.found.easiest_remedy() {
             return remedy.like;
         }
-        if let Some(name) = self.formula_to_keep() {
-            return name;
+        if let Some(rule) = self.key_part_rule() {
+            return partitioner_name(rule);
         }
         // The topic whose producers agree comes first, so that it stays if a setting allows that.
         let mut sides = self.sides.each_ref();
         sides.sort_by_key(|side| side.has_any(DISAGREE));
         let rules: Vec<&Rule> = sides.into_iter().filter_map(rule_to_match).collect();
         let agreed = Fix::to_agree(&rules).first().map(|fix| fix.like.name());
-        agreed.or(rules.first().map(|rule| partitioner_of(rule))).unwrap_or(defaults::PARTITIONER)
+        agreed.or(rules.first().map(|rule| partitioner_name(rule))).unwrap_or(defaults::PARTITIONER)
     }
 
-    /// Returns the first topic's partitioner, if both topics are placed by a part of the key.
-    fn formula_to_keep(&self) -> Option<&'static str> {
-        let [one, other] =
-            self.sides.each_ref().map(|side| side.placed().own_formula()?.partitioner);
-        other.and(one)
+    /// Returns the first rule over a part of the key. It stays, since another one would scatter related keys.
+    fn key_part_rule(&self) -> Option<&'static Rule> {
+        self.sides.iter().find_map(|side| side.placed().key_part_rule())
     }
 
     /// What to do about who wrote one topic, beside another.
@@ -171,7 +169,7 @@ impl Pair<'_> {
     /// What to do about a topic whose producers disagree.
     fn make_agree(&self, side: &ComparedSide<'_>, beside: &ComparedSide<'_>) -> String {
         let (name, placed, like) = (side.name(), side.placed(), self.like());
-        let is_like = |rule: &'static Rule| partitioner_of(rule) == like;
+        let is_like = |rule: &'static Rule| partitioner_name(rule) == like;
         if rule_to_match(beside).is_some_and(|rule| !is_like(rule)) && !beside.has_any(DISAGREE) {
             return format!(
                 "make all producers of {name} and of {} match {like}. Old records stay where they are: \
@@ -208,19 +206,23 @@ impl Pair<'_> {
                 copy(name, like)
             ));
         }
+        // Between two plain clients, the settings of a remedy are the advice.
+        let is_settled =
+            self.key_part_rule().is_none() || side.identified().partitioner == Some(like);
         Some(match side.placed().verdict {
             Verdict::RoundRobin | Verdict::KeysIgnored | Verdict::Constant => format!(
                 "the producers of {name} ignore the key: set a partitioner that uses it \
-                 (copartition settings CLIENT --like {like}), and do not choose the partition in your \
-                 code"
+                 (copartition settings CLIENT --like {}), and do not choose the partition in your code",
+                quoted(like)
             ),
             Verdict::OtherBytes => format!(
                 "the producers of {name} must compute the partition from the key bytes that they \
                  write: give their partitioner the serialized key. But if a dump shows decoded keys, \
                  the producers may be right: dump the topic again with kcat -J"
             ),
-            Verdict::ByHand if side.identified().partitioner != Some(like) => format!(
-                "the producers of {name} compute the partition in their own code: make them match {like} \
+            Verdict::One | Verdict::Several if is_settled => return None,
+            Verdict::One | Verdict::Several | Verdict::ByHand => format!(
+                "the producers of {name} compute the partition in another way: make them match {like} \
                  (copartition settings CLIENT --like {}). That moves keys, so {}",
                 quoted(like),
                 copy(name, like)
@@ -236,7 +238,7 @@ impl Pair<'_> {
 
 /// The rule that `identify` says to match in a topic, or else the first that fits its keys.
 fn rule_to_match(side: &ComparedSide<'_>) -> Option<&'static Rule> {
-    let is_of_whole_key = side.placed().tool.is_none() && side.placed().own_formula().is_none();
+    let is_of_whole_key = side.placed().tool.is_none();
     let named = side.identified().partitioner.filter(|_| is_of_whole_key);
     named.and_then(|name| Partitioner::find(name)?.rule()).or(side.rules().first().copied())
 }

@@ -300,7 +300,9 @@ impl<'a> Pair<'a> {
         let differs = (self.counts[0] == self.counts[1] && is_elsewhere).then_some(false);
         let each = format!("{of_one} in {one}, {of_other} in {other}");
         let is_sure = both.iter().all(|of| {
-            of.verdict != Verdict::TooFew && of.parts.len() == 1 && of.verdict != Verdict::Mixture
+            !matches!(of.verdict, Verdict::TooFew | Verdict::Mixture)
+                && of.parts.len() == 1
+                && of.key_part_rule().is_none()
         });
         let too_few = both.iter().any(|of| of.verdict == Verdict::TooFew);
         if self.two_rules().is_some() {

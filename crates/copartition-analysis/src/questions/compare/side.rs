@@ -6,7 +6,7 @@ use super::TopicToCompare;
 use crate::clients::clients_of;
 use crate::forms::KeyLayout;
 use crate::health::{FindingKind, Health};
-use crate::inference::{Inference, Part, Verdict};
+use crate::inference::{Inference, Part, Verdict, partitioner_name};
 use crate::key::HashedForm;
 use crate::observed::Observed;
 use crate::questions::identify::Identified;
@@ -64,6 +64,8 @@ impl<'a> ComparedSide<'a> {
     pub(super) fn rules(&self) -> Vec<&'static Rule> {
         let placed = self.placed();
         match placed.parts.as_slice() {
+            // A part of these keys may be the whole key of the other topic, so only shared keys can tell.
+            _ if placed.key_part_rule().is_some() => Vec::new(),
             [part] if placed.verdict != Verdict::Mixture && placed.tool.is_none() => {
                 let candidates = part.candidates.iter();
                 let firsts = candidates.clone().map(|candidate| candidate.rule);
@@ -91,7 +93,7 @@ impl<'a> ComparedSide<'a> {
             Verdict::RoundRobin => "round robin, keys ignored".into(),
             Verdict::KeysIgnored => "keys ignored".into(),
             Verdict::None => "no known partitioner".into(),
-            Verdict::ByHand => self.identified().partitioner.unwrap_or("code of its own").into(),
+            Verdict::ByHand => "code of its own".into(),
             _ => {
                 let parts = placed.parts.iter().map(|part| part_words(part, placed));
                 parts.collect::<Vec<_>>().join(" and ")
@@ -146,9 +148,10 @@ fn part_words(part: &Part, identified: &Inference) -> String {
 }
 
 /// A rule with the most common client that has it.
-fn named(rule: &Rule) -> String {
+fn named(rule: &'static Rule) -> String {
     match clients_of(rule).first() {
         Some(client) if client.name != rule.name() => format!("{} ({})", rule.name(), client.name),
+        None => partitioner_name(rule).into(),
         _ => rule.name().into(),
     }
 }

@@ -57,10 +57,6 @@ impl Answer for Identified {
             _ if inference.tool.is_some() => {
                 report.facts(inference.tool.iter().filter_map(|tool| Some(("fix", tool.fix()?))));
             }
-            Verdict::None if inference.mostly_by_part.is_some() => report.facts([(
-                "perhaps",
-                "another producer does not cut the key in this way, or partitions were added".into(),
-            )]),
             Verdict::None => report.facts([(
                 "perhaps",
                 "explicit partitions, Flink's fixed partitions, a partitioner of the producer's own, a \
@@ -69,10 +65,7 @@ impl Answer for Identified {
             )]),
             Verdict::ByHand => {
                 let effect = "a producer without this code puts the same key on another partition";
-                let line = self.partitioner.map(|name| {
-                    ("to match", format!("copartition settings CLIENT --like {}", quoted(name)))
-                });
-                report.facts([("effect", effect.into())].into_iter().chain(line));
+                report.facts([("effect", effect.into())]);
             }
             Verdict::KeysIgnored | Verdict::RoundRobin => report.facts([(
                 "fix",
@@ -95,7 +88,15 @@ impl Answer for Identified {
             }
             _ => {}
         }
-        if puts_keys_elsewhere_than_java(inference) && inference.kafkas_form().is_none() {
+        if let Some(like) = inference.key_part_rule().map(rule_name) {
+            report.facts([("note", format!(
+                "{like} hashes a part of each key, to keep related keys together. Every producer needs it: \
+                 copartition settings CLIENT --like {like}"
+            ))]);
+            if inference.verdict == Verdict::One {
+                report.next("to check new records", format!("verify -P {like}"));
+            }
+        } else if puts_keys_elsewhere_than_java(inference) && inference.kafkas_form().is_none() {
             report.facts([(
                 "note",
                 "Java puts these keys on other partitions. That matters if the topic is joined with one \
@@ -341,16 +342,11 @@ impl Identified {
         if self.keeps_source_partitions {
             return;
         }
-        if let Some(name) = inference.mostly_by_part {
-            report.next("what inference the other records", format!("verify -P {}", quoted(name)));
-        }
         if inference.split_keys > 0 {
             report.next("which keys are on more than one partition", "split-keys");
         }
-        match inference.own_formula().map(|formula| formula.partitioner.map(quoted)) {
-            Some(Some(name)) => report.next("to check new records", format!("verify -P {name}")),
-            Some(None) => report.next(WITHOUT_A_NAME, "split-keys"),
-            None => {}
+        if inference.own_formula().is_some() {
+            report.next(WITHOUT_A_NAME, "split-keys");
         }
         let mut counts = inference.counts();
         counts.push(inference.count.get());
@@ -381,8 +377,8 @@ impl Identified {
         }
         let is_advised = self.partitioner == Some(defaults::PARTITIONER)
             && (self.advice.has_steps() || !self.advice.fixes.is_empty());
-        if !is_advised && inference.verdict == Verdict::Mixture && inference.kafkas_form().is_none()
-        {
+        let is_plain = inference.kafkas_form().is_none() && inference.key_part_rule().is_none();
+        if !is_advised && inference.verdict == Verdict::Mixture && is_plain {
             report.next(
                 "if it is joined with a topic that Java wrote: the steps to match Java",
                 "verify -P java",
@@ -474,11 +470,12 @@ fn name(part: &Part, inference: &Inference) -> String {
 }
 
 /// The commonest clients of a rule, and how many there are besides.
-fn few_clients(rule: &Rule) -> String {
+fn few_clients(rule: &'static Rule) -> String {
     const FEW: usize = 2;
     let names = names(rule);
     let few = names.iter().take(FEW).copied().collect::<Vec<_>>().join(", ");
     match names.len().saturating_sub(FEW) {
+        0 if rule.key_part().is_some() => format!("any with {}", rule_name(rule)),
         0 => few,
         more => format!("{few} and {more} more"),
     }
@@ -497,6 +494,7 @@ fn clients(report: &mut Report, inference: &Inference) {
             continue;
         }
         let how = match candidate.usage() {
+            None if candidate.rule.key_part().is_some() => "a drop-in, or code of your own",
             None => "no known client",
             Some(Usage::Default) => "default of ",
             Some(Usage::Setting) => "a setting of ",

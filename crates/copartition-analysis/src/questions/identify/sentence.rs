@@ -8,7 +8,7 @@ use crate::inference::{
 };
 use crate::key::HashedForm;
 use crate::observed::Observed;
-use crate::report::{key_count, percent, quoted};
+use crate::report::{key_count, percent};
 
 /// Says what was found in one sentence.
 pub(crate) fn describe(found: &Inference, observed: &Observed) -> String {
@@ -47,9 +47,6 @@ impl Inference {
         match &self.by_hand {
             Some(ByHand { formula, .. }) if !self.parts.is_empty() => {
                 format!("{verdict}; {formula} gives the same partitions")
-            }
-            Some(ByHand { formula, partitioner: Some(name), .. }) => {
-                format!("{verdict}: {formula}, which is the partitioner {}", quoted(name))
             }
             Some(ByHand { formula, .. }) => format!("{verdict}: {formula}"),
             None => verdict,

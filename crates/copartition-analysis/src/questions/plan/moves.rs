@@ -8,7 +8,7 @@ use hashbrown::HashMap;
 use super::{Flow, MovedKey, PlanCounts};
 use crate::clients::clients_of;
 use crate::error::{Error, ErrorKind};
-use crate::inference::{Inference, Verdict, infer};
+use crate::inference::{Inference, Verdict, infer, partitioner_name};
 use crate::key::{HashedForm, InputEvidence, Shown, ShownKey, partition_of, place_record};
 use crate::limits::KEY_MEMORY;
 use crate::observed::Observed;
@@ -179,11 +179,8 @@ impl Moves {
         self.hashed =
             own.filter(|_| identified.verdict == Verdict::OtherBytes).unwrap_or(self.hashed);
         let tool = identified.tool.as_ref().and_then(|tool| resolve(tool.partitioner?).ok());
-        let formula = identified.own_formula();
-        let by_part = formula.and_then(|formula| resolve(formula.partitioner?).ok());
-        self.unnamed_formula = formula.filter(|_| by_part.is_none()).map(|it| it.formula.clone());
-        let written_by =
-            written_by(&identified, self.hashed).into_iter().chain(tool).chain(by_part);
+        self.unnamed_formula = identified.own_formula().map(|it| it.formula.clone());
+        let written_by = written_by(&identified, self.hashed).into_iter().chain(tool);
         let sides = written_by.map(|resolved| Side { resolved, ..self.from });
         let sides: Vec<Side> = sides.collect();
         let changes = |side: &&Side| is_kept || !side.has_the_rule_of(self.to);
@@ -342,7 +339,7 @@ fn written_by(identified: &Inference, hashed: HashedForm) -> Vec<Resolved> {
             | Verdict::Mixture
     );
     let parts = identified.parts.iter().filter(|part| is_told && part.form == hashed);
-    let rules = parts.filter_map(|part| part.candidates.first());
-    let clients = rules.filter_map(|it| clients_of(it.rule).first().copied());
-    clients.filter_map(|client| resolve(client.partitioner).ok()).collect()
+    let rules = parts.filter_map(|part| part.rule());
+    let known = rules.filter(|rule| rule.key_part().is_some() || !clients_of(rule).is_empty());
+    known.filter_map(|rule| resolve(partitioner_name(rule)).ok()).collect()
 }

@@ -115,7 +115,9 @@ impl Verify {
             None => allowed_stale.and(whole.as_ref()).map(|it| it.advice.clone()),
         };
         let advice = advice.unwrap_or_default();
-        let why_optional = both.and_then(|(whole, _)| whole.why_optional(resolved.partitioner));
+        let why_optional = both
+            .filter(|(whole, _)| advice.has_steps() || whole.is_scattered_by(resolved.partitioner))
+            .and_then(|(whole, _)| whole.why_optional(resolved.partitioner));
         let elsewhere = wrong.zip(elsewhere).map(|(wrong, records)| {
             let fixes = Advice::new(&records, &wrong, &Health::default()).fixes;
             Identification::new(&wrong, describe_wrong_records(&wrong, &records), fixes)
@@ -125,7 +127,7 @@ impl Verify {
             allows_stale_count: allowed_stale.is_some(),
             is_sampled: self.sample.as_ref().is_some_and(Observed::is_sampled),
             history,
-            why_optional: why_optional.filter(|_| advice.has_steps()),
+            why_optional,
             advice,
             written_by,
             two_encodings: health.forms.two_encodings.clone(),
@@ -145,9 +147,9 @@ impl Verify {
 
 /// Returns the other partitioner that wrote the whole topic, if there is one.
 fn sole_writer(whole: &Diagnosis, wrong: &Inference, expected: &str) -> Option<&'static str> {
-    use Verdict::{ByHand, Mixture, One, OtherBytes, Several};
-    let is_one = matches!(whole.inference.verdict, One | Several | OtherBytes | ByHand)
-        && wrong.verdict != Mixture;
+    use Verdict::{Mixture, One, OtherBytes, Several};
+    let is_one =
+        matches!(whole.inference.verdict, One | Several | OtherBytes) && wrong.verdict != Mixture;
     let own = whole.advice.partitioner.filter(|own| is_one && *own != expected);
     own.or_else(|| whole.inference.tool.as_ref()?.partitioner)
 }

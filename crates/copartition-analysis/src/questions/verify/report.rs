@@ -177,22 +177,10 @@ impl Verified {
                 format!("verify -P {} --history {history}", quoted(self.totals.partitioner)),
             );
         }
-        let rule = self.asked.resolved.partitioner.rule();
         match self.written_by {
             Some(by) => report
                 .next("to check it by its own partitioner", format!("verify -P {}", quoted(by))),
             None if self.elsewhere.is_none() => {}
-            // For a part of the key, `identify` knows no more, and would lead back here.
-            None if rule.is_some_and(|it| it.key_part().is_some()) => {
-                let has_advice = !self.fixes.is_empty() || self.history.is_some();
-                if let (false, [now]) = (has_advice, self.totals.partitions.as_slice()) {
-                    let name = quoted(self.totals.partitioner);
-                    report.next(
-                        "if the topic had fewer partitions before, put their count for OLD",
-                        format!("verify -P {name} --history OLD,{now}"),
-                    );
-                }
-            }
             None => report.next("since when, and who else writes the topic", "identify"),
         }
     }

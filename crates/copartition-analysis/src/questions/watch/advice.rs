@@ -40,9 +40,7 @@ impl Watch {
             None => !inference.parts.is_empty() && inference.unexplained_share > 0.0,
         };
         let expected_rule = expected.rule().map(Rule::name);
-        // `identify` finds a part of the key only while no other partitioner writes the topic.
-        let is_by_own =
-            self.is_by_own && is_seen && expected.rule().and_then(Rule::key_part).is_none();
+        let is_by_own = self.is_by_own && is_seen;
         let (advice, note) = match whole.why_optional(expected) {
             Some(_)
                 if is_by_own
