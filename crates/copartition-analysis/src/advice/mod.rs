@@ -15,7 +15,7 @@ use copartition::{Partitioner, Rule, resolve};
 
 pub(crate) use self::history::history_argument;
 use self::steps::{Evidence, Step};
-pub(crate) use self::words::{fix_of_stale, notice_facts};
+pub(crate) use self::words::{COPY_THE_REST, EXPIRED_DELETES, fix_of_stale, notice_facts};
 use crate::clients::Fix;
 use crate::health::{FindingKind, Health};
 use crate::inference::{Inference, Verdict, infer};
@@ -119,11 +119,10 @@ impl Advice {
 
     /// Advises on a topic that has just grown from `old_count` to `current` partitions.
     pub(crate) fn after_growth(old_count: u32, current: u32, like: Option<&'static str>) -> Self {
-        let steps = vec![
-            Step::DropOldCounts { counts: vec![old_count], current, is_stale: false },
-            Step::Copy { like, is_compacted: None },
-            Step::CheckCopy { like },
-        ];
+        let mut steps =
+            vec![Step::DropOldCounts { counts: vec![old_count], current, is_stale: false }];
+        steps.extend(Step::of_copy(table::Remedy::Placement, like, None));
+        steps.push(Step::CheckCopy { like });
         Self { partitioner: like, steps, ..Self::default() }
     }
 

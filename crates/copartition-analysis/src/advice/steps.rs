@@ -26,13 +26,26 @@ pub(super) enum Step {
     OneKeyForm { fixes: BTreeSet<&'static str>, kept: String },
     StopOtherProducers { has_dead_letters: bool },
     DeleteAgain,
-    Copy { like: Like, is_compacted: Option<bool> },
-    CopyWithOneKeyForm { like: Like, is_compacted: Option<bool> },
-    CopyWithOldPartitions,
+    Copy { remedy: Remedy, like: Like, is_compacted: Option<bool> },
+    CopyTheRest,
+    CompareWithSource { listed_by: Like, is_compacted: Option<bool> },
     ResetApplication,
     CheckCopy { like: Like },
     CheckCopyWithHeartbeats,
     CheckInPlace,
+}
+
+impl Step {
+    /// Returns the steps of every move to a new topic.
+    pub(super) fn of_copy(remedy: Remedy, like: Like, is_compacted: Option<bool>) -> Vec<Self> {
+        let mut steps = vec![Self::Copy { remedy, like, is_compacted }, Self::CopyTheRest];
+        // Windows are copied from their original topic, in which no delete has missed its value.
+        if is_compacted != Some(false) && remedy != Remedy::CopiedWindows {
+            let listed_by = like.filter(|_| remedy == Remedy::Placement);
+            steps.push(Self::CompareWithSource { listed_by, is_compacted });
+        }
+        steps
+    }
 }
 
 /// What the records show about producers without a known partitioner.
@@ -92,12 +105,10 @@ impl Evidence<'_> {
 
     fn steps(&self, action: Action, remedy: Remedy, fixes: &[Fix]) -> Vec<Step> {
         let &Health { is_compacted, missed_deletes, ref forms, .. } = self.health;
-        let has_undead_ids = forms.two_encodings.iter().any(|it| it.undead_ids > 0);
+        let has_deletes = self.health.all_missed_deletes() + self.health.unordered_deletes > 0;
         let like = self.like_or_default();
         let step = match action {
-            Action::KeepDeletes
-                if missed_deletes > 0 || has_undead_ids || is_compacted == Some(true) =>
-            {
+            Action::KeepDeletes if has_deletes || is_compacted == Some(true) => {
                 Step::KeepDeletes { saves_list: missed_deletes > 0 && remedy == Remedy::Placement }
             }
             Action::KeepDeletes => return Vec::new(),
@@ -114,9 +125,7 @@ impl Evidence<'_> {
             }
             Action::DeleteAgain if missed_deletes == 0 => return Vec::new(),
             Action::DeleteAgain => Step::DeleteAgain,
-            Action::Copy => Step::Copy { like, is_compacted },
-            Action::CopyWithOneKeyForm => Step::CopyWithOneKeyForm { like, is_compacted },
-            Action::CopyWithOldPartitions => Step::CopyWithOldPartitions,
+            Action::Copy => return Step::of_copy(remedy, like, is_compacted),
             Action::ResetApplication => Step::ResetApplication,
             Action::Check => match remedy {
                 Remedy::KafkasTopic | Remedy::DeadLetters => Step::CheckInPlace,

@@ -12,9 +12,8 @@ pub(super) enum Action {
     AgreeOnKeyForm,
     StopOtherProducers,
     DeleteAgain,
+    /// Moves the records to a new topic. Only the first of its steps depends on the remedy.
     Copy,
-    CopyWithOneKeyForm,
-    CopyWithOldPartitions,
     ResetApplication,
     Check,
 }
@@ -36,10 +35,8 @@ impl Remedy {
     pub(super) const fn actions(self) -> &'static [Action] {
         match self {
             Self::Placement => &[KeepDeletes, AgreeOnPartitioner, DeleteAgain, Copy, Check],
-            Self::KeyForms => {
-                &[KeepDeletes, AgreeOnPartitioner, AgreeOnKeyForm, CopyWithOneKeyForm, Check]
-            }
-            Self::CopiedWindows => &[CopyWithOldPartitions, Check],
+            Self::KeyForms => &[KeepDeletes, AgreeOnPartitioner, AgreeOnKeyForm, Copy, Check],
+            Self::CopiedWindows => &[Copy, Check],
             Self::KafkasTopic => &[StopOtherProducers, ResetApplication, Check],
             Self::DeadLetters => &[StopOtherProducers, Check],
         }

@@ -2,7 +2,7 @@
 
 use super::Advice;
 use super::steps::{Lead, Step};
-use super::table::row;
+use super::table::{Remedy, row};
 use crate::clients::Fix;
 use crate::health::{FindingKind, Health, TopicFinding};
 use crate::inference::{Inference, Part};
@@ -45,6 +45,10 @@ fn harm_facts(health: &Health) -> Facts {
     if health.missed_deletes > 0 {
         facts.push(missed(health.missed_deletes.to_string(), "on its own partition"));
     }
+    if health.unordered_deletes > 0 {
+        let keys = key_count(health.unordered_deletes);
+        facts.push(("deletes", format!("the times do not show whether the delete or the value of {keys} is newer: ask their source")));
+    }
     let undead = health
         .forms
         .two_encodings
@@ -86,11 +90,14 @@ impl Step {
             }
             Self::Match { fix, moved_keys } => match_instruction(fix, *moved_keys),
             Self::DropOldCounts { counts, current, is_stale } => {
-                let counts = counts.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or ");
+                let counts =
+                    counts.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or ");
                 // A few records fit several counts, so the producer's own may be another one.
                 let counts = format!("{counts} partitions, or with any count other than {current}");
                 text(&match is_stale {
-                    true => format!("Find each producer that computes with {counts}. {DROP_COUNT}."),
+                    true => {
+                        format!("Find each producer that computes with {counts}. {DROP_COUNT}.")
+                    }
                     false => format!(
                         "Make sure that no producer still computes with {counts}. Clients learn \
                          a new count within 5 minutes, but a number in the code stays."
@@ -112,40 +119,64 @@ impl Step {
             ),
             Self::DeleteAgain => text(
                 "Send the deletes again, for each listed key whose newest record is still a delete. In your \
-                 producer's call, set the partition that still has the value.",
+                 producer's call, set the partition that still has the value. Pause the other producers \
+                 meanwhile, or you may delete a value that they have just written.",
             ),
-            Self::Copy { like, is_compacted } => text(&format!(
-                "Copy the records to a new topic NEW with the same settings, because Kafka never moves a \
-                 record. Then stop the producers, copy again, and switch all clients to NEW, as \
-                 docs/tasks/new-topic.md describes. {}",
-                waiting(*is_compacted)
-            ))
-            .with_command(Command::Copy(like.map_or("PARTITIONER".into(), quoted))),
-            Self::CopyWithOneKeyForm { like, is_compacted } => text(&format!(
-                "Copy the records to a new topic NEW with a program of your own that converts each key to \
-                 that form, also in deletes, which then reach their values. It must use {}, and keep the order of the timestamps. \
-                 Then switch all clients to NEW. {}", like.unwrap_or("PARTITIONER"),
-                waiting(*is_compacted)
-            )),
-            Self::CopyWithOldPartitions => text(
+            Self::Copy { remedy: Remedy::CopiedWindows, .. } => text(
                 "Copy the original topic again, to a new topic NEW, and give each record its old partition. \
                  A plain producer hashes the whole key with its window; Kafka Streams hashes only the key \
                  inside.",
             ),
+            Self::Copy { remedy: Remedy::KeyForms, like, is_compacted } => text(&format!(
+                "{COPY}, with a program of your own that converts each key to that form, also in deletes, \
+                 which then reach their values. It must use {}, keep the order of the timestamps, and save \
+                 the offsets where it ends. {}",
+                like.unwrap_or("PARTITIONER"),
+                waiting(*is_compacted)
+            )),
+            Self::Copy { like, is_compacted, .. } => text(&format!(
+                "{COPY}, because Kafka never moves a record. {}",
+                waiting(*is_compacted)
+            ))
+            .with_command(Command::Copy(like.map_or("PARTITIONER".into(), quoted))),
+            Self::CopyTheRest => text(COPY_THE_REST),
+            Self::CompareWithSource { listed_by, is_compacted } => {
+                let start = if is_compacted.is_some() {
+                    "Check"
+                } else {
+                    "If the topic is compacted, check"
+                };
+                let which = listed_by
+                    .map_or("It can be any key.", |_| "It can be any key, but start with these:");
+                let list = |by| Command::OnInput(format!("verify -P {} --format csv", quoted(by)));
+                Instruction {
+                    command: listed_by.map(list),
+                    ..text(&format!("{start} {EXPIRED_DELETES}. {which}"))
+                }
+            }
             Self::ResetApplication => text(
                 "If it is a topic of Kafka Streams, reset the application, which then writes it again. Do \
                  not copy it with a plain producer, which would hash the whole keys.",
             ),
             Self::CheckCopy { like: None } => check_of_copy("split-keys".into()),
-            Self::CheckCopy { like: Some(like) } => check_of_copy(format!("verify -P {}", quoted(like))),
+            Self::CheckCopy { like: Some(like) } => {
+                check_of_copy(format!("verify -P {}", quoted(like)))
+            }
             // Only `scan` passes a topic with a heartbeat key.
             Self::CheckCopyWithHeartbeats => check_of_copy("scan".into()),
-            Self::CheckInPlace => text("Check the topic again. While it has the old records, add --since TIME:")
-                .with_command(Command::OnInput("identify".into())),
+            Self::CheckInPlace => {
+                text("Check the topic again. While it has the old records, add --since TIME:")
+                    .with_command(Command::OnInput("identify".into()))
+            }
         }
     }
 }
 
+const COPY: &str = "Copy the records to a new topic NEW with the same settings";
+pub(crate) const COPY_THE_REST: &str = "Stop the producers, and let the consumers read to the end. Then \
+     copy again, from where the first copy ended.";
+pub(crate) const EXPIRED_DELETES: &str = "the keys against their source, such as a database, and delete \
+     in the new topic those that are gone: no record shows a delete that has expired";
 const KEEP_DELETES: &str = "Raise the topic's delete.retention.ms until the last step is done. Once \
      compaction removes a delete, a value that it missed looks current.";
 const DROP_COUNT: &str = "Remove that number from its code or its settings, or restart it if it never \
@@ -209,7 +240,7 @@ fn find_instruction(lead: &Lead, like: Option<&str>) -> Instruction {
     };
     let text = format!(
         "{text} The records cannot show whether a producer keeps related keys together on purpose, such \
-         as a tenant's. If one does, use its rule instead, in all producers and in the copy."
+         as a tenant's. If one does, use its rule instead, in all steps."
     );
     let command =
         like.map(|like| Command::Plain(format!("settings CLIENT --like {}", quoted(like))));
@@ -230,8 +261,9 @@ const fn waiting(is_compacted: Option<bool>) -> &'static str {
 }
 
 fn check_of_copy(command: String) -> Instruction {
-    Instruction::new("Check NEW after every producer has written to it, also each periodic job:")
-        .with_command(Command::OnNewTopic(command))
+    let text = "Switch all clients to NEW, as docs/tasks/new-topic.md describes. Check NEW after every \
+                producer has written to it, also each periodic job:";
+    Instruction::new(text).with_command(Command::OnNewTopic(command))
 }
 
 /// Returns what to do about a producer that uses an old partition count.
@@ -258,7 +290,8 @@ pub(crate) fn notice_facts(inference: &Inference, health: &Health) -> Facts {
             KeysGainedPrefix => (
                 "check",
                 "to Kafka, an id with a prefix is another key, mostly on another partition. If its old \
-                 records matter, copy them to a new topic with a program that adds the prefix",
+                 records matter, copy them to a new topic with a program that adds the prefix, by the \
+                 steps of docs/tasks/new-topic.md",
             ),
             // The steps of a fault change every producer.
             _ if health.has_fault() => continue,

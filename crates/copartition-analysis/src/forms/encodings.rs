@@ -19,7 +19,7 @@ pub struct TwoEncodings {
     pub ids: usize,
     /// How many of them have records on more than one partition.
     pub split_ids: usize,
-    /// How many of them are deleted under one key, and still exist under the other.
+    /// How many of them are deleted under one key, and still have a value that is not newer under the other.
     pub undead_ids: usize,
     /// Whether these numbers are estimated from a sample of the keys.
     pub estimated: bool,

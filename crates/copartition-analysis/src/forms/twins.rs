@@ -480,7 +480,9 @@ impl Matches {
         self.split_ids += usize::from(partitions.any(|at| Some(at) != first));
         let is_deleted =
             keys.map(|(_, seen)| seen.iter().all(|it| it.last().tombstone == Some(true)));
-        self.undead_ids += usize::from(is_deleted[0] != is_deleted[1]);
+        let order = || Seen::delete_order(&keys.map(|(_, seen)| seen).concat());
+        self.undead_ids +=
+            usize::from(is_deleted[0] != is_deleted[1] && order().is_none_or(|it| it.is_ge()));
         self.distinctive_ids += usize::from(is_distinctive);
         let bytes = keys.map(|(key, _)| key);
         if self.examples.as_ref().is_none_or(|[one, other]| bytes < [one, other]) {

@@ -49,6 +49,8 @@ pub(crate) struct Health {
     pub(crate) empty_keys_on: Option<u32>,
     /// The split keys whose newest record is a tombstone, and that have a value on another partition.
     pub(crate) missed_deletes: usize,
+    /// The split keys with a tombstone and a value whose times do not show which is newer.
+    pub(crate) unordered_deletes: usize,
     pub(crate) time_frame: Option<TimeFrame>,
     /// The keys with several records.
     repeated_keys: usize,
@@ -146,6 +148,12 @@ impl Health {
         self.findings.iter().any(TopicFinding::is_fault)
     }
 
+    /// Counts the deletes that missed their values, on another partition or under another key form.
+    pub(crate) fn all_missed_deletes(&self) -> usize {
+        let of_forms = self.forms.two_encodings.iter().map(|it| it.undead_ids);
+        self.missed_deletes + of_forms.max().unwrap_or(0)
+    }
+
     /// Whether a key can get another record. Compaction hides that keys have come again.
     pub(crate) fn may_keys_repeat(&self) -> bool {
         self.repeated_keys > 0 || self.is_compacted == Some(true)
@@ -182,14 +190,17 @@ impl Health {
         for (_, seen) in observed.nonempty_keys().filter(|(key, seen)| is_split(key, seen)) {
             keys += 1;
             let mut places = Seen::by_partition(seen);
-            self.missed_deletes += usize::from(is_missed_delete(&places));
+            let order = Seen::delete_order(&places);
+            self.missed_deletes += usize::from(order.is_some_and(|it| it.is_gt()));
+            self.unordered_deletes += usize::from(order.is_some_and(|it| it.is_eq()));
             places.sort_by_key(|on| on.first().timestamp);
             places.iter().skip(1).for_each(|on| arrivals.add(on));
             places.sort_by_key(|on| on.last().timestamp);
             places.iter().rev().skip(1).for_each(|on| departures.add(on));
         }
         if keys > 0 {
-            let are_heartbeats = self.missed_deletes == 0 && heartbeat_keys(observed).is_some();
+            let are_heartbeats = self.missed_deletes + self.unordered_deletes == 0
+                && heartbeat_keys(observed).is_some();
             let kind =
                 if are_heartbeats { FindingKind::HeartbeatKeys } else { FindingKind::SplitKeys };
             let finding = TopicFinding::new(kind, keys);
@@ -267,15 +278,6 @@ pub(crate) fn is_split(key: &[u8], seen: &[Seen]) -> bool {
 /// TiCDC sends some events to every partition on purpose.
 pub(crate) fn is_broadcast(key: &[u8]) -> bool {
     matches!(ToolKey::read(key), Some(ToolKey::Broadcast))
-}
-
-/// Whether a key has a value on one partition, and a tombstone that is not older on another.
-fn is_missed_delete(places: &[Seen]) -> bool {
-    let newest = |is_tombstone| {
-        let lasts = places.iter().map(Seen::last).filter(|it| it.tombstone == Some(is_tombstone));
-        lasts.map(|last| last.timestamp).max()
-    };
-    newest(true).zip(newest(false)).is_some_and(|(delete, value)| delete >= value)
 }
 
 fn records(seen: &[Seen]) -> u64 {

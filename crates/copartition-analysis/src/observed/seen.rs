@@ -1,3 +1,4 @@
+use std::cmp::Ordering;
 use std::num::NonZeroI64;
 use std::ops::Deref;
 
@@ -69,6 +70,17 @@ impl Seen {
             is_same
         });
         places
+    }
+
+    /// Compares the time of the newest tombstone with that of the newest value, among the last records of
+    /// these places. A missing time makes them equal. Returns `None` unless there are both.
+    pub(crate) fn delete_order(places: &[Self]) -> Option<Ordering> {
+        let newest = |is_tombstone| {
+            let lasts = places.iter().filter(|on| on.last_is_tombstone == Some(is_tombstone));
+            lasts.map(|on| on.last().timestamp).reduce(|one, other| Some(one?.max(other?)))
+        };
+        let times = newest(true)?.zip(newest(false)?);
+        Some(times.map_or(Ordering::Equal, |(delete, value)| delete.cmp(&value)))
     }
 
     /// Adds more records of the same key and partition.

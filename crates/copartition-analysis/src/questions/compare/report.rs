@@ -6,6 +6,7 @@ use super::{
     Checked, CoPartitioned, Compared, ComparedTopic, Comparison, ComparisonCheck, DifferentKey,
     Remedy,
 };
+use crate::advice::{COPY_THE_REST, EXPIRED_DELETES};
 use crate::answer::{Answer, Csv, Rows};
 use crate::health::{Check, FindingKind, ScanState, TopicFinding};
 use crate::inference::Verdict;
@@ -201,6 +202,11 @@ impl Comparison {
             CoPartitioned::No => "fix",
         };
         facts.extend(self.advice.iter().map(|advice| (label.into(), advice.clone())));
+        if self.advice.iter().any(|it| it.contains("copy ") && !it.starts_with("do not")) {
+            let rest =
+                format!("{COPY_THE_REST} If the topic is compacted, check {EXPIRED_DELETES}");
+            facts.push(("then".into(), rest));
+        }
         facts.extend(self.notice.clone().map(|notice| ("check".into(), notice)));
         // Last: whoever changes the live producers first moves their keys before the records.
         facts.extend(self.easiest_remedy().into_iter().flat_map(Remedy::facts));

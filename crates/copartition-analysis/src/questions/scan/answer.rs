@@ -80,6 +80,8 @@ pub struct ScannedTopic {
     pub keys: usize,
     /// How many of these keys are on more than one partition.
     pub split_keys: usize,
+    /// How many deletes missed their values, which are on another partition or under another key form.
+    pub missed_deletes: usize,
     /// Whether the topic is compacted, so that old records stay for ever; null if that is not known.
     pub compacted: Option<bool>,
     /// All that was found, the most urgent first. `finding` is the name of the first.
@@ -146,13 +148,14 @@ impl ScannedTopic {
         (keys as f64 / self.keys.saturating_sub(twins).max(1) as f64).min(1.0)
     }
 
-    /// Orders faults that go on before those that have ended, then by the finding and by its share of the
-    /// keys.
+    /// Orders missed deletes first, and faults that go on before those that have ended. Then the finding
+    /// and its share of the keys decide.
     pub(super) fn worst_first(&self, other: &Self) -> Ordering {
         let rank = |topic: &Self| {
             let is_fault = topic.state == ScanState::Fault;
             let ongoing = topic.findings.first().and_then(|it| it.ongoing).filter(|_| is_fault);
-            (!is_fault, ongoing != Some(true), ongoing == Some(false), topic.finding)
+            let by_time = (ongoing != Some(true), ongoing == Some(false));
+            (!is_fault, topic.missed_deletes == 0, by_time, topic.finding)
         };
         let by_share = other.affected_share().total_cmp(&self.affected_share());
         rank(self).cmp(&rank(other)).then(by_share).then_with(|| self.topic.cmp(&other.topic))

@@ -9,7 +9,7 @@ use crate::questions::identify::Identified;
 pub(super) fn evidence(identified: &Identified, finding: ScanFinding) -> String {
     let Inference { count, verdict, keys, split_keys, .. } = identified.inference;
     let (health, told) = (&identified.health, identified.headline());
-    match finding {
+    let told = match finding {
         ScanFinding::Empty => "there are no records".into(),
         ScanFinding::Consistent if identified.keeps_source_partitions => told,
         ScanFinding::Consistent if count.get() == 1 => "it has one partition".into(),
@@ -47,6 +47,10 @@ pub(super) fn evidence(identified: &Identified, finding: ScanFinding) -> String 
             format!("{told}; {why}, and the next record of a key may go to another partition")
         }
         _ => told,
+    };
+    match health.all_missed_deletes() {
+        0 => told,
+        missed => format!("{told}; deletes that missed their values: {missed}"),
     }
 }
 

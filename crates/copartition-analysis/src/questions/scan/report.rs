@@ -51,6 +51,11 @@ impl Answer for Scan {
                 "~ marks a share in a sample. In the whole topic, it can be much higher.",
             );
         }
+        report.facts(listed.iter().filter(|it| it.missed_deletes > 0).map(|it| {
+            let keys = counted(it.missed_deletes, "deleted key");
+            let sample = if it.is_sample() { " in its sample" } else { "" };
+            ("missed deletes", format!("{} still has a value for {keys}{sample}", it.topic))
+        }));
         let unread =
             unread.take(most).map(|it| Row::Cells(vec![it.topic.clone(), it.evidence.clone()]));
         put(

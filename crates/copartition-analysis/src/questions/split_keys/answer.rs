@@ -56,7 +56,7 @@ pub struct SplitTotals {
     pub keys: usize,
     /// The keys on more than one partition.
     pub split_keys: usize,
-    /// The split keys that were deleted on one partition but still exist on another.
+    /// The split keys that were deleted on one partition but still have an older value on another.
     pub undead_keys: usize,
     /// The ids that are written in two ways: each is two keys.
     pub two_encodings: Vec<TwoEncodings>,
@@ -77,8 +77,8 @@ pub struct SplitKey {
     /// The key, perhaps empty.
     #[serde(flatten)]
     pub key: ShownKey,
-    /// Whether it was deleted on one partition but still exists on another: the delete had no
-    /// effect there.
+    /// Whether its newest record is a delete, and another partition still has a value. It is false if
+    /// the timestamps do not show which is newer.
     pub undead: bool,
     /// Its records on each partition, in the order of the partitions.
     pub lies_on: Vec<KeyPlace>,

@@ -151,7 +151,6 @@ fn split_key(key: &[u8], seen: &[Seen], shown: &Shown) -> Option<SplitKey> {
         return None;
     }
     let places = Seen::by_partition(seen);
-    let last_is = |tombstone| places.iter().any(|on| on.last().tombstone == Some(tombstone));
     let place = |on: &Seen| KeyPlace {
         partition: on.partition,
         records: on.records,
@@ -161,7 +160,7 @@ fn split_key(key: &[u8], seen: &[Seen], shown: &Shown) -> Option<SplitKey> {
     };
     Some(SplitKey {
         key: ShownKey::new(Some(key), shown),
-        undead: last_is(true) && last_is(false),
+        undead: Seen::delete_order(&places).is_some_and(|order| order.is_gt()),
         lies_on: places.iter().map(place).collect(),
     })
 }
