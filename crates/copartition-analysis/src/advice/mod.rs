@@ -15,7 +15,9 @@ use copartition::{Partitioner, Rule, resolve};
 
 pub(crate) use self::history::history_argument;
 use self::steps::{Evidence, Step};
-pub(crate) use self::words::{COPY_THE_REST, EXPIRED_DELETES, fix_of_stale, notice_facts};
+pub(crate) use self::words::{
+    COPY_THE_REST, EXPIRED_DELETES, GET_EXACT_KEYS, fix_of_stale, notice_facts,
+};
 use crate::clients::Fix;
 use crate::health::{FindingKind, Health};
 use crate::inference::{Inference, Verdict, infer};

@@ -73,6 +73,9 @@ pub(super) struct Evidence<'a> {
 impl Evidence<'_> {
     /// Advises on the topic's faults, and on a check of the command that has `failed`.
     pub(super) fn advice(&self, failed: Option<FindingKind>) -> Advice {
+        if self.health.sent_form().is_some() {
+            return Advice::default();
+        }
         let kinds = self.health.findings().iter().map(|finding| finding.kind).chain(failed);
         let of_faults = kinds.filter_map(row).map(|(remedy, _)| remedy).max();
         let of_topic = self.remedy_of_topic();

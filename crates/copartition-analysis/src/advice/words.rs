@@ -4,7 +4,7 @@ use super::Advice;
 use super::steps::{Lead, Step};
 use super::table::{Remedy, row};
 use crate::clients::Fix;
-use crate::health::{FindingKind, Health, TopicFinding};
+use crate::health::{FindingKind, Health, KeyDoubt, TopicFinding};
 use crate::inference::{Inference, Part};
 use crate::report::{Block, Command, Instruction, Report, duration, key_count, quoted, time};
 
@@ -12,13 +12,35 @@ type Facts = Vec<(&'static str, String)>;
 
 impl Advice {
     /// Adds the harm of each fault, when its cause was last seen, and the numbered steps.
-    pub(crate) fn report(&self, health: &Health, report: &mut Report) {
+    /// `command` makes this report, without its input.
+    pub(crate) fn report(&self, health: &Health, command: &str, report: &mut Report) {
         if self.has_steps() {
             report.facts(harm_facts(health));
+        }
+        let is_unknown =
+            health.has(FindingKind::UnknownPartitioner) || health.has(FindingKind::OwnPartitioner);
+        let is_open = self.has_steps() || health.sent_form().is_some() || is_unknown;
+        let first = health.key_doubt.filter(|_| is_open).map(|doubt| read_again(doubt, command));
+        let steps =
+            Vec::from_iter(first.into_iter().chain(self.steps.iter().map(Step::instruction)));
+        if !steps.is_empty() {
             report.heading("What to do");
-            report.put(Block::Instructions(self.steps.iter().map(Step::instruction).collect()));
+            report.put(Block::Instructions(steps));
         }
     }
+}
+
+/// Returns the step that gives a command the bytes that were sent.
+fn read_again(doubt: KeyDoubt, command: &str) -> Instruction {
+    let KeyDoubt::OtherBytes { key_format: Some(format), .. } = doubt else {
+        return Instruction::new(GET_EXACT_KEYS)
+            .with_command(Command::Plain(format!("{command} -b BROKER -t TOPIC")));
+    };
+    Instruction::new(format!(
+        "Read the keys with --key-format {format}, since the dump probably shows them decoded. If they were \
+         sent as the text that it shows, use --key-format utf8."
+    ))
+    .with_command(Command::OnInput(format!("{command} --key-format {format}")))
 }
 
 fn harm_facts(health: &Health) -> Facts {
@@ -172,6 +194,9 @@ impl Step {
     }
 }
 
+pub(crate) const GET_EXACT_KEYS: &str = "Get the exact keys before you change anything, since a tool may \
+     have decoded them or dropped zeros. Read the topic itself, or a dump by kcat -C -J -e, and follow that \
+     report instead.";
 const COPY: &str = "Copy the records to a new topic NEW with the same settings";
 pub(crate) const COPY_THE_REST: &str = "Stop the producers, and let the consumers read to the end. Then \
      copy again, from where the first copy ended.";

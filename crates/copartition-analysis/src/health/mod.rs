@@ -6,22 +6,24 @@
 //! unusual, which its owners may intend.
 //!
 //! [`Health::from_keys`] finds what the keys show by themselves, such as a key on two partitions.
-//! [`Health::with_causes`] adds what follows from who wrote them, in `producers` and `dead_letters`.
+//! [`Health::with_causes`] adds what follows from who wrote them, in `producers`, `printed` and `dead_letters`.
 //! `table` says what each finding means for a command's exit status. What to do is left to `advice`.
 
 mod dead_letters;
 mod finding;
+mod printed;
 mod producers;
 mod scan_names;
 mod table;
 
 pub(crate) use self::dead_letters::{Forwarded, Sources};
 pub use self::finding::TopicFinding;
+pub(crate) use self::printed::KeyDoubt;
 pub use self::scan_names::{ScanFinding, ScanState};
 pub use self::table::{Check, FindingKind};
 use crate::forms::{GainedPrefix, KeyForms, TwoEncodings};
 use crate::inference::{Inference, Verdict, heartbeat_keys};
-use crate::key::{Shown, ToolKey};
+use crate::key::{HashedForm, Shown, ToolKey};
 use crate::observed::{Activity, ActivityLog, DeadLetterSign, Observed, Period, Seen, TimeFrame};
 use crate::status::Status;
 
@@ -42,6 +44,7 @@ pub(crate) struct Health {
     pub(crate) forwarded: Option<Forwarded>,
     /// Whether its headers or its name show dead letters, whoever explains their partitions.
     pub(crate) has_dead_letters: bool,
+    pub(crate) key_doubt: Option<KeyDoubt>,
     pub(crate) is_compacted: Option<bool>,
     /// The partition that many records without a key are all on, beside others that have a key.
     pub(crate) null_keys_on: Option<u32>,
@@ -109,6 +112,9 @@ impl Health {
                 if !inference.parts.is_empty() {
                     self.find_producers(observed, inference);
                 }
+                let has_split =
+                    self.has(FindingKind::SplitKeys) || self.has(FindingKind::HeartbeatKeys);
+                self.key_doubt = KeyDoubt::find(observed, inference, has_split);
                 self.find_skew(observed, inference);
                 self.find_changed_keys(observed);
                 if let Some(kind) = self.kind_of_verdict(inference) {
@@ -146,6 +152,11 @@ impl Health {
 
     pub(crate) fn has_fault(&self) -> bool {
         self.findings.iter().any(TopicFinding::is_fault)
+    }
+
+    /// Returns the bytes that were probably sent, if the dump shows other ones.
+    pub(crate) const fn sent_form(&self) -> Option<HashedForm> {
+        if let Some(KeyDoubt::OtherBytes { form, .. }) = self.key_doubt { Some(form) } else { None }
     }
 
     /// Counts the deletes that missed their values, on another partition or under another key form.

@@ -5,7 +5,7 @@ use std::ffi::CStr;
 
 use copartition::{PartitionCount, Rule};
 
-use crate::records::{Batch, Coverage, Source};
+use crate::records::{Batch, Coverage, KeyBytes, Source};
 
 /// What the sources of a topic say about it.
 #[derive(Clone, Debug, Default)]
@@ -16,6 +16,7 @@ pub(crate) struct Origin {
     /// Whether a source returned only some stretches of the log.
     pub(crate) is_partial: bool,
     pub(crate) coverage: Coverage,
+    pub(crate) key_bytes: KeyBytes,
     dead_letters: DeadLetters,
     pub(crate) first_values: Vec<Vec<u8>>,
 }
@@ -35,6 +36,7 @@ impl Origin {
         let description = source.describe();
         let name = description.topic.unwrap_or(source.name());
         self.name = name.rsplit(['/', '\\']).next().unwrap_or(name).into();
+        self.key_bytes = self.key_bytes.max(description.key_bytes);
         if self.first_values.is_empty() {
             self.first_values = description.first_values.to_vec();
         }

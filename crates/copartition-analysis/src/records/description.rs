@@ -27,6 +27,8 @@ pub struct Description<'a> {
     pub skipped: Vec<Skipped>,
     /// The records that were left out, because the input has lost their keys.
     pub lost_keys: Option<LostKeys>,
+    /// Whether the keys are the bytes that were sent.
+    pub key_bytes: KeyBytes,
     /// The offsets of a live topic that an open transaction hides.
     pub hidden: Option<HiddenOffsets>,
     /// Whether the records are those of a sample of the keys, each key with all its records.
@@ -35,6 +37,18 @@ pub struct Description<'a> {
     pub skips_older_records: bool,
     /// Whether reading was stopped before the end of the input, such as by Ctrl-C.
     pub is_interrupted: bool,
+}
+
+/// How sure it is that the keys of a source are the bytes that were sent, the surest first.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum KeyBytes {
+    /// They are, or the user has said how to get them.
+    #[default]
+    Exact,
+    /// They are text that a tool may have decoded. A key format can convert it back.
+    Printed,
+    /// They are such text in a notation that no key format reads, such as `1007.0`.
+    InNotation,
 }
 
 impl Description<'_> {

@@ -29,7 +29,7 @@ pub use blocks::{Blocks, lines};
 pub(crate) use bounds::{counted, outside};
 pub use by::By;
 pub use coverage::{Coverage, HiddenOffsets};
-pub use description::Description;
+pub use description::{Description, KeyBytes};
 pub(crate) use event::fields;
 pub use event::{JsonEvents, KEY_SEPARATOR, add_field, join_key, json_fields};
 pub use first_values::FirstValues;

@@ -3,7 +3,7 @@
 use copartition::key::KeyFormat;
 
 use copartition_analysis::Error;
-use copartition_analysis::records::{By, Labels};
+use copartition_analysis::records::{By, KeyBytes, Labels};
 
 use super::cell::{
     HEADERS, KEY, KEY_SCHEMA, LABEL, OFFSET, PARTITION, SLOTS, TIME, TOPIC, VALUE, WEIGHT,
@@ -271,6 +271,18 @@ impl Layout {
     /// Whether keys are their text, and no option says so.
     pub(super) fn may_guess_text(&self) -> bool {
         matches!(self.key, Key::One) && !self.fields.has_key_format()
+    }
+
+    /// Decides whether the keys are the bytes that were sent. Any tool but `kcat -J` may have decoded them.
+    pub(super) fn key_bytes(&self) -> KeyBytes {
+        let is_given = self.fields.has_key_format() || self.fields.exact_bytes;
+        match self.text {
+            _ if is_given || self.is_encoded() || self.tool.keys == Keys::AsStrings => {
+                KeyBytes::Exact
+            }
+            KeyText::Written(_) => KeyBytes::InNotation,
+            _ => KeyBytes::Printed,
+        }
     }
 
     /// Whether a key's text has all its bytes, even if a schema describes them.

@@ -51,6 +51,7 @@ impl Lines {
         let not_utf8 = not_utf8.then(|| {
             "keys that are not UTF-8 were hashed as they are; if they are text, save the file as UTF-8".into()
         });
+        let literals = literal_warning(&start, fields);
         let input: Box<dyn Read> = start.after(0).0;
         Ok(Self {
             name,
@@ -58,7 +59,7 @@ impl Lines {
             fields: fields.clone(),
             texts: Batch::new(),
             line: 0,
-            doubts: doubt.into_iter().chain(not_utf8).collect(),
+            doubts: doubt.into_iter().chain(not_utf8).chain(literals).collect(),
             ledger: Ledger::new(None),
             padded_keys: 0,
             last_blank_lines: 0,
@@ -84,6 +85,25 @@ impl Lines {
         }
         Ok(())
     }
+}
+
+/// Warns if all first lines look like values that a program printed, with more than the key's own text.
+fn literal_warning(start: &Start, fields: &Fields) -> Option<String> {
+    let addition = |line: &[u8]| match line.strip_prefix(b"-").unwrap_or(line) {
+        [b'"', .., b'"'] | [b'\'', .., b'\''] => Some("quotes around them"),
+        [b'b', b'"', .., b'"'] | [b'b', b'\'', .., b'\''] => Some("b'...' around them"),
+        [whole @ .., b'.', b'0'] if whole.iter().all(u8::is_ascii_digit) => Some(".0 at their end"),
+        _ => None,
+    };
+    let is_key = |line: &&[u8]| !line.is_empty() && fields.null_token.as_deref() != Some(line);
+    let mut additions = start.lines().map(<[u8]>::trim_ascii).filter(is_key).map(addition);
+    let first = additions.next()?.filter(|_| !fields.has_key_format() && !fields.exact_bytes)?;
+    additions.all(|it| it == Some(first)).then(|| {
+        format!(
+            "the lines have {first}, hashed as a part of the key; remove that, or add --key-format utf8 \
+             if the keys were sent so"
+        )
+    })
 }
 
 impl Source for Lines {

@@ -59,6 +59,7 @@ use copartition_analysis::Error;
 use copartition_analysis::records::Source;
 
 use self::chunks::Chunks;
+use self::detect::key_list::LINE_FORMAT;
 use self::encoding::Start;
 pub use self::fields::{Fields, KeyField, Purpose};
 pub use self::format::InputFormat;
@@ -104,7 +105,8 @@ pub fn detect(
     let Some(found) = found else {
         let doubt = detect::key_list::doubt(&start).filter(|_| format.is_none());
         let source = Box::new(lines::Lines::new(start, fields, doubt)?);
-        let partition_hint = format!("; it was read as one key per line. {HOW_TO_DUMP}");
+        let partition_hint =
+            format!("; it was read as one key per line. {LINE_FORMAT}. {HOW_TO_DUMP}");
         return Ok(Detected { source, format: InputFormat::Lines, note, partition_hint });
     };
     let partition_hint = detect::partition_hint(&mut start, format, &found);

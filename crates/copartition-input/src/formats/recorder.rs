@@ -167,6 +167,7 @@ impl Recorder {
             warnings: warnings.map(|warning| format!("{name}: {warning}")).collect(),
             skipped: skipped.into(),
             lost_keys: self.lost_keys(),
+            key_bytes: self.layout.key_bytes(),
             ..Description::default()
         }
     }

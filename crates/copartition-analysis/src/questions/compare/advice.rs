@@ -8,7 +8,7 @@ use super::remedy::Remedy;
 use super::same_values::SameValues;
 use super::side::ComparedSide;
 use super::{Checked, CoPartitioned};
-use crate::advice::fix_of_stale;
+use crate::advice::{GET_EXACT_KEYS, fix_of_stale};
 use crate::clients::Fix;
 use crate::defaults;
 use crate::health::FindingKind::{self, *};
@@ -32,8 +32,8 @@ impl Pair<'_> {
     /// The settings that help if the topics' keys were placed by two rules; empty otherwise. Those
     /// for the other topic come first, since it is compared with the first one.
     pub(super) fn remedies(&self) -> Vec<Remedy> {
-        let Some([of_one, of_other]) = self.two_rules().filter(|_| !self.found.follows_another)
-        else {
+        let may_change = !self.found.follows_another && !self.has_decoded_keys();
+        let Some([of_one, of_other]) = self.two_rules().filter(|_| may_change) else {
             return Vec::new();
         };
         let [one, other] = self.names;
@@ -42,6 +42,10 @@ impl Pair<'_> {
             .into_iter()
             .filter_map(|(topic, rule, like)| Remedy::new(topic, rule, like))
             .collect()
+    }
+
+    fn has_decoded_keys(&self) -> bool {
+        self.sides.iter().any(|side| side.health().sent_form().is_some())
     }
 
     /// What can be done besides the settings.
@@ -57,6 +61,18 @@ impl Pair<'_> {
         }
         if self.only_key_bytes_differ() {
             return vec![KEEP_PARTITIONS.into()];
+        }
+        if self.found.copartitioned == CoPartitioned::No {
+            // A key format is no way out here, because it would apply to the dumps of both topics.
+            let sides = self
+                .sides
+                .iter()
+                .filter(|it| self.has_decoded_keys() || !it.has_any(&[TooFewKeys]));
+            let doubted = sides.filter(|it| it.health().key_doubt.is_some());
+            advice.extend(doubted.map(|side| format!("{}: {GET_EXACT_KEYS}", side.name())));
+        }
+        if self.has_decoded_keys() {
+            return advice;
         }
         if self.found.follows_another {
             if self.found.copartitioned == CoPartitioned::No {

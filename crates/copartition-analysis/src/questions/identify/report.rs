@@ -109,7 +109,7 @@ impl Answer for Identified {
         report.facts(health.forms.facts());
         report.facts(notice_facts(inference, health));
         report.facts(self.why_skewed());
-        self.advice.report(health, &mut report);
+        self.advice.report(health, "identify", &mut report);
         for fix in self.advice.fixes.iter().filter(|_| !self.advice.has_steps()) {
             report.put(Block::Facts(fix.facts()));
         }

@@ -55,7 +55,7 @@ impl Answer for SplitKeys {
         }
         report.facts(self.notices.iter().cloned());
         self.keys(&mut report, most);
-        self.advice.report(&self.health, &mut report);
+        self.advice.report(&self.health, "split-keys", &mut report);
         if self.health.has(FindingKind::SplitKeys) {
             report.next("who wrote them, and when", "identify");
             report.next("if the topic is joined with another one", "compare OTHER");

@@ -99,7 +99,7 @@ pub struct VerifiedTotals {
     /// The distinct keys that were checked; above a million an estimate.
     pub keys: usize,
     /// Whether the number of wrong records is within the limit; null if too few keys were checked, if
-    /// records could not be read, or if a history without times allows a stale partition count.
+    /// records could not be read, if a dump shows decoded keys, or if a history without times allows a stale partition count.
     pub passed: Option<bool>,
     /// Which bytes were hashed: itself for the whole key, or the form of one of Kafka's own topics.
     #[cfg_attr(feature = "schema", schemars(with = "String"))]

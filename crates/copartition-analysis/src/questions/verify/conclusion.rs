@@ -44,9 +44,12 @@ impl Verify {
             .and_then(|it| it.inference.stale_part());
         let allowed_stale =
             stale.filter(|stale| open_eras.iter().any(|era| era.count == stale.count));
-        if !is_allowed {
+        let decoded = health.sent_form().filter(|_| !is_allowed).map(|form| {
+            format!("cannot tell: the partitions fit {}, not the printed key", form.words())
+        });
+        if !is_allowed && decoded.is_none() {
             health.add(FindingKind::WrongPartition);
-        } else if !has_enough || !is_complete || allowed_stale.is_some() {
+        } else if !is_allowed || !has_enough || !is_complete || allowed_stale.is_some() {
             health.add(FindingKind::NotChecked);
         }
         totals.passed = self.coverage.status(health.status(Check::Verify)).passed();
@@ -59,6 +62,7 @@ impl Verify {
         });
         let cannot_tell = match (totals.records, least) {
             _ if totals.passed.is_some() => None,
+            _ if decoded.is_some() => decoded,
             _ if hidden.is_some() => hidden,
             _ if is_future => Some(format!(
                 "cannot tell: {} is in the future; a time without a zone is UTC",

@@ -28,7 +28,7 @@ impl Answer for Verified {
             Some(true) => Report::new(title, format!("PASS {}", self.told(name)), Mood::Fine),
             Some(false) => Report::new(title, format!("FAIL {}", self.told(name)), Mood::Differs),
         };
-        if let Some(found) = &self.elsewhere {
+        if let Some(found) = self.elsewhere.as_ref().filter(|_| self.health.sent_form().is_none()) {
             self.compared(&mut report, found);
         } else if let Some(checked) = self.checked_by() {
             report.facts([("checked", checked)]);
@@ -47,7 +47,8 @@ impl Answer for Verified {
             report.next("what is wrong with the keys", "split-keys");
         }
         report.facts(self.health.forms.notices());
-        self.advice.report(&self.health, &mut report);
+        let command = format!("verify -P {}", quoted(self.totals.partitioner));
+        self.advice.report(&self.health, &command, &mut report);
         report.details();
         self.wrong_records(&mut report, most);
         report.heading("Totals");
@@ -167,6 +168,9 @@ impl Verified {
     }
 
     fn next(&self, report: &mut Report) {
+        if self.health.sent_form().is_some() {
+            return;
+        }
         if let Some(history) = &self.history {
             let what = match self.allows_stale_count {
                 true => "to check each record with the partition count of its time",

@@ -148,7 +148,7 @@ impl WatchFinding {
         if !self.facts.is_empty() {
             report.put(Block::Facts(self.facts.clone()));
         }
-        self.guidance.advice.report(&self.guidance.health, &mut report);
+        self.guidance.advice.report(&self.guidance.health, "watch", &mut report);
         if self.guidance.suggests_own {
             report.next("to watch it by its own partitioner", "watch -P auto");
         }

@@ -26,6 +26,8 @@ const EXPORT: &str = "export it as CSV, JSON or Parquet";
 const IF_KEYS: &str = "--input lines says that this is right";
 const NO_PARTITION: &str = "no field was found that has the partition of each record";
 const UNPACK: &str = "unpack it";
+pub(in crate::formats) const LINE_FORMAT: &str =
+    "If each line has a key and its partition, --line-format says where, with %k and %p";
 pub(super) const OR_LINES: &str = "; or use --input lines if each line is a key";
 
 /// Where a file has these bytes, what it is then, and the way out.
@@ -99,9 +101,18 @@ pub(super) fn lack(start: &Start, fields: &Fields) -> Error {
         Some(count) => format!("{NO_PARTITION}, from 0 to {}", count.get() - 1),
         None => NO_PARTITION.into(),
     };
-    let or_lines = if is_for_verdict { "" } else { OR_LINES };
-    Error::got(why, shown(records(start).next().unwrap_or_default()))
-        .with_hint(&format!(". {HOW_TO_DUMP}{or_lines}"))
+    let first = records(start).next().unwrap_or_default();
+    // No line format reads JSON, or a record whose partition is in a later line.
+    let is_one_line = !first.starts_with(b"{")
+        && has_partitions == memmem::find(&first.to_ascii_lowercase(), b"partition").is_some();
+    let hint = match is_for_verdict {
+        true if is_one_line && fields.line_format.is_none() => {
+            format!(". {LINE_FORMAT}. {HOW_TO_DUMP}")
+        }
+        true => format!(". {HOW_TO_DUMP}"),
+        false => format!(". {HOW_TO_DUMP}{OR_LINES}"),
+    };
+    Error::got(why, shown(first)).with_hint(&hint)
 }
 
 /// Text in any encoding has no zeros, and control characters only if it is valid UTF-8.
