@@ -35,7 +35,7 @@ pub struct TwoEncodings {
 pub struct KeysOfForm {
     /// The encoding: text, int, long, uuid-bytes, uuid-upper, uuid-hex, json (a string in quotes),
     /// json-object, envelope, struct, schema-id, apicurio, glue, binary, uuid-bytes-le (.NET's byte order),
-    /// trailing-space, utf-16le, utf-16be, capitals or leading-zeros.
+    /// trailing-space, trailing-nul, little-endian, utf-16le, utf-16be, capitals or leading-zeros.
     pub encoding: &'static str,
     /// The id of their schema in its registry; null if they have none, or if it is a UUID, as in AWS Glue.
     pub schema_id: Option<u32>,

@@ -122,6 +122,8 @@ const MOST_INDEXED: usize = 100_000;
 const LONGEST_VARIED_KEY: usize = 128;
 /// If more than one in so many keys with a spelling look as if it were meant, it is meant in all.
 const MEANT_ONE_IN: usize = 5;
+/// Of keys that count upwards, about one in 256 has a twin by chance. Real twins must be far more common.
+const TWIN_ONE_IN: f64 = 32.0;
 /// How many lengths of payloads are tried for an added field, the shortest first.
 const MOST_LENGTHS: usize = 16;
 
@@ -148,6 +150,9 @@ pub(crate) fn twins(topics: &[&Observed]) -> Vec<Twins> {
         }
     }
     found.sort_by_key(|twins| std::cmp::Reverse(twins.ids));
+    // A digit and a NUL are also UTF-16. The spelling that explains more ids is the right one.
+    let mut told = HashSet::new();
+    found.retain(|it| told.insert((it.groups.each_ref().map(|of| of.topic), it.examples.clone())));
     found
 }
 
@@ -212,6 +217,8 @@ fn in_two_spellings(
     let form = Form { frame: None, body: Body::Binary };
     let mut groups = [spelled, plain].map(|side| Group::new(side.topic, form, keys));
     let (mut matches, mut meant, mut example) = (Matches::default(), 0, None);
+    // A key that starts with a zero may be a small number like its twin, as 0x00010000 and 0x00000100 are.
+    let mut clear_twins = 0;
     for (place, (key, seen)) in asked.enumerate() {
         meant += usize::from(spelling.is_meant.is_some_and(|is_meant| is_meant(key)));
         let twin = twin_of(key);
@@ -227,17 +234,30 @@ fn in_two_spellings(
             continue;
         }
         matches.add(place, both, true);
+        clear_twins += usize::from(!key.starts_with(&[0]));
         for (group, (_, seen)) in groups.iter_mut().zip(both).filter(|_| !is_mutual) {
             seen.iter().for_each(|seen| group.add(seen));
         }
         example = example.into_iter().chain([(is_mutual, key)]).min();
     }
     let (_, key) = example.filter(|_| meant * MEANT_ONE_IN <= keys / step)?;
-    let examples = [key.to_vec(), twin_of(key)];
+    if let Some([one, other]) = spelling.lookalikes {
+        let count = |side: Side<'_>, is_it: fn(&[u8]) -> bool| {
+            side.observed.nonempty_keys().filter(|(key, _)| is_it(key)).count()
+        };
+        let lookalikes = count(spelled, one).min(count(plain, other));
+        let twins = (clear_twins * step) as f64 / plain.observed.kept_share();
+        if clear_twins < lookalikes.clamp(1, 2) || twins * TWIN_ONE_IN < lookalikes as f64 {
+            return None;
+        }
+    }
+    let (examples, plain_key) = ([key.to_vec(), twin_of(key)], (spelling.plain)(key));
     for (group, key) in groups.iter_mut().zip(&examples) {
         // Text in UTF-16 is still text, although its zeros look like a number or a schema id.
-        let key = if !is_text(key) && is_text(&examples[1]) { &examples[1] } else { key };
-        group.form = Form::of(key, Strictness::Likely);
+        let key = if !is_text(key) && is_text(&plain_key) { &plain_key } else { key };
+        // A large number starts like a schema id.
+        group.form =
+            Form::of(key, spelling.lookalikes.map_or(Strictness::Likely, |_| Strictness::Never));
     }
     groups[0].spelling = Some(spelling);
     groups[1].spelling = variants.map(|_| spelling);
@@ -414,7 +434,7 @@ impl Group {
     /// Returns the name in answers of the way in which one of its keys is written.
     pub(super) fn name(&self, key: &[u8]) -> &'static str {
         match (self.form.name(), self.spelling) {
-            ("text" | "uuid-bytes", Some(spelling)) => spelling.name,
+            ("text" | "uuid-bytes" | "int" | "long", Some(spelling)) => spelling.name,
             ("text", None) if has_upper_uuid(key) => SPELLINGS[0].name,
             (name, _) => name,
         }

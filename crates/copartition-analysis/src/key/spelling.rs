@@ -13,25 +13,40 @@ pub(crate) struct Spelling {
     /// How keys are written with it, and how without.
     pub(crate) words: [&'static str; 2],
     /// Whether a key has it. This is asked of every distinct key, so it must be cheap.
-    pub(crate) is_in: fn(&[u8]) -> bool,
+    pub(crate) is_in: KeyTest,
     /// Returns such a key without it.
     pub(crate) plain: fn(&[u8]) -> Vec<u8>,
     /// If one id can have it in several ways, this says in which way a key has it.
     pub(crate) variant: Option<fn(&[u8]) -> String>,
     /// `None` if it never tells two ids apart. Otherwise it is only a notice, and this says whether a key
     /// looks as if it were meant.
-    pub(crate) is_meant: Option<fn(&[u8]) -> bool>,
+    pub(crate) is_meant: Option<KeyTest>,
+    /// If a topic has many keys of each of these two kinds, a few look like twins by chance.
+    pub(crate) lookalikes: Option<[KeyTest; 2]>,
 }
 
-pub(crate) static SPELLINGS: [Spelling; 8] = [
+type KeyTest = fn(&[u8]) -> bool;
+
+/// The defaults of a row: a spelling without variants, which is never meant and never a coincidence.
+const FAULT: Spelling = Spelling {
+    name: "",
+    fix: "",
+    words: [""; 2],
+    is_in: |_| false,
+    plain: <[u8]>::to_vec,
+    variant: None,
+    is_meant: None,
+    lookalikes: None,
+};
+
+pub(crate) static SPELLINGS: [Spelling; 10] = [
     Spelling {
         name: "uuid-upper",
         fix: "write UUIDs in the same case in all producers",
         words: ["with UUIDs in upper case", "with UUIDs in lower case"],
         is_in: has_upper_uuid,
         plain: with_lower_uuids,
-        variant: None,
-        is_meant: None,
+        ..FAULT
     },
     Spelling {
         name: "uuid-bytes-le",
@@ -39,8 +54,7 @@ pub(crate) static SPELLINGS: [Spelling; 8] = [
         words: ["as 16-byte UUIDs in .NET's byte order", "as 16-byte UUIDs in the standard order"],
         is_in: |key| key.try_into().is_ok_and(|guid| uuid_version(&swapped(guid)).is_some()),
         plain: |key| key.try_into().map_or_else(|_| key.into(), |guid| swapped(guid).into()),
-        variant: None,
-        is_meant: None,
+        ..FAULT
     },
     Spelling {
         name: "message-indexes",
@@ -48,20 +62,45 @@ pub(crate) static SPELLINGS: [Spelling; 8] = [
         words: ["with Protobuf's message index", "without Protobuf's message index"],
         is_in: |key| around_indexes(key).is_some(),
         plain: |key| around_indexes(key).map_or_else(|| key.into(), |parts| parts.concat()),
-        variant: None,
-        is_meant: None,
+        ..FAULT
     },
     Spelling {
         name: "trailing-space",
         fix: "trim the key in all producers",
         words: ["with white space at the end", "without white space at the end"],
-        is_in: |key| (1..key.len()).contains(&key.trim_ascii_end().len()) && is_text(key),
+        is_in: |key| {
+            matches!(key, [.., b' ' | b'\t'..=b'\r'])
+                && !key.trim_ascii_end().is_empty()
+                && is_text(key)
+        },
         plain: |key| key.trim_ascii_end().into(),
         variant: Some(|key| {
             let end = key.get(key.trim_ascii_end().len()..).unwrap_or_default();
             format!("with \"{}\" at the end", end.escape_ascii())
         }),
-        is_meant: None,
+        ..FAULT
+    },
+    Spelling {
+        name: "trailing-nul",
+        fix: "send the text without NUL bytes. In C, the key's length is strlen, not strlen + 1 or sizeof",
+        words: ["with NUL bytes at the end", "without NUL bytes at the end"],
+        is_in: |key| matches!(key, [1..=0xff, .., 0]) && is_text(without_nuls(key)),
+        plain: |key| without_nuls(key).into(),
+        variant: Some(|key| format!("with NUL bytes up to a length of {}", key.len())),
+        // Among numbers of different widths, 0x4100 looks like 0x41 and a NUL.
+        lookalikes: Some([|key| !is_text(without_nuls(key)), |_| true]),
+        ..FAULT
+    },
+    Spelling {
+        name: "little-endian",
+        fix: "use one byte order in all producers. Java's is big-endian: in C, call htobe64 or htonl",
+        words: ["as little-endian numbers", "as big-endian numbers"],
+        // Of the two orders, the one that gives the smaller number is taken as the right one.
+        is_in: |key| matches!(key.len(), 4 | 8) && key.iter().rev().lt(key) && !is_text(key),
+        plain: |key| key.iter().rev().copied().collect(),
+        // Ids of one order that count upwards fill both ends only once there are very many.
+        lookalikes: Some([|key| !key.starts_with(&[0]), |key| !key.ends_with(&[0])]),
+        ..FAULT
     },
     Spelling {
         name: "utf-16le",
@@ -69,8 +108,7 @@ pub(crate) static SPELLINGS: [Spelling; 8] = [
         words: ["in UTF-16LE", "in UTF-8"],
         is_in: |key| from_utf16(key, u16::from_le_bytes).is_some(),
         plain: |key| from_utf16(key, u16::from_le_bytes).unwrap_or_else(|| key.into()),
-        variant: None,
-        is_meant: None,
+        ..FAULT
     },
     Spelling {
         name: "utf-16be",
@@ -78,8 +116,7 @@ pub(crate) static SPELLINGS: [Spelling; 8] = [
         words: ["in UTF-16BE", "in UTF-8"],
         is_in: |key| from_utf16(key, u16::from_be_bytes).is_some(),
         plain: |key| from_utf16(key, u16::from_be_bytes).unwrap_or_else(|| key.into()),
-        variant: None,
-        is_meant: None,
+        ..FAULT
     },
     Spelling {
         name: "capitals",
@@ -87,12 +124,12 @@ pub(crate) static SPELLINGS: [Spelling; 8] = [
         words: ["with capital letters", "in lower case"],
         is_in: |key| has_capital(key) && is_text(key) && !has_upper_uuid(key),
         plain: |key| String::from_utf8_lossy(key).to_lowercase().into(),
-        variant: None,
         // People capitalize a word's start or all of it. Base62 and base64 have capitals anywhere.
         is_meant: Some(|key| {
             key.windows(2).any(|pair| matches!(pair, [b'a'..=b'z' | b'0'..=b'9', b'A'..=b'Z']))
                 && key.iter().any(u8::is_ascii_lowercase)
         }),
+        ..FAULT
     },
     Spelling {
         name: "leading-zeros",
@@ -105,18 +142,26 @@ pub(crate) static SPELLINGS: [Spelling; 8] = [
         },
         variant: Some(|key| format!("with {} digits", key.len())),
         is_meant: Some(|_| false),
+        ..FAULT
     },
 ];
+
+fn without_nuls(key: &[u8]) -> &[u8] {
+    key.iter().rposition(|byte| *byte != 0).and_then(|last| key.get(..=last)).unwrap_or_default()
+}
 
 /// Returns UTF-16 text as UTF-8, without a byte order mark. Nearly any bytes are valid UTF-16, so at least
 /// half of the characters must be ASCII.
 fn from_utf16(key: &[u8], unit: fn([u8; 2]) -> u16) -> Option<Vec<u8>> {
     const BYTE_ORDER_MARK: u16 = 0xfeff;
+    if matches!(key, [0, 0, ..]) || !key.contains(&0) {
+        return None;
+    }
     let (pairs @ [first, rest @ ..], []) = key.as_chunks() else { return None };
     let pairs = if unit(*first) == BYTE_ORDER_MARK { rest } else { pairs };
     let units = || pairs.iter().map(|pair| unit(*pair));
     let ascii = || units().filter(|unit| (0x20..0x7f).contains(unit)).count();
-    if !key.contains(&0) || ascii() * 2 < pairs.len() {
+    if ascii() * 2 < pairs.len() {
         return None;
     }
     let text: String = char::decode_utf16(units()).collect::<Result<_, _>>().ok()?;
