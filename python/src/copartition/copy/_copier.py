@@ -16,6 +16,7 @@ from copartition.copy._fit import fit
 from copartition.copy._input import tell_input
 from copartition.copy._options import Options
 from copartition.copy._permissions import require_permissions
+from copartition.copy._placement import warn_of_default
 from copartition.copy._progress import Progress
 from copartition.copy._resume import resume
 from copartition.copy._retention import Retention
@@ -44,6 +45,9 @@ class _Copier:
         assert self._progress.stamp
         self._stamp = self._progress.stamp
         tell_input(Partitioner(str(self._stamp.partitioner), 1))
+        is_default = options.partitioner is None and self._stamp.partitioner == "java"
+        if is_default and (options.dry_run or self._progress.offsets == self._old.starts):
+            warn_of_default(cluster, self._old, "java")
 
     def run(self) -> None:
         old, new, progress = self._old, self._new, self._progress

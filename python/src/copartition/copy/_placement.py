@@ -1,10 +1,11 @@
-"""Refuses a partitioner that would split the keys which the new topic has already."""
+"""Tests the copy's partitioner against the keys that the two topics have already."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from functools import cache
 from shlex import quote
 
-from copartition import Partitioner, identify
+from copartition import Partitioner, _native, identify
 from copartition.copy._advice import start_again
 from copartition.copy._cluster import Cluster
 from copartition.copy._console import CopyError, note
@@ -49,6 +50,29 @@ def require_same_placement(
         raise CopyError(f"{problem}. {start_again(old, new)}")
 
 
+def warn_of_default(cluster: Cluster, old: Topic, name: str) -> None:
+    """Warns if the partitioner that nobody has named does not explain the old topic."""
+    # A busy newcomer can hide the topic's own partitioner in the newest records.
+    oldest = replace(
+        old, ends=list(map(min, old.ends, [it + _SAMPLE_RECORDS for it in old.starts]))
+    )
+    found = _newest_keys(cluster, old) + (_newest_keys(cluster, oldest) if oldest != old else [])
+    sample = [it for it in found if it[0]]
+    misplaced = _misplaced(sample, name, old)
+    if not misplaced:
+        return
+    way_out = "copartition identify names the partitioner to give to -P"
+    if hasattr(_native, "place_records"):
+        own = identify([it[0] for it in sample], [it[4] for it in sample], old.partitions)
+        if own.partitioner not in (name, None):
+            way_out = f"To keep its own partitioner, use -P {quote(str(own.partitioner))}"
+    note(
+        f"warning: without -P, keys are placed like {name}, but {len(misplaced):,} of "
+        f"{len({it[0] for it in sample}):,} sampled keys of {old.name} are not. That can scatter "
+        f"keys that are together on purpose. {way_out}"
+    )
+
+
 def _require_fitting_sample(cluster: Cluster, new: Topic, name: str, options: Options) -> None:
     sample = _newest_keys(cluster, new)
     misplaced = _misplaced(sample, name, new)
@@ -73,13 +97,13 @@ def _require_fitting_sample(cluster: Cluster, new: Topic, name: str, options: Op
     )
 
 
-def _newest_keys(cluster: Cluster, new: Topic) -> list[Record]:
+def _newest_keys(cluster: Cluster, topic: Topic) -> list[Record]:
     """Returns keys with their partitions. It reads further back until it has enough of them."""
     found: dict[tuple[bytes, int], Record] = {}
-    ends, step, size = new.ends, _SAMPLE_RECORDS, 0
-    while ends != new.starts and len(found) < _SAMPLE_RECORDS // 10:
-        starts = list(map(max, new.starts, [end - step for end in ends]))
-        for records in cluster.read(new.name, starts, ends):
+    ends, step, size = topic.ends, _SAMPLE_RECORDS, 0
+    while ends != topic.starts and len(found) < _SAMPLE_RECORDS // 10:
+        starts = list(map(max, topic.starts, [end - step for end in ends]))
+        for records in cluster.read(topic.name, starts, ends):
             for key, _, _, time, partition, offset in records:
                 if key is not None and (key, partition) not in found and size < _SAMPLE_BYTES:
                     found[key, partition] = (key, None, None, time, partition, offset)
@@ -91,14 +115,14 @@ def _newest_keys(cluster: Cluster, new: Topic) -> list[Record]:
     return list(found.values())
 
 
-def _misplaced(records: Iterable[Record], name: str, new: Topic) -> set[bytes | None]:
-    return {it[0] for it in records if _partition(it[0], name, new) not in (it[4], None)}
+def _misplaced(records: Iterable[Record], name: str, topic: Topic) -> set[bytes | None]:
+    return {it[0] for it in records if _partition(it[0], name, topic) not in (it[4], None)}
 
 
-def _partition(key: bytes | None, name: str, new: Topic) -> int | None:
+def _partition(key: bytes | None, name: str, topic: Topic) -> int | None:
     """Returns where the copy puts a key, or None if the producers put it anywhere."""
-    by = _partitioner(name, new.partitions)
+    by = _partitioner(name, topic.partitions)
     partition = place(by, [key])[0] if is_derived(by) else by.partition(key)
     if partition is None and key:
-        return _partitioner("java", new.partitions).partition(key)
+        return _partitioner("java", topic.partitions).partition(key)
     return None if key is None else partition

@@ -52,12 +52,12 @@ def test_each_drop_in_keeps_a_tenant_together(new_topic, belongs, program):
     topic = new_topic(12)
     fates = run(program, topic, [Record(key, key.hex()) for key in KEYS], NAME)
     assert {key: fates[key.hex()]["partition"] for key in KEYS} == belongs[12]
-    assert staged.answer("identify", *live(topic), exits=1)["partitioner"] == NAME
+    assert staged.answer("identify", *live(topic))["partitioner"] == NAME
 
 
-@pytest.mark.parametrize("command", ["identify", "verify"])
-def test_the_printed_check_passes(topic, command):
-    assert follow(staged.run(command, *live(topic), exits=1), "verify").startswith("PASS")
+@pytest.mark.parametrize(("command", "exits"), [("identify", 0), ("verify", 1)])
+def test_the_printed_check_passes(topic, command, exits):
+    assert follow(staged.run(command, *live(topic), exits=exits), "verify").startswith("PASS")
 
 
 def test_a_topic_that_grew_passes_with_its_old_count(new_topic, belongs):
@@ -65,18 +65,36 @@ def test_a_topic_that_grew_passes_with_its_old_count(new_topic, belongs):
     for count in (12, 18):
         grown.send(KEYS, belongs[count].get)
     verified = staged.run("verify", "-P", NAME, *live(grown), exits=1)
-    verified.stdout = verified.stdout.replace("OLD,18", "12,18")
     assert follow(verified, "verify").startswith("PASS")
 
 
-def test_a_producer_without_the_cut_is_found_and_gets_its_line(topic):
-    topic.send(KEYS[:45:3])
-    identified = staged.run("identify", *live(topic), exits=1)
-    assert "ignored" not in identified.stdout
-    verified = " ".join(follow(identified, "verify", exits=1).split())
-    assert "copartition identify" not in verified
-    [line] = re.findall(r"copartition (settings \S+ --like \S+)", verified)
+def copy(old, new, options=""):
+    command = [sys.executable, "-m", "copartition.copy", old.bootstrap_servers, old.name, new.name]
+    shell = ["sh", "-c", f"{shlex.join(command)} {options}"]
+    return subprocess.run(shell, capture_output=True, text=True, check=True)
+
+
+@pytest.mark.parametrize("command", ["identify", "verify"])
+@pytest.mark.parametrize("keys", [KEYS[:45:3], KEYS * 5], ids=["quiet", "busy"])
+def test_the_steps_change_the_producer_without_the_cut(topic, new_topic, belongs, command, keys):
+    topic.send(keys)
+    report = staged.run(command, *live(topic), exits=1).stdout
+    [line] = re.findall(r"copartition (settings java --like \S+)", report)
     assert f"copartition.partitioner={NAME}" in staged.run(*shlex.split(line), exits=1).stdout
+    [options] = re.findall("copartition.copy .* NEW (-P .*)", report)
+    new = new_topic(12)
+    assert "warning" not in copy(topic, new, options).stderr
+    copied = sorted((it.key, it.partition) for it in new.read())
+    assert copied == sorted((key, belongs[12][key]) for key in KEYS + keys)
+
+
+def test_a_first_copy_warns_if_java_is_not_the_topics_partitioner(topic, new_topic):
+    new = new_topic(12)
+    for options in ("--dry-run", ""):
+        assert f"use -P {shlex.quote(NAME)}" in copy(topic, new, options).stderr
+    assert "warning" not in copy(topic, new).stderr
+    assert "warning" not in copy(topic, new_topic(12), "-P java").stderr
+    assert "warning" not in copy(new, new_topic(18)).stderr
 
 
 def test_the_copy_moves_the_keys_that_plan_names(topic, new_topic, belongs):
@@ -86,8 +104,7 @@ def test_the_copy_moves_the_keys_that_plan_names(topic, new_topic, belongs):
     steps = "\n".join(plan["checklists"][0]["steps"])
     [options] = re.findall("copartition.copy BOOTSTRAP OLD NEW (-P .*)", steps)
     new = new_topic(18)
-    copy = [sys.executable, "-m", "copartition.copy", topic.bootstrap_servers, topic.name, new.name]
-    subprocess.run(["sh", "-c", f"{shlex.join(copy)} {options}"], check=True)
+    copy(topic, new, options)
     assert {it.key: it.partition for it in new.read()} == belongs[18]
 
 
