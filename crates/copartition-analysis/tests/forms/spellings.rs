@@ -1,4 +1,4 @@
-//! Spellings that may be meant are notices, and a GUID's byte order is found in random UUIDs.
+//! Spellings that may be meant are notices, and other byte orders and NUL bytes are faults.
 
 use copartition_analysis::report::Mood;
 use copartition_analysis::{Answer, CoPartitioned};
@@ -89,5 +89,57 @@ fn guids_that_are_uuids_in_both_orders_count_once_and_keep_the_times_apart() -> 
         found.first().and_then(|it| it.forms.first_chunk()).ok_or("no forms")?;
     assert_eq!(dotnet.encoding, "uuid-bytes-le");
     assert!(standard.last_timestamp < Some(2_000) && dotnet.first_timestamp >= Some(2_000));
+    Ok(())
+}
+
+type Id = fn(u32) -> Vec<u8>;
+
+#[test]
+fn the_keys_of_a_c_producer_are_a_second_form() -> Outcome {
+    let cases: [(Id, Id, &str); 7] = [
+        (|i| format!("rider-{i}").into(), |i| format!("rider-{i}\0").into(), "trailing-nul"),
+        (|i| i.to_string().into(), |i| format!("{i}\0").into(), "trailing-nul"),
+        (|i| format!("r{i}").into(), |i| format!("r{i:\0<15}").into(), "trailing-nul"),
+        (|i| format!("r{i}\0").into(), |i| format!("r{i:\0<31}").into(), "trailing-nul"),
+        (|i| i.to_be_bytes().into(), |i| i.to_le_bytes().into(), "little-endian"),
+        (
+            |i| u64::from(i).to_be_bytes().into(),
+            |i| u64::from(i).to_le_bytes().into(),
+            "little-endian",
+        ),
+        (
+            |i| (u64::from(i) * 99_999_989).to_be_bytes().into(),
+            |i| (u64::from(i) * 99_999_989).to_le_bytes().into(),
+            "little-endian",
+        ),
+    ];
+    for (usual, of_c, encoding) in cases {
+        for (others, ids) in [(1..301, 300), (77..78, 1)] {
+            let totals = topic((1..500).map(usual).chain(others.map(of_c)))?.split_keys()?.totals;
+            let found: Vec<_> =
+                totals.two_encodings.iter().map(|it| (it.encoding, it.ids)).collect();
+            assert_eq!((found, totals.passed), (vec![(encoding, ids)], Some(false)));
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn ids_that_count_upwards_are_not_their_own_reversal() -> Outcome {
+    let writers: [Id; 8] = [
+        |i| i.to_be_bytes().into(),
+        |i| i.to_le_bytes().into(),
+        |i| (i * 256).to_be_bytes().into(),
+        |i| (i * 1001).to_be_bytes().into(),
+        |i| i.wrapping_neg().to_be_bytes().into(),
+        |i| (0x0a00_0000 + i).to_be_bytes().into(),
+        |i| format!("{i:04}").into(),
+        |i| i.to_be_bytes().into_iter().skip_while(|byte| *byte == 0).collect(),
+    ];
+    for (row, writer) in writers.into_iter().enumerate() {
+        let found = topic((1..70_000).map(writer))?.split_keys()?.totals.two_encodings;
+        let is_of_c = |name| matches!(name, "little-endian" | "trailing-nul");
+        assert!(!found.iter().any(|it| is_of_c(it.encoding)), "{row}: {found:?}");
+    }
     Ok(())
 }

@@ -49,7 +49,7 @@ fn missed_deletes_are_kept_first_and_sent_again_also_if_their_keys_are_not_sampl
             let words: Vec<_> =
                 steps(&output.printed).iter().filter_map(|it| it.0.split(' ').next()).collect();
             assert!(
-                matches!(words.as_slice(), ["Raise", _, "Send", "Copy", "Check"]),
+                matches!(words.as_slice(), ["Raise", _, "Send", "Copy", "Stop", "Check", "Switch"]),
                 "{}",
                 output.printed
             );
@@ -231,5 +231,26 @@ fn watch_by_the_own_partitioner_has_no_steps_for_a_mirror_or_a_reserved_partitio
         let text = commands::watch_text(&History::of(producers).topic()?)?;
         assert!(text.contains("note") && steps(&text).is_empty(), "{text}");
     }
+    Ok(())
+}
+
+#[test]
+fn only_a_key_whose_delete_is_newest_is_undead_and_scan_lists_its_topic_first() -> Outcome {
+    let history = History::of([JAVA, LIBRDKAFKA.days(0..27)]);
+    let topic = History { has_deletes: true, is_compacted: true, ..history }.topic()?;
+    let newest: BTreeMap<_, _> = topic.records.iter().map(|it| (it.entity, it)).collect();
+    let replaced = |was_delete: bool| {
+        let olds = topic.records.iter().filter(|it| it.is_tombstone == was_delete);
+        olds.filter(|old| newest.get(&old.entity).is_some_and(|it| it.is_tombstone != was_delete))
+            .count()
+    };
+    let (missed, written_again) = (replaced(false), replaced(true));
+    assert!(missed > 1 && written_again > 1);
+    assert_eq!(commands::split_keys(&topic)?.number("/undead_keys")?, missed);
+
+    let going_on = History { name: "a", ..History::of([JAVA, LIBRDKAFKA]) }.topic()?;
+    let scanned = commands::scan_all(vec![going_on.reader(), topic.reader()])?;
+    assert_eq!(scanned.each("/topics", "missed_deletes")?, [&missed.to_string(), "0"]);
+    assert_says(&scanned.printed, &format!("orders still has a value for {missed} deleted keys"));
     Ok(())
 }

@@ -111,7 +111,9 @@ pub(crate) fn run(line: &str, topic: &Topic) -> Outcome<Output> {
                 ["identify"] => identify(topic),
                 ["scan"] => scan(topic),
                 ["split-keys"] | ["split-keys", "--format", "csv"] => split_keys(topic),
-                ["verify", "-P", name] => verify(name, None),
+                ["verify", "-P", name] | ["verify", "-P", name, "--format", "csv"] => {
+                    verify(name, None)
+                }
                 ["verify", "-P", name, "--history", history] => verify(name, Some(history)),
                 _ => Err(format!("unknown options in {line}").into()),
             }

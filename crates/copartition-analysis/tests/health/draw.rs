@@ -47,7 +47,43 @@ pub(crate) fn history(seed: u64) -> History {
         producer.runs_every = one_of(rng, [None, None, None, Some(1), Some(1), Some(7)]);
         producer.sends_tombstones = history.is_compacted && rng.u32(0..4) == 0;
     }
+    match rng.u32(0..4) {
+        0 => place_by_tenant(&mut history, rng),
+        1 | 2 => write_in_c(&mut history),
+        _ => {}
+    }
     history
+}
+
+/// Lets the first producer, and those like it, hash only the tenant in each key.
+fn place_by_tenant(history: &mut History, rng: &mut Rng) {
+    let Some(first) = history.producers.first().cloned() else { return };
+    // With a few entities, each tenant has one key, and nothing is together.
+    let are_few = history.entities.is_none_or(|entities| entities < 30);
+    if are_few || history.producers.iter().any(|it| it.form != first.form) {
+        return;
+    }
+    let by_tenant = one_of(rng, ["murmur2+before=:", "murmur2+before=:", "crc32+before=:"]);
+    for producer in &mut history.producers {
+        producer.form = OfTenant;
+        producer.placing = match producer.placing {
+            same if same == first.placing => Placing::Rule(by_tenant),
+            Placing::Rule(_) => Placing::Rule(one_of(rng, RULES)),
+            other => other,
+        };
+    }
+}
+
+/// Replaces two pairs of forms by the mistakes of a producer in C.
+fn write_in_c(history: &mut History) {
+    let has_longs = history.producers.iter().any(|producer| producer.form == Long);
+    for producer in &mut history.producers {
+        match producer.form {
+            TrailingSpace | TrailingNewline => producer.form = TrailingNul,
+            Digits if has_longs => producer.form = LittleEndian,
+            _ => {}
+        }
+    }
 }
 
 /// Returns a history whose records are evenly spread over its time and its entities.

@@ -36,6 +36,13 @@ pub(crate) fn split_entities(topic: &Topic) -> usize {
     places_in_the_log(topic).into_values().map(partitions).filter(|count| *count > 1).count()
 }
 
+/// Whether all keys of each tenant are on one partition.
+pub(crate) fn are_tenants_together(topic: &Topic) -> bool {
+    let places =
+        BTreeSet::from_iter(topic.records.iter().map(|it| (it.entity.tenant(), it.partition)));
+    places.len() == BTreeMap::from_iter(places).len()
+}
+
 /// Counts the keys whose very bytes are on two partitions already.
 pub(crate) fn split_keys(topic: &Topic) -> usize {
     let mut partitions: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();

@@ -258,6 +258,14 @@ impl History {
         later.map_or(self.partitions, |growth| growth.from)
     }
 
+    /// Returns the rule with which a producer keeps the keys of each tenant together.
+    pub(crate) fn tenant_rule(&self) -> Option<&'static str> {
+        self.producers.iter().find_map(|producer| match producer.placing {
+            Placing::Rule(rule) if rule.contains('+') => Some(rule),
+            _ => None,
+        })
+    }
+
     /// Returns the producers that still write.
     pub(crate) fn current_producers(&self) -> impl Iterator<Item = &Producer> {
         self.producers.iter().filter(|producer| producer.days.end == TODAY)
@@ -320,6 +328,9 @@ pub(crate) const fn start_of(day: u32) -> i64 {
 }
 
 pub(crate) fn partition_by(rule: &str, key: &[u8], count: u32) -> Outcome<u32> {
+    if let Some(rule) = rule.strip_suffix("+before=:") {
+        return partition_by(rule, key.split(|byte| *byte == b':').next().unwrap_or(key), count);
+    }
     let rule = Rule::named(rule).ok_or_else(|| format!("no rule is called {rule}"))?;
     Ok(rule.partition(key, PartitionCount::try_from(i64::from(count))?))
 }

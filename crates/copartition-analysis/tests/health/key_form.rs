@@ -14,6 +14,9 @@ pub(crate) enum KeyForm {
     Empty,
     /// Such as `user-7`.
     Text,
+    /// Such as `user7:order-27`: one of 20 tenants, and the entity.
+    OfTenant,
+    TrailingNul,
     TrailingSpace,
     TrailingNewline,
     TrailingCrLf,
@@ -26,6 +29,7 @@ pub(crate) enum KeyForm {
     Digits,
     LeadingZeros,
     Long,
+    LittleEndian,
     /// Ids in which case matters: each differs from its neighbor only in the case of a letter.
     Base62,
     Uuid,
@@ -61,6 +65,10 @@ impl Entity {
         format!("{}-{}", self.family, self.number)
     }
 
+    pub(crate) fn tenant(self) -> String {
+        format!("{}{}", self.family, self.number % 20)
+    }
+
     fn uuid(self) -> u128 {
         let family =
             self.family.bytes().fold(0_u64, |sum, byte| sum.rotate_left(8) ^ u64::from(byte));
@@ -81,6 +89,8 @@ impl KeyForm {
             Self::Null => return None,
             Self::Empty => Vec::new(),
             Self::Text => text.into(),
+            Self::OfTenant => format!("{}:order-{number}", entity.tenant()).into(),
+            Self::TrailingNul => format!("{text}\0").into(),
             Self::TrailingSpace => format!("{text} ").into(),
             Self::TrailingNewline => format!("{text}\n").into(),
             Self::TrailingCrLf => format!("{text}\r\n").into(),
@@ -94,6 +104,7 @@ impl KeyForm {
             Self::Digits => number.to_string().into(),
             Self::LeadingZeros => format!("{number:012}").into(),
             Self::Long => u64::from(number).to_be_bytes().into(),
+            Self::LittleEndian => u64::from(number).to_le_bytes().into(),
             Self::Base62 => {
                 let letter = if number % 2 == 0 { 'q' } else { 'Q' };
                 format!("x7{letter}Lm{}Zk", number / 2).into()

@@ -4,7 +4,8 @@
 //! for well-known histories. `simulation` draws others, and holds the commands to their `promises`;
 //! `harm` says what is true. In `steps`, a `user` follows the printed advice.
 //! `causes` and `details` check times, shares and sentences, `advice` what a user is told to
-//! do, and `expected` the advice of the commands that expect a partitioner.
+//! do, and `expected` the advice of the commands that expect a partitioner. `tenants` has the
+//! topics that are placed by a part of the key.
 
 mod advice;
 mod causes;
@@ -19,6 +20,7 @@ mod kinds;
 mod promises;
 mod simulation;
 mod steps;
+mod tenants;
 mod topic;
 mod user;
 

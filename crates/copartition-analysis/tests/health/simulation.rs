@@ -18,7 +18,7 @@ const DEFAULT_SEEDS: Range<u64> = 0..300;
 const MOST_STORIES: usize = 10;
 const MOST_SEEDS: usize = 30;
 /// The default seeds must try so many promises: one that never applies would pass unnoticed.
-const PROMISES: usize = 43;
+const PROMISES: usize = 46;
 
 #[test]
 fn drawn_histories_are_judged_as_promised() -> Outcome {

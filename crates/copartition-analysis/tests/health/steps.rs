@@ -1,4 +1,5 @@
-//! What the printed advice promises: a user who follows it ends with a healthy topic.
+//! What the printed advice promises: a user who follows it ends with a healthy topic. No record is lost,
+//! no deleted key is back, and the keys of a tenant are still together.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +8,7 @@ use fastrand::Rng;
 use crate::history::{Placing, TODAY, start_of};
 use crate::promises::{ENOUGH_RECORDS, Trial};
 use crate::user::{User, steps};
-use crate::{Outcome, commands};
+use crate::{Outcome, commands, harm};
 
 /// A producer shows in the log if it has put this many keys where no other producer puts them. Fewer keys
 /// can fit another partitioner by chance.
@@ -25,14 +26,20 @@ impl Trial<'_> {
             has_steps(&self.identify.printed) == is_fault,
         );
         self.check(
-            "steps: verify has them if it fails",
+            "steps: verify has them if it fails, or says to keep the tenants together",
             self.verify.status == 1,
-            has_steps(&self.verify.printed),
+            has_steps(&self.verify.printed)
+                || self.history.tenant_rule().is_some()
+                    && self.verify.printed.contains("would scatter them"),
         );
         let are_same = steps(&self.split.printed) == steps(&self.identify.printed);
         self.check("steps: split-keys has those of identify", self.split.status == 1, are_same);
 
         self.follow(&self.identify.printed.clone(), true)?;
+        if self.topic.records.iter().any(|record| record.is_tombstone) {
+            let user = User::new(self.history, &self.topic, start_of(TODAY - 3));
+            self.follow_as(&commands::identify(&user.topic)?.printed, user, false)?;
+        }
         // Each history tries one more command, which keeps the test quick.
         match self.history.seed % 3 {
             0 => self.follow(&self.verify.printed.clone(), true),
@@ -42,10 +49,13 @@ impl Trial<'_> {
     }
 
     fn follow(&mut self, report: &str, has_all_keys: bool) -> Outcome {
+        self.follow_as(report, User::new(self.history, &self.topic, 0), has_all_keys)
+    }
+
+    fn follow_as(&mut self, report: &str, mut user: User, has_all_keys: bool) -> Outcome {
         if steps(report).is_empty() {
             return Ok(());
         }
-        let mut user = User::new(self.history, &self.topic);
         let mut check = user.follow(report).map_err(|why| format!("{why}\n{report}"))?;
         let is_mended = user.splits() == 0;
         let are_all_shown = has_all_keys && self.do_all_producers_show()?;
@@ -69,6 +79,15 @@ impl Trial<'_> {
         );
         let has_deletes = self.topic.records.iter().any(|record| record.is_tombstone);
         self.check("steps: no deleted value is left", has_deletes, !user.left_deleted_value);
+        self.check("steps: no record is lost", true, !user.lost_record);
+        let (has_tenants, are_together) =
+            (self.history.tenant_rule().is_some(), harm::are_tenants_together(&user.topic));
+        self.check(
+            "steps: tenants stay together, if the log shows every producer",
+            has_tenants && are_all_shown,
+            are_together,
+        );
+        self.rate(1.0, "steps: tenants stay together", has_tenants, are_together);
         Ok(())
     }
 
@@ -146,8 +165,9 @@ impl Trial<'_> {
         let current: BTreeSet<Placing> =
             self.history.current_producers().map(|it| it.placing).collect();
         let changed = self.identify.each("/fixes", "rule")?;
-        if let ([Placing::Rule(only)], [_, ..]) =
-            (Vec::from_iter(current).as_slice(), changed.as_slice())
+        // A rule that keeps tenants together stays, even if its producers are silent.
+        if let ([Placing::Rule(only)], [_, ..], None) =
+            (Vec::from_iter(current).as_slice(), changed.as_slice(), self.history.tenant_rule())
         {
             let stays = !changed.iter().any(|rule| rule == only);
             self.rate(7.0, "advice: no fix moves the only current writer", true, stays);

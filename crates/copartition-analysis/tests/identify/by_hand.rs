@@ -58,8 +58,8 @@ const CASES: &[(Key, u32, u32, Place, Verdict, &str)] = &[
         300,
         6,
         |key, _, n| java(key.split(':').next(), n),
-        Verdict::ByHand,
-        "murmur2 of the key before its first `:`",
+        Verdict::One,
+        "java+before=:",
     ),
     (
         path,
@@ -120,7 +120,11 @@ fn custom_code_is_reported_and_no_client_named() -> Outcome {
         let identified = identified(*n, placed)?;
         assert_eq!(identified.verdict, *verdict, "{words}: {}", identified.sentence);
         assert!(identified.sentence.contains(words), "{words}: {}", identified.sentence);
-        assert_eq!(identified.parts.is_empty(), *verdict != Verdict::Several, "{words}");
+        assert_eq!(
+            identified.parts.is_empty(),
+            !matches!(verdict, Verdict::One | Verdict::Several),
+            "{words}"
+        );
     }
     Ok(())
 }

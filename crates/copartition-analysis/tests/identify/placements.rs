@@ -31,6 +31,11 @@ impl Placement {
         }
     }
 
+    /// Whether a rule is this placement's hash over a part of the key.
+    pub(crate) fn is_hash_of_a_part(&self, rule: &Rule) -> bool {
+        matches!((self, rule.name().split_once('+')), (Self::Hash(own, _), Some((hash, _))) if *own == hash)
+    }
+
     /// Whether the client that has the hash puts the keys on the same partitions, so that naming it is
     /// right: it hashes the same bytes, or more than half of the keys are where it puts them, without
     /// those that are there by chance.

@@ -71,7 +71,11 @@ pub(crate) fn accusations(
             }
             let identified = identify(&topic(&keys, n, |sent| placement.partition(sent, rng)));
             asked += 1;
-            if names_a_client(&identified) {
+            // A name such as `java+before=:` is right if it has the real hash, and gives every partition.
+            let mut candidates = identified.parts.iter().flat_map(|part| &part.candidates);
+            let is_right = identified.verdict == Verdict::One
+                && candidates.all(|it| placement.is_hash_of_a_part(it.rule));
+            if names_a_client(&identified) && !is_right {
                 let what = format!("{shape_name} by {name}, {number} keys of {}", n.get());
                 false_ones.push(format!("{what}: {}", identified.sentence));
             }

@@ -39,7 +39,7 @@ def test_a_nightly_job_whose_deletes_missed_their_values(broker, command):
     shop.send(old, CUSTOMERS[20:], more=hours_ago(1))
     report = staged.run(command, "-b", shop.servers, "-t", old, exits=1).stdout
     steps = re.findall(r"^\d\. (\w+)", report, re.MULTILINE)
-    assert steps == ["Raise", "Make", "Send", "Copy", "Check"], report
+    assert steps == ["Raise", "Make", "Send", "Copy", "Stop", "Check", "Switch"], report
 
     listed = csv.DictReader(paste(report, "copartition split-keys", new).stdout.splitlines())
     missed = [row for row in listed if row["last_is_tombstone"] == "false"]
@@ -50,8 +50,26 @@ def test_a_nightly_job_whose_deletes_missed_their_values(broker, command):
     assert staged.answer("split-keys", "-b", shop.servers, "-t", old, exits=1)["undead_keys"] == 0
     copied = paste(report, "python -m", new)
     assert copied.returncode == 0, copied.stderr
+    shop.send(old, ["late"])
+    assert "copied 1 record " in paste(report, "python -m", new).stdout
 
     shop.send(new, CUSTOMERS[20:])
     shop.send(new, CUSTOMERS[20:40], setting, value=None)
-    assert paste(report, "copartition verify", new).returncode == 0
-    assert staged.answer("split-keys", "-b", shop.servers, "-t", new)["keys"] == len(CUSTOMERS)
+    assert paste(report, "copartition verify -P java -b", new).returncode == 0
+    assert staged.answer("split-keys", "-b", shop.servers, "-t", new)["keys"] == len(CUSTOMERS) + 1
+
+
+def test_the_values_whose_deletes_have_expired_are_listed(broker):
+    shop = Shop(broker.bootstrap_servers)
+    old = f"steps-{uuid.uuid4().hex}"
+    shop.create(old, policy="compact")
+    shop.send(old, CUSTOMERS, LIBRDKAFKA)
+    shop.send(old, CUSTOMERS[20:])
+    # The topic is now as if Java's deletes of the other keys had expired.
+    report = staged.run("identify", "-b", shop.servers, "-t", old, exits=1).stdout
+    listed = paste(report, "copartition verify -P java --format csv", "").stdout
+
+    shop.send(old, ERASED, value=None)
+    split = staged.answer("split-keys", "-b", shop.servers, "-t", old, exits=1)["split"]
+    missed = {it["key"] for it in split if it["undead"]}
+    assert missed and missed <= {row["key"] for row in csv.DictReader(listed.splitlines())}
