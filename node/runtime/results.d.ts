@@ -396,7 +396,8 @@ export interface ByHand {
   /** The client's rule that the formula uses; null if it uses none. */
   readonly rule: string | null;
   /**
-   * The name of the partitioner with this formula, such as `java+before=:`; null if it has no name.
+   * Always null: a formula with a name, such as `java+before=:`, is in `parts` like any
+   * partitioner.
    */
   readonly partitioner: string | null;
 }
@@ -509,7 +510,8 @@ export interface KeysOfForm {
   /**
    * The encoding: text, int, long, uuid-bytes, uuid-upper, uuid-hex, json (a string in quotes),
    * json-object, envelope, struct, schema-id, apicurio, glue, binary, uuid-bytes-le (.NET's byte
-   * order), trailing-space, utf-16le, utf-16be, capitals or leading-zeros.
+   * order), trailing-space, trailing-nul, little-endian, utf-16le, utf-16be, capitals or
+   * leading-zeros.
    */
   readonly encoding: string;
   /**
@@ -539,7 +541,10 @@ export interface TwoEncodings {
   readonly ids: number;
   /** How many of them have records on more than one partition. */
   readonly splitIds: number;
-  /** How many of them are deleted under one key, and still exist under the other. */
+  /**
+   * How many of them are deleted under one key, and still have a value that is not newer under the
+   * other.
+   */
   readonly undeadIds: number;
   /** Whether these numbers are estimated from a sample of the keys. */
   readonly estimated: boolean;
@@ -759,8 +764,8 @@ export interface KeyPlace {
 /** A key on more than one partition. */
 export interface SplitKey {
   /**
-   * Whether it was deleted on one partition but still exists on another: the delete had no effect
-   * there.
+   * Whether its newest record is a delete, and another partition still has a value. It is false if
+   * the timestamps do not show which is newer.
    */
   readonly undead: boolean;
   /** Its records on each partition, in the order of the partitions. */
@@ -805,7 +810,7 @@ export interface SplitKeys {
   readonly keys: number;
   /** The keys on more than one partition. */
   readonly splitKeys: number;
-  /** The split keys that were deleted on one partition but still exist on another. */
+  /** The split keys that were deleted on one partition but still have an older value on another. */
   readonly undeadKeys: number;
   /** The ids that are written in two ways: each is two keys. */
   readonly twoEncodings: TwoEncodings[];
@@ -949,7 +954,8 @@ export interface Verified {
   readonly keys: number;
   /**
    * Whether the number of wrong records is within the limit; null if too few keys were checked, if
-   * records could not be read, or if a history without times allows a stale partition count.
+   * records could not be read, if a dump shows decoded keys, or if a history without times allows a
+   * stale partition count.
    */
   readonly passed: boolean | null;
   /**

@@ -109,11 +109,17 @@ const EXAMPLES: &str = r#"Examples:
        "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
        other clients: copartition settings CLIENT --like java
   2. Copy the records to a new topic NEW with the same settings, because Kafka never moves a record.
-     Then stop the producers, copy again, and switch all clients to NEW, as docs/tasks/new-topic.md
-     describes. If the topic is compacted, first raise its delete.retention.ms; if not, you can
-     instead wait until Kafka has deleted the old records, and check this topic.
+     If the topic is compacted, first raise its delete.retention.ms; if not, you can instead wait
+     until Kafka has deleted the old records, and check this topic.
        python -m copartition.copy BROKER TOPIC NEW -P java
-  3. Check NEW after every producer has written to it, also each periodic job:
+  3. Stop the producers, and let the consumers read to the end. Then copy again, from where the first
+     copy ended.
+  4. If the topic is compacted, check the keys against their source, such as a database, and delete in
+     the new topic those that are gone: no record shows a delete that has expired. It can be any key,
+     but start with these:
+       copartition verify -P java --format csv examples/data/purchases.ndjson -n 12
+  5. Switch all clients to NEW, as docs/tasks/new-topic.md describes. Check NEW after every producer
+     has written to it, also each periodic job:
        copartition verify -P java -b BROKER -t NEW
 
   next  which keys are on more than one partition

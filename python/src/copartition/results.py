@@ -815,8 +815,8 @@ class ByHand(Result):
 
     @property
     def partitioner(self) -> str | None:
-        """The name of the partitioner with this formula, such as `java+before=:`; null if it has no
-        name.
+        """Always null: a formula with a name, such as `java+before=:`, is in `parts` like any
+        partitioner.
         """
         return self._given["partitioner"]
 
@@ -995,7 +995,8 @@ class KeysOfForm(Result):
     def encoding(self) -> str:
         """The encoding: text, int, long, uuid-bytes, uuid-upper, uuid-hex, json (a string in
         quotes), json-object, envelope, struct, schema-id, apicurio, glue, binary, uuid-bytes-le
-        (.NET's byte order), trailing-space, utf-16le, utf-16be, capitals or leading-zeros.
+        (.NET's byte order), trailing-space, trailing-nul, little-endian, utf-16le, utf-16be,
+        capitals or leading-zeros.
         """
         return self._given["encoding"]
 
@@ -1053,7 +1054,9 @@ class TwoEncodings(Result):
 
     @property
     def undead_ids(self) -> int:
-        """How many of them are deleted under one key, and still exist under the other."""
+        """How many of them are deleted under one key, and still have a value that is not newer
+        under the other.
+        """
         return self._given["undead_ids"]
 
     @property
@@ -1399,8 +1402,8 @@ class SplitKey(Result):
 
     @property
     def undead(self) -> bool:
-        """Whether it was deleted on one partition but still exists on another: the delete had no
-        effect there.
+        """Whether its newest record is a delete, and another partition still has a value. It is
+        false if the timestamps do not show which is newer.
         """
         return self._given["undead"]
 
@@ -1485,7 +1488,9 @@ class SplitKeys(Answer):
 
     @property
     def undead_keys(self) -> int:
-        """The split keys that were deleted on one partition but still exist on another."""
+        """The split keys that were deleted on one partition but still have an older value on
+        another.
+        """
         return self._given["undead_keys"]
 
     @property
@@ -1738,8 +1743,8 @@ class Verified(Answer):
     @property
     def passed(self) -> bool | None:
         """Whether the number of wrong records is within the limit; null if too few keys were
-        checked, if records could not be read, or if a history without times allows a stale
-        partition count.
+        checked, if records could not be read, if a dump shows decoded keys, or if a history
+        without times allows a stale partition count.
         """
         return self._given["passed"]
 
