@@ -9,7 +9,7 @@ use super::{Advice, keep};
 use crate::clients::Fix;
 use crate::defaults;
 use crate::health::{FindingKind, Health};
-use crate::inference::{Inference, Tool, Verdict};
+use crate::inference::{Inference, Tool, Verdict, partitioner_name};
 use crate::key::HashedForm;
 use crate::observed::{Observed, Seen};
 
@@ -54,6 +54,8 @@ pub(super) enum Lead {
     Nothing,
     OnePartition(u32),
     KeysIgnored,
+    /// They hash a part of the key, which does not show their client.
+    KeyPart(&'static Rule),
     /// The setting for a client that fits their few records.
     ProbableClient(Fix),
     /// The setting of a tool whose records look like theirs.
@@ -148,6 +150,10 @@ impl Evidence<'_> {
             moved_keys: self.moved_keys(std::slice::from_ref(fix)),
         };
         let mut steps: Vec<Step> = fixes.iter().map(matched).collect();
+        let others =
+            writers.rules().into_iter().filter(|rule| Some(partitioner_name(rule)) != like);
+        let leads = others.filter(|rule| rule.key_part().is_some()).map(Lead::KeyPart);
+        steps.extend(leads.map(|lead| Step::FindProducers { lead, like }));
         let (mut counts, current) = (writers.counts(), writers.count.get());
         counts.retain(|count| *count != current);
         // A count of 1 looks the same as a producer that always names partition 0.
@@ -201,7 +207,7 @@ impl Evidence<'_> {
 
     fn fixes(&self) -> Vec<Fix> {
         let rules = self.writers.rules().into_iter().filter(|_| self.are_writers_known());
-        rules.filter_map(|rule| self.fix(rule)).collect()
+        rules.filter(|rule| rule.key_part().is_none()).filter_map(|rule| self.fix(rule)).collect()
     }
 
     /// Returns the settings for the producers of a rule; `None` if they need none.

@@ -5,7 +5,7 @@ use super::steps::{Lead, Step};
 use super::table::{Remedy, row};
 use crate::clients::Fix;
 use crate::health::{FindingKind, Health, KeyDoubt, TopicFinding};
-use crate::inference::{Inference, Part};
+use crate::inference::{Inference, Part, rule_name};
 use crate::report::{Block, Command, Instruction, Report, duration, key_count, quoted, time};
 
 type Facts = Vec<(&'static str, String)>;
@@ -222,8 +222,7 @@ fn match_instruction(fix: &Fix, moved_keys: usize) -> Instruction {
 }
 
 fn with_settings(text: String, fix: &Fix) -> Instruction {
-    let whose = fix.rule.key_part().map_or_else(|| fix.whose(), |_| "CLIENT".into());
-    let like = quoted(fix.like.name());
+    let (whose, like) = (fix.whose(), quoted(fix.like.name()));
     match fix.is_for_the_commonest() {
         true => Instruction { lines: fix.lines(), ..Instruction::new(format!("{text} Set:")) },
         false => {
@@ -234,8 +233,12 @@ fn with_settings(text: String, fix: &Fix) -> Instruction {
 }
 
 fn find_instruction(lead: &Lead, like: Option<&str>) -> Instruction {
+    let whose = match lead {
+        Lead::KeyPart(rule) => format!("that use {}", rule_name(rule)),
+        _ => "of the records that no known partitioner explains".into(),
+    };
     let task = match like.map(quoted) {
-        Some(like) => format!("Find the producers of the records that no known partitioner explains, and make them match {like}."),
+        Some(like) => format!("Find the producers {whose}, and make them match {like}."),
         None => "Find out how each producer chooses the partition, and give all the same PARTITIONER from \
                  `copartition clients`."
             .into(),
@@ -257,6 +260,7 @@ fn find_instruction(lead: &Lead, like: Option<&str>) -> Instruction {
                  the records of a key together, you can leave the topic as it is."
             )
         }
+        Lead::KeyPart(_) => task,
         Lead::Tool(setting) => format!("{task} The records look like a tool's: {setting}."),
         Lead::Nothing => format!(
             "{task} Look for an explicit partition, Flink's fixed partitions, another partition count, or a \

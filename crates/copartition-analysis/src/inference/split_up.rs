@@ -10,6 +10,7 @@ use super::{
     Found, HashedForm, MAX_CHANCE, MAX_CHANCE_OF_A_RARE_ONE, Pair, candidates, chance, explains,
     has_split_key, only_partition,
 };
+use crate::key::text;
 
 /// How many pairs are checked against every hypothesis: enough to find two partitioners that wrote half of
 /// a topic each with 2 partitions, and one that wrote a sixth with 25.
@@ -92,17 +93,21 @@ fn best_cut(
     };
     let best = counts.iter().flat_map(with).min_by_key(|it| Reverse(own(*it).count()))?;
     let (by_chance, share) = chance::of_groups(&best, few);
-    // CRC-32 and FNV agree in part with many formulas over the same digits, most of all in their low bits.
-    let least_share = if best.count.get().is_power_of_two() { 0.9 } else { 0.75 };
+    let own: Vec<_> = own(best).copied().collect();
+    let (followers, right) = (own.len() - best.inputs(&own), 1.0 / f64::from(n.get()));
+    let has_large_groups = chance::at_least(followers, few.len(), right) <= MAX_CHANCE_OF_A_PART;
+    // In a binary key, a byte is a separator only by chance.
+    if !has_large_groups && own.iter().all(|pair| text(pair.key).is_none()) {
+        return None;
+    }
+    // CRC-32 and FNV agree in part with many formulas over the same digits.
     let may_be_formula = !best.rule.name().starts_with("murmur2")
-        && (share < least_share || best.count.get() == 2 || is_matched(&best, few));
+        && (share < 0.9 && !has_large_groups || best.count.get() == 2 || is_matched(&best, few));
     // A few large groups that each share a partition prove the cut, and leave only the hash in question.
     // That is enough if keys are split, because a repair with a plain client would scatter these groups.
-    let own: Vec<_> = own(best).copied().collect();
-    let followers = own.len() - best.inputs(&own);
     let is_cut_proved = (share, best.count) == (1.0, n)
+        && has_large_groups
         && only_partition(&own).is_none()
-        && chance::at_least(followers, few.len(), 1.0 / f64::from(n.get())) <= MAX_CHANCE_OF_A_PART
         && has_split_key(all);
     let rivals =
         rules.iter().filter(|it| !is_cut_proved || it.rule.key_part() == best.rule.key_part());

@@ -5,7 +5,7 @@ use crate::history::Placing::{Always, Custom, Random, Rule};
 use crate::history::{Growth, History, Producer, TODAY};
 use crate::key_form::KeyForm::{Digits, OfTenant};
 use crate::user::steps;
-use crate::{Outcome, commands};
+use crate::{Outcome, commands, draw};
 
 const NAME: &str = "java+before=:";
 const BY_TENANT: Producer = Producer { form: OfTenant, ..Producer::new(Rule("murmur2+before=:")) };
@@ -73,5 +73,23 @@ fn compare_changes_the_topic_that_has_the_plain_client() -> Outcome {
 fn a_rule_that_fits_a_few_keys_of_a_custom_partitioner_is_not_named() -> Outcome {
     let history = History::of([BY_TENANT.share(20), Producer::new(Custom).family("report")]);
     assert_eq!(identify(&history)?.text("/verdict")?, "none");
+    Ok(())
+}
+
+#[test]
+fn the_tenants_of_another_producer_do_not_hide_the_rule() -> Outcome {
+    let found = identify(&draw::history(641))?.text("/partitioner")?;
+    assert_eq!(found, "librdkafka:consistent_random+before=:");
+    Ok(())
+}
+
+#[test]
+fn a_second_rule_over_a_part_gets_a_step_of_its_own() -> Outcome {
+    let other = Producer::new(Rule("crc32+before=:")).form(OfTenant).share(50);
+    let printed = identify(&History::of([BY_TENANT, other]))?.printed;
+    assert_says(
+        &printed,
+        "that use 'librdkafka:consistent_random+before=:', and make them match 'java+before=:'",
+    );
     Ok(())
 }
