@@ -10,7 +10,7 @@ use crate::scope::Scope;
 use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
 use crate::{binding_types, cli, notices, tools, wasm};
 
-/// The Node.js releases beside the machine's own that the tests run on with `--full`.
+/// The Node.js releases beside the machine's own that the tests run on with `--all`. `--full` has the newest.
 const RELEASES: [&str; 3] = ["22.23.3", "24.21.0", NEWEST];
 
 /// Its `TextEncoder` can stop before the end of a text, which the tests of WebAssembly need.
@@ -68,12 +68,15 @@ fn install(workspace: &Workspace, packed: &Path, project: &Path) -> Result {
         .args(files_of(packed)?.iter().map(|file| packed.join(file))))
 }
 
-/// Runs the tests beside the installed tarball, with `--full` on every Node.js, and compiles typed samples.
+/// Runs the tests beside the installed tarball, on each of [`RELEASES`] too, and compiles typed samples.
 ///
 /// `--all` adds the stress run, on every Node.js too, and the clients on librdkafka.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let mut nodes = vec![tools::node()?];
-    for release in RELEASES.iter().filter(|_| scope >= Scope::Full) {
+    for release in RELEASES
+        .into_iter()
+        .filter(|it| scope == Scope::All || scope == Scope::Full && *it == NEWEST)
+    {
         nodes.push(tools::released_node(workspace, release)?);
     }
     let packages = peers(workspace, scope)?;

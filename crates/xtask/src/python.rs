@@ -12,7 +12,7 @@ use crate::workspace::{Result, Workspace, alone, read, remove, run, tests, write
 
 /// The supported versions of CPython, and the kafka-python that the tests of each run with.
 const PYTHONS: [(&str, &str); 3] =
-    [("3.11", "kafka-python"), ("3.12", "kafka-python@2"), ("3.13", "kafka-python")];
+    [("3.11", "kafka-python@2"), ("3.12", "kafka-python"), ("3.13", "kafka-python")];
 
 /// Not supported yet: only tested with `--all`, if it is installed.
 const NEXT_PYTHON: &str = "3.14";
@@ -46,12 +46,18 @@ pub fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
     write(&installed, built)
 }
 
-/// Runs the tests with the staged wheel: on the CPython on `PATH`, or with `--full` on every supported
-/// one. Stubs, types and docstrings are tested too.
+/// Runs the tests with the staged wheel: on the CPython on `PATH`, with `--full` on the oldest and the
+/// newest, and with `--all` on every supported one. Stubs, types and docstrings are tested too.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     pyright(workspace)?;
     let mut passed = 0;
-    for (version, kafka_python) in PYTHONS.into_iter().filter(|_| scope >= Scope::Full) {
+    let [oldest, .., newest] = PYTHONS;
+    let versions = match scope {
+        Scope::All => PYTHONS.to_vec(),
+        Scope::Full => vec![oldest, newest],
+        _ => Vec::new(),
+    };
+    for (version, kafka_python) in versions {
         let found = tools::python(version).ok_or_else(|| format!("{MISSING}CPython {version}"));
         if let Some(interpreter) = tools::unless_missing(found)? {
             passed += test_on(workspace, version, &interpreter, kafka_python)?;

@@ -59,27 +59,25 @@ const FOREIGN: [Foreign; 2] = [
 
 /// Runs every test that needs no other tool, as plain `cargo test` does.
 ///
-/// `--full` adds those that take long even when they are optimized. `--all` adds Miri on the batches,
+/// `--all` adds those that take long even when they are optimized, Miri on the batches,
 /// and the core's tests on other processors; missing tools are reported after the rest has run.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     announce("cargo test: building and testing the crates, which takes minutes");
     let mut passed = tests(workspace.cargo().args(["test", "--no-fail-fast"]))?;
-    if scope >= Scope::Full {
-        // Optimizes the one crate that is slow: `--release` would compile every dependency again.
-        let optimized = ["opt-level=2", "debug=false"]
-            .map(|setting| format!("--config=profile.dev.package.copartition-analysis.{setting}"));
-        passed += tests(
-            workspace
-                .cargo()
-                .arg("test")
-                .args(optimized)
-                .args(["--package", "copartition-analysis"])
-                .args(["--test", "identify", "--test", "choose_key", "--", "--ignored"]),
-        )?;
-    }
     if scope < Scope::All {
         return Ok(passed);
     }
+    // Optimizes the one crate that is slow: `--release` would compile every dependency again.
+    let optimized = ["opt-level=2", "debug=false"]
+        .map(|setting| format!("--config=profile.dev.package.copartition-analysis.{setting}"));
+    passed += tests(
+        workspace
+            .cargo()
+            .arg("test")
+            .args(optimized)
+            .args(["--package", "copartition-analysis"])
+            .args(["--test", "identify", "--test", "choose_key", "--", "--ignored"]),
+    )?;
     let mut absent: Vec<&str> = miri(workspace)?.into_iter().collect();
     for processor in &FOREIGN {
         absent.extend(foreign(workspace, processor)?);

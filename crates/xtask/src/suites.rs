@@ -90,9 +90,9 @@ pub enum Suite {
     /// `cargo xtask lint`, then documentation, dependencies, workflows, and the core without its
     /// standard library.
     Lint,
-    /// The Python package; with `--full`, on every supported CPython.
+    /// The Python package; with `--full`, on the oldest and the newest CPython.
     Python,
-    /// The Node.js package; with `--full`, on every supported Node.js.
+    /// The Node.js package; with `--full`, also on the newest Node.js.
     Node,
     /// The jar, with kafka-clients 3 and 4, and its linters.
     Java,
@@ -271,7 +271,7 @@ fn added_by_full() -> String {
         "`cargo xtask test --full` adds what this run left out:",
         &format!("the suites {}", others.map(Suite::name).collect::<Vec<_>>().join(", ")),
         "parity of the command, Java, Go and the packages with the analysis, and with kafka-python 2",
-        "other versions of Python and Node.js, bundlers, slow Rust tests, and copartition-rdkafka",
+        "other versions of Python and Node.js, bundlers, and copartition-rdkafka",
     ]
     .join("\n  - ")
 }
