@@ -396,8 +396,8 @@ export interface ByHand {
   /** The client's rule that the formula uses; null if it uses none. */
   readonly rule: string | null;
   /**
-   * Always null: a formula with a name, such as `java+before=:`, is in `parts` like any
-   * partitioner.
+   * The formula's name, such as `java+before=:`, if it is the topic's only partitioner; otherwise
+   * null.
    */
   readonly partitioner: string | null;
 }
@@ -692,7 +692,8 @@ export interface Identified {
   readonly parts: Part[];
   /**
    * A formula that no client uses and that gives the right partitions; null if none is found. If
-   * there are parts too, the formula explains as many keys as they do: these keys cannot decide.
+   * there are parts too, the formula explains as many keys as they do: these keys cannot decide,
+   * unless the formula has a `partitioner`.
    */
   readonly byHand: ByHand | null;
   /**
@@ -900,7 +901,8 @@ export interface Identification {
   readonly parts: Part[];
   /**
    * A formula that no client uses and that gives the right partitions; null if none is found. If
-   * there are parts too, the formula explains as many keys as they do: these keys cannot decide.
+   * there are parts too, the formula explains as many keys as they do: these keys cannot decide,
+   * unless the formula has a `partitioner`.
    */
   readonly byHand: ByHand | null;
   /**

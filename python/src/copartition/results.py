@@ -815,8 +815,8 @@ class ByHand(Result):
 
     @property
     def partitioner(self) -> str | None:
-        """Always null: a formula with a name, such as `java+before=:`, is in `parts` like any
-        partitioner.
+        """The formula's name, such as `java+before=:`, if it is the topic's only partitioner;
+        otherwise null.
         """
         return self._given["partitioner"]
 
@@ -1285,7 +1285,7 @@ class Identified(Answer):
     def by_hand(self) -> ByHand | None:
         """A formula that no client uses and that gives the right partitions; null if none is found.
         If there are parts too, the formula explains as many keys as they do: these keys cannot
-        decide.
+        decide, unless the formula has a `partitioner`.
         """
         return self._made(ByHand, "by_hand")
 
@@ -1647,7 +1647,7 @@ class Identification(Result):
     def by_hand(self) -> ByHand | None:
         """A formula that no client uses and that gives the right partitions; null if none is found.
         If there are parts too, the formula explains as many keys as they do: these keys cannot
-        decide.
+        decide, unless the formula has a `partitioner`.
         """
         return self._made(ByHand, "by_hand")
 

@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::homemade_hash::{self, HomemadeHash};
 use super::hypothesis::{Hypothesis, bytes_in};
 use super::key_part::KeyPart;
-use super::{MAX_CHANCE_OF_A_RARE_ONE, Pair, chance, explains};
+use super::{MAX_CHANCE_OF_A_RARE_ONE, Pair, chance, explains, partitioner_name};
 use crate::clients::rules;
 
 /// Leads to `split-keys`, which needs no partitioner.
@@ -26,11 +26,23 @@ pub struct ByHand {
     pub formula: String,
     /// The client's rule that the formula uses; null if it uses none.
     pub rule: Option<&'static str>,
-    /// Always null: a formula with a name, such as `java+before=:`, is in `parts` like any partitioner.
+    /// The formula's name, such as `java+before=:`, if it is the topic's only partitioner; otherwise null.
     pub partitioner: Option<&'static str>,
 }
 
 impl ByHand {
+    /// Describes a rule over a part of the key. It is in `parts` too, but programs also read it here.
+    pub(crate) fn of_key_part(rule: &'static Rule) -> Option<Self> {
+        let (whole, _) = rule.name().split_once('+')?;
+        let formula = format!("{whole} of {}", KeyPart::Named(rule.key_part()?).words());
+        Some(Self {
+            of: "part",
+            formula,
+            rule: Some(whole),
+            partitioner: Some(partitioner_name(rule)),
+        })
+    }
+
     /// Finds a formula that gives the same partitions for these keys as a client's rule that fits.
     pub(super) fn in_place_of_a_client(pairs: &[&Pair<'_>], n: PartitionCount) -> Option<Self> {
         let found = formulas(pairs, n).next().or_else(|| Self::find_part(pairs, n));

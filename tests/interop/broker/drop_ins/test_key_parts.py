@@ -52,7 +52,8 @@ def test_each_drop_in_keeps_a_tenant_together(new_topic, belongs, program):
     topic = new_topic(12)
     fates = run(program, topic, [Record(key, key.hex()) for key in KEYS], NAME)
     assert {key: fates[key.hex()]["partition"] for key in KEYS} == belongs[12]
-    assert staged.answer("identify", *live(topic))["partitioner"] == NAME
+    identified = staged.answer("identify", *live(topic))
+    assert identified["partitioner"] == identified["by_hand"]["partitioner"] == NAME
 
 
 @pytest.mark.parametrize(("command", "exits"), [("identify", 0), ("verify", 1)])

@@ -35,7 +35,8 @@ pub struct Identification {
     /// partitioner does.
     pub parts: Vec<Part>,
     /// A formula that no client uses and that gives the right partitions; null if none is found. If there
-    /// are parts too, the formula explains as many keys as they do: these keys cannot decide.
+    /// are parts too, the formula explains as many keys as they do: these keys cannot decide, unless the
+    /// formula has a `partitioner`.
     pub by_hand: Option<ByHand>,
     /// A client whose upgrade explains two of the parts, so that it may be the only producer; null if
     /// there is none.
@@ -58,6 +59,7 @@ pub struct Identification {
 impl Identification {
     pub(crate) fn new(inference: &Inference, sentence: String, fixes: Vec<Fix>) -> Self {
         let found = inference.clone();
+        let only_rule = found.key_part_rule().filter(|_| found.verdict == Verdict::One);
         Self {
             sentence,
             fixes,
@@ -68,7 +70,7 @@ impl Identification {
             chance: found.chance,
             unexplained_share: found.unexplained_share,
             parts: found.parts,
-            by_hand: found.by_hand,
+            by_hand: found.by_hand.or_else(|| ByHand::of_key_part(only_rule?)),
             upgrade: found.upgrade,
             tool: found.tool,
             changes: found.changes,
