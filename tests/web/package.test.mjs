@@ -55,7 +55,7 @@ function run(command, ...words) {
 test('Node.js without the native module answers, and says how to install it', () => {
   const { stdout, stderr } = run(process.execPath, 'print.mjs')
   areRight(stdout)
-  assert.match(stderr, /uses WebAssembly, which is slower\n.*Install it again on this machine/)
+  assert.match(stderr, /uses WebAssembly, which is slower\n.*install it again on this one/)
 })
 
 test('the runtime has exactly the functions that the module imports', (t) => {
