@@ -21,7 +21,7 @@ func New() *Module {
 	m := new(Module)
 	m.t0 = make([]any, 110)
 	m.memory = make([]byte, 0x30000)
-	m.elements = [][]any{{m.fn5, m.fn6, m.fn7, m.fn29, m.fn25, m.fn201, m.fn191, m.fn60, m.fn175, m.fn202, m.fn192, m.fn182, m.fn181, m.fn199, m.fn200, m.fn32, m.fn3, m.fn1, m.fn31, m.fn0, m.fn69, m.fn70, m.fn71, m.fn72, m.fn68, m.fn73, m.fn74, m.fn75, m.fn76, m.fn77, m.fn78, m.fn184, m.fn185, m.fn186, m.fn128, m.fn130, m.fn123, m.fn124, m.fn85, m.fn86, m.fn92, m.fn102, m.fn103, m.fn81, m.fn83, m.fn87, m.fn88, m.fn91, m.fn90, m.fn121, m.fn122, m.fn127, m.fn125, m.fn126, m.fn93, m.fn105, m.fn106, m.fn107, m.fn108, m.fn104, m.fn99, m.fn98, m.fn100, m.fn134, m.fn135, m.fn136, m.fn142, m.fn143, m.fn131, m.fn132, m.fn137, m.fn138, m.fn117, m.fn118, m.fn139, m.fn89, m.fn140, m.fn141, m.fn79, m.fn119, m.fn111, m.fn112, m.fn94, m.fn95, m.fn109, m.fn110, m.fn120, m.fn101, m.fn113, m.fn114, m.fn115, m.fn116, m.fn129, m.fn96, m.fn97, m.fn219, m.fn220, m.fn221, m.fn222, m.fn223, m.fn224, m.fn225, m.fn212, m.fn213, m.fn214, m.fn215, m.fn207, m.fn208, m.fn218}}
+	m.elements = [][]any{{m.fn5, m.fn6, m.fn7, m.fn29, m.fn25, m.fn202, m.fn192, m.fn60, m.fn176, m.fn203, m.fn193, m.fn183, m.fn182, m.fn200, m.fn201, m.fn32, m.fn3, m.fn1, m.fn31, m.fn0, m.fn69, m.fn70, m.fn71, m.fn72, m.fn68, m.fn73, m.fn74, m.fn75, m.fn76, m.fn77, m.fn78, m.fn185, m.fn186, m.fn187, m.fn128, m.fn130, m.fn123, m.fn124, m.fn85, m.fn86, m.fn92, m.fn102, m.fn103, m.fn81, m.fn83, m.fn87, m.fn88, m.fn91, m.fn90, m.fn121, m.fn122, m.fn127, m.fn125, m.fn126, m.fn93, m.fn105, m.fn106, m.fn107, m.fn108, m.fn104, m.fn99, m.fn98, m.fn100, m.fn134, m.fn135, m.fn136, m.fn142, m.fn143, m.fn131, m.fn132, m.fn137, m.fn138, m.fn117, m.fn118, m.fn139, m.fn89, m.fn140, m.fn141, m.fn79, m.fn119, m.fn111, m.fn112, m.fn94, m.fn95, m.fn109, m.fn110, m.fn120, m.fn101, m.fn113, m.fn114, m.fn115, m.fn116, m.fn129, m.fn96, m.fn97, m.fn220, m.fn221, m.fn222, m.fn223, m.fn224, m.fn225, m.fn226, m.fn213, m.fn214, m.fn215, m.fn216, m.fn208, m.fn209, m.fn219}}
 	table_init(m.t0, m.elements[0], i32(1), 0, len(m.elements[0]))
 	m.elements[0] = nil
 	memory_init(m.memory, data0, uint32(i32(0x8000)), 0, len(data0))
@@ -358,7 +358,7 @@ l4:
 	if v4 > i64(-1) {
 		p17 = 1
 	}
-	t18 := m.fn194(t16, p17, i32(1), i32(0), v2+i32(12)+v3, i32(20)-v3)
+	t18 := m.fn195(t16, p17, i32(1), i32(0), v2+i32(12)+v3, i32(20)-v3)
 	v3 = t18
 	m.g0 = v2 + i32(32)
 	return v3
@@ -433,7 +433,7 @@ l3:
 		mem[uint32(t14+v3)] = byte(t15)
 	}
 l5:
-	t16 := m.fn194(v1, int32(uint32(v4^i32(-1))>>31), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
+	t16 := m.fn195(v1, int32(uint32(v4^i32(-1))>>31), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
 	v3 = t16
 	m.g0 = v2 + i32(16)
 	return v3
@@ -599,7 +599,7 @@ func (m *Module) fn9(v0 int32) {
 				return
 			}
 		l2:
-			m.fn203(v1, v2)
+			m.fn204(v1, v2)
 			mem = m.memory
 		}
 	l0:
@@ -673,7 +673,7 @@ func (m *Module) fn9(v0 int32) {
 			}
 			t9 := v3
 			v2 = v2 & i32(-8)
-			m.fn203(t9, v2)
+			m.fn204(t9, v2)
 			mem = m.memory
 			t10 := v1
 			v0 = v2 + v0
@@ -923,7 +923,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 							store32(mem, uint64(uint32(v5))+4, uint32(v6|i32(3)))
 							t14 := int32(load32(mem, uint64(uint32(v7))+4))
 							store32(mem, uint64(uint32(v7))+4, uint32(t14|i32(1)))
-							m.fn204(v5, v6)
+							m.fn205(v5, v6)
 							mem = m.memory
 							goto l10
 						}
@@ -982,7 +982,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 							if uint32(v6) < uint32(v8) {
 								goto l5
 							}
-							m.fn203(v7, v5)
+							m.fn204(v7, v5)
 							mem = m.memory
 							{
 								v7 = v6 - v8
@@ -1001,7 +1001,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 								v6 = v9 + v6
 								t8 := int32(load32(mem, uint64(uint32(v6))+4))
 								store32(mem, uint64(uint32(v6))+4, uint32(t8|i32(1)))
-								m.fn204(v5, v7)
+								m.fn205(v5, v7)
 								mem = m.memory
 								goto l10
 							}
@@ -1123,9 +1123,9 @@ l1:
 	m.g0 = v3 + i32(48)
 }
 func (m *Module) fn14(v0, v1, v2 int32) {
-	var v3, v4, v5, v6, v7, v8 int32
-	var v9 int64
-	var v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21, v22, v23, v24, v25, v26 int32
+	var v3, v4, v5, v6, v7 int32
+	var v8 int64
+	var v9, v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21, v22, v23, v24, v25, v26 int32
 	t0 := m.g0
 	v3 = t0 - i32(224)
 	m.g0 = v3
@@ -1133,1402 +1133,1342 @@ func (m *Module) fn14(v0, v1, v2 int32) {
 	mem := m.memory
 	{
 		{
-			{
-				t1 := int32(load32(mem, uint64(uint32(v3))+64))
-				v4 = t1
-				if v4 == 0 {
-					t10 := m.fn147(v1, v2)
+			t1 := int32(load32(mem, uint64(uint32(v3))+64))
+			v4 = t1
+			if v4 == 0 {
+				t12 := m.fn148(v1, v2)
+				mem = m.memory
+				v7 = t12
+				if v7 == 0 {
+					t47 := m.fn149(v1, v2)
 					mem = m.memory
-					v7 = t10
-					if v7 != 0 {
-						t64 := int32(load32(mem, uint64(uint32(v7))+72))
-						v5 = t64
-						t65 := int32(load32(mem, uint64(uint32(v7))+76))
-						v6 = t65
-						v4 = i32(0)
-						{
-						l41:
-							{
-								t66 := int32(load32(mem, uint32(v4+i32(40176))))
-								if t66 != v6 {
-									goto l39
-								}
-								t67 := int32(load32(mem, uint32(v4+i32(40172))))
-								t68 := m.fn228(t67, v5, v6)
-								mem = m.memory
-								if t68 == 0 {
-									store32(mem, uint64(uint32(v3))+144, uint32(v2))
-									v11 = i32(0)
-									store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
-									store32(mem, uint64(uint32(v3))+136, uint32(v2))
-									store32(mem, uint64(uint32(v3))+132, uint32(v1))
-									mem[uint64(uint32(v3))+152] = byte(i32(1))
-									store32(mem, uint64(uint32(v3))+128, uint32(i32(58)))
-									store32(mem, uint64(uint32(v3))+148, uint32(i32(58)))
-									m.fn146(v3+i32(80), v3+i32(128))
-									mem = m.memory
-									{
-										{
-											t72 := int32(load32(mem, uint64(uint32(v3))+80))
-											if t72 != 0 {
-												goto l42
-											}
-											v8 = v2
-											goto l43
-										}
-									l42:
-										t73 := int32(load32(mem, uint64(uint32(v3))+88))
-										t74 := v1
-										v8 = t73
-										v11 = t74 + v8
-										v17 = v2 - v8
-										t75 := int32(load32(mem, uint64(uint32(v3))+84))
-										v8 = t75
-									}
-								l43:
-									store32(mem, uint64(uint32(v3))+144, uint32(v8))
-									store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
-									store32(mem, uint64(uint32(v3))+136, uint32(v8))
-									store32(mem, uint64(uint32(v3))+132, uint32(v1))
-									mem[uint64(uint32(v3))+152] = byte(i32(1))
-									store32(mem, uint64(uint32(v3))+128, uint32(i32(64)))
-									store32(mem, uint64(uint32(v3))+148, uint32(i32(64)))
-									m.fn154(v3+i32(80), v3+i32(128))
-									mem = m.memory
-									{
-										{
-											t76 := int32(load32(mem, uint64(uint32(v3))+80))
-											if t76 != 0 {
-												goto l44
-											}
-											v16 = i32(4)
-											goto l45
-										}
-									l44:
-										v16 = i32(4)
-										{
-											t77 := int32(load32(mem, uint64(uint32(v3))+84))
-											v18 = t77
-											if v18 != 0 {
-												goto l46
-											}
-											goto l45
-										}
-									l46:
-										t78 := int32(load32(mem, uint64(uint32(v3))+88))
-										t79 := v3 + i32(56)
-										t80 := v1
-										v13 = t78
-										m.fn150(t79, t80+v13, v8-v13)
-										mem = m.memory
-										{
-											t81 := int32(load32(mem, uint64(uint32(v3))+56))
-											v19 = t81
-											if v19 != 0 {
-												goto l47
-											}
-											goto l45
-										}
-									l47:
-										t82 := int32(load32(mem, uint64(uint32(v3))+60))
-										v20 = t82
-										v15 = i32(0)
-										v16 = i32(0)
-										{
-											t83 := int32(load32(mem, uint64(uint32(v7))+16))
-											v13 = t83
-											if v13 == 0 {
-												goto l48
-											}
-											t84 := int32(load32(mem, uint64(uint32(v7))+28))
-											v12 = t84
-											t85 := int32(load32(mem, uint64(uint32(v7))+24))
-											v14 = t85
-											t86 := int32(load32(mem, uint64(uint32(v7))+20))
-											v8 = t86
-											store64(mem, uint64(uint32(v3))+208, uint64(i64(0)))
-											store16(mem, uint64(uint32(v3))+204, uint16(i32(1)))
-											store32(mem, uint64(uint32(v3))+200, uint32(v8))
-											store32(mem, uint64(uint32(v3))+196, uint32(i32(0)))
-											mem[uint64(uint32(v3))+192] = byte(i32(1))
-											store32(mem, uint64(uint32(v3))+188, uint32(i32(46)))
-											store32(mem, uint64(uint32(v3))+184, uint32(v8))
-											store32(mem, uint64(uint32(v3))+180, uint32(i32(0)))
-											store32(mem, uint64(uint32(v3))+176, uint32(v8))
-											store32(mem, uint64(uint32(v3))+172, uint32(v13))
-											store32(mem, uint64(uint32(v3))+168, uint32(i32(46)))
-											store16(mem, uint64(uint32(v3))+164, uint16(i32(1)))
-											store32(mem, uint64(uint32(v3))+160, uint32(v20))
-											store32(mem, uint64(uint32(v3))+156, uint32(i32(0)))
-											mem[uint64(uint32(v3))+152] = byte(i32(1))
-											store32(mem, uint64(uint32(v3))+148, uint32(i32(46)))
-											store32(mem, uint64(uint32(v3))+144, uint32(v20))
-											store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
-											store32(mem, uint64(uint32(v3))+136, uint32(v20))
-											store32(mem, uint64(uint32(v3))+132, uint32(v19))
-											store32(mem, uint64(uint32(v3))+128, uint32(i32(46)))
-											v13 = v3 + i32(168)
-										l50:
-											{
-												m.fn157(v3+i32(48), v3+i32(128))
-												mem = m.memory
-												t87 := int32(load32(mem, uint64(uint32(v3))+48))
-												if t87 != i32(1) {
-													goto l49
-												}
-												t88 := int32(load32(mem, uint64(uint32(v3))+52))
-												v8 = t88
-												m.fn157(v3+i32(40), v13)
-												mem = m.memory
-												t89 := int32(load32(mem, uint64(uint32(v3))+40))
-												if t89 != i32(1) {
-													goto l49
-												}
-												t90 := int32(load32(mem, uint64(uint32(v3))+44))
-												t91 := v8
-												v10 = t90
-												if t91 == v10 {
-													goto l50
-												}
-											}
-											v16 = i32(0)
-											if uint32(v8) < uint32(v10) {
-												goto l48
-											}
-										l49:
-											store64(mem, uint64(uint32(v3))+208, uint64(i64(0)))
-											store16(mem, uint64(uint32(v3))+204, uint16(i32(1)))
-											store32(mem, uint64(uint32(v3))+200, uint32(v12))
-											store32(mem, uint64(uint32(v3))+196, uint32(i32(0)))
-											mem[uint64(uint32(v3))+192] = byte(i32(1))
-											store32(mem, uint64(uint32(v3))+188, uint32(i32(46)))
-											store32(mem, uint64(uint32(v3))+184, uint32(v12))
-											store32(mem, uint64(uint32(v3))+180, uint32(i32(0)))
-											store32(mem, uint64(uint32(v3))+176, uint32(v12))
-											store32(mem, uint64(uint32(v3))+172, uint32(v14))
-											store32(mem, uint64(uint32(v3))+168, uint32(i32(46)))
-											store16(mem, uint64(uint32(v3))+164, uint16(i32(1)))
-											store32(mem, uint64(uint32(v3))+160, uint32(v20))
-											store32(mem, uint64(uint32(v3))+156, uint32(i32(0)))
-											mem[uint64(uint32(v3))+152] = byte(i32(1))
-											store32(mem, uint64(uint32(v3))+148, uint32(i32(46)))
-											store32(mem, uint64(uint32(v3))+144, uint32(v20))
-											store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
-											store32(mem, uint64(uint32(v3))+136, uint32(v20))
-											store32(mem, uint64(uint32(v3))+132, uint32(v19))
-											store32(mem, uint64(uint32(v3))+128, uint32(i32(46)))
-											v13 = v3 + i32(168)
-										l51:
-											{
-												m.fn157(v3+i32(32), v3+i32(128))
-												mem = m.memory
-												v16 = i32(4)
-												t92 := int32(load32(mem, uint64(uint32(v3))+32))
-												if t92 != i32(1) {
-													goto l48
-												}
-												t93 := int32(load32(mem, uint64(uint32(v3))+36))
-												v8 = t93
-												m.fn157(v3+i32(24), v13)
-												mem = m.memory
-												t94 := int32(load32(mem, uint64(uint32(v3))+24))
-												if t94 != i32(1) {
-													goto l48
-												}
-												t95 := int32(load32(mem, uint64(uint32(v3))+28))
-												t96 := v8
-												v10 = t95
-												if t96 == v10 {
-													goto l51
-												}
-											}
-											p97 := i32(4)
-											if uint32(v8) > uint32(v10) {
-												p97 = i32(0)
-											}
-											v16 = p97
-										}
-									l48:
-										t98 := int32(load32(mem, uint64(uint32(v7))+48))
-										v14 = t98
-										{
-											t99 := int32(load32(mem, uint64(uint32(v7))+52))
-											v13 = t99
-											if uint32(v13) < uint32(i32(2)) {
-												goto l52
-											}
-											t100 := int32(mem[uint32(v14)])
-											t101 := int32(mem[uint32(v14+v13+i32(-1))])
-											v15 = (t100*i32(31) + v13 + t101*i32(7)) & i32(255)
-										}
-									l52:
-										v21 = i32(0)
-										{
-											v8 = v15 << 2
-											t102 := int32(load16(mem, uint64(uint32(v8))+80376))
-											v10 = t102
-											t103 := int32(load16(mem, uint64(uint32(v8))+80374))
-											t104 := v10
-											v8 = t103
-											t105 := (t104 - v8) * i32(88)
-											var p106 int32
-											if uint32(v10) < uint32(v8) {
-												p106 = 1
-											}
-											v10 = p106
-											p107 := t105
-											if v10 != 0 {
-												p107 = i32(0)
-											}
-											v15 = p107
-											if v15 == 0 {
-												goto l53
-											}
-											p108 := v8*i32(88) + i32(99156)
-											if v10 != 0 {
-												p108 = i32(4)
-											}
-											v8 = p108
-											v15 = v8 + v15
-											v22 = v3 + i32(168)
-										l105:
-											{
-												t109 := int32(load32(mem, uint64(uint32(v8))+52))
-												if t109 != v13 {
-													goto l54
-												}
-												t110 := int32(load32(mem, uint64(uint32(v8))+48))
-												t111 := m.fn228(t110, v14, v13)
-												mem = m.memory
-												if t111 != 0 {
-													goto l54
-												}
-												{
-													{
-														if v11 == 0 {
-															goto l55
-														}
-														t112 := int32(load32(mem, uint64(uint32(v8))+60))
-														if t112 != v17 {
-															goto l54
-														}
-														t113 := int32(load32(mem, uint64(uint32(v8))+56))
-														t114 := m.fn228(t113, v11, v17)
-														mem = m.memory
-														if t114 != 0 {
-															goto l54
-														}
-														if v17 == 0 {
-															goto l54
-														}
-														goto l56
-													}
-												l55:
-													t115 := int32(mem[uint64(uint32(v8))+81])
-													if t115 == 0 {
-														goto l54
-													}
-												}
-											l56:
-												t116 := int32(load32(mem, uint64(uint32(v8))+40))
-												v23 = t116
-												if v23 == 0 {
-													goto l54
-												}
-												t117 := int32(load32(mem, uint64(uint32(v8))+44))
-												v12 = t117
-												store16(mem, uint64(uint32(v3))+164, uint16(i32(1)))
-												store32(mem, uint64(uint32(v3))+160, uint32(v20))
-												v10 = i32(0)
-												store32(mem, uint64(uint32(v3))+156, uint32(i32(0)))
-												mem[uint64(uint32(v3))+152] = byte(i32(1))
-												store32(mem, uint64(uint32(v3))+148, uint32(i32(46)))
-												store32(mem, uint64(uint32(v3))+144, uint32(v20))
-												store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
-												store32(mem, uint64(uint32(v3))+136, uint32(v20))
-												store32(mem, uint64(uint32(v3))+132, uint32(v19))
-												store32(mem, uint64(uint32(v3))+128, uint32(i32(46)))
-											l60:
-												{
-													m.fn146(v3+i32(64), v3+i32(128))
-													mem = m.memory
-													{
-														t118 := int32(load32(mem, uint64(uint32(v3))+64))
-														if t118 != 0 {
-															goto l57
-														}
-														t119 := int32(mem[uint64(uint32(v3))+165])
-														if t119 != 0 {
-															goto l58
-														}
-														{
-															t120 := int32(mem[uint64(uint32(v3))+164])
-															if t120 != 0 {
-																goto l59
-															}
-															t121 := int32(load32(mem, uint64(uint32(v3))+160))
-															t122 := int32(load32(mem, uint64(uint32(v3))+156))
-															if t121 == t122 {
-																goto l58
-															}
-														}
-													l59:
-														v10 = v10 + i32(1)
-														goto l58
-													}
-												l57:
-													t123 := int32(load32(mem, uint64(uint32(v3))+72))
-													store32(mem, uint64(uint32(v3))+156, uint32(t123))
-													v10 = v10 + i32(1)
-													t124 := int32(mem[uint64(uint32(v3))+165])
-													if t124 != i32(1) {
-														goto l60
-													}
-												}
-											l58:
-												store32(mem, uint64(uint32(v3))+120, uint32(v10))
-												store16(mem, uint64(uint32(v3))+116, uint16(i32(1)))
-												store32(mem, uint64(uint32(v3))+112, uint32(v12))
-												store32(mem, uint64(uint32(v3))+108, uint32(i32(0)))
-												mem[uint64(uint32(v3))+104] = byte(i32(1))
-												store32(mem, uint64(uint32(v3))+100, uint32(i32(46)))
-												store32(mem, uint64(uint32(v3))+96, uint32(v12))
-												store32(mem, uint64(uint32(v3))+92, uint32(i32(0)))
-												store32(mem, uint64(uint32(v3))+88, uint32(v12))
-												store32(mem, uint64(uint32(v3))+84, uint32(v23))
-												store32(mem, uint64(uint32(v3))+80, uint32(i32(46)))
-												store64(mem, uint64(uint32(v3))+208, uint64(i64(0)))
-												store16(mem, uint64(uint32(v3))+204, uint16(i32(1)))
-												store32(mem, uint64(uint32(v3))+200, uint32(v12))
-												store32(mem, uint64(uint32(v3))+196, uint32(i32(0)))
-												mem[uint64(uint32(v3))+192] = byte(i32(1))
-												store32(mem, uint64(uint32(v3))+188, uint32(i32(46)))
-												store32(mem, uint64(uint32(v3))+184, uint32(v12))
-												store32(mem, uint64(uint32(v3))+180, uint32(i32(0)))
-												store32(mem, uint64(uint32(v3))+176, uint32(v12))
-												store32(mem, uint64(uint32(v3))+172, uint32(v23))
-												store32(mem, uint64(uint32(v3))+168, uint32(i32(46)))
-												store16(mem, uint64(uint32(v3))+164, uint16(i32(1)))
-												store32(mem, uint64(uint32(v3))+160, uint32(v20))
-												store32(mem, uint64(uint32(v3))+156, uint32(i32(0)))
-												mem[uint64(uint32(v3))+152] = byte(i32(1))
-												store32(mem, uint64(uint32(v3))+148, uint32(i32(46)))
-												store32(mem, uint64(uint32(v3))+144, uint32(v20))
-												store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
-												store32(mem, uint64(uint32(v3))+136, uint32(v20))
-												store32(mem, uint64(uint32(v3))+132, uint32(v19))
-												store32(mem, uint64(uint32(v3))+128, uint32(i32(46)))
-											l62:
-												{
-													m.fn157(v3+i32(16), v3+i32(128))
-													mem = m.memory
-													t125 := int32(load32(mem, uint64(uint32(v3))+16))
-													if t125 != i32(1) {
-														goto l61
-													}
-													t126 := int32(load32(mem, uint64(uint32(v3))+20))
-													v12 = t126
-													m.fn157(v3+i32(8), v22)
-													mem = m.memory
-													t127 := int32(load32(mem, uint64(uint32(v3))+8))
-													if t127 != i32(1) {
-														goto l61
-													}
-													t128 := int32(load32(mem, uint64(uint32(v3))+12))
-													if v12 == t128 {
-														goto l62
-													}
-													goto l54
-												}
-											l61:
-												store32(mem, uint64(uint32(v3))+120, uint32(i32(0)))
-												{
-													if v10 == 0 {
-														goto l86
-													}
-													v10 = v10 + i32(-1)
-													if v10 == 0 {
-														goto l64
-													}
-												l67:
-													{
-														t129 := int32(mem[uint64(uint32(v3))+117])
-														if t129 != 0 {
-															goto l54
-														}
-														m.fn146(v3+i32(128), v3+i32(80))
-														mem = m.memory
-														{
-															{
-																t130 := int32(load32(mem, uint64(uint32(v3))+128))
-																if t130 != i32(1) {
-																	goto l65
-																}
-																t131 := int32(load32(mem, uint64(uint32(v3))+136))
-																store32(mem, uint64(uint32(v3))+108, uint32(t131))
-																goto l66
-															}
-														l65:
-															t132 := int32(mem[uint64(uint32(v3))+117])
-															if t132 != 0 {
-																goto l54
-															}
-															mem[uint64(uint32(v3))+117] = byte(i32(1))
-															t133 := int32(mem[uint64(uint32(v3))+116])
-															if t133 != 0 {
-																goto l66
-															}
-															t134 := int32(load32(mem, uint64(uint32(v3))+112))
-															t135 := int32(load32(mem, uint64(uint32(v3))+108))
-															if t134 == t135 {
-																goto l54
-															}
-														}
-													l66:
-														v10 = v10 + i32(-1)
-														if v10 != 0 {
-															goto l67
-														}
-													}
-												l64:
-													m.fn157(v3, v3+i32(80))
-													mem = m.memory
-													t136 := int32(load32(mem, uint32(v3)))
-													if t136 != i32(1) {
-														goto l54
-													}
-												}
-											l86:
-												{
-													t137 := int32(mem[uint64(uint32(v3))+117])
-													if t137 != 0 {
-														goto l54
-													}
-													t138 := int32(load32(mem, uint64(uint32(v3))+84))
-													v10 = t138
-													m.fn146(v3+i32(128), v3+i32(80))
-													mem = m.memory
-													{
-														{
-															t139 := int32(load32(mem, uint64(uint32(v3))+128))
-															if t139 != i32(1) {
-																goto l68
-															}
-															t140 := int32(load32(mem, uint64(uint32(v3))+108))
-															v12 = t140
-															t141 := int32(load32(mem, uint64(uint32(v3))+136))
-															store32(mem, uint64(uint32(v3))+108, uint32(t141))
-															v23 = v10 + v12
-															t142 := int32(load32(mem, uint64(uint32(v3))+132))
-															v10 = t142 - v12
-															goto l69
-														}
-													l68:
-														t143 := int32(mem[uint64(uint32(v3))+117])
-														if t143 != 0 {
-															goto l54
-														}
-														mem[uint64(uint32(v3))+117] = byte(i32(1))
-														{
-															{
-																t144 := int32(mem[uint64(uint32(v3))+116])
-																if t144 != i32(1) {
-																	goto l70
-																}
-																t145 := int32(load32(mem, uint64(uint32(v3))+112))
-																v12 = t145
-																t146 := int32(load32(mem, uint64(uint32(v3))+108))
-																v10 = t146
-																goto l71
-															}
-														l70:
-															t147 := int32(load32(mem, uint64(uint32(v3))+112))
-															v12 = t147
-															t148 := int32(load32(mem, uint64(uint32(v3))+108))
-															t149 := v12
-															v10 = t148
-															if t149 == v10 {
-																goto l54
-															}
-														}
-													l71:
-														t150 := int32(load32(mem, uint64(uint32(v3))+84))
-														v23 = t150 + v10
-														v10 = v12 - v10
-													}
-												l69:
-													v12 = v10
-													{
-														switch v10 {
-														case 0:
-															goto l72
-														case 1:
-															v12 = i32(0)
-															t151 := int32(mem[uint32(v23)])
-															v24 = t151
-															switch v24 + i32(-43) {
-															case 0, 2:
-																goto l72
-															default:
-																goto l75
-															}
-														default:
-															t152 := int32(mem[uint32(v23)])
-															v24 = t152
-														}
-													l75:
-														t153 := v23
-														var p154 int32
-														if v24&i32(255) == i32(43) {
-															p154 = 1
-														}
-														v12 = p154
-														v23 = t153 + v12
-														v10 = v10 - v12
-														if uint32(v10) < uint32(i32(9)) {
-															goto l76
-														}
-														v25 = i32(0)
-													l78:
-														if v10 != 0 {
-															v12 = i32(0)
-															v9 = int64(uint32(v25)) * i64(10)
-															if int32(int64(uint64(v9)>>32)) != 0 {
-																goto l72
-															}
-															t155 := int32(mem[uint32(v23)])
-															v24 = t155 + i32(-48)
-															if uint32(v24) > uint32(i32(9)) {
-																goto l72
-															}
-															v23 = v23 + i32(1)
-															v10 = v10 + i32(-1)
-															v25 = v24 + int32(v9)
-															if uint32(v25) >= uint32(v24) {
-																goto l78
-															}
-															goto l72
-														}
-														v12 = v25
-														goto l72
-													l76:
-														v12 = i32(0)
-														if v10 == 0 {
-															goto l72
-														}
-														t156 := int32(mem[uint32(v23)])
-														v24 = t156 + i32(-48)
-														if uint32(v24) > uint32(i32(9)) {
-															goto l72
-														}
-														if v10 != i32(1) {
-															goto l79
-														}
-														v12 = v24
-														goto l72
-													l79:
-														t157 := int32(mem[uint64(uint32(v23))+1])
-														v25 = t157 + i32(-48)
-														if uint32(v25) > uint32(i32(9)) {
-															goto l72
-														}
-														v24 = v25 + v24*i32(10)
-														if v10 != i32(2) {
-															goto l80
-														}
-														v12 = v24
-														goto l72
-													l80:
-														t158 := int32(mem[uint64(uint32(v23))+2])
-														v25 = t158 + i32(-48)
-														if uint32(v25) > uint32(i32(9)) {
-															goto l72
-														}
-														v24 = v25 + v24*i32(10)
-														if v10 != i32(3) {
-															goto l81
-														}
-														v12 = v24
-														goto l72
-													l81:
-														t159 := int32(mem[uint64(uint32(v23))+3])
-														v25 = t159 + i32(-48)
-														if uint32(v25) > uint32(i32(9)) {
-															goto l72
-														}
-														v24 = v25 + v24*i32(10)
-														if v10 != i32(4) {
-															goto l82
-														}
-														v12 = v24
-														goto l72
-													l82:
-														t160 := int32(mem[uint64(uint32(v23))+4])
-														v25 = t160 + i32(-48)
-														if uint32(v25) > uint32(i32(9)) {
-															goto l72
-														}
-														v24 = v25 + v24*i32(10)
-														if v10 != i32(5) {
-															goto l83
-														}
-														v12 = v24
-														goto l72
-													l83:
-														t161 := int32(mem[uint64(uint32(v23))+5])
-														v25 = t161 + i32(-48)
-														if uint32(v25) > uint32(i32(9)) {
-															goto l72
-														}
-														v24 = v25 + v24*i32(10)
-														if v10 != i32(6) {
-															goto l84
-														}
-														v12 = v24
-														goto l72
-													l84:
-														t162 := int32(mem[uint64(uint32(v23))+6])
-														v25 = t162 + i32(-48)
-														if uint32(v25) > uint32(i32(9)) {
-															goto l72
-														}
-														v24 = v25 + v24*i32(10)
-														if v10 != i32(7) {
-															goto l85
-														}
-														v12 = v24
-														goto l72
-													l85:
-														t163 := int32(mem[uint64(uint32(v23))+7])
-														v10 = t163 + i32(-48)
-														if uint32(v10) > uint32(i32(9)) {
-															goto l72
-														}
-														v12 = v10 + v24*i32(10)
-													}
-												l72:
-													if v12 == 0 {
-														goto l86
-													}
-												}
-												t164 := int32(load32(mem, uint64(uint32(v8))+72))
-												v23 = t164
-												t165 := int32(load32(mem, uint64(uint32(v8))+76))
-												v12 = t165
-												v10 = i32(0)
-												{
-												l89:
-													{
-														t166 := int32(load32(mem, uint32(v10+i32(40176))))
-														if t166 != v12 {
-															goto l87
-														}
-														t167 := int32(load32(mem, uint32(v10+i32(40172))))
-														t168 := m.fn228(t167, v23, v12)
-														mem = m.memory
-														if t168 == 0 {
-															goto l88
-														}
-													}
-												l87:
-													v10 = v10 + i32(44)
-													if v10 != i32(7304) {
-														goto l89
-													}
-													v12 = i32(-0x80000000)
-													goto l90
-												l88:
-													t169 := int64(load64(mem, uint32(v10+i32(40156))))
-													store64(mem, uint64(uint32(v3))+80, uint64(t169))
-													store32(mem, uint64(uint32(v3))+136, uint32(i32(0)))
-													store64(mem, uint64(uint32(v3))+128, uint64(i64(0x100000000)))
-													t170 := m.fn189(v3+i32(80), v3+i32(128))
-													mem = m.memory
-													if t170 != 0 {
-														m.fn62(i32(126400), i32(55), v3+i32(223), i32(126384), i32(126456))
-														mem = m.memory
-														panic("unreachable")
-													}
-													t171 := int32(load32(mem, uint64(uint32(v3))+136))
-													v26 = t171
-													t172 := int32(load32(mem, uint64(uint32(v3))+132))
-													v24 = t172
-													t173 := int32(load32(mem, uint64(uint32(v3))+128))
-													v12 = t173
-												}
-											l90:
-												v10 = i32(0)
-												{
-												l94:
-													{
-														t174 := int32(load32(mem, uint32(v10+i32(40176))))
-														if t174 != v6 {
-															goto l92
-														}
-														t175 := int32(load32(mem, uint32(v10+i32(40172))))
-														t176 := m.fn228(t175, v5, v6)
-														mem = m.memory
-														if t176 == 0 {
-															t177 := int64(load64(mem, uint32(v10+i32(40156))))
-															store64(mem, uint64(uint32(v3))+80, uint64(t177))
-															store32(mem, uint64(uint32(v3))+136, uint32(i32(0)))
-															store64(mem, uint64(uint32(v3))+128, uint64(i64(0x100000000)))
-															t178 := m.fn189(v3+i32(80), v3+i32(128))
-															mem = m.memory
-															if t178 != 0 {
-																m.fn62(i32(126400), i32(55), v3+i32(223), i32(126384), i32(126456))
-																mem = m.memory
-																panic("unreachable")
-															}
-															t179 := int32(load32(mem, uint64(uint32(v3))+132))
-															v25 = t179
-															t180 := int32(load32(mem, uint64(uint32(v3))+128))
-															v10 = t180
-															if v12 == i32(-0x80000000) {
-																goto l95
-															}
-															if v10 != i32(-0x80000000) {
-																v23 = i32(0)
-																t182 := int32(load32(mem, uint64(uint32(v3))+136))
-																if v26 != t182 {
-																	goto l99
-																}
-																t183 := m.fn228(v24, v25, v26)
-																mem = m.memory
-																var p184 int32
-																if t183 == 0 {
-																	p184 = 1
-																}
-																v23 = p184
-																goto l99
-															}
-															v23 = i32(1)
-															goto l96
-														}
-													}
-												l92:
-													v10 = v10 + i32(44)
-													if v10 != i32(7304) {
-														goto l94
-													}
-													v10 = i32(-0x80000000)
-													if v12 == i32(-0x80000000) {
-														goto l95
-													}
-													v23 = i32(1)
-													goto l96
-												l95:
-													;
-													var p181 int32
-													if v10 == i32(-0x80000000) {
-														p181 = 1
-													}
-													v23 = p181
-													goto l99
-												}
-											l99:
-												v23 = v23 ^ i32(1)
-												if v10|i32(-0x80000000) == i32(-0x80000000) {
-													goto l96
-												}
-												m.fn24(v25, v10, i32(1))
-												mem = m.memory
-											l96:
-												if v12|i32(-0x80000000) == i32(-0x80000000) {
-													goto l100
-												}
-												m.fn24(v24, v12, i32(1))
-												mem = m.memory
-												if v23&i32(1) != 0 {
-													goto l101
-												}
-												goto l54
-											l100:
-												if v23&i32(1) == 0 {
-													goto l54
-												}
-											l101:
-												{
-													t185 := m.fn155(v1, v18)
-													mem = m.memory
-													if t185 == 0 {
-														goto l102
-													}
-													v16 = i32(3)
-													goto l103
-												}
-											l102:
-												{
-													t186 := int32(load32(mem, uint64(uint32(v7))+32))
-													v6 = t186
-													if v6 == 0 {
-														goto l104
-													}
-													t187 := int32(load32(mem, uint64(uint32(v7))+36))
-													t188 := m.fn151(v19, v20, v6, t187)
-													mem = m.memory
-													if t188&i32(255) != i32(255) {
-														goto l104
-													}
-													v16 = i32(1)
-													goto l103
-												}
-											l104:
-												v16 = i32(2)
-											l103:
-												v21 = v8
-												goto l45
-											}
-										l54:
-											v8 = v8 + i32(88)
-											if v8 != v15 {
-												goto l105
-											}
-										}
-									l53:
-										{
-											t189 := m.fn155(v1, v18)
-											mem = m.memory
-											if t189 == 0 {
-												goto l106
-											}
-											v16 = i32(3)
-											goto l45
-										}
-									l106:
-										t190 := int32(load32(mem, uint64(uint32(v7))+32))
-										v6 = t190
-										if v6 == 0 {
-											goto l45
-										}
-										t191 := int32(load32(mem, uint64(uint32(v7))+36))
-										t192 := m.fn151(v19, v20, v6, t191)
-										mem = m.memory
-										if t192&i32(255) != i32(255) {
-											goto l45
-										}
-										v16 = i32(1)
-									}
-								l45:
-									v4 = v4 + i32(40156)
-									m.fn149(v3+i32(128), v1, v2)
-									mem = m.memory
-									{
-										t193 := int32(load32(mem, uint64(uint32(v3))+144))
-										if t193 != 0 {
-											goto l107
-										}
-										t194 := int32(load32(mem, uint64(uint32(v3))+128))
-										v6 = t194
-										{
-											t195 := int32(load32(mem, uint64(uint32(v3))+132))
-											switch t195 + i32(-5) {
-											default:
-												goto l107
-											case 0:
-												t196 := int32(load32(mem, uint32(v6)))
-												t197 := int32(mem[uint32(v6+i32(4))])
-												if t196^i32(1634623843)|(t197^i32(108)) != 0 {
-													goto l107
-												}
-												v2 = i32(126228)
-												goto l114
-											case 21:
-												t198 := int64(load64(mem, uint32(v6)))
-												t199 := int64(load64(mem, uint32(v6+i32(8))))
-												t200 := int64(load64(mem, uint32(v6+i32(16))))
-												t201 := int64(load16(mem, uint32(v6+i32(24))))
-												if !(t198^i64(0x6e65756c666e6f63)|(t199^i64(0x2d616b66616b2d74))|(t200^i64(7598244868534985066)|(t201^i64(29808))) == 0) {
-													goto l107
-												}
-												v2 = i32(126244)
-												goto l114
-											case 5:
-												t202 := int64(load64(mem, uint32(v6)))
-												t203 := int64(load16(mem, uint32(v6+i32(8))))
-												if !(t202^i64(0x65722d616b66616b)|(t203^i64(29811)) == 0) {
-													goto l107
-												}
-												v2 = i32(126260)
-												goto l114
-											case 6:
-												t204 := int64(load64(mem, uint32(v6)))
-												t205 := int64(load64(mem, uint32(v6+i32(3))))
-												if !(t204^i64(7809639168886464877)|(t205^i64(7312272859201106533)) == 0) {
-													goto l107
-												}
-												v2 = i32(126276)
-												goto l114
-											case 11:
-												t206 := int64(load64(mem, uint32(v6)))
-												t207 := int64(load64(mem, uint32(v6+i32(8))))
-												if !(t206^i64(7017855484126586226)|(t207^i64(8386658456067597101)) == 0) {
-													goto l107
-												}
-												v2 = i32(126292)
-												goto l114
-											case 15:
-												t208 := int64(load64(mem, uint32(v6)))
-												t209 := int64(load64(mem, uint32(v6+i32(8))))
-												t210 := int64(load32(mem, uint32(v6+i32(16))))
-												if t208^i64(3272281214600508531)|(t209^i64(0x72622d616b66616b))|(t210^i64(1701274729)) != i64(0) {
-													goto l107
-												}
-												v2 = i32(126308)
-											}
-										}
-									l114:
-										t211 := int32(load32(mem, uint64(uint32(v2))+12))
-										v6 = t211
-										t212 := int32(load32(mem, uint64(uint32(v2))+8))
-										v2 = t212
-										goto l115
-									}
-								l107:
-									if v16 == i32(4) {
-										goto l116
-									}
-									v2 = i32(0)
-								l115:
-									store32(mem, uint64(uint32(v0))+16, uint32(v6))
-									store32(mem, uint64(uint32(v0))+12, uint32(v2))
-									store32(mem, uint64(uint32(v0))+8, uint32(v7))
-									store32(mem, uint64(uint32(v0))+4, uint32(v21))
-									store32(mem, uint32(v0), uint32(v16))
-									goto l117
-								l116:
-									store32(mem, uint32(v0), uint32(i32(5)))
-								l117:
-									store32(mem, uint64(uint32(v0))+24, uint32(v7))
-									store32(mem, uint64(uint32(v0))+20, uint32(v4))
-									goto l12
-								}
-							}
-						l39:
-							v4 = v4 + i32(44)
-							if v4 != i32(7304) {
-								goto l41
-							}
-							m.fn48(v3+i32(128), v1, v2)
-							mem = m.memory
-							t69 := int64(load64(mem, uint64(uint32(v3))+136))
-							store64(mem, uint64(uint32(v0))+12, uint64(t69))
-							t70 := int32(load32(mem, uint64(uint32(v3))+144))
-							store32(mem, uint64(uint32(v0))+20, uint32(t70))
-							t71 := int64(load64(mem, uint64(uint32(v3))+128))
-							v9 = t71
-							store32(mem, uint32(v0), uint32(i32(6)))
-							store64(mem, uint64(uint32(v0))+4, uint64(v9))
-							goto l12
-						}
+					v19 = t47
+					if v19 == 0 {
+						m.fn48(v3+i32(128), v1, v2)
+						mem = m.memory
+						t79 := int64(load64(mem, uint64(uint32(v3))+136))
+						store64(mem, uint64(uint32(v0))+12, uint64(t79))
+						t80 := int32(load32(mem, uint64(uint32(v3))+144))
+						store32(mem, uint64(uint32(v0))+20, uint32(t80))
+						t81 := int64(load64(mem, uint64(uint32(v3))+128))
+						v8 = t81
+						store32(mem, uint32(v0), uint32(i32(6)))
+						store64(mem, uint64(uint32(v0))+4, uint64(v8))
+						goto l4
 					}
-					v8 = i32(0)
-					{
-						{
-						l11:
-							v7 = v8 + i32(40156)
-							{
-								t11 := int32(load32(mem, uint64(uint32(v8))+40176))
-								v5 = t11
-								if v5 != v2 {
-									goto l5
-								}
-								t12 := int32(load32(mem, uint64(uint32(v7))+16))
-								v6 = t12
-								t13 := m.fn228(v6, v1, v2)
-								mem = m.memory
-								if t13 != 0 {
-									goto l5
-								}
-								v5 = v2
-								goto l6
-							}
-						l5:
-							{
-								t14 := int32(load32(mem, uint64(uint32(v7))+28))
-								v4 = t14
-								if v4 == 0 {
-									goto l7
-								}
-								v6 = v4 << 3
-								t15 := int32(load32(mem, uint64(uint32(v7))+24))
-								v4 = t15
-							l10:
-								{
-									t16 := int32(load32(mem, uint32(v4+i32(4))))
-									if t16 != v2 {
-										goto l8
-									}
-									t17 := int32(load32(mem, uint32(v4)))
-									t18 := m.fn228(t17, v1, v2)
-									mem = m.memory
-									if t18 == 0 {
-										goto l9
-									}
-								}
-							l8:
-								v4 = v4 + i32(8)
-								v6 = v6 + i32(-8)
-								if v6 != 0 {
-									goto l10
-								}
-							}
-						l7:
-							v8 = v8 + i32(44)
-							if v8 != i32(7304) {
-								goto l11
-							}
-							m.fn48(v3+i32(128), v1, v2)
-							mem = m.memory
-							t19 := int64(load64(mem, uint64(uint32(v3))+136))
-							store64(mem, uint64(uint32(v0))+12, uint64(t19))
-							t20 := int32(load32(mem, uint64(uint32(v3))+144))
-							store32(mem, uint64(uint32(v0))+20, uint32(t20))
-							t21 := int64(load64(mem, uint64(uint32(v3))+128))
-							v9 = t21
-							store32(mem, uint32(v0), uint32(i32(6)))
-							store64(mem, uint64(uint32(v0))+4, uint64(v9))
-							goto l12
-						}
-					l9:
-						t22 := int32(load32(mem, uint64(uint32(v7))+16))
-						v6 = t22
-					}
-				l6:
+					t48 := int32(load32(mem, uint64(uint32(v19))+16))
+					v5 = t48
+					t49 := int32(load32(mem, uint64(uint32(v19))+20))
+					v6 = t49
 					switch v2 {
+					default:
+						goto l22
 					case 0:
 						v4 = i32(0)
-					l18:
+					l25:
 						{
-							t23 := int32(load32(mem, uint32(v4+i32(99232))))
-							if t23 != v5 {
-								goto l16
+							t50 := int32(load32(mem, uint32(v4+i32(99232))))
+							if t50 != v6 {
+								goto l23
 							}
-							t24 := int32(load32(mem, uint32(v4+i32(99228))))
-							t25 := m.fn228(t24, v6, v5)
+							t51 := int32(load32(mem, uint32(v4+i32(99228))))
+							t52 := m.fn229(t51, v5, v6)
 							mem = m.memory
-							if t25 != 0 {
-								goto l16
+							if t52 != 0 {
+								goto l23
 							}
-							v10 = v4 + i32(99156)
-							goto l17
+							v14 = v4 + i32(99156)
+							goto l24
 						}
-					l16:
+					l23:
 						v4 = v4 + i32(88)
 						if v4 != i32(25872) {
-							goto l18
+							goto l25
 						}
-						goto l19
+						goto l26
 					case 1:
 						v4 = i32(0)
-					l31:
+					l38:
 						{
-							t26 := int32(load32(mem, uint64(uint32(v4))+99232))
-							if t26 != v5 {
-								goto l20
-							}
-							v10 = v4 + i32(99156)
-							t27 := int32(load32(mem, uint64(uint32(v10))+72))
-							t28 := m.fn228(t27, v6, v5)
-							mem = m.memory
-							if t28 != 0 {
-								goto l20
-							}
-							t29 := int32(load32(mem, uint64(uint32(v10))+64))
-							v8 = t29
-							{
-								t30 := int32(load32(mem, uint64(uint32(v10))+68))
-								v11 = t30
-								if uint32(v11) > uint32(i32(1)) {
-									goto l21
-								}
-								if v11 != i32(1) {
-									goto l20
-								}
-								t31 := int32(mem[uint32(v1)])
-								t32 := int32(mem[uint32(v8)])
-								if t31-t32 != 0 {
-									goto l20
-								}
-								goto l17
-							}
-						l21:
-							t33 := int32(mem[uint32(v1)])
-							v12 = t33
-							{
-								if uint32(v11) < uint32(i32(8)) {
-									t37 := int32(mem[uint32(v8)])
-									if t37 == v12 {
-										goto l17
-									}
-									t38 := int32(mem[uint64(uint32(v8))+1])
-									if t38 == v12 {
-										goto l17
-									}
-									if v11 == i32(2) {
-										goto l20
-									}
-									t39 := int32(mem[uint64(uint32(v8))+2])
-									if t39 == v12 {
-										goto l17
-									}
-									if v11 == i32(3) {
-										goto l20
-									}
-									t40 := int32(mem[uint64(uint32(v8))+3])
-									if t40 == v12 {
-										goto l17
-									}
-									if v11 == i32(4) {
-										goto l20
-									}
-									t41 := int32(mem[uint64(uint32(v8))+4])
-									if t41 == v12 {
-										goto l17
-									}
-									if v11 == i32(5) {
-										goto l20
-									}
-									t42 := int32(mem[uint64(uint32(v8))+5])
-									if t42 == v12 {
-										goto l17
-									}
-									if v11 == i32(6) {
-										goto l20
-									}
-									t43 := int32(mem[uint64(uint32(v8))+6])
-									if t43 == v12 {
-										goto l17
-									}
-									goto l20
-								}
-								v2 = (v8 + i32(3)) & i32(-4)
-								if v2 == v8 {
-									goto l23
-								}
-								v2 = v2 - v8
-								v13 = i32(0)
-							l25:
-								{
-									t34 := int32(mem[uint32(v8+v13)])
-									if t34 == v12 {
-										goto l24
-									}
-									t35 := v2
-									v13 = v13 + i32(1)
-									if t35 != v13 {
-										goto l25
-									}
-								}
-								t36 := v2
-								v14 = v11 + i32(-8)
-								if uint32(t36) > uint32(v14) {
-									goto l26
-								}
+							t53 := int32(load32(mem, uint64(uint32(v4))+99232))
+							if t53 != v6 {
 								goto l27
 							}
-						l23:
-							v14 = v11 + i32(-8)
-							v2 = i32(0)
-						l27:
-							v13 = v12 * i32(16843009)
-						l28:
+							v14 = v4 + i32(99156)
+							t54 := int32(load32(mem, uint64(uint32(v14))+72))
+							t55 := m.fn229(t54, v5, v6)
+							mem = m.memory
+							if t55 != 0 {
+								goto l27
+							}
+							t56 := int32(load32(mem, uint64(uint32(v14))+64))
+							v10 = t56
 							{
-								v15 = v8 + v2
-								t44 := int32(load32(mem, uint32(v15)))
-								v16 = t44 ^ v13
-								t45 := int32(load32(mem, uint32(v15+i32(4))))
-								t46 := i32(16843008) - v16 | v16
-								v15 = t45 ^ v13
-								if t46&(i32(16843008)-v15|v15)&i32(-2139062144) != i32(-2139062144) {
-									goto l26
-								}
-								v2 = v2 + i32(8)
-								if uint32(v2) <= uint32(v14) {
+								t57 := int32(load32(mem, uint64(uint32(v14))+68))
+								v18 = t57
+								if uint32(v18) > uint32(i32(1)) {
 									goto l28
 								}
+								if v18 != i32(1) {
+									goto l27
+								}
+								t58 := int32(mem[uint32(v1)])
+								t59 := int32(mem[uint32(v10)])
+								if t58-t59 != 0 {
+									goto l27
+								}
+								goto l24
 							}
-						l26:
-							if v11 != v2 {
-								v13 = v11 - v2
-								v8 = v8 + v2
-								v2 = i32(0)
-							l30:
-								{
-									t47 := int32(mem[uint32(v8+v2)])
-									if t47 == v12 {
+						l28:
+							t60 := int32(mem[uint32(v1)])
+							v12 = t60
+							{
+								if uint32(v18) < uint32(i32(8)) {
+									t64 := int32(mem[uint32(v10)])
+									if t64 == v12 {
 										goto l24
 									}
-									t48 := v13
+									t65 := int32(mem[uint64(uint32(v10))+1])
+									if t65 == v12 {
+										goto l24
+									}
+									if v18 == i32(2) {
+										goto l27
+									}
+									t66 := int32(mem[uint64(uint32(v10))+2])
+									if t66 == v12 {
+										goto l24
+									}
+									if v18 == i32(3) {
+										goto l27
+									}
+									t67 := int32(mem[uint64(uint32(v10))+3])
+									if t67 == v12 {
+										goto l24
+									}
+									if v18 == i32(4) {
+										goto l27
+									}
+									t68 := int32(mem[uint64(uint32(v10))+4])
+									if t68 == v12 {
+										goto l24
+									}
+									if v18 == i32(5) {
+										goto l27
+									}
+									t69 := int32(mem[uint64(uint32(v10))+5])
+									if t69 == v12 {
+										goto l24
+									}
+									if v18 == i32(6) {
+										goto l27
+									}
+									t70 := int32(mem[uint64(uint32(v10))+6])
+									if t70 == v12 {
+										goto l24
+									}
+									goto l27
+								}
+								v2 = (v10 + i32(3)) & i32(-4)
+								if v2 == v10 {
+									goto l30
+								}
+								v2 = v2 - v10
+								v7 = i32(0)
+							l32:
+								{
+									t61 := int32(mem[uint32(v10+v7)])
+									if t61 == v12 {
+										goto l31
+									}
+									t62 := v2
+									v7 = v7 + i32(1)
+									if t62 != v7 {
+										goto l32
+									}
+								}
+								t63 := v2
+								v9 = v18 + i32(-8)
+								if uint32(t63) > uint32(v9) {
+									goto l33
+								}
+								goto l34
+							}
+						l30:
+							v9 = v18 + i32(-8)
+							v2 = i32(0)
+						l34:
+							v7 = v12 * i32(16843009)
+						l35:
+							{
+								v20 = v10 + v2
+								t71 := int32(load32(mem, uint32(v20)))
+								v17 = t71 ^ v7
+								t72 := int32(load32(mem, uint32(v20+i32(4))))
+								t73 := i32(16843008) - v17 | v17
+								v20 = t72 ^ v7
+								if t73&(i32(16843008)-v20|v20)&i32(-2139062144) != i32(-2139062144) {
+									goto l33
+								}
+								v2 = v2 + i32(8)
+								if uint32(v2) <= uint32(v9) {
+									goto l35
+								}
+							}
+						l33:
+							if v18 != v2 {
+								v7 = v18 - v2
+								v10 = v10 + v2
+								v2 = i32(0)
+							l37:
+								{
+									t74 := int32(mem[uint32(v10+v2)])
+									if t74 == v12 {
+										goto l31
+									}
+									t75 := v7
 									v2 = v2 + i32(1)
-									if t48 != v2 {
-										goto l30
+									if t75 != v2 {
+										goto l37
 									}
 								}
 								if i32(0) == 0 {
-									goto l20
+									goto l27
 								}
-								goto l17
+								goto l24
 							}
 							if i32(0) == 0 {
-								goto l20
+								goto l27
 							}
-							goto l17
-						l24:
+							goto l24
+						l31:
 							if i32(1) != 0 {
-								goto l17
+								goto l24
 							}
 						}
-					l20:
+					l27:
 						v4 = v4 + i32(88)
 						if v4 != i32(25872) {
-							goto l31
+							goto l38
 						}
-						goto l19
-					default:
-						v4 = i32(0)
-					l35:
-						{
-							t49 := int32(load32(mem, uint32(v4+i32(99232))))
-							if t49 != v5 {
-								goto l32
-							}
-							t50 := int32(load32(mem, uint32(v4+i32(99228))))
-							t51 := m.fn228(t50, v6, v5)
-							mem = m.memory
-							if t51 != 0 {
-								goto l32
-							}
-							t52 := int32(load32(mem, uint32(v4+i32(99220))))
-							v13 = t52
-							{
-								t53 := int32(load32(mem, uint32(v4+i32(99224))))
-								t54 := v2
-								v8 = t53
-								if uint32(t54) >= uint32(v8) {
-									goto l33
-								}
-								m.fn177(v3+i32(128), v13, v8, v1, v2)
-								mem = m.memory
-								m.fn178(v3+i32(80), v3+i32(128))
-								mem = m.memory
-								t55 := int32(load32(mem, uint64(uint32(v3))+80))
-								if t55 == 0 {
-									goto l32
-								}
-								goto l34
-							}
-						l33:
-							if v2 != v8 {
-								goto l32
-							}
-							t56 := m.fn228(v1, v13, v2)
-							mem = m.memory
-							if t56 == 0 {
-								goto l34
-							}
-						}
-					l32:
-						v4 = v4 + i32(88)
-						if v4 != i32(25872) {
-							goto l35
-						}
+						goto l26
 					}
-				l19:
-					v4 = i32(0)
-				l38:
+				}
+				t13 := int32(load32(mem, uint64(uint32(v7))+72))
+				v5 = t13
+				t14 := int32(load32(mem, uint64(uint32(v7))+76))
+				v6 = t14
+				v4 = i32(0)
+				{
+				l8:
 					{
-						t57 := int32(load32(mem, uint32(v4+i32(99232))))
-						if t57 != v5 {
-							goto l36
+						t15 := int32(load32(mem, uint32(v4+i32(40176))))
+						if t15 != v6 {
+							goto l6
 						}
-						t58 := int32(load32(mem, uint32(v4+i32(99228))))
-						t59 := m.fn228(t58, v6, v5)
+						t16 := int32(load32(mem, uint32(v4+i32(40172))))
+						t17 := m.fn229(t16, v5, v6)
 						mem = m.memory
-						if t59 != 0 {
-							goto l36
-						}
-						t60 := int32(load32(mem, uint32(v4+i32(99208))))
-						t61 := v5
-						v2 = t60
-						if uint32(t61) < uint32(v2) {
-							goto l36
-						}
-						t62 := int32(load32(mem, uint32(v4+i32(99204))))
-						t63 := m.fn228(t62, v6, v2)
-						mem = m.memory
-						if t63 == 0 {
-							v10 = v4 + i32(99156)
-							goto l17
+						if t17 == 0 {
+							store32(mem, uint64(uint32(v3))+144, uint32(v2))
+							v9 = i32(0)
+							store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
+							store32(mem, uint64(uint32(v3))+136, uint32(v2))
+							store32(mem, uint64(uint32(v3))+132, uint32(v1))
+							mem[uint64(uint32(v3))+152] = byte(i32(1))
+							store32(mem, uint64(uint32(v3))+128, uint32(i32(58)))
+							store32(mem, uint64(uint32(v3))+148, uint32(i32(58)))
+							m.fn146(v3+i32(80), v3+i32(128))
+							mem = m.memory
+							{
+								{
+									t21 := int32(load32(mem, uint64(uint32(v3))+80))
+									if t21 != 0 {
+										goto l9
+									}
+									v10 = v2
+									goto l10
+								}
+							l9:
+								t22 := int32(load32(mem, uint64(uint32(v3))+88))
+								t23 := v1
+								v10 = t22
+								v9 = t23 + v10
+								v11 = v2 - v10
+								t24 := int32(load32(mem, uint64(uint32(v3))+84))
+								v10 = t24
+							}
+						l10:
+							store32(mem, uint64(uint32(v3))+144, uint32(v10))
+							store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
+							store32(mem, uint64(uint32(v3))+136, uint32(v10))
+							store32(mem, uint64(uint32(v3))+132, uint32(v1))
+							mem[uint64(uint32(v3))+152] = byte(i32(1))
+							store32(mem, uint64(uint32(v3))+128, uint32(i32(64)))
+							store32(mem, uint64(uint32(v3))+148, uint32(i32(64)))
+							m.fn155(v3+i32(80), v3+i32(128))
+							mem = m.memory
+							{
+								t25 := int32(load32(mem, uint64(uint32(v3))+80))
+								if t25 != 0 {
+									v12 = i32(4)
+									{
+										t26 := int32(load32(mem, uint64(uint32(v3))+84))
+										v13 = t26
+										if v13 != 0 {
+											t27 := int32(load32(mem, uint64(uint32(v3))+88))
+											t28 := v3 + i32(56)
+											t29 := v1
+											v14 = t27
+											m.fn151(t28, t29+v14, v10-v14)
+											mem = m.memory
+											{
+												t30 := int32(load32(mem, uint64(uint32(v3))+56))
+												v15 = t30
+												if v15 != 0 {
+													t31 := int32(load32(mem, uint64(uint32(v3))+60))
+													v16 = t31
+													v17 = i32(0)
+													v12 = i32(0)
+													t32 := int32(load32(mem, uint64(uint32(v7))+16))
+													v14 = t32
+													if v14 == 0 {
+														goto l15
+													}
+													t33 := int32(load32(mem, uint64(uint32(v7))+28))
+													v18 = t33
+													t34 := int32(load32(mem, uint64(uint32(v7))+24))
+													v19 = t34
+													t35 := int32(load32(mem, uint64(uint32(v7))+20))
+													v10 = t35
+													store64(mem, uint64(uint32(v3))+208, uint64(i64(0)))
+													store16(mem, uint64(uint32(v3))+204, uint16(i32(1)))
+													store32(mem, uint64(uint32(v3))+200, uint32(v10))
+													store32(mem, uint64(uint32(v3))+196, uint32(i32(0)))
+													mem[uint64(uint32(v3))+192] = byte(i32(1))
+													store32(mem, uint64(uint32(v3))+188, uint32(i32(46)))
+													store32(mem, uint64(uint32(v3))+184, uint32(v10))
+													store32(mem, uint64(uint32(v3))+180, uint32(i32(0)))
+													store32(mem, uint64(uint32(v3))+176, uint32(v10))
+													store32(mem, uint64(uint32(v3))+172, uint32(v14))
+													store32(mem, uint64(uint32(v3))+168, uint32(i32(46)))
+													store16(mem, uint64(uint32(v3))+164, uint16(i32(1)))
+													store32(mem, uint64(uint32(v3))+160, uint32(v16))
+													store32(mem, uint64(uint32(v3))+156, uint32(i32(0)))
+													mem[uint64(uint32(v3))+152] = byte(i32(1))
+													store32(mem, uint64(uint32(v3))+148, uint32(i32(46)))
+													store32(mem, uint64(uint32(v3))+144, uint32(v16))
+													store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
+													store32(mem, uint64(uint32(v3))+136, uint32(v16))
+													store32(mem, uint64(uint32(v3))+132, uint32(v15))
+													store32(mem, uint64(uint32(v3))+128, uint32(i32(46)))
+													v14 = v3 + i32(168)
+												l17:
+													{
+														m.fn159(v3+i32(48), v3+i32(128))
+														mem = m.memory
+														t36 := int32(load32(mem, uint64(uint32(v3))+48))
+														if t36 != i32(1) {
+															goto l16
+														}
+														t37 := int32(load32(mem, uint64(uint32(v3))+52))
+														v10 = t37
+														m.fn159(v3+i32(40), v14)
+														mem = m.memory
+														t38 := int32(load32(mem, uint64(uint32(v3))+40))
+														if t38 != i32(1) {
+															goto l16
+														}
+														t39 := int32(load32(mem, uint64(uint32(v3))+44))
+														t40 := v10
+														v20 = t39
+														if t40 == v20 {
+															goto l17
+														}
+													}
+													v12 = i32(0)
+													if uint32(v10) < uint32(v20) {
+														goto l15
+													}
+												l16:
+													store64(mem, uint64(uint32(v3))+208, uint64(i64(0)))
+													store16(mem, uint64(uint32(v3))+204, uint16(i32(1)))
+													store32(mem, uint64(uint32(v3))+200, uint32(v18))
+													store32(mem, uint64(uint32(v3))+196, uint32(i32(0)))
+													mem[uint64(uint32(v3))+192] = byte(i32(1))
+													store32(mem, uint64(uint32(v3))+188, uint32(i32(46)))
+													store32(mem, uint64(uint32(v3))+184, uint32(v18))
+													store32(mem, uint64(uint32(v3))+180, uint32(i32(0)))
+													store32(mem, uint64(uint32(v3))+176, uint32(v18))
+													store32(mem, uint64(uint32(v3))+172, uint32(v19))
+													store32(mem, uint64(uint32(v3))+168, uint32(i32(46)))
+													store16(mem, uint64(uint32(v3))+164, uint16(i32(1)))
+													store32(mem, uint64(uint32(v3))+160, uint32(v16))
+													store32(mem, uint64(uint32(v3))+156, uint32(i32(0)))
+													mem[uint64(uint32(v3))+152] = byte(i32(1))
+													store32(mem, uint64(uint32(v3))+148, uint32(i32(46)))
+													store32(mem, uint64(uint32(v3))+144, uint32(v16))
+													store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
+													store32(mem, uint64(uint32(v3))+136, uint32(v16))
+													store32(mem, uint64(uint32(v3))+132, uint32(v15))
+													store32(mem, uint64(uint32(v3))+128, uint32(i32(46)))
+													v14 = v3 + i32(168)
+												l18:
+													{
+														m.fn159(v3+i32(32), v3+i32(128))
+														mem = m.memory
+														v12 = i32(4)
+														t41 := int32(load32(mem, uint64(uint32(v3))+32))
+														if t41 != i32(1) {
+															goto l15
+														}
+														t42 := int32(load32(mem, uint64(uint32(v3))+36))
+														v10 = t42
+														m.fn159(v3+i32(24), v14)
+														mem = m.memory
+														t43 := int32(load32(mem, uint64(uint32(v3))+24))
+														if t43 != i32(1) {
+															goto l15
+														}
+														t44 := int32(load32(mem, uint64(uint32(v3))+28))
+														t45 := v10
+														v20 = t44
+														if t45 == v20 {
+															goto l18
+														}
+													}
+													p46 := i32(4)
+													if uint32(v10) > uint32(v20) {
+														p46 = i32(0)
+													}
+													v12 = p46
+													goto l15
+												}
+												goto l12
+											}
+										}
+										goto l12
+									}
+								}
+								v12 = i32(4)
+								goto l12
+							}
 						}
 					}
-				l36:
-					v4 = v4 + i32(88)
-					if v4 != i32(25872) {
-						goto l38
+				l6:
+					v4 = v4 + i32(44)
+					if v4 != i32(7304) {
+						goto l8
 					}
-					v10 = i32(0)
-					goto l17
-				l34:
-					v10 = v4 + i32(99156)
-				l17:
-					store32(mem, uint64(uint32(v0))+24, uint32(v10))
-					store32(mem, uint64(uint32(v0))+20, uint32(v7))
-					store32(mem, uint32(v0), uint32(i32(5)))
-					goto l12
+					m.fn48(v3+i32(128), v1, v2)
+					mem = m.memory
+					t18 := int64(load64(mem, uint64(uint32(v3))+136))
+					store64(mem, uint64(uint32(v0))+12, uint64(t18))
+					t19 := int32(load32(mem, uint64(uint32(v3))+144))
+					store32(mem, uint64(uint32(v0))+20, uint32(t19))
+					t20 := int64(load64(mem, uint64(uint32(v3))+128))
+					v8 = t20
+					store32(mem, uint32(v0), uint32(i32(6)))
+					store64(mem, uint64(uint32(v0))+4, uint64(v8))
+					goto l4
 				}
-				t2 := int32(load32(mem, uint64(uint32(v3))+68))
-				v5 = t2
-				t3 := m.fn47(v1, v2)
-				mem = m.memory
-				v6 = t3
-				if v6 == 0 {
-					goto l1
-				}
-				m.fn14(v3+i32(128), v4, v5)
-				mem = m.memory
-				t4 := int64(load64(mem, uint64(uint32(v3))+132))
-				store64(mem, uint64(uint32(v3))+80, uint64(t4))
-				t5 := int64(load64(mem, uint64(uint32(v3))+140))
-				store64(mem, uint64(uint32(v3))+88, uint64(t5))
-				v4 = v0 + i32(4)
-				t6 := int32(load32(mem, uint64(uint32(v3))+128))
-				v2 = t6
-				if v2 != i32(6) {
-					goto l2
-				}
-				t7 := int32(load32(mem, uint64(uint32(v3))+148))
-				v6 = t7
-				t8 := int64(load64(mem, uint64(uint32(v3))+88))
-				store64(mem, uint64(uint32(v4))+8, uint64(t8))
-				t9 := int64(load64(mem, uint64(uint32(v3))+80))
-				store64(mem, uint32(v4), uint64(t9))
-				goto l3
 			}
-		l2:
-			t213 := int64(load64(mem, uint64(uint32(v3))+88))
-			store64(mem, uint64(uint32(v4))+8, uint64(t213))
-			t214 := int64(load64(mem, uint64(uint32(v3))+80))
-			store64(mem, uint32(v4), uint64(t214))
-			store32(mem, uint64(uint32(v0))+24, uint32(i32(0)))
+			t2 := int32(load32(mem, uint64(uint32(v3))+68))
+			v5 = t2
+			t3 := m.fn47(v1, v2)
+			mem = m.memory
+			v6 = t3
+			if v6 == 0 {
+				m.fn48(v3+i32(128), v1, v2)
+				mem = m.memory
+				t76 := int64(load64(mem, uint64(uint32(v3))+136))
+				store64(mem, uint64(uint32(v0))+12, uint64(t76))
+				t77 := int32(load32(mem, uint64(uint32(v3))+144))
+				store32(mem, uint64(uint32(v0))+20, uint32(t77))
+				t78 := int64(load64(mem, uint64(uint32(v3))+128))
+				v8 = t78
+				store32(mem, uint32(v0), uint32(i32(6)))
+				store64(mem, uint64(uint32(v0))+4, uint64(v8))
+				goto l4
+			}
+			m.fn14(v3+i32(128), v4, v5)
+			mem = m.memory
+			t4 := int64(load64(mem, uint64(uint32(v3))+132))
+			store64(mem, uint64(uint32(v3))+80, uint64(t4))
+			t5 := int64(load64(mem, uint64(uint32(v3))+140))
+			store64(mem, uint64(uint32(v3))+88, uint64(t5))
+			v4 = v0 + i32(4)
+			{
+				{
+					t6 := int32(load32(mem, uint64(uint32(v3))+128))
+					v5 = t6
+					if v5 != i32(6) {
+						goto l2
+					}
+					t7 := int32(load32(mem, uint64(uint32(v3))+148))
+					v6 = t7
+					t8 := int64(load64(mem, uint64(uint32(v3))+88))
+					store64(mem, uint64(uint32(v4))+8, uint64(t8))
+					t9 := int64(load64(mem, uint64(uint32(v3))+80))
+					store64(mem, uint32(v4), uint64(t9))
+					goto l3
+				}
+			l2:
+				t10 := int64(load64(mem, uint64(uint32(v3))+88))
+				store64(mem, uint64(uint32(v4))+8, uint64(t10))
+				t11 := int64(load64(mem, uint64(uint32(v3))+80))
+				store64(mem, uint32(v4), uint64(t11))
+				store32(mem, uint64(uint32(v0))+24, uint32(i32(0)))
+			}
+		l3:
+			store32(mem, uint32(v0), uint32(v5))
+			store32(mem, uint64(uint32(v0))+20, uint32(v6))
+			goto l4
 		}
-	l3:
-		store32(mem, uint32(v0), uint32(v2))
-		store32(mem, uint64(uint32(v0))+20, uint32(v6))
-		goto l12
-	l1:
-		m.fn48(v3+i32(128), v1, v2)
+	l22:
+		v4 = i32(0)
+	l42:
+		{
+			t82 := int32(load32(mem, uint32(v4+i32(99232))))
+			if t82 != v6 {
+				goto l39
+			}
+			t83 := int32(load32(mem, uint32(v4+i32(99228))))
+			t84 := m.fn229(t83, v5, v6)
+			mem = m.memory
+			if t84 != 0 {
+				goto l39
+			}
+			t85 := int32(load32(mem, uint32(v4+i32(99220))))
+			v7 = t85
+			{
+				t86 := int32(load32(mem, uint32(v4+i32(99224))))
+				t87 := v2
+				v10 = t86
+				if uint32(t87) >= uint32(v10) {
+					goto l40
+				}
+				m.fn178(v3+i32(128), v7, v10, v1, v2)
+				mem = m.memory
+				m.fn179(v3+i32(80), v3+i32(128))
+				mem = m.memory
+				t88 := int32(load32(mem, uint64(uint32(v3))+80))
+				if t88 == 0 {
+					goto l39
+				}
+				goto l41
+			}
+		l40:
+			if v2 != v10 {
+				goto l39
+			}
+			t89 := m.fn229(v1, v7, v2)
+			mem = m.memory
+			if t89 == 0 {
+				goto l41
+			}
+		}
+	l39:
+		v4 = v4 + i32(88)
+		if v4 != i32(25872) {
+			goto l42
+		}
+	l26:
+		v4 = i32(0)
+	l45:
+		{
+			t90 := int32(load32(mem, uint32(v4+i32(99232))))
+			if t90 != v6 {
+				goto l43
+			}
+			t91 := int32(load32(mem, uint32(v4+i32(99228))))
+			t92 := m.fn229(t91, v5, v6)
+			mem = m.memory
+			if t92 != 0 {
+				goto l43
+			}
+			t93 := int32(load32(mem, uint32(v4+i32(99208))))
+			t94 := v6
+			v2 = t93
+			if uint32(t94) < uint32(v2) {
+				goto l43
+			}
+			t95 := int32(load32(mem, uint32(v4+i32(99204))))
+			t96 := m.fn229(t95, v5, v2)
+			mem = m.memory
+			if t96 == 0 {
+				v14 = v4 + i32(99156)
+				goto l24
+			}
+		}
+	l43:
+		v4 = v4 + i32(88)
+		if v4 != i32(25872) {
+			goto l45
+		}
+		v14 = i32(0)
+		goto l24
+	l41:
+		v14 = v4 + i32(99156)
+	l24:
+		store32(mem, uint64(uint32(v0))+24, uint32(v14))
+		store32(mem, uint64(uint32(v0))+20, uint32(v19))
+		store32(mem, uint32(v0), uint32(i32(5)))
+		goto l4
+	l15:
+		t97 := int32(load32(mem, uint64(uint32(v7))+48))
+		v19 = t97
+		{
+			t98 := int32(load32(mem, uint64(uint32(v7))+52))
+			v14 = t98
+			if uint32(v14) < uint32(i32(2)) {
+				goto l46
+			}
+			t99 := int32(mem[uint32(v19)])
+			t100 := int32(mem[uint32(v19+v14+i32(-1))])
+			v17 = (t99*i32(31) + v14 + t100*i32(7)) & i32(255)
+		}
+	l46:
+		v21 = i32(0)
+		{
+			v10 = v17 << 2
+			t101 := int32(load16(mem, uint64(uint32(v10))+80376))
+			v20 = t101
+			t102 := int32(load16(mem, uint64(uint32(v10))+80374))
+			t103 := v20
+			v10 = t102
+			t104 := (t103 - v10) * i32(88)
+			var p105 int32
+			if uint32(v20) < uint32(v10) {
+				p105 = 1
+			}
+			v20 = p105
+			p106 := t104
+			if v20 != 0 {
+				p106 = i32(0)
+			}
+			v17 = p106
+			if v17 == 0 {
+				goto l47
+			}
+			p107 := v10*i32(88) + i32(99156)
+			if v20 != 0 {
+				p107 = i32(4)
+			}
+			v10 = p107
+			v17 = v10 + v17
+			v22 = v3 + i32(168)
+		l99:
+			{
+				t108 := int32(load32(mem, uint64(uint32(v10))+52))
+				if t108 != v14 {
+					goto l48
+				}
+				t109 := int32(load32(mem, uint64(uint32(v10))+48))
+				t110 := m.fn229(t109, v19, v14)
+				mem = m.memory
+				if t110 != 0 {
+					goto l48
+				}
+				{
+					{
+						if v9 == 0 {
+							goto l49
+						}
+						t111 := int32(load32(mem, uint64(uint32(v10))+60))
+						if t111 != v11 {
+							goto l48
+						}
+						t112 := int32(load32(mem, uint64(uint32(v10))+56))
+						t113 := m.fn229(t112, v9, v11)
+						mem = m.memory
+						if t113 != 0 {
+							goto l48
+						}
+						if v11 == 0 {
+							goto l48
+						}
+						goto l50
+					}
+				l49:
+					t114 := int32(mem[uint64(uint32(v10))+81])
+					if t114 == 0 {
+						goto l48
+					}
+				}
+			l50:
+				t115 := int32(load32(mem, uint64(uint32(v10))+40))
+				v23 = t115
+				if v23 == 0 {
+					goto l48
+				}
+				t116 := int32(load32(mem, uint64(uint32(v10))+44))
+				v18 = t116
+				store16(mem, uint64(uint32(v3))+164, uint16(i32(1)))
+				store32(mem, uint64(uint32(v3))+160, uint32(v16))
+				v20 = i32(0)
+				store32(mem, uint64(uint32(v3))+156, uint32(i32(0)))
+				mem[uint64(uint32(v3))+152] = byte(i32(1))
+				store32(mem, uint64(uint32(v3))+148, uint32(i32(46)))
+				store32(mem, uint64(uint32(v3))+144, uint32(v16))
+				store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
+				store32(mem, uint64(uint32(v3))+136, uint32(v16))
+				store32(mem, uint64(uint32(v3))+132, uint32(v15))
+				store32(mem, uint64(uint32(v3))+128, uint32(i32(46)))
+			l54:
+				{
+					m.fn146(v3+i32(64), v3+i32(128))
+					mem = m.memory
+					{
+						t117 := int32(load32(mem, uint64(uint32(v3))+64))
+						if t117 != 0 {
+							goto l51
+						}
+						t118 := int32(mem[uint64(uint32(v3))+165])
+						if t118 != 0 {
+							goto l52
+						}
+						{
+							t119 := int32(mem[uint64(uint32(v3))+164])
+							if t119 != 0 {
+								goto l53
+							}
+							t120 := int32(load32(mem, uint64(uint32(v3))+160))
+							t121 := int32(load32(mem, uint64(uint32(v3))+156))
+							if t120 == t121 {
+								goto l52
+							}
+						}
+					l53:
+						v20 = v20 + i32(1)
+						goto l52
+					}
+				l51:
+					t122 := int32(load32(mem, uint64(uint32(v3))+72))
+					store32(mem, uint64(uint32(v3))+156, uint32(t122))
+					v20 = v20 + i32(1)
+					t123 := int32(mem[uint64(uint32(v3))+165])
+					if t123 != i32(1) {
+						goto l54
+					}
+				}
+			l52:
+				store32(mem, uint64(uint32(v3))+120, uint32(v20))
+				store16(mem, uint64(uint32(v3))+116, uint16(i32(1)))
+				store32(mem, uint64(uint32(v3))+112, uint32(v18))
+				store32(mem, uint64(uint32(v3))+108, uint32(i32(0)))
+				mem[uint64(uint32(v3))+104] = byte(i32(1))
+				store32(mem, uint64(uint32(v3))+100, uint32(i32(46)))
+				store32(mem, uint64(uint32(v3))+96, uint32(v18))
+				store32(mem, uint64(uint32(v3))+92, uint32(i32(0)))
+				store32(mem, uint64(uint32(v3))+88, uint32(v18))
+				store32(mem, uint64(uint32(v3))+84, uint32(v23))
+				store32(mem, uint64(uint32(v3))+80, uint32(i32(46)))
+				store64(mem, uint64(uint32(v3))+208, uint64(i64(0)))
+				store16(mem, uint64(uint32(v3))+204, uint16(i32(1)))
+				store32(mem, uint64(uint32(v3))+200, uint32(v18))
+				store32(mem, uint64(uint32(v3))+196, uint32(i32(0)))
+				mem[uint64(uint32(v3))+192] = byte(i32(1))
+				store32(mem, uint64(uint32(v3))+188, uint32(i32(46)))
+				store32(mem, uint64(uint32(v3))+184, uint32(v18))
+				store32(mem, uint64(uint32(v3))+180, uint32(i32(0)))
+				store32(mem, uint64(uint32(v3))+176, uint32(v18))
+				store32(mem, uint64(uint32(v3))+172, uint32(v23))
+				store32(mem, uint64(uint32(v3))+168, uint32(i32(46)))
+				store16(mem, uint64(uint32(v3))+164, uint16(i32(1)))
+				store32(mem, uint64(uint32(v3))+160, uint32(v16))
+				store32(mem, uint64(uint32(v3))+156, uint32(i32(0)))
+				mem[uint64(uint32(v3))+152] = byte(i32(1))
+				store32(mem, uint64(uint32(v3))+148, uint32(i32(46)))
+				store32(mem, uint64(uint32(v3))+144, uint32(v16))
+				store32(mem, uint64(uint32(v3))+140, uint32(i32(0)))
+				store32(mem, uint64(uint32(v3))+136, uint32(v16))
+				store32(mem, uint64(uint32(v3))+132, uint32(v15))
+				store32(mem, uint64(uint32(v3))+128, uint32(i32(46)))
+			l56:
+				{
+					m.fn159(v3+i32(16), v3+i32(128))
+					mem = m.memory
+					t124 := int32(load32(mem, uint64(uint32(v3))+16))
+					if t124 != i32(1) {
+						goto l55
+					}
+					t125 := int32(load32(mem, uint64(uint32(v3))+20))
+					v18 = t125
+					m.fn159(v3+i32(8), v22)
+					mem = m.memory
+					t126 := int32(load32(mem, uint64(uint32(v3))+8))
+					if t126 != i32(1) {
+						goto l55
+					}
+					t127 := int32(load32(mem, uint64(uint32(v3))+12))
+					if v18 == t127 {
+						goto l56
+					}
+					goto l48
+				}
+			l55:
+				store32(mem, uint64(uint32(v3))+120, uint32(i32(0)))
+				{
+					if v20 == 0 {
+						goto l80
+					}
+					v20 = v20 + i32(-1)
+					if v20 == 0 {
+						goto l58
+					}
+				l61:
+					{
+						t128 := int32(mem[uint64(uint32(v3))+117])
+						if t128 != 0 {
+							goto l48
+						}
+						m.fn146(v3+i32(128), v3+i32(80))
+						mem = m.memory
+						{
+							{
+								t129 := int32(load32(mem, uint64(uint32(v3))+128))
+								if t129 != i32(1) {
+									goto l59
+								}
+								t130 := int32(load32(mem, uint64(uint32(v3))+136))
+								store32(mem, uint64(uint32(v3))+108, uint32(t130))
+								goto l60
+							}
+						l59:
+							t131 := int32(mem[uint64(uint32(v3))+117])
+							if t131 != 0 {
+								goto l48
+							}
+							mem[uint64(uint32(v3))+117] = byte(i32(1))
+							t132 := int32(mem[uint64(uint32(v3))+116])
+							if t132 != 0 {
+								goto l60
+							}
+							t133 := int32(load32(mem, uint64(uint32(v3))+112))
+							t134 := int32(load32(mem, uint64(uint32(v3))+108))
+							if t133 == t134 {
+								goto l48
+							}
+						}
+					l60:
+						v20 = v20 + i32(-1)
+						if v20 != 0 {
+							goto l61
+						}
+					}
+				l58:
+					m.fn159(v3, v3+i32(80))
+					mem = m.memory
+					t135 := int32(load32(mem, uint32(v3)))
+					if t135 != i32(1) {
+						goto l48
+					}
+				}
+			l80:
+				{
+					t136 := int32(mem[uint64(uint32(v3))+117])
+					if t136 != 0 {
+						goto l48
+					}
+					t137 := int32(load32(mem, uint64(uint32(v3))+84))
+					v20 = t137
+					m.fn146(v3+i32(128), v3+i32(80))
+					mem = m.memory
+					{
+						{
+							t138 := int32(load32(mem, uint64(uint32(v3))+128))
+							if t138 != i32(1) {
+								goto l62
+							}
+							t139 := int32(load32(mem, uint64(uint32(v3))+108))
+							v18 = t139
+							t140 := int32(load32(mem, uint64(uint32(v3))+136))
+							store32(mem, uint64(uint32(v3))+108, uint32(t140))
+							v23 = v20 + v18
+							t141 := int32(load32(mem, uint64(uint32(v3))+132))
+							v20 = t141 - v18
+							goto l63
+						}
+					l62:
+						t142 := int32(mem[uint64(uint32(v3))+117])
+						if t142 != 0 {
+							goto l48
+						}
+						mem[uint64(uint32(v3))+117] = byte(i32(1))
+						{
+							{
+								t143 := int32(mem[uint64(uint32(v3))+116])
+								if t143 != i32(1) {
+									goto l64
+								}
+								t144 := int32(load32(mem, uint64(uint32(v3))+112))
+								v18 = t144
+								t145 := int32(load32(mem, uint64(uint32(v3))+108))
+								v20 = t145
+								goto l65
+							}
+						l64:
+							t146 := int32(load32(mem, uint64(uint32(v3))+112))
+							v18 = t146
+							t147 := int32(load32(mem, uint64(uint32(v3))+108))
+							t148 := v18
+							v20 = t147
+							if t148 == v20 {
+								goto l48
+							}
+						}
+					l65:
+						t149 := int32(load32(mem, uint64(uint32(v3))+84))
+						v23 = t149 + v20
+						v20 = v18 - v20
+					}
+				l63:
+					v18 = v20
+					{
+						switch v20 {
+						case 0:
+							goto l66
+						case 1:
+							v18 = i32(0)
+							t150 := int32(mem[uint32(v23)])
+							v24 = t150
+							switch v24 + i32(-43) {
+							case 0, 2:
+								goto l66
+							default:
+								goto l69
+							}
+						default:
+							t151 := int32(mem[uint32(v23)])
+							v24 = t151
+						}
+					l69:
+						t152 := v23
+						var p153 int32
+						if v24&i32(255) == i32(43) {
+							p153 = 1
+						}
+						v18 = p153
+						v23 = t152 + v18
+						v20 = v20 - v18
+						if uint32(v20) < uint32(i32(9)) {
+							goto l70
+						}
+						v25 = i32(0)
+					l72:
+						if v20 != 0 {
+							v18 = i32(0)
+							v8 = int64(uint32(v25)) * i64(10)
+							if int32(int64(uint64(v8)>>32)) != 0 {
+								goto l66
+							}
+							t154 := int32(mem[uint32(v23)])
+							v24 = t154 + i32(-48)
+							if uint32(v24) > uint32(i32(9)) {
+								goto l66
+							}
+							v23 = v23 + i32(1)
+							v20 = v20 + i32(-1)
+							v25 = v24 + int32(v8)
+							if uint32(v25) >= uint32(v24) {
+								goto l72
+							}
+							goto l66
+						}
+						v18 = v25
+						goto l66
+					l70:
+						v18 = i32(0)
+						if v20 == 0 {
+							goto l66
+						}
+						t155 := int32(mem[uint32(v23)])
+						v24 = t155 + i32(-48)
+						if uint32(v24) > uint32(i32(9)) {
+							goto l66
+						}
+						if v20 != i32(1) {
+							goto l73
+						}
+						v18 = v24
+						goto l66
+					l73:
+						t156 := int32(mem[uint64(uint32(v23))+1])
+						v25 = t156 + i32(-48)
+						if uint32(v25) > uint32(i32(9)) {
+							goto l66
+						}
+						v24 = v25 + v24*i32(10)
+						if v20 != i32(2) {
+							goto l74
+						}
+						v18 = v24
+						goto l66
+					l74:
+						t157 := int32(mem[uint64(uint32(v23))+2])
+						v25 = t157 + i32(-48)
+						if uint32(v25) > uint32(i32(9)) {
+							goto l66
+						}
+						v24 = v25 + v24*i32(10)
+						if v20 != i32(3) {
+							goto l75
+						}
+						v18 = v24
+						goto l66
+					l75:
+						t158 := int32(mem[uint64(uint32(v23))+3])
+						v25 = t158 + i32(-48)
+						if uint32(v25) > uint32(i32(9)) {
+							goto l66
+						}
+						v24 = v25 + v24*i32(10)
+						if v20 != i32(4) {
+							goto l76
+						}
+						v18 = v24
+						goto l66
+					l76:
+						t159 := int32(mem[uint64(uint32(v23))+4])
+						v25 = t159 + i32(-48)
+						if uint32(v25) > uint32(i32(9)) {
+							goto l66
+						}
+						v24 = v25 + v24*i32(10)
+						if v20 != i32(5) {
+							goto l77
+						}
+						v18 = v24
+						goto l66
+					l77:
+						t160 := int32(mem[uint64(uint32(v23))+5])
+						v25 = t160 + i32(-48)
+						if uint32(v25) > uint32(i32(9)) {
+							goto l66
+						}
+						v24 = v25 + v24*i32(10)
+						if v20 != i32(6) {
+							goto l78
+						}
+						v18 = v24
+						goto l66
+					l78:
+						t161 := int32(mem[uint64(uint32(v23))+6])
+						v25 = t161 + i32(-48)
+						if uint32(v25) > uint32(i32(9)) {
+							goto l66
+						}
+						v24 = v25 + v24*i32(10)
+						if v20 != i32(7) {
+							goto l79
+						}
+						v18 = v24
+						goto l66
+					l79:
+						t162 := int32(mem[uint64(uint32(v23))+7])
+						v20 = t162 + i32(-48)
+						if uint32(v20) > uint32(i32(9)) {
+							goto l66
+						}
+						v18 = v20 + v24*i32(10)
+					}
+				l66:
+					if v18 == 0 {
+						goto l80
+					}
+				}
+				t163 := int32(load32(mem, uint64(uint32(v10))+72))
+				v23 = t163
+				t164 := int32(load32(mem, uint64(uint32(v10))+76))
+				v18 = t164
+				v20 = i32(0)
+				{
+				l83:
+					{
+						t165 := int32(load32(mem, uint32(v20+i32(40176))))
+						if t165 != v18 {
+							goto l81
+						}
+						t166 := int32(load32(mem, uint32(v20+i32(40172))))
+						t167 := m.fn229(t166, v23, v18)
+						mem = m.memory
+						if t167 == 0 {
+							goto l82
+						}
+					}
+				l81:
+					v20 = v20 + i32(44)
+					if v20 != i32(7304) {
+						goto l83
+					}
+					v18 = i32(-0x80000000)
+					goto l84
+				l82:
+					t168 := int64(load64(mem, uint32(v20+i32(40156))))
+					store64(mem, uint64(uint32(v3))+80, uint64(t168))
+					store32(mem, uint64(uint32(v3))+136, uint32(i32(0)))
+					store64(mem, uint64(uint32(v3))+128, uint64(i64(0x100000000)))
+					t169 := m.fn190(v3+i32(80), v3+i32(128))
+					mem = m.memory
+					if t169 != 0 {
+						m.fn62(i32(126400), i32(55), v3+i32(223), i32(126384), i32(126456))
+						mem = m.memory
+						panic("unreachable")
+					}
+					t170 := int32(load32(mem, uint64(uint32(v3))+136))
+					v26 = t170
+					t171 := int32(load32(mem, uint64(uint32(v3))+132))
+					v24 = t171
+					t172 := int32(load32(mem, uint64(uint32(v3))+128))
+					v18 = t172
+				}
+			l84:
+				v20 = i32(0)
+				{
+				l88:
+					{
+						t173 := int32(load32(mem, uint32(v20+i32(40176))))
+						if t173 != v6 {
+							goto l86
+						}
+						t174 := int32(load32(mem, uint32(v20+i32(40172))))
+						t175 := m.fn229(t174, v5, v6)
+						mem = m.memory
+						if t175 == 0 {
+							t176 := int64(load64(mem, uint32(v20+i32(40156))))
+							store64(mem, uint64(uint32(v3))+80, uint64(t176))
+							store32(mem, uint64(uint32(v3))+136, uint32(i32(0)))
+							store64(mem, uint64(uint32(v3))+128, uint64(i64(0x100000000)))
+							t177 := m.fn190(v3+i32(80), v3+i32(128))
+							mem = m.memory
+							if t177 != 0 {
+								m.fn62(i32(126400), i32(55), v3+i32(223), i32(126384), i32(126456))
+								mem = m.memory
+								panic("unreachable")
+							}
+							t178 := int32(load32(mem, uint64(uint32(v3))+132))
+							v25 = t178
+							t179 := int32(load32(mem, uint64(uint32(v3))+128))
+							v20 = t179
+							if v18 == i32(-0x80000000) {
+								goto l89
+							}
+							if v20 != i32(-0x80000000) {
+								v23 = i32(0)
+								t181 := int32(load32(mem, uint64(uint32(v3))+136))
+								if v26 != t181 {
+									goto l93
+								}
+								t182 := m.fn229(v24, v25, v26)
+								mem = m.memory
+								var p183 int32
+								if t182 == 0 {
+									p183 = 1
+								}
+								v23 = p183
+								goto l93
+							}
+							v23 = i32(1)
+							goto l90
+						}
+					}
+				l86:
+					v20 = v20 + i32(44)
+					if v20 != i32(7304) {
+						goto l88
+					}
+					v20 = i32(-0x80000000)
+					if v18 == i32(-0x80000000) {
+						goto l89
+					}
+					v23 = i32(1)
+					goto l90
+				l89:
+					;
+					var p180 int32
+					if v20 == i32(-0x80000000) {
+						p180 = 1
+					}
+					v23 = p180
+					goto l93
+				}
+			l93:
+				v23 = v23 ^ i32(1)
+				if v20|i32(-0x80000000) == i32(-0x80000000) {
+					goto l90
+				}
+				m.fn24(v25, v20, i32(1))
+				mem = m.memory
+			l90:
+				if v18|i32(-0x80000000) == i32(-0x80000000) {
+					goto l94
+				}
+				m.fn24(v24, v18, i32(1))
+				mem = m.memory
+				if v23&i32(1) != 0 {
+					goto l95
+				}
+				goto l48
+			l94:
+				if v23&i32(1) == 0 {
+					goto l48
+				}
+			l95:
+				{
+					t184 := m.fn156(v1, v13)
+					mem = m.memory
+					if t184 == 0 {
+						goto l96
+					}
+					v12 = i32(3)
+					goto l97
+				}
+			l96:
+				{
+					t185 := int32(load32(mem, uint64(uint32(v7))+32))
+					v6 = t185
+					if v6 == 0 {
+						goto l98
+					}
+					t186 := int32(load32(mem, uint64(uint32(v7))+36))
+					t187 := m.fn152(v15, v16, v6, t186)
+					mem = m.memory
+					if t187&i32(255) != i32(255) {
+						goto l98
+					}
+					v12 = i32(1)
+					goto l97
+				}
+			l98:
+				v12 = i32(2)
+			l97:
+				v21 = v10
+				goto l12
+			}
+		l48:
+			v10 = v10 + i32(88)
+			if v10 != v17 {
+				goto l99
+			}
+		}
+	l47:
+		{
+			t188 := m.fn156(v1, v13)
+			mem = m.memory
+			if t188 == 0 {
+				goto l100
+			}
+			v12 = i32(3)
+			goto l12
+		}
+	l100:
+		t189 := int32(load32(mem, uint64(uint32(v7))+32))
+		v6 = t189
+		if v6 == 0 {
+			goto l12
+		}
+		t190 := int32(load32(mem, uint64(uint32(v7))+36))
+		t191 := m.fn152(v15, v16, v6, t190)
 		mem = m.memory
-		t215 := int64(load64(mem, uint64(uint32(v3))+136))
-		store64(mem, uint64(uint32(v0))+12, uint64(t215))
-		t216 := int32(load32(mem, uint64(uint32(v3))+144))
-		store32(mem, uint64(uint32(v0))+20, uint32(t216))
-		t217 := int64(load64(mem, uint64(uint32(v3))+128))
-		v9 = t217
-		store32(mem, uint32(v0), uint32(i32(6)))
-		store64(mem, uint64(uint32(v0))+4, uint64(v9))
+		if t191&i32(255) != i32(255) {
+			goto l12
+		}
+		v12 = i32(1)
 	}
 l12:
+	v4 = v4 + i32(40156)
+	m.fn150(v3+i32(128), v1, v2)
+	mem = m.memory
+	{
+		t192 := int32(load32(mem, uint64(uint32(v3))+144))
+		if t192 != 0 {
+			goto l101
+		}
+		t193 := int32(load32(mem, uint64(uint32(v3))+128))
+		v6 = t193
+		{
+			t194 := int32(load32(mem, uint64(uint32(v3))+132))
+			switch t194 + i32(-5) {
+			default:
+				goto l101
+			case 0:
+				t195 := int32(load32(mem, uint32(v6)))
+				t196 := int32(mem[uint32(v6+i32(4))])
+				if t195^i32(1634623843)|(t196^i32(108)) != 0 {
+					goto l101
+				}
+				v5 = i32(126228)
+				goto l108
+			case 21:
+				t197 := int64(load64(mem, uint32(v6)))
+				t198 := int64(load64(mem, uint32(v6+i32(8))))
+				t199 := int64(load64(mem, uint32(v6+i32(16))))
+				t200 := int64(load16(mem, uint32(v6+i32(24))))
+				if !(t197^i64(0x6e65756c666e6f63)|(t198^i64(0x2d616b66616b2d74))|(t199^i64(7598244868534985066)|(t200^i64(29808))) == 0) {
+					goto l101
+				}
+				v5 = i32(126244)
+				goto l108
+			case 5:
+				t201 := int64(load64(mem, uint32(v6)))
+				t202 := int64(load16(mem, uint32(v6+i32(8))))
+				if !(t201^i64(0x65722d616b66616b)|(t202^i64(29811)) == 0) {
+					goto l101
+				}
+				v5 = i32(126260)
+				goto l108
+			case 6:
+				t203 := int64(load64(mem, uint32(v6)))
+				t204 := int64(load64(mem, uint32(v6+i32(3))))
+				if !(t203^i64(7809639168886464877)|(t204^i64(7312272859201106533)) == 0) {
+					goto l101
+				}
+				v5 = i32(126276)
+				goto l108
+			case 11:
+				t205 := int64(load64(mem, uint32(v6)))
+				t206 := int64(load64(mem, uint32(v6+i32(8))))
+				if !(t205^i64(7017855484126586226)|(t206^i64(8386658456067597101)) == 0) {
+					goto l101
+				}
+				v5 = i32(126292)
+				goto l108
+			case 15:
+				t207 := int64(load64(mem, uint32(v6)))
+				t208 := int64(load64(mem, uint32(v6+i32(8))))
+				t209 := int64(load32(mem, uint32(v6+i32(16))))
+				if t207^i64(3272281214600508531)|(t208^i64(0x72622d616b66616b))|(t209^i64(1701274729)) != i64(0) {
+					goto l101
+				}
+				v5 = i32(126308)
+			}
+		}
+	l108:
+		t210 := int32(load32(mem, uint64(uint32(v5))+12))
+		v6 = t210
+		t211 := int32(load32(mem, uint64(uint32(v5))+8))
+		v5 = t211
+		goto l109
+	}
+l101:
+	if v12 == i32(4) {
+		goto l110
+	}
+	v5 = i32(0)
+l109:
+	store32(mem, uint64(uint32(v0))+16, uint32(v6))
+	store32(mem, uint64(uint32(v0))+12, uint32(v5))
+	store32(mem, uint64(uint32(v0))+8, uint32(v7))
+	store32(mem, uint64(uint32(v0))+4, uint32(v21))
+	store32(mem, uint32(v0), uint32(v12))
+	goto l111
+l110:
+	store32(mem, uint32(v0), uint32(i32(5)))
+l111:
+	store32(mem, uint64(uint32(v0))+24, uint32(v7))
+	store32(mem, uint64(uint32(v0))+20, uint32(v4))
+l4:
 	m.g0 = v3 + i32(224)
 }
 func (m *Module) fn15(v0, v1, v2 int32, v3 int64) int32 {
@@ -3507,7 +3447,7 @@ func (m *Module) fn22(v0, v1, v2, v3, v4 int32) {
 l2:
 	t3 := int32(load32(mem, uint64(uint32(v1))+16))
 	t4 := int32(load32(mem, uint64(uint32(v1))+20))
-	m.fn190(v0, t3, t4, v3, v2)
+	m.fn191(v0, t3, t4, v3, v2)
 }
 func (m *Module) fn23(v0 int32) {
 	var v1, v2, v3, v4 int32
@@ -3799,7 +3739,7 @@ l3:
 		mem[uint32(t13+v3)] = byte(t14)
 	}
 l5:
-	t15 := m.fn194(v1, i32(1), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
+	t15 := m.fn195(v1, i32(1), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
 	v3 = t15
 	m.g0 = v2 + i32(16)
 	return v3
@@ -4809,7 +4749,7 @@ func (m *Module) fn35(v0 int32) int32 {
 					store32(mem, uint64(uint32(v0))+8, uint32(v1))
 					goto l53
 				}
-				m.fn226(v0, v1)
+				m.fn227(v0, v1)
 				mem = m.memory
 				goto l53
 			l51:
@@ -5096,7 +5036,7 @@ func (m *Module) fn35(v0 int32) int32 {
 										}
 										t151 := v1
 										v7 = v7 & i32(-8)
-										m.fn203(t151, v7)
+										m.fn204(t151, v7)
 										mem = m.memory
 										v2 = v7 + v2
 										v1 = v1 + v7
@@ -5135,7 +5075,7 @@ func (m *Module) fn35(v0 int32) int32 {
 										store32(mem, uint64(uint32(v0))+8, uint32(v2))
 										goto l82
 									}
-									m.fn226(v0, v2)
+									m.fn227(v0, v2)
 									mem = m.memory
 									goto l82
 								}
@@ -5222,7 +5162,7 @@ func (m *Module) fn35(v0 int32) int32 {
 											store32(mem, uint64(uint32(v1))+8, uint32(v0))
 											goto l65
 										}
-										m.fn226(v1, v0)
+										m.fn227(v1, v0)
 										mem = m.memory
 										goto l65
 									}
@@ -5282,7 +5222,7 @@ func (m *Module) fn37(v0, v1, v2 int32) {
 	store16(mem, uint64(uint32(v3))+28, uint16(i32(1)))
 	store32(mem, uint64(uint32(v3))+24, uint32(v2))
 	store32(mem, uint64(uint32(v3))+20, uint32(v3+i32(12)))
-	m.fn193(v3 + i32(20))
+	m.fn194(v3 + i32(20))
 	panic("unreachable")
 }
 func (m *Module) fn38(v0, v1, v2, v3 int32) {
@@ -5724,7 +5664,7 @@ l6:
 	store32(mem, uint32(v0), uint32(v1))
 	return
 l1:
-	m.fn187()
+	m.fn188()
 	panic("unreachable")
 }
 func (m *Module) fn41(v0, v1, v2 int32) {
@@ -6250,7 +6190,7 @@ func (m *Module) fn41(v0, v1, v2 int32) {
 					t80 := int32(load32(mem, uint32(v8)))
 					t81 := v3 + i32(8)
 					v1 = t80
-					t82 := m.fn188(t81, v1)
+					t82 := m.fn189(t81, v1)
 					mem = m.memory
 					if t82 != 0 {
 						goto l34
@@ -6271,7 +6211,7 @@ func (m *Module) fn41(v0, v1, v2 int32) {
 				}
 			l37:
 				{
-					t84 := m.fn188(v3+i32(8), v17)
+					t84 := m.fn189(v3+i32(8), v17)
 					mem = m.memory
 					if t84 != 0 {
 						goto l36
@@ -7031,196 +6971,147 @@ func (m *Module) fn47(v0, v1 int32) int32 {
 	m.fn145(v2+i32(8), v0, v1)
 	mem := m.memory
 	{
+		t1 := int32(load32(mem, uint64(uint32(v2))+8))
+		v3 = t1
+		if v3 == 0 {
+			goto l0
+		}
+		t2 := int32(load32(mem, uint64(uint32(v2))+20))
+		v0 = t2
+		t3 := int32(load32(mem, uint64(uint32(v2))+16))
+		v4 = t3
 		{
-			t1 := int32(load32(mem, uint64(uint32(v2))+8))
-			v3 = t1
-			if v3 == 0 {
-				t21 := m.fn147(v0, v1)
-				mem = m.memory
-				v3 = t21
-				if v3 != 0 {
-					goto l7
+			t4 := int32(load32(mem, uint64(uint32(v2))+12))
+			t5 := m.fn47(v3, t4)
+			mem = m.memory
+			v5 = t5
+			if v5 == 0 {
+				goto l1
+			}
+			store32(mem, uint64(uint32(v2))+52, uint32(v0))
+			v1 = i32(0)
+			store32(mem, uint64(uint32(v2))+48, uint32(i32(0)))
+			store32(mem, uint64(uint32(v2))+44, uint32(v0))
+			store32(mem, uint64(uint32(v2))+40, uint32(v4))
+			store32(mem, uint64(uint32(v2))+36, uint32(i32(61)))
+			store32(mem, uint64(uint32(v2))+56, uint32(i32(61)))
+			mem[uint64(uint32(v2))+60] = byte(i32(1))
+			m.fn146(v2+i32(24), v2+i32(36))
+			mem = m.memory
+			t6 := int32(load32(mem, uint64(uint32(v2))+24))
+			if t6 != i32(1) {
+				goto l2
+			}
+			t7 := int32(load32(mem, uint64(uint32(v2))+32))
+			t8 := v4
+			v3 = t7
+			v6 = t8 + v3
+			{
+				v0 = v0 - v3
+				if v0 != i32(5) {
+					goto l3
 				}
-				v5 = i32(0)
-			l12:
-				v7 = v5 + i32(40156)
+				t9 := int32(load32(mem, uint32(v6)))
+				t10 := int32(mem[uint32(v6+i32(4))])
+				v3 = t9 ^ i32(1667330163) | (t10 ^ i32(101))
+				p11 := i32(1)
+				if v3 != 0 {
+					p11 = i32(5)
+				}
+				v0 = p11
+				p12 := i32(126381)
+				if v3 != 0 {
+					p12 = v6
+				}
+				v6 = p12
+			}
+		l3:
+			if v0 != i32(1) {
+				goto l2
+			}
+			t13 := int32(load32(mem, uint64(uint32(v2))+28))
+			v0 = t13
+			v1 = i32(0)
+		l6:
+			{
+				t14 := int32(uint32(int32(uint32(v1)>>2)) % uint32(i32(11)))
+				v3 = t14
 				{
-					t22 := int32(load32(mem, uint64(uint32(v5))+40176))
-					if t22 != v1 {
-						goto l8
+					t15 := int32(mem[uint64(uint32(v1&i32(3)))+77673])
+					v7 = t15
+					v8 = v7 << 2
+					t16 := int32(load32(mem, uint64(uint32(v8))+130504))
+					if t16 != v0 {
+						goto l4
 					}
-					t23 := int32(load32(mem, uint64(uint32(v7))+16))
-					t24 := m.fn228(t23, v0, v1)
+					t17 := int32(mem[uint64(uint32(v3))+77662])
+					v3 = t17
+					t18 := int32(load32(mem, uint64(uint32(v8))+130520))
+					t19 := m.fn229(t18, v4, v0)
 					mem = m.memory
-					if t24 == 0 {
+					if t19 != 0 {
+						goto l4
+					}
+					t20 := int32(mem[uint32(v6)])
+					if v3&i32(255) == t20&i32(255) {
+						t21 := m.fn147(v5, v7, v3)
+						mem = m.memory
+						v1 = t21
 						goto l2
 					}
 				}
-			l8:
-				{
-					t25 := int32(load32(mem, uint64(uint32(v7))+28))
-					v3 = t25
-					if v3 == 0 {
-						goto l9
-					}
-					v4 = v3 << 3
-					t26 := int32(load32(mem, uint64(uint32(v7))+24))
-					v3 = t26
-				l11:
-					{
-						t27 := int32(load32(mem, uint32(v3+i32(4))))
-						if t27 != v1 {
-							goto l10
-						}
-						t28 := int32(load32(mem, uint32(v3)))
-						t29 := m.fn228(t28, v0, v1)
-						mem = m.memory
-						if t29 == 0 {
-							goto l2
-						}
-					}
-				l10:
-					v3 = v3 + i32(8)
-					v4 = v4 + i32(-8)
-					if v4 != 0 {
-						goto l11
-					}
-				}
-			l9:
-				v7 = i32(0)
-				v5 = v5 + i32(44)
-				if v5 != i32(7304) {
-					goto l12
-				}
-				goto l2
-			}
-			t2 := int32(load32(mem, uint64(uint32(v2))+20))
-			v4 = t2
-			t3 := int32(load32(mem, uint64(uint32(v2))+16))
-			v5 = t3
-			{
-				t4 := int32(load32(mem, uint64(uint32(v2))+12))
-				t5 := m.fn47(v3, t4)
-				mem = m.memory
-				v6 = t5
-				if v6 == 0 {
-					goto l1
-				}
-				store32(mem, uint64(uint32(v2))+52, uint32(v4))
-				v7 = i32(0)
-				store32(mem, uint64(uint32(v2))+48, uint32(i32(0)))
-				store32(mem, uint64(uint32(v2))+44, uint32(v4))
-				store32(mem, uint64(uint32(v2))+40, uint32(v5))
-				store32(mem, uint64(uint32(v2))+36, uint32(i32(61)))
-				store32(mem, uint64(uint32(v2))+56, uint32(i32(61)))
-				mem[uint64(uint32(v2))+60] = byte(i32(1))
-				m.fn146(v2+i32(24), v2+i32(36))
-				mem = m.memory
-				t6 := int32(load32(mem, uint64(uint32(v2))+24))
-				if t6 != i32(1) {
-					goto l2
-				}
-				t7 := int32(load32(mem, uint64(uint32(v2))+32))
-				t8 := v5
-				v3 = t7
-				v8 = t8 + v3
-				{
-					v3 = v4 - v3
-					if v3 != i32(5) {
-						goto l3
-					}
-					t9 := int32(load32(mem, uint32(v8)))
-					t10 := int32(mem[uint32(v8+i32(4))])
-					v4 = t9 ^ i32(1667330163) | (t10 ^ i32(101))
-					p11 := i32(1)
-					if v4 != 0 {
-						p11 = i32(5)
-					}
-					v3 = p11
-					p12 := i32(126381)
-					if v4 != 0 {
-						p12 = v8
-					}
-					v8 = p12
-				}
-			l3:
-				if v3 != i32(1) {
-					goto l2
-				}
-				t13 := int32(load32(mem, uint64(uint32(v2))+28))
-				v4 = t13
-				v3 = i32(0)
-			l6:
-				{
-					t14 := int32(uint32(int32(uint32(v3)>>2)) % uint32(i32(11)))
-					v1 = t14
-					{
-						t15 := int32(mem[uint64(uint32(v3&i32(3)))+77673])
-						v7 = t15
-						v0 = v7 << 2
-						t16 := int32(load32(mem, uint64(uint32(v0))+130504))
-						if t16 != v4 {
-							goto l4
-						}
-						t17 := int32(mem[uint64(uint32(v1))+77662])
-						v1 = t17
-						t18 := int32(load32(mem, uint64(uint32(v0))+130520))
-						t19 := m.fn228(t18, v5, v4)
-						mem = m.memory
-						if t19 != 0 {
-							goto l4
-						}
-						t20 := int32(mem[uint32(v8)])
-						if v1&i32(255) == t20&i32(255) {
-							t30 := m.fn148(v6, v7, v1)
-							mem = m.memory
-							v7 = t30
-							goto l2
-						}
-					}
-				l4:
-					v3 = v3 + i32(1)
-					if v3 != i32(44) {
-						goto l6
-					}
+			l4:
+				v1 = v1 + i32(1)
+				if v1 != i32(44) {
+					goto l6
 				}
 			}
-		l1:
-			v7 = i32(0)
+		}
+	l1:
+		v1 = i32(0)
+		goto l2
+	}
+l0:
+	{
+		t22 := m.fn148(v0, v1)
+		mem = m.memory
+		v8 = t22
+		if v8 == 0 {
+			t28 := m.fn149(v0, v1)
+			v1 = t28
 			goto l2
 		}
-	l7:
-		t31 := int32(load32(mem, uint64(uint32(v3))+72))
-		v1 = t31
-		t32 := int32(load32(mem, uint64(uint32(v3))+76))
-		v4 = t32
-		v3 = i32(0)
-	l15:
+		t23 := int32(load32(mem, uint64(uint32(v8))+72))
+		v3 = t23
+		t24 := int32(load32(mem, uint64(uint32(v8))+76))
+		v0 = t24
+		v1 = i32(0)
+	l10:
 		{
-			t33 := int32(load32(mem, uint32(v3+i32(40176))))
-			if t33 != v4 {
-				goto l13
+			t25 := int32(load32(mem, uint32(v1+i32(40176))))
+			if t25 != v0 {
+				goto l8
 			}
-			t34 := int32(load32(mem, uint32(v3+i32(40172))))
-			t35 := m.fn228(t34, v1, v4)
+			t26 := int32(load32(mem, uint32(v1+i32(40172))))
+			t27 := m.fn229(t26, v3, v0)
 			mem = m.memory
-			if t35 == 0 {
-				goto l14
+			if t27 == 0 {
+				goto l9
 			}
 		}
-	l13:
-		v3 = v3 + i32(44)
-		if v3 != i32(7304) {
-			goto l15
+	l8:
+		v1 = v1 + i32(44)
+		if v1 != i32(7304) {
+			goto l10
 		}
-		v7 = i32(0)
+		v1 = i32(0)
 		goto l2
-	l14:
-		v7 = v3 + i32(40156)
 	}
+l9:
+	v1 = v1 + i32(40156)
 l2:
 	m.g0 = v2 + i32(64)
-	return v7
+	return v1
 }
 func (m *Module) fn48(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9 int32
@@ -7370,7 +7261,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 				}
 			}
 		l0:
-			m.fn159(v3+i32(4), v1, v2)
+			m.fn160(v3+i32(4), v1, v2)
 			mem = m.memory
 			goto l9
 		l1:
@@ -7391,7 +7282,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 					if t21 != v9 {
 						goto l10
 					}
-					m.fn160(v3+i32(56), v4, i32(1), i32(1), i32(1))
+					m.fn161(v3+i32(56), v4, i32(1), i32(1), i32(1))
 					mem = m.memory
 					t22 := int32(load32(mem, uint64(uint32(v3))+56))
 					v9 = t22
@@ -7409,7 +7300,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 					if v8 != v9 {
 						goto l11
 					}
-					m.fn160(v3+i32(56), v9, i32(1), i32(1), i32(1))
+					m.fn161(v3+i32(56), v9, i32(1), i32(1), i32(1))
 					mem = m.memory
 					t26 := int32(load32(mem, uint64(uint32(v3))+60))
 					v5 = t26
@@ -7438,7 +7329,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 			store32(mem, uint64(uint32(v3))+64, uint32(i32(126360)))
 			store32(mem, uint64(uint32(v3))+60, uint32(i32(6)))
 			store32(mem, uint64(uint32(v3))+56, uint32(i32(80190)))
-			m.fn161(v3+i32(44), v3+i32(56), i32(4), i32(77660), i32(2))
+			m.fn162(v3+i32(44), v3+i32(56), i32(4), i32(77660), i32(2))
 			mem = m.memory
 			store64(mem, uint64(uint32(v3))+104, uint64(int64(uint32(i32(3)))<<32|int64(uint32(i32(77684)))))
 			t31 := v3
@@ -7518,7 +7409,7 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 		t45 := v2
 		v4 = t42
 		t46 := int32(load32(mem, uint64(uint32(v3))+12))
-		m.fn162(t43, t44, t45, v4, t46)
+		m.fn163(t43, t44, t45, v4, t46)
 		mem = m.memory
 		{
 			t47 := int32(load32(mem, uint64(uint32(v3))+4))
@@ -7566,7 +7457,7 @@ func (m *Module) fn49(v0, v1, v2 int32) {
 	store64(mem, uint64(uint32(v3))+40, uint64(i64(0x100000000)))
 	store32(mem, uint64(uint32(v3))+56, uint32(v1))
 	store32(mem, uint64(uint32(v3))+60, uint32(v1+v2))
-	m.fn174(v3+i32(40), v3+i32(56))
+	m.fn175(v3+i32(40), v3+i32(56))
 	mem = m.memory
 	{
 		t1 := int32(load32(mem, uint64(uint32(v3))+56))
@@ -7595,7 +7486,7 @@ func (m *Module) fn49(v0, v1, v2 int32) {
 			if uint32(t5-v1) > uint32(i32(2)) {
 				goto l2
 			}
-			m.fn160(v3+i32(40), v1, i32(3), i32(1), i32(1))
+			m.fn161(v3+i32(40), v1, i32(3), i32(1), i32(1))
 			mem = m.memory
 			t7 := int32(load32(mem, uint64(uint32(v3))+48))
 			v1 = t7
@@ -8224,7 +8115,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 											if v6 != v11 {
 												goto l7
 											}
-											t22 := m.fn228(v9, v10, v6)
+											t22 := m.fn229(v9, v10, v6)
 											mem = m.memory
 											if t22 != 0 {
 												goto l7
@@ -9999,7 +9890,7 @@ l1:
 	store32(mem, uint32(v0), uint32(v1))
 }
 func (m *Module) fn66(v0, v1 int32) {
-	m.fn227(v1, v0)
+	m.fn228(v1, v0)
 	panic("unreachable")
 }
 func (m *Module) fn67(v0, v1 int32) {
@@ -16132,7 +16023,7 @@ func (m *Module) fn146(v0, v1 int32) {
 					}
 					t38 := v7
 					v14 = v5 - v9
-					t39 := m.fn228(t38+v14, v8, v9)
+					t39 := m.fn229(t38+v14, v8, v9)
 					mem = m.memory
 					if t39 == 0 {
 						goto l32
@@ -16238,7 +16129,7 @@ func (m *Module) fn146(v0, v1 int32) {
 				v14 = i32(0)
 				goto l4
 			l2:
-				m.fn152(v2+i32(8), v10, v11, v12)
+				m.fn153(v2+i32(8), v10, v11, v12)
 				mem = m.memory
 				t19 := int32(load32(mem, uint64(uint32(v2))+12))
 				v13 = t19
@@ -16265,7 +16156,7 @@ func (m *Module) fn146(v0, v1 int32) {
 			goto l0
 		l14:
 		}
-		m.fn153(i32(0), v9, i32(4), i32(35712))
+		m.fn154(i32(0), v9, i32(4), i32(35712))
 		mem = m.memory
 		panic("unreachable")
 	l12:
@@ -16275,477 +16166,7 @@ l0:
 	store32(mem, uint32(v0), uint32(v3))
 	m.g0 = v2 + i32(16)
 }
-func (m *Module) fn147(v0, v1 int32) int32 {
-	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13 int32
-	t0 := m.g0
-	v2 = t0 - i32(32)
-	m.g0 = v2
-	v3 = i32(0)
-	mem := m.memory
-	{
-		if uint32(v1) < uint32(i32(2)) {
-			goto l0
-		}
-		t1 := int32(mem[uint32(v0)])
-		t2 := int32(mem[uint32(v0+v1+i32(-1))])
-		v3 = (t1*i32(31) + v1 + t2*i32(7)) & i32(255)
-	}
-l0:
-	{
-		{
-			v3 = v3 << 2
-			t3 := int32(load16(mem, uint64(uint32(v3))+80376))
-			v4 = t3
-			t4 := int32(load16(mem, uint64(uint32(v3))+80374))
-			t5 := v4
-			v3 = t4
-			t6 := (t5 - v3) * i32(88)
-			var p7 int32
-			if uint32(v4) < uint32(v3) {
-				p7 = 1
-			}
-			v5 = p7
-			p8 := t6
-			if v5 != 0 {
-				p8 = i32(0)
-			}
-			v4 = p8
-			if v4 == 0 {
-				goto l1
-			}
-			p9 := v3*i32(88) + i32(99156)
-			if v5 != 0 {
-				p9 = i32(4)
-			}
-			v3 = p9
-		l4:
-			{
-				t10 := int32(load32(mem, uint32(v3+i32(52))))
-				if t10 != v1 {
-					goto l2
-				}
-				t11 := int32(load32(mem, uint32(v3+i32(48))))
-				t12 := m.fn228(t11, v0, v1)
-				mem = m.memory
-				if t12 != 0 {
-					goto l2
-				}
-				t13 := int32(mem[uint32(v3+i32(81))])
-				if t13 != i32(1) {
-					goto l2
-				}
-				t14 := int32(load32(mem, uint32(v3+i32(40))))
-				if t14 == 0 {
-					goto l3
-				}
-			}
-		l2:
-			v3 = v3 + i32(88)
-			v4 = v4 + i32(-88)
-			if v4 != 0 {
-				goto l4
-			}
-		}
-	l1:
-		m.fn149(v2+i32(8), v0, v1)
-		mem = m.memory
-		t15 := int32(load32(mem, uint64(uint32(v2))+28))
-		v6 = t15
-		t16 := int32(load32(mem, uint64(uint32(v2))+24))
-		v7 = t16
-		t17 := int32(load32(mem, uint64(uint32(v2))+20))
-		v8 = t17
-		t18 := int32(load32(mem, uint64(uint32(v2))+12))
-		v4 = t18
-		t19 := int32(load32(mem, uint64(uint32(v2))+8))
-		v9 = t19
-		{
-			{
-				t20 := int32(load32(mem, uint64(uint32(v2))+16))
-				v10 = t20
-				if v10 == 0 {
-					goto l5
-				}
-				m.fn150(v2, v10, v8)
-				mem = m.memory
-				t21 := int32(load32(mem, uint32(v2)))
-				if t21 == 0 {
-					goto l6
-				}
-			}
-		l5:
-			v3 = i32(0)
-			{
-				if uint32(v4) < uint32(i32(2)) {
-					goto l7
-				}
-				t22 := int32(mem[uint32(v9)])
-				t23 := int32(mem[uint32(v9+v4+i32(-1))])
-				v3 = (t22*i32(31) + v4 + t23*i32(7)) & i32(255)
-			}
-		l7:
-			{
-				v3 = v3 << 2
-				t24 := int32(load16(mem, uint64(uint32(v3))+80376))
-				v1 = t24
-				t25 := int32(load16(mem, uint64(uint32(v3))+80374))
-				t26 := v1
-				v3 = t25
-				t27 := (t26 - v3) * i32(88)
-				var p28 int32
-				if uint32(v1) < uint32(v3) {
-					p28 = 1
-				}
-				v1 = p28
-				p29 := t27
-				if v1 != 0 {
-					p29 = i32(0)
-				}
-				v5 = p29
-				if v5 == 0 {
-					goto l8
-				}
-				p30 := v3*i32(88) + i32(99156)
-				if v1 != 0 {
-					p30 = i32(4)
-				}
-				v0 = p30
-				if v10 == 0 {
-					goto l9
-				}
-				v1 = i32(0)
-			l14:
-				{
-					{
-						v3 = v0 + v1
-						t31 := int32(load32(mem, uint32(v3+i32(52))))
-						if t31 != v4 {
-							goto l10
-						}
-						t32 := int32(load32(mem, uint32(v3+i32(48))))
-						t33 := m.fn228(t32, v9, v4)
-						mem = m.memory
-						if t33 != 0 {
-							goto l10
-						}
-						{
-							{
-								if v7 == 0 {
-									goto l11
-								}
-								t34 := int32(load32(mem, uint32(v3+i32(60))))
-								if t34 != v6 {
-									goto l10
-								}
-								t35 := int32(load32(mem, uint32(v3+i32(56))))
-								t36 := m.fn228(t35, v7, v6)
-								mem = m.memory
-								if t36 != 0 {
-									goto l10
-								}
-								if v6 != 0 {
-									goto l12
-								}
-								goto l10
-							}
-						l11:
-							t37 := int32(mem[uint32(v0+v1+i32(81))])
-							if t37 != i32(1) {
-								goto l10
-							}
-						}
-					l12:
-						t38 := int32(load32(mem, uint32(v3+i32(44))))
-						v11 = t38
-						t39 := int32(load32(mem, uint32(v3+i32(40))))
-						v12 = t39
-						{
-							t40 := int32(load32(mem, uint32(v3+i32(32))))
-							v13 = t40
-							if v13 == 0 {
-								goto l13
-							}
-							t41 := int32(load32(mem, uint32(v3+i32(36))))
-							t42 := m.fn151(v10, v8, v13, t41)
-							mem = m.memory
-							if t42&i32(255) == i32(255) {
-								goto l10
-							}
-						}
-					l13:
-						if v12 == 0 {
-							goto l3
-						}
-						t43 := m.fn151(v10, v8, v12, v11)
-						mem = m.memory
-						if t43&i32(255) == i32(255) {
-							goto l3
-						}
-					}
-				l10:
-					t44 := v5
-					v1 = v1 + i32(88)
-					if t44 != v1 {
-						goto l14
-					}
-					goto l8
-				}
-			l9:
-				if v7 == 0 {
-					goto l19
-				}
-				v1 = i32(0)
-			l17:
-				{
-					{
-						v3 = v0 + v1
-						t45 := int32(load32(mem, uint32(v3+i32(52))))
-						if t45 != v4 {
-							goto l16
-						}
-						t46 := int32(load32(mem, uint32(v3+i32(48))))
-						t47 := m.fn228(t46, v9, v4)
-						mem = m.memory
-						if t47 != 0 {
-							goto l16
-						}
-						t48 := int32(load32(mem, uint32(v3+i32(60))))
-						if t48 != v6 {
-							goto l16
-						}
-						t49 := int32(load32(mem, uint32(v3+i32(56))))
-						t50 := m.fn228(t49, v7, v6)
-						mem = m.memory
-						if t50 != 0 {
-							goto l16
-						}
-						if v6 == 0 {
-							goto l16
-						}
-						t51 := int32(load32(mem, uint32(v3+i32(40))))
-						if t51 == 0 {
-							goto l3
-						}
-					}
-				l16:
-					t52 := v5
-					v1 = v1 + i32(88)
-					if t52 != v1 {
-						goto l17
-					}
-					goto l8
-				}
-			l19:
-				{
-					t53 := int32(load32(mem, uint32(v0+i32(52))))
-					if t53 != v4 {
-						goto l18
-					}
-					t54 := int32(load32(mem, uint32(v0+i32(48))))
-					t55 := m.fn228(t54, v9, v4)
-					mem = m.memory
-					if t55 != 0 {
-						goto l18
-					}
-					t56 := int32(mem[uint32(v0+i32(81))])
-					if t56 != i32(1) {
-						goto l18
-					}
-					t57 := int32(load32(mem, uint32(v0+i32(40))))
-					if t57 != 0 {
-						goto l18
-					}
-					v3 = v0
-					goto l3
-				}
-			l18:
-				v0 = v0 + i32(88)
-				v5 = v5 + i32(-88)
-				if v5 != 0 {
-					goto l19
-				}
-			}
-		l8:
-			v3 = i32(0)
-			v1 = i32(0)
-			{
-				if uint32(v4) < uint32(i32(2)) {
-					goto l20
-				}
-				t58 := int32(mem[uint32(v9)])
-				t59 := int32(mem[uint32(v9+v4+i32(-1))])
-				v1 = (t58*i32(31) + v4 + t59*i32(7)) & i32(255)
-			}
-		l20:
-			v1 = v1 << 2
-			t60 := int32(load16(mem, uint64(uint32(v1))+80376))
-			v0 = t60
-			t61 := int32(load16(mem, uint64(uint32(v1))+80374))
-			t62 := v0
-			v1 = t61
-			t63 := (t62 - v1) * i32(88)
-			var p64 int32
-			if uint32(v0) < uint32(v1) {
-				p64 = 1
-			}
-			v0 = p64
-			p65 := t63
-			if v0 != 0 {
-				p65 = i32(0)
-			}
-			v12 = p65
-			if v12 == 0 {
-				goto l3
-			}
-			p66 := v1*i32(88) + i32(99156)
-			if v0 != 0 {
-				p66 = i32(4)
-			}
-			v5 = p66
-			if v10 == 0 {
-				goto l21
-			}
-			v1 = i32(0)
-			v0 = v5
-		l26:
-			{
-				{
-					v3 = v5 + v1
-					t67 := int32(load32(mem, uint32(v3+i32(52))))
-					if t67 != v4 {
-						goto l22
-					}
-					t68 := int32(load32(mem, uint32(v3+i32(48))))
-					t69 := m.fn228(t68, v9, v4)
-					mem = m.memory
-					if t69 != 0 {
-						goto l22
-					}
-					{
-						{
-							if v7 == 0 {
-								goto l23
-							}
-							t70 := int32(load32(mem, uint32(v3+i32(60))))
-							if t70 != v6 {
-								goto l22
-							}
-							t71 := int32(load32(mem, uint32(v3+i32(56))))
-							t72 := m.fn228(t71, v7, v6)
-							mem = m.memory
-							if t72 != 0 {
-								goto l22
-							}
-							if v6 != 0 {
-								goto l24
-							}
-							goto l22
-						}
-					l23:
-						t73 := int32(mem[uint32(v5+v1+i32(81))])
-						if t73 != i32(1) {
-							goto l22
-						}
-					}
-				l24:
-					t74 := int32(mem[uint32(v3+i32(82))])
-					if t74 != i32(1) {
-						goto l22
-					}
-					{
-						t75 := int32(load32(mem, uint32(v3+i32(40))))
-						v11 = t75
-						if v11 != 0 {
-							goto l25
-						}
-						v3 = v0
-						goto l3
-					}
-				l25:
-					t76 := int32(load32(mem, uint32(v3+i32(44))))
-					t77 := m.fn151(v10, v8, v11, t76)
-					mem = m.memory
-					if t77&i32(255) == i32(255) {
-						goto l3
-					}
-				}
-			l22:
-				v0 = v0 + i32(88)
-				t78 := v12
-				v1 = v1 + i32(88)
-				if t78 != v1 {
-					goto l26
-				}
-				goto l6
-			}
-		l21:
-			v1 = i32(0)
-		l30:
-			{
-				{
-					v3 = v5 + v1
-					t79 := int32(load32(mem, uint32(v3+i32(52))))
-					if t79 != v4 {
-						goto l27
-					}
-					t80 := int32(load32(mem, uint32(v3+i32(48))))
-					t81 := m.fn228(t80, v9, v4)
-					mem = m.memory
-					if t81 != 0 {
-						goto l27
-					}
-					{
-						{
-							if v7 == 0 {
-								goto l28
-							}
-							t82 := int32(load32(mem, uint32(v3+i32(60))))
-							if t82 != v6 {
-								goto l27
-							}
-							t83 := int32(load32(mem, uint32(v3+i32(56))))
-							t84 := m.fn228(t83, v7, v6)
-							mem = m.memory
-							if t84 != 0 {
-								goto l27
-							}
-							if v6 != 0 {
-								goto l29
-							}
-							goto l27
-						}
-					l28:
-						t85 := int32(mem[uint32(v5+v1+i32(81))])
-						if t85 != i32(1) {
-							goto l27
-						}
-					}
-				l29:
-					t86 := int32(mem[uint32(v3+i32(82))])
-					if t86 != i32(1) {
-						goto l27
-					}
-					t87 := int32(load32(mem, uint32(v3+i32(40))))
-					if t87 == 0 {
-						goto l3
-					}
-				}
-			l27:
-				t88 := v12
-				v1 = v1 + i32(88)
-				if t88 != v1 {
-					goto l30
-				}
-			}
-		}
-	l6:
-		v3 = i32(0)
-	}
-l3:
-	m.g0 = v2 + i32(32)
-	return v3
-}
-func (m *Module) fn148(v0, v1, v2 int32) int32 {
+func (m *Module) fn147(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7, v8 int32
 	v3 = i32(0)
 	mem := m.memory
@@ -16871,7 +16292,626 @@ l0:
 	}
 	return p18
 }
-func (m *Module) fn149(v0, v1, v2 int32) {
+func (m *Module) fn148(v0, v1 int32) int32 {
+	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13 int32
+	t0 := m.g0
+	v2 = t0 - i32(32)
+	m.g0 = v2
+	v3 = i32(0)
+	mem := m.memory
+	{
+		if uint32(v1) < uint32(i32(2)) {
+			goto l0
+		}
+		t1 := int32(mem[uint32(v0)])
+		t2 := int32(mem[uint32(v0+v1+i32(-1))])
+		v3 = (t1*i32(31) + v1 + t2*i32(7)) & i32(255)
+	}
+l0:
+	{
+		{
+			v3 = v3 << 2
+			t3 := int32(load16(mem, uint64(uint32(v3))+80376))
+			v4 = t3
+			t4 := int32(load16(mem, uint64(uint32(v3))+80374))
+			t5 := v4
+			v3 = t4
+			t6 := (t5 - v3) * i32(88)
+			var p7 int32
+			if uint32(v4) < uint32(v3) {
+				p7 = 1
+			}
+			v5 = p7
+			p8 := t6
+			if v5 != 0 {
+				p8 = i32(0)
+			}
+			v4 = p8
+			if v4 == 0 {
+				goto l1
+			}
+			p9 := v3*i32(88) + i32(99156)
+			if v5 != 0 {
+				p9 = i32(4)
+			}
+			v3 = p9
+		l4:
+			{
+				t10 := int32(load32(mem, uint32(v3+i32(52))))
+				if t10 != v1 {
+					goto l2
+				}
+				t11 := int32(load32(mem, uint32(v3+i32(48))))
+				t12 := m.fn229(t11, v0, v1)
+				mem = m.memory
+				if t12 != 0 {
+					goto l2
+				}
+				t13 := int32(mem[uint32(v3+i32(81))])
+				if t13 != i32(1) {
+					goto l2
+				}
+				t14 := int32(load32(mem, uint32(v3+i32(40))))
+				if t14 == 0 {
+					goto l3
+				}
+			}
+		l2:
+			v3 = v3 + i32(88)
+			v4 = v4 + i32(-88)
+			if v4 != 0 {
+				goto l4
+			}
+		}
+	l1:
+		m.fn150(v2+i32(8), v0, v1)
+		mem = m.memory
+		t15 := int32(load32(mem, uint64(uint32(v2))+28))
+		v6 = t15
+		t16 := int32(load32(mem, uint64(uint32(v2))+24))
+		v7 = t16
+		t17 := int32(load32(mem, uint64(uint32(v2))+20))
+		v8 = t17
+		t18 := int32(load32(mem, uint64(uint32(v2))+12))
+		v4 = t18
+		t19 := int32(load32(mem, uint64(uint32(v2))+8))
+		v9 = t19
+		{
+			{
+				t20 := int32(load32(mem, uint64(uint32(v2))+16))
+				v10 = t20
+				if v10 == 0 {
+					goto l5
+				}
+				m.fn151(v2, v10, v8)
+				mem = m.memory
+				t21 := int32(load32(mem, uint32(v2)))
+				if t21 == 0 {
+					goto l6
+				}
+			}
+		l5:
+			v3 = i32(0)
+			{
+				if uint32(v4) < uint32(i32(2)) {
+					goto l7
+				}
+				t22 := int32(mem[uint32(v9)])
+				t23 := int32(mem[uint32(v9+v4+i32(-1))])
+				v3 = (t22*i32(31) + v4 + t23*i32(7)) & i32(255)
+			}
+		l7:
+			{
+				v3 = v3 << 2
+				t24 := int32(load16(mem, uint64(uint32(v3))+80376))
+				v1 = t24
+				t25 := int32(load16(mem, uint64(uint32(v3))+80374))
+				t26 := v1
+				v3 = t25
+				t27 := (t26 - v3) * i32(88)
+				var p28 int32
+				if uint32(v1) < uint32(v3) {
+					p28 = 1
+				}
+				v1 = p28
+				p29 := t27
+				if v1 != 0 {
+					p29 = i32(0)
+				}
+				v5 = p29
+				if v5 == 0 {
+					goto l8
+				}
+				p30 := v3*i32(88) + i32(99156)
+				if v1 != 0 {
+					p30 = i32(4)
+				}
+				v0 = p30
+				if v10 == 0 {
+					goto l9
+				}
+				v1 = i32(0)
+			l14:
+				{
+					{
+						v3 = v0 + v1
+						t31 := int32(load32(mem, uint32(v3+i32(52))))
+						if t31 != v4 {
+							goto l10
+						}
+						t32 := int32(load32(mem, uint32(v3+i32(48))))
+						t33 := m.fn229(t32, v9, v4)
+						mem = m.memory
+						if t33 != 0 {
+							goto l10
+						}
+						{
+							{
+								if v7 == 0 {
+									goto l11
+								}
+								t34 := int32(load32(mem, uint32(v3+i32(60))))
+								if t34 != v6 {
+									goto l10
+								}
+								t35 := int32(load32(mem, uint32(v3+i32(56))))
+								t36 := m.fn229(t35, v7, v6)
+								mem = m.memory
+								if t36 != 0 {
+									goto l10
+								}
+								if v6 != 0 {
+									goto l12
+								}
+								goto l10
+							}
+						l11:
+							t37 := int32(mem[uint32(v0+v1+i32(81))])
+							if t37 != i32(1) {
+								goto l10
+							}
+						}
+					l12:
+						t38 := int32(load32(mem, uint32(v3+i32(44))))
+						v11 = t38
+						t39 := int32(load32(mem, uint32(v3+i32(40))))
+						v12 = t39
+						{
+							t40 := int32(load32(mem, uint32(v3+i32(32))))
+							v13 = t40
+							if v13 == 0 {
+								goto l13
+							}
+							t41 := int32(load32(mem, uint32(v3+i32(36))))
+							t42 := m.fn152(v10, v8, v13, t41)
+							mem = m.memory
+							if t42&i32(255) == i32(255) {
+								goto l10
+							}
+						}
+					l13:
+						if v12 == 0 {
+							goto l3
+						}
+						t43 := m.fn152(v10, v8, v12, v11)
+						mem = m.memory
+						if t43&i32(255) == i32(255) {
+							goto l3
+						}
+					}
+				l10:
+					t44 := v5
+					v1 = v1 + i32(88)
+					if t44 != v1 {
+						goto l14
+					}
+					goto l8
+				}
+			l9:
+				if v7 == 0 {
+					goto l19
+				}
+				v1 = i32(0)
+			l17:
+				{
+					{
+						v3 = v0 + v1
+						t45 := int32(load32(mem, uint32(v3+i32(52))))
+						if t45 != v4 {
+							goto l16
+						}
+						t46 := int32(load32(mem, uint32(v3+i32(48))))
+						t47 := m.fn229(t46, v9, v4)
+						mem = m.memory
+						if t47 != 0 {
+							goto l16
+						}
+						t48 := int32(load32(mem, uint32(v3+i32(60))))
+						if t48 != v6 {
+							goto l16
+						}
+						t49 := int32(load32(mem, uint32(v3+i32(56))))
+						t50 := m.fn229(t49, v7, v6)
+						mem = m.memory
+						if t50 != 0 {
+							goto l16
+						}
+						if v6 == 0 {
+							goto l16
+						}
+						t51 := int32(load32(mem, uint32(v3+i32(40))))
+						if t51 == 0 {
+							goto l3
+						}
+					}
+				l16:
+					t52 := v5
+					v1 = v1 + i32(88)
+					if t52 != v1 {
+						goto l17
+					}
+					goto l8
+				}
+			l19:
+				{
+					t53 := int32(load32(mem, uint32(v0+i32(52))))
+					if t53 != v4 {
+						goto l18
+					}
+					t54 := int32(load32(mem, uint32(v0+i32(48))))
+					t55 := m.fn229(t54, v9, v4)
+					mem = m.memory
+					if t55 != 0 {
+						goto l18
+					}
+					t56 := int32(mem[uint32(v0+i32(81))])
+					if t56 != i32(1) {
+						goto l18
+					}
+					t57 := int32(load32(mem, uint32(v0+i32(40))))
+					if t57 != 0 {
+						goto l18
+					}
+					v3 = v0
+					goto l3
+				}
+			l18:
+				v0 = v0 + i32(88)
+				v5 = v5 + i32(-88)
+				if v5 != 0 {
+					goto l19
+				}
+			}
+		l8:
+			v3 = i32(0)
+			v1 = i32(0)
+			{
+				if uint32(v4) < uint32(i32(2)) {
+					goto l20
+				}
+				t58 := int32(mem[uint32(v9)])
+				t59 := int32(mem[uint32(v9+v4+i32(-1))])
+				v1 = (t58*i32(31) + v4 + t59*i32(7)) & i32(255)
+			}
+		l20:
+			v1 = v1 << 2
+			t60 := int32(load16(mem, uint64(uint32(v1))+80376))
+			v0 = t60
+			t61 := int32(load16(mem, uint64(uint32(v1))+80374))
+			t62 := v0
+			v1 = t61
+			t63 := (t62 - v1) * i32(88)
+			var p64 int32
+			if uint32(v0) < uint32(v1) {
+				p64 = 1
+			}
+			v0 = p64
+			p65 := t63
+			if v0 != 0 {
+				p65 = i32(0)
+			}
+			v12 = p65
+			if v12 == 0 {
+				goto l3
+			}
+			p66 := v1*i32(88) + i32(99156)
+			if v0 != 0 {
+				p66 = i32(4)
+			}
+			v5 = p66
+			if v10 == 0 {
+				goto l21
+			}
+			v1 = i32(0)
+			v0 = v5
+		l26:
+			{
+				{
+					v3 = v5 + v1
+					t67 := int32(load32(mem, uint32(v3+i32(52))))
+					if t67 != v4 {
+						goto l22
+					}
+					t68 := int32(load32(mem, uint32(v3+i32(48))))
+					t69 := m.fn229(t68, v9, v4)
+					mem = m.memory
+					if t69 != 0 {
+						goto l22
+					}
+					{
+						{
+							if v7 == 0 {
+								goto l23
+							}
+							t70 := int32(load32(mem, uint32(v3+i32(60))))
+							if t70 != v6 {
+								goto l22
+							}
+							t71 := int32(load32(mem, uint32(v3+i32(56))))
+							t72 := m.fn229(t71, v7, v6)
+							mem = m.memory
+							if t72 != 0 {
+								goto l22
+							}
+							if v6 != 0 {
+								goto l24
+							}
+							goto l22
+						}
+					l23:
+						t73 := int32(mem[uint32(v5+v1+i32(81))])
+						if t73 != i32(1) {
+							goto l22
+						}
+					}
+				l24:
+					t74 := int32(mem[uint32(v3+i32(82))])
+					if t74 != i32(1) {
+						goto l22
+					}
+					{
+						t75 := int32(load32(mem, uint32(v3+i32(40))))
+						v11 = t75
+						if v11 != 0 {
+							goto l25
+						}
+						v3 = v0
+						goto l3
+					}
+				l25:
+					t76 := int32(load32(mem, uint32(v3+i32(44))))
+					t77 := m.fn152(v10, v8, v11, t76)
+					mem = m.memory
+					if t77&i32(255) == i32(255) {
+						goto l3
+					}
+				}
+			l22:
+				v0 = v0 + i32(88)
+				t78 := v12
+				v1 = v1 + i32(88)
+				if t78 != v1 {
+					goto l26
+				}
+				goto l6
+			}
+		l21:
+			v1 = i32(0)
+		l30:
+			{
+				{
+					v3 = v5 + v1
+					t79 := int32(load32(mem, uint32(v3+i32(52))))
+					if t79 != v4 {
+						goto l27
+					}
+					t80 := int32(load32(mem, uint32(v3+i32(48))))
+					t81 := m.fn229(t80, v9, v4)
+					mem = m.memory
+					if t81 != 0 {
+						goto l27
+					}
+					{
+						{
+							if v7 == 0 {
+								goto l28
+							}
+							t82 := int32(load32(mem, uint32(v3+i32(60))))
+							if t82 != v6 {
+								goto l27
+							}
+							t83 := int32(load32(mem, uint32(v3+i32(56))))
+							t84 := m.fn229(t83, v7, v6)
+							mem = m.memory
+							if t84 != 0 {
+								goto l27
+							}
+							if v6 != 0 {
+								goto l29
+							}
+							goto l27
+						}
+					l28:
+						t85 := int32(mem[uint32(v5+v1+i32(81))])
+						if t85 != i32(1) {
+							goto l27
+						}
+					}
+				l29:
+					t86 := int32(mem[uint32(v3+i32(82))])
+					if t86 != i32(1) {
+						goto l27
+					}
+					t87 := int32(load32(mem, uint32(v3+i32(40))))
+					if t87 == 0 {
+						goto l3
+					}
+				}
+			l27:
+				t88 := v12
+				v1 = v1 + i32(88)
+				if t88 != v1 {
+					goto l30
+				}
+			}
+		}
+	l6:
+		v3 = i32(0)
+	}
+l3:
+	m.g0 = v2 + i32(32)
+	return v3
+}
+func (m *Module) fn149(v0, v1 int32) int32 {
+	var v2, v3, v4, v5, v6 int32
+	t0 := m.g0
+	v2 = t0 - i32(48)
+	m.g0 = v2
+	v3 = i32(0)
+	mem := m.memory
+l5:
+	v4 = v3 + i32(40156)
+	{
+		t1 := int32(load32(mem, uint64(uint32(v3))+40176))
+		if t1 != v1 {
+			goto l0
+		}
+		t2 := int32(load32(mem, uint64(uint32(v4))+16))
+		t3 := m.fn229(t2, v0, v1)
+		mem = m.memory
+		if t3 == 0 {
+			goto l1
+		}
+	}
+l0:
+	{
+		t4 := int32(load32(mem, uint64(uint32(v4))+28))
+		v5 = t4
+		if v5 == 0 {
+			goto l2
+		}
+		v6 = v5 << 3
+		t5 := int32(load32(mem, uint64(uint32(v4))+24))
+		v5 = t5
+	l4:
+		{
+			t6 := int32(load32(mem, uint32(v5+i32(4))))
+			if t6 != v1 {
+				goto l3
+			}
+			t7 := int32(load32(mem, uint32(v5)))
+			t8 := m.fn229(t7, v0, v1)
+			mem = m.memory
+			if t8 == 0 {
+				goto l1
+			}
+		}
+	l3:
+		v5 = v5 + i32(8)
+		v6 = v6 + i32(-8)
+		if v6 != 0 {
+			goto l4
+		}
+	}
+l2:
+	v3 = v3 + i32(44)
+	if v3 != i32(7304) {
+		goto l5
+	}
+	v5 = i32(0)
+l11:
+	{
+		t9 := int32(load32(mem, uint32(v5+i32(40172))))
+		t10 := int32(load32(mem, uint32(v5+i32(40176))))
+		m.fn150(v2, t9, t10)
+		mem = m.memory
+		m.fn150(v2+i32(24), v0, v1)
+		mem = m.memory
+		{
+			t11 := int32(load32(mem, uint64(uint32(v2))+4))
+			v6 = t11
+			t12 := int32(load32(mem, uint64(uint32(v2))+28))
+			if v6 != t12 {
+				goto l6
+			}
+			t13 := int32(load32(mem, uint32(v2)))
+			t14 := int32(load32(mem, uint64(uint32(v2))+24))
+			t15 := m.fn229(t13, t14, v6)
+			mem = m.memory
+			if t15 != 0 {
+				goto l6
+			}
+			t16 := int32(load32(mem, uint64(uint32(v2))+32))
+			v6 = t16
+			{
+				t17 := int32(load32(mem, uint64(uint32(v2))+8))
+				v3 = t17
+				if v3 == 0 {
+					goto l7
+				}
+				if v6 == 0 {
+					goto l6
+				}
+				t18 := int32(load32(mem, uint64(uint32(v2))+12))
+				v4 = t18
+				t19 := int32(load32(mem, uint64(uint32(v2))+36))
+				if v4 != t19 {
+					goto l6
+				}
+				t20 := m.fn229(v3, v6, v4)
+				mem = m.memory
+				if t20 == 0 {
+					goto l8
+				}
+				goto l6
+			}
+		l7:
+			if v6 != 0 {
+				goto l6
+			}
+		l8:
+			t21 := int32(load32(mem, uint64(uint32(v2))+40))
+			v6 = t21
+			{
+				t22 := int32(load32(mem, uint64(uint32(v2))+16))
+				v3 = t22
+				if v3 == 0 {
+					if v6 != 0 {
+						goto l6
+					}
+					v4 = v5 + i32(40156)
+					goto l1
+				}
+				if v6 == 0 {
+					goto l6
+				}
+				t23 := int32(load32(mem, uint64(uint32(v2))+20))
+				v4 = t23
+				t24 := int32(load32(mem, uint64(uint32(v2))+44))
+				if v4 != t24 {
+					goto l6
+				}
+				t25 := m.fn229(v3, v6, v4)
+				mem = m.memory
+				if t25 == 0 {
+					v4 = v5 + i32(40156)
+					goto l1
+				}
+				goto l6
+			}
+		}
+	l6:
+		v5 = v5 + i32(44)
+		if v5 != i32(7304) {
+			goto l11
+		}
+	}
+	v4 = i32(0)
+l1:
+	m.g0 = v2 + i32(48)
+	return v4
+}
+func (m *Module) fn150(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14 int32
 	t0 := m.g0
 	v3 = t0 - i32(48)
@@ -16913,7 +16953,7 @@ l1:
 	mem[uint64(uint32(v3))+44] = byte(i32(1))
 	store32(mem, uint64(uint32(v3))+20, uint32(i32(64)))
 	store32(mem, uint64(uint32(v3))+40, uint32(i32(64)))
-	m.fn154(v3+i32(8), v3+i32(20))
+	m.fn155(v3+i32(8), v3+i32(20))
 	mem = m.memory
 	{
 		{
@@ -16940,7 +16980,7 @@ l1:
 		v7 = t9 + v8
 		t10 := v7
 		v9 = v2 - v8
-		m.fn150(t8, t10, v9)
+		m.fn151(t8, t10, v9)
 		mem = m.memory
 		{
 			t11 := int32(load32(mem, uint32(v3)))
@@ -16950,7 +16990,7 @@ l1:
 			}
 			t12 := int32(load32(mem, uint64(uint32(v3))+4))
 			v9 = t12
-			t13 := m.fn155(v1, v5)
+			t13 := m.fn156(v1, v5)
 			mem = m.memory
 			p14 := v8
 			if t13 != 0 {
@@ -17006,7 +17046,7 @@ l6:
 					goto l8
 				}
 				t25 := int32(load32(mem, uint32(v5)))
-				t26 := m.fn228(t25, v1, v2)
+				t26 := m.fn229(t25, v1, v2)
 				mem = m.memory
 				if t26 == 0 {
 					goto l9
@@ -17509,7 +17549,7 @@ l9:
 	store32(mem, uint32(v0), uint32(v1))
 	m.g0 = v3 + i32(48)
 }
-func (m *Module) fn150(v0, v1, v2 int32) {
+func (m *Module) fn151(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9 int32
 	var v10 int64
 	t0 := m.g0
@@ -17981,10 +18021,10 @@ l20:
 	m.g0 = v3 + i32(64)
 	return
 l16:
-	m.fn156(v8, v9, i32(0), v1, i32(67548))
+	m.fn158(v8, v9, i32(0), v1, i32(67548))
 	panic("unreachable")
 }
-func (m *Module) fn151(v0, v1, v2, v3 int32) int32 {
+func (m *Module) fn152(v0, v1, v2, v3 int32) int32 {
 	var v4, v5, v6, v7, v8 int32
 	var v9 int64
 	t0 := m.g0
@@ -18304,7 +18344,7 @@ l5:
 										if v5 == i32(1114112) {
 											goto l27
 										}
-										m.fn157(v4+i32(8), v7)
+										m.fn159(v4+i32(8), v7)
 										mem = m.memory
 										{
 											t45 := int32(load32(mem, uint64(uint32(v4))+8))
@@ -18487,7 +18527,7 @@ l5:
 						if t65 == i32(1114112) {
 							goto l42
 						}
-						m.fn157(v4+i32(16), v7)
+						m.fn159(v4+i32(16), v7)
 						mem = m.memory
 						{
 							t66 := int32(load32(mem, uint64(uint32(v4))+16))
@@ -18565,7 +18605,7 @@ l33:
 			if t77 == i32(1114112) {
 				goto l48
 			}
-			m.fn157(v4, v7)
+			m.fn159(v4, v7)
 			mem = m.memory
 			v5 = i32(1)
 			t78 := int32(load32(mem, uint32(v4)))
@@ -18583,7 +18623,7 @@ l21:
 	m.g0 = v4 + i32(144)
 	return v5
 }
-func (m *Module) fn152(v0, v1, v2, v3 int32) {
+func (m *Module) fn153(v0, v1, v2, v3 int32) {
 	var v4, v5, v6, v7, v8 int32
 	mem := m.memory
 	{
@@ -18664,7 +18704,7 @@ l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v5))
 	store32(mem, uint32(v0), uint32(v7))
 }
-func (m *Module) fn153(v0, v1, v2, v3 int32) {
+func (m *Module) fn154(v0, v1, v2, v3 int32) {
 	var v4 int32
 	var v5 int64
 	t0 := m.g0
@@ -18710,7 +18750,7 @@ func (m *Module) fn153(v0, v1, v2, v3 int32) {
 	mem = m.memory
 	panic("unreachable")
 }
-func (m *Module) fn154(v0, v1 int32) {
+func (m *Module) fn155(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -18745,7 +18785,7 @@ func (m *Module) fn154(v0, v1 int32) {
 		l7:
 			{
 				t12 := int32(mem[uint32(v10)])
-				m.fn158(v2, t12, v12, v4-v5)
+				m.fn157(v2, t12, v12, v4-v5)
 				mem = m.memory
 				t13 := int32(load32(mem, uint32(v2)))
 				if t13 != i32(1) {
@@ -18765,7 +18805,7 @@ func (m *Module) fn154(v0, v1 int32) {
 					if uint32(v14) > uint32(v6) {
 						goto l5
 					}
-					t15 := m.fn228(v11+v13, v7, v8)
+					t15 := m.fn229(v11+v13, v7, v8)
 					mem = m.memory
 					if t15 == 0 {
 						goto l6
@@ -18785,7 +18825,7 @@ func (m *Module) fn154(v0, v1 int32) {
 	l4:
 		{
 			t9 := int32(mem[uint32(v10)])
-			m.fn158(v2+i32(8), t9, v12, v4-v5)
+			m.fn157(v2+i32(8), t9, v12, v4-v5)
 			mem = m.memory
 			t10 := int32(load32(mem, uint64(uint32(v2))+8))
 			if t10 != i32(1) {
@@ -18805,7 +18845,7 @@ func (m *Module) fn154(v0, v1 int32) {
 				if uint32(v14) > uint32(v6) {
 					goto l3
 				}
-				m.fn153(i32(0), v8, i32(4), i32(35688))
+				m.fn154(i32(0), v8, i32(4), i32(35688))
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -18832,7 +18872,7 @@ l0:
 	store32(mem, uint32(v0), uint32(v3))
 	m.g0 = v2 + i32(16)
 }
-func (m *Module) fn155(v0, v1 int32) int32 {
+func (m *Module) fn156(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	mem := m.memory
 	{
@@ -19204,11 +19244,94 @@ l4:
 l1:
 	return v2
 }
-func (m *Module) fn156(v0, v1, v2, v3, v4 int32) {
-	m.fn198(v0, v1, v2, v3, v4)
+func (m *Module) fn157(v0, v1, v2, v3 int32) {
+	var v4, v5, v6, v7, v8, v9 int32
+	v4 = v3
+	v5 = v3
+	mem := m.memory
+	{
+		t0 := v3
+		v6 = (v2+i32(3))&i32(-4) - v2
+		if uint32(t0) < uint32(v6) {
+			goto l0
+		}
+		t1 := v3
+		v7 = (v3 - v6) & i32(7)
+		v4 = t1 - v7
+		if uint32(v3) < uint32(v7) {
+			m.fn154(v4, v3, v3, i32(128060))
+			mem = m.memory
+			panic("unreachable")
+		}
+		v5 = v6
+	}
+l0:
+	v6 = v3 - v4
+	v7 = v3 + v2 + i32(-1)
+	v8 = v1 & i32(255)
+l3:
+	{
+		if v6 == 0 {
+			v7 = v1 & i32(255) * i32(16843009)
+		l6:
+			{
+				v6 = v4
+				if uint32(v6) <= uint32(v5) {
+					goto l5
+				}
+				v4 = v6 + i32(-8)
+				v9 = v2 + v6
+				t3 := int32(load32(mem, uint32(v9+i32(-8))))
+				v8 = t3 ^ v7
+				t4 := int32(load32(mem, uint32(v9+i32(-4))))
+				t5 := i32(16843008) - v8 | v8
+				v9 = t4 ^ v7
+				if t5&(i32(16843008)-v9|v9)&i32(-2139062144) == i32(-2139062144) {
+					goto l6
+				}
+			}
+		l5:
+			if uint32(v6) > uint32(v3) {
+				m.fn154(i32(0), v6, v3, i32(128044))
+				mem = m.memory
+				panic("unreachable")
+			}
+			v9 = v2 + i32(-1)
+			v4 = v1 & i32(255)
+		l10:
+			if v6 != 0 {
+				v7 = v9 + v6
+				v6 = v6 + i32(-1)
+				t6 := int32(mem[uint32(v7)])
+				if t6 == v4 {
+					goto l4
+				}
+				goto l10
+			}
+			v7 = i32(0)
+			goto l9
+		}
+		v6 = v6 + i32(-1)
+		t2 := int32(mem[uint32(v7)])
+		v9 = t2
+		v7 = v7 + i32(-1)
+		if v9 != v8 {
+			goto l3
+		}
+	}
+	v6 = v6 + v4
+	goto l4
+l4:
+	v7 = i32(1)
+l9:
+	store32(mem, uint64(uint32(v0))+4, uint32(v6))
+	store32(mem, uint32(v0), uint32(v7))
+}
+func (m *Module) fn158(v0, v1, v2, v3, v4 int32) {
+	m.fn199(v0, v1, v2, v3, v4)
 	panic("unreachable")
 }
-func (m *Module) fn157(v0, v1 int32) {
+func (m *Module) fn159(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7 int32
 	var v8 int64
 	t0 := m.g0
@@ -19449,90 +19572,7 @@ l1:
 	store32(mem, uint32(v0), uint32(v3))
 	m.g0 = v2 + i32(16)
 }
-func (m *Module) fn158(v0, v1, v2, v3 int32) {
-	var v4, v5, v6, v7, v8, v9 int32
-	v4 = v3
-	v5 = v3
-	mem := m.memory
-	{
-		t0 := v3
-		v6 = (v2+i32(3))&i32(-4) - v2
-		if uint32(t0) < uint32(v6) {
-			goto l0
-		}
-		t1 := v3
-		v7 = (v3 - v6) & i32(7)
-		v4 = t1 - v7
-		if uint32(v3) < uint32(v7) {
-			m.fn153(v4, v3, v3, i32(128060))
-			mem = m.memory
-			panic("unreachable")
-		}
-		v5 = v6
-	}
-l0:
-	v6 = v3 - v4
-	v7 = v3 + v2 + i32(-1)
-	v8 = v1 & i32(255)
-l3:
-	{
-		if v6 == 0 {
-			v7 = v1 & i32(255) * i32(16843009)
-		l6:
-			{
-				v6 = v4
-				if uint32(v6) <= uint32(v5) {
-					goto l5
-				}
-				v4 = v6 + i32(-8)
-				v9 = v2 + v6
-				t3 := int32(load32(mem, uint32(v9+i32(-8))))
-				v8 = t3 ^ v7
-				t4 := int32(load32(mem, uint32(v9+i32(-4))))
-				t5 := i32(16843008) - v8 | v8
-				v9 = t4 ^ v7
-				if t5&(i32(16843008)-v9|v9)&i32(-2139062144) == i32(-2139062144) {
-					goto l6
-				}
-			}
-		l5:
-			if uint32(v6) > uint32(v3) {
-				m.fn153(i32(0), v6, v3, i32(128044))
-				mem = m.memory
-				panic("unreachable")
-			}
-			v9 = v2 + i32(-1)
-			v4 = v1 & i32(255)
-		l10:
-			if v6 != 0 {
-				v7 = v9 + v6
-				v6 = v6 + i32(-1)
-				t6 := int32(mem[uint32(v7)])
-				if t6 == v4 {
-					goto l4
-				}
-				goto l10
-			}
-			v7 = i32(0)
-			goto l9
-		}
-		v6 = v6 + i32(-1)
-		t2 := int32(mem[uint32(v7)])
-		v9 = t2
-		v7 = v7 + i32(-1)
-		if v9 != v8 {
-			goto l3
-		}
-	}
-	v6 = v6 + v4
-	goto l4
-l4:
-	v7 = i32(1)
-l9:
-	store32(mem, uint64(uint32(v0))+4, uint32(v6))
-	store32(mem, uint32(v0), uint32(v7))
-}
-func (m *Module) fn159(v0, v1, v2 int32) {
+func (m *Module) fn160(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17 int32
 	var v18 int64
 	var v19, v20, v21, v22, v23, v24, v25, v26, v27, v28, v29, v30, v31 int32
@@ -19540,7 +19580,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 	t0 := m.g0
 	v3 = t0 - i32(384)
 	m.g0 = v3
-	m.fn149(v3+i32(272), v1, v2)
+	m.fn150(v3+i32(272), v1, v2)
 	mem := m.memory
 	t1 := int32(load32(mem, uint64(uint32(v3))+276))
 	v4 = t1
@@ -19831,7 +19871,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 								if v13 != t44 {
 									goto l31
 								}
-								m.fn160(v3+i32(360), v13, i32(1), i32(4), i32(8))
+								m.fn161(v3+i32(360), v13, i32(1), i32(4), i32(8))
 								mem = m.memory
 								t45 := int32(load32(mem, uint64(uint32(v3))+364))
 								v12 = t45
@@ -19854,7 +19894,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 						v7 = t48
 					}
 				l7:
-					m.fn161(v3+i32(272), v12, v13, i32(126324), i32(4))
+					m.fn162(v3+i32(272), v12, v13, i32(126324), i32(4))
 					mem = m.memory
 					store64(mem, uint64(uint32(v3))+360, uint64(int64(uint32(i32(8)))<<32|int64(uint32(v3+i32(272)))))
 					m.fn8(v3+i32(144), i32(33266), v3+i32(360))
@@ -19966,7 +20006,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 		}
 		goto l4
 	l4:
-		m.fn149(v3+i32(272), v1, v2)
+		m.fn150(v3+i32(272), v1, v2)
 		mem = m.memory
 		t59 := int32(load32(mem, uint64(uint32(v3))+272))
 		v8 = t59
@@ -20025,7 +20065,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 					}
 					t75 := int32(load32(mem, uint32(v7)))
 					v9 = t75
-					t76 := m.fn228(v9, v8, v10)
+					t76 := m.fn229(v9, v8, v10)
 					mem = m.memory
 					if t76 == 0 {
 						store32(mem, uint64(uint32(v3))+60, uint32(v10))
@@ -20033,14 +20073,14 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 						if v15 == 0 {
 							goto l227
 						}
-						m.fn150(v3+i32(48), v15, v4)
+						m.fn151(v3+i32(48), v15, v4)
 						mem = m.memory
 						{
 							t298 := int32(load32(mem, uint64(uint32(v3))+48))
 							if t298 == 0 {
 								store32(mem, uint64(uint32(v3))+276, uint32(v10))
 								store32(mem, uint64(uint32(v3))+272, uint32(v9))
-								m.fn168(v0, v3+i32(272), i32(1))
+								m.fn169(v0, v3+i32(272), i32(1))
 								mem = m.memory
 								goto l40
 							}
@@ -20090,7 +20130,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 										goto l230
 									}
 									t309 := int32(load32(mem, uint32(v11+i32(48))))
-									t310 := m.fn228(t309, v9, v10)
+									t310 := m.fn229(t309, v9, v10)
 									mem = m.memory
 									if t310 != 0 {
 										goto l230
@@ -20104,7 +20144,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 											goto l230
 										}
 										t312 := int32(load32(mem, uint32(v11+i32(56))))
-										t313 := m.fn228(t312, v19, v14)
+										t313 := m.fn229(t312, v19, v14)
 										mem = m.memory
 										var p314 int32
 										if t313 == 0 {
@@ -20173,7 +20213,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 												goto l242
 											}
 											t328 := int32(load32(mem, uint32(v8+i32(48))))
-											t329 := m.fn228(t328, v9, v10)
+											t329 := m.fn229(t328, v9, v10)
 											mem = m.memory
 											if t329 != 0 {
 												goto l242
@@ -20200,7 +20240,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 											goto l238
 										}
 										t321 := int32(load32(mem, uint32(v7+i32(48))))
-										t322 := m.fn228(t321, v9, v10)
+										t322 := m.fn229(t321, v9, v10)
 										mem = m.memory
 										if t322 != 0 {
 											goto l238
@@ -20210,7 +20250,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 											goto l238
 										}
 										t324 := int32(load32(mem, uint32(v7+i32(56))))
-										t325 := m.fn228(t324, v19, v14)
+										t325 := m.fn229(t324, v19, v14)
 										mem = m.memory
 										var p326 int32
 										if t325 == 0 {
@@ -20234,7 +20274,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 										if v15 != t331 {
 											goto l246
 										}
-										m.fn160(v3+i32(272), v15, i32(1), i32(4), i32(4))
+										m.fn161(v3+i32(272), v15, i32(1), i32(4), i32(4))
 										mem = m.memory
 										t332 := int32(load32(mem, uint64(uint32(v3))+276))
 										v17 = t332
@@ -20394,7 +20434,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 								v18 = t356
 							}
 						l259:
-							m.fn169(v3+i32(272), v4, v15)
+							m.fn170(v3+i32(272), v4, v15)
 							mem = m.memory
 							t357 := int32(load32(mem, uint64(uint32(v3))+280))
 							t358 := v3
@@ -20547,7 +20587,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 									goto l270
 								}
 								t383 := int32(load32(mem, uint32(v7+i32(48))))
-								t384 := m.fn228(t383, v9, v10)
+								t384 := m.fn229(t383, v9, v10)
 								mem = m.memory
 								if t384 != 0 {
 									goto l270
@@ -20570,7 +20610,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 											goto l273
 										}
 										t390 := int32(load32(mem, uint32(v7+i32(40172))))
-										t391 := m.fn228(t390, v8, v11)
+										t391 := m.fn229(t390, v8, v11)
 										mem = m.memory
 										if t391 == 0 {
 											v8 = v7 + i32(40156)
@@ -20653,7 +20693,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							p404 = i32(0)
 						}
 						store32(mem, uint64(uint32(t405))+116, uint32(t406+p404*i32(88)))
-						m.fn170(v3+i32(100), v3+i32(112))
+						m.fn171(v3+i32(100), v3+i32(112))
 						mem = m.memory
 						{
 							if v16 != 0 {
@@ -20715,7 +20755,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 						store32(mem, uint64(uint32(v3))+172, uint32(v3+i32(92)))
 						store32(mem, uint64(uint32(v3))+160, uint32(v3+i32(100)))
 						store32(mem, uint64(uint32(v3))+156, uint32(v3+i32(128)))
-						m.fn171(v3+i32(248), v3+i32(144))
+						m.fn172(v3+i32(248), v3+i32(144))
 						mem = m.memory
 						v7 = i32(0)
 						{
@@ -20771,7 +20811,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							v7 = i32(1)
 						l288:
 							{
-								m.fn171(v3+i32(360), v3+i32(272))
+								m.fn172(v3+i32(360), v3+i32(272))
 								mem = m.memory
 								t427 := int32(load32(mem, uint64(uint32(v3))+360))
 								if t427 == 0 {
@@ -20810,7 +20850,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 										v11 = int32(uint32(t433-v9) >> 3)
 									}
 								l286:
-									m.fn160(v3+i32(236), v7, v11+i32(1), i32(4), i32(24))
+									m.fn161(v3+i32(236), v7, v11+i32(1), i32(4), i32(24))
 									mem = m.memory
 									t434 := int32(load32(mem, uint64(uint32(v3))+240))
 									v9 = t434
@@ -20879,7 +20919,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 						if v19 != 0 {
 							p447 = v14
 						}
-						m.fn163(t446, p445, p447)
+						m.fn164(t446, p445, p447)
 						mem = m.memory
 						v16 = i32(0)
 						store32(mem, uint64(uint32(v3))+152, uint32(i32(0)))
@@ -20912,7 +20952,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							t454 := int32(load32(mem, uint32(v7+i32(20))))
 							v5 = t454
 							t455 := int32(load32(mem, uint32(v7+i32(4))))
-							m.fn163(v3+i32(272), v10, t455)
+							m.fn164(v3+i32(272), v10, t455)
 							mem = m.memory
 							t456 := int32(load32(mem, uint64(uint32(v3))+276))
 							t457 := v3 + i32(32)
@@ -20920,7 +20960,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							t459 := v14
 							v10 = t456
 							t460 := int32(load32(mem, uint64(uint32(v3))+280))
-							m.fn165(t457, t458, t459, v10, t460)
+							m.fn166(t457, t458, t459, v10, t460)
 							mem = m.memory
 							{
 								{
@@ -21009,7 +21049,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 											goto l305
 										}
 										t469 := int32(load32(mem, uint32(v28)))
-										t470 := m.fn228(t469, v8, v11)
+										t470 := m.fn229(t469, v8, v11)
 										mem = m.memory
 										if t470 != 0 {
 											goto l305
@@ -21019,7 +21059,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 											goto l305
 										}
 										t472 := int32(load32(mem, uint32(v28+i32(8))))
-										t473 := m.fn228(t472, v12, v5)
+										t473 := m.fn229(t472, v12, v5)
 										mem = m.memory
 										if t473 == 0 {
 											goto l303
@@ -21038,7 +21078,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 									if v16 != t475 {
 										goto l307
 									}
-									m.fn172(v3 + i32(144))
+									m.fn173(v3 + i32(144))
 									mem = m.memory
 									t476 := int32(load32(mem, uint64(uint32(v3))+148))
 									v31 = t476
@@ -21107,7 +21147,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 			mem[uint64(uint32(v3))+296] = byte(i32(1))
 			store32(mem, uint64(uint32(v3))+272, uint32(i32(64)))
 			store32(mem, uint64(uint32(v3))+292, uint32(i32(64)))
-			m.fn154(v3+i32(144), v3+i32(272))
+			m.fn155(v3+i32(144), v3+i32(272))
 			mem = m.memory
 			{
 				{
@@ -21135,7 +21175,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 				v7 = v10
 			}
 		l49:
-			m.fn163(v3+i32(360), v1, v7)
+			m.fn164(v3+i32(360), v1, v7)
 			mem = m.memory
 			store32(mem, uint64(uint32(v3))+152, uint32(i32(0)))
 			store64(mem, uint64(uint32(v3))+144, uint64(i64(0x400000000)))
@@ -21275,9 +21315,9 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 												t100 := int32(load32(mem, uint32(v10)))
 												v16 = v10 + i32(4)
 												t101 := int32(load32(mem, uint32(v16)))
-												m.fn149(t99, t100, t101)
+												m.fn150(t99, t100, t101)
 												mem = m.memory
-												m.fn149(v3+i32(272), v8, v9)
+												m.fn150(v3+i32(272), v8, v9)
 												mem = m.memory
 												{
 													t102 := int32(load32(mem, uint64(uint32(v3))+148))
@@ -21288,7 +21328,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 													}
 													t104 := int32(load32(mem, uint64(uint32(v3))+144))
 													t105 := int32(load32(mem, uint64(uint32(v3))+272))
-													t106 := m.fn228(t104, t105, v11)
+													t106 := m.fn229(t104, t105, v11)
 													mem = m.memory
 													if t106 == 0 {
 														goto l68
@@ -21308,7 +21348,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 												goto l70
 											}
 											t109 := int32(load32(mem, uint32(v10)))
-											t110 := m.fn228(t109, v8, v9)
+											t110 := m.fn229(t109, v8, v9)
 											mem = m.memory
 											if t110 == 0 {
 												goto l71
@@ -21335,9 +21375,9 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 													t114 := v3 + i32(144)
 													v16 = v7 + i32(4)
 													t115 := int32(load32(mem, uint32(v16)))
-													m.fn149(t114, t113, t115)
+													m.fn150(t114, t113, t115)
 													mem = m.memory
-													m.fn149(v3+i32(272), v8, v9)
+													m.fn150(v3+i32(272), v8, v9)
 													mem = m.memory
 													{
 														t116 := int32(load32(mem, uint64(uint32(v3))+148))
@@ -21348,7 +21388,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 														}
 														t118 := int32(load32(mem, uint64(uint32(v3))+144))
 														t119 := int32(load32(mem, uint64(uint32(v3))+272))
-														t120 := m.fn228(t118, t119, v11)
+														t120 := m.fn229(t118, t119, v11)
 														mem = m.memory
 														if t120 == 0 {
 															goto l74
@@ -21368,7 +21408,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 													goto l76
 												}
 												t122 := int32(load32(mem, uint32(v7)))
-												t123 := m.fn228(t122, v8, v9)
+												t123 := m.fn229(t122, v8, v9)
 												mem = m.memory
 												if t123 != 0 {
 													goto l76
@@ -21422,7 +21462,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 									{
 										t127 := int32(load32(mem, uint32(v10)))
 										t128 := int32(load32(mem, uint32(v10+i32(4))))
-										m.fn164(v3+i32(272), t127, t128, v22, v23, v20, v21)
+										m.fn165(v3+i32(272), t127, t128, v22, v23, v20, v21)
 										mem = m.memory
 										t129 := int32(load32(mem, uint64(uint32(v3))+280))
 										store32(mem, uint64(uint32(v7))+8, uint32(t129))
@@ -21514,13 +21554,13 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 									if t242 != 0 {
 										goto l93
 									}
-									m.fn159(v0, v7, v10)
+									m.fn160(v0, v7, v10)
 									mem = m.memory
 									goto l173
 								default:
 									goto l93
 								case 0:
-									m.fn163(v3+i32(360), v1, v2)
+									m.fn164(v3+i32(360), v1, v2)
 									mem = m.memory
 									v13 = i32(0)
 									store32(mem, uint64(uint32(v3))+152, uint32(i32(0)))
@@ -21736,7 +21776,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 														v27 = t160
 														t161 := int32(load32(mem, uint64(uint32(v9))+16))
 														v29 = t161
-														m.fn163(v3+i32(272), v11, v16)
+														m.fn164(v3+i32(272), v11, v16)
 														mem = m.memory
 														t162 := int32(load32(mem, uint64(uint32(v3))+276))
 														t163 := v3 + i32(8)
@@ -21744,7 +21784,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 														t165 := v5
 														v11 = t162
 														t166 := int32(load32(mem, uint64(uint32(v3))+280))
-														m.fn165(t163, t164, t165, v11, t166)
+														m.fn166(t163, t164, t165, v11, t166)
 														mem = m.memory
 														t167 := int32(load32(mem, uint64(uint32(v3))+8))
 														if t167&i32(1) == 0 {
@@ -21845,7 +21885,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 													}
 												l115:
 													if v13 == 0 {
-														m.fn163(v3+i32(360), v1, v2)
+														m.fn164(v3+i32(360), v1, v2)
 														mem = m.memory
 														v13 = i32(0)
 														store32(mem, uint64(uint32(v3))+152, uint32(i32(0)))
@@ -22138,7 +22178,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 																}
 																t219 := int32(mem[uint32(v11+v10)])
 																if t219 == i32(58) {
-																	m.fn163(v3+i32(272), v14+v16, v6-v16)
+																	m.fn164(v3+i32(272), v14+v16, v6-v16)
 																	mem = m.memory
 																	t220 := int32(load32(mem, uint64(uint32(v3))+276))
 																	t221 := v3
@@ -22146,7 +22186,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 																	t223 := v24
 																	v7 = t220
 																	t224 := int32(load32(mem, uint64(uint32(v3))+280))
-																	m.fn165(t221, t222, t223, v7, t224)
+																	m.fn166(t221, t222, t223, v7, t224)
 																	mem = m.memory
 																	{
 																		t225 := int32(load32(mem, uint32(v3)))
@@ -22195,7 +22235,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 																							goto l170
 																						}
 																						t233 := int32(load32(mem, uint32(v10)))
-																						t234 := m.fn228(t233, v14, v6)
+																						t234 := m.fn229(t233, v14, v6)
 																						mem = m.memory
 																						if t234 == 0 {
 																							goto l168
@@ -22214,7 +22254,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 																					if v13 != t236 {
 																						goto l172
 																					}
-																					m.fn166(v3 + i32(144))
+																					m.fn167(v3 + i32(144))
 																					mem = m.memory
 																					t237 := int32(load32(mem, uint64(uint32(v3))+148))
 																					v27 = t237
@@ -22312,7 +22352,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 													}
 													v11 = i32(0)
 													t182 := int32(load32(mem, uint32(v16)))
-													t183 := m.fn228(t182, v29, v27)
+													t183 := m.fn229(t182, v29, v27)
 													mem = m.memory
 													if t183 == 0 {
 														goto l125
@@ -22331,7 +22371,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 												if v13 != t184 {
 													goto l129
 												}
-												m.fn166(v3 + i32(144))
+												m.fn167(v3 + i32(144))
 												mem = m.memory
 												t185 := int32(load32(mem, uint64(uint32(v3))+148))
 												v24 = t185
@@ -22357,7 +22397,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							v11 = i32(0)
 							goto l58
 						l93:
-							m.fn167(v0, v12, v15)
+							m.fn168(v0, v12, v15)
 							mem = m.memory
 							goto l173
 						l159:
@@ -22431,7 +22471,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							mem = m.memory
 						}
 					l120:
-						m.fn168(v0, v7, v13)
+						m.fn169(v0, v7, v13)
 						mem = m.memory
 						{
 							if v10 == 0 {
@@ -22646,7 +22686,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 									if uint32(v8) <= uint32(t273-v9) {
 										goto l205
 									}
-									m.fn160(v3+i32(272), v9, v8, i32(1), i32(1))
+									m.fn161(v3+i32(272), v9, v8, i32(1), i32(1))
 									mem = m.memory
 									t274 := int32(load32(mem, uint64(uint32(v3))+276))
 									v15 = t274
@@ -22701,7 +22741,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							t280 := v25
 							t281 := v24
 							v8 = t278
-							m.fn165(t279, t280, t281, v8, v9)
+							m.fn166(t279, t280, t281, v8, v9)
 							mem = m.memory
 							{
 								t282 := int32(load32(mem, uint64(uint32(v3))+24))
@@ -22772,7 +22812,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							}
 						}
 					l194:
-						m.fn165(v3+i32(16), v25, v24, i32(1), i32(0))
+						m.fn166(v3+i32(16), v25, v24, i32(1), i32(0))
 						mem = m.memory
 						v10 = v13
 						t290 := int32(load32(mem, uint64(uint32(v3))+16))
@@ -22814,7 +22854,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							goto l223
 						}
 						t293 := int32(load32(mem, uint32(v7)))
-						t294 := m.fn228(t293, v31, v12)
+						t294 := m.fn229(t293, v31, v12)
 						mem = m.memory
 						if t294 != 0 {
 							goto l223
@@ -22835,7 +22875,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 					if v27 != t295 {
 						goto l225
 					}
-					m.fn166(v3 + i32(144))
+					m.fn167(v3 + i32(144))
 					mem = m.memory
 					t296 := int32(load32(mem, uint64(uint32(v3))+148))
 					v26 = t296
@@ -22954,7 +22994,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 					}
 					v8 = v15
 					t494 := int32(load32(mem, uint64(uint32(v3))+56))
-					t495 := m.fn228(v14, t494, v9)
+					t495 := m.fn229(v14, t494, v9)
 					mem = m.memory
 					if t495 == 0 {
 						goto l317
@@ -22972,7 +23012,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 				if v11 != 0 {
 					p496 = v17
 				}
-				m.fn164(t497, t498, t499, t500, t501, p496, v11)
+				m.fn165(t497, t498, t499, t500, t501, p496, v11)
 				mem = m.memory
 				t502 := int32(load32(mem, uint64(uint32(v3))+280))
 				store32(mem, uint64(uint32(v10))+8, uint32(t502))
@@ -23046,11 +23086,11 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 				p517 = i32(0)
 			}
 			store32(mem, uint64(uint32(t518))+80, uint32(t519+p517*i32(88)))
-			m.fn170(v3+i32(360), v3+i32(76))
+			m.fn171(v3+i32(360), v3+i32(76))
 			mem = m.memory
 			{
 				if v16 != 0 {
-					m.fn167(v0, v5, v16)
+					m.fn168(v0, v5, v16)
 					mem = m.memory
 					goto l324
 				}
@@ -23060,7 +23100,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 					goto l323
 				}
 				t521 := int32(load32(mem, uint64(uint32(v3))+364))
-				m.fn161(v3+i32(144), t521, v7, i32(77660), i32(2))
+				m.fn162(v3+i32(144), t521, v7, i32(77660), i32(2))
 				mem = m.memory
 				store64(mem, uint64(uint32(v3))+280, uint64(int64(uint32(i32(8)))<<32|int64(uint32(v3+i32(144)))))
 				store64(mem, uint64(uint32(v3))+272, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v3+i32(56)))))
@@ -23190,7 +23230,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 l40:
 	m.g0 = v3 + i32(384)
 }
-func (m *Module) fn160(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 	var v5 int32
 	t0 := m.g0
 	v5 = t0 - i32(16)
@@ -23226,7 +23266,7 @@ l0:
 		p9 = t8
 	}
 	v2 = p9
-	m.fn173(t2, t4, t3, v2, v3, v4)
+	m.fn174(t2, t4, t3, v2, v3, v4)
 	mem = m.memory
 	{
 		t10 := int32(load32(mem, uint64(uint32(v5))+4))
@@ -23246,7 +23286,7 @@ l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v4))
 	m.g0 = v5 + i32(16)
 }
-func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 	var v5, v6, v7, v8, v9, v10, v11 int32
 	t0 := m.g0
 	v5 = t0 - i32(16)
@@ -23302,7 +23342,7 @@ func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 						if uint32(v6) <= uint32(v9) {
 							goto l7
 						}
-						m.fn160(v5+i32(4), i32(0), v6, i32(1), i32(1))
+						m.fn161(v5+i32(4), i32(0), v6, i32(1), i32(1))
 						mem = m.memory
 						t6 := int32(load32(mem, uint64(uint32(v5))+8))
 						v11 = t6
@@ -23462,7 +23502,7 @@ func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 l26:
 	m.g0 = v5 + i32(16)
 }
-func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn163(v0, v1, v2, v3, v4 int32) {
 	var v5 int32
 	var v6 int64
 	var v7 int32
@@ -23478,7 +23518,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 	store64(mem, uint64(uint32(v5))+48, uint64(i64(0x100000000)))
 	store32(mem, uint64(uint32(v5))+72, uint32(v1))
 	store32(mem, uint64(uint32(v5))+76, uint32(v1+v2))
-	m.fn174(v5+i32(48), v5+i32(72))
+	m.fn175(v5+i32(48), v5+i32(72))
 	mem = m.memory
 	{
 		t1 := int32(load32(mem, uint64(uint32(v5))+72))
@@ -23507,7 +23547,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 			if uint32(t5-v1) > uint32(i32(2)) {
 				goto l2
 			}
-			m.fn160(v5+i32(48), v1, i32(3), i32(1), i32(1))
+			m.fn161(v5+i32(48), v1, i32(3), i32(1), i32(1))
 			mem = m.memory
 			t7 := int32(load32(mem, uint64(uint32(v5))+56))
 			v1 = t7
@@ -23624,7 +23664,7 @@ l0:
 		return
 	}
 }
-func (m *Module) fn163(v0, v1, v2 int32) {
+func (m *Module) fn164(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -23725,7 +23765,7 @@ l2:
 			if uint32(v8) <= uint32(t8-v4) {
 				goto l10
 			}
-			m.fn160(v3+i32(4), v4, v8, i32(1), i32(1))
+			m.fn161(v3+i32(4), v4, v8, i32(1), i32(1))
 			mem = m.memory
 			t9 := int32(load32(mem, uint64(uint32(v3))+8))
 			v7 = t9
@@ -23779,7 +23819,7 @@ l0:
 	store64(mem, uint32(v0), uint64(t13))
 	m.g0 = v3 + i32(16)
 }
-func (m *Module) fn164(v0, v1, v2, v3, v4, v5, v6 int32) {
+func (m *Module) fn165(v0, v1, v2, v3, v4, v5, v6 int32) {
 	var v7 int32
 	var v8 int64
 	t0 := m.g0
@@ -23931,7 +23971,7 @@ l8:
 l12:
 	m.g0 = v7 + i32(80)
 }
-func (m *Module) fn165(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn166(v0, v1, v2, v3, v4 int32) {
 	var v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15 int32
 	t0 := m.g0
 	v5 = t0 - i32(112)
@@ -23941,7 +23981,7 @@ func (m *Module) fn165(v0, v1, v2, v3, v4 int32) {
 		if v2 != v4 {
 			goto l0
 		}
-		t1 := m.fn228(v1, v3, v2)
+		t1 := m.fn229(v1, v3, v2)
 		mem = m.memory
 		if t1 != 0 {
 			goto l0
@@ -24013,9 +24053,9 @@ l0:
 											}
 										}
 									l8:
-										m.fn177(v5+i32(24), v1, v2, i32(80185), i32(5))
+										m.fn178(v5+i32(24), v1, v2, i32(80185), i32(5))
 										mem = m.memory
-										m.fn178(v5+i32(100), v5+i32(24))
+										m.fn179(v5+i32(100), v5+i32(24))
 										mem = m.memory
 										t12 := int32(load32(mem, uint64(uint32(v5))+100))
 										if t12 != i32(1) {
@@ -24039,9 +24079,9 @@ l0:
 											goto l14
 										}
 									l13:
-										m.fn177(v5+i32(24), v3, v4, i32(80185), i32(5))
+										m.fn178(v5+i32(24), v3, v4, i32(80185), i32(5))
 										mem = m.memory
-										m.fn178(v5+i32(100), v5+i32(24))
+										m.fn179(v5+i32(100), v5+i32(24))
 										mem = m.memory
 										t15 := int32(load32(mem, uint64(uint32(v5))+100))
 										if t15 == 0 {
@@ -24075,14 +24115,14 @@ l0:
 										store32(mem, uint64(uint32(v5))+20, uint32(i32(0)))
 										store32(mem, uint64(uint32(v5))+16, uint32(v7))
 										store32(mem, uint64(uint32(v5))+12, uint32(i32(32)))
-										m.fn177(v5+i32(24), v1, v2, i32(80185), i32(5))
+										m.fn178(v5+i32(24), v1, v2, i32(80185), i32(5))
 										mem = m.memory
 										v8 = i32(0)
 										v9 = i32(1)
 									l21:
 										{
 											store32(mem, uint64(uint32(v5))+88, uint32(v9+i32(-1)))
-											m.fn178(v5+i32(100), v5+i32(24))
+											m.fn179(v5+i32(100), v5+i32(24))
 											mem = m.memory
 											{
 												t23 := int32(load32(mem, uint64(uint32(v5))+100))
@@ -24103,7 +24143,7 @@ l0:
 												if uint32(v9) <= uint32(t26-v6) {
 													goto l18
 												}
-												m.fn160(v5+i32(12), v6, v9, i32(1), i32(1))
+												m.fn161(v5+i32(12), v6, v9, i32(1), i32(1))
 												mem = m.memory
 												t27 := int32(load32(mem, uint64(uint32(v5))+16))
 												v7 = t27
@@ -24140,7 +24180,7 @@ l0:
 											if uint32(t32) <= uint32(v11-v6) {
 												goto l22
 											}
-											m.fn160(v5+i32(12), v6, v9, i32(1), i32(1))
+											m.fn161(v5+i32(12), v6, v9, i32(1), i32(1))
 											mem = m.memory
 											t33 := int32(load32(mem, uint64(uint32(v5))+12))
 											v11 = t33
@@ -24171,14 +24211,14 @@ l0:
 										store32(mem, uint64(uint32(v5))+20, uint32(i32(0)))
 										store32(mem, uint64(uint32(v5))+16, uint32(v8))
 										store32(mem, uint64(uint32(v5))+12, uint32(i32(32)))
-										m.fn177(v5+i32(24), v3, v4, i32(80185), i32(5))
+										m.fn178(v5+i32(24), v3, v4, i32(80185), i32(5))
 										mem = m.memory
 										v6 = i32(0)
 										v9 = i32(1)
 									l30:
 										{
 											store32(mem, uint64(uint32(v5))+88, uint32(v9+i32(-1)))
-											m.fn178(v5+i32(100), v5+i32(24))
+											m.fn179(v5+i32(100), v5+i32(24))
 											mem = m.memory
 											{
 												t37 := int32(load32(mem, uint64(uint32(v5))+100))
@@ -24206,7 +24246,7 @@ l0:
 													goto l29
 												}
 											l27:
-												m.fn160(v5+i32(12), v1, v9, i32(1), i32(1))
+												m.fn161(v5+i32(12), v1, v9, i32(1), i32(1))
 												mem = m.memory
 												t41 := int32(load32(mem, uint64(uint32(v5))+16))
 												v8 = t41
@@ -24245,7 +24285,7 @@ l0:
 												goto l33
 											}
 										l31:
-											m.fn160(v5+i32(12), v1, v6, i32(1), i32(1))
+											m.fn161(v5+i32(12), v1, v6, i32(1), i32(1))
 											mem = m.memory
 											t47 := int32(load32(mem, uint64(uint32(v5))+12))
 											v12 = t47
@@ -24471,9 +24511,9 @@ l0:
 			t68 := int32(mem[uint32(v14)])
 			v1 = t68
 			t69 := int32(mem[uint32(v13)])
-			m.fn179(v5+i32(100), t69)
+			m.fn180(v5+i32(100), t69)
 			mem = m.memory
-			m.fn179(v5+i32(24), v1)
+			m.fn180(v5+i32(24), v1)
 			mem = m.memory
 			{
 				t70 := int32(load32(mem, uint64(uint32(v5))+100))
@@ -24525,7 +24565,7 @@ l0:
 			t82 := v8
 			t83 := v3
 			v1 = v1 + i32(1)
-			t84 := m.fn180(t80, t81, t82, t83, v1)
+			t84 := m.fn181(t80, t81, t82, t83, v1)
 			mem = m.memory
 			if t84 == 0 {
 				goto l63
@@ -24533,7 +24573,7 @@ l0:
 			goto l43
 		}
 	l62:
-		t85 := m.fn180(v7, v2, v8, v3, v10)
+		t85 := m.fn181(v7, v2, v8, v3, v10)
 		mem = m.memory
 		v6 = t85
 		v1 = v10
@@ -24608,7 +24648,7 @@ l1:
 	store32(mem, uint32(v0), uint32(v6))
 	m.g0 = v5 + i32(112)
 }
-func (m *Module) fn166(v0 int32) {
+func (m *Module) fn167(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -24625,7 +24665,7 @@ func (m *Module) fn166(v0 int32) {
 		p5 = v2
 	}
 	v2 = p5
-	m.fn173(t2, t4, t3, v2, i32(4), i32(8))
+	m.fn174(t2, t4, t3, v2, i32(4), i32(8))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -24645,7 +24685,7 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	m.g0 = v1 + i32(16)
 }
-func (m *Module) fn167(v0, v1, v2 int32) {
+func (m *Module) fn168(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
@@ -24696,7 +24736,7 @@ func (m *Module) fn167(v0, v1, v2 int32) {
 				t6 := v5
 				v1 = v2 + i32(-1)
 				store32(mem, uint32(t5), uint32(t6+v1<<3))
-				m.fn161(v3+i32(4), v5, v1, i32(77660), i32(2))
+				m.fn162(v3+i32(4), v5, v1, i32(77660), i32(2))
 				mem = m.memory
 				store64(mem, uint64(uint32(v3))+24, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v3))))
 				store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(8)))<<32|int64(uint32(v3+i32(4)))))
@@ -24769,7 +24809,7 @@ func (m *Module) fn167(v0, v1, v2 int32) {
 l6:
 	m.g0 = v3 + i32(32)
 }
-func (m *Module) fn168(v0, v1, v2 int32) {
+func (m *Module) fn169(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
@@ -24818,7 +24858,7 @@ func (m *Module) fn168(v0, v1, v2 int32) {
 				t6 := v5
 				v7 = v2 + i32(-1)
 				store32(mem, uint32(t5), uint32(t6+v7<<3))
-				m.fn161(v3+i32(4), v5, v7, i32(77660), i32(2))
+				m.fn162(v3+i32(4), v5, v7, i32(77660), i32(2))
 				mem = m.memory
 				store64(mem, uint64(uint32(v3))+24, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v3))))
 				store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(8)))<<32|int64(uint32(v3+i32(4)))))
@@ -24891,7 +24931,7 @@ func (m *Module) fn168(v0, v1, v2 int32) {
 l6:
 	m.g0 = v3 + i32(32)
 }
-func (m *Module) fn169(v0, v1, v2 int32) {
+func (m *Module) fn170(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -24937,7 +24977,7 @@ l1:
 				if uint32(v6) <= uint32(v5) {
 					goto l6
 				}
-				m.fn160(v3+i32(4), i32(0), v6, i32(1), i32(1))
+				m.fn161(v3+i32(4), i32(0), v6, i32(1), i32(1))
 				mem = m.memory
 				t6 := int32(load32(mem, uint64(uint32(v3))+8))
 				v9 = t6
@@ -25015,7 +25055,7 @@ l1:
 	mem = m.memory
 	panic("unreachable")
 }
-func (m *Module) fn170(v0, v1 int32) {
+func (m *Module) fn171(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -25041,7 +25081,7 @@ func (m *Module) fn170(v0, v1 int32) {
 				goto l1
 			}
 			t6 := int32(load32(mem, uint32(v3+i32(-40))))
-			t7 := m.fn228(t6, v4, v5)
+			t7 := m.fn229(t6, v4, v5)
 			mem = m.memory
 			if t7 != 0 {
 				goto l1
@@ -25082,7 +25122,7 @@ func (m *Module) fn170(v0, v1 int32) {
 						goto l6
 					}
 					t13 := int32(load32(mem, uint32(v3+i32(48))))
-					t14 := m.fn228(t13, v4, v5)
+					t14 := m.fn229(t13, v4, v5)
 					mem = m.memory
 					if t14 != 0 {
 						goto l6
@@ -25101,7 +25141,7 @@ func (m *Module) fn170(v0, v1 int32) {
 							if v8 != t18 {
 								goto l9
 							}
-							m.fn160(v2+i32(4), v8, i32(1), i32(4), i32(8))
+							m.fn161(v2+i32(4), v8, i32(1), i32(4), i32(8))
 							mem = m.memory
 							t19 := int32(load32(mem, uint64(uint32(v2))+8))
 							v1 = t19
@@ -25132,7 +25172,7 @@ l0:
 l10:
 	m.g0 = v2 + i32(16)
 }
-func (m *Module) fn171(v0, v1 int32) {
+func (m *Module) fn172(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12 int32
 	t0 := m.g0
 	v2 = t0 - i32(48)
@@ -25212,7 +25252,7 @@ func (m *Module) fn171(v0, v1 int32) {
 							}
 							t17 := int32(load32(mem, uint64(uint32(v2))+16))
 							v11 = t17
-							t18 := m.fn228(v8, v9, v10)
+							t18 := m.fn229(v8, v9, v10)
 							mem = m.memory
 							if t18 != 0 {
 								goto l4
@@ -25234,7 +25274,7 @@ func (m *Module) fn171(v0, v1 int32) {
 									goto l6
 								}
 								t22 := int32(load32(mem, uint32(v3)))
-								t23 := m.fn228(t22, v12, v11)
+								t23 := m.fn229(t22, v12, v11)
 								mem = m.memory
 								if t23 == 0 {
 									goto l4
@@ -25327,7 +25367,7 @@ l9:
 l12:
 	m.g0 = v2 + i32(48)
 }
-func (m *Module) fn172(v0 int32) {
+func (m *Module) fn173(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -25344,7 +25384,7 @@ func (m *Module) fn172(v0 int32) {
 		p5 = v2
 	}
 	v2 = p5
-	m.fn173(t2, t4, t3, v2, i32(4), i32(16))
+	m.fn174(t2, t4, t3, v2, i32(4), i32(16))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -25364,7 +25404,7 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	m.g0 = v1 + i32(16)
 }
-func (m *Module) fn173(v0, v1, v2, v3, v4, v5 int32) {
+func (m *Module) fn174(v0, v1, v2, v3, v4, v5 int32) {
 	var v6, v7 int32
 	var v8 int64
 	v6 = i32(1)
@@ -25420,7 +25460,7 @@ l1:
 	store32(mem, uint32(v0+v7), uint32(v3))
 	store32(mem, uint32(v0), uint32(v6))
 }
-func (m *Module) fn174(v0, v1 int32) {
+func (m *Module) fn175(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11 int32
 	mem := m.memory
 	{
@@ -25448,7 +25488,7 @@ func (m *Module) fn174(v0, v1 int32) {
 		if uint32(t8) <= uint32(t6-v5) {
 			goto l0
 		}
-		m.fn160(v0, v5, v4, i32(1), i32(1))
+		m.fn161(v0, v5, v4, i32(1), i32(1))
 		mem = m.memory
 	}
 l0:
@@ -25540,7 +25580,7 @@ l14:
 			if uint32(v7) <= uint32(t20-v5) {
 				goto l9
 			}
-			m.fn160(v0, v5, v7, i32(1), i32(1))
+			m.fn161(v0, v5, v7, i32(1), i32(1))
 			mem = m.memory
 			t21 := int32(load32(mem, uint64(uint32(v0))+8))
 			v8 = t21
@@ -25581,7 +25621,7 @@ l14:
 		}
 	}
 }
-func (m *Module) fn175(v0, v1 int32) int32 {
+func (m *Module) fn176(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -25680,7 +25720,7 @@ func (m *Module) fn175(v0, v1 int32) int32 {
 			}
 		l7:
 			v0 = v0 + v10
-			m.fn176(v2, v1, i32(65537))
+			m.fn177(v2, v1, i32(65537))
 			mem = m.memory
 			{
 				t14 := int32(mem[uint64(uint32(v2))+13])
@@ -25779,7 +25819,7 @@ func (m *Module) fn175(v0, v1 int32) int32 {
 					goto l17
 				}
 			l11:
-				m.fn156(v4, v3, v9, v0, i32(129780))
+				m.fn158(v4, v3, v9, v0, i32(129780))
 				mem = m.memory
 				panic("unreachable")
 			l17:
@@ -25873,14 +25913,14 @@ func (m *Module) fn175(v0, v1 int32) int32 {
 			goto l0
 		}
 	l26:
-		m.fn156(v4, v3, v9, v10, i32(129796))
+		m.fn158(v4, v3, v9, v10, i32(129796))
 		panic("unreachable")
 	}
 l0:
 	m.g0 = v2 + i32(16)
 	return v5
 }
-func (m *Module) fn176(v0, v1, v2 int32) {
+func (m *Module) fn177(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
@@ -25909,7 +25949,7 @@ func (m *Module) fn176(v0, v1, v2 int32) {
 				goto l9
 			}
 			if v2&i32(1) != 0 {
-				t1 := m.fn196(v1)
+				t1 := m.fn197(v1)
 				mem = m.memory
 				if t1 == 0 {
 					goto l13
@@ -26006,7 +26046,7 @@ func (m *Module) fn176(v0, v1, v2 int32) {
 						v2 = v5 + i32(128960)
 						goto l25
 					l22:
-						m.fn153(v5, v8, i32(284), i32(129536))
+						m.fn154(v5, v8, i32(284), i32(129536))
 						mem = m.memory
 						panic("unreachable")
 					l25:
@@ -26081,7 +26121,7 @@ func (m *Module) fn176(v0, v1, v2 int32) {
 				v2 = v5 + i32(128168)
 				goto l32
 			l29:
-				m.fn153(v5, v8, i32(212), i32(129536))
+				m.fn154(v5, v8, i32(212), i32(129536))
 				mem = m.memory
 				panic("unreachable")
 			l32:
@@ -26114,7 +26154,7 @@ func (m *Module) fn176(v0, v1, v2 int32) {
 				v8 = t20
 				if v8 < i32(0) {
 					if v7 == i32(504) {
-						m.fn197(i32(129552))
+						m.fn198(i32(129552))
 						mem = m.memory
 						panic("unreachable")
 					}
@@ -26177,7 +26217,7 @@ func (m *Module) fn176(v0, v1, v2 int32) {
 			v8 = t22
 			if v8 < i32(0) {
 				if v7 == i32(292) {
-					m.fn197(i32(129552))
+					m.fn198(i32(129552))
 					mem = m.memory
 					panic("unreachable")
 				}
@@ -26243,7 +26283,7 @@ l16:
 	mem[uint64(uint32(v0))+12] = byte(v2)
 	m.g0 = v3 + i32(32)
 }
-func (m *Module) fn177(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn178(v0, v1, v2, v3, v4 int32) {
 	var v5, v6, v7, v8, v9, v10, v11, v12, v13 int32
 	var v14 int64
 	var v15, v16 int32
@@ -26383,7 +26423,7 @@ func (m *Module) fn177(v0, v1, v2, v3, v4 int32) {
 			}
 			v13 = p18
 			if uint32(t14) < uint32(v13) {
-				m.fn153(i32(0), v13, v4, i32(127528))
+				m.fn154(i32(0), v13, v4, i32(127528))
 				panic("unreachable")
 			}
 			p19 := v8
@@ -26400,7 +26440,7 @@ func (m *Module) fn177(v0, v1, v2, v3, v4 int32) {
 			}
 			{
 				{
-					t20 := m.fn228(v3, v3+v10, v13)
+					t20 := m.fn229(v3, v3+v10, v13)
 					mem = m.memory
 					if t20 == 0 {
 						goto l14
@@ -26609,7 +26649,7 @@ func (m *Module) fn177(v0, v1, v2, v3, v4 int32) {
 			return
 		}
 	l13:
-		m.fn153(v10, v11, v4, i32(127512))
+		m.fn154(v10, v11, v4, i32(127512))
 		panic("unreachable")
 	}
 	store32(mem, uint64(uint32(v0))+60, uint32(i32(0)))
@@ -26621,7 +26661,7 @@ func (m *Module) fn177(v0, v1, v2, v3, v4 int32) {
 	store32(mem, uint64(uint32(v0))+8, uint32(v2))
 	store64(mem, uint32(v0), uint64(i64(0)))
 }
-func (m *Module) fn178(v0, v1 int32) {
+func (m *Module) fn179(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9 int32
 	mem := m.memory
 	{
@@ -26639,11 +26679,11 @@ func (m *Module) fn178(v0, v1 int32) {
 			{
 				t20 := int32(load32(mem, uint64(uint32(v1))+36))
 				if t20 == i32(-1) {
-					m.fn183(v0, v5, v3, v2, v4, v7, i32(1))
+					m.fn184(v0, v5, v3, v2, v4, v7, i32(1))
 					mem = m.memory
 					return
 				}
-				m.fn183(v0, v5, v3, v2, v4, v7, i32(0))
+				m.fn184(v0, v5, v3, v2, v4, v7, i32(0))
 				mem = m.memory
 				return
 			}
@@ -26780,7 +26820,7 @@ l14:
 	v2 = i32(1)
 l4:
 	mem[uint64(uint32(v1))+12] = byte((v2 ^ i32(-1)) & i32(1))
-	m.fn156(v4, v3, v5, v3, i32(35728))
+	m.fn158(v4, v3, v5, v3, i32(35728))
 	mem = m.memory
 	panic("unreachable")
 l10:
@@ -26792,7 +26832,7 @@ l16:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	store32(mem, uint32(v0), uint32(i32(1)))
 }
-func (m *Module) fn179(v0, v1 int32) {
+func (m *Module) fn180(v0, v1 int32) {
 	var v2, v3, v4 int32
 	t0 := m.g0
 	v2 = t0 - i32(48)
@@ -26903,7 +26943,7 @@ l6:
 	store32(mem, uint32(v0), uint32(v3))
 	m.g0 = v2 + i32(48)
 }
-func (m *Module) fn180(v0, v1, v2, v3, v4 int32) int32 {
+func (m *Module) fn181(v0, v1, v2, v3, v4 int32) int32 {
 	var v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16 int32
 	mem := m.memory
 l8:
@@ -27020,17 +27060,17 @@ l8:
 		t16 := v2
 		t17 := v15
 		v4 = v4 + i32(-1)
-		t18 := m.fn180(t14, t15, t16, t17, v4)
+		t18 := m.fn181(t14, t15, t16, t17, v4)
 		mem = m.memory
 		if t18 != 0 {
 			goto l2
 		}
-		t19 := m.fn180(v12, v10, v6, v5, v4)
+		t19 := m.fn181(v12, v10, v6, v5, v4)
 		mem = m.memory
 		if t19 != 0 {
 			goto l2
 		}
-		t20 := m.fn180(v11, v9, v6, v5, v4)
+		t20 := m.fn181(v11, v9, v6, v5, v4)
 		mem = m.memory
 		if t20 != 0 {
 			goto l2
@@ -27044,7 +27084,7 @@ l8:
 l2:
 	return v7
 }
-func (m *Module) fn181(v0, v1 int32) int32 {
+func (m *Module) fn182(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := v1
@@ -27054,7 +27094,7 @@ func (m *Module) fn181(v0, v1 int32) int32 {
 	t4 := m.fn144(t1, t2, t3)
 	return t4
 }
-func (m *Module) fn182(v0, v1 int32) int32 {
+func (m *Module) fn183(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -27115,7 +27155,7 @@ l1:
 	m.g0 = v2 + i32(16)
 	return v0
 }
-func (m *Module) fn183(v0, v1, v2, v3, v4, v5, v6 int32) {
+func (m *Module) fn184(v0, v1, v2, v3, v4, v5, v6 int32) {
 	var v7, v8, v9, v10, v11, v12, v13 int32
 	var v14 int64
 	var v15, v16, v17, v18, v19, v20 int32
@@ -27270,7 +27310,7 @@ l0:
 	store32(mem, uint64(uint32(v1))+20, uint32(v3))
 	store32(mem, uint32(v0), uint32(i32(0)))
 }
-func (m *Module) fn184(v0, v1, v2 int32) int32 {
+func (m *Module) fn185(v0, v1, v2 int32) int32 {
 	var v3 int32
 	mem := m.memory
 	{
@@ -27282,7 +27322,7 @@ func (m *Module) fn184(v0, v1, v2 int32) int32 {
 			if uint32(t2) <= uint32(t0-v3) {
 				goto l0
 			}
-			m.fn160(v0, v3, v2, i32(1), i32(1))
+			m.fn161(v0, v3, v2, i32(1), i32(1))
 			mem = m.memory
 			t3 := int32(load32(mem, uint64(uint32(v0))+8))
 			v3 = t3
@@ -27303,7 +27343,7 @@ l2:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn185(v0, v1 int32) int32 {
+func (m *Module) fn186(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v0))+8))
@@ -27334,7 +27374,7 @@ l1:
 		if uint32(v3) <= uint32(t2-v2) {
 			goto l3
 		}
-		m.fn160(v0, v2, v3, i32(1), i32(1))
+		m.fn161(v0, v2, v3, i32(1), i32(1))
 		mem = m.memory
 		t3 := int32(load32(mem, uint64(uint32(v0))+8))
 		v4 = t3
@@ -27371,15 +27411,15 @@ l6:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn186(v0, v1, v2 int32) int32 {
+func (m *Module) fn187(v0, v1, v2 int32) int32 {
 	t0 := m.fn30(v0, i32(67524), v1, v2)
 	return t0
 }
-func (m *Module) fn187() {
+func (m *Module) fn188() {
 	m.fn37(i32(129568), i32(115), i32(77504))
 	panic("unreachable")
 }
-func (m *Module) fn188(v0, v1 int32) int32 {
+func (m *Module) fn189(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0+i32(4))))
@@ -27482,7 +27522,7 @@ l2:
 	}
 	return i32(1)
 }
-func (m *Module) fn189(v0, v1 int32) int32 {
+func (m *Module) fn190(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -27507,7 +27547,7 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 					if uint32(t7) <= uint32(t5-v4) {
 						goto l4
 					}
-					m.fn160(v1, v4, v0, i32(1), i32(1))
+					m.fn161(v1, v4, v0, i32(1), i32(1))
 					mem = m.memory
 					t8 := int32(load32(mem, uint64(uint32(v1))+8))
 					v4 = t8
@@ -27549,7 +27589,7 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 				if uint32(t15-v4) > uint32(i32(18)) {
 					goto l8
 				}
-				m.fn160(v1, v4, i32(19), i32(1), i32(1))
+				m.fn161(v1, v4, i32(19), i32(1), i32(1))
 				mem = m.memory
 				t17 := int32(load32(mem, uint64(uint32(v1))+8))
 				v4 = t17
@@ -27574,7 +27614,7 @@ func (m *Module) fn189(v0, v1 int32) int32 {
 				if uint32(t22-v4) > uint32(i32(5)) {
 					goto l9
 				}
-				m.fn160(v1, v4, i32(6), i32(1), i32(1))
+				m.fn161(v1, v4, i32(6), i32(1), i32(1))
 				mem = m.memory
 				t24 := int32(load32(mem, uint64(uint32(v1))+8))
 				v4 = t24
@@ -27594,7 +27634,7 @@ l7:
 	m.g0 = v2 + i32(16)
 	return v0
 }
-func (m *Module) fn190(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn191(v0, v1, v2, v3, v4 int32) {
 	var v5 int32
 	var v6 int64
 	var v7 int32
@@ -27669,14 +27709,14 @@ l0:
 	store32(mem, uint32(v0), uint32(i32(0)))
 	m.g0 = v5 + i32(48)
 }
-func (m *Module) fn191(v0, v1 int32) int32 {
+func (m *Module) fn192(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := int32(load32(mem, uint64(uint32(v0))+4))
 	t2 := m.fn144(v1, t0, t1)
 	return t2
 }
-func (m *Module) fn192(v0, v1 int32) int32 {
+func (m *Module) fn193(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := int32(load32(mem, uint64(uint32(v0))+4))
@@ -27684,7 +27724,7 @@ func (m *Module) fn192(v0, v1 int32) int32 {
 	t3 := m.t0[uint(t2)].(func(int32, int32) int32)(t0, v1)
 	return t3
 }
-func (m *Module) fn193(v0 int32) {
+func (m *Module) fn194(v0 int32) {
 	var v1 int32
 	var v2 int64
 	t0 := m.g0
@@ -27695,10 +27735,10 @@ func (m *Module) fn193(v0 int32) {
 	v2 = t1
 	store32(mem, uint64(uint32(v1))+12, uint32(v0))
 	store64(mem, uint64(uint32(v1))+4, uint64(v2))
-	m.fn210(v1 + i32(4))
+	m.fn211(v1 + i32(4))
 	panic("unreachable")
 }
-func (m *Module) fn194(v0, v1, v2, v3, v4, v5 int32) int32 {
+func (m *Module) fn195(v0, v1, v2, v3, v4, v5 int32) int32 {
 	var v6, v7, v8, v9, v10, v11 int32
 	var v12 int64
 	mem := m.memory
@@ -27773,7 +27813,7 @@ l1:
 					t18 := int32(load32(mem, uint64(uint32(v0))+4))
 					t19 := v8
 					v9 = t18
-					t20 := m.fn195(t19, v9, v10, v2, v3)
+					t20 := m.fn196(t19, v9, v10, v2, v3)
 					mem = m.memory
 					if t20 != 0 {
 						goto l11
@@ -27826,7 +27866,7 @@ l1:
 				{
 					if uint32(v1&i32(0xffff)) >= uint32(v9&i32(0xffff)) {
 						v6 = i32(1)
-						t23 := m.fn195(v0, v7, v10, v2, v3)
+						t23 := m.fn196(v0, v7, v10, v2, v3)
 						mem = m.memory
 						if t23 != 0 {
 							goto l11
@@ -27872,7 +27912,7 @@ l1:
 		t31 := int32(load32(mem, uint64(uint32(v0))+4))
 		t32 := v1
 		v0 = t31
-		t33 := m.fn195(t32, v0, v10, v2, v3)
+		t33 := m.fn196(t32, v0, v10, v2, v3)
 		mem = m.memory
 		if t33 != 0 {
 			goto l11
@@ -27884,7 +27924,7 @@ l1:
 l11:
 	return v6
 }
-func (m *Module) fn195(v0, v1, v2, v3, v4 int32) int32 {
+func (m *Module) fn196(v0, v1, v2, v3, v4 int32) int32 {
 	{
 		if v2 == i32(1114112) {
 			goto l0
@@ -27904,7 +27944,7 @@ l0:
 	}
 	return i32(0)
 }
-func (m *Module) fn196(v0 int32) int32 {
+func (m *Module) fn197(v0 int32) int32 {
 	var v1, v2, v3, v4, v5 int32
 	v1 = i32(0)
 	p0 := i32(16)
@@ -28010,11 +28050,11 @@ l3:
 l2:
 	return v2 & i32(1)
 }
-func (m *Module) fn197(v0 int32) {
+func (m *Module) fn198(v0 int32) {
 	m.fn11(i32(127544), i32(43), v0)
 	panic("unreachable")
 }
-func (m *Module) fn198(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn199(v0, v1, v2, v3, v4 int32) {
 	var v5, v6 int32
 	var v7 int64
 	t0 := m.g0
@@ -28174,7 +28214,7 @@ func (m *Module) fn198(v0, v1, v2, v3, v4 int32) {
 		mem = m.memory
 		panic("unreachable")
 	l8:
-		m.fn156(v0, v1, v6, v2, v4)
+		m.fn158(v0, v1, v6, v2, v4)
 		mem = m.memory
 		panic("unreachable")
 	l3:
@@ -28298,11 +28338,11 @@ func (m *Module) fn198(v0, v1, v2, v3, v4 int32) {
 		panic("unreachable")
 	}
 l13:
-	m.fn197(v4)
+	m.fn198(v4)
 	mem = m.memory
 	panic("unreachable")
 l23:
-	m.fn156(v0, v1, v6, v3, v4)
+	m.fn158(v0, v1, v6, v3, v4)
 	mem = m.memory
 	panic("unreachable")
 l18:
@@ -28313,7 +28353,7 @@ l18:
 	m.fn37(i32(33070), v5+i32(24), v4)
 	panic("unreachable")
 }
-func (m *Module) fn199(v0, v1 int32) int32 {
+func (m *Module) fn200(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -28339,7 +28379,7 @@ func (m *Module) fn199(v0, v1 int32) int32 {
 						}
 					}
 					v4 = i32(1)
-					t5 := m.fn194(v1, i32(1), i32(129762), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+					t5 := m.fn195(v1, i32(1), i32(129762), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 					mem = m.memory
 					if t5 == 0 {
 						goto l2
@@ -28372,7 +28412,7 @@ func (m *Module) fn199(v0, v1 int32) int32 {
 				}
 			}
 			v4 = i32(1)
-			t8 := m.fn194(v1, i32(1), i32(129762), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+			t8 := m.fn195(v1, i32(1), i32(129762), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 			mem = m.memory
 			if t8 != 0 {
 				goto l3
@@ -28410,7 +28450,7 @@ func (m *Module) fn199(v0, v1 int32) int32 {
 						goto l9
 					}
 				}
-				t17 := m.fn194(v1, i32(1), i32(129762), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+				t17 := m.fn195(v1, i32(1), i32(129762), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 				mem = m.memory
 				v4 = t17
 				goto l3
@@ -28437,14 +28477,14 @@ func (m *Module) fn199(v0, v1 int32) int32 {
 				goto l10
 			}
 		}
-		t20 := m.fn194(v1, i32(1), i32(129762), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+		t20 := m.fn195(v1, i32(1), i32(129762), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 		v4 = t20
 	}
 l3:
 	m.g0 = v2 + i32(16)
 	return v4
 }
-func (m *Module) fn200(v0, v1 int32) int32 {
+func (m *Module) fn201(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -28465,7 +28505,7 @@ func (m *Module) fn200(v0, v1 int32) int32 {
 			goto l0
 		}
 		t6 := int32(load32(mem, uint32(v0)))
-		m.fn176(v2, t6, i32(257))
+		m.fn177(v2, t6, i32(257))
 		mem = m.memory
 		{
 			t7 := int32(mem[uint64(uint32(v2))+13])
@@ -28500,15 +28540,15 @@ l0:
 	m.g0 = v2 + i32(16)
 	return v3
 }
-func (m *Module) fn201(v0, v1 int32) int32 {
+func (m *Module) fn202(v0, v1 int32) int32 {
 	t0 := m.fn144(v1, i32(129844), i32(24))
 	return t0
 }
-func (m *Module) fn202(v0, v1 int32) int32 {
+func (m *Module) fn203(v0, v1 int32) int32 {
 	t0 := m.fn144(v1, i32(129812), i32(32))
 	return t0
 }
-func (m *Module) fn203(v0, v1 int32) {
+func (m *Module) fn204(v0, v1 int32) {
 	var v2, v3, v4, v5 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v0))+12))
@@ -28644,7 +28684,7 @@ l9:
 	t25 := int32(load32(mem, uint64(uint32(v0))+28))
 	store32(mem, uint64(uint32(i32(0)))+131040, uint32(t24&i32_rotl(i32(-2), t25)))
 }
-func (m *Module) fn204(v0, v1 int32) {
+func (m *Module) fn205(v0, v1 int32) {
 	var v2, v3, v4, v5 int32
 	v2 = v0 + v1
 	mem := m.memory
@@ -28678,7 +28718,7 @@ func (m *Module) fn204(v0, v1 int32) {
 			return
 		}
 	l2:
-		m.fn203(v0, v3)
+		m.fn204(v0, v3)
 		mem = m.memory
 	}
 l0:
@@ -28716,7 +28756,7 @@ l0:
 			}
 			t8 := v2
 			v3 = v3 & i32(-8)
-			m.fn203(t8, v3)
+			m.fn204(t8, v3)
 			mem = m.memory
 			t9 := v0
 			v1 = v3 + v1
@@ -28837,7 +28877,7 @@ l9:
 		return
 	}
 }
-func (m *Module) fn205(v0, v1, v2, v3 int32) {
+func (m *Module) fn206(v0, v1, v2, v3 int32) {
 	var v4, v5 int32
 	t0 := m.g0
 	v4 = t0 - i32(16)
@@ -28881,34 +28921,34 @@ l2:
 	}
 	mem[uint64(uint32(i32(0)))+130616] = byte(i32(0))
 	if v2 != 0 {
-		fn206()
+		fn207()
 		panic("unreachable")
 	}
 l0:
 	panic("unreachable")
 }
-func fn206() {
+func fn207() {
 	panic("unreachable")
 }
-func (m *Module) fn207(v0, v1 int32) {
+func (m *Module) fn208(v0, v1 int32) {
 	store32(m.memory, uint32(v0), uint32(i32(0)))
 }
-func (m *Module) fn208(v0, v1 int32) {
+func (m *Module) fn209(v0, v1 int32) {
 	mem := m.memory
 	t0 := int64(load64(mem, uint64(uint32(i32(0)))+129956))
 	store64(mem, uint64(uint32(v0))+8, uint64(t0))
 	t1 := int64(load64(mem, uint64(uint32(i32(0)))+129948))
 	store64(mem, uint32(v0), uint64(t1))
 }
-func (m *Module) fn209(v0, v1 int32) {
+func (m *Module) fn210(v0, v1 int32) {
 	m.memory[uint64(uint32(i32(0)))+0x20008] = byte(i32(1))
 	panic("unreachable")
 }
-func (m *Module) fn210(v0 int32) {
-	m.fn211(v0)
+func (m *Module) fn211(v0 int32) {
+	m.fn212(v0)
 	panic("unreachable")
 }
-func (m *Module) fn211(v0 int32) {
+func (m *Module) fn212(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -28927,7 +28967,7 @@ func (m *Module) fn211(v0 int32) {
 			v0 = t8
 			t10 := int32(mem[uint64(uint32(v0))+8])
 			t11 := int32(mem[uint64(uint32(v0))+9])
-			m.fn205(t9, i32(129920), t10, t11)
+			m.fn206(t9, i32(129920), t10, t11)
 			panic("unreachable")
 		}
 		t3 := int32(load32(mem, uint32(v2)))
@@ -28939,12 +28979,12 @@ func (m *Module) fn211(v0 int32) {
 		v0 = t4
 		t6 := int32(mem[uint64(uint32(v0))+8])
 		t7 := int32(mem[uint64(uint32(v0))+9])
-		m.fn205(t5, i32(129892), t6, t7)
+		m.fn206(t5, i32(129892), t6, t7)
 		mem = m.memory
 		panic("unreachable")
 	}
 }
-func (m *Module) fn212(v0 int32) {
+func (m *Module) fn213(v0 int32) {
 	var v1, v2, v3 int32
 	mem := m.memory
 	{
@@ -28979,7 +29019,7 @@ func (m *Module) fn212(v0 int32) {
 		m.fn9(v2)
 	}
 }
-func (m *Module) fn213(v0, v1 int32) int32 {
+func (m *Module) fn214(v0, v1 int32) int32 {
 	mem := m.memory
 	{
 		t0 := int32(load32(mem, uint32(v0)))
@@ -29004,7 +29044,7 @@ func (m *Module) fn213(v0, v1 int32) int32 {
 		return t6
 	}
 }
-func (m *Module) fn214(v0, v1 int32) {
+func (m *Module) fn215(v0, v1 int32) {
 	var v2, v3 int32
 	var v4 int64
 	t0 := m.g0
@@ -29067,7 +29107,7 @@ l1:
 	store32(mem, uint32(v0), uint32(v1))
 	m.g0 = v2 + i32(48)
 }
-func (m *Module) fn215(v0, v1 int32) {
+func (m *Module) fn216(v0, v1 int32) {
 	var v2, v3 int32
 	var v4 int64
 	t0 := m.g0
@@ -29106,7 +29146,7 @@ l0:
 	store32(mem, uint32(v0), uint32(v1))
 	m.g0 = v2 + i32(32)
 }
-func (m *Module) fn216(v0, v1, v2 int32) {
+func (m *Module) fn217(v0, v1, v2 int32) {
 	var v3 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -29136,7 +29176,7 @@ l0:
 		p7 = v2
 	}
 	v2 = p7
-	m.fn217(t2, t4, t3, v2)
+	m.fn218(t2, t4, t3, v2)
 	mem = m.memory
 	{
 		t8 := int32(load32(mem, uint64(uint32(v3))+4))
@@ -29156,7 +29196,7 @@ l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v1))
 	m.g0 = v3 + i32(16)
 }
-func (m *Module) fn217(v0, v1, v2, v3 int32) {
+func (m *Module) fn218(v0, v1, v2, v3 int32) {
 	var v4 int32
 	v4 = i32(0)
 	mem := m.memory
@@ -29199,14 +29239,14 @@ l1:
 	store32(mem, uint32(v0+v2), uint32(v4))
 	store32(mem, uint32(v0), uint32(v1))
 }
-func (m *Module) fn218(v0, v1 int32) {
+func (m *Module) fn219(v0, v1 int32) {
 	mem := m.memory
 	t0 := int64(load64(mem, uint64(uint32(i32(0)))+129972))
 	store64(mem, uint64(uint32(v0))+8, uint64(t0))
 	t1 := int64(load64(mem, uint64(uint32(i32(0)))+129964))
 	store64(mem, uint32(v0), uint64(t1))
 }
-func (m *Module) fn219(v0, v1, v2 int32) int32 {
+func (m *Module) fn220(v0, v1, v2 int32) int32 {
 	var v3 int32
 	mem := m.memory
 	{
@@ -29218,7 +29258,7 @@ func (m *Module) fn219(v0, v1, v2 int32) int32 {
 			if uint32(t2) <= uint32(t0-v3) {
 				goto l0
 			}
-			m.fn216(v0, v3, v2)
+			m.fn217(v0, v3, v2)
 			mem = m.memory
 			t3 := int32(load32(mem, uint64(uint32(v0))+8))
 			v3 = t3
@@ -29239,7 +29279,7 @@ l2:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn220(v0, v1 int32) int32 {
+func (m *Module) fn221(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v0))+8))
@@ -29270,7 +29310,7 @@ l1:
 		if uint32(v3) <= uint32(t2-v2) {
 			goto l3
 		}
-		m.fn216(v0, v2, v3)
+		m.fn217(v0, v2, v3)
 		mem = m.memory
 		t3 := int32(load32(mem, uint64(uint32(v0))+8))
 		v4 = t3
@@ -29307,11 +29347,11 @@ l6:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn221(v0, v1, v2 int32) int32 {
+func (m *Module) fn222(v0, v1, v2 int32) int32 {
 	t0 := m.fn30(v0, i32(129868), v1, v2)
 	return t0
 }
-func (m *Module) fn222(v0, v1 int32) int32 {
+func (m *Module) fn223(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v1)))
 	t1 := int32(load32(mem, uint32(v0)))
@@ -29321,7 +29361,7 @@ func (m *Module) fn222(v0, v1 int32) int32 {
 	t5 := m.t0[uint(t4)].(func(int32, int32, int32) int32)(t0, t1, t2)
 	return t5
 }
-func (m *Module) fn223(v0, v1 int32) {
+func (m *Module) fn224(v0, v1 int32) {
 	var v2, v3 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -29345,17 +29385,17 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(i32(130152)))
 	store32(mem, uint32(v0), uint32(v1))
 }
-func (m *Module) fn224(v0, v1 int32) {
+func (m *Module) fn225(v0, v1 int32) {
 	mem := m.memory
 	store32(mem, uint64(uint32(v0))+4, uint32(i32(130152)))
 	store32(mem, uint32(v0), uint32(v1))
 }
-func (m *Module) fn225(v0, v1 int32) {
+func (m *Module) fn226(v0, v1 int32) {
 	mem := m.memory
 	t0 := int64(load64(mem, uint32(v1)))
 	store64(mem, uint32(v0), uint64(t0))
 }
-func (m *Module) fn226(v0, v1 int32) {
+func (m *Module) fn227(v0, v1 int32) {
 	var v2, v3, v4, v5 int32
 	v2 = i32(31)
 	{
@@ -29437,11 +29477,11 @@ l4:
 	store32(mem, uint64(uint32(v0))+12, uint32(v0))
 	store32(mem, uint64(uint32(v0))+8, uint32(v0))
 }
-func (m *Module) fn227(v0, v1 int32) {
-	m.fn209(v0, v1)
+func (m *Module) fn228(v0, v1 int32) {
+	m.fn210(v0, v1)
 	panic("unreachable")
 }
-func (m *Module) fn228(v0, v1, v2 int32) int32 {
+func (m *Module) fn229(v0, v1, v2 int32) int32 {
 	var v3, v4, v5 int32
 	v3 = i32(0)
 	mem := m.memory

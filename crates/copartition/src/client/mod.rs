@@ -297,9 +297,9 @@ pub(crate) fn unknown_partitioner(name: &str) -> Error {
 }
 
 fn by_own_name(name: &str) -> Option<&'static Partitioner> {
-    PARTITIONERS
-        .iter()
-        .find(|partitioner| partitioner.name() == name || partitioner.aliases().contains(&name))
+    let mut all = PARTITIONERS.iter();
+    let exact = all.clone().find(|it| it.name() == name || it.aliases().contains(&name));
+    exact.or_else(|| all.find(|it| parts(it.name()) == parts(name)))
 }
 
 /// Among the clients with this partitioner: the one that uses the alias itself, or else the one in
