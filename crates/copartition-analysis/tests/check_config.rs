@@ -169,6 +169,12 @@ fn check_config_understands_the_drop_in_line() -> Outcome {
         }
     }
     assert_eq!(asked_about, 80);
+    for (client, call) in [
+        ("node-rdkafka", "require('copartition/node-rdkafka').partitioned(producer, 'java')"),
+        ("rdkafka", r#"copartition_rdkafka::Partitioner::named("java", "client")?"#),
+    ] {
+        assert_eq!(partitioner(&asked(client, &[call])?), "java", "{call}");
+    }
     let of_another = asked("aiokafka", &["copartition.kafka_python.partitioner(\"java\")"])?;
     assert_eq!(effects(&of_another), [("copartition.kafka_python.partitioner", "unknown")]);
     Ok(())

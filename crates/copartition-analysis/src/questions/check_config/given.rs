@@ -248,7 +248,8 @@ impl<'a> ClientConfig<'a> {
             return (!self.has_own_choice()).then(|| finding(Effect::Unknown, text, ""));
         }
         let is_class = || self.is("java") && java_class::is_part(setting, &self.settings);
-        if self.installed_drop_in(setting).is_some() || is_class() && self.doubt(setting).is_none()
+        if self.is_part_of_drop_in(setting, partitioner)
+            || is_class() && self.doubt(setting).is_none()
         {
             let text = "copartition's partitioner; `unassigned` says where unassigned records go";
             return Some(finding(Effect::Used, text, ""));
@@ -298,12 +299,23 @@ impl<'a> ClientConfig<'a> {
     /// [`settings()`].
     fn installed_drop_in(&self, setting: &Setting<'_>) -> Option<&'static Partitioner> {
         PARTITIONER_ROWS.iter().find(|partitioner| {
-            let written = drop_in(self.client, partitioner);
-            // The line for C has a comment below it.
-            let is_code =
-                |it: &str| it.split("\n/*").next().is_some_and(|code| setting.is_exactly(code));
-            written.is_some_and(|written| setting.is_exactly(&written) || is_code(&written))
+            let Some(written) = drop_in(self.client, partitioner) else { return false };
+            let line = written.lines().next().unwrap_or_default();
+            let call = line.split_once(" = ").map_or(line, |(_, call)| call.trim_end_matches(';'));
+            // The first line of a Java client names the class, but no partitioner.
+            let is_enough = line.split(['"', '\'']).any(|text| text == partitioner.name());
+            setting.is_exactly(&written)
+                || is_enough && (setting.is_exactly(line) || setting.is_exactly(call))
         })
+    }
+
+    /// Whether a setting installs a drop-in, or is a further line of code of the one that is installed.
+    fn is_part_of_drop_in(&self, setting: &Setting<'_>, chosen: Option<&Partitioner>) -> bool {
+        let installs = |setting| self.installed_drop_in(setting).is_some();
+        let written = chosen.and_then(|it| drop_in(self.client, it)).unwrap_or_default();
+        installs(setting)
+            || written.lines().any(|line| setting.is_exactly(line))
+                && self.settings.iter().any(installs)
     }
 
     fn row(&self, setting: &Setting<'_>) -> Option<&'static Client> {
