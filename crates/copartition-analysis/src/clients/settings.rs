@@ -61,6 +61,9 @@ pub struct Settings {
     /// The setting that the client has now, if its name has one that is not the default.
     #[serde(skip)]
     current_setting: Option<&'static str>,
+    /// Whether that setting gives the same partitioner as the advised one.
+    #[serde(skip)]
+    is_set_already: bool,
     #[serde(skip)]
     drop_in_condition: Option<&'static str>,
 }
@@ -131,6 +134,7 @@ pub fn settings(client: &str, like: &str) -> Result<Settings, Error> {
         null_key: PolicyDifference::new(like.null_key(), set.map(Partitioner::null_key)),
         row,
         current_setting: current.and_then(Client::setting_name),
+        is_set_already: current.zip(row).is_some_and(|(now, to)| now.partitioner == to.partitioner),
         drop_in_condition: found.drop_in_condition(),
     })
 }
@@ -248,7 +252,7 @@ impl Answer for Settings {
             }
             return report;
         };
-        let is_in_use = row.default && self.current_setting.is_none();
+        let is_in_use = self.is_set_already || row.default && self.current_setting.is_none();
         let later = and_later(self.since);
         let (verdict, mood) = match self.since.filter(|_| !self.possible) {
             Some(since) => {
@@ -258,6 +262,9 @@ impl Answer for Settings {
                 );
                 (verdict, Mood::Differs)
             }
+            None if self.is_set_already => {
+                (format!("{name}{later} matches {like} already: no change is needed"), Mood::Fine)
+            }
             None if is_in_use => (
                 format!("{name}{later} matches {like} by default: no setting is needed"),
                 Mood::Fine,
@@ -266,6 +273,7 @@ impl Answer for Settings {
         };
         let mut report = Report::new(title, verdict, mood);
         match is_in_use && self.possible {
+            true if self.is_set_already => {}
             true => report.facts([("the default is", written.into())]),
             false => report.put(Block::Code(pasted(written))),
         }
