@@ -150,7 +150,7 @@ impl Step {
                  inside.",
             ),
             Self::Copy { remedy: Remedy::KeyForms, like, is_compacted } => text(&format!(
-                "{COPY}, with a program of your own that converts each key to that form, also in deletes, \
+                "{COPY}, with a program of your own that converts each key to the form that all producers now write, also in deletes, \
                  which then reach their values. It must use {}, keep the order of the timestamps, and save \
                  the offsets where it ends. {}",
                 like.unwrap_or("PARTITIONER"),

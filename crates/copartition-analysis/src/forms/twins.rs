@@ -247,7 +247,14 @@ fn in_two_spellings(
         };
         let lookalikes = count(spelled, one).min(count(plain, other));
         let twins = (clear_twins * step) as f64 / plain.observed.kept_share();
-        if clear_twins < lookalikes.clamp(1, 2) || twins * TWIN_ONE_IN < lookalikes as f64 {
+        // An id may have two fields, such as a shard and a counter. Each two ids (a, a) and (b, b) then
+        // come with the twins (a, b) and (b, a). This bound is four times that number.
+        let symmetric = [spelled, plain].map(|side| count(side, spelling.is_symmetric) as f64);
+        let by_chance = 2.0 * symmetric[0] * symmetric[1] / plain.observed.kept_share();
+        if clear_twins < lookalikes.clamp(1, 2)
+            || twins * TWIN_ONE_IN < lookalikes as f64
+            || twins < by_chance
+        {
             return None;
         }
     }

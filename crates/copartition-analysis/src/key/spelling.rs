@@ -23,6 +23,8 @@ pub(crate) struct Spelling {
     pub(crate) is_meant: Option<KeyTest>,
     /// If a topic has many keys of each of these two kinds, a few look like twins by chance.
     pub(crate) lookalikes: Option<[KeyTest; 2]>,
+    /// Whether a key is the same with and without it. Such keys show how many twins are chance.
+    pub(crate) is_symmetric: KeyTest,
 }
 
 type KeyTest = fn(&[u8]) -> bool;
@@ -37,6 +39,7 @@ const FAULT: Spelling = Spelling {
     variant: None,
     is_meant: None,
     lookalikes: None,
+    is_symmetric: |_| false,
 };
 
 pub(crate) static SPELLINGS: [Spelling; 10] = [
@@ -93,13 +96,16 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
     },
     Spelling {
         name: "little-endian",
-        fix: "use one byte order in all producers. Java's is big-endian: in C, call htobe64 or htonl",
+        fix: "if both keys mean one id, use one byte order in all producers. Java's is big-endian: in C, call htobe64 or htonl",
         words: ["as little-endian numbers", "as big-endian numbers"],
         // Of the two orders, the one that gives the smaller number is taken as the right one.
         is_in: |key| matches!(key.len(), 4 | 8) && key.iter().rev().lt(key) && !is_text(key),
         plain: |key| key.iter().rev().copied().collect(),
         // Ids of one order that count upwards fill both ends only once there are very many.
         lookalikes: Some([|key| !key.starts_with(&[0]), |key| !key.ends_with(&[0])]),
+        is_symmetric: |key| {
+            matches!(key.len(), 4 | 8) && key.iter().rev().eq(key) && key.iter().any(|it| *it != 0)
+        },
         ..FAULT
     },
     Spelling {

@@ -125,6 +125,21 @@ fn the_keys_of_a_c_producer_are_a_second_form() -> Outcome {
 }
 
 #[test]
+fn ids_of_a_shard_and_a_counter_are_not_their_own_reversal() -> Outcome {
+    for (shards, counters) in [(0..16, 0..100), (1..17, 1..20), (0..3, 0..5), (1..200, 1..200)] {
+        let pairs = Vec::from_iter(shards.flat_map(|it| counters.clone().map(move |to| (it, to))));
+        for zeros in [2, 6] {
+            let keys = pairs.iter().map(|&(shard, counter): &(u8, u8)| {
+                [vec![shard], vec![0; zeros], vec![counter]].concat()
+            });
+            let found = topic(keys)?.split_keys()?.totals.two_encodings;
+            assert!(found.is_empty(), "{counters:?}: {found:?}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
 fn ids_that_count_upwards_are_not_their_own_reversal() -> Outcome {
     let writers: [Id; 8] = [
         |i| i.to_be_bytes().into(),

@@ -120,7 +120,7 @@ impl User {
         {
             self.rule_of_copy = self.rule(name)?;
             self.copy()?;
-        } else if text.contains("converts each key to that form") {
+        } else if text.contains("converts each key to the form that all producers now write") {
             self.form.ok_or("no step has chosen a form")?;
             self.rule_of_copy = self.rule(between(text, "It must use ", ", keep").ok_or(text)?)?;
             self.copy()?;
