@@ -19,6 +19,12 @@ def explains_extra_arguments(client: str, most: int) -> Callable[[_Function], _F
     """Replaces Python's own error for more than `most` positional arguments."""
 
     def decorate(function: _Function) -> _Function:
+        if isinstance(function, type):
+            # A constructor gets its class as one more argument.
+            new = explains_extra_arguments(client, most + 1)(function.__new__)
+            setattr(function, "__new__", staticmethod(new))  # noqa: B010
+            return function
+
         @wraps(function)
         def call(*arguments: Any, **keywords: Any) -> Any:
             if len(arguments) <= most:

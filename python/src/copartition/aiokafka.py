@@ -25,6 +25,7 @@ __all__ = ["Partitioner", "partitioner"]
 
 # aiokafka has no annotations, so pyright accepts only the class of its default partitioner.
 @takes_unkeyed
+@explains_extra_arguments("aiokafka", most=2)
 class Partitioner(DropIn, DefaultPartitioner):  # type: ignore[misc]
     """The partitioner of an `AIOKafkaProducer`: `partitioner` makes one.
 
@@ -37,8 +38,6 @@ class Partitioner(DropIn, DefaultPartitioner):  # type: ignore[misc]
     5
     """
 
-    @staticmethod
-    @explains_extra_arguments("aiokafka", most=3)
     def __new__(cls, partitioner: str = "java", unassigned: Unassigned = "client") -> Partitioner:
         """Makes one from two names, like `partitioner`."""
         return super().__new__(cls, partitioner, unassigned, DefaultPartitioner())

@@ -27,6 +27,7 @@ __all__ = ["Partitioner", "partitioner"]
 
 
 @takes_unkeyed
+@explains_extra_arguments("kafka-python", most=2)
 class Partitioner(DropIn):
     """The partitioner of a `KafkaProducer`: `partitioner` makes one.
 
@@ -39,8 +40,6 @@ class Partitioner(DropIn):
     5
     """
 
-    @staticmethod
-    @explains_extra_arguments("kafka-python", most=3)
     def __new__(cls, partitioner: str = "java", unassigned: Unassigned = "client") -> Partitioner:
         """Makes one from two names, like `partitioner`."""
         return super().__new__(cls, partitioner, unassigned, _called_without_key)
