@@ -541,12 +541,13 @@ export function identify(
 
 /**
  * Finds the keys that are on more than one partition of a topic. It needs no partitioner. With
- * `tombstones` it also finds deletes that had no effect.
+ * `tombstones` and `timestamps` it also finds deletes that had no effect.
  *
  * @throws RangeError as {@link identify}
  * @throws TypeError `key_type`
  * @example
- * splitKeys(['a', 'a'], [2, 0], 6, { tombstones: [false, true] }).split[0].undead // true
+ * const deletedLater = { tombstones: [false, true], timestamps: [10, 20] }
+ * splitKeys(['a', 'a'], [2, 0], 6, deletedLater).split[0].undead // true
  */
 export function splitKeys(
   keys: Keys,

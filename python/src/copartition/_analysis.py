@@ -153,10 +153,12 @@ def split_keys(
 ) -> SplitKeys:
     """Finds the keys that are on more than one partition of a topic.
 
-    It needs no partitioner. The columns are those of `identify`. With `tombstones` it also finds
-    deletes that had no effect.
+    It needs no partitioner. The columns are those of `identify`. With `tombstones` and `timestamps`
+    it also finds deletes that had no effect.
 
-    >>> found = copartition.split_keys(['a', 'b', 'a'], [2, 1, 0], 6, tombstones=[False, False, True])
+    >>> found = copartition.split_keys(
+    ...     ['a', 'b', 'a'], [2, 1, 0], 6, tombstones=[False, False, True], timestamps=[10, 20, 30]
+    ... )
     >>> found.split_keys, found.split[0].key_bytes, found.split[0].undead
     (1, b'a', True)
     >>> [place.partition for place in found.split[0].lies_on]

@@ -29,7 +29,7 @@ class ClusterState:
     is_empty: bool = False
     # The new topic has committed records that `back` does not cover: another producer's.
     has_foreign: bool = False
-    # It has only aborted records there.
+    # The new topic has records that `back` does not cover, and all of them are aborted.
     has_aborted: bool = False
     # Each partition's first offset in the new topic with a time from `expiry_limit` on. It is read
     # only if the topic has deleted records since the last run.
@@ -70,6 +70,7 @@ def decide_start(state: ClusterState, options: Options) -> Start:
     progress = _skip_expired_offsets(state, progress, options.allow)
     if last:
         stamp = replace(stamp, rank=last.rank, has_aborted=last.has_aborted)
+    # Only an unfinished run stores a rank: the place of its last record in the sorted backlog.
     was_interrupted = bool(stamp.rank)
     if back:
         _require_not_truncated(state, back, new)
@@ -159,6 +160,7 @@ def _advance_way_back(
 ) -> Progress:
     """Moves `back` past transaction markers and aborted records, never past a foreign record."""
     new = state.new
+    # For the way back, the new topic is the old one, and it may have grown since the last run.
     back = replace(back, stamp=back.stamp and replace(back.stamp, old_partitions=new.partitions))
     if state.has_foreign:
         _require_foreign_records_allowed(state, back, allow)
