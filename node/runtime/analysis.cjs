@@ -116,7 +116,7 @@ const named = (partitioner, options) =>
 function columns(records) {
   const all = list(records, copyOfRecord)
   const first = all?.[0]
-  if (isObject(first) && !all.some((record) => 'key' in Object(record))) {
+  if (isObject(first) && !all?.some((record) => 'key' in Object(record))) {
     const why = `records must have a key, got one with ${Object.keys(first)}`
     throw Object.assign(new TypeError(why), { code: 'key_type' })
   }

@@ -1,6 +1,8 @@
 """A loop over an Arrow column yields scalars, and a null one is a null key."""
 
-import pyarrow as pa
+from typing import Any
+
+import pyarrow as pa  # type: ignore[import-untyped]
 import pytest
 
 import copartition
@@ -10,7 +12,7 @@ TYPES = [pa.string(), pa.large_binary(), pa.string_view(), pa.int64(), pa.float6
 
 @pytest.mark.parametrize("kind", TYPES, ids=str)
 @pytest.mark.parametrize("key_format", [None, "long", "uuid", "boolean"])
-def test_a_null_scalar_is_a_null_key(kind, key_format):
+def test_a_null_scalar_is_a_null_key(kind: Any, key_format: Any) -> None:
     null, java = pa.scalar(None, kind), copartition.Partitioner("java", 6)
     assert copartition.partition(null, 6, key_format=key_format) is None
     assert copartition.partition(null, 6, "librdkafka:murmur2", key_format=key_format) == 3
@@ -21,5 +23,5 @@ def test_a_null_scalar_is_a_null_key(kind, key_format):
         copartition.murmur2(null, key_format=key_format)
 
 
-def test_a_loop_over_a_column_tells_an_empty_key_from_a_null_key():
+def test_a_loop_over_a_column_tells_an_empty_key_from_a_null_key() -> None:
     assert [copartition.partition(key, 6) for key in pa.array(["user-3", "", None])] == [5, 3, None]

@@ -133,7 +133,8 @@ def test_a_tombstone_that_expires_while_the_topic_is_read_stops_the_copy(lab, mo
         yield from read(cluster, name, *arguments, **options)
 
     monkeypatch.setattr(Cluster, "read", read_early)
-    assert "Raise its delete.retention.ms" in lab.refusal(old, new)
+    # Without -P, the first read would be the sample that checks the default partitioner.
+    assert "Raise its delete.retention.ms" in lab.refusal(old, new, "-P", "java")
 
 
 def test_records_that_are_deleted_while_the_topic_is_read_stop_the_copy(lab, monkeypatch):
@@ -144,7 +145,7 @@ def test_records_that_are_deleted_while_the_topic_is_read_stop_the_copy(lab, mon
         return read(*arguments, **options)
 
     monkeypatch.setattr(Cluster, "read", read_late)
-    assert "while they were read" in lab.refusal(old, new)
+    assert "while they were read" in lab.refusal(old, new, "-P", "java")
 
 
 def test_a_copy_in_another_cluster_is_checked(lab, broker):
