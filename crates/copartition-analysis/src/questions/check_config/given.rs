@@ -248,9 +248,7 @@ impl<'a> ClientConfig<'a> {
             return (!self.has_own_choice()).then(|| finding(Effect::Unknown, text, ""));
         }
         let is_class = || self.is("java") && java_class::is_part(setting, &self.settings);
-        if self.is_part_of_drop_in(setting, partitioner)
-            || is_class() && self.doubt(setting).is_none()
-        {
+        if self.is_part_of_drop_in(setting) || is_class() && self.doubt(setting).is_none() {
             let text = "copartition's partitioner; `unassigned` says where unassigned records go";
             return Some(finding(Effect::Used, text, ""));
         }
@@ -301,7 +299,7 @@ impl<'a> ClientConfig<'a> {
         PARTITIONER_ROWS.iter().find(|partitioner| {
             let Some(written) = drop_in(self.client, partitioner) else { return false };
             let line = written.lines().next().unwrap_or_default();
-            let call = line.split_once(" = ").map_or(line, |(_, call)| call.trim_end_matches(';'));
+            let call = line.split_once(" = ").map_or(line, |(_, call)| call);
             // The first line of a Java client names the class, but no partitioner.
             let is_enough = line.split(['"', '\'']).any(|text| text == partitioner.name());
             setting.is_exactly(&written)
@@ -310,9 +308,11 @@ impl<'a> ClientConfig<'a> {
     }
 
     /// Whether a setting installs a drop-in, or is a further line of code of the one that is installed.
-    fn is_part_of_drop_in(&self, setting: &Setting<'_>, chosen: Option<&Partitioner>) -> bool {
+    fn is_part_of_drop_in(&self, setting: &Setting<'_>) -> bool {
         let installs = |setting| self.installed_drop_in(setting).is_some();
-        let written = chosen.and_then(|it| drop_in(self.client, it)).unwrap_or_default();
+        // The further lines are the same for every partitioner.
+        let any = Partitioner::find(Partitioner::DEFAULT_NAME);
+        let written = any.and_then(|it| drop_in(self.client, it)).unwrap_or_default();
         installs(setting)
             || written.lines().any(|line| setting.is_exactly(line))
                 && self.settings.iter().any(installs)

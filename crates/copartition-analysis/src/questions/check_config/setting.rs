@@ -246,11 +246,11 @@ impl<'a> Setting<'a> {
         known.iter().any(|known| is_same(&value, &bare(known)))
     }
 
-    /// Whether the whole setting equals `written`, apart from quotes and spaces.
+    /// Whether the whole setting equals `written`, apart from quotes, spaces and a final semicolon.
     pub(super) fn is_exactly(&self, written: &str) -> bool {
         // A value may be a certificate of megabytes, and is compared with hundreds of texts.
         let may_be = !self.has_extra_signs && self.text.len() <= 4 * written.len();
-        may_be && bare(self.text) == bare(written)
+        may_be && bare(self.text) == bare(written.trim_end_matches(';'))
     }
 
     /// Whether this sets what the row sets.
