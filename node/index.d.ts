@@ -546,8 +546,7 @@ export function identify(
  * @throws RangeError as {@link identify}
  * @throws TypeError `key_type`
  * @example
- * const deletedLater = { tombstones: [false, true], timestamps: [10, 20] }
- * splitKeys(['a', 'a'], [2, 0], 6, deletedLater).split[0].undead // true
+ * splitKeys(['a', 'a'], [2, 0], 6, { tombstones: [false, true], timestamps: [1, 2] }).split[0].undead // true
  */
 export function splitKeys(
   keys: Keys,
