@@ -64,10 +64,13 @@ fn keys_lie_where_the_partitioners_own_client_puts_them() {
 fn refused_records_fail_at_once_or_in_their_delivery_report() {
     let cluster = Cluster::start();
     for (name, unassigned) in [("java", "error"), ("pykafka:hashing", "client")] {
+        // Otherwise the topic's metadata could arrive during the first `send`, which then fails at once.
+        cluster.mock.broker_down(1).unwrap();
         let producer = cluster.producer(Partitioner::named(name, unassigned).unwrap());
         let topic = &cluster.topic(6);
         let no_key = |number| BaseRecord::<[u8], str, _>::with_opaque_to(topic, number).payload("");
         producer.send(no_key(0)).map_err(|(why, _)| why).unwrap();
+        cluster.mock.broker_up(1).unwrap();
         assert_eq!(fates(&producer), BTreeMap::from([(0, Err(NO_PARTITION))]), "{name}");
         let late = producer.send(no_key(1)).map_err(|(why, _)| why);
         assert_eq!(late, Err(NO_PARTITION), "{name}");
