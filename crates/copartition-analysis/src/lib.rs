@@ -38,6 +38,7 @@ mod inference;
 mod key;
 pub mod limits;
 mod observed;
+mod order;
 mod questions;
 pub mod records;
 pub mod report;

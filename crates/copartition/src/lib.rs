@@ -30,6 +30,7 @@
 //! `digests` (default) adds the rules with digests of more than 32 bits, and the `sha1` crate.
 //! Without it the crate has no dependency. `std` (default) detects the processor's vector
 //! instructions and uses them for batches; without it the crate is `no_std`, and needs `alloc`.
+//! `small-tables` saves 7 kB, and makes CRC-32 slower.
 
 #![no_std]
 // Only `simd` has unsafe code, and allows it there.

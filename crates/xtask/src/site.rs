@@ -22,8 +22,11 @@ pub fn make(workspace: &Workspace) -> Result {
 }
 
 /// The module with every question, and the small one for those without a file, with its options.
-const MODULES: [(&str, &[&str]); 2] =
-    [("copartition.wasm", &[]), ("copartition-keys.wasm", &["--no-default-features"])];
+/// The small one hashes a single key, and tables for speed do not compress.
+const MODULES: [(&str, &[&str]); 2] = [
+    ("copartition.wasm", &[]),
+    ("copartition-keys.wasm", &["--no-default-features", "--features=copartition/small-tables"]),
+];
 
 /// Writes the page and its modules into a folder.
 pub fn page(workspace: &Workspace, into: &Path) -> Result {

@@ -5,6 +5,7 @@
 
 use super::escaped::escaped;
 use super::{Bar, Bars, FlowLine, Lane, MOST_PARTITIONS, Stacks, minute, percent};
+use crate::order;
 
 /// A row of a table for each bar, so that numbers are aligned and screen readers can read them.
 pub(super) fn bars(bars: &Bars) -> String {
@@ -35,7 +36,7 @@ pub(super) fn bars(bars: &Bars) -> String {
     text += "</tr></thead>\n<tbody>\n";
     let mut shown: Vec<&Bar> = bars.bars.iter().collect();
     if shown.len() > MOST_PARTITIONS {
-        shown.sort_by_key(|bar| std::cmp::Reverse(bar.amount));
+        order::highest_first(&mut shown, |bar| bar.amount);
     }
     let left_out = shown.split_off(shown.len().min(MOST_PARTITIONS));
     for bar in shown {

@@ -10,6 +10,9 @@
 /// ```
 #[inline]
 pub fn crc32(data: &[u8]) -> u32 {
+    if TABLE_COUNT == 1 {
+        return crc32_of(data.iter().copied());
+    }
     let (blocks, rest) = data.as_chunks::<8>();
     let mut crc = !0_u32;
     for block in blocks {
@@ -35,11 +38,13 @@ fn at(table: usize, byte: u8) -> u32 {
     TABLES[table][byte as usize]
 }
 
-static TABLES: [[u32; 256]; 8] = tables();
+const TABLE_COUNT: usize = if cfg!(feature = "small-tables") { 1 } else { 8 };
+
+static TABLES: [[u32; 256]; TABLE_COUNT] = tables();
 
 #[expect(clippy::indexing_slicing, reason = "runs at compile time, where a bad index is an error")]
-const fn tables() -> [[u32; 256]; 8] {
-    let mut tables = [[0; 256]; 8];
+const fn tables() -> [[u32; 256]; TABLE_COUNT] {
+    let mut tables = [[0; 256]; TABLE_COUNT];
     let mut byte = 0;
     while byte < 256 {
         let mut crc = byte as u32;
@@ -52,7 +57,7 @@ const fn tables() -> [[u32; 256]; 8] {
         byte += 1;
     }
     let mut table = 1;
-    while table < 8 {
+    while table < TABLE_COUNT {
         let mut byte = 0;
         while byte < 256 {
             let crc = tables[table - 1][byte];

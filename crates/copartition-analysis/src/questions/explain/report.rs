@@ -6,6 +6,7 @@ use super::{Explanation, OnePartition, PartitionerAnswer, SameClients, SameHere}
 use crate::answer::{Alone, Answer, Csv, Rows};
 use crate::deprecated;
 use crate::key::input_words;
+use crate::order;
 use crate::questions::plan::{Side, share_that_moves};
 use crate::report::{Block, Mood, Report, Row, TableColumn, number};
 
@@ -177,9 +178,10 @@ impl Explanation {
             }
         }
         for line in &mut lines {
-            line.clients.sort_by_key(|name| rank(name));
+            order::lowest_first(&mut line.clients, |name| rank(name) as u64);
         }
-        lines.sort_by_key(|line| (line.partition.is_none(), line.rank()));
+        order::lowest_first(&mut lines, |line| line.rank() as u64);
+        order::highest_first(&mut lines, |line| line.partition.is_some().into());
         lines
     }
 
@@ -249,10 +251,8 @@ impl Explanation {
                 None => facts.push((name, text)),
             }
         }
-        // Coincidences come first. A sort would do, but each use of one enlarges the WebAssembly.
-        let (mut facts, others): (Vec<_>, Vec<_>) =
-            facts.into_iter().partition(|(name, _)| name.ends_with("too"));
-        facts.extend(others);
+        // Coincidences come first.
+        order::highest_first(&mut facts, |(name, _)| name.ends_with("too").into());
         facts.extend(self.not_by_key());
         if !facts.is_empty() {
             report.put(Block::Facts(facts));

@@ -6,6 +6,7 @@ use super::{
 use crate::answer::{Answer, Csv, Rows};
 use crate::defaults;
 use crate::inference::WITHOUT_A_NAME;
+use crate::order;
 use crate::report::{
     Block, FlowLine, Instruction, MAX_KEYS, MOST_PARTITIONS, Mood, Report, Row, TableColumn,
     number, percent, quoted, shortened,
@@ -197,7 +198,7 @@ impl Plan {
             return report.put(Block::Flows(flows.iter().map(line).collect()));
         }
         let mut moving: Vec<&Flow> = flows.iter().filter(|flow| flow.from != flow.to).collect();
-        moving.sort_by_key(|flow| std::cmp::Reverse(flow.records));
+        order::highest_first(&mut moving, |flow| flow.records);
         let row = |flow: &&Flow| {
             let cells = [flow.from.into(), flow.to.into(), flow.records, flow.keys];
             Row::Cells(cells.iter().map(u64::to_string).collect())
@@ -216,7 +217,7 @@ impl Plan {
         if moved.len().min(most) == 0 {
             return;
         }
-        moved.sort_by_key(|key| std::cmp::Reverse(key.records));
+        order::highest_first(&mut moved, |key| key.records);
         report.heading("The busiest keys that move");
         let row = |moved: &&MovedKey| {
             let [from, to] = [moved.from, moved.to].map(|it| number(it.map(i64::from)));

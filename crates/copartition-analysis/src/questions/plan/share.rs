@@ -3,6 +3,7 @@
 use copartition::{Keyed, PartitionCount};
 
 use super::{CountShare, Side};
+use crate::order;
 
 /// How many hashes are tried if a formula would have too many cases.
 const MOST_HASHES: u32 = 1 << 22;
@@ -73,11 +74,9 @@ pub(super) fn counts_that_move_less(from: Side, to: Side) -> Vec<CountShare> {
         })
         .filter(|less| less.expected_share < share)
         .collect();
-    let order = |one: &CountShare, other: &CountShare| {
-        let shares = one.expected_share.total_cmp(&other.expected_share);
-        shares.then(one.partitions.cmp(&other.partitions))
-    };
-    counts.sort_by(order);
+    order::lowest_first(&mut counts, |count| count.partitions.into());
+    // A share is not negative, so its bits are in the order of its value.
+    order::lowest_first(&mut counts, |count| count.expected_share.to_bits());
     counts.truncate(3);
     counts
 }
