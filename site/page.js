@@ -156,6 +156,15 @@ async function diagnose() {
     find('to').value = 2 * answer.partitions
   }
   await show(find('split'), { 'split-keys': records(value('topic-partitions')) }, topic)
+  removeRepeatedSteps()
+}
+
+/** Both reports about a topic say what to do, and once is enough. */
+function removeRepeatedSteps() {
+  const [first, second] = ['identified', 'split'].map((id) => find(id).querySelector('h2 + ol'))
+  if (!second || second.textContent !== first?.textContent) return
+  second.previousElementSibling.remove()
+  second.remove()
 }
 
 function readPairs() {

@@ -119,6 +119,7 @@ test('a file that is dropped is diagnosed as by the command', async () => {
   }
   assert.equal(await page.inputValue('#topic-partitions'), '12')
   assert.match(await page.textContent('#identified'), /partitioner=murmur2_random/)
+  assert.equal(await page.locator('#topic').getByRole('heading', { name: 'What to do' }).count(), 1)
 })
 
 test('keys with partitions can be pasted', async () => {
