@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use crate::clients::Clients;
 use crate::platforms::Platform;
 use crate::steps::step;
-use crate::wasm::WASM;
+use crate::wasm::{self, WASM};
 use crate::workspace::{Result, Workspace, output, remove, run, transcript, write};
 use crate::{c, cli, go, java, node, python, tools};
 
@@ -116,7 +116,9 @@ fn make_portable(workspace: &Workspace, packages: &[Package], dist: &Path) -> Re
                 step("python, sources", || python::release_sources(workspace, dist))?
             }
             Package::Node => step("node, JavaScript and WebAssembly", || {
-                add_target(workspace, WASM)?;
+                if wasm::toolchain().is_err() {
+                    add_target(workspace, WASM)?;
+                }
                 node::pack_with_wasm(workspace, &Platform::named(&[])?, dist)
             })?,
             Package::Cli => step("cli, JavaScript", || {
