@@ -9,7 +9,7 @@ env:
   CI: "true"
 
 jobs:
-  # The README's two commands, and WebAssembly.
+  # Every suite. A new Rust has new lints and makes modules of other sizes, so this job's is pinned.
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
@@ -33,9 +33,23 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
+      - run: |
+          rustup toolchain install "$(cat .ci/rust-version)" --profile minimal --component clippy,rustfmt
+          rustup default "$(cat .ci/rust-version)"
       - run: .ci/run
-      - run: cargo xtask demo
-      - run: rustup target add wasm32-unknown-unknown && cargo xtask test --only web
+
+  # The README's two commands, with the newest Rust, as users have it. They run no linter.
+  readme:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - run: rustup update stable
+      # With CI=true, a tool that the README does not ask for would be required.
+      - run: env -u CI cargo xtask demo
+      - run: env -u CI cargo xtask test
 
   # The oldest compiler, and librdkafka from its sources. The everyday suites install no toolchain and
   # take librdkafka ready-made.

@@ -28,6 +28,15 @@ def equals_kafka_python(user, language, program, tests):
     assert re.search(rf"^parity: 50,000 keys .* in {language}$", printed, re.M), printed
 
 
+def has_not_grown(module, installer):
+    """Fails a little before `cargo xtask dist` would, which allows a tenth."""
+    page = (ROOT / "docs/platforms.md").read_text("utf-8")
+    [recorded] = re.findall(rf"([\d.]+) MB with {installer}", page)
+    size = module.stat().st_size / 1e6
+    if (platform.system(), platform.machine()) == ("Linux", "x86_64"):
+        assert size < 1.07 * float(recorded), f"{size:.2f} MB, and docs/platforms.md has {recorded}"
+
+
 @pytest.fixture
 def programs(user):
     """Activates a new virtual environment, and returns the folder of its programs."""
@@ -44,12 +53,16 @@ def programs(user):
 def test_pip_install(user, repository, programs):
     run_as_shown(user, repository, "pip install")
     equals_kafka_python(user, "Python", programs / "python", "test_ways")
+    [module] = programs.parent.glob("lib/*/site-packages/copartition/*.so")
+    has_not_grown(module, "pip")
 
 
 @pytest.mark.usefixtures("node_project")
 def test_npm_install(user, repository):
     run_as_shown(user, repository, "npm install")
     equals_kafka_python(user, "Node.js", "node", "test_ways")
+    [module] = user.folder.rglob("*.node")
+    has_not_grown(module, "npm")
 
 
 def ship_as_shown(user, repository, language, *programs):

@@ -155,7 +155,11 @@ pub fn peers(workspace: &Workspace, scope: Scope) -> Result<Vec<(String, PathBuf
     if scope >= Scope::Full {
         packages.push(("esbuild".into(), tools::npm(workspace, "tools/bundlers", &BUNDLERS)?));
     }
-    write(&workspace.target("tools/node.json"), folders(&packages).to_string())?;
+    let (file, list) = (workspace.target("tools/node.json"), folders(&packages).to_string());
+    // The tests of another suite may be reading the file.
+    if read(&file).as_ref() != Ok(&list) {
+        write(&file, list)?;
+    }
     Ok(packages)
 }
 

@@ -87,6 +87,10 @@ pub enum Suite {
     Oracle,
     /// `cargo test`: every crate, the generated files, the recorded outputs of the command.
     Rust,
+    /// Installs with each language's package managers and with CMake, from a checkout and a git URL.
+    Install,
+    /// WebAssembly: the page in a browser, and the npm package with Vite, Deno, Bun and workerd.
+    Web,
     /// `cargo xtask lint`, then documentation, dependencies, workflows, and the core without its
     /// standard library.
     Lint,
@@ -98,8 +102,6 @@ pub enum Suite {
     Java,
     /// The Go modules, with the race detector and their linters.
     Go,
-    /// Installs with each language's package managers and with CMake, from a checkout and a git URL.
-    Install,
     /// Every snippet of the README and of the docs.
     Docs,
     /// The installed C library: compilers, valgrind, sanitizers, CMake; and librdkafka's callbacks.
@@ -108,9 +110,6 @@ pub enum Suite {
     Shell,
     /// The lists of every host's public names, which may only grow.
     Surface,
-    /// WebAssembly: the page in a browser, and the npm package with Vite, Deno, Bun and workerd. Only
-    /// with `--all`, or if it is named: it needs a target of rustup.
-    Web,
 }
 
 impl Suite {
@@ -119,11 +118,9 @@ impl Suite {
 
     /// Returns the suites that run if none is named.
     fn of(scope: Scope) -> Vec<Self> {
-        let every = Self::value_variants().iter().copied();
         match scope {
             Scope::Quick => Self::QUICK.into(),
-            Scope::Named | Scope::Full => every.filter(|suite| *suite != Self::Web).collect(),
-            Scope::All => every.collect(),
+            Scope::Named | Scope::Full | Scope::All => Self::value_variants().into(),
         }
     }
 
@@ -221,7 +218,7 @@ pub fn run(workspace: &Workspace, only: &[Suite], scope: Scope) -> Result {
         let (seconds, missing) = (started.elapsed().as_secs(), tools::take_missing());
         Outcome { suite, seconds, passed, missing }
     };
-    let (mut passed, mut failed, mut is_partial) = (0, 0, false);
+    let (mut passed, mut failed, mut is_partial) = (0, Vec::new(), false);
     let mut report = |Outcome { suite, seconds, passed: outcome, missing }| {
         let name = suite.name();
         match outcome {
@@ -236,8 +233,8 @@ pub fn run(workspace: &Workspace, only: &[Suite], scope: Scope) -> Result {
             // Some of its tests need more tools than the suite itself.
             Err(why) if why.starts_with(MISSING) => left_out.push((suite, why)),
             Err(why) => {
-                failed += 1;
                 println!("{seconds:4} s  {name:8} FAILED\n{why}");
+                failed.push(name);
             }
         }
     };
@@ -254,12 +251,15 @@ pub fn run(workspace: &Workspace, only: &[Suite], scope: Scope) -> Result {
     for (suite, why) in &left_out {
         println!("        {:8} left out, {why}", suite.name());
     }
-    println!("\n{passed} passed, {failed} failed, {} skipped", left_out.len());
+    println!("\n{passed} passed, {} failed, {} skipped", failed.len(), left_out.len());
     if scope == Scope::Quick {
         println!("\n{}", added_by_full());
     }
-    match failed > 0 || (tools::is_ci() && (is_partial || !left_out.is_empty())) {
-        true => Err("not every suite passed".into()),
+    if !failed.is_empty() {
+        return Err(format!("these suites failed: {}", failed.join(", ")));
+    }
+    match tools::is_ci() && (is_partial || !left_out.is_empty()) {
+        true => Err("tests were left out, and with CI=true all must run".into()),
         false => Ok(()),
     }
 }
@@ -361,10 +361,8 @@ mod tests {
     }
 
     #[test]
-    fn ci_runs_every_suite_but_web_and_every_version_of_a_named_suite() {
-        let mut suites = Suite::of(Scope::new(false, true, false));
-        suites.push(Suite::Web);
-        assert_eq!(suites, Suite::value_variants());
+    fn ci_runs_every_suite_and_every_version_of_a_named_suite() {
+        assert_eq!(Suite::of(Scope::new(false, true, false)), Suite::value_variants());
         assert_eq!(Scope::new(true, true, false), Scope::Full);
     }
 }
