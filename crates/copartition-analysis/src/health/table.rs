@@ -1,4 +1,7 @@
 //! The table from a finding to what each command says. `docs/health.md` is made from it.
+//!
+//! To detect a new problem, add a row here, and the code that finds it to `health`. A fault also
+//! needs a row in `advice/table.rs`.
 
 use serde::Serialize;
 

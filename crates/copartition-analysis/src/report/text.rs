@@ -1,4 +1,6 @@
 //! A report in a terminal: aligned columns of text, no wider than the terminal if possible.
+//!
+//! It uses no library for tables: the code is short, and the docs and tests depend on its exact layout.
 
 use std::fmt::Write;
 

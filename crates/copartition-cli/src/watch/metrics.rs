@@ -1,4 +1,7 @@
 //! Metrics for Prometheus.
+//!
+//! The HTTP server uses no library: it has one route, and must limit the size and the duration of a
+//! request.
 
 use std::fmt;
 use std::io::{self, Read, Write};

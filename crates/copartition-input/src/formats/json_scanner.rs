@@ -1,4 +1,7 @@
 //! Walks over JSON without building it.
+//!
+//! `serde_json` requires UTF-8, which `kcat -J` does not guarantee. Also, a record must be read from
+//! a part of an array.
 
 use super::cell::Cell;
 use super::{json_string, words};

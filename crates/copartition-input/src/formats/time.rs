@@ -1,4 +1,6 @@
 //! Reads times as tools and spreadsheets write them.
+//!
+//! With chrono, each record would have to try one pattern per spelling.
 
 use chrono::NaiveDate;
 

@@ -1,4 +1,6 @@
 //! Asks a Schema Registry, through Confluent's REST interface. It sends only GET requests.
+//!
+//! ureq is enough for these few requests, and `schema_registry_converter` would add reqwest.
 
 use std::time::Duration;
 

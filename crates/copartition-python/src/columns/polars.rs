@@ -6,6 +6,8 @@
 //! its result, and one for its series. Its arguments are the keys, and then its settings as texts
 //! of one row, since other arguments are pickled. No Python code runs here: Polars calls from its
 //! own threads, without the GIL.
+//!
+//! The interface is written here because pyo3-polars adds many crates, and needs an older pyo3.
 
 use std::cell::RefCell;
 use std::ffi::{CString, c_char, c_void};

@@ -1,4 +1,7 @@
 //! What happens in a topic while it is written.
+//!
+//! A record that looks wrong may only show that partitions were added. So it is set aside until the
+//! command passes the current partition count to `Watch::judge`.
 
 mod advice;
 mod answer;
