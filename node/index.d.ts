@@ -53,7 +53,7 @@ export class Partitioner {
 
   /**
    * Returns the key's partition, or `null` when the key does not decide it. The type of a kafkajs
-   * message allows no `null`, so write `partition: p.partition(key) ?? undefined` there.
+   * message allows no `null`, so leave its `partition` out then.
    *
    * @throws RangeError `refused`
    * @throws TypeError `key_type`
@@ -81,7 +81,7 @@ export class Partitioner {
    * column's memory is not copied, unless threads share it.
    *
    * **kafkajs drops a record whose partition is -1, and reports no error.** In its messages, write
-   * `partition: placed[i] === -1 ? undefined : placed[i]`.
+   * `placed[i] === -1 ? { key, value } : { key, value, partition: placed[i] }`.
    *
    * If offsets, bitmap or dictionary of a column point outside its memory, that is an error.
    *

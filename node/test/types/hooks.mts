@@ -34,9 +34,10 @@ partitioner(5)
 export async function send(topic: string, partitions: number, key: string | null, keys: (string | null)[], value: string) {
   const producer = new Kafka({ brokers: ['a:1'] }).producer()
   const java = new Partitioner('java', partitions)
-  await producer.send({ topic, messages: [{ key, value, partition: java.partition(key) ?? undefined }] })
+  const partition = java.partition(key)
+  await producer.send({ topic, messages: [partition === null ? { key, value } : { key, value, partition }] })
 
   const placed = java.partitionBatch(keys)
-  const messages = keys.map((key, i) => ({ key, value, partition: placed[i] === -1 ? undefined : placed[i] }))
+  const messages = keys.map((key, i) => (placed[i] === -1 ? { key, value } : { key, value, partition: placed[i] }))
   await producer.send({ topic, messages })
 }
