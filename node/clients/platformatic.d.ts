@@ -30,7 +30,7 @@ export type Partitioner = (
  * A record with its own partition keeps it. By default, unassigned records go round robin, from
  * partition 0; `unassigned` changes this.
  *
- * The partitioner throws `count_unknown`, `unassigned` and `refused`, and `send` rejects with them.
+ * The partitioner throws `count_unknown`, `unassigned` and `refused`, and so does `send`: use `try` and `await`.
  * In older clients, which do not pass the key, it throws `key_type`.
  *
  * @throws RangeError `unknown_partitioner` or `unknown_unassigned`

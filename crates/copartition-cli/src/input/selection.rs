@@ -23,7 +23,7 @@ pub(super) struct Selection {
     #[arg(long, value_name = "P%")]
     sample_keys: Option<KeyShare>,
     /// The most memory for keys, such as 64M or 2G. If they need more, a sample of them is kept, each
-    /// with all its records [default: 256M for files, 64M for live topics]
+    /// with all its records [default: 256M, or 64M for live topics and for identify]
     #[arg(long, value_name = "SIZE", value_parser = memory)]
     key_memory: Option<usize>,
 }
