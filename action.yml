@@ -6,6 +6,7 @@ inputs:
       The file or topic to check, and other options of `copartition verify`, such as
       `orders.ndjson -n 12` or `-b localhost:9092 -t orders -F client.properties`.
       Put quotes around a word with spaces. In a word without quotes, `*` matches files.
+      A line may end with a backslash.
     required: true
 runs:
   using: composite
@@ -23,9 +24,14 @@ runs:
     # eval would run what a file's name contains, and xargs would not expand *.ndjson.
     - run: |
         part="\"([^\"]*)\"|'([^']*)'|([^[:space:]\"']+)"
-        words=() rest=$ARGUMENTS
+        continuation=$'\\\n'
+        words=() written= rest=${ARGUMENTS//"$continuation"}
         while [[ $rest =~ ^[[:space:]]*(($part)+) ]]; do
-          written=${BASH_REMATCH[1]} rest=${rest:${#BASH_REMATCH[0]}} word=
+          before=$written written=${BASH_REMATCH[1]} rest=${rest:${#BASH_REMATCH[0]}} word=
+          # YAML may have folded the line end after a backslash. Two options can take one as their value.
+          if [[ $written == '\' && $before != --null-token && $before != --key-field-separator ]]; then
+            continue
+          fi
           if [[ $written != *[\"\']* ]]; then
             words+=($written)
             continue

@@ -86,6 +86,9 @@ fn the_action_splits_its_arguments_at_spaces_outside_quotes_and_runs_none() -> R
         (" -X a='b \"c'\n--null-token ''\n", "<-X><a=b \"c><--null-token><>3"),
         ("*.csv '*.csv'", "<a.csv><b c.csv><*.csv>3"),
         (r#"$(id) "`id`" ; é\b $TEXT"#, r"<$(id)><`id`><;><é\b><$TEXT>3"),
+        ("a.csv \\\n  -n 12\\\n  -P ja\\\nva \\\n", "<a.csv><-n><12><-P><java>3"),
+        // YAML turns the line ends into spaces, unless the text starts with `|`.
+        (r"a.csv \ -n 12 --null-token \ 'a \ b'", r"<a.csv><-n><12><--null-token><\><a \ b>3"),
         ("it's -n 12", "2"),
     ] {
         assert_eq!(bash("action", &script, arguments)?, words);
