@@ -1,5 +1,7 @@
 //! Parses the value of Java's `sasl.jaas.config`.
 
+use std::collections::HashSet;
+
 type LoginModule = (String, Vec<(String, String)>);
 
 /// Parses `a.b.LoginModule required name="value" ...;`. If there are several, Java uses the first.
@@ -10,10 +12,15 @@ pub(crate) fn login_module(jaas: &str) -> Option<LoginModule> {
     if !flags.contains(&flag.to_ascii_lowercase().as_str()) {
         return None;
     }
-    let mut options = Vec::new();
+    let mut options: Vec<(String, String)> = Vec::new();
     loop {
         let name = words.next()?;
         if name == ";" {
+            // Of an option that stands twice, Java uses the last value.
+            let mut seen = HashSet::new();
+            options.reverse();
+            options.retain(|(name, _)| seen.insert(name.clone()));
+            options.reverse();
             return Some((module, options));
         }
         if words.next()? != "=" {

@@ -90,6 +90,10 @@ const OAUTH: [(&str, &str); 3] = [
     ("scope", "sasl.oauthbearer.scope"),
 ];
 
+/// What librdkafka says if a login lacks the values that Java may take from a JAAS file.
+const NO_CREDENTIALS: &[&str] =
+    &["sasl.username and sasl.password must be set", "`sasl.oauthbearer.client.id` is mandatory"];
+
 /// Adds the way out to a message of librdkafka about a login that it cannot use.
 pub(crate) fn with_way_out(why: String) -> String {
     let has = |symptoms: &[&str]| symptoms.iter().any(|symptom| why.contains(symptom));
@@ -99,6 +103,18 @@ pub(crate) fn with_way_out(why: String) -> String {
         "this build has no OAUTHBEARER with a token endpoint, since the headers of libcurl were \
          missing: install them (Debian: libcurl4-openssl-dev), and build it again from nothing"
             .into()
+    } else if why.contains("Cannot change principals") {
+        format!(
+            "{why}; Kafka accepts a renewed token only for the same principal. With an AWS role, give \
+             the session a fixed name: role_session_name in the profile, or AWS_ROLE_SESSION_NAME \
+             for a web identity. Then run this again"
+        )
+    } else if has(NO_CREDENTIALS) {
+        format!(
+            "{why}; a JAAS file, such as that of KAFKA_OPTS, is not read. If your login is there, copy \
+             the text between the braces of KafkaClient into the file of -F, as one line after \
+             sasl.jaas.config="
+        )
     } else if has(CLIENT_REJECTED) {
         format!(
             "{why}; the broker wants a valid certificate from a CA that it trusts, in ssl.keystore.location"

@@ -69,7 +69,9 @@ impl ClientConfig {
 
     /// Java trusts any certificate of a truststore, but OpenSSL needs a chain that ends in a root.
     fn hint_at_trust(&mut self, of: &Server, store: &str, pem: &str, how_to_add: &str) {
-        let names: Vec<_> = tls::from_pem(pem).filter_map(|it| subject_and_issuer(&it)).collect();
+        let mut distinct = HashSet::new();
+        let certificates = tls::from_pem(pem).filter(|it| distinct.insert(it.clone()));
+        let names: Vec<_> = certificates.filter_map(|it| subject_and_issuer(&it)).collect();
         let subjects: HashSet<_> = names.iter().map(|(subject, _)| subject).collect();
         let mut text = format!(
             "the {}'s certificate must come from a CA in {store}, be valid today, not use SHA-1, and \
@@ -83,6 +85,17 @@ impl ClientConfig {
                  certificate as ca.pem, and {how_to_add}",
                 visible(subject),
                 visible(issuer)
+            );
+        }
+        let mut seen = HashSet::new();
+        if let Some((subject, _)) = names.iter().find(|(subject, _)| !seen.insert(subject)) {
+            let [as_file, _] = of.settings;
+            text += &format!(
+                ". There are several certificates for {}. Java tries each, but without key identifiers \
+                 librdkafka tries only one. Save only the CAs of the {}'s current chain as ca.pem, \
+                 and set {as_file}=ca.pem",
+                visible(subject),
+                of.name
             );
         }
         self.hints.push(Hint { symptoms: of.symptoms, text });

@@ -145,6 +145,8 @@ impl Properties {
             "fetch.max.wait.ms" => set("fetch.wait.max.ms", &given.value),
             "connections.max.idle.ms" if given.value.starts_with('-') => set(name, "0"),
             "ssl.endpoint.identification.algorithm" if given.value.is_empty() => set(name, "none"),
+            // A template leaves it empty for a cluster without SASL, and librdkafka rejects that.
+            "sasl.mechanism" | "sasl.mechanisms" if given.value.is_empty() => {}
             "ssl.cipher.suites" => {
                 let ciphers = tls::ciphers(&given.value);
                 if !ciphers.is_empty() {

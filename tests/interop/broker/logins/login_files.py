@@ -82,6 +82,9 @@ CONNECTS = {
     + TRUST
     + store("keystore", "client.jks")
     + f"ssl.key.password={SECRET}-\\u00e9\\u20ac\n",
+    "a keystore with a renewed CA": SSL + TRUST + store("keystore", "renewed.p12"),
+    "empty settings of SASL": f"{SSL}{TRUST}{KEY}sasl.mechanism=\nsasl.jaas.config=\n",
+    "an option that stands twice": SASL + plain(f'{SECRET}x" password="{SECRET}'),
     "PKCS12 named JKS": SSL + store("truststore", "trust-p12.jks") + KEY,
     "PKCS12 of Java 8": SSL
     + "ssl.truststore.type=PKCS12\nssl.keystore.type=PKCS12\n"
@@ -113,6 +116,19 @@ NEEDS_A_STEP = {
     ),
     "two keys": (SSL + TRUST + store("keystore", "two-keys.p12"), "the keys stranger, client"),
 }
+
+# Java connects, and the way out is a setting. A test of its own follows each.
+NEEDS_A_SETTING = {
+    "a JAAS file": f"{SASL}sasl.mechanism=PLAIN\n",
+    "two roots of one subject": f"{SSL}{KEY}{PEM}two-roots.pem\n",
+}
+JAAS_FILE = f"""\
+KafkaClient {{
+  {MODULES}.plain.PlainLoginModule required
+  username="app"
+  password="{SECRET}";
+}};
+"""
 
 # None of the three connects. The command and the copy say these words.
 REFUSED = {

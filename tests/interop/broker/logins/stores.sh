@@ -7,7 +7,7 @@ certificate() {
     name=$1
     shift
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 \
-        -subj "/CN=$name" -keyout "$name.key" -out "$name.pem" "$@"
+        -subj "/CN=${name%-before}" -keyout "$name.key" -out "$name.pem" "$@"
 }
 tool() { LC_ALL=C.UTF-8 keytool -J-XX:TieredStopAtLevel=1 -noprompt "$@"; }
 trust() { tool -importcert -storepass "$password" "$@"; }
@@ -21,6 +21,11 @@ export_key() {
 certificate root
 certificate stranger
 certificate issuing -CA root.pem -CAkey root.key
+# A renewal has replaced these two CAs. They have the same subjects, and other keys.
+certificate root-before -addext subjectKeyIdentifier=none -addext authorityKeyIdentifier=none
+certificate issuing-before -CA root.pem -CAkey root.key
+cat root-before.pem root.pem >two-roots.pem
+cat issuing-before.pem issuing.pem >two-issuing.pem
 for leaf in server client; do
     certificate $leaf -CA issuing.pem -CAkey issuing.key \
         -addext basicConstraints=CA:FALSE -addext subjectAltName=IP:127.0.0.1
@@ -43,6 +48,7 @@ cp trust.p12 trust-p12.jks
 openssl pkcs12 -export -nokeys -in root.pem -passout "pass:$password" -out unmarked.p12
 
 export_key client -certfile issuing.pem -out client.p12
+export_key client -certfile two-issuing.pem -out renewed.p12
 export_key stranger -out two-keys.p12
 convert -srckeystore client.p12 -destkeystore two-keys.p12
 convert -srckeystore client.p12 -destkeystore client-java8.p12 -J-Dkeystore.pkcs12.legacy

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from copy_lab import numbered
 from kafka_broker import JVM_OPTIONS, jars
-from login_files import CONNECTS, NEEDS_A_STEP, REFUSED
+from login_files import CONNECTS, JAAS_FILE, NEEDS_A_SETTING, NEEDS_A_STEP, REFUSED
 from secured import ALLOWED_URLS, SECRET
 from staged import CLI
 
@@ -20,6 +20,7 @@ from copartition.copy._console import CopyError
 # There is no proxy, and none of the user's own clusters.
 ENVIRONMENT = {"KCAT_CONFIG": "", "PASSWORD": SECRET}
 FILES = CONNECTS | {name: text for name, (text, _) in (NEEDS_A_STEP | REFUSED).items()}
+FILES |= NEEDS_A_SETTING
 
 
 @pytest.fixture(scope="module")
@@ -33,6 +34,9 @@ def java(secured):
     program = Path(__file__).parents[2] / "clients/jvm/LogIn.java"
     options = [*JVM_OPTIONS, f"{ALLOWED_URLS}={secured.endpoint}", "-cp", f"{jars()}/*"]
     options.append(f"{ALLOWED_URLS.replace('urls', 'files')}={secured.folder}/tokens.key")
+    # Kafka's scripts pass this option on from KAFKA_OPTS.
+    (secured.folder / "jaas.conf").write_text(JAAS_FILE)
+    options.append("-Djava.security.auth.login.config=jaas.conf")
     done = subprocess.run(
         [shutil.which("java"), *options, program, *FILES],
         cwd=secured.folder,
@@ -114,6 +118,27 @@ def follow(error, folder, file):
     subprocess.run(["sh", "-c", command], cwd=folder, check=True)
     with (folder / file).open("a") as properties:
         properties.writelines(re.findall(r"and set (\S+=[\w-]+\.\w+)", error))
+
+
+def test_the_login_of_a_jaas_file_works_where_the_error_says_to_put_it(secured, java, old):
+    file = "a JAAS file"
+    assert java[file] == "connects"
+    for printed in copy_and_verify(secured, old, file, exits=2):
+        assert re.search("KAFKA_OPTS.* braces of KafkaClient.* sasl.jaas.config=", printed)
+    with (secured.folder / file).open("a") as properties:
+        properties.write("sasl.jaas.config=" + re.split("[{}]", JAAS_FILE)[1].replace("\n", ""))
+    copy_and_verify(secured, old, file, exits=0)
+
+
+def test_of_two_roots_with_one_subject_the_error_asks_for_the_right_one(secured, java, old):
+    file = "two roots of one subject"
+    assert java[file] == "connects"
+    for printed in copy_and_verify(secured, old, file, exits=2):
+        assert re.search("several certificates for CN=root.* ssl.ca.location=ca.pem", printed)
+    shutil.copy(secured.folder / "root.pem", secured.folder / "ca.pem")
+    with (secured.folder / file).open("a") as properties:
+        properties.write("ssl.ca.location=ca.pem")
+    copy_and_verify(secured, old, file, exits=0)
 
 
 def test_a_token_endpoint_is_checked_with_the_systems_certificates(secured, java, old, monkeypatch):
