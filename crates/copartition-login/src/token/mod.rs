@@ -1,6 +1,8 @@
 //! Tokens for OAUTHBEARER from a program of the user: `--token-command`.
 
-mod output;
+#[cfg(unix)]
+mod guard;
+pub(crate) mod output;
 mod program;
 
 use std::path::Path;

@@ -21,9 +21,8 @@ pub(super) fn run(
     let mut command = Command::new(program);
     // Its own messages are not shown, since a trace or a log may have the token.
     command.args(arguments).stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null());
-    // In a group of its own, a script can be stopped together with the programs that it has started.
     #[cfg(unix)]
-    std::os::unix::process::CommandExt::process_group(&mut command, 0);
+    let _guard = super::guard::Guard::prepare(&mut command);
     let mut child = command.spawn().map_err(|why| {
         let way_out = match Path::new(program).is_file() {
             true => "a script needs a path such as ./NAME, a first line with #!, and chmod +x",
@@ -83,4 +82,24 @@ fn stop(mut child: Child) {
 pub(super) fn is_plain_name(word: &str) -> bool {
     const LONGEST_NAME: usize = 32;
     !word.contains('=') && word.split(['/', '\\']).all(|name| name.len() <= LONGEST_NAME)
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_program_gets_the_signals_that_the_calling_thread_blocks() {
+        let as_librdkafka = thread::spawn(|| {
+            let mut all = std::mem::MaybeUninit::uninit();
+            // SAFETY: the first call fills the set, which the second reads.
+            unsafe {
+                libc::sigfillset(all.as_mut_ptr());
+                libc::pthread_sigmask(libc::SIG_SETMASK, all.as_ptr(), std::ptr::null_mut());
+            }
+            run("sh", &["-c".into(), "kill $$".into()], Duration::MAX, &mut || false)
+        });
+        let ran = as_librdkafka.join().expect("the thread ends");
+        assert!(ran.is_err_and(|why| why.contains("SIGTERM")));
+    }
 }
