@@ -22,12 +22,13 @@ use copartition_capi as c;
 use copartition_input::{
     Fields, InputFormat, KeyField, Properties, Purpose, detect, open, open_parquet, settings_of,
 };
+use copartition_login::{Store, parse_token};
 
 /// A target: it gets bytes, and returns.
 pub type Target = fn(&[u8]);
 
 /// Every target, by its name in `fuzz_targets/` and in `corpus/`.
-pub const TARGETS: [(&str, Target); 15] = [
+pub const TARGETS: [(&str, Target); 17] = [
     ("arguments", arguments),
     ("c_functions", c_functions),
     ("columns", columns),
@@ -43,6 +44,8 @@ pub const TARGETS: [(&str, Target); 15] = [
     ("ndjson", ndjson),
     ("parquet", parquet),
     ("properties", properties),
+    ("store", store),
+    ("token", token),
 ];
 
 /// CSV. The first byte chooses which fields are read; so it does for the other formats with fields.
@@ -109,6 +112,31 @@ pub fn properties(data: &[u8]) {
     let mut properties = Properties::default();
     if properties.add_file("in", data).is_ok() {
         let _ = properties.for_librdkafka();
+    }
+}
+
+/// Reads a truststore or keystore. The keys in the corpus are made up, and their password is `hunter2`.
+pub fn store(data: &[u8]) {
+    // Without a password, JKS compares no checksum, so a changed key still reaches the decryption.
+    for password in [None, Some("hunter2")] {
+        let Ok(store) = Store::parse(data, password) else { continue };
+        drop(store.trusted_pem());
+        for key in store.keys() {
+            drop((key.chain_pem(), key.key_pem(Some("hunter2"))));
+        }
+    }
+}
+
+/// Reads the output of a token's program. The tokens in the corpus contain `hunter2`.
+pub fn token(data: &[u8]) {
+    const NOW_MS: i64 = 1_800_000_000_000;
+    match parse_token(data, NOW_MS) {
+        Ok((token, expires_at)) => {
+            assert!(!token.is_empty() && token.bytes().all(|byte| byte.is_ascii_graphic()));
+            // The time of the next renewal is computed with five times the token's life.
+            assert!(NOW_MS < expires_at && expires_at < i64::MAX / 5);
+        }
+        Err(why) => assert!(!why.contains("hunter2"), "the error repeats the token"),
     }
 }
 

@@ -22,4 +22,7 @@ mod translation;
 pub use client_config::ClientConfig;
 pub use properties::{Properties, Property};
 pub use store::{KeyEntry, Store, StoreError};
+// The fuzz target calls it without a program.
+#[doc(hidden)]
+pub use token::output::parse as parse_token;
 pub use token::{Token, TokenCommand};

@@ -60,17 +60,25 @@ impl Store {
     ///
     /// [`StoreError::message`] has the way out of each.
     pub fn read(path: &str, password: Option<&str>) -> Result<Self, StoreError> {
-        const DER_SEQUENCE: u8 = 0x30;
         let bytes = text::read(path.as_ref());
-        let bytes = bytes.map_err(|why| StoreError::Unreadable(why.to_string()))?;
-        let text = String::from_utf8_lossy(&bytes);
+        Self::parse(&bytes.map_err(|why| StoreError::Unreadable(why.to_string()))?, password)
+    }
+
+    /// Parses the content of a file.
+    ///
+    /// # Errors
+    ///
+    /// [`StoreError::message`] has the way out of each.
+    pub fn parse(bytes: &[u8], password: Option<&str>) -> Result<Self, StoreError> {
+        const DER_SEQUENCE: u8 = 0x30;
+        let text = String::from_utf8_lossy(bytes);
         match *bytes {
-            [0xfe, 0xed, 0xfe, 0xed, ..] => jks::parse(&bytes, password),
+            [0xfe, 0xed, 0xfe, 0xed, ..] => jks::parse(bytes, password),
             [0xce, 0xce, 0xce, 0xce, ..] => Err(StoreError::Jceks),
             _ if text.contains("-----BEGIN ") => {
                 Ok(Self { pem: Some(text.into()), ..Self::default() })
             }
-            [DER_SEQUENCE, ..] => pkcs12::parse(&bytes, password.unwrap_or_default()),
+            [DER_SEQUENCE, ..] => pkcs12::parse(bytes, password.unwrap_or_default()),
             _ => Err(StoreError::Damaged),
         }
     }

@@ -10,7 +10,7 @@ const MOST_SECONDS: f64 = 1e11;
 
 /// Returns the token, and its expiry in milliseconds since 1970. An error continues a sentence that starts
 /// with the program's name.
-pub(super) fn parse(printed: &[u8], now_ms: i64) -> Result<(String, i64), String> {
+pub fn parse(printed: &[u8], now_ms: i64) -> Result<(String, i64), String> {
     let refused = |got: &str| format!("{WANTED}, got {got}");
     let text = crate::text::decoded(printed);
     let words: Vec<_> = text.split_ascii_whitespace().collect();
