@@ -250,3 +250,51 @@ def test_a_copy_places_by_what_the_tool_hashes() -> None:
     assert place(Partitioner("maxwell", 20), keys) == [2, 2]
     with pytest.raises(CannotTell, match="producer_partition_by"):
         place(Partitioner("maxwell:column", 20), keys)
+
+
+@pytest.mark.parametrize(
+    "pairs",
+    [
+        "fetch.min.bytes=5",
+        "message.timeout.ms=60000",
+        "message.timeout.ms=0",
+        "message.timeout.ms=300000 transaction.timeout.ms=300000",
+        "message.timeout.ms=50 linger.ms=0.5",
+    ],
+)
+def test_an_explicit_property_is_used(pairs: str, capsys: pytest.CaptureFixture[str]) -> None:
+    assert Login([], pairs.split()).properties == dict(it.split("=") for it in pairs.split())
+    assert not capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ("pair", "reason"),
+    [
+        ("message.timeout.ms=300000", "at most transaction.timeout.ms (60000)"),
+        ("topic.delivery.timeout.ms=100", "above linger.ms (100)"),
+        ("message.timeout.ms=soon", "must be a number"),
+        ("acks=1", "exactly once"),
+        ("partitioner=murmur2", "--partitioner"),
+        ("delivery.report.only.error=true", "exactly once"),
+        ("session.timeout.ms=9000", "joins no group"),
+        ("basic.auth.user.info=a:hunter2", "Schema Registry"),
+        ("reconnect.backoff.ms=20000", "reconnect.backoff.max.ms"),
+    ],
+)
+def test_an_explicit_property_that_is_not_used_is_named_with_the_reason(
+    pair: str, reason: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    name, value = pair.split("=")
+    assert value not in Login([], [pair]).properties.values()
+    (line,) = capsys.readouterr().err.splitlines()
+    assert f"-X {name}" in line and reason in line and "hunter2" not in line
+
+
+def test_the_waits_of_an_applications_file_are_named_and_x_replaces_them_under_any_name(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    file = tmp_path / "client.properties"
+    file.write_text("delivery.timeout.ms=500\nfetch.min.bytes=9\nqueue.buffering.max.ms=1\n")
+    assert Login([str(file)], ["linger.ms=2"]).properties == {"linger.ms": "2"}
+    assert "delivery.timeout.ms, fetch.min.bytes" in capsys.readouterr().err
+    assert Login([str(file)], ["message.timeout.ms=900"]).properties["message.timeout.ms"] == "900"

@@ -2,7 +2,7 @@
 
 import re
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from concurrent import futures
 from contextlib import closing, suppress
 from typing import Any, TypeVar
@@ -114,8 +114,16 @@ class Cluster:
         with suppress(KafkaException):
             admin.describe_cluster(request_timeout=min(3, self.timeout)).result()
         admin.poll(0)
-        if refusal := self._find_login_error():
+        if refusal := self.find_login_error(self._errors):
             raise CopyError(f"the login no longer works: {refusal}")
+
+    def find_login_error(self, errors: Iterable[KafkaError]) -> str | None:
+        """Returns the error about a password, token or certificate, which no retry would mend."""
+        for error in errors:
+            # With TLS 1.3, a rejected certificate has the code of any broken connection.
+            if _CERTIFICATE.search(error.str()) or error.code() == KafkaError._AUTHENTICATION:
+                return self.login.explained(error.str().partition(" (after ")[0])
+        return None
 
     def allowed(self, resource: str, name: str) -> set[str]:
         """Returns the login's operations on a topic or group; none if the brokers do not tell."""
@@ -228,7 +236,7 @@ class Cluster:
             # If the login is refused, the request only times out.
             while futures.wait([asked[name]], 0.2).not_done:
                 self._admin.poll(0)
-                if refusal := self._find_login_error():
+                if refusal := self.find_login_error(self._errors):
                     raise CopyError(f"cannot log in: {refusal}")
             error = asked[name].exception()
             is_missing = error and error.args[0].code() == KafkaError.UNKNOWN_TOPIC_OR_PART
@@ -272,19 +280,11 @@ class Cluster:
                     raise
                 self._admin.poll(0.2)
                 self._errors.insert(0, error.args[0])
-                if (refusal := self._find_login_error()) or time.monotonic() > deadline:
+                if (refusal := self.find_login_error(self._errors)) or time.monotonic() > deadline:
                     reasons = refusal or "; ".join(it.str() for it in self._errors[:2])
                     raise CopyError(f"cannot {action}: {reasons}") from error
                 # The client would keep asking a partition's old leader, or with its old epoch.
                 self._admin = self._new_admin()
-
-    def _find_login_error(self) -> str | None:
-        """Returns the error about a password, token or certificate, which no retry would mend."""
-        for error in self._errors:
-            # With TLS 1.3, a rejected certificate has the code of any broken connection.
-            if _CERTIFICATE.search(error.str()) or error.code() == KafkaError._AUTHENTICATION:
-                return self.login.explained(error.str().partition(" (after ")[0])
-        return None
 
     def _new_admin(self) -> AdminClient:
         return AdminClient(self.config, error_cb=self._errors.append)

@@ -2,7 +2,6 @@
 
 import atexit
 import gc
-import re
 import time
 from collections.abc import Sequence
 from typing import Any
@@ -10,15 +9,18 @@ from typing import Any
 from copartition import Error, _native
 from copartition.copy._console import CopyError, note
 from copartition.copy._plain_config import read_plain
-
-# A file may be shared with an application, whose group and transactions the copy must not touch.
-_RESERVED = re.compile(
-    r"group\..*|transactional\.id|isolation\.level|enable\.(auto\..*|idempotence|partition\.eof)"
-    r"|auto\.(commit\..*|offset\.reset)|(request\.required\.)?acks|(message\.send\.max\.)?retries"
-    r"|max\.in\.flight.*|partitioner|batch\.size|message\.max\.bytes|allow\.auto\.create\.topics"
-    r"|queue\.buffering\.max\.(messages|kbytes)|compression\.level|(delivery|message)\.timeout\.ms"
-    r"|bootstrap\.servers|metadata\.broker\.list"
+from copartition.copy._reserved import (
+    MESSAGE_TIMEOUT,
+    default_times,
+    is_ignored_in_file,
+    main_name,
+    why_ignored,
+    why_timeout_is_unfit,
 )
+
+# A setting has a name and a value, may be from a file, and may be essential.
+_Setting = tuple[str, str, bool, bool]
+
 _PLUGINS = "plugin.library.paths"
 _NO_PROPERTY = "copartition.no.such.property"
 
@@ -54,9 +56,7 @@ class Login:
         else:
             plain = read_plain(files, pairs, token_command)
             names, settings = [*plain], [(*it, False, True) for it in plain.items()]
-        if own := dict.fromkeys(filter(_is_reserved, names)):
-            note(f"ignored properties, which the copy sets itself: {', '.join(own)}")
-        self.properties |= _drop_unsupported([it for it in settings if not _is_reserved(it[0])])
+        self.properties |= _choose(settings, names, pairs, timeout)
 
     def __enter__(self) -> "Login":
         return self
@@ -95,12 +95,32 @@ class Login:
         return CopyError(message.replace("--token-command", self._token_flag))
 
 
-def _is_reserved(name: str) -> bool:
-    # librdkafka accepts a topic's properties with this prefix too.
-    return _RESERVED.fullmatch(name.removeprefix("topic.")) is not None
+def _choose(
+    settings: list[_Setting], names: list[str], pairs: Sequence[str], timeout: int
+) -> dict[str, str]:
+    """Returns the settings that the copy uses, and prints which of the given names it ignores."""
+    explicit = {name.strip(): it.strip() for name, _, it in (it.partition("=") for it in pairs)}
+    own = dict.fromkeys(it for it in names if it not in explicit and is_ignored_in_file(it))
+    if own:
+        note(f"ignored properties, which the copy sets itself: {', '.join(own)}")
+    properties = _drop_unsupported([it for it in settings if _is_used(it[0], explicit)])
+    if unfit := why_timeout_is_unfit(default_times(timeout) | properties):
+        del properties[MESSAGE_TIMEOUT]
+    for name, value in explicit.items():
+        if why := unfit if main_name(name) == MESSAGE_TIMEOUT else why_ignored(name):
+            note(f"ignored -X {name}: {why}")
+        elif name == "reconnect.backoff.ms" and properties.get(name) != value:
+            note(f"lowered -X {name} to reconnect.backoff.max.ms, which you can raise with -X")
+    return properties
 
 
-def _drop_unsupported(settings: list[tuple[str, str, bool, bool]]) -> dict[str, str]:
+def _is_used(name: str, explicit: dict[str, str]) -> bool:
+    if main_name(name) in map(main_name, explicit):
+        return why_ignored(name) is None
+    return not is_ignored_in_file(name)
+
+
+def _drop_unsupported(settings: list[_Setting]) -> dict[str, str]:
     """Drops the properties of a file that librdkafka rejects, such as those of Java's client."""
     plugins = {name: value for name, value, _, _ in settings if name == _PLUGINS}
     usable, ignored = {}, []
@@ -110,10 +130,8 @@ def _drop_unsupported(settings: list[tuple[str, str, bool, bool]]) -> dict[str, 
             ignored.append(name)
         elif rejection and not is_essential and not plugins:
             ignored.append(f"{name} with this value")
-        elif name.removeprefix("topic.") in ("compression.codec", "compression.type"):
-            usable["compression.type"] = value
         else:
-            usable[name] = value
+            usable[main_name(name)] = value
     if ignored:
         note(f"ignored properties, which librdkafka does not have: {', '.join(ignored)}")
     return usable

@@ -4,7 +4,7 @@ import marshal
 import signal
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from threading import Thread
 from time import monotonic
 
@@ -14,6 +14,7 @@ from copartition.copy._cluster import Cluster
 from copartition.copy._console import CopyError
 from copartition.copy._failure import TIMEOUTS, needing
 from copartition.copy._progress import Progress, encode, group, transactional_id
+from copartition.copy._reserved import default_times
 from copartition.copy._target import COMPRESSION, GZIP_LEVEL, batch_limit
 from copartition.copy._topic import Topic
 
@@ -31,6 +32,7 @@ class Writer:
     def __init__(self, cluster: Cluster, old: Topic, new: Topic) -> None:
         self._cluster, self._old = cluster, old.name
         self._id = transactional_id(old.name, new.name)
+        self._errors: list[KafkaError] = []
         own = {
             # Both directions have one id, so that they cannot run at the same time.
             "transactional.id": self._id,
@@ -41,15 +43,12 @@ class Writer:
             "queue.buffering.max.messages": 2**31 - 1,
             "queue.buffering.max.kbytes": 2**31 - 1,
             "compression.level": GZIP_LEVEL,
-            # confluent-kafka refuses this setting with a TypeError unless it is a bool.
-            "delivery.report.only.error": False,
+            "error_cb": self._errors.append,
         }
         defaults: dict[str, object] = {
             "compression.type": COMPRESSION,
-            "linger.ms": 100,
             "retry.backoff.ms": 20,
-            # By default, a broker rejects more than 15 minutes.
-            "transaction.timeout.ms": min(max(cluster.timeout, 60), 900) * 1000,
+            **default_times(cluster.timeout),
         }
         self._producer = Producer(defaults | cluster.config | own)
         # Otherwise the first records wait up to a second for the topic's metadata.
@@ -204,8 +203,15 @@ class Writer:
                     f"a transaction was not done after {seconds:.0f} s. If a broker is down, or "
                     f"{self.new.name} has too few in-sync replicas, run this again when that has "
                     "ended. If the brokers are slow or have a quota, raise --timeout (and "
-                    "transaction.timeout.ms if you set it), or lower --transaction-records"
+                    "transaction.timeout.ms or message.timeout.ms if you set them), or lower "
+                    "--transaction-records"
                 ) from error
+            if code == KafkaError._AUTHENTICATION:
+                # The request has only the code, and the broker's reason goes to the callback.
+                with suppress(KafkaException):
+                    self._producer.poll(0)
+                if refusal := self._cluster.find_login_error(reversed(self._errors)):
+                    raise CopyError(f"the login no longer works: {refusal}") from error
             raise
 
 

@@ -405,7 +405,7 @@ def test_a_time_in_the_future_excuses_no_record_of_another_producer(lab):
     records = [Record(b"gone", b"0", 0, now - 60_000), Record(b"ahead", b"1", 0, now + 1_800_000)]
     old, new = lab.topic(1, records), lab.topic(2)
     lab.delete_before(old, 0, 1)
-    lab.run(old, new, "-X", "delivery.report.only.error=true")
+    lab.run(old, new, "-X", "delivery.report.only.error=true", "-Xmessage.timeout.ms=60000")
     lab.send(new, [Record(b"foreign", b"x", 0, now)])
     lab.forget(old, new)
     lab.forget(new, old)
