@@ -3,6 +3,7 @@
 import os
 import re
 import shlex
+import signal
 import subprocess
 import sys
 import time
@@ -18,13 +19,15 @@ from waiting import wait_until
 
 from copartition.copy.__main__ import main
 
-# It prints an unsigned JWT, and notes its expiry. It fails if the file `down` exists.
+# It prints an unsigned JWT, and notes its expiry. It fails if the file `down` exists. With the
+# file `unnamed`, each token has a new principal, like AWS's role without a session name.
 PROGRAM = """\
 import base64, json, pathlib, sys, time
 here, now = pathlib.Path(__file__).parent, int(time.time())
 if (here / "down").exists():
     sys.exit(7)
-parts = {"alg": "none"}, {"sub": "app", "iat": now - 1, "exp": now + 16}
+name = f"app-{now}" if (here / "unnamed").exists() else "app"
+parts = {"alg": "none"}, {"sub": name, "iat": now - 1, "exp": now + 16}
 texts = (base64.urlsafe_b64encode(json.dumps(it).encode()).decode().rstrip("=") for it in parts)
 print(*texts, "", sep=".")
 with open(here / "expiries", "a") as expiries:
@@ -35,6 +38,7 @@ sasl.mechanism=AWS_MSK_IAM
 sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;
 sasl.client.callback.handler.class=software.amazon.msk.auth.iam.IAMClientCallbackHandler
 """
+ENVIRONMENT = {"KCAT_CONFIG": "", "PATH": "/usr/bin:/bin"}
 COPY = [sys.executable, "-m", "copartition.copy"]
 WITHOUT_TLS = ["-X", "security.protocol=SASL_PLAINTEXT"]
 
@@ -58,7 +62,7 @@ def run(secured, command, exits):
     done = subprocess.run(
         command,
         cwd=secured.folder,
-        env={"KCAT_CONFIG": "", "PATH": "/usr/bin:/bin"},
+        env=ENVIRONMENT,
         capture_output=True,
         text=True,
         check=False,
@@ -105,6 +109,20 @@ def test_a_program_that_starts_to_fail_is_named_and_the_work_continues_later(
     assert by_key(lab.read(new)) == by_key(numbered(0, 40))
 
 
+@pytest.mark.skipif(os.environ.get("COPARTITION_ALL") != "true", reason="only with --all")
+def test_a_principal_that_changes_is_explained_and_a_fixed_one_finishes_the_copy(secured, tmp_path):
+    lab, tokens, at = secured.lab, ShortTokens(tmp_path), secured.address("SASL_PLAINTEXT")
+    old, new = lab.topic(2, numbered(0, 10_000)), lab.topic(3)
+    copy = [*COPY, at, old, new, *tokens.flags]
+    (tmp_path / "unnamed").touch()
+    # An idle client just connects again, so the copy must be busy when the broker refuses it.
+    printed = run(secured, [*copy, "--transaction-records=1"], 2)
+    assert re.search("Cannot change principals.*AWS_ROLE_SESSION_NAME", printed), printed
+    (tmp_path / "unnamed").unlink()
+    run(secured, copy, 0)
+    assert by_key(lab.read(new)) == by_key(numbered(0, 10_000))
+
+
 def test_the_error_for_an_msk_file_leads_through_the_manual_to_a_repaired_topic(secured):
     lab, folder, at = secured.lab, secured.folder, secured.address("SASL_SSL")
     old, new = lab.topic(2, numbered(0, 20)), lab.topic(3)
@@ -116,7 +134,13 @@ def test_the_error_for_an_msk_file_leads_through_the_manual_to_a_repaired_topic(
     (folder / "msk_token.py").write_text(re.search("```text\n(.*?)```", section, re.DOTALL)[1])
     # This stands in for AWS's signer 1.0.2, which returns a token and its expiry in milliseconds.
     token = (secured.token, int(time.time() + 900) * 1000)
-    signer = f"class MSKAuthTokenProvider:\n    generate_auth_token = lambda region: {token}\n"
+    signer = f"""\
+import os
+class MSKAuthTokenProvider:
+    def generate_auth_token(region):
+        assert os.environ["AWS_ROLE_SESSION_NAME"] == "copartition"
+        return {token}
+"""
     (folder / "aws_msk_iam_sasl_signer.py").write_text(signer)
 
     program = ["--token-command", shlex.join([sys.executable, "msk_token.py"])]
@@ -175,9 +199,30 @@ def test_a_program_that_hangs_is_stopped_with_its_children(secured, tmp_path):
     flags = ["--timeout", "1", "--token-command", f"flock {lock} sleep 600"]
     for command in ([CLI, "scan", "-b", at], [*COPY, at, "a", "b"]):
         assert "flock must end within 1 s" in run(secured, [*command, *flags], 2)
-        wait_until(
-            lambda: subprocess.run(["flock", "-n", lock, "true"], check=False).returncode == 0
-        )
+        wait_until(lambda: is_free(lock))
+
+
+def is_free(lock):
+    return subprocess.run(["flock", "-n", lock, "true"], check=False).returncode == 0
+
+
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM], ids=lambda it: it.name)
+@pytest.mark.parametrize("name", ["scan", "watch", "copy"])
+def test_a_program_that_hangs_ends_with_the_process_that_started_it(
+    secured, tmp_path, name, number
+):
+    at, lock, started = secured.address("SASL_SSL"), tmp_path / "lock", tmp_path / "started"
+    command = {
+        "scan": [CLI, "scan", "-b", at],
+        "watch": [CLI, "watch", "-b", at, "-t", "a"],
+        "copy": [*COPY, at, "a", "b"],
+    }[name]
+    program = f"flock {lock} sh -c 'touch {started}; sleep 120'"
+    command += ["--timeout=600", "--token-command", program]
+    with subprocess.Popen(command, env=ENVIRONMENT) as process:
+        wait_until(started.exists)
+        process.send_signal(number)
+        wait_until(lambda: is_free(lock), "the program has ended", seconds=60)
 
 
 def test_a_file_starts_no_program(secured, tmp_path):
