@@ -104,7 +104,7 @@ def _choose(
     if own:
         note(f"ignored properties, which the copy sets itself: {', '.join(own)}")
     properties = _drop_unsupported([it for it in settings if _is_used(it[0], explicit)])
-    if unfit := why_timeout_is_unfit(default_times(timeout) | properties):
+    if unfit := why_timeout_is_unfit({**default_times(timeout), **properties}):
         del properties[MESSAGE_TIMEOUT]
     for name, value in explicit.items():
         if why := unfit if main_name(name) == MESSAGE_TIMEOUT else why_ignored(name):
