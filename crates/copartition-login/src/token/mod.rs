@@ -6,10 +6,12 @@ pub(crate) mod output;
 mod program;
 
 use std::path::Path;
-use std::sync::{Mutex, MutexGuard, PoisonError, TryLockError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use copartition_message::{Error, quoted, visible};
+
+use self::program::Run;
 
 /// What a suggested command has in the place of arguments that may be secret.
 const HIDDEN: &str = "...";
@@ -17,14 +19,18 @@ const HIDDEN: &str = "...";
 /// librdkafka looks once a second whether a token is due.
 const LEAST_PAUSE_MS: i64 = 1000;
 
+/// A client with a valid token waits only this long for a renewal. librdkafka cannot close a client that
+/// waits, and Python handles no Ctrl-C while it closes one.
+const MOST_WAIT: Duration = Duration::from_secs(2);
+const POLL_EVERY: Duration = Duration::from_millis(10);
+
 /// A program that prints a token. All clients of a process share it, and it runs again when half of the
 /// token's life is over.
 pub struct TokenCommand {
     program: String,
     arguments: Vec<String>,
     timeout: Duration,
-    /// This is held while the program runs, so that other clients wait for the same token.
-    running: Mutex<()>,
+    running: Mutex<Option<Run>>,
     state: Mutex<State>,
 }
 
@@ -86,45 +92,58 @@ impl TokenCommand {
         }
     }
 
-    /// Returns a valid token, and runs the program first if it is due. If that fails, the last token is
-    /// used as long as it is valid. The wait ends early when `is_cancelled` returns true.
+    /// Returns a valid token, and runs the program first if it is due. If that fails or is slow, the last
+    /// token is used as long as it is valid. The program is stopped when `is_cancelled` returns true.
     ///
     /// # Errors
     ///
     /// There is no valid token. The text has nothing of the program's output.
     pub fn token(&self, mut is_cancelled: impl FnMut() -> bool) -> Result<Token, String> {
-        let _running = loop {
-            match self.running.try_lock() {
-                Err(TryLockError::WouldBlock) if is_cancelled() => {
-                    return Err(self.told("was interrupted"));
-                }
-                Err(TryLockError::WouldBlock) => std::thread::sleep(program::POLL_EVERY),
-                held => break held,
-            }
-        };
-        let is_due = {
-            let state = locked(&self.state);
-            now_ms() >= state.due_at || state.failure.is_none() && now_ms() >= state.expires_at
-        };
-        if is_due {
-            // This is the reason if the token expires during the run.
-            locked(&self.state)
-                .failure
-                .get_or_insert_with(|| self.told("has printed no new token in time"));
-            let printed =
-                program::run(&self.program, &self.arguments, self.timeout, &mut is_cancelled);
-            let token = printed.and_then(|printed| output::parse(&printed, now_ms()));
-            if token.is_err() && is_cancelled() {
+        while let Some(elapsed) = self.advance() {
+            if is_cancelled() {
+                self.stop();
                 return Err(self.told("was interrupted"));
             }
-            self.store(token);
+            if elapsed > MOST_WAIT && self.failure().is_none() {
+                break;
+            }
+            std::thread::sleep(POLL_EVERY);
         }
         if let Some(failure) = self.failure() {
             return Err(failure);
         }
         let (state, now) = (locked(&self.state), now_ms());
-        let life = (state.due_at - now).max(0) * 5 / 4 + LEAST_PAUSE_MS / 2;
+        let life = (state.due_at - now).max(LEAST_PAUSE_MS / 2) * 5 / 4 + LEAST_PAUSE_MS / 2;
         Ok(Token { value: state.token.clone(), lifetime_ms: now + life })
+    }
+
+    /// Stops the program if it is running.
+    pub fn stop(&self) {
+        *locked(&self.running) = None;
+    }
+
+    /// Starts the program if it is due, and stores its result if it has ended. While it is running, this
+    /// returns the time since its start.
+    fn advance(&self) -> Option<Duration> {
+        let mut running = locked(&self.running);
+        if running.is_none() {
+            let (mut state, now) = (locked(&self.state), now_ms());
+            if now < state.due_at && (state.failure.is_some() || now < state.expires_at) {
+                return None;
+            }
+            // This is the reason if the token expires during the run.
+            state.failure.get_or_insert_with(|| self.told("has printed no new token in time"));
+            drop(state);
+            let started = Run::start(&self.program, &self.arguments);
+            *running = started.map_err(|why| self.store(Err(why))).ok();
+        }
+        let run = running.as_mut()?;
+        let Some(printed) = run.poll(self.timeout).transpose() else {
+            return Some(run.started.elapsed());
+        };
+        *running = None;
+        self.store(printed.and_then(|printed| output::parse(&printed, now_ms())));
+        None
     }
 
     fn store(&self, token: Result<(String, i64), String>) {
@@ -200,6 +219,13 @@ mod tests {
         TokenCommand::new(text, Duration::from_secs(60)).expect("the text is a command")
     }
 
+    fn renew(command: &TokenCommand) {
+        locked(&command.state).due_at = 0;
+        while locked(&command.state).due_at == 0 {
+            assert!(command.token(|| false).is_ok());
+        }
+    }
+
     #[test]
     fn a_token_is_kept_for_half_of_its_life_and_outlives_a_failing_program() {
         let expiry = now_ms() + 1_000_000;
@@ -208,12 +234,12 @@ mod tests {
         assert!((400_000..=501_000).contains(&((first.lifetime_ms - now_ms()) * 4 / 5)));
         assert_eq!(command.token(|| false).expect("a token").value, first.value);
 
-        locked(&command.state).due_at = 0;
+        renew(&command);
         let second = command.token(|| false).expect("a token").value;
         assert_ne!(second, first.value);
 
         command.program = "false".into();
-        locked(&command.state).due_at = 0;
+        renew(&command);
         assert_eq!(command.token(|| false).expect("a token").value, second);
         assert!(command.is_running_out(2_000_000) && !command.is_running_out(1000));
         locked(&command.state).expires_at = 0;
@@ -225,6 +251,31 @@ mod tests {
         let command = command("sleep 600");
         let is_named = || command.failure().is_some_and(|it| it.contains("sleep has printed no"));
         assert!(command.token(is_named).is_err_and(|why| why.ends_with("was interrupted")));
+    }
+
+    #[test]
+    fn a_renewal_that_hangs_does_not_hold_up_a_client_whose_token_is_valid() {
+        let command = command("sleep 600");
+        command.store(Ok(("old".into(), now_ms() + 1_000_000)));
+        locked(&command.state).due_at = 0;
+        assert_eq!(command.token(|| false).expect("a token").value, "old");
+        let failure = locked(&command.state).failure.clone();
+        assert!(failure.is_some_and(|why| why.contains("has printed no new token")));
+    }
+
+    #[test]
+    fn a_program_gets_the_signals_that_the_calling_thread_blocks() {
+        let as_librdkafka = std::thread::spawn(|| {
+            let mut all = std::mem::MaybeUninit::uninit();
+            // SAFETY: the first call fills the set, which the second reads.
+            unsafe {
+                libc::sigfillset(all.as_mut_ptr());
+                libc::pthread_sigmask(libc::SIG_SETMASK, all.as_ptr(), std::ptr::null_mut());
+            }
+            command("sh -c 'kill $$'").token(|| false)
+        });
+        let ran = as_librdkafka.join().expect("the thread ends");
+        assert!(ran.is_err_and(|why| why.contains("SIGTERM")));
     }
 
     #[test]

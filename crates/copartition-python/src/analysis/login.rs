@@ -89,5 +89,8 @@ impl Login {
     /// Stops the token's program, for which a client would wait when it is destroyed.
     fn close(&self) {
         self.is_closed.store(true, Ordering::Relaxed);
+        if let Some(command) = &self.config.token_command {
+            command.stop();
+        }
     }
 }
