@@ -47,7 +47,7 @@ def parse(arguments: list[str]) -> Options:
         "partition that a partitioner gives it. Run it again, and it continues.",
         epilog="values of --allow:\n"
         + "".join(f"  {name:13}{meaning}\n" for name, meaning in ALLOWED.items())
-        + "\nexit status: 0 done, 1 the check failed, 2 refused or an error",
+        + "\nexit status: 0 done, 1 the check failed, 2 refused or an error, 3 cannot tell",
         formatter_class=argparse.RawDescriptionHelpFormatter,
         allow_abbrev=False,
     )

@@ -2,6 +2,7 @@
 
 import marshal
 import signal
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future
 from contextlib import closing, contextmanager, suppress
@@ -32,7 +33,7 @@ class Writer:
     def __init__(self, cluster: Cluster, old: Topic, new: Topic) -> None:
         self._cluster, self._old = cluster, old.name
         self._id = transactional_id(old.name, new.name)
-        self._errors: list[KafkaError] = []
+        self._errors: deque[KafkaError] = deque(maxlen=100)
         own = {
             # Both directions have one id, so that they cannot run at the same time.
             "transactional.id": self._id,
