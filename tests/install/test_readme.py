@@ -61,7 +61,7 @@ def test_pip_install(user, repository, programs):
 def test_npm_install(user, repository):
     run_as_shown(user, repository, "npm install")
     equals_kafka_python(user, "Node.js", "node", "test_ways")
-    [module] = user.folder.rglob("*.node")
+    [module] = (user.folder / "node_modules/copartition").resolve().rglob("copartition.node")
     has_not_grown(module, "npm")
 
 

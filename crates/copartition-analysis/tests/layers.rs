@@ -5,8 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// A module may use only those before it.
-const ORDER: &str = "digest limits secret status visible error defaults arguments key records report \
-                     answer deprecated analysis clients observed forms inference health advice \
+const ORDER: &str = "digest limits order secret status visible error defaults arguments key records \
+                     report answer deprecated analysis clients observed forms inference health advice \
                      questions schemas lib";
 
 fn rank(module: &str) -> Result<usize, String> {
