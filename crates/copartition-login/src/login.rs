@@ -98,7 +98,10 @@ const NO_CREDENTIALS: &[&str] =
 pub(crate) fn with_way_out(why: String) -> String {
     let has = |symptoms: &[&str]| symptoms.iter().any(|symptom| why.contains(symptom));
     if why.contains("No provider for SASL mechanism GSSAPI") {
-        refused(KERBEROS).to_string()
+        format!(
+            "{}. If your login is not Kerberos, set sasl.mechanism, for example to PLAIN",
+            refused(KERBEROS)
+        )
     } else if why.contains("OAuth/OIDC depends on libcurl") {
         "this build has no OAUTHBEARER with a token endpoint, since the headers of libcurl were \
          missing: install them (Debian: libcurl4-openssl-dev), and build it again from nothing"
