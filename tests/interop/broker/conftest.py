@@ -1,5 +1,6 @@
 """What the broker's tests share: one broker a session, a new topic whenever one is asked for."""
 
+import os
 import signal
 import uuid
 from pathlib import Path
@@ -50,6 +51,11 @@ def new_topic(broker, admin):
         return topic
 
     return create
+
+
+def pytest_runtest_setup(item):
+    if item.get_closest_marker("slow") and os.environ.get("COPARTITION_ALL") != "true":
+        pytest.skip("only with --all, or COPARTITION_ALL=true")
 
 
 def pytest_sessionfinish(session, exitstatus):

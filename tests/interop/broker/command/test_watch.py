@@ -384,6 +384,7 @@ def peak_memory(process):
     return int(line.split()[1]) / 1000
 
 
+@pytest.mark.slow
 def test_a_backlog_of_tiny_records_is_read_in_little_memory(own, own_admin):
     """librdkafka needs some hundred bytes for each record of a fetch, however small the record is."""
     topic = new_topic(own, own_admin, f"behind-{uuid.uuid4().hex}", 6)
@@ -399,7 +400,8 @@ class Writer(threading.Thread):
     """Sends keys with kcat at a steady rate until it is stopped."""
 
     def __init__(self, topic, per_second, *options):
-        super().__init__()
+        # After a failed test, any other thread would keep pytest from ending.
+        super().__init__(daemon=True)
         command = [kcat_program(), "-P", "-b", topic.bootstrap_servers, "-t", topic.name, "-K:"]
         # It goes on while the broker is away, and learns soon that the topic has grown.
         refresh = ["-E", "-X", "topic.metadata.refresh.interval.ms=2000"]
@@ -410,7 +412,8 @@ class Writer(threading.Thread):
     def run(self):
         started, sent = time.monotonic(), 0
         while not self.is_over.wait(0.02):
-            due = int((time.monotonic() - started) * self.per_second)
+            # On a machine that cannot keep up, each write would take longer than the one before.
+            due = min(int((time.monotonic() - started) * self.per_second), sent + self.per_second)
             lines = b"".join(b"user-%d:0\n" % (n % 100_000) for n in range(sent, due))
             self.kcat.stdin.write(lines)
             sent = due
@@ -422,6 +425,7 @@ class Writer(threading.Thread):
         assert self.kcat.wait(60) == 0
 
 
+@pytest.mark.slow
 def test_nothing_is_missed_at_50000_records_per_second(own, own_admin):
     """COPARTITION_WATCH_SECONDS=600 makes it last ten minutes."""
     seconds = float(os.environ.get("COPARTITION_WATCH_SECONDS", "16")) / 4

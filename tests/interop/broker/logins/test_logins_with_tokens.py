@@ -1,6 +1,5 @@
 """`--token-command` in the command and the copy. The tokens are made up, and no cloud is asked."""
 
-import os
 import re
 import shlex
 import signal
@@ -87,7 +86,7 @@ def test_tokens_that_expire_during_a_copy_and_during_watch_are_renewed(secured, 
     assert 4 <= len(tokens.expiries()) <= 2 + (time.monotonic() - started) * 2 / 5
 
 
-@pytest.mark.skipif(os.environ.get("COPARTITION_ALL") != "true", reason="only with --all")
+@pytest.mark.slow
 def test_a_program_that_starts_to_fail_is_named_and_the_work_continues_later(
     secured, tmp_path, capsys
 ):
@@ -109,7 +108,7 @@ def test_a_program_that_starts_to_fail_is_named_and_the_work_continues_later(
     assert by_key(lab.read(new)) == by_key(numbered(0, 40))
 
 
-@pytest.mark.skipif(os.environ.get("COPARTITION_ALL") != "true", reason="only with --all")
+@pytest.mark.slow
 def test_a_principal_that_changes_is_explained_and_a_fixed_one_finishes_the_copy(secured, tmp_path):
     lab, tokens, at = secured.lab, ShortTokens(tmp_path), secured.address("SASL_PLAINTEXT")
     old, new = lab.topic(2, numbered(0, 10_000)), lab.topic(3)
