@@ -6,7 +6,7 @@ inputs:
       The file or topic to check, and other options of `copartition verify`, such as
       `orders.ndjson -n 12` or `-b localhost:9092 -t orders -F client.properties`.
       Put quotes around a word with spaces. In a word without quotes, `*` matches files.
-      A line may end with a backslash.
+      A line may end with a space and a backslash.
     required: true
 runs:
   using: composite

@@ -61,7 +61,10 @@ fn with_old_names(command: clap::Command, is_moves: bool) -> clap::Command {
             true => it.alias("moves").mut_arg("name", |it| it.default_value(defaults::PARTITIONER)),
             false => it.alias("moves"),
         })
-        .subcommand(Plain::augment_args(clap::Command::new("partitioners").hide(true)))
+        .subcommand(
+            Plain::augment_args(clap::Command::new("partitioners").hide(true))
+                .about("List the partitioners. Deprecated: use `clients`"),
+        )
 }
 
 /// `mut_arg` would move the flag to the end of the help.
