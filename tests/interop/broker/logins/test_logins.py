@@ -130,9 +130,10 @@ def test_the_login_of_a_jaas_file_works_where_the_error_says_to_put_it(secured, 
     copy_and_verify(secured, old, file, exits=0)
 
 
-def test_a_password_with_an_empty_mechanism_is_told_to_set_one(secured, old):
+def test_a_password_with_an_empty_mechanism_is_told_to_set_one(secured, java, old):
     file = secured.folder / "a password without a mechanism"
-    file.write_text(CONNECTS["an option that stands twice"] + "sasl.mechanism=\n")
+    working = (secured.folder / "an option that stands twice").read_text()
+    file.write_text(working.replace("sasl.mechanism=PLAIN", "sasl.mechanism="))
     for printed in copy_and_verify(secured, old, file.name, exits=2):
         assert "set sasl.mechanism, for example to PLAIN" in printed
     file.write_text(file.read_text() + "sasl.mechanism=PLAIN\n")
