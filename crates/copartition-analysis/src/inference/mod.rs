@@ -150,7 +150,7 @@ impl Inference {
             self.verdict = Verdict::TooFew;
         } else if let Some(found) = self.explain_by_kafka(form, pairs) {
             self.parts = parts(vec![found], pairs, self, observed);
-        } else if self.split_keys > 0 {
+        } else if self.split_keys > 0 || split_up::fit_a_smaller_count(pairs, n) {
             self.explain_by_parts(observed, pairs);
         } else if let Some(found) = self.explain_by_key_part(pairs) {
             self.parts = parts(vec![found], pairs, self, observed);

@@ -78,6 +78,17 @@ pub(super) fn split_up(pairs: &[&Pair<'_>], n: PartitionCount, chance: &mut f64)
     found
 }
 
+/// Whether a common client gives every key's partition with a smaller count than `n`.
+///
+/// Cutting off a fixed prefix flips fixed bits of a CRC-32. So does half the count, for the keys that it
+/// misplaces, and `verify` looks at only these keys.
+pub(super) fn fit_a_smaller_count(pairs: &[&Pair<'_>], n: PartitionCount) -> bool {
+    let counts = || (2..n.get()).rev().take(MOST_COUNTS).filter_map(PartitionCount::new);
+    let common = simple(pairs, n).into_iter().filter(Hypothesis::is_common);
+    let mut tried = common.flat_map(|it| counts().map(move |count| Hypothesis { count, ..it }));
+    tried.any(|it| pairs.iter().all(|pair| explains(&it, pair)))
+}
+
 /// Returns the rule over a part of the key that explains the most of a `few` pairs, and its chance of
 /// coincidence, if that is small enough. `counts` starts with the topic's own.
 fn best_cut(

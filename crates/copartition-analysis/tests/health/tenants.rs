@@ -4,6 +4,7 @@ use crate::details::{JAVA, LIBRDKAFKA, assert_says, identify};
 use crate::history::Placing::{Always, Custom, Random, Rule};
 use crate::history::{Growth, History, Producer, TODAY};
 use crate::key_form::KeyForm::{Digits, OfTenant};
+use crate::promises::Trial;
 use crate::user::steps;
 use crate::{Outcome, commands, draw};
 
@@ -91,5 +92,13 @@ fn a_second_rule_over_a_part_gets_a_step_of_its_own() -> Outcome {
         &printed,
         "that use 'librdkafka:consistent_random+before=:', and make them match 'java+before=:'",
     );
+    Ok(())
+}
+
+#[test]
+fn a_producer_with_half_the_count_does_not_seem_to_cut_off_a_prefix() -> Outcome {
+    let history = draw::history(10_938);
+    let trial = Trial::run(&history)?;
+    assert!(trial.checks.iter().all(|check| check.is_kept || check.budget > 0.0));
     Ok(())
 }
