@@ -51,7 +51,11 @@ pub(super) fn split_up(pairs: &[&Pair<'_>], n: PartitionCount, chance: &mut f64)
             let equals = ranked.iter().filter(|(_, as_many)| *as_many == explained);
             (by_chance <= limit).then(|| (best, by_chance, equals.map(|it| it.0).collect()))
         });
-        let of_key_part = || best_cut(pairs, &few, &counts).map(|(it, odds)| (it, odds, vec![it]));
+        let of_key_part = || {
+            best_cut(pairs, &few, &counts)
+                .filter(|_| !fit_a_smaller_count(&rest, n))
+                .map(|(it, odds)| (it, odds, vec![it]))
+        };
         let Some((best, by_chance, mut fits)) = of_whole_key.or_else(of_key_part) else { break };
         *chance = if found.is_empty() { by_chance } else { chance.max(by_chance) };
         let (of_part, others): (Vec<_>, Vec<_>) =
@@ -81,7 +85,7 @@ pub(super) fn split_up(pairs: &[&Pair<'_>], n: PartitionCount, chance: &mut f64)
 /// Whether a common client gives every key's partition with a smaller count than `n`.
 ///
 /// Cutting off a fixed prefix flips fixed bits of a CRC-32. So does half the count, for the keys that it
-/// misplaces, and `verify` looks at only these keys.
+/// misplaces. Only these keys are left beside a right producer, and in `verify`.
 pub(super) fn fit_a_smaller_count(pairs: &[&Pair<'_>], n: PartitionCount) -> bool {
     let counts = || (2..n.get()).rev().take(MOST_COUNTS).filter_map(PartitionCount::new);
     let common = simple(pairs, n).into_iter().filter(Hypothesis::is_common);
