@@ -10,7 +10,6 @@ use crate::Outcome;
 use crate::commands::{self, Output};
 use crate::harm;
 use crate::history::{History, Producer, TODAY, partition_by};
-use crate::key_form::KeyForm;
 use crate::topic::Topic;
 
 /// With fewer records of a producer, its silence of some days may be chance, and so may its keys.
@@ -127,18 +126,9 @@ impl<'a> Trial<'a> {
         );
         self.rate(0.1, "scan: a split key is a fault", self.split_keys > 0, state == "fault");
         let is_split = self.split_keys == 0 && harm::split_entities(&self.topic) > 0;
-        // A few ids can be each other's reversal by chance, so byte orders need a share of such twins.
-        let is_reversed =
-            self.history.producers.iter().any(|it| matches!(it.form, KeyForm::LittleEndian));
         self.check(
             "scan: an entity split by its key forms is not healthy",
-            is_split && !is_reversed,
-            state != "healthy",
-        );
-        self.rate(
-            1.0,
-            "scan: an id in both byte orders is not healthy",
-            is_split && is_reversed,
+            is_split,
             state != "healthy",
         );
         self.check(
