@@ -101,8 +101,12 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
         // Of the two orders, the one that gives the smaller number is taken as the right one.
         is_in: |key| matches!(key.len(), 4 | 8) && key.iter().rev().lt(key) && !is_text(key),
         plain: |key| key.iter().rev().copied().collect(),
-        // Ids of one order that count upwards fill both ends only once there are very many.
-        lookalikes: Some([|key| !key.starts_with(&[0]), |key| !key.ends_with(&[0])]),
+        // Ids of one order that count upwards fill both ends only once there are very many. They
+        // do not crowd among the longs whose last half is zero, so there a single twin counts.
+        lookalikes: Some([
+            |key| !key.starts_with(&[0]) && !key.ends_with(&[0; 4]),
+            |key| !key.ends_with(&[0]),
+        ]),
         is_symmetric: |key| {
             matches!(key.len(), 4 | 8) && key.iter().rev().eq(key) && key.iter().any(|it| *it != 0)
         },

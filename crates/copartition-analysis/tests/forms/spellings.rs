@@ -125,6 +125,15 @@ fn the_keys_of_a_c_producer_are_a_second_form() -> Outcome {
 }
 
 #[test]
+fn one_long_that_outlives_a_change_of_the_byte_order_is_found() -> Outcome {
+    let keys = (1..=750).map(u64::to_le_bytes).chain((750..1_500).map(u64::to_be_bytes));
+    let found = topic(keys.map(Vec::from))?.split_keys()?.totals.two_encodings;
+    let found: Vec<_> = found.iter().map(|it| (it.encoding, it.ids)).collect();
+    assert_eq!(found, [("little-endian", 1)]);
+    Ok(())
+}
+
+#[test]
 fn ids_of_a_shard_and_a_counter_are_not_their_own_reversal() -> Outcome {
     for (shards, counters) in [(0..16, 0..100), (1..17, 1..20), (0..3, 0..5), (1..200, 1..200)] {
         let pairs = Vec::from_iter(shards.flat_map(|it| counters.clone().map(move |to| (it, to))));
