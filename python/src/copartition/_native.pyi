@@ -257,6 +257,8 @@ class Login:
         """Returns each name and value, whether it is from a file, and whether it is essential."""
     def token(self, _config: str | None) -> tuple[str, float, str, dict[str, str]]:
         """Returns a valid token. This is the `oauth_cb` of confluent-kafka."""
+    def renew_token(self) -> None:
+        """Runs the token's program if it is due, and waits for a valid token or a signal."""
     def token_failure(self) -> str | None:
         """Returns why the token's program has left no valid token."""
     def is_running_out(self, within_ms: int) -> bool:

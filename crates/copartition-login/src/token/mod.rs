@@ -19,7 +19,7 @@ const HIDDEN: &str = "...";
 /// librdkafka looks once a second whether a token is due.
 const LEAST_PAUSE_MS: i64 = 1000;
 
-/// A client with a valid token waits only this long for a renewal. librdkafka cannot close a client that
+/// A client usually waits only this long for a renewal. librdkafka cannot close a client that
 /// waits, and Python handles no Ctrl-C while it closes one.
 const MOST_WAIT: Duration = Duration::from_secs(2);
 const POLL_EVERY: Duration = Duration::from_millis(10);
@@ -98,13 +98,31 @@ impl TokenCommand {
     /// # Errors
     ///
     /// There is no valid token. The text has nothing of the program's output.
-    pub fn token(&self, mut is_cancelled: impl FnMut() -> bool) -> Result<Token, String> {
+    pub fn token(&self, is_cancelled: impl FnMut() -> bool) -> Result<Token, String> {
+        self.wait_for_token(is_cancelled, || self.failure().is_some())
+    }
+
+    /// Is like [`token`](Self::token), but never waits long. A slow program keeps running, and a later
+    /// call gets its token.
+    ///
+    /// # Errors
+    ///
+    /// There is no valid token yet.
+    pub fn token_soon(&self, is_cancelled: impl FnMut() -> bool) -> Result<Token, String> {
+        self.wait_for_token(is_cancelled, || false)
+    }
+
+    fn wait_for_token(
+        &self,
+        mut is_cancelled: impl FnMut() -> bool,
+        may_wait_longer: impl Fn() -> bool,
+    ) -> Result<Token, String> {
         while let Some(elapsed) = self.advance() {
             if is_cancelled() {
                 self.stop();
                 return Err(self.told("was interrupted"));
             }
-            if elapsed > MOST_WAIT && self.failure().is_none() {
+            if elapsed > MOST_WAIT && !may_wait_longer() {
                 break;
             }
             std::thread::sleep(POLL_EVERY);
@@ -261,6 +279,15 @@ mod tests {
         assert_eq!(command.token(|| false).expect("a token").value, "old");
         let failure = locked(&command.state).failure.clone();
         assert!(failure.is_some_and(|why| why.contains("has printed no new token")));
+    }
+
+    #[test]
+    fn a_client_that_cannot_wait_leaves_a_slow_program_running() {
+        let command = command("sleep 600");
+        assert!(
+            command.token_soon(|| false).is_err_and(|why| why.contains("no new token in time"))
+        );
+        assert!(locked(&command.running).is_some());
     }
 
     #[test]

@@ -60,15 +60,23 @@ impl Login {
     ) -> PyResult<(String, f64, &str, HashMap<&str, &str>)> {
         let command = self.config.token_command.as_ref();
         let command = command.ok_or_else(|| raise_input(py, &"there is no --token-command"))?;
-        let mut signal = None;
-        let is_cancelled = || {
-            signal = signal.take().or_else(|| Python::try_attach(|py| py.check_signals())?.err());
-            signal.is_some() || self.is_closed.load(Ordering::Relaxed)
-        };
-        let token = py.detach(|| command.token(is_cancelled));
-        signal.map_or(Ok(()), Err)?;
+        // This runs on a thread that sees no Ctrl-C, and a client that closes waits for it.
+        let token = py.detach(|| command.token_soon(|| self.is_closed.load(Ordering::Relaxed)));
         let token = token.map_err(|why| raise_input(py, &why))?;
         Ok((token.value, token.lifetime_ms as f64 / 1000.0, "", self.config.extensions().collect()))
+    }
+
+    /// Runs the token's program if it is due, and waits for a valid token or a signal.
+    fn renew_token(&self, py: Python<'_>) -> PyResult<()> {
+        let Some(command) = &self.config.token_command else { return Ok(()) };
+        let mut signals = Ok(());
+        let is_cancelled = || {
+            signals = Python::attach(|py| py.check_signals());
+            signals.is_err()
+        };
+        let token = py.detach(|| command.token(is_cancelled));
+        signals?;
+        token.map(drop).map_err(|why| raise_input(py, &why))
     }
 
     /// Returns why the token's program has left no valid token.

@@ -73,9 +73,9 @@ class Login:
         return int(text) if text.isdecimal() else default
 
     def renew_token(self) -> None:
-        """Runs the token's program if it is due. A new client would wait only 10 seconds for it."""
-        if fetch := self.properties.get("oauth_cb"):
-            fetch(None)
+        """Runs the token's program if it is due. A new client would not wait long enough."""
+        if self._translated:
+            self._translated.renew_token()
 
     def wait_for_token(self, seconds: float) -> None:
         """Waits while the token cannot be renewed and has less than `seconds` left.

@@ -18,13 +18,16 @@ from waiting import wait_until
 
 from copartition.copy.__main__ import main
 
-# It prints an unsigned JWT, and notes its expiry. It fails if the file `down` exists. With the
-# file `unnamed`, each token has a new principal, like AWS's role without a session name.
+# It prints an unsigned JWT, and notes its expiry. It fails if the file `down` exists, and hangs
+# with `stuck`. With `unnamed`, each token has a new principal, like AWS's role without a session
+# name.
 PROGRAM = """\
 import base64, json, pathlib, sys, time
 here, now = pathlib.Path(__file__).parent, int(time.time())
 if (here / "down").exists():
     sys.exit(7)
+if (here / "stuck").exists():
+    time.sleep(600)
 name = f"app-{now}" if (here / "unnamed").exists() else "app"
 parts = {"alg": "none"}, {"sub": name, "iat": now - 1, "exp": now + 16}
 texts = (base64.urlsafe_b64encode(json.dumps(it).encode()).decode().rstrip("=") for it in parts)
@@ -222,6 +225,28 @@ def test_a_program_that_hangs_ends_with_the_process_that_started_it(
         wait_until(started.exists)
         process.send_signal(number)
         wait_until(lambda: is_free(lock), "the program has ended", seconds=60)
+
+
+@pytest.mark.slow
+def test_ctrl_c_ends_a_copy_whose_token_has_expired_while_its_program_hangs(secured, tmp_path):
+    lab, tokens, at = secured.lab, ShortTokens(tmp_path), secured.address("SASL_PLAINTEXT")
+    old, new = lab.topic(2, numbered(0, 10_000)), lab.topic(3)
+    copy = [*COPY, at, old, new, *tokens.flags]
+    slowly = [*copy, "--timeout=280", "--transaction-records=1"]
+    with subprocess.Popen(slowly, env=ENVIRONMENT) as process:
+        try:
+            wait_until((tmp_path / "expiries").exists)
+            (tmp_path / "stuck").touch()
+            wait_until(tokens.expiries)
+            # By then, each client has asked for a token again.
+            wait_until(lambda: time.time() > tokens.expiries()[-1] + 5, "the token has expired")
+            process.send_signal(signal.SIGINT)
+            assert process.wait(timeout=90) == 130
+        finally:
+            process.kill()
+    (tmp_path / "stuck").unlink()
+    run(secured, copy, 0)
+    assert by_key(lab.read(new)) == by_key(numbered(0, 10_000))
 
 
 def test_a_file_starts_no_program(secured, tmp_path):
