@@ -78,6 +78,10 @@ fn answer<'py>(py: Python<'py>, host: Host<'py>, numbers: Numbers) -> PyResult<B
         }
         Host::Arrow => Ok(Bound::new(py, Column::new(numbers))?.into_any()),
         Host::NumPy => to_numpy(py, &numbers),
+        // Most lists have no null, and a test of each number would slow them down.
+        Host::Python if numbers.is_signed() && numbers.missing() == 0 => {
+            Ok(PyList::new(py, &*numbers.values)?.into_any())
+        }
         Host::Python => Ok(PyList::new(py, numbers.iter())?.into_any()),
     }
 }

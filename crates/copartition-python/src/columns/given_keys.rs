@@ -172,6 +172,7 @@ pub(crate) fn readable<'py>(column: &Bound<'py, PyAny>, name: &str) -> PyResult<
     Ok(read)
 }
 
+/// Calls `add` with each block of objects. `missing` is a library's own object for a null key.
 fn each_object<'py>(
     py: Python<'py>,
     keys: &Objects<'py>,
@@ -188,10 +189,11 @@ fn each_object<'py>(
             read_given(&key, format, || format!("{NAME}[{row}]"))?.into_bound_py_any(py)
         })?;
         let is_last = objects.len < BLOCK;
-        let mut block = Vec::with_capacity(objects.len);
+        let mut block = vec![None; objects.len];
+        // The block can borrow these copies only when no more are added.
         let mut copies = Vec::new();
-        for (row, object) in objects.iter().enumerate() {
-            block.push(match read_exact(object) {
+        for (row, (key, object)) in block.iter_mut().zip(objects.iter()).enumerate() {
+            *key = match read_exact(object) {
                 Exact::Bytes(bytes) => Some(bytes),
                 Exact::Raised => return Err(PyErr::fetch(py)),
                 Exact::Other if object.is_none() || missing.is_some_and(|it| it.is(object)) => None,
@@ -201,7 +203,7 @@ fn each_object<'py>(
                     copies.extend(copy.map(|copy| (row, copy.into_owned())));
                     None
                 }
-            });
+            };
         }
         first += objects.len;
         for (row, copy) in &copies {
