@@ -73,7 +73,7 @@ pub fn test(workspace: &Workspace) -> Result<usize> {
     if skipped.len() == tests_of.len() {
         return Ok(0);
     }
-    let ignored = ["test", "--test", "command", "--", "--ignored"];
+    let ignored = ["test", "--test", "command", "--", "--ignored", "--skip", "memory::"];
     tests(workspace.cargo().args(ignored).args(skipped.concat()))
 }
 

@@ -105,6 +105,13 @@ impl Clients {
         self.newest(package).map(|client| format!("{}=={}", client.package, client.version))
     }
 
+    /// Whether CI runs the client. For most old versions, it only checks the recorded vectors.
+    pub fn is_in_ci(&self, client: &Client) -> bool {
+        let newest = self.iter().find(|it| it.package == client.package);
+        let is_newest = newest.is_some_and(|it| it.version == client.version);
+        !client.slow && (is_newest || client.sends.is_some() || client.drop_in.is_some())
+    }
+
     /// Finds all clients whose package name contains the text: `kafkajs`, `sarama@1.61`.
     pub fn matching(&self, pattern: &str) -> Result<Vec<&Client>> {
         let (name, version) = split(pattern);
@@ -153,7 +160,7 @@ impl Clients {
 
     /// Downloads the clients for the JVM. A failure is reported by the suite that needs the client.
     pub fn download_jars(&self, workspace: &Workspace, all: bool) {
-        let clients = self.iter().filter(|it| it.host == Host::Jvm && (all || !it.slow));
+        let clients = self.iter().filter(|it| it.host == Host::Jvm && (all || self.is_in_ci(it)));
         let poms: Vec<_> = clients.filter_map(|client| client.pom(workspace).ok()).collect();
         let _ = tools::jars(workspace, &poms);
     }

@@ -38,6 +38,7 @@ const OLDEST: &[(&str, &str)] =
 const SPARK: &[&str] = &[MYPY, "pandas==2.3.3", PYARROW, "pyspark==4.3.0", PYTEST];
 
 /// Runs the tests of each tool's module, and the recipes of `docs/columns/`, with the staged wheel.
+/// `all` adds Spark and the oldest releases.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let mut passed = test_with(workspace, &python(workspace)?, "python/tests/columns/tools")?;
     let with_columns = workspace.command(python(workspace)?);
@@ -47,7 +48,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         let python = environment(workspace, &inside, &[tool, NUMPY[0], NUMPY[1], PYARROW, PYTEST])?;
         passed += test_with(workspace, &python, &format!("python/tests/columns/tools/{tests}"))?;
     }
-    if tools::optional(tools::java).is_some() {
+    if all && tools::optional(tools::java).is_some() {
         passed += test_with(workspace, &spark(workspace)?, "python/tests/columns/spark")?;
     }
     Ok(passed)

@@ -59,7 +59,7 @@ const FOREIGN: [Foreign; 2] = [
 
 /// Runs every test that needs no other tool, as plain `cargo test` does.
 ///
-/// `--all` adds those that take long even when they are optimized, Miri on the batches,
+/// `--all` adds the slow tests of memory and of statistics, Miri on the batches,
 /// and the core's tests on other processors; missing tools are reported after the rest has run.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     announce("cargo test: building and testing the crates, which takes minutes");
@@ -67,6 +67,8 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     if scope < Scope::All {
         return Ok(passed);
     }
+    let memory = ["test", "--test", "command", "--", "--ignored", "memory::"];
+    passed += tests(workspace.cargo().args(memory))?;
     // Optimizes the one crate that is slow: `--release` would compile every dependency again.
     let optimized = ["opt-level=2", "debug=false"]
         .map(|setting| format!("--config=profile.dev.package.copartition-analysis.{setting}"));

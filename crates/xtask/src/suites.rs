@@ -80,10 +80,10 @@ pub enum Suite {
     Parity,
     /// Apache Kafka, started here, with real producers and consumers.
     Broker,
-    /// The Python package's modules for Polars, DuckDB, pandas and Spark, and recipes for other
-    /// tools.
+    /// The Python package's modules for Polars, DuckDB and pandas, and recipes for other tools; with
+    /// `--all`, also Spark.
     Columns,
-    /// The real clients, run and compared.
+    /// The real clients, run and compared; with `--all`, also their old versions.
     Oracle,
     /// `cargo test`: every crate, the generated files, the recorded outputs of the command.
     Rust,

@@ -12,28 +12,33 @@ use crate::{copartition, scratch, transcript};
 const KEYS: u64 = 1_200_000;
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --all` runs it"]
 fn a_spread_of_any_number_of_keys_takes_at_most_128_mib() {
     assert_eq!(document(128, &["spread", &FILE])["records"], KEYS);
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --all` runs it"]
 fn identify_takes_at_most_64_mib_for_any_number_of_keys() {
     assert_eq!(document(64, &["identify", &FILE])["records"], KEYS);
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --all` runs it"]
 fn split_keys_takes_little_more_than_the_memory_for_keys() {
     assert_eq!(document(96, &["split-keys", &FILE, "--key-memory", "16M"])["records"], KEYS);
     assert_eq!(document(128, &["split-keys", &FILE, "--key-memory", "64M"])["records"], KEYS);
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --all` runs it"]
 fn compare_takes_at_most_160_mib_for_50_000_keys_of_any_number() {
     let document = document(160, &["compare", &FILE, &FILE, "--key-memory", "16M"]);
     assert_eq!(document["topics"][0]["records"], KEYS);
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --all` runs it"]
 fn choose_key_takes_at_most_192_mib_for_any_number_of_values() {
     assert_eq!(limited(192, &["choose-key", &FILE])["records"], KEYS);
 }

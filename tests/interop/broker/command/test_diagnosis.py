@@ -384,6 +384,7 @@ def test_keys_of_a_topic_that_grew_lie_where_they_were_too(grown, tmp_path):
     assert comparison["same_partition_keys"] == len(stayed)
 
 
+@pytest.mark.slow
 def test_no_command_prints_a_part_of_a_topic_whose_broker_stops():
     with Broker(logs_requests=True) as broker:
         admin = KafkaAdminClient(bootstrap_servers=broker.bootstrap_servers)

@@ -222,6 +222,7 @@ def test_only_committed_records_before_the_first_open_transaction_are_counted(ne
             producer.close()
 
 
+@pytest.mark.slow
 def test_missing_offsets_of_a_compacted_topic_are_not_records(own, own_topic):
     topic = own_topic(
         1,

@@ -300,6 +300,7 @@ def test_a_topic_that_is_created_again_is_read_from_its_start(own, own_admin):
         watch.wait_for(f'copartition_readable{{topic="{topic.name}"}}', 0)
 
 
+@pytest.mark.slow
 def test_a_topic_without_a_leader_does_not_stop_the_others():
     with Broker(racks=("a", "b")) as broker:
         admin = KafkaAdminClient(bootstrap_servers=broker.bootstrap_servers)
@@ -347,6 +348,7 @@ def test_each_topic_can_be_judged_by_its_own_partitioner(own, own_admin):
         assert (found["topic"], found["rule"]) == (old.name, "murmur2")
 
 
+@pytest.mark.slow
 def test_a_pattern_names_topics_that_come_later(own, own_admin):
     kind = uuid.uuid4().hex
     first = new_topic(own, own_admin, f"{kind}.eu", 2)
