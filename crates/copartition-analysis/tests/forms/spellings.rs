@@ -128,8 +128,9 @@ fn the_keys_of_a_c_producer_are_a_second_form() -> Outcome {
 fn one_long_that_outlives_a_change_of_the_byte_order_is_found() -> Outcome {
     let keys = (1..=750).map(u64::to_le_bytes).chain((750..1_500).map(u64::to_be_bytes));
     let found = topic(keys.map(Vec::from))?.split_keys()?.totals.two_encodings;
-    let found: Vec<_> = found.iter().map(|it| (it.encoding, it.ids)).collect();
-    assert_eq!(found, [("little-endian", 1)]);
+    assert_eq!(found.iter().map(|it| it.ids).collect::<Vec<_>>(), [1]);
+    let forms = found.iter().flat_map(|it| &it.forms).map(|form| form.encoding);
+    assert_eq!(forms.collect::<Vec<_>>(), ["little-endian", "long"]);
     Ok(())
 }
 
