@@ -82,6 +82,7 @@ def ship_as_shown(user, repository, language, *programs):
         assert f"needs glibc 2.{max(map(int, minors))} or later" in page
 
 
+@pytest.mark.slow
 def test_a_wheel_installs_where_rust_is_not(user, repository, programs):
     ship_as_shown(user, repository, "Python", programs / "pip")
     program = f"import copartition; print(*(copartition.partition(key, 6) for key in {KEYS}))"
@@ -89,6 +90,7 @@ def test_a_wheel_installs_where_rust_is_not(user, repository, programs):
 
 
 @pytest.mark.usefixtures("node_project")
+@pytest.mark.slow
 def test_an_npm_package_installs_where_rust_is_not(user, repository):
     ship_as_shown(user, repository, "Node.js")
     places_the_keys(user)

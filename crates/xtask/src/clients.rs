@@ -105,8 +105,8 @@ impl Clients {
         self.newest(package).map(|client| format!("{}=={}", client.package, client.version))
     }
 
-    /// Whether CI runs the client. For most old versions, it only checks the recorded vectors.
-    pub fn is_in_ci(&self, client: &Client) -> bool {
+    /// Whether the client runs without `--all`. Of most old versions, only the vectors are checked then.
+    pub fn runs_by_default(&self, client: &Client) -> bool {
         let newest = self.iter().find(|it| it.package == client.package);
         let is_newest = newest.is_some_and(|it| it.version == client.version);
         !client.slow && (is_newest || client.sends.is_some() || client.drop_in.is_some())
@@ -160,7 +160,8 @@ impl Clients {
 
     /// Downloads the clients for the JVM. A failure is reported by the suite that needs the client.
     pub fn download_jars(&self, workspace: &Workspace, all: bool) {
-        let clients = self.iter().filter(|it| it.host == Host::Jvm && (all || self.is_in_ci(it)));
+        let clients =
+            self.iter().filter(|it| it.host == Host::Jvm && (all || self.runs_by_default(it)));
         let poms: Vec<_> = clients.filter_map(|client| client.pom(workspace).ok()).collect();
         let _ = tools::jars(workspace, &poms);
     }

@@ -73,8 +73,8 @@ enum Task {
         /// Run only these suites, separated by commas.
         #[arg(long, value_delimiter = ',', value_enum)]
         only: Vec<Suite>,
-        /// Run what CI runs, as far as its tools are installed: the other suites, and an old and a new
-        /// Python and Node.js. `CI=true` implies it.
+        /// Run what CI runs, as far as its tools are installed: every suite but `oracle`, and an old and
+        /// a new Python and Node.js. `CI=true` implies it.
         #[arg(long)]
         full: bool,
         /// Like --full, and add the long checks: more versions, other toolchains, more random keys.

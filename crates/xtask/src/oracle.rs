@@ -28,7 +28,8 @@ pub fn run(workspace: &Workspace, names: &[String], all: bool, write: bool) -> R
 /// Runs the clients whose language is installed. Returns the number of compared answers.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let clients = Clients::read(workspace)?;
-    let picked: Vec<&Client> = clients.iter().filter(|it| all || clients.is_in_ci(it)).collect();
+    let picked: Vec<&Client> =
+        clients.iter().filter(|it| all || clients.runs_by_default(it)).collect();
     let (mut comparison, mut failures) = prepared(workspace, &clients, &picked, all)?;
     let printed = failures.unless(workspace::transcript(&mut comparison)).unwrap_or_default();
     tools::unless_missing(failures.none())?;

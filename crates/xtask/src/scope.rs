@@ -7,7 +7,7 @@ pub enum Scope {
     Quick,
     /// The suites of `--only`, with their tests that need Java, Go or librdkafka.
     Named,
-    /// What CI runs: every suite, in old and new versions.
+    /// What CI runs: every suite but `oracle`, in old and new versions.
     Full,
     /// Also the checks that take hours.
     All,

@@ -83,7 +83,7 @@ pub enum Suite {
     /// The Python package's modules for Polars, DuckDB and pandas, and recipes for other tools; with
     /// `--all`, also Spark.
     Columns,
-    /// The real clients, run and compared; with `--all`, also their old versions.
+    /// The real clients, run and compared. `--full` leaves it out; `--all` adds their old versions.
     Oracle,
     /// `cargo test`: every crate, the generated files, the recorded outputs of the command.
     Rust,
@@ -118,9 +118,12 @@ impl Suite {
 
     /// Returns the suites that run if none is named.
     fn of(scope: Scope) -> Vec<Self> {
+        let all = Self::value_variants().iter().copied();
         match scope {
             Scope::Quick => Self::QUICK.into(),
-            Scope::Named | Scope::Full | Scope::All => Self::value_variants().into(),
+            // The clients are pinned, and the other suites compare with their recorded answers.
+            Scope::Named | Scope::Full => all.filter(|suite| *suite != Self::Oracle).collect(),
+            Scope::All => all.collect(),
         }
     }
 
@@ -361,8 +364,11 @@ mod tests {
     }
 
     #[test]
-    fn ci_runs_every_suite_and_every_version_of_a_named_suite() {
-        assert_eq!(Suite::of(Scope::new(false, true, false)), Suite::value_variants());
+    fn ci_leaves_only_the_oracle_to_all_and_runs_every_version_of_a_named_suite() {
+        let mut suites = Suite::of(Scope::All);
+        assert_eq!(suites, Suite::value_variants());
+        suites.retain(|suite| *suite != Suite::Oracle);
+        assert_eq!(Suite::of(Scope::new(false, true, false)), suites);
         assert_eq!(Scope::new(true, true, false), Scope::Full);
     }
 }

@@ -294,6 +294,7 @@ def test_under_a_quota_the_copy_finishes_without_aborted_records(lab, throttled)
 
 @pytest.mark.skipif(not IS_FULL, reason="waits for a timeout")
 @pytest.mark.timeout(600)
+@pytest.mark.slow
 def test_a_record_that_takes_too_long_under_the_quota_needs_a_higher_timeout(lab):
     large = {"max.message.bytes": "2000000"}
     old, new = lab.topic(1, noise(1, 1_500_000), large), lab.topic(1, config=large)
