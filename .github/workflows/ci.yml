@@ -9,7 +9,7 @@ env:
   CI: "true"
 
 jobs:
-  # Every suite. A new Rust has new lints and makes modules of other sizes, so this job's is pinned.
+  # Every suite but `oracle`. A new Rust has new lints and makes modules of other sizes, so this job's is pinned.
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

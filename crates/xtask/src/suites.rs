@@ -256,7 +256,7 @@ pub fn run(workspace: &Workspace, only: &[Suite], scope: Scope) -> Result {
     }
     println!("\n{passed} passed, {} failed, {} skipped", failed.len(), left_out.len());
     if scope == Scope::Quick {
-        println!("\n{}", added_by_full());
+        println!("\n{}\n`--all` also adds the suite oracle and the slow tests.", added_by_full());
     }
     if !failed.is_empty() {
         return Err(format!("these suites failed: {}", failed.join(", ")));

@@ -101,7 +101,7 @@ pub fn java() -> Result<PathBuf> {
     }
 }
 
-/// Whether every suite must run, with all its versions.
+/// Whether all of `--full` must run, so that a missing tool is a failure.
 pub fn is_ci() -> bool {
     std::env::var("CI").is_ok_and(|value| value == "true")
 }
