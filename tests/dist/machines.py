@@ -212,6 +212,7 @@ def windows(row: dict[str, str], language: str, folder: Path) -> Machine:
     prefix = MACHINES / "wine"
     random = prefix / "drive_c/windows/system32/bcryptprimitives.dll"
     if not random.exists():
+        prefix.mkdir(parents=True, exist_ok=True)
         environment = os.environ | {"WINEPREFIX": str(prefix), "WINEDEBUG": "-all"}
         subprocess.run(["wine", "wineboot", "--init"], env=environment, check=True)
         source = Path(__file__).with_name("bcryptprimitives.c")
