@@ -105,6 +105,7 @@ def test_records_lie_where_the_partitioners_own_client_puts_them(sent, program, 
     fates, records, own = (sent[0][name, program["name"]], sent[1][name], sent[2][name])
     mine = [it for it in records if it["value"].partition("/")[0] == program["name"]]
     lies = {it["value"]: (it["partition"], it["offset"]) for it in mine}
+    assert [fate["error"] for fate in fates.values() if "error" in fate] == []
     assert lies == lies_of(fates), "what the client said and what was read"
     assert len(mine) == len(lies) == len(RECORDS) == 1000, "one lost or doubled"
     wanted = {value_of(record, program): record for record in RECORDS}

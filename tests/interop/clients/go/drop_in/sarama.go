@@ -14,6 +14,7 @@ import (
 type saramaProducer struct {
 	sarama.AsyncProducer
 	reporting sync.WaitGroup
+	inFlight  sync.WaitGroup
 }
 
 // hexKey is a key with a serializer.
@@ -53,11 +54,13 @@ func newSarama(given settings) producer {
 	p.reporting.Go(func() {
 		for message := range p.Successes() {
 			report(message.Metadata.(string), message.Partition, message.Offset, nil)
+			p.inFlight.Done()
 		}
 	})
 	p.reporting.Go(func() {
 		for failed := range p.Errors() {
 			report(failed.Msg.Metadata.(string), 0, 0, failed.Err)
+			p.inFlight.Done()
 		}
 	})
 	return p
@@ -75,6 +78,7 @@ func (p *saramaProducer) send(record line) {
 	if record.Partition != nil {
 		message.Partition = *record.Partition
 	}
+	p.inFlight.Add(1)
 	p.Input() <- message
 }
 
@@ -83,6 +87,8 @@ func (p *saramaProducer) transact(action string) error {
 }
 
 func (p *saramaProducer) close() {
+	// Once it is closing, Sarama can fail a batch that it would otherwise send again.
+	p.inFlight.Wait()
 	p.AsyncClose()
 	p.reporting.Wait()
 }
