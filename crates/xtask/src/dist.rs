@@ -81,9 +81,9 @@ pub fn make(
         failures = make_native(workspace, packages, &platforms, &zig)?;
     }
     if files != Files::Native {
-        make_portable(workspace, packages, &dist)?;
+        failures.extend(make_portable(workspace, packages, &dist).err());
     }
-    checksums(workspace, &dist)?;
+    failures.extend(checksums(workspace, &dist).err());
     failures.extend(test(workspace, &zig, "tests/dist").err());
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }
