@@ -1,5 +1,7 @@
 """npm installs the package without Python, and asks its registry for nothing."""
 
+import os
+
 import pytest
 from npm_project import BASICS, CHECKOUT_AND_GIT, NPM, places_the_keys
 from user import NO_RUST, ROOT, has_analysis
@@ -70,7 +72,11 @@ def test_compiled_from_a_git_url_without_python(user, repository, analysis):
 
 
 @pytest.mark.slow
+@pytest.mark.wasm
 def test_compiled_and_packed_with_webassembly(user, repository):
+    # The usual Rust may lack the target, and then the suite installs another.
+    if folder := os.path.dirname(os.environ.get("COPARTITION_WASM_CARGO", "")):
+        user.env["PATH"] = f"{folder}{os.pathsep}{user.env['PATH']}"
     user.env["COPARTITION_WASM"] = "1"
     user.run(NPM[11], "pack", repository)
     user.run(NPM[11], "install", *user.folder.glob("*.tgz"))

@@ -2,7 +2,7 @@
 
 use crate::clients::Clients;
 use crate::workspace::{Result, Workspace, run, tests};
-use crate::{python, tools};
+use crate::{python, tools, wasm};
 
 /// The package managers for Node.js. Those of npm come with the supported releases of Node.js.
 const PACKAGE_MANAGERS: [(&str, &str); 7] = [
@@ -40,8 +40,16 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         .args(["-m", "pip", "download", &python::pinned_maturin(workspace)?, "--dest"])
         .arg(workspace.target("tools/installers/wheels")))?;
     let absent = OPTIONAL_TOOLS.into_iter().filter(|(tool, _)| tools::optional(*tool).is_none());
-    let left_out = absent.map(|(_, marker)| marker).chain((!all).then_some("slow"));
-    let chosen: Vec<String> = left_out.map(|marker| format!("not {marker}")).collect();
+    let mut left_out: Vec<&str> = absent.map(|(_, marker)| marker).collect();
+    let mut python = workspace.command(python);
+    if !all {
+        left_out.push("slow");
+    } else if let Some(cargo) = tools::unless_missing(wasm::cargo(workspace))? {
+        python.env("COPARTITION_WASM_CARGO", cargo.get_program());
+    } else {
+        left_out.push("wasm");
+    }
+    let chosen: Vec<String> = left_out.iter().map(|marker| format!("not {marker}")).collect();
     let pytest = ["-m", "pytest", "--quiet", "tests/install", "-m", &chosen.join(" and ")];
-    tests(workspace.command(python).args(pytest))
+    tests(python.args(pytest))
 }
