@@ -10,7 +10,6 @@ from drop_in_programs import DROP_INS
 from installed import CLIENTS, RAN, installed
 from kafka.admin import KafkaAdminClient, NewTopic
 from kafka_broker import Broker
-from secured import secured_broker
 from topic import Topic
 
 # A shell makes its background jobs ignore these signals, and programs started by tests would
@@ -28,6 +27,9 @@ def broker():
 
 @pytest.fixture(scope="session")
 def secured(tmp_path_factory):
+    # It needs confluent-kafka, and `dist` tests the released command with kafka-python alone.
+    from secured import secured_broker
+
     with secured_broker(tmp_path_factory.mktemp("logins")) as secured:
         yield secured
 
