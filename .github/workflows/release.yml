@@ -1,5 +1,5 @@
 # A tag such as v0.2.0 releases what `cargo xtask dist` makes. Without a tag, started by hand, this publishes
-# nothing. CONTRIBUTING.md says what has to be set up once.
+# nothing. docs/releasing.md says what has to be set up once.
 name: release
 on:
   push:
@@ -150,12 +150,17 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
 
+  # PyPI allows one pending publisher per workflow and environment, so each project has its own environment.
   pypi:
     needs: test
     if: github.ref_type == 'tag'
+    strategy:
+      fail-fast: false
+      matrix:
+        project: [copartition, copartition-cli]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
-    environment: release
+    environment: pypi-${{ matrix.project }}
     permissions:
       id-token: write
     steps:
@@ -164,7 +169,11 @@ jobs:
           merge-multiple: true
       - run: |
           mkdir pypi
-          mv -- *.whl copartition-"${GITHUB_REF_NAME#v}".tar.gz pypi
+          mv -- "${PROJECT//-/_}"-*.whl pypi
+        env:
+          PROJECT: ${{ matrix.project }}
+      - if: matrix.project == 'copartition'
+        run: mv -- copartition-"${GITHUB_REF_NAME#v}".tar.gz pypi
       - uses: pypa/gh-action-pypi-publish@ed0c53931b1dc9bd32cbe73a98c7f6766f8a527e # v1.13.0
         with:
           packages-dir: pypi
