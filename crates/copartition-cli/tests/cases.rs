@@ -4,6 +4,9 @@
 //! `cargo test -p copartition-cli --test cases identify` runs those with `identify` in their names.
 //! With `SNAPSHOTS=overwrite` in front, the new output is written into the files. For a new file,
 //! write the sentence and the command.
+//!
+//! A command must also work with the bash 3.2 and the BSD tools of macOS. If it cannot, add a line
+//! `Linux only: REASON.` below the sentence. Windows ignores all cases.
 
 #![expect(
     clippy::unwrap_used,
@@ -30,6 +33,7 @@ fn main() {
     // Each case starts in an empty folder and finds the checkout's `examples` at `../../examples`.
     let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("cases-{}", std::process::id()));
     fs::create_dir_all(&root).unwrap();
+    #[cfg(unix)]
     for shared in ["crates", "examples"] {
         std::os::unix::fs::symlink(here.join("../..").join(shared), root.join(shared)).unwrap();
     }
@@ -41,11 +45,17 @@ fn main() {
     let trial = |file: PathBuf| {
         let name = file.file_stem().unwrap().to_string_lossy().into_owned();
         let folder = root.join("cases").join(&name);
-        Trial::test(name, move || check(&file, &folder))
+        let is_ignored = !runs_here(&fs::read_to_string(&file).unwrap());
+        Trial::test(name, move || check(&file, &folder)).with_ignored_flag(is_ignored)
     };
     let done = libtest_mimic::run(&arguments, files.into_iter().map(trial).collect());
     fs::remove_dir_all(&root).unwrap();
     done.exit()
+}
+
+/// Returns whether this operating system can run a case, given the text of its file.
+fn runs_here(case: &str) -> bool {
+    if case.contains("\nLinux only: ") { cfg!(target_os = "linux") } else { cfg!(unix) }
 }
 
 /// Runs the command of a file in its own folder, and compares the output with the file.

@@ -13,16 +13,17 @@ const OFFERED: [(&str, &str); 4] = [
 ];
 
 #[test]
+#[cfg_attr(windows, ignore = "needs bash")]
 fn bash_completes_commands_flags_and_values() {
     // Calls the function that was passed to `complete`, like Tab does.
     completes(
         "bash",
         r#"
-source /dev/stdin
+eval "$(cat)"
 read -ra COMP_WORDS <<<"$0"
 COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
 [[ $(complete -p copartition) =~ -F\ ([^ ]+) ]]
-"${BASH_REMATCH[1]}" copartition "${COMP_WORDS[-1]}" "${COMP_WORDS[-2]}"
+"${BASH_REMATCH[1]}" copartition "${COMP_WORDS[COMP_CWORD]}" "${COMP_WORDS[COMP_CWORD - 1]}"
 printf '%s\n' "${COMPREPLY[@]}""#,
     );
 }

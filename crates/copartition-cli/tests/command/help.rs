@@ -3,6 +3,7 @@
 use crate::{checkout, commands, compare, printed, transcript};
 
 #[test]
+#[cfg_attr(windows, ignore = "needs bash")]
 fn every_example_of_the_help_prints_what_it_shows() {
     let commands = commands();
     // Their examples need a program and a broker.
