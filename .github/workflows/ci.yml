@@ -77,7 +77,7 @@ jobs:
           persist-credentials: false
       - run: |
           rustup toolchain install nightly --profile minimal --component miri,rust-src
-          cargo +nightly miri test --package copartition --test kernels --test batches
+          cargo +nightly miri test --package copartition --test integration -- kernels:: batches::
 
   # The other native code: accesses outside of memory, and data that threads share without a lock.
   sanitize:

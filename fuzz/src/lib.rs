@@ -1,7 +1,7 @@
 //! What each fuzz target does with bytes that anybody may have chosen: whatever they are, the function
 //! returns.
 //!
-//! `crates/copartition-cli/tests/corpus.rs` runs the same functions on the files of `corpus/`.
+//! `crates/copartition-cli/tests/command/corpus.rs` runs the same functions on the files of `corpus/`.
 
 use std::ffi::{OsString, c_void};
 use std::fs::{self, File};

@@ -86,7 +86,7 @@ fn orders_are_the_key_and_not_the_tenant_with_half_of_the_traffic() -> Outcome {
 }
 
 #[test]
-#[ignore = "takes half a minute: cargo test --release -p copartition-analysis --test choose_key -- --ignored"]
+#[ignore = "takes half a minute: cargo test --release -p copartition-analysis --test integration choose_key:: -- --ignored"]
 fn a_million_events_have_the_same_answer_as_a_few_thousand() -> Outcome {
     let choice = choice(InputFormat::Csv, orders(250_000)?, &[], None)?;
     assert_eq!(names(&choice).first().map(String::as_str), Some("order_id"));

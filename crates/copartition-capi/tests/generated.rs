@@ -1,6 +1,6 @@
 //! The committed header, which is made from the comments and types of this crate.
 //!
-//! `SNAPSHOTS=overwrite cargo test -p copartition-capi --test generated` writes it.
+//! `SNAPSHOTS=overwrite cargo test -p copartition-capi --test integration generated::` writes it.
 
 #![expect(clippy::unwrap_used, reason = "a test must stop if its header cannot be made")]
 

@@ -7,6 +7,7 @@
     reason = "a test must stop if it cannot read its vectors"
 )]
 
+#[path = "replay/mod.rs"]
 mod replay;
 
 use std::collections::BTreeMap;

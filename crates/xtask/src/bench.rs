@@ -170,6 +170,7 @@ fn rust(workspace: &Workspace, program: &str, arguments: &[PathBuf]) -> Result<S
         "--quiet",
         "--package",
         "benches",
+        "--features=measure",
         "--profile",
         workspace.profile(),
         "--bin",

@@ -7,8 +7,9 @@ use crate::workspace::{Result, Workspace, tests};
 use crate::{binding_types, c, cli, notices, surface, tools};
 
 /// Each step, with its arguments for `cargo test`.
-const STEPS: [(&str, &str); 3] = [
-    ("the C header, classes, and tables in the docs", "--test generated"),
+const STEPS: [(&str, &str); 4] = [
+    ("the C header, classes, and tables in the docs", "--test integration generated::"),
+    ("the benchmarks' tables and charts", "--test generated"),
     ("the command's cases", "--test cases"),
     ("JSON answers, and examples in the help", "--test command -- analysis:: help::"),
 ];
@@ -22,7 +23,7 @@ pub fn run(workspace: &Workspace, check: bool) -> Result {
         step(what, || tests(cargo.env("SNAPSHOTS", action)))
     };
     // Nothing is written from a table with a wrong row.
-    test("the tables of clients and partitioners", "--test tables")?;
+    test("the tables of clients and partitioners", "--test integration tables::")?;
     let mut failures = Failures::default();
     for (what, arguments) in STEPS {
         failures.unless(test(what, arguments));

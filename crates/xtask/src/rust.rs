@@ -78,7 +78,7 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
             .arg("test")
             .args(optimized)
             .args(["--package", "copartition-analysis"])
-            .args(["--test", "identify", "--test", "choose_key", "--", "--ignored"]),
+            .args(["--test", "integration", "--", "--ignored", "identify::", "choose_key::"]),
     )?;
     let mut absent: Vec<&str> = miri(workspace)?.into_iter().collect();
     for processor in &FOREIGN {
@@ -95,9 +95,9 @@ pub fn checks(workspace: &Workspace, fix: bool, all: bool) -> Result<Vec<Command
     let (librdkafka, all_crates) = match tools::optional(tools::go_compiler) {
         Some(_) => (
             cli::ready_librdkafka(workspace)?,
-            "--workspace --all-targets --features copartition-cli/librdkafka",
+            "--workspace --all-targets --features benches/measure,copartition-cli/librdkafka",
         ),
-        None => (Vec::new(), "--all-targets"),
+        None => (Vec::new(), "--all-targets --features benches/measure"),
     };
     let clippy = |build: &str, lints: &[&str]| {
         let mut clippy = workspace.cargo();
@@ -178,7 +178,7 @@ fn oldest(workspace: &Workspace) -> Result<Option<String>> {
         .command("rustup")
         .args(["run", toolchain, "cargo", "check", "--workspace", "--all-targets"])
         // Compiles librdkafka too.
-        .args(["--features", "copartition-cli/kafka"])
+        .args(["--features", "benches/measure,copartition-cli/kafka"])
         // A separate folder: otherwise each compiler would rebuild everything.
         .arg("--target-dir")
         .arg(workspace.target("oldest")))?;
@@ -217,7 +217,7 @@ fn miri(workspace: &Workspace) -> Result<Option<&'static str>> {
     run(workspace
         .command("rustup")
         .args(["run", "nightly", "cargo", "miri", "test", "--package", "copartition"])
-        .args(["--test", "kernels", "--test", "batches"])
+        .args(["--test", "integration", "--", "kernels::", "batches::"])
         .arg("--target-dir")
         .arg(workspace.target("miri")))?;
     Ok(None)

@@ -38,7 +38,7 @@ pub fn raise(workspace: &Workspace, version: &str) -> Result {
         let update = ["update", "--workspace", "--offline", "--manifest-path", manifest];
         run(workspace.cargo().args(update))?;
     }
-    let header = ["test", "--package", "copartition-capi", "--test", "generated"];
+    let header = ["test", "--package", "copartition-capi", "--test", "integration", "generated::"];
     run(workspace.cargo().args(header).env("SNAPSHOTS", "overwrite"))
 }
 

@@ -1,5 +1,5 @@
 //! Derives the npm package of the root from that of `node/`: in a git repository, package managers read
-//! only the root's manifest. `SNAPSHOTS=overwrite cargo test -p xtask --test generated` writes it.
+//! only the root's manifest. `SNAPSHOTS=overwrite cargo test -p xtask --test integration generated::` writes it.
 
 use std::path::{Path, PathBuf};
 

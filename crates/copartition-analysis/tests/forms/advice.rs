@@ -4,7 +4,7 @@ use copartition::PartitionCount;
 use copartition_analysis::report::Mood;
 use copartition_analysis::{Answer, SplitKeysOptions};
 
-use crate::{Outcome, Topic, users, words};
+use super::{Outcome, Topic, users, words};
 
 fn mixture(by_librdkafka: u32, by_java: u32) -> Outcome<Topic> {
     Topic::new("orders", 6)?

@@ -4,7 +4,7 @@ use copartition::key::{long, schema_id_prefix, schema_id_prefix_protobuf};
 use copartition_analysis::report::Mood;
 use copartition_analysis::{Answer, CoPartitioned, Shown, SplitKeysOptions};
 
-use crate::{Outcome, Topic, topic, users, words};
+use super::{Outcome, Topic, topic, users, words};
 
 type Writer = fn(u32) -> Vec<u8>;
 

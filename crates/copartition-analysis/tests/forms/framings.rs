@@ -4,7 +4,7 @@ use copartition::key::{Candidate, candidates, long};
 use copartition_analysis::report::Mood;
 use copartition_analysis::{Answer, HashedForm};
 
-use crate::{Outcome, bytes, topic};
+use super::{Outcome, bytes, topic};
 
 // The Avro record `{"id":"P-1"}` under two schemas, from `AvroKafkaSerializer` of Apicurio 2.6.5, also with
 // `as-confluent`, and from `SerializationDataEncoder` of AWS Glue's library 1.1.20, also with zlib.

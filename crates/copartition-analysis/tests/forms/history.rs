@@ -5,7 +5,7 @@ use copartition_analysis::{
     Answer, Extent, FindingKind, Sample, Scan, ScanFinding, ScanOptions, ScanState, Status,
 };
 
-use crate::{Outcome, Topic, users, words};
+use super::{Outcome, Topic, users, words};
 
 const DAY: i64 = 86_400_000;
 /// The name of a topic whose newest records a scan does not reach.

@@ -8,7 +8,7 @@ use copartition_analysis::records::{Batch, Source};
 use copartition_analysis::report::Mood;
 use copartition_analysis::{Answer, CoPartitioned, Moves, Shown, Side, SpreadOptions, Watch};
 
-use crate::{Outcome, Topic, users};
+use super::{Outcome, Topic, users};
 
 const OWN: [(&str, &str); 10] = [
     ("out-suppressed", "inner"),

@@ -3,7 +3,7 @@
 use copartition_analysis::report::Mood;
 use copartition_analysis::{Answer, CoPartitioned};
 
-use crate::{Outcome, bytes, topic, words};
+use super::{Outcome, bytes, topic, words};
 
 #[test]
 fn letter_case_and_leading_zeros_are_notices_in_every_question() -> Outcome {

@@ -6,8 +6,8 @@ use copartition_analysis::records::{Batch, Source};
 use copartition_analysis::report::Mood;
 use copartition_analysis::{Answer, CoPartitioned, HashedForm, Shown, Status, Watch};
 
-use crate::history::written;
-use crate::{Outcome, Topic, topic, users, words};
+use super::history::written;
+use super::{Outcome, Topic, topic, users, words};
 
 fn by_java(count: i64) -> Outcome<Topic> {
     written("orders", count, &[("murmur2", count, 0..80, 0..=9)])

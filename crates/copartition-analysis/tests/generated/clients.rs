@@ -3,7 +3,7 @@
 use copartition::{CLIENTS, Client, Keyed, Known, RULES, Usage, client_rows};
 use copartition_analysis::{Settings, settings};
 
-use crate::page::table;
+use super::page::table;
 
 /// The README's clients.
 const OFTEN_USED: [(&str, &str); 10] = [

@@ -1,6 +1,6 @@
 //! The deprecated names of the classes and interfaces, and of their members.
 
-use crate::shape::{Field, Kind, Shape};
+use super::shape::{Field, Kind, Shape};
 
 /// Each old name of a type, and its name now.
 pub(crate) const TYPES: [(&str, &str); 6] = [

@@ -2,7 +2,7 @@
 
 use copartition_analysis::{Check, FindingKind};
 
-use crate::page::table;
+use super::page::table;
 
 pub(crate) fn findings() -> String {
     let rows = FindingKind::ALL.iter().map(|&(kind, meaning)| {

@@ -1,7 +1,7 @@
 //! `docs/json.md`: a table for each document and part.
 
-use crate::page::table;
-use crate::shape::{Kind, Shape};
+use super::page::table;
+use super::shape::{Kind, Shape};
 
 /// Makes the tables: those of the documents, then those of their parts.
 pub(crate) fn tables(shapes: &[Shape]) -> String {

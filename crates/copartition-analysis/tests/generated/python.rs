@@ -1,7 +1,7 @@
 //! `copartition.results`: a class with read-only properties for each document and part.
 
-use crate::deprecated;
-use crate::shape::{Field, Kind, Shape, wrapped};
+use super::deprecated;
+use super::shape::{Field, Kind, Shape, wrapped};
 
 /// Python's keywords: such a field has a `_` at its end.
 const KEYWORDS: [&str; 5] = ["from", "in", "is", "not", "as"];

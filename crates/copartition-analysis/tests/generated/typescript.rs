@@ -1,7 +1,7 @@
 //! `node/runtime/results.d.ts`: an interface for each document and part, and a type for each verdict.
 
-use crate::deprecated;
-use crate::shape::{Field, Kind, Shape, wrapped};
+use super::deprecated;
+use super::shape::{Field, Kind, Shape, wrapped};
 
 const HEAD: &str = "// The answers of the analysis: an interface for each JSON document and each of its parts, with
 // the members' names in camelCase.

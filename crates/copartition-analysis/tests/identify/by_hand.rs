@@ -5,7 +5,7 @@ use copartition::{PartitionCount, Rule};
 use copartition_analysis::Verdict;
 use fastrand::Rng;
 
-use crate::{Outcome, identified, rule};
+use super::{Outcome, identified, rule};
 
 type Key = fn(u32, &mut Rng) -> String;
 type Place = fn(&str, u32, PartitionCount) -> u32;

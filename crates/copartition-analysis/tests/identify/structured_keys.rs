@@ -6,9 +6,9 @@ use copartition_analysis::records::LogEntry;
 use copartition_analysis::{Identification, Observed, Verdict, identify};
 use fastrand::Rng;
 
-use crate::placements::{PLACEMENTS, Sent};
-use crate::shapes::{SHAPES, Shape};
-use crate::{Outcome, named, rule};
+use super::placements::{PLACEMENTS, Sent};
+use super::shapes::{SHAPES, Shape};
+use super::{Outcome, named, rule};
 
 const COUNTS: [u32; 6] = [2, 3, 6, 8, 12, 50];
 const KEYS: [usize; 4] = [5, 40, 300, 3_000];

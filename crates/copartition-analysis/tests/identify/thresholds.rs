@@ -4,7 +4,7 @@ use copartition::PartitionCount;
 use copartition_analysis::{Identification, Verdict, identify};
 use fastrand::Rng;
 
-use crate::{Outcome, firsts, identified, rule, topic};
+use super::{Outcome, firsts, identified, rule, topic};
 
 /// `MAX_CHANCE`.
 #[test]

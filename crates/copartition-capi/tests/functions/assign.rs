@@ -8,9 +8,9 @@ use copartition_capi::{
 };
 use serde_json::{Value, json};
 
-use crate::steps::{Topic, follow, number};
-use crate::vectors::{file, list};
-use crate::{UNTOUCHED, written};
+use super::steps::{Topic, follow, number};
+use super::vectors::{file, list};
+use super::{UNTOUCHED, written};
 
 #[test]
 fn every_assigner_does_the_same_as_the_real_class() {

@@ -9,11 +9,11 @@ use copartition_capi::{
     cop_partition_batch, cop_status,
 };
 
-use crate::column::Column;
-use crate::guarded::{Edge, Guarded};
-use crate::partitioner::HASHES;
-use crate::vectors::{Comparison, LEAST_PLACEMENTS, bytes, file, list, number, placements};
-use crate::{UNTOUCHED, find};
+use super::column::Column;
+use super::guarded::{Edge, Guarded};
+use super::partitioner::HASHES;
+use super::vectors::{Comparison, LEAST_PLACEMENTS, bytes, file, list, number, placements};
+use super::{UNTOUCHED, find};
 
 #[test]
 fn every_column_is_placed_as_its_clients_do() {

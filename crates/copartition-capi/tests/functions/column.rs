@@ -7,8 +7,8 @@ use copartition_capi::{
     cop_keys_pointers, cop_keys_set_validity,
 };
 
-use crate::guarded::{Edge, Guarded};
-use crate::pointer;
+use super::guarded::{Edge, Guarded};
+use super::pointer;
 
 /// Memory of exactly the size of the keys: any read outside ends the test.
 pub(crate) struct Column {

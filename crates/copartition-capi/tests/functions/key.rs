@@ -7,8 +7,8 @@ use copartition_capi::{
 };
 use serde_json::Value;
 
-use crate::guarded::{Edge, Guarded};
-use crate::vectors::{Comparison, bytes, file, list, number};
+use super::guarded::{Edge, Guarded};
+use super::vectors::{Comparison, bytes, file, list, number};
 
 /// How many values each form has that C can write.
 const ROWS: [(&str, usize); 9] = [

@@ -9,9 +9,9 @@ use copartition_capi::{
     cop_partitioner_version_note, cop_status,
 };
 
-use crate::guarded::{Edge, Guarded};
-use crate::vectors::{Comparison, LEAST_PLACEMENTS, bytes, file, list, number, placements};
-use crate::{UNTOUCHED, find, look_up, partition, pointer, written};
+use super::guarded::{Edge, Guarded};
+use super::vectors::{Comparison, LEAST_PLACEMENTS, bytes, file, list, number, placements};
+use super::{UNTOUCHED, find, look_up, partition, pointer, written};
 
 /// The hash functions, each with a partitioner that has it.
 pub(crate) const HASHES: [(&str, Hash, &str); 4] = [

@@ -8,8 +8,8 @@ use copartition_capi::{
     rd_kafka_topic_s,
 };
 
-use crate::vectors::{Comparison, LEAST_PLACEMENTS, bytes, file, list, number, placements};
-use crate::{find, pointer};
+use super::vectors::{Comparison, LEAST_PLACEMENTS, bytes, file, list, number, placements};
+use super::{find, pointer};
 
 /// Not a partition for librdkafka.
 const NO_PARTITION: i32 = i32::MAX;

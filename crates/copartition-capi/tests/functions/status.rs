@@ -6,8 +6,8 @@ use copartition_capi::{
     cop_partitioner_why, cop_status, cop_status_message, cop_unassigned,
 };
 
-use crate::vectors::{Comparison, bytes, file, list};
-use crate::{UNTOUCHED, find, look_up, partition, pointer, written};
+use super::vectors::{Comparison, bytes, file, list};
+use super::{UNTOUCHED, find, look_up, partition, pointer, written};
 
 /// The numbers must stay as they are, since compiled programs use them.
 const STATUSES: [(cop_status, u32, &str, &str); 10] = [

@@ -7,7 +7,7 @@ use copartition::Partitioner;
 use copartition_capi::{COP_UNASSIGNED, cop_status};
 use serde_json::Value;
 
-use crate::find;
+use super::find;
 
 /// The partition of a key for each partition count, or that the client refuses it.
 pub(crate) struct Placement {

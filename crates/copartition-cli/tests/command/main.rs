@@ -10,6 +10,7 @@
 mod analysis;
 mod batches;
 mod completions;
+mod corpus;
 mod help;
 mod manual;
 #[cfg(target_os = "linux")]

@@ -6,8 +6,8 @@ use copartition::PartitionCount;
 use fastrand::Rng;
 use flate2::{Compression, write::GzEncoder};
 
-use crate::formats::{FORMATS, Family, Format, LOG_LINES, MORE_FORMATS};
-use crate::topic::{self, Record};
+use super::formats::{FORMATS, Family, Format, LOG_LINES, MORE_FORMATS};
+use super::topic::{self, Record};
 
 pub(crate) struct File {
     pub(crate) name: &'static str,

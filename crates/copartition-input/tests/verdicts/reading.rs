@@ -9,9 +9,9 @@ use copartition_analysis::{Analysis, Answer, Error, SplitKeysOptions, Status, Ve
 use copartition_input::{Fields, Purpose, detect};
 use fastrand::Rng;
 
-use crate::file::File;
-use crate::formats::MORE_FORMATS;
-use crate::topic::Record;
+use super::file::File;
+use super::formats::MORE_FORMATS;
+use super::topic::Record;
 
 /// A verdict is `None` for "cannot tell".
 #[derive(Debug, PartialEq, Eq)]

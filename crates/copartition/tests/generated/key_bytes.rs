@@ -6,7 +6,7 @@ use copartition::key::KeyFormat;
 use copartition::{PartitionCount, Partitioner};
 use serde_json::{Value, json};
 
-use crate::page;
+use super::page;
 
 const PARTITIONS: i64 = 12;
 

@@ -4,9 +4,9 @@ use std::fmt::Debug;
 
 use copartition::{Kernel, Keys, PartitionCount, Partitioner, UNASSIGNED};
 
-use crate::HASHES;
-use crate::column::Rows;
-use crate::guarded::{Edge, Guarded};
+use super::HASHES;
+use super::column::Rows;
+use super::guarded::{Edge, Guarded};
 
 /// Compares batches, and counts them.
 pub(crate) struct Cases {

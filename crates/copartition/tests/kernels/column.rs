@@ -2,7 +2,7 @@
 
 use copartition::{Keys, Validity};
 
-use crate::guarded::{Edge, Guarded};
+use super::guarded::{Edge, Guarded};
 
 /// A key or null for each row.
 pub(crate) type Rows = Vec<Option<Vec<u8>>>;

@@ -2,7 +2,7 @@
 
 use copartition::Kernel;
 
-use crate::guarded::{Edge, Guarded};
+use super::guarded::{Edge, Guarded};
 
 #[test]
 fn every_line_end_is_found_and_nothing_else() {

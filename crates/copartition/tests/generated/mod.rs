@@ -1,6 +1,6 @@
 //! The committed files that are made from the tables of the core and from `tests/vectors/`.
 //!
-//! `SNAPSHOTS=overwrite cargo test -p copartition --test generated` writes them.
+//! `SNAPSHOTS=overwrite cargo test -p copartition --test integration generated::` writes them.
 
 #![expect(
     clippy::unwrap_used,

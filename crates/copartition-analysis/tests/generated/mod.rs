@@ -1,6 +1,6 @@
 //! The committed files that are made from the schemas of the JSON documents and from the answers.
 //!
-//! `SNAPSHOTS=overwrite cargo test -p copartition-analysis --test generated` writes them.
+//! `SNAPSHOTS=overwrite cargo test -p copartition-analysis --test integration generated::` writes them.
 
 #![expect(
     clippy::unwrap_used,

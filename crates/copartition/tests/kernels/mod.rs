@@ -16,9 +16,9 @@ mod lines;
 
 use copartition::{Kernel, Keys, PARTITIONERS, PartitionCount, Validity};
 
-use crate::cases::{Cases, Draws, few};
-use crate::column::{Cut, Kind, Rows, bitmap, with_column};
-use crate::guarded::{Edge, Guarded};
+use self::cases::{Cases, Draws, few};
+use self::column::{Cut, Kind, Rows, bitmap, with_column};
+use self::guarded::{Edge, Guarded};
 
 /// A partitioner of each hash that has kernels.
 const HASHES: [&str; 3] = ["java", "librdkafka:consistent", "sarama:hash"];

@@ -2,7 +2,7 @@
 //! "cannot tell" or an error, and never the opposite verdict. If the error suggests options, each of them
 //! reads the file, and one gives its true records.
 //!
-//! `SEEDS=0..20000 cargo test -p copartition-input --test verdicts -- --nocapture` runs other seeds,
+//! `SEEDS=0..20000 cargo test -p copartition-input --test integration verdicts:: -- --nocapture` runs other seeds,
 //! and prints the counts. `SEEDS=17..18` repeats one file, and prints it if it fails.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test must stop at a mistake")]

@@ -119,7 +119,7 @@ const COUNTS: [u32; 6] = [3, 6, 10, 12, 16, 50];
 const KEYS: [usize; 5] = [3, 5, 10, 40, 200];
 
 #[test]
-#[ignore = "takes minutes: cargo test --release -p copartition-analysis --test identify -- --ignored"]
+#[ignore = "takes minutes: cargo test --release -p copartition-analysis --test integration identify:: -- --ignored"]
 fn a_verdict_is_wrong_no_more_often_than_the_chance_that_it_states() -> Outcome {
     let trials = COUNTS.map(|n| {
         std::thread::spawn(move || -> Result<Vec<Trials>, String> {

@@ -4,7 +4,7 @@
 #![expect(clippy::unwrap_used, reason = "a test must stop if it cannot read its cases")]
 
 #[expect(unreachable_pub, reason = "the targets use it as a library")]
-#[path = "../../../fuzz/src/lib.rs"]
+#[path = "../../../../fuzz/src/lib.rs"]
 mod fuzz;
 
 use std::fs;

@@ -1,0 +1,4 @@
+//! The crate's integration tests. They share one binary, because each binary takes time to link.
+
+mod functions;
+mod generated;
