@@ -8,7 +8,6 @@ import json
 import os
 import re
 import shutil
-import struct
 import subprocess
 import sys
 import tarfile
@@ -18,6 +17,7 @@ from functools import cache
 from importlib.util import find_spec
 from pathlib import Path
 
+import macho
 import pytest
 from machines import PLATFORMS, ROOT, Machine, machine
 
@@ -29,9 +29,6 @@ COUNTS = (6, 12, 2_147_483_647)
 # Of processor time, from the start of an installation to the first answer. It hardly depends on what
 # else the machine does.
 SECONDS: dict[str, float] = {}
-
-# How a program for macOS names a library that it loads.
-LOAD_DYLIB = 0xC
 
 EACH = pytest.mark.parametrize("row", PLATFORMS, ids=[row["rust"] for row in PLATFORMS])
 
@@ -313,16 +310,10 @@ def test_old_distributions_have_the_glibc_that_is_needed() -> None:
 
 def test_macos_has_the_libraries_that_are_needed() -> None:
     for package, file in files():
-        for library in linked(file) if file.startswith(b"\xcf\xfa\xed\xfe") else ():
+        for library in macho.linked_libraries(file):
             assert library.startswith(("/usr/lib/", "/System/Library/")), package
 
 
-def linked(program: bytes) -> Iterator[str]:
-    """The libraries that a program for macOS loads: from its load commands, which follow its header."""
-    [commands] = struct.unpack_from("<I", program, 16)
-    at = 32
-    for _ in range(commands):
-        command, size, name = struct.unpack_from("<3I", program, at)
-        if command == LOAD_DYLIB:
-            yield program[at + name : at + size].rstrip(b"\0").decode()
-        at += size
+def test_macos_27_can_load_the_libraries() -> None:
+    misaligned = [package for package, file in files() if macho.is_misaligned_library(file)]
+    assert not misaligned, "LC_SYMTAB.stroff must be a multiple of 8: see .cargo/config.toml"

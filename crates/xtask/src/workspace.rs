@@ -113,6 +113,11 @@ impl Workspace {
             path.push(std::env::var_os("PATH").unwrap_or_default());
             // zig and cargo-zigbuild keep what they made there.
             command.env("PATH", path).env("XDG_CACHE_HOME", self.target("tools/cache"));
+            // Rust must not strip for macOS (see `.cargo/config.toml`), so the linker does it.
+            if cross.target.ends_with("-darwin") {
+                let target = cross.target.to_uppercase().replace('-', "_");
+                command.env(format!("CARGO_TARGET_{target}_RUSTFLAGS"), "-Clink-arg=-Wl,-S,-x");
+            }
         }
         command
     }
