@@ -98,6 +98,7 @@ fn counted_records(counter: &RecordCounter) -> Vec<u64> {
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn counts_only_equals_a_spread_for_every_partitioner() -> Outcome {
     let (mut cases, mut refused) = (0, 0);
     let n = PartitionCount::try_from(7)?;

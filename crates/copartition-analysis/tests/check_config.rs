@@ -88,6 +88,7 @@ fn the_settings_really_make_the_clients_match() -> Outcome {
 
 /// Old versions have neither today's defaults nor today's settings.
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn every_old_version_is_given_a_setting_that_it_has() -> Outcome {
     let (mut possible, mut newer) = (0, 0);
     for row in CLIENTS.iter().filter(|row| row.default || row.until.is_some()) {

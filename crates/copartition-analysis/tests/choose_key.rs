@@ -166,6 +166,7 @@ fn values_that_change_with_time_are_reported() -> Outcome {
 
 /// Objects with ids as field names have unlimited fields: only a limited number is kept.
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn fields_without_end_do_not_fill_the_memory() -> Outcome {
     let event =
         |event: u32| format!("{{\"user\":\"u{}\",\"seen\":{{\"{event}\":1}}}}\n", event % 500);

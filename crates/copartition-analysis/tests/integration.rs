@@ -17,6 +17,7 @@ mod mixtures;
 mod options;
 mod plan;
 mod report;
+mod scale;
 mod scenarios;
 mod spread;
 mod spread_reasons;

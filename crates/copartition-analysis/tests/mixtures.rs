@@ -9,6 +9,8 @@ use copartition_analysis::{
 use copartition_input::{Fields, InputFormat, open};
 use fastrand::Rng;
 
+use crate::scale::is_full_run;
+
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 fn rule(name: &str) -> Outcome<&'static Rule> {
@@ -294,7 +296,8 @@ fn a_rule_is_named_beside_records_that_no_rule_placed() -> Outcome {
     let java = rule("murmur2")?;
     for n in [6, 12, 30] {
         let n = count(n)?;
-        for seed in 0..5 {
+        let seeds = if is_full_run() { 5 } else { 1 };
+        for seed in 0..seeds {
             let mut rng = Rng::with_seed(seed);
             let mut log = Log::new(n);
             for key in 0..2_000 {

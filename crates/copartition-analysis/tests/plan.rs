@@ -9,6 +9,8 @@ use copartition_analysis::{
 use copartition_input::{Fields, InputFormat, open};
 use fastrand::Rng;
 
+use crate::scale::is_full_run;
+
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 fn side(partitioner: &str, n: u32) -> Outcome<Side> {
@@ -51,17 +53,17 @@ const CHANGES: [Change; 14] = [
 
 #[test]
 fn the_expected_share_is_that_of_many_keys() -> Outcome {
-    const KEYS: u32 = 40_000;
+    let keys: u32 = if is_full_run() { 40_000 } else { 4_000 };
     let mut rng = Rng::with_seed(1);
     for (from, to) in CHANGES {
         let mut moves = moves(from, to)?;
-        for _ in 0..KEYS {
+        for _ in 0..keys {
             moves.add_key(Some(format!("{:016x}", rng.u64(..)).as_bytes()), 1);
         }
         let plan = plan(&moves);
-        let share = plan.moved.unwrap_or_default().len() as f64 / f64::from(KEYS);
+        let share = plan.moved.unwrap_or_default().len() as f64 / f64::from(keys);
         let expected = plan.totals.expected_share;
-        let noise = (expected * (1.0 - expected) / f64::from(KEYS)).sqrt();
+        let noise = (expected * (1.0 - expected) / f64::from(keys)).sqrt();
         let what = format!("{from:?} to {to:?}: {share} of {expected}");
         assert!((share - expected).abs() <= 4.0 * noise, "{what}");
     }

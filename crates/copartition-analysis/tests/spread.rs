@@ -276,6 +276,7 @@ fn sticky(records_per_batch: u64) -> Outcome<SimulatedAssigner> {
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn sticky_places_batches_and_never_two_in_a_row_on_one_partition() -> Outcome {
     for (n, batch) in [(2, 3), (3, 1), (7, 10), (12, 4)] {
         let placed = sequence(n, sticky(batch as u64)?, 5, &vec![None; batch * 240])?;

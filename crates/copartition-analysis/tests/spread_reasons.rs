@@ -13,6 +13,8 @@ use copartition_analysis::{
 };
 use copartition_input::{Fields, InputFormat, open};
 
+use crate::scale::is_full_run;
+
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 fn report_of(n: u32, max_keys: usize, format: InputFormat, input: String) -> Outcome<Spread> {
@@ -146,6 +148,7 @@ fn random_uuids_under_javas_string_hash_are_even() -> Outcome {
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn the_expected_range_is_right_for_95_percent() -> Outcome {
     let mut draw = drawn(3);
     let (mut inside, trials) = (0, 400);
@@ -387,6 +390,7 @@ fn skewed(records: u64) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn hot_keys_beyond_the_bound_keep_their_guarantee() -> Outcome {
     const MOST: usize = 12_800;
     let keys = skewed(400_000);
@@ -435,7 +439,8 @@ fn a_hot_key_that_comes_late_is_found() -> Outcome {
 
 #[test]
 fn distinct_keys_beyond_the_bound_are_within_two_percent() -> Outcome {
-    for distinct in [1_500_u64, 20_000, 300_000] {
+    let largest = if is_full_run() { 300_000 } else { 40_000 };
+    for distinct in [1_500_u64, 20_000, largest] {
         let keys = (0..2 * distinct).map(|turn| format!("user-{}", turn % distinct));
         let input = keys.fold(String::new(), |input, key| input + &key + "\n");
         let report = report_of(6, 1_000, InputFormat::Lines, input)?;
@@ -457,6 +462,7 @@ fn distinct_keys_beyond_the_bound_are_within_two_percent() -> Outcome {
 
 /// Keys of a mebibyte, of which 256 are kept.
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn long_keys_beyond_the_bound_in_bytes_are_estimated() -> Outcome {
     let long = (0..260).map(|key| format!("{key}{}", "-".repeat(1 << 20)));
     let spread = lines(6, long.chain((0..1000).map(|_| "hot".to_string())))?;
@@ -510,6 +516,7 @@ fn keys_of_any_length_stay_different() -> Outcome {
 
 /// With this many keys, about 18 pairs have the same first 32 bits of their digest.
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn keys_with_half_a_digest_in_common_stay_different() -> Outcome {
     let report = lines(6, (0..400_000).map(|key| format!("customer{key:06}")))?;
     assert!(report.keys.keys_exact);

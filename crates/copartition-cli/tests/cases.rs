@@ -6,7 +6,8 @@
 //! write the sentence and the command.
 //!
 //! A command must also work with the bash 3.2 and the BSD tools of macOS. If it cannot, add a line
-//! `Linux only: REASON.` below the sentence. Windows ignores all cases.
+//! `Linux only: REASON.` below the sentence. Windows ignores all cases. A case with a line
+//! `Slow: REASON.` is ignored unless `COPARTITION_FULL_TESTS=1` is set.
 
 #![expect(
     clippy::unwrap_used,
@@ -14,6 +15,8 @@
     reason = "a test must stop if it cannot read its cases"
 )]
 
+#[path = "../../copartition-analysis/tests/scale.rs"]
+mod scale;
 #[path = "command/transcript.rs"]
 mod transcript;
 
@@ -23,6 +26,8 @@ use std::path::{Path, PathBuf};
 use libtest_mimic::{Arguments, Failed, Trial};
 use snapbox::report::Palette;
 use snapbox::{Assert, Data};
+
+use crate::scale::is_full_run;
 
 /// With fewer files some are missing.
 const LEAST: usize = 207;
@@ -45,7 +50,7 @@ fn main() {
     let trial = |file: PathBuf| {
         let name = file.file_stem().unwrap().to_string_lossy().into_owned();
         let folder = root.join("cases").join(&name);
-        let is_ignored = !runs_here(&fs::read_to_string(&file).unwrap());
+        let is_ignored = !should_run(&fs::read_to_string(&file).unwrap());
         Trial::test(name, move || check(&file, &folder)).with_ignored_flag(is_ignored)
     };
     let done = libtest_mimic::run(&arguments, files.into_iter().map(trial).collect());
@@ -53,8 +58,11 @@ fn main() {
     done.exit()
 }
 
-/// Returns whether this operating system can run a case, given the text of its file.
-fn runs_here(case: &str) -> bool {
+/// Returns whether a case suits this run and this operating system, given the text of its file.
+fn should_run(case: &str) -> bool {
+    if case.contains("\nSlow: ") && !is_full_run() {
+        return false;
+    }
     if case.contains("\nLinux only: ") { cfg!(target_os = "linux") } else { cfg!(unix) }
 }
 

@@ -16,6 +16,8 @@ use copartition_analysis::records::{Batch, By, LostKeys};
 use copartition_input::{DateOrder, Fields, Purpose, detect};
 use fastrand::Rng;
 
+use crate::scale::is_full_run;
+
 type Placed = (Option<Vec<u8>>, Option<u32>);
 
 #[derive(Debug, Default)]
@@ -282,7 +284,8 @@ fn times_are_read_in_their_usual_spellings() {
 
 #[test]
 fn a_table_in_a_random_dialect_is_read_back() {
-    for seed in 0..400 {
+    let seeds = if is_full_run() { 400 } else { 60 };
+    for seed in 0..seeds {
         let random = &mut Rng::with_seed(seed);
         let pick = |random: &mut Rng, all: &[&'static str]| all[random.usize(..all.len())];
         let (separator, end) =
@@ -345,6 +348,7 @@ fn a_table_in_a_random_dialect_is_read_back() {
 
 /// Chunks are cut at line ends. If records have several lines, many of these are inside a record.
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn large_inputs_keep_their_order_their_lines_and_their_counts() {
     let records: Vec<_> =
         (0..40_000).map(|number| (format!("user-{number:040}"), number % 12)).collect();

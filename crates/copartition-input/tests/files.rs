@@ -454,6 +454,7 @@ impl Read for Endless {
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn a_csv_row_without_an_end_is_refused_before_it_takes_all_memory() {
     let mut checked = 0;
     for (start, what) in [("k\n\"", "quoted field"), ("k\n", "row")] {

@@ -5,6 +5,8 @@ mod detection;
 mod files;
 mod joined;
 mod readings;
+#[path = "../../copartition-analysis/tests/scale.rs"]
+mod scale;
 mod scopes;
 mod tools;
 mod verdicts;

@@ -484,6 +484,7 @@ fn a_dump_of_the_log_tells_keys_by_their_length() -> Result<()> {
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn no_cut_of_a_dump_is_taken_for_a_whole_one() -> Result<()> {
     let input = data("dump-log-4.1.0.txt")?;
     // A cut after a whole batch cannot be found. One in a key or a value is found by its length.
@@ -587,6 +588,7 @@ fn a_dump_says_its_partition_in_the_folder_and_may_have_decoded_keys() -> Result
 
 /// If each line made the reader search all lines before it, this would take hours.
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn a_dumped_key_of_a_million_lines_is_read_in_linear_time() -> Result<()> {
     let key = "\u{fffd}\n".repeat(1_000_000);
     let input = format!(
@@ -658,6 +660,7 @@ fn compressed_files_are_read_whole_or_not_at_all() -> Result<()> {
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn a_line_of_100_megabytes_is_refused_and_a_key_of_one_is_read() -> Result<()> {
     let mut checked = 0;
     let own = Fields { key: Some("k".into()), ..Fields::default() };
@@ -914,6 +917,7 @@ mod parquet {
     }
 
     #[test]
+    #[ignore = "is slow: `cargo xtask test --full` runs it"]
     fn a_page_is_read_unless_it_claims_too_many_values() -> Result<()> {
         // As a count, this asks for 2^32 lengths or for 2^31 words of a dictionary.
         const HUGE: [u8; 5] = [0xfe, 0xff, 0xff, 0xff, 0x0f];

@@ -57,18 +57,60 @@ const FOREIGN: [Foreign; 2] = [
     },
 ];
 
-/// Runs every test that needs no other tool, as plain `cargo test` does.
-///
-/// `--all` adds the slow tests of memory and of statistics, Miri on the batches,
-/// and the core's tests on other processors; missing tools are reported after the rest has run.
+/// The crates that users link. All other crates with tests count as tools.
+const LIBRARIES: [&str; 2] = ["copartition", "copartition-capi"];
+
+/// The ignored tests of the analysis that are too slow even for `--full`.
+const STATISTICAL_TESTS: [&str; 2] = [
+    "choose_key::a_million_events_have_the_same_answer_as_a_few_thousand",
+    "identify::a_verdict_is_wrong_no_more_often_than_the_chance_that_it_states",
+];
+
+/// Runs every test that needs no other tool, as plain `cargo test` does, the libraries' first.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
-    announce("cargo test: building and testing the crates, which takes minutes");
-    let mut passed = tests(workspace.cargo().args(["test", "--no-fail-fast"]))?;
+    announce("cargo test: building and testing the libraries");
+    let libraries = test_libraries(workspace);
+    match &libraries {
+        Ok(passed) => announce(&format!("cargo test: {passed} tests of the libraries passed")),
+        Err(_) => announce("cargo test: the tests of the libraries FAILED"),
+    }
+    announce("cargo test: building and testing the tools, which takes minutes");
+    let passed = match (libraries, test_tools(workspace, scope)) {
+        (Err(libraries), Err(tools)) => return Err(format!("{libraries}\n{tools}")),
+        (libraries, tools) => libraries? + tools?,
+    };
     if scope < Scope::All {
         return Ok(passed);
     }
+    Ok(passed + test_slowest(workspace)?)
+}
+
+/// Tests the core and the functions of the C library.
+pub fn test_libraries(workspace: &Workspace) -> Result<usize> {
+    let mut cargo = workspace.cargo();
+    // With workspace-hack, each dependency has the same features as in plain `cargo test`.
+    cargo.args(["test", "--no-fail-fast", "--package=workspace-hack"]);
+    tests(cargo.args(LIBRARIES.map(|name| format!("--package={name}"))))
+}
+
+/// Tests the other crates of plain `cargo test`. `--full` adds the tests that are ignored as slow.
+pub fn test_tools(workspace: &Workspace, scope: Scope) -> Result<usize> {
+    let mut cargo = workspace.cargo();
+    cargo.args(["test", "--no-fail-fast", "--workspace", "--exclude=copartition-rdkafka"]);
+    cargo.args(LIBRARIES.map(|name| format!("--exclude={name}")));
+    let passed = tests(&mut cargo)?;
+    if scope < Scope::Full {
+        return Ok(passed);
+    }
+    cargo.args(["--test", "integration", "--test", "health", "--", "--ignored"]);
+    Ok(passed + tests(cargo.args(STATISTICAL_TESTS.map(|name| format!("--skip={name}"))))?)
+}
+
+/// Runs what `--all` adds: the tests of memory and of statistics, Miri on the batches, and the core's
+/// tests on other processors. Missing tools are reported after the rest has run.
+fn test_slowest(workspace: &Workspace) -> Result<usize> {
     let memory = ["test", "--test", "command", "--", "--ignored", "memory::"];
-    passed += tests(workspace.cargo().args(memory))?;
+    let mut passed = tests(workspace.cargo().args(memory))?;
     // Optimizes the one crate that is slow: `--release` would compile every dependency again.
     let optimized = ["opt-level=2", "debug=false"]
         .map(|setting| format!("--config=profile.dev.package.copartition-analysis.{setting}"));
@@ -78,7 +120,8 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
             .arg("test")
             .args(optimized)
             .args(["--package", "copartition-analysis"])
-            .args(["--test", "integration", "--", "--ignored", "identify::", "choose_key::"]),
+            .args(["--test", "integration", "--", "--ignored"])
+            .args(STATISTICAL_TESTS),
     )?;
     let mut absent: Vec<&str> = miri(workspace)?.into_iter().collect();
     for processor in &FOREIGN {

@@ -88,6 +88,7 @@ fn a_foreign_record_in_them_is_found() -> Outcome {
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn one_foreign_record_is_found_outside_the_sample_of_a_large_changelog() -> Outcome {
     let java = Rule::named("murmur2").ok_or("no rule")?;
     let mut topic = Topic::new("changelog", 6)?;

@@ -35,6 +35,7 @@ fn letter_case_and_leading_zeros_are_notices_in_every_question() -> Outcome {
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn five_trimmed_keys_among_very_many_are_all_found() -> Outcome {
     let padded = (0..60_000).map(|i| format!("{i:<8}").into());
     let both = topic(padded.chain((0..5).map(|i| i.to_string().into())))?;
@@ -135,6 +136,7 @@ fn one_long_that_outlives_a_change_of_the_byte_order_is_found() -> Outcome {
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn ids_of_a_shard_and_a_counter_are_not_their_own_reversal() -> Outcome {
     for (shards, counters) in [(0..16, 0..100), (1..17, 1..20), (0..3, 0..5), (1..200, 1..200)] {
         let pairs = Vec::from_iter(shards.flat_map(|it| counters.clone().map(move |to| (it, to))));
@@ -150,6 +152,7 @@ fn ids_of_a_shard_and_a_counter_are_not_their_own_reversal() -> Outcome {
 }
 
 #[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn ids_that_count_upwards_are_not_their_own_reversal() -> Outcome {
     let writers: [Id; 8] = [
         |i| i.to_be_bytes().into(),

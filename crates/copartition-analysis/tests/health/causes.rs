@@ -10,6 +10,7 @@ use crate::history::{
     DAY, Growth, History, Producer, START, TODAY, Traffic, partition_by, start_of,
 };
 use crate::key_form::KeyForm::{Digits, Empty, Json, Null};
+use crate::scale::is_full_run;
 use crate::topic::{Record, Topic, put_in_order};
 use crate::user::steps;
 use crate::{Outcome, commands};
@@ -39,7 +40,11 @@ fn a_nightly_job_has_ended_only_after_many_nights_and_always_gets_its_step() -> 
 fn missed_deletes_are_kept_first_and_sent_again_also_if_their_keys_are_not_sampled() -> Outcome {
     let eraser = Producer { sends_tombstones: true, ..LIBRDKAFKA.share(1).days(28..29) };
     let history = History { is_compacted: true, ..History::of([JAVA, eraser]) };
-    for (records, entities) in [(20_000, 300), (120_000, 40_000)] {
+    let mut sizes = vec![(20_000, 300)];
+    if is_full_run() {
+        sizes.push((120_000, 40_000));
+    }
+    for (records, entities) in sizes {
         let topic = History { records, entities: Some(entities), ..history.clone() }.topic()?;
         for output in [
             commands::identify(&topic)?,

@@ -18,6 +18,8 @@ mod history;
 mod key_form;
 mod kinds;
 mod promises;
+#[path = "../scale.rs"]
+mod scale;
 mod simulation;
 mod steps;
 mod tenants;

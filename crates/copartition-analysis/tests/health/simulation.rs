@@ -11,13 +11,15 @@ use statrs::distribution::{Binomial, DiscreteCDF};
 
 use crate::history::History;
 use crate::promises::Trial;
+use crate::scale::is_full_run;
 use crate::{Outcome, commands, draw};
 
-const DEFAULT_SEEDS: Range<u64> = 0..300;
+const QUICK_SEEDS: Range<u64> = 0..20;
+const FULL_SEEDS: Range<u64> = 0..300;
 /// A failure prints this many stories for each promise, the shortest ones.
 const MOST_STORIES: usize = 10;
 const MOST_SEEDS: usize = 30;
-/// The default seeds must try so many promises: one that never applies would pass unnoticed.
+/// The seeds of a full run must try so many promises: one that never applies would pass unnoticed.
 const PROMISES: usize = 46;
 
 #[test]
@@ -69,7 +71,7 @@ fn drawn_histories_are_judged_as_promised() -> Outcome {
     }
     eprintln!("\n{counts}");
     assert!(broken.is_empty(), "over their budgets: {broken:#?}");
-    if seeds == DEFAULT_SEEDS {
+    if seeds == FULL_SEEDS {
         let is_tried = |tally: &Tally| tally.histories >= 5;
         assert!(tallies.values().filter(|it| is_tried(it)).count() == PROMISES, "{counts}");
     }
@@ -103,7 +105,9 @@ fn size(history: &History) -> usize {
 }
 
 fn seeds() -> Outcome<Range<u64>> {
-    let Ok(text) = std::env::var("SEEDS") else { return Ok(DEFAULT_SEEDS) };
+    let Ok(text) = std::env::var("SEEDS") else {
+        return Ok(if is_full_run() { FULL_SEEDS } else { QUICK_SEEDS });
+    };
     let range =
         text.split_once("..").and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
     let range = range.filter(|range| !range.is_empty());

@@ -9,6 +9,7 @@ use fastrand::Rng;
 use super::placements::{PLACEMENTS, Sent};
 use super::shapes::{SHAPES, Shape};
 use super::{Outcome, named, rule};
+use crate::scale::is_full_run;
 
 const COUNTS: [u32; 6] = [2, 3, 6, 8, 12, 50];
 const KEYS: [usize; 4] = [5, 40, 300, 3_000];
@@ -89,18 +90,29 @@ pub(crate) fn accusations(
 #[test]
 fn no_client_is_named_for_a_topic_that_it_did_not_write() -> Outcome {
     let all = std::env::var_os("ALL_TOPICS").is_some();
+    let thinning = if is_full_run() { 1 } else { 8 };
     let mut rng = Rng::with_seed(1);
     let (mut asked, mut false_ones) = (0, Vec::new());
     for n in COUNTS {
         for (number, one_in) in KEYS.into_iter().zip([20, 20, 20, 200]) {
-            let one_in = if all { 1 } else { one_in };
+            let one_in = if all { 1 } else { one_in * thinning };
             let (topics, named) = accusations(n, number, one_in, &mut rng)?;
             asked += topics;
             false_ones.extend(named);
         }
     }
     assert!(false_ones.is_empty(), "of {asked}: {false_ones:#?}");
-    assert!(asked > if all { 20_000 } else { 800 }, "{asked}");
+    assert!(
+        asked
+            > if all {
+                20_000
+            } else if is_full_run() {
+                800
+            } else {
+                80
+            },
+        "{asked}"
+    );
     Ok(())
 }
 

@@ -17,6 +17,8 @@ mod manual;
 mod memory;
 mod pages;
 mod pipes;
+#[path = "../../../copartition-analysis/tests/scale.rs"]
+mod scale;
 mod secrets;
 mod text;
 mod transcript;

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use copartition::{HashedInput, Partitioner};
 use serde_json::Value;
 
+use crate::scale::is_full_run;
 use crate::{array, checkout, compare, copartition, json, printed, text, transcript};
 
 #[test]
@@ -15,8 +16,13 @@ fn every_placement_is_the_clients() {
     let mut placements = 0;
     for file in files.map(|file| json(&file.unwrap().path())) {
         // Files without partition counts have another format.
-        for (index, n) in file["partitions"].as_array().into_iter().flatten().enumerate() {
-            for name in file["sources"].as_object().unwrap().keys() {
+        let Some(counts) = file["partitions"].as_array() else { continue };
+        for (index, n) in counts.iter().enumerate() {
+            for (position, name) in file["sources"].as_object().unwrap().keys().enumerate() {
+                // A quick run asks each partitioner for one count, and the counts take turns.
+                if !is_full_run() && index != counts.len() - 1 - position % counts.len() {
+                    continue;
+                }
                 let asked = hashing_as_given(name);
                 let is_asked = |row: &&Value| asked == name || !row["key"].is_null();
                 let rows = array(&file["rows"]).iter().filter(|row| !row[name].is_null());
@@ -39,8 +45,9 @@ fn every_placement_is_the_clients() {
             }
         }
     }
-    compare(1_222, cases);
-    assert!(placements >= 196_529, "only {placements} placements were compared");
+    let (min_cases, min_placements) = if is_full_run() { (1_222, 196_529) } else { (80, 12_000) };
+    compare(min_cases, cases);
+    assert!(placements >= min_placements, "only {placements} placements were compared");
 }
 
 /// Returns a name under which the command hashes any bytes like this partitioner. Under its own name it

@@ -20,6 +20,8 @@ use fastrand::Rng;
 use file::File;
 use reading::{Verdicts, hints, read};
 
+use crate::scale::is_full_run;
+
 /// Later seeds with rare files: a cut key in hex or base64, and a value that takes the key's column.
 const RARE_SEEDS: [u64; 6] = [1747, 2214, 2228, 2593, 3187, 3997];
 
@@ -38,13 +40,14 @@ fn no_file_of_a_tricky_topic_gets_the_opposite_verdict() {
 
 fn check(is_tricky: bool, least_judged: &[(&str, usize)]) {
     // Some tricky topics are long, so there are fewer of them.
-    let default_seeds = if is_tricky { 0..300 } else { 0..500 };
-    let seeds = seeds().unwrap_or(default_seeds.clone());
+    let full_seeds = if is_tricky { 0..300 } else { 0..500 };
+    let default_seeds = if is_full_run() { full_seeds.clone() } else { 0..full_seeds.end / 10 };
+    let seeds = seeds().unwrap_or(default_seeds);
     let mut failures = Vec::new();
     // How many files had each treatment, and how many of them got a verdict.
     let mut counts = BTreeMap::<&str, (usize, usize)>::new();
     let rare = if is_tricky { RARE_TRICKY_SEEDS } else { RARE_SEEDS };
-    let rare = rare.into_iter().filter(|_| seeds == default_seeds);
+    let rare = rare.into_iter().filter(|_| seeds == full_seeds);
     for seed in seeds.clone().chain(rare) {
         let random = &mut Rng::with_seed(seed);
         let mut file = File::draw(random, is_tricky);
@@ -76,7 +79,7 @@ fn check(is_tricky: bool, least_judged: &[(&str, usize)]) {
     }
     eprintln!("files and verdicts of seeds {seeds:?}: {counts:?}");
     assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
-    if seeds == default_seeds {
+    if seeds == full_seeds {
         // Refusing everything would keep the promise too.
         for &(treatment, least_percent) in least_judged {
             let (files, judged) = counts[treatment];

@@ -111,10 +111,6 @@ mod plain {
         pub(crate) fn new(values: &[T], _: Edge) -> Self {
             Self(values.into())
         }
-
-        pub(crate) fn moved(values: &[T], edge: Edge, _: usize) -> Self {
-            Self::new(values, edge)
-        }
     }
 
     impl<T> Deref for Guarded<T> {

@@ -1,0 +1,7 @@
+//! Chooses between the quick and the full size of a test. The tests of several crates include this file.
+
+/// Returns whether `COPARTITION_FULL_TESTS=1` asks for all seeds and the largest inputs.
+/// `cargo xtask test --full` sets that variable.
+pub(crate) fn is_full_run() -> bool {
+    std::env::var_os("COPARTITION_FULL_TESTS").is_some_and(|value| value == "1")
+}
