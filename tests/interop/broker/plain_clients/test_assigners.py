@@ -61,7 +61,6 @@ def new_sequence(broker, admin, new_topic):
 
 @pytest.mark.parametrize("partitions", COUNTS)
 @pytest.mark.parametrize(("client", "settings", "assigner", "batches"), SEQUENCES)
-@pytest.mark.slow
 def test_records_without_a_key_obey_their_assigner(
     new_sequence, partitions, client, settings, assigner, batches
 ):
