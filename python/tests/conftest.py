@@ -1,19 +1,19 @@
-"""The tests run against the installed wheel, never against the source tree."""
+"""The tests run against the installed package: a wheel, or the build of `maturin develop`."""
 
-import sys
+import importlib
 from collections import Counter
-from pathlib import Path
 
 import pytest
-
-import copartition
 
 CASES = pytest.StashKey[Counter[str]]()
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    if not Path(copartition.__file__).is_relative_to(sys.prefix):
-        raise pytest.UsageError(f"copartition is not the installed one: {copartition.__file__}")
+    try:
+        importlib.import_module("copartition._native")
+    except ImportError as error:
+        hint = "run `maturin develop` in python/"
+        raise pytest.UsageError(f"copartition is not built: {hint} ({error})") from None
     config.stash[CASES] = Counter()
 
 

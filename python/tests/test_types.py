@@ -5,6 +5,8 @@ import sys
 from pathlib import Path
 from typing import Literal, get_origin
 
+import pytest
+
 from copartition import results
 
 TESTS = Path(__file__).parent
@@ -29,6 +31,7 @@ def run(*arguments: str, folder: Path) -> str:
     return done.stdout
 
 
+@pytest.mark.typecheck
 def test_the_stubs_match_the_module(tmp_path: Path) -> None:
     allowed, config = tmp_path / "allowed.txt", tmp_path / "mypy.ini"
     # stubtest takes a Literal for a function.
@@ -43,6 +46,7 @@ def test_the_stubs_match_the_module(tmp_path: Path) -> None:
     assert "Success: no issues found" in run(*stubtest, folder=tmp_path)
 
 
+@pytest.mark.typecheck
 def test_a_strict_checker_agrees_with_every_test_and_the_sample(tmp_path: Path) -> None:
     mypy = ("-m", "mypy", "--strict", "--exclude", "/columns/")
     assert "Success: no issues found in" in run(*mypy, str(TESTS), folder=tmp_path)
