@@ -1,8 +1,9 @@
 """Asks kafka-python once for all tests, and prints what was compared."""
 
+import development_builds
 import pytest
 import real_client
-from languages import encoded
+from languages import HOSTS_FILE, encoded
 from seeded_keys import KEYS
 
 AGREED = pytest.StashKey[dict]()
@@ -25,6 +26,11 @@ def partitions():
 
 def pytest_configure(config):
     config.stash[AGREED] = {}
+
+
+def pytest_collection_finish(session):
+    if not HOSTS_FILE and not session.config.option.collectonly:
+        development_builds.prepare()
 
 
 @pytest.fixture

@@ -1,13 +1,22 @@
-"""Starts copartition in each language. `cargo xtask test --only parity` builds and lists them."""
+"""Starts copartition in each language.
+
+`cargo xtask` lists the installed packages in the file that COPARTITION_HOSTS names. Without that
+variable, the tests use the development builds of the checkout.
+"""
 
 import json
 import os
 import subprocess
 from pathlib import Path
 
+import development_builds
+
 ROOT = Path(__file__).parents[2]
-HOSTS = Path(os.environ.get("COPARTITION_HOSTS", ROOT / "target/place/hosts.json"))
-PROGRAMS = json.loads(HOSTS.read_text("utf-8"))
+HOSTS_FILE = os.environ.get("COPARTITION_HOSTS")
+if HOSTS_FILE:
+    PROGRAMS = json.loads(Path(HOSTS_FILE).read_text("utf-8"))
+else:
+    PROGRAMS = development_builds.PROGRAMS
 
 COMMAND = "the command"
 REQUIRED = {"Python", "Node.js", "C", "Rust", COMMAND}
