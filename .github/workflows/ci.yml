@@ -12,7 +12,19 @@ jobs:
   # Every suite but `oracle`. A new Rust has new lints and makes modules of other sizes, so this job's is pinned.
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: libraries, suites: "parity,python,node,c,java,go" }
+          - { name: rust, suites: "rust,shell" }
+          - { name: broker, suites: "broker" }
+          - { name: docs, suites: "columns,docs" }
+          - { name: install, suites: "install" }
+          - { name: web, suites: "web" }
+          - { name: lint, suites: "lint,surface" }
+    name: test (${{ matrix.name }})
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -20,8 +32,7 @@ jobs:
       - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
         with:
           python-version: |
-            3.13
-            3.12
+            3.15
             3.11
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
@@ -36,20 +47,104 @@ jobs:
       - run: |
           rustup toolchain install "$(cat .ci/rust-version)" --profile minimal --component clippy,rustfmt
           rustup default "$(cat .ci/rust-version)"
-      - run: .ci/run
+      - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
+        with:
+          key: ${{ matrix.name }}
+      - run: .ci/run --only "$SUITES"
+        env:
+          SUITES: ${{ matrix.suites }}
+      # The cache action prunes files that cargo did not build, and would save these incomplete.
+      - run: rm -rf target/tools target/stage
 
-  # The README's two commands, with the newest Rust, as users have it. They run no linter.
+  # The README's two commands, with the newest Rust and without a cache, as users run them.
   readme:
-    runs-on: ubuntu-24.04
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-latest]
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - run: rustup update stable
+      - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
+        with:
+          python-version: "3.15"
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+      - run: rustup update stable --no-self-update
       # With CI=true, a tool that the README does not ask for would be required.
       - run: env -u CI cargo xtask demo
       - run: env -u CI cargo xtask test
+
+  # The README's installs. The suite `install` tests them on Linux.
+  install:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
+        with:
+          python-version: "3.15"
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+      - run: rustup update stable --no-self-update
+      - name: Install with pip
+        run: |
+          python -m pip install ./python
+          python -c "import copartition; assert copartition.partition('user-3', 6) == 5"
+      - name: Install with npm
+        working-directory: ${{ runner.temp }}
+        run: |
+          echo '{}' >package.json
+          npm install "$GITHUB_WORKSPACE"
+          node -e "assert.equal(require('copartition').partition('user-3', 6), 5)"
+      - name: Install the C library
+        if: runner.os == 'macOS'
+        run: |
+          cargo xtask install-c --prefix ~/.local
+          cc tests/place/place.c -I ~/.local/include -L ~/.local/lib -Wl,-rpath,"$HOME/.local/lib" -lcopartition
+          test "$(printf 'java\t6\t757365722d33\n' | ./a.out)" = 5
+      - name: Compile the Rust tests
+        if: runner.os == 'Windows'
+        run: cargo test --no-run
+
+  # The first commands of CONTRIBUTING.md, which do not use xtask.
+  development:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
+        with:
+          python-version: "3.15"
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 24
+      - run: rustup update stable --no-self-update
+      - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
+      - run: |
+          python3 -m venv .venv
+          source .venv/bin/activate
+          (cd python && pip install --group dev && maturin develop && pytest)
+          (cd node && npm ci && npm run build && npm test)
+          cargo test
+          pytest tests/parity
+          test -z "$(git status --porcelain)"
 
   # The oldest compiler, and librdkafka from its sources. The everyday suites install no toolchain and
   # take librdkafka ready-made.

@@ -2,13 +2,12 @@
 
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { Partitioner } from 'copartition'
-import { installed, vectors } from './checkout.mjs'
+import { requireDev, vectors } from './checkout.mjs'
 
-const arrow = createRequire(join(installed['apache-arrow'][0], 'package.json'))('apache-arrow')
+const arrow = requireDev('apache-arrow')
 const { rows } = JSON.parse(readFileSync(join(vectors, 'key_bytes.json'), 'utf8'))
 const uuids = rows.filter(({ form, value }) => form === 'uuid' && value !== null)
 const stored = [null, ...uuids.map(({ value }) => Buffer.from(value, 'hex'))]

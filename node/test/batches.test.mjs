@@ -3,15 +3,14 @@
 
 import assert from 'node:assert/strict'
 import { readFileSync, readdirSync } from 'node:fs'
-import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { Worker } from 'node:worker_threads'
 import * as analysis from 'copartition'
 import { key, Partitioner, partition } from 'copartition'
-import { installed, vectors } from './checkout.mjs'
+import { requireDev, vectors } from './checkout.mjs'
 
-const arrow = createRequire(join(installed['apache-arrow'][0], 'package.json'))('apache-arrow')
+const arrow = requireDev('apache-arrow')
 const { makeData, makeVector, vectorFromArray } = arrow
 const { cases } = JSON.parse(readFileSync(join(vectors, '../batches/cases.json'), 'utf8'))
 

@@ -1,5 +1,5 @@
 // Deployments: bundlers and tracers bring the native module along, and the package's entries suit
-// every resolver of types. It needs packages that only `cargo xtask test --only node` installs.
+// every resolver of types. `cargo xtask test --full` installs the tools in the npm project `TOOLS`.
 
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
@@ -9,9 +9,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { after, test } from 'node:test'
 import { pathToFileURL } from 'node:url'
-import { installed } from './checkout.mjs'
 
-const peer = createRequire(join(installed.esbuild[0], 'package.json'))
+const peer = createRequire(join(process.env.TOOLS, 'package.json'))
 const peers = (name) => import(pathToFileURL(peer.resolve(name)))
 const folder = dirname(createRequire(import.meta.url).resolve('copartition/package.json'))
 const project = join(folder, '../..')

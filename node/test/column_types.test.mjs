@@ -1,13 +1,11 @@
 // A column gives what single calls give for its values, or one of our errors.
 
 import assert from 'node:assert/strict'
-import { createRequire } from 'node:module'
-import { join } from 'node:path'
 import { test } from 'node:test'
 import { Partitioner, verify } from 'copartition'
-import { installed } from './checkout.mjs'
+import { requireDev } from './checkout.mjs'
 
-const arrow = createRequire(join(installed['apache-arrow'][0], 'package.json'))('apache-arrow')
+const arrow = requireDev('apache-arrow')
 const java = new Partitioner('java', 1000)
 const FORMATS = [undefined, 'utf8', 'long', 'int', 'hex', 'double', 'boolean', 'json']
 const field = new arrow.Field('id', new arrow.Int32(), true)

@@ -7,7 +7,7 @@ import { partition } from 'copartition'
 import { createPartitioner } from 'copartition/kafkajs'
 import { answers, releases } from './real_clients.mjs'
 
-const RELEASES = releases('kafkajs')
+const RELEASES = releases('kafkajs-1', 'kafkajs')
 const topic = 'orders'
 
 test('it runs in two releases of kafkajs', () => {
@@ -66,7 +66,7 @@ for (const [version, require] of RELEASES) {
     // Both start at the same record: kafkajs adds 1 before it uses its random start.
     t.mock.method(Math, 'random', () => 0)
     t.mock.method(globalThis.crypto, 'getRandomValues', (bytes) => bytes.fill(0xff))
-    const own = require('kafkajs').Partitioners.DefaultPartitioner()
+    const own = require('./index.js').Partitioners.DefaultPartitioner()
     const hook = createPartitioner('sarama:hash')()
     const told = [[], [], [2], [], [0, 1], [0, 1], [0, 1, 2, 3], [], [3], [3], [3], [], []]
     for (let round = 0; round < 3; round += 1) {
@@ -111,14 +111,14 @@ for (const [version, require] of RELEASES) {
   })
 
   test(`kafkajs ${version} reads each form of a partition as without the partitioner`, async () => {
-    const Cluster = require('kafkajs/src/cluster')
+    const Cluster = require('./src/cluster')
     const fate = async (createdBy, partition) => {
       const { producer, sent, cluster } = await connected(require, { createPartitioner: createdBy }, 6)
       cluster.findLeaderForPartitions = Cluster.prototype.findLeaderForPartitions
       const sending = producer.send({ topic, messages: [{ key: 'user-3', value: 'v', partition }] })
       return sending.then(() => sent[0]?.partition ?? 'dropped', () => 'rejected')
     }
-    const { Partitioners } = require('kafkajs')
+    const { Partitioners } = require('./index.js')
     const own = Partitioners.JavaCompatiblePartitioner
     const valid = [null, undefined, 0, -0, 2, '2', '0', 2n, [2], new Number(2), { toString: () => '2' }]
     const invalid = [6, '6', -1, '-1', 1.5, '02', '2.0', ' 2', '2a', '', NaN, true, {}, 2 ** 32 + 2]
@@ -299,13 +299,13 @@ async function connected(require, options, partitions) {
   }
   const silent = { debug() {}, info() {}, warn() {}, error() {}, namespace: () => silent }
   const retry = { retries: 0 }
-  const producer = require('kafkajs/src/producer')({ cluster, logger: silent, retry, ...options })
+  const producer = require('./src/producer')({ cluster, logger: silent, retry, ...options })
   await producer.connect()
   return { producer, sent, cluster }
 }
 
 function keyAsSent(require, key) {
-  const Encoder = require('kafkajs/src/protocol/encoder')
-  const Decoder = require('kafkajs/src/protocol/decoder')
+  const Encoder = require('./src/protocol/encoder')
+  const Decoder = require('./src/protocol/decoder')
   return new Decoder(new Encoder().writeVarIntBytes(key).buffer).readVarIntBytes()
 }

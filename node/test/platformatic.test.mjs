@@ -10,7 +10,7 @@ import { answers, releases } from './real_clients.mjs'
 
 // The client's 2.x wants Node.js 22.
 const hasTwo = Number(process.versions.node.split('.')[0]) >= 22
-const RELEASES = releases('@platformatic/kafka').slice(0, hasTwo ? 2 : 1)
+const RELEASES = releases('platformatic-kafka-1', '@platformatic/kafka').slice(0, hasTwo ? 2 : 1)
 const topic = 'orders'
 
 test('it runs in the releases of the client that this Node.js runs', () => {
@@ -62,7 +62,7 @@ for (const [version, require] of RELEASES) {
   })
 
   test(`${version} reads each form of a partition as with its own partitioner`, async () => {
-    const { compatibilityPartitioner } = await import(pathToFileURL(require.resolve('@platformatic/kafka')))
+    const { compatibilityPartitioner } = await import(pathToFileURL(require.resolve('./dist/index.js')))
     const own = await producer(require, { partitioner: compatibilityPartitioner }, 7)
     const hook = await producer(require, { partitioner: partitioner('java') }, 7)
     const fate = (send, given) => send(['user-3'], [given]).catch(({ message }) => message)
@@ -171,7 +171,7 @@ function placed(call) {
  * the topic may have any count. Returns a function: the partitions of records with these keys.
  */
 async function producer(require, options, partitions) {
-  const kafka = await import(pathToFileURL(require.resolve('@platformatic/kafka')))
+  const kafka = await import(pathToFileURL(require.resolve('./dist/index.js')))
   const sending = new kafka.Producer({
     clientId: 'test',
     bootstrapBrokers: ['127.0.0.1:1'],

@@ -1,14 +1,17 @@
 // The real clients, each release installed in a folder of its own.
 
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
-import { installed, vectors } from './checkout.mjs'
+import { requireDev, vectors } from './checkout.mjs'
 
-/** The installed releases of a client: `[version, require]`, the oldest first. */
-export function releases(client) {
-  return installed[client].map((folder) => {
-    const manifest = join(folder, 'node_modules', client, 'package.json')
+/** Returns `[version, require]` of each package. `node/package.json` has aliases for old releases. */
+export function releases(...packages) {
+  return packages.map((name) => {
+    // `resolve` would fail for a package that does not export its manifest.
+    const candidates = requireDev.resolve.paths(name).map((folder) => join(folder, name, 'package.json'))
+    const manifest = candidates.find((candidate) => existsSync(candidate))
+    if (!manifest) throw new Error(`${name} is not installed: run \`npm ci\` in node/`)
     return [JSON.parse(readFileSync(manifest)).version.replace(/^v/, ''), createRequire(manifest)]
   })
 }

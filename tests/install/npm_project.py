@@ -10,7 +10,15 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 import pytest
 from user import KEYS, PARTITIONS, ROOT, TOOLS
 
-NPM = {major: TOOLS / f"npm-{major}/node_modules/.bin/npm" for major in (10, 11)}
+
+def package_manager(release):
+    """Returns the executable of a release such as `npm-10`. `.bin` has only one release of each."""
+    package = TOOLS / "npm/package-managers/node_modules" / release
+    programs = json.loads((package / "package.json").read_text("utf-8"))["bin"]
+    return package / programs[release.partition("-")[0]]
+
+
+NPM = {major: package_manager(f"npm-{major}") for major in (10, 11)}
 BASICS = ["git", "node", "npm", "npx", "sh", "basename", "dirname", "readlink", "sed", "uname"]
 CHECKOUT_AND_GIT = pytest.mark.parametrize(
     "scheme",

@@ -8,7 +8,7 @@ import subprocess
 import pytest
 from npm_project import NPM
 
-NPX = [NPM[11].with_name("npx"), "--no", "copartition"]
+NPX = [NPM[11].with_name("npx-cli.js"), "--no", "copartition"]
 
 
 @pytest.fixture(autouse=True)

@@ -3,8 +3,8 @@
 import re
 
 import pytest
-from npm_project import NPM, places_the_keys
-from user import PARTITIONS, TOOLS, copy_checkout
+from npm_project import NPM, package_manager, places_the_keys
+from user import PARTITIONS, copy_checkout
 
 pytestmark = pytest.mark.usefixtures("node_project")
 
@@ -27,7 +27,7 @@ def use(user, quick_cargo):
 
     def use(release):
         name = release.partition("-")[0]
-        quick_cargo.with_name(name).symlink_to(TOOLS / release / "node_modules/.bin" / name)
+        quick_cargo.with_name(name).symlink_to(package_manager(release))
         registry = user.env["npm_config_registry"]
         user.env = {key: it for key, it in user.env.items() if not key.startswith("XDG_")} | {
             "HOME": str(user.home),

@@ -17,7 +17,7 @@ PARTITIONS = ["2", "2", "5", "1", "4", "5"]
 def copy_checkout(into, *left_out):
     """Copies the files as they are now, committed or not. With git, the copy is a repository."""
     folder = into / "copartition"
-    built = [".git", ".venv", "dist", "node_modules", "target"]
+    built = [".git", ".venv", "*.node", "*.so", "dist", "node_modules", "target"]
     shutil.copytree(ROOT, folder, symlinks=True, ignore=shutil.ignore_patterns(*built, *left_out))
     if not shutil.which("git"):
         return folder

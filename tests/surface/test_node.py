@@ -7,7 +7,7 @@ from surface import ROOT, assert_only_grows, output
 
 def offered(root):
     program = Path(__file__).with_name("typescript_exports.mjs")
-    return output("node", program, ROOT / "target/tools/surface-node", root / "node").splitlines()
+    return output("node", program, ROOT / "target/tools/npm/surface", root / "node").splitlines()
 
 
 def test_node_keeps_its_exports():

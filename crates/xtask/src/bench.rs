@@ -12,9 +12,11 @@ use clap::ValueEnum;
 use crate::broker::BROKER;
 use crate::clients::Clients;
 use crate::node::stage_wasm;
+use crate::npm;
 use crate::python::install_wheel;
 use crate::suites::Host;
 use crate::tools::{self, MISSING};
+use crate::virtualenv::{self, Requirements};
 use crate::workspace::{self, Result, Workspace, output, read, write};
 
 /// A benchmark that can be chosen. Its limits are in `benches/bars.toml`.
@@ -124,8 +126,14 @@ fn single(workspace: &Workspace) -> Result<String> {
 
 /// Once for each major release of kafka-python.
 fn hooks(workspace: &Workspace) -> Result<String> {
-    let old = pinned(workspace, "kafka-python@2", "==")?;
-    let old = tools::venv(workspace, "tools/bench-python-2", &tools::any_python()?, &[&old])?;
+    let requirements =
+        Requirements::default().with([Clients::read(workspace)?.pinned("kafka-python@2")?]);
+    let old = virtualenv::create(
+        workspace,
+        "tools/bench-python-2",
+        &tools::any_python()?,
+        &requirements,
+    )?;
     let time = |peers| python(workspace, peers, "benches/hooks.py");
     Ok(time(&old)? + &time(&peers(workspace)?)?)
 }
@@ -191,14 +199,7 @@ fn python(workspace: &Workspace, peers: &Path, program: &str) -> Result<String> 
 
 /// Runs a program with the staged package, the compared packages and the floor.
 fn node(workspace: &Workspace, program: &str) -> Result<String> {
-    let packages = [
-        &*pinned(workspace, "@platformatic/kafka@1", "@")?,
-        &pinned(workspace, "kafkajs", "@")?,
-        "murmur2-partitioner@1.0.0",
-        // The headers for compiling the floor.
-        "node-api-headers@1.9.0",
-    ];
-    let peers = tools::npm(workspace, "tools/bench-node", &packages)?;
+    let peers = npm::install_tools(workspace, "bench")?;
     let include = peers.join("node_modules/node-api-headers/include");
     let floor = compile_floor(workspace, "floor_node.node", &include)?;
     let staged = workspace.stage("node");
@@ -207,24 +208,13 @@ fn node(workspace: &Workspace, program: &str) -> Result<String> {
 
 /// The Python with the clients and packages that are compared with copartition.
 fn peers(workspace: &Workspace) -> Result<PathBuf> {
-    let packages = [
-        &*pinned(workspace, "aiokafka", "==")?,
-        &pinned(workspace, "confluent-kafka", "==")?,
-        &pinned(workspace, "kafka-python", "==")?,
-        "duckdb==2.0.1",
-        "murmurhash2==0.2.10",
-        "numpy==2.4.6",
-        "pandas==3.1.1",
-        "polars==2.1.0",
-        "pyarrow==26.0.1",
-    ];
-    tools::venv(workspace, "tools/bench-python", &tools::any_python()?, &packages)
-}
-
-/// A client with the version of `tests/clients.toml`, in the format of its registry.
-fn pinned(workspace: &Workspace, client: &str, mark: &str) -> Result<String> {
     let clients = Clients::read(workspace)?;
-    clients.newest(client).map(|it| format!("{}{mark}{}", it.package, it.version))
+    let requirements = Requirements::tool_group("bench").with([
+        clients.pinned("aiokafka")?,
+        clients.pinned("confluent-kafka")?,
+        clients.pinned("kafka-python")?,
+    ]);
+    virtualenv::create(workspace, "tools/bench-python", &tools::any_python()?, &requirements)
 }
 
 /// Compiles `benches/FLOOR.c` into `target/bench/`: the same call, written by hand with as little

@@ -3,12 +3,10 @@
 use std::time::SystemTime;
 
 use crate::workspace::{Result, Workspace, output, read, run, write};
-use crate::{node, tools};
+use crate::{node, npm, tools};
 
 /// The generated file.
 const FILE: &str = "node/runtime/binding.d.ts";
-
-const NAPI_CLI: &str = "@napi-rs/cli@3.12.0";
 
 /// `napi build` would also compile every dependency again, into another folder.
 const GENERATE: &str = "
@@ -30,7 +28,7 @@ pub fn generate(workspace: &Workspace, check: bool) -> Result {
     let types = output(
         workspace
             .command(tools::node()?)
-            .current_dir(tools::npm(workspace, "tools/napi-cli", &[NAPI_CLI])?)
+            .current_dir(npm::install_tools(workspace, "lint")?)
             .args(["--input-type=module", "--eval", GENERATE])
             .args([folder, workspace.path("crates/copartition-node")]),
     )?;

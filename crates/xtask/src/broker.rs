@@ -8,7 +8,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 
 use crate::clients::{Clients, Failures};
-use crate::tools::PYTEST;
+use crate::virtualenv::{self, Requirements};
 use crate::workspace::{Result, Workspace, alone, run, tests, write};
 use crate::{go, python, tools};
 
@@ -18,17 +18,11 @@ const RELEASES: [(&str, &str); 2] = [
     ("kafka-python@2", "tests/interop/broker/plain_clients/test_kafka_python.py"),
 ];
 
-/// With it kafka-python can read the default compression of some clients.
-const SNAPPY: &str = "python-snappy==0.7.3";
-
-/// For the `AvroSerializer` of confluent-kafka.
-const AVRO: &str = "fastavro==1.14.0";
-
 /// The program that runs a command beside a broker.
 pub const BROKER: &str = "tests/interop/broker/kafka_broker.py";
 
 /// Stops a broker or client that hangs. The longest test takes about a minute.
-const LIMIT: [&str; 2] = ["pytest-timeout==2.4.0", "--timeout=300"];
+const TIMEOUT_OPTION: &str = "--timeout=300";
 
 /// Runs the tests in `tests/interop/broker`, which start and stop the broker themselves and count their
 /// cases; with `all`, also the clients that take minutes to build, and the large frameworks.
@@ -55,17 +49,13 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     write_lines(&workspace.target("broker/oldest_go.ndjson"), &oldest_go)?;
     let mut passed = 0;
     for (release, folder) in RELEASES {
-        let release = &clients.newest(release)?.version;
-        let inside = format!("tools/broker-kafka-python-{release}");
-        let client = format!("kafka-python=={release}");
-        let confluent = clients.newest("confluent-kafka")?;
-        let pinned = format!("confluent-kafka=={}", confluent.version);
-        let mut packages = vec![&*client, &pinned, SNAPPY, AVRO, PYTEST, LIMIT[0]];
-        packages.extend(confluent.with.iter().map(String::as_str));
-        let python = tools::venv(workspace, &inside, &interpreter, &packages)?;
+        let directory = format!("tools/broker-{release}");
+        let requirements = Requirements::tool_group("broker")
+            .with([clients.pinned(release)?, clients.pinned("confluent-kafka")?]);
+        let python = virtualenv::create(workspace, &directory, &interpreter, &requirements)?;
         python::install_wheel(workspace, &python)?;
         let mut pytest = workspace.command(&python);
-        pytest.args(["-P", "-m", "pytest", "-p", "no:cacheprovider", LIMIT[1]]);
+        pytest.args(["-P", "-m", "pytest", "-p", "no:cacheprovider", TIMEOUT_OPTION]);
         pytest.env("COPARTITION_ALL", all.to_string());
         let tested = tests(pytest.args(["-c", "tests/interop/broker/pytest.ini", folder]));
         passed += failures.unless(tested).unwrap_or(0);

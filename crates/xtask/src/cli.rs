@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use crate::platforms::Platform;
 use crate::templates::with_version;
+use crate::tool_versions::ToolVersions;
 use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
 use crate::{notices, tools};
 
@@ -14,9 +15,6 @@ const COMPLETIONS: [(&str, &str); 3] = [
     ("fish", "fish/vendor_completions.d/copartition.fish"),
     ("zsh", "zsh/site-functions/_copartition"),
 ];
-
-/// The Go module with librdkafka for every platform.
-pub const LIBRDKAFKA: &str = "github.com/confluentinc/confluent-kafka-go/v2@v2.16.1";
 
 /// Builds and installs the command, without live topics: it reads files, and needs no headers.
 pub fn stage(workspace: &Workspace) -> Result {
@@ -135,11 +133,11 @@ pub fn ship_licenses(workspace: &Workspace, into: &Path) -> Result {
 /// The folder with librdkafka for every platform, as its authors build it: one file each, with
 /// OpenSSL, libcurl and all codecs. Their client for Go brings it.
 fn librdkafka(workspace: &Workspace) -> Result<PathBuf> {
-    let sum = "h1:/ijZ+cEblgBZFkqNbcZL28MPb7QftY/c6EpRjda9vOQ=";
+    let modules = ToolVersions::load()?.go;
     let folder = workspace.target("tools/librdkafka");
-    let inside = folder.join(LIBRDKAFKA).join("kafka/librdkafka_vendor");
+    let inside = folder.join(&modules.librdkafka).join("kafka/librdkafka_vendor");
     if !inside.exists() {
-        let zip = tools::go_module(workspace, LIBRDKAFKA, sum)?;
+        let zip = tools::go_module(workspace, &modules.librdkafka, &modules.librdkafka_checksum)?;
         let mut python = workspace.command(tools::any_python()?);
         run(python.args(["-m", "zipfile", "--extract"]).arg(zip).arg(&folder))?;
     }

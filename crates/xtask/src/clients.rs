@@ -10,7 +10,9 @@ use std::sync::OnceLock;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
+use crate::npm;
 use crate::tools::{self, MISSING};
+use crate::virtualenv::{self, Requirements};
 use crate::workspace::{Result, Workspace, alone, output, read, run};
 
 const PATH: &str = "tests/clients.toml";
@@ -168,9 +170,11 @@ impl Clients {
 
     /// Finds the shared librdkafka that the newest confluent-kafka has in its wheel.
     pub fn librdkafka(&self, workspace: &Workspace) -> Result<PathBuf> {
-        let (pinned, interpreter) = (self.pinned("confluent-kafka")?, tools::any_python()?);
+        let requirements =
+            Requirements::default().with([self.pinned("confluent-kafka")?]).wheels_only();
+        let interpreter = tools::any_python()?;
         let python =
-            tools::venv_of_wheels(workspace, "tools/librdkafka-wheel", &interpreter, &[&pinned])?;
+            virtualenv::create(workspace, "tools/librdkafka-wheel", &interpreter, &requirements)?;
         let found = output(workspace.command(python).args([
             "-c",
             "import confluent_kafka, glob, os; print(*glob.glob(os.path.join(os.path.dirname(\
@@ -206,17 +210,18 @@ impl Client {
     /// Installs an npm package, and returns the folder that has it in `node_modules`.
     pub fn packages(&self, workspace: &Workspace) -> Result<PathBuf> {
         let pinned = format!("{}@{}", self.package, self.version);
-        tools::npm(workspace, &self.installed(), &[&pinned])
+        npm::install_package(workspace, &self.installed(), &pinned)
     }
 
     /// Installs a package from PyPI, and returns the command of the Python that has it.
     pub fn python(&self, workspace: &Workspace) -> Result<Command> {
         let pinned = format!("{}=={}", self.package, self.version);
-        let packages: Vec<&str> =
-            std::iter::once(&pinned).chain(&self.with).map(String::as_str).collect();
+        let packages = std::iter::once(pinned).chain(self.with.iter().cloned());
         if self.runtime.is_empty() {
             let interpreter = tools::any_python()?;
-            let python = tools::venv(workspace, &self.installed(), &interpreter, &packages)?;
+            let requirements = Requirements::default().with(packages);
+            let python =
+                virtualenv::create(workspace, &self.installed(), &interpreter, &requirements)?;
             return Ok(workspace.command(python));
         }
         let interpreter = tools::python(&self.runtime)
@@ -241,7 +246,7 @@ impl Client {
     pub fn node(&self, workspace: &Workspace) -> Result<PathBuf> {
         match &*self.runtime {
             "" => tools::node(),
-            release => tools::released_node(workspace, release),
+            release => npm::install_node(workspace, release),
         }
     }
 

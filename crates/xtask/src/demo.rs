@@ -8,6 +8,7 @@ use serde_json::Value;
 use crate::clients::Clients;
 use crate::place::Libraries;
 use crate::steps::step;
+use crate::virtualenv::{self, Requirements};
 use crate::workspace::{Result, Workspace, output, pipe};
 use crate::{cli, go, java, lean, tools};
 
@@ -125,9 +126,11 @@ fn compare(
 }
 
 fn ask_client(workspace: &Workspace, client: &Client) -> Result<Vec<String>> {
-    let (inside, pinned) =
-        (format!("tools/demo-{}", client.name), Clients::read(workspace)?.pinned(client.name)?);
-    let python = tools::venv_of_wheels(workspace, &inside, &tools::default_python()?, &[&pinned])?;
+    let directory = format!("tools/demo-{}", client.name);
+    let pinned = Clients::read(workspace)?.pinned(client.name)?;
+    let requirements = Requirements::default().with([pinned]).wheels_only();
+    let python =
+        virtualenv::create(workspace, &directory, &tools::default_python()?, &requirements)?;
     let questions =
         KEYS.map(|(_, key)| format!("{{\"key\":\"{}\",\"partitions\":{PARTITIONS}}}\n", hex(key)));
     let mut program = workspace.command(python);

@@ -12,6 +12,8 @@ use serde_json::{Value, json};
 use crate::clients::Clients;
 use crate::platforms::Platform;
 use crate::steps::step;
+use crate::tool_versions::ToolVersions;
+use crate::virtualenv::{self, Requirements};
 use crate::wasm::{self, WASM};
 use crate::workspace::{Result, Workspace, output, remove, run, transcript, write};
 use crate::{c, cli, go, java, node, python, tools};
@@ -45,10 +47,6 @@ pub enum Files {
     /// No file: only test the files that are there. This is for macOS and Windows too.
     Nothing,
 }
-
-/// zig, and what packs and installs wheels.
-const TOOLS: [&str; 4] =
-    ["cargo-zigbuild==0.24.1", "pip==25.3", "wheel==0.48.0", "ziglang==0.17.1"];
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -152,7 +150,7 @@ fn test(workspace: &Workspace, tools: &Path, tests: &str) -> Result {
         "no:cacheprovider",
         tests,
     ]);
-    python.env("COPARTITION_PYTHONS", json!(python::interpreters()).to_string());
+    python.env("COPARTITION_PYTHONS", json!(python::interpreters(workspace)?).to_string());
     let printed = step("installing and testing each package", || transcript(&mut python))?;
     let summary = printed.lines().skip_while(|line| !line.starts_with("==="));
     summary.for_each(|line| eprintln!("{line}"));
@@ -208,11 +206,10 @@ impl Package {
 
 /// Installs zig, and what builds and tests with it. Returns the folder of their programs.
 fn tools_of_release(workspace: &Workspace) -> Result<PathBuf> {
-    let maturin = python::pinned_maturin(workspace)?;
-    let kafka =
-        format!("kafka-python=={}", Clients::read(workspace)?.newest("kafka-python")?.version);
-    let packages = [&TOOLS[..], &[&maturin, tools::PYTEST, &kafka]].concat();
-    let python = tools::venv(workspace, "tools/zig", &tools::default_python()?, &packages)?;
+    let kafka_python = Clients::read(workspace)?.pinned("kafka-python")?;
+    let requirements = Requirements::tool_group("dist").with([kafka_python]);
+    let python =
+        virtualenv::create(workspace, "tools/zig", &tools::default_python()?, &requirements)?;
     Ok(python.parent().unwrap_or(&python).to_path_buf())
 }
 
@@ -265,7 +262,7 @@ fn contents(workspace: &Workspace, dist: &Path) -> Result {
     components.push(json!({
         "type": "library",
         "name": "librdkafka",
-        "purl": format!("pkg:golang/{}", cli::LIBRDKAFKA),
+        "purl": format!("pkg:golang/{}", ToolVersions::load()?.go.librdkafka),
     }));
     let list = json!({
         "bomFormat": "CycloneDX",

@@ -5,13 +5,13 @@ use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
 use crate::steps::step;
+use crate::tool_versions::ToolVersions;
 use crate::tools;
 use crate::wasm::{self, WASM};
 use crate::workspace::{Result, Workspace, output, read, run, write};
 
 const MODULE: &str = "java/generated/core.wasm";
 const GO_SOURCE: &str = "go/internal/generated/core.go";
-const WASM2GO: &str = "github.com/ncruces/wasm2go@v0.4.22";
 
 /// Every instance has the whole stack in its memory, and Rust's default is 1 MiB.
 const STACK: &str = "-Clink-arg=-zstack-size=32768";
@@ -48,7 +48,8 @@ pub fn make(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
         write(&workspace.path(MODULE), module)
     })?;
     step(GO_SOURCE, || {
-        run(go.args(["run", WASM2GO, "-pkg", "generated", "-o", GO_SOURCE, MODULE]))?;
+        let wasm2go = ToolVersions::load()?.go.wasm2go;
+        run(go.args(["run", &wasm2go, "-pkg", "generated", "-o", GO_SOURCE, MODULE]))?;
         let source = workspace.path(GO_SOURCE);
         write(&source, read(&source)? + WITH_MEMORY)
     })

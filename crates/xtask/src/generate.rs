@@ -4,7 +4,7 @@
 use crate::clients::Failures;
 use crate::steps::step;
 use crate::workspace::{Result, Workspace, tests};
-use crate::{binding_types, c, cli, notices, surface, tools};
+use crate::{binding_types, c, cli, notices, surface, virtualenv};
 
 /// Each step, with its arguments for `cargo test`.
 const STEPS: [(&str, &str); 4] = [
@@ -34,8 +34,7 @@ pub fn run(workspace: &Workspace, check: bool) -> Result {
     }));
     failures.unless(step("the command's outputs in the docs", || {
         cli::stage(workspace)?;
-        let python =
-            tools::venv(workspace, "tools/pytest", &tools::any_python()?, &[tools::PYTEST])?;
+        let python = virtualenv::with_tools(workspace, "pytest")?;
         let mut pytest = workspace.command(python);
         pytest.args(["-m", "pytest", "-p", "no:cacheprovider", "tests/docs", "-k", ":console"]);
         tests(pytest.env("SNAPSHOTS", action))

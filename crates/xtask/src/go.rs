@@ -5,6 +5,7 @@ use std::process::Command;
 
 use crate::clients::Failures;
 use crate::scope::Scope;
+use crate::tool_versions::ToolVersions;
 use crate::workspace::{Result, Workspace, copy, run, transcript};
 use crate::{embed, tools};
 
@@ -19,9 +20,6 @@ const ADAPTERS: [(&str, &str); 3] = [
 /// The module that has the adapters with the newest clients. Other suites compile these clients too.
 const NEWEST: &str = "examples/go";
 
-/// The first release of the Go that the modules require. `go` downloads it from the module proxy.
-const OLDEST_GO: &str = "go1.22.0";
-
 /// Adds the benchmark, which only compiles with the newest Sarama.
 const WITH_BENCHMARK: &str = "-tags=benchmark";
 
@@ -33,8 +31,6 @@ const PROGRAMS: [&str; 2] = [NEWEST, "tests/interop/clients/go/drop_in"];
 
 /// The other tests have one goroutine, and the vectors would take minutes with the race detector.
 const RACE: [&str; 3] = ["test", "-race", "-run=Concurrent"];
-
-const STATICCHECK: &str = "honnef.co/go/tools/cmd/staticcheck@v0.8.2";
 
 /// Runs the tests with the newest clients, `go vet` and the race detector, and returns how many tests
 /// passed. `--full` adds staticcheck.
@@ -109,7 +105,7 @@ pub fn install(workspace: &Workspace, folder: &Path) -> Result {
 /// Runs staticcheck on every module, also after one has failed.
 fn staticcheck(workspace: &Workspace) -> Result {
     let (mut go, folder) = (tools::go_command(workspace)?, workspace.target("tools/staticcheck"));
-    run(go.args(["install", STATICCHECK]).env("GOBIN", &folder))?;
+    run(go.args(["install", &ToolVersions::load()?.go.staticcheck]).env("GOBIN", &folder))?;
     // staticcheck has `go` compile the clients. With the options of the tests, they are in Go's cache.
     let flags = format!("{} '{}'", tools::GO_FLAGS, tools::QUICK_GO.join("' '"));
     let check = |module: &str| {
@@ -132,7 +128,8 @@ fn staticcheck(workspace: &Workspace) -> Result {
 /// Returns `go ACTION` of the oldest Go, in a module's own folder.
 fn with_oldest(workspace: &Workspace, module: &str, action: &str) -> Result<Command> {
     let mut go = tools::go_command(workspace)?;
-    go.env("GOTOOLCHAIN", OLDEST_GO).current_dir(workspace.path(module));
+    go.env("GOTOOLCHAIN", ToolVersions::load()?.go.oldest_toolchain)
+        .current_dir(workspace.path(module));
     go.arg(action).args(tools::QUICK_GO);
     Ok(go)
 }

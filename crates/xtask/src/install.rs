@@ -1,19 +1,9 @@
 //! The commands of `docs/install.md`, run outside the checkout.
 
 use crate::clients::Clients;
+use crate::virtualenv::{self, CONSTRAINTS, Requirements};
 use crate::workspace::{Result, Workspace, run, tests};
-use crate::{python, tools, wasm};
-
-/// The package managers for Node.js. Those of npm come with the supported releases of Node.js.
-const PACKAGE_MANAGERS: [(&str, &str); 7] = [
-    ("tools/bun", "bun@1.5.0"),
-    ("tools/npm-10", "npm@10.8.2"),
-    ("tools/npm-11", "npm@11.19.1"),
-    ("tools/pnpm-10", "pnpm@10.34.10"),
-    ("tools/pnpm-12", "pnpm@12.30.1"),
-    ("tools/yarn-1", "yarn@1.22.22"),
-    ("tools/yarn-4", "@yarnpkg/cli-dist@4.19.0"),
-];
+use crate::{npm, tools, wasm};
 
 /// Each tool, and the marker of the tests that need it.
 const OPTIONAL_TOOLS: [(tools::Finder, &str); 6] = [
@@ -27,17 +17,16 @@ const OPTIONAL_TOOLS: [(tools::Finder, &str); 6] = [
 
 /// Runs `tests/install`. Only the README's installs really compile, unless `all` adds the others.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
-    for (folder, package) in PACKAGE_MANAGERS {
-        tools::npm(workspace, folder, &[package])?;
-    }
+    npm::install_tools(workspace, "package-managers")?;
     let kafka_python = Clients::read(workspace)?.pinned("kafka-python")?;
-    let packages = [tools::PYTEST, &kafka_python, "pip==25.3", &format!("uv=={}", tools::UV)];
-    let python = tools::venv(workspace, "tools/installers", &tools::any_python()?, &packages)?;
+    let requirements = Requirements::tool_group("installers").with([kafka_python]);
+    let python =
+        virtualenv::create(workspace, "tools/installers", &tools::any_python()?, &requirements)?;
     // pip, uv and npm then run without a registry, and fail if they need anything else.
     run(workspace.cargo().args(["fetch", "--locked"]))?;
     run(workspace
         .command(&python)
-        .args(["-m", "pip", "download", &python::pinned_maturin(workspace)?, "--dest"])
+        .args(["-m", "pip", "download", "maturin", "--constraint", CONSTRAINTS, "--dest"])
         .arg(workspace.target("tools/installers/wheels")))?;
     let absent = OPTIONAL_TOOLS.into_iter().filter(|(tool, _)| tools::optional(*tool).is_none());
     let mut left_out: Vec<&str> = absent.map(|(_, marker)| marker).collect();

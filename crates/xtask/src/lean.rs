@@ -5,9 +5,9 @@ use std::sync::OnceLock;
 use std::thread;
 
 use crate::place::Libraries;
-use crate::scope::Scope;
 use crate::steps::step;
 use crate::suites::Host;
+use crate::virtualenv::{self, Requirements};
 use crate::workspace::{Result, Workspace, copy, run, tests, write};
 use crate::{node, python, tools};
 
@@ -31,7 +31,13 @@ pub fn stage(workspace: &Workspace) -> Result<Libraries> {
     thread::scope(|threads| {
         // maturin is downloaded while the other libraries compile.
         let python = threads.spawn(|| {
-            let empty = tools::venv(workspace, "stage/venv-lean", &tools::default_python()?, &[])?;
+            let interpreter = tools::default_python()?;
+            let empty = virtualenv::create(
+                workspace,
+                "stage/venv-lean",
+                &interpreter,
+                &Requirements::default(),
+            )?;
             install_wheel(workspace, empty)
         });
         step("building the C library", || Host::C.stage(&workspace.lean()))?;
@@ -49,12 +55,10 @@ pub fn test_python(workspace: &Workspace) -> Result<usize> {
 }
 
 /// Tests the npm package, and returns how many tests passed.
-pub fn test_node(workspace: &Workspace, scope: Scope) -> Result<usize> {
+pub fn test_node(workspace: &Workspace) -> Result<usize> {
     let project = stage_node(workspace)?;
-    node::prepare_tests(workspace, &project, scope)?;
-    let mut node = workspace.command(tools::node()?);
-    node.current_dir(project).env("COPARTITION_CHECKOUT", workspace.path(""));
-    node.args(["--test", "--test-reporter=spec"]);
+    node::prepare_tests(workspace, &project)?;
+    let mut node = node::test_runner(workspace, &tools::node()?, &project);
     tests(node.args(NODE_TESTS.map(|file| Path::new("test").join(file))))
 }
 
@@ -68,7 +72,7 @@ fn install_wheel(workspace: &Workspace, python: PathBuf) -> Result<PathBuf> {
     };
     let wheel =
         WHEEL.get_or_init(|| step("building the Python wheel, without the analysis", build));
-    let mut install = tools::pip_install(workspace, &python)?;
+    let mut install = virtualenv::pip_install(workspace, &python)?;
     run(install.args(["--no-deps", "--force-reinstall"]).arg(wheel.as_ref()?))?;
     Ok(python)
 }

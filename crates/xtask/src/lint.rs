@@ -5,14 +5,9 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 
+use crate::tool_versions::ToolVersions;
 use crate::workspace::{Result, Workspace, output, read, run};
-use crate::{node, python, rust, tools, unlinted};
-
-const RUFF: &str = "ruff==0.17.8";
-const OXC: [&str; 2] = ["oxlint@1.99.0", "oxfmt@0.83.0"];
-
-/// The last version that runs on Java 17.
-const JAVA_FORMAT: &str = "com.google.googlejavaformat:google-java-format:1.28.0";
+use crate::{npm, python, rust, tools, unlinted, virtualenv};
 
 const PYTHON: &[&str] = &["py", "pyi"];
 const JAVASCRIPT: &[&str] = &["js", "cjs", "mjs"];
@@ -55,7 +50,7 @@ pub fn sources(workspace: &Workspace, fix: bool, all: bool) -> Result<usize> {
 
 fn python_checks(workspace: &Workspace, files: &[&str], fix: bool) -> Result<Vec<Command>> {
     let interpreter = tools::any_python()?;
-    let ruff = tools::venv(workspace, "tools/ruff", &interpreter, &[RUFF])?.with_file_name("ruff");
+    let ruff = virtualenv::with_tools(workspace, "lint")?.with_file_name("ruff");
     let steps: &[&[&str]] = match fix {
         true => &[&["check", "--fix-only"], &["format"], &["check"]],
         false => &[&["format", "--diff"], &["check"]],
@@ -69,8 +64,8 @@ fn python_checks(workspace: &Workspace, files: &[&str], fix: bool) -> Result<Vec
 }
 
 fn javascript_checks(workspace: &Workspace, files: &[&str], fix: bool) -> Result<Vec<Command>> {
-    let oxc = tools::npm(workspace, "tools/oxc", &OXC)?.join("node_modules/.bin");
-    let modules = node::typescript(workspace)?;
+    let oxc = npm::install_tools(workspace, "lint")?.join("node_modules/.bin");
+    let modules = npm::install_dev_dependencies(workspace)?;
     let types = modules.join("@types").display().to_string();
     let tsc = "--allowJs --noEmit --strict --module node20 --target es2023 --types node";
     let tsc: Vec<&str> = tsc.split(' ').chain(["--typeRoots", &types]).collect();
@@ -83,7 +78,8 @@ fn javascript_checks(workspace: &Workspace, files: &[&str], fix: bool) -> Result
 }
 
 fn java_format(workspace: &Workspace, files: &[&str], fix: bool) -> Result<Option<Command>> {
-    let jars = tools::class_path(workspace, JAVA_FORMAT)?.display().to_string();
+    let formatter = ToolVersions::load()?.maven.google_java_format;
+    let jars = tools::class_path(workspace, &formatter)?.display().to_string();
     // Like Error Prone, it uses parts of javac that are not exported.
     let mut options = vec!["@java/.mvn/jvm.config", "-cp", &jars];
     options.extend(tools::SHORT_JVM);

@@ -25,6 +25,7 @@ mod lean;
 mod lint;
 mod node;
 mod notices;
+mod npm;
 mod oracle;
 mod parity;
 mod picture;
@@ -40,9 +41,11 @@ mod suites;
 mod surface;
 #[path = "../../copartition-capi/package/templates.rs"]
 mod templates;
+mod tool_versions;
 mod tools;
 mod unlinted;
 mod version;
+mod virtualenv;
 mod wasm;
 mod web;
 mod workspace;
@@ -56,7 +59,7 @@ use crate::scope::Scope;
 use crate::suites::Suite;
 use crate::workspace::Workspace;
 
-/// Builds, stages and tests copartition. Everything goes to `target/`.
+/// Builds, stages and tests copartition.
 #[derive(Parser)]
 #[command(name = "cargo xtask", bin_name = "cargo xtask", version)]
 struct Arguments {
@@ -169,12 +172,29 @@ enum Task {
     },
 }
 
+/// The tasks assume a Unix compiler driver, shell and file names.
+const WINDOWS_UNSUPPORTED: &str = "\
+this task does not run on Windows. Run it in WSL, or use the commands that do not need xtask:
+  cargo test
+  in python/, in a virtualenv:  pip install --group dev && maturin develop && pytest
+  in node/:                     npm ci && npm run build && npm test";
+
 fn main() -> ExitCode {
+    let task = Arguments::parse().task;
+    // The release workflow tests the finished Windows packages on Windows.
+    let supports_windows = matches!(task, Task::Dist { make: dist::Files::Nothing, .. });
+    if cfg!(windows) && !supports_windows {
+        eprintln!("xtask: {WINDOWS_UNSUPPORTED}");
+        return ExitCode::FAILURE;
+    }
+
     let workspace = Workspace::find();
-    let done = match Arguments::parse().task {
+    let done = match task {
         Task::Demo => demo::run(&workspace),
         Task::Test { only, full, all } => {
             let scope = Scope::new(!only.is_empty(), full || tools::is_ci(), all);
+            let workspace =
+                if scope >= Scope::Full { workspace.with_full_tests() } else { workspace };
             suites::run(&workspace, &only, scope)
         }
         Task::Lint { fix, all } => lint::task(&workspace, fix, all),

@@ -1,45 +1,22 @@
 //! The Node.js package: its tarball, staged, and its tests on every Node.js.
 
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use serde_json::{Value, json};
 
 use crate::clients::Clients;
 use crate::platforms::Platform;
 use crate::scope::Scope;
+use crate::tool_versions::ToolVersions;
 use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
-use crate::{binding_types, cli, notices, tools, wasm};
+use crate::{binding_types, cli, notices, npm, tools, wasm};
 
-/// The Node.js releases beside the machine's own that the tests run on with `--all`. `--full` has the newest.
-const RELEASES: [&str; 3] = ["22.23.3", "24.21.0", NEWEST];
+/// The `devDependencies` whose types the samples in `node/test/types` import.
+const TYPED_PACKAGES: [&str; 3] = ["@platformatic/kafka", "apache-arrow", "kafkajs"];
 
-/// Its `TextEncoder` can stop before the end of a text, which the tests of WebAssembly need.
-pub const NEWEST: &str = "26.11.1";
-
-const TYPESCRIPT: &str = "typescript@7.0.2";
-const NODE_TYPES: &str = "@types/node@20.19.43";
-
-/// The clients that the hooks are tested in, each at the newest version of a line.
-const CLIENTS: [&str; 4] =
-    ["kafkajs@1", "kafkajs@2", "@platformatic/kafka@1", "@platformatic/kafka@2"];
-
-/// Those with librdkafka, which take minutes to build, only for the machine's own Node.js.
-const BUILT_CLIENTS: [&str; 2] = ["@confluentinc/kafka-javascript", "node-rdkafka"];
-
-/// Packages whose vectors and tables can be columns of keys.
-const ARROW: (&str, &str) = ("apache-arrow", "21.2.0");
-
-/// Bundlers, and what checks packages; only with `--full`.
-const BUNDLERS: [&str; 8] = [
-    "esbuild@0.28.2",
-    "jest@30.5.2",
-    "jest-environment-jsdom@30.5.2",
-    "webpack@5.114.1",
-    "node-loader@2.1.0",
-    "@vercel/nft@1.11.23",
-    "publint@0.3.25",
-    "@arethetypeswrong/core@0.18.5",
-];
+/// The clients that compile librdkafka when they are installed, which takes minutes.
+const LIBRDKAFKA_CLIENTS: [&str; 2] = ["@confluentinc/kafka-javascript", "node-rdkafka"];
 
 /// Builds and packs the package for this machine, and installs it into `target/stage/node`.
 pub fn stage(workspace: &Workspace) -> Result {
@@ -68,103 +45,112 @@ fn install(workspace: &Workspace, packed: &Path, project: &Path) -> Result {
         .args(files_of(packed)?.iter().map(|file| packed.join(file))))
 }
 
-/// Runs the tests beside the installed tarball, on each of [`RELEASES`] too, and compiles typed samples.
+/// Runs the tests against the installed tarball. A quick run leaves out the type checker.
 ///
-/// `--all` adds the stress run, on every Node.js too, and the clients on librdkafka.
+/// `--full` adds the newest Node.js, bundlers and the development build. `--all` adds the other
+/// releases of Node.js, the stress test and the clients that use librdkafka.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
-    let mut nodes = vec![tools::node()?];
-    for release in RELEASES
-        .into_iter()
-        .filter(|it| scope == Scope::All || scope == Scope::Full && *it == NEWEST)
-    {
-        nodes.push(tools::released_node(workspace, release)?);
-    }
-    let packages = peers(workspace, scope)?;
     let project = workspace.stage("node");
-    let files = copy_tests(workspace, &project.join("test"))?;
-    let command = |node: &Path| {
-        let mut command = workspace.command(node);
-        command.current_dir(&project).env("COPARTITION_CHECKOUT", workspace.path(""));
-        command
-    };
+    let files = prepare_tests(workspace, &project)?;
     let mut passed = 0;
-    for node in &nodes {
-        passed += tests(
-            command(node)
-                .args(["--test", "--test-reporter=spec"])
-                .args(files.iter().filter(|file| file.ends_with(".test.mjs"))),
-        )?;
+    for node in runtimes(workspace, scope)? {
+        passed += tests(test_runner(workspace, &node, &project).args(&files))?;
         if scope == Scope::All {
-            run(command(node).args(["--expose-gc", "test/stress.mjs"]))?;
+            let mut stress = workspace.command(&node);
+            run(stress.current_dir(&project).args(["--expose-gc", "test/stress.mjs"]))?;
         }
     }
-    // `npm test` runs in the checkout, and these tests depend on where the package is.
-    let mut in_place = workspace.command(&nodes[0]);
-    in_place.current_dir(workspace.path("node"));
-    tests(in_place.args(["--test", "--test-reporter=spec", "test/package.test.mjs"]))?;
-    if scope >= Scope::Full {
-        let reported = ["--test", "--test-reporter=spec", "test/bundlers.mjs"];
-        passed += tests(command(&tools::node()?).args(reported))?;
+
+    if scope > Scope::Quick {
+        check_sample_types(workspace, &project)?;
     }
-    binding_types::generate(workspace, true)?;
-    let samples = project.join("test/types");
-    types_hold(workspace, &samples, &["tsconfig.json", "tsconfig.node.json"])?;
-    types_beside_hold(workspace, &samples, "hooks.mts", &packages)?;
-    types_beside_hold(workspace, &samples, "arrow.mts", &packages)?;
+    if scope >= Scope::Full {
+        let mut bundlers = test_runner(workspace, &tools::node()?, &project);
+        bundlers.env("TOOLS", npm::install_tools(workspace, "bundlers")?);
+        passed += tests(bundlers.arg("test/bundlers.mjs"))?;
+        passed += test_development_build(workspace)?;
+        binding_types::generate(workspace, true)?;
+    }
     if scope == Scope::All {
-        passed += tests(command(&tools::node()?).env("PYTHON", tools::any_python()?).args([
-            "--test",
-            "--test-reporter=spec",
-            "test/librdkafka_clients.mjs",
-            "test/librdkafka_beside_plain.mjs",
-        ]))?;
-        types_beside_hold(workspace, &samples, "hooks_librdkafka.mts", &packages)?;
+        passed += test_librdkafka_clients(workspace, &project)?;
     }
     Ok(passed)
 }
 
-/// Runs the same tests in the project of [`stage_wasm`], except those about loading the native module.
-pub fn test_wasm(workspace: &Workspace, project: &Path, scope: Scope) -> Result<usize> {
-    let files = prepare_tests(workspace, project, scope)?;
-    let files = files.iter().filter(|file| *file != "test/package.test.mjs");
-    let mut node = workspace.command(tools::node()?);
-    node.current_dir(project).env("COPARTITION_CHECKOUT", workspace.path(""));
-    tests(node.env("NODE_NO_WARNINGS", "1").args(["--test", "--test-reporter=spec"]).args(files))
+/// Returns the Node.js executables that the tests run on.
+fn runtimes(workspace: &Workspace, scope: Scope) -> Result<Vec<PathBuf>> {
+    let releases = ToolVersions::load()?.node;
+    let mut nodes = vec![tools::node()?];
+    if scope == Scope::All {
+        for release in &releases.older {
+            nodes.push(npm::install_node(workspace, release)?);
+        }
+    }
+    if scope >= Scope::Full {
+        nodes.push(npm::install_node(workspace, &releases.newest)?);
+    }
+    Ok(nodes)
 }
 
-/// Prepares the tests in another project than the staged one, and returns their files.
-pub fn prepare_tests(workspace: &Workspace, project: &Path, scope: Scope) -> Result<Vec<String>> {
-    peers(workspace, scope)?;
+/// Returns the command `node --test` for a project that has the package and its tests.
+pub fn test_runner(workspace: &Workspace, node: &Path, project: &Path) -> Command {
+    let mut command = workspace.command(node);
+    command.current_dir(project).env("COPARTITION_CHECKOUT", workspace.path(""));
+    command.args(["--test", "--test-reporter=spec"]);
+    command
+}
+
+/// Runs `npm run build` in `node/`, and then the tests that depend on where the package is.
+fn test_development_build(workspace: &Workspace) -> Result<usize> {
+    let package = workspace.path("node");
+    for script in ["build", "pretest"] {
+        let mut npm = workspace.command("npm");
+        npm.current_dir(&package).env("CARGO_TARGET_DIR", workspace.target(""));
+        run(npm.args(["run", script]))?;
+    }
+    tests(test_runner(workspace, &tools::node()?, &package).arg("test/package.test.mjs"))
+}
+
+fn check_sample_types(workspace: &Workspace, project: &Path) -> Result {
+    let samples = project.join("test/types");
+    let packages = TYPED_PACKAGES.map(|package| (package, workspace.path("node")));
+    types_hold(workspace, &samples, &["tsconfig.json", "tsconfig.node.json"])?;
+    types_beside_hold(workspace, &samples, "hooks.mts", &packages)?;
+    types_beside_hold(workspace, &samples, "arrow.mts", &packages)
+}
+
+fn test_librdkafka_clients(workspace: &Workspace, project: &Path) -> Result<usize> {
+    let clients = Clients::read(workspace)?;
+    let mut packages = Vec::new();
+    for package in LIBRDKAFKA_CLIENTS {
+        packages.push((package, clients.newest(package)?.packages(workspace)?));
+    }
+    types_beside_hold(workspace, &project.join("test/types"), "hooks_librdkafka.mts", &packages)?;
+
+    let module_directories = packages.iter().map(|(_, project)| project.join("node_modules"));
+    let node_path = std::env::join_paths(module_directories).map_err(|error| error.to_string())?;
+    let mut runner = test_runner(workspace, &tools::node()?, project);
+    runner.env("NODE_PATH", node_path).env("PYTHON", tools::any_python()?);
+    tests(runner.args(["test/librdkafka_clients.mjs", "test/librdkafka_beside_plain.mjs"]))
+}
+
+/// Runs the same tests in the project of [`stage_wasm`], except those about loading the native module.
+pub fn test_wasm(workspace: &Workspace, project: &Path) -> Result<usize> {
+    let mut files = prepare_tests(workspace, project)?;
+    files.retain(|file| file != "test/package.test.mjs");
+    tests(test_runner(workspace, &tools::node()?, project).env("NODE_NO_WARNINGS", "1").args(files))
+}
+
+/// Installs the tests' dependencies, copies the tests into a project, and returns their files.
+pub fn prepare_tests(workspace: &Workspace, project: &Path) -> Result<Vec<String>> {
+    npm::install_dev_dependencies(workspace)?;
     let mut files = copy_tests(workspace, &project.join("test"))?;
     files.retain(|file| file.ends_with(".test.mjs"));
     Ok(files)
 }
 
-/// Installs the packages that the tests use, and lists their folders for `node/test/checkout.mjs`.
-pub fn peers(workspace: &Workspace, scope: Scope) -> Result<Vec<(String, PathBuf)>> {
-    let clients = Clients::read(workspace)?;
-    let find =
-        |names: &[&str]| names.iter().map(|name| clients.newest(name)).collect::<Result<Vec<_>>>();
-    let (light, built) = (find(&CLIENTS)?, find(&BUILT_CLIENTS)?);
-    let mut packages = Vec::new();
-    for client in light.iter().chain(built.iter().filter(|_| scope == Scope::All)) {
-        packages.push((client.package.clone(), client.packages(workspace)?));
-    }
-    let arrow = tools::npm(workspace, "tools/arrow", &[&format!("{}@{}", ARROW.0, ARROW.1)])?;
-    packages.push((ARROW.0.into(), arrow));
-    if scope >= Scope::Full {
-        packages.push(("esbuild".into(), tools::npm(workspace, "tools/bundlers", &BUNDLERS)?));
-    }
-    let (file, list) = (workspace.target("tools/node.json"), folders(&packages).to_string());
-    // The tests of another suite may be reading the file.
-    if read(&file).as_ref() != Ok(&list) {
-        write(&file, list)?;
-    }
-    Ok(packages)
-}
-
 /// Builds the native module for `platform`, Node.js's name for the one that `workspace` builds for,
-/// and makes its npm package. The package is put into `node/` too, where `npm test` finds it.
+/// and makes its npm package.
 pub fn pack_native(workspace: &Workspace, platform: &str, into: &Path) -> Result {
     match platform.starts_with("win32") {
         true => build_for_windows(workspace)?,
@@ -218,7 +204,7 @@ fn platform_package(
     main: &str,
 ) -> Result<PathBuf> {
     let name = format!("{prefix}{platform}");
-    let folder = workspace.path("node/node_modules").join(&name);
+    let folder = workspace.target("tools/npm-platforms").join(&name);
     remove(&folder)?;
     copy(built, &folder.join(main))?;
     let mut parts = platform.split('-').map(|part| if part == "gnu" { "glibc" } else { part });
@@ -290,7 +276,10 @@ pub fn scripts(workspace: &Workspace, inside: &str) -> Result<PathBuf> {
     for part in ["", "clients", "runtime"] {
         let from = workspace.path("node").join(part);
         for file in files_of(&from)? {
-            copy(&from.join(&file), &folder.join(part).join(&file))?;
+            // The module from `npm run build` is unoptimized, and must not get into a package.
+            if file != "copartition.node" {
+                copy(&from.join(&file), &folder.join(part).join(&file))?;
+            }
         }
     }
     Ok(folder)
@@ -330,25 +319,13 @@ fn copy_tests(workspace: &Workspace, to: &Path) -> Result<Vec<String>> {
     Ok(files.into_iter().map(|file| format!("test/{file}")).collect())
 }
 
-/// The folders of each package, as `node/test/checkout.mjs` reads them.
-fn folders(packages: &[(String, PathBuf)]) -> Value {
-    let mut folders = json!({});
-    for (package, folder) in packages {
-        match &mut folders[package] {
-            Value::Array(releases) => releases.push(json!(folder)),
-            first => *first = json!([folder]),
-        }
-    }
-    folders
-}
-
 /// Compiles a sample with these packages' own types, resolved both like in Node.js and like in
 /// bundlers.
 fn types_beside_hold(
     workspace: &Workspace,
     samples: &Path,
     sample: &str,
-    packages: &[(String, PathBuf)],
+    packages: &[(&str, PathBuf)],
 ) -> Result {
     let mut paths = json!({});
     for (package, folder) in packages {
@@ -379,14 +356,9 @@ fn types_beside_hold(
     Ok(())
 }
 
-/// Installs TypeScript and the types of Node.js, and returns their `node_modules`.
-pub fn typescript(workspace: &Workspace) -> Result<PathBuf> {
-    Ok(tools::npm(workspace, "tools/typescript", &[TYPESCRIPT, NODE_TYPES])?.join("node_modules"))
-}
-
 /// Compiles samples without the types of Node.js, or with them.
 fn types_hold(workspace: &Workspace, samples: &Path, projects: &[&str]) -> Result {
-    let modules = typescript(workspace)?;
+    let modules = npm::install_dev_dependencies(workspace)?;
     for project in projects {
         run(workspace
             .command(modules.join(".bin/tsc"))

@@ -8,6 +8,7 @@ use std::path::Path;
 
 use serde_json::Value;
 
+use crate::tool_versions::ToolVersions;
 use crate::workspace::{Result, Workspace, copy, output, read, run, write};
 
 /// A package with notices.
@@ -40,7 +41,6 @@ const ALL: [Package; 6] = [
 const FILE: &str = "LICENSE-THIRD-PARTY";
 
 const TOOL: &str = "cargo-bundle-licenses";
-const TOOL_VERSION: &str = "5.0.0";
 
 /// The licenses of code that a crate has taken from other projects. The tool does not find these files.
 const BUNDLED: [(&str, &str); 7] = [
@@ -134,8 +134,9 @@ fn document(crates: &BTreeSet<String>, texts: &BTreeMap<String, Vec<String>>) ->
 
 /// Returns the licenses and notices of every crate that the workspace uses, by `NAME VERSION`.
 fn texts(workspace: &Workspace) -> Result<BTreeMap<String, Vec<String>>> {
-    let folder = workspace.target(&format!("tools/{TOOL}-{TOOL_VERSION}"));
-    let install = ["install", "--locked", "--debug", TOOL, "--version", TOOL_VERSION, "--root"];
+    let version = ToolVersions::load()?.cargo_bundle_licenses;
+    let folder = workspace.target(&format!("tools/{TOOL}-{version}"));
+    let install = ["install", "--locked", "--debug", TOOL, "--version", &version, "--root"];
     run(workspace.cargo().args(install).arg(&folder))?;
     let mut tool = workspace.command(folder.join("bin").join(TOOL));
     let bundle = json(&output(tool.args(["--format=json", "--prefer=MIT,Apache-2.0"]))?)?;

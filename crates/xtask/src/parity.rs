@@ -9,19 +9,17 @@ use crate::clients::{Clients, described};
 use crate::place::Libraries;
 use crate::scope::Scope;
 use crate::steps::step;
+use crate::virtualenv::{self, Requirements};
 use crate::workspace::{Result, Workspace, passed_in, transcript, write};
-use crate::{go, java, lean, tools};
+use crate::{go, java, tools};
 
 /// Runs the tests, prints what they compared, and returns how many passed. `--full` adds
 /// kafka-python 2, whose partitioner also takes the largest partition count.
 ///
-/// A quick run compares only the libraries without the analysis, because the rest takes minutes to build.
+/// A quick run leaves out the CLI, Java and Go, which take minutes to build.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
-    let (libraries, chosen) = match scope {
-        Scope::Quick => (lean::stage(workspace)?, "not command"),
-        _ => (Libraries::whole(workspace), ""),
-    };
-    let hosts = write_hosts(workspace, "hosts", hosts(workspace, &libraries, scope)?)?;
+    let chosen = if scope == Scope::Quick { "not command" } else { "" };
+    let hosts = write_hosts(workspace, "hosts", hosts(workspace, scope)?)?;
     let mut passed = compare(workspace, &hosts, "kafka-python", chosen)?;
     if scope >= Scope::Full {
         passed += compare(workspace, &hosts, "kafka-python@2", chosen)?;
@@ -52,10 +50,13 @@ fn write_hosts(
 
 /// Runs the tests whose names match `chosen`, with a release of kafka-python.
 fn compare(workspace: &Workspace, hosts: &Path, release: &str, chosen: &str) -> Result<usize> {
-    let packages = [tools::PYTEST, &Clients::read(workspace)?.pinned(release)?];
-    let (inside, interpreter) = (format!("tools/parity-{release}"), tools::default_python()?);
-    let mut python =
-        workspace.command(tools::venv_of_wheels(workspace, &inside, &interpreter, &packages)?);
+    let kafka_python = Clients::read(workspace)?.pinned(release)?;
+    let requirements = Requirements::tool_group("pytest").with([kafka_python]).wheels_only();
+    let directory = format!("tools/parity-{release}");
+    let python =
+        virtualenv::create(workspace, &directory, &tools::default_python()?, &requirements)?;
+
+    let mut python = workspace.command(python);
     python.args(["-m", "pytest", "--quiet", "tests/parity", "-k", chosen]);
     let printed = transcript(python.env("COPARTITION_HOSTS", hosts))?;
     printed.lines().filter(|line| line.starts_with("parity:")).for_each(|it| println!("{it}"));
@@ -64,14 +65,10 @@ fn compare(workspace: &Workspace, hosts: &Path, release: &str, chosen: &str) -> 
 
 /// Returns the commands that start the program of each language in `tests/place/` with the staged
 /// packages, and the command line.
-fn hosts(
-    workspace: &Workspace,
-    libraries: &Libraries,
-    scope: Scope,
-) -> Result<Vec<(&'static str, Command)>> {
+fn hosts(workspace: &Workspace, scope: Scope) -> Result<Vec<(&'static str, Command)>> {
     let example = ["--package", "copartition", "--example", "place"];
     step("building the Rust library", || workspace.build(&example))?;
-    let mut hosts = Vec::from(libraries.programs(workspace));
+    let mut hosts = Vec::from(Libraries::whole(workspace).programs(workspace));
     hosts.push(("Rust", workspace.command(workspace.built("examples/place"))));
     hosts.push(("the command", workspace.command(workspace.stage("bin/copartition"))));
     if scope == Scope::Quick {

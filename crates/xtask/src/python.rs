@@ -5,27 +5,23 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::clients::Clients;
+use crate::npm;
 use crate::platforms::Platform;
 use crate::scope::Scope;
-use crate::tools::{self, MISSING, PYTEST};
+use crate::tools::{self, MISSING};
+use crate::virtualenv::{self, Requirements};
 use crate::workspace::{Result, Workspace, alone, read, remove, run, tests, write};
-
-/// The supported versions of CPython, and the kafka-python that the tests of each run with.
-const PYTHONS: [(&str, &str); 3] =
-    [("3.11", "kafka-python@2"), ("3.12", "kafka-python"), ("3.13", "kafka-python")];
-
-/// Not supported yet: only tested with `--all`, if it is installed.
-const NEXT_PYTHON: &str = "3.14";
-
-/// No release of NumPy has wheels for both the oldest and the newest CPython.
-pub const NUMPY: [&str; 2] =
-    ["numpy==2.4.6; python_version < '3.15'", "numpy==2.5.5; python_version >= '3.15'"];
 
 /// Builds the wheel, and installs it and the packages for its tests into `target/stage/venv`.
 pub fn stage(workspace: &Workspace) -> Result {
     let interpreter = tools::default_python()?;
     let staged = environment(workspace, "stage/venv", &interpreter, "kafka-python")?;
-    build_wheel(workspace, &interpreter, &workspace.target("wheels"), &[])?;
+    let options: &[&str] = match workspace.profile() {
+        // With these features, the wheel shares its compiled dependencies with `cargo test`.
+        "dev" => &["--features=workspace-hack,copartition-analysis/schema"],
+        _ => &[],
+    };
+    build_wheel(workspace, &interpreter, &workspace.target("wheels"), options)?;
     install_wheel(workspace, &staged)
 }
 
@@ -41,47 +37,62 @@ pub fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
     if read(&installed).is_ok_and(|installed| installed == built) {
         return Ok(());
     }
-    let mut install = tools::pip_install(workspace, python)?;
+    let mut install = virtualenv::pip_install(workspace, python)?;
     run(install.args(["--no-deps", "--force-reinstall"]).arg(wheel))?;
     write(&installed, built)
 }
 
 /// Runs the tests with the staged wheel: on the CPython on `PATH`, with `--full` on the oldest and the
-/// newest, and with `--all` on every supported one. Stubs, types and docstrings are tested too.
+/// newest, and with `--all` on every supported one. A quick run leaves out the type checkers.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
+    let mut staged_pytest = pytest(workspace, &workspace.stage("venv/bin/python"));
+    if scope == Scope::Quick {
+        return tests(staged_pytest.args(["-m", "not typecheck"]));
+    }
     pyright(workspace)?;
+    if scope == Scope::Named {
+        return tests(&mut staged_pytest);
+    }
+
+    let versions = supported_versions(workspace)?;
     let mut passed = 0;
-    let [oldest, .., newest] = PYTHONS;
-    let versions = match scope {
-        Scope::All => PYTHONS.to_vec(),
-        Scope::Full => vec![oldest, newest],
-        _ => Vec::new(),
-    };
-    for (version, kafka_python) in versions {
+    for version in &versions {
+        let is_oldest = Some(version) == versions.first();
+        let is_newest = Some(version) == versions.last();
+        if scope == Scope::Full && !is_oldest && !is_newest {
+            continue;
+        }
         let found = tools::python(version).ok_or_else(|| format!("{MISSING}CPython {version}"));
         if let Some(interpreter) = tools::unless_missing(found)? {
+            let kafka_python = if is_oldest { "kafka-python@2" } else { "kafka-python" };
             passed += test_on(workspace, version, &interpreter, kafka_python)?;
         }
     }
-    if let Some(interpreter) = (scope == Scope::All).then(|| tools::python(NEXT_PYTHON)).flatten() {
-        passed += test_on(workspace, NEXT_PYTHON, &interpreter, "kafka-python")?;
-    }
-    match passed {
-        0 => tests(&mut pytest(workspace, &workspace.stage("venv/bin/python"))),
-        _ => Ok(passed),
-    }
+    // If none of those versions is installed, the one on `PATH` is tested instead.
+    if passed == 0 { tests(&mut staged_pytest) } else { Ok(passed) }
 }
 
-/// Returns each supported CPython and the next one, with its program if this machine has it.
-pub fn interpreters() -> BTreeMap<&'static str, Option<PathBuf>> {
-    let versions = PYTHONS.map(|(version, _)| version).into_iter().chain([NEXT_PYTHON]);
-    versions.map(|version| (version, tools::python(version))).collect()
+/// Returns the CPython versions that the package's classifiers list, from the oldest to the newest.
+fn supported_versions(workspace: &Workspace) -> Result<Vec<String>> {
+    let manifest: toml::Table = toml::from_str(&read(&workspace.path("python/pyproject.toml"))?)
+        .map_err(|error| format!("python/pyproject.toml: {error}"))?;
+    let classifiers = manifest["project"]["classifiers"].as_array().into_iter().flatten();
+    let minor_versions = classifiers.filter_map(|classifier| {
+        classifier.as_str()?.strip_prefix("Programming Language :: Python :: 3.")
+    });
+    Ok(minor_versions.map(|minor| format!("3.{minor}")).collect())
+}
+
+/// Returns each supported CPython version, with its executable if this machine has it.
+pub fn interpreters(workspace: &Workspace) -> Result<BTreeMap<String, Option<PathBuf>>> {
+    let versions = supported_versions(workspace)?;
+    Ok(versions.iter().map(|version| (version.clone(), tools::python(version))).collect())
 }
 
 /// Checks the typed sample with pyright, as the tests do with mypy, and the producers that the docs show.
 /// Unlike mypy, pyright infers types for the clients that have no annotations.
 fn pyright(workspace: &Workspace) -> Result {
-    let folder = tools::npm(workspace, "tools/pyright", &["pyright@1.1.414"])?;
+    let folder = npm::install_tools(workspace, "lint")?;
     let producers = ["aiokafka", "confluent_kafka", "confluent_kafka_aio", "kafka_python"];
     run(workspace
         .command(folder.join("node_modules/.bin/pyright"))
@@ -105,7 +116,7 @@ fn test_on(
 /// Returns the command that runs `python/tests` in an environment.
 pub fn pytest(workspace: &Workspace, python: &Path) -> Command {
     let mut pytest = workspace.command(python);
-    // As CONTRIBUTING.md says. -P: do not import from the working folder.
+    // With -P, Python does not import from the working directory.
     pytest.current_dir(workspace.path("python")).args(["-P", "-m", "pytest", "--quiet"]);
     pytest
 }
@@ -117,12 +128,9 @@ pub fn environment(
     interpreter: &Path,
     kafka_python: &str,
 ) -> Result<PathBuf> {
-    let clients = Clients::read(workspace)?;
-    let pinned = ["aiokafka", "confluent-kafka", kafka_python].map(|name| clients.pinned(name));
-    let pinned = pinned.into_iter().collect::<Result<Vec<_>>>()?;
-    let mut requirements = vec!["mypy==2.4.1", NUMPY[0], NUMPY[1], PYTEST];
-    requirements.extend(pinned.iter().map(String::as_str));
-    tools::venv_of_wheels(workspace, inside, interpreter, &requirements)
+    let kafka_python = Clients::read(workspace)?.pinned(kafka_python)?;
+    let requirements = Requirements::package_group("test").with([kafka_python]).wheels_only();
+    virtualenv::create(workspace, inside, interpreter, &requirements)
 }
 
 /// Builds a wheel as the only file of a folder, with these options of maturin.
@@ -134,7 +142,7 @@ pub fn build_wheel(
 ) -> Result {
     remove(folder)?;
     run(workspace
-        .command(maturin(workspace)?)
+        .command(virtualenv::with_tools(workspace, "maturin")?)
         .current_dir(workspace.path("python"))
         .env("CARGO_TARGET_DIR", workspace.target(""))
         .args(["-m", "maturin", "build", "--quiet", "--profile", workspace.profile()])
@@ -173,22 +181,10 @@ pub fn release(workspace: &Workspace, platform: &Platform, dist: &Path) -> Resul
 /// Makes the package of the sources, for platforms without a wheel.
 pub fn release_sources(workspace: &Workspace, dist: &Path) -> Result {
     run(workspace
-        .command(maturin(workspace)?)
+        .command(virtualenv::with_tools(workspace, "maturin")?)
         .current_dir(workspace.path("python"))
         .args(["-m", "maturin", "sdist", "--out"])
         .arg(dist))
-}
-
-/// An environment with maturin.
-fn maturin(workspace: &Workspace) -> Result<PathBuf> {
-    tools::venv(workspace, "tools/maturin", &tools::any_python()?, &[&pinned_maturin(workspace)?])
-}
-
-/// maturin, at the version that the package's own file names.
-pub fn pinned_maturin(workspace: &Workspace) -> Result<String> {
-    let project = read(&workspace.path("python/pyproject.toml"))?;
-    let pinned = project.split('"').find(|text| text.starts_with("maturin=="));
-    Ok(pinned.ok_or("python/pyproject.toml: maturin==VERSION wanted")?.to_owned())
 }
 
 /// Finds the one wheel in a folder.

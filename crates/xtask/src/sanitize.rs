@@ -6,7 +6,6 @@ use std::process::Command;
 
 use clap::ValueEnum;
 
-use crate::scope::Scope;
 use crate::steps::step;
 use crate::suites::Host;
 use crate::workspace::{Result, Workspace, copy, output, remove, run, tests};
@@ -72,7 +71,7 @@ fn npm_package(workspace: &Workspace) -> Result<usize> {
     let platform = output(workspace.command("node").current_dir(&project).args(["-p", platform]))?;
     let module = project.join("node_modules/@copartition").join(platform.trim());
     replace(workspace, "copartition-node", &module.join("copartition.node"))?;
-    let files = node::prepare_tests(workspace, &project, Scope::Quick)?;
+    let files = node::prepare_tests(workspace, &project)?;
     let mut node = with_runtime(workspace, &tools::node()?)?;
     node.current_dir(&project).env("COPARTITION_CHECKOUT", workspace.path(""));
     tests(node.args(["--test", "--test-reporter=spec"]).args(files))

@@ -3,12 +3,9 @@
 use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
-use crate::tools;
+use crate::virtualenv;
 use crate::wasm;
 use crate::workspace::{Result, Workspace, copy, read, remove, run, write};
-
-/// The generator of the docs. Its authors end Material for MkDocs in 2027, and continue with this one.
-const GENERATOR: &str = "zensical==0.1.6";
 
 const PAGE: [&str; 6] =
     ["index.html", "page.css", "page.js", "worker.js", "service-worker.js", "icon.svg"];
@@ -79,7 +76,7 @@ fn docs(workspace: &Workspace) -> Result {
     // It only writes below the folder of its configuration.
     let configuration = workspace.target("zensical.toml");
     copy(&workspace.path("site/zensical.toml"), &configuration)?;
-    let python = tools::venv(workspace, "tools/zensical", &tools::any_python()?, &[GENERATOR])?;
+    let python = virtualenv::with_tools(workspace, "site")?;
     let build = ["-m", "zensical", "build", "--strict", "--clean", "--config-file"];
     run(workspace.command(python).args(build).arg(configuration).env("NO_COLOR", "1"))
 }

@@ -114,7 +114,7 @@ pub enum Suite {
 
 impl Suite {
     /// The suites of [`Scope::Quick`].
-    const QUICK: [Self; 5] = [Self::Parity, Self::Python, Self::Node, Self::Rust, Self::C];
+    const QUICK: [Self; 5] = [Self::Parity, Self::C, Self::Python, Self::Node, Self::Rust];
 
     /// Returns the suites that run if none is named.
     fn of(scope: Scope) -> Vec<Self> {
@@ -148,8 +148,9 @@ impl Suite {
     /// The packages that it tests.
     fn hosts(self, scope: Scope) -> &'static [Host] {
         match self {
-            // Parity then builds its own smaller packages, and no suite stages the command.
-            Self::Parity | Self::Rust if scope == Scope::Quick => &[],
+            // A quick run does not stage the CLI.
+            Self::Parity if scope == Scope::Quick => &[Host::C, Host::Venv, Host::Node],
+            Self::Rust if scope == Scope::Quick => &[],
             Self::Lint | Self::Shell | Self::Java | Self::Go | Self::Oracle => &[],
             // Its tests run the command from `target/debug`, which staging would replace meanwhile.
             Self::Rust => &[Host::Bin],
@@ -173,10 +174,12 @@ impl Suite {
             Self::C => c::test(workspace, scope),
             Self::Shell => cli::test(workspace),
             Self::Surface => surface::test(workspace, "verify"),
-            Self::Web => web::test(workspace, scope),
+            Self::Web => web::test(workspace),
+            Self::Python if scope == Scope::Quick => python::test(workspace, scope),
             Self::Python => Ok(python::test(workspace, scope)? + lean::test_python(workspace)?),
             Self::Columns => columns::test(workspace, all),
-            Self::Node => Ok(node::test(workspace, scope)? + lean::test_node(workspace, scope)?),
+            Self::Node if scope == Scope::Quick => node::test(workspace, scope),
+            Self::Node => Ok(node::test(workspace, scope)? + lean::test_node(workspace)?),
             Self::Java => java::test(workspace),
             Self::Go => go::test(workspace, scope),
             Self::Oracle => oracle::test(workspace, all),
@@ -191,7 +194,6 @@ impl Suite {
 pub fn stage(workspace: &Workspace) -> Result {
     let staged = Host::ALL.iter().map(|host| host.stage_as_step(workspace));
     let mut why: Vec<String> = staged.filter_map(Result::err).collect();
-    why.extend(step("clients for `npm test`", || node::peers(workspace, Scope::Quick)).err());
     if tools::java().is_ok() {
         why.extend(step("the jar", || java::stage(workspace)).err());
     }
@@ -213,7 +215,7 @@ pub fn run(workspace: &Workspace, only: &[Suite], scope: Scope) -> Result {
     let staged = Staged::new(&ready, scope);
     let run = |suite: Suite| {
         let started = Instant::now();
-        let staging = suite.hosts(scope).iter().try_for_each(|host| staged.get(*host, workspace));
+        let staging = staged.get_all(suite.hosts(scope), workspace);
         let passed = staging.and_then(|()| {
             announce(&format!("running the suite {}", suite.name()));
             suite.run(workspace, scope)
@@ -273,7 +275,9 @@ fn added_by_full() -> String {
     [
         "`cargo xtask test --full` adds what this run left out:",
         &format!("the suites {}", others.map(Suite::name).collect::<Vec<_>>().join(", ")),
-        "parity of the command, Java, Go and the packages with the analysis, and with kafka-python 2",
+        "parity of the CLI, Java and Go, and parity with kafka-python 2",
+        "more seeds and larger inputs in the Rust tests",
+        "type checkers, and the packages without the topic analysis functions",
         "other versions of Python and Node.js, bundlers, and copartition-rdkafka",
     ]
     .join("\n  - ")
@@ -300,6 +304,18 @@ impl Staged {
         let with_topics =
             suites.iter().any(|suite| suite.hosts(scope).contains(&Host::BinWithTopics));
         Self { with_topics, outcomes: Default::default() }
+    }
+
+    /// Stages the packages concurrently, so that downloading and packing overlap with compiling.
+    fn get_all(&self, hosts: &[Host], workspace: &Workspace) -> Result {
+        thread::scope(|threads| {
+            let handles: Vec<_> =
+                hosts.iter().map(|host| threads.spawn(|| self.get(*host, workspace))).collect();
+            for handle in handles {
+                handle.join().map_err(|_| "a staging thread panicked")??;
+            }
+            Ok(())
+        })
     }
 
     fn get(&self, host: Host, workspace: &Workspace) -> Result {
@@ -353,6 +369,18 @@ mod tests {
             let is_named = named.split([' ', ',']).any(|word| word == suite.name());
             assert_ne!(quick.contains(&suite), is_named, "{suite:?}");
         }
+    }
+
+    #[test]
+    fn the_workflow_runs_each_suite_of_ci_in_exactly_one_job() {
+        let workflow = include_str!("../../../.github/workflows/ci.yml");
+        let jobs = workflow.split("suites: \"").skip(1).filter_map(|rest| rest.split('"').next());
+        let mut listed: Vec<&str> = jobs.flat_map(|suites| suites.split(',')).collect();
+        let mut expected: Vec<String> =
+            Suite::of(Scope::Full).into_iter().map(Suite::name).collect();
+        listed.sort_unstable();
+        expected.sort_unstable();
+        assert_eq!(listed, expected);
     }
 
     #[test]

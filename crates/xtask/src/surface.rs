@@ -1,12 +1,7 @@
 //! The public surface of every host, which may only grow.
 
 use crate::workspace::{Result, Workspace, run, tests};
-use crate::{cli, java, tools};
-
-const GRIFFE: &str = "griffelib==2.4.1";
-
-/// Later releases have no interface for programs that read types.
-const TYPESCRIPT: &str = "typescript@5.9.3";
+use crate::{cli, java, npm, tools, virtualenv};
 
 /// Runs `tests/surface` on the staged command, C library and jar. With the `action` `overwrite`, it adds
 /// what is new to the lists.
@@ -19,9 +14,8 @@ pub fn test(workspace: &Workspace, action: &str) -> Result<usize> {
     if tools::optional(tools::java).is_some() {
         java::stage(workspace)?;
     }
-    tools::npm(workspace, "tools/surface-node", &[TYPESCRIPT])?;
-    let packages = [tools::PYTEST, GRIFFE];
-    let python = tools::venv(workspace, "tools/surface", &tools::any_python()?, &packages)?;
+    npm::install_tools(workspace, "surface")?;
+    let python = virtualenv::with_tools(workspace, "surface")?;
     let mut pytest = workspace.command(python);
     tests(pytest.args(["-m", "pytest", "--quiet", "tests/surface"]).env("SNAPSHOTS", action))
 }

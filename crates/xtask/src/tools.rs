@@ -6,16 +6,10 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
-use crate::workspace::{Result, Workspace, alone, output, remove, run, write};
+use crate::workspace::{Result, Workspace, alone, output, run, write};
 
 /// A function that finds a tool, or reports it as missing.
 pub type Finder = fn() -> Result<PathBuf>;
-
-/// The test runner for Python.
-pub const PYTEST: &str = "pytest==9.2.0";
-
-/// The version of the installer for Python.
-pub const UV: &str = "0.13.15";
 
 /// Finds CPython `version` (`3.12`) that can make virtual environments: the system's, one on PATH, or one of
 /// pyenv. The system's comes first: it is built with more optimization, and runs up to twice as fast.
@@ -223,139 +217,6 @@ pub fn found(program: &str, what: &str) -> Result<PathBuf> {
     }
 }
 
-/// A virtual environment at `target/INSIDE` with exactly these requirements (`name==version`),
-/// which is only remade if the requirements or the interpreter change. Returns its Python.
-pub fn venv(
-    workspace: &Workspace,
-    inside: &str,
-    interpreter: &Path,
-    requirements: &[&str],
-) -> Result<PathBuf> {
-    let folder = workspace.target(inside);
-    let _alone = alone(&folder)?;
-    let python = program_of(&folder, "python");
-    let stamp = folder.join("requirements.txt");
-    let wanted = format!("# {}\n{}\n", interpreter.display(), requirements.join("\n"));
-    if std::fs::read_to_string(&stamp).is_ok_and(|made| made == wanted) {
-        return Ok(python);
-    }
-    remove(&folder)?;
-    run(workspace.command(interpreter).args(["-m", "venv", "--without-pip"]).arg(&folder))?;
-    if !requirements.is_empty() {
-        run(pip_install(workspace, &python)?.args(requirements))?;
-    }
-    write(&stamp, wanted)?;
-    Ok(python)
-}
-
-/// The same with only ready-made wheels. Compiling another project's package can take many minutes and
-/// need more tools, so a package without a wheel for this Python counts as missing.
-pub fn venv_of_wheels(
-    workspace: &Workspace,
-    inside: &str,
-    interpreter: &Path,
-    requirements: &[&str],
-) -> Result<PathBuf> {
-    let arguments = [&["--only-binary=:all:"], requirements].concat();
-    venv(workspace, inside, interpreter, &arguments).map_err(|why| {
-        let words = why.split_whitespace().collect::<Vec<_>>().join(" ");
-        let phrases = [" has no usable wheels", " has no wheels"];
-        let before = phrases.into_iter().find_map(|phrase| Some(words.split_once(phrase)?.0));
-        match before.and_then(|before| before.rsplit(' ').next()) {
-            Some(package) => {
-                missing(&format!("a wheel of {package} for {}", interpreter.display()))
-            }
-            None => why,
-        }
-    })
-}
-
-/// Returns a program of a virtual environment.
-fn program_of(environment: &Path, name: &str) -> PathBuf {
-    let folder = if cfg!(windows) { "Scripts" } else { "bin" };
-    environment.join(folder).join(name).with_extension(std::env::consts::EXE_EXTENSION)
-}
-
-/// `uv pip install` for an environment of [`venv`]. pip takes four times as long.
-pub fn pip_install(workspace: &Workspace, python: &Path) -> Result<Command> {
-    let folder = workspace.target(&format!("tools/uv-{UV}"));
-    let _alone = alone(&folder)?;
-    let (pip, uv) = (program_of(&folder, "pip"), program_of(&folder, "uv"));
-    if !uv.exists() {
-        run(workspace.command(any_python()?).args(["-m", "venv"]).arg(&folder))?;
-        run(workspace.command(&pip).args(["install", "--quiet", &format!("uv=={UV}")]))?;
-    }
-    static SETTINGS: OnceLock<Result<String>> = OnceLock::new();
-    let settings = SETTINGS.get_or_init(|| output(workspace.command(pip).args(["config", "list"])));
-    let mut command = workspace.command(uv);
-    command
-        .args(["pip", "install", "--quiet", "--system-certs", "--python"])
-        .arg(python)
-        // It comes as sources, with 450 MB of jars that are compressed already.
-        .arg("--config-settings-package=pyspark:--build-option=--compression=stored")
-        .env("UV_CACHE_DIR", folder.join("cache"))
-        .envs(for_uv(settings.as_ref()?));
-    Ok(command)
-}
-
-/// uv does not read pip's settings. Takes what `pip config list` prints, and returns the variables with
-/// which uv reaches the same mirror.
-fn for_uv(settings: &str) -> impl Iterator<Item = (&str, &str)> {
-    let names = [
-        ("index-url", "UV_DEFAULT_INDEX"),
-        ("cert", "SSL_CERT_FILE"),
-        ("proxy", "ALL_PROXY"),
-        ("trusted-host", "UV_INSECURE_HOST"),
-        ("default-timeout", "UV_HTTP_TIMEOUT"),
-    ];
-    names.into_iter().filter_map(|(name, variable)| {
-        let value = [":env:", "install", "global"].into_iter().find_map(|section| {
-            settings.lines().find_map(|line| line.strip_prefix(&format!("{section}.{name}=")))
-        })?;
-        Some((variable, value.trim_matches('\'')))
-    })
-}
-
-/// Finds a release of Node.js in npm's packages for each platform.
-///
-/// The package `node` chooses one of them in an install script, but npm may be configured not to
-/// run these.
-pub fn released_node(workspace: &Workspace, release: &str) -> Result<PathBuf> {
-    let platform = output(
-        workspace
-            .command(node()?)
-            .args(["-p", "`${process.platform.replace('win32', 'win')}-${process.arch}`"]),
-    )?;
-    let package = format!("node-{}", platform.trim());
-    let inside = format!("tools/node-{release}");
-    let folder = npm(workspace, &inside, &[&format!("{package}@{release}")])?;
-    Ok(folder.join("node_modules").join(package).join("bin/node"))
-}
-
-/// An npm folder at `target/INSIDE` with exactly these packages (`name@version`), which is only
-/// remade if they change. Returns the folder.
-pub fn npm(workspace: &Workspace, inside: &str, packages: &[&str]) -> Result<PathBuf> {
-    node()?;
-    let folder = workspace.target(inside);
-    let _alone = alone(&folder)?;
-    let stamp = folder.join("packages.txt");
-    let wanted = packages.join("\n");
-    if std::fs::read_to_string(&stamp).is_ok_and(|made| made == wanted) {
-        return Ok(folder);
-    }
-    remove(&folder)?;
-    write(&folder.join("package.json"), "{\"private\":true}\n")?;
-    run(workspace
-        .command("npm")
-        .current_dir(&folder)
-        // Otherwise Confluent's client downloads its dependencies from outside of any registry.
-        .env("CKJS_LINKING", "dynamic")
-        .args(["install", "--silent", "--no-audit", "--no-fund", "--save-exact"])
-        .args(packages))?;
-    write(&stamp, wanted)?;
-    Ok(folder)
-}
-
 /// Maven's downloads, in `target/`. Only one Maven at a time may use them.
 pub const MAVEN_REPOSITORY: &str = "tools/m2";
 
@@ -462,16 +323,3 @@ fn missing(what: &str) -> String {
 
 /// The start of the error for a missing toolchain. A suite with this error is reported as skipped.
 pub const MISSING: &str = "missing: ";
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn uv_gets_the_mirror_that_pip_would_use() {
-        let settings = ":env:.index-url='https://team.example/simple'\n\
-                        global.cert='company.pem'\n\
-                        global.index-url='https://company.example/simple'\n";
-        let wanted =
-            [("UV_DEFAULT_INDEX", "https://team.example/simple"), ("SSL_CERT_FILE", "company.pem")];
-        assert_eq!(super::for_uv(settings).collect::<Vec<_>>(), wanted);
-    }
-}

@@ -38,6 +38,8 @@ pub fn raise(workspace: &Workspace, version: &str) -> Result {
         let update = ["update", "--workspace", "--offline", "--manifest-path", manifest];
         run(workspace.cargo().args(update))?;
     }
+    let update_lock_file = ["install", "--package-lock-only", "--offline"];
+    run(workspace.command("npm").current_dir(workspace.path("node")).args(update_lock_file))?;
     let header = ["test", "--package", "copartition-capi", "--test", "integration", "generated::"];
     run(workspace.cargo().args(header).env("SNAPSHOTS", "overwrite"))
 }

@@ -3,14 +3,12 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::tool_versions::ToolVersions;
 use crate::tools;
 use crate::workspace::{Result, Workspace, alone, run, write};
 
 /// Rust's name of WebAssembly without an operating system.
 pub const WASM: &str = "wasm32-unknown-unknown";
-
-/// The Rust that micromamba installs if the usual one lacks the target.
-const CONDA_RUST: &str = "1.96.0";
 
 /// Finds Rust's standard library for WebAssembly, or the program that can install it.
 pub fn toolchain() -> Result<PathBuf> {
@@ -23,14 +21,15 @@ pub fn cargo(workspace: &Workspace) -> Result<Command> {
     if tools::standard_library(WASM)?.is_some() {
         return Ok(workspace.cargo());
     }
-    let folder = workspace.target(&format!("tools/rust-{CONDA_RUST}"));
+    let version = ToolVersions::load()?.conda_rust;
+    let folder = workspace.target(&format!("tools/rust-{version}"));
     let _alone = alone(&folder)?;
     if !folder.join("complete").exists() {
         run(workspace
             .command(toolchain()?)
             .args(["create", "--yes", "--override-channels", "--channel=conda-forge", "--prefix"])
             .arg(&folder)
-            .args([format!("rust={CONDA_RUST}"), format!("rust-std-{WASM}={CONDA_RUST}")]))?;
+            .args([format!("rust={version}"), format!("rust-std-{WASM}={version}")]))?;
         write(&folder.join("complete"), "")?;
     }
     cargo_in(workspace, &folder.join("bin"))

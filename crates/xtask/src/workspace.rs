@@ -19,6 +19,8 @@ pub struct Workspace {
     profile: &'static str,
     /// None builds for this machine.
     cross: Option<Cross>,
+    /// Whether the Rust tests use their full seed counts and input sizes.
+    full_tests: bool,
 }
 
 /// How another platform is built for.
@@ -45,7 +47,12 @@ impl Workspace {
     pub fn find() -> Self {
         let manifest = Path::new(env!("CARGO_MANIFEST_DIR"));
         let root = manifest.ancestors().nth(2).unwrap_or(manifest);
-        Self { root: root.to_path_buf(), profile: "dev", cross: None }
+        Self { root: root.to_path_buf(), profile: "dev", cross: None, full_tests: false }
+    }
+
+    /// Returns the same checkout, where the Rust tests use their full seed counts and input sizes.
+    pub fn with_full_tests(&self) -> Self {
+        Self { full_tests: true, ..self.clone() }
     }
 
     /// The same checkout with the profile that builds fastest. Its folder is its own, so packages
@@ -107,6 +114,17 @@ impl Workspace {
         // Many containers set these. Python would then compile even its standard library at each start,
         // and write each line by itself.
         command.env_remove("PYTHONDONTWRITEBYTECODE").env_remove("PYTHONUNBUFFERED");
+        if self.full_tests {
+            command.env("COPARTITION_FULL_TESTS", "1");
+        }
+        // `cargo run` describes the xtask package in these variables. The build script of ring
+        // watches them, so with them a later plain `cargo test` would compile ring again.
+        for (name, _) in std::env::vars_os() {
+            let text = name.to_string_lossy();
+            if text.starts_with("CARGO_PKG_") || text.starts_with("CARGO_MANIFEST_") {
+                command.env_remove(&name);
+            }
+        }
         if let Some(cross) = &self.cross {
             let mut path = cross.zig.clone().into_os_string();
             path.push(":");

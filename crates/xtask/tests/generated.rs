@@ -19,19 +19,28 @@ const ENTRIES: &str = "node/entries/generated";
 
 const HEADER: &str = "// @ts-check\n// Written by `cargo xtask generate`.\n";
 
+/// For a git URL, Yarn 2 and later run only `prepack`, and the other package managers `prepare`.
+const ROOT_SCRIPTS: &str = r#"  "scripts": {
+    "prepack": "node node/scripts/build.mjs",
+    "prepare": "node node/scripts/build.mjs",
+    "test": "npm --prefix node test"
+  },
+"#;
+
 #[test]
 fn the_root_has_the_manifest_of_the_npm_package() -> std::io::Result<()> {
     let mut manifest = std::fs::read_to_string(checkout("node/package.json"))?;
+    let scripts = object_field(&manifest, "scripts");
+    let dev_dependencies = object_field(&manifest, "devDependencies");
     let mut replace = |old: &str, new: &str| {
         assert!(manifest.contains(old), "node/package.json has no {old}");
         manifest = manifest.replace(old, new);
     };
     // The text is edited, since serde_json would sort the conditions, whose order matters.
     replace(r#""name""#, "\"//\": \"Written by `cargo xtask generate` from node/.\",\n  \"name\"");
-    // For a git URL, Yarn 2 and later run only `prepack`, and the others `prepare`.
-    let build = r#""node node/scripts/build.mjs""#;
-    let scripts = format!("\"prepack\": {build},\n    \"prepare\": {build}");
-    replace(r#""test": "node --test test/*.test.mjs""#, &scripts);
+    replace(&scripts, ROOT_SCRIPTS);
+    // npm would install the development dependencies of a git dependency for its users.
+    replace(&dev_dependencies, "");
     // A type would hold for every script in the checkout. Releases are packed from `node/`.
     replace(r#""type": "commonjs""#, r#""private": true"#);
     // Without the first slash, Yarn would pack every folder with this name.
@@ -73,6 +82,15 @@ try {{
         is_committed(&format!("{entry}.mjs"), format!("{HEADER}\n{imported}"));
     }
     Ok(())
+}
+
+/// Returns the lines of a top-level field of the manifest whose value is an object.
+fn object_field(manifest: &str, name: &str) -> String {
+    let (first_line, last_line) = (format!("  \"{name}\": {{\n"), "  },\n");
+    let lines = manifest.split_inclusive('\n').skip_while(|line| *line != first_line);
+    let field: String = lines.take_while(|line| *line != last_line).collect();
+    assert!(!field.is_empty(), "node/package.json has no {name}");
+    field + last_line
 }
 
 fn name(module: &str) -> &str {

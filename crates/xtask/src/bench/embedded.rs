@@ -6,10 +6,9 @@ use std::process::Command;
 
 use crate::broker::BROKER;
 use crate::clients::Clients;
+use crate::tool_versions::ToolVersions;
 use crate::workspace::{Result, Workspace, output, remove, run};
 use crate::{go, java, tools};
-
-const JMH: &str = "org.openjdk.jmh:jmh-generator-annprocess:1.37";
 
 /// Runs a program once per round. With `-count` the two sides would not take turns.
 const ROUNDS: &str = r#"for round in $(seq 21); do
@@ -22,7 +21,8 @@ pub(super) fn java(workspace: &Workspace) -> Result<String> {
     let kafka = tools::class_path(workspace, &format!("org.apache.kafka:kafka-clients:{version}"))?;
     let classes = workspace.target("bench/java");
     remove(&classes)?;
-    let paths = [&classes, &java::stage(workspace)?, &kafka, &tools::class_path(workspace, JMH)?];
+    let jmh = tools::class_path(workspace, &ToolVersions::load()?.maven.jmh)?;
+    let paths = [&classes, &java::stage(workspace)?, &kafka, &jmh];
     let class_path = std::env::join_paths(paths).map_err(|why| why.to_string())?;
     let mut javac = workspace.command("javac");
     javac.args(["-processor", "org.openjdk.jmh.generators.BenchmarkProcessor", "-cp"]);

@@ -1,0 +1,53 @@
+//! Reads `crates/xtask/tools/versions.toml`, whose comments explain the fields.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+
+use crate::workspace::Result;
+
+/// The versions of the tools that neither pip nor npm locks.
+#[derive(Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub struct ToolVersions {
+    pub cargo_bundle_licenses: String,
+    pub conda_rust: String,
+    pub node: NodeReleases,
+    pub go: GoModules,
+    pub maven: MavenArtifacts,
+}
+
+/// The Node.js releases that are tested in addition to the one on `PATH`.
+#[derive(Deserialize)]
+pub struct NodeReleases {
+    pub newest: String,
+    pub older: Vec<String>,
+}
+
+/// The toolchain and the modules (`path@version`) that `go` downloads.
+#[derive(Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub struct GoModules {
+    pub oldest_toolchain: String,
+    pub staticcheck: String,
+    pub wasm2go: String,
+    pub librdkafka: String,
+    pub librdkafka_checksum: String,
+}
+
+/// The jars (`group:artifact:version`) that Maven downloads.
+#[derive(Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub struct MavenArtifacts {
+    pub google_java_format: String,
+    pub jmh: String,
+    pub frameworks: BTreeMap<String, Vec<String>>,
+}
+
+impl ToolVersions {
+    /// Parses the file, which is compiled into the task runner.
+    pub fn load() -> Result<Self> {
+        toml::from_str(include_str!("../tools/versions.toml"))
+            .map_err(|error| format!("crates/xtask/tools/versions.toml: {error}"))
+    }
+}

@@ -1,0 +1,183 @@
+//! Creates Python virtual environments in `target/`, and installs packages into them with uv.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::OnceLock;
+
+use crate::tools::{self, MISSING};
+use crate::workspace::{Result, Workspace, alone, output, read, remove, run, write};
+
+/// The manifest whose dependency groups the Python package's own tests use.
+const PACKAGE_MANIFEST: &str = "python/pyproject.toml";
+
+/// The manifest with the dependency groups of all other tools.
+const TOOLS_MANIFEST: &str = "crates/xtask/tools/pyproject.toml";
+
+/// The locked versions of both manifests' groups, including transitive dependencies.
+pub const CONSTRAINTS: &str = "crates/xtask/tools/constraints.txt";
+
+/// The packages to install in a virtual environment.
+#[derive(Default)]
+pub struct Requirements {
+    /// The arguments of `uv pip install`.
+    arguments: Vec<String>,
+    /// The files that the arguments refer to. The environment is recreated when one changes.
+    files: Vec<&'static str>,
+}
+
+impl Requirements {
+    /// Selects a dependency group of `python/pyproject.toml`, at the locked versions.
+    pub fn package_group(group: &str) -> Self {
+        Self::locked_group(PACKAGE_MANIFEST, group)
+    }
+
+    /// Selects a dependency group of `crates/xtask/tools/pyproject.toml`, at the locked versions.
+    pub fn tool_group(group: &str) -> Self {
+        Self::locked_group(TOOLS_MANIFEST, group)
+    }
+
+    fn locked_group(manifest: &'static str, group: &str) -> Self {
+        Self {
+            arguments: vec![
+                format!("--group={manifest}:{group}"),
+                format!("--constraint={CONSTRAINTS}"),
+            ],
+            files: vec![manifest, CONSTRAINTS],
+        }
+    }
+
+    /// Adds packages as `name==version`. This is for the clients of `tests/clients.toml`.
+    pub fn with(mut self, packages: impl IntoIterator<Item = String>) -> Self {
+        self.arguments.extend(packages);
+        self
+    }
+
+    /// Forbids source builds, which can take many minutes and need more tools. A package that has
+    /// no wheel for the interpreter is then reported as a missing tool.
+    pub fn wheels_only(mut self) -> Self {
+        self.arguments.push("--only-binary=:all:".to_owned());
+        self
+    }
+}
+
+/// Creates `target/tools/GROUP` with one dependency group of the tools, and returns its Python.
+pub fn with_tools(workspace: &Workspace, group: &str) -> Result<PathBuf> {
+    let requirements = Requirements::tool_group(group);
+    create(workspace, &format!("tools/{group}"), &tools::any_python()?, &requirements)
+}
+
+/// Creates a virtual environment in `target/DIRECTORY`, and returns its Python. An existing one is
+/// reused unless the requirements or the interpreter have changed.
+pub fn create(
+    workspace: &Workspace,
+    directory: &str,
+    interpreter: &Path,
+    requirements: &Requirements,
+) -> Result<PathBuf> {
+    let environment = workspace.target(directory);
+    let _lock = alone(&environment)?;
+    let python = executable(&environment, "python");
+
+    let mut inputs = format!("{} {:?}\n", interpreter.display(), requirements.arguments);
+    for file in &requirements.files {
+        inputs += &read(&workspace.path(file))?;
+    }
+    let stamp = environment.join(".xtask-stamp");
+    if read(&stamp).is_ok_and(|installed| installed == inputs) {
+        return Ok(python);
+    }
+
+    remove(&environment)?;
+    run(workspace.command(interpreter).args(["-m", "venv", "--without-pip"]).arg(&environment))?;
+    if !requirements.arguments.is_empty()
+        && let Err(error) = run(pip_install(workspace, &python)?.args(&requirements.arguments))
+    {
+        return Err(match package_without_wheel(&error) {
+            Some(package) => format!("{MISSING}a wheel of {package} for {}", interpreter.display()),
+            None => error,
+        });
+    }
+    write(&stamp, inputs)?;
+    Ok(python)
+}
+
+/// Returns the package for which uv found no wheel, if that is what its error says.
+fn package_without_wheel(error: &str) -> Option<String> {
+    let unwrapped = error.split_whitespace().collect::<Vec<_>>().join(" ");
+    let phrases = [" has no usable wheels", " has no wheels"];
+    let (before, _) = phrases.into_iter().find_map(|phrase| unwrapped.split_once(phrase))?;
+    before.rsplit(' ').next().map(str::to_owned)
+}
+
+/// Returns the path of a program in a virtual environment.
+fn executable(environment: &Path, name: &str) -> PathBuf {
+    let directory = if cfg!(windows) { "Scripts" } else { "bin" };
+    environment.join(directory).join(name).with_extension(std::env::consts::EXE_EXTENSION)
+}
+
+/// Returns the command `uv pip install` for an environment. pip takes four times as long.
+pub fn pip_install(workspace: &Workspace, python: &Path) -> Result<Command> {
+    let uv_environment = install_uv(workspace)?;
+    static PIP_SETTINGS: OnceLock<Result<String>> = OnceLock::new();
+    let pip_settings = PIP_SETTINGS.get_or_init(|| {
+        output(workspace.command(executable(&uv_environment, "pip")).args(["config", "list"]))
+    });
+
+    let mut command = workspace.command(executable(&uv_environment, "uv"));
+    command
+        .args(["pip", "install", "--quiet", "--system-certs", "--python"])
+        .arg(python)
+        // PySpark comes as a source package, with 450 MB of jars that are already compressed.
+        .arg("--config-settings-package=pyspark:--build-option=--compression=stored")
+        .env("UV_CACHE_DIR", uv_environment.join("cache"))
+        .envs(uv_variables(pip_settings.as_ref()?));
+    Ok(command)
+}
+
+/// Installs the locked version of uv with pip, once, and returns its virtual environment.
+fn install_uv(workspace: &Workspace) -> Result<PathBuf> {
+    let constraints = read(&workspace.path(CONSTRAINTS))?;
+    let Some(version) = constraints.lines().find_map(|line| line.strip_prefix("uv==")) else {
+        return Err(format!("{CONSTRAINTS} has no line uv==VERSION"));
+    };
+
+    let environment = workspace.target(&format!("tools/uv-{version}"));
+    let _lock = alone(&environment)?;
+    if !executable(&environment, "uv").exists() {
+        run(workspace.command(tools::any_python()?).args(["-m", "venv"]).arg(&environment))?;
+        let mut pip = workspace.command(executable(&environment, "pip"));
+        run(pip.args(["install", "--quiet", &format!("uv=={version}")]))?;
+    }
+    Ok(environment)
+}
+
+/// uv does not read pip's settings. Takes what `pip config list` prints, and returns the variables with
+/// which uv reaches the same mirror.
+fn uv_variables(settings: &str) -> impl Iterator<Item = (&str, &str)> {
+    let names = [
+        ("index-url", "UV_DEFAULT_INDEX"),
+        ("cert", "SSL_CERT_FILE"),
+        ("proxy", "ALL_PROXY"),
+        ("trusted-host", "UV_INSECURE_HOST"),
+        ("default-timeout", "UV_HTTP_TIMEOUT"),
+    ];
+    names.into_iter().filter_map(|(name, variable)| {
+        let value = [":env:", "install", "global"].into_iter().find_map(|section| {
+            settings.lines().find_map(|line| line.strip_prefix(&format!("{section}.{name}=")))
+        })?;
+        Some((variable, value.trim_matches('\'')))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn uv_gets_the_mirror_that_pip_would_use() {
+        let settings = ":env:.index-url='https://team.example/simple'\n\
+                        global.cert='company.pem'\n\
+                        global.index-url='https://company.example/simple'\n";
+        let wanted =
+            [("UV_DEFAULT_INDEX", "https://team.example/simple"), ("SSL_CERT_FILE", "company.pem")];
+        assert_eq!(super::uv_variables(settings).collect::<Vec<_>>(), wanted);
+    }
+}
