@@ -26,7 +26,7 @@ pub enum Name {
     Batches,
     /// Columns of keys in Python, Node.js and DuckDB.
     Columns,
-    /// The drop-in partitioners for clients: Python, Node.js.
+    /// The drop-in partitioners for clients, alone and in a whole producer: Python, Node.js, C.
     Hooks,
     /// What a program waits for besides its calls: loading the package, making a large answer, and
     /// records for many topics: Python, Node.js.
@@ -50,7 +50,7 @@ pub enum Name {
 type Program = (Name, &'static str, Option<Host>, fn(&Workspace) -> Result<String>);
 
 #[rustfmt::skip]
-const PROGRAMS: [Program; 18] = [
+const PROGRAMS: [Program; 19] = [
     (Name::Single,  "Rust and C", Some(Host::C),    single),
     (Name::Single,  "Python",     Some(Host::Venv), |it| python(it, &peers(it)?, "benches/single.py")),
     (Name::Single,  "Node.js",    Some(Host::Node), |it| node(it, "benches/single.mjs")),
@@ -60,6 +60,7 @@ const PROGRAMS: [Program; 18] = [
     (Name::Columns, "DuckDB",     Some(Host::Venv), |it| python(it, &peers(it)?, "benches/duckdb_functions.py")),
     (Name::Hooks,   "Python",     Some(Host::Venv), hooks),
     (Name::Hooks,   "Node.js",    Some(Host::Node), |it| node(it, "benches/hooks.mjs")),
+    (Name::Hooks,   "Whole producers", Some(Host::C), producers),
     (Name::Overhead, "Python",    Some(Host::Venv), |it| python(it, &peers(it)?, "benches/overhead.py")),
     (Name::Overhead, "Node.js",   Some(Host::Node), |it| node(it, "benches/overhead.mjs")),
     (Name::Wasm,    "Node.js",    Some(Host::Node), |it| stage_wasm(it).and_then(|_| node(it, "benches/wasm.mjs"))),
@@ -128,6 +129,24 @@ fn hooks(workspace: &Workspace) -> Result<String> {
     let old = tools::venv(workspace, "tools/bench-python-2", &tools::any_python()?, &[&old])?;
     let time = |peers| python(workspace, peers, "benches/hooks.py");
     Ok(time(&old)? + &time(&peers(workspace)?)?)
+}
+
+/// Times whole producers beside a broker. It uses the Python and Node.js packages that the earlier
+/// programs of the same benchmark have staged.
+fn producers(workspace: &Workspace) -> Result<String> {
+    tools::java()?;
+    tools::librdkafka_dev()?;
+    let c_producer = workspace.target("bench/producer");
+    let mut cc = workspace.command(tools::cc()?);
+    cc.args(["-O2", "-Wall", "-Wextra", "-Werror", "-Iinclude", "benches/producers/producer.c"]);
+    cc.arg(workspace.stage("c/lib/libcopartition.a")).args(["-lrdkafka", "-pthread"]);
+    workspace::run(cc.arg("-o").arg(&c_producer))?;
+
+    let python = peers(workspace)?;
+    let mut command = workspace.command(&python);
+    command.args([BROKER, "--run"]).arg(&python).args(["-P", "benches/producers/compare.py"]);
+    command.args([c_producer, tools::node()?, workspace.stage("node")]);
+    output(command.arg(workspace.target("tools/bench-node")))
 }
 
 fn files(workspace: &Workspace) -> Result<String> {

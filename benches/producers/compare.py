@@ -1,0 +1,98 @@
+"""Compares a producer's CPU time per record with a drop-in and with its built-in partitioner.
+
+`python compare.py C_PRODUCER NODE STAGE PEERS`, with a broker in KAFKA_BOOTSTRAP_SERVERS. STAGE and
+PEERS are the npm projects with copartition and with kafkajs.
+
+Each producer is a process whose last arguments are `BOOTSTRAP TOPIC RECORDS built-in|drop-in`. For
+each line of its input, it sends RECORDS records, waits for their delivery, and prints the CPU time
+that all of its threads took, in nanoseconds.
+"""
+
+import os
+import subprocess
+import sys
+import uuid
+from contextlib import ExitStack, closing
+from pathlib import Path
+
+from confluent_kafka import Consumer, TopicPartition
+from confluent_kafka.admin import AdminClient
+from confluent_kafka.cimpl import NewTopic
+
+BOOTSTRAP = os.environ["KAFKA_BOOTSTRAP_SERVERS"]
+# With a power of two, `murmur2-unsigned` in producer.py chooses the same partitions as Java.
+PARTITIONS = 16
+VARIANTS = ("built-in", "drop-in")
+# One process can be slower than the next for its whole life, so several pairs are measured.
+PROCESS_PAIRS = 3
+WARMUP_ROUNDS = 3
+ROUNDS = 10
+
+
+def main(c_producer: str, node: str, stage: str, peers: str) -> None:
+    folder = Path(__file__).parent
+    python = [sys.executable, "-P", str(folder / "producer.py")]
+    kafkajs = [node, str(folder / "producer.mjs"), stage, peers]
+    clients = [
+        ("kafka-python 3", [*python, "kafka-python"], 3_000),
+        ("kafkajs, 1,000 records per send", [*kafkajs, "1000"], 10_000),
+        ("kafkajs, 1 record per send", [*kafkajs, "1"], 300),
+        ("confluent-kafka", [*python, "confluent-kafka"], 50_000),
+        ("librdkafka", [c_producer], 50_000),
+    ]
+
+    version = subprocess.check_output([c_producer, "--version"], text=True).strip()
+    print("version", "librdkafka", version, sep="\t")
+    admin = AdminClient({"bootstrap.servers": BOOTSTRAP})
+    for client, command, records in clients:
+        pairs = [measure_pair(admin, command, records) for _ in range(PROCESS_PAIRS)]
+        for variant in VARIANTS:
+            times = ",".join(f"{time:.1f}" for pair in pairs for time in pair[variant])
+            print(client, 36, variant, times, sep="\t")
+
+
+def measure_pair(admin: AdminClient, command: list[str], records: int) -> dict[str, list[float]]:
+    """Returns each variant's nanoseconds per record, for each round."""
+    topics = {variant: uuid.uuid4().hex for variant in VARIANTS}
+    for topic in topics.values():
+        admin.create_topics([NewTopic(topic, PARTITIONS, 1)])[topic].result()
+
+    times: dict[str, list[float]] = {variant: [] for variant in VARIANTS}
+    with ExitStack() as stack:
+        producers = {}
+        for variant, topic in topics.items():
+            arguments = [*command, BOOTSTRAP, topic, str(records), variant]
+            process = subprocess.Popen(arguments, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+            producers[variant] = stack.enter_context(process)
+        for number in range(WARMUP_ROUNDS + ROUNDS):
+            for variant in VARIANTS if number % 2 else reversed(VARIANTS):
+                times[variant].append(run_round(producers[variant]) / records)
+
+    # A producer must not be faster because it lost records, or filled fewer partitions.
+    built_in, drop_in = (count_records(topic) for topic in topics.values())
+    sent = records * (WARMUP_ROUNDS + ROUNDS)
+    if built_in != drop_in or sum(drop_in) != sent:
+        sys.exit(f"{command} sent {sent} records, but the partitions have {built_in} and {drop_in}")
+    return {variant: rounds[WARMUP_ROUNDS:] for variant, rounds in times.items()}
+
+
+def run_round(producer: subprocess.Popen[bytes]) -> float:
+    assert producer.stdin is not None
+    assert producer.stdout is not None
+    producer.stdin.write(b"\n")
+    producer.stdin.flush()
+    nanoseconds = producer.stdout.readline()
+    if not nanoseconds:
+        sys.exit(f"{producer.args!r} exited with {producer.wait()}")
+    return float(nanoseconds)
+
+
+def count_records(topic: str) -> list[int]:
+    """Returns the number of records on each partition."""
+    with closing(Consumer({"bootstrap.servers": BOOTSTRAP, "group.id": topic})) as consumer:
+        partitions = [TopicPartition(topic, number) for number in range(PARTITIONS)]
+        return [consumer.get_watermark_offsets(partition, 30)[1] for partition in partitions]
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
