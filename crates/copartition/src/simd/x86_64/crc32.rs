@@ -20,6 +20,9 @@ const TO_64: i64 = 0x1_63cd_6124;
 /// The polynomial, and the quotient of x^64 by it.
 const POLYNOMIAL: (i64, i64) = (0x1_db71_0641, 0x1_f701_1641);
 
+/// The largest key length that is still a positive `i32` when it is rounded up to whole blocks.
+const MAX_KEY_LENGTH: u32 = i32::MAX as u32 - 15;
+
 /// Aligned to one cache line: if a vector is stored across two, a single number can only be read
 /// after both are written.
 #[repr(align(64))]
@@ -27,9 +30,11 @@ struct Aligned([u32; 16]);
 
 /// The CRC-32 of each key.
 ///
-/// Callers have the features of the vector, and VPCLMULQDQ.
+/// # Safety
+///
+/// The CPU must have VPCLMULQDQ and the features that `V` needs.
 #[inline(always)]
-pub(super) fn crc32<V: Blocks>(rows: Rows<'_>, out: &mut [u32]) {
+pub(super) unsafe fn crc32<V: Blocks>(rows: Rows<'_>, out: &mut [u32]) {
     assert!(rows.starts.len() == out.len() && rows.lengths.len() == out.len());
     assert!(out.len().is_multiple_of(V::LANES));
     if !are_inside(&rows) {
@@ -47,7 +52,7 @@ pub(super) fn crc32<V: Blocks>(rows: Rows<'_>, out: &mut [u32]) {
 fn are_inside(rows: &Rows<'_>) -> bool {
     // Separate loops, which the compiler vectorizes.
     let highest = |numbers: &[u32]| numbers.iter().fold(0, |most, &number| number.max(most));
-    if highest(rows.starts) > i32::MAX as u32 || highest(rows.lengths) > i32::MAX as u32 {
+    if highest(rows.starts) > i32::MAX as u32 || highest(rows.lengths) > MAX_KEY_LENGTH {
         return false;
     }
     let ends = rows.starts.iter().zip(rows.lengths);
@@ -56,12 +61,22 @@ fn are_inside(rows: &Rows<'_>) -> bool {
 }
 
 /// The 16 bytes from `start` on.
+///
+/// # Safety
+///
+/// `rows.bytes` must have at least `start + 16` bytes.
 #[inline(always)]
 unsafe fn row(rows: &Rows<'_>, start: u32) -> __m128i {
     // SAFETY: as for this function.
     unsafe { _mm_loadu_si128(rows.bytes.as_ptr().add(start as usize).cast()) }
 }
 
+/// Hashes one vector of keys, from row `first` on.
+///
+/// # Safety
+///
+/// The CPU must have VPCLMULQDQ and the features that `V` needs. [`are_inside`] must be true for
+/// `rows`, and both `rows` and `out` must have at least `first + V::LANES` entries.
 #[inline(always)]
 unsafe fn side_by_side<V: Blocks>(rows: &Rows<'_>, first: usize, out: &mut [u32]) {
     // SAFETY: as for this function; the same in all of it.

@@ -46,6 +46,10 @@ unsafe impl Words for Fnv1a {
 }
 
 /// Hashes the lowest byte.
+///
+/// # Safety
+///
+/// The CPU must have the features that `V` needs.
 #[inline(always)]
 unsafe fn byte<V: Vector>(hash: V, bytes: V) -> V {
     // SAFETY: as for this function.

@@ -35,9 +35,14 @@ pub(super) unsafe trait Words {
 
 /// Hashes each key, `GROUPS` vectors side by side.
 ///
-/// Callers have the vector's features.
+/// # Safety
+///
+/// The CPU must have the features that `V` needs.
 #[inline(always)]
-pub(super) fn hash<W: Words, V: Vector, const GROUPS: usize>(rows: Rows<'_>, out: &mut [u32]) {
+pub(super) unsafe fn hash<W: Words, V: Vector, const GROUPS: usize>(
+    rows: Rows<'_>,
+    out: &mut [u32],
+) {
     const { assert!(Rows::AT_ONCE.is_multiple_of(GROUPS * V::LANES)) };
     let lanes = GROUPS * V::LANES;
     assert!(rows.starts.len() == out.len() && rows.lengths.len() == out.len());
@@ -261,6 +266,11 @@ impl Waiting {
 
     /// Hashes as many waiting keys as fit side by side, until only few are unfinished; these wait
     /// again.
+    ///
+    /// # Safety
+    ///
+    /// The CPU must have the features that `V` needs. All waiting keys must have been pushed with
+    /// these `rows`, and 16 bytes must be readable from the start of the first row.
     #[inline(always)]
     unsafe fn run<W: Words, V: Vector, const GROUPS: usize>(
         &mut self,

@@ -25,11 +25,13 @@ use murmur2::Murmur2;
 
 /// Defines a module of entries that are compiled for some features, and their kernel.
 ///
+/// The given functions may be unsafe, but must require nothing except `$features`.
 macro_rules! kernel {
     (
         $module:ident, $name:literal, $features:literal,
         $murmur2:expr, $fnv1a:expr, $of_longs:expr, $reduce:expr, $line_ends:expr
     ) => {
+        #[allow(unused_unsafe, reason = "the portable functions are safe")]
         mod $module {
             use super::*;
 
@@ -40,12 +42,14 @@ macro_rules! kernel {
 
             #[target_feature(enable = $features)]
             fn murmur2(rows: Rows<'_>, out: &mut [u32]) {
-                $murmur2(rows, out);
+                // SAFETY: this function is compiled with the features that the callee needs.
+                unsafe { $murmur2(rows, out) };
             }
 
             #[target_feature(enable = $features)]
             fn fnv1a(rows: Rows<'_>, out: &mut [u32]) {
-                $fnv1a(rows, out);
+                // SAFETY: this function is compiled with the features that the callee needs.
+                unsafe { $fnv1a(rows, out) };
             }
 
             #[target_feature(enable = $features)]
@@ -55,12 +59,14 @@ macro_rules! kernel {
 
             #[target_feature(enable = $features)]
             fn murmur2_of_longs(longs: &[i64], out: &mut [u32]) {
-                $of_longs(longs, out);
+                // SAFETY: this function is compiled with the features that the callee needs.
+                unsafe { $of_longs(longs, out) };
             }
 
             #[target_feature(enable = $features)]
             fn reduce(by: Reduction, n: Divisor, hashes: &[u32], out: &mut [i32]) {
-                $reduce(by, n, hashes, out);
+                // SAFETY: this function is compiled with the features that the callee needs.
+                unsafe { $reduce(by, n, hashes, out) };
             }
 
             #[target_feature(enable = $features)]
@@ -68,25 +74,32 @@ macro_rules! kernel {
                 $line_ends(bytes, first, found);
             }
 
-            /// Only returned if the machine has the features.
-            pub(super) const KERNEL: Kernel = Kernel {
-                name: $name,
-                // SAFETY: the machine has the features.
-                spread: |offsets, starts, lengths| unsafe { spread(offsets, starts, lengths) },
-                // SAFETY: the machine has the features.
-                murmur2: |rows, out| unsafe { murmur2(rows, out) },
-                crc32: portable::crc32,
-                // SAFETY: the machine has the features.
-                fnv1a: |rows, out| unsafe { fnv1a(rows, out) },
-                // SAFETY: the machine has the features.
-                murmur2_of_ints: |ints, out| unsafe { murmur2_of_ints(ints, out) },
-                // SAFETY: the machine has the features.
-                murmur2_of_longs: |longs, out| unsafe { murmur2_of_longs(longs, out) },
-                // SAFETY: the machine has the features.
-                reduce: |by, n, hashes, out| unsafe { reduce(by, n, hashes, out) },
-                // SAFETY: the machine has the features.
-                line_ends: |bytes, first, found| unsafe { line_ends(bytes, first, found) },
-            };
+            /// Returns the kernel, whose functions can then be called from safe code.
+            ///
+            /// # Safety
+            ///
+            /// The CPU must have the features that this module is compiled for.
+            #[inline]
+            pub(super) const unsafe fn kernel() -> Kernel {
+                Kernel {
+                    name: $name,
+                    // SAFETY: the caller of `kernel` has checked the features.
+                    spread: |offsets, starts, lengths| unsafe { spread(offsets, starts, lengths) },
+                    // SAFETY: the caller of `kernel` has checked the features.
+                    murmur2: |rows, out| unsafe { murmur2(rows, out) },
+                    crc32: portable::crc32,
+                    // SAFETY: the caller of `kernel` has checked the features.
+                    fnv1a: |rows, out| unsafe { fnv1a(rows, out) },
+                    // SAFETY: the caller of `kernel` has checked the features.
+                    murmur2_of_ints: |ints, out| unsafe { murmur2_of_ints(ints, out) },
+                    // SAFETY: the caller of `kernel` has checked the features.
+                    murmur2_of_longs: |longs, out| unsafe { murmur2_of_longs(longs, out) },
+                    // SAFETY: the caller of `kernel` has checked the features.
+                    reduce: |by, n, hashes, out| unsafe { reduce(by, n, hashes, out) },
+                    // SAFETY: the caller of `kernel` has checked the features.
+                    line_ends: |bytes, first, found| unsafe { line_ends(bytes, first, found) },
+                }
+            }
         }
     };
 }
@@ -128,7 +141,9 @@ pub(super) fn avx2() -> Option<Kernel> {
     has_avx2().then(|| {
         // SAFETY: the machine has the features.
         let crc32 = |rows: Rows<'_>, out: &mut [u32]| unsafe { crc32_avx2(rows, out) };
-        Kernel { crc32: if has_products() { crc32 } else { portable::crc32 }, ..for_avx2::KERNEL }
+        // SAFETY: the kernel's features were detected above.
+        let kernel = unsafe { for_avx2::kernel() };
+        Kernel { crc32: if has_products() { crc32 } else { portable::crc32 }, ..kernel }
     })
 }
 
@@ -142,13 +157,16 @@ pub(super) fn avx512() -> Option<Kernel> {
     (has && has_avx2()).then(|| {
         // SAFETY: the machine has the features.
         let crc32 = |rows: Rows<'_>, out: &mut [u32]| unsafe { crc32_avx512(rows, out) };
-        Kernel { crc32: if has_products() { crc32 } else { portable::crc32 }, ..for_avx512::KERNEL }
+        // SAFETY: the kernel's features were detected above.
+        let kernel = unsafe { for_avx512::kernel() };
+        Kernel { crc32: if has_products() { crc32 } else { portable::crc32 }, ..kernel }
     })
 }
 
 /// Returns the safe code compiled for AVX2, if the machine has it. For comparisons.
 pub(super) fn portable_avx2() -> Option<Kernel> {
-    has_avx2().then_some(safe_for_avx2::KERNEL)
+    // SAFETY: `has_avx2` detects all features of this kernel.
+    has_avx2().then(|| unsafe { safe_for_avx2::kernel() })
 }
 
 #[inline]
@@ -168,10 +186,12 @@ fn has_products() -> bool {
 
 #[target_feature(enable = "avx2,vpclmulqdq")]
 fn crc32_avx2(rows: Rows<'_>, out: &mut [u32]) {
-    crc32::crc32::<Avx2>(rows, out);
+    // SAFETY: this function is compiled with the features that the callee needs.
+    unsafe { crc32::crc32::<Avx2>(rows, out) };
 }
 
 #[target_feature(enable = "avx512f,avx512bw,avx512dq,avx512vl,vpclmulqdq")]
 fn crc32_avx512(rows: Rows<'_>, out: &mut [u32]) {
-    crc32::crc32::<Avx512>(rows, out);
+    // SAFETY: this function is compiled with the features that the callee needs.
+    unsafe { crc32::crc32::<Avx512>(rows, out) };
 }

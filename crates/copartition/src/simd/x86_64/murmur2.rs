@@ -7,9 +7,11 @@ pub(super) enum Murmur2 {}
 
 /// The murmur2 of the eight bytes of each number, the highest first.
 ///
-/// Callers have the vector's features.
+/// # Safety
+///
+/// The CPU must have the features that `V` needs.
 #[inline(always)]
-pub(super) fn of_longs<V: Vector>(longs: &[i64], out: &mut [u32]) {
+pub(super) unsafe fn of_longs<V: Vector>(longs: &[i64], out: &mut [u32]) {
     let (longs, longs_left) = longs.split_at(longs.len() / V::LANES * V::LANES);
     let (out, out_left) = out.split_at_mut(longs.len());
     for (longs, out) in longs.chunks_exact(V::LANES).zip(out.chunks_exact_mut(V::LANES)) {

@@ -4,9 +4,11 @@ use crate::Reduction;
 
 /// The partition of each hash.
 ///
-/// Callers have the vector's features.
+/// # Safety
+///
+/// The CPU must have the features that `V` needs.
 #[inline(always)]
-pub(super) fn reduce<V: Vector>(by: Reduction, n: Divisor, hashes: &[u32], out: &mut [i32]) {
+pub(super) unsafe fn reduce<V: Vector>(by: Reduction, n: Divisor, hashes: &[u32], out: &mut [i32]) {
     // One loop for each, without decisions in it.
     macro_rules! remainders {
         ($hash:ident, $dividend:expr) => {{
@@ -31,6 +33,10 @@ pub(super) fn reduce<V: Vector>(by: Reduction, n: Divisor, hashes: &[u32], out: 
 }
 
 /// As [`Divisor::remainder`].
+///
+/// # Safety
+///
+/// The CPU must have the features that `V` needs.
 #[inline(always)]
 unsafe fn remainder<V: Vector>(n: Divisor, numbers: V) -> V {
     // SAFETY: as for this function.
