@@ -92,7 +92,7 @@ pub unsafe extern "C" fn cop_hash_batch(
 /// Counts the keys of a column on each partition, without an output per key.
 ///
 /// `partitions` is the topic's partition count. `counts` has `counts_len` elements, at least one
-/// per partition; further ones stay as they are. It must not overlap the keys.
+/// per partition; further ones stay as they are. The keys, the counts and `unassigned` must not overlap.
 ///
 /// Returns COP_STATUS_OK, adds the number of keys on partition `p` to `counts[p]`, and the number
 /// of keys that do not decide their partition to `*unassigned`; so set all to 0 before the first

@@ -211,7 +211,8 @@ impl cop_keys {
             POINTERS => return unsafe { self.each_block(take) },
             _ => return Err(cop_status::Offsets),
         };
-        let keys = match self.validity(0, self.len)? {
+        // SAFETY: the caller guarantees all pointers of the column, including its bitmap.
+        let keys = match unsafe { self.validity(0, self.len) }? {
             Some(validity) => keys.with_validity(validity)?,
             None => keys,
         };
@@ -229,10 +230,12 @@ impl cop_keys {
         let keys = unsafe { array::<*const c_void>(self.data, self.data_len) }?;
         // SAFETY: the caller guarantees it.
         let lens = unsafe { array::<usize>(self.places, self.places_len) }?;
-        self.validity(0, self.len)?;
+        // SAFETY: the caller guarantees all pointers of the column, including its bitmap.
+        unsafe { self.validity(0, self.len) }?;
         let mut first = 0;
         for (keys, lens) in keys.chunks(BLOCK).zip(lens.chunks(BLOCK)) {
-            let validity = self.validity(first, keys.len())?;
+            // SAFETY: the caller guarantees all pointers of the column, including its bitmap.
+            let validity = unsafe { self.validity(first, keys.len()) }?;
             let mut slices = [None; BLOCK];
             for (row, (slice, (key, len))) in
                 slices.iter_mut().zip(keys.iter().zip(lens)).enumerate()
@@ -254,11 +257,17 @@ impl cop_keys {
         Ok(())
     }
 
-    fn validity(&self, row: usize, len: usize) -> Result<Option<Validity<'_>>, cop_status> {
+    /// Borrows the validity bits of `len` keys, from `row` on.
+    ///
+    /// # Safety
+    ///
+    /// `self.validity` is NULL or points to `self.validity_len` bytes that do not change while the
+    /// result is used.
+    unsafe fn validity(&self, row: usize, len: usize) -> Result<Option<Validity<'_>>, cop_status> {
         if self.validity.is_null() && self.validity_len == 0 {
             return Ok(None);
         }
-        // SAFETY: the caller of `each` guarantees it, and only `each` calls this.
+        // SAFETY: the caller guarantees that the bitmap is readable and does not change.
         let bits = unsafe { array(self.validity.cast(), self.validity_len) }?;
         let first = self.validity_first.checked_add(row).ok_or(cop_status::Offsets)?;
         Ok(Some(Validity::new(bits, first, len)?))

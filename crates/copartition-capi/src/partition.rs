@@ -60,6 +60,10 @@ pub unsafe extern "C" fn cop_partition(
 }
 
 /// It has the signature of [`cop_partition`], so that the call from there is a jump.
+///
+/// # Safety
+///
+/// `key` is NULL or points to `len` readable bytes, and `out` is NULL or writable.
 #[inline(never)]
 unsafe extern "C" fn partition_by_any_rule(
     partitioner: Option<&Partitioner>,

@@ -52,7 +52,11 @@ pub unsafe extern "C" fn cop_partitioner_version_note(
     unsafe { write_cut(&note, out, size) }
 }
 
-/// Writes like snprintf, and returns the whole length. `out` is NULL or has `size` writable bytes.
+/// Writes like snprintf, and returns the whole length.
+///
+/// # Safety
+///
+/// `out` is NULL or has `size` writable bytes.
 unsafe fn write_cut(sentence: &str, out: *mut c_char, size: usize) -> usize {
     if let Some(room) = size.checked_sub(1).filter(|_| !out.is_null()) {
         let mut end = room.min(sentence.len());

@@ -174,7 +174,8 @@ pub unsafe extern "C" fn cop_rdkafka_partitioner(
             AtomicU32::from_ptr(&raw mut (*state).sticky_until),
         ]
     };
-    let call = Call { settings: &settings, rkt, partitions, rkt_opaque, msg_opaque, turns };
+    // SAFETY: these are librdkafka's arguments, and `call` does not outlive this callback.
+    let call = unsafe { Call::new(&settings, rkt, partitions, rkt_opaque, msg_opaque, turns) };
     // SAFETY: the caller passes NULL or `len` readable bytes.
     call.partition(unsafe { bytes(key, len) })
 }
@@ -204,16 +205,33 @@ impl Settings {
 
 /// A call from librdkafka that is still running.
 pub(crate) struct Call<'a, F> {
-    pub(crate) settings: &'a Settings,
-    pub(crate) rkt: *const rd_kafka_topic_s,
-    pub(crate) partitions: i32,
-    pub(crate) rkt_opaque: *mut c_void,
-    pub(crate) msg_opaque: *mut c_void,
+    settings: &'a Settings,
+    rkt: *const rd_kafka_topic_s,
+    partitions: i32,
+    rkt_opaque: *mut c_void,
+    msg_opaque: *mut c_void,
     /// Finds the topic's `counter`, `sticky` and `sticky_until`, as in a `cop_rdkafka_state`.
-    pub(crate) turns: F,
+    turns: F,
 }
 
 impl<'a, F: Fn() -> [&'a AtomicU32; 3]> Call<'a, F> {
+    /// Wraps the arguments of a partitioner callback.
+    ///
+    /// # Safety
+    ///
+    /// As long as the result lives, it must be safe to call the functions of `settings` with these
+    /// arguments. That is the case until the callback that got them from librdkafka returns.
+    pub(crate) unsafe fn new(
+        settings: &'a Settings,
+        rkt: *const rd_kafka_topic_s,
+        partitions: i32,
+        rkt_opaque: *mut c_void,
+        msg_opaque: *mut c_void,
+        turns: F,
+    ) -> Self {
+        Self { settings, rkt, partitions, rkt_opaque, msg_opaque, turns }
+    }
+
     pub(crate) fn partition(&self, key: Option<&[u8]>) -> i32 {
         librdkafka::partition(self.settings.drop_in, key, self.partitions, self)
     }

@@ -87,6 +87,11 @@ macro_rules! functions {
 static FUNCTIONS: [[cop_rdkafka_random; 16]; 16] =
     functions!(0 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15);
 
+/// The partitioner callback of one slot of [`SETTINGS`].
+///
+/// # Safety
+///
+/// The arguments must be those that librdkafka passes to a partitioner.
 unsafe extern "C" fn callback<const ROW: usize, const COLUMN: usize>(
     rkt: *const rd_kafka_topic_s,
     key: *const c_void,
@@ -97,11 +102,18 @@ unsafe extern "C" fn callback<const ROW: usize, const COLUMN: usize>(
 ) -> i32 {
     // SAFETY: librdkafka passes NULL or `len` readable bytes.
     let key = unsafe { bytes(key, len) };
-    partition(rkt, key, partitions, rkt_opaque, msg_opaque, ROW * 16 + COLUMN)
+    // SAFETY: these are librdkafka's arguments of this callback.
+    unsafe { partition(rkt, key, partitions, rkt_opaque, msg_opaque, ROW * 16 + COLUMN) }
 }
 
+/// Places a key with the settings in `slot`.
+///
+/// # Safety
+///
+/// The pointers and `partitions` must be the arguments of a partitioner callback that is still
+/// running.
 #[inline(never)]
-fn partition(
+unsafe fn partition(
     rkt: *const rd_kafka_topic_s,
     key: Option<&[u8]>,
     partitions: i32,
@@ -113,7 +125,8 @@ fn partition(
         return NO_PARTITION;
     };
     let turns = || TopicTurns::find(rkt.addr()).turns.each_ref();
-    Call { settings, rkt, partitions, rkt_opaque, msg_opaque, turns }.partition(key)
+    // SAFETY: the caller guarantees that the callback with these arguments is still running.
+    unsafe { Call::new(settings, rkt, partitions, rkt_opaque, msg_opaque, turns) }.partition(key)
 }
 
 /// The round robin or sticky partition of one topic. With one counter for two topics that are written
