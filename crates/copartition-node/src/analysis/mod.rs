@@ -179,7 +179,8 @@ fn explain(key: Value<'_>, partitions: Count, options: Value<'_>) -> napi::Resul
         })?;
         let (mut buffer, mut encoded) = (KeyBuffer::new(), Vec::new());
         let bytes = match format {
-            None => key::read(key, &mut buffer)?,
+            // SAFETY: only `answer` uses the key, and it runs no JavaScript.
+            None => unsafe { key::read(key, &mut buffer) }?,
             Some(it) => key_format::encode(key, KeyName::Single, it, &mut buffer, &mut encoded)?,
         };
         Ok(options.answer(bytes, partitions.0))
@@ -336,7 +337,7 @@ fn read_key_set(
         let (name, mut buffer, mut encoded) =
             (KeyName::Other(&place), KeyBuffer::new(), Vec::new());
         let bytes = match format {
-            None => Some(key::read_part(key, name, &mut buffer)?),
+            None => return key::read_part(key, name),
             Some(format) => key_format::encode(key, name, format, &mut buffer, &mut encoded)?,
         };
         bytes.map(<[u8]>::to_vec).ok_or_else(|| type_error(place, key::DATA, key))

@@ -168,7 +168,9 @@ impl Columns<'_> {
         self.check_lengths()?;
         let mut failed = None;
         let mut given = Given::new(&self.keys.name, |rows| {
-            scoped(self.env, || self.fill(rows)).map_err(|why| {
+            // SAFETY: `fill` copies what it reads into `rows`, and keeps no JavaScript value.
+            let filled = unsafe { scoped(self.env, || self.fill(rows)) };
+            filled.map_err(|why| {
                 failed = Some(why);
                 rows.refuse("not read")
             })
@@ -216,7 +218,10 @@ impl Columns<'_> {
             let place = Place { name: &self.keys.name, at };
             let key = match (element, self.keys.format) {
                 (None, _) => self.keys.written.get(at as usize),
-                (Some(key), None) => key::read_as(key, KeyName::Row(&place), &mut buffer)?,
+                // SAFETY: `rows.push` copies the key before any more JavaScript runs.
+                (Some(key), None) => {
+                    unsafe { key::read_as(key, KeyName::Row(&place), &mut buffer) }?
+                }
                 (Some(key), Some(format)) => key_format::encode(
                     key,
                     KeyName::Row(&place),

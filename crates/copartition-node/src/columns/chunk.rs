@@ -2,7 +2,8 @@
 //! as the core's [`Keys`], without a copy.
 //!
 //! JavaScript could free an array while it is borrowed. So [`Chunk::check`] first does all that may run
-//! JavaScript, and [`Chunk::lend`] then borrows the arrays and runs none.
+//! JavaScript, and [`Chunk::lend`] then borrows the arrays. It runs JavaScript only to describe an array
+//! in an error, after which no borrowed memory is used.
 
 use std::borrow::Cow;
 
@@ -75,14 +76,19 @@ impl<'env> Chunk<'env> {
     /// # Errors
     ///
     /// As [`KeyColumn::each`](crate::columns::key_column::KeyColumn::each).
-    pub(crate) fn with_keys(
+    ///
+    /// # Safety
+    ///
+    /// `take` must not run JavaScript, because its keys can point into typed arrays.
+    pub(crate) unsafe fn with_keys(
         &self,
         start: usize,
         format: Option<KeyFormat>,
         take: &mut Take<'_>,
     ) -> Result<(), Failure> {
         self.check()?;
-        self.lend(start, format, None, take)
+        // SAFETY: the caller guarantees that `take` runs no JavaScript.
+        unsafe { self.lend(start, format, None, take) }
     }
 
     /// Checks that the memory of all its arrays is there, before the first is borrowed.
@@ -117,7 +123,11 @@ impl<'env> Chunk<'env> {
     ///
     /// For the values of a dictionary, `used` has those that a row refers to. The others become null,
     /// because they need not be valid in the format.
-    fn lend(
+    ///
+    /// # Safety
+    ///
+    /// `take` must not run JavaScript, because its keys can point into typed arrays.
+    unsafe fn lend(
         &self,
         start: usize,
         format: Option<KeyFormat>,
@@ -125,7 +135,9 @@ impl<'env> Chunk<'env> {
         take: &mut Take<'_>,
     ) -> Result<(), Failure> {
         let len = self.len()?;
-        let bits = self.validity.map(|(bits, _)| self.borrow(bits, BYTES)).transpose()?;
+        // SAFETY: neither this function nor `take` runs JavaScript while the bitmap is in use.
+        let bits =
+            self.validity.map(|(bits, _)| unsafe { self.borrow(bits, BYTES) }).transpose()?;
         // apache-arrow's bitmap is empty if no key is null.
         let bits = bits.as_deref().filter(|bits| !bits.is_empty() || self.len.is_none());
         let first_bit = self.validity.map_or(0, |(_, first_bit)| first_bit);
@@ -139,69 +151,84 @@ impl<'env> Chunk<'env> {
         let mut store = KeyStore::starting_at(start);
         let mut take_texts =
             |texts: Keys<'_>| take(&store.of_texts(with_nulls(texts, validity)?, format)?);
-        match &self.layout {
-            Layout::Offsets { data, offsets } if has::<i64>(*offsets)? => {
-                let (bytes, offsets) =
-                    (self.borrow(*data, BYTES)?, self.borrow(*offsets, OFFSETS)?);
-                take_texts(Keys::with_large_offsets(&bytes, first_offsets(&offsets, len)?)?)
-            }
-            Layout::Offsets { data, offsets } => {
-                let (bytes, offsets) =
-                    (self.borrow(*data, BYTES)?, self.borrow(*offsets, OFFSETS)?);
-                take_texts(Keys::with_offsets(&bytes, first_offsets(&offsets, len)?)?)
-            }
-            Layout::Fixed { data, width } => {
-                take_texts(Keys::fixed(&self.borrow(*data, BYTES)?, *width, len)?)
-            }
-            Layout::Uuids(data) => {
-                let bytes = self.borrow(*data, BYTES)?;
-                take_texts(KeyStore::default().of_uuids(first(bytes.as_chunks().0, len)?)?)
-            }
-            Layout::Views { views, buffers } => {
-                let views = self.borrow(*views, BYTES)?;
-                let buffers = buffers.iter().map(|buffer| self.borrow(*buffer, BYTES));
-                let buffers = buffers.collect::<Result<Vec<_>, _>>()?;
-                let buffers: Vec<&[u8]> = buffers.iter().map(AsRef::as_ref).collect();
-                let texts = Keys::views(first(views.as_chunks().0, len)?, &buffers, validity)?;
-                take(&store.of_texts(texts, format)?)
-            }
-            Layout::Numbers(numbers) => {
-                let format = key_format::of_numbers(format)?;
-                take(&store.of_integers(&self.integers(*numbers, len)?, validity, format)?)
-            }
-            Layout::Dictionary { indices, values } => {
-                // Indices of 32 bits need no copy: as unsigned, a negative one is too large.
-                let indices = match has::<u32>(*indices)? {
-                    true => self.borrow(*indices, NUMBERS)?,
-                    false => self.integers(*indices, len)?.into_indices(validity)?,
-                };
-                let indices = first(&indices, len)?;
-                let valid = indices.iter().enumerate().filter(|(row, _)| is_valid(validity, *row));
-                let used: Option<Vec<u32>> = format.map(|_| valid.map(|(_, &at)| at).collect());
-                let mut look_up =
-                    |values: &Keys<'_>| take(&Keys::dictionary(indices, values, validity)?);
-                match values.as_slice() {
-                    [values] => values.lend(0, format, used.as_deref(), &mut look_up),
-                    _ => look_up(&concatenate(values, format, used.as_deref())?.keys()?),
+        // SAFETY: the borrowed arrays only go to the core and to `take`, and neither runs JavaScript.
+        unsafe {
+            match &self.layout {
+                Layout::Offsets { data, offsets } if has::<i64>(*offsets)? => {
+                    let (bytes, offsets) =
+                        (self.borrow(*data, BYTES)?, self.borrow(*offsets, OFFSETS)?);
+                    take_texts(Keys::with_large_offsets(&bytes, first_offsets(&offsets, len)?)?)
                 }
+                Layout::Offsets { data, offsets } => {
+                    let (bytes, offsets) =
+                        (self.borrow(*data, BYTES)?, self.borrow(*offsets, OFFSETS)?);
+                    take_texts(Keys::with_offsets(&bytes, first_offsets(&offsets, len)?)?)
+                }
+                Layout::Fixed { data, width } => {
+                    take_texts(Keys::fixed(&self.borrow(*data, BYTES)?, *width, len)?)
+                }
+                Layout::Uuids(data) => {
+                    let bytes = self.borrow(*data, BYTES)?;
+                    take_texts(KeyStore::default().of_uuids(first(bytes.as_chunks().0, len)?)?)
+                }
+                Layout::Views { views, buffers } => {
+                    let views = self.borrow(*views, BYTES)?;
+                    let buffers = buffers.iter().map(|buffer| self.borrow(*buffer, BYTES));
+                    let buffers = buffers.collect::<Result<Vec<_>, _>>()?;
+                    let buffers: Vec<&[u8]> = buffers.iter().map(AsRef::as_ref).collect();
+                    let texts = Keys::views(first(views.as_chunks().0, len)?, &buffers, validity)?;
+                    take(&store.of_texts(texts, format)?)
+                }
+                Layout::Numbers(numbers) => {
+                    let format = key_format::of_numbers(format)?;
+                    take(&store.of_integers(&self.integers(*numbers, len)?, validity, format)?)
+                }
+                Layout::Dictionary { indices, values } => {
+                    // Indices of 32 bits need no copy: as unsigned, a negative one is too large.
+                    let indices = match has::<u32>(*indices)? {
+                        true => self.borrow(*indices, NUMBERS)?,
+                        false => self.integers(*indices, len)?.into_indices(validity)?,
+                    };
+                    let indices = first(&indices, len)?;
+                    let valid =
+                        indices.iter().enumerate().filter(|(row, _)| is_valid(validity, *row));
+                    let used: Option<Vec<u32>> = format.map(|_| valid.map(|(_, &at)| at).collect());
+                    let mut look_up =
+                        |values: &Keys<'_>| take(&Keys::dictionary(indices, values, validity)?);
+                    match values.as_slice() {
+                        [values] => values.lend(0, format, used.as_deref(), &mut look_up),
+                        _ => look_up(&concatenate(values, format, used.as_deref())?.keys()?),
+                    }
+                }
+                Layout::Missing => take(&store.of_nulls(len)?),
             }
-            Layout::Missing => take(&store.of_nulls(len)?),
         }
     }
 
     /// Borrows a typed array; `wanted` names its right type in the error.
-    fn borrow<T: Element>(
+    ///
+    /// # Safety
+    ///
+    /// No JavaScript may run until the last use of the result.
+    unsafe fn borrow<T: Element>(
         &self,
         array: Array<'env>,
         wanted: &str,
     ) -> Result<Cow<'env, [T]>, Failure> {
-        let elements = array.1.typed_array()?.map_or(Ok(None), |array| array.borrow())?;
+        // SAFETY: the array was just looked up, and the caller runs no JavaScript.
+        let elements =
+            array.1.typed_array()?.map_or(Ok(None), |array| unsafe { array.borrow() })?;
         elements.ok_or_else(|| self.wrong_type(array, wanted))
     }
 
     /// Borrows the first `len` numbers of a typed array.
-    fn integers(&self, array: Array<'env>, len: usize) -> Result<Integers<'env>, Failure> {
-        match array.1.typed_array()?.map_or(Ok(None), |array| array.integers(len))? {
+    ///
+    /// # Safety
+    ///
+    /// No JavaScript may run until the last use of the result.
+    unsafe fn integers(&self, array: Array<'env>, len: usize) -> Result<Integers<'env>, Failure> {
+        // SAFETY: the array was just looked up, and the caller runs no JavaScript.
+        match array.1.typed_array()?.map_or(Ok(None), |array| unsafe { array.integers(len) })? {
             Some(numbers) if numbers.len() < len => Err(too_short(len, numbers.len()).into()),
             numbers => numbers.ok_or_else(|| self.wrong_type(array, NUMBERS)),
         }
@@ -259,10 +286,13 @@ fn concatenate(
 ) -> Result<KeyStore, Failure> {
     let mut store = KeyStore::default();
     for chunk in chunks {
-        chunk.lend(store.rows(), format, used, &mut |keys| {
+        let start = store.rows();
+        let mut copy = |keys: &Keys<'_>| {
             let push = |row| store.push(keys.get(row).as_deref(), KeyFormat::Utf8);
             Ok((0..keys.len()).try_for_each(push)?)
-        })?;
+        };
+        // SAFETY: `copy` runs no JavaScript.
+        unsafe { chunk.lend(start, format, used, &mut copy) }?;
     }
     Ok(store)
 }

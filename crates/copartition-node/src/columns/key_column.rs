@@ -82,13 +82,20 @@ impl<'env> KeyColumn<'env> {
     ///
     /// `offsets` for invalid memory, `key_type` for a value that is not an array or not a key; and
     /// errors of `take`.
-    pub(crate) fn each(&self, take: &mut Take<'_>) -> Result<(), Failure> {
+    ///
+    /// # Safety
+    ///
+    /// `take` must not run JavaScript, because its keys can point into typed arrays. It must not
+    /// keep a [`Value`] that it obtains, because each part can have its own handle scope.
+    pub(crate) unsafe fn each(&self, take: &mut Take<'_>) -> Result<(), Failure> {
         match &self.shape {
-            Shape::Listed(listed) => listed.each(self.format, take),
+            // SAFETY: the caller guarantees the same for `take`.
+            Shape::Listed(listed) => unsafe { listed.each(self.format, take) },
             Shape::Chunks(chunks) => {
                 let mut start = 0;
                 for chunk in chunks {
-                    chunk.with_keys(start, self.format, &mut |keys| take(start, keys))?;
+                    // SAFETY: the caller guarantees that `take` runs no JavaScript.
+                    unsafe { chunk.with_keys(start, self.format, &mut |keys| take(start, keys)) }?;
                     start += chunk.len()?;
                 }
                 Ok(())
@@ -180,22 +187,33 @@ const BLOCK: u32 = 4096;
 const PACKED: u32 = 32;
 
 impl Listed<'_> {
-    fn each(&self, format: Option<KeyFormat>, take: &mut Take<'_>) -> Result<(), Failure> {
+    /// Calls `take` with the array's keys, in blocks.
+    ///
+    /// # Safety
+    ///
+    /// `take` must not run JavaScript, because its keys can point into typed arrays. It must not
+    /// keep a [`Value`] that it obtains, because each part can have its own handle scope.
+    unsafe fn each(&self, format: Option<KeyFormat>, take: &mut Take<'_>) -> Result<(), Failure> {
         let env = self.keys.env;
         let mut start = 0;
         while start < self.length {
             let end = self.length.min(start.saturating_add(BLOCK));
-            scoped(env, || {
+            let read_block = || {
                 if end - start >= PACKED {
                     let packed = self.pack.call(FnArgs::from((self.keys, start, end)))?;
                     if packed.kind()? == ValueType::Object {
                         let start = start as usize;
                         let chunk = self::packed("keys", packed)?;
-                        return chunk.with_keys(start, format, &mut |keys| take(start, keys));
+                        // SAFETY: the caller guarantees that `take` runs no JavaScript.
+                        return unsafe {
+                            chunk.with_keys(start, format, &mut |keys| take(start, keys))
+                        };
                     }
                 }
                 self.read_one_by_one(start..end, format, take)
-            })?;
+            };
+            // SAFETY: neither `read_block` nor `take` keeps a JavaScript value.
+            unsafe { scoped(env, read_block) }?;
             start = end;
         }
         Ok(())
@@ -211,9 +229,14 @@ impl Listed<'_> {
         let (mut store, mut buffer) = (KeyStore::starting_at(start), KeyBuffer::new());
         for at in rows {
             let (key, place) = (self.keys.element(at)?, format_args!("keys[{at}]"));
-            let text = match format {
-                None => key::read_as(key, KeyName::Row(&place), &mut buffer)?,
-                Some(format) => key_format::text(key, KeyName::Row(&place), format, &mut buffer)?,
+            // SAFETY: `store.push` copies the text before the next element's getter can run.
+            let text = unsafe {
+                match format {
+                    None => key::read_as(key, KeyName::Row(&place), &mut buffer)?,
+                    Some(format) => {
+                        key_format::text(key, KeyName::Row(&place), format, &mut buffer)?
+                    }
+                }
             };
             store.push(text, format.unwrap_or_default())?;
         }

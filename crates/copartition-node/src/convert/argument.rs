@@ -19,7 +19,9 @@ macro_rules! arguments {
             ) -> napi::Result<Self> {
                 use $crate::convert::{failure, value};
                 let read: fn(value::Value<'_>) -> std::result::Result<_, failure::Failure> = $read;
-                failure::throwing(env.into(), || read(value::Value::from_raw(env, raw)).map(Self))
+                // SAFETY: the caller passes a live handle of the current environment.
+                let argument = unsafe { value::Value::from_raw(env, raw) };
+                failure::throwing(env.into(), || read(argument).map(Self))
             }
         }
     )+};
@@ -39,7 +41,8 @@ pub(crate) struct Optional<T>(pub(crate) Option<T>);
 
 impl<T: FromNapiValue> FromNapiValue for Optional<T> {
     unsafe fn from_napi_value(env: sys::napi_env, raw: sys::napi_value) -> Result<Self> {
-        let value = Value::from_raw(env, raw).object().to_unknown();
+        // SAFETY: the caller passes a live handle of the current environment.
+        let value = unsafe { Value::from_raw(env, raw) }.object().to_unknown();
         let is_given = value.get_type()? != ValueType::Undefined;
         is_given.then(|| T::from_unknown(value)).transpose().map(Self)
     }

@@ -10,7 +10,7 @@ use copartition::Error;
 use napi::ValueType;
 
 use crate::convert::failure::Failure;
-use crate::convert::text::KeyBuffer;
+use crate::convert::text::{KeyBuffer, Written};
 use crate::convert::type_error::{class, type_error};
 use crate::convert::value::Value;
 
@@ -38,69 +38,85 @@ impl Display for KeyName<'_> {
 }
 
 /// Reads the argument `key`; `None` for null and undefined.
+///
+/// # Safety
+///
+/// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
 #[inline(always)]
-pub(crate) fn read<'call>(
+pub(crate) unsafe fn read<'call>(
     value: Value<'call>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
-    read_as(value, KeyName::Single, buffer)
+    // SAFETY: the caller runs no JavaScript while it uses the bytes.
+    unsafe { read_as(value, KeyName::Single, buffer) }
 }
 
 /// Reads a key that has another name in messages; `None` for null and undefined.
+///
+/// # Safety
+///
+/// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
 #[inline(always)]
-pub(crate) fn read_as<'call>(
+pub(crate) unsafe fn read_as<'call>(
     value: Value<'call>,
     what: KeyName<'_>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
-    match bytes(value, what, buffer)? {
+    // SAFETY: the caller runs no JavaScript while it uses the bytes.
+    match unsafe { bytes(value, what, buffer) }? {
         None if !value.is_nullish()? => Err(key_error(what, KEY, value)),
         key => Ok(key),
     }
 }
 
 /// Reads a key for a drop-in. A lone surrogate becomes U+FFFD, because the client sends it so.
+///
+/// # Safety
+///
+/// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
 #[inline(always)]
-pub(crate) fn read_sent<'call>(
+pub(crate) unsafe fn read_sent<'call>(
     value: Value<'call>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
-    if let Some(written) = value.write_utf8(buffer)? {
-        return Ok(Some(buffer.text(written)));
-    }
-    match array_bytes(value, buffer)? {
+    let buffer = match value.write_utf8(buffer)? {
+        Written::Text(text) => return Ok(Some(text)),
+        Written::NotString(buffer) => buffer,
+    };
+    // SAFETY: the caller runs no JavaScript while it uses the bytes.
+    match unsafe { array_bytes(value, buffer) }? {
         None if !value.is_nullish()? => Err(key_error(KeyName::Single, KEY, value)),
         key => Ok(key),
     }
 }
 
 /// Reads the argument of a hash function: a key that must not be null.
+///
+/// # Safety
+///
+/// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
 #[inline]
-pub(crate) fn read_data<'call>(
+pub(crate) unsafe fn read_data<'call>(
     value: Value<'call>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<&'call [u8], Failure> {
-    read_part(value, KeyName::Single, buffer)
+    // SAFETY: the caller runs no JavaScript while it uses the bytes.
+    let key = unsafe { bytes(value, KeyName::Single, buffer) }?;
+    key.ok_or_else(|| key_error(KeyName::Single, DATA, value))
 }
 
-/// Reads a part of a key, which must not be null.
-#[inline]
-pub(crate) fn read_part<'call>(
-    value: Value<'call>,
-    what: KeyName<'_>,
-    buffer: &'call mut KeyBuffer,
-) -> Result<&'call [u8], Failure> {
-    bytes(value, what, buffer)?.ok_or_else(|| key_error(what, DATA, value))
+/// Copies a key or a part of one, which must not be null.
+pub(crate) fn read_part(value: Value<'_>, what: KeyName<'_>) -> Result<Vec<u8>, Failure> {
+    // SAFETY: the bytes are copied before any JavaScript can run.
+    let copy = unsafe { bytes(value, what, &mut KeyBuffer::new())?.map(<[u8]>::to_vec) };
+    copy.ok_or_else(|| key_error(what, DATA, value))
 }
 
-/// Reads bytes that cannot be given as text. `wanted` lists the valid types for the message.
-pub(crate) fn read_bytes<'call>(
-    value: Value<'call>,
-    what: &str,
-    wanted: &str,
-    buffer: &'call mut KeyBuffer,
-) -> Result<&'call [u8], Failure> {
-    array_bytes(value, buffer)?.ok_or_else(|| type_error(what, wanted, value))
+/// Copies bytes that cannot be given as text. `wanted` lists the valid types for the message.
+pub(crate) fn read_bytes(value: Value<'_>, what: &str, wanted: &str) -> Result<Vec<u8>, Failure> {
+    // SAFETY: the bytes are copied before any JavaScript can run.
+    let copy = unsafe { array_bytes(value, &mut KeyBuffer::new())?.map(<[u8]>::to_vec) };
+    copy.ok_or_else(|| type_error(what, wanted, value))
 }
 
 /// Reads text that cannot be given as bytes.
@@ -114,27 +130,40 @@ pub(crate) fn read_text(value: Value<'_>, what: impl Display) -> Result<String, 
 
 /// Returns the bytes of a string or a `Uint8Array`, or else `None`. It just tries to read a string,
 /// since asking for the type would take as long. Inlining saves a tenth of a call's time.
+///
+/// # Safety
+///
+/// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
 #[inline(always)]
-fn bytes<'call>(
+unsafe fn bytes<'call>(
     value: Value<'call>,
     what: KeyName<'_>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
-    let Some(written) = value.write_utf8(buffer)? else { return array_bytes(value, buffer) };
-    let text = buffer.text(written);
+    let text = match value.write_utf8(buffer)? {
+        Written::Text(text) => text,
+        // SAFETY: the caller runs no JavaScript while it uses the bytes.
+        Written::NotString(buffer) => return unsafe { array_bytes(value, buffer) },
+    };
     if has_replacement(text) {
         refuse_lone_surrogate(value, what)?;
     }
     Ok(Some(text))
 }
 
+/// Returns the bytes of a `Uint8Array`, or else `None`.
+///
+/// # Safety
+///
+/// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
 #[inline(always)]
-fn array_bytes<'call>(
+unsafe fn array_bytes<'call>(
     value: Value<'call>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
     let Some(array) = value.typed_array()? else { return Ok(None) };
-    array.bytes(&mut buffer.long)
+    // SAFETY: the caller runs no JavaScript while it uses the bytes.
+    unsafe { array.bytes(&mut buffer.long) }
 }
 
 /// Whether U+FFFD occurs: the user wrote it, or Node replaced a lone surrogate by it.

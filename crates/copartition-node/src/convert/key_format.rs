@@ -37,7 +37,11 @@ pub(crate) fn of_numbers(format: Option<KeyFormat>) -> Result<KeyFormat, Error> 
 
 /// Reads a key as the text that `format` encodes. With `long`, a number that is too large to be
 /// exact is a `key_range` error.
-pub(crate) fn text<'call>(
+///
+/// # Safety
+///
+/// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
+pub(crate) unsafe fn text<'call>(
     value: Value<'call>,
     what: KeyName<'_>,
     format: KeyFormat,
@@ -48,7 +52,8 @@ pub(crate) fn text<'call>(
             text_of_number(value, what, of_numbers(Some(format))?)?
         }
         ValueType::Boolean if format == KeyFormat::Boolean => value.printed()?,
-        _ => return key::read_as(value, what, buffer),
+        // SAFETY: the caller runs no JavaScript while it uses the bytes.
+        _ => return unsafe { key::read_as(value, what, buffer) },
     };
     buffer.long = text.into_bytes();
     Ok(Some(&buffer.long))
@@ -81,7 +86,8 @@ pub(crate) fn encode<'call>(
     encoded: &'call mut Vec<u8>,
 ) -> Result<Option<&'call [u8]>, Failure> {
     encoded.clear();
-    let Some(text) = text(value, what, format, buffer)? else { return Ok(None) };
+    // SAFETY: the text is only used by `encode`, which runs no JavaScript.
+    let Some(text) = unsafe { text(value, what, format, buffer) }? else { return Ok(None) };
     format.encode(text, encoded)?;
     Ok(Some(encoded))
 }

@@ -17,7 +17,7 @@ impl<T: ToNapiValue> ToNapiValue for List<T> {
             for (index, item) in list.0.into_iter().enumerate() {
                 array.define(&index.to_string(), item, PropertyAttributes::default())?;
             }
-            Ok(array.raw)
+            Ok(array.raw())
         })
     }
 }

@@ -10,16 +10,22 @@ use crate::convert::failure::{Failure, done};
 use crate::convert::value::Value;
 
 /// A buffer for one key's bytes during a call. Short text stays on the stack.
+///
+/// It has no field for the length: if a 0 were initialized there, the compiler would clear the whole
+/// buffer in each call.
 pub(crate) struct KeyBuffer {
     short: MaybeUninit<[u8; SHORT]>,
     /// Text that does not fit into `short`, and copied bytes.
     pub(crate) long: Vec<u8>,
 }
 
-/// The number of bytes in a [`KeyBuffer`]. It is not a field: if a length of 0 were initialized there,
-/// the compiler would clear the whole buffer in each call.
-#[derive(Clone, Copy)]
-pub(crate) struct Written(usize);
+/// The result of [`Value::write_utf8`].
+pub(crate) enum Written<'buffer> {
+    /// The string's bytes in the buffer.
+    Text(&'buffer [u8]),
+    /// The value is not a string, so the buffer is free for another use.
+    NotString(&'buffer mut KeyBuffer),
+}
 
 const SHORT: usize = 1024;
 /// The longest UTF-8 form of a code point.
@@ -30,48 +36,38 @@ impl KeyBuffer {
     pub(crate) fn new() -> Self {
         Self { short: MaybeUninit::uninit(), long: Vec::new() }
     }
-
-    /// The last text that [`Value::write_utf8`] wrote into this buffer.
-    #[inline]
-    pub(crate) fn text(&self, written: Written) -> &[u8] {
-        if !written.fits_short() {
-            return &self.long;
-        }
-        // SAFETY: only `write_utf8` makes a `Written`, after Node wrote this many bytes.
-        unsafe { std::slice::from_raw_parts(self.short.as_ptr().cast(), written.0) }
-    }
-}
-
-impl Written {
-    /// Node stops before a code point that does not fit. If there is room for another code point,
-    /// the text is complete.
-    #[inline]
-    fn fits_short(self) -> bool {
-        self.0 + CODE_POINT < SHORT
-    }
 }
 
 impl Value<'_> {
-    /// Writes the string as UTF-8, a lone surrogate replaced by U+FFFD; `None` when it is not a
-    /// string.
+    /// Writes the string as UTF-8, a lone surrogate replaced by U+FFFD.
     #[inline(always)]
-    pub(crate) fn write_utf8(self, buffer: &mut KeyBuffer) -> Result<Option<Written>, Failure> {
+    pub(crate) fn write_utf8(self, buffer: &mut KeyBuffer) -> Result<Written<'_>, Failure> {
         // Asking for the type or the length first would need another call each.
-        let written = match self.read_utf8(buffer.short.as_mut_ptr().cast(), SHORT) {
-            Err(Failure::Node(sys::Status::napi_string_expected)) => return Ok(None),
-            length => Written(length?),
+        // SAFETY: `short` has `SHORT` writable bytes.
+        let length = match unsafe { self.read_utf8(buffer.short.as_mut_ptr().cast(), SHORT) } {
+            Err(Failure::Node(sys::Status::napi_string_expected)) => {
+                return Ok(Written::NotString(buffer));
+            }
+            length => length?,
         };
-        if !written.fits_short() {
+
+        // Node stops before a code point that does not fit. So the text is only known to be complete
+        // if there is room for another one.
+        if length + CODE_POINT >= SHORT {
             self.read_long_utf8(&mut buffer.long)?;
+            return Ok(Written::Text(&buffer.long));
         }
-        Ok(Some(written))
+        // SAFETY: Node has just initialized the first `length` bytes of `short`.
+        let text = unsafe { std::slice::from_raw_parts(buffer.short.as_ptr().cast(), length) };
+        Ok(Written::Text(text))
     }
 
     /// The string, a lone surrogate replaced by U+FFFD; `None` when it is not a string.
     pub(crate) fn string(self) -> Result<Option<String>, Failure> {
-        let mut buffer = KeyBuffer::new();
-        let written = self.write_utf8(&mut buffer)?;
-        Ok(written.map(|written| String::from_utf8_lossy(buffer.text(written)).into_owned()))
+        match self.write_utf8(&mut KeyBuffer::new())? {
+            Written::Text(text) => Ok(Some(String::from_utf8_lossy(text).into_owned())),
+            Written::NotString(_) => Ok(None),
+        }
     }
 
     /// The first lone surrogate and its index in UTF-16 units; `None` too when it is not a string.
@@ -93,22 +89,27 @@ impl Value<'_> {
 
     #[cold]
     fn read_long_utf8(self, bytes: &mut Vec<u8>) -> Result<(), Failure> {
-        let length = self.read_utf8(ptr::null_mut(), 0)?;
+        // SAFETY: nothing is written to a null pointer.
+        let length = unsafe { self.read_utf8(ptr::null_mut(), 0) }?;
         bytes.resize(length + 1, 0);
-        let length = self.read_utf8(bytes.as_mut_ptr().cast(), length + 1)?;
+        // SAFETY: the pointer and the size are those of `bytes`.
+        let length = unsafe { self.read_utf8(bytes.as_mut_ptr().cast(), bytes.len()) }?;
         bytes.truncate(length);
         Ok(())
     }
 
     /// Writes up to `size` bytes at `start`, including a NUL, and returns the length without the
     /// NUL. If `start` is null, it only returns the length.
+    ///
+    /// # Safety
+    ///
+    /// `start` must be null, or valid for writes of `size` bytes.
     #[inline]
-    fn read_utf8(self, start: *mut c_char, size: usize) -> Result<usize, Failure> {
+    unsafe fn read_utf8(self, start: *mut c_char, size: usize) -> Result<usize, Failure> {
         let mut length = 0;
-        // SAFETY: the value belongs to this call; both callers own `size` bytes at `start`, or
-        // pass null.
+        // SAFETY: the value belongs to this call, and the caller guarantees the room at `start`.
         done(unsafe {
-            sys::napi_get_value_string_utf8(self.env.raw(), self.raw, start, size, &mut length)
+            sys::napi_get_value_string_utf8(self.env.raw(), self.raw(), start, size, &mut length)
         })?;
         Ok(length)
     }

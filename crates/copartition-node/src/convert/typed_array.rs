@@ -1,5 +1,8 @@
 //! Typed arrays: the bytes of a `Uint8Array` and its subclass `Buffer`, and arrays of numbers.
 //! napi's slices check neither for detached nor for shared memory.
+//!
+//! JavaScript can change, move or free an array's memory, and no lifetime can express that. So every
+//! function that lends this memory is unsafe.
 
 use std::borrow::Cow;
 use std::ptr;
@@ -32,7 +35,7 @@ impl<'env> Value<'env> {
         let status = unsafe {
             sys::napi_get_typedarray_info(
                 self.env.raw(),
-                self.raw,
+                self.raw(),
                 &mut kind,
                 &mut length,
                 &mut start,
@@ -44,14 +47,17 @@ impl<'env> Value<'env> {
             return Ok(None);
         }
         done(status)?;
-        let buffer = Value::from_raw(self.env.raw(), buffer);
+        // SAFETY: Node has just returned this handle in the current scope.
+        let buffer = unsafe { Value::from_raw(self.env.raw(), buffer) };
         Ok(Some(TypedArray { kind, start: start.cast(), length, buffer, view: self }))
     }
 
     fn is_detached(self) -> Result<bool, Failure> {
         let mut answer = false;
         // SAFETY: the value belongs to this call, and `answer` is valid for a write.
-        done(unsafe { sys::napi_is_detached_arraybuffer(self.env.raw(), self.raw, &mut answer) })?;
+        done(unsafe {
+            sys::napi_is_detached_arraybuffer(self.env.raw(), self.raw(), &mut answer)
+        })?;
         Ok(answer)
     }
 
@@ -120,13 +126,21 @@ impl<'env> TypedArray<'env> {
     /// The bytes in place, or copied to `copy` if other threads may write to them; `None` if these
     /// are not bytes, or no longer there.
     ///
-    /// No JavaScript may run while the bytes are borrowed: it could move or free them.
+    /// # Safety
+    ///
+    /// No JavaScript may run between [`Value::typed_array`] and the last use of the result.
     #[inline(always)]
-    pub(crate) fn bytes(self, copy: &'env mut Vec<u8>) -> Result<Option<&'env [u8]>, Failure> {
+    pub(crate) unsafe fn bytes(
+        self,
+        copy: &'env mut Vec<u8>,
+    ) -> Result<Option<&'env [u8]>, Failure> {
         if self.is_gone()? {
             return Ok(None);
         }
-        Ok(self.borrow()?.map(|bytes| match bytes {
+        // SAFETY: the caller runs no JavaScript. `is_gone` does so only for an empty array, of which
+        // no memory is borrowed.
+        let bytes = unsafe { self.borrow() }?;
+        Ok(bytes.map(|bytes| match bytes {
             Cow::Borrowed(bytes) => bytes,
             Cow::Owned(bytes) => {
                 *copy = bytes;
@@ -144,8 +158,12 @@ impl<'env> TypedArray<'env> {
 
     /// The elements in place, or a copy if they are shared between threads or not aligned; `None` if they
     /// have another type. This runs no JavaScript, so the caller must have asked [`Self::is_gone`].
+    ///
+    /// # Safety
+    ///
+    /// No JavaScript may run between [`Value::typed_array`] and the last use of the result.
     #[inline(always)]
-    pub(crate) fn borrow<T: Element>(self) -> Result<Option<Cow<'env, [T]>>, Failure> {
+    pub(crate) unsafe fn borrow<T: Element>(self) -> Result<Option<Cow<'env, [T]>>, Failure> {
         if !self.has::<T>() {
             return Ok(None);
         }
@@ -154,10 +172,12 @@ impl<'env> TypedArray<'env> {
         }
         let start = self.start.cast_const().cast::<T>();
         if !self.buffer.object().is_arraybuffer()? || !start.is_aligned() {
-            return Ok(Some(self.copied().into()));
+            // SAFETY: the elements have the type `T`, there is at least one, and the caller has run
+            // no JavaScript.
+            return Ok(Some(unsafe { self.copied() }.into()));
         }
         // SAFETY: Node gives `length` readable elements, which the argument keeps alive; only this
-        // thread can reach them, and it is here.
+        // thread can reach them, and the caller runs no JavaScript on it.
         Ok(Some(unsafe { slice::from_raw_parts(start, self.length) }.into()))
     }
 
@@ -166,7 +186,8 @@ impl<'env> TypedArray<'env> {
     ///
     /// # Safety
     ///
-    /// There must be no other reference to the array, and only one borrow at a time.
+    /// No JavaScript may run between [`Value::typed_array`] and the last use of the result, and
+    /// nothing else may borrow the array's memory during that time.
     pub(crate) unsafe fn written<T: Element>(self) -> Result<Option<&'env mut [T]>, Failure> {
         if !self.has::<T>() || !self.buffer.object().is_arraybuffer()? {
             return Ok(None);
@@ -181,19 +202,26 @@ impl<'env> TypedArray<'env> {
     }
 
     /// Borrows the first `most` numbers; `None` if the elements are not whole numbers.
-    pub(crate) fn integers(self, most: usize) -> Result<Option<Integers<'env>>, Failure> {
+    ///
+    /// # Safety
+    ///
+    /// No JavaScript may run between [`Value::typed_array`] and the last use of the result.
+    pub(crate) unsafe fn integers(self, most: usize) -> Result<Option<Integers<'env>>, Failure> {
         let first = Self { length: self.length.min(most), ..self };
-        Ok(match first.kind {
-            sys::TypedarrayType::int8_array => first.borrow()?.map(Integers::Int8),
-            sys::TypedarrayType::uint8_array => first.borrow()?.map(Integers::UInt8),
-            sys::TypedarrayType::int16_array => first.borrow()?.map(Integers::Int16),
-            sys::TypedarrayType::uint16_array => first.borrow()?.map(Integers::UInt16),
-            sys::TypedarrayType::int32_array => first.borrow()?.map(Integers::Int32),
-            sys::TypedarrayType::uint32_array => first.borrow()?.map(Integers::UInt32),
-            sys::TypedarrayType::bigint64_array => first.borrow()?.map(Integers::Int64),
-            sys::TypedarrayType::biguint64_array => first.borrow()?.map(Integers::UInt64),
-            _ => None,
-        })
+        // SAFETY: `first` is a prefix of this array, and the caller runs no JavaScript.
+        unsafe {
+            Ok(match first.kind {
+                sys::TypedarrayType::int8_array => first.borrow()?.map(Integers::Int8),
+                sys::TypedarrayType::uint8_array => first.borrow()?.map(Integers::UInt8),
+                sys::TypedarrayType::int16_array => first.borrow()?.map(Integers::Int16),
+                sys::TypedarrayType::uint16_array => first.borrow()?.map(Integers::UInt16),
+                sys::TypedarrayType::int32_array => first.borrow()?.map(Integers::Int32),
+                sys::TypedarrayType::uint32_array => first.borrow()?.map(Integers::UInt32),
+                sys::TypedarrayType::bigint64_array => first.borrow()?.map(Integers::Int64),
+                sys::TypedarrayType::biguint64_array => first.borrow()?.map(Integers::UInt64),
+                _ => None,
+            })
+        }
     }
 
     /// Whether its elements can be borrowed as this type.
@@ -233,8 +261,13 @@ impl<'env> TypedArray<'env> {
     }
 
     /// Reads shared memory one byte at a time: a plain read would be a data race.
+    ///
+    /// # Safety
+    ///
+    /// The array must have at least one element, of the size of `T`. No JavaScript may have run
+    /// since [`Value::typed_array`].
     #[cold]
-    fn copied<T: Element>(&self) -> Vec<T> {
+    unsafe fn copied<T: Element>(&self) -> Vec<T> {
         // SAFETY: Node gives `length` readable elements, which the argument keeps alive, and a byte
         // is aligned anywhere.
         let shared = unsafe {

@@ -14,14 +14,15 @@ type Result<T> = std::result::Result<T, Failure>;
 #[derive(Clone, Copy)]
 pub(crate) struct Value<'env> {
     pub(crate) env: Env,
-    pub(crate) raw: sys::napi_value,
+    raw: sys::napi_value,
     call: PhantomData<&'env ()>,
 }
 
 impl FromNapiValue for Value<'_> {
     #[inline]
     unsafe fn from_napi_value(env: sys::napi_env, raw: sys::napi_value) -> napi::Result<Self> {
-        Ok(Self::from_raw(env, raw))
+        // SAFETY: the caller passes a live handle of the current environment.
+        Ok(unsafe { Self::from_raw(env, raw) })
     }
 }
 
@@ -35,13 +36,26 @@ impl<'env> Value<'env> {
     /// Converts a Rust value.
     #[inline]
     pub(crate) fn new(env: Env, value: impl ToNapiValue) -> Result<Self> {
-        Ok(Self::from_raw(env.raw(), value.into_unknown(&env)?.raw()))
+        let raw = value.into_unknown(&env)?.raw();
+        // SAFETY: napi has just made the handle in the current scope of `env`.
+        Ok(unsafe { Self::from_raw(env.raw(), raw) })
     }
 
-    /// Wraps a handle that Node-API returned in this call, like napi's `Object::from_raw`.
+    /// Wraps a handle of Node-API.
+    ///
+    /// # Safety
+    ///
+    /// `env` must be the current environment, and `raw` a handle of it whose scope stays open while
+    /// the result is used.
     #[inline]
-    pub(crate) fn from_raw(env: sys::napi_env, raw: sys::napi_value) -> Self {
+    pub(crate) unsafe fn from_raw(env: sys::napi_env, raw: sys::napi_value) -> Self {
         Self { env: Env::from_raw(env), raw, call: PhantomData }
+    }
+
+    /// Returns the handle for Node-API.
+    #[inline]
+    pub(crate) fn raw(self) -> sys::napi_value {
+        self.raw
     }
 
     /// The value with napi's methods. Node-API checks its type in each of them.
@@ -175,6 +189,10 @@ impl<'env> Value<'env> {
 
 /// Runs `read` and then releases the JavaScript values that it used. Otherwise a call with many
 /// elements would keep all of them alive.
-pub(crate) fn scoped(env: Env, read: impl FnOnce() -> Result<()>) -> Result<()> {
+///
+/// # Safety
+///
+/// No [`Value`] that `read` obtains may be used after it returns.
+pub(crate) unsafe fn scoped(env: Env, read: impl FnOnce() -> Result<()>) -> Result<()> {
     env.run_in_scope(|| Ok(read()))?
 }

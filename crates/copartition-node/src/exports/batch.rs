@@ -3,6 +3,7 @@
 //! Each takes three JavaScript functions. `list` converts an iterable to an array. `pack` converts
 //! a part of an array to a packed column, if it can. `lend` allocates the typed array for the
 //! result: JavaScript throws if memory runs out, where Node-API would end the process.
+//! `index.cjs` is the only caller, and its `lend` always returns a new array.
 
 use copartition::{Keys, PartitionCount, Partitioner};
 use napi::sys;
@@ -32,10 +33,14 @@ fn place_batch<'env>(
     throwing(keys.env, || {
         let column = KeyColumn::read([list, pack], keys, options)?;
         let partitions = lend.call(column.len()? as f64)?;
-        column.each(&mut |start, keys| {
-            let out = output_slice::<i32>(partitions, start)?;
-            Ok(by.place_batch(keys, n, out).map_err(|error| error.behind(start))?)
-        })?;
+        // SAFETY: the closure runs no JavaScript and keeps no value. The output array is new, so it
+        // does not overlap the keys, and each slice of it ends before the next one is made.
+        unsafe {
+            column.each(&mut |start, keys| {
+                let out = output_slice::<i32>(partitions, start)?;
+                Ok(by.place_batch(keys, n, out).map_err(|error| error.behind(start))?)
+            })?;
+        }
         Ok(partitions)
     })
 }
@@ -55,9 +60,13 @@ fn hash_batch<'env>(
         by.hash_batch(&Keys::slices(&[]), &mut [])?;
         let column = KeyColumn::read([list, pack], keys, options)?;
         let hashes = lend.call(column.len()? as f64)?;
-        column.each(&mut |start, keys| {
-            Ok(by.hash_batch(keys, output_slice::<u32>(hashes, start)?)?)
-        })?;
+        // SAFETY: the closure runs no JavaScript and keeps no value. The output array is new, so it
+        // does not overlap the keys, and each slice of it ends before the next one is made.
+        unsafe {
+            column.each(&mut |start, keys| {
+                Ok(by.hash_batch(keys, output_slice::<u32>(hashes, start)?)?)
+            })?;
+        }
         Ok(hashes)
     })
 }
@@ -83,15 +92,22 @@ fn count_batch<'env>(
         let column = KeyColumn::read([list, pack], keys, options)?;
         let counts = lend.call(n.get())?;
         let mut unassigned = 0;
-        column.each(&mut |start, keys| {
-            let counted = by.count_batch(keys, n, output_slice::<u64>(counts, 0)?);
-            unassigned += counted.map_err(|error| error.behind(start))?;
-            Ok(())
-        })?;
+        // SAFETY: the closure runs no JavaScript and keeps no value. The output array is new, so it
+        // does not overlap the keys, and each slice of it ends before the next one is made.
+        unsafe {
+            column.each(&mut |start, keys| {
+                let counted = by.count_batch(keys, n, output_slice::<u64>(counts, 0)?);
+                unassigned += counted.map_err(|error| error.behind(start))?;
+                Ok(())
+            })?;
+        }
+
+        // SAFETY: the earlier slices have ended, and the loop runs no JavaScript.
+        let totals = unsafe { output_slice::<u64>(counts, 0) }?;
         // The core has counted in integers, inside the Float64Array, so they are converted in
         // place. Zero has the same bits in both types, and skipping it leaves unused memory
         // unwritten.
-        for count in output_slice::<u64>(counts, 0)?.iter_mut().filter(|count| **count != 0) {
+        for count in totals.iter_mut().filter(|count| **count != 0) {
             *count = (*count as f64).to_bits();
         }
         Ok(Counts { counts, unassigned: unassigned as f64 })
@@ -99,13 +115,17 @@ fn count_batch<'env>(
 }
 
 /// Returns the elements of the array from `lend`, from index `start` on.
-fn output_slice<'env, T: Element>(
+///
+/// # Safety
+///
+/// Until the last use of the result, no JavaScript may run, and nothing else may borrow the array's
+/// memory.
+unsafe fn output_slice<'env, T: Element>(
     lent: Value<'env>,
     start: usize,
 ) -> Result<&'env mut [T], Failure> {
     let elements = match lent.typed_array()? {
-        // SAFETY: `lend` made it for this call and kept no reference to it. Each caller has
-        // finished with it before the next call.
+        // SAFETY: the array was just looked up, and the caller guarantees exclusive access.
         Some(array) => unsafe { array.written::<T>() }?,
         None => None,
     };

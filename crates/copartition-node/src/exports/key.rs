@@ -1,7 +1,5 @@
 //! `key`: what each client's serializer writes for a JavaScript value, and the possible values of
 //! given bytes.
-//!
-//! Bytes are borrowed last, since reading elements and options may run the user's code.
 
 use copartition::Error;
 use copartition::key::{self as serializer, ByteBufferSerializer, Candidate, KeyFormat};
@@ -13,7 +11,6 @@ use crate::convert::failure::{Failure, throwing};
 use crate::convert::key::{self, KeyName};
 use crate::convert::list::List;
 use crate::convert::options::Options;
-use crate::convert::text::KeyBuffer;
 use crate::convert::type_error::type_error;
 use crate::convert::value::Value;
 use crate::convert::whole_number;
@@ -104,13 +101,12 @@ fn byte_buffer<'env>(
         let (position, limit, flips) = Options::read(options, |given| {
             Ok((given.value(c"position")?, given.value(c"limit")?, given.flag(c"flips")?))
         })?;
-        let mut buffer = KeyBuffer::new();
-        let bytes = key::read_bytes(array, "array", "a Uint8Array", &mut buffer)?;
+        let bytes = key::read_bytes(array, "array", "a Uint8Array")?;
         let length = bytes.len() as i64;
         let limit = limit.map_or(Ok(length), |it| whole_number::read(it, "limit", 0..=length))?;
         let start = position.map_or(Ok(0), |it| whole_number::read(it, "position", 0..=limit))?;
         let kind = if flips { ByteBufferSerializer::Flips } else { ByteBufferSerializer::Rewinds };
-        let sent = serializer::byte_buffer(bytes, start as usize, limit as usize, kind);
+        let sent = serializer::byte_buffer(&bytes, start as usize, limit as usize, kind);
         Ok(BufferSlice::copy_from(env, sent.unwrap_or_default())?)
     })
 }
@@ -118,9 +114,8 @@ fn byte_buffer<'env>(
 #[napi(catch_unwind, namespace = "key", js_name = "kafkajsUint8Array")]
 fn kafkajs_uint8_array(env: Env, bytes: Value<'_>) -> napi::Result<BufferSlice<'_>> {
     throwing(env, || {
-        let mut buffer = KeyBuffer::new();
-        let bytes = key::read_bytes(bytes, "key", "a Uint8Array", &mut buffer)?;
-        Ok(BufferSlice::copy_from(&env, serializer::kafkajs_uint8_array(bytes))?)
+        let bytes = key::read_bytes(bytes, "key", "a Uint8Array")?;
+        Ok(BufferSlice::copy_from(&env, serializer::kafkajs_uint8_array(&bytes))?)
     })
 }
 
@@ -177,8 +172,8 @@ fn session_windowed(
 #[napi(catch_unwind, namespace = "key")]
 fn candidates(env: Env, key: Value<'_>) -> napi::Result<List<Value<'_>>> {
     throwing(env, || {
-        let mut buffer = KeyBuffer::new();
-        let candidates = serializer::candidates(key::read_data(key, &mut buffer)?);
+        let bytes = key::read_part(key, KeyName::Single)?;
+        let candidates = serializer::candidates(&bytes);
         candidates.iter().map(|it| to_object(env, it)).collect::<Result<_, _>>().map(List)
     })
 }
@@ -190,7 +185,7 @@ fn wrap<'env>(
     serialize: impl FnOnce(&[u8]) -> Vec<u8>,
 ) -> napi::Result<BufferSlice<'env>> {
     throwing(part.env, || {
-        let bytes = serialize(key::read_part(part, KeyName::Other(&what), &mut KeyBuffer::new())?);
+        let bytes = serialize(&key::read_part(part, KeyName::Other(&what))?);
         Ok(BufferSlice::copy_from(&part.env, bytes)?)
     })
 }
@@ -244,16 +239,16 @@ fn read_float(value: Value<'_>) -> Result<f32, Failure> {
 /// The 16 bytes of a UUID, given as 36 characters or as bytes; `what` is its name.
 fn read_uuid(value: Value<'_>, what: &str) -> Result<[u8; 16], Failure> {
     let wanted = "a UUID of 36 characters or 16 bytes";
-    let (mut buffer, mut parsed) = (KeyBuffer::new(), Vec::new());
     let bytes = if let Some(text) = value.string()? {
+        let mut parsed = Vec::new();
         let encoded = KeyFormat::UuidBytes.encode(text.as_bytes(), &mut parsed);
         encoded.map_err(|_| Error::argument_type(what, wanted, format_args!("{text:?}")))?;
-        &parsed
+        parsed
     } else {
-        key::read_bytes(value, what, wanted, &mut buffer)?
+        key::read_bytes(value, what, wanted)?
     };
     let got = || format!("{} bytes", bytes.len());
-    bytes.try_into().map_err(|_| Error::argument_type(what, wanted, got()).into())
+    bytes.as_slice().try_into().map_err(|_| Error::argument_type(what, wanted, got()).into())
 }
 
 fn read_message_indexes(value: Value<'_>) -> Result<Vec<u32>, Failure> {

@@ -14,12 +14,20 @@ type Placed = Result<Option<u32>, Failure>;
 #[inline]
 pub(super) fn partition([key, handle, partitions]: [Value<'_>; 3]) -> Placed {
     let n = count::read(partitions)?;
-    Ok(handle::drop_in(handle)?.partition(key::read_sent(key, &mut KeyBuffer::new())?, n)?)
+    let drop_in = handle::drop_in(handle)?;
+    let mut buffer = KeyBuffer::new();
+    // SAFETY: only the core uses the key, and it runs no JavaScript.
+    let key = unsafe { key::read_sent(key, &mut buffer) }?;
+    Ok(drop_in.partition(key, n)?)
 }
 
 #[inline]
 pub(super) fn dividend([key, handle]: [Value<'_>; 2]) -> Placed {
-    Ok(handle::drop_in(handle)?.dividend(key::read_sent(key, &mut KeyBuffer::new())?)?)
+    let drop_in = handle::drop_in(handle)?;
+    let mut buffer = KeyBuffer::new();
+    // SAFETY: only the core uses the key, and it runs no JavaScript.
+    let key = unsafe { key::read_sent(key, &mut buffer) }?;
+    Ok(drop_in.dividend(key)?)
 }
 
 /// Advances the state from `openUnassignedTopic`. `available` is undefined when every partition has

@@ -22,25 +22,37 @@ use crate::convert::{count, handle, key};
 #[inline]
 fn partition([key, partitions, row]: [Value<'_>; 3]) -> Result<Option<u32>, Failure> {
     let (n, partitioner) = (count::read(partitions)?, handle::row(row)?);
-    Ok(partitioner.partition(key::read(key, &mut KeyBuffer::new())?, n)?)
+    let mut buffer = KeyBuffer::new();
+    // SAFETY: only the core uses the key, and it runs no JavaScript.
+    let key = unsafe { key::read(key, &mut buffer) }?;
+    Ok(partitioner.partition(key, n)?)
 }
 
 /// `Partitioner#partition`.
 #[inline]
 fn place([key, handle]: [Value<'_>; 2]) -> Result<Option<u32>, Failure> {
     let (partitioner, n) = handle::partitioner(handle)?;
-    Ok(partitioner.partition(key::read(key, &mut KeyBuffer::new())?, n)?)
+    let mut buffer = KeyBuffer::new();
+    // SAFETY: only the core uses the key, and it runs no JavaScript.
+    let key = unsafe { key::read(key, &mut buffer) }?;
+    Ok(partitioner.partition(key, n)?)
 }
 
 /// `Partitioner#hash`.
 fn hash([key, handle]: [Value<'_>; 2]) -> Result<u32, Failure> {
     let (partitioner, _) = handle::partitioner(handle)?;
-    Ok(partitioner.hash(key::read_data(key, &mut KeyBuffer::new())?)?)
+    let mut buffer = KeyBuffer::new();
+    // SAFETY: only the core uses the key, and it runs no JavaScript.
+    let key = unsafe { key::read_data(key, &mut buffer) }?;
+    Ok(partitioner.hash(key)?)
 }
 
 /// `murmur2(key)` and the other hash functions.
 fn hash_with([key]: [Value<'_>; 1], hash: fn(&[u8]) -> u32) -> Result<u32, Failure> {
-    Ok(hash(key::read_data(key, &mut KeyBuffer::new())?))
+    let mut buffer = KeyBuffer::new();
+    // SAFETY: only `hash` uses the key, and it gets no environment in which to run JavaScript.
+    let key = unsafe { key::read_data(key, &mut buffer) }?;
+    Ok(hash(key))
 }
 
 /// Makes the callback of a closure, as for [`call`].
@@ -98,11 +110,12 @@ unsafe fn call<'env, const N: usize, T: Into<Option<u32>>>(
     // fails for null pointers only.
     unsafe { sys::napi_get_cb_info(env, info, &mut given, values.as_mut_ptr(), this, data) };
     let returned = throwing(env.into(), || {
-        let result = function(values.map(|raw| Value::from_raw(env, raw)))?;
+        // SAFETY: the handles are the arguments of the callback that is running.
+        let result = function(values.map(|raw| unsafe { Value::from_raw(env, raw) }))?;
         // napi's own conversion of an `Option` is not inlined.
         Ok(match result.into() {
-            Some(number) => Value::new(env.into(), number)?.raw,
-            None => Value::new(env.into(), Null)?.raw,
+            Some(number) => Value::new(env.into(), number)?.raw(),
+            None => Value::new(env.into(), Null)?.raw(),
         })
     });
     returned.unwrap_or(ptr::null_mut())
