@@ -94,6 +94,7 @@ mod _native {
     #[pymodule_init]
     fn init(module: &Bound<'_, PyModule>) -> PyResult<()> {
         crate::exports::deprecated::add_members(module)?;
-        crate::raw::shortcut::install(module)
+        // SAFETY: the module is being initialized, and only pyo3 has added functions to it.
+        unsafe { crate::raw::shortcut::install(module) }
     }
 }

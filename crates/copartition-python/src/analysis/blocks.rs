@@ -62,13 +62,15 @@ impl Blocks {
                 let rows = self.next_row..len.min(self.next_row + ROWS);
                 if !rows.is_empty() {
                     self.next_row = rows.end;
-                    return self.values(py, array, rows).map(Some);
+                    // SAFETY: `current` only holds arrays from `self.arrays`.
+                    return unsafe { self.values(py, array, rows) }.map(Some);
                 }
             }
             let next = py.detach(|| self.arrays.next_array()).map_err(|why| raise(py, &why))?;
             match next {
                 Some(array) => {
-                    self.check(&array).map_err(|why| raise(py, &why))?;
+                    // SAFETY: the array has just come from `self.arrays`.
+                    unsafe { self.check(&array) }.map_err(|why| raise(py, &why))?;
                     (self.current, self.next_row) = (Some(array), 0);
                 }
                 None => return Ok(None),
@@ -85,37 +87,54 @@ impl Blocks {
     }
 
     /// Checks the whole array, since blocks could end before an error.
-    fn check(&self, array: &ArrowArray) -> Result<(), Error> {
-        match self.kind() {
-            Kind::Numbers => {
-                self.column_type.with_integers(array, ALL_ROWS, &self.name, |_, _| Ok(()))
+    ///
+    /// # Safety
+    ///
+    /// `array` must come from `self.arrays`.
+    unsafe fn check(&self, array: &ArrowArray) -> Result<(), Error> {
+        // SAFETY: `column_type` was read from the schema of `self.arrays`, and so fits the array.
+        unsafe {
+            match self.kind() {
+                Kind::Numbers => {
+                    self.column_type.with_integers(array, ALL_ROWS, &self.name, |_, _| Ok(()))
+                }
+                _ => self.column_type.with_keys(array, ALL_ROWS, None, &self.name, |_| Ok(())),
             }
-            _ => self.column_type.with_keys(array, ALL_ROWS, None, &self.name, |_| Ok(())),
         }
     }
 
-    fn values<'py>(
+    /// Converts some rows of an array to Python objects.
+    ///
+    /// # Safety
+    ///
+    /// `array` must come from `self.arrays`.
+    unsafe fn values<'py>(
         &self,
         py: Python<'py>,
         array: &ArrowArray,
         rows: Range<usize>,
     ) -> PyResult<Bound<'py, PyList>> {
         let (column_type, name) = (&self.column_type, &*self.name);
-        let listed: Result<PyResult<_>, Error> = match self.kind() {
-            Kind::Keys => column_type.with_keys(array, rows, None, name, |keys| {
-                let key = |row| keys.get(row).map(|key| PyBytes::new(py, &key));
-                Ok(PyList::new(py, (0..keys.len()).map(key)))
-            }),
-            Kind::Text => column_type.with_keys(array, rows, None, name, |texts| {
-                let text = |row| texts.get(row).map(|text| PyString::from_bytes(py, &text));
-                let text = |row| text(row).transpose();
-                let all: PyResult<Vec<_>> = (0..texts.len()).map(text).collect();
-                Ok(all.and_then(|all| PyList::new(py, all)))
-            }),
-            Kind::Numbers => column_type.with_integers(array, rows, name, |numbers, is_missing| {
-                let number = |row| numbers.get(row).filter(|_| !is_missing(row));
-                Ok(PyList::new(py, (0..numbers.len()).map(number)))
-            }),
+        // SAFETY: `column_type` was read from the schema of `self.arrays`, and so fits the array.
+        let listed: Result<PyResult<_>, Error> = unsafe {
+            match self.kind() {
+                Kind::Keys => column_type.with_keys(array, rows, None, name, |keys| {
+                    let key = |row| keys.get(row).map(|key| PyBytes::new(py, &key));
+                    Ok(PyList::new(py, (0..keys.len()).map(key)))
+                }),
+                Kind::Text => column_type.with_keys(array, rows, None, name, |texts| {
+                    let text = |row| texts.get(row).map(|text| PyString::from_bytes(py, &text));
+                    let text = |row| text(row).transpose();
+                    let all: PyResult<Vec<_>> = (0..texts.len()).map(text).collect();
+                    Ok(all.and_then(|all| PyList::new(py, all)))
+                }),
+                Kind::Numbers => {
+                    column_type.with_integers(array, rows, name, |numbers, is_missing| {
+                        let number = |row| numbers.get(row).filter(|_| !is_missing(row));
+                        Ok(PyList::new(py, (0..numbers.len()).map(number)))
+                    })
+                }
+            }
         };
         listed.map_err(|why| raise(py, &why))?
     }

@@ -112,8 +112,10 @@ impl<'py> GivenKeys<'py> {
             Source::Arrow(mut arrays, column_type) => py.detach(|| {
                 let raised = |why: Error| Python::attach(|py| raise(py, &why));
                 while let Some(array) = arrays.next_array().map_err(raised)? {
-                    let added =
-                        column_type.with_keys(&array, ALL_ROWS, format, NAME, |keys| Ok(add(keys)));
+                    // SAFETY: `column_type` was read from the schema of `arrays`.
+                    let added = unsafe {
+                        column_type.with_keys(&array, ALL_ROWS, format, NAME, |keys| Ok(add(keys)))
+                    };
                     added.map_err(raised)??;
                 }
                 Ok(())
@@ -188,8 +190,8 @@ fn each_object<'py>(
             }
             read_given(&key, format, || format!("{NAME}[{row}]"))?.into_bound_py_any(py)
         })?;
-        let is_last = objects.len < BLOCK;
-        let mut block = vec![None; objects.len];
+        let is_last = objects.len() < BLOCK;
+        let mut block = vec![None; objects.len()];
         // The block can borrow these copies only when no more are added.
         let mut copies = Vec::new();
         for (row, (key, object)) in block.iter_mut().zip(objects.iter()).enumerate() {
@@ -205,7 +207,7 @@ fn each_object<'py>(
                 }
             };
         }
-        first += objects.len;
+        first += objects.len();
         for (row, copy) in &copies {
             if let Some(key) = block.get_mut(*row) {
                 *key = Some(copy);

@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use arrow_buffer::ArrowNativeType;
 use copartition::column::{Integers, KeyStore};
 use copartition::key::KeyFormat;
 use copartition::{Error, Keys};
@@ -30,6 +31,7 @@ pub(crate) enum ArrayKeys<'py> {
 
 /// The memory of an array whose elements have one width.
 pub(crate) struct ArrayBuffer {
+    /// Always contiguous.
     buffer: PyUntypedBuffer,
     elements: Elements,
 }
@@ -93,6 +95,9 @@ impl<'py> Array<'py> {
         let native = dtype.call_method1(intern!(py, "newbyteorder"), ("=",))?;
         let row = self.numpy.call_method1(intern!(py, "require"), (&self.array, native, "CA"))?;
         let buffer = PyUntypedBuffer::get(&row)?;
+        if !buffer.is_c_contiguous() {
+            return refused(format!("a buffer that is not contiguous: pass {name}.tolist()"));
+        }
         Ok(ArrayKeys::Buffer(ArrayBuffer { buffer, elements }))
     }
 
@@ -184,13 +189,15 @@ impl ArrayBuffer {
         }
     }
 
-    /// The memory as values of any type: every bit pattern is valid.
-    fn values<T: Copy>(&self) -> &[T] {
+    /// Returns the memory as numbers.
+    fn values<T: ArrowNativeType>(&self) -> &[T] {
         let start = self.buffer.buf_ptr().cast::<T>().cast_const();
         if self.buffer.len_bytes() < size_of::<T>() || !start.is_aligned() {
             return &[];
         }
-        // SAFETY: the buffer is contiguous, has this many bytes, and is held.
+        // SAFETY: the buffer is contiguous, has this many bytes, and is held. Every bit pattern is a
+        // valid `ArrowNativeType`. Python cannot lock a buffer, so SECURITY.md requires of the
+        // program that no other thread writes to it during the call.
         unsafe { std::slice::from_raw_parts(start, self.buffer.len_bytes() / size_of::<T>()) }
     }
 }

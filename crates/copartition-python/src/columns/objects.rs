@@ -64,11 +64,15 @@ type Item = unsafe extern "C" fn(*mut ffi::PyObject, isize) -> *mut ffi::PyObjec
 pub(crate) struct Block<'py> {
     objects: Bound<'py, PyAny>,
     first: usize,
-    pub(crate) len: usize,
+    len: usize,
     item: Item,
 }
 
 impl<'py> Block<'py> {
+    pub(crate) fn len(&self) -> usize {
+        self.len
+    }
+
     pub(crate) fn iter(&self) -> impl Iterator<Item = Borrowed<'_, 'py, PyAny>> {
         (self.first..self.first + self.len).map(|row| {
             // SAFETY: the function is for this type, the row exists and fits in an isize, and the

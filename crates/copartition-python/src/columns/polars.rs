@@ -214,8 +214,10 @@ impl Function {
             let settings = settings.iter().map(Series::text).collect::<Result<Vec<_>, _>>()?;
             let format = settings.get(self.settings).map(|name| key_format(name)).transpose()?;
             let answer = |keys: &Keys<'_>| (self.of)(keys, &settings)?.array();
-            let answers =
-                chunks.iter().map(|it| column.with_keys(it, ALL_ROWS, format, NAME, answer));
+            let answers = chunks.iter().map(|chunk| {
+                // SAFETY: `column` was read from the field of this chunk's series.
+                unsafe { column.with_keys(chunk, ALL_ROWS, format, NAME, answer) }
+            });
             answers.collect::<Result<_, _>>()?
         };
         let field = (self.of_none)().schema(&name_of(keys.field()?))?;
@@ -283,9 +285,12 @@ impl Series {
     fn text(&self) -> Result<String, Error> {
         let column = ColumnType::plain(self.field()?, "setting")?;
         for chunk in self.chunks.iter() {
-            let text = column.with_keys(chunk, ALL_ROWS, None, "setting", |texts| {
-                Ok(texts.get(0).map(|text| String::from_utf8_lossy(&text).into_owned()))
-            })?;
+            // SAFETY: `column` was read from the field of this chunk's series.
+            let text = unsafe {
+                column.with_keys(chunk, ALL_ROWS, None, "setting", |texts| {
+                    Ok(texts.get(0).map(|text| String::from_utf8_lossy(&text).into_owned()))
+                })
+            }?;
             if let Some(text) = text {
                 return Ok(text);
             }

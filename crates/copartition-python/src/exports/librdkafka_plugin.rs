@@ -106,15 +106,21 @@ struct Librdkafka {
 }
 
 impl Librdkafka {
+    /// Looks up the functions with the Python function `find`.
+    ///
+    /// # Safety
+    ///
+    /// `find` must return the address of the function with the given name, in a librdkafka that
+    /// stays loaded.
     #[expect(clippy::missing_transmute_annotations, reason = "the fields have the types")]
-    fn find(find: &Bound<'_, PyAny>) -> PyResult<Self> {
+    unsafe fn find(find: &Bound<'_, PyAny>) -> PyResult<Self> {
         let stack = return_addresses();
         let at = |name: &str| -> PyResult<*const c_void> {
             let found = find.call1((format!("rd_kafka_{name}"), &stack))?;
             let address: NonZeroUsize = found.extract()?;
             Ok(ptr::with_exposed_provenance(address.get()))
         };
-        // SAFETY: `_librdkafka.py` returns the functions with these names, of a library that stays
+        // SAFETY: the caller guarantees the functions with these names, of a library that stays
         // loaded. Their types are those in rdkafka.h.
         unsafe {
             Ok(Self {
@@ -143,6 +149,12 @@ fn return_addresses() -> Vec<usize> {
         fn _Unwind_Backtrace(visit: Visit, argument: Handle) -> c_int;
         fn _Unwind_GetIP(frame: Handle) -> usize;
     }
+    /// Appends a frame's return address.
+    ///
+    /// # Safety
+    ///
+    /// `frame` must come from the unwinder, and `addresses` must be the only pointer in use to a
+    /// `Vec<usize>`.
     unsafe extern "C" fn visit(frame: Handle, addresses: Handle) -> c_int {
         // SAFETY: the unwinder passes a valid frame, and the only reference to the vector below.
         let (address, addresses) =
@@ -178,7 +190,9 @@ unsafe extern "C" fn conf_init(conf: Handle, _: *mut Handle, _: *mut c_char, _: 
             return 0;
         }
     };
-    let librdkafka = Python::attach(|py| Librdkafka::find(&find.into_bound(py)));
+    // SAFETY: `find` comes from `_librdkafka.py`, the only caller of the private `install`. It
+    // looks names up in the client's librdkafka, which Python never unloads.
+    let librdkafka = Python::attach(|py| unsafe { Librdkafka::find(&find.into_bound(py)) });
     let plugin = librdkafka.map(|librdkafka| LibrdkafkaPlugin::new(drop_in, librdkafka));
     if let Ok(LibrdkafkaPlugin(state)) = &plugin {
         let librdkafka = &state.librdkafka;

@@ -32,11 +32,17 @@ fn _calls_passed_on() -> u64 {
 }
 
 /// Replaces the function and the method in the module.
-pub(crate) fn install(module: &Bound<'_, PyModule>) -> PyResult<()> {
+///
+/// # Safety
+///
+/// The module must be this extension during its initialization, so that `partition` and
+/// `Partitioner.partition` are still the functions that pyo3 made.
+pub(crate) unsafe fn install(module: &Bound<'_, PyModule>) -> PyResult<()> {
     let py = module.py();
     module.setattr("_calls_passed_on", wrap_pyfunction!(_calls_passed_on, module)?)?;
     let general = module.getattr("partition")?;
-    let (definition, name) = (define::<Function>(&general)?, module.name()?);
+    // SAFETY: the caller guarantees that this is pyo3's `partition`.
+    let (definition, name) = (unsafe { define::<Function>(&general) }?, module.name()?);
     // SAFETY: the definition is never freed, `define` has checked that `general` is a C function, and the
     // result is a new reference or NULL with an exception set.
     let function = unsafe {
@@ -51,7 +57,8 @@ pub(crate) fn install(module: &Bound<'_, PyModule>) -> PyResult<()> {
     // Only a bound method tells its C function. This also stores the default among the used names.
     let class = py.get_type::<Partitioner>();
     let bound = class.call1((copartition::Partitioner::DEFAULT_NAME, 1))?.getattr("partition")?;
-    let definition = define::<Method>(&bound)?;
+    // SAFETY: the caller guarantees that this is pyo3's `Partitioner.partition`.
+    let definition = unsafe { define::<Method>(&bound) }?;
     // SAFETY: as above, and the class is a type object.
     let method = unsafe {
         Bound::from_owned_ptr_or_err(py, ffi::PyDescr_NewMethod(class.as_type_ptr(), definition))?
@@ -180,7 +187,12 @@ fn placed(partitioner: &copartition::Partitioner, key: &[u8], n: PartitionCount)
 }
 
 /// Keeps pyo3's function, and returns the definition of its shortcut, with the same docstring.
-fn define<T: Shortcut>(general: &Bound<'_, PyAny>) -> PyResult<*mut ffi::PyMethodDef> {
+///
+/// # Safety
+///
+/// `general` must be the function that `T` replaces, because it is later called with the shortcut's
+/// receiver.
+unsafe fn define<T: Shortcut>(general: &Bound<'_, PyAny>) -> PyResult<*mut ffi::PyMethodDef> {
     // SAFETY: both calls check that the object is a C function, and its flags say what its signature is.
     let function = unsafe {
         let is_usable =

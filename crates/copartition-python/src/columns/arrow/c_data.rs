@@ -12,7 +12,11 @@ pub(crate) use arrow_schema::ffi::FFI_ArrowSchema as ArrowSchema;
 use copartition::Error;
 
 /// A struct of the interface, which its owner must release once.
-pub(crate) trait CData: Sized {
+///
+/// # Safety
+///
+/// The type must have the layout of the struct that a capsule with the name [`Self::CAPSULE`] holds.
+pub(crate) unsafe trait CData: Sized {
     /// The name of its Python capsule.
     const CAPSULE: &'static CStr;
 
@@ -45,7 +49,8 @@ pub(crate) trait CData: Sized {
     }
 }
 
-impl CData for ArrowSchema {
+// SAFETY: arrow-rs defines this type as the interface's `struct ArrowSchema`.
+unsafe impl CData for ArrowSchema {
     const CAPSULE: &'static CStr = c"arrow_schema";
     const NAME: &'static str = "schema";
 
@@ -58,7 +63,8 @@ impl CData for ArrowSchema {
     }
 }
 
-impl CData for ArrowArray {
+// SAFETY: arrow-rs defines this type as the interface's `struct ArrowArray`.
+unsafe impl CData for ArrowArray {
     const CAPSULE: &'static CStr = c"arrow_array";
     const NAME: &'static str = "array";
 

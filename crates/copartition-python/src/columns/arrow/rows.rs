@@ -28,7 +28,12 @@ impl ColumnType {
     ///
     /// `offsets` if the array is invalid or does not match its schema, `key_type` if its values are
     /// not keys, and errors of `then`.
-    pub(crate) fn with_keys<R>(
+    ///
+    /// # Safety
+    ///
+    /// `array` must have the schema from which this type was read, because the type determines how
+    /// many bytes of each buffer are read.
+    pub(crate) unsafe fn with_keys<R>(
         &self,
         array: &ArrowArray,
         rows: Range<usize>,
@@ -36,24 +41,25 @@ impl ColumnType {
         name: &str,
         then: impl FnOnce(&Keys<'_>) -> Result<R, Error>,
     ) -> Result<R, Error> {
-        let column = self.column(array, rows)?;
+        // SAFETY: the caller guarantees that the array has this type.
+        let column = unsafe { self.column(array, rows) }?;
         if column.rows.len == 0 {
             return then(&Keys::slices(&[]));
         }
         let Some(layout) = self.dictionary else {
-            return column.with_keys(self.layout, format, name, then);
+            return column.with_keys(format, name, then);
         };
-        let mut values = column.dictionary(layout)?;
-        let indices = column.indices(self.layout)?;
+        // SAFETY: `layout` is that of the dictionary in the array's schema.
+        let mut values = unsafe { column.dictionary(layout) }?;
+        let indices = column.indices()?;
         let validity = column.validity()?;
         if format.is_some() {
             // A value that no row uses need not be valid in the format.
             let used = indices.iter().enumerate().filter(|(row, _)| !column.is_missing(*row));
             values = values.only(used.map(|(_, &index)| index as usize))?;
         }
-        values.with_keys(layout, format, name, |values| {
-            then(&Keys::dictionary(&indices, values, validity)?)
-        })
+        values
+            .with_keys(format, name, |values| then(&Keys::dictionary(&indices, values, validity)?))
     }
 
     /// Calls `then` with the whole numbers in these rows of an array, and with their nulls.
@@ -61,19 +67,27 @@ impl ColumnType {
     /// # Errors
     ///
     /// As [`with_keys`](Self::with_keys), and `key_type` if it has no whole numbers.
-    pub(crate) fn with_integers<R>(
+    ///
+    /// # Safety
+    ///
+    /// `array` must have the schema from which this type was read, because the type determines how
+    /// many bytes of each buffer are read.
+    pub(crate) unsafe fn with_integers<R>(
         &self,
         array: &ArrowArray,
         rows: Range<usize>,
         name: &str,
         then: impl FnOnce(&Integers<'_>, &dyn Fn(usize) -> bool) -> Result<R, Error>,
     ) -> Result<R, Error> {
-        let column = self.column(array, rows)?;
+        // SAFETY: the caller guarantees that the array has this type.
+        let column = unsafe { self.column(array, rows) }?;
         let is_missing = |row| column.is_missing(row);
         match (self.layout, &self.dictionary) {
-            (Layout::Whole(whole), None) => then(&column.integers(whole)?, &is_missing),
-            (_, Some(layout @ Layout::Whole(whole))) => {
-                let (values, indices) = (column.dictionary(*layout)?, column.indices(self.layout)?);
+            (Layout::Whole(_), None) => then(&column.integers()?, &is_missing),
+            (_, Some(layout @ Layout::Whole(_))) => {
+                // SAFETY: `layout` is that of the dictionary in the array's schema.
+                let values = unsafe { column.dictionary(*layout) }?;
+                let indices = column.indices()?;
                 // This checks that each index is inside the dictionary.
                 Keys::dictionary(
                     &indices,
@@ -82,7 +96,7 @@ impl ColumnType {
                 )?;
                 let has_null_value =
                     |row| indices.get(row).is_some_and(|&at: &u32| values.is_missing(at as usize));
-                then(&values.integers(*whole)?.take(&indices), &|row| {
+                then(&values.integers()?.take(&indices), &|row| {
                     is_missing(row) || has_null_value(row)
                 })
             }
@@ -98,13 +112,25 @@ impl ColumnType {
     }
 
     /// Finds the column in an array and checks that its buffers are those of its type.
-    fn column<'a>(&self, array: &'a ArrowArray, rows: Range<usize>) -> Result<Column<'a>, Error> {
+    ///
+    /// # Safety
+    ///
+    /// `array` must have the schema from which this type was read, because the type determines how
+    /// many bytes of each buffer are read.
+    unsafe fn column<'a>(
+        &self,
+        array: &'a ArrowArray,
+        rows: Range<usize>,
+    ) -> Result<Column<'a>, Error> {
         let rows = Rows::of(array)?.slice(rows);
         let Some((index, count)) = self.child else {
-            let column = Column { array, rows, validity: None };
-            return column.with_own_validity(self.layout);
+            // SAFETY: the caller guarantees the layout, and `rows` is a part of the array's rows.
+            return unsafe { Column::new(array, rows, self.layout) };
         };
-        let table = Column { array, rows, validity: None }.with_bitmap()?;
+        // A table has no values of its own.
+        let table = Column { array, rows, layout: Layout::Null, validity: None };
+        // SAFETY: the schema is that of a struct, whose first buffer is its validity bitmap.
+        let table = unsafe { table.with_bitmap() }?;
         let array = ArrayView::of(array);
         if usize::try_from(array.n_children) != Ok(count) {
             let got = array.n_children;
@@ -121,8 +147,9 @@ impl ColumnType {
             return Err(Error::column(format_args!("a column has {got} rows, its table {end}")));
         }
         let first = inner.first + rows.first;
-        let column = Column { array: child, rows: Rows { first, len: rows.len }, validity: None };
-        column.with_own_validity(self.layout)?.masked_by(&table)
+        // SAFETY: the caller guarantees the child's layout, and its rows were checked above.
+        let column = unsafe { Column::new(child, Rows { first, len: rows.len }, self.layout) }?;
+        column.masked_by(&table)
     }
 }
 
@@ -160,6 +187,7 @@ impl Rows {
 struct Column<'a> {
     array: &'a ArrowArray,
     rows: Rows,
+    layout: Layout,
     validity: Option<Bitmap<'a>>,
 }
 
@@ -181,12 +209,26 @@ impl<'a> Column<'a> {
         ArrayView::of(self.array)
     }
 
-    /// Reads the array's own bitmap. An empty array may have none.
-    fn with_own_validity(self, layout: Layout) -> Result<Self, Error> {
-        if layout == Layout::Null { Ok(self) } else { self.with_bitmap() }
+    /// Wraps some rows of an array, and reads which of them are null.
+    ///
+    /// # Safety
+    ///
+    /// The array must have this layout and these rows.
+    unsafe fn new(array: &'a ArrowArray, rows: Rows, layout: Layout) -> Result<Self, Error> {
+        let column = Self { array, rows, layout, validity: None };
+        if layout == Layout::Null {
+            return Ok(column);
+        }
+        // SAFETY: every other layout starts with a validity bitmap.
+        unsafe { column.with_bitmap() }
     }
 
-    fn with_bitmap(self) -> Result<Self, Error> {
+    /// Reads the array's own bitmap. An empty array may have none.
+    ///
+    /// # Safety
+    ///
+    /// The array's type must have a validity bitmap as its first buffer.
+    unsafe fn with_bitmap(self) -> Result<Self, Error> {
         let (nulls, len) = (self.view().null_count, self.view().length);
         if nulls < -1 || nulls > len {
             return Err(Error::column(format_args!("{nulls} of {len} rows are null")));
@@ -217,10 +259,15 @@ impl<'a> Column<'a> {
     }
 
     /// Returns the values that the indices of this column stand for.
-    fn dictionary(&self, layout: Layout) -> Result<Self, Error> {
+    ///
+    /// # Safety
+    ///
+    /// The array's dictionary must have this layout.
+    unsafe fn dictionary(&self, layout: Layout) -> Result<Self, Error> {
         let values = self.array.dictionary().map(living).transpose()?;
         let values = values.ok_or_else(|| Error::column("the Arrow array has no dictionary"))?;
-        Column { array: values, rows: Rows::of(values)?, validity: None }.with_own_validity(layout)
+        // SAFETY: the caller guarantees the layout, and the rows are the dictionary's own.
+        unsafe { Self::new(values, Rows::of(values)?, layout) }
     }
 
     /// Makes all other rows null.
@@ -240,27 +287,26 @@ impl<'a> Column<'a> {
 
     fn with_keys<R>(
         &self,
-        layout: Layout,
         format: Option<KeyFormat>,
         name: &str,
         then: impl FnOnce(&Keys<'_>) -> Result<R, Error>,
     ) -> Result<R, Error> {
         let (Rows { first, len }, validity) = (self.rows, self.validity()?);
         let (mut store, mut uuid_texts) = (KeyStore::default(), KeyStore::default());
-        if let Layout::Whole(whole) = layout {
-            let (numbers, format) = (self.integers(whole)?, key_format::of_numbers(format, name)?);
+        if let Layout::Whole(_) = self.layout {
+            let (numbers, format) = (self.integers()?, key_format::of_numbers(format, name)?);
             return then(&store.of_integers(&numbers, validity, format)?);
         }
         if len == 0 {
             // An array without rows may have no buffers.
             return then(&Keys::slices(&[]));
         }
-        self.check_buffers(layout)?;
+        self.check_buffers()?;
         let (bytes, offsets, large_offsets, views, buffers);
         // SAFETY: each layout has these buffers. Offsets have one value more than there are rows, and
         // bytes go up to the last offset.
         let texts = unsafe {
-            match layout {
+            match self.layout {
                 Layout::Null | Layout::Whole(_) => return then(&store.of_nulls(len)?),
                 Layout::Offsets => {
                     offsets = self.buffer::<i32>(1, first, len + 1)?;
@@ -291,7 +337,11 @@ impl<'a> Column<'a> {
     }
 
     /// Returns the buffers that views point to: the last one has their lengths.
-    fn variadic_buffers(&self) -> Result<Vec<&'a [u8]>, Error> {
+    ///
+    /// # Safety
+    ///
+    /// The column's layout must be [`Layout::Views`].
+    unsafe fn variadic_buffers(&self) -> Result<Vec<&'a [u8]>, Error> {
         let count = self.buffer_count()?.saturating_sub(3);
         // SAFETY: the layout has a length for each of them.
         let lengths = unsafe { self.buffer::<i64>(2 + count, 0, count) }?;
@@ -307,8 +357,11 @@ impl<'a> Column<'a> {
         lengths.iter().enumerate().map(buffer).collect()
     }
 
-    fn integers(&self, whole: WholeType) -> Result<Integers<'a>, Error> {
-        self.check_buffers(Layout::Whole(whole))?;
+    fn integers(&self) -> Result<Integers<'a>, Error> {
+        let Layout::Whole(whole) = self.layout else {
+            return Err(Error::column("the Arrow array has no integers"));
+        };
+        self.check_buffers()?;
         let Rows { first, len } = self.rows;
         // SAFETY: the layout has a number of this type for each row.
         unsafe {
@@ -326,16 +379,13 @@ impl<'a> Column<'a> {
     }
 
     /// Returns the dictionary index of each row; any number for nulls.
-    fn indices(&self, layout: Layout) -> Result<Cow<'a, [u32]>, Error> {
-        let Layout::Whole(whole) = layout else {
-            return Err(Error::column("the Arrow dictionary has no whole numbers"));
-        };
-        self.integers(whole)?.into_indices(self.validity()?)
+    fn indices(&self) -> Result<Cow<'a, [u32]>, Error> {
+        self.integers()?.into_indices(self.validity()?)
     }
 
-    fn check_buffers(&self, layout: Layout) -> Result<(), Error> {
+    fn check_buffers(&self) -> Result<(), Error> {
         let count = self.buffer_count()?;
-        if layout.has_buffers(count) {
+        if self.layout.has_buffers(count) {
             return Ok(());
         }
         Err(Error::column(format_args!("an Arrow array of this type cannot have {count} buffers")))

@@ -24,16 +24,23 @@ impl ArrowArrayStream {
     /// Returns the schema of all arrays.
     pub(crate) fn schema(&mut self) -> Result<ArrowSchema, Error> {
         let get = self.get_schema.ok_or_else(|| Error::column("the Arrow stream has no schema"))?;
-        self.ask(get)?.ok_or_else(|| Error::column("the Arrow schema was released"))
+        // SAFETY: `get` is this stream's own callback.
+        unsafe { self.ask(get) }?.ok_or_else(|| Error::column("the Arrow schema was released"))
     }
 
     /// Returns the next array; `None` after the last one.
     pub(crate) fn next_array(&mut self) -> Result<Option<ArrowArray>, Error> {
         let get = self.get_next.ok_or_else(|| Error::column("the Arrow stream has no arrays"))?;
-        self.ask(get)
+        // SAFETY: `get` is this stream's own callback.
+        unsafe { self.ask(get) }
     }
 
-    fn ask<T: CData>(
+    /// Calls the producer for a struct; `None` if it returns a released one.
+    ///
+    /// # Safety
+    ///
+    /// `get` must be this stream's own `get_schema` or `get_next`.
+    unsafe fn ask<T: CData>(
         &mut self,
         get: unsafe extern "C" fn(*mut Self, *mut T) -> c_int,
     ) -> Result<Option<T>, Error> {
@@ -42,17 +49,23 @@ impl ArrowArrayStream {
         // SAFETY: the producer's own function, on its stream.
         let failed = unsafe { get(self, &raw mut *asked) };
         if failed != 0 {
+            // SAFETY: the call above has failed.
+            let reason = unsafe { self.last_error() };
             // The output of a failed call must not be released.
             return Err(Error::column(format_args!(
-                "the Arrow stream failed with {failed}{}",
-                self.last_error()
+                "the Arrow stream failed with {failed}{reason}"
             )));
         }
         let asked = ManuallyDrop::into_inner(asked);
         Ok((!asked.is_released()).then_some(asked))
     }
 
-    fn last_error(&mut self) -> String {
+    /// Returns the producer's error text after a colon; empty if it has none.
+    ///
+    /// # Safety
+    ///
+    /// The stream's last call must have failed: the interface allows the question only then.
+    unsafe fn last_error(&mut self) -> String {
         let Some(get) = self.get_last_error else {
             return String::new();
         };
@@ -68,7 +81,8 @@ impl ArrowArrayStream {
     }
 }
 
-impl CData for ArrowArrayStream {
+// SAFETY: the type has the fields of the interface's `struct ArrowArrayStream`, in C's layout.
+unsafe impl CData for ArrowArrayStream {
     const CAPSULE: &'static CStr = c"arrow_array_stream";
     const NAME: &'static str = "stream";
 
