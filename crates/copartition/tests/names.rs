@@ -34,6 +34,30 @@ fn no_real_tool_gets_another_one_suggested() {
 }
 
 #[test]
+fn the_beginning_of_a_few_names_is_completed() {
+    for (typed, meant) in [
+        ("confluent", "confluent-kafka"),
+        ("Confluent", "confluent-kafka-go"),
+        ("librd", "librdkafka"),
+        ("librd@2.3", "librdkafka@2.3"),
+        ("kafka_py", "kafka-python"),
+        ("spring", "spring-kafka"),
+    ] {
+        for error in [resolve(typed).err(), client_rows(typed).err()] {
+            let message = error.unwrap().to_string();
+            let (_, names) = message.split_once("did you mean ").unwrap();
+            let names = names.trim_end_matches('?').replace(" or ", ", ");
+            assert!(names.split(", ").any(|name| name == meant), "{message}");
+            assert!(names.split(", ").all(|name| resolve(name).is_ok()), "{message}");
+        }
+    }
+    for vague in ["kafka", "lib", "apache", "node", "ruby", "rust", "scala"] {
+        let message = resolve(vague).err().unwrap().to_string();
+        assert!(!message.contains("did you mean"), "{message}");
+    }
+}
+
+#[test]
 fn every_name_of_an_earlier_release_is_still_found() {
     let (mut names, mut lost) = (0, Vec::new());
     for line in include_str!("released_rows.txt").lines().filter(|line| !line.starts_with('#')) {

@@ -1,7 +1,7 @@
-//! Finds the names that somebody may have misspelled.
+//! Finds the names that somebody may have misspelled or shortened.
 //!
 //! The names of Kafka's tools are close to each other, and a wrong tool gives wrong partitions. So a
-//! name that only shares a word or a beginning with a known one is not similar.
+//! name that shares a word or a beginning with a known one, and then goes on differently, is not similar.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -12,8 +12,11 @@ const MOST: usize = 4;
 const LONGEST: usize = 80;
 /// The letter keys of an English keyboard. Each row starts a little further right than the one above.
 const KEYBOARD: [&str; 3] = ["qwertyuiop", "asdfghjkl", "zxcvbnm"];
-/// Real tools whose names no rule can tell from a typing mistake in a known one.
-const OTHER_TOOLS: &[&str] = &["kafe", "python", "python3", "rskafka"];
+/// Real tools and languages that no rule can tell from a misspelled or shortened name of a client.
+const OTHER_TOOLS: &[&str] =
+    &["franz", "kafe", "node", "python", "python3", "rskafka", "ruby", "scala"];
+/// The fewest letters that count as the beginning of a name.
+const MIN_PREFIX_LENGTH: usize = 4;
 
 /// Returns what the closest names stand for, in the given order; empty if no name is close.
 pub(super) fn closest<T: PartialEq>(
@@ -31,6 +34,29 @@ pub(super) fn closest<T: PartialEq>(
         if typos == fewest && found.len() < MOST && !found.contains(&meant) {
             found.push(meant);
         }
+    }
+    found
+}
+
+/// Returns the names that start with `typed`, if they all fit into one suggestion. So `confluent` is
+/// completed, and `kafka` is not.
+pub(super) fn completions(
+    typed: &str,
+    names: impl Iterator<Item = &'static str>,
+) -> Vec<&'static str> {
+    let prefix = letters(typed);
+    let mut found = Vec::new();
+    if prefix.len() < MIN_PREFIX_LENGTH || OTHER_TOOLS.contains(&prefix.as_str()) {
+        return found;
+    }
+
+    for name in names {
+        if letters(name).starts_with(prefix.as_str()) {
+            found.push(name);
+        }
+    }
+    if found.len() > MOST {
+        found.clear();
     }
     found
 }

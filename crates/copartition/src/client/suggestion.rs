@@ -5,7 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::package::{BUILT_ON, PACKAGES};
-use super::resemblance::closest;
+use super::resemblance::{closest, completions};
 use super::{CLIENTS, Client, index, parts, parts_as_written, version};
 use crate::{Cut, KeyPart, PARTITIONERS, Partitioner, Rule};
 
@@ -76,11 +76,15 @@ pub(super) fn for_client(name: &str) -> String {
     did_you_mean(&respelled(without_setting))
 }
 
-/// Corrects the client in a name, and keeps its version and its setting. Of several names for one
-/// client it takes the first.
+/// Corrects or completes the client in a name, and keeps its version and its setting. Of several
+/// names for one client it takes the first.
 fn respelled(name: &str) -> Vec<String> {
     let (typed, version, setting) = parts_as_written(name);
     let mut found = closest(typed, clients().map(|client| (client, client)));
+    if found.is_empty() {
+        // Packages are left out, because many start with a vendor or a language, such as `apache`.
+        found = completions(typed, client_names());
+    }
     let all = found.clone();
     found.retain(|name| all.iter().find(|it| parts(it).0 == parts(name).0) == Some(name));
     found.into_iter().map(|client| joined(client, version, setting)).collect()
@@ -106,9 +110,12 @@ fn did_you_mean(names: &[impl AsRef<str>]) -> String {
 
 /// The names of the clients, and then those of their packages.
 fn clients() -> impl Iterator<Item = &'static str> {
-    let defaults = CLIENTS.iter().filter(|row| row.default && row.is_current());
     let packages = PACKAGES.iter().chain(BUILT_ON).map(|(package, _)| *package);
-    defaults.map(|row| row.name).chain(packages)
+    client_names().chain(packages)
+}
+
+fn client_names() -> impl Iterator<Item = &'static str> {
+    CLIENTS.iter().filter(|row| row.default && row.is_current()).map(|row| row.name)
 }
 
 /// Corrects the name or an alias of a partitioner, or else a setting that was given without its client.
