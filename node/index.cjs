@@ -70,6 +70,21 @@ function addRow(name) {
   return row
 }
 
+// A longer text is not looked up as a name, because `String.replace` passes it again for each match.
+const MAX_NAME_LENGTH = 200
+
+/**
+ * Whether two arguments are a partition count and a partitioner's name. They then win over the offset and
+ * the text from `String.replace`: `('a', 6, 'librdkafka')` names a partitioner, and `('a', 6, 'user: a')` does not.
+ *
+ * @param {number} count
+ * @param {unknown} name
+ */
+function areCountAndName(count, name) {
+  if (count === 0 || typeof name !== 'string' || name.length > MAX_NAME_LENGTH) return false
+  return native.isPartitioner(name)
+}
+
 class Partitioner {
   // One number for a partitioner and a count. A native object would have to be unwrapped in each
   // call, which takes longer than the call itself. And JavaScript itself checks that `this` is a
@@ -93,7 +108,8 @@ class Partitioner {
   // A method may be called like the function, with a count and a name, if they agree with this object.
   #formatted(key, count, name, options) {
     const isLikeFunction = typeof count === 'number' && (typeof name === 'string' || isObject(name))
-    if (!isLikeFunction || isCallback(key, count, name)) return formatted(key, count, name)
+    if (!isLikeFunction) return formatted(key, count, name)
+    if (isCallback(key, count, name) && !areCountAndName(count, name)) return key
     if (isObject(name)) return this.#formatted(formatted(key, name, options), count, this.name)
     const [bytes, named] = [formatted(key, options), new Partitioner(name, count)]
     const isSameRule = count === this.partitions && named.keyed === this.keyed

@@ -114,6 +114,9 @@ export declare function hashBatch(list: any, pack: any, lend: any, keys: any, op
 
 export declare function identify(list: any, keys: any, observed: any, partitions: Count, options: any): string
 
+/** Returns whether a partitioner has this name. */
+export declare function isPartitioner(name: string): boolean
+
 export declare function javaPartitionOrder(topic: TopicName, partitions: Count, total: Optional<TotalPartitions>): List<number>
 
 export declare function keysFor(list: any, partitions: Count, partitioner: Optional<PartitionerName>, options: any): string

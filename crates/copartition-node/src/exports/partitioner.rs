@@ -34,6 +34,12 @@ fn row(env: Env, name: Optional<PartitionerName>) -> Result<f64> {
     })
 }
 
+/// Returns whether a partitioner has this name.
+#[napi(catch_unwind)]
+fn is_partitioner(name: String) -> bool {
+    Partitioner::find(&name).is_some()
+}
+
 #[napi(catch_unwind)]
 fn group_partition(group: KeyText, partitions: Optional<Count>) -> u32 {
     copartition::group_partition(&group.0, partitions.0.map_or(COORDINATOR_PARTITIONS, |n| n.0))
