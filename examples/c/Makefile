@@ -7,6 +7,12 @@ OUT = .
 CFLAGS = -O2 -Wall -Wextra
 RPATH = -Wl,-rpath,$$(pkg-config --variable=libdir copartition)
 
+ifeq ($(shell uname -s),Darwin)
+DROP_UNUSED = -Wl,-dead_strip
+else
+DROP_UNUSED = -Wl,--gc-sections
+endif
+
 all: $(OUT)/place_key $(OUT)/place_key_static $(OUT)/place_column
 
 $(OUT)/place_key: place_key.c
@@ -22,7 +28,7 @@ $(OUT)/place_key_static: place_key.c
 	@mkdir -p $(OUT)
 	$(CC) $(CFLAGS) -o $@ $< $$(pkg-config --cflags copartition) \
 		$$(pkg-config --variable=libdir copartition)/libcopartition.a \
-		-Wl,--gc-sections -lm -lpthread
+		$(DROP_UNUSED) -pthread
 
 # It needs librdkafka, so it is asked for by name.
 $(OUT)/rdkafka_producer: rdkafka_producer.c

@@ -26,12 +26,24 @@ sed -n '/^typedef/d; s/^[a-z][^(]*[ *]\(cop_[a-z0-9_]*\)(.*/\1/p' "$header" >"$w
 sed 's/^/--undefined=/' "$work/functions" >"$work/roots"
 
 # Section groups are dissolved, since a program's linker would replace ours by another Rust library's
-# group of the same name. Without --gc-sections: LLVM's linker would drop the tables for unwinding, and
-# GNU's would turn unused weak symbols into required ones.
+# group of the same name.
 link -r --force-group-allocation "@$work/roots" -o "$work/copartition.o" "$built"
 # No C linker uses the copy of the code in LLVM's own format.
 edit --keep-global-symbols="$work/functions" --strip-debug \
     --remove-section=.llvmbc --remove-section=.llvmcmd "$work/copartition.o"
+
+# Drop the parts of Rust's standard library that we never call: with -static, glibc warns about their
+# getaddrinfo and getpwuid_r. LLVM's linker would also drop the tables for unwinding, so this needs a GNU
+# linker for the library's processor.
+if ld.bfd -r --gc-sections "@$work/roots" -o "$work/used.o" "$work/copartition.o" 2>"$work/errors"; then
+    # The linker keeps the undefined symbols of the dropped code, and turns weak ones into required ones.
+    # Only those are stripped: debuggers and profilers show the names of the defined ones.
+    nm --defined-only --portability "$work/used.o" | cut -d ' ' -f 1 >"$work/defined"
+    edit --strip-unneeded --keep-symbols="$work/defined" "$work/used.o" "$work/copartition.o"
+else
+    echo "note: libcopartition.a keeps its unused code: $(head -n 1 "$work/errors")" >&2
+fi
+
 ar rcsD "$work/libcopartition.a" "$work/copartition.o"
 mkdir -p "$(dirname "$result")"
 cp "$work/libcopartition.a" "$result"

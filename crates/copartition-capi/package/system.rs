@@ -9,9 +9,11 @@ pub(crate) struct System {
     pub(crate) shared: &'static str,
     /// What `-lcopartition` finds: a link to it, or on Windows an import library.
     pub(crate) linked: &'static str,
-    /// The libraries that the static one needs: `--print native-static-libs` of rustc 1.95. Without the
-    /// option before them, a program has all of the static library, and is three times as large. The
-    /// compiler adds its own unwinder: to name `gcc_s` here would break `-static`.
+    /// The linker flags that the static library needs, from `--print native-static-libs` of rustc 1.95.
+    ///
+    /// On Linux they name no library, because users put them after `-Wl,-Bstatic`, and a static part of
+    /// glibc crashes a dynamic program. The compiler adds libc, the unwinder and the library for
+    /// `-pthread` at the end of the command.
     pub(crate) needs: &'static str,
 }
 
@@ -22,7 +24,7 @@ impl System {
             built: "libcopartition_capi.so",
             shared: "lib/libcopartition.so.0",
             linked: "lib/libcopartition.so",
-            needs: "-Wl,--gc-sections -lutil -lrt -lpthread -lm -ldl -lc",
+            needs: "-Wl,--gc-sections -pthread",
         };
         if target.contains("windows") {
             Self {
@@ -39,8 +41,6 @@ impl System {
                 linked: "lib/libcopartition.dylib",
                 needs: "-lSystem -lc -lm",
             }
-        } else if target.contains("musl") {
-            Self { needs: "-Wl,--gc-sections -lc", ..linux }
         } else {
             linux
         }

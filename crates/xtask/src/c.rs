@@ -3,7 +3,7 @@
 #[path = "../../copartition-capi/package/system.rs"]
 mod system;
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::clients::Clients;
 use crate::scope::Scope;
@@ -15,7 +15,8 @@ use crate::{cli, notices, tools};
 use system::System;
 
 /// Each tool, and the word in the names of the tests of the prefix that need it.
-const OPTIONAL_TOOLS: [(tools::Finder, &str); 7] = [
+const OPTIONAL_TOOLS: [(tools::Finder, &str); 8] = [
+    (linux_binutils, "linux"),
     (tools::cmake, "cmake"),
     (tools::cxx, "cpp"),
     (tools::librdkafka_dev, "librdkafka"),
@@ -24,6 +25,17 @@ const OPTIONAL_TOOLS: [(tools::Finder, &str); 7] = [
     (tools::pkg_config, "pkg_config"),
     (tools::valgrind, "valgrind"),
 ];
+
+/// Finds the tools for ELF files. Other systems report the tests that need them as skipped.
+fn linux_binutils() -> Result<PathBuf> {
+    if !cfg!(target_os = "linux") {
+        return Err(format!(
+            "{}Linux, for the tests of ELF files and GNU's linker",
+            tools::MISSING
+        ));
+    }
+    tools::found("readelf", "binutils")
+}
 
 /// Builds the library and installs it into `target/stage/c`, and the place program beside it.
 pub fn stage(workspace: &Workspace) -> Result {
@@ -122,7 +134,7 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
             prefix.args(["--skip", word]);
         }
     }
-    if tools::librdkafka_dev().is_ok() {
+    if cfg!(target_os = "linux") && tools::librdkafka_dev().is_ok() {
         prefix.env("COPARTITION_LIBRDKAFKA", Clients::read(workspace)?.librdkafka(workspace)?);
     }
     let passed = tests(&mut prefix)?;

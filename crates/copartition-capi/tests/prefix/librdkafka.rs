@@ -11,7 +11,7 @@ fn the_callback_places_inside_the_librdkafka_of_this_machine() {
 
 #[test]
 #[ignore = "needs the staged C library, librdkafka's headers and COPARTITION_LIBRDKAFKA"]
-fn the_callback_places_inside_a_current_librdkafka() {
+fn the_callback_places_inside_a_current_librdkafka_on_linux() {
     places_inside("librdkafka-current", &current());
 }
 
@@ -23,7 +23,7 @@ fn valgrind_finds_no_fault_with_the_librdkafka_of_this_machine() {
 
 #[test]
 #[ignore = "needs the staged C library, librdkafka's headers, valgrind and COPARTITION_LIBRDKAFKA"]
-fn valgrind_finds_no_fault_with_a_current_librdkafka() {
+fn valgrind_finds_no_fault_with_a_current_librdkafka_on_linux() {
     passes_valgrind("librdkafka-current-valgrind", &current());
 }
 
@@ -54,8 +54,11 @@ fn passes_valgrind(name: &str, librdkafka: &[String]) {
 }
 
 fn program(name: &str, linkage: Linkage, more: &[String]) -> PathBuf {
-    // Some linkers drop a library that is named before the program that needs it.
-    let mut options = vec!["-std=c99", "-O1", "-Wl,--no-as-needed"];
+    let mut options = vec!["-std=c99", "-O1"];
+    if cfg!(target_os = "linux") {
+        // GNU's linker may drop a library that is named before the program that needs it.
+        options.push("-Wl,--no-as-needed");
+    }
     options.extend(more.iter().map(String::as_str));
     compile("c/test_rdkafka.c", linkage, &options, &scratch(name))
 }

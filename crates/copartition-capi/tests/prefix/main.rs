@@ -3,15 +3,17 @@
 //!
 //! `cargo xtask stage` installs it into `target/stage/c`; `COPARTITION_PREFIX` names another
 //! folder. A test that needs more than a C compiler has each tool in its name, so that
-//! `-- --ignored --skip valgrind` runs all that need no valgrind.
+//! `-- --ignored --skip valgrind` runs all that need no valgrind. Tests that need ELF files or
+//! GNU's linker have `linux` in their names.
 
 #![cfg(unix)]
 #![expect(clippy::unwrap_used, reason = "a test must stop if it cannot start its program")]
 
 mod compiler;
 mod librdkafka;
+mod linux_linking;
+mod linux_symbols;
 mod packages;
-mod symbols;
 mod valgrind;
 
 use std::path::{Path, PathBuf};

@@ -49,19 +49,6 @@ fn cmake_finds_the_package() {
     }
 }
 
-#[test]
-#[ignore = "needs the staged C library and pkg-config"]
-fn pkg_config_links_a_program_without_any_shared_library() {
-    let mut asked = tool("pkg-config", "pkg-config");
-    asked.args(["--static", "--cflags", "--libs", "copartition"]);
-    let flags = run(asked.env("PKG_CONFIG_PATH", prefix("lib/pkgconfig")));
-    let program = scratch("static").join("place_key");
-    let mut cc = tool("cc", "gcc");
-    cc.args(["-static", "-o"]).arg(&program).arg(checkout("examples/c/place_key.c"));
-    run(cc.args(flags.split_whitespace()));
-    assert_eq!(run(Command::new(program).args(["user-3", "6"])), "5\n");
-}
-
 /// Returns `make` for the examples, which writes the programs into `out`.
 fn make(out: &Path) -> Command {
     let mut make = tool("make", "make");

@@ -1,4 +1,4 @@
-//! What the libraries export. binutils come with the C compiler.
+//! What the libraries export, as ELF files. binutils come with the C compiler.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;

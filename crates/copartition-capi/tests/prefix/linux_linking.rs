@@ -1,0 +1,36 @@
+//! The ways to link the static library with the flags from pkg-config.
+
+use std::process::Command;
+
+use crate::{checkout, prefix, run, scratch, tool};
+
+#[test]
+#[ignore = "needs the staged C library and pkg-config"]
+fn pkg_config_links_a_program_without_any_shared_library() {
+    let dynamic_section = link_and_run("static", &["-static"], &[]);
+    assert!(!dynamic_section.contains("NEEDED"), "{dynamic_section}");
+}
+
+#[test]
+#[ignore = "needs the staged C library and pkg-config"]
+fn pkg_config_links_the_static_library_into_a_dynamic_program() {
+    let dynamic_section = link_and_run("bstatic", &["-Wl,-Bstatic"], &["-Wl,-Bdynamic"]);
+    assert!(dynamic_section.contains("[libc."), "{dynamic_section}");
+    assert!(!dynamic_section.contains("libcopartition"), "{dynamic_section}");
+}
+
+/// Links the example without a warning, with options before and after those of pkg-config. Runs the
+/// program, and returns its dynamic section.
+fn link_and_run(name: &str, before: &[&str], after: &[&str]) -> String {
+    let mut pkg_config = tool("pkg-config", "pkg-config");
+    pkg_config.args(["--static", "--cflags", "--libs", "copartition"]);
+    let flags = run(pkg_config.env("PKG_CONFIG_PATH", prefix("lib/pkgconfig")));
+
+    let program = scratch(name).join("place_key");
+    let mut cc = tool("cc", "gcc");
+    cc.args(["-Wl,--fatal-warnings", "-o"]).arg(&program).arg(checkout("examples/c/place_key.c"));
+    run(cc.args(before).args(flags.split_whitespace()).args(after));
+
+    assert_eq!(run(Command::new(&program).args(["user-3", "6"])), "5\n");
+    run(tool("readelf", "binutils").arg("-d").arg(program))
+}
