@@ -495,6 +495,14 @@ cop_keys cop_keys_fixed(const void *data, size_t data_len, size_t width, size_t 
  * A NULL in `keys` is a null key; its length is ignored. A pointer with length 0 is an empty key.
  * If cop_keys_set_validity makes a key null, its pointer is not read. Both arrays have `len`
  * elements, and may be NULL when that is 0.
+ *
+ * An array of strings, or a `const char **`, needs a cast:
+ *
+ * ```c
+ * const char *users[] = {"user-1", "user-3"};
+ * const size_t lens[] = {6, 6};
+ * cop_keys keys = cop_keys_pointers((const void *const *)users, lens, 2);
+ * ```
  */
 cop_keys cop_keys_pointers(const void *const *keys, const size_t *lens, size_t len);
 
