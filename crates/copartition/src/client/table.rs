@@ -821,12 +821,12 @@ pub static CLIENTS: &[Client] = &[
         .checked("1.50.0", "1.62.0")
         .run("IBM/sarama 1.61.1"),
     Client::new("sarama", "sarama:custom_crc32")
-        .setting("custom_crc32", "config.Producer.Partitioner = sarama.NewCustomHashPartitioner(crc32.NewIEEE as func() hash.Hash32)")
+        .setting("custom_crc32", "config.Producer.Partitioner = sarama.NewCustomHashPartitioner(crc32.NewIEEE)")
         .only_from("1.12.0")
         .checked("1.12.0", "1.62.0")
         .run("IBM/sarama 1.61.1"),
     Client::new("sarama", "sarama:custom_crc32_abs_first")
-        .setting("custom_crc32_abs_first", "config.Producer.Partitioner = sarama.NewCustomPartitioner(sarama.WithAbsFirst(), sarama.WithCustomHashFunction(crc32))")
+        .setting("custom_crc32_abs_first", "config.Producer.Partitioner = sarama.NewCustomPartitioner(sarama.WithAbsFirst(), sarama.WithCustomHashFunction(crc32.NewIEEE))")
         .only_from("1.18.0")
         .checked("1.18.0", "1.62.0")
         .run("IBM/sarama 1.61.1"),
