@@ -99,6 +99,11 @@ def test_a_version_that_was_not_checked_has_a_note() -> None:
     assert pickle.loads(pickle.dumps(settings)) == settings
 
 
+def test_the_condition_for_nestjs_survives_pickling() -> None:
+    settings = pickle.loads(pickle.dumps(copartition.settings("nestjs", like="librdkafka")))
+    assert "options.producer" in settings.condition
+
+
 def test_records_are_shown_by_their_fields() -> None:
     settings = copartition.settings("telegraf", like="java")
     assert repr(settings) == (

@@ -1,6 +1,6 @@
 //! Tests what a configuration does, and which of its settings have no effect.
 
-use copartition::{CLIENTS, Usage};
+use copartition::{CLIENTS, Partitioner, Usage, drop_in_snippets};
 use copartition_analysis::{CheckConfigOptions, CheckedConfig, Effect, settings};
 
 type Outcome<T = ()> = Result<T, copartition::Error>;
@@ -155,6 +155,26 @@ fn a_setting_that_came_later_is_named_with_its_version() -> Outcome {
 }
 
 #[test]
+fn check_config_understands_each_printed_snippet() -> Outcome {
+    let mut count = 0;
+    for name in ["sarama:hash", "java:round_robin"] {
+        for client in CLIENTS.iter().filter(|row| row.default && row.is_current()) {
+            for snippet in drop_in_snippets(client.name, Partitioner::named(name)?) {
+                let code = snippet.code.replace(".TOPIC=", "=");
+                let lines: Vec<_> = snippet.imports.lines().chain(code.lines()).collect();
+                let checked = asked(client.name, &lines)?;
+                assert_eq!(partitioner(&checked), name, "{lines:?}: {:?}", effects(&checked));
+                assert!(!is_wrong(&checked), "{lines:?}");
+                count += 1;
+            }
+        }
+    }
+    // Four of the 20 clients have two snippets, and Kafka Streams has no round robin.
+    assert_eq!(count, 24 + 23);
+    Ok(())
+}
+
+#[test]
 fn check_config_understands_the_drop_in_line() -> Outcome {
     let mut asked_about = 0;
     for name in ["java", "librdkafka:consistent_random", "sarama:hash", "kafkajs@1"] {
@@ -278,6 +298,10 @@ fn settings_without_effect_are_reported() -> Outcome {
         ("librdkafka", &["Partitioner=murmur2"], "", &["unknown"]),
         ("librdkafka", &[ROUND_ROBIN], "librdkafka:consistent_random", &["refused"]),
         ("librdkafka", &["partitioner_cb=mine"], "", &["used"]),
+        ("confluent-kafka", &["partitioner_cb=f"], "librdkafka:consistent_random", &["refused"]),
+        ("kcat", &["-X partitioner_cb=f"], "librdkafka:consistent_random", &["refused"]),
+        ("nestjs", &["options.createPartitioner=mine"], "kafkajs", &["ignored"]),
+        ("kafkajs", &["options.createPartitioner=mine"], "", &["used"]),
         ("confluent-kafka-go", &["partitioner=consistent"], "librdkafka:consistent", &["used"]),
         ("confluent-kafka", &["'partitioner': 'murmur2',"], "librdkafka:murmur2", &["used"]),
         (

@@ -52,6 +52,10 @@ const EXAMPLES: &str = r#"Examples:
 
   needs code  a callable (2.x) or a Partitioner (3.x), in partitioner=
 
-  With copartition installed, this line does it:
+  With copartition installed, this does it:
 
-    partitioner=copartition.kafka_python.partitioner("sarama:hash")"#;
+    import copartition
+
+    partitioner=copartition.kafka_python.partitioner("sarama:hash")
+
+  where  as an argument of KafkaProducer"#;

@@ -62,8 +62,8 @@ mod simd;
 
 pub use batch::UNASSIGNED;
 pub use client::{
-    CLIENTS, Client, HOOKS, Known, MatchingSetting, Resolved, Usage, VersionNote, client_rows,
-    drop_in, hook, resolve,
+    CLIENTS, Client, HOOKS, Known, MatchingSetting, ModuleSystem, Resolved, Snippet, Usage,
+    VersionNote, client_rows, drop_in, drop_in_snippets, hook, resolve,
 };
 #[doc(hidden)]
 pub use client::{parts as client_parts, version};

@@ -5,6 +5,7 @@ mod fix;
 mod one_partition;
 mod policy;
 mod settings;
+mod snippet;
 
 use copartition::{CLIENTS, Client, Known, PARTITIONERS, Partitioner, Usage};
 use serde::Serialize;
@@ -25,6 +26,7 @@ pub(crate) use self::one_partition::{FIX_OF_EMPTY_KEYS, empty_keys_on, keys_on, 
 pub(crate) use self::policy::{is_unassigned, policy};
 pub use self::settings::{PolicyDifference, Settings, settings};
 pub(crate) use self::settings::{and_later, input_condition, pasted};
+pub(crate) use self::snippet::{add_declarations, add_snippets};
 
 /// Every client with its settings, and every partitioner with its names.
 #[derive(Clone, Debug, Serialize)]

@@ -1,10 +1,12 @@
 //! The setting that makes one client match another.
 
 use copartition::{
-    Client, Error, HashedInput, MatchingSetting, Partitioner, drop_in, hook, resolve,
+    Client, Error, HashedInput, MatchingSetting, Partitioner, Snippet, drop_in, drop_in_snippets,
+    hook, resolve,
 };
 use serde::Serialize;
 
+use super::snippet::{add_declarations, add_snippets};
 use super::{is_unassigned, policy};
 use crate::answer::{Answer, Csv, Rows, SCHEMA};
 use crate::deprecated;
@@ -64,8 +66,9 @@ pub struct Settings {
     /// Whether that setting gives the same partitioner as the advised one.
     #[serde(skip)]
     is_set_already: bool,
+    /// The complete code for copartition's partitioner, which the report shows instead of `drop_in`.
     #[serde(skip)]
-    drop_in_condition: Option<&'static str>,
+    snippets: Vec<Snippet>,
 }
 
 /// What the other partitioner does, and what the client does with the setting.
@@ -135,7 +138,7 @@ pub fn settings(client: &str, like: &str) -> Result<Settings, Error> {
         row,
         current_setting: current.and_then(Client::setting_name),
         is_set_already: current.zip(row).is_some_and(|(now, to)| now.partitioner == to.partitioner),
-        drop_in_condition: found.drop_in_condition(),
+        snippets: drop_in_snippets(client, like),
     })
 }
 
@@ -198,12 +201,20 @@ impl Settings {
         format!("{}{}{}", self.client, version.unwrap_or_default(), setting.unwrap_or_default())
     }
 
+    fn snippet_condition(&self) -> Option<&'static str> {
+        self.snippets.first()?.condition
+    }
+
     /// Returns what the advice assumes about both clients. It stands beside the line to paste, because
     /// that line moves keys to wrong partitions if an assumption is false.
     fn assumptions(&self) -> impl Iterator<Item = (&'static str, String)> {
         let of_other = |condition| format!("it uses {} only if {condition}", self.like);
+        let condition = match self.written {
+            Some(_) => self.condition,
+            None => self.condition.or(self.snippet_condition()),
+        };
         let facts = [
-            ("only if", self.condition.map(Into::into)),
+            ("only if", condition.map(Into::into)),
             ("note", self.version_note.clone()),
             ("other client", self.like_condition.map(of_other)),
             ("other client", self.like_version_note.clone()),
@@ -235,16 +246,12 @@ impl Answer for Settings {
                     "Your code can get the partition for it from copartition's function partition";
                 report.facts([("note", format!("{note}. {way_out}"))]);
             }
-            if let Some(drop_in) = &self.drop_in {
-                let what = if drop_in.contains('\n') { "these lines do" } else { "this line does" };
-                report.paragraph(format!("With copartition installed, {what} it:"));
-                report.put(Block::Code(drop_in.clone()));
-            }
+            add_snippets(&mut report, &self.snippets);
             report.facts(self.assumptions());
             let other = resolve(like).ok().and_then(|resolved| resolved.client);
-            let other = other.map(|row| row.name).filter(|_| self.drop_in.is_none());
+            let other = other.map(|row| row.name).filter(|_| self.snippets.is_empty());
             let can_match = |other: &&str| {
-                settings(other, &name).is_ok_and(|set| set.possible || set.drop_in.is_some())
+                settings(other, &name).is_ok_and(|set| set.possible || !set.snippets.is_empty())
             };
             if let Some(other) = other.filter(can_match) {
                 let what = format!("the other way round: {other} can match {name}");
@@ -275,7 +282,10 @@ impl Answer for Settings {
         match is_in_use && self.possible {
             true if self.is_set_already => {}
             true => report.facts([("the default is", written.into())]),
-            false => report.put(Block::Code(pasted(written))),
+            false => {
+                report.put(Block::Code(pasted(written)));
+                add_declarations(&mut report, written);
+            }
         }
         report.facts(self.assumptions());
         report.facts(input_condition(row.partitioner, like));
@@ -301,14 +311,12 @@ impl Answer for Settings {
             [
                 self.partitioner.map(|set| ("partitioner", set.into())),
                 self.hook.map(|hook| ("in code", hook.into())),
-                self.drop_in
-                    .clone()
-                    .map(|drop_in| ("with copartition", drop_in.replace('\n', " and "))),
-                self.drop_in_condition.map(|condition| ("", format!("only if {condition}"))),
             ]
             .into_iter()
             .flatten(),
         );
+        add_snippets(&mut report, &self.snippets);
+        report.facts(self.snippet_condition().map(|condition| ("only if", condition.into())));
         report
     }
 

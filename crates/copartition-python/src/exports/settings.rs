@@ -67,7 +67,7 @@ pub(crate) struct Settings {
     /// setting is enough. Without a setting, it is the condition of `drop_in`.
     #[pyo3(get)]
     condition: Option<&'static str>,
-    /// The names as they were given, where a note depends on how they are written.
+    /// The names as they were given, where a note or the condition depends on how they are written.
     asked: Option<(String, String)>,
 }
 
@@ -128,6 +128,7 @@ pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> Py
     let found = MatchingSetting::find(client_name, like);
     let found = found.map_err(|error| raise(client.py(), &error))?;
     let any_note = found.version_note.or(found.like_version_note);
+    let depends_on_names = any_note.is_some() || found.framework_condition.is_some();
     Ok(Settings {
         client: found.client,
         version: found.version.map(Into::into),
@@ -143,7 +144,7 @@ pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> Py
         version_note: found.version_note.map(|note| note.to_string()),
         like_version_note: found.like_version_note.map(|note| note.to_string()),
         condition: found.condition(),
-        asked: any_note.map(|_| (client_name.into(), like.into())),
+        asked: depends_on_names.then(|| (client_name.into(), like.into())),
     })
 }
 

@@ -1,6 +1,7 @@
 //! What must be true besides a setting or a drop-in line, or else the client silently uses other partitions.
 
 use super::Client;
+use super::package::value_of;
 
 /// librdkafka has the partitioner in the topic configuration, and does not merge a handle's own one with
 /// the producer's (`rd_kafka_topic_new0`). These clients let a program pass such a configuration.
@@ -40,6 +41,15 @@ const OF_WRAPPERS: &str = "producer is declared with let, and all your code send
 /// Returns what else must be true for a client's drop-in line to work.
 pub(super) fn of_drop_in(client: &str) -> Option<&'static str> {
     OF_DROP_INS.iter().find(|(name, _)| *name == client).map(|&(_, condition)| condition)
+}
+
+const FRAMEWORKS: &[(&str, &str)] = &[("@nestjs/microservices", NESTJS), ("nestjs", NESTJS)];
+const NESTJS: &str =
+    "the line is in options.producer: NestJS silently ignores it in options itself";
+
+/// Returns what must be true for a framework to pass a partitioner on to the client inside it.
+pub(super) fn for_framework(package: &str) -> Option<&'static str> {
+    value_of(FRAMEWORKS, package)
 }
 
 impl Client {

@@ -90,62 +90,204 @@ pub fn hook(client: &str) -> Option<&'static str> {
     HOOKS.iter().find(|(name, _)| *name == client).map(|&(_, hook)| hook)
 }
 
-/// How to use a partitioner of this project in a client: the client, and the lines in its language,
-/// with `NAME` for the partitioner's name. `test_pasted_lines.py` needs a producer for each client here.
-static DROP_INS: &[(&str, &str)] = &[
-    (
-        "java",
-        "partitioner.class=io.github.copartition.ProducerPartitioner\ncopartition.partitioner=NAME",
-    ),
-    (
-        "kafka-streams",
-        "Produced.streamPartitioner(new StreamsPartitioner<>(\"NAME\", keySerializer))",
-    ),
-    (
-        "flink",
-        "'properties.partitioner.class' = 'io.github.copartition.ProducerPartitioner',\n\
-         'properties.copartition.partitioner' = 'NAME'",
-    ),
-    ("debezium", FOR_CONNECT),
-    (
-        "spring-kafka",
-        "spring.kafka.producer.properties.partitioner.class=io.github.copartition.ProducerPartitioner\n\
-         spring.kafka.producer.properties.copartition.partitioner=NAME",
-    ),
-    ("kafka-connect", FOR_CONNECT),
-    (
-        "sarama",
-        "config.Producer.Partitioner = copsarama.Partitioner(copartition.MustNew(\"NAME\"))",
-    ),
-    ("franz-go", "kgo.RecordPartitioner(copfranz.Partitioner(copartition.MustNew(\"NAME\")))"),
-    ("kafka-go", "Balancer: copkafka.Balancer(copartition.MustNew(\"NAME\"))"),
-    (
-        "librdkafka",
-        "cop_rdkafka_conf_set_partitioner(conf, \"NAME\", COP_UNASSIGNED_CLIENT, why, sizeof why)\n\
-         /* Make each topic configuration with rd_kafka_default_topic_conf_dup(producer). */",
-    ),
-    (
-        "rdkafka",
-        "let partitioner = copartition_rdkafka::Partitioner::named(\"NAME\", \"client\")?;\n\
-         let producer = copartition_rdkafka::threaded_producer(&config, context, partitioner)?;",
-    ),
-    ("confluent-kafka", "copartition.confluent.Producer(conf, partitioner=\"NAME\")"),
-    (
-        "confluent-kafka-javascript",
-        "producer = require('copartition/confluent').partitioned(producer, 'NAME')",
-    ),
-    (
-        "node-rdkafka",
-        "producer = require('copartition/node-rdkafka').partitioned(producer, 'NAME')\n\
-         await producer.fetchPartitionCount(topic) // for each topic, after the event 'ready'",
-    ),
-    ("kafkajs", "createPartitioner: require('copartition/kafkajs').createPartitioner('NAME')"),
-    ("platformatic", "partitioner: require('copartition/platformatic').partitioner('NAME')"),
-    ("kafka-python", "partitioner=copartition.kafka_python.partitioner(\"NAME\")"),
-    ("aiokafka", "partitioner=copartition.aiokafka.partitioner(\"NAME\")"),
-    ("faust", "producer_partitioner=copartition.aiokafka.partitioner(\"NAME\")"),
-    ("faststream.kafka", "partitioner=copartition.aiokafka.partitioner(\"NAME\")"),
+/// How to use a partitioner of this project in one client. In code, `NAME` stands for the
+/// partitioner's name.
+pub(super) struct DropInTemplate {
+    client: &'static str,
+    /// The short form that [`drop_in`] returns. For JavaScript, it uses `require`.
+    pub(super) line: &'static str,
+    /// The lines for the top of the user's file.
+    pub(super) imports: &'static str,
+    /// The code that goes with `imports`, if it differs from `line`.
+    pub(super) full_code: Option<&'static str>,
+    /// Where the code goes, and which of the user's variables it refers to.
+    pub(super) location: &'static str,
+    pub(super) is_javascript: bool,
+    /// Whether the drop-in can be a round robin or sticky partitioner.
+    pub(super) can_ignore_keys: bool,
+}
+
+const DEFAULTS: DropInTemplate = DropInTemplate {
+    client: "",
+    line: "",
+    imports: "",
+    full_code: None,
+    location: "",
+    is_javascript: false,
+    can_ignore_keys: true,
+};
+
+/// The clients that have a drop-in. `test_pasted_lines.py` needs a producer for each of them.
+static DROP_INS: &[DropInTemplate] = &[
+    DropInTemplate {
+        client: "java",
+        line: "partitioner.class=io.github.copartition.ProducerPartitioner\ncopartition.partitioner=NAME",
+        location: "in the producer's properties",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "kafka-streams",
+        line: "Produced.streamPartitioner(new StreamsPartitioner<>(\"NAME\", keySerializer))",
+        imports: "import io.github.copartition.StreamsPartitioner;\n\
+             import org.apache.kafka.streams.kstream.Produced;",
+        location: "as the second argument of to(); keySerializer is your Serializer for that topic's keys",
+        can_ignore_keys: false,
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "flink",
+        line: "'properties.partitioner.class' = 'io.github.copartition.ProducerPartitioner',\n\
+             'properties.copartition.partitioner' = 'NAME'",
+        location: "in the WITH clause of the sink's table",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "debezium",
+        line: FOR_CONNECT,
+        location: "in the connector's configuration",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "spring-kafka",
+        line: "spring.kafka.producer.properties.partitioner.class=io.github.copartition.ProducerPartitioner\n\
+             spring.kafka.producer.properties.copartition.partitioner=NAME",
+        location: "in application.properties",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "kafka-connect",
+        line: FOR_CONNECT,
+        location: "in the connector's configuration",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "sarama",
+        line: "config.Producer.Partitioner = copsarama.Partitioner(copartition.MustNew(\"NAME\"))",
+        imports: "import copartition \"github.com/copartition/copartition/go\"\n\
+             import \"github.com/copartition/copartition/go/copsarama\"",
+        location: "before you create the producer; config is its sarama.Config",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "franz-go",
+        line: "kgo.RecordPartitioner(copfranz.Partitioner(copartition.MustNew(\"NAME\")))",
+        imports: "import copartition \"github.com/copartition/copartition/go\"\n\
+             import \"github.com/copartition/copartition/go/copfranz\"",
+        location: "as an argument of kgo.NewClient",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "kafka-go",
+        line: "Balancer: copkafka.Balancer(copartition.MustNew(\"NAME\"))",
+        imports: "import copartition \"github.com/copartition/copartition/go\"\n\
+             import \"github.com/copartition/copartition/go/copkafka\"",
+        location: "as a field of kafka.Writer",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "librdkafka",
+        line: "cop_rdkafka_conf_set_partitioner(conf, \"NAME\", COP_UNASSIGNED_CLIENT, why, sizeof why)\n\
+             /* Make each topic configuration with rd_kafka_default_topic_conf_dup(producer). */",
+        imports: "#include <copartition_rdkafka.h>\n\
+             #include <stdio.h>\n\
+             #include <stdlib.h>",
+        full_code: Some(FOR_C),
+        location: "before rd_kafka_new; conf is the producer's rd_kafka_conf_t",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "rdkafka",
+        line: "let partitioner = copartition_rdkafka::Partitioner::named(\"NAME\", \"client\")?;\n\
+             let producer = copartition_rdkafka::threaded_producer(&config, context, partitioner)?;",
+        location: "in place of config.create(), in a function that returns a Result with a boxed error; \
+             context is your ProducerContext, or rdkafka::producer::DefaultProducerContext",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "confluent-kafka",
+        line: "copartition.confluent.Producer(conf, partitioner=\"NAME\")",
+        imports: "import copartition",
+        location: "in place of confluent_kafka.Producer(conf)",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "confluent-kafka-javascript",
+        line: "producer = require('copartition/confluent').partitioned(producer, 'NAME')",
+        imports: "import { partitioned } from 'copartition/confluent'",
+        full_code: Some("producer = partitioned(producer, 'NAME')"),
+        location: "right after you create the producer",
+        is_javascript: true,
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "node-rdkafka",
+        line: "producer = require('copartition/node-rdkafka').partitioned(producer, 'NAME')\n\
+             await producer.fetchPartitionCount(topic) // for each topic, after the event 'ready'",
+        imports: "import { partitioned } from 'copartition/node-rdkafka'",
+        full_code: Some(
+            "producer = partitioned(producer, 'NAME')\n\
+             await producer.fetchPartitionCount(topic) // for each topic, after the event 'ready'",
+        ),
+        location: "in an async function, before the first produce(); topic is the topic's name",
+        is_javascript: true,
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "kafkajs",
+        line: "createPartitioner: require('copartition/kafkajs').createPartitioner('NAME')",
+        imports: "import { createPartitioner } from 'copartition/kafkajs'",
+        full_code: Some("createPartitioner: createPartitioner('NAME')"),
+        location: "in the options of kafka.producer(); with NestJS, in options.producer",
+        is_javascript: true,
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "platformatic",
+        line: "partitioner: require('copartition/platformatic').partitioner('NAME')",
+        imports: "import { partitioner } from 'copartition/platformatic'",
+        full_code: Some("partitioner: partitioner('NAME')"),
+        location: "in the options of new Producer()",
+        is_javascript: true,
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "kafka-python",
+        line: "partitioner=copartition.kafka_python.partitioner(\"NAME\")",
+        imports: "import copartition",
+        location: "as an argument of KafkaProducer",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "aiokafka",
+        line: "partitioner=copartition.aiokafka.partitioner(\"NAME\")",
+        imports: "import copartition",
+        location: "as an argument of AIOKafkaProducer",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "faust",
+        line: "producer_partitioner=copartition.aiokafka.partitioner(\"NAME\")",
+        imports: "import copartition",
+        location: "as an argument of faust.App",
+        ..DEFAULTS
+    },
+    DropInTemplate {
+        client: "faststream.kafka",
+        line: "partitioner=copartition.aiokafka.partitioner(\"NAME\")",
+        imports: "import copartition",
+        location: "as an argument of KafkaBroker",
+        ..DEFAULTS
+    },
 ];
+
+/// It exits on an error, because the return type of the user's function is not known.
+const FOR_C: &str = r#"char cop_error[512];
+if (cop_rdkafka_conf_set_partitioner(conf, "NAME", COP_UNASSIGNED_CLIENT,
+                                     cop_error, sizeof cop_error) != COP_STATUS_OK) {
+    fprintf(stderr, "%s\n", cop_error);
+    exit(EXIT_FAILURE);
+}
+/* Make each topic configuration with rd_kafka_default_topic_conf_dup(producer). */"#;
 
 /// It names the topic, because the setting also reaches the connector's own topics.
 const FOR_CONNECT: &str = "producer.override.partitioner.class=io.github.copartition.ProducerPartitioner\n\
@@ -153,6 +295,7 @@ const FOR_CONNECT: &str = "producer.override.partitioner.class=io.github.coparti
 
 /// Returns the line that installs a partitioner in a client, or two lines; `None` if this project does not
 /// support the client, and if the bytes of the key do not decide the partition.
+/// [`drop_in_snippets`](crate::drop_in_snippets) has the complete code, with its imports.
 ///
 /// ```
 /// use copartition::{Partitioner, drop_in};
@@ -168,7 +311,11 @@ pub fn drop_in(client: &str, partitioner: &Partitioner) -> Option<String> {
         && partitioner.hashed_input().can_be_the_key()
         // A drop-in hashes the whole key, because bytes do not show whether they start with a schema id.
         && partitioner.hashed_input() != HashedInput::KeyWithoutSchemaId;
-    let client = client_of(client);
-    let (_, written) = DROP_INS.iter().find(|(name, _)| *name == client && places)?;
-    Some(written.replace("NAME", partitioner.name()))
+    let template = drop_in_template(client_of(client))?;
+    places.then(|| template.line.replace("NAME", partitioner.name()))
+}
+
+/// Finds the template for a client, by its name in the table of clients.
+pub(super) fn drop_in_template(client: &str) -> Option<&'static DropInTemplate> {
+    DROP_INS.iter().find(|template| template.client == client)
 }

@@ -4,7 +4,9 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use super::version::{self, is_within};
-use super::{Client, VersionNote, client_rows, condition, drop_in, parts, resolve};
+use super::{
+    Client, VersionNote, client_rows, condition, drop_in, parts, parts_as_written, resolve,
+};
 use crate::{EmptyKey, Error, Keyed, NullKey, Partitioner};
 
 /// The setting that makes a client put every key where another partitioner does.
@@ -30,6 +32,9 @@ pub struct MatchingSetting<'a> {
     /// What must be true for the other client to use the partitioner `like`, as the words after
     /// "only if"; `None` if nothing else is needed.
     pub like_condition: Option<&'static str>,
+    /// What must be true for a setting or a drop-in to reach the client, if the name is that of a
+    /// framework around it, such as `nestjs`.
+    pub framework_condition: Option<&'static str>,
 }
 
 impl<'a> MatchingSetting<'a> {
@@ -57,6 +62,7 @@ impl<'a> MatchingSetting<'a> {
         let mut rows = client_rows(name).or_else(|_| client_rows(client))?.peekable();
         resolve(client)?;
         let asked = client;
+        let (package, ..) = parts_as_written(asked);
         let other = resolve(like)?;
         let like = other.partitioner;
         let client = rows.peek().map_or("", |row| row.name);
@@ -74,18 +80,24 @@ impl<'a> MatchingSetting<'a> {
             version_note,
             like_version_note: other.version_note,
             like_condition: other.client.and_then(Client::condition),
+            framework_condition: condition::for_framework(package),
         })
     }
 
     /// Returns what else must be true for the client to match, as the words after "only if". Without a
     /// setting, it is the condition of the [`drop_in`] line.
     pub fn condition(&self) -> Option<&'static str> {
-        self.row.map_or_else(|| self.drop_in_condition(), Client::condition)
+        match self.row {
+            Some(row) if row.default => row.condition(),
+            Some(row) => row.condition().or(self.framework_condition),
+            None => self.drop_in_condition(),
+        }
     }
 
     /// Returns what else must be true for the [`drop_in`] line to work, also if there is a setting.
     pub fn drop_in_condition(&self) -> Option<&'static str> {
-        drop_in(self.client, self.like).and(condition::of_drop_in(self.client))
+        drop_in(self.client, self.like)?;
+        condition::of_drop_in(self.client).or(self.framework_condition)
     }
 
     /// Returns the partitioner that the setting gives the client.

@@ -13,6 +13,7 @@ mod index;
 mod matching;
 mod package;
 mod resemblance;
+mod snippet;
 mod suggestion;
 mod table;
 pub mod version;
@@ -23,6 +24,7 @@ use version::is_within;
 
 pub use hook::{HOOKS, drop_in, hook};
 pub use matching::MatchingSetting;
+pub use snippet::{ModuleSystem, Snippet, drop_in_snippets};
 pub use table::CLIENTS;
 pub use version_note::VersionNote;
 

@@ -107,7 +107,7 @@ pub(super) fn numbering(client: &str) -> Option<&'static str> {
     value_of(NUMBERINGS, client)
 }
 
-fn value_of(table: &[(&str, &'static str)], name: &str) -> Option<&'static str> {
+pub(super) fn value_of(table: &[(&str, &'static str)], name: &str) -> Option<&'static str> {
     table.iter().find(|(key, _)| is_same_name(key, name)).map(|(_, value)| *value)
 }
 

@@ -1,7 +1,7 @@
 """For each client, a function that pastes a drop-in line into a producer and sends `KEYS` with it.
 
-Most producers are those of examples/, without their own line. The large frameworks and the Node.js
-clients that compile librdkafka are only installed with `--all`.
+Most producers are those of examples/, without their own line and its imports. The large frameworks
+and the Node.js clients that compile librdkafka are only installed with `--all`.
 """
 
 import json
@@ -22,21 +22,30 @@ from waiting import wait_until
 
 ROOT = TARGET.parent
 KEYS = [b"user-%d" % number for number in range(1, 7)]
+# The imports of a drop-in in Python, JavaScript, Java, C and Go.
+OWN_IMPORTS = (
+    r'(?m)^(import copartition|(import|#include) .*copartition[/._].*|\t.*/copartition/.*")$'
+)
+FIRST_IMPORT = r"(?m)^(import|#include) "
 
 
 class Job(NamedTuple):
+    imports: str
     line: str
     like: str
     lab: Lab
     topic: str
     folder: Path
+    is_commonjs: bool = False
 
-    def pasted(self, source, own_line, new_line=None):
+    def pasted(self, source, own_line, new_line=None, imports_before=FIRST_IMPORT):
         """Writes a copy of a program with the line in place of the pattern `own_line`."""
         text = (ROOT / source).read_text("utf-8")
         # Some examples check their own results, and name the partitioner for that.
         text = re.sub(r"""(partitions, ["'])java""", rf"\g<1>{self.like}", text)
-        before, after = re.split(own_line, text)
+        before, after = re.split(own_line, re.sub(OWN_IMPORTS, "", text))
+        top = re.search(imports_before, before).start()
+        before = f"{before[:top]}{self.imports}\n{before[top:]}"
         copy = self.folder / Path(source).name
         copy.write_text(before + (new_line or self.line) + after, "utf-8")
         return copy
@@ -86,6 +95,19 @@ def faststream(job):
     job.run(runner("faststream"), *runner("faststream")["command"], source)
 
 
+def to_commonjs(module):
+    """Writes an ES module as a CommonJS file with one async function, and returns its path."""
+    text = re.sub(
+        r"(?m)^import (\w+) from", r"import { default: \1 } from", module.read_text("utf-8")
+    )
+    text = re.sub(
+        r"(?m)^import (.*) from ('(?!copartition/).*')", r"const \1 = await import(\2)", text
+    )
+    script = module.with_suffix(".cjs")
+    script.write_text(f"async function main() {{\n{text}}}\nmain()\n", "utf-8")
+    return script
+
+
 def node(name, own_line, before=""):
     """`before` is the code of a plain producer that the pattern removes too."""
 
@@ -93,8 +115,8 @@ def node(name, own_line, before=""):
         program = drop_in(name)
         interpreter, example = program["example"]
         source = job.pasted(f"examples/node/{example}", own_line, before + job.line)
-        require = "const require = (await import('node:module')).createRequire(import.meta.url)\n"
-        source.write_text(require + source.read_text("utf-8"), "utf-8")
+        if job.is_commonjs:
+            source = to_commonjs(source)
         (job.folder / "node_modules").symlink_to(Path(program["folder"], "node_modules"))
         job.run(program, interpreter, source)
 
@@ -110,7 +132,8 @@ await once(producer, 'ready')
 
 def go(example):
     def send(job):
-        source = job.pasted(f"examples/go/{example}_producer/main.go", r"\S.*MustNew.*\)")
+        path = f"examples/go/{example}_producer/main.go"
+        source = job.pasted(path, r"\S.*MustNew.*\)", imports_before="func main")
         job.run(runner("go"), *runner("go")["command"], source)
 
     return send
@@ -118,9 +141,13 @@ def go(example):
 
 def c(job):
     program, prefix, built = drop_in("librdkafka"), TARGET / "stage/c", job.folder / "producer"
-    source = job.pasted("examples/c/rdkafka_producer.c", r"cop_rdkafka_conf_set_partitioner.*?\)")
+    # The example's own error buffer is declared after the pasted code, which must not need it.
+    code = f"rd_kafka_conf_t *conf = rd_kafka_conf_new();\n{job.line}\nchar why[512];"
+    source = job.pasted("examples/c/rdkafka_producer.c", r"(?s)char why\[.*?\}", code)
     libraries = [f"-I{prefix}/include", f"-L{prefix}/lib", "-lcopartition", "-lrdkafka"]
-    subprocess.run(["cc", source, *libraries, "-o", built], check=True)
+    subprocess.run(
+        ["cc", "-Wall", "-Wextra", "-Werror", source, *libraries, "-o", built], check=True
+    )
     job.run(program, built)
 
 

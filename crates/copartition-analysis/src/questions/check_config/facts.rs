@@ -32,6 +32,9 @@ pub(super) struct Fact {
 pub(super) const CODE: &str = "code";
 /// Another setting selects the partitioner, and takes this one into account.
 pub(super) const WITH_ANOTHER: &str = "with another";
+/// Why a partitioner has no effect at another level of NestJS's options.
+pub(super) const NESTJS_OPTIONS: &str =
+    "NestJS passes only options.producer to the producer: set it there";
 
 #[derive(PartialEq, Eq)]
 pub(super) enum Value {
@@ -46,6 +49,8 @@ pub(super) enum Value {
 #[derive(PartialEq, Eq)]
 pub(super) enum When {
     Always,
+    /// The client is built on the fact's client, as kcat is on librdkafka.
+    Wrapped,
     /// Another setting is given.
     Given(&'static str),
     /// Another setting is not given.
@@ -407,6 +412,13 @@ pub(super) static FACTS: &[Fact] = &[
     Fact::new("risingwave", "partitioner", Ignored)
         .text("RisingWave has no such option, and does not pass it to librdkafka")
         .source("risingwavelabs/risingwave 3.0.3, src/connector/src/sink/kafka.rs"),
+    Fact::new("librdkafka", "partitioner_cb", Refused)
+        .when(When::Wrapped)
+        .text(
+            "librdkafka takes this callback only from C or C++ code, and rejects it as a property \
+             at startup: remove it",
+        )
+        .source("confluent-kafka 2.16.2 and kcat 1.7.1, run"),
     Fact::new("librdkafka", "partitioner_cb", Used)
         .gives(CODE)
         .text(
@@ -595,7 +607,7 @@ pub(super) static FACTS: &[Fact] = &[
         .source("kafkaexporter 0.165.1, README"),
     // Node.js.
     Fact::new("kafkajs", "options.client.createPartitioner", Ignored)
-        .text("NestJS passes only options.producer to the producer: set it there")
+        .text(NESTJS_OPTIONS)
         .source("@nestjs/microservices 12.6.3, client/client-kafka.js"),
     Fact::new("kafkajs", "partitioner", Ignored)
         .text("not an option of producer(): use createPartitioner")

@@ -6,7 +6,7 @@
 use copartition::version::is_within;
 use copartition::{
     CLIENTS, Client, Error, PARTITIONER_ROWS, Partitioner, client_parts, client_rows, drop_in,
-    resolve,
+    drop_in_snippets, resolve,
 };
 
 use super::choice::{Choice, Decision, deciding, remove_overridden};
@@ -27,6 +27,8 @@ pub(super) struct ClientConfig<'a> {
     default_row: Option<&'static Client>,
     /// `java` or `librdkafka`, if the client is built on it and so accepts its settings too.
     base: Option<&'static str>,
+    /// Whether the user named NestJS, which sends with kafkajs.
+    is_nestjs: bool,
     settings: Vec<Setting<'a>>,
 }
 
@@ -57,7 +59,8 @@ impl<'a> ClientConfig<'a> {
         });
         let base = [("java", frameworks::is_on_java(client)), ("librdkafka", is_binding)];
         let base = base.into_iter().find(|&(base, is)| is && base != client).map(|(base, _)| base);
-        Ok(Self { client, version, default_row, base, settings: Vec::new() })
+        let is_nestjs = asked.to_ascii_lowercase().contains("nestjs");
+        Ok(Self { client, version, default_row, base, is_nestjs, settings: Vec::new() })
     }
 
     /// Returns the same client with these settings.
@@ -216,6 +219,9 @@ impl<'a> ClientConfig<'a> {
                     "the reader of this file may keep the quotes: give the value as an argument",
                 );
             }
+            _ if self.is_nestjs && setting.is_named("options.createPartitioner") => {
+                return Some((Effect::Ignored, facts::NESTJS_OPTIONS.into()));
+            }
             _ if self.is_unset(setting) => return None,
             _ => {}
         }
@@ -296,14 +302,18 @@ impl<'a> ClientConfig<'a> {
     /// The copartition partitioner that a setting installs in the client, written as by
     /// [`settings()`].
     fn installed_drop_in(&self, setting: &Setting<'_>) -> Option<&'static Partitioner> {
-        PARTITIONER_ROWS.iter().find(|partitioner| {
-            let Some(written) = drop_in(self.client, partitioner) else { return false };
-            let line = written.lines().next().unwrap_or_default();
-            let call = line.split_once(" = ").map_or(line, |(_, call)| call);
-            // The first line of a Java client names the class, but no partitioner.
-            let is_enough = line.split(['"', '\'']).any(|text| text == partitioner.name());
-            setting.is_exactly(&written)
-                || is_enough && (setting.is_exactly(line) || setting.is_exactly(call))
+        let mut named = PARTITIONER_ROWS.iter().filter(|row| setting.code_contains(row.name()));
+        named.find(|partitioner| {
+            let is_call = |line: &str| {
+                let call = line.split_once(" = ").map_or(line, |(_, call)| call);
+                line.split(['"', '\'']).any(|text| text == partitioner.name())
+                    && (setting.is_exactly(line) || setting.is_exactly(call))
+            };
+            let is_form = |code: &str| setting.is_exactly(code) || code.lines().any(is_call);
+            drop_in(self.client, partitioner).is_some_and(|line| is_form(&line))
+                || drop_in_snippets(self.client, partitioner)
+                    .iter()
+                    .any(|snippet| is_form(&snippet.code))
         })
     }
 
@@ -311,11 +321,12 @@ impl<'a> ClientConfig<'a> {
     fn is_part_of_drop_in(&self, setting: &Setting<'_>) -> bool {
         let installs = |setting| self.installed_drop_in(setting).is_some();
         // The further lines are the same for every partitioner.
-        let any = Partitioner::find(Partitioner::DEFAULT_NAME);
-        let written = any.and_then(|it| drop_in(self.client, it)).unwrap_or_default();
+        let Some(any) = Partitioner::find(Partitioner::DEFAULT_NAME) else { return false };
+        let snippets = drop_in_snippets(self.client, any);
+        let mut lines =
+            snippets.iter().flat_map(|snippet| snippet.imports.lines().chain(snippet.code.lines()));
         installs(setting)
-            || written.lines().any(|line| setting.is_exactly(line))
-                && self.settings.iter().any(installs)
+            || lines.any(|line| setting.is_exactly(line)) && self.settings.iter().any(installs)
     }
 
     fn row(&self, setting: &Setting<'_>) -> Option<&'static Client> {
@@ -391,6 +402,7 @@ impl<'a> ClientConfig<'a> {
             && is_within(self.version_of(fact.client), fact.since, fact.until)
             && match fact.when {
                 When::Always => true,
+                When::Wrapped => fact.client != self.client,
                 When::Given(name) => beside(name).is_some(),
                 When::NotGiven(name) => beside(name).is_none(),
                 When::GivenAs(name, value) => {

@@ -1,11 +1,11 @@
 //! The report and the exit status of `check-config`.
 
-use copartition::Partitioner;
 use copartition::version::is_within;
+use copartition::{Partitioner, drop_in, drop_in_snippets};
 
 use super::{CheckedConfig, Effect, ProducerScope, SettingFinding};
 use crate::answer::{Answer, Csv, Rows};
-use crate::clients::{and_later, input_condition, pasted, policy};
+use crate::clients::{add_declarations, add_snippets, and_later, input_condition, pasted, policy};
 use crate::report::{Block, Mood, Report, Row, TableColumn, quoted};
 use crate::status::Status;
 
@@ -84,10 +84,35 @@ impl CheckedConfig {
         }
     }
 
+    /// Suggests the command that shows which keys move with a change to the partitioner `other`.
+    fn suggest_plan(&self, report: &mut Report, other: &str) {
+        let own = self.partitioner.and_then(Partitioner::find);
+        if let Some(own) = own.filter(|own| own.rule().is_some()) {
+            let [own, other] = [own.name(), other].map(quoted);
+            let command = format!("plan -n PARTITIONS -P {own} --to-partitioner {other}");
+            report.next("old records do not move: what that means for a topic", command);
+        }
+    }
+
     /// The setting that makes the client match, or what it takes.
     fn add_fix(&self, report: &mut Report) {
         let Some(like) = self.like.as_ref().filter(|like| !like.same_keys) else { return };
         let other = like.partitioner;
+        // The remedy differs from the drop-in's line if the client has a setting of its own.
+        let snippets = Partitioner::find(other)
+            .filter(|other| like.remedy == drop_in(self.client, other))
+            .map(|other| drop_in_snippets(self.client, other))
+            .unwrap_or_default();
+        if let Some(snippet) = snippets.first() {
+            report.paragraph(format!("No setting makes it match {other}."));
+            add_snippets(report, &snippets);
+            if like.condition.is_none() {
+                report.facts(snippet.condition.map(|condition| ("only if", condition.into())));
+            }
+            self.suggest_plan(report, other);
+            return;
+        }
+
         match (&like.remedy, like.hook) {
             (Some(written), _) => {
                 let since = like.remedy_since;
@@ -101,12 +126,8 @@ impl CheckedConfig {
                     },
                 );
                 report.put(Block::Code(pasted(written)));
-                let own = self.partitioner.and_then(Partitioner::find);
-                if let Some(own) = own.filter(|own| own.rule().is_some()) {
-                    let [own, other] = [own.name(), other].map(quoted);
-                    let command = format!("plan -n PARTITIONS -P {own} --to-partitioner {other}");
-                    report.next("old records do not move: what that means for a topic", command);
-                }
+                add_declarations(report, written);
+                self.suggest_plan(report, other);
             }
             (None, Some(hook)) => report
                 .paragraph(format!("No setting makes it match {other}; it takes code: {hook}.")),

@@ -246,11 +246,18 @@ impl<'a> Setting<'a> {
         known.iter().any(|known| is_same(&value, &bare(known)))
     }
 
-    /// Whether the whole setting equals `written`, apart from quotes, spaces and a final semicolon.
+    /// Whether the whole setting equals `written`, apart from quotes, spaces and a final comma or
+    /// semicolon.
     pub(super) fn is_exactly(&self, written: &str) -> bool {
         // A value may be a certificate of megabytes, and is compared with hundreds of texts.
         let may_be = !self.has_extra_signs && self.text.len() <= 4 * written.len();
-        may_be && bare(self.text) == bare(written.trim_end_matches(';'))
+        may_be && bare(self.text) == bare(written.trim_end_matches([',', ';']))
+    }
+
+    /// Whether the setting contains `part`, and is short enough to be the code of a drop-in.
+    pub(super) fn code_contains(&self, part: &str) -> bool {
+        const MAX_CODE_BYTES: usize = 2048;
+        self.text.len() <= MAX_CODE_BYTES && self.text.contains(part)
     }
 
     /// Whether this sets what the row sets.
