@@ -14,7 +14,7 @@ const LONGEST: usize = 80;
 const KEYBOARD: [&str; 3] = ["qwertyuiop", "asdfghjkl", "zxcvbnm"];
 /// Real tools and languages that no rule can tell from a misspelled or shortened name of a client.
 const OTHER_TOOLS: &[&str] =
-    &["franz", "kafe", "node", "python", "python3", "rskafka", "ruby", "scala"];
+    &["franz", "kafe", "node", "python", "python3", "rskafka", "ruby", "scala", "strimzi"];
 /// The fewest letters that count as the beginning of a name.
 const MIN_PREFIX_LENGTH: usize = 4;
 
