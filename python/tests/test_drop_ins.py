@@ -13,6 +13,7 @@ from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
 from pathlib import Path
 from threading import Barrier
 from typing import Any, TypeAlias
+from unittest import mock
 
 import pytest
 
@@ -255,3 +256,24 @@ except ImportError as error:
     said = run(program)
     assert said.startswith(f"copartition.{module} needs {package}")
     assert said.endswith(f": pip install {package}\n")
+
+
+@make_each
+def test_drop_ins_with_the_same_arguments_are_equal(make: Make) -> None:
+    used = make("sarama", unassigned="round_robin")
+    known = {used}
+    place(used, None, 6)
+    producer = mock.Mock()
+    producer(partitioner=used)
+
+    producer.assert_called_once_with(partitioner=make("sarama", unassigned="round_robin"))
+    assert make("sarama:hash", unassigned="round_robin") in known
+    assert (used != copy.copy(used)) is False
+    assert used == mock.ANY
+    for other in (make("sarama"), make("java", unassigned="round_robin"), repr(used), None):
+        assert used != other
+
+
+def test_drop_ins_for_different_clients_are_not_equal() -> None:
+    one, other = (make("java") for make in HOOKS.values())
+    assert one != other

@@ -137,14 +137,23 @@ impl DropIn {
     }
 
     fn __repr__(&self) -> String {
-        let (name, unassigned) = (self.partitioner(), self.unassigned_name());
+        let (name, unassigned) = self.settings();
         format!("partitioner('{name}', unassigned='{unassigned}')")
+    }
+
+    /// Drop-ins of one class are equal if they have the same settings. The position of a round robin
+    /// or sticky partition does not count, so that the hash never changes.
+    fn __eq__(slf: &Bound<'_, Self>, other: &Bound<'_, Self>) -> bool {
+        slf.get_type().is(other.get_type()) && slf.get().settings() == other.get().settings()
+    }
+
+    fn __hash__(&self, py: Python<'_>) -> PyResult<isize> {
+        self.settings().into_pyobject(py)?.hash()
     }
 
     /// A copy, also one in another process, starts a new round robin or sticky partition.
     fn __reduce__<'py>(slf: &Bound<'py, Self>) -> PyResult<Bound<'py, PyTuple>> {
-        let named = (slf.get().partitioner(), slf.get().unassigned_name());
-        (slf.get_type(), named).into_pyobject(slf.py())
+        (slf.get_type(), slf.get().settings()).into_pyobject(slf.py())
     }
 }
 
@@ -152,6 +161,11 @@ impl DropIn {
     /// Returns the partitioner and the choice for unassigned records.
     pub(crate) const fn get(&self) -> &copartition::DropIn {
         &self.drop_in
+    }
+
+    /// Returns the names of the partitioner and of the choice for unassigned records.
+    fn settings(&self) -> (&'static str, &'static str) {
+        (self.partitioner(), self.unassigned_name())
     }
 
     #[inline]
