@@ -541,7 +541,8 @@ export function identify(
 
 /**
  * Finds the keys that are on more than one partition of a topic. It needs no partitioner. With
- * `tombstones` and `timestamps` it also finds deletes that had no effect.
+ * `tombstones` and `timestamps` it also finds deletes that had no effect. `undecidedKeys` counts the
+ * keys for which that stays open, because their timestamps are missing or equal.
  *
  * @throws RangeError as {@link identify}
  * @throws TypeError `key_type`

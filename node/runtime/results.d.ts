@@ -813,6 +813,11 @@ export interface SplitKeys {
   readonly splitKeys: number;
   /** The split keys that were deleted on one partition but still have an older value on another. */
   readonly undeadKeys: number;
+  /**
+   * The split keys that may be undead: they have a delete on one partition and a value on another,
+   * but the timestamps that would show which is newer are missing or equal.
+   */
+  readonly undecidedKeys: number;
   /** The ids that are written in two ways: each is two keys. */
   readonly twoEncodings: TwoEncodings[];
   /**

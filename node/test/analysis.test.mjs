@@ -131,6 +131,14 @@ test('splitKeys does not pass without records, or with ids in two encodings', ()
   assert.equal(splitKeys(['a'], [0], 6).passed, true)
 })
 
+test('a delete is undecided until timestamps order it', () => {
+  const tombstones = [false, true]
+  const open = splitKeys(['a', 'a'], [2, 0], 6, { tombstones })
+  assert.deepEqual([open.undeadKeys, open.undecidedKeys], [0, 1])
+  const decided = splitKeys(['a', 'a'], [2, 0], 6, { tombstones, timestamps: [1, 2] })
+  assert.deepEqual([decided.undeadKeys, decided.undecidedKeys], [1, 0])
+})
+
 test('members are in the order of the document, in camelCase', () => {
   assert.deepEqual(Object.keys(splitKeys(['a'], [0], 6)), [
     'schema',
@@ -143,6 +151,7 @@ test('members are in the order of the document, in camelCase', () => {
     'keys',
     'splitKeys',
     'undeadKeys',
+    'undecidedKeys',
     'twoEncodings',
     'twoSpellings',
     'splitInnerKeys',

@@ -121,6 +121,29 @@ def test_key_bytes_are_the_hexadecimal_digits_as_bytes() -> None:
     assert (checked.key, checked.key_hex, checked.key_bytes) == (None, None, None)
 
 
+@pytest.mark.parametrize("key", ["a", ""])
+@pytest.mark.parametrize(
+    ("timestamps", "undead", "undecided"),
+    [(None, 0, 1), ([1, None], 0, 1), ([1, 1], 0, 1), ([1, 2], 1, 0), ([2, 1], 0, 0)],
+)
+def test_a_delete_is_undecided_until_timestamps_order_it(
+    key: str, timestamps: list[int | None] | None, undead: int, undecided: int
+) -> None:
+    found = copartition.split_keys(
+        [key, key], [2, 0], 6, tombstones=[False, True], timestamps=timestamps
+    )
+    assert (found.undead_keys, found.undecided_keys) == (undead, undecided)
+    assert ("timestamps would decide" in str(found)) == bool(undecided)
+
+
+def test_a_stored_result_without_undecided_keys_can_be_read() -> None:
+    found = copartition.split_keys(["a", "a"], [2, 0], 6)
+    assert found.undecided_keys == 0
+    del found._given["undecided_keys"]
+    stored = pickle.loads(pickle.dumps(found))
+    assert (stored.split_keys, stored.undecided_keys) == (1, None)
+
+
 def test_any_iterables_give_the_same_answer() -> None:
     expected = copartition.identify(KEYS, JAVA, 12)
     assert expected.parts[0].candidates[0].rule == "murmur2"

@@ -154,7 +154,8 @@ def split_keys(
     """Finds the keys that are on more than one partition of a topic.
 
     It needs no partitioner. The columns are those of `identify`. With `tombstones` and `timestamps`
-    it also finds deletes that had no effect.
+    it also finds deletes that had no effect. `undecided_keys` counts the keys for which that stays
+    open, because their timestamps are missing or equal.
 
     >>> found = copartition.split_keys(
     ...     ['a', 'b', 'a'], [2, 1, 0], 6, tombstones=[False, False, True], timestamps=[10, 20, 30]

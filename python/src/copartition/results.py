@@ -1494,6 +1494,13 @@ class SplitKeys(Answer):
         return self._given["undead_keys"]
 
     @property
+    def undecided_keys(self) -> int | None:
+        """The split keys that may be undead: they have a delete on one partition and a value on
+        another, but the timestamps that would show which is newer are missing or equal.
+        """
+        return self._given.get("undecided_keys")
+
+    @property
     def two_encodings(self) -> list[TwoEncodings]:
         """The ids that are written in two ways: each is two keys."""
         return self._made(TwoEncodings, "two_encodings")

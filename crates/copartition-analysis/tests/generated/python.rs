@@ -3,6 +3,9 @@
 use crate::deprecated;
 use crate::shape::{Field, Kind, Shape, wrapped};
 
+/// The classes and fields that a stored result of an earlier version lacks. They are `None` there.
+const ADDED_FIELDS: &[(&str, &str)] = &[("SplitKeys", "undecided_keys")];
+
 /// Python's keywords: such a field has a `_` at its end.
 const KEYWORDS: [&str; 5] = ["from", "in", "is", "not", "as"];
 
@@ -61,13 +64,14 @@ fn class(shape: &Shape, choices: &[&str]) -> String {
     for field in shape.fields.iter().cloned().chain(old) {
         let name = &field.name;
         let keyword = if KEYWORDS.contains(&name.as_str()) { "_" } else { "" };
-        let kind = match (&field.kind, field.is_optional) {
+        let is_optional = field.is_optional || ADDED_FIELDS.contains(&(&shape.name, name));
+        let kind = match (&field.kind, is_optional) {
             (Kind::Nullable(_), _) | (_, false) => annotation(&field.kind),
             (kind, true) => format!("{} | None", annotation(kind)),
         };
         let value = match field.kind.shape().filter(|part| !choices.contains(part)) {
             Some(part) => format!("self._made({part}, \"{name}\")"),
-            None if field.is_optional => format!("self._given.get(\"{name}\")"),
+            None if is_optional => format!("self._given.get(\"{name}\")"),
             None => format!("self._given[\"{name}\"]"),
         };
         text += &property(&format!("{name}{keyword}"), &kind, &field.doc, &value);

@@ -58,6 +58,9 @@ pub struct SplitTotals {
     pub split_keys: usize,
     /// The split keys that were deleted on one partition but still have an older value on another.
     pub undead_keys: usize,
+    /// The split keys that may be undead: they have a delete on one partition and a value on another, but
+    /// the timestamps that would show which is newer are missing or equal.
+    pub undecided_keys: usize,
     /// The ids that are written in two ways: each is two keys.
     pub two_encodings: Vec<TwoEncodings>,
     /// The ids that differ only in letter case or in leading zeros. That may be meant, so it is no fault.

@@ -121,6 +121,7 @@ pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
         keys: observed.key_count(),
         split_keys: split.len(),
         undead_keys: split.iter().filter(|key| key.undead).count(),
+        undecided_keys: keys.iter().filter(|(key, seen)| is_undecided(key, seen)).count(),
         two_encodings: health.forms.two_encodings.clone(),
         two_spellings: health.forms.two_spellings.clone(),
         split_inner_keys: health.forms.scattered,
@@ -144,6 +145,12 @@ pub fn split_keys(observed: &Observed, shown: &Shown) -> SplitKeys {
         is_memory_full: observed.is_full(),
         shown: *shown,
     }
+}
+
+/// Returns whether a split key has a delete and a value whose timestamps do not show which is newer.
+fn is_undecided(key: &[u8], seen: &[Seen]) -> bool {
+    is_split(key, seen)
+        && Seen::delete_order(&Seen::by_partition(seen)).is_some_and(|order| order.is_eq())
 }
 
 fn split_key(key: &[u8], seen: &[Seen], shown: &Shown) -> Option<SplitKey> {

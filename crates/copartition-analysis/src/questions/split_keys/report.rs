@@ -4,7 +4,7 @@ use super::{KeyPlace, SplitKey, SplitKeys, SplitTotals};
 use crate::answer::{Answer, Csv, Rows};
 use crate::health::{Check, FindingKind};
 use crate::report::{
-    MAX_KEYS, Mood, Report, Row, TableColumn, number, partition_bars, shortened, time,
+    MAX_KEYS, Mood, Report, Row, TableColumn, key_count, number, partition_bars, shortened, time,
 };
 use crate::status::Status;
 
@@ -37,7 +37,11 @@ impl Answer for SplitKeys {
         };
         let mood = Mood::of(self.status(), split_keys > 0);
         let title = format!("Keys of {name} on more than one partition");
-        let verdict = verdict + &self.health.forms.sentence_end();
+        let mut verdict = verdict + &self.health.forms.sentence_end();
+        if self.totals.undecided_keys > 0 {
+            verdict += "; distinct timestamps would decide whether a delete missed the value of ";
+            verdict += &key_count(self.totals.undecided_keys);
+        }
         let mut report = Report::new(title, verdict, mood).about(name);
         report.facts(self.health.forms.facts());
         if let (0, Some(misplaced @ 1..)) = (split_keys, misplaced) {
