@@ -238,7 +238,8 @@ export interface NumberOptions extends BatchOptions {
 
 /**
  * A format that converts text or a number to key bytes; `int` and `long` are Java's serializers.
- * `json` is `JSON.stringify`: Python's `json.dumps` writes other bytes for text that is not ASCII.
+ * `json` only puts text in JSON's quotes: for a number or an object, pass the serialized JSON without
+ * a format. Do that also for Python's `json.dumps`, which escapes text that is not ASCII.
  */
 export type KeyFormat =
   | 'utf8'

@@ -255,7 +255,7 @@ test('the error for an invalid column has its type', () => {
     [{}, /^keys must be an array or a column of keys, got object$/],
     [{ data }, /^keys must be an array or a column of keys, got object$/],
     [new ArrayBuffer(8), /^keys must be an array or a column of keys, got ArrayBuffer$/],
-    [['a', {}], /^keys\[1\] must be a string, a Uint8Array, null or undefined, got object$/],
+    [['a', {}], /^keys\[1\] must be a string, a Uint8Array, null or undefined, got object: pass the text .* JSON$/],
     [[...Array(5000).fill('a'), '\ud800'], /^keys\[5000\] must be text without lone surrogates/],
     [
       { data, offsets: [0, 6] },

@@ -105,20 +105,22 @@ test('an invalid count is refused, and the error has its value', () => {
 
 test('a key whose bytes would have to be guessed is a key_type', () => {
   const ofNumber = 'use key.long(42) for a Java Long, or String(42) for text'
+  const ofValue = 'pass the text or the bytes that your producer sends for it'
+  const object = `object: ${ofValue}, such as JSON.stringify(key) if it sends JSON`
   const keys = [
     [42, `number: ${ofNumber}`],
     [NaN, `number: ${ofNumber}`],
     [42n, `bigint: ${ofNumber}`],
-    [true, 'boolean'],
+    [true, 'boolean: use key.boolean(true) for a Java Boolean, or String(true) for text'],
     [Symbol('a'), 'symbol'],
     [() => 'a', 'function'],
-    [{}, 'object'],
-    [['a'], 'object'],
-    [new String('a'), 'object'],
-    [new Date(0), 'object'],
-    [new Proxy(new Uint8Array(1), {}), 'object'],
+    [{}, object],
+    [['a'], object],
+    [new String('a'), object],
+    [new Date(0), `object: ${ofValue}, such as key.toISOString()`],
+    [new Proxy(new Uint8Array(1), {}), object],
     [new ArrayBuffer(4), 'ArrayBuffer'],
-    [new SharedArrayBuffer(4), 'object'],
+    [new SharedArrayBuffer(4), object],
     [new DataView(new ArrayBuffer(4)), 'DataView'],
     [new Int8Array(4), 'Int8Array'],
     [new Uint8ClampedArray(4), 'Uint8ClampedArray'],

@@ -92,6 +92,33 @@ test('a method takes a count and a name unless they contradict its object', () =
   }
 })
 
+test('a key that occurs in the name at the offset of the count is no match of String.replace', () => {
+  const twelve = new Partitioner('java', 12)
+  const contradiction = { code: 'key_type', message: /only the key/ }
+  for (const text of ['', 'a', 'afka']) {
+    assert.throws(() => twelve.partition(text, 6, 'librdkafka'), contradiction)
+    assert.throws(() => twelve.hash(text, 6, 'librdkafka'), contradiction)
+  }
+  assert.equal(twelve.partition('', 12, 'kafka-python'), 9)
+  assert.equal('user-3'.replace(/.*/g, java.partition.bind(java)), '53')
+  assert.equal('java'.replace(/^/, java.partition.bind(java)), '3java')
+})
+
+test('the hint for a key depends on the requested format', () => {
+  const json = { keyFormat: 'json' }
+  const hint = { code: 'key_type', message: /JSON\.stringify\(key\), without keyFormat: 'json'/ }
+  for (const value of [42, 42n, true, { id: 1 }, [1, 2], new Date(0)]) {
+    assert.throws(() => partition(value, 12, json), hint)
+    assert.throws(() => murmur2(value, json), hint)
+    assert.throws(() => java.partitionBatch([value], json), hint)
+    assert.throws(() => copartition.spread([value], 12, json), hint)
+  }
+  assert.throws(() => java.partitionBatch(Int32Array.of(42), json), hint)
+  assert.throws(() => partition(true, 12, { keyFormat: 'long' }), /without keyFormat: 'long'/)
+  // Kafka's own tests have this hash for the bytes 21, which a JSON producer sends for the number.
+  assert.equal(murmur2(JSON.stringify(21)) | 0, -973932308)
+})
+
 test('a number that is too large to be exact is no long', () => {
   assert.throws(() => partition(2 ** 60, 6, { keyFormat: 'long' }), { code: 'key_range' })
   assert.throws(() => java.partitionBatch([2 ** 60], { keyFormat: 'long' }), { code: 'key_range' })

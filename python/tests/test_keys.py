@@ -2,6 +2,10 @@
 
 import array
 import ctypes
+import datetime
+import decimal
+import enum
+import json
 import mmap
 import pickle
 from collections.abc import Callable, Iterator
@@ -9,6 +13,7 @@ from typing import Any
 
 import numpy as np
 import pytest
+from kafka.partitioner.default import murmur2  # type: ignore[import-untyped]
 
 import copartition
 
@@ -98,14 +103,29 @@ FOR_A_FLOAT = (
     ' again with dtype={"id": "Int64"}'
 )
 FOR_MANY = ": partition_batch and hash_batch of a Partitioner take many keys"
+FOR_A_BOOL = (
+    ": use copartition.key.boolean(key) for a Java Boolean, or pass the text that your producer"
+    ' sends, such as "true"'
+)
+FOR_A_VALUE = ": pass the text or the bytes that your producer sends for it"
+FOR_AN_ENUM = ": pass key.name or key.value, whichever your producer sends"
+FOR_JSON = ": pass the serialized JSON that your producer sends, such as json.dumps(key)"
+Color = enum.Enum("Color", "RED")
+Level = enum.IntEnum("Level", "LOW")
 NO_KEYS: list[tuple[object, str]] = [
     (42, f"int{FOR_A_NUMBER}"),
     (1.5, f"float{FOR_A_FLOAT}"),
     (np.nan, "float: pass None for a null key, or the whole pandas column to partition_batch"),
-    (True, "bool"),
+    (True, f"bool{FOR_A_BOOL}"),
+    (np.True_, f"{np.bool_.__name__}{FOR_A_BOOL}"),
+    (decimal.Decimal("1.50"), f"Decimal{FOR_A_VALUE}, such as str(key)"),
+    (datetime.date(2026, 1, 2), f"date{FOR_A_VALUE}, such as key.isoformat()"),
+    (datetime.datetime(2026, 1, 2), f"datetime{FOR_A_VALUE}, such as key.isoformat()"),
+    (Color.RED, f"Color{FOR_AN_ENUM}"),
+    (Level.LOW, f"Level{FOR_AN_ENUM}"),
     ([117], f"list{FOR_MANY}"),
     ((), f"tuple{FOR_MANY}"),
-    ({}, "dict"),
+    ({}, f"dict{FOR_JSON}"),
     (object(), "object"),
     (str, "type"),
     (np.uint8(7), f"uint8{FOR_A_NUMBER}"),
@@ -136,6 +156,51 @@ def test_anything_else_is_refused_not_guessed(key: object, got: str) -> None:
             call(key)
         assert raised.value.code == "key_type"
         assert str(raised.value) == f"key must be str or a bytes-like object, got {got}"
+
+
+def assert_hint_everywhere(key: Any, key_format: Any, hint: str) -> None:
+    calls: list[Callable[[], object]] = [
+        lambda: copartition.partition(key, 6, key_format=key_format),
+        lambda: copartition.murmur2(key, key_format=key_format),
+        lambda: JAVA.partition_batch([key], key_format=key_format),
+        lambda: JAVA.partition_batch(iter([key]), key_format=key_format),
+        lambda: copartition.spread([key], 6, key_format=key_format),
+        lambda: copartition.verify([], [], 6, only=[key], key_format=key_format),
+    ]
+    if type(key) is int:
+        calls.append(lambda: JAVA.partition_batch(np.array([key]), key_format=key_format))
+    for call in calls:
+        with pytest.raises(copartition.KeyTypeError) as raised:
+            call()
+        assert hint in str(raised.value)
+        assert "Java" not in str(raised.value)
+
+
+@pytest.mark.parametrize("key", [42, 1.5, True, {"id": 1}, [1, 2]])
+def test_the_hint_for_json_leads_to_the_partition_of_a_json_producer(key: object) -> None:
+    assert_hint_everywhere(key, "json", f'{FOR_JSON}, without key_format="json"')
+    expected = (murmur2(json.dumps(key).encode()) & 0x7FFFFFFF) % 997
+    assert copartition.partition(json.dumps(key), 997) == expected
+
+
+@pytest.mark.parametrize(
+    ("key", "key_format"), [(42, "hex"), (42, "uuid"), (1.5, "utf8"), (True, "long"), ({}, "utf8")]
+)
+def test_a_hint_names_the_format_that_cannot_convert_the_key(key: object, key_format: str) -> None:
+    assert_hint_everywhere(key, key_format, f'{FOR_A_VALUE}, without key_format="{key_format}"')
+
+
+def test_a_hint_does_not_depend_on_the_name_of_the_argument() -> None:
+    with pytest.raises(copartition.KeyTypeError, match=r'only\[0\] .* int: use key_format="long"'):
+        copartition.verify([], [], 6, only=[42])
+    with pytest.raises(copartition.KeyTypeError, match=r"^key must .*, got list$"):
+        copartition.key.kafkajs_uint8_array([1, 2])  # type: ignore[arg-type]
+
+
+def test_a_numpy_buffer_is_checked_to_be_contiguous(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(np, "require", lambda array, *_: array)
+    with pytest.raises(copartition.KeyTypeError, match="not contiguous"):
+        JAVA.partition_batch(np.arange(8)[::2], key_format="long")
 
 
 @pytest.mark.parametrize("call", HASHING)

@@ -86,7 +86,7 @@ impl Key {
 #[derive(Args, Default)]
 pub(crate) struct KeyFormatArg {
     /// How to convert the text to key bytes: numbers are big-endian, uuid is Java's 36 characters
-    /// and uuid-bytes 16 bytes; json is JSON.stringify, so pass the result of Python's json.dumps as
+    /// and uuid-bytes 16 bytes; json only quotes the text, so pass JSON that is already serialized as
     /// utf8; see `copartition key`
     #[arg(long, value_name = "FORMAT", default_value = "utf8", value_parser = named(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
     pub(crate) key_format: KeyFormat,

@@ -11,7 +11,8 @@ use napi::{Env, ValueType};
 
 use crate::columns::key_column;
 use crate::convert::failure::Failure;
-use crate::convert::key::{self, KeyName};
+use crate::convert::hint::KeyName;
+use crate::convert::key;
 use crate::convert::text::KeyBuffer;
 use crate::convert::type_error::type_error;
 use crate::convert::value::{Value, scoped};
@@ -218,9 +219,9 @@ impl Columns<'_> {
             let place = Place { name: &self.keys.name, at };
             let key = match (element, self.keys.format) {
                 (None, _) => self.keys.written.get(at as usize),
-                // SAFETY: `rows.push` copies the key before any more JavaScript runs.
                 (Some(key), None) => {
-                    unsafe { key::read_as(key, KeyName::Row(&place), &mut buffer) }?
+                    // SAFETY: `rows.push` copies the key before any more JavaScript runs.
+                    unsafe { key::read_as(key, KeyName::Row(&place), None, &mut buffer) }?
                 }
                 (Some(key), Some(format)) => key_format::encode(
                     key,

@@ -14,7 +14,8 @@ use napi::bindgen_prelude::{FnArgs, JsValue, ValueType};
 use crate::columns::arrow;
 use crate::columns::chunk::{Chunk, Layout, copied};
 use crate::convert::failure::Failure;
-use crate::convert::key::{self, KeyName};
+use crate::convert::hint::KeyName;
+use crate::convert::key;
 use crate::convert::key_format;
 use crate::convert::options::Options;
 use crate::convert::text::KeyBuffer;
@@ -232,7 +233,7 @@ impl Listed<'_> {
             // SAFETY: `store.push` copies the text before the next element's getter can run.
             let text = unsafe {
                 match format {
-                    None => key::read_as(key, KeyName::Row(&place), &mut buffer)?,
+                    None => key::read_as(key, KeyName::Row(&place), None, &mut buffer)?,
                     Some(format) => {
                         key_format::text(key, KeyName::Row(&place), format, &mut buffer)?
                     }

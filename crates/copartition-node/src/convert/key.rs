@@ -4,38 +4,19 @@
 //! bytes. It also fails for a view whose buffer is detached or too short and, except for
 //! [`read_sent`], for a lone surrogate. `what` is the value's name in the message.
 
-use std::fmt::{self, Display, Formatter};
+use std::fmt::Display;
 
 use copartition::Error;
-use napi::ValueType;
+use copartition::key::KeyFormat;
 
 use crate::convert::failure::Failure;
+use crate::convert::hint::{self, KeyName};
 use crate::convert::text::{KeyBuffer, Written};
 use crate::convert::type_error::{class, type_error};
 use crate::convert::value::Value;
 
 const KEY: &str = "a string, a Uint8Array, null or undefined";
 pub(crate) const DATA: &str = "a string or a Uint8Array";
-
-/// A key's name in messages. Its kind decides which advice a number gets.
-#[derive(Clone, Copy)]
-pub(crate) enum KeyName<'a> {
-    /// The argument `key`.
-    Single,
-    /// A row of a column of keys.
-    Row(&'a dyn Display),
-    /// A part of a key, or a key in an option.
-    Other(&'a dyn Display),
-}
-
-impl Display for KeyName<'_> {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Single => f.write_str("key"),
-            Self::Row(name) | Self::Other(name) => name.fmt(f),
-        }
-    }
-}
 
 /// Reads the argument `key`; `None` for null and undefined.
 ///
@@ -48,10 +29,11 @@ pub(crate) unsafe fn read<'call>(
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
     // SAFETY: the caller runs no JavaScript while it uses the bytes.
-    unsafe { read_as(value, KeyName::Single, buffer) }
+    unsafe { read_as(value, KeyName::Single, None, buffer) }
 }
 
-/// Reads a key that has another name in messages; `None` for null and undefined.
+/// Reads a key that has another name in messages; `None` for null and undefined. `format` is the
+/// requested key format, which only decides the hint in an error.
 ///
 /// # Safety
 ///
@@ -60,11 +42,12 @@ pub(crate) unsafe fn read<'call>(
 pub(crate) unsafe fn read_as<'call>(
     value: Value<'call>,
     what: KeyName<'_>,
+    format: Option<KeyFormat>,
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
     // SAFETY: the caller runs no JavaScript while it uses the bytes.
     match unsafe { bytes(value, what, buffer) }? {
-        None if !value.is_nullish()? => Err(key_error(what, KEY, value)),
+        None if !value.is_nullish()? => Err(key_error(what, format, KEY, value)),
         key => Ok(key),
     }
 }
@@ -85,7 +68,7 @@ pub(crate) unsafe fn read_sent<'call>(
     };
     // SAFETY: the caller runs no JavaScript while it uses the bytes.
     match unsafe { array_bytes(value, buffer) }? {
-        None if !value.is_nullish()? => Err(key_error(KeyName::Single, KEY, value)),
+        None if !value.is_nullish()? => Err(key_error(KeyName::Single, None, KEY, value)),
         key => Ok(key),
     }
 }
@@ -102,14 +85,14 @@ pub(crate) unsafe fn read_data<'call>(
 ) -> Result<&'call [u8], Failure> {
     // SAFETY: the caller runs no JavaScript while it uses the bytes.
     let key = unsafe { bytes(value, KeyName::Single, buffer) }?;
-    key.ok_or_else(|| key_error(KeyName::Single, DATA, value))
+    key.ok_or_else(|| key_error(KeyName::Single, None, DATA, value))
 }
 
 /// Copies a key or a part of one, which must not be null.
 pub(crate) fn read_part(value: Value<'_>, what: KeyName<'_>) -> Result<Vec<u8>, Failure> {
     // SAFETY: the bytes are copied before any JavaScript can run.
     let copy = unsafe { bytes(value, what, &mut KeyBuffer::new())?.map(<[u8]>::to_vec) };
-    copy.ok_or_else(|| key_error(what, DATA, value))
+    copy.ok_or_else(|| key_error(what, None, DATA, value))
 }
 
 /// Copies bytes that cannot be given as text. `wanted` lists the valid types for the message.
@@ -185,18 +168,19 @@ fn refuse_lone_surrogate(value: Value<'_>, what: impl Display) -> Result<(), Fai
     }
 }
 
-/// A number has several forms as bytes, so its error says how to choose one.
+/// Makes the error for a value that is not a key, with a hint if there is one.
 #[cold]
-fn key_error(name: KeyName<'_>, wanted: &str, value: Value<'_>) -> Failure {
-    let advice = match name {
-        KeyName::Single => "use key.long(42) for a Java Long, or String(42) for text",
-        KeyName::Row(_) => "use the option keyFormat: 'long' for Java Longs, or 'utf8' for text",
-        KeyName::Other(_) => return type_error(name, wanted, value),
-    };
-    match (value.kind(), class(value)) {
-        (Ok(ValueType::Number | ValueType::BigInt), Ok(got)) => {
-            Error::argument_type(&name.to_string(), wanted, format_args!("{got}: {advice}")).into()
+fn key_error(
+    name: KeyName<'_>,
+    format: Option<KeyFormat>,
+    wanted: &str,
+    value: Value<'_>,
+) -> Failure {
+    match (class(value), hint::for_value(value, name, format)) {
+        (Ok(got), Ok(Some(hint))) => {
+            Error::argument_type(&name.to_string(), wanted, format_args!("{got}: {hint}")).into()
         }
-        _ => type_error(name, wanted, value),
+        (Ok(got), Ok(None)) => Error::argument_type(&name.to_string(), wanted, got).into(),
+        (Err(failure), _) | (_, Err(failure)) => failure,
     }
 }

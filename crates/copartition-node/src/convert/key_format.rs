@@ -7,7 +7,8 @@ use copartition::key::KeyFormat;
 use napi::ValueType;
 
 use crate::convert::failure::Failure;
-use crate::convert::key::{self, KeyName};
+use crate::convert::hint::{FOR_JSON, KeyName};
+use crate::convert::key;
 use crate::convert::options::Options;
 use crate::convert::text::KeyBuffer;
 use crate::convert::value::Value;
@@ -27,6 +28,9 @@ pub(crate) fn option(given: &mut Options<'_>) -> Result<Option<KeyFormat>, Failu
 pub(crate) fn of_numbers(format: Option<KeyFormat>) -> Result<KeyFormat, Error> {
     match format {
         Some(format) if format.takes_whole_numbers() => Ok(format),
+        Some(KeyFormat::Json) => {
+            Err(Error::argument_type("keys", "text or bytes", format_args!("numbers: {FOR_JSON}")))
+        }
         _ => {
             let wanted = "a format for numbers, such as long or utf8, if keys are numbers";
             let got = format.map_or("undefined", KeyFormat::name);
@@ -48,12 +52,12 @@ pub(crate) unsafe fn text<'call>(
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
     let text = match value.kind()? {
-        ValueType::Number | ValueType::BigInt => {
+        ValueType::Number | ValueType::BigInt if format != KeyFormat::Json => {
             text_of_number(value, what, of_numbers(Some(format))?)?
         }
         ValueType::Boolean if format == KeyFormat::Boolean => value.printed()?,
         // SAFETY: the caller runs no JavaScript while it uses the bytes.
-        _ => return unsafe { key::read_as(value, what, buffer) },
+        _ => return unsafe { key::read_as(value, what, Some(format), buffer) },
     };
     buffer.long = text.into_bytes();
     Ok(Some(&buffer.long))

@@ -8,6 +8,7 @@ pub(crate) mod argument;
 pub(crate) mod count;
 pub(crate) mod failure;
 pub(crate) mod handle;
+pub(crate) mod hint;
 pub(crate) mod key;
 pub(crate) mod key_format;
 pub(crate) mod list;

@@ -4,7 +4,7 @@ use napi::bindgen_prelude::{BufferSlice, Result};
 use napi_derive::napi;
 
 use crate::convert::failure::throwing;
-use crate::convert::key::KeyName;
+use crate::convert::hint::KeyName;
 use crate::convert::key_format;
 use crate::convert::options::Options;
 use crate::convert::text::KeyBuffer;

@@ -8,7 +8,8 @@ use napi_derive::napi;
 
 use crate::convert::argument::{KeyText, Optional, arguments};
 use crate::convert::failure::{Failure, throwing};
-use crate::convert::key::{self, KeyName};
+use crate::convert::hint::KeyName;
+use crate::convert::key;
 use crate::convert::list::List;
 use crate::convert::options::Options;
 use crate::convert::type_error::type_error;

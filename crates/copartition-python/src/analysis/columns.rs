@@ -12,6 +12,7 @@ use crate::columns::given_keys::{self, readable};
 use crate::columns::numpy::Array;
 use crate::columns::objects::iterator;
 use crate::convert::error::{raise, raise_input, type_name};
+use crate::convert::hint::Argument;
 use crate::convert::whole_number::{self, WholeNumber};
 use crate::convert::{key, key_format};
 
@@ -128,7 +129,8 @@ impl Open {
                 ..LogEntry::default()
             };
             let label = label.as_ref().map(|label| row.text(label, "labels")).transpose()?;
-            let key = key::read_with(&key, self.key_format, || row.name(&self.keys.name))?;
+            let argument = Argument::Row { column: &self.keys.name, index: row.index };
+            let key = key::read_with(&key, self.key_format, argument)?;
             rows.push(key.as_deref(), partition, weight.unwrap_or(1).unsigned_abs(), label, log);
         }
         Ok(())

@@ -25,6 +25,7 @@ use pyo3::types::{PyDict, PyString};
 use self::columns::Columns;
 use crate::columns::objects::iterator;
 use crate::convert::error::{raise, raise_input};
+use crate::convert::hint::Argument;
 use crate::convert::text::read_text;
 use crate::convert::whole_number::{self, WholeNumber};
 use crate::convert::{key, partition_count};
@@ -332,12 +333,12 @@ fn assigner(text: &Bound<'_, PyAny>, what: &str) -> PyResult<SimulatedAssigner> 
 
 fn only_keys(keys: &Bound<'_, PyAny>, format: Option<KeyFormat>) -> PyResult<HashSet<Vec<u8>>> {
     let read = |(index, key): (usize, PyResult<Bound<'_, PyAny>>)| {
-        let (key, name) = (key?, format!("only[{index}]"));
+        let (key, argument) = (key?, Argument::Row { column: "only", index: index as u64 });
         match format {
             Some(_) if !key.is_none() => {
-                Ok(key::read_with(&key, format, || name)?.unwrap_or_default().into_owned())
+                Ok(key::read_with(&key, format, argument)?.unwrap_or_default().into_owned())
             }
-            _ => Ok(key::read_part(&key, &name)?.into_owned()),
+            _ => Ok(key::read_part(&key, argument)?.into_owned()),
         }
     };
     iterator("only", keys)?.enumerate().map(read).collect()

@@ -11,6 +11,7 @@ use crate::columns::arrow::{ALL_ROWS, Arrays, ColumnType, one_column};
 use crate::columns::numpy::{Array, ArrayKeys};
 use crate::columns::objects::{BLOCK, Objects};
 use crate::convert::error::raise;
+use crate::convert::hint::Argument;
 use crate::convert::key::{Exact, read_exact, read_given};
 use crate::convert::key_format;
 use crate::convert::text::read_text;
@@ -182,13 +183,14 @@ fn each_object<'py>(
     missing: Option<&Bound<'_, PyAny>>,
     mut add: impl FnMut(&Keys<'_>) -> PyResult<()>,
 ) -> PyResult<()> {
+    let argument = |row: usize| Argument::Row { column: NAME, index: row as u64 };
     let mut first = 0;
     loop {
         let objects = keys.block(py, first, |row, key| {
             if key.is_exact_instance_of::<PyString>() || key.is_exact_instance_of::<PyBytes>() {
                 return Ok(key);
             }
-            read_given(&key, format, || format!("{NAME}[{row}]"))?.into_bound_py_any(py)
+            read_given(&key, format, argument(row))?.into_bound_py_any(py)
         })?;
         let is_last = objects.len() < BLOCK;
         let mut block = vec![None; objects.len()];
@@ -200,8 +202,7 @@ fn each_object<'py>(
                 Exact::Raised => return Err(PyErr::fetch(py)),
                 Exact::Other if object.is_none() || missing.is_some_and(|it| it.is(object)) => None,
                 Exact::Other => {
-                    let name = || format!("{NAME}[{}]", first + row);
-                    let copy = read_given(&object, format, name)?;
+                    let copy = read_given(&object, format, argument(first + row))?;
                     copies.extend(copy.map(|copy| (row, copy.into_owned())));
                     None
                 }

@@ -12,8 +12,8 @@ use pyo3::prelude::*;
 use pyo3::types::PyList;
 
 use crate::columns::objects::Objects;
-use crate::convert::buffer::FOR_FLOATS;
 use crate::convert::error::raise;
+use crate::convert::hint::FOR_FLOATS;
 use crate::convert::key_format;
 
 /// A NumPy array.

@@ -13,12 +13,13 @@ use pyo3::types::{PyBytes, PyString};
 
 use crate::convert::buffer::{copy_of_buffer, is_null_scalar};
 use crate::convert::error::{raise, type_name};
+use crate::convert::hint::Argument;
 use crate::convert::key_format::{self, text_of_value};
 
 /// Reads a key; `None` is no key.
 #[inline]
 pub(crate) fn read<'a>(key: &'a Bound<'_, PyAny>) -> PyResult<Option<Cow<'a, [u8]>>> {
-    read_as(key, || "key".into())
+    read_as(key, None, Argument::Key)
 }
 
 /// Reads the arguments `key` and `key_format` of a function for one key.
@@ -27,7 +28,7 @@ pub(crate) fn read_formatted<'a>(
     key: &'a Bound<'_, PyAny>,
     key_format: Option<&Bound<'_, PyAny>>,
 ) -> PyResult<Option<Cow<'a, [u8]>>> {
-    read_with(key, key_format.map(key_format::read).transpose()?, || "key".into())
+    read_with(key, key_format.map(key_format::read).transpose()?, Argument::Key)
 }
 
 /// The same for a hash function, whose key must not be null.
@@ -42,18 +43,21 @@ pub(crate) fn read_hashed<'a>(
     }
 }
 
-/// Reads one of many keys. Its name is only made for errors.
+/// Reads a key that is text, bytes or null. `format` and `argument` are only for errors.
 #[inline]
-pub(crate) fn read_as<'a>(
+fn read_as<'a>(
     key: &'a Bound<'_, PyAny>,
-    name: impl FnOnce() -> String,
+    format: Option<KeyFormat>,
+    argument: Argument<'_>,
 ) -> PyResult<Option<Cow<'a, [u8]>>> {
     if key.is_none() {
         return Ok(None);
     }
     match plain_bytes(key) {
         Some(bytes) => bytes.map(Some),
-        None => or_null(key, copy_of_buffer(key, &name(), KEY).map(|bytes| Some(bytes.into()))),
+        None => {
+            or_null(key, copy_of_buffer(key, argument, format, KEY).map(|bytes| Some(bytes.into())))
+        }
     }
 }
 
@@ -61,14 +65,14 @@ pub(crate) fn read_as<'a>(
 pub(crate) fn read_given<'a>(
     key: &'a Bound<'_, PyAny>,
     format: Option<KeyFormat>,
-    name: impl FnOnce() -> String,
+    argument: Argument<'_>,
 ) -> PyResult<Option<Cow<'a, [u8]>>> {
     if let Some(format) = format.filter(|_| plain_bytes(key).is_none())
         && let Some(text) = or_null(key, text_of_value(key, format))?
     {
         return Ok(Some(text.into_bytes().into()));
     }
-    read_as(key, name)
+    read_as(key, format, argument)
 }
 
 /// Reading a null scalar of Arrow fails in a different way for each type. It is looked for only after
@@ -81,9 +85,9 @@ fn or_null<T>(key: &Bound<'_, PyAny>, read: PyResult<Option<T>>) -> PyResult<Opt
 pub(crate) fn read_with<'a>(
     key: &'a Bound<'_, PyAny>,
     format: Option<KeyFormat>,
-    name: impl FnOnce() -> String,
+    argument: Argument<'_>,
 ) -> PyResult<Option<Cow<'a, [u8]>>> {
-    let given = read_given(key, format, name)?;
+    let given = read_given(key, format, argument)?;
     let (Some(format), Some(text)) = (format, &given) else {
         return Ok(given);
     };
@@ -132,13 +136,16 @@ const KEY: &str = "str, a bytes-like object or None";
 /// Reads the argument of a hash function: a key that is not null.
 #[inline]
 pub(crate) fn read_data<'a>(data: &'a Bound<'_, PyAny>) -> PyResult<Cow<'a, [u8]>> {
-    read_part(data, "key")
+    read_part(data, Argument::Key)
 }
 
-/// Reads a part of a key; `what` is its name.
+/// Reads a key or a part of one, which must not be null.
 #[inline]
-pub(crate) fn read_part<'a>(part: &'a Bound<'_, PyAny>, what: &str) -> PyResult<Cow<'a, [u8]>> {
-    bytes_of(part, what, "str or a bytes-like object")
+pub(crate) fn read_part<'a>(
+    part: &'a Bound<'_, PyAny>,
+    argument: Argument<'_>,
+) -> PyResult<Cow<'a, [u8]>> {
+    bytes_of(part, argument, "str or a bytes-like object")
 }
 
 /// Reads bytes, but not text; `what` is their name.
@@ -151,13 +158,17 @@ pub(crate) fn read_bytes<'a>(
         let error = copartition::Error::argument_type(what, wanted, type_name(data)?);
         return Err(raise(data.py(), &error));
     }
-    bytes_of(data, what, wanted)
+    bytes_of(data, Argument::Other(what), wanted)
 }
 
 // An enum that derives FromPyObject would cost a str 600 ns: the arm for bytes raises first.
 #[inline]
-fn bytes_of<'a>(key: &'a Bound<'_, PyAny>, what: &str, wanted: &str) -> PyResult<Cow<'a, [u8]>> {
-    plain_bytes(key).unwrap_or_else(|| copy_of_buffer(key, what, wanted).map(Cow::Owned))
+fn bytes_of<'a>(
+    key: &'a Bound<'_, PyAny>,
+    argument: Argument<'_>,
+    wanted: &str,
+) -> PyResult<Cow<'a, [u8]>> {
+    plain_bytes(key).unwrap_or_else(|| copy_of_buffer(key, argument, None, wanted).map(Cow::Owned))
 }
 
 /// The bytes of `bytes` and of text.

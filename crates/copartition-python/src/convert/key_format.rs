@@ -7,12 +7,9 @@ use pyo3::sync::PyOnceLock;
 use pyo3::types::{PyFloat, PyType};
 
 use crate::convert::error::raise_input;
+use crate::convert::hint::{self, FOR_NUMBERS};
 use crate::convert::text::read_text;
 use crate::convert::whole_number::WholeNumber;
-
-/// The way out for a column of numbers without a format.
-pub(crate) const FOR_NUMBERS: &str =
-    ": use key_format=\"long\" for Java Longs, or key_format=\"utf8\" for text";
 
 /// Reads the name of a key format.
 pub(crate) fn read(name: &Bound<'_, PyAny>) -> PyResult<KeyFormat> {
@@ -52,7 +49,10 @@ pub(crate) fn is_uuid(value: &Bound<'_, PyAny>) -> PyResult<bool> {
 
 /// Returns the format of a column of whole numbers, which needs one.
 pub(crate) fn of_numbers(format: Option<KeyFormat>, name: &str) -> Result<KeyFormat, Error> {
-    let missing =
-        || Error::argument_type(name, "text or bytes", format!("whole numbers{FOR_NUMBERS}"));
-    format.filter(|format| format.takes_whole_numbers()).ok_or_else(missing)
+    let hint = match format {
+        Some(format) if format.takes_whole_numbers() => return Ok(format),
+        Some(format) => hint::for_format(format),
+        None => FOR_NUMBERS.into(),
+    };
+    Err(Error::argument_type(name, "text or bytes", format!("whole numbers{hint}")))
 }

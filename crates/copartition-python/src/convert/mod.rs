@@ -3,6 +3,7 @@
 pub(crate) mod buffer;
 pub(crate) mod draw;
 pub(crate) mod error;
+pub(crate) mod hint;
 pub(crate) mod key;
 pub(crate) mod key_format;
 pub(crate) mod partition_count;

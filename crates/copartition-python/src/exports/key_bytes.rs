@@ -7,6 +7,7 @@ use pyo3::prelude::*;
 use pyo3::types::{PyBool, PyString};
 
 use crate::convert::error::{raise, type_name};
+use crate::convert::hint::Argument;
 use crate::convert::key::{read_bytes, read_part};
 use crate::convert::key_format::is_uuid;
 use crate::convert::text::{read_text, read_utf16};
@@ -230,7 +231,10 @@ pub(crate) fn schema_id_prefix(
     schema_id: &Bound<'_, PyAny>,
     payload: &Bound<'_, PyAny>,
 ) -> PyResult<Vec<u8>> {
-    Ok(key::schema_id_prefix(read_schema_id(schema_id)?, &read_part(payload, "payload")?))
+    Ok(key::schema_id_prefix(
+        read_schema_id(schema_id)?,
+        &read_part(payload, Argument::Other("payload"))?,
+    ))
 }
 
 /// Returns a Protobuf payload with its schema id and message indexes.
@@ -257,7 +261,11 @@ pub(crate) fn schema_id_prefix_protobuf(
         key::schema_id_prefix_protobuf
     };
     let schema_id = read_schema_id(schema_id)?;
-    Ok(framed(schema_id, &read_message_indexes(message_indexes)?, &read_part(payload, "payload")?))
+    Ok(framed(
+        schema_id,
+        &read_message_indexes(message_indexes)?,
+        &read_part(payload, Argument::Other("payload"))?,
+    ))
 }
 
 /// Returns the value of the header `__key_schema_id`: the byte 1, then the schema's GUID.
@@ -292,7 +300,7 @@ pub(crate) fn time_windowed(
     inner: &Bound<'_, PyAny>,
     start: &Bound<'_, PyAny>,
 ) -> PyResult<Vec<u8>> {
-    Ok(key::time_windowed(&read_part(inner, "inner")?, read_time(start, "start")?))
+    Ok(key::time_windowed(&read_part(inner, Argument::Other("inner"))?, read_time(start, "start")?))
 }
 
 /// Returns what Kafka Streams' `SessionWindowedSerializer` writes: the inner key, end, start.
@@ -309,7 +317,7 @@ pub(crate) fn session_windowed(
     end: &Bound<'_, PyAny>,
 ) -> PyResult<Vec<u8>> {
     let (start, end) = (read_time(start, "start")?, read_time(end, "end")?);
-    Ok(key::session_windowed(&read_part(inner, "inner")?, start, end))
+    Ok(key::session_windowed(&read_part(inner, Argument::Other("inner"))?, start, end))
 }
 
 /// Reads a value that Python can convert to a float, except `bool`; `what` and `bits` are for

@@ -22,8 +22,8 @@ use crate::raw::used_names;
 /// is `client[@version][:setting]`, an alias or a rule's name. It returns `None` if the client or
 /// its caller chooses the partition when it sends. `key_format` is how text, a number, a `bool` or a
 /// `uuid.UUID` becomes bytes: `int`, `long`, `double`, `uuid`, `hex`, ...; all but text need one.
-/// `json` is JavaScript's `JSON.stringify`. Python's `json.dumps` escapes text that is not ASCII, so for
-/// such a producer pass `json.dumps(key)` as the key, without a format.
+/// `json` only puts text in JSON's quotes, and does not escape what is not ASCII. For other values,
+/// or if the producer uses `json.dumps`, pass the serialized JSON as the key, without a format.
 ///
 /// Raises `KeyTypeError`, or `Error` with the code `partition_count`, `unknown_partitioner` or
 /// `refused`.

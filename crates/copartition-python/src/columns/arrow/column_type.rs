@@ -2,7 +2,7 @@ use copartition::Error;
 use copartition::key::ArrowExtension;
 
 use super::c_data::{ArrowSchema, SchemaView, living};
-use crate::convert::buffer::FOR_FLOATS;
+use crate::convert::hint::FOR_FLOATS;
 
 /// The layout of an Arrow column's values in its buffers.
 #[derive(Clone, Copy, PartialEq, Eq)]
