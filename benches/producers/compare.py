@@ -34,9 +34,9 @@ def main(c_producer: str, node: str, stage: str, peers: str) -> None:
     python = [sys.executable, "-P", str(folder / "producer.py")]
     kafkajs = [node, str(folder / "producer.mjs"), stage, peers]
     clients = [
-        ("kafka-python 3", [*python, "kafka-python"], 3_000),
+        ("kafka-python 3", [*python, "kafka-python"], 2_000),
         ("kafkajs, 1,000 records per send", [*kafkajs, "1000"], 10_000),
-        ("kafkajs, 1 record per send", [*kafkajs, "1"], 300),
+        ("kafkajs, 1 record per send", [*kafkajs, "1"], 200),
         ("confluent-kafka", [*python, "confluent-kafka"], 50_000),
         ("librdkafka", [c_producer], 50_000),
     ]
