@@ -100,7 +100,7 @@ fn main() {
         [("../../docs/benchmarks.md", SUMMARY.len()), ("../../README.md", README_ROWS)]
     {
         trials.push(Trial::test(file, move || {
-            is_current(file, page(file, "speed", &summary(rows)?))
+            is_current(file, page(file, "speed", &(producer_summary()? + &summary(rows)?)))
         }));
     }
     trials.extend(SECTIONS.map(|(section, runs)| {
@@ -130,6 +130,29 @@ fn page(file: &str, section: &str, text: &str) -> Result<String> {
     let (before, rest) = page.split_once(&start).ok_or_else(|| format!("no line {start}"))?;
     let (_, after) = rest.split_once(&end).ok_or_else(|| format!("no line {end}"))?;
     Ok(format!("{before}{start}{text}{end}{after}"))
+}
+
+/// Returns the table of the CPU time that whole producers take with a drop-in.
+fn producer_summary() -> Result<String> {
+    let run = recorded("hooks")?;
+    let producers = run.hosts.iter().find(|host| host.host == "Whole producers");
+    let mut table = String::from(
+        "\n| whole producer | CPU time per record with our partitioner, compared with the built-in one |\n\
+         |---|---|\n",
+    );
+    for row in &producers.ok_or("not recorded: whole producers")?.bars {
+        let &[median, p10, p90] = row.ratios.get("36").ok_or("not recorded: keys of 36 bytes")?;
+        // A change counts as clear if nine rounds of ten agree on its direction.
+        let change = if p90 < 1.0 {
+            format!("{:.0}% less", (1.0 - median) * 100.0)
+        } else if p10 > 1.0 {
+            format!("{:.0}% more", (median - 1.0) * 100.0)
+        } else {
+            "no clear change".into()
+        };
+        table += &format!("| {} | {change} ({median:.2} times) |\n", row.keys);
+    }
+    Ok(table)
 }
 
 /// The first rows of the summary, as a table.
