@@ -495,6 +495,14 @@ cop_keys cop_keys_fixed(const void *data, size_t data_len, size_t width, size_t 
  * A NULL in `keys` is a null key; its length is ignored. A pointer with length 0 is an empty key.
  * If cop_keys_set_validity makes a key null, its pointer is not read. Both arrays have `len`
  * elements, and may be NULL when that is 0.
+ *
+ * An array of strings, or a `const char **`, needs a cast:
+ *
+ * ```c
+ * const char *users[] = {"user-1", "user-3"};
+ * const size_t lens[] = {6, 6};
+ * cop_keys keys = cop_keys_pointers((const void *const *)users, lens, 2);
+ * ```
  */
 cop_keys cop_keys_pointers(const void *const *keys, const size_t *lens, size_t len);
 
@@ -566,7 +574,7 @@ cop_status cop_hash_batch(const cop_partitioner *partitioner,
  * Counts the keys of a column on each partition, without an output per key.
  *
  * `partitions` is the topic's partition count. `counts` has `counts_len` elements, at least one
- * per partition; further ones stay as they are. It must not overlap the keys.
+ * per partition; further ones stay as they are. The keys, the counts and `unassigned` must not overlap.
  *
  * Returns COP_STATUS_OK, adds the number of keys on partition `p` to `counts[p]`, and the number
  * of keys that do not decide their partition to `*unassigned`; so set all to 0 before the first

@@ -11,7 +11,8 @@ use napi::{Env, ValueType};
 
 use crate::columns::key_column;
 use crate::convert::failure::Failure;
-use crate::convert::key::{self, KeyName};
+use crate::convert::hint::KeyName;
+use crate::convert::key;
 use crate::convert::text::KeyBuffer;
 use crate::convert::type_error::type_error;
 use crate::convert::value::{Value, scoped};
@@ -168,7 +169,9 @@ impl Columns<'_> {
         self.check_lengths()?;
         let mut failed = None;
         let mut given = Given::new(&self.keys.name, |rows| {
-            scoped(self.env, || self.fill(rows)).map_err(|why| {
+            // SAFETY: `fill` copies what it reads into `rows`, and keeps no JavaScript value.
+            let filled = unsafe { scoped(self.env, || self.fill(rows)) };
+            filled.map_err(|why| {
                 failed = Some(why);
                 rows.refuse("not read")
             })
@@ -216,7 +219,10 @@ impl Columns<'_> {
             let place = Place { name: &self.keys.name, at };
             let key = match (element, self.keys.format) {
                 (None, _) => self.keys.written.get(at as usize),
-                (Some(key), None) => key::read_as(key, KeyName::Row(&place), &mut buffer)?,
+                (Some(key), None) => {
+                    // SAFETY: `rows.push` copies the key before any more JavaScript runs.
+                    unsafe { key::read_as(key, KeyName::Row(&place), None, &mut buffer) }?
+                }
                 (Some(key), Some(format)) => key_format::encode(
                     key,
                     KeyName::Row(&place),

@@ -7,7 +7,8 @@ use copartition::key::KeyFormat;
 use napi::ValueType;
 
 use crate::convert::failure::Failure;
-use crate::convert::key::{self, KeyName};
+use crate::convert::hint::{FOR_JSON, KeyName};
+use crate::convert::key;
 use crate::convert::options::Options;
 use crate::convert::text::KeyBuffer;
 use crate::convert::value::Value;
@@ -27,6 +28,9 @@ pub(crate) fn option(given: &mut Options<'_>) -> Result<Option<KeyFormat>, Failu
 pub(crate) fn of_numbers(format: Option<KeyFormat>) -> Result<KeyFormat, Error> {
     match format {
         Some(format) if format.takes_whole_numbers() => Ok(format),
+        Some(KeyFormat::Json) => {
+            Err(Error::argument_type("keys", "text or bytes", format_args!("numbers: {FOR_JSON}")))
+        }
         _ => {
             let wanted = "a format for numbers, such as long or utf8, if keys are numbers";
             let got = format.map_or("undefined", KeyFormat::name);
@@ -37,18 +41,23 @@ pub(crate) fn of_numbers(format: Option<KeyFormat>) -> Result<KeyFormat, Error> 
 
 /// Reads a key as the text that `format` encodes. With `long`, a number that is too large to be
 /// exact is a `key_range` error.
-pub(crate) fn text<'call>(
+///
+/// # Safety
+///
+/// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
+pub(crate) unsafe fn text<'call>(
     value: Value<'call>,
     what: KeyName<'_>,
     format: KeyFormat,
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, Failure> {
     let text = match value.kind()? {
-        ValueType::Number | ValueType::BigInt => {
+        ValueType::Number | ValueType::BigInt if format != KeyFormat::Json => {
             text_of_number(value, what, of_numbers(Some(format))?)?
         }
         ValueType::Boolean if format == KeyFormat::Boolean => value.printed()?,
-        _ => return key::read_as(value, what, buffer),
+        // SAFETY: the caller runs no JavaScript while it uses the bytes.
+        _ => return unsafe { key::read_as(value, what, Some(format), buffer) },
     };
     buffer.long = text.into_bytes();
     Ok(Some(&buffer.long))
@@ -81,7 +90,8 @@ pub(crate) fn encode<'call>(
     encoded: &'call mut Vec<u8>,
 ) -> Result<Option<&'call [u8]>, Failure> {
     encoded.clear();
-    let Some(text) = text(value, what, format, buffer)? else { return Ok(None) };
+    // SAFETY: the text is only used by `encode`, which runs no JavaScript.
+    let Some(text) = unsafe { text(value, what, format, buffer) }? else { return Ok(None) };
     format.encode(text, encoded)?;
     Ok(Some(encoded))
 }

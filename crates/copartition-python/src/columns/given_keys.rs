@@ -11,6 +11,7 @@ use crate::columns::arrow::{ALL_ROWS, Arrays, ColumnType, one_column};
 use crate::columns::numpy::{Array, ArrayKeys};
 use crate::columns::objects::{BLOCK, Objects};
 use crate::convert::error::raise;
+use crate::convert::hint::Argument;
 use crate::convert::key::{Exact, read_exact, read_given};
 use crate::convert::key_format;
 use crate::convert::text::read_text;
@@ -112,8 +113,10 @@ impl<'py> GivenKeys<'py> {
             Source::Arrow(mut arrays, column_type) => py.detach(|| {
                 let raised = |why: Error| Python::attach(|py| raise(py, &why));
                 while let Some(array) = arrays.next_array().map_err(raised)? {
-                    let added =
-                        column_type.with_keys(&array, ALL_ROWS, format, NAME, |keys| Ok(add(keys)));
+                    // SAFETY: `column_type` was read from the schema of `arrays`.
+                    let added = unsafe {
+                        column_type.with_keys(&array, ALL_ROWS, format, NAME, |keys| Ok(add(keys)))
+                    };
                     added.map_err(raised)??;
                 }
                 Ok(())
@@ -180,16 +183,17 @@ fn each_object<'py>(
     missing: Option<&Bound<'_, PyAny>>,
     mut add: impl FnMut(&Keys<'_>) -> PyResult<()>,
 ) -> PyResult<()> {
+    let argument = |row: usize| Argument::Row { column: NAME, index: row as u64 };
     let mut first = 0;
     loop {
         let objects = keys.block(py, first, |row, key| {
             if key.is_exact_instance_of::<PyString>() || key.is_exact_instance_of::<PyBytes>() {
                 return Ok(key);
             }
-            read_given(&key, format, || format!("{NAME}[{row}]"))?.into_bound_py_any(py)
+            read_given(&key, format, argument(row))?.into_bound_py_any(py)
         })?;
-        let is_last = objects.len < BLOCK;
-        let mut block = vec![None; objects.len];
+        let is_last = objects.len() < BLOCK;
+        let mut block = vec![None; objects.len()];
         // The block can borrow these copies only when no more are added.
         let mut copies = Vec::new();
         for (row, (key, object)) in block.iter_mut().zip(objects.iter()).enumerate() {
@@ -198,14 +202,13 @@ fn each_object<'py>(
                 Exact::Raised => return Err(PyErr::fetch(py)),
                 Exact::Other if object.is_none() || missing.is_some_and(|it| it.is(object)) => None,
                 Exact::Other => {
-                    let name = || format!("{NAME}[{}]", first + row);
-                    let copy = read_given(&object, format, name)?;
+                    let copy = read_given(&object, format, argument(first + row))?;
                     copies.extend(copy.map(|copy| (row, copy.into_owned())));
                     None
                 }
             };
         }
-        first += objects.len;
+        first += objects.len();
         for (row, copy) in &copies {
             if let Some(key) = block.get_mut(*row) {
                 *key = Some(copy);
