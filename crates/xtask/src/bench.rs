@@ -154,7 +154,7 @@ fn producers(workspace: &Workspace) -> Result<String> {
     let mut command = workspace.command(&python);
     command.args([BROKER, "--run"]).arg(&python).args(["-P", "benches/producers/compare.py"]);
     command.args([c_producer, tools::node()?, workspace.stage("node")]);
-    output(command.arg(workspace.target("tools/bench-node")))
+    output(command.arg(npm::install_tools(workspace, "bench")?))
 }
 
 fn files(workspace: &Workspace) -> Result<String> {

@@ -76,7 +76,12 @@ pub fn test(workspace: &Workspace) -> Result<usize> {
 }
 
 fn install(workspace: &Workspace, features: &[&str]) -> Result {
-    workspace.build(&[&["--package", "copartition-cli"], features].concat())?;
+    let mut arguments = [&["--package", "copartition-cli"], features].concat();
+    if workspace.profile() == "dev" {
+        // `cargo test` turns this feature on, so the analysis crate is compiled once for both.
+        arguments.push("--features=copartition-analysis/schema");
+    }
+    workspace.build(&arguments)?;
     let program = workspace.stage("bin/copartition");
     copy(&workspace.built("copartition"), &program)?;
     describe(workspace, &program, &workspace.stage("share"))

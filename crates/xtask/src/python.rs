@@ -16,12 +16,7 @@ use crate::workspace::{Result, Workspace, alone, read, remove, run, tests, write
 pub fn stage(workspace: &Workspace) -> Result {
     let interpreter = tools::default_python()?;
     let staged = environment(workspace, "stage/venv", &interpreter, "kafka-python")?;
-    let options: &[&str] = match workspace.profile() {
-        // With these features, the wheel shares its compiled dependencies with `cargo test`.
-        "dev" => &["--features=workspace-hack,copartition-analysis/schema"],
-        _ => &[],
-    };
-    build_wheel(workspace, &interpreter, &workspace.target("wheels"), options)?;
+    build_wheel(workspace, &interpreter, &workspace.target("wheels"), &[])?;
     install_wheel(workspace, &staged)
 }
 
