@@ -3,12 +3,14 @@
 use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
-use crate::virtualenv;
-use crate::wasm;
 use crate::workspace::{Result, Workspace, copy, read, remove, run, write};
+use crate::{npm, virtualenv, wasm};
 
-const PAGE: [&str; 6] =
-    ["index.html", "page.css", "page.js", "worker.js", "service-worker.js", "icon.svg"];
+/// The page's files that are published unchanged.
+const COPIED_FILES: [&str; 2] = ["index.html", "icon.svg"];
+
+/// The page's files that are published without comments and whitespace, to keep its first load small.
+const MINIFIED_FILES: [&str; 4] = ["page.css", "page.js", "worker.js", "service-worker.js"];
 
 /// Writes the site to `target/site`. A broken link in the docs is an error.
 pub fn make(workspace: &Workspace) -> Result {
@@ -31,9 +33,15 @@ pub fn page(workspace: &Workspace, into: &Path) -> Result {
         let built = wasm::build(workspace, "copartition-wasm", options)?;
         copy(&built, &into.join(module))?;
     }
-    for file in PAGE {
+    for file in COPIED_FILES {
         copy(&workspace.path("site").join(file), &into.join(file))?;
     }
+    let esbuild = npm::install_tools(workspace, "web")?.join("node_modules/.bin/esbuild");
+    run(workspace
+        .command(esbuild)
+        .current_dir(workspace.path("site"))
+        .args(MINIFIED_FILES)
+        .args(["--minify-whitespace", &format!("--outdir={}", into.display())]))?;
     let reports = "crates/copartition-analysis/src/report/style.css";
     copy(&workspace.path(reports), &into.join("report.css"))?;
     copy(&workspace.path("examples/data/payments-switched.ndjson"), &into.join("example.ndjson"))
