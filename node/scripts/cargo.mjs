@@ -12,7 +12,14 @@ const SHARED_MUSL = `target.'cfg(target_env="musl")'.rustflags=["-Ctarget-featur
  * @returns {string}
  */
 export function compile(options) {
-  const build = ['build', '--locked', '--package=copartition-node', '--config', SHARED_MUSL, ...options]
+  const build = [
+    'build',
+    '--locked',
+    '--package=copartition-node',
+    '--config',
+    SHARED_MUSL,
+    ...options,
+  ]
   const cargo = spawnSync('cargo', [...build, '--message-format=json-render-diagnostics'], {
     encoding: 'utf8',
     maxBuffer: Infinity,

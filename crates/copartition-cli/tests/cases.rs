@@ -63,7 +63,10 @@ fn should_run(case: &str) -> bool {
     if case.contains("\nSlow: ") && !is_full_run() {
         return false;
     }
-    if case.contains("\nLinux only: ") { cfg!(target_os = "linux") } else { cfg!(unix) }
+    if case.contains("\nLinux only: ") {
+        return cfg!(target_os = "linux");
+    }
+    cfg!(unix)
 }
 
 /// Runs the command of a file in its own folder, and compares the output with the file.
