@@ -105,9 +105,10 @@ jobs:
         run: |
           python -m pip install ./python
           python -c "import copartition; assert copartition.partition('user-3', 6) == 5"
+      # This installs the checkout itself, which has no npm dependency that a lock file could pin.
       - name: Install with npm
         working-directory: ${{ runner.temp }}
-        run: |
+        run: | # zizmor: ignore[adhoc-packages]
           echo '{}' >package.json
           npm install "$GITHUB_WORKSPACE"
           node -e "assert.equal(require('copartition').partition('user-3', 6), 5)"
