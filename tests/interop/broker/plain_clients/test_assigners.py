@@ -74,7 +74,9 @@ def test_records_without_a_key_obey_their_assigner(
 def test_a_record_with_a_key_that_opens_a_batch_moves_the_sticky_partition_in_java_only(
     new_sequence, partitions
 ):
-    keys = [b"%d" % number if number % 2 else None for number in range(400)]
+    # With 6 partitions, one pair of records in 30 tells the two clients apart. So the chance that
+    # none of 800 pairs does is below 1e-11.
+    keys = [b"%d" % number if number % 2 else None for number in range(1600)]
     sequence = new_sequence(partitions, "java@2.8", ALONE, keys)
     for key, partition in zip(keys, sequence["observed"], strict=True):
         assert key is None or partition == copartition.partition(key, partitions)
