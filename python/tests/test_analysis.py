@@ -136,6 +136,14 @@ def test_a_delete_is_undecided_until_timestamps_order_it(
     assert ("timestamps would decide" in str(found)) == bool(undecided)
 
 
+@pytest.mark.parametrize("missing", [None, -1])
+def test_a_delete_without_a_timestamp_follows_the_value_before_it(missing: int | None) -> None:
+    found = copartition.split_keys(
+        ["u"] * 3, [0, 0, 5], 6, tombstones=[False, True, False], timestamps=[10, missing, 30]
+    )
+    assert (found.undead_keys, found.undecided_keys) == (0, 1)
+
+
 def test_a_stored_result_without_undecided_keys_can_be_read() -> None:
     found = copartition.split_keys(["a", "a"], [2, 0], 6)
     assert found.undecided_keys == 0

@@ -92,12 +92,12 @@ impl Seen {
     pub(super) fn add(&mut self, records: u64, log: LogEntry) {
         self.records = self.records.saturating_add(records);
         self.has_tombstone |= log.tombstone == Some(true);
-        // Without offsets and timestamps, the input counts as being in the log's order.
-        if log.place() < self.first().place() {
+        // Where neither offsets nor timestamps order two records, the order of the input does.
+        if log.is_before(&self.first()) {
             self.add_pause(self.first(), log);
             self.first = position(log);
         }
-        if log.place() >= self.last().place() {
+        if !log.is_before(&self.last()) {
             self.add_pause(self.last(), log);
             (self.last, self.last_is_tombstone) = (position(log), log.tombstone);
         }

@@ -76,6 +76,15 @@ impl LogEntry {
     pub(crate) fn place(&self) -> (Option<i64>, Option<i64>) {
         (self.offset, self.timestamp)
     }
+
+    /// Returns whether offsets or timestamps show that this record is before another one of the same
+    /// partition. It is false if the two have neither in common.
+    pub(crate) fn is_before(&self, other: &Self) -> bool {
+        if self.offset.is_some() && other.offset.is_some() {
+            return self.place() < other.place();
+        }
+        matches!((self.timestamp, other.timestamp), (Some(own), Some(other)) if own < other)
+    }
 }
 
 impl Batch {
