@@ -1,7 +1,7 @@
 //! Tests what a configuration does, and which of its settings have no effect.
 
 use copartition::{CLIENTS, Partitioner, Usage, drop_in_snippets};
-use copartition_analysis::{CheckConfigOptions, CheckedConfig, Effect, settings};
+use copartition_analysis::{Answer, CheckConfigOptions, CheckedConfig, Effect, settings};
 
 type Outcome<T = ()> = Result<T, copartition::Error>;
 
@@ -172,6 +172,17 @@ fn check_config_understands_each_printed_snippet() -> Outcome {
     }
     // Four of the 20 clients have two snippets, and Kafka Streams has no round robin.
     assert_eq!(count, 24 + 23);
+    Ok(())
+}
+
+#[test]
+fn a_drop_in_that_ignores_keys_is_not_advised_once_it_is_installed() -> Outcome {
+    let line = r#"partitioner=copartition.kafka_python.partitioner("java:round_robin")"#;
+    for (settings, is_advised) in [(vec![], true), (vec![line.into()], false)] {
+        let options = CheckConfigOptions { settings, like: Some("java:round_robin".into()) };
+        let report = options.answer("kafka-python")?.report("", 10).fragment();
+        assert_eq!(report.contains("this does it"), is_advised, "{report}");
+    }
     Ok(())
 }
 

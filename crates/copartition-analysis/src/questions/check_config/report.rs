@@ -63,7 +63,7 @@ impl CheckedConfig {
                         format!("keys decide the partition; with {other} they do not")
                     }
                     (_, false, false) => {
-                        format!("keys do not decide the partition, and with {other} neither")
+                        format!("keys do not decide the partition, here or with {other}")
                     }
                 }
             }
@@ -98,6 +98,12 @@ impl CheckedConfig {
     fn add_fix(&self, report: &mut Report) {
         let Some(like) = self.like.as_ref().filter(|like| !like.same_keys) else { return };
         let other = like.partitioner;
+        // A partitioner that ignores keys does not even match itself, and no change helps.
+        if self.partitioner == Some(other) {
+            report.paragraph(format!("It already uses {other}."));
+            return;
+        }
+
         // The remedy differs from the drop-in's line if the client has a setting of its own.
         let snippets = Partitioner::find(other)
             .filter(|other| like.remedy == drop_in(self.client, other))
