@@ -106,7 +106,7 @@ test('a key that occurs in the name at the offset of the count is no match of St
 
 test('the hint for a key depends on the requested format', () => {
   const json = { keyFormat: 'json' }
-  const hint = { code: 'key_type', message: /JSON\.stringify\(key\), without keyFormat: 'json'/ }
+  const hint = { code: 'key_type', message: /JSON\.stringify.* digits, without keyFormat: 'json'/ }
   for (const value of [42, 42n, true, { id: 1 }, [1, 2], new Date(0)]) {
     assert.throws(() => partition(value, 12, json), hint)
     assert.throws(() => murmur2(value, json), hint)
@@ -115,6 +115,7 @@ test('the hint for a key depends on the requested format', () => {
   }
   assert.throws(() => java.partitionBatch(Int32Array.of(42), json), hint)
   assert.throws(() => partition(true, 12, { keyFormat: 'long' }), /without keyFormat: 'long'/)
+  assert.throws(() => partition(true, 12, { keyFormat: 'long' }), /key must be a number, /)
   // Kafka's own tests have this hash for the bytes 21, which a JSON producer sends for the number.
   assert.equal(murmur2(JSON.stringify(21)) | 0, -973932308)
 })

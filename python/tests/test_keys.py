@@ -109,7 +109,7 @@ FOR_A_BOOL = (
 )
 FOR_A_VALUE = ": pass the text or the bytes that your producer sends for it"
 FOR_AN_ENUM = ": pass key.name or key.value, whichever your producer sends"
-FOR_JSON = ": pass the serialized JSON that your producer sends, such as json.dumps(key)"
+FOR_JSON = ": pass the serialized JSON that your producer sends, such as json.dumps(key, default=str)"
 Color = enum.Enum("Color", "RED")
 Level = enum.IntEnum("Level", "LOW")
 NO_KEYS: list[tuple[object, str]] = [
@@ -176,11 +176,13 @@ def assert_hint_everywhere(key: Any, key_format: Any, hint: str) -> None:
         assert "Java" not in str(raised.value)
 
 
-@pytest.mark.parametrize("key", [42, 1.5, True, {"id": 1}, [1, 2]])
+@pytest.mark.parametrize(
+    "key", [42, 1.5, True, {"id": 1}, [1, 2], decimal.Decimal("1.50"), datetime.date(2026, 1, 2)]
+)
 def test_the_hint_for_json_leads_to_the_partition_of_a_json_producer(key: object) -> None:
     assert_hint_everywhere(key, "json", f'{FOR_JSON}, without key_format="json"')
-    expected = (murmur2(json.dumps(key).encode()) & 0x7FFFFFFF) % 997
-    assert copartition.partition(json.dumps(key), 997) == expected
+    expected = (murmur2(json.dumps(key, default=str).encode()) & 0x7FFFFFFF) % 997
+    assert copartition.partition(json.dumps(key, default=str), 997) == expected
 
 
 @pytest.mark.parametrize(
@@ -188,6 +190,16 @@ def test_the_hint_for_json_leads_to_the_partition_of_a_json_producer(key: object
 )
 def test_a_hint_names_the_format_that_cannot_convert_the_key(key: object, key_format: str) -> None:
     assert_hint_everywhere(key, key_format, f'{FOR_A_VALUE}, without key_format="{key_format}"')
+
+
+@pytest.mark.parametrize(
+    ("key_format", "accepted"),
+    [("long", "int"), ("double", "a number"), ("boolean", "bool"), ("uuid", "UUID"), ("hex", "str")],
+)
+def test_the_error_lists_the_type_that_the_format_converts(key_format: Any, accepted: str) -> None:
+    key: Any = object()
+    with pytest.raises(copartition.KeyTypeError, match=f"^key must be {accepted}, "):
+        copartition.partition(key, 6, key_format=key_format)
 
 
 def test_a_hint_does_not_depend_on_the_name_of_the_argument() -> None:

@@ -38,7 +38,7 @@ const FOR_A_VALUE: &str = "pass the text or the bytes that your producer sends f
 
 /// The hint for a value that is not text, if the key format is `json`.
 pub(crate) const FOR_JSON: &str = "pass the serialized JSON that your producer sends, such as \
-    JSON.stringify(key), without keyFormat: 'json', which only quotes text";
+    JSON.stringify(key) or a bigint's digits, without keyFormat: 'json', which only quotes text";
 
 /// Returns the hint for a value that was refused as a key; `format` is the requested key format.
 #[cold]

@@ -18,6 +18,17 @@ use crate::convert::value::Value;
 const KEY: &str = "a string, a Uint8Array, null or undefined";
 pub(crate) const DATA: &str = "a string or a Uint8Array";
 
+/// Lists the types that a key may have with this format, for an error message.
+fn accepted_types(format: Option<KeyFormat>) -> &'static str {
+    match format {
+        Some(KeyFormat::Boolean) => "a boolean, a string, a Uint8Array, null or undefined",
+        Some(format) if format.takes_whole_numbers() => {
+            "a number, a string, a Uint8Array, null or undefined"
+        }
+        _ => KEY,
+    }
+}
+
 /// Reads the argument `key`; `None` for null and undefined.
 ///
 /// # Safety
@@ -47,7 +58,7 @@ pub(crate) unsafe fn read_as<'call>(
 ) -> Result<Option<&'call [u8]>, Failure> {
     // SAFETY: the caller runs no JavaScript while it uses the bytes.
     match unsafe { bytes(value, what, buffer) }? {
-        None if !value.is_nullish()? => Err(key_error(what, format, KEY, value)),
+        None if !value.is_nullish()? => Err(key_error(what, format, accepted_types(format), value)),
         key => Ok(key),
     }
 }

@@ -130,7 +130,7 @@ impl Blocks {
                 }),
                 Kind::Numbers => {
                     column_type.with_integers(array, rows, name, |numbers, is_missing| {
-                        let number = |row| numbers.get(row).filter(|_| !is_missing(row));
+                        let number = |row| if is_missing(row) { None } else { numbers.get(row) };
                         Ok(PyList::new(py, (0..numbers.len()).map(number)))
                     })
                 }

@@ -65,7 +65,7 @@ const FOR_A_BOOL: &str = ": use copartition.key.boolean(key) for a Java Boolean,
 const FOR_AN_ENUM: &str = ": pass key.name or key.value, whichever your producer sends";
 
 const FOR_JSON: &str =
-    ": pass the serialized JSON that your producer sends, such as json.dumps(key)";
+    ": pass the serialized JSON that your producer sends, such as json.dumps(key, default=str)";
 
 /// Returns the hint for a value that the requested format cannot convert.
 pub(crate) fn for_format(format: KeyFormat) -> String {

@@ -56,7 +56,8 @@ fn read_as<'a>(
     match plain_bytes(key) {
         Some(bytes) => bytes.map(Some),
         None => {
-            or_null(key, copy_of_buffer(key, argument, format, KEY).map(|bytes| Some(bytes.into())))
+            let copy = copy_of_buffer(key, argument, format, key_format::accepted_types(format));
+            or_null(key, copy.map(|bytes| Some(bytes.into())))
         }
     }
 }
@@ -130,8 +131,6 @@ pub(crate) fn read_exact<'a>(key: Borrowed<'a, '_, PyAny>) -> Exact<'a> {
         Exact::Bytes(std::slice::from_raw_parts(data.cast::<u8>(), length.unsigned_abs()))
     }
 }
-
-const KEY: &str = "str, a bytes-like object or None";
 
 /// Reads the argument of a hash function: a key that is not null.
 #[inline]

@@ -41,6 +41,19 @@ pub(crate) fn text_of_value(
     })
 }
 
+/// Lists the types that a key may have with this format, for an error message.
+pub(crate) fn accepted_types(format: Option<KeyFormat>) -> &'static str {
+    match format {
+        Some(KeyFormat::Boolean) => "bool, str, a bytes-like object or None",
+        Some(KeyFormat::Uuid | KeyFormat::UuidBytes) => "UUID, str, a bytes-like object or None",
+        Some(KeyFormat::Float | KeyFormat::Double | KeyFormat::KafkajsNumber) => {
+            "a number, str, a bytes-like object or None"
+        }
+        Some(format) if format.takes_whole_numbers() => "int, str, a bytes-like object or None",
+        _ => "str, a bytes-like object or None",
+    }
+}
+
 /// Returns whether an object is a `uuid.UUID`.
 pub(crate) fn is_uuid(value: &Bound<'_, PyAny>) -> PyResult<bool> {
     static UUID: PyOnceLock<Py<PyType>> = PyOnceLock::new();
