@@ -102,17 +102,14 @@ fn no_client_is_named_for_a_topic_that_it_did_not_write() -> Outcome {
         }
     }
     assert!(false_ones.is_empty(), "of {asked}: {false_ones:#?}");
-    assert!(
-        asked
-            > if all {
-                20_000
-            } else if is_full_run() {
-                800
-            } else {
-                80
-            },
-        "{asked}"
-    );
+    let min_topics = if all {
+        20_000
+    } else if is_full_run() {
+        800
+    } else {
+        80
+    };
+    assert!(asked > min_topics, "{asked}");
     Ok(())
 }
 

@@ -46,8 +46,10 @@ fn check(is_tricky: bool, least_judged: &[(&str, usize)]) {
     let mut failures = Vec::new();
     // How many files had each treatment, and how many of them got a verdict.
     let mut counts = BTreeMap::<&str, (usize, usize)>::new();
-    let rare = if is_tricky { RARE_TRICKY_SEEDS } else { RARE_SEEDS };
-    let rare = rare.into_iter().filter(|_| seeds == full_seeds);
+    let mut rare = Vec::new();
+    if seeds == full_seeds {
+        rare.extend(if is_tricky { RARE_TRICKY_SEEDS } else { RARE_SEEDS });
+    }
     for seed in seeds.clone().chain(rare) {
         let random = &mut Rng::with_seed(seed);
         let mut file = File::draw(random, is_tricky);
