@@ -66,7 +66,7 @@ pub use client::{
     VersionNote, client_rows, drop_in, drop_in_snippets, hook, resolve,
 };
 #[doc(hidden)]
-pub use client::{parts as client_parts, version};
+pub use client::{parts as client_parts, setting_declarations, version};
 #[doc(hidden)]
 pub use deprecated::deprecated_policy;
 #[expect(deprecated, reason = "programs still import them")]

@@ -249,11 +249,13 @@ impl Answer for Settings {
             add_snippets(&mut report, &self.snippets);
             report.facts(self.assumptions());
             let other = resolve(like).ok().and_then(|resolved| resolved.client);
-            let other = other.map(|row| row.name).filter(|_| self.snippets.is_empty());
+            let other = other.map(|row| row.name);
             let can_match = |other: &&str| {
                 settings(other, &name).is_ok_and(|set| set.possible || !set.snippets.is_empty())
             };
-            if let Some(other) = other.filter(can_match) {
+            if self.snippets.is_empty()
+                && let Some(other) = other.filter(can_match)
+            {
                 let what = format!("the other way round: {other} can match {name}");
                 report.next(what, format!("settings {other} --like {name}"));
             }

@@ -1,6 +1,6 @@
 //! Shows code that users paste into their producers.
 
-use copartition::{ModuleSystem, Snippet};
+use copartition::{ModuleSystem, Snippet, setting_declarations};
 
 use crate::report::{Block, Report};
 
@@ -20,30 +20,9 @@ pub(crate) fn add_snippets(report: &mut Report, snippets: &[Snippet]) {
     report.facts(snippets.first().map(|snippet| ("where", snippet.location.into())));
 }
 
-/// What a client's own setting needs at the top of the file, by a part of that setting.
-const DECLARATIONS: &[(&str, &str)] = &[
-    (
-        "Hasher(fnv1a)",
-        "import \"hash/fnv\"\n\n\
-         func fnv1a(key []byte) uint32 { h := fnv.New32a(); h.Write(key); return h.Sum32() }",
-    ),
-    ("(crc32.", "import \"hash/crc32\""),
-    (
-        "createPartitioner: Partitioners.",
-        "import { Partitioners } from 'kafkajs'\n\
-         // In CommonJS: const { Partitioners } = require('kafkajs')",
-    ),
-    (
-        "partitioner: compatibilityPartitioner",
-        "import { compatibilityPartitioner } from '@platformatic/kafka'",
-    ),
-    ("partitioner=StickyPartitioner()", "from kafka.partitioner import StickyPartitioner"),
-    ("partitioner=HashingPartitioner()", "from pykafka.partitioners import HashingPartitioner"),
-];
-
 /// Adds the imports and functions that a client's own setting refers to, if there are any.
 pub(crate) fn add_declarations(report: &mut Report, setting: &str) {
-    if let Some(&(_, declarations)) = DECLARATIONS.iter().find(|(part, _)| setting.contains(part)) {
+    if let Some(declarations) = setting_declarations(setting) {
         report.paragraph("It needs this after the file's other imports:");
         report.put(Block::Code(declarations.into()));
     }

@@ -24,7 +24,7 @@ use version::is_within;
 
 pub use hook::{HOOKS, drop_in, hook};
 pub use matching::MatchingSetting;
-pub use snippet::{ModuleSystem, Snippet, drop_in_snippets};
+pub use snippet::{ModuleSystem, Snippet, drop_in_snippets, setting_declarations};
 pub use table::CLIENTS;
 pub use version_note::VersionNote;
 

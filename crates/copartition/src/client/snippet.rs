@@ -1,4 +1,4 @@
-//! The code that installs a drop-in partitioner, with everything that a user's file needs for it.
+//! The code that selects a client's partitioner, with everything that a user's file needs for it.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -73,4 +73,31 @@ pub fn drop_in_snippets(client: &str, partitioner: &'static Partitioner) -> Vec<
     } else {
         Vec::from([snippet(None, template.imports, code)])
     }
+}
+
+/// What a client's own setting needs at the top of the file, by a part of that setting.
+const DECLARATIONS: &[(&str, &str)] = &[
+    (
+        "Hasher(fnv1a)",
+        "import \"hash/fnv\"\n\n\
+         func fnv1a(key []byte) uint32 { h := fnv.New32a(); h.Write(key); return h.Sum32() }",
+    ),
+    ("(crc32.", "import \"hash/crc32\""),
+    (
+        "createPartitioner: Partitioners.",
+        "import { Partitioners } from 'kafkajs'\n\
+         // In CommonJS: const { Partitioners } = require('kafkajs')",
+    ),
+    (
+        "partitioner: compatibilityPartitioner",
+        "import { compatibilityPartitioner } from '@platformatic/kafka'",
+    ),
+    ("partitioner=StickyPartitioner()", "from kafka.partitioner import StickyPartitioner"),
+    ("partitioner=HashingPartitioner()", "from pykafka.partitioners import HashingPartitioner"),
+];
+
+/// Returns the imports and functions that a client's own setting refers to; `None` if it needs none.
+pub fn setting_declarations(setting: &str) -> Option<&'static str> {
+    let (_, declarations) = DECLARATIONS.iter().find(|(part, _)| setting.contains(part))?;
+    Some(declarations)
 }
