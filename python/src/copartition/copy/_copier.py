@@ -22,7 +22,7 @@ from copartition.copy._resume import resume
 from copartition.copy._retention import Retention
 from copartition.copy._target import COMPRESSION, Target
 from copartition.copy._topic import Record, is_kept_by_last_value
-from copartition.copy._writer import Writer
+from copartition.copy._writer import Writer, create_producer, producer_config
 
 
 def copy(options: Options) -> None:
@@ -41,6 +41,9 @@ class _Copier:
         if self._writer:
             # Another copy may have written until the writer fenced it.
             self._old, self._new = cluster.topic(options.old), self._writer.new
+        else:
+            # librdkafka checks how properties fit together only when it creates a client.
+            create_producer(producer_config(cluster, self._old, self._new))
         self._progress, self._back = resume(cluster, self._old, self._new, options)
         assert self._progress.stamp
         self._stamp = self._progress.stamp

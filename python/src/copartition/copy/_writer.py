@@ -8,6 +8,7 @@ from concurrent.futures import Future
 from contextlib import closing, contextmanager, suppress
 from threading import Thread
 from time import monotonic
+from typing import Any
 
 from confluent_kafka import KafkaError, KafkaException, Producer, TopicPartition
 
@@ -23,6 +24,40 @@ from copartition.copy._topic import Topic
 _SIGNALS = [it for it in signal.Signals if it.name in ("SIGINT", "SIGTERM", "SIGHUP")]
 
 
+def producer_config(cluster: Cluster, old: Topic, new: Topic) -> dict[str, Any]:
+    """Returns the settings of the producer that copies from `old` to `new`."""
+    own = {
+        # Both directions have one id, so that they cannot run at the same time.
+        "transactional.id": transactional_id(old.name, new.name),
+        "message.max.bytes": 1_000_000_000,
+        # Half the limit leaves room for a broker that compresses a batch again.
+        "batch.size": min(batch_limit(new) // 2 + 1, 256 << 10),
+        # The size of a transaction limits the queue.
+        "queue.buffering.max.messages": 2**31 - 1,
+        "queue.buffering.max.kbytes": 2**31 - 1,
+        "compression.level": GZIP_LEVEL,
+    }
+    defaults: dict[str, object] = {
+        "compression.type": COMPRESSION,
+        "retry.backoff.ms": 20,
+        **default_times(cluster.timeout),
+    }
+    return defaults | cluster.config | own
+
+
+def create_producer(config: dict[str, Any]) -> Producer:
+    """Raises if librdkafka rejects the settings. Only `init_transactions` fences another copy."""
+    try:
+        return Producer(config)
+    except KafkaException as error:
+        raise CopyError(
+            "librdkafka rejects a property for the copy's producer, which is idempotent and has "
+            f"transaction.timeout.ms={config['transaction.timeout.ms']}: {error.args[0].str()}. "
+            "Remove the property from your -F file or -X, or set a value that fits with "
+            "-X NAME=VALUE"
+        ) from error
+
+
 class Writer:
     """The transactional producer of a copy. Creating it fences any other copy between the topics.
 
@@ -34,31 +69,14 @@ class Writer:
         self._cluster, self._old = cluster, old.name
         self._id = transactional_id(old.name, new.name)
         self._errors: deque[KafkaError] = deque(maxlen=100)
-        own = {
-            # Both directions have one id, so that they cannot run at the same time.
-            "transactional.id": self._id,
-            "message.max.bytes": 1_000_000_000,
-            # Half the limit leaves room for a broker that compresses a batch again.
-            "batch.size": min(batch_limit(new) // 2 + 1, 256 << 10),
-            # The size of a transaction limits the queue.
-            "queue.buffering.max.messages": 2**31 - 1,
-            "queue.buffering.max.kbytes": 2**31 - 1,
-            "compression.level": GZIP_LEVEL,
-            "error_cb": self._errors.append,
-        }
-        defaults: dict[str, object] = {
-            "compression.type": COMPRESSION,
-            "retry.backoff.ms": 20,
-            **default_times(cluster.timeout),
-        }
-        self._producer = Producer(defaults | cluster.config | own)
+        config = producer_config(cluster, old, new)
+        self._producer = create_producer(config | {"error_cb": self._errors.append})
         # Otherwise the first records wait up to a second for the topic's metadata.
         self._producer.list_topics(new.name, cluster.timeout)
         self._fence_others()
         self.flush = self._producer.flush
         # `timeout` is how many seconds a transaction may take.
-        lifetime = str((defaults | cluster.config)["transaction.timeout.ms"])
-        self.timeout = min(cluster.timeout, int(lifetime) / 1000)
+        self.timeout = min(cluster.timeout, int(config["transaction.timeout.ms"]) / 1000)
         self._has_tried_groups = False
         self._groups = {}
         for source, target in ((old.name, new.name), (new.name, old.name)):

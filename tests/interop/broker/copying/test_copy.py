@@ -195,6 +195,30 @@ def test_an_interrupted_copy_continues_after_growth_and_retention_of_the_source(
     assert "copied 36 records" in lab.run(old, new)
 
 
+@pytest.mark.parametrize(
+    ("line", "override"),
+    [
+        ("socket.timeout.ms=120000", "socket.timeout.ms=90000"),
+        ("socket.timeout.ms=120000", "transaction.timeout.ms=120000"),
+        ("linger.ms=100000", "linger.ms=5"),
+        ("queuing.strategy=lifo", "queuing.strategy=fifo"),
+    ],
+)
+def test_a_dry_run_rejects_the_same_producer_properties(lab, tmp_path, line, override):
+    old, new = lab.topic(2, numbered(0, 30)), lab.topic(3)
+    file = tmp_path / "client.properties"
+    file.write_text(line)
+    command = (old, new, "-F", str(file))
+    message = lab.refusal(*command, "--dry-run")
+    assert message == lab.refusal(*command)
+    assert line.partition("=")[0] in message
+    assert "transaction.timeout.ms=90000" in message and "-X NAME=VALUE" in message
+
+    assert "would copy 30" in lab.run(*command, "-X", override, "--dry-run")
+    assert lab.ends(new) == [0, 0, 0]
+    assert "copied 30" in lab.run(*command, "-X", override)
+
+
 def test_a_second_copier_fences_the_first(lab, topics):
     old, new = topics
     with after_first_transaction(lambda: lab.run(old, new)):
