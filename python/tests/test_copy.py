@@ -298,3 +298,28 @@ def test_the_waits_of_an_applications_file_are_named_and_x_replaces_them_under_a
     assert Login([str(file)], ["linger.ms=2"]).properties == {"linger.ms": "2"}
     assert "delivery.timeout.ms, fetch.min.bytes" in capsys.readouterr().err
     assert Login([str(file)], ["message.timeout.ms=900"]).properties["message.timeout.ms"] == "900"
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "times"),
+    [
+        ("a1 b2 c3", "b2", [2]),
+        ("a1 a2", "a2", [1, 2]),
+        ("a1 a2x", "", [2]),
+        ("a1 b2", ".", [1]),
+        ("a1 | a2x", "a1 |", [1, 2]),
+        # Without the newer value, the check would accept the older one.
+        ("a1 | a2", "a1 |", [1, 2]),
+        pytest.param(f"a1{'v' * 300} b2{'v' * 300}", "b2", [2], id="large values"),
+    ],
+)
+def test_only_values_of_vanished_keys_are_dropped(
+    first: str, second: str, times: list[int]
+) -> None:
+    (old, records), (cleaned, remaining) = topic(first, COMPACT), topic(second, COMPACT)
+    with closing(Backlog(old.starts, old.ends, None, 1)) as backlog:
+        backlog.add(records, [0] * len(records), lambda _: None)
+        backlog.keep_values_of([remaining], cleaned.starts)
+        backlog.sort(b"")
+        ((contents, _),) = backlog.transactions(100, 10_000)
+    assert [marshal.loads(content)[3] for content in contents] == times

@@ -12,7 +12,8 @@ def start_again(old: Topic, new: Topic) -> str:
     if old.is_compacted:
         advice += (
             f". Before that, stop the producers, run --check, and send a tombstone to {old.name} "
-            f"for each of its '{Finding.OUTLIVED.value}'. Otherwise an older value comes back"
+            f"for each of its '{Finding.OUTLIVED.value}'. Then copy at once, before more "
+            "tombstones expire. Otherwise an older value comes back"
         )
     return advice
 
@@ -22,9 +23,10 @@ def require_no_undeleted(keys: KeyList, old: Topic, new: Topic) -> None:
     if keys.count:
         keys.show(f"keys that {new.name} has, and {old.name} has deleted")
         raise CopyError(
-            f"tombstones of {old.name} may have expired before they were copied. Raise its "
-            "delete.retention.ms, and stop its producers. If a run then still lists keys, send it "
-            "a tombstone for each of them, and run this again"
+            f"tombstones of {old.name} may have expired before they were copied. Stop its "
+            "producers, and run this again. If that still lists keys, raise delete.retention.ms of "
+            f"{old.name}, send it a tombstone for each of them, and run this again. Do not wait: "
+            "the higher setting protects new tombstones, but existing ones can still expire"
         )
 
 

@@ -16,7 +16,7 @@ import marshal
 import struct
 from array import array
 from bisect import bisect_left
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from itertools import chain, groupby
 
 from copartition.copy._console import Meter
@@ -35,6 +35,8 @@ _PLACE = struct.Struct(">Iqq")
 _INLINE_BYTES = 256
 _CHECKPOINTS = 500
 _MOST_TIMES_PER_KEY = 100_000
+# No key's id starts with this byte, so it sorts last.
+_AFTER_ALL_KEYS = b"\xff"
 
 
 def sort_time(rank: bytes) -> int:
@@ -47,6 +49,9 @@ class Backlog:
     def __init__(self, starts: list[int], ends: list[int], folder: str | None, top: int) -> None:
         self._by_key, self._by_rank, self._large = Sorter(folder), Sorter(folder), Spool(folder)
         self._written = Sorter(folder)
+        # These are the keys that a second read has found, and the offsets at which it started.
+        self._remaining_keys = Sorter(folder)
+        self._reread_from: list[int] | None = None
         self._steps = [
             (end - start) // _CHECKPOINTS for start, end in zip(starts, ends, strict=True)
         ]
@@ -108,6 +113,16 @@ class Backlog:
             ]
         )
 
+    def keep_values_of(self, batches: Iterable[list[Record]], starts: list[int]) -> None:
+        """Takes a second read from `starts` on. `sort` drops the values of keys that it lacks.
+
+        Such a key is deleted, or has a newer record that the next round copies. Tombstones are
+        kept, and so are the records before `starts`, which retention has deleted in the meantime.
+        """
+        self._reread_from = starts
+        for records in batches:
+            self._remaining_keys.extend(list({key_id(record[0]) for record in records}))
+
     def sort(self, after: bytes, *, drops_late: bool = False) -> None:
         """Ranks the records, and finds split and late keys.
 
@@ -125,7 +140,7 @@ class Backlog:
         is_split = is_unordered = False
         partition_at: dict[int, int] = {}
         with Meter("sorting", self.read) as meter:
-            for batch in self._by_key.batches():
+            for batch in self._kept_batches():
                 ranked = []
                 for entry in batch:
                     length = entry[0]
@@ -169,6 +184,7 @@ class Backlog:
         if is_split:
             self._add_split(key, is_unordered or min(partition_at) < 0)
         self._by_key.close()
+        self._remaining_keys.close()
 
     def transactions(
         self, most_records: int, most_bytes: int
@@ -198,8 +214,33 @@ class Backlog:
         return [offsets[bisect_left(times, time, 1) - 1] for offsets, times in self._checkpoints]
 
     def close(self) -> None:
-        for file in (self._by_key, self._by_rank, self._large, self._written):
+        for file in (self._by_key, self._by_rank, self._large, self._written, self._remaining_keys):
             file.close()
+
+    def _kept_batches(self) -> Iterator[list[bytes]]:
+        """Yields the entries by key, without the values that `keep_values_of` has ruled out."""
+        if self._reread_from is None:
+            yield from self._by_key.batches()
+            return
+        remaining, remaining_key = chain.from_iterable(self._remaining_keys.batches()), b""
+        for batch in self._by_key.batches():
+            kept = []
+            for entry in batch:
+                key = entry[: entry[0]]
+                while remaining_key < key:
+                    remaining_key = next(remaining, _AFTER_ALL_KEYS)
+                if remaining_key == key or not self._is_value_from(entry, self._reread_from):
+                    kept.append(entry)
+            yield kept
+
+    def _is_value_from(self, entry: bytes, starts: list[int]) -> bool:
+        """Returns whether an entry of the first sort has a value, and is not before `starts`."""
+        partition, inverted, _ = _PLACE.unpack_from(entry, entry[0])
+        content = entry[entry[0] + _PLACE.size :]
+        if not content[0]:
+            content = self._large.read(int.from_bytes(content))
+        _, value, *_ = marshal.loads(content)
+        return value is not None and ~inverted >= starts[partition]
 
     def _last_written(self) -> Iterator[tuple[bytes, dict[int, int]]]:
         """Yields each written key, with the time of its last record on each partition."""
@@ -210,8 +251,7 @@ class Backlog:
                 partition, _, time = _PLACE.unpack_from(entry, len(key))
                 times.setdefault(partition, time)
             yield key, times
-        # No key's id starts with this byte, so it sorts last.
-        yield b"\xff", {}
+        yield _AFTER_ALL_KEYS, {}
 
     def _add_split(self, key: bytes, is_unordered: bool) -> None:
         (self.unordered if is_unordered else self.split).add(key)

@@ -1,7 +1,6 @@
 """Copies a topic in rounds. A round reads and checks all its records before it writes one."""
 
 import math
-import time
 from contextlib import closing
 from dataclasses import replace
 
@@ -106,7 +105,7 @@ class _Copier:
         compression = cluster.config.get("compression.type", COMPRESSION)
         target = Target(old, new, str(self._stamp.partitioner), compression, options.allow)
         retention = None if "retention" in options.allow else Retention(cluster, old, new)
-        began, count = time.monotonic(), 0
+        count = 0
         for found in cluster.read(old.name, starts, ends):
             count += len(found)
             records = self._without_skipped(found, backlog) if self._progress.skips else found
@@ -114,23 +113,28 @@ class _Copier:
             backlog.add(records, targets, target.check_size)
             if retention:
                 retention.add(records, targets)
-        milliseconds = (time.monotonic() - began) * 1000
         cluster.require_unchanged(old)
         target.check_records()
         if retention:
             retention.check()
         # An offset without a record may have been a tombstone.
         if old.is_compacted and count < sum(ends) - sum(starts):
-            # A value that was read is gone too if its tombstone expired before it was reached.
-            is_slow = milliseconds >= old.limit("delete.retention.ms")
-            if is_slow and sum(map(len, cluster.read(old.name, starts, ends))) != count:
-                raise CopyError(
-                    f"tombstones of {old.name} may have expired during the {milliseconds:,.0f} ms "
-                    "in which it was read. Raise its delete.retention.ms, and run this again"
-                )
+            self._drop_vanished_keys(backlog, starts, ends)
             self._require_no_lost_tombstone()
         if any(new.ends) and target.oldest < math.inf:
             self._read_newer(backlog, starts, target.oldest)
+
+    def _drop_vanished_keys(self, backlog: Backlog, starts: list[int], ends: list[int]) -> None:
+        """Reads again, because a value's tombstone may have expired before the reader reached it.
+
+        The current delete.retention.ms cannot rule that out: Kafka fixes a tombstone's expiry when
+        the cleaner first sees it (KIP-534). Refusing instead would discard the tombstones that were
+        read, and the next run might no longer find them.
+        """
+        cluster, old = self._cluster, self._old
+        starts = list(map(max, starts, cluster.topic(old.name).starts))
+        backlog.keep_values_of(cluster.read(old.name, starts, ends), starts)
+        cluster.require_unchanged(old)
 
     def _without_skipped(self, records: list[Record], backlog: Backlog) -> list[Record]:
         has = self._progress.has

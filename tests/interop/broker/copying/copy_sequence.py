@@ -206,7 +206,7 @@ class Sequence:
 
     def copy_busily(self, source):
         """Each time the copy begins to read, a key's value is replaced and compacted away."""
-        keys = self.draw.sample(KEYS, 2)
+        keys = self.draw.sample(KEYS, 3)
 
         def replace_value(event):
             if keys and event == f"read {source.name}":

@@ -23,6 +23,7 @@ from copy_lab import (
     java,
     numbered,
 )
+from copy_truth import WEEK
 from kafka import KafkaConsumer, TopicPartition
 from kafka_broker import cluster_at
 from topic import Topic
@@ -38,6 +39,9 @@ CLEANED_AT_ONCE = COMPACT | {
     "min.cleanable.dirty.ratio": "0",
     "segment.ms": "1",
 }
+CLEANED_LATER = CLEANED_AT_ONCE | {"min.compaction.lag.ms": str(10**15)}
+# The tombstone is on partition 0, which `clean` compacts, and the value is on another one.
+MISSED_DELETE = [Record(b"deleted", b"stale", 1), Record(b"deleted", None, 0, START + 1)]
 
 
 @pytest.fixture(scope="module")
@@ -117,13 +121,46 @@ def test_compaction_does_not_disturb_a_copy_but_an_expired_tombstone_stops_it(la
 
     lab.configure(old, "min.compaction.lag.ms", 0)
     expire(lab, old, b"key-0")
-    assert "may have expired" in lab.refusal(old, new)
+    message = lab.refusal(old, new)
+    assert "may have expired" in message and "existing ones can still expire" in message
     assert "never there: 1\n  key-0" in lab.run(old, new, "--check", status=1)
 
+    lab.configure(old, "delete.retention.ms", WEEK)
+    assert "has deleted: 1\n  key-0" in lab.refusal(old, new)
+    lab.send(old, [Record(b"key-0", None, 0, START + 101)])
+    lab.run(old, new)
+    assert b"key-0" not in live_values(lab, new)
+    assert "PASS" in lab.run(old, new, "--check")
 
-def test_a_tombstone_that_expires_while_the_topic_is_read_stops_the_copy(lab, monkeypatch):
-    old, new = lab.topic(1, [Record(b"k", b"v")], CLEANED_AT_ONCE), lab.topic(1, config=COMPACT)
+
+def after_first_read(monkeypatch, topic, action):
+    """Runs `action` when a copy has read a topic. Without -P, that would be only a sample."""
+    read, actions = Cluster.read, [action]
+
+    def read_and_act(cluster, name, *arguments, **options):
+        yield from read(cluster, name, *arguments, **options)
+        if name == topic and actions:
+            actions.pop()()
+
+    monkeypatch.setattr(Cluster, "read", read_and_act)
+
+
+def start_cleaner(lab, name):
+    lab.configure(name, "min.compaction.lag.ms", 0)
+
+
+def live_values(lab, name):
+    """Returns each key's newest value, without deleted keys and the filler of `clean`."""
+    last = {it.key: it.value for it in sorted(lab.read(name), key=lambda it: it.timestamp)}
+    return {key: value for key, value in last.items() if value}
+
+
+@pytest.mark.parametrize("retention", [1, WEEK])
+def test_a_value_whose_tombstone_expires_during_the_read_is_left_out(lab, monkeypatch, retention):
+    old = lab.topic(1, [Record(b"k", b"v"), Record(b"stays", b"v")], CLEANED_AT_ONCE)
+    new = lab.topic(1, config=COMPACT)
     expire(lab, old, b"k")
+    lab.configure(old, "delete.retention.ms", retention)
     read, early = Cluster.read, [[(b"k", b"v", None, START, 0, 0)]]
 
     # A real reader is too fast, so this one gets the value as if from before the cleaning.
@@ -134,7 +171,64 @@ def test_a_tombstone_that_expires_while_the_topic_is_read_stops_the_copy(lab, mo
 
     monkeypatch.setattr(Cluster, "read", read_early)
     # Without -P, the first read would be the sample that checks the default partitioner.
-    assert "Raise its delete.retention.ms" in lab.refusal(old, new, "-P", "java")
+    lab.run(old, new, "-P", "java")
+    assert live_values(lab, new) == {b"stays": b"v"}
+    assert "PASS" in lab.run(old, new, "--check")
+
+
+def test_a_first_copy_beside_a_busy_cleaner_keeps_the_tombstones_that_it_read(lab, monkeypatch):
+    old, new = lab.topic(2, config=CLEANED_LATER), lab.topic(3, config=COMPACT)
+    # The commit marker leaves an offset without a record, as an earlier cleaning would.
+    lab.send(old, [Record(b"busy", b"1")], transaction=old).commit_transaction()
+    lab.send(old, MISSED_DELETE)
+
+    def replace_and_clean():
+        lab.send(old, [Record(b"busy", b"2", 0, START + 2)])
+        start_cleaner(lab, old)
+        clean(lab, old, lambda keys: len(keys[b"busy"]) == len(keys[b"deleted"]) == 1)
+
+    after_first_read(monkeypatch, old, replace_and_clean)
+    assert "has grown" in lab.run(old, new, "-P", "java")
+    lab.run(old, new)
+    assert live_values(lab, new) == {b"busy": b"2"}
+    assert "PASS" in lab.run(old, new, "--check")
+
+
+def test_records_that_are_deleted_after_they_were_read_are_copied(lab, monkeypatch):
+    config = {"cleanup.policy": "compact,delete"}
+    old, new = lab.topic(1, config=config), lab.topic(1, config=config)
+    lab.send(old, [Record(b"a", b"1")], transaction=old).commit_transaction()
+    wait_until(lambda: lab.ends(old) == [2])
+    after_first_read(monkeypatch, old, lambda: lab.delete_before(old, 0, 1))
+    lab.run(old, new, "-P", "java")
+    assert lab.starts(old) == [1] and live_values(lab, new) == {b"a": b"1"}
+
+
+@pytest.mark.parametrize("expires_in_new", [False, True])
+def test_a_copied_delete_outlasts_its_tombstone_only_in_the_new_topic(lab, expires_in_new):
+    old, new = lab.topic(2, MISSED_DELETE, CLEANED_LATER), lab.topic(1, config=CLEANED_LATER)
+    lab.run(old, new)
+    start_cleaner(lab, old)
+    clean(lab, old, lambda keys: len(keys[b"deleted"]) == 1)
+    if expires_in_new:
+        start_cleaner(lab, new)
+
+        # Only the copy may write to the new topic, so it must start the new segments.
+        def is_expired():
+            lab.send(old, [Record(b"filler", b"", 0, int(time.time() * 1000))])
+            lab.run(old, new)
+            return b"deleted" not in by_key(lab.read(new))
+
+        wait_until(is_expired)
+    lab.send(old, [Record(b"later", b"1")])
+    lab.run(old, new)
+    assert "has expired): 1\n  deleted" in lab.run(old, new, "--check")
+    assert live_values(lab, new) == {b"later": b"1"}
+
+    lab.send(new, [Record(b"newest", b"2")])
+    lab.run(new, old, "-P", "java", "--allow", "placement")
+    assert "has expired): 1\n  deleted" in lab.run(old, new, "--check")
+    assert live_values(lab, old) == {b"deleted": b"stale", b"later": b"1", b"newest": b"2"}
 
 
 def test_records_that_are_deleted_while_the_topic_is_read_stop_the_copy(lab, monkeypatch):
