@@ -4,6 +4,7 @@ mod configurations;
 mod detection;
 mod files;
 mod joined;
+mod kcat;
 mod readings;
 #[path = "../../copartition-analysis/tests/scale.rs"]
 mod scale;

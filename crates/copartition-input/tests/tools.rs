@@ -336,12 +336,14 @@ fn reads_of_any_size_give_the_same_records() -> Result<()> {
 #[test]
 fn records_with_decoded_keys_are_left_out_and_counted() -> Result<()> {
     let (decoded, parsed) = ("they were decoded", "they were parsed as JSON");
+    let replaced = "U+FFFD stands for bytes that are not UTF-8; if the dump is straight from kcat, a \
+                    producer replaced them: add --exact-bytes";
     for (members, why) in [
         (r#""key":{"id":5}"#, parsed),
         (r#""key":[5]"#, parsed),
         (r#""key":5"#, decoded),
         (r#""key":true"#, decoded),
-        (r#""key":"\ud800""#, "U+FFFD stands for bytes that are not UTF-8"),
+        (r#""key":"\ud800""#, replaced),
         (r#""key_schema_id":7,"key":"a""#, decoded),
     ] {
         let line =

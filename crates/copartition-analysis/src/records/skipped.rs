@@ -46,6 +46,8 @@ pub enum SkippedKind {
     PossibleRecord,
     /// A printed table's mark for the rows that it leaves out.
     OmittedRows,
+    /// A line with a part of a binary key, which has a line end or a separator among its bytes.
+    CutKey,
 }
 
 impl Skipped {
@@ -62,6 +64,10 @@ impl Skipped {
             }
             SkippedKind::OmittedRows => {
                 "shows that the printed table leaves out rows. Export it as CSV to read them all"
+            }
+            SkippedKind::CutKey => {
+                "was not read, because a line-based dump cuts binary keys. For an exact dump: \
+                 kcat -C -J -e -b BROKERS -t TOPIC"
             }
             _ => return None,
         };
@@ -83,6 +89,7 @@ impl fmt::Display for Skipped {
             SkippedKind::TransactionMarker => "transaction markers",
             SkippedKind::LostKey => "records whose key is lost",
             SkippedKind::CutLine => "a last line that may be cut",
+            SkippedKind::CutKey => "lines with a part of a binary key",
             SkippedKind::Unknown => "other lines without records",
             SkippedKind::PossibleRecord => "titles or totals that may be records",
             SkippedKind::OmittedRows => "marks where the printed table leaves out rows",

@@ -3,6 +3,7 @@ use copartition_analysis::limits::MOST_LINE_BYTES;
 use copartition_analysis::records::{By, SkippedKind};
 use copartition_analysis::whole_number;
 
+use super::binary_lines::is_binary;
 use super::cell::{Cell, KEY, LABEL, OFFSET, PARTITION, Row, TIME, VALUE};
 use super::container::{At, Container, Piece, Role, Sink, next_line, shown, without_return};
 use super::fields::Fields;
@@ -14,7 +15,7 @@ use super::tools::{HOW_TO_DUMP, is_notice};
 ///
 /// The tool escapes nothing, and prints a null key as the text `null`. With one of the first three
 /// optional settings, a line without any of these columns continues the value before it. A key with a
-/// tab or a line end is cut there, which cannot be detected. (Tested with the output of 2.8.2,
+/// tab or a line end is cut there, which only a binary key can show. (Tested with the output of 2.8.2,
 /// 4.1.0 and 4.4.0.)
 #[derive(Clone)]
 pub(super) struct ConsoleConsumer {
@@ -252,6 +253,14 @@ impl ConsoleConsumer {
                 (Some(headers), rest)
             }
         };
+        // A binary key is cut if its line ends before the value, or if its last byte is a tab.
+        let is_key_cut = match cut(rest) {
+            Some((key, value)) => value.starts_with(b"\t") && is_binary(key),
+            None => columns.start.is_any() && is_binary(rest),
+        };
+        if is_key_cut {
+            return Ok(Role::Skipped(SkippedKind::CutKey));
+        }
         let Some((key, value)) = cut(rest) else {
             let remedy = match columns.start.is_any() {
                 true => "; a key with a line end cannot be read",
@@ -297,7 +306,14 @@ impl ConsoleConsumer {
 
     /// Adds a line to the last value. Only indented JSON shows that the line belongs there.
     fn continue_value(&mut self, line: &[u8]) -> Role {
-        let Some(last) = &mut self.last else { return Role::Skipped(SkippedKind::Title) };
+        let Some(last) = &mut self.last else {
+            // After the first record, only one with a cut key leaves no value to continue.
+            return Role::Skipped(if self.has_records {
+                SkippedKind::CutKey
+            } else {
+                SkippedKind::Title
+            });
+        };
         last.value_bytes += 1 + line.len() as u64;
         if self.keeps_values && last.value.len() < MOST_LINE_BYTES {
             last.value.push(b'\n');

@@ -28,6 +28,8 @@ pub(super) enum Written {
 }
 
 pub(super) const REPLACED: &str = "U+FFFD stands for bytes that are not UTF-8";
+/// `kcat -J` replaces no bytes itself, but a tool such as jq may have read its output.
+pub(super) const REPLACED_IN_KCAT: &str = "U+FFFD stands for bytes that are not UTF-8; if the dump is straight from kcat, a producer replaced them: add --exact-bytes";
 const DECODED: &str = "they were decoded";
 const PARSED: &str = "they were parsed as JSON";
 const PERHAPS_DECODED: &str = "they look decoded, and fit no known partitioner; if they were sent as this JSON, add --exact-bytes";
@@ -178,7 +180,8 @@ fn look_at(layout: &Layout, row: &Row<'_>, text: &[u8]) -> Written {
         return Written::Lost(DECODED);
     }
     if !text.is_ascii() && memchr::memmem::find(text, "\u{fffd}".as_bytes()).is_some() {
-        return Written::Lost(REPLACED);
+        let is_kcat = layout.tool.keys == Keys::AsStrings;
+        return Written::Lost(if is_kcat { REPLACED_IN_KCAT } else { REPLACED });
     }
     match text {
         [b'"' | b'{', ..] if layout.doubts_json => Written::Lost(PERHAPS_DECODED),

@@ -5,6 +5,7 @@
 //! `ledger` counts all other text.
 
 mod alignment;
+mod binary_lines;
 mod cell;
 mod chunks;
 mod compressed;
@@ -100,6 +101,10 @@ pub fn detect(
     let is_exact = fields.exact_bytes && may_be_lines && fields.key.is_none();
     let mut start =
         Start::new(name, input, is_interactive && !is_table && !fields.is_file, is_exact)?;
+    // An input without records cannot lack what they are grouped by.
+    let is_empty = start.is_whole
+        && start.lines().all(|line| line == b"[]" || container::between_records(line).is_some());
+    let fields = if is_empty { &Fields { by: None, ..fields.clone() } } else { fields };
     let found = detect::records(&mut start, format, fields)?;
     let note = detect::note(&start, found.as_ref());
     let Some(found) = found else {

@@ -193,7 +193,7 @@ impl Recorder {
             }
         };
         let kept = match tally.why_lost.unwrap_or_default() {
-            key_writer::REPLACED => {
+            key_writer::REPLACED | key_writer::REPLACED_IN_KCAT => {
                 "keys with U+FFFD, which tools print for bytes that are not UTF-8; \
                                      their partitions are probably wrong"
                     .into()
@@ -438,8 +438,11 @@ impl Recorder {
         let read = match cell {
             Cell::Absent | Cell::Null => return Ok(None),
             Cell::Time(time) => return Ok(Some(time).filter(|time| *time >= 0)),
-            // kcat's numbers are always milliseconds.
-            Cell::Number(number) if self.layout.tool.keys == Keys::AsStrings => {
+            // kcat's integers are always milliseconds.
+            Cell::Number(number)
+                if self.layout.tool.keys == Keys::AsStrings
+                    && number.iter().all(u8::is_ascii_digit) =>
+            {
                 return Ok(cell::digits(number).and_then(|time| i64::try_from(time).ok()));
             }
             Cell::Text(text) | Cell::Number(text) => time::read(text, order),
@@ -518,6 +521,9 @@ impl Sink for BatchSink<'_> {
     }
 
     fn skip(&mut self, kind: SkippedKind, text: &[u8], line: u64) -> Result<(), At> {
+        if kind == SkippedKind::CutKey && self.recorder.layout.fields.purpose == Purpose::EachKey {
+            return Err((line, LostKeys::of_one("a line-based dump cuts binary keys").into()));
+        }
         self.recorder.ledger.skip(kind, text, line)
     }
 

@@ -39,6 +39,8 @@ pub(super) struct Template {
     /// Whether any key may do without its quotes, as in logfmt.
     has_optional_quotes: bool,
     ksql: Option<KsqlKeys>,
+    /// The usual length of the keys, if they are binary.
+    binary_key_width: Option<usize>,
 }
 
 impl Template {
@@ -93,7 +95,12 @@ impl Template {
             has_double_quotes: format.split("%k").next().is_some_and(is_in_quotes),
             has_optional_quotes: format.contains("=\"%k\""),
             ksql: None,
+            binary_key_width: None,
         })
+    }
+
+    pub(super) fn with_binary_key_width(self, width: usize) -> Self {
+        Self { binary_key_width: Some(width), ..self }
     }
 
     pub(super) fn with_marker(self, marker: &'static str) -> Self {
@@ -113,6 +120,32 @@ impl Template {
 
     pub(super) fn has(&self, slot: usize) -> bool {
         self.fields.iter().any(|(it, _)| *it == Some(slot))
+    }
+
+    /// Returns whether lines of another format are expected between the records, as in a log.
+    pub(super) fn skips_other_lines(&self) -> bool {
+        self.is_log || self.marker.is_some()
+    }
+
+    pub(super) fn starts_with_key(&self) -> bool {
+        self.start.is_empty() && matches!(self.fields.first(), Some((Some(KEY), _)))
+    }
+
+    pub(super) fn ends_with_key(&self) -> bool {
+        matches!(self.fields.last(), Some((Some(KEY), after)) if after.is_empty())
+    }
+
+    /// Returns whether a key before the value could also end after `width` bytes, with a separator in it.
+    pub(super) fn fits_key_width(&self, line: &[u8], width: usize) -> bool {
+        let mut rest = line.get(self.start.len()..).unwrap_or_default();
+        for (slot, after) in self.fields.iter().take(self.widest) {
+            if *slot == Some(KEY) {
+                return rest.get(width..).is_some_and(|behind| behind.starts_with(after));
+            }
+            let Some(end) = memmem::find(rest, after) else { break };
+            rest = rest.get(end + after.len()..).unwrap_or_default();
+        }
+        false
     }
 
     /// Returns the fields of a line; `None` if it has another format.
@@ -165,6 +198,11 @@ impl Template {
         row.get(PARTITION).whole().is_ok().then_some(row)
     }
 
+    /// Returns whether a key has the width of the binary keys, in which a separator is a byte like any other.
+    fn is_binary_key(&self, key: &[u8]) -> bool {
+        self.binary_key_width == Some(key.len())
+    }
+
     /// Reads a line; `is_whole` is whether it has a line end.
     #[inline]
     fn add(
@@ -191,6 +229,7 @@ impl Template {
         if let (Cell::Text(key), None) = (row.get(KEY), self.marker) {
             // Another column beside the key would become a part of it, or take its place.
             let has_column = key.contains(&self.beside_key)
+                && !self.is_binary_key(key)
                 && self.label_sign.is_none_or(|sign| key.contains(&sign));
             // A logger may put only some keys in quotes.
             let is_quoted = self.is_log && matches!(key, [b'"', .., b'"']);

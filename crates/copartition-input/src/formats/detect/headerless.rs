@@ -10,6 +10,7 @@ use super::columns::{
 use super::options::Options;
 use super::printed;
 use super::reading::{Basis, Reading};
+use crate::formats::binary_lines::has_control_byte;
 use crate::formats::cell::{KEY, PARTITION, TOPIC};
 use crate::formats::encoding::Start;
 use crate::formats::fields::{Fields, Purpose};
@@ -164,10 +165,12 @@ impl Columns {
         }
         let format = self.format(key, Some(partition));
         let has_labels = self.all().any(|at| self.label(at).is_some());
+        // Only a line format notices where a raw binary key is cut.
+        let has_binary_keys = self.column(key).any(has_control_byte);
         let is_table = |dialect: &Dialect| {
             dialect.has_quotes
                 || fields.all_named().next().is_some()
-                || self.count > 2 && !has_labels
+                || self.count > 2 && !has_labels && !has_binary_keys
         };
         if self.alignment.is_none() && self.dialect.filter(is_table).is_none() {
             return printed::guess_of_format(start, fields, &format);

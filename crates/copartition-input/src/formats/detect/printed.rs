@@ -9,6 +9,7 @@ use super::options::Options;
 use super::reading::{Basis, Otherwise, Reading, Readings};
 use super::sample::Sample;
 use super::{columns, headerless, proof};
+use crate::formats::binary_lines::BinaryLines;
 use crate::formats::cell::{KEY, KEY_SIZE, OFFSET, PARTITION, TIME, TOPIC, VALUE};
 use crate::formats::console_consumer::{self, ConsoleConsumer};
 use crate::formats::dump_log::DumpLog;
@@ -172,5 +173,8 @@ fn of_template(
     let slots: Vec<_> = slots.filter(|slot| template.has(*slot)).collect();
     let has = |by: &By| *by == By::Hour && template.has(TIME);
     let layout = Layout::fixed(&start.name, tool.name, (tool, &slots), fields, has)?;
+    if let Some(lines) = BinaryLines::detect(&template, start.text()) {
+        return Ok(Reading::new(InputFormat::Lines, what, layout, move || lines.clone()));
+    }
     Ok(Reading::new(InputFormat::Lines, what, layout, move || template.clone()))
 }

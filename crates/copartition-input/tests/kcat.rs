@@ -1,0 +1,109 @@
+//! Tests dumps with raw binary keys, with fractional times, and without records.
+
+use std::io::Cursor;
+
+use copartition::{PartitionCount, Rule};
+use copartition_analysis::records::{Batch, By, Source};
+use copartition_input::{Fields, Purpose, detect};
+
+type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
+
+fn open(name: &str, dump: &[u8], fields: Fields) -> Outcome<Box<dyn Source>> {
+    let partitions = Some(PartitionCount::try_from(12)?);
+    let fields = Fields { partitions, purpose: Purpose::Partitions, ..fields };
+    Ok(detect(None, name, Box::new(Cursor::new(dump.to_vec())), &fields)?.source)
+}
+
+/// Prints keys in a line format and reads them again. Returns the keys that were read, and the gap.
+fn round_trip(keys: &[Vec<u8>], format: &str) -> Outcome<(Vec<Vec<u8>>, Option<String>)> {
+    let java = Rule::named("murmur2").ok_or("no rule")?;
+    let mut dump = Vec::new();
+    for key in keys {
+        let partition = java.partition(key, PartitionCount::try_from(12)?);
+        let line = format.replace("%p", &partition.to_string()).replace("%s", "paid");
+        let (before, after) = line.split_once("%k").ok_or("no key")?;
+        dump.extend([before.as_bytes(), key, after.as_bytes()].concat());
+    }
+
+    let is_console_consumer = format.starts_with("Partition:");
+    let line_format = (!is_console_consumer).then(|| format.trim_end().into());
+    let mut source = open("dump", &dump, Fields { line_format, ..Fields::default() })?;
+    let (mut batch, mut read) = (Batch::new(), Vec::new());
+    while source.read(&mut batch)? {
+        read.extend(batch.records().map(|record| record.key.unwrap_or_default().to_vec()));
+    }
+    Ok((read, source.describe().coverage().gap()))
+}
+
+fn longs(ids: std::ops::Range<u64>) -> Vec<Vec<u8>> {
+    ids.map(|id| id.to_be_bytes().into()).collect()
+}
+
+fn assert_only_cut_keys_are_skipped(keys: &[Vec<u8>], format: &str) -> Outcome {
+    let (read, gap) = round_trip(keys, format)?;
+    assert!(
+        gap.is_some_and(|gap| gap.contains("cuts binary keys") && gap.contains("-J")),
+        "{format}"
+    );
+    assert_eq!(read.iter().find(|key| !keys.contains(key)), None, "{format}");
+    let mut plain = keys.iter().filter(|key| !key.iter().any(u8::is_ascii_whitespace));
+    assert_eq!(plain.find(|key| !read.contains(key)), None, "{format}");
+    Ok(())
+}
+
+#[test]
+fn a_cut_binary_key_is_a_gap_and_never_another_key() -> Outcome {
+    let little_endian = (1..300_u32).map(|id| id.to_le_bytes().into()).collect();
+    let seconds = (1_801_610_000..1_801_610_300_u32).map(|id| id.to_be_bytes().into()).collect();
+    for keys in [longs(1..300), longs(2400..2900), little_endian, seconds] {
+        for format in ["%p %k\n", "%p\t%k\n", "%k\t%p\n", "%p %k %s\n", "%p\t%k\t%s\n"] {
+            assert_only_cut_keys_are_skipped(&keys, format)?;
+        }
+    }
+    assert_only_cut_keys_are_skipped(&longs(1..100), "Partition:%p\t%k\t%s\n")
+}
+
+#[test]
+fn whole_binary_keys_are_all_read() -> Outcome {
+    for format in ["%p %k\n", "%p %k\r\n"] {
+        assert_eq!(round_trip(&longs(14..200), format)?, (longs(14..200), None));
+    }
+    Ok(())
+}
+
+#[test]
+fn a_fractional_ts_is_read_or_gets_a_warning() -> Outcome {
+    for (ts, expected, warnings) in [
+        ("1790000000123.5", Some(1_790_000_000_123), 0),
+        ("1790000000.123", Some(1_790_000_000_123), 0),
+        ("1.79e12", Some(1_790_000_000_000), 0),
+        ("1790000000", Some(1_790_000_000), 0),
+        ("-1", None, 0),
+        ("0.5", None, 1),
+    ] {
+        let dump = format!(r#"{{"topic":"t","partition":8,"offset":0,"ts":{ts},"key":"user-1"}}"#);
+        let (mut source, mut batch) =
+            (open("dump", dump.as_bytes(), Fields::default())?, Batch::new());
+        source.read(&mut batch)?;
+        assert_eq!(
+            batch.records().next().map(|record| record.log.timestamp),
+            Some(expected),
+            "{ts}"
+        );
+        assert_eq!(source.describe().warnings.len(), warnings, "{ts}");
+    }
+    Ok(())
+}
+
+#[test]
+fn an_empty_dump_can_be_grouped_by_anything() -> Outcome {
+    for (name, dump) in
+        [("stdin", ""), ("a.csv", ""), ("a.ndjson", ""), ("a.ndjson", "\n"), ("a.json", "[]\n")]
+    {
+        for by in ["header:service", "field:service", "hour", "producer-id"] {
+            let fields = Fields { by: By::named(by), ..Fields::default() };
+            assert!(!open(name, dump.as_bytes(), fields)?.read(&mut Batch::new())?, "{name} {by}");
+        }
+    }
+    Ok(())
+}
