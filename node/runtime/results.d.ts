@@ -554,6 +554,7 @@ export interface TwoEncodings {
 
 /** What can be found in a topic, the worst first. */
 export type FindingKind =
+  | 'damaged_keys'
   | 'two_key_forms'
   | 'two_partitioners'
   | 'misplaced_records'
@@ -572,6 +573,7 @@ export type FindingKind =
   | 'grown_and_idle'
   | 'grown_without_split'
   | 'grown_with_unique_keys'
+  | 'dominant_key'
   | 'constant'
   | 'skew'
   | 'unknown_partitioner'

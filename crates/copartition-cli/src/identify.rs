@@ -21,7 +21,7 @@ use crate::stderr::note;
 /// 3 when there are too few keys.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-// No key of the input is listed.
+// The report has no list of keys.
 #[command(mut_arg("top", |arg| arg.hide(true)), mut_arg("show_key", |arg| arg.hide(true)))]
 pub(crate) struct Identify {
     #[command(flatten)]
@@ -72,6 +72,7 @@ pub(crate) fn run(args: &Identify, out: &mut Out) -> Outcome {
         all: args.all,
         by_offset: args.by == Some(GroupBy::Offset),
         redact_labels: has_values && args.printed.shown.redact,
+        shown: args.printed.shown.get(),
     };
     let mut analysis = options.start(input.count())?;
     let read = input.read(|source| analysis.add(source))?;

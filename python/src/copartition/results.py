@@ -1071,6 +1071,7 @@ class TwoEncodings(Result):
 
 
 FindingKind: TypeAlias = Literal[
+    "damaged_keys",
     "two_key_forms",
     "two_partitioners",
     "misplaced_records",
@@ -1089,6 +1090,7 @@ FindingKind: TypeAlias = Literal[
     "grown_and_idle",
     "grown_without_split",
     "grown_with_unique_keys",
+    "dominant_key",
     "constant",
     "skew",
     "unknown_partitioner",

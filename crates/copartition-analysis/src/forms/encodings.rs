@@ -2,12 +2,13 @@
 
 use serde::Serialize;
 
+use super::damaged_keys::{FIX_OF_DAMAGED_KEYS, count_damaged_keys, has_replacement};
 use super::layout::KeyLayout;
 use super::twins::{Group, Twins, twins};
 use crate::key::framing::Frame;
 use crate::key::{Shown, ShownKey};
 use crate::observed::{Activity, Observed};
-use crate::report::{shortened, time};
+use crate::report::{key_count, shortened, time};
 
 /// Ids that are in a topic as two different keys, because their serializer or their schema differs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -127,6 +128,8 @@ pub(crate) struct KeyForms {
     /// The keys inside a layout whose records are on more than one partition, and all of them.
     pub(crate) scattered: usize,
     inner_keys: usize,
+    /// The number of binary keys in which a UTF-8 decoder has replaced bytes.
+    pub(crate) damaged_keys: usize,
 }
 
 /// More pairs of forms are read in JSON.
@@ -135,13 +138,21 @@ const MOST_TOLD: usize = 3;
 impl KeyForms {
     /// Looks at the keys of a topic. Without `shown`, no key is an example.
     pub(crate) fn find(observed: &Observed, shown: Option<&Shown>) -> Self {
-        let mut found = Self { layout: KeyLayout::of(observed), ..Self::default() };
+        let mut found = Self {
+            layout: KeyLayout::of(observed),
+            damaged_keys: count_damaged_keys(observed),
+            ..Self::default()
+        };
         let inner = found.layout.map(|layout| layout.unwrap(observed));
         if let Some(inner) = &inner {
             found.inner_keys = inner.key_count();
             found.scattered = inner.split_key_count();
         }
         for twins in twins(&[inner.as_ref().unwrap_or(observed)]) {
+            // Replacement characters can look like a schema id.
+            if found.damaged_keys > 0 && twins.examples.iter().any(|key| has_replacement(key)) {
+                continue;
+            }
             let all = match twins.is_doubtful {
                 true => &mut found.doubtful,
                 false if twins.may_be_meant() => &mut found.two_spellings,
@@ -161,6 +172,10 @@ impl KeyForms {
             Some(it) if it.ids == 1 => "; 1 id is written in two ways".into(),
             Some(it) => format!("; {} ids are written in two ways", it.number(it.ids)),
         };
+        if self.damaged_keys > 0 {
+            let keys = key_count(self.damaged_keys);
+            text += &format!("; replacement characters (U+FFFD, ef bf bd) have damaged {keys}");
+        }
         if let Some(layout) = self.layout.filter(|_| self.scattered > 0) {
             let Self { scattered, inner_keys, .. } = self;
             let what = if layout.form.is_window() { "windows" } else { "records" };
@@ -171,10 +186,16 @@ impl KeyForms {
         text
     }
 
-    /// Describes the forms in which ids are written twice.
+    /// Describes the forms in which ids are written twice, and damaged keys.
     pub(crate) fn facts(&self) -> impl Iterator<Item = (&'static str, String)> {
         let faults = self.two_encodings.iter().take(MOST_TOLD).flat_map(TwoEncodings::facts);
-        faults.chain(self.notices())
+        let mut damage = Vec::new();
+        if self.damaged_keys > 0 {
+            let harm =
+                "different ids have become one key: joins miss them, and compaction keeps only one";
+            damage = vec![("harm", harm.into()), ("fix", FIX_OF_DAMAGED_KEYS.into())];
+        }
+        faults.chain(damage).chain(self.notices())
     }
 
     /// What may be a fault, and may be meant.

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use hashbrown::{HashMap, HashSet};
 
+use super::numbers::{NumberRanges, are_numbers};
 use crate::key::entity::{Entity, MOST_FIELDS, Named};
 use crate::key::form::{Body, Form, LONGEST_KEY, is_text};
 use crate::key::framing::{Frame, Strictness};
@@ -132,11 +133,19 @@ type Key<'a> = (&'a [u8], &'a [Seen]);
 
 /// Finds the twins within each topic and between the topics, those with the most entities first.
 pub(crate) fn twins(topics: &[&Observed]) -> Vec<Twins> {
-    let mut found = in_two_forms(topics);
+    let numbers: Vec<NumberRanges> = topics
+        .iter()
+        .map(|topic| NumberRanges::from_keys(topic.unsorted_keys().map(|(key, _)| key)))
+        .collect();
+    let mut found = in_two_forms(topics, &numbers);
     let counts: Vec<_> = topics.iter().map(|topic| spelled_keys(topic)).collect();
     for (row, spelling) in SPELLINGS.iter().enumerate() {
-        let sides = topics.iter().zip(&counts).enumerate().map(|(topic, (observed, counts))| {
-            Side { topic, observed, spelled_keys: counts.get(row).copied().unwrap_or(0) }
+        let sides = topics.iter().zip(&counts).zip(&numbers).enumerate();
+        let sides = sides.map(|(topic, ((observed, counts), numbers))| Side {
+            topic,
+            observed,
+            numbers,
+            spelled_keys: counts.get(row).copied().unwrap_or(0),
         });
         for other in sides.clone() {
             let variants = spelling.variant.map(|_| other.variants(spelling));
@@ -172,6 +181,7 @@ fn spelled_keys(observed: &Observed) -> [usize; SPELLINGS.len()] {
 struct Side<'a> {
     topic: usize,
     observed: &'a Observed,
+    numbers: &'a NumberRanges,
     spelled_keys: usize,
 }
 
@@ -226,6 +236,9 @@ fn in_two_spellings(
         if both[1].1.is_empty() || key == twin {
             continue;
         }
+        if spelling.needs_text && are_numbers([(key, spelled.numbers), (&twin, plain.numbers)]) {
+            continue;
+        }
         // The bytes of some GUIDs are a UUID in both orders. They do not show which key is whose, and
         // such a pair can be found from each of its keys.
         let is_mutual = variants.is_none() && (spelling.is_in)(&twin);
@@ -242,8 +255,10 @@ fn in_two_spellings(
     }
     let (_, key) = example.filter(|_| meant * MEANT_ONE_IN <= keys / step)?;
     if let Some([one, other]) = spelling.lookalikes {
+        // A byte order keeps the width, so keys of another width cannot be twins by chance.
+        let may_be_twin = |other: &[u8]| spelling.needs_text || other.len() == key.len();
         let count = |side: Side<'_>, is_it: fn(&[u8]) -> bool| {
-            side.observed.nonempty_keys().filter(|(key, _)| is_it(key)).count()
+            side.observed.nonempty_keys().filter(|(key, _)| may_be_twin(key) && is_it(key)).count()
         };
         let lookalikes = count(spelled, one).min(count(plain, other));
         let twins = (clear_twins * step) as f64 / plain.observed.kept_share();
@@ -273,7 +288,7 @@ fn in_two_spellings(
     matches.twins(groups.each_ref(), false, step as f64 / kept)
 }
 
-fn in_two_forms(topics: &[&Observed]) -> Vec<Twins> {
+fn in_two_forms(topics: &[&Observed], numbers: &[NumberRanges]) -> Vec<Twins> {
     let forms: Vec<Forms<'_>> = topics.iter().map(|topic| Forms::new(topic)).collect();
     let mut counts: HashMap<(usize, Form), usize> = HashMap::new();
     for (topic, forms) in forms.iter().enumerate() {
@@ -293,7 +308,7 @@ fn in_two_forms(topics: &[&Observed]) -> Vec<Twins> {
         let all = all.flat_map(|(topic, forms)| forms.keys().map(move |it| (topic, it)));
         all.filter_map(|(topic, (form, key))| Some((*places.get(&(topic, form))?, form, key)))
     };
-    let index = Index::new(&mut groups, grouped());
+    let index = Index::new(&mut groups, numbers, grouped());
     let mut matches = BTreeMap::new();
     grouped().for_each(|(at, form, key)| index.look_up(&groups, at, form, key, &mut matches));
     let found = matches.into_iter().filter_map(|((indexed, other, added), found)| {
@@ -319,11 +334,14 @@ struct Forms<'a> {
     observed: &'a Observed,
     /// How readily a key is taken to have a frame, and how readily one of eight bytes is.
     strictness: [Strictness; 2],
+    /// The lengths of the keys that are numbers, although they start like a frame.
+    number_widths: BTreeSet<usize>,
 }
 
 impl<'a> Forms<'a> {
     fn new(observed: &'a Observed) -> Self {
-        let (mut ids, mut has_longs) = ([BTreeSet::new(), BTreeSet::new()], false);
+        let mut ids = [BTreeSet::new(), BTreeSet::new()];
+        let mut number_widths = BTreeSet::new();
         for (key, _) in observed.unsorted_keys() {
             let Some((frame, payload)) = Frame::split(key, Strictness::Likely) else { continue };
             let [others, of_eight] = &mut ids;
@@ -332,18 +350,27 @@ impl<'a> Forms<'a> {
                 ids.insert(frame);
             }
             // A long of 2^24 or more looks like a schema id, but no short payload ends in such a byte.
-            has_longs |= key.len() == 8 && payload.last().is_some_and(|byte| *byte >= 0x80);
+            if key.len() <= 8 && payload.last().is_some_and(|byte| *byte >= 0x80) {
+                number_widths.insert(key.len());
+            }
         }
         let [others, of_eight] = ids.map(|ids| ids.len() <= MOST_SCHEMA_IDS);
         let strictness = |may_be| if may_be { Strictness::Likely } else { Strictness::Never };
-        Self { observed, strictness: [others, of_eight && !has_longs].map(strictness) }
+        Self { observed, strictness: [others, of_eight].map(strictness), number_widths }
     }
 
-    fn keys(&self) -> impl Iterator<Item = (Form, Key<'a>)> + use<'a> {
+    fn keys(&self) -> impl Iterator<Item = (Form, Key<'a>)> {
         let [others, of_eight] = self.strictness;
         let keys = self.observed.unsorted_keys();
         let keys = keys.filter(|(key, _)| (1..=LONGEST_KEY).contains(&key.len()));
-        keys.map(move |it| (Form::of(it.0, if it.0.len() == 8 { of_eight } else { others }), it))
+        keys.map(move |(key, seen)| {
+            let strictness = match key.len() {
+                width if self.number_widths.contains(&width) => Strictness::Never,
+                8 => of_eight,
+                _ => others,
+            };
+            (Form::of(key, strictness), (key, seen))
+        })
     }
 }
 
@@ -360,6 +387,8 @@ struct Index<'a> {
     entities: Vec<(Entity, usize)>,
     /// The lengths of the payloads behind schema ids.
     lengths: Vec<usize>,
+    /// The binary numbers of each topic.
+    numbers: &'a [NumberRanges],
 }
 
 /// The matches of an indexed group with another one, by the place of an added field; 0 for none.
@@ -367,7 +396,11 @@ type AllMatches = BTreeMap<(usize, usize, usize), Matches>;
 
 impl<'a> Index<'a> {
     /// Also notes when each group was written.
-    fn new(groups: &mut [Group], all: impl Iterator<Item = (usize, Form, Key<'a>)>) -> Self {
+    fn new(
+        groups: &mut [Group],
+        numbers: &'a [NumberRanges],
+        all: impl Iterator<Item = (usize, Form, Key<'a>)>,
+    ) -> Self {
         let (mut keys, mut entities, mut lengths) = (Vec::new(), Vec::new(), BTreeSet::new());
         let mut passed = vec![0_usize; groups.len()];
         let count = groups.len();
@@ -385,7 +418,7 @@ impl<'a> Index<'a> {
             *passed += 1;
         }
         entities.sort_unstable();
-        Self { keys, entities, lengths: lengths.into_iter().take(MOST_LENGTHS).collect() }
+        Self { keys, entities, numbers, lengths: lengths.into_iter().take(MOST_LENGTHS).collect() }
     }
 
     /// Matches a key with at most one key of each other group.
@@ -411,6 +444,15 @@ impl<'a> Index<'a> {
                     group.topic == own.topic && (is_guess || entity.is_other_type(indexed));
                 let is_known = (as_whole | *matched) >> of & 1 == 1;
                 if group.form == form || twin.0 == key.0 || is_other || is_known {
+                    continue;
+                }
+                // The numbers that read as `[1 ]` and `[ 1]` are not the same JSON.
+                if let [Some(theirs), Some(ours)] =
+                    [group, own].map(|group| self.numbers.get(group.topic))
+                    && is_text(twin.0)
+                    && is_text(key.0)
+                    && are_numbers([(twin.0, theirs), (key.0, ours)])
+                {
                     continue;
                 }
                 *matched |= 1 << of;

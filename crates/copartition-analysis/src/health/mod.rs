@@ -10,6 +10,7 @@
 //! `table` says what each finding means for a command's exit status. What to do is left to `advice`.
 
 mod dead_letters;
+mod dominant_key;
 mod finding;
 mod printed;
 mod producers;
@@ -17,6 +18,7 @@ mod scan_names;
 mod table;
 
 pub(crate) use self::dead_letters::{Forwarded, Sources};
+use self::dominant_key::DominantKey;
 pub use self::finding::TopicFinding;
 pub(crate) use self::printed::KeyDoubt;
 pub use self::scan_names::{ScanFinding, ScanState};
@@ -45,6 +47,7 @@ pub(crate) struct Health {
     /// Whether its headers or its name show dead letters, whoever explains their partitions.
     pub(crate) has_dead_letters: bool,
     pub(crate) key_doubt: Option<KeyDoubt>,
+    pub(crate) dominant_key: Option<DominantKey>,
     pub(crate) is_compacted: Option<bool>,
     /// The partition that many records without a key are all on, beside others that have a key.
     pub(crate) null_keys_on: Option<u32>,
@@ -52,6 +55,8 @@ pub(crate) struct Health {
     pub(crate) empty_keys_on: Option<u32>,
     /// The split keys whose newest record is a tombstone, and that have a value on another partition.
     pub(crate) missed_deletes: usize,
+    /// The timestamp of the oldest of those tombstones, which compaction can remove first.
+    pub(crate) oldest_missed_delete: Option<i64>,
     /// The split keys with a tombstone and a value whose times do not show which is newer.
     pub(crate) unordered_deletes: usize,
     pub(crate) time_frame: Option<TimeFrame>,
@@ -180,8 +185,9 @@ impl Health {
             let writers = most.forms.iter().filter_map(|form| form.activity);
             Some(TopicFinding::new(kind, most.ids).between(writers, self.time_frame))
         };
-        let scattered = self.forms.scattered;
+        let KeyForms { scattered, damaged_keys, .. } = self.forms;
         let found = [
+            (damaged_keys > 0).then(|| TopicFinding::new(FindingKind::DamagedKeys, damaged_keys)),
             of_forms(FindingKind::TwoKeyForms, &self.forms.two_encodings),
             of_forms(FindingKind::SimilarKeys, &self.forms.two_spellings),
             of_forms(FindingKind::SimilarKeys, &self.forms.doubtful),
@@ -202,7 +208,12 @@ impl Health {
             keys += 1;
             let mut places = Seen::by_partition(seen);
             let order = Seen::delete_order(&places);
-            self.missed_deletes += usize::from(order.is_some_and(|it| it.is_gt()));
+            if order.is_some_and(|order| order.is_gt()) {
+                self.missed_deletes += 1;
+                let deleted_at = places.iter().filter_map(|on| on.last().timestamp).max();
+                self.oldest_missed_delete =
+                    self.oldest_missed_delete.into_iter().chain(deleted_at).min();
+            }
             self.unordered_deletes += usize::from(order.is_some_and(|it| it.is_eq()));
             places.sort_by_key(|on| on.first().timestamp);
             places.iter().skip(1).for_each(|on| arrivals.add(on));
@@ -245,6 +256,11 @@ impl Health {
     }
 
     fn find_skew(&mut self, observed: &Observed, inference: &Inference) {
+        self.dominant_key = DominantKey::find(observed, inference);
+        if self.dominant_key.is_some() {
+            self.add(FindingKind::DominantKey);
+        }
+
         let are_many = |records: u64| (MANY_RECORDS..observed.records()).contains(&records);
         self.null_keys_on = observed.only_partition_of_null_keys();
         self.null_keys_on.take_if(|_| !are_many(observed.null_key_records()));

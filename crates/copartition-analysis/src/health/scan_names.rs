@@ -29,6 +29,8 @@ pub enum ScanFinding {
     TwoPartitioners,
     /// A fault: one entity is under two keys.
     TwoKeyForms,
+    /// A fault: a producer decoded binary keys as UTF-8.
+    DamagedKeys,
     /// A fault: some records are not where the partitioner of the others puts them.
     MisplacedRecords,
     /// A fault: a producer uses an old partition count, long after others use the new one.
@@ -55,6 +57,8 @@ pub enum ScanFinding {
     UnusedPartitions,
     /// A notice: keys differ only in letter case, leading zeros or their schema, which may be meant.
     SimilarKeys,
+    /// A notice: nearly all records have the same key.
+    DominantKey,
     /// A notice: all keys, all null keys or all empty keys are on one partition.
     Skew,
     /// A notice: partitions were added, but no key that was read is on more than one.
@@ -90,6 +94,7 @@ impl ScanFinding {
         match self {
             Self::TwoPartitioners
             | Self::TwoKeyForms
+            | Self::DamagedKeys
             | Self::MisplacedRecords
             | Self::StalePartitionCount
             | Self::SplitKeys
@@ -102,6 +107,7 @@ impl ScanFinding {
             | Self::KeysStopped
             | Self::UnusedPartitions
             | Self::SimilarKeys
+            | Self::DominantKey
             | Self::Skew
             | Self::GrownWithoutSplit => ScanState::Notice,
             Self::UnknownPartitioner | Self::TooFewKeys | Self::NoKeys | Self::Empty => {
@@ -116,6 +122,7 @@ impl ScanFinding {
         match self {
             Self::TwoPartitioners => "two partitioners",
             Self::TwoKeyForms => "two key forms",
+            Self::DamagedKeys => "damaged keys",
             Self::MisplacedRecords => "misplaced records",
             Self::SplitKeys => "split keys",
             Self::Grown => "partitions added",
@@ -128,6 +135,7 @@ impl ScanFinding {
             Self::KeysStopped => "keys stopped",
             Self::UnusedPartitions => "unused partitions",
             Self::SimilarKeys => "similar keys",
+            Self::DominantKey => "dominant key",
             Self::Skew => "skew",
             Self::GrownWithoutSplit => "grown, no split",
             Self::UnknownPartitioner => "unknown partitioner",

@@ -1,7 +1,7 @@
 //! The table from a finding to what each command says. `docs/health.md` is made from it.
 //!
-//! To detect a new problem, add a row here, and the code that finds it to `health`. A fault also
-//! needs a row in `advice/table.rs`.
+//! To detect a new problem, add a row here, and the code that finds it to `health`. A fault that
+//! steps can repair also needs a row in `advice/table.rs`.
 
 use serde::Serialize;
 
@@ -54,6 +54,8 @@ macro_rules! findings {
 
 // The numbers are the exit statuses of identify, split-keys, verify and compare.
 findings! {
+    /// Binary keys have replacement characters, because a producer or the dump decoded them as UTF-8.
+    DamagedKeys => DamagedKeys, [1, 1, 0, 3];
     /// One entity is under two keys.
     TwoKeyForms => TwoKeyForms, [1, 1, 0, 0];
     /// Producers with different partitioners write the same keys.
@@ -90,6 +92,8 @@ findings! {
     GrownWithoutSplit => GrownWithoutSplit, [1, 0, 0, 0];
     /// Partitions were added, and no key has two records.
     GrownWithUniqueKeys => GrownWithoutSplit, [0, 0, 0, 0];
+    /// At least 100 records, and 90% of those with a key, have the same key. The other keys are too few.
+    DominantKey => DominantKey, [0, 0, 0, 0];
     /// All keys are on one partition.
     Constant => Skew, [1, 0, 0, 0];
     /// All null keys, all empty keys, or all records of a tool are on one partition.

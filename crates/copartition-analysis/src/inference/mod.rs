@@ -63,7 +63,7 @@ use self::deciding::{deciding_keys, parting_count};
 pub use self::fit::Fit;
 pub(crate) use self::heartbeat::heartbeat_keys;
 use self::hypothesis::{Hypothesis, of_kafka, of_key_parts, simple, windows_of};
-pub(crate) use self::names::{partitioner_name, rule_name};
+pub(crate) use self::names::{describe_possible_key_part, partitioner_name, rule_name};
 pub(crate) use self::rest::{infer_from_sample, to_identify};
 pub(crate) use self::result::Inference;
 pub use self::result::{CandidateRule, Part, SameRule, Verdict};
@@ -105,6 +105,7 @@ pub(crate) fn infer(observed: &Observed) -> Inference {
         changes: Vec::new(),
         chance: 1.0,
         deciding_keys: Vec::new(),
+        possible_key_part: None,
         by_hand: None,
         tool: None,
         is_sampled: observed.is_sampled(),
@@ -119,9 +120,14 @@ pub(crate) fn infer(observed: &Observed) -> Inference {
     }
     let has_rest =
         observed.rest().is_some_and(|(rule, rest)| inference.add_rest(rule, rest, observed));
+    let rest = if has_rest { observed.rest().map(|(_, rest)| Pair::all(rest)) } else { None };
+    let rest = rest.as_ref().unwrap_or(&all);
     if inference.verdict == Verdict::Mixture {
-        let rest = observed.rest().filter(|_| has_rest).map(|(_, rest)| Pair::all(rest));
-        inference.add_times(&all, rest.as_ref().unwrap_or(&all), observed);
+        inference.add_times(&all, rest, observed);
+    }
+    if inference.unexplained_share > 0.0 && inference.key_part_rule().is_none() {
+        inference.possible_key_part =
+            unexplained::find_possible_key_part(rest, &inference.parts, inference.count);
     }
     if let Some(main) = inference.parts.first_mut().filter(|_| has_rest) {
         // A sample does not have its last records.

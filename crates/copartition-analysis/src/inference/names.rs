@@ -53,3 +53,11 @@ pub(super) fn with_key_part(rule: &Rule) -> Option<&'static Partitioner> {
     rule.key_part()?;
     PARTITIONER_ROWS.iter().find(|by| by.rule().is_some_and(|it| it.name() == rule.name()))
 }
+
+/// Names a rule over a part of the key that fits the unexplained records, without claiming it.
+pub(crate) fn describe_possible_key_part(rule: &'static Rule) -> String {
+    format!(
+        "a producer uses {}, which keeps related keys together and fits the unexplained records",
+        rule_name(rule)
+    )
+}

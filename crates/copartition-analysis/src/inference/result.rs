@@ -27,6 +27,8 @@ pub(crate) struct Inference {
     pub(crate) unexplained_share: f64,
     /// What these records have in common, if there are parts beside them.
     pub(crate) unexplained: Unexplained,
+    /// A rule over a part of the key that fits the unexplained records, with too few parts to be sure.
+    pub(crate) possible_key_part: Option<&'static Rule>,
     pub(crate) by_hand: Option<ByHand>,
     pub(crate) upgrade: Option<Upgrade>,
     pub(crate) tool: Option<Tool>,

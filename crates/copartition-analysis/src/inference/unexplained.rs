@@ -4,8 +4,8 @@ use std::collections::HashSet;
 
 use copartition::{PartitionCount, Rule};
 
-use super::hypothesis::{Hypothesis, simple};
-use super::{MAX_CHANCE, Pair, chance, explains, heartbeat, only_partition};
+use super::hypothesis::{Hypothesis, of_key_parts, simple};
+use super::{MAX_CHANCE, Pair, Part, chance, explains, heartbeat, only_partition};
 use crate::observed::{Activity, Observed, Period, Seen};
 
 /// What the records that no part explains have in common.
@@ -52,6 +52,26 @@ fn were_most_partitions_read(period: Period, observed: &Observed) -> bool {
     let seen = observed.unsorted_keys().flat_map(|(_, seen)| seen);
     let read: HashSet<u32> = seen.filter(is_in_period).map(|seen| seen.partition).collect();
     read.len() * 2 > observed.count().get() as usize
+}
+
+/// Finds a rule over a part of the key that fits all pairs that `parts` do not explain.
+///
+/// Three tenants with 20 keys each are enough, although they prove nothing. Keys that all start with
+/// `order-` are not, because some rule fits any one partition.
+pub(super) fn find_possible_key_part(
+    pairs: &[Pair<'_>],
+    parts: &[Part],
+    n: PartitionCount,
+) -> Option<&'static Rule> {
+    let is_unexplained =
+        |pair: &&Pair<'_>| !parts.iter().any(|part| part.puts(pair.key, pair.partition));
+    let pairs: Vec<_> = pairs.iter().filter(is_unexplained).collect();
+    let min_groups = if only_partition(&pairs).is_some() { 3 } else { 2 };
+    let fits = |hypothesis: &Hypothesis| {
+        pairs.iter().all(|pair| explains(hypothesis, pair))
+            && (min_groups..=pairs.len() / 2).contains(&hypothesis.inputs(&pairs))
+    };
+    of_key_parts(&pairs, n).into_iter().find(fits).map(|hypothesis| hypothesis.rule)
 }
 
 /// Only the few common rules are tried, so that fewer keys are evidence than for a part.

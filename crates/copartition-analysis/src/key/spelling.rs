@@ -12,6 +12,8 @@ pub(crate) struct Spelling {
     pub(crate) fix: &'static str,
     /// How keys are written with it, and how without.
     pub(crate) words: [&'static str; 2],
+    /// Whether only text can have it, so that it means nothing in a binary number.
+    pub(crate) needs_text: bool,
     /// Whether a key has it. This is asked of every distinct key, so it must be cheap.
     pub(crate) is_in: KeyTest,
     /// Returns such a key without it.
@@ -29,11 +31,12 @@ pub(crate) struct Spelling {
 
 type KeyTest = fn(&[u8]) -> bool;
 
-/// The defaults of a row: a spelling without variants, which is never meant and never a coincidence.
+/// The defaults of a row: a spelling of text without variants, which is never meant and never a coincidence.
 const FAULT: Spelling = Spelling {
     name: "",
     fix: "",
     words: [""; 2],
+    needs_text: true,
     is_in: |_| false,
     plain: <[u8]>::to_vec,
     variant: None,
@@ -53,6 +56,7 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
     },
     Spelling {
         name: "uuid-bytes-le",
+        needs_text: false,
         fix: "use one byte order in all producers. The standard one is Guid.ToByteArray(true) in .NET 8",
         words: ["as 16-byte UUIDs in .NET's byte order", "as 16-byte UUIDs in the standard order"],
         is_in: |key| key.try_into().is_ok_and(|guid| uuid_version(&swapped(guid)).is_some()),
@@ -61,6 +65,7 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
     },
     Spelling {
         name: "message-indexes",
+        needs_text: false,
         fix: "write the message index in all producers, as Confluent's serializers do, or in none",
         words: ["with Protobuf's message index", "without Protobuf's message index"],
         is_in: |key| around_indexes(key).is_some(),
@@ -96,6 +101,7 @@ pub(crate) static SPELLINGS: [Spelling; 10] = [
     },
     Spelling {
         name: "little-endian",
+        needs_text: false,
         fix: "if both keys mean one id, use one byte order in all producers. Java's is big-endian: in C, call htobe64 or htonl",
         words: ["as little-endian numbers", "as big-endian numbers"],
         // Of the two orders, the one that gives the smaller number is taken as the right one.

@@ -4,7 +4,9 @@
 //! `AvroSerializer` wrote. `out-windowed-2` is `out-windowed` after a copy with a plain producer.
 
 mod advice;
+mod binary_keys;
 mod entities;
+mod few_values;
 mod framings;
 mod history;
 mod own_topics;

@@ -144,7 +144,7 @@ impl<'a> Pair<'a> {
     fn verdict(&self) -> CoPartitioned {
         if self.found.checks.iter().any(|check| check.fine == Some(false)) {
             CoPartitioned::No
-        } else if self.is_perhaps_chance() {
+        } else if self.is_perhaps_chance() || self.with_damaged_keys().is_some() {
             CoPartitioned::NotTested
         } else {
             CoPartitioned::Yes
@@ -179,6 +179,14 @@ impl<'a> Pair<'a> {
     fn sentence(&self) -> String {
         let [one, other] = self.names;
         let Comparison { shared_keys: shared, same_partition_keys: same, .. } = self.found;
+        if self.found.copartitioned == CoPartitioned::NotTested
+            && let Some(name) = self.with_damaged_keys()
+        {
+            return format!(
+                "cannot tell whether {one} and {other} are co-partitioned: binary keys of {name} have \
+                 replacement characters (U+FFFD)"
+            );
+        }
         match self.found.copartitioned {
             CoPartitioned::Yes => format!(
                 "{one} and {other} are co-partitioned: {} on the same partition in both",
@@ -216,6 +224,11 @@ impl<'a> Pair<'a> {
                 format!("{one} and {other} are not co-partitioned: {why}")
             }
         }
+    }
+
+    /// Returns the name of a topic whose binary keys were decoded as UTF-8.
+    pub(super) fn with_damaged_keys(&self) -> Option<&str> {
+        self.sides.iter().find(|side| side.health().forms.damaged_keys > 0).map(ComparedSide::name)
     }
 
     /// A topic that has records, but none with a key.
@@ -340,7 +353,7 @@ impl<'a> Pair<'a> {
                 ),
                 _ => format!("{shared} in both, of {n} in {one} and {m} in {other}"),
             };
-            return ((shared > 0).then_some(true), found);
+            return ((shared > 0 && self.with_damaged_keys().is_none()).then_some(true), found);
         };
         (Some(false), same.words(self.names))
     }

@@ -9,6 +9,7 @@ use crate::deprecated;
 use crate::forms::TwoEncodings;
 use crate::health::{Health, TopicFinding};
 use crate::inference::Inference;
+use crate::key::Shown;
 use crate::observed::Observed;
 
 /// Which partitioners wrote a topic, since when, and what to set so that all agree.
@@ -47,6 +48,9 @@ pub struct Identified {
     pub(crate) health: Health,
     #[serde(skip)]
     pub(super) advice: Advice,
+    /// How the report shows a dominant key; `None` if it shows no key.
+    #[serde(skip)]
+    pub(super) shown: Option<Shown>,
     /// The names of the records' headers, if they are known, for the report's next question.
     #[serde(skip)]
     pub(super) headers: Vec<String>,
@@ -133,6 +137,7 @@ impl Identified {
             ),
             inference,
             advice,
+            shown: None,
             headers: Vec::new(),
             time_field: None,
             has_no_start: false,

@@ -10,7 +10,7 @@ pub use self::answer::{Identified, RecordCounts};
 pub use self::identification::Identification;
 pub use self::question::{IdentifyAnalysis, IdentifyOptions};
 pub(crate) use self::report::which_count;
-pub(crate) use self::sentence::{describe, describe_wrong_records};
+pub(crate) use self::sentence::{describe, describe_wrong_keyless_records, describe_wrong_records};
 use crate::observed::Observed;
 
 /// Finds the rules that explain on which partitions a topic's keys are; [`Identified`] is the whole

@@ -6,6 +6,7 @@ use super::answer::Identified;
 use crate::analysis::Analysis;
 use crate::error::Error;
 use crate::inference::to_identify;
+use crate::key::Shown;
 use crate::limits::IDENTIFIED_KEY_MEMORY;
 use crate::observed::Observed;
 use crate::records::{Coverage, Source};
@@ -21,6 +22,8 @@ pub struct IdentifyOptions {
     pub by_offset: bool,
     /// Whether to show a digest instead of each label, since a header or a field may hold a key.
     pub redact_labels: bool,
+    /// How the report shows a key that nearly all records have.
+    pub shown: Shown,
 }
 
 impl IdentifyOptions {
@@ -80,6 +83,7 @@ impl Analysis for IdentifyAnalysis {
             self.observed.redact_labels();
         }
         let mut answer = Identified::new(&self.observed);
+        answer.shown = Some(self.options.shown);
         answer.headers = self.headers;
         answer.time_field = self.time_field;
         answer.has_no_start = self.skips_older_records;

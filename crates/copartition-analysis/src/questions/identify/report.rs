@@ -10,7 +10,8 @@ use crate::clients::{clients_of, empty_keys_on, keys_on, names, null_keys_on, us
 use crate::defaults;
 use crate::health::{Check, FindingKind, Forwarded, MANY_RECORDS};
 use crate::inference::{
-    CandidateRule, Inference, LogPosition, Part, Upgrade, Verdict, WITHOUT_A_NAME, rule_name,
+    CandidateRule, Inference, LogPosition, Part, Upgrade, Verdict, WITHOUT_A_NAME,
+    describe_possible_key_part, rule_name,
 };
 use crate::key::HashedForm;
 use crate::report::{
@@ -46,6 +47,10 @@ impl Answer for Identified {
         let title = format!("Which partitioner wrote {name}");
         let mut report = Report::new(title, self.headline(), mood).about(name);
         let is_plain = mood == Mood::Fine && !self.names_all;
+        if health.dominant_key.is_some() {
+            let check = "is this key meant? It may be a template that was not filled in, or a missing value as text";
+            report.facts([("check", check.into())]);
+        }
         if !is_plain {
             self.parts(&mut report);
         }
@@ -57,6 +62,8 @@ impl Answer for Identified {
             _ if inference.tool.is_some() => {
                 report.facts(inference.tool.iter().filter_map(|tool| Some(("fix", tool.fix()?))));
             }
+Verdict::None if inference.possible_key_part.is_some() => {
+report.facts(inference.possible_key_part.map(|rule| ("perhaps", describe_possible_key_part(rule)))); }
             Verdict::None => report.facts([(
                 "perhaps",
                 "explicit partitions, Flink's fixed partitions, a partitioner of the producer's own, a \
@@ -109,12 +116,12 @@ impl Answer for Identified {
         report.facts(health.forms.facts());
         report.facts(notice_facts(inference, health));
         report.facts(self.why_skewed());
+        labels(&mut report, inference);
         self.advice.report(health, "identify", &mut report);
         for fix in self.advice.fixes.iter().filter(|_| !self.advice.has_steps()) {
             report.put(Block::Facts(fix.facts()));
         }
         deciding_keys(&mut report, inference);
-        labels(&mut report, inference);
         if self.tells_places {
             changes(&mut report, inference);
             spans(&mut report, inference);
@@ -194,6 +201,16 @@ impl Identified {
         let health = &self.health;
         let mut told =
             health.forwarded.map_or_else(|| self.placed.sentence.clone(), Forwarded::describe);
+        if let Some(key) = &health.dominant_key {
+            let text =
+                self.shown.map(|shown| format!(", {}", shortened(shown.text(Some(&key.bytes)))));
+            told = format!(
+                "{} of {} records have the same key{}; {told}",
+                key.records,
+                self.records.records,
+                text.unwrap_or_default()
+            );
+        }
         if self.is_growth_harmless() {
             told += "; no key has two records, so none is split";
         }

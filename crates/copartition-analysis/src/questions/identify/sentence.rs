@@ -19,6 +19,9 @@ pub(crate) fn describe(found: &Inference, observed: &Observed) -> String {
 
 /// Says who placed some records that are not the whole topic. They cannot show its history.
 pub(crate) fn describe_wrong_records(found: &Inference, observed: &Observed) -> String {
+    if let Some(sentence) = describe_wrong_keyless_records(observed) {
+        return sentence;
+    }
     if found.verdict != Verdict::Mixture {
         return describe(found, observed);
     }
@@ -29,6 +32,20 @@ pub(crate) fn describe_wrong_records(found: &Inference, observed: &Observed) -> 
     });
     let parts = parts.collect::<Vec<_>>().join(", ");
     format!("the wrong records are placed like {parts}{}", found.rest())
+}
+
+/// Describes wrong records whose keys are all empty or null; `None` if one has another key.
+pub(crate) fn describe_wrong_keyless_records(wrong: &Observed) -> Option<String> {
+    let keys = match (wrong.empty_key_records(), wrong.null_key_records()) {
+        (empty, null) if empty + null < wrong.records() => return None,
+        (0, 0) => return None,
+        (_, 0) => "empty",
+        (0, _) => "null",
+        _ => "empty and null",
+    };
+    Some(format!(
+        "only the {keys} keys differ: clients that agree on all other keys can place these differently"
+    ))
 }
 
 /// Why no key was looked at although the topic may have some.
@@ -190,9 +207,14 @@ impl Inference {
                     rule_name(rule)
                 )
             }
-            Unexplained { keys, .. } => {
-                format!("; no known one fits the rest ({share}, {})", key_count(keys))
-            }
+            Unexplained { keys, .. } => match self.possible_key_part {
+                Some(rule) => format!(
+                    "; the rest ({share}, {}) fits {}, but that may be a coincidence",
+                    key_count(keys),
+                    rule_name(rule)
+                ),
+                None => format!("; no known one fits the rest ({share}, {})", key_count(keys)),
+            },
         }
     }
 

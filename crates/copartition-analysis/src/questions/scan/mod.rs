@@ -78,7 +78,8 @@ impl ScanAnalysis {
     fn judge(&mut self, source: &mut impl Sample) -> Result<(), Error> {
         let count = source.describe().partition_count;
         let count = count.ok_or_else(|| Error::asked("the partition count is not known"))?;
-        let mut analysis = IdentifyOptions::default().start(count)?;
+        let options = IdentifyOptions { shown: self.options.shown, ..IdentifyOptions::default() };
+        let mut analysis = options.start(count)?;
         analysis.add(source)?;
         let (name, extent) = (source.name(), source.extent());
         let why_unread = extent.coverage().gap();

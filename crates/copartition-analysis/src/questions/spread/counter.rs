@@ -14,6 +14,7 @@ use super::time_seen::Times;
 use crate::answer::SCHEMA;
 use crate::error::Error;
 use crate::forms::KeyLayout;
+use crate::forms::NumberRanges;
 use crate::key::{HashedForm, NULL_LIKE, Shown};
 use crate::limits::KEY_MEMORY;
 use crate::records::{At, Placed, Record, Source, each_batch};
@@ -328,8 +329,16 @@ impl SpreadCounter {
     fn forms(&self, hashed: HashedForm) -> FormCounts {
         let step = self.keys.sample().len().div_ceil(FormCounts::MOST).max(1);
         let mut forms = FormCounts::default();
-        for counted in self.keys.sample().iter().step_by(step) {
-            forms.add(hashed.inside(counted.key).unwrap_or(counted.key));
+        let sample = self.keys.sample();
+        let keys = || {
+            sample
+                .iter()
+                .step_by(step)
+                .map(|counted| hashed.inside(counted.key).unwrap_or(counted.key))
+        };
+        let numbers = NumberRanges::from_keys(keys());
+        for key in keys() {
+            forms.add(key, &numbers);
         }
         forms
     }

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::key_weight::KeyWeight;
 use crate::clients::FIX_OF_EMPTY_KEYS;
+use crate::forms::NumberRanges;
 use crate::key::{Body, Form, Strictness, uuid_version};
 use crate::report::percent;
 
@@ -310,10 +311,13 @@ impl FormCounts {
     /// The most keys whose form is examined.
     pub(super) const MOST: usize = 10_000;
 
-    pub(super) fn add(&mut self, key: &[u8]) {
+    pub(super) fn add(&mut self, key: &[u8], numbers: &NumberRanges) {
         let Form { frame, body } = Form::of(key, Strictness::Possible);
         self.keys += 1;
         let count = match (frame, body) {
+            (None, _) if matches!(key.len(), 1 | 2 | 4 | 8) && numbers.contains(key) => {
+                &mut self.fixed
+            }
             (None, Body::Quoted) => &mut self.quoted,
             (
                 None,

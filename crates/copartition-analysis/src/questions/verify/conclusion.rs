@@ -9,7 +9,9 @@ use crate::health::{Check, FindingKind, Health};
 use crate::inference::{Inference, Verdict, infer};
 use crate::key::{HashedForm, missing_input};
 use crate::observed::Observed;
-use crate::questions::identify::{Identification, describe_wrong_records};
+use crate::questions::identify::{
+    Identification, describe_wrong_keyless_records, describe_wrong_records,
+};
 use crate::report::time;
 
 impl Verify {
@@ -119,9 +121,15 @@ impl Verify {
             None => allowed_stale.and(whole.as_ref()).map(|it| it.advice.clone()),
         };
         let advice = advice.unwrap_or_default();
-        let why_optional = both
+        let mut why_optional = both
             .filter(|(whole, _)| advice.has_steps() || whole.is_scattered_by(resolved.partitioner))
             .and_then(|(whole, _)| whole.why_optional(resolved.partitioner));
+        if advice.has_steps()
+            && elsewhere.as_ref().and_then(describe_wrong_keyless_records).is_some()
+        {
+            why_optional =
+                Some("follow the steps only if these records need an order, or are joined".into());
+        }
         let elsewhere = wrong.zip(elsewhere).map(|(wrong, records)| {
             let fixes = Advice::new(&records, &wrong, &Health::default()).fixes;
             Identification::new(&wrong, describe_wrong_records(&wrong, &records), fixes)

@@ -21,7 +21,7 @@ use crate::health::is_broadcast;
 use crate::inference::infer;
 use crate::key::{HashedForm, InputEvidence, Shown, ShownKey, partition_of};
 use crate::observed::{Observed, On};
-use crate::questions::identify::describe;
+use crate::questions::identify::{describe, describe_wrong_keyless_records};
 use crate::questions::verify::Mismatch;
 use crate::records::{Batch, KeyDigests, LogEntry, Placed};
 
@@ -309,7 +309,8 @@ impl Watch {
                     let first = self.mismatch(first);
                     let guidance = self.guidance(None, &found);
                     findings.push(WatchFinding::unknown(
-                        describe(&found, &self.unexplained),
+                        describe_wrong_keyless_records(&self.unexplained)
+                            .unwrap_or_else(|| describe(&found, &self.unexplained)),
                         count,
                         self.resolved,
                         first,

@@ -1,0 +1,42 @@
+//! Finds binary keys that were decoded as UTF-8, which replaces each invalid byte with U+FFFD.
+
+use crate::key::form::is_text;
+use crate::observed::Observed;
+
+/// Smallest fraction of the records that must have U+FFFD, unless the keys' width proves the damage.
+/// Below it, the character may belong to a few names inside Avro keys.
+const MIN_DAMAGED_FRACTION: f64 = 0.05;
+
+/// What to do about damaged keys. A copy cannot repair them, because their bytes are gone.
+pub(crate) const FIX_OF_DAMAGED_KEYS: &str = "either a producer or the dump decoded binary keys as UTF-8. \
+     If this is a dump, check the topic itself with -b BROKER -t TOPIC. If the topic has these keys, make \
+     each producer and relay pass keys on as bytes, and fill a new topic from the original source";
+
+/// Counts the damaged keys of a topic.
+///
+/// `00 00 03 ef bf bd` among keys of four bytes is damaged. The `int` `00 ef bf bd` among them is not,
+/// and neither is a name with U+FFFD among text keys.
+pub(super) fn count_damaged_keys(observed: &Observed) -> usize {
+    let keys = || observed.nonempty_keys().map(|(key, _)| key);
+    let damaged = || keys().filter(|key| has_replacement(key));
+    let Some(first) = damaged().next() else { return 0 };
+    // A replacement makes a key longer, so keys of one length have these bytes by chance.
+    if keys().all(is_text) || keys().all(|key| key.len() == first.len()) {
+        return 0;
+    }
+
+    let intact_widths = || keys().filter(|key| !has_replacement(key)).map(<[u8]>::len);
+    let had_fixed_width = intact_widths().next().is_some_and(|width| {
+        intact_widths().all(|other| other == width)
+            && damaged().any(|key| String::from_utf8_lossy(key).chars().count() == width)
+    });
+    let records = |key| observed.seen(key).iter().map(|seen| seen.records as f64).sum::<f64>();
+    let fraction = damaged().map(records).sum::<f64>() / keys().map(records).sum::<f64>();
+    if had_fixed_width || fraction >= MIN_DAMAGED_FRACTION { damaged().count() } else { 0 }
+}
+
+/// Returns whether a key is valid UTF-8 with a replacement character, as a lossy decoder leaves it.
+pub(super) fn has_replacement(key: &[u8]) -> bool {
+    !key.is_ascii()
+        && std::str::from_utf8(key).is_ok_and(|text| text.contains(char::REPLACEMENT_CHARACTER))
+}

@@ -1,0 +1,32 @@
+//! Finds the one key that nearly all records have, such as a template that was never filled in.
+
+use super::{MANY_RECORDS, records};
+use crate::inference::{Inference, Verdict};
+use crate::observed::Observed;
+
+/// Smallest fraction of the keyed records that a dominant key has.
+const MIN_FRACTION: f64 = 0.9;
+
+/// A key with so many of the records that the other keys are too few to name the partitioner.
+#[derive(Clone, Debug)]
+pub(crate) struct DominantKey {
+    pub(crate) bytes: Vec<u8>,
+    pub(crate) records: u64,
+}
+
+impl DominantKey {
+    pub(super) fn find(observed: &Observed, inference: &Inference) -> Option<Self> {
+        let lacks_keys =
+            inference.keys == 1 || matches!(inference.verdict, Verdict::TooFew | Verdict::Several);
+        if !lacks_keys || inference.tool.is_some() {
+            return None;
+        }
+
+        let (key, seen) = observed.nonempty_keys().max_by_key(|(_, seen)| records(seen))?;
+        let records = records(seen);
+        let keyed_records = observed.records() - observed.null_key_records();
+        let is_dominant =
+            records >= MANY_RECORDS && records as f64 >= MIN_FRACTION * keyed_records as f64;
+        is_dominant.then(|| Self { bytes: key.to_vec(), records })
+    }
+}

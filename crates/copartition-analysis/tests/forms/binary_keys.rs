@@ -1,0 +1,139 @@
+//! Tests that binary keys are not judged as text, and that their real faults are still found.
+
+use copartition_analysis::records::LogEntry;
+use copartition_analysis::{
+    Analysis, Answer, CoPartitioned, FindingKind, Observed, Shown, SpreadOptions, Status,
+    split_keys,
+};
+use fastrand::Rng;
+
+use super::{Outcome, topic, users, words};
+use crate::scale::is_full_run;
+
+/// Returns the encodings in which `split-keys` finds one id twice.
+fn key_form_faults(keys: impl IntoIterator<Item = Vec<u8>>) -> Outcome<Vec<(&'static str, usize)>> {
+    let mut observed = Observed::new(1_i64.try_into()?, usize::MAX);
+    for (time, key) in (0..).zip(keys) {
+        observed.add_key(
+            Some(&key),
+            0,
+            1,
+            LogEntry { timestamp: Some(time), ..LogEntry::default() },
+        );
+    }
+    let faults = split_keys(&observed, &Shown::default()).totals.two_encodings;
+    Ok(faults.iter().map(|fault| (fault.encoding, fault.ids)).collect())
+}
+
+fn unix_seconds() -> impl Iterator<Item = Vec<u8>> {
+    (1_801_610_000_u32..1_801_610_600).map(|second| second.to_be_bytes().into())
+}
+
+/// Draws a number whose bytes often look like text, JSON or the start of a schema id.
+fn draw_start(random: &mut Rng, width: usize) -> u128 {
+    let alphabets: [Vec<u8>; 4] = [
+        (0..=255).collect(),
+        (b' '..=b'~').collect(),
+        b"aA01 \t\n\"[]{}".into(),
+        b"\0\0\0\x01a \xff".into(),
+    ];
+    let alphabet = random.choice(alphabets).unwrap_or_default();
+    (0..width)
+        .filter_map(|_| random.choice(&alphabet))
+        .fold(0, |number, byte| number << 8 | u128::from(*byte))
+}
+
+#[test]
+fn the_integers_of_one_producer_have_one_form() -> Outcome {
+    for seed in 0..if is_full_run() { 1000 } else { 150 } {
+        let mut random = Rng::with_seed(seed);
+        let width = random.choice([1, 2, 2, 3, 4, 4, 4, 5, 6, 7, 8, 8, 16]).ok_or("no width")?;
+        let (start, is_big_endian) = (draw_start(&mut random, width), random.bool());
+        let max_step = random.choice([1, 1, 3, 20]).ok_or("no step")?;
+
+        let mut number = start;
+        let keys = (0..random.usize(30..600)).map(|_| {
+            number = number.wrapping_add(random.u128(1..=max_step));
+            let bytes = number.to_le_bytes().into_iter().take(width);
+            if is_big_endian { bytes.rev().collect() } else { bytes.collect() }
+        });
+        assert_eq!(key_form_faults(keys)?, [], "seed {seed}: {width} bytes from {start:#x}");
+    }
+    Ok(())
+}
+
+#[test]
+fn integers_without_leading_zeros_have_one_form() -> Outcome {
+    let bytes =
+        |number: u16| number.to_be_bytes().into_iter().skip_while(|byte| *byte == 0).collect();
+    assert_eq!(key_form_faults((1..13_000).map(bytes))?, []);
+    Ok(())
+}
+
+#[test]
+fn unix_seconds_are_healthy_in_every_question() -> Outcome {
+    let seconds = topic(unix_seconds())?;
+    assert_eq!(seconds.identify()?.findings, []);
+    assert_eq!(seconds.verify()?.two_encodings, []);
+    assert_eq!(seconds.compare(&seconds)?.copartitioned, CoPartitioned::Yes);
+
+    let mut spread = SpreadOptions::default().start(seconds.count)?;
+    spread.add(&mut seconds.clone())?;
+    assert!(serde_json::to_string(&spread.finish()?)?.contains("the keys are binary numbers"));
+    Ok(())
+}
+
+#[test]
+fn real_faults_are_found_beside_binary_keys_of_the_same_width() -> Outcome {
+    let cases: [(&[u8], &[u8], &str); 7] = [
+        (b"kim", b"kim ", "trailing-space"),
+        (b"A17\n", b"A17 ", "trailing-space"),
+        (b"user-17\n", b"user-17 ", "trailing-space"),
+        (b"user-123", b"user-123\n", "trailing-space"),
+        (b"kim", b"k\0i\0m\0", "utf-16le"),
+        (b"1001", &1001_u32.to_be_bytes(), "int"),
+        (b"\"k1\"", b"k1", "json"),
+    ];
+    let longs = || (1..300_u64).map(|id| id.to_be_bytes().to_vec());
+    for (one, other, encoding) in cases {
+        let keys = unix_seconds().chain(longs()).chain([one.into(), other.into()]);
+        assert_eq!(key_form_faults(keys)?, [(encoding, 1)]);
+    }
+
+    let c_strings = users(10..60).map(|key| [key, vec![0]].concat());
+    let keys = longs().chain(users(10..60)).chain(c_strings);
+    assert_eq!(key_form_faults(keys)?, [("trailing-nul", 50)]);
+    let keys = unix_seconds().chain(longs()).chain((1..9_u64).map(|id| id.to_le_bytes().into()));
+    assert_eq!(key_form_faults(keys)?, [("little-endian", 8)]);
+    Ok(())
+}
+
+#[test]
+fn keys_that_a_relay_decoded_do_not_pass() -> Outcome {
+    let longs = |ids: std::ops::Range<u64>| ids.map(|id| id.to_be_bytes().to_vec()).collect();
+    let sources: [Vec<Vec<u8>>; 3] = [longs(2000..2600), longs(1..130), unix_seconds().collect()];
+    for keys in sources {
+        let relayed = topic(keys.iter().map(|key| String::from_utf8_lossy(key).as_bytes().into()))?;
+        let kinds: Vec<_> =
+            relayed.identify()?.findings.iter().map(|finding| finding.kind).collect();
+        assert_eq!(kinds, [FindingKind::DamagedKeys]);
+        assert_eq!(relayed.split_keys()?.status(), Status::Failed);
+        assert!(words(&relayed.verify()?.report("", 10)).contains("U+FFFD"));
+
+        let compared = topic(keys)?.compared(&relayed)?;
+        assert_eq!(compared.status(), Status::Unknown);
+        let report = words(&compared.report("", 10));
+        assert!(report.contains("U+FFFD") && report.contains("either a producer or the dump"));
+    }
+    Ok(())
+}
+
+#[test]
+fn the_bytes_of_a_replacement_character_are_fine_in_a_number_or_a_name() -> Outcome {
+    let numbers = topic((0x00ef_bfb5..0x00ef_bfc5_u32).map(|id| id.to_be_bytes().into()))?;
+    let names = topic(users(0..15).chain(["m\u{fffd}ller".into()]))?;
+    for healthy in [numbers, names] {
+        assert_eq!(healthy.split_keys()?.status(), Status::Passed);
+    }
+    Ok(())
+}

@@ -1,0 +1,73 @@
+//! Tests the reports on keys with few values: the empty key, one key for all records, and three tenants.
+
+use std::iter::repeat_n;
+
+use copartition::Partitioner;
+use copartition_analysis::{Answer, IdentifyOptions, ScanFinding, ScanOptions, Shown, Status};
+
+use super::{Outcome, topic, users, words};
+
+#[test]
+fn verify_says_when_only_the_empty_keys_differ() -> Outcome {
+    let mut orders = topic(users(0..30))?;
+    for record in 0..30 {
+        orders.put(b"", record % 6);
+    }
+    let verified = orders.verify()?;
+    assert_eq!(verified.status(), Status::Failed);
+    assert!(words(&verified.report("", 10)).contains("only the empty keys differ"));
+
+    let verified = orders.send("crc32", users(0..9))?.verify()?;
+    assert!(!words(&verified.report("", 10)).contains("only the empty keys differ"));
+    Ok(())
+}
+
+#[test]
+fn identify_and_scan_show_a_dominant_key_unless_it_is_redacted() -> Outcome {
+    for (other_keys, redact) in [(0, false), (2, false), (0, true)] {
+        let mut logs = topic(repeat_n(b"$pod".to_vec(), 300).chain(users(0..other_keys)))?;
+        let shown = Shown { redact, ..Shown::default() };
+        let identified =
+            logs.ask(IdentifyOptions { shown, ..IdentifyOptions::default() }.start(logs.count)?)?;
+        assert_eq!(identified.status(), Status::Unknown);
+        assert!(!words(&logs.compared(&logs)?.report("", 10)).contains("$pod"));
+
+        let mut scan = ScanOptions { shown, ..ScanOptions::default() }.start(1);
+        scan.add(&mut logs);
+        let scan = scan.finish();
+        assert_eq!(scan.topics.first().map(|topic| topic.finding), Some(ScanFinding::DominantKey));
+        for text in [words(&identified.report("", 10)), serde_json::to_string(&scan)?] {
+            assert!(text.contains("records have the same key"));
+            assert_eq!(text.contains("$pod"), !redact);
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn the_rule_of_three_tenants_is_named_before_any_copy() -> Outcome {
+    let orders = |ids: std::ops::Range<u32>| {
+        ids.flat_map(|id| {
+            ["north", "south", "west"].map(|tenant| format!("{tenant}:order{id}").into_bytes())
+        })
+    };
+    let by_tenant = Partitioner::named("java+before=:")?.rule().ok_or("no rule")?;
+    let plain = topic(orders(0..60))?;
+    for mut tenants in [plain.clone(), topic([])?] {
+        for key in orders(0..20) {
+            tenants.put(&key, by_tenant.partition(&key, tenants.count));
+        }
+        let identified = tenants.identify()?;
+        assert_ne!(identified.partitioner, Some("java+before=:"));
+        for report in [
+            identified.report("", 10),
+            tenants.verify()?.report("", 10),
+            plain.compared(&tenants)?.report("", 10),
+        ] {
+            let text = words(&report);
+            let named = text.find("uses 'java+before=:'").ok_or_else(|| text.clone())?;
+            assert!(text.find("copartition.copy").is_none_or(|copy| named < copy));
+        }
+    }
+    Ok(())
+}
