@@ -275,8 +275,8 @@ fn a_key_on_two_partitions_of_a_topic_is_split() -> Outcome {
     assert_eq!(compared.copartitioned, CoPartitioned::No);
     assert_eq!((compared.split_keys, compared.same_partition_keys), (5, 35));
     assert!(differs(&compared).contains(&Checked::SplitKeys));
-    let advice = "make all producers of other match java, also jobs that are not running now. Old records stay where \
-                  they are: then copy other into a new topic with a producer that matches java";
+    let advice = "copy other into a new topic with a producer that matches java. At the switch, make all \
+                  producers of other match java, also idle jobs";
     assert_eq!(compared.advice, [advice]);
     let page = comparisons(&one, &other).report("", 10).page();
     assert!(page.contains("copartition split-keys other") && page.contains("identify other"));
@@ -305,7 +305,7 @@ fn a_topic_whose_producer_was_exchanged_matches_since_then() -> Outcome {
     assert!(advice.iter().any(|it| it.contains(since)), "{advice:?}");
     // What both wrote in turn does not.
     let advice = compare(&orders, &topic("purchases")?).advice;
-    assert!(advice.iter().any(|it| it.starts_with("make all producers of other match java")));
+    assert!(advice.iter().any(|it| it.contains("make all producers of other match java")));
     Ok(())
 }
 

@@ -263,30 +263,24 @@ fn each_kind_of_topic_has_its_steps() -> Outcome {
     for words in [
         "cleanup.policy",
         "joined",
-        "must match java",
-        "run the copy again",
+        "all producers match java",
+        "since the first copy",
         "copartition verify",
         "--reset-offsets",
         "application.id",
     ] {
         assert!(new_topic.contains(words), "{words}: {new_topic}");
     }
-    for words in [
-        "stop all producers",
-        "auto.offset.reset=earliest",
-        "--partitions 24",
-        "metadata.max.age.ms",
-        "topic.metadata.refresh.interval.ms",
-    ] {
+    for words in ["auto.offset.reset=earliest", "--alter --topic OLD --partitions 24"] {
         assert!(!new_topic.contains(words) && in_place.contains(words), "{words}: {grown:?}");
     }
-    assert!(!in_place.contains("--like"));
+    assert!(in_place.starts_with("Stop all producers") && !in_place.contains("--like"));
     let changed = steps(("java", 12), ("librdkafka", 12))?;
     let [_, in_place] = &changed[..] else { return Err("two kinds".into()) };
     assert!(in_place.contains("copartition settings java --like librdkafka:consistent_random"));
-    assert!(!in_place.contains("auto.offset.reset") && !in_place.contains("metadata.max.age.ms"));
+    assert!(!in_place.contains("auto.offset.reset") && !in_place.contains("--alter"));
     let [shrunk] = &steps(("java", 24), ("java", 12))?[..] else { return Err("one way".into()) };
-    assert!(shrunk.contains("cannot remove partitions"));
+    assert!(shrunk.contains("--create --topic NEW --partitions 12"));
     assert!(steps(("java", 12), ("kafkajs", 12))?.is_empty());
     Ok(())
 }

@@ -271,7 +271,10 @@ fn a_change_s_page_has_every_flow_the_busiest_keys_and_the_checklist() -> Result
         assert!(page.contains(&title), "{title}");
     }
     assert!(!plan.totals.checklists.is_empty() && !plan.totals.counts_that_move_less.is_empty());
-    plan.totals.checklists.iter().flat_map(|of| &of.steps).for_each(|step| has(&page, step));
+    for step in plan.totals.checklists.iter().flat_map(|checklist| &checklist.steps) {
+        let step = step.replace("BOOTSTRAP", "BROKER").replace("OLD", "TOPIC");
+        step.split(" Run: ").for_each(|text_or_command| has(&page, text_or_command));
+    }
     let less = plan.totals.counts_that_move_less.iter();
     less.for_each(|less| has(&page, &format!("{} partitions", less.partitions)));
     has(&page, "The busiest keys that move");

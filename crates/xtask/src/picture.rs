@@ -4,7 +4,8 @@ use crate::tools;
 use crate::workspace::{Result, Workspace, run, write};
 
 const REPORT: &str = "identify examples/data/purchases.ndjson -n 12 --by header:service --html";
-const SIZE: (u32, u32) = (820, 1310);
+/// The picture ends above the numbered steps.
+const SIZE: (u32, u32) = (820, 720);
 
 /// Writes `docs/report-light.png` and `docs/report-dark.png`.
 pub fn take(workspace: &Workspace) -> Result {

@@ -1,12 +1,16 @@
 //! What to do about the findings of a topic. `identify`, `split-keys`, `verify` and `watch` all ask here.
 //!
-//! `table` gives each fault its harm and its actions, `steps` fills them in with what was seen, and `words`
-//! prints them. The repair is a copy that places all keys with one partitioner, which `keep` chooses. So
+//! `table` gives each fault its harm and its remedy. `procedure` defines the order of the steps, `steps`
+//! fills them in with what was seen, and `words` prints them.
+//!
+//! The repair is a copy that places all keys with one partitioner, which `keep` chooses. So
 //! every producer that differs from that partitioner gets a step, even one that is silent now or that has
 //! split no key yet: it would split the copy.
 
 mod history;
 mod keep;
+mod procedure;
+mod producer_changes;
 mod steps;
 mod table;
 mod words;
@@ -14,10 +18,10 @@ mod words;
 use copartition::{Partitioner, Rule, resolve};
 
 pub(crate) use self::history::history_argument;
-use self::steps::{Evidence, Step};
-pub(crate) use self::words::{
-    COPY_THE_REST, EXPIRED_DELETES, GET_EXACT_KEYS, fix_of_stale, notice_facts,
-};
+pub(crate) use self::procedure::{TopicMove, change_in_place};
+pub(crate) use self::producer_changes::fix_of_stale;
+use self::steps::{Evidence, Repair};
+pub(crate) use self::words::{GET_EXACT_KEYS, notice_facts};
 use crate::clients::Fix;
 use crate::health::{FindingKind, Health};
 use crate::inference::{Inference, Verdict, infer};
@@ -40,8 +44,7 @@ pub(crate) struct Advice {
     pub(crate) fixes: Vec<Fix>,
     /// How many keys these settings move that are not split yet.
     pub(crate) moved_keys: usize,
-    /// The steps in a safe order; empty without a fault.
-    steps: Vec<Step>,
+    repair: Repair,
 }
 
 impl Diagnosis {
@@ -121,15 +124,12 @@ impl Advice {
 
     /// Advises on a topic that has just grown from `old_count` to `current` partitions.
     pub(crate) fn after_growth(old_count: u32, current: u32, like: Option<&'static str>) -> Self {
-        let mut steps =
-            vec![Step::DropOldCounts { counts: vec![old_count], current, is_stale: false }];
-        steps.extend(Step::of_copy(table::Remedy::Placement, like, None));
-        steps.push(Step::CheckCopy { like });
-        Self { partitioner: like, steps, ..Self::default() }
+        let repair = Repair::after_growth(old_count, current, like);
+        Self { partitioner: like, repair, ..Self::default() }
     }
 
     pub(crate) fn has_steps(&self) -> bool {
-        !self.steps.is_empty()
+        !self.repair.steps.is_empty()
     }
 }
 

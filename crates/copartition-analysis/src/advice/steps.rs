@@ -1,65 +1,88 @@
-//! Turns the actions of a remedy into steps, with what the records show.
-
-use std::collections::BTreeSet;
+//! Fills the repair procedure in with what a topic's records show.
 
 use copartition::{Rule, resolve};
 
-use super::table::{Action, Remedy, row};
+use super::procedure::{CustomCopy, TopicMove, change_in_place};
+use super::producer_changes::{self, Lead};
+use super::table::{Remedy, row};
 use super::{Advice, keep};
 use crate::clients::Fix;
 use crate::defaults;
 use crate::health::{FindingKind, Health};
-use crate::inference::{Inference, Tool, Verdict, partitioner_name};
+use crate::inference::{Inference, Tool, Verdict, describe_possible_key_part, partitioner_name};
 use crate::key::HashedForm;
 use crate::observed::{Observed, Seen};
+use crate::report::{Command, Instruction, quoted};
 
 /// The name of the partitioner to match; `None` if the user must choose one.
 type Like = Option<&'static str>;
 
-/// One thing for the user to do.
-#[derive(Clone, Debug)]
-pub(super) enum Step {
-    KeepDeletes { saves_list: bool },
-    Match { fix: Fix, moved_keys: usize },
-    DropOldCounts { counts: Vec<u32>, current: u32, is_stale: bool },
-    FindProducers { lead: Lead, like: Like },
-    OneKeyForm { fixes: BTreeSet<&'static str>, kept: String },
-    StopOtherProducers { has_dead_letters: bool },
-    DeleteAgain,
-    Copy { remedy: Remedy, like: Like, is_compacted: Option<bool> },
-    CopyTheRest,
-    CompareWithSource { listed_by: Like, is_compacted: Option<bool> },
-    ResetApplication,
-    CheckCopy { like: Like },
-    CheckCopyWithHeartbeats,
-    CheckInPlace,
+/// The steps that repair a topic.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Repair {
+    /// The steps in a safe order; empty without a fault.
+    pub(super) steps: Vec<Instruction>,
+    /// The steps for a user who keeps the topic instead of moving it; empty if there is no such choice.
+    pub(super) in_place: Vec<Instruction>,
+    /// What the user should know before starting.
+    pub(super) note: Option<&'static str>,
 }
 
-impl Step {
-    /// Returns the steps of every move to a new topic.
-    pub(super) fn of_copy(remedy: Remedy, like: Like, is_compacted: Option<bool>) -> Vec<Self> {
-        let mut steps = vec![Self::Copy { remedy, like, is_compacted }, Self::CopyTheRest];
-        // Windows are copied from their original topic, in which no delete has missed its value.
-        if is_compacted != Some(false) && remedy != Remedy::CopiedWindows {
-            let listed_by = like.filter(|_| remedy == Remedy::Placement);
-            steps.push(Self::CompareWithSource { listed_by, is_compacted });
+const MOVE_NOTE: &str = "prepare the producers' changes before you stop them. docs/tasks/new-topic.md \
+    covers Kafka Streams, transactions, authentication and going back";
+const IGNORED_KEYS_NOTE: &str = "if no consumer needs the records of a key together, you can leave the \
+    topic as it is. Otherwise, docs/tasks/new-topic.md explains the steps";
+
+impl Repair {
+    /// Makes the repair of a topic that has just grown from `old_count` to `current` partitions.
+    pub(super) fn after_growth(old_count: u32, current: u32, like: Like) -> Self {
+        let mut topic_move = TopicMove {
+            changes: vec![producer_changes::drop_old_counts(&[old_count], current, false)],
+            ..plain_move(like, current)
+        };
+        if like.is_none() {
+            topic_move.decisions.push(Instruction::new(CHOOSE_PARTITIONER));
         }
-        steps
+        Self::from_move(&topic_move)
+    }
+
+    fn from_move(topic_move: &TopicMove) -> Self {
+        let mut in_place = Vec::new();
+        // A compacted topic keeps its misplaced records forever.
+        if topic_move.is_compacted != Some(true) && !topic_move.changes.is_empty() {
+            in_place.extend_from_slice(&topic_move.decisions);
+            in_place.extend(change_in_place(&topic_move.changes));
+        }
+        Self { steps: topic_move.steps(), in_place, note: Some(MOVE_NOTE) }
+    }
+
+    /// Makes the repair of a topic that must not be moved, and ends it with a check.
+    fn without_move(mut steps: Vec<Instruction>) -> Self {
+        steps.push(
+            Instruction::new(
+                "Check the topic again. While it has the old records, add --since TIME:",
+            )
+            .with_command(Command::OnInput("identify".into())),
+        );
+        Self { steps, ..Self::default() }
     }
 }
 
-/// What the records show about producers without a known partitioner.
-#[derive(Clone, Debug)]
-pub(super) enum Lead {
-    Nothing,
-    OnePartition(u32),
-    KeysIgnored,
-    /// They hash a part of the key, which does not show their client.
-    KeyPart(&'static Rule),
-    /// The setting for a client that fits their few records.
-    ProbableClient(Fix),
-    /// The setting of a tool whose records look like theirs.
-    Tool(String),
+const CHOOSE_PARTITIONER: &str =
+    "Choose one PARTITIONER for all producers, from `copartition clients`.";
+
+/// Returns a move with the topic copier, in which no producer changes yet.
+fn plain_move(like: Like, partitions: u32) -> TopicMove {
+    let verify = like.map(|like| format!("verify -P {}", quoted(like)));
+    TopicMove {
+        partitioner: like,
+        partitions,
+        suspect_keys: verify
+            .as_ref()
+            .map(|verify| Command::OnInput(format!("{verify} --format csv"))),
+        final_check: verify.unwrap_or_else(|| "split-keys".into()),
+        ..TopicMove::default()
+    }
 }
 
 /// What advice is made from.
@@ -78,6 +101,10 @@ impl Evidence<'_> {
         if self.health.sent_form().is_some() {
             return Advice::default();
         }
+        // A copy cannot restore damaged keys, and a dump that damaged them shows faults that do not exist.
+        if self.health.has(FindingKind::DamagedKeys) {
+            return Advice { partitioner: self.like, ..Advice::default() };
+        }
         let kinds = self.health.findings().iter().map(|finding| finding.kind).chain(failed);
         let of_faults = kinds.filter_map(row).map(|(remedy, _)| remedy).max();
         let of_topic = self.remedy_of_topic();
@@ -86,13 +113,9 @@ impl Evidence<'_> {
             of_topic.is_none() && (of_faults.is_some() || !self.health.may_keys_repeat());
         let fixes = if has_fixes { self.fixes() } else { Vec::new() };
         let remedy = of_faults.map(|remedy| of_topic.unwrap_or(remedy));
-        let steps = remedy.into_iter().flat_map(|remedy| {
-            let fixes = &fixes;
-            remedy.actions().iter().flat_map(move |action| self.steps(*action, remedy, fixes))
-        });
         Advice {
             partitioner: self.like,
-            steps: steps.collect(),
+            repair: remedy.map(|remedy| self.repair(remedy, &fixes)).unwrap_or_default(),
             moved_keys: self.moved_keys(&fixes),
             fixes,
         }
@@ -108,76 +131,177 @@ impl Evidence<'_> {
             .or(is_kafkas.then_some(Remedy::KafkasTopic))
     }
 
-    fn steps(&self, action: Action, remedy: Remedy, fixes: &[Fix]) -> Vec<Step> {
-        let &Health { is_compacted, missed_deletes, ref forms, .. } = self.health;
-        let has_deletes = self.health.all_missed_deletes() + self.health.unordered_deletes > 0;
-        let like = self.like_or_default();
-        let step = match action {
-            Action::KeepDeletes if has_deletes || is_compacted == Some(true) => {
-                Step::KeepDeletes { saves_list: missed_deletes > 0 && remedy == Remedy::Placement }
+    fn repair(&self, remedy: Remedy, fixes: &[Fix]) -> Repair {
+        let topic_move = match remedy {
+            Remedy::Placement => self.move_and_match_producers(remedy, fixes),
+            Remedy::KeyForms => self.move_and_convert_keys(fixes),
+            Remedy::CopiedWindows => self.copy_windows_again(),
+            Remedy::KafkasTopic => {
+                return Repair::without_move(vec![
+                    Instruction::new(
+                        "Stop every other producer: only Kafka or Kafka Streams may write this topic, and no \
+                         setting makes another producer match it.",
+                    ),
+                    Instruction::new(
+                        "If it is a topic of Kafka Streams, reset the application, which then writes it again. \
+                         Do not copy it with a plain producer, which would hash the whole keys.",
+                    ),
+                ]);
             }
-            Action::KeepDeletes => return Vec::new(),
-            Action::AgreeOnPartitioner => return self.producer_steps(remedy, fixes),
-            Action::AgreeOnKeyForm => {
-                let fixes = forms.two_encodings.iter().map(|it| it.fix).collect();
-                Step::OneKeyForm {
-                    fixes,
-                    kept: keep::key_form(self.health).unwrap_or_default().into(),
-                }
+            Remedy::DeadLetters => {
+                return Repair::without_move(change_in_place(&[Instruction::new(
+                    "Change the producer of the records that are not on their source's partition, so that it \
+                     keeps that partition.",
+                )]));
             }
-            Action::StopOtherProducers => {
-                Step::StopOtherProducers { has_dead_letters: remedy == Remedy::DeadLetters }
-            }
-            Action::DeleteAgain if missed_deletes == 0 => return Vec::new(),
-            Action::DeleteAgain => Step::DeleteAgain,
-            Action::Copy => return Step::of_copy(remedy, like, is_compacted),
-            Action::ResetApplication => Step::ResetApplication,
-            Action::Check => match remedy {
-                Remedy::KafkasTopic | Remedy::DeadLetters => Step::CheckInPlace,
-                _ if self.health.has(FindingKind::HeartbeatKeys) => Step::CheckCopyWithHeartbeats,
-                Remedy::Placement => Step::CheckCopy { like },
-                Remedy::KeyForms | Remedy::CopiedWindows => Step::CheckCopy { like: None },
-            },
         };
-        vec![step]
+        let mut repair = Repair::from_move(&topic_move);
+        if remedy == Remedy::Placement && self.are_keys_ignored() {
+            repair.note = Some(IGNORED_KEYS_NOTE);
+        }
+        repair
     }
 
-    /// Returns a step for each way in which producers differ from the partitioner to match.
-    fn producer_steps(&self, remedy: Remedy, fixes: &[Fix]) -> Vec<Step> {
-        let (writers, like) = (self.writers, self.like_or_default());
-        let matched = |fix: &Fix| Step::Match {
-            fix: fix.clone(),
-            moved_keys: self.moved_keys(std::slice::from_ref(fix)),
-        };
-        let mut steps: Vec<Step> = fixes.iter().map(matched).collect();
-        let others =
-            writers.rules().into_iter().filter(|rule| Some(partitioner_name(rule)) != like);
-        let leads = others.filter(|rule| rule.key_part().is_some()).map(Lead::KeyPart);
-        steps.extend(leads.map(|lead| Step::FindProducers { lead, like }));
-        let (mut counts, current) = (writers.counts(), writers.count.get());
-        counts.retain(|count| *count != current);
-        // A count of 1 looks the same as a producer that always names partition 0.
-        let may_name_zero = counts.contains(&1);
-        if !counts.is_empty() {
-            steps.push(Step::DropOldCounts {
-                counts,
-                current,
-                is_stale: self.inference.stale_part().is_some(),
-            });
+    /// Returns a move with a step for each way in which producers differ from the partitioner to match.
+    fn move_and_match_producers(&self, remedy: Remedy, fixes: &[Fix]) -> TopicMove {
+        let (like, current) = (self.like_or_default(), self.writers.count.get());
+        let mut changes = Vec::new();
+        for fix in fixes {
+            let moved_keys = self.moved_keys(std::slice::from_ref(fix));
+            changes.push(producer_changes::match_partitioner(fix, moved_keys));
         }
+
+        let mut old_counts = self.writers.counts();
+        old_counts.retain(|count| *count != current);
+        if !old_counts.is_empty() {
+            let is_stale = self.inference.stale_part().is_some();
+            changes.push(producer_changes::drop_old_counts(&old_counts, current, is_stale));
+        }
+
+        // A sample of the keys can lack the producer that split one of the others.
+        let needs_cause = changes.is_empty()
+            && (remedy == Remedy::Placement || self.health.has(FindingKind::SplitKeys));
+        let leads = self.leads(needs_cause, &old_counts);
+        changes
+            .extend(leads.iter().map(|lead| producer_changes::match_unknown_producers(lead, like)));
+
+        let mut topic_move = TopicMove {
+            is_compacted: self.health.is_compacted,
+            decisions: Vec::from_iter(self.partitioner_choice(&leads)),
+            changes,
+            ..plain_move(like, current)
+        };
+        if self.health.has(FindingKind::HeartbeatKeys) {
+            topic_move.final_check = self.check_without_partitioner();
+        }
+        topic_move
+    }
+
+    fn move_and_convert_keys(&self, fixes: &[Fix]) -> TopicMove {
+        let mut topic_move = self.move_and_match_producers(Remedy::KeyForms, fixes);
+        let common_form = keep::key_form(self.health).unwrap_or_default();
+        topic_move.decisions.push(Instruction::new(format!(
+            "Choose one form for all keys. Most current records have their keys {common_form}."
+        )));
+        let form_fixes = self.health.forms.two_encodings.iter().map(|forms| forms.fix).collect();
+        topic_move.changes.push(producer_changes::use_one_key_form(form_fixes));
+
+        let copy = Instruction::new(format!(
+            "Copy the records with a program of your own that converts each key to that form, also in \
+             deletes. It must use {}, keep the order of the timestamps, and save the offsets where it ends.",
+            topic_move.partitioner.unwrap_or("PARTITIONER")
+        ));
+        let final_check = self.check_without_partitioner();
+        let check = Instruction::new("Check that each id has one form and one partition in NEW.")
+            .with_command(Command::OnNewTopic(final_check.clone()));
+        TopicMove {
+            custom_copy: Some(CustomCopy { copy, check }),
+            suspect_keys: None,
+            final_check,
+            ..topic_move
+        }
+    }
+
+    fn copy_windows_again(&self) -> TopicMove {
+        let copy = Instruction::new(
+            "Copy the original topic again, and give each record its old partition. A plain producer hashes \
+             the whole key with its window; Kafka Streams hashes only the key inside.",
+        );
+        let final_check = self.check_without_partitioner();
+        let check = Instruction::new("Check that each inner key has one partition in NEW.")
+            .with_command(Command::OnNewTopic(final_check.clone()));
+        TopicMove {
+            partitions: self.writers.count.get(),
+            // No delete has missed its value in the original topic, so the steps for deletes do not apply.
+            is_compacted: Some(false),
+            custom_copy: Some(CustomCopy { copy, check }),
+            final_check,
+            ..TopicMove::default()
+        }
+    }
+
+    /// Returns the subcommand that checks a topic by its keys alone.
+    fn check_without_partitioner(&self) -> String {
+        // Only `scan` passes a topic with a heartbeat key.
+        if self.health.has(FindingKind::HeartbeatKeys) {
+            "scan".into()
+        } else {
+            "split-keys".into()
+        }
+    }
+
+    /// Returns the step that settles the partitioner before the copy; `None` if the records settle it.
+    fn partitioner_choice(&self, leads: &[Lead]) -> Option<Instruction> {
+        if let Some(rule) = self.inference.possible_key_part
+            && self.like != Some(partitioner_name(rule))
+        {
+            let choice = match self.like_or_default() {
+                Some(like) => format!("use its rule instead of {} in all steps.", quoted(like)),
+                None => format!("use its rule instead of any other. {CHOOSE_PARTITIONER}"),
+            };
+            let possibility = describe_possible_key_part(rule);
+            return Some(Instruction::new(format!(
+                "Find out whether {possibility}. If one does, {choice}"
+            )));
+        }
+
+        let text = match self.like_or_default() {
+            None => format!(
+                "{CHOOSE_PARTITIONER} If one keeps related keys together on purpose, such as a tenant's, \
+                 use its rule instead."
+            ),
+            Some(like) if leads.iter().any(Lead::may_be_intended) => format!(
+                "Find out whether a producer keeps related keys together on purpose, such as a tenant's. If \
+                 one does, use its rule instead of {} in all steps.",
+                quoted(like)
+            ),
+            Some(_) => return None,
+        };
+        Some(Instruction::new(text))
+    }
+
+    /// Returns what is known of each kind of producer for which there is no setting. `needs_cause` means
+    /// that no other step explains the fault.
+    fn leads(&self, needs_cause: bool, old_counts: &[u32]) -> Vec<Lead> {
+        let (writers, like) = (self.writers, self.like_or_default());
+        let mut leads = Vec::new();
+        for rule in writers.rules() {
+            if rule.key_part().is_some() && Some(partitioner_name(rule)) != like {
+                leads.push(Lead::KeyPart(rule));
+            }
+        }
+
         let has_unexplained = writers.unexplained_share > 0.0
             && !self.inference.unexplained.are_heartbeats
             || writers.parts.iter().any(|part| part.form != HashedForm::Itself)
             || !self.are_writers_known();
-        // A sample of the keys can lack the producer that split one of the others.
-        let is_cause_missing = steps.is_empty()
-            && (remedy == Remedy::Placement || self.health.has(FindingKind::SplitKeys));
-        if has_unexplained || is_cause_missing || like.is_none() {
-            steps.push(Step::FindProducers { lead: self.lead(), like });
-        } else if may_name_zero {
-            steps.push(Step::FindProducers { lead: Lead::OnePartition(0), like });
+        if has_unexplained || needs_cause && leads.is_empty() || like.is_none() {
+            leads.push(self.lead());
+        } else if old_counts.contains(&1) {
+            // A count of 1 looks the same as a producer that always names partition 0.
+            leads.push(Lead::OnePartition(0));
         }
-        steps
+        leads
     }
 
     fn lead(&self) -> Lead {

@@ -1,22 +1,6 @@
-//! The table from a fault to its harm and its actions.
+//! The table from a fault to its harm and its remedy.
 
-use self::Action::*;
 use crate::health::FindingKind;
-
-/// A kind of step. It becomes no step if the records show nothing for it, and several if they show more.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Action {
-    /// Keeps the tombstones, without which the copy would bring deleted values back.
-    KeepDeletes,
-    AgreeOnPartitioner,
-    AgreeOnKeyForm,
-    StopOtherProducers,
-    DeleteAgain,
-    /// Moves the records to a new topic. Only the first of its steps depends on the remedy.
-    Copy,
-    ResetApplication,
-    Check,
-}
 
 /// A way to mend a topic. With several faults, the later remedy here applies, since it mends the others too.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -28,19 +12,6 @@ pub(super) enum Remedy {
     KafkasTopic,
     /// For any fault of a topic whose records keep the partitions of their sources.
     DeadLetters,
-}
-
-impl Remedy {
-    /// Returns the actions in a safe order: stop the cause, repair the data, check.
-    pub(super) const fn actions(self) -> &'static [Action] {
-        match self {
-            Self::Placement => &[KeepDeletes, AgreeOnPartitioner, DeleteAgain, Copy, Check],
-            Self::KeyForms => &[KeepDeletes, AgreeOnPartitioner, AgreeOnKeyForm, Copy, Check],
-            Self::CopiedWindows => &[Copy, Check],
-            Self::KafkasTopic => &[StopOtherProducers, ResetApplication, Check],
-            Self::DeadLetters => &[StopOtherProducers, Check],
-        }
-    }
 }
 
 /// Returns the remedy and the harm of a fault; `None` for other findings.

@@ -3,7 +3,7 @@
 use super::{quoted, quoted_option};
 
 /// One thing to do.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Instruction {
     pub(crate) text: String,
     /// Settings to choose from.
@@ -12,7 +12,7 @@ pub(crate) struct Instruction {
 }
 
 /// A command that the report's input completes. Words in capitals are for the user to fill in.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Command {
     /// It reads no records.
     Plain(String),
@@ -20,8 +20,12 @@ pub(crate) enum Command {
     OnInput(String),
     /// It reads the topic NEW in the same cluster.
     OnNewTopic(String),
-    /// It copies the topic to NEW, with this partitioner.
+    /// It runs the topic copier from the topic to NEW, with these options.
     Copy(String),
+    /// It runs one of Kafka's scripts. The words BROKER and TOPIC stand for those of the input.
+    KafkaTool(String),
+    /// It writes the topic's tombstones to a file.
+    SaveDeletes,
 }
 
 impl Instruction {
@@ -36,7 +40,7 @@ impl Instruction {
 
 impl Command {
     /// Returns the whole command line. `input` has the arguments with which the report's records were read.
-    pub(super) fn line(&self, input: &str) -> String {
+    pub(crate) fn line(&self, input: &str) -> String {
         let words = shlex::split(input).unwrap_or_default();
         let options = || words.iter().map(String::as_str).zip(words.iter().skip(1));
         let value = |flag, placeholder: &str| {
@@ -46,6 +50,7 @@ impl Command {
             let given = options().filter(|(flag, _)| flags.contains(flag));
             given.map(|(flag, value)| format!(" {}", quoted_option(flag, value))).collect()
         };
+        let (broker, topic) = (value("-b", "BROKER"), value("-t", "TOPIC"));
         match self {
             Self::Plain(command) => format!("copartition {command}"),
             Self::OnInput(command) if input.is_empty() => {
@@ -58,11 +63,21 @@ impl Command {
                     cluster => format!("copartition {command}{cluster} -t NEW"),
                 }
             }
-            Self::Copy(partitioner) => format!(
-                "python -m copartition.copy {} {} NEW -P {partitioner}{}",
-                value("-b", "BROKER"),
-                value("-t", "TOPIC"),
+            Self::Copy(options) => format!(
+                "python -m copartition.copy {broker} {topic} NEW {options}{}",
                 repeated(&["-F", "--token-command", "-X"])
+            ),
+            Self::KafkaTool(command) => {
+                let words = command.split(' ').map(|word| match word {
+                    "BROKER" => &broker,
+                    "TOPIC" => &topic,
+                    _ => word,
+                });
+                words.collect::<Vec<_>>().join(" ")
+            }
+            Self::SaveDeletes => format!(
+                "kcat -C -J -e -b {broker} -t {topic}{} | grep -a '\"payload\":null' > deletes.ndjson",
+                repeated(&["-F", "-X"])
             ),
         }
     }

@@ -21,7 +21,7 @@ fn the_producers_of_nearly_all_records_stay_unless_a_join_says_otherwise() -> Ou
     assert!(words(&topic.verify()?.report("", 10)).contains("own partitioner is librdkafka"));
     let advice = mixture(0, 100)?.compare(&topic)?.advice;
     assert!(
-        advice.iter().all(|it| it.ends_with("matches java")) && !advice.is_empty(),
+        advice.iter().all(|it| it.contains("matches java. At the switch")) && !advice.is_empty(),
         "{advice:?}"
     );
     assert_eq!(mixture(200, 100)?.identify()?.partitioner, Some("java"));
@@ -42,7 +42,7 @@ fn nobody_is_told_to_wait_for_a_compacted_topic() -> Outcome {
     for is_compacted in [true, false] {
         let topic = Topic { is_compacted: Some(is_compacted), ..mixture(40, 40)? };
         assert_eq!(
-            words(&topic.split_keys()?.report("", 10)).contains("instead wait until"),
+            words(&topic.split_keys()?.report("", 10)).contains("keep the topic, unless"),
             !is_compacted
         );
     }

@@ -15,6 +15,7 @@ mod health;
 mod json_page;
 #[path = "../../../copartition/tests/generated/page.rs"]
 mod page;
+mod procedure;
 mod python;
 mod shape;
 mod typescript;
@@ -43,6 +44,15 @@ fn the_page_of_answers_explains_every_member() {
 #[test]
 fn the_page_of_findings_has_their_exit_statuses() {
     assert_part("docs/health.md", "findings", &health::findings());
+}
+
+#[test]
+fn the_task_pages_have_the_steps_that_plan_prints() {
+    let [moved, changed] = procedure::step_lists("confluent-kafka", 12);
+    assert_part("docs/tasks/new-topic.md", "steps", &moved);
+    assert_part("docs/tasks/match-producers.md", "steps", &changed);
+    let [_, grown] = procedure::step_lists("java", 24);
+    assert_part("docs/tasks/add-partitions.md", "steps", &grown);
 }
 
 #[test]

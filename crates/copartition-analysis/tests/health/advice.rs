@@ -158,8 +158,8 @@ fn unique_ids_get_no_warning_about_moved_keys() -> Outcome {
 #[test]
 fn producers_that_share_ids_in_two_forms_get_both_changes() -> Outcome {
     let text = identify_text(&History::of([JAVA, LIBRDKAFKA.form(Json).share(40)]).topic()?)?;
-    assert_says(&text, "1. Make the librdkafka producers match java");
-    assert_says(&text, "2. Write each id in one form");
+    assert_says(&text, ". Make the librdkafka producers match java");
+    assert_says(&text, ". Write each id in one form");
     Ok(())
 }
 

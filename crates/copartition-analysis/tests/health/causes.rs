@@ -30,7 +30,7 @@ fn a_nightly_job_has_ended_only_after_many_nights_and_always_gets_its_step() -> 
         assert_eq!(identified.text("/findings/0/ongoing")?, ongoing, "{days:?}");
         let last_seen: i64 = identified.text("/findings/0/last_seen")?.parse()?;
         assert_eq!((last_seen - START) / DAY, i64::from(days.end) - 1);
-        assert_says(&identified.printed, "1. Make the librdkafka producers match java");
+        assert_says(&identified.printed, ". Make the librdkafka producers match java");
         assert_eq!(identified.printed.contains("was up to 24 hours"), days.len() > 1);
     }
     Ok(())
@@ -54,7 +54,11 @@ fn missed_deletes_are_kept_first_and_sent_again_also_if_their_keys_are_not_sampl
             let words: Vec<_> =
                 steps(&output.printed).iter().filter_map(|it| it.0.split(' ').next()).collect();
             assert!(
-                matches!(words.as_slice(), ["Raise", _, "Send", "Copy", "Stop", "Check", "Switch"]),
+                matches!(words.as_slice(), ["Raise", "Create", "Copy", ..] | ["Raise", "Save", ..])
+                    && matches!(
+                        words.as_slice(),
+                        [.., "Delete", "Make" | "Change", "Start", "Check"]
+                    ),
                 "{}",
                 output.printed
             );
@@ -157,7 +161,7 @@ fn deletes_that_were_sent_again_do_not_change_who_writes() -> Outcome {
     for history in [handover, grown] {
         let mut topic = History { has_deletes: true, ..history }.topic()?;
         let before = commands::identify(&topic)?;
-        assert_says(&before.printed, "Send the deletes again");
+        assert_says(&before.printed, "missed their values");
         let newest: BTreeMap<_, _> =
             topic.records.iter().map(|it| (it.entity, it.clone())).collect();
         let is_missed = |it: &&Record| {

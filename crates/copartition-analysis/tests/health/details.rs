@@ -114,7 +114,7 @@ fn a_producer_with_an_old_count_gets_both_changes() -> Outcome {
     assert_eq!(identify(&history)?.each("/fixes", "rule")?, ["crc32"]);
     assert_says(
         &commands::identify_text(&history.topic()?)?,
-        "2. Find each producer that computes with 8",
+        ". Correct each producer that computes with 8",
     );
     Ok(())
 }

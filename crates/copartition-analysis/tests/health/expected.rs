@@ -70,7 +70,7 @@ fn watch_gives_a_plain_fix_for_split_keys_and_a_command_that_reads_all_records()
     for is_by_own in [false, true] {
         let (finding, text) = watched(&History::of([JAVA, LIBRDKAFKA.share(30)]), is_by_own)?;
         assert_eq!(finding.fixes.len(), 1, "{text}");
-        assert!(text.contains("1. Make the librdkafka producers match java"), "{text}");
+        assert!(text.contains(". Make the librdkafka producers match java"), "{text}");
         assert!(text.ends_with("copartition identify") && !text.contains("-P auto"), "{text}");
     }
     Ok(())

@@ -20,7 +20,7 @@ const FULL_SEEDS: Range<u64> = 0..300;
 const MOST_STORIES: usize = 10;
 const MOST_SEEDS: usize = 30;
 /// The seeds of a full run must try so many promises: one that never applies would pass unnoticed.
-const PROMISES: usize = 46;
+const PROMISES: usize = 48;
 
 #[test]
 fn drawn_histories_are_judged_as_promised() -> Outcome {

@@ -1,5 +1,5 @@
 //! What the printed advice promises: a user who follows it ends with a healthy topic. No record is lost,
-//! no deleted key is back, and the keys of a tenant are still together.
+//! no key is reordered, no deleted key is back, and the keys of a tenant are still together.
 
 use std::collections::BTreeSet;
 
@@ -49,6 +49,13 @@ impl Trial<'_> {
     }
 
     fn follow(&mut self, report: &str, has_all_keys: bool) -> Outcome {
+        let mut user = User::new(self.history, &self.topic, 0);
+        let has_kept_topic = user.keep_topic(report)?;
+        self.check(
+            "steps: no key that was in order is reordered, without a move",
+            has_kept_topic,
+            !user.consumer.has_reordered,
+        );
         self.follow_as(report, User::new(self.history, &self.topic, 0), has_all_keys)
     }
 
@@ -80,6 +87,11 @@ impl Trial<'_> {
         let has_deletes = self.topic.records.iter().any(|record| record.is_tombstone);
         self.check("steps: no deleted value is left", has_deletes, !user.left_deleted_value);
         self.check("steps: no record is lost", true, !user.lost_record);
+        self.check(
+            "steps: no key that was in order is reordered",
+            true,
+            !user.consumer.has_reordered,
+        );
         let (has_tenants, are_together) =
             (self.history.tenant_rule().is_some(), harm::are_tenants_together(&user.topic));
         self.check(

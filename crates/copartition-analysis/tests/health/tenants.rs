@@ -66,7 +66,7 @@ fn compare_changes_the_topic_that_has_the_plain_client() -> Outcome {
         &compared.printed,
         &format!("copy plain into a new topic with a producer that matches {NAME}"),
     );
-    assert_says(&compared.printed, "Then copy again");
+    assert_says(&compared.printed, "follow the steps in docs/tasks/new-topic.md");
     Ok(())
 }
 
@@ -90,7 +90,7 @@ fn a_second_rule_over_a_part_gets_a_step_of_its_own() -> Outcome {
     let printed = identify(&History::of([BY_TENANT, other]))?.printed;
     assert_says(
         &printed,
-        "that use 'librdkafka:consistent_random+before=:', and make them match 'java+before=:'",
+        "that use 'librdkafka:consistent_random+before=:' to match 'java+before=:'",
     );
     Ok(())
 }

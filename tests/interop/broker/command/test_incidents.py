@@ -158,7 +158,7 @@ def test_a_service_is_named_by_a_field_of_the_value(new_topic):
 
 @pytest.mark.parametrize(
     ("policy", "advice"),
-    [("compact", "Waiting does not help"), ("delete", "You can instead wait")],
+    [("compact", "1. Raise delete.retention.ms"), ("delete", "keep the topic, unless it is joined")],
 )
 def test_the_repair_depends_on_the_cleanup_policy(broker, admin, policy, advice):
     topic = Topic(broker.bootstrap_servers, f"split-and-{policy}", 6)

@@ -1,62 +1,177 @@
 """The steps that a report prints mend a real topic, when its commands are pasted into a shell."""
 
 import csv
+import json
 import os
 import re
 import subprocess
 import sys
-import time
 import uuid
 from pathlib import Path
 
 import pytest
 import staged
-from shop import CUSTOMERS, LIBRDKAFKA, Shop
+from copy_lab import START, Lab, Record, cleaning_broker, java
+from installed import kcat_program
+from shop import CUSTOMERS, JAVA, LIBRDKAFKA, Shop
+from waiting import wait_until
 
 ERASED = CUSTOMERS[:20]
+WEEK = 7 * 86_400_000
 
 
-def paste(report, start, new):
+@pytest.fixture(scope="module")
+def lab():
+    with cleaning_broker() as broker:
+        yield Lab(broker.bootstrap_servers)
+
+
+def paste(report, start, new, folder=None):
     """Runs the command of a step, with the name of the new topic in place of NEW."""
     [line] = re.findall(rf"^ {{5}}({start}.*)", report, re.MULTILINE)
     folders = [Path(staged.CLI).parent, Path(sys.executable).parent, os.environ["PATH"]]
     environment = os.environ | {"PATH": os.pathsep.join(map(str, folders))}
     shell = ["sh", "-c", line.replace("NEW", new)]
-    return subprocess.run(shell, env=environment, capture_output=True, text=True, check=False)
+    return subprocess.run(
+        shell, env=environment, cwd=folder, capture_output=True, text=True, check=False
+    )
 
 
-@pytest.mark.parametrize("command", ["identify", "split-keys", "verify"])
-def test_a_nightly_job_whose_deletes_missed_their_values(broker, command):
-    shop = Shop(broker.bootstrap_servers)
-    old, new = (f"steps-{uuid.uuid4().hex}" for _ in range(2))
-    shop.create(old, new, policy="compact")
+def printed_steps(lab, command, topic):
+    """Returns the numbered steps of a report, each with its command."""
+    report = staged.run(command, "-b", lab.bootstrap, "-t", topic, exits=1).stdout
+    section = report.partition("What to do")[2].partition("\n\n")[0]
+    return re.split(r"\n\d+\. ", section)[1:]
 
-    def hours_ago(hours):
-        return lambda at: {"timestamp": int(time.time() - hours * 3600) * 1000}
 
-    shop.send(old, CUSTOMERS, more=hours_ago(30))
-    shop.send(old, ERASED, LIBRDKAFKA, value=None, more=hours_ago(7))
-    shop.send(old, CUSTOMERS[20:], more=hours_ago(1))
-    report = staged.run(command, "-b", shop.servers, "-t", old, exits=1).stdout
-    steps = re.findall(r"^\d\. (\w+)", report, re.MULTILINE)
-    assert steps == ["Raise", "Make", "Send", "Copy", "Stop", "Check", "Switch"], report
+class Service:
+    """A producer that writes after each step, and a consumer that reads only when a step waits."""
 
-    listed = csv.DictReader(paste(report, "copartition split-keys", new).stdout.splitlines())
-    missed = [row for row in listed if row["last_is_tombstone"] == "false"]
-    keys = [row["key"] for row in missed]
-    assert keys and set(keys) <= set(ERASED)
-    [setting] = re.findall(r"'partitioner': '(\w+)'", report)
-    shop.send(old, keys, setting, None, lambda at: {"partition": int(missed[at]["partition"])})
-    assert staged.answer("split-keys", "-b", shop.servers, "-t", old, exits=1)["undead_keys"] == 0
-    copied = paste(report, "python -m", new)
-    assert copied.returncode == 0, copied.stderr
-    shop.send(old, ["late"])
-    assert "copied 1 record " in paste(report, "python -m", new).stdout
+    def __init__(self, lab, topic, keys, partitioner):
+        self.lab, self.topic, self.keys, self.partitioner = lab, topic, keys, partitioner
+        self.new = f"steps-{uuid.uuid4().hex}"
+        self.is_running = True
+        self.offsets = [0] * 6
+        self.versions = 0
+        self.received = {key: [] for key in keys}
 
-    shop.send(new, CUSTOMERS[20:])
-    shop.send(new, CUSTOMERS[20:40], setting, value=None)
-    assert paste(report, "copartition verify -P java -b", new).returncode == 0
-    assert staged.answer("split-keys", "-b", shop.servers, "-t", new)["keys"] == len(CUSTOMERS) + 1
+    def produce(self):
+        Shop(self.lab.bootstrap).send(self.topic, self.keys, self.partitioner, str(self.versions))
+        self.versions += 1
+
+    def consume(self):
+        """Reads one partition after the other, as a lagging consumer may."""
+        for record in sorted(self.lab.messages(self.topic), key=lambda record: record.partition()):
+            key = record.key().decode()
+            if key in self.received and record.offset() >= self.offsets[record.partition()]:
+                self.received[key].append(int(record.value()))
+        self.offsets = self.lab.ends(self.topic)
+
+    def follow(self, steps):
+        for step in steps:
+            self.take(step)
+            if self.is_running:
+                self.produce()
+
+    def take(self, step):
+        """Pastes our own commands, and uses the admin client in place of Kafka's scripts."""
+        if "--add-config delete.retention.ms=" in step:
+            self.lab.configure(self.topic, "delete.retention.ms", WEEK)
+        elif "--create --topic NEW --partitions 6 " in step:
+            policy = "compact" if self.topic.startswith("compacted") else "delete"
+            self.lab.topic(6, config={"cleanup.policy": policy}, name=self.new)
+        elif step.startswith(("Copy", "Check")):
+            done = paste(step, "", self.new)
+            assert done.returncode == 0, done.stdout + done.stderr
+        elif step == "Stop all producers.":
+            self.is_running = False
+        elif step.startswith("Stop the consumers once they have read everything"):
+            self.consume()
+        elif "--topic NEW --reset-offsets --to-latest" in step:
+            self.offsets = self.lab.ends(self.new)
+        elif step.startswith("Delete in NEW the keys that are gone from their source"):
+            Shop(self.lab.bootstrap).send(self.new, CUSTOMERS[-1:], value=None)
+        elif step.startswith("Make the librdkafka producers match java"):
+            [self.partitioner] = re.findall(r"'partitioner': '(\w+)'", step)
+        else:
+            assert step == "Start the consumers and then the producers, on NEW."
+            self.topic, self.is_running = self.new, True
+
+
+@pytest.mark.parametrize("changes_first", [False, True])
+def test_keys_stay_in_order_unless_a_running_producer_is_changed(lab, changes_first):
+    service = Service(lab, lab.topic(6), CUSTOMERS, LIBRDKAFKA)
+    service.produce()
+    steps = printed_steps(lab, "verify", service.topic)
+    if changes_first:
+        steps.sort(key=lambda step: not step.startswith("Make"))
+
+    service.follow(steps)
+    service.consume()
+
+    sent = list(range(service.versions))
+    assert all(sorted(versions) == sent for versions in service.received.values())
+    assert any(versions != sent for versions in service.received.values()) == changes_first
+
+
+def topic_with_expiring_deletes(lab):
+    """Returns a topic whose missed deletes the cleaner has seen once. Its next run removes them."""
+    config = {"cleanup.policy": "compact", "delete.retention.ms": "1", "segment.ms": "1"}
+    config["min.cleanable.dirty.ratio"] = "1"
+    topic = lab.topic(6, config=config, name=f"compacted-{uuid.uuid4().hex}")
+    shop = Shop(lab.bootstrap)
+    shop.send(topic, CUSTOMERS, value="-1", more=lambda _: {"timestamp": START})
+    shop.send(topic, ERASED, LIBRDKAFKA, value=None, more=lambda _: {"timestamp": START + 10})
+
+    # The cleaner skips each partition's last segment. So it leaves two of these three records.
+    fillers = {java(b"filler-%d" % n, 6): b"filler-%d" % n for n in range(100)}
+    for delay in (20, 30, 40):
+        lab.send(topic, [Record(key, b"filler", at, START + delay) for at, key in fillers.items()])
+    lab.configure(topic, "min.cleanable.dirty.ratio", 0)
+    wait_until(lambda: sum(record.value == b"filler" for record in lab.read(topic)) == 12)
+    return topic
+
+
+def expire_deletes(service):
+    def are_expired():
+        service.produce()
+        return all(record.value is not None for record in service.lab.read(service.topic))
+
+    wait_until(are_expired, "the tombstones have expired")
+
+
+@pytest.mark.parametrize(
+    ("command", "copies_late"),
+    [("identify", False), ("split-keys", False), ("verify", False), ("identify", True)],
+)
+def test_deletes_are_kept_by_the_first_copy_and_not_by_the_retention(lab, command, copies_late):
+    service = Service(lab, topic_with_expiring_deletes(lab), CUSTOMERS[20:-1], JAVA)
+    raise_retention, create, first_copy, *later_steps = printed_steps(lab, command, service.topic)
+
+    service.take(raise_retention)
+    service.take(create)
+    if copies_late:
+        expire_deletes(service)
+    service.take(first_copy)
+    expire_deletes(service)
+    service.follow(later_steps)
+
+    table = {record.key.decode(): record.value for record in lab.read(service.new)}
+    assert all(table[key] == b"%d" % (service.versions - 1) for key in service.keys)
+    assert any(table.get(key) for key in ERASED) == copies_late
+
+
+def test_the_deletes_are_saved_if_the_keys_must_be_converted(lab, tmp_path):
+    kcat_program()
+    topic, shop = lab.topic(6, config={"cleanup.policy": "compact"}), Shop(lab.bootstrap)
+    deleted = [json.dumps(key) for key in ERASED]
+    shop.send(topic, CUSTOMERS, value='{"payload":null}')
+    shop.send(topic, deleted, value=None)
+
+    paste(printed_steps(lab, "identify", topic)[1], "kcat", "", tmp_path)
+
+    saved = (tmp_path / "deletes.ndjson").read_text("utf-8").splitlines()
+    assert sorted(json.loads(line)["key"] for line in saved) == sorted(deleted)
 
 
 def test_the_values_whose_deletes_have_expired_are_listed(broker):

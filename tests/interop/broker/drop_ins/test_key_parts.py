@@ -103,7 +103,7 @@ def test_the_copy_moves_the_keys_that_plan_names(topic, new_topic, belongs):
     moved = {key.decode() for key in KEYS if belongs[12][key] != belongs[18][key]}
     assert {it["key"] for it in plan["moved"]} == moved
     steps = "\n".join(plan["checklists"][0]["steps"])
-    [options] = re.findall("copartition.copy BOOTSTRAP OLD NEW (-P .*)", steps)
+    [options] = set(re.findall("copartition.copy BOOTSTRAP OLD NEW (-P .*)", steps))
     new = new_topic(18)
     copy(topic, new, options)
     assert {it.key: it.partition for it in new.read()} == belongs[18]

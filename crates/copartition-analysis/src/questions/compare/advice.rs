@@ -11,8 +11,9 @@ use super::{Checked, CoPartitioned};
 use crate::advice::{GET_EXACT_KEYS, fix_of_stale};
 use crate::clients::Fix;
 use crate::defaults;
+use crate::forms::FIX_OF_DAMAGED_KEYS;
 use crate::health::FindingKind::{self, *};
-use crate::inference::{Verdict, partitioner_name};
+use crate::inference::{Verdict, describe_possible_key_part, partitioner_name};
 use crate::questions::identify::which_count;
 use crate::report::{quoted, time};
 
@@ -32,7 +33,9 @@ impl Pair<'_> {
     /// The settings that help if the topics' keys were placed by two rules; empty otherwise. Those
     /// for the other topic come first, since it is compared with the first one.
     pub(super) fn remedies(&self) -> Vec<Remedy> {
-        let may_change = !self.found.follows_another && !self.has_decoded_keys();
+        let may_change = !self.found.follows_another
+            && !self.has_decoded_keys()
+            && self.with_damaged_keys().is_none();
         let Some([of_one, of_other]) = self.two_rules().filter(|_| may_change) else {
             return Vec::new();
         };
@@ -50,6 +53,9 @@ impl Pair<'_> {
 
     /// What can be done besides the settings.
     pub(super) fn advice(&self) -> Vec<String> {
+        if let Some(name) = self.with_damaged_keys() {
+            return vec![format!("in {name}, {FIX_OF_DAMAGED_KEYS}")];
+        }
         let mut advice = Vec::new();
         if self.found.copartitioned == CoPartitioned::NotTested {
             advice.push(match self.without_keys() {
@@ -80,6 +86,13 @@ impl Pair<'_> {
                 advice.extend(self.same_values.as_ref().map(SameValues::advice));
             }
             return advice;
+        }
+        if self.found.copartitioned == CoPartitioned::No {
+            for side in self.sides {
+                if let Some(rule) = side.placed().possible_key_part {
+                    advice.push(format!("first find out whether in {} {}. If one does, use that rule for both topics instead", side.name(), describe_possible_key_part(rule)));
+                }
+            }
         }
         advice.extend(self.advice_on_counts());
         let [one, other] = self.sides;
@@ -154,8 +167,12 @@ impl Pair<'_> {
         }
         let of_stale = stale.map(|stale| format!("in {name}, {}", fix_of_stale(stale)));
         match of_stale {
-            _ if is_mixed => of_stale.into_iter().chain([self.make_agree(side, beside)]).collect(),
-            Some(fix) => vec![format!("{fix}. Old records stay where they are: {copy}")],
+            _ if is_mixed => {
+                let mut advice = vec![self.make_agree(side, beside)];
+                advice.extend(of_stale.map(|fix| format!("at the switch, {fix}")));
+                advice
+            }
+            Some(fix) => vec![format!("{copy}. At the switch, {fix}")],
             None if side.has_any(GROWN) => vec![self.advice_on_growth(side)],
             None => self.advice_on_own_code(side).into_iter().collect(),
         }
@@ -188,8 +205,8 @@ impl Pair<'_> {
         let is_like = |rule: &'static Rule| partitioner_name(rule) == like;
         if rule_to_match(beside).is_some_and(|rule| !is_like(rule)) && !beside.has_any(DISAGREE) {
             return format!(
-                "make all producers of {name} and of {} match {like}. Old records stay where they are: \
-                 then copy both topics into new ones with such a producer",
+                "copy both topics into new ones with a producer that matches {like}. At the switch, make all \
+                 producers of {name} and of {} match {like}",
                 beside.name()
             );
         }
@@ -201,8 +218,7 @@ impl Pair<'_> {
         let last = last.filter(|_| placed.unexplained_share == 0.0);
         let since = last.map(|_| format!(" (all records after {} match)", time(last)));
         format!(
-            "make all producers of {name} match {like}, also jobs that are not running now{}. Old records stay where they \
-             are: then {copy}",
+            "{copy}. At the switch, make all producers of {name} match {like}, also idle jobs{}",
             since.unwrap_or_default()
         )
     }
@@ -233,19 +249,21 @@ impl Pair<'_> {
             ),
             Verdict::OtherBytes => format!(
                 "the producers of {name} must compute the partition from the key bytes that they \
-                 write: give their partitioner the serialized key. But if a dump shows decoded keys, \
-                 the producers may be right: dump the topic again with kcat -J"
+                 write: {}, and at the switch give their partitioner the serialized key. But if a dump shows \
+                 decoded keys, the producers may be right: dump the topic again with kcat -J",
+                copy(name, like)
             ),
             Verdict::One | Verdict::Several if is_settled => return None,
             Verdict::One | Verdict::Several | Verdict::ByHand => format!(
-                "the producers of {name} compute the partition in another way: make them match {like} \
-                 (copartition settings CLIENT --like {}). That moves keys, so {}",
-                quoted(like),
-                copy(name, like)
+                "the producers of {name} compute the partition in another way: {}. At the switch, make \
+                 them match {like} (copartition settings CLIENT --like {})",
+                copy(name, like),
+                quoted(like)
             ),
             Verdict::None => format!(
                 "find out how the producers of {name} choose the partition, perhaps in their own code. \
-                 Then make them match {like}"
+                 Then {}. At the switch, make them match {like}",
+                copy(name, like)
             ),
             _ => return None,
         })

@@ -40,8 +40,11 @@ impl Remedy {
         let who = format!("the producers of {}", self.topic);
         let client = Rule::named(self.rule).map_or_else(|| "CLIENT".into(), whose);
         let mut facts = RemedySetting::facts(&self.settings, &who, &client, self.like);
-        if let Some((label, _)) = facts.first_mut() {
+        if let Some((label, text)) = facts.first_mut() {
             *label = "then".into();
+            if !self.settings.is_empty() {
+                text.insert_str(0, "at the switch, ");
+            }
         }
         facts
     }

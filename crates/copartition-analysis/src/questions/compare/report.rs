@@ -6,7 +6,6 @@ use super::{
     Checked, CoPartitioned, Compared, ComparedTopic, Comparison, ComparisonCheck, DifferentKey,
     Remedy,
 };
-use crate::advice::{COPY_THE_REST, EXPIRED_DELETES};
 use crate::answer::{Answer, Csv, Rows};
 use crate::health::{Check, FindingKind, ScanState, TopicFinding};
 use crate::inference::Verdict;
@@ -176,7 +175,12 @@ impl Compared {
                 report.next(what, format!("plan {arguments} --to-partitioner {like} --details"));
             }
             let have_keys = [one, other].iter().all(|it| it.keys > 0 || it.records == 0);
-            if comparison.copartitioned == CoPartitioned::NotTested && have_keys {
+            let is_damaged = one
+                .findings
+                .iter()
+                .chain(&other.findings)
+                .any(|finding| finding.kind == FindingKind::DamagedKeys);
+            if comparison.copartitioned == CoPartitioned::NotTested && have_keys && !is_damaged {
                 let what = "test keys to send to both: they show who uses which partitioner";
                 report.next(what, format!("probe-keys -n {}", one.partitions));
             }
@@ -203,9 +207,9 @@ impl Comparison {
         };
         facts.extend(self.advice.iter().map(|advice| (label.into(), advice.clone())));
         if self.advice.iter().any(|it| it.contains("copy ") && !it.starts_with("do not")) {
-            let rest =
-                format!("{COPY_THE_REST} If the topic is compacted, check {EXPIRED_DELETES}");
-            facts.push(("then".into(), rest));
+            let order = "follow the steps in docs/tasks/new-topic.md, which change the producers only while \
+                they are stopped. If the topic is compacted, start now: its deletes expire";
+            facts.push(("how".into(), order.into()));
         }
         facts.extend(self.notice.clone().map(|notice| ("check".into(), notice)));
         // Last: whoever changes the live producers first moves their keys before the records.

@@ -45,8 +45,8 @@ impl SameValues {
 
     pub(super) fn advice(&self) -> String {
         format!(
-            "for both topics, {}. Old records keep their keys: copy one of the topics into a new one with \
-             the new keys",
+            "copy one of the topics into a new one with the key form of the other. From the switch on, for \
+             both topics, {}",
             self.0.fix()
         )
     }

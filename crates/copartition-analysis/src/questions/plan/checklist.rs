@@ -4,8 +4,9 @@ use copartition::Client;
 use serde::Serialize;
 
 use super::Side;
+use crate::advice::{TopicMove, change_in_place};
 use crate::deprecated::Reworded;
-use crate::report::quoted;
+use crate::report::{Command, Instruction, quoted};
 
 /// What to do for one kind of topic.
 #[derive(Clone, Debug, Serialize)]
@@ -15,6 +16,22 @@ pub struct Checklist {
     pub topic: &'static str,
     /// The steps, in their order.
     pub steps: Vec<String>,
+    /// The same steps, with commands that a report completes from its input.
+    #[serde(skip)]
+    pub(super) instructions: Vec<Instruction>,
+}
+
+impl Checklist {
+    fn new(topic: &'static str, instructions: Vec<Instruction>) -> Self {
+        let mut steps = Vec::new();
+        for Instruction { text, command, .. } in &instructions {
+            steps.push(match command {
+                Some(command) => format!("{text} Run: {}", command.line("-b BOOTSTRAP -t OLD")),
+                None => text.clone(),
+            });
+        }
+        Self { topic, steps, instructions }
+    }
 }
 
 impl Reworded for Vec<Checklist> {
@@ -26,85 +43,65 @@ impl Reworded for Vec<Checklist> {
 
 /// Returns the steps for each kind of topic. The first ones are safe for every topic, since someone
 /// in a hurry reads no others. They are the only ones where partitions would be removed.
-pub(super) fn checklists(from: Side, to: Side) -> Vec<Checklist> {
-    let new_topic = new_topic(from, to);
+pub(super) fn checklists(from: Side, to: Side, is_compacted: Option<bool>) -> Vec<Checklist> {
+    let new_topic = new_topic(from, to, is_compacted);
     if to.count < from.count {
-        return vec![Checklist { topic: "Any topic", steps: new_topic }];
+        return vec![Checklist::new("Any topic", new_topic)];
     }
     vec![
-        Checklist {
-            topic: "A topic that is joined, compacted or read by Kafka Streams",
-            steps: new_topic,
-        },
-        Checklist { topic: "Any other topic", steps: in_place(from, to) },
+        Checklist::new("A topic that is joined, compacted or read by Kafka Streams", new_topic),
+        Checklist::new("Any other topic", in_place(from, to)),
     ]
 }
 
-/// The change of a topic in which no record may stay on its old partition.
-fn new_topic(from: Side, to: Side) -> Vec<String> {
-    let (m, after) = (to.count.get(), quoted(to.partitioner().name()));
-    let why = match to.count < from.count {
-        true => "Kafka cannot remove partitions",
-        false => "old records would stay on their old partitions",
+/// Returns the steps for a topic in which no record may stay on its old partition.
+fn new_topic(from: Side, to: Side, is_compacted: Option<bool>) -> Vec<Instruction> {
+    let partitioner = to.partitioner().name();
+    let topic_move = TopicMove {
+        partitioner: Some(partitioner),
+        partitions: to.count.get(),
+        is_compacted,
+        preparations: vec![
+            Instruction::new(
+                "Move each joined topic too, unless it has the partitioner and the partition count of NEW.",
+            ),
+            Instruction::new(
+                "Prepare each Kafka Streams application: it needs a new application.id and \
+                 isolation.level=read_committed, and sends all its results again.",
+            ),
+        ],
+        changes: vec![match_partitioner(from, to)],
+        final_check: format!("verify -P {}", quoted(partitioner)),
+        ..TopicMove::default()
     };
-    vec![
-        format!(
-            "do not change it: {why}. Make a new topic with {m} partitions and all settings of the old one, \
-             above all cleanup.policy"
-        ),
-        format!(
-            "is it joined with a topic that has another partition count than {m}, or whose producers do \
-             not match {after}? Do all steps for that topic too"
-        ),
-        "does a Kafka Streams application read it? It needs a new application.id, and sends all its \
-         results again. Ask its owner first: the page \"Move a topic to a new one\" of the docs tells how \
-         to avoid it"
-            .into(),
-        format!("copy the records: python -m copartition.copy BOOTSTRAP OLD NEW -P {after}"),
-        "stop the producers, wait until the consumers have read everything, then stop the consumers"
-            .into(),
-        "run the copy again: it copies the records that came after its first run".into(),
-        format!(
-            "check the new topic: python -m copartition.copy BOOTSTRAP OLD NEW --check and \
-             copartition verify -P {after} both print PASS"
-        ),
-        "let the consumers start after the copied records: kafka-consumer-groups.sh --reset-offsets \
-         --to-latest. Not for a Kafka Streams application: it needs the old records, and must \
-         read them with isolation.level=read_committed"
-            .into(),
-        format!("start consumers and producers on the new topic; all producers must match {after}"),
-    ]
+    topic_move.steps()
 }
 
-/// The change while nobody writes.
-fn in_place(from: Side, to: Side) -> Vec<String> {
-    let [n, m] = [from.count, to.count].map(|count| count.get());
-    let mut steps = vec![
-        "stop all producers, and wait until the consumers have read everything: old records stay on \
-         their old partitions. Only if nobody needs the order of a key, producers can keep running"
-            .into(),
-    ];
-    if n != m {
-        steps.push(
-            "set auto.offset.reset=earliest in the consumers: with latest they miss the first records \
-             of the new partitions"
-                .into(),
+/// Returns the steps for a topic that keeps its old records where they are.
+fn in_place(from: Side, to: Side) -> Vec<Instruction> {
+    let mut changes = Vec::new();
+    if from.count != to.count {
+        changes.push(Instruction::new(
+            "Set auto.offset.reset=earliest in the consumers, or they miss the first records of the new \
+             partitions.",
+        ));
+        let command = format!(
+            "kafka-topics.sh --bootstrap-server BROKER --alter --topic TOPIC --partitions {}",
+            to.count.get()
         );
-        steps.push(format!("add the partitions: kafka-topics.sh --alter --partitions {m}"));
+        changes.push(
+            Instruction::new("Add the partitions.").with_command(Command::KafkaTool(command)),
+        );
     }
     if !from.has_the_rule_of(to) {
-        let client = from.resolved.client.map_or_else(|| "CLIENT".into(), Client::full_name);
-        let after = quoted(to.partitioner().name());
-        steps.push(format!(
-            "make all producers match {after}: copartition settings {client} --like {after}"
-        ));
+        changes.push(match_partitioner(from, to));
     }
-    steps.push(match n == m {
-        true => "start the producers".into(),
-        false => format!(
-            "start the producers: one that was not stopped uses {n} partitions for up to 5 minutes \
-             (Java: metadata.max.age.ms, librdkafka: topic.metadata.refresh.interval.ms)"
-        ),
-    });
-    steps
+    change_in_place(&changes)
+}
+
+fn match_partitioner(from: Side, to: Side) -> Instruction {
+    let client = from.resolved.client.map_or_else(|| "CLIENT".into(), Client::full_name);
+    let like = quoted(to.partitioner().name());
+    Instruction::new(format!("Make all producers match {like}, also idle jobs."))
+        .with_command(Command::Plain(format!("settings {client} --like {like}")))
 }

@@ -130,7 +130,7 @@ impl Moves {
                 counts_that_move_less: self.counts_that_move_less(moved.len()),
                 checklists: match expected_share == 0.0 {
                     true => Vec::new(),
-                    false => checklist::checklists(from, to),
+                    false => checklist::checklists(from, to, self.is_compacted),
                 },
                 is_found: self.is_found,
                 unnamed_formula: self.unnamed_formula.clone(),

@@ -51,6 +51,8 @@ pub struct Moves {
     pub(super) keys: KeyTable<KeyRecords>,
     /// Whether an input was read, even one without keys.
     pub(super) is_counted: bool,
+    /// Whether the topic is compacted; `None` if the input does not say.
+    pub(super) is_compacted: Option<bool>,
     /// The records so far. The moves are counted at the end.
     pub(super) counted: PlanCounts,
     /// Whether the records told the partitioner before the change.
@@ -96,6 +98,7 @@ impl Moves {
             to,
             keys: KeyTable::new(usize::MAX, key_memory),
             is_counted: false,
+            is_compacted: None,
             counted: PlanCounts::default(),
             is_found: false,
             unnamed_formula: None,
@@ -112,6 +115,7 @@ impl Moves {
     /// with its line number.
     pub fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
         self.is_counted = true;
+        self.is_compacted = source.is_compacted().or(self.is_compacted);
         let mut batch = Batch::new();
         while source.read(&mut batch)? {
             for record in batch.records() {

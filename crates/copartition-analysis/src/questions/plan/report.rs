@@ -8,8 +8,8 @@ use crate::defaults;
 use crate::inference::WITHOUT_A_NAME;
 use crate::order;
 use crate::report::{
-    Block, FlowLine, Instruction, MAX_KEYS, MOST_PARTITIONS, Mood, Report, Row, TableColumn,
-    number, percent, quoted, shortened,
+    Block, FlowLine, MAX_KEYS, MOST_PARTITIONS, Mood, Report, Row, TableColumn, number, percent,
+    quoted, shortened,
 };
 use crate::status::Status;
 
@@ -32,9 +32,9 @@ impl Answer for Plan {
         let mut report = Report::new(title, sentence.clone(), mood).about(name);
         report.facts(self.facts().into_iter().chain(self.caution()));
         report.details();
-        for Checklist { topic, steps } in &self.totals.checklists {
+        for Checklist { topic, instructions, .. } in &self.totals.checklists {
             report.heading(*topic);
-            report.put(Block::Instructions(steps.iter().map(Instruction::new).collect()));
+            report.put(Block::Instructions(instructions.clone()));
         }
         match counted {
             None if *expected_share > 0.0 => {

@@ -1,0 +1,200 @@
+//! The order of the steps that change where a topic's keys go. The reports, the checklists of `plan`
+//! and the manual all take their steps from here.
+//!
+//! Three rules decide the order:
+//!
+//! - A producer changes only after all producers have stopped and the consumers have caught up.
+//!   Otherwise a consumer can read a key's new partition before the rest of its old one.
+//! - Deletes are captured before any slow step. Kafka fixes a tombstone's expiry when compaction first
+//!   sees it (KIP-534), so a higher `delete.retention.ms` protects only later tombstones.
+//! - The copy is checked before anything else is written to the new topic.
+
+use crate::report::{Command, Instruction, quoted};
+
+/// The parts of a move to a new topic that depend on the topic and on its fault.
+#[derive(Default)]
+pub(crate) struct TopicMove {
+    /// The partitioner of the new topic; `None` if one of the `decisions` chooses it.
+    pub(crate) partitioner: Option<&'static str>,
+    /// The partition count of the new topic.
+    pub(crate) partitions: u32,
+    /// Whether the old topic is compacted; `None` if that is not known.
+    pub(crate) is_compacted: Option<bool>,
+    /// What the user must decide before the first copy. That can take days.
+    pub(crate) decisions: Vec<Instruction>,
+    /// The first copy and its check, if the user's own program must make the copy.
+    pub(crate) custom_copy: Option<CustomCopy>,
+    /// What the user does after the first copy, while the clients still run.
+    pub(crate) preparations: Vec<Instruction>,
+    /// The command that lists the keys which are most likely to have lost a delete.
+    pub(crate) suspect_keys: Option<Command>,
+    /// What to change while the producers are stopped.
+    pub(crate) changes: Vec<Instruction>,
+    /// The subcommand that checks the new topic at the end, with its options.
+    pub(crate) final_check: String,
+}
+
+/// The steps that replace those of the topic copier.
+pub(crate) struct CustomCopy {
+    pub(crate) copy: Instruction,
+    pub(crate) check: Instruction,
+}
+
+impl TopicMove {
+    /// Returns the steps in their order.
+    pub(crate) fn steps(&self) -> Vec<Instruction> {
+        let mut steps = Vec::new();
+        let may_be_compacted = self.is_compacted != Some(false);
+        // A copy that can start at once captures the deletes by itself.
+        let is_copy_delayed = self.custom_copy.is_some() || !self.decisions.is_empty();
+        let saves_deletes = may_be_compacted && is_copy_delayed;
+        let [first_copy, second_copy, check] =
+            self.copy_steps(may_be_compacted && !is_copy_delayed);
+
+        if may_be_compacted {
+            steps.push(self.raise_delete_retention());
+        }
+        if saves_deletes {
+            steps.push(self.save_deletes());
+        }
+        steps.extend_from_slice(&self.decisions);
+        steps.push(self.create_topic());
+        steps.push(first_copy);
+        steps.extend_from_slice(&self.preparations);
+
+        steps.push(stop_producers());
+        steps.push(drain_consumers());
+        steps.push(second_copy);
+        steps.push(check);
+        steps.push(reset_offsets());
+        if saves_deletes {
+            steps.push(self.repeat_saved_deletes());
+        }
+        if may_be_compacted {
+            steps.push(self.compare_with_source());
+        }
+
+        steps.extend_from_slice(&self.changes);
+        steps.push(Instruction::new("Start the consumers and then the producers, on NEW."));
+        steps.push(
+            Instruction::new("Check NEW after every producer and periodic job has written to it.")
+                .with_command(Command::OnNewTopic(self.final_check.clone())),
+        );
+        steps
+    }
+
+    /// Returns the first copy, the second copy and their check.
+    fn copy_steps(&self, captures_deletes: bool) -> [Instruction; 3] {
+        let second = Instruction::new("Copy the records that arrived since the first copy.");
+        if let Some(CustomCopy { copy, check }) = &self.custom_copy {
+            return [copy.clone(), second, check.clone()];
+        }
+
+        let first = if captures_deletes {
+            format!("Copy the records now, while the clients run. {DELETE_DEADLINE}")
+        } else {
+            "Copy the records, while the clients run.".into()
+        };
+        let command = Command::Copy(format!("-P {}", self.partitioner_name()));
+        [
+            Instruction::new(first).with_command(command.clone()),
+            second.with_command(command),
+            Instruction::new("Check the copy. It must print PASS.")
+                .with_command(Command::Copy("--check".into())),
+        ]
+    }
+
+    fn raise_delete_retention(&self) -> Instruction {
+        self.if_compacted(
+            "Raise delete.retention.ms to outlast the move. That protects only new deletes.",
+        )
+        .with_command(Command::KafkaTool(
+            "kafka-configs.sh --bootstrap-server BROKER --topic TOPIC --alter --add-config \
+                 delete.retention.ms=MILLISECONDS"
+                .into(),
+        ))
+    }
+
+    fn save_deletes(&self) -> Instruction {
+        self.if_compacted(&format!("Save the deletes now. {DELETE_DEADLINE}"))
+            .with_command(Command::SaveDeletes)
+    }
+
+    fn create_topic(&self) -> Instruction {
+        Instruction::new(
+            "Create the topic NEW with all settings of the old one, above all cleanup.policy.",
+        )
+        .with_command(Command::KafkaTool(format!(
+            "kafka-topics.sh --bootstrap-server BROKER --create --topic NEW --partitions {} \
+                 --replication-factor REPLICAS --config NAME=VALUE",
+            self.partitions
+        )))
+    }
+
+    fn repeat_saved_deletes(&self) -> Instruction {
+        self.if_compacted(&format!(
+            "Delete in NEW the keys whose delete in deletes.ndjson is newer than their value. Use a \
+             producer that matches {}, and the key form of NEW.",
+            self.partitioner_name()
+        ))
+    }
+
+    /// Only the source of the records knows the deletes that expired before the first step.
+    fn compare_with_source(&self) -> Instruction {
+        let mut step = self.if_compacted(&format!(
+            "Delete in NEW the keys that are gone from their source, such as a database. Use a producer \
+             that matches {}.",
+            self.partitioner_name()
+        ));
+        if let Some(command) = &self.suspect_keys {
+            step.text += " Check all keys, and these first:";
+            step.command = Some(command.clone());
+        }
+        step
+    }
+
+    /// Makes a step for compacted topics. It states that condition unless it is known to hold.
+    fn if_compacted(&self, text: &str) -> Instruction {
+        if self.is_compacted == Some(true) {
+            return Instruction::new(text);
+        }
+        Instruction::new(format!("If the topic is compacted: {text}"))
+    }
+
+    fn partitioner_name(&self) -> String {
+        self.partitioner.map_or("PARTITIONER".into(), quoted)
+    }
+}
+
+/// Returns the steps that change a topic without a move. Its old records stay on their partitions.
+pub(crate) fn change_in_place(changes: &[Instruction]) -> Vec<Instruction> {
+    let mut steps = vec![stop_producers(), drain_consumers()];
+    steps.extend_from_slice(changes);
+    steps.push(Instruction::new("Start the consumers and then the producers."));
+    steps
+}
+
+/// How long the user has to capture the deletes that exist already.
+const DELETE_DEADLINE: &str = "Compaction can remove a delete as soon as it is older than the previous \
+    delete.retention.ms (1 day by default).";
+
+fn stop_producers() -> Instruction {
+    Instruction::new("Stop all producers.")
+}
+
+fn drain_consumers() -> Instruction {
+    Instruction::new("Stop the consumers once they have read everything.").with_command(
+        Command::KafkaTool(
+            "kafka-consumer-groups.sh --bootstrap-server BROKER --describe --group GROUP".into(),
+        ),
+    )
+}
+
+fn reset_offsets() -> Instruction {
+    Instruction::new("Move each consumer group to the end of NEW, except those of Kafka Streams.")
+        .with_command(Command::KafkaTool(
+            "kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW --reset-offsets \
+             --to-latest --execute"
+                .into(),
+        ))
+}

@@ -1,0 +1,40 @@
+//! A lagging consumer, which reads nothing until a step waits for it.
+//!
+//! It reads the partitions in any order. So a key loses its order if a step moves it away from a
+//! partition on which it has unread records.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::key_form::Entity;
+use crate::topic::Record;
+
+#[derive(Default)]
+pub(crate) struct Consumer {
+    /// The partitions on which each entity has unread records.
+    unread: BTreeMap<Entity, BTreeSet<u32>>,
+    /// Whether a step has reordered an entity that would otherwise have been read in order.
+    pub(crate) has_reordered: bool,
+}
+
+impl Consumer {
+    pub(crate) fn add_unread(&mut self, records: &[Record]) {
+        for record in records {
+            self.unread.entry(record.entity).or_default().insert(record.partition);
+        }
+    }
+
+    pub(crate) fn read_everything(&mut self) {
+        self.unread.clear();
+    }
+
+    pub(crate) fn has_read_everything(&self) -> bool {
+        self.unread.is_empty()
+    }
+
+    /// Notes a record of a changed producer, which would have sent it to `previous_partition`.
+    pub(crate) fn add_moved(&mut self, record: &Record, previous_partition: u32) {
+        let was_in_order =
+            self.unread.get(&record.entity) == Some(&BTreeSet::from([previous_partition]));
+        self.has_reordered |= was_in_order && record.partition != previous_partition;
+    }
+}
