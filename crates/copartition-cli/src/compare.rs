@@ -69,11 +69,9 @@ const EXAMPLES: &str = r#"Examples:
          payments.ndjson
   fix    first copy payments.ndjson into a new topic with a producer that matches java: old records
          stay where they are
-  then   Stop the producers, and let the consumers read to the end. Then copy again, from where the
-         first copy ended. If the topic is compacted, check the keys against their source, such as a
-         database, and delete in the new topic those that are gone: no record shows a delete that has
-         expired
-  then   set this in the producers of payments.ndjson, to match java:
+  how    follow the steps in docs/tasks/new-topic.md, which change the producers only while they are
+         stopped. If the topic is compacted, start now: its deletes expire
+  then   at the switch, set this in the producers of payments.ndjson, to match java:
          partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
          (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
          setting too: it inherits nothing from the producer)

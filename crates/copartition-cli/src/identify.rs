@@ -101,27 +101,42 @@ const EXAMPLES: &str = r#"Examples:
              longest pause so far was up to 12 s
 
   What to do
-  1. Make the librdkafka producers match java, also jobs that are not running now, and other clients
-     that hash with crc32 (identify --all lists them). Set:
+  1. If the topic is compacted: Raise delete.retention.ms to outlast the move. That protects only new
+     deletes.
+       kafka-configs.sh --bootstrap-server BROKER --topic TOPIC --alter --add-config delete.retention.ms=MILLISECONDS
+  2. Create the topic NEW with all settings of the old one, above all cleanup.policy.
+       kafka-topics.sh --bootstrap-server BROKER --create --topic NEW --partitions 12 --replication-factor REPLICAS --config NAME=VALUE
+  3. Copy the records now, while the clients run. Compaction can remove a delete as soon as it is
+     older than the previous delete.retention.ms (1 day by default).
+       python -m copartition.copy BROKER TOPIC NEW -P java
+  4. Stop all producers.
+  5. Stop the consumers once they have read everything.
+       kafka-consumer-groups.sh --bootstrap-server BROKER --describe --group GROUP
+  6. Copy the records that arrived since the first copy.
+       python -m copartition.copy BROKER TOPIC NEW -P java
+  7. Check the copy. It must print PASS.
+       python -m copartition.copy BROKER TOPIC NEW --check
+  8. Move each consumer group to the end of NEW, except those of Kafka Streams.
+       kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW --reset-offsets --to-latest --execute
+  9. If the topic is compacted: Delete in NEW the keys that are gone from their source, such as a
+     database. Use a producer that matches java. Check all keys, and these first:
+       copartition verify -P java --format csv examples/data/purchases.ndjson -n 12
+  10. Make the librdkafka producers match java, also idle jobs and other clients that hash with crc32.
+      Set:
        partitioner=murmur2_random  (librdkafka, 0.11.5 and later)
        (it works only if each topic configuration for rd_kafka_topic_new or Topic::create has this
        setting too: it inherits nothing from the producer)
        'partitioner': 'murmur2_random'  (confluent-kafka, confluent-kafka-javascript)
        "partitioner": "murmur2_random"  (confluent-kafka-go, rdkafka-ruby)
        other clients: copartition settings CLIENT --like java
-  2. Copy the records to a new topic NEW with the same settings, because Kafka never moves a record.
-     If the topic is compacted, first raise its delete.retention.ms; if not, you can instead wait
-     until Kafka has deleted the old records, and check this topic.
-       python -m copartition.copy BROKER TOPIC NEW -P java
-  3. Stop the producers, and let the consumers read to the end. Then copy again, from where the first
-     copy ended.
-  4. If the topic is compacted, check the keys against their source, such as a database, and delete in
-     the new topic those that are gone: no record shows a delete that has expired. It can be any key,
-     but start with these:
-       copartition verify -P java --format csv examples/data/purchases.ndjson -n 12
-  5. Switch all clients to NEW, as docs/tasks/new-topic.md describes. Check NEW after every producer
-     has written to it, also each periodic job:
+  11. Start the consumers and then the producers, on NEW.
+  12. Check NEW after every producer and periodic job has written to it.
        copartition verify -P java -b BROKER -t NEW
+
+  note  prepare the producers' changes before you stop them. docs/tasks/new-topic.md covers Kafka
+        Streams, transactions, authentication and going back
+  or    keep the topic, unless it is compacted, joined or read by Kafka Streams: do only steps 4, 5
+        and 10, then start the clients. Old records stay misplaced until Kafka deletes them
 
   next  which keys are on more than one partition
         copartition split-keys examples/data/purchases.ndjson -n 12"#;

@@ -14,6 +14,8 @@ pub(super) enum Lead {
     Nothing,
     OnePartition(u32),
     KeysIgnored,
+    /// They differ only for empty or null keys.
+    EmptyKeys,
     /// They hash a part of the key, which does not show their client.
     KeyPart(&'static Rule),
     /// The setting for a client that fits their few records.
@@ -25,7 +27,7 @@ pub(super) enum Lead {
 impl Lead {
     /// Returns whether these producers may keep related keys together on purpose.
     pub(super) fn may_be_intended(&self) -> bool {
-        !matches!(self, Self::OnePartition(_) | Self::ProbableClient(_))
+        !matches!(self, Self::OnePartition(_) | Self::EmptyKeys | Self::ProbableClient(_))
     }
 }
 
@@ -51,6 +53,7 @@ pub(super) fn match_unknown_producers(lead: &Lead, like: Option<&str>) -> Instru
     let producers = match (lead, like) {
         (_, None) => "all producers".into(),
         (Lead::KeyPart(rule), _) => format!("the producers that use {}", rule_name(rule)),
+        (Lead::EmptyKeys, _) => "the producers of the empty or null keys".into(),
         _ => "the producers of the unexplained records".into(),
     };
     let task =
@@ -69,7 +72,7 @@ pub(super) fn match_unknown_producers(lead: &Lead, like: Option<&str>) -> Instru
         Lead::KeysIgnored => {
             format!("{task} Look for a random, sticky or round-robin partitioner.")
         }
-        Lead::KeyPart(_) => task,
+        Lead::KeyPart(_) | Lead::EmptyKeys => task,
         Lead::Tool(setting) => format!("{task} The records look like a tool's: {setting}."),
         Lead::Nothing => format!(
             "{task} Look for an explicit partition, Flink's fixed partitions, another partition count, or a \

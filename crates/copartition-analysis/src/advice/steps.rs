@@ -307,6 +307,8 @@ impl Evidence<'_> {
     fn lead(&self) -> Lead {
         let Inference { unexplained, tool, .. } = self.inference;
         let leads = [
+            (self.writers.verdict == Verdict::NoKeys && !self.writers.is_sampled)
+                .then_some(Lead::EmptyKeys),
             tool.as_ref().and_then(Tool::fix).map(Lead::Tool),
             self.are_keys_ignored().then_some(Lead::KeysIgnored),
             unexplained.partition.map(Lead::OnePartition),

@@ -15,7 +15,9 @@ fn verify_says_when_only_the_empty_keys_differ() -> Outcome {
     }
     let verified = orders.verify()?;
     assert_eq!(verified.status(), Status::Failed);
-    assert!(words(&verified.report("", 10)).contains("only the empty keys differ"));
+    let report = words(&verified.report("", 10));
+    assert!(report.contains("only the empty keys differ") && !report.contains("tenant"));
+    assert!(report.contains("Change the producers of the empty or null keys to match java."));
 
     let verified = orders.send("crc32", users(0..9))?.verify()?;
     assert!(!words(&verified.report("", 10)).contains("only the empty keys differ"));
@@ -35,6 +37,7 @@ fn identify_and_scan_show_a_dominant_key_unless_it_is_redacted() -> Outcome {
         let mut scan = ScanOptions { shown, ..ScanOptions::default() }.start(1);
         scan.add(&mut logs);
         let scan = scan.finish();
+        assert_eq!(scan.status(), Status::Unknown);
         assert_eq!(scan.topics.first().map(|topic| topic.finding), Some(ScanFinding::DominantKey));
         for text in [words(&identified.report("", 10)), serde_json::to_string(&scan)?] {
             assert!(text.contains("records have the same key"));

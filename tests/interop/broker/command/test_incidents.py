@@ -106,7 +106,6 @@ def grown_from(before):
         (grown_from(1), "identify", 1, r"; the topic grew: first 1, then 12 partitions"),
     ],
 )
-@pytest.mark.slow
 def test_an_incident_is_told_by_its_cause(written, incident, command, exits, told):
     status, printed = ask(written(incident), command)
     assert re.search(told, printed), printed

@@ -62,8 +62,10 @@ impl Answer for Identified {
             _ if inference.tool.is_some() => {
                 report.facts(inference.tool.iter().filter_map(|tool| Some(("fix", tool.fix()?))));
             }
-Verdict::None if inference.possible_key_part.is_some() => {
-report.facts(inference.possible_key_part.map(|rule| ("perhaps", describe_possible_key_part(rule)))); }
+            Verdict::None if inference.possible_key_part.is_some() => {
+                let possibility = inference.possible_key_part.map(describe_possible_key_part);
+                report.facts(possibility.map(|text| ("perhaps", text)));
+            }
             Verdict::None => report.facts([(
                 "perhaps",
                 "explicit partitions, Flink's fixed partitions, a partitioner of the producer's own, a \

@@ -3,7 +3,7 @@
 use super::answer::{Scan, ScanHint, ScanTotals, ScannedTopic};
 use crate::answer::{Answer, Csv, Rows};
 use crate::arguments::now;
-use crate::health::ScanState;
+use crate::health::{ScanFinding, ScanState};
 use crate::records::Coverage;
 use crate::report::{
     Block, Lane, Mood, Report, Row, Table, TableColumn, Timeline, duration, percent, time,
@@ -13,10 +13,13 @@ use crate::status::Status;
 impl Answer for Scan {
     fn status(&self) -> Status {
         let ScanTotals { faults, unread, notices, healthy, .. } = self.totals;
+        // A dominant key is worth a notice, but leaves too few keys to judge the topic.
+        let unjudged =
+            self.topics.iter().filter(|topic| topic.finding == ScanFinding::DominantKey).count();
         match faults {
             1.. => Status::Failed,
             0 if !Coverage::has_enough_topics(unread, self.topics.len())
-                || healthy + notices == 0 =>
+                || healthy + notices == unjudged =>
             {
                 Status::Unknown
             }
