@@ -8,6 +8,8 @@ use copartition_input::{Fields, Purpose, detect};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
+const CONSOLE_CONSUMER: &str = "Partition:%p\t%k\t%s\n";
+
 fn open(name: &str, dump: &[u8], fields: Fields) -> Outcome<Box<dyn Source>> {
     let partitions = Some(PartitionCount::try_from(12)?);
     let fields = Fields { partitions, purpose: Purpose::Partitions, ..fields };
@@ -17,10 +19,11 @@ fn open(name: &str, dump: &[u8], fields: Fields) -> Outcome<Box<dyn Source>> {
 /// Prints keys in a line format and reads them again. Returns the keys that were read, and the gap.
 fn round_trip(keys: &[Vec<u8>], format: &str) -> Outcome<(Vec<Vec<u8>>, Option<String>)> {
     let java = Rule::named("murmur2").ok_or("no rule")?;
+    let value = if format.contains(',') { "1,kim,paid" } else { "paid" };
     let mut dump = Vec::new();
     for key in keys {
         let partition = java.partition(key, PartitionCount::try_from(12)?);
-        let line = format.replace("%p", &partition.to_string()).replace("%s", "paid");
+        let line = format.replace("%p", &partition.to_string()).replace("%s", value);
         let (before, after) = line.split_once("%k").ok_or("no key")?;
         dump.extend([before.as_bytes(), key, after.as_bytes()].concat());
     }
@@ -59,13 +62,44 @@ fn a_cut_binary_key_is_a_gap_and_never_another_key() -> Outcome {
         for format in ["%p %k\n", "%p\t%k\n", "%k\t%p\n", "%p %k %s\n", "%p\t%k\t%s\n"] {
             assert_only_cut_keys_are_skipped(&keys, format)?;
         }
+        assert_only_cut_keys_are_skipped(&keys, CONSOLE_CONSUMER)?;
     }
-    assert_only_cut_keys_are_skipped(&longs(1..100), "Partition:%p\t%k\t%s\n")
+    Ok(())
+}
+
+#[test]
+fn binary_keys_of_any_length_are_never_read_up_to_a_tab() -> Outcome {
+    let mut random = fastrand::Rng::with_seed(1);
+    let mut draw_key = |_| (0..random.usize(4..20)).map(|_| random.u8(..)).collect();
+    for keys in [longs(2304..2500), (0..600).map(&mut draw_key).collect()] {
+        assert_only_cut_keys_are_skipped(&keys, CONSOLE_CONSUMER)?;
+        // Without named columns, a cut line could also belong to the whole record before it.
+        let (read, gap) = round_trip(&keys, "%p\t%k\t%s\n")?;
+        assert!(gap.is_some() && read.iter().all(|key| keys.contains(key)));
+    }
+    Ok(())
+}
+
+#[test]
+fn a_dump_in_which_every_key_is_cut_is_a_gap() -> Outcome {
+    let protobuf: Vec<_> = (10..60).map(|id| format!("\n\x07user-{id}").into_bytes()).collect();
+    assert_only_cut_keys_are_skipped(&protobuf, "%p %k\n")?;
+    assert_only_cut_keys_are_skipped(&longs(2560..2700), CONSOLE_CONSUMER)
+}
+
+#[test]
+fn latin_1_and_composite_keys_are_text() -> Outcome {
+    for prefix in [&b"j\xf6rg"[..], b"shop\x1f"] {
+        let keys: Vec<_> =
+            (1..500).map(|id: u32| [prefix, id.to_string().as_bytes()].concat()).collect();
+        assert_eq!(round_trip(&keys, "%p,%k,%s\n")?, (keys, None));
+    }
+    Ok(())
 }
 
 #[test]
 fn whole_binary_keys_are_all_read() -> Outcome {
-    for format in ["%p %k\n", "%p %k\r\n"] {
+    for format in ["%p %k\n", "%p %k\r\n", "Partition:%p\t%k\ta value\twith a tab\n"] {
         assert_eq!(round_trip(&longs(14..200), format)?, (longs(14..200), None));
     }
     Ok(())

@@ -3,28 +3,21 @@
 //! The tool escapes nothing, so a key is cut where one of its bytes is a line end or a separator. The
 //! `long`s 10 and 13 would both be read as seven zeros. Such records are skipped, and the others are read.
 
-use std::collections::BTreeMap;
-
 use copartition_analysis::records::SkippedKind;
 
-use super::cell::{Cell, KEY, PARTITION, Row};
+use super::binary_keys::{BinaryKeys, MAX_SAMPLED_LINES};
+use super::cell::{Cell, KEY, PARTITION, Row, VALUE};
 use super::container::{
     At, Container, Piece, Role, Sink, next_line, start_of_line, without_return,
 };
 use super::template::Template;
 use super::tools::is_notice;
 
-/// How many of the first lines decide whether the keys are binary.
-const MAX_SAMPLED_LINES: usize = 1000;
-/// The keys are binary if at least one in this many is. Many numbers are printable by chance.
-const MAX_KEYS_PER_BINARY_KEY: usize = 20;
-
 /// A line format that skips the records whose binary key is cut.
 #[derive(Clone)]
 pub(super) struct BinaryLines {
     template: Template,
-    /// The longest length that many binary keys have. The cut ones may be the majority.
-    key_width: usize,
+    keys: BinaryKeys,
     /// Whether a carriage return belongs to each line end, and so not to a key.
     has_crlf: bool,
     follows_fragment: bool,
@@ -37,29 +30,24 @@ impl BinaryLines {
             return None;
         }
 
-        let (mut keys, mut has_crlf) = (0, true);
-        let mut widths: BTreeMap<usize, usize> = BTreeMap::new();
+        let mut has_crlf = true;
+        let (mut records, mut fragments) = (Vec::new(), Vec::new());
         let lines = start.split_inclusive(|byte| *byte == b'\n').take(MAX_SAMPLED_LINES);
         for line in lines.filter_map(|line| line.strip_suffix(b"\n")) {
             has_crlf &= line.ends_with(b"\r");
-            let row = template.split(without_return(line), 0);
-            if let Some(Cell::Text(key @ [_, ..])) = row.map(|row| row.get(KEY)) {
-                keys += 1;
-                if is_binary(key) {
-                    *widths.entry(key.len()).or_default() += 1;
-                }
+            match template.split(without_return(line), 0) {
+                Some(row) => records.push((field(&row, KEY), field(&row, VALUE))),
+                None => fragments.push((line, &b""[..])),
             }
         }
+        // Every key can have a line end: in Protobuf, that byte is the tag of the first string.
+        let has_keys = records.iter().any(|(key, _)| !key.is_empty());
+        let may_be_cut = !has_keys && (records.is_empty() || template.ends_with_key());
+        let sample = if may_be_cut { fragments } else { records };
 
-        let binary_keys: usize = widths.values().sum();
-        let max_count = *widths.values().max()?;
-        let (key_width, _) = widths.into_iter().rfind(|(_, count)| count * 10 >= max_count)?;
-        (binary_keys * MAX_KEYS_PER_BINARY_KEY >= keys).then(|| Self {
-            template: template.clone().with_binary_key_width(key_width),
-            key_width,
-            has_crlf,
-            follows_fragment: false,
-        })
+        let keys = BinaryKeys::detect(&sample, template.text_after_key())?;
+        let template = template.clone().with_binary_key_width(keys.width);
+        Some(Self { template, keys, has_crlf, follows_fragment: false })
     }
 
     /// Returns the fields of a line; `None` if it is only a fragment of a record.
@@ -79,8 +67,9 @@ impl BinaryLines {
         if self.template.ends_with_key() {
             return line.ends_with(b"\r") && !self.has_crlf || is_continued();
         }
-        let is_short = matches!(row.get(KEY), Cell::Text(key) if key.len() < self.key_width);
-        is_short && (self.template.fits_key_width(line, self.key_width) || is_continued())
+        let (key, value) = (field(row, KEY), field(row, VALUE));
+        self.keys.is_cut_at_separator(key, value)
+            || is_continued() && self.keys.may_continue(key, following.unwrap_or_default())
     }
 }
 
@@ -111,12 +100,10 @@ impl Container for BinaryLines {
     }
 }
 
-/// Returns whether bytes are not UTF-8, or have a control character other than white space.
-pub(super) fn is_binary(bytes: &[u8]) -> bool {
-    has_control_byte(bytes) || std::str::from_utf8(bytes).is_err()
-}
-
-/// Returns whether bytes have a control character other than white space, which text in Latin-1 lacks too.
-pub(super) fn has_control_byte(bytes: &[u8]) -> bool {
-    bytes.iter().any(|byte| byte.is_ascii_control() && !byte.is_ascii_whitespace())
+/// Returns a field of a line; empty if the line format has no such field.
+fn field<'a>(row: &Row<'a>, slot: usize) -> &'a [u8] {
+    match row.get(slot) {
+        Cell::Text(text) => text,
+        _ => b"",
+    }
 }

@@ -3,7 +3,7 @@ use copartition_analysis::limits::MOST_LINE_BYTES;
 use copartition_analysis::records::{By, SkippedKind};
 use copartition_analysis::whole_number;
 
-use super::binary_lines::is_binary;
+use super::binary_keys::{BinaryKeys, MAX_SAMPLED_LINES};
 use super::cell::{Cell, KEY, LABEL, OFFSET, PARTITION, Row, TIME, VALUE};
 use super::container::{At, Container, Piece, Role, Sink, next_line, shown, without_return};
 use super::fields::Fields;
@@ -20,6 +20,10 @@ use super::tools::{HOW_TO_DUMP, is_notice};
 #[derive(Clone)]
 pub(super) struct ConsoleConsumer {
     columns: Columns,
+    /// What the keys look like; `None` if they are text.
+    binary_keys: Option<BinaryKeys>,
+    /// Whether the last record was skipped, because its key is cut.
+    is_after_cut_key: bool,
     by: Option<By>,
     headers: HeaderNames,
     /// The text for a null value.
@@ -91,8 +95,13 @@ pub(super) fn first_column(line: &[u8]) -> Option<&[u8]> {
 impl ConsoleConsumer {
     /// Detects the columns from the first lines.
     pub(super) fn new<'a>(lines: impl Iterator<Item = &'a [u8]> + Clone, fields: &Fields) -> Self {
+        let columns = Columns::of(lines.clone());
+        let records: Vec<_> =
+            lines.take(MAX_SAMPLED_LINES).filter_map(|line| columns.key_and_value(line)).collect();
         Self {
-            columns: Columns::of(lines),
+            columns,
+            binary_keys: BinaryKeys::detect(&records, b"\t"),
+            is_after_cut_key: false,
             by: fields.by.clone(),
             headers: HeaderNames::default(),
             null: fields.null_token.clone().unwrap_or(b"null".into()),
@@ -150,6 +159,15 @@ impl Columns {
             headers = Headers::Perhaps;
         }
         Self { start, headers }
+    }
+
+    /// Returns the key and the value of a record. The value is empty if the line ends inside the key.
+    fn key_and_value(self, line: &[u8]) -> Option<(&[u8], &[u8])> {
+        let mut rest = self.start.strip(line, &mut Printed::default())?;
+        if self.headers != Headers::None {
+            (_, rest) = cut(rest)?;
+        }
+        Some(cut(rest).unwrap_or((rest, b"")))
     }
 }
 
@@ -253,12 +271,12 @@ impl ConsoleConsumer {
                 (Some(headers), rest)
             }
         };
-        // A binary key is cut if its line ends before the value, or if its last byte is a tab.
-        let is_key_cut = match cut(rest) {
-            Some((key, value)) => value.starts_with(b"\t") && is_binary(key),
-            None => columns.start.is_any() && is_binary(rest),
-        };
-        if is_key_cut {
+        self.is_after_cut_key = self.binary_keys.as_ref().is_some_and(|keys| match cut(rest) {
+            Some((key, value)) => keys.is_cut_at_separator(key, value),
+            // Without a named column, the rest of the key would look like another record.
+            None => columns.start.is_any(),
+        });
+        if self.is_after_cut_key {
             return Ok(Role::Skipped(SkippedKind::CutKey));
         }
         let Some((key, value)) = cut(rest) else {
@@ -306,14 +324,17 @@ impl ConsoleConsumer {
 
     /// Adds a line to the last value. Only indented JSON shows that the line belongs there.
     fn continue_value(&mut self, line: &[u8]) -> Role {
-        let Some(last) = &mut self.last else {
-            // After the first record, only one with a cut key leaves no value to continue.
-            return Role::Skipped(if self.has_records {
-                SkippedKind::CutKey
-            } else {
-                SkippedKind::Title
-            });
-        };
+        if let (Some(keys), Some(last)) = (&self.binary_keys, &self.last)
+            && !last.is_in_json
+            && keys.may_continue(&last.key, line)
+        {
+            self.last = None;
+            self.is_after_cut_key = true;
+        }
+        if self.is_after_cut_key {
+            return Role::Skipped(SkippedKind::CutKey);
+        }
+        let Some(last) = &mut self.last else { return Role::Skipped(SkippedKind::Title) };
         last.value_bytes += 1 + line.len() as u64;
         if self.keeps_values && last.value.len() < MOST_LINE_BYTES {
             last.value.push(b'\n');

@@ -5,6 +5,7 @@
 //! `ledger` counts all other text.
 
 mod alignment;
+mod binary_keys;
 mod binary_lines;
 mod cell;
 mod chunks;

@@ -135,17 +135,9 @@ impl Template {
         matches!(self.fields.last(), Some((Some(KEY), after)) if after.is_empty())
     }
 
-    /// Returns whether a key before the value could also end after `width` bytes, with a separator in it.
-    pub(super) fn fits_key_width(&self, line: &[u8], width: usize) -> bool {
-        let mut rest = line.get(self.start.len()..).unwrap_or_default();
-        for (slot, after) in self.fields.iter().take(self.widest) {
-            if *slot == Some(KEY) {
-                return rest.get(width..).is_some_and(|behind| behind.starts_with(after));
-            }
-            let Some(end) = memmem::find(rest, after) else { break };
-            rest = rest.get(end + after.len()..).unwrap_or_default();
-        }
-        false
+    pub(super) fn text_after_key(&self) -> &[u8] {
+        let key = self.fields.iter().find(|(slot, _)| *slot == Some(KEY));
+        key.map_or(&[], |(_, after)| after)
     }
 
     /// Returns the fields of a line; `None` if it has another format.

@@ -10,7 +10,7 @@ use super::columns::{
 use super::options::Options;
 use super::printed;
 use super::reading::{Basis, Reading};
-use crate::formats::binary_lines::has_control_byte;
+use crate::formats::binary_keys::has_control_byte;
 use crate::formats::cell::{KEY, PARTITION, TOPIC};
 use crate::formats::encoding::Start;
 use crate::formats::fields::{Fields, Purpose};
