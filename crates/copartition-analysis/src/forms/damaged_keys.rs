@@ -20,8 +20,15 @@ pub(super) fn count_damaged_keys(observed: &Observed) -> usize {
     let keys = || observed.nonempty_keys().map(|(key, _)| key);
     let damaged = || keys().filter(|key| has_replacement(key));
     let Some(first) = damaged().next() else { return 0 };
-    // A replacement makes a key longer, so keys of one length have these bytes by chance.
-    if keys().all(is_text) || keys().all(|key| key.len() == first.len()) {
+    // A replacement makes a key longer, so numbers of one width have these bytes by chance.
+    let is_same_number_width = |key: &[u8]| key.len() == first.len() && key.len().is_power_of_two();
+    let is_repeated =
+        String::from_utf8_lossy(first).matches(char::REPLACEMENT_CHARACTER).count() > 1;
+    if !is_repeated && keys().all(is_same_number_width) {
+        return 0;
+    }
+    // The other bytes of a number can be printable too, but then most keys are damaged.
+    if keys().all(is_text) && damaged().count() * 2 <= keys().count() {
         return 0;
     }
 

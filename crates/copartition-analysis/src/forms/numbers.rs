@@ -9,7 +9,7 @@ use crate::key::form::is_text;
 const MAX_WIDTH: usize = 16;
 /// Numbers that are written without leading zeros differ in width. Only up to this width are they so
 /// dense that one is the start of another.
-const MAX_DENSE_WIDTH: usize = 4;
+const MAX_DENSE_WIDTH: usize = 3;
 /// A range holds numbers if at least one in this many of its keys is binary.
 const MAX_KEYS_PER_BINARY_KEY: usize = 10;
 

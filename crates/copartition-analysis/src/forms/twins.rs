@@ -255,8 +255,8 @@ fn in_two_spellings(
     }
     let (_, key) = example.filter(|_| meant * MEANT_ONE_IN <= keys / step)?;
     if let Some([one, other]) = spelling.lookalikes {
-        // A byte order keeps the width, so keys of another width cannot be twins by chance.
-        let may_be_twin = |other: &[u8]| spelling.needs_text || other.len() == key.len();
+        // Numbers of another width cannot have made this key by chance.
+        let may_be_twin = |other: &[u8]| other.len() == key.len();
         let count = |side: Side<'_>, is_it: fn(&[u8]) -> bool| {
             side.observed.nonempty_keys().filter(|(key, _)| may_be_twin(key) && is_it(key)).count()
         };

@@ -100,6 +100,14 @@ fn real_faults_are_found_beside_binary_keys_of_the_same_width() -> Outcome {
         assert_eq!(key_form_faults(keys)?, [(encoding, 1)]);
     }
 
+    let mut random = Rng::with_seed(1);
+    let binary: Vec<Vec<u8>> =
+        (0..1000).map(|index| (0..3 + index % 2).map(|_| random.u8(..)).collect()).collect();
+    let keys = binary.iter().cloned().chain(["EUR".into(), "EUR ".into()]);
+    assert_eq!(key_form_faults(keys)?, [("trailing-space", 1)]);
+    let keys = binary.into_iter().chain(["user-1".into(), "user-1\0".into()]);
+    assert_eq!(key_form_faults(keys)?, [("trailing-nul", 1)]);
+
     let c_strings = users(10..60).map(|key| [key, vec![0]].concat());
     let keys = longs().chain(users(10..60)).chain(c_strings);
     assert_eq!(key_form_faults(keys)?, [("trailing-nul", 50)]);
@@ -125,6 +133,15 @@ fn keys_that_a_relay_decoded_do_not_pass() -> Outcome {
         let report = words(&compared.report("", 10));
         assert!(report.contains("U+FFFD") && report.contains("either a producer or the dump"));
     }
+    Ok(())
+}
+
+#[test]
+fn relayed_keys_whose_other_bytes_are_printable_do_not_pass() -> Outcome {
+    let keys = (b'A'..b'Z')
+        .map(|byte| String::from_utf8_lossy(&[b'k', b'1', 0x90, byte]).as_bytes().into());
+    let relayed = topic(keys)?;
+    assert_eq!(relayed.compared(&relayed)?.status(), Status::Unknown);
     Ok(())
 }
 

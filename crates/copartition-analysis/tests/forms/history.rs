@@ -52,7 +52,7 @@ fn the_only_current_writer_stays_however_little_it_wrote() -> Outcome {
         let identified = topic.identify()?;
         let changed: Vec<_> = identified.placed.fixes.iter().map(|fix| fix.rule.name()).collect();
         assert_eq!(changed, [old]);
-        assert!(words(&identified.report("", 10)).contains("also jobs that are not running now"));
+        assert!(words(&identified.report("", 10)).contains("also idle jobs"));
         let warns =
             words(&topic.verify()?.report("", 10)).contains("own partitioner is librdkafka");
         assert_eq!(warns, new == "crc32");

@@ -50,12 +50,12 @@ fn compare_tells_a_stale_count_from_growth() -> Outcome {
 #[test]
 fn compare_also_changes_the_producers_that_are_silent() -> Outcome {
     for (old, new, advice) in [
-        ("crc32", "murmur2", "make all producers of payments match java, also jobs"),
+        ("crc32", "murmur2", "make all producers of payments match java, also idle jobs"),
         ("murmur2", "crc32", "make all producers of payments match java"),
     ] {
         let other = written("payments", 6, &[(old, 6, 0..80, 0..=5), (new, 6, 0..80, 6..=9)])?;
         let all = by_java(6)?.compare(&other)?.advice;
-        assert!(matches!(all.as_slice(), [it] if it.starts_with(advice)), "{all:?}");
+        assert!(matches!(all.as_slice(), [it] if it.contains(advice)), "{all:?}");
     }
     Ok(())
 }

@@ -1,6 +1,5 @@
 //! What to do when keys move.
 
-use copartition::Client;
 use serde::Serialize;
 
 use super::Side;
@@ -63,7 +62,7 @@ fn new_topic(from: Side, to: Side, is_compacted: Option<bool>) -> Vec<Instructio
         is_compacted,
         preparations: vec![
             Instruction::new(
-                "Move each joined topic too, unless it has the partitioner and the partition count of NEW.",
+                "Start these steps for each joined topic too, unless it has the partitioner and the partition count of NEW.",
             ),
             Instruction::new(
                 "Prepare each Kafka Streams application: it needs a new application.id and \
@@ -100,7 +99,10 @@ fn in_place(from: Side, to: Side) -> Vec<Instruction> {
 }
 
 fn match_partitioner(from: Side, to: Side) -> Instruction {
-    let client = from.resolved.client.map_or_else(|| "CLIENT".into(), Client::full_name);
+    let client = match from.resolved.client {
+        Some(client) if !from.has_the_rule_of(to) => client.full_name(),
+        _ => "CLIENT".into(),
+    };
     let like = quoted(to.partitioner().name());
     Instruction::new(format!("Make all producers match {like}, also idle jobs."))
         .with_command(Command::Plain(format!("settings {client} --like {like}")))
