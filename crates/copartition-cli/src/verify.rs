@@ -137,7 +137,8 @@ const EXAMPLES: &str = r#"Examples:
   8. Move each consumer group to the end of NEW, except those of Kafka Streams.
        kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW --reset-offsets --to-latest --execute
   9. If the topic is compacted: Delete in NEW the keys that are gone from their source, such as a
-     database. Use a producer that matches java. Check all keys, and these first:
+     database. Use a producer that matches java. It can be any key, not only the misplaced ones that
+     this lists:
        copartition verify -P java --format csv examples/data/payments.ndjson -n 12
   10. Make the librdkafka producers match java, also idle jobs and other clients that hash with crc32.
       That also moves 36 keys that only they wrote. Set:
@@ -154,7 +155,8 @@ const EXAMPLES: &str = r#"Examples:
   note  prepare the producers' changes before you stop them. docs/tasks/new-topic.md covers Kafka
         Streams, transactions, authentication and going back
   or    keep the topic, unless it is compacted, joined or read by Kafka Streams: do only steps 4, 5
-        and 10, then start the clients. Old records stay misplaced until Kafka deletes them
+        and 10, then start the clients, and check with --since TIME. Until Kafka deletes the old
+        records, a consumer that reads them again gets keys out of order
 
   next  to check it by its own partitioner
         copartition verify -P librdkafka:consistent_random examples/data/payments.ndjson -n 12"#;

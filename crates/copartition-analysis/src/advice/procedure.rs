@@ -26,7 +26,7 @@ pub(crate) struct TopicMove {
     pub(crate) custom_copy: Option<CustomCopy>,
     /// What the user does after the first copy, while the clients still run.
     pub(crate) preparations: Vec<Instruction>,
-    /// The command that lists the keys which are most likely to have lost a delete.
+    /// The command that lists the misplaced keys, whose values a correct delete would have missed.
     pub(crate) suspect_keys: Option<Command>,
     /// What to change while the producers are stopped.
     pub(crate) changes: Vec<Instruction>,
@@ -134,7 +134,7 @@ impl TopicMove {
     fn repeat_saved_deletes(&self) -> Instruction {
         self.if_compacted(&format!(
             "Delete in NEW the keys whose delete in deletes.ndjson is newer than their value. Use a \
-             producer that matches {}, and the key form of NEW.",
+             producer that matches {}, and the key form of NEW. The file has raw key bytes: read it as Latin-1.",
             self.partitioner_name()
         ))
     }
@@ -147,7 +147,7 @@ impl TopicMove {
             self.partitioner_name()
         ));
         if let Some(command) = &self.suspect_keys {
-            step.text += " Check all keys, and these first:";
+            step.text += " It can be any key, not only the misplaced ones that this lists:";
             step.command = Some(command.clone());
         }
         step

@@ -52,7 +52,8 @@ impl Advice {
         let compacted = if health.is_compacted.is_none() { "compacted, " } else { "" };
         let text = format!(
             "keep the topic, unless it is {compacted}joined or read by Kafka Streams: do only steps {} and \
-             {last}, then start the clients. Old records stay misplaced until Kafka deletes them",
+             {last}, then start the clients, and check with --since TIME. Until Kafka deletes the old \
+             records, a consumer that reads them again gets keys out of order",
             numbers.join(", ")
         );
         Some(("or", text))

@@ -191,8 +191,7 @@ impl KeyForms {
         let faults = self.two_encodings.iter().take(MOST_TOLD).flat_map(TwoEncodings::facts);
         let mut damage = Vec::new();
         if self.damaged_keys > 0 {
-            let harm =
-                "different ids have become one key: joins miss them, and compaction keeps only one";
+            let harm = "joins miss these keys, and different ids can become one key, of which compaction keeps one value";
             damage = vec![("harm", harm.into()), ("fix", FIX_OF_DAMAGED_KEYS.into())];
         }
         faults.chain(damage).chain(self.notices())

@@ -67,6 +67,11 @@ impl NumberRanges {
                 count.binary_keys > 0 && count.binary_keys * MAX_KEYS_PER_BINARY_KEY >= count.keys
             })
     }
+
+    /// Returns whether a key is a binary number that reads as another number: the `short` 13362 is `42`.
+    pub(crate) fn is_digits_by_chance(&self, key: &[u8]) -> bool {
+        key.strip_prefix(b"-").unwrap_or(key).iter().all(u8::is_ascii_digit) && self.contains(key)
+    }
 }
 
 /// Returns whether two keys that look like one text are two numbers. Each comes with its topic's ranges.

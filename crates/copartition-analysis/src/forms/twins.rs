@@ -421,6 +421,25 @@ impl<'a> Index<'a> {
         Self { keys, entities, numbers, lengths: lengths.into_iter().take(MOST_LENGTHS).collect() }
     }
 
+    /// Returns whether two keys, each with its topic, match only because a binary number was read as text.
+    fn match_by_chance(
+        &self,
+        [(one, one_topic), (other, other_topic)]: [(&[u8], usize); 2],
+    ) -> bool {
+        let (Some(one_numbers), Some(other_numbers)) =
+            (self.numbers.get(one_topic), self.numbers.get(other_topic))
+        else {
+            return false;
+        };
+        if one_topic != other_topic
+            && (one_numbers.is_digits_by_chance(one) || other_numbers.is_digits_by_chance(other))
+        {
+            return true;
+        }
+        // The numbers that read as `[1 ]` and `[ 1]` are not the same JSON.
+        is_text(one) && is_text(other) && are_numbers([(one, one_numbers), (other, other_numbers)])
+    }
+
     /// Matches a key with at most one key of each other group.
     fn look_up(&self, groups: &[Group], at: usize, form: Form, key: Key<'a>, all: &mut AllMatches) {
         let Named { whole, before } = Named::of(key.0, form, &self.lengths);
@@ -446,13 +465,7 @@ impl<'a> Index<'a> {
                 if group.form == form || twin.0 == key.0 || is_other || is_known {
                     continue;
                 }
-                // The numbers that read as `[1 ]` and `[ 1]` are not the same JSON.
-                if let [Some(theirs), Some(ours)] =
-                    [group, own].map(|group| self.numbers.get(group.topic))
-                    && is_text(twin.0)
-                    && is_text(key.0)
-                    && are_numbers([(twin.0, theirs), (key.0, ours)])
-                {
+                if self.match_by_chance([(twin.0, group.topic), (key.0, own.topic)]) {
                     continue;
                 }
                 *matched |= 1 << of;

@@ -2,8 +2,8 @@
 
 use copartition_analysis::records::LogEntry;
 use copartition_analysis::{
-    Analysis, Answer, CoPartitioned, FindingKind, Observed, Shown, SpreadOptions, Status,
-    split_keys,
+    Analysis, Answer, CoPartitioned, FindingKind, Observed, ScanOptions, Shown, SpreadOptions,
+    Status, split_keys,
 };
 use fastrand::Rng;
 
@@ -80,6 +80,19 @@ fn unix_seconds_are_healthy_in_every_question() -> Outcome {
     let mut spread = SpreadOptions::default().start(seconds.count)?;
     spread.add(&mut seconds.clone())?;
     assert!(serde_json::to_string(&spread.finish()?)?.contains("the keys are binary numbers"));
+    Ok(())
+}
+
+#[test]
+fn shorts_that_read_as_digits_share_no_ids_with_another_topic() -> Outcome {
+    let mut shorts = topic((12_500..14_000_u16).map(|id| id.to_be_bytes().into()))?;
+    let mut ints = topic((0..100_u32).map(|id| id.to_be_bytes().into()))?;
+    assert_eq!(shorts.compare(&ints)?.copartitioned, CoPartitioned::NotTested);
+
+    let mut scan = ScanOptions::default().start(2);
+    scan.add(&mut shorts);
+    scan.add(&mut ints);
+    assert!(scan.finish().hints.is_empty());
     Ok(())
 }
 

@@ -23,5 +23,7 @@ def require_permissions(cluster: Cluster, old: str, new: str) -> None:
             lacking.append(needed)
     needed = permission("Write", "transactional id", transactional_id(old, new))
     note(f"not checked: {needed}, because trying that permission would stop a running copy")
+    if "transaction.timeout.ms" in cluster.config:
+        note("not checked: whether the brokers allow your transaction.timeout.ms")
     if lacking:
         raise CopyError(f"a run without --dry-run would be denied: {denial(*lacking)}")

@@ -164,14 +164,15 @@ def test_deletes_are_kept_by_the_first_copy_and_not_by_the_retention(lab, comman
 def test_the_deletes_are_saved_if_the_keys_must_be_converted(lab, tmp_path):
     kcat_program()
     topic, shop = lab.topic(6, config={"cleanup.policy": "compact"}), Shop(lab.bootstrap)
-    deleted = [json.dumps(key) for key in ERASED]
-    shop.send(topic, CUSTOMERS, value='{"payload":null}')
+    deleted = [number.to_bytes(8) for number in range(1000, 1080)]
+    shop.send(topic, map(str, range(1000, 1100)), value='{"payload":null}')
     shop.send(topic, deleted, value=None)
 
     paste(printed_steps(lab, "identify", topic)[1], "kcat", "", tmp_path)
 
-    saved = (tmp_path / "deletes.ndjson").read_text("utf-8").splitlines()
-    assert sorted(json.loads(line)["key"] for line in saved) == sorted(deleted)
+    saved = (tmp_path / "deletes.ndjson").read_bytes().splitlines()
+    keys = [json.loads(line.decode("latin-1"))["key"].encode("latin-1") for line in saved]
+    assert sorted(keys) == deleted
 
 
 def test_the_values_whose_deletes_have_expired_are_listed(broker):

@@ -82,7 +82,7 @@ def test_the_steps_change_the_producer_without_the_cut(topic, new_topic, belongs
     report = staged.run(command, *live(topic), exits=1).stdout
     [line] = re.findall(r"copartition (settings java --like \S+)", report)
     assert f"copartition.partitioner={NAME}" in staged.run(*shlex.split(line), exits=1).stdout
-    [options] = re.findall("copartition.copy .* NEW (-P .*)", report)
+    [options] = set(re.findall("copartition.copy .* NEW (-P .*)", report))
     new = new_topic(12)
     assert "warning" not in copy(topic, new, options).stderr
     copied = sorted((it.key, it.partition) for it in new.read())

@@ -9,6 +9,7 @@ use copartition::PartitionCount;
 use hashbrown::HashMap;
 
 use super::answer::ScanHint;
+use crate::forms::NumberRanges;
 use crate::key::{Shown, entity_digest};
 use crate::observed::Observed;
 use crate::questions::compare::{Checked, CoPartitioned, CompareOptions, Comparison, compare};
@@ -41,7 +42,10 @@ struct Kept {
 impl KeptKeys {
     /// Keeps as many keys as fit in `memory` bytes.
     pub(super) fn new(name: &str, observed: &Observed, memory: usize) -> Self {
-        let keys = observed.unsorted_keys().filter(|(key, _)| !key.is_empty());
+        let numbers = NumberRanges::from_keys(observed.unsorted_keys().map(|(key, _)| key));
+        let keys = observed
+            .unsorted_keys()
+            .filter(|(key, _)| !key.is_empty() && !numbers.is_digits_by_chance(key));
         let keys =
             keys.filter_map(|(key, seen)| Some((entity_digest(key), key, seen.first()?.partition)));
         let mut keys: Vec<(u64, &[u8], u32)> = keys.collect();
