@@ -63,9 +63,9 @@ impl PlanOptions {
     ///
     /// As for [`start`](Self::start).
     pub fn answer(self, partitions: PartitionCount) -> Result<Plan, Error> {
-        // Calling `finish` would link `identify` into the small WebAssembly module.
+        // Calling `finish` would link the code for records into the small WebAssembly module.
         let PlanAnalysis { options, moves } = self.start(partitions)?;
-        Ok(moves.plan(&options.shown))
+        Ok(moves.expected_plan(&options.shown))
     }
 }
 
@@ -94,9 +94,13 @@ impl Analysis for PlanAnalysis {
 impl Moves {
     /// Returns what moves.
     pub fn plan(&self, shown: &Shown) -> Plan {
-        let [from, to] = [self.from, self.to];
+        let mut plan = self.expected_plan(shown);
+        if !self.is_counted {
+            return plan;
+        }
+
         let moved = self.moved_keys(shown);
-        let counted = self.is_counted.then(|| PlanCounts {
+        let counted = PlanCounts {
             keys: self.keys.len(),
             moved_keys: moved.len(),
             moved_records: moved.iter().fold(0, |sum: u64, key| sum.saturating_add(key.records)),
@@ -104,7 +108,21 @@ impl Moves {
             sampled: self.is_sampled(),
             keyed: self.keyed(),
             ..self.counted.clone()
-        });
+        };
+        plan.totals.sentence =
+            report::sentence(Some(&counted), plan.totals.expected_share, self.from);
+        plan.totals.counted = Some(counted);
+        let expected_counts = std::mem::take(&mut plan.totals.counts_that_move_less);
+        plan.totals.counts_that_move_less =
+            self.counts_that_move_less(expected_counts, moved.len());
+        plan.flows = Some(self.flows());
+        plan.moved = Some(moved);
+        plan
+    }
+
+    /// Returns the plan for all possible keys, whatever records were read.
+    fn expected_plan(&self, shown: &Shown) -> Plan {
+        let [from, to] = [self.from, self.to];
         let expected_share = share::share_that_moves(from, to);
         let policy = |side: Side, key: Option<&[u8]>| {
             let policy = match key {
@@ -121,13 +139,13 @@ impl Moves {
             totals: PlanTotals {
                 from: PlanSide::new(from),
                 to: PlanSide::new(to),
-                sentence: report::sentence(counted.as_ref(), expected_share, from),
+                sentence: report::sentence(None, expected_share, from),
                 expected_share,
                 multiple_of: is_multiple.then_some(n),
-                counted,
+                counted: None,
                 empty_key: policies(Some(b"")),
                 null_key: policies(None),
-                counts_that_move_less: self.counts_that_move_less(moved.len()),
+                counts_that_move_less: share::counts_that_move_less(from, to),
                 checklists: match expected_share == 0.0 {
                     true => Vec::new(),
                     false => checklist::checklists(from, to, self.is_compacted),
@@ -135,16 +153,15 @@ impl Moves {
                 is_found: self.is_found,
                 unnamed_formula: self.unnamed_formula.clone(),
             },
-            flows: self.is_counted.then(|| self.flows()),
-            moved: self.is_counted.then_some(moved),
+            flows: None,
+            moved: None,
             shown: *shown,
         }
     }
 
-    /// Returns the counts that are expected to move fewer keys. Real keys can be far from the
+    /// Filters the counts that are `expected` to move fewer keys. Real keys can be far from the
     /// expectation, so with an input, a count must also move fewer than its `moved` keys.
-    fn counts_that_move_less(&self, moved: usize) -> Vec<CountShare> {
-        let expected = share::counts_that_move_less(self.from, self.to);
+    fn counts_that_move_less(&self, expected: Vec<CountShare>, moved: usize) -> Vec<CountShare> {
         let keys = self.keys.len();
         if keys == 0 {
             return expected;
