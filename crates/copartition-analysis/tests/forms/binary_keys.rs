@@ -151,7 +151,7 @@ fn keys_that_a_relay_decoded_do_not_pass() -> Outcome {
 
 #[test]
 fn relayed_keys_whose_other_bytes_are_printable_do_not_pass() -> Outcome {
-    let keys = (b'A'..b'Z')
+    let keys = (b'A'..=b'Z')
         .map(|byte| String::from_utf8_lossy(&[b'k', b'1', 0x90, byte]).as_bytes().into());
     let relayed = topic(keys)?;
     assert_eq!(relayed.compared(&relayed)?.status(), Status::Unknown);
