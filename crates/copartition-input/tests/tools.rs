@@ -10,7 +10,8 @@ use copartition_input::{Fields, InputFormat, Purpose, open};
 
 type Result<T, E = Box<dyn std::error::Error>> = std::result::Result<T, E>;
 
-const CONTINUED: &str = "in: skipped lines that seem to continue a value: 4, the first in line 3";
+const CONTINUED: &str = "in: skipped lines that seem to continue a value: 3, the first in line 3";
+const CUT_KEYS: &str = "in: skipped lines with a part of a binary key: 2, the first in line 10";
 
 /// A record as it was sent.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -178,22 +179,13 @@ fn kcat_envelopes_lose_nothing_and_need_no_field() -> Result<()> {
 fn the_console_consumer_only_loses_tabs_and_line_ends() -> Result<()> {
     let mut expected = all_sent();
     for sent in &mut expected {
-        match sent.key.as_deref() {
-            // Printed like a null key.
-            Some(b"null") => sent.key = None,
-            // The key ends at its tab, and the rest is read as the value. A header with a tab is
-            // cut in the same way.
-            Some(b"a\"b\\c\td\ne\rf\x7f/\x1b") => {
-                sent.key = Some(b"a\"b\\c".to_vec());
-                sent.value = Some(b"d\ne\rf\x7f/\x1b\tescapes".len() as u64);
-            }
-            Some(b"user-5") => {
-                sent.key = Some(b"d:v,w:x".to_vec());
-                sent.value = Some(b"y\tuser-5\ton one".len() as u64);
-            }
-            _ => {}
-        }
+        // This text is printed like a null key.
+        sent.key.take_if(|key| key == b"null");
     }
+    // A record with a tab in its key or in a printed header is skipped, because its key is not certain.
+    expected.retain(|sent| sent.key.as_deref() != Some(b"a\"b\\c\td\ne\rf\x7f/\x1b"));
+    let without_headers = expected.clone();
+    expected.retain(|sent| sent.key.as_deref() != Some(b"user-5"));
     let found = read(
         InputFormat::ConsoleConsumer,
         &data("console-consumer-4.1.0.txt")?,
@@ -205,7 +197,8 @@ fn the_console_consumer_only_loses_tabs_and_line_ends() -> Result<()> {
         [
             "in: keys printed as null, read as null keys; a key with the text null looks the same (to \
              tell them apart, print with null.literal=X and use --null-token X): 3",
-            CONTINUED
+            CONTINUED,
+            CUT_KEYS
         ]
     );
 
@@ -214,10 +207,10 @@ fn the_console_consumer_only_loses_tabs_and_line_ends() -> Result<()> {
         &data("console-consumer-2.3.1.txt")?,
         &Fields::default(),
     )?;
-    assert_eq!(old.records.len(), 23);
+    assert_eq!(old.records.len(), 22);
     assert!(old.records.iter().all(|(sent, _)| sent.partition.is_none() && sent.offset.is_none()));
     let timestamps = |sent: &[Sent]| sent.iter().map(|sent| sent.timestamp).collect::<Vec<_>>();
-    let mut times = [timestamps(&sent(&old)), timestamps(&expected)];
+    let mut times = [timestamps(&sent(&old)), timestamps(&without_headers)];
     times.iter_mut().for_each(|times| times.sort_unstable());
     assert_eq!(times[0], times[1]);
     Ok(())
@@ -229,14 +222,14 @@ fn the_console_consumers_other_columns_are_detected() -> Result<()> {
     let found =
         read(InputFormat::ConsoleConsumer, &data("console-consumer-4.1.0-epoch.txt")?, &null)?;
     let found_sent = sorted(sent(&found));
-    assert_eq!(found_sent.len(), 23);
+    assert_eq!(found_sent.len(), 21);
     let null_key =
         found_sent.iter().find(|sent| sent.offset == Some(4) && sent.partition == Some(0));
     assert_eq!(null_key.and_then(|sent| sent.key.as_deref()), Some(&b"null"[..]));
     assert_eq!(found.records.iter().filter(|(sent, _)| sent.key.is_none()).count(), 2);
     let tombstones = found.records.iter().filter(|(_, log)| log.tombstone == Some(true));
     assert_eq!(tombstones.count(), 2);
-    assert_eq!(found.warnings, [CONTINUED]);
+    assert_eq!(found.warnings, [CONTINUED, CUT_KEYS]);
 
     let load = Fields { purpose: Purpose::Load, ..null.clone() };
     let text =
@@ -247,7 +240,8 @@ fn the_console_consumers_other_columns_are_detected() -> Result<()> {
         [
             "in: keys with U+FFFD, which tools print for bytes that are not UTF-8; their partitions \
              are probably wrong: 1",
-            CONTINUED
+            CONTINUED,
+            CUT_KEYS
         ]
     );
 
@@ -281,11 +275,9 @@ fn records_are_grouped_by_what_the_tools_print() -> Result<()> {
     let services =
         [("(no such header)", 17), ("billing", 1), ("checkout", 1), ("null", 1), ("retry", 1)];
     is(&labels(Kcat, &kcat, &none, service())?, &services);
-    let services =
-        [("(no such header)", 19), ("billing", 1), ("checkout", 1), ("null", 1), ("retry", 1)];
     is(&labels(ConsoleConsumer, &console, &none, service())?, &services);
-    for (format, input, first) in [(Kcat, &kcat, 18), (ConsoleConsumer, &console, 20)] {
-        let hours = [("2026-01-01T00:00Z", first), ("2026-01-01T01:00Z", 3)];
+    for (format, input) in [(Kcat, &kcat), (ConsoleConsumer, &console)] {
+        let hours = [("2026-01-01T00:00Z", 18), ("2026-01-01T01:00Z", 3)];
         is(&labels(format, input, &none, By::Hour)?, &hours);
     }
     let key = Fields { key: Some("k".into()), timestamp: Some("t".into()), ..Fields::default() };
