@@ -92,7 +92,7 @@ const EXAMPLES: &str = r#"Examples:
        copartition verify -P java -b BROKER -t NEW
 
   note  prepare the producers' changes before you stop them. docs/tasks/new-topic.md covers Kafka
-        Streams, transactions, authentication and going back
+        Streams, consumer lag, authentication and going back
   or    keep the topic, unless it is compacted, joined or read by Kafka Streams: do only steps 4, 5
         and 10, then start the clients, and check with --since TIME. Until Kafka deletes the old
         records, a consumer that reads them again gets keys out of order

@@ -29,7 +29,7 @@ pub(super) struct Repair {
 }
 
 const MOVE_NOTE: &str = "prepare the producers' changes before you stop them. docs/tasks/new-topic.md \
-    covers Kafka Streams, transactions, authentication and going back";
+    covers Kafka Streams, consumer lag, authentication and going back";
 const IGNORED_KEYS_NOTE: &str = "if no consumer needs the records of a key together, you can leave the \
     topic as it is. Otherwise, docs/tasks/new-topic.md explains the steps";
 

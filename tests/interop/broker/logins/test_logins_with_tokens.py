@@ -148,11 +148,13 @@ class MSKAuthTokenProvider:
     program = ["--token-command", shlex.join([sys.executable, "msk_token.py"])]
     report = run(secured, [*verify, *program, "--html", "report.html"], 1)
     assert secured.token[:30] not in (folder / "report.html").read_text()
-    copy, check = (
+    *copier_runs, check = (
         shlex.split(it.replace("NEW", new))
         for it in re.findall(r"(?m)^ +((?:python|copartition) .* NEW.*)", report)
     )
-    run(secured, [sys.executable, *copy[1:], "-X", "debug=all"], 0)
+    assert len(copier_runs) == 3
+    for copy in copier_runs:
+        run(secured, [sys.executable, *copy[1:], "-X", "debug=all"], 0)
     assert "20 records" in run(secured, [CLI, *check[1:]], 0)
 
     # Of two clusters, only one gets the token.
