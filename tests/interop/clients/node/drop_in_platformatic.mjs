@@ -21,7 +21,8 @@ const producer = new Producer({
   retries: giveUpMs / 1000,
   retryDelay: 1000,
   serializers: { key: serialize },
-  ...(transactionalId && { transactionalId, idempotent: true }),
+  // `timeout` is also the lifetime of a transaction, which must outlast the retries.
+  ...(transactionalId && { transactionalId, idempotent: true, timeout: 300_000 }),
   ...(own ? {} : { partitioner: copartition.partitioner(partitioner, { unassigned }) }),
 })
 let sender = producer
