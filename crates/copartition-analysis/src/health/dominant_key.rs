@@ -2,6 +2,7 @@
 
 use super::{MANY_RECORDS, records};
 use crate::inference::{Inference, Verdict};
+use crate::key::HashedForm;
 use crate::observed::Observed;
 
 /// Smallest fraction of the keyed records that a dominant key has.
@@ -23,6 +24,12 @@ impl DominantKey {
         }
 
         let (key, seen) = observed.nonempty_keys().max_by_key(|(_, seen)| records(seen))?;
+        // Kafka's internal topics have one key per transactional producer or committed partition,
+        // so that one busy client can account for all of their records.
+        if HashedForm::Coordinated.inside(key).is_some() {
+            return None;
+        }
+
         let records = records(seen);
         let keyed_records = observed.records() - observed.null_key_records();
         let is_dominant =

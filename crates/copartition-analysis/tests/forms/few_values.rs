@@ -2,8 +2,10 @@
 
 use std::iter::repeat_n;
 
-use copartition::Partitioner;
-use copartition_analysis::{Answer, IdentifyOptions, ScanFinding, ScanOptions, Shown, Status};
+use copartition::{Partitioner, group_partition};
+use copartition_analysis::{
+    Answer, IdentifyOptions, ScanFinding, ScanOptions, ScanState, Shown, Status,
+};
 
 use super::{Outcome, topic, users, words};
 
@@ -42,6 +44,26 @@ fn identify_and_scan_show_a_dominant_key_unless_it_is_redacted() -> Outcome {
         for text in [words(&identified.report("", 10)), serde_json::to_string(&scan)?] {
             assert!(text.contains("records have the same key"));
             assert_eq!(text.contains("$pod"), !redact);
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn one_busy_client_is_not_a_dominant_key_in_kafkas_internal_topics() -> Outcome {
+    let transaction_key = b"\0\0\0\x04shop".as_slice();
+    let offset_key = b"\0\x01\0\x04shop\0\x06orders\0\0\0\0".as_slice();
+    for key in [transaction_key, offset_key] {
+        for records in [1, 101, 5_000] {
+            let mut internal = topic([])?;
+            for _ in 0..records {
+                internal.put(key, group_partition("shop", internal.count));
+            }
+
+            let mut scan = ScanOptions::default().start(1);
+            scan.add(&mut internal);
+            let state = scan.finish().topics.first().map(|topic| topic.state);
+            assert!(matches!(state, Some(ScanState::Healthy | ScanState::Undecided)), "{state:?}");
         }
     }
     Ok(())
