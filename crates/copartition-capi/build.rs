@@ -7,7 +7,7 @@ mod system;
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     let target = std::env::var("TARGET").unwrap_or_default();
-    let name = system::System::of(&target).name();
+    let name = system::System::from_target(&target).shared_library_name();
     if target.contains("linux") {
         println!("cargo::rustc-cdylib-link-arg=-Wl,-soname,{name}");
     } else if target.contains("darwin") {

@@ -58,7 +58,7 @@ pub fn install_here(workspace: &Workspace, prefix: &Path) -> Result {
 pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
     let target = &workspace.platform()?;
     workspace.build(&["--package", "copartition-capi"])?;
-    let system = System::of(target);
+    let system = System::from_target(target);
     let lib = prefix.join("lib");
     notices::C.ship(workspace, &prefix.join("share/doc/copartition"))?;
     for header in
@@ -67,17 +67,18 @@ pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
         copy(&workspace.path("include").join(header), &prefix.join("include").join(header))?;
     }
     install_static(workspace, target, &lib)?;
-    // Programs that use an earlier install would crash if its file were overwritten. If it cannot be
+    // Programs that use an earlier install would crash if its file were overwritten. If it cannot
+    // be
     // removed, the next steps report that.
-    for earlier in [system.shared, system.linked] {
+    for earlier in [system.shared_library, system.link_library] {
         let _ = std::fs::remove_file(prefix.join(earlier));
     }
-    copy(&workspace.built(system.built), &prefix.join(system.shared))?;
-    let linked = prefix.join(system.linked);
+    copy(&workspace.built(system.cargo_library), &prefix.join(system.shared_library))?;
+    let linked = prefix.join(system.link_library);
     if target.contains("windows") {
         copy(&workspace.built("libcopartition_capi.dll.a"), &linked)?;
     } else {
-        link(system.name(), &linked)?;
+        link(system.shared_library_name(), &linked)?;
     }
     for (template, installed) in [
         ("copartition.pc.in", "pkgconfig/copartition.pc"),
@@ -89,8 +90,8 @@ pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
     ] {
         let template = read(&workspace.path("crates/copartition-capi/package").join(template))?;
         let filled = with_version(&template)
-            .replace("@SHARED@", system.shared)
-            .replace("@NATIVE_LIBRARIES@", system.needs);
+            .replace("@SHARED@", system.shared_library)
+            .replace("@NATIVE_LIBRARIES@", system.static_link_flags);
         write(&lib.join(installed), filled)?;
     }
     Ok(())
@@ -118,12 +119,13 @@ fn compile_place(workspace: &Workspace, prefix: &Path) -> Result {
         .arg(prefix.join("include"))
         .arg(workspace.path("tests/place/place.c"))
         .arg(prefix.join("lib/libcopartition.a"))
-        .args(System::of(&workspace.platform()?).needs.split(' '))
+        .args(System::from_target(&workspace.platform()?).static_link_flags.split(' '))
         .arg("-o")
         .arg(folder.join("place_c")))
 }
 
-/// Tests the staged prefix, and the callbacks of librdkafka: of this machine's and of a current one,
+/// Tests the staged prefix, and the callbacks of librdkafka: of this machine's and of a current
+/// one,
 /// from C and from Rust.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let mut prefix = workspace.cargo();
