@@ -67,8 +67,7 @@ pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
         copy(&workspace.path("include").join(header), &prefix.join("include").join(header))?;
     }
     install_static(workspace, target, &lib)?;
-    // Programs that use an earlier install would crash if its file were overwritten. If it cannot
-    // be
+    // Programs that use an earlier install would crash if its file were overwritten. If it cannot be
     // removed, the next steps report that.
     for earlier in [system.shared_library, system.link_library] {
         let _ = std::fs::remove_file(prefix.join(earlier));
@@ -124,8 +123,7 @@ fn compile_place(workspace: &Workspace, prefix: &Path) -> Result {
         .arg(folder.join("place_c")))
 }
 
-/// Tests the staged prefix, and the callbacks of librdkafka: of this machine's and of a current
-/// one,
+/// Tests the staged prefix, and the callbacks of librdkafka: of this machine's and of a current one,
 /// from C and from Rust.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let mut prefix = workspace.cargo();
