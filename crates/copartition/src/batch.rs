@@ -3,7 +3,7 @@
 use alloc::vec;
 use alloc::vec::Vec;
 
-use crate::keys::Layout;
+use crate::keys::KeyLayout;
 use crate::simd::{Chunk, Divisor, Hashes, Kernel};
 use crate::{
     EmptyKey, Error, Keyed, Keys, NullKey, PartitionCount, Partitioner, Placement, Reduction, Rule,
@@ -13,17 +13,17 @@ use crate::{
 pub const UNASSIGNED: i32 = -1;
 
 /// With fewer keys, starting a kernel takes longer than placing the keys.
-const FEW: usize = 16;
+const MIN_KERNEL_KEYS: usize = 16;
 
 /// Up to this many keys use the small chunk, which is faster to create.
-const SOME: usize = 64;
+const SMALL_CHUNK_KEYS: usize = 64;
 
 /// How many keys a large chunk has.
-const MANY: usize = 512;
+const LARGE_CHUNK_KEYS: usize = 512;
 
 /// How many keys are placed before they are counted: their partitions stay in the first-level
 /// cache.
-const COUNTED: usize = 2048;
+const BLOCK_KEYS: usize = 2048;
 
 impl Partitioner {
     /// Writes the partition of each key; [`UNASSIGNED`], which is -1, where the record is unassigned.
@@ -53,13 +53,13 @@ impl Partitioner {
         n: PartitionCount,
         out: &mut [i32],
     ) -> Result<(), Error> {
-        if keys.len() >= FEW {
+        if keys.len() >= MIN_KERNEL_KEYS {
             return self.place_batch_with(Kernel::best(), keys, n, out);
         }
         // Inlined, so that few keys are as fast as single calls.
-        let out = first(out, keys.len())?;
+        let out = output_prefix(out, keys.len())?;
         self.check_refused(keys, n)?;
-        Placing { partitioner: self, n, by_kernel: None }.calls(keys, 0, out);
+        PartitionOperation { partitioner: self, n, by_kernel: None }.compute_scalar(keys, 0, out);
         Ok(())
     }
 
@@ -79,7 +79,7 @@ impl Partitioner {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub fn hash_batch(&self, keys: &Keys<'_>, out: &mut [u32]) -> Result<(), Error> {
-        self.hash_batch_with(best_for(keys), keys, out)
+        self.hash_batch_with(choose_kernel(keys), keys, out)
     }
 
     /// Adds the number of keys on each partition to `counts`, and returns how many are unassigned.
@@ -105,7 +105,7 @@ impl Partitioner {
         n: PartitionCount,
         counts: &mut [u64],
     ) -> Result<u64, Error> {
-        self.count_batch_with(best_for(keys), keys, n, counts)
+        self.count_batch_with(choose_kernel(keys), keys, n, counts)
     }
 
     /// Like [`place_batch`](Self::place_batch), with this kernel, or with single calls.
@@ -117,9 +117,9 @@ impl Partitioner {
         n: PartitionCount,
         out: &mut [i32],
     ) -> Result<(), Error> {
-        let out = first(out, keys.len())?;
+        let out = output_prefix(out, keys.len())?;
         self.check_refused(keys, n)?;
-        Column::new(self.placing(kernel, n), keys).fill(out);
+        Batch::new(self.partition_operation(kernel, n), keys).fill(out);
         Ok(())
     }
 
@@ -131,11 +131,11 @@ impl Partitioner {
         keys: &Keys<'_>,
         out: &mut [u32],
     ) -> Result<(), Error> {
-        let out = first(out, keys.len())?;
+        let out = output_prefix(out, keys.len())?;
         let rule = self.rule().filter(|rule| rule.reduction().is_some());
         let rule = rule.ok_or_else(|| Error::no_hash(self.name()))?;
         let hashes = kernel.and_then(|kernel| kernel.hashes(rule));
-        Column::new(Hashing { rule, hashes }, keys).fill(out);
+        Batch::new(HashOperation { rule, hashes }, keys).fill(out);
         Ok(())
     }
 
@@ -148,10 +148,10 @@ impl Partitioner {
         n: PartitionCount,
         counts: &mut [u64],
     ) -> Result<u64, Error> {
-        let counts = first(counts, n.get() as usize)?;
+        let counts = output_prefix(counts, n.get() as usize)?;
         self.check_refused(keys, n)?;
         let mut unassigned = 0;
-        Column::new(self.placing(kernel, n), keys).each(|placed| {
+        Batch::new(self.partition_operation(kernel, n), keys).for_each_block(|placed| {
             for &partition in placed {
                 match usize::try_from(partition).ok().and_then(|at| counts.get_mut(at)) {
                     Some(count) => *count += 1,
@@ -179,53 +179,57 @@ impl Partitioner {
     }
 
     #[inline]
-    fn placing(&self, kernel: Option<Kernel>, n: PartitionCount) -> Placing<'_> {
+    fn partition_operation(
+        &self,
+        kernel: Option<Kernel>,
+        n: PartitionCount,
+    ) -> PartitionOperation<'_> {
         let by_kernel = match self.keyed() {
             Keyed::Rule(rule) => kernel.and_then(|kernel| {
                 Some((kernel.hashes(rule)?, rule.reduction()?, Divisor::new(n)))
             }),
             _ => None,
         };
-        Placing { partitioner: self, n, by_kernel }
+        PartitionOperation { partitioner: self, n, by_kernel }
     }
 }
 
 /// What is computed for each key of a column: its partition or its hash.
-trait Making: Copy {
-    type Made: Copy + Default;
+trait BatchOperation: Copy {
+    type Output: Copy + Default;
 
     /// Computes it for one key.
-    fn of(&self, key: Option<&[u8]>) -> Self::Made;
+    fn compute(&self, key: Option<&[u8]>) -> Self::Output;
 
     /// Returns how a kernel hashes the keys, if it has this hash.
-    fn hashes(&self) -> Option<Hashes>;
+    fn kernel_functions(&self) -> Option<Hashes>;
 
     /// Returns whether it is computed from the hash for an empty key too.
-    fn hashes_empty(&self) -> bool;
+    fn is_empty_key_hashed(&self) -> bool;
 
     /// Computes it from hashes.
-    fn of_hashes(&self, hashes: &[u32], made: &mut [Self::Made]);
+    fn compute_from_hashes(&self, hashes: &[u32], made: &mut [Self::Output]);
 
     /// Computes it for the keys from `row` on, one by one, until `out` is full.
     #[inline]
-    fn calls(&self, keys: &Keys<'_>, row: usize, made: &mut [Self::Made]) {
-        keys.each(row, made, |key| self.of(key));
+    fn compute_scalar(&self, keys: &Keys<'_>, row: usize, made: &mut [Self::Output]) {
+        keys.map_into(row, made, |key| self.compute(key));
     }
 }
 
 /// Partitions.
 #[derive(Clone, Copy)]
-struct Placing<'a> {
+struct PartitionOperation<'a> {
     partitioner: &'a Partitioner,
     n: PartitionCount,
     by_kernel: Option<(Hashes, Reduction, Divisor)>,
 }
 
-impl Making for Placing<'_> {
-    type Made = i32;
+impl BatchOperation for PartitionOperation<'_> {
+    type Output = i32;
 
     #[inline]
-    fn of(&self, key: Option<&[u8]>) -> i32 {
+    fn compute(&self, key: Option<&[u8]>) -> i32 {
         match self.partitioner.place(key, self.n) {
             Placement::Partition(partition) => partition.cast_signed(),
             Placement::Unassigned | Placement::Refused => UNASSIGNED,
@@ -233,17 +237,17 @@ impl Making for Placing<'_> {
     }
 
     #[inline]
-    fn hashes(&self) -> Option<Hashes> {
+    fn kernel_functions(&self) -> Option<Hashes> {
         self.by_kernel.map(|(hashes, ..)| hashes)
     }
 
     #[inline]
-    fn hashes_empty(&self) -> bool {
+    fn is_empty_key_hashed(&self) -> bool {
         self.partitioner.empty_key() == EmptyKey::Hashed
     }
 
     #[inline]
-    fn of_hashes(&self, hashes: &[u32], made: &mut [i32]) {
+    fn compute_from_hashes(&self, hashes: &[u32], made: &mut [i32]) {
         if let Some((by, reduction, divisor)) = self.by_kernel {
             (by.reduce)(reduction, divisor, hashes, made);
         }
@@ -252,46 +256,46 @@ impl Making for Placing<'_> {
 
 /// The rule's hashes.
 #[derive(Clone, Copy)]
-struct Hashing<'a> {
+struct HashOperation<'a> {
     rule: &'a Rule,
     hashes: Option<Hashes>,
 }
 
-impl Making for Hashing<'_> {
-    type Made = u32;
+impl BatchOperation for HashOperation<'_> {
+    type Output = u32;
 
     #[inline]
-    fn of(&self, key: Option<&[u8]>) -> u32 {
+    fn compute(&self, key: Option<&[u8]>) -> u32 {
         key.and_then(|key| self.rule.hash(key)).unwrap_or_default()
     }
 
-    fn hashes(&self) -> Option<Hashes> {
+    fn kernel_functions(&self) -> Option<Hashes> {
         self.hashes
     }
 
-    fn hashes_empty(&self) -> bool {
+    fn is_empty_key_hashed(&self) -> bool {
         true
     }
 
-    fn of_hashes(&self, hashes: &[u32], made: &mut [u32]) {
+    fn compute_from_hashes(&self, hashes: &[u32], made: &mut [u32]) {
         made.copy_from_slice(hashes);
     }
 }
 
 /// A column of keys, and what to compute for them.
-struct Column<'a, M: Making> {
+struct Batch<'a, M: BatchOperation> {
     making: M,
     keys: &'a Keys<'a>,
     /// The results for the keys of a dictionary.
-    made: Option<Vec<M::Made>>,
+    made: Option<Vec<M::Output>>,
 }
 
-impl<'a, M: Making> Column<'a, M> {
+impl<'a, M: BatchOperation> Batch<'a, M> {
     fn new(making: M, keys: &'a Keys<'a>) -> Self {
         let made = match keys.layout() {
-            Layout::Dictionary(_, values) if values.len() <= keys.len() => {
-                let mut made = vec![M::Made::default(); values.len()];
-                Column::new(making, values).fill(&mut made);
+            KeyLayout::Dictionary(_, values) if values.len() <= keys.len() => {
+                let mut made = vec![M::Output::default(); values.len()];
+                Batch::new(making, values).fill(&mut made);
                 Some(made)
             }
             _ => None,
@@ -301,59 +305,67 @@ impl<'a, M: Making> Column<'a, M> {
 
     /// Writes the result for all keys.
     #[inline]
-    fn fill(&self, out: &mut [M::Made]) {
-        if out.len() <= SOME {
-            self.rows(&mut Chunk::<SOME, { 32 * SOME }>::new(), 0, out);
+    fn fill(&self, out: &mut [M::Output]) {
+        if out.len() <= SMALL_CHUNK_KEYS {
+            self.fill_rows(
+                &mut Chunk::<SMALL_CHUNK_KEYS, { 32 * SMALL_CHUNK_KEYS }>::new(),
+                0,
+                out,
+            );
         } else {
-            self.rows(&mut Chunk::<MANY, { 32 * MANY }>::new(), 0, out);
+            self.fill_rows(
+                &mut Chunk::<LARGE_CHUNK_KEYS, { 32 * LARGE_CHUNK_KEYS }>::new(),
+                0,
+                out,
+            );
         }
     }
 
     /// Calls `sink` with the results, some keys at a time.
-    fn each(&self, mut sink: impl FnMut(&[M::Made])) {
+    fn for_each_block(&self, mut sink: impl FnMut(&[M::Output])) {
         let len = self.keys.len();
-        if len <= SOME {
-            let mut made = [M::Made::default(); SOME];
+        if len <= SMALL_CHUNK_KEYS {
+            let mut made = [M::Output::default(); SMALL_CHUNK_KEYS];
             let made = made.get_mut(..len).unwrap_or_default();
             self.fill(made);
             return sink(made);
         }
-        let mut chunk = Chunk::<MANY, { 32 * MANY }>::new();
-        let mut made = [M::Made::default(); COUNTED];
-        for row in (0..len).step_by(COUNTED) {
-            let made = made.get_mut(..(len - row).min(COUNTED)).unwrap_or_default();
-            self.rows(&mut chunk, row, made);
+        let mut chunk = Chunk::<LARGE_CHUNK_KEYS, { 32 * LARGE_CHUNK_KEYS }>::new();
+        let mut made = [M::Output::default(); BLOCK_KEYS];
+        for row in (0..len).step_by(BLOCK_KEYS) {
+            let made = made.get_mut(..(len - row).min(BLOCK_KEYS)).unwrap_or_default();
+            self.fill_rows(&mut chunk, row, made);
             sink(made);
         }
     }
 
     /// Writes the results for the keys from `row` on, until `out` is full.
-    fn rows<const KEYS: usize, const ROOM: usize>(
+    fn fill_rows<const KEYS: usize, const ROOM: usize>(
         &self,
         chunk: &mut Chunk<KEYS, ROOM>,
         mut row: usize,
-        mut out: &mut [M::Made],
+        mut out: &mut [M::Output],
     ) {
-        if let (Layout::Dictionary(indices, _), Some(made)) = (self.keys.layout(), &self.made) {
+        if let (KeyLayout::Dictionary(indices, _), Some(made)) = (self.keys.layout(), &self.made) {
             for (out, index) in out.iter_mut().zip(indices.iter().skip(row)) {
                 *out = made.get(*index as usize).copied().unwrap_or_default();
             }
-            return self.mend_missing(row, out);
+            return self.overwrite_null_keys(row, out);
         }
-        let Some(hashes) = self.making.hashes() else {
-            return self.making.calls(self.keys, row, out);
+        let Some(hashes) = self.making.kernel_functions() else {
+            return self.making.compute_scalar(self.keys, row, out);
         };
         while !out.is_empty() {
             let hashed = chunk.hash(self.keys, row, out.len(), hashes);
             let (front, rest) = out.split_at_mut(hashed.taken);
             if let Some(hashes) = hashed.hashes {
-                self.making.of_hashes(hashes, front);
-                if !self.making.hashes_empty() {
-                    self.mend_empty(hashed.lengths, front);
+                self.making.compute_from_hashes(hashes, front);
+                if !self.making.is_empty_key_hashed() {
+                    self.overwrite_empty_keys(hashed.lengths, front);
                 }
-                self.mend_missing(row, front);
+                self.overwrite_null_keys(row, front);
             } else {
-                self.making.calls(self.keys, row, front);
+                self.making.compute_scalar(self.keys, row, front);
             }
             row += hashed.taken;
             out = rest;
@@ -361,10 +373,10 @@ impl<'a, M: Making> Column<'a, M> {
     }
 
     /// Replaces the results of empty keys.
-    fn mend_empty(&self, lengths: &[u32], out: &mut [M::Made]) {
+    fn overwrite_empty_keys(&self, lengths: &[u32], out: &mut [M::Output]) {
         // Reads all lengths, even after a 0, so that the compiler can vectorize the loop.
         if lengths.iter().fold(false, |any, &length| any | (length == 0)) {
-            let empty = self.making.of(Some(b""));
+            let empty = self.making.compute(Some(b""));
             for (out, &length) in out.iter_mut().zip(lengths) {
                 *out = if length == 0 { empty } else { *out };
             }
@@ -372,13 +384,13 @@ impl<'a, M: Making> Column<'a, M> {
     }
 
     /// Replaces the results of null keys.
-    fn mend_missing(&self, row: usize, out: &mut [M::Made]) {
+    fn overwrite_null_keys(&self, row: usize, out: &mut [M::Output]) {
         if !self.keys.may_be_missing() {
             return;
         }
-        let missing = self.making.of(None);
+        let missing = self.making.compute(None);
         for (out, row) in out.chunks_mut(64).zip((row..).step_by(64)) {
-            let mut left = !self.keys.there(row);
+            let mut left = !self.keys.non_null_mask(row);
             if left == u64::MAX {
                 out.fill(missing);
                 continue;
@@ -395,13 +407,13 @@ impl<'a, M: Making> Column<'a, M> {
 
 /// Returns the fastest kernel, if it is faster than single calls for this number of keys.
 #[inline]
-fn best_for(keys: &Keys<'_>) -> Option<Kernel> {
-    if keys.len() < FEW { None } else { Kernel::best() }
+fn choose_kernel(keys: &Keys<'_>) -> Option<Kernel> {
+    if keys.len() < MIN_KERNEL_KEYS { None } else { Kernel::best() }
 }
 
 /// Returns the first `wanted` of the output.
 #[inline]
-fn first<T>(out: &mut [T], wanted: usize) -> Result<&mut [T], Error> {
+fn output_prefix<T>(out: &mut [T], wanted: usize) -> Result<&mut [T], Error> {
     let got = out.len();
     out.get_mut(..wanted).ok_or_else(|| Error::output_length(wanted, got))
 }

@@ -176,7 +176,7 @@ impl DropIn {
     #[inline]
     pub fn partition(&self, key: Option<&[u8]>, n: PartitionCount) -> Result<Option<u32>, Error> {
         match self.partitioner.partition(key, n) {
-            Ok(None) => self.leave(key),
+            Ok(None) => self.handle_unassigned(key),
             placed => placed,
         }
     }
@@ -203,13 +203,13 @@ impl DropIn {
     #[inline]
     pub fn dividend(&self, key: Option<&[u8]>) -> Result<Option<u32>, Error> {
         match self.partitioner.dividend(key) {
-            Ok(None) => self.leave(key),
+            Ok(None) => self.handle_unassigned(key),
             placed => placed,
         }
     }
 
     #[cold]
-    fn leave(&self, key: Option<&[u8]>) -> Result<Option<u32>, Error> {
+    fn handle_unassigned(&self, key: Option<&[u8]>) -> Result<Option<u32>, Error> {
         if self.unassigned != Unassigned::Error {
             return Ok(None);
         }

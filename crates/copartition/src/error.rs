@@ -123,7 +123,7 @@ impl Error {
     /// Makes the error for a partition count; `got` is its text in the calling language.
     #[cold]
     pub fn partition_count(got: impl fmt::Display) -> Self {
-        Self::of(
+        Self::new(
             ErrorId::PartitionCount,
             format!("{}, got {got}", ErrorId::PartitionCount.wanted()),
         )
@@ -150,7 +150,7 @@ impl Error {
     /// ```
     #[cold]
     pub fn argument_type(what: &str, wanted: &str, got: impl fmt::Display) -> Self {
-        Self::of(ErrorId::KeyType, format!("{what} must be {wanted}, got {got}"))
+        Self::new(ErrorId::KeyType, format!("{what} must be {wanted}, got {got}"))
     }
 
     /// Makes the error for a number that is out of its range; `what` is its name, and `got` its
@@ -171,7 +171,7 @@ impl Error {
         got: impl fmt::Display,
     ) -> Self {
         let text = format!("{what} must be a whole number from {lowest} to {highest}, got {got}");
-        Self::of(ErrorId::KeyRange, text)
+        Self::new(ErrorId::KeyRange, text)
     }
 
     /// Makes the error for a number that is too large for a float of this size; `got` is its text
@@ -184,7 +184,7 @@ impl Error {
     /// ```
     #[cold]
     pub fn key_float_range(what: &str, bits: u32, got: impl fmt::Display) -> Self {
-        Self::of(ErrorId::KeyRange, format!("{what} must be a {bits}-bit number, got {got}"))
+        Self::new(ErrorId::KeyRange, format!("{what} must be a {bits}-bit number, got {got}"))
     }
 
     /// Makes the error for a name that is not text. `id` is the error for an unknown name of this
@@ -203,29 +203,29 @@ impl Error {
             ErrorId::UnknownUnassigned => "unassigned",
             _ => "partitioner",
         };
-        Self::of(id, format!("{what} must be {wanted}, got {got}"))
+        Self::new(id, format!("{what} must be {wanted}, got {got}"))
     }
 
     /// Makes the error for an unknown name; `remedy` is what to try instead.
     #[cold]
-    pub(crate) fn unknown(id: ErrorId, name: &str, remedy: &str) -> Self {
-        Self::of(id, format!("{} {:?}, {remedy}", id.wanted(), shortened(name)))
+    pub(crate) fn unknown_name(id: ErrorId, name: &str, remedy: &str) -> Self {
+        Self::new(id, format!("{} {:?}, {remedy}", id.wanted(), truncate_name(name)))
     }
 
     #[cold]
     pub(crate) fn refused(name: &str, what: &str) -> Self {
-        Self::of(ErrorId::Refused, format!("{name} refuses {what}"))
+        Self::new(ErrorId::Refused, format!("{name} refuses {what}"))
     }
 
     #[cold]
     pub(crate) fn unknown_unassigned(name: &str) -> Self {
         let id = ErrorId::UnknownUnassigned;
-        Self::of(id, format!("{}, got {:?}", id.wanted(), shortened(name)))
+        Self::new(id, format!("{}, got {:?}", id.wanted(), truncate_name(name)))
     }
 
     #[cold]
     pub(crate) fn unassigned(name: &str, what: &str) -> Self {
-        Self::of(
+        Self::new(
             ErrorId::Unassigned,
             format!("{name} assigns no partition to {what}, and unassigned=error forbids that"),
         )
@@ -246,36 +246,36 @@ impl Error {
     /// ```
     #[cold]
     pub fn count_unknown(topic: &str, remedy: &str) -> Self {
-        let topic = shortened(topic);
+        let topic = truncate_name(topic);
         let text = format!("the partition count of topic {topic:?} is not known yet: {remedy}");
-        Self::of(ErrorId::CountUnknown, text)
+        Self::new(ErrorId::CountUnknown, text)
     }
 
     #[cold]
-    pub(crate) fn offset(index: usize, before: i64, bytes: usize, got: i64) -> Self {
+    pub(crate) fn invalid_offset(index: usize, before: i64, bytes: usize, got: i64) -> Self {
         let wanted = ErrorId::Offsets.wanted();
         let text = format!("{wanted}: offset {index} must be from {before} to {bytes}, got {got}");
-        Self::of(ErrorId::Offsets, text)
+        Self::new(ErrorId::Offsets, text)
     }
 
     #[cold]
     pub(crate) fn short_column(len: usize, width: usize, bytes: usize) -> Self {
         let wanted = ErrorId::Offsets.wanted();
         let text = format!("{wanted}: {len} keys of {width} bytes do not fit into {bytes}");
-        Self::of(ErrorId::Offsets, text)
+        Self::new(ErrorId::Offsets, text)
     }
 
     #[cold]
     pub(crate) fn short_validity(bits: usize, bytes: usize) -> Self {
         let wanted = ErrorId::Offsets.wanted();
         let text = format!("{wanted}: {bits} bits of validity do not fit into {bytes} bytes");
-        Self::of(ErrorId::Offsets, text)
+        Self::new(ErrorId::Offsets, text)
     }
 
     #[cold]
-    pub(crate) fn view(row: usize) -> Self {
+    pub(crate) fn invalid_view(row: usize) -> Self {
         let wanted = ErrorId::Offsets.wanted();
-        Self::of(ErrorId::Offsets, format!("{wanted}: view {row} points outside its buffers"))
+        Self::new(ErrorId::Offsets, format!("{wanted}: view {row} points outside its buffers"))
     }
 
     /// Makes the error for an invalid column.
@@ -288,27 +288,27 @@ impl Error {
     /// ```
     #[cold]
     pub fn column(why: impl fmt::Display) -> Self {
-        Self::of(ErrorId::Offsets, format!("invalid key column: {why}"))
+        Self::new(ErrorId::Offsets, format!("invalid key column: {why}"))
     }
 
     #[cold]
-    pub(crate) fn index(row: usize, values: usize, got: Option<u32>) -> Self {
+    pub(crate) fn invalid_dictionary_index(row: usize, values: usize, got: Option<u32>) -> Self {
         let (wanted, got) = (ErrorId::Offsets.wanted(), got.unwrap_or_default());
         let text = format!("{wanted}: index {row} must be below {values}, got {got}");
-        Self::of(ErrorId::Offsets, text)
+        Self::new(ErrorId::Offsets, text)
     }
 
     #[cold]
     pub(crate) fn validity_length(wanted: usize, got: usize) -> Self {
         let begin = ErrorId::Offsets.wanted();
         let text = format!("{begin}: validity must be for {wanted} keys, got {got}");
-        Self::of(ErrorId::Offsets, text)
+        Self::new(ErrorId::Offsets, text)
     }
 
     #[cold]
     pub(crate) fn output_length(wanted: usize, got: usize) -> Self {
         let text = format!("{}: {wanted} needed, got {got}", ErrorId::OutputLength.wanted());
-        Self::of(ErrorId::OutputLength, text)
+        Self::new(ErrorId::OutputLength, text)
     }
 
     /// Adds the index of the key that caused the error.
@@ -337,16 +337,16 @@ impl Error {
 
     #[cold]
     pub(crate) fn no_hash(name: &str) -> Self {
-        Self::of(ErrorId::NoHash, format!("{name} has no 32-bit hash"))
+        Self::new(ErrorId::NoHash, format!("{name} has no 32-bit hash"))
     }
 
-    fn of(id: ErrorId, text: String) -> Self {
+    fn new(id: ErrorId, text: String) -> Self {
         Self { id, text: text.into_boxed_str(), row: None }
     }
 }
 
 /// The first 80 characters, so that errors stay readable.
-fn shortened(name: &str) -> String {
+fn truncate_name(name: &str) -> String {
     let mut characters = name.chars();
     let mut short: String = characters.by_ref().take(80).collect();
     if characters.next().is_some() {

@@ -58,13 +58,13 @@ impl KeyPart {
 
     /// Returns each cut with each separator.
     pub fn all() -> impl Iterator<Item = Self> {
-        (0..Self::COUNT).map(Self::at)
+        (0..Self::COUNT).map(Self::from_index)
     }
 
     /// Returns the part of a key, which can be empty. A key without the separator stays whole.
     #[inline(never)]
     pub fn of(self, key: &[u8]) -> &[u8] {
-        let (first, last) = (|| first(key, self.separator), || last(key, self.separator));
+        let (first, last) = (|| find_first(key, self.separator), || find_last(key, self.separator));
         let part = match self.cut {
             Cut::Before => first().and_then(|at| key.get(..at)),
             Cut::BeforeLast => last().and_then(|at| key.get(..at)),
@@ -92,7 +92,7 @@ impl KeyPart {
     }
 
     #[expect(clippy::indexing_slicing, reason = "a remainder is less than the length")]
-    pub(crate) const fn at(index: usize) -> Self {
+    pub(crate) const fn from_index(index: usize) -> Self {
         let separator = Self::SEPARATORS[index / Cut::ALL.len() % Self::SEPARATORS.len()];
         Self { cut: Cut::ALL[index % Cut::ALL.len()], separator }
     }
@@ -101,10 +101,10 @@ impl KeyPart {
 // Both searches read eight bytes at a time. Byte by byte, a search takes longer than the hash.
 
 #[inline]
-fn first(key: &[u8], byte: u8) -> Option<usize> {
+fn find_first(key: &[u8], byte: u8) -> Option<usize> {
     let (words, rest) = key.as_chunks();
     for (at, word) in words.iter().enumerate() {
-        if let found @ 1.. = matches(*word, byte) {
+        if let found @ 1.. = match_mask(*word, byte) {
             return Some(8 * at + found.trailing_zeros() as usize / 8);
         }
     }
@@ -112,10 +112,10 @@ fn first(key: &[u8], byte: u8) -> Option<usize> {
 }
 
 #[inline]
-fn last(key: &[u8], byte: u8) -> Option<usize> {
+fn find_last(key: &[u8], byte: u8) -> Option<usize> {
     let (rest, words) = key.as_rchunks();
     for (at, word) in words.iter().enumerate().rev() {
-        if let found @ 1.. = matches(*word, byte) {
+        if let found @ 1.. = match_mask(*word, byte) {
             return Some(rest.len() + 8 * at + found.ilog2() as usize / 8);
         }
     }
@@ -124,7 +124,7 @@ fn last(key: &[u8], byte: u8) -> Option<usize> {
 
 /// Sets the highest bit of each byte that equals `byte`, and no other bit.
 #[inline]
-fn matches(word: [u8; 8], byte: u8) -> u64 {
+fn match_mask(word: [u8; 8], byte: u8) -> u64 {
     const LOW_BITS: u64 = u64::from_le_bytes([0x7f; 8]);
     let differences = u64::from_le_bytes(word) ^ u64::from_le_bytes([byte; 8]);
     !(((differences & LOW_BITS) + LOW_BITS) | differences | LOW_BITS)

@@ -25,14 +25,14 @@ use crate::Error;
 /// ```
 #[derive(Clone, Copy)]
 pub struct Keys<'a> {
-    layout: Layout<'a>,
+    layout: KeyLayout<'a>,
     len: usize,
     validity: Option<Validity<'a>>,
 }
 
 /// Where the bytes of a column are.
 #[derive(Clone, Copy)]
-pub(crate) enum Layout<'a> {
+pub(crate) enum KeyLayout<'a> {
     /// Key `i` is `bytes[offsets[i] .. offsets[i + 1]]`.
     Offsets32(&'a [u8], &'a [i32]),
     /// The same with 64-bit offsets.
@@ -85,7 +85,7 @@ impl<'a> Validity<'a> {
 
     /// Returns the bits of up to 64 keys from `row` on, the first in the lowest bit; 1 after the
     /// last.
-    pub(crate) fn word(&self, row: usize) -> u64 {
+    pub(crate) fn mask_at(&self, row: usize) -> u64 {
         let bit = self.first + row;
         let left = self.len.saturating_sub(row).min(64);
         let byte = |at: usize| u128::from(self.bits.get(bit / 8 + at).copied().unwrap_or_default());
@@ -96,12 +96,12 @@ impl<'a> Validity<'a> {
 
 /// One key of a column: its bytes.
 #[derive(Clone, Copy)]
-pub struct Key<'a>(Bytes<'a>);
+pub struct Key<'a>(KeyBytes<'a>);
 
 /// A number in native byte order in the column: its key bytes are not stored anywhere.
 #[derive(Clone, Copy)]
-enum Bytes<'a> {
-    There(&'a [u8]),
+enum KeyBytes<'a> {
+    Borrowed(&'a [u8]),
     Int([u8; 4]),
     Long([u8; 8]),
 }
@@ -112,9 +112,9 @@ impl Deref for Key<'_> {
     #[inline]
     fn deref(&self) -> &[u8] {
         match &self.0 {
-            Bytes::There(bytes) => bytes,
-            Bytes::Int(bytes) => bytes,
-            Bytes::Long(bytes) => bytes,
+            KeyBytes::Borrowed(bytes) => bytes,
+            KeyBytes::Int(bytes) => bytes,
+            KeyBytes::Long(bytes) => bytes,
         }
     }
 }
@@ -145,7 +145,7 @@ impl<'a> Keys<'a> {
     pub fn with_offsets(bytes: &'a [u8], offsets: &'a [i32]) -> Result<Self, Error> {
         check_offsets(bytes, offsets, 0)?;
         let len = offsets.len().saturating_sub(1);
-        Ok(Self::of(Layout::Offsets32(bytes, offsets), len))
+        Ok(Self::from_layout(KeyLayout::Offsets32(bytes, offsets), len))
     }
 
     /// Takes contiguous keys with 64-bit offsets: Arrow's LargeUtf8 and LargeBinary.
@@ -156,7 +156,7 @@ impl<'a> Keys<'a> {
     pub fn with_large_offsets(bytes: &'a [u8], offsets: &'a [i64]) -> Result<Self, Error> {
         check_offsets(bytes, offsets, 0)?;
         let len = offsets.len().saturating_sub(1);
-        Ok(Self::of(Layout::Offsets64(bytes, offsets), len))
+        Ok(Self::from_layout(KeyLayout::Offsets64(bytes, offsets), len))
     }
 
     /// Takes keys with one byte between them, such as lines: key `i` is between the bytes at
@@ -181,7 +181,7 @@ impl<'a> Keys<'a> {
     pub fn separated(bytes: &'a [u8], separators: &'a [i32]) -> Result<Self, Error> {
         check_offsets(bytes, separators, 1)?;
         let len = separators.len().saturating_sub(1);
-        Ok(Self::of(Layout::Separated(bytes, separators), len))
+        Ok(Self::from_layout(KeyLayout::Separated(bytes, separators), len))
     }
 
     /// Takes `len` keys of `width` bytes each: Arrow's FixedSizeBinary, and numbers as Kafka's
@@ -201,7 +201,9 @@ impl<'a> Keys<'a> {
     /// ```
     pub fn fixed(bytes: &'a [u8], width: usize, len: usize) -> Result<Self, Error> {
         match width.checked_mul(len) {
-            Some(end) if end <= bytes.len() => Ok(Self::of(Layout::Fixed(bytes, width), len)),
+            Some(end) if end <= bytes.len() => {
+                Ok(Self::from_layout(KeyLayout::Fixed(bytes, width), len))
+            }
             _ => Err(Error::short_column(len, width, bytes.len())),
         }
     }
@@ -231,11 +233,12 @@ impl<'a> Keys<'a> {
         buffers: &'a [&'a [u8]],
         validity: Option<Validity<'a>>,
     ) -> Result<Self, Error> {
-        let keys = Self::of(Layout::Views(views, buffers), views.len()).valid(validity)?;
-        let outside = |(row, view)| viewed(view, buffers).is_none() && keys.has(row);
+        let keys = Self::from_layout(KeyLayout::Views(views, buffers), views.len())
+            .with_optional_validity(validity)?;
+        let outside = |(row, view)| resolve_view(view, buffers).is_none() && keys.is_valid(row);
         match views.iter().enumerate().position(outside) {
             None => Ok(keys),
-            Some(row) => Err(Error::view(row)),
+            Some(row) => Err(Error::invalid_view(row)),
         }
     }
 
@@ -248,7 +251,7 @@ impl<'a> Keys<'a> {
     /// assert_eq!(Keys::slices(&keys).get(1), None);
     /// ```
     pub const fn slices(keys: &'a [Option<&'a [u8]>]) -> Self {
-        Self::of(Layout::Slices(keys), keys.len())
+        Self::from_layout(KeyLayout::Slices(keys), keys.len())
     }
 
     /// Takes 32-bit numbers as keys: the four bytes of each, the highest first, as Kafka's
@@ -260,13 +263,13 @@ impl<'a> Keys<'a> {
     /// assert_eq!(Keys::ints(&[258]).get(0).as_deref(), Some(&[0, 0, 1, 2][..]));
     /// ```
     pub const fn ints(keys: &'a [i32]) -> Self {
-        Self::of(Layout::Ints(keys), keys.len())
+        Self::from_layout(KeyLayout::Ints(keys), keys.len())
     }
 
     /// Takes 64-bit numbers as keys: the eight bytes of each, the highest first, as Kafka's
     /// LongSerializer writes them.
     pub const fn longs(keys: &'a [i64]) -> Self {
-        Self::of(Layout::Longs(keys), keys.len())
+        Self::from_layout(KeyLayout::Longs(keys), keys.len())
     }
 
     /// Takes keys as indexes into another column, which is hashed only once: Arrow's Dictionary, a
@@ -291,11 +294,14 @@ impl<'a> Keys<'a> {
         values: &'a Self,
         validity: Option<Validity<'a>>,
     ) -> Result<Self, Error> {
-        let keys = Self::of(Layout::Dictionary(indices, values), indices.len()).valid(validity)?;
-        let outside = |(row, &index)| index as usize >= values.len() && keys.has(row);
+        let keys = Self::from_layout(KeyLayout::Dictionary(indices, values), indices.len())
+            .with_optional_validity(validity)?;
+        let outside = |(row, &index)| index as usize >= values.len() && keys.is_valid(row);
         match indices.iter().enumerate().position(outside) {
             None => Ok(keys),
-            Some(row) => Err(Error::index(row, values.len(), indices.get(row).copied())),
+            Some(row) => {
+                Err(Error::invalid_dictionary_index(row, values.len(), indices.get(row).copied()))
+            }
         }
     }
 
@@ -324,39 +330,43 @@ impl<'a> Keys<'a> {
     /// Returns key `row`; `None` if it is null, or if there are fewer keys.
     #[inline]
     pub fn get(&self, row: usize) -> Option<Key<'a>> {
-        if row >= self.len || !self.has(row) {
+        if row >= self.len || !self.is_valid(row) {
             return None;
         }
         let bytes = match self.layout {
-            Layout::Offsets32(bytes, offsets) => between(bytes, offsets, row, 0),
-            Layout::Offsets64(bytes, offsets) => between(bytes, offsets, row, 0),
-            Layout::Separated(bytes, separators) => between(bytes, separators, row, 1),
-            Layout::Fixed(bytes, width) => {
+            KeyLayout::Offsets32(bytes, offsets) => slice_at_offsets(bytes, offsets, row, 0),
+            KeyLayout::Offsets64(bytes, offsets) => slice_at_offsets(bytes, offsets, row, 0),
+            KeyLayout::Separated(bytes, separators) => slice_at_offsets(bytes, separators, row, 1),
+            KeyLayout::Fixed(bytes, width) => {
                 let (start, end) = (row * width, (row + 1) * width);
                 bytes.get(start..end)
             }
-            Layout::Views(views, buffers) => viewed(views.get(row)?, buffers),
-            Layout::Slices(keys) => keys.get(row).copied()?,
-            Layout::Ints(keys) => return Some(Key(Bytes::Int(keys.get(row)?.to_be_bytes()))),
-            Layout::Longs(keys) => return Some(Key(Bytes::Long(keys.get(row)?.to_be_bytes()))),
-            Layout::Dictionary(indices, values) => return values.get(*indices.get(row)? as usize),
+            KeyLayout::Views(views, buffers) => resolve_view(views.get(row)?, buffers),
+            KeyLayout::Slices(keys) => keys.get(row).copied()?,
+            KeyLayout::Ints(keys) => return Some(Key(KeyBytes::Int(keys.get(row)?.to_be_bytes()))),
+            KeyLayout::Longs(keys) => {
+                return Some(Key(KeyBytes::Long(keys.get(row)?.to_be_bytes())));
+            }
+            KeyLayout::Dictionary(indices, values) => {
+                return values.get(*indices.get(row)? as usize);
+            }
         };
-        Some(Key(Bytes::There(bytes?)))
+        Some(Key(KeyBytes::Borrowed(bytes?)))
     }
 
     /// Calls `make` for the keys from `row` on, and writes the results until `out` is full.
     #[inline]
-    pub(crate) fn each<T>(&self, row: usize, out: &mut [T], make: impl Fn(Option<&[u8]>) -> T) {
+    pub(crate) fn map_into<T>(&self, row: usize, out: &mut [T], make: impl Fn(Option<&[u8]>) -> T) {
         match self.layout {
             // Decided once, not for each key: for small batches this matters.
-            Layout::Offsets32(bytes, offsets) if self.validity.is_none() => {
+            KeyLayout::Offsets32(bytes, offsets) if self.validity.is_none() => {
                 let offsets = offsets.get(row..).unwrap_or_default();
                 let pairs = offsets.iter().zip(offsets.iter().skip(1));
                 for (out, (&start, &end)) in out.iter_mut().zip(pairs) {
                     *out = make(bytes.get(start as usize..end as usize));
                 }
             }
-            Layout::Slices(keys) if self.validity.is_none() => {
+            KeyLayout::Slices(keys) if self.validity.is_none() => {
                 for (out, &key) in out.iter_mut().zip(keys.get(row..).unwrap_or_default()) {
                     *out = make(key);
                 }
@@ -371,38 +381,38 @@ impl<'a> Keys<'a> {
 
     /// Returns whether key `row` is there according to the bitmap.
     #[inline]
-    fn has(&self, row: usize) -> bool {
+    fn is_valid(&self, row: usize) -> bool {
         self.validity.is_none_or(|validity| validity.has(row))
     }
 
     /// Returns whether a key may be null. If not, the bitmap need not be read.
     pub const fn may_be_missing(&self) -> bool {
         let missing_below = match self.layout {
-            Layout::Slices(_) => true,
-            Layout::Dictionary(_, values) => values.may_be_missing(),
+            KeyLayout::Slices(_) => true,
+            KeyLayout::Dictionary(_, values) => values.may_be_missing(),
             _ => false,
         };
         self.validity.is_some() || missing_below
     }
 
-    pub(crate) const fn layout(&self) -> Layout<'a> {
+    pub(crate) const fn layout(&self) -> KeyLayout<'a> {
         self.layout
     }
 
     /// Returns which of up to 64 keys from `row` on are there, the first in the lowest bit; 1 after
     /// the last.
-    pub(crate) fn there(&self, row: usize) -> u64 {
-        let bits = self.validity.map_or(u64::MAX, |validity| validity.word(row));
-        let Layout::Slices(slices) = self.layout else { return bits };
+    pub(crate) fn non_null_mask(&self, row: usize) -> u64 {
+        let bits = self.validity.map_or(u64::MAX, |validity| validity.mask_at(row));
+        let KeyLayout::Slices(slices) = self.layout else { return bits };
         let slices = slices.get(row..).unwrap_or_default().iter().take(64).enumerate();
         slices.fold(bits, |bits, (bit, slice)| bits & !(u64::from(slice.is_none()) << bit))
     }
 
-    const fn of(layout: Layout<'a>, len: usize) -> Self {
+    const fn from_layout(layout: KeyLayout<'a>, len: usize) -> Self {
         Self { layout, len, validity: None }
     }
 
-    fn valid(self, validity: Option<Validity<'a>>) -> Result<Self, Error> {
+    fn with_optional_validity(self, validity: Option<Validity<'a>>) -> Result<Self, Error> {
         validity.map_or(Ok(self), |validity| self.with_validity(validity))
     }
 }
@@ -434,7 +444,7 @@ fn check_offsets<O: Copy + Ord + Into<i64>>(
     for (index, &offset) in offsets.iter().enumerate() {
         let offset = offset.into();
         if offset < least || !usize::try_from(offset).is_ok_and(|end| end <= bytes.len()) {
-            return Err(Error::offset(index, least, bytes.len(), offset));
+            return Err(Error::invalid_offset(index, least, bytes.len(), offset));
         }
         least = offset.saturating_add(gap);
     }
@@ -442,7 +452,7 @@ fn check_offsets<O: Copy + Ord + Into<i64>>(
 }
 
 #[inline]
-fn between<'a, O: Copy + Into<i64>>(
+fn slice_at_offsets<'a, O: Copy + Into<i64>>(
     bytes: &'a [u8],
     offsets: &[O],
     row: usize,
@@ -454,7 +464,7 @@ fn between<'a, O: Copy + Into<i64>>(
 
 /// Returns the key of a view; `None` when it points outside the buffers.
 #[inline]
-pub(crate) fn viewed<'a>(view: &'a [u8; 16], buffers: &[&'a [u8]]) -> Option<&'a [u8]> {
+pub(crate) fn resolve_view<'a>(view: &'a [u8; 16], buffers: &[&'a [u8]]) -> Option<&'a [u8]> {
     let [a, b, c, d, inside @ ..] = view;
     let len = usize::try_from(i32::from_le_bytes([*a, *b, *c, *d])).ok()?;
     if let Some(key) = inside.get(..len) {

@@ -31,13 +31,17 @@ pub fn partition(drop_in: DropIn, key: Option<&[u8]>, partitions: i32, topic: &i
     let Some(n) = PartitionCount::new(partitions.cast_unsigned()) else { return NO_PARTITION };
     let partition = match drop_in.partitioner().place(key, n) {
         Placement::Partition(partition) => Some(partition),
-        Placement::Unassigned => assign(drop_in.unassigned(), n, topic),
+        Placement::Unassigned => choose_for_unassigned(drop_in.unassigned(), n, topic),
         Placement::Refused => None,
     };
     partition.map_or(NO_PARTITION, u32::cast_signed)
 }
 
-fn assign(unassigned: Unassigned, n: PartitionCount, topic: &impl Topic) -> Option<u32> {
+fn choose_for_unassigned(
+    unassigned: Unassigned,
+    n: PartitionCount,
+    topic: &impl Topic,
+) -> Option<u32> {
     match unassigned {
         Unassigned::Error => None,
         Unassigned::Client => {
@@ -46,7 +50,7 @@ fn assign(unassigned: Unassigned, n: PartitionCount, topic: &impl Topic) -> Opti
             let first = random();
             Some(if topic.is_available(first) { first } else { random() })
         }
-        Unassigned::RoundRobin => topic.update(|state| next_turn(state, n, topic)),
+        Unassigned::RoundRobin => topic.update(|state| advance_round_robin(state, n, topic)),
         Unassigned::Sticky => topic.update(|state| {
             let is_available = |partition| topic.is_available(partition);
             state.partition_where(unassigned, n, is_available, topic.now_ms(), || topic.draw())
@@ -57,10 +61,14 @@ fn assign(unassigned: Unassigned, n: PartitionCount, topic: &impl Topic) -> Opti
 /// When a topic's metadata arrives, its partitions become available one after the other, while
 /// librdkafka already places the waiting records. Skipping the last partitions would make a round robin
 /// uneven. So it skips none for this long after most of them were unavailable.
-const LOADING_MS: u64 = 100;
+const METADATA_GRACE_MS: u64 = 100;
 
-/// A round robin has no sticky partition, so `sticky_until` holds the end of [`LOADING_MS`].
-fn next_turn(state: &mut UnassignedTopic, n: PartitionCount, topic: &impl Topic) -> Option<u32> {
+/// A round robin has no sticky partition, so `sticky_until` holds the end of [`METADATA_GRACE_MS`].
+fn advance_round_robin(
+    state: &mut UnassignedTopic,
+    n: PartitionCount,
+    topic: &impl Topic,
+) -> Option<u32> {
     let (before, now_ms, has_gaps) = (*state, topic.now_ms(), Cell::new(false));
     let is_available = |partition| {
         let is_available = topic.is_available(partition);
@@ -69,12 +77,13 @@ fn next_turn(state: &mut UnassignedTopic, n: PartitionCount, topic: &impl Topic)
     };
     let partition = state.partition_where(Unassigned::RoundRobin, n, is_available, now_ms, || 0);
     let has_skipped = state.counter != before.counter.wrapping_add(1);
-    if has_skipped && (1..=LOADING_MS).contains(&before.sticky_until.saturating_sub(now_ms)) {
+    if has_skipped && (1..=METADATA_GRACE_MS).contains(&before.sticky_until.saturating_sub(now_ms))
+    {
         *state = before;
         return state.partition(Unassigned::RoundRobin, n, now_ms, || 0);
     }
     if has_gaps.get() && !has_skipped {
-        state.sticky_until = now_ms.saturating_add(LOADING_MS);
+        state.sticky_until = now_ms.saturating_add(METADATA_GRACE_MS);
     }
     partition
 }

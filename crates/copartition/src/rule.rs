@@ -81,11 +81,11 @@ pub struct Rule {
     partition: fn(&[u8], PartitionCount) -> u32,
     /// The 32-bit hash by its name, the hash and its reduction; `None` for a digest of more than 32
     /// bits.
-    reduced: Option<(&'static str, Hash, Reduction)>,
+    reduced: Option<(&'static str, HashFn, Reduction)>,
     key_part: Option<KeyPart>,
 }
 
-type Hash = fn(&[u8]) -> u32;
+type HashFn = fn(&[u8]) -> u32;
 
 impl Rule {
     /// Returns the partition of `key`, in `0 .. n`. Zero bytes are a key like any other.
@@ -109,7 +109,7 @@ impl Rule {
     /// This is a function of its own, so that a call with any other rule stays one test and one jump.
     #[inline(never)]
     fn partition_of_part(&self, key: &[u8], n: PartitionCount) -> u32 {
-        (self.partition)(self.input(key), n)
+        (self.partition)(self.hashed_bytes(key), n)
     }
 
     /// Returns the part of a key that the rule hashes; `None` if it hashes the whole key.
@@ -118,25 +118,25 @@ impl Rule {
     }
 
     #[inline]
-    pub(crate) fn input<'a>(&self, key: &'a [u8]) -> &'a [u8] {
+    pub(crate) fn hashed_bytes<'a>(&self, key: &'a [u8]) -> &'a [u8] {
         self.key_part.map_or(key, |part| part.of(key))
     }
 
-    pub(crate) const fn of_part(&self, name: &'static str, part: KeyPart) -> Self {
+    pub(crate) const fn with_key_part(&self, name: &'static str, part: KeyPart) -> Self {
         Self { name, key_part: Some(part), ..*self }
     }
 
     /// Returns the 32-bit hash of `key`, or `None` if the rule uses a digest of more than 32 bits.
     #[inline]
     pub fn hash(&self, key: &[u8]) -> Option<u32> {
-        self.reduced.map(|(_, hash, _)| hash(self.input(key)))
+        self.reduced.map(|(_, hash, _)| hash(self.hashed_bytes(key)))
     }
 
     /// Returns the number whose remainder by the partition count is the partition of `key`, or
     /// `None` if the rule uses a digest of more than 32 bits.
     #[inline]
     pub fn dividend(&self, key: &[u8]) -> Option<u32> {
-        self.reduced.map(|(_, hash, reduction)| reduction.dividend(hash(self.input(key))))
+        self.reduced.map(|(_, hash, reduction)| reduction.dividend(hash(self.hashed_bytes(key))))
     }
 
     /// Returns the rule's name, such as `murmur2-unsigned`.
@@ -283,9 +283,9 @@ pub(crate) static SIPHASH: Rule = reduced!("siphash", siphash, Unsigned);
 /// Azure Event Hubs, for the partition key of its own clients.
 pub(crate) static LOOKUP3: Rule = reduced!("lookup3-16-abs", lookup3_16, Abs);
 /// The buffered mode of Event Hubs' client for Python. No reduction has Python's remainder.
-pub(crate) static LOOKUP3_PYTHON: Rule = wide("lookup3-16-python", lookup3_python_modulo);
+pub(crate) static LOOKUP3_PYTHON: Rule = custom_rule("lookup3-16-python", lookup3_python_modulo);
 /// Materialize's sinks.
-pub(crate) static SEAHASH: Rule = wide("seahash", seahash_modulo);
+pub(crate) static SEAHASH: Rule = custom_rule("seahash", seahash_modulo);
 /// Canal, over a database and the values of columns.
 pub(crate) static JAVA_STRING_XOR: Rule = reduced!("java-string-xor-abs", java_string_xor, Abs);
 /// TiCDC, over a table and perhaps its columns.
@@ -303,16 +303,16 @@ pub(crate) static MD5_PREFIX: Rule = reduced!("md5-prefix", md5_prefix, Unsigned
 #[cfg(feature = "digests")]
 pub(crate) static SHA1_PREFIX: Rule = reduced!("sha1-prefix", sha1_prefix, Unsigned);
 /// Python 2's `hash`, 64 bits wide: kafka-python before 1.0.0.
-pub(crate) static PYTHON2: Rule = wide("python2", python2_modulo);
+pub(crate) static PYTHON2: Rule = custom_rule("python2", python2_modulo);
 /// Written by hand: MD5 as one number.
 #[cfg(feature = "digests")]
-pub(crate) static MD5: Rule = wide("md5", md5_modulo);
+pub(crate) static MD5: Rule = custom_rule("md5", md5_modulo);
 /// pykafka: SHA-1 as one number.
 #[cfg(feature = "digests")]
-pub(crate) static SHA1: Rule = wide("sha1", sha1_modulo);
+pub(crate) static SHA1: Rule = custom_rule("sha1", sha1_modulo);
 
 /// A rule with a digest of more than 32 bits.
-const fn wide(name: &'static str, partition: fn(&[u8], PartitionCount) -> u32) -> Rule {
+const fn custom_rule(name: &'static str, partition: fn(&[u8], PartitionCount) -> u32) -> Rule {
     Rule { name, partition, reduced: None, key_part: None }
 }
 

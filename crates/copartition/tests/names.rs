@@ -80,7 +80,7 @@ fn every_name_of_an_earlier_release_is_still_found() {
             }
         }
     }
-    assert!(lost.is_empty(), "use `.only_from` for `.since`, or add a row: {lost:#?}");
+    assert!(lost.is_empty(), "use `.since_accepting_older` for `.since`, or add a row: {lost:#?}");
     assert!(names >= 600, "only {names} names");
 }
 

@@ -107,9 +107,9 @@ impl BuiltIn {
         }
         self.produced = self.produced.wrapping_add(appended_bytes);
         let enough = if enable_switch {
-            self.threshold.min(self.twice_the_threshold())
+            self.threshold.min(self.double_batch_size())
         } else {
-            self.twice_the_threshold()
+            self.double_batch_size()
         };
         if self.produced >= enough {
             self.choose(partitions.into(), draw);
@@ -153,9 +153,9 @@ impl BuiltIn {
 
     fn choose(&mut self, partitions: Partitions<'_>, mut draw: impl FnMut() -> i32) -> Sticky {
         let number = to_positive(draw());
-        let weighted = self.load.as_ref().and_then(|load| load.at(number));
-        let in_rack = || partitions.at_in_rack(number);
-        let partition = weighted.or_else(in_rack).unwrap_or_else(|| partitions.at(number));
+        let weighted = self.load.as_ref().and_then(|load| load.choose(number));
+        let in_rack = || partitions.choose_in_rack(number);
+        let partition = weighted.or_else(in_rack).unwrap_or_else(|| partitions.choose(number));
         self.choices += 1;
         let sticky = Sticky { partition, choice: self.choices };
         self.sticky = Some(sticky);
@@ -163,7 +163,7 @@ impl BuiltIn {
         sticky
     }
 
-    const fn twice_the_threshold(&self) -> i32 {
+    const fn double_batch_size(&self) -> i32 {
         self.threshold.wrapping_mul(2)
     }
 }

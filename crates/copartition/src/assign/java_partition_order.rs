@@ -4,7 +4,7 @@ use crate::hash::java_string;
 use crate::{Error, PartitionCount};
 
 /// The most partitions that are listed: more than a cluster can have, and few enough for memory.
-const MOST_PARTITIONS: u32 = 1 << 20;
+const MAX_PARTITIONS: u32 = 1 << 20;
 
 /// Returns a topic's partitions in the order of a Java producer's list.
 ///
@@ -29,11 +29,11 @@ const MOST_PARTITIONS: u32 = 1 << 20;
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn java_partition_order(topic: &str, n: PartitionCount, total: u32) -> Result<Vec<u32>, Error> {
-    if n.get() > MOST_PARTITIONS {
-        return Err(Error::key_range("partitions", 1, MOST_PARTITIONS, n.get()));
+    if n.get() > MAX_PARTITIONS {
+        return Err(Error::key_range("partitions", 1, MAX_PARTITIONS, n.get()));
     }
     let topic = java_string(topic);
-    let mask = capacity(total.max(n.get())) - 1;
+    let mask = hash_map_capacity(total.max(n.get())) - 1;
     let bucket = |partition: u32| {
         let hash = partition.wrapping_add(31).wrapping_mul(31).wrapping_add(topic);
         (hash ^ (hash >> 16)) & mask
@@ -45,7 +45,7 @@ pub fn java_partition_order(topic: &str, n: PartitionCount, total: u32) -> Resul
 
 /// The number of buckets of a `HashMap` with this many entries: the least power of two that is at
 /// most three quarters full, and never above 2^30.
-fn capacity(entries: u32) -> u32 {
+fn hash_map_capacity(entries: u32) -> u32 {
     let full = (entries.min(1 << 30)).next_power_of_two();
     if u64::from(entries) * 4 > u64::from(full) * 3 { (full * 2).min(1 << 30) } else { full }
 }

@@ -3,8 +3,8 @@ use alloc::vec::Vec;
 /// How busy a topic's partitions are, as weights for the next choice.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct LoadStats {
-    total: Frequencies,
-    in_rack: Frequencies,
+    total: WeightTable,
+    in_rack: WeightTable,
 }
 
 impl LoadStats {
@@ -19,22 +19,22 @@ impl LoadStats {
             return None;
         }
         Some(Self {
-            total: Frequencies::new(queues()),
-            in_rack: Frequencies::new(queues().filter(|(id, _)| in_rack.contains(id))),
+            total: WeightTable::new(queues()),
+            in_rack: WeightTable::new(queues().filter(|(id, _)| in_rack.contains(id))),
         })
     }
 
     /// Returns the partition for a draw, from the producer's own rack if that has any.
-    pub(super) fn at(&self, number: u32) -> Option<u32> {
-        self.in_rack.at(number).or_else(|| self.total.at(number))
+    pub(super) fn choose(&self, number: u32) -> Option<u32> {
+        self.in_rack.choose(number).or_else(|| self.total.choose(number))
     }
 }
 
 /// A running sum of weights, each with its partition: the shorter a queue, the wider its share.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Frequencies(Vec<(u64, u32)>);
+struct WeightTable(Vec<(u64, u32)>);
 
-impl Frequencies {
+impl WeightTable {
     fn new(queues: impl Iterator<Item = (u32, i32)> + Clone) -> Self {
         let longest = queues.clone().map(|(_, size)| size).max().unwrap_or_default();
         let mut sum = 0;
@@ -45,7 +45,7 @@ impl Frequencies {
         Self(shares.collect())
     }
 
-    fn at(&self, number: u32) -> Option<u32> {
+    fn choose(&self, number: u32) -> Option<u32> {
         let &(range_end, _) = self.0.last()?;
         let weighted = u64::from(number) % range_end;
         let index = self.0.partition_point(|&(sum, _)| sum <= weighted);

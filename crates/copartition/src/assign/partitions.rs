@@ -58,7 +58,7 @@ impl<'a> Partitions<'a> {
 
     /// Returns the number of partitions to choose from: the available ones, or all if none is
     /// available.
-    pub(super) const fn candidates(self) -> u32 {
+    pub(super) const fn candidate_count(self) -> u32 {
         match self.available_count() {
             0 => self.n.get(),
             count => count as u32,
@@ -75,7 +75,7 @@ impl<'a> Partitions<'a> {
 
     /// Returns the available partition at index `number` modulo their count; if none is available,
     /// the number modulo `n`.
-    pub(super) fn at(self, number: u32) -> u32 {
+    pub(super) fn choose(self, number: u32) -> u32 {
         let ids = self.available.unwrap_or_default();
         let index = (number as usize).checked_rem(ids.len());
         index.and_then(|index| ids.get(index)).copied().unwrap_or(number % self.n.get())
@@ -83,17 +83,17 @@ impl<'a> Partitions<'a> {
 
     /// The same among those in the producer's own rack. Without racks the list is not read, since a
     /// topic may have very many partitions.
-    pub(super) fn at_in_rack(self, number: u32) -> Option<u32> {
+    pub(super) fn choose_in_rack(self, number: u32) -> Option<u32> {
         match self.in_rack {
             [] => None,
-            in_rack => self.at_of(number, |id| in_rack.contains(&id)),
+            in_rack => self.choose_matching(number, |id| in_rack.contains(&id)),
         }
     }
 
     /// The same among the available partitions other than `old`; `None` if there is none.
-    pub(super) fn at_other(self, number: u32, old: Option<u32>) -> Option<u32> {
+    pub(super) fn choose_other_than(self, number: u32, old: Option<u32>) -> Option<u32> {
         if self.available.is_some() {
-            return self.at_of(number, |id| Some(id) != old);
+            return self.choose_matching(number, |id| Some(id) != old);
         }
         // Computed, since there may be billions.
         let old = old.filter(|old| *old < self.n.get());
@@ -102,7 +102,7 @@ impl<'a> Partitions<'a> {
     }
 
     /// The same among the available ones for which `keep` is true; `None` if there are none.
-    fn at_of(self, number: u32, keep: impl Fn(u32) -> bool) -> Option<u32> {
+    fn choose_matching(self, number: u32, keep: impl Fn(u32) -> bool) -> Option<u32> {
         let all = 0..if self.available.is_none() { self.n.get() } else { 0 };
         let ids = self.available.unwrap_or_default().iter().copied();
         let kept = ids.chain(all).filter(|&id| keep(id));

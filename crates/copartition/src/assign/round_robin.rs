@@ -19,12 +19,12 @@ use super::Partitions;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RoundRobin {
     counter: u32,
-    turn: Turn,
+    turn: CounterMode,
 }
 
 /// How the counter is used, and how it continues.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum Turn {
+enum CounterMode {
     /// Its sign bit is dropped.
     #[default]
     Masked,
@@ -63,7 +63,7 @@ impl RoundRobin {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub const fn starting_at(counter: u32) -> Self {
-        Self { counter, turn: Turn::Masked }
+        Self { counter, turn: CounterMode::Masked }
     }
 
     /// Starts at the list's first partition, and starts again there if the list became shorter than
@@ -89,7 +89,7 @@ impl RoundRobin {
 
     /// Continues a [`Self::resetting`] round robin whose counter is `counter`.
     pub const fn resetting_at(counter: u32) -> Self {
-        Self { counter, turn: Turn::Resetting }
+        Self { counter, turn: CounterMode::Resetting }
     }
 
     /// Starts at the list's first partition, and returns each partition for `size` records in a
@@ -112,7 +112,7 @@ impl RoundRobin {
             Some(size) => size,
             None => NonZeroU32::MIN,
         };
-        Self { counter: 0, turn: Turn::Chunks(size) }
+        Self { counter: 0, turn: CounterMode::Chunks(size) }
     }
 
     /// Starts at the list's second partition, and continues from the last used index.
@@ -130,7 +130,7 @@ impl RoundRobin {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub const fn stepping() -> Self {
-        Self { counter: 0, turn: Turn::Stepping }
+        Self { counter: 0, turn: CounterMode::Stepping }
     }
 
     /// Returns the counter before the next record, for a caller that stores it.
@@ -152,17 +152,17 @@ impl RoundRobin {
     pub fn partition<'a>(&mut self, partitions: impl Into<Partitions<'a>>) -> u32 {
         let partitions = partitions.into();
         let number = match self.turn {
-            Turn::Masked => self.counter & 0x7fff_ffff,
-            Turn::Resetting if self.counter >= partitions.candidates() => 0,
-            Turn::Resetting => self.counter,
-            Turn::Chunks(size) => self.counter / size,
-            Turn::Stepping => (self.counter + 1) % partitions.candidates(),
+            CounterMode::Masked => self.counter & 0x7fff_ffff,
+            CounterMode::Resetting if self.counter >= partitions.candidate_count() => 0,
+            CounterMode::Resetting => self.counter,
+            CounterMode::Chunks(size) => self.counter / size,
+            CounterMode::Stepping => (self.counter + 1) % partitions.candidate_count(),
         };
         self.counter = match self.turn {
-            Turn::Masked | Turn::Chunks(_) => self.counter.wrapping_add(1),
-            Turn::Resetting => number + 1,
-            Turn::Stepping => number,
+            CounterMode::Masked | CounterMode::Chunks(_) => self.counter.wrapping_add(1),
+            CounterMode::Resetting => number + 1,
+            CounterMode::Stepping => number,
         };
-        partitions.at(number)
+        partitions.choose(number)
     }
 }

@@ -28,12 +28,12 @@ use super::{Partitions, RoundRobin};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RoundRobinPartitioner {
     topics: BTreeMap<String, RoundRobin>,
-    new_batch: NewBatch,
+    new_batch: NewBatchBehaviour,
 }
 
 /// What happens to a record that opens a batch.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum NewBatch {
+enum NewBatchBehaviour {
     /// It is placed twice.
     PlacedTwice,
     /// It is placed twice, but the second time on the partition (and topic) of the first call.
@@ -48,7 +48,7 @@ impl RoundRobinPartitioner {
     ///
     /// Behaviour: apache/kafka 3.9.1 `RoundRobinPartitioner.java`, `KafkaProducer.doSend`.
     pub const fn since_2_4() -> Self {
-        Self::with(NewBatch::PlacedTwice)
+        Self::with_behaviour(NewBatchBehaviour::PlacedTwice)
     }
 
     /// The class of kafka-clients 3.9.2: the partition of a new batch is stored and returned a
@@ -72,19 +72,19 @@ impl RoundRobinPartitioner {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub const fn since_3_9_2() -> Self {
-        Self::with(NewBatch::Repeated(None))
+        Self::with_behaviour(NewBatchBehaviour::Repeated(None))
     }
 
     /// The class of kafka-clients 4.0.0 and later: each record uses one turn (KAFKA-18295).
     ///
     /// Behaviour: apache/kafka 4.4.0 `RoundRobinPartitioner.java`.
     pub const fn since_4_0() -> Self {
-        Self::with(NewBatch::PlacedOnce)
+        Self::with_behaviour(NewBatchBehaviour::PlacedOnce)
     }
 
     /// Returns the partition of the topic's next turn, in `0 .. n`.
     pub fn partition<'a>(&mut self, topic: &str, partitions: impl Into<Partitions<'a>>) -> u32 {
-        if let NewBatch::Repeated(repeated) = &mut self.new_batch
+        if let NewBatchBehaviour::Repeated(repeated) = &mut self.new_batch
             && let Some((of, partition)) = repeated.take()
             && of == topic
         {
@@ -105,7 +105,7 @@ impl RoundRobinPartitioner {
     ///
     /// Only 3.9.2 stores it; 4.0.0 and later do not have this method.
     pub fn on_new_batch(&mut self, topic: &str, prev: u32) {
-        if let NewBatch::Repeated(repeated) = &mut self.new_batch {
+        if let NewBatchBehaviour::Repeated(repeated) = &mut self.new_batch {
             *repeated = Some((topic.to_owned(), prev));
         }
     }
@@ -122,14 +122,14 @@ impl RoundRobinPartitioner {
     ) -> u32 {
         let partitions = partitions.into();
         let first = self.partition(topic, partitions);
-        if matches!(self.new_batch, NewBatch::PlacedOnce) || has_room(first) {
+        if matches!(self.new_batch, NewBatchBehaviour::PlacedOnce) || has_room(first) {
             return first;
         }
         self.on_new_batch(topic, first);
         self.partition(topic, partitions)
     }
 
-    const fn with(new_batch: NewBatch) -> Self {
+    const fn with_behaviour(new_batch: NewBatchBehaviour) -> Self {
         Self { topics: BTreeMap::new(), new_batch }
     }
 }

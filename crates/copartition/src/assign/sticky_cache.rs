@@ -93,7 +93,7 @@ impl StickyCache {
             Some(partition) if !self.kafka_python || partitions.has_candidate(partition) => {
                 partition
             }
-            _ => self.change(None, partitions, draw),
+            _ => self.choose_new_partition(None, partitions, draw),
         }
     }
 
@@ -113,7 +113,7 @@ impl StickyCache {
         match self.partition {
             Some(partition) if partition != prev => Some(partition),
             None if self.kafka_python => None,
-            _ => Some(self.change(self.partition, partitions.into(), draw)),
+            _ => Some(self.choose_new_partition(self.partition, partitions.into(), draw)),
         }
     }
 
@@ -136,7 +136,7 @@ impl StickyCache {
         self.partition(partitions, draw)
     }
 
-    fn change(
+    fn choose_new_partition(
         &mut self,
         old: Option<u32>,
         partitions: Partitions<'_>,
@@ -144,17 +144,19 @@ impl StickyCache {
     ) -> u32 {
         let mut number = || to_positive(draw());
         let new = match partitions.available_count() {
-            0 => partitions.at(number()),
-            1 => partitions.at(0),
+            0 => partitions.choose(number()),
+            1 => partitions.choose(0),
             _ if self.kafka_python => {
                 let number = number();
-                partitions.at_other(number, old).unwrap_or_else(|| partitions.at(number))
+                partitions
+                    .choose_other_than(number, old)
+                    .unwrap_or_else(|| partitions.choose(number))
             }
             _ => loop {
-                let new = partitions.at(number());
+                let new = partitions.choose(number());
                 // Java's lists have each partition once. In a list with duplicates there might be
                 // no other one.
-                if Some(new) != old || partitions.at_other(0, old).is_none() {
+                if Some(new) != old || partitions.choose_other_than(0, old).is_none() {
                     break new;
                 }
             },

@@ -83,7 +83,7 @@ impl UnassignedTopic {
                 let left = self.sticky_until.saturating_sub(now_ms);
                 let kept = (1..=STICKY_LINGER_MS).contains(&left);
                 if !kept || !partitions.has_candidate(self.sticky) {
-                    self.sticky = partitions.at(to_positive(draw()));
+                    self.sticky = partitions.choose(to_positive(draw()));
                     self.sticky_until = now_ms.saturating_add(STICKY_LINGER_MS);
                 }
                 Some(self.sticky)

@@ -8,7 +8,7 @@ use super::{CLIENTS, parts};
 
 /// Tools whose name stands for one of their back ends, and what to tell who uses the name. Programs
 /// rely on these names. A new tool gets a name for each back end instead, as `faststream.kafka` has.
-const ASSUMED: &[(&str, &str)] = &[
+const ASSUMPTIONS: &[(&str, &str)] = &[
     (
         "canal",
         "this assumes that canal.mq.partitionHash names columns, and that canal.mq.partitionsNum is \
@@ -38,11 +38,11 @@ const KEY_AS_JSON: &str = "this assumes the key's bytes as they are in the topic
 /// `None` also if the name has a setting.
 pub(super) fn assumption(name: &str) -> Option<&'static str> {
     let (client, _, None) = parts(name) else { return None };
-    ASSUMED.iter().find(|(tool, _)| *tool == client).map(|&(_, text)| text)
+    ASSUMPTIONS.iter().find(|(tool, _)| *tool == client).map(|&(_, text)| text)
 }
 
 /// Asks for the back end, if the name is that of a tool whose clients are named `TOOL.BACK_END`.
-pub(super) fn question(name: &str) -> Option<String> {
+pub(super) fn hint_for_ambiguous_tool(name: &str) -> Option<String> {
     let (tool, ..) = parts(name);
     let defaults = CLIENTS.iter().filter(|row| row.default && row.is_current());
     let is_back_end = |client: &&str| {

@@ -1,6 +1,6 @@
 use alloc::string::String;
 
-use super::package::client_of;
+use super::package::canonical_client_name;
 use crate::{HashedInput, Keyed, Partitioner};
 
 /// How a client can use a partitioner for which it has no setting: the client, and its hook in its
@@ -17,11 +17,11 @@ pub static HOOKS: &[(&str, &str)] = &[
         "a Partitioner class, in properties.partitioner.class, with sink.partitioner unset. Use the \
          jar flink-connector-kafka: flink-sql-connector-kafka renames Kafka's packages",
     ),
-    ("debezium", IN_CONNECT),
+    ("debezium", CONNECT_HOOK),
     ("mirrormaker", "a transformation, such as io.github.copartition.PartitionByKey"),
     ("spring-cloud-stream", "a PartitionSelectorStrategy bean, in partition-selector-name"),
     ("spring-kafka", "a Partitioner class, in spring.kafka.producer.properties.partitioner.class"),
-    ("kafka-connect", IN_CONNECT),
+    ("kafka-connect", CONNECT_HOOK),
     ("ksqldb", "a Partitioner class, in ksql.streams.producer.partitioner.class"),
     ("quarkus", "a Partitioner class, in mp.messaging.outgoing.CHANNEL.partitioner.class"),
     (
@@ -81,12 +81,12 @@ pub static HOOKS: &[(&str, &str)] = &[
     ("lua-resty-kafka", "a function of key, count and request number, in partitioner"),
 ];
 
-const IN_CONNECT: &str =
+const CONNECT_HOOK: &str =
     "a Partitioner class on the worker's class path, in producer.override.partitioner.class";
 
 /// Returns a client's hook; `None` if other code cannot choose its partitions.
 pub fn hook(client: &str) -> Option<&'static str> {
-    let client = client_of(client);
+    let client = canonical_client_name(client);
     HOOKS.iter().find(|(name, _)| *name == client).map(|&(_, hook)| hook)
 }
 
@@ -107,7 +107,7 @@ pub(super) struct DropInTemplate {
     pub(super) can_ignore_keys: bool,
 }
 
-const DEFAULTS: DropInTemplate = DropInTemplate {
+const TEMPLATE_DEFAULTS: DropInTemplate = DropInTemplate {
     client: "",
     line: "",
     imports: "",
@@ -123,7 +123,7 @@ static DROP_INS: &[DropInTemplate] = &[
         client: "java",
         line: "partitioner.class=io.github.copartition.ProducerPartitioner\ncopartition.partitioner=NAME",
         location: "in the producer's properties",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "kafka-streams",
@@ -132,33 +132,33 @@ static DROP_INS: &[DropInTemplate] = &[
              import org.apache.kafka.streams.kstream.Produced;",
         location: "as the second argument of to(); keySerializer is your Serializer for that topic's keys",
         can_ignore_keys: false,
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "flink",
         line: "'properties.partitioner.class' = 'io.github.copartition.ProducerPartitioner',\n\
              'properties.copartition.partitioner' = 'NAME'",
         location: "in the WITH clause of the sink's table",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "debezium",
-        line: FOR_CONNECT,
+        line: CONNECT_SETTINGS,
         location: "in the connector's configuration",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "spring-kafka",
         line: "spring.kafka.producer.properties.partitioner.class=io.github.copartition.ProducerPartitioner\n\
              spring.kafka.producer.properties.copartition.partitioner=NAME",
         location: "in application.properties",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "kafka-connect",
-        line: FOR_CONNECT,
+        line: CONNECT_SETTINGS,
         location: "in the connector's configuration",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "sarama",
@@ -166,7 +166,7 @@ static DROP_INS: &[DropInTemplate] = &[
         imports: "import copartition \"github.com/copartition/copartition/go\"\n\
              import \"github.com/copartition/copartition/go/copsarama\"",
         location: "before you create the producer; config is its sarama.Config",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "franz-go",
@@ -174,7 +174,7 @@ static DROP_INS: &[DropInTemplate] = &[
         imports: "import copartition \"github.com/copartition/copartition/go\"\n\
              import \"github.com/copartition/copartition/go/copfranz\"",
         location: "as an argument of kgo.NewClient",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "kafka-go",
@@ -182,7 +182,7 @@ static DROP_INS: &[DropInTemplate] = &[
         imports: "import copartition \"github.com/copartition/copartition/go\"\n\
              import \"github.com/copartition/copartition/go/copkafka\"",
         location: "as a field of kafka.Writer",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "librdkafka",
@@ -191,9 +191,9 @@ static DROP_INS: &[DropInTemplate] = &[
         imports: "#include <copartition_rdkafka.h>\n\
              #include <stdio.h>\n\
              #include <stdlib.h>",
-        full_code: Some(FOR_C),
+        full_code: Some(LIBRDKAFKA_CODE),
         location: "before rd_kafka_new; conf is the producer's rd_kafka_conf_t",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "rdkafka",
@@ -201,14 +201,14 @@ static DROP_INS: &[DropInTemplate] = &[
              let producer = copartition_rdkafka::threaded_producer(&config, context, partitioner)?;",
         location: "in place of config.create(), in a function that returns a Result with a boxed error; \
              context is your ProducerContext, or rdkafka::producer::DefaultProducerContext",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "confluent-kafka",
         line: "copartition.confluent.Producer(conf, partitioner=\"NAME\")",
         imports: "import copartition",
         location: "in place of confluent_kafka.Producer(conf)",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "confluent-kafka-javascript",
@@ -217,7 +217,7 @@ static DROP_INS: &[DropInTemplate] = &[
         full_code: Some("producer = partitioned(producer, 'NAME')"),
         location: "right after you create the producer",
         is_javascript: true,
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "node-rdkafka",
@@ -230,7 +230,7 @@ static DROP_INS: &[DropInTemplate] = &[
         ),
         location: "in an async function, before the first produce(); topic is the topic's name",
         is_javascript: true,
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "kafkajs",
@@ -239,7 +239,7 @@ static DROP_INS: &[DropInTemplate] = &[
         full_code: Some("createPartitioner: createPartitioner('NAME')"),
         location: "in the options of kafka.producer(); with NestJS, in options.producer",
         is_javascript: true,
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "platformatic",
@@ -248,40 +248,40 @@ static DROP_INS: &[DropInTemplate] = &[
         full_code: Some("partitioner: partitioner('NAME')"),
         location: "in the options of new Producer()",
         is_javascript: true,
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "kafka-python",
         line: "partitioner=copartition.kafka_python.partitioner(\"NAME\")",
         imports: "import copartition",
         location: "as an argument of KafkaProducer",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "aiokafka",
         line: "partitioner=copartition.aiokafka.partitioner(\"NAME\")",
         imports: "import copartition",
         location: "as an argument of AIOKafkaProducer",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "faust",
         line: "producer_partitioner=copartition.aiokafka.partitioner(\"NAME\")",
         imports: "import copartition",
         location: "as an argument of faust.App",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "faststream.kafka",
         line: "partitioner=copartition.aiokafka.partitioner(\"NAME\")",
         imports: "import copartition",
         location: "as an argument of KafkaBroker",
-        ..DEFAULTS
+        ..TEMPLATE_DEFAULTS
     },
 ];
 
 /// It exits on an error, because the return type of the user's function is not known.
-const FOR_C: &str = r#"char cop_error[512];
+const LIBRDKAFKA_CODE: &str = r#"char cop_error[512];
 if (cop_rdkafka_conf_set_partitioner(conf, "NAME", COP_UNASSIGNED_CLIENT,
                                      cop_error, sizeof cop_error) != COP_STATUS_OK) {
     fprintf(stderr, "%s\n", cop_error);
@@ -290,7 +290,7 @@ if (cop_rdkafka_conf_set_partitioner(conf, "NAME", COP_UNASSIGNED_CLIENT,
 /* Make each topic configuration with rd_kafka_default_topic_conf_dup(producer). */"#;
 
 /// It names the topic, because the setting also reaches the connector's own topics.
-const FOR_CONNECT: &str = "producer.override.partitioner.class=io.github.copartition.ProducerPartitioner\n\
+const CONNECT_SETTINGS: &str = "producer.override.partitioner.class=io.github.copartition.ProducerPartitioner\n\
     producer.override.copartition.partitioner.TOPIC=NAME";
 
 /// Returns the line that installs a partitioner in a client, or two lines; `None` if this project does not
@@ -311,7 +311,7 @@ pub fn drop_in(client: &str, partitioner: &Partitioner) -> Option<String> {
         && partitioner.hashed_input().can_be_the_key()
         // A drop-in hashes the whole key, because bytes do not show whether they start with a schema id.
         && partitioner.hashed_input() != HashedInput::KeyWithoutSchemaId;
-    let template = drop_in_template(client_of(client))?;
+    let template = drop_in_template(canonical_client_name(client))?;
     places.then(|| template.line.replace("NAME", partitioner.name()))
 }
 

@@ -4,11 +4,11 @@
 use super::{CLIENTS, Client};
 
 /// For each [`bucket`], the start and the end of the part of the table that has all its names.
-static PARTS: [(u16, u16); 256] = parts();
+static BUCKET_RANGES: [(u16, u16); 256] = build_bucket_ranges();
 
 /// Returns the rows of a client, in the table's order.
 pub(super) fn rows(client: &str) -> impl Iterator<Item = &'static Client> {
-    let (start, end) = PARTS.get(bucket(client)).copied().unwrap_or_default();
+    let (start, end) = BUCKET_RANGES.get(bucket(client)).copied().unwrap_or_default();
     let part = CLIENTS.get(start.into()..end.into()).unwrap_or_default();
     part.iter().filter(move |row| row.name == client)
 }
@@ -22,7 +22,7 @@ const fn bucket(name: &str) -> usize {
 }
 
 #[expect(clippy::indexing_slicing, reason = "it runs in the compiler, where a panic is an error")]
-const fn parts() -> [(u16, u16); 256] {
+const fn build_bucket_ranges() -> [(u16, u16); 256] {
     let mut parts = [(0, 0); 256];
     let mut row = 0;
     while (row as usize) < CLIENTS.len() {

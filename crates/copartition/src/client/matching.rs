@@ -4,9 +4,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use super::version::{self, is_within};
-use super::{
-    Client, VersionNote, client_rows, condition, drop_in, parts, parts_as_written, resolve,
-};
+use super::{Client, VersionNote, client_rows, condition, drop_in, parts, resolve, split_name};
 use crate::{EmptyKey, Error, Keyed, NullKey, Partitioner};
 
 /// The setting that makes a client put every key where another partitioner does.
@@ -62,13 +60,13 @@ impl<'a> MatchingSetting<'a> {
         let mut rows = client_rows(name).or_else(|_| client_rows(client))?.peekable();
         resolve(client)?;
         let asked = client;
-        let (package, ..) = parts_as_written(asked);
+        let (package, ..) = split_name(asked);
         let other = resolve(like)?;
         let like = other.partitioner;
         let client = rows.peek().map_or("", |row| row.name);
-        let row = nearest(rows, version, like);
+        let row = find_best_row(rows, version, like);
         let possible = row.is_some_and(|row| is_within(version, row.since, row.until));
-        let since = row.and_then(|row| since(row, like));
+        let since = row.and_then(|row| first_matching_version(row, like));
         let version_note = VersionNote::with_setting(asked, row)?;
         Ok(Self {
             client,
@@ -97,7 +95,7 @@ impl<'a> MatchingSetting<'a> {
     /// Returns what else must be true for the [`drop_in`] line to work, also if there is a setting.
     pub fn drop_in_condition(&self) -> Option<&'static str> {
         drop_in(self.client, self.like)?;
-        condition::of_drop_in(self.client).or(self.framework_condition)
+        condition::for_drop_in(self.client).or(self.framework_condition)
     }
 
     /// Returns the partitioner that the setting gives the client.
@@ -126,7 +124,7 @@ impl<'a> MatchingSetting<'a> {
 }
 
 /// Finds the row of a client that matches best; if this version has none, the oldest newer one.
-fn nearest(
+fn find_best_row(
     rows: impl Iterator<Item = &'static Client>,
     version: Option<&str>,
     like: &Partitioner,
@@ -147,7 +145,7 @@ fn nearest(
 
 /// The first version with which a row matches. A default matches for longer if the one before it put
 /// keys on the same partitions.
-fn since(row: &'static Client, like: &Partitioner) -> Option<&'static str> {
+fn first_matching_version(row: &'static Client, like: &Partitioner) -> Option<&'static str> {
     let before = row.earlier_default().filter(|_| row.default);
     let differs =
         |before: &Client| before.partitioner().is_some_and(|it| distance(it, like).is_none());

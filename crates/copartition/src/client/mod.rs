@@ -12,14 +12,14 @@ mod hook;
 mod index;
 mod matching;
 mod package;
-mod resemblance;
+mod similar_names;
 mod snippet;
 mod suggestion;
 mod table;
 pub mod version;
 mod version_note;
 
-use package::{client_of, has_own_versions};
+use package::{canonical_client_name, has_own_versions};
 use version::is_within;
 
 pub use hook::{HOOKS, drop_in, hook};
@@ -180,7 +180,7 @@ impl Client {
 
     /// Returns the name by which [`resolve`] finds this row: `kafkajs@1`, `sarama:murmur2`.
     pub fn full_name(&self) -> String {
-        let version = self.until.map(|until| format!("@{}", version::before(until)));
+        let version = self.until.map(|until| format!("@{}", version::newest_before(until)));
         let setting = self.setting_name().filter(|_| !self.default);
         let setting = setting.map(|setting| format!(":{setting}"));
         format!("{}{}{}", self.name, version.unwrap_or_default(), setting.unwrap_or_default())
@@ -194,11 +194,11 @@ impl Client {
     }
 
     /// Whether a name with this setting, or without any, means this row.
-    fn is_chosen_by(&self, setting: Option<&str>) -> bool {
+    fn matches_setting(&self, setting: Option<&str>) -> bool {
         setting.map_or(self.default, |setting| self.setting == setting && !setting.is_empty())
     }
 
-    fn covers(&self, version: Option<&str>) -> bool {
+    fn covers_version(&self, version: Option<&str>) -> bool {
         is_within(version, self.since, self.until)
     }
 }
@@ -260,12 +260,16 @@ pub fn resolve(name: &str) -> Result<Resolved, Error> {
         let partitioner = find(name).ok_or_else(|| unknown_partitioner(name))?;
         return Ok(Resolved { partitioner, client: None, ..resolve(base)? });
     }
-    let Some(row) = client_row(name) else {
-        let partitioner = by_own_name(name).ok_or_else(|| unknown_partitioner(name))?;
-        return Ok(Resolved { partitioner, client: row_of(partitioner, name), version_note: None });
+    let Some(row) = find_client_row(name) else {
+        let partitioner = find_by_name_or_alias(name).ok_or_else(|| unknown_partitioner(name))?;
+        return Ok(Resolved {
+            partitioner,
+            client: find_row_for_alias(partitioner, name),
+            version_note: None,
+        });
     };
     let partitioner = row.partitioner().ok_or_else(|| unknown_partitioner(name))?;
-    Ok(Resolved { partitioner, client: Some(row), version_note: VersionNote::of(name, row) })
+    Ok(Resolved { partitioner, client: Some(row), version_note: VersionNote::for_name(name, row) })
 }
 
 /// Finds only the partitioner that [`resolve`] finds, which is quicker and allocates nothing.
@@ -273,7 +277,7 @@ pub(crate) fn find(name: &str) -> Option<&'static Partitioner> {
     if let Some((base, part)) = split_key_part(name) {
         return find(base)?.by_part(KeyPart::parse(part)?);
     }
-    client_row(name).map_or_else(|| by_own_name(name), Client::partitioner)
+    find_client_row(name).map_or_else(|| find_by_name_or_alias(name), Client::partitioner)
 }
 
 /// Splits `java+before=:` at its plus sign. A version can have such a sign too, as in `java@3.9.0+build7`.
@@ -295,10 +299,10 @@ pub(crate) fn unknown_partitioner(name: &str) -> Error {
         }
         _ => suggestion::for_partitioner(name),
     };
-    Error::unknown(ErrorId::UnknownPartitioner, name, &remedy)
+    Error::unknown_name(ErrorId::UnknownPartitioner, name, &remedy)
 }
 
-fn by_own_name(name: &str) -> Option<&'static Partitioner> {
+fn find_by_name_or_alias(name: &str) -> Option<&'static Partitioner> {
     let mut all = PARTITIONERS.iter();
     let exact = all.clone().find(|it| it.name() == name || it.aliases().contains(&name));
     exact.or_else(|| all.find(|it| parts(it.name()) == parts(name)))
@@ -306,7 +310,7 @@ fn by_own_name(name: &str) -> Option<&'static Partitioner> {
 
 /// Among the clients with this partitioner: the one that uses the alias itself, or else the one in
 /// the partitioner's name.
-fn row_of(partitioner: &Partitioner, alias: &str) -> Option<&'static Client> {
+fn find_row_for_alias(partitioner: &Partitioner, alias: &str) -> Option<&'static Client> {
     let mut rows = CLIENTS.iter().filter(|row| row.partitioner == partitioner.name());
     let own = rows.clone().find(|row| row.written.contains(alias));
     own.or_else(|| rows.find(|row| partitioner.name().starts_with(row.name)))
@@ -325,24 +329,26 @@ fn row_of(partitioner: &Partitioner, alias: &str) -> Option<&'static Client> {
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn client_rows(name: &str) -> Result<impl Iterator<Item = &'static Client>, Error> {
-    match index::rows(client_of(name)).next() {
+    match index::rows(canonical_client_name(name)).next() {
         Some(client) => Ok(CLIENTS.iter().filter(|row| row.name == client.name)),
-        None => Err(Error::unknown(ErrorId::UnknownClient, name, &suggestion::for_client(name))),
+        None => {
+            Err(Error::unknown_name(ErrorId::UnknownClient, name, &suggestion::for_client(name)))
+        }
     }
 }
 
-fn client_row(name: &str) -> Option<&'static Client> {
+fn find_client_row(name: &str) -> Option<&'static Client> {
     // Most names are only a client's, and need not be split.
     if let Some(row) = index::rows(name).find(|row| row.default && row.is_current()) {
         return Some(row);
     }
     let (client, version, setting) = parts(name);
-    if version.is_some_and(|version| version::numbers(version).is_none()) {
+    if version.is_some_and(|version| version::numeric_part(version).is_none()) {
         return None;
     }
-    let chosen = || index::rows(client).filter(|row| row.is_chosen_by(setting));
+    let chosen = || index::rows(client).filter(|row| row.matches_setting(setting));
     let nearest = || chosen().find(|row| row.accepts_older && is_within(version, None, row.until));
-    chosen().find(|row| row.covers(version)).or_else(nearest)
+    chosen().find(|row| row.covers_version(version)).or_else(nearest)
 }
 
 /// Splits `client[@version][:setting]`. A package's name stands for its client, and a version is cut
@@ -350,16 +356,16 @@ fn client_row(name: &str) -> Option<&'static Client> {
 /// client's, so it is left out.
 #[doc(hidden)]
 pub fn parts(name: &str) -> (&str, Option<&str>, Option<&str>) {
-    let (package, version, setting) = parts_as_written(name);
-    let version = version.and_then(|written| match version::numbers(written) {
+    let (package, version, setting) = split_name(name);
+    let version = version.and_then(|written| match version::numeric_part(written) {
         Some(_) if has_own_versions(package) => None,
         numbers => numbers.or(Some(written)),
     });
     let is_client = index::rows(package).next().is_some();
-    (if is_client { package } else { client_of(package) }, version, setting)
+    (if is_client { package } else { canonical_client_name(package) }, version, setting)
 }
 
-fn parts_as_written(name: &str) -> (&str, Option<&str>, Option<&str>) {
+fn split_name(name: &str) -> (&str, Option<&str>, Option<&str>) {
     let (head, setting) = match name.split_once(':') {
         Some((head, setting)) => (head, Some(setting)),
         None => (name, None),

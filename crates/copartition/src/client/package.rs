@@ -1,7 +1,7 @@
 use super::CLIENTS;
 
 /// Names of packages and projects that differ from the client's name here.
-pub(super) const PACKAGES: &[(&str, &str)] = &[
+pub(super) const PACKAGE_ALIASES: &[(&str, &str)] = &[
     ("@azure/event-hubs", "event-hubs"),
     ("@confluentinc/kafka-javascript", "confluent-kafka-javascript"),
     ("@platformatic/kafka", "platformatic"),
@@ -68,7 +68,7 @@ pub(super) const PACKAGES: &[(&str, &str)] = &[
 ];
 
 /// Packages that are built on a client and count their own releases.
-pub(super) const BUILT_ON: &[(&str, &str)] = &[
+pub(super) const FRAMEWORK_PACKAGES: &[(&str, &str)] = &[
     ("@nestjs/microservices", "kafkajs"),
     ("karafka", "rdkafka-ruby"),
     ("logstash-output-kafka", "logstash"),
@@ -78,10 +78,10 @@ pub(super) const BUILT_ON: &[(&str, &str)] = &[
 
 /// Whose version numbers the rows of a client have, where people know two numberings.
 const NUMBERINGS: &[(&str, &str)] = &[
-    ("java", OF_KAFKA),
-    ("kafka-streams", OF_KAFKA),
-    ("kafka-connect", OF_KAFKA),
-    ("mirrormaker", OF_KAFKA),
+    ("java", APACHE_KAFKA_NUMBERING),
+    ("kafka-streams", APACHE_KAFKA_NUMBERING),
+    ("kafka-connect", APACHE_KAFKA_NUMBERING),
+    ("mirrormaker", APACHE_KAFKA_NUMBERING),
     ("flink", "Flink's below 3.0, and its Kafka connector's from 3.0"),
     ("logstash", "Logstash's below 10.0, and its Kafka plugin's from 10.0"),
     ("ksqldb", "ksqlDB's own below 1.0, and Confluent Platform's from 4.1"),
@@ -89,25 +89,29 @@ const NUMBERINGS: &[(&str, &str)] = &[
     ("redpanda-connect", "Benthos's, which Redpanda Connect continues"),
     ("faust", "those of faust-streaming"),
 ];
-const OF_KAFKA: &str = "Apache Kafka's, not Confluent Platform's: Confluent's 7.6 is Kafka 3.6";
+const APACHE_KAFKA_NUMBERING: &str =
+    "Apache Kafka's, not Confluent Platform's: Confluent's 7.6 is Kafka 3.6";
 
 /// Returns the table's name for a client or its package; the name itself if it is unknown.
-pub(super) fn client_of(name: &str) -> &str {
+pub(super) fn canonical_client_name(name: &str) -> &str {
     let client = || CLIENTS.iter().map(|row| row.name).find(|known| is_same_name(known, name));
-    value_of(PACKAGES, name).or_else(|| value_of(BUILT_ON, name)).or_else(client).unwrap_or(name)
+    look_up(PACKAGE_ALIASES, name)
+        .or_else(|| look_up(FRAMEWORK_PACKAGES, name))
+        .or_else(client)
+        .unwrap_or(name)
 }
 
 /// Returns whether a package's versions are not those of its client.
 pub(super) fn has_own_versions(package: &str) -> bool {
-    value_of(BUILT_ON, package).is_some()
+    look_up(FRAMEWORK_PACKAGES, package).is_some()
 }
 
 /// Says whose version numbers a client's rows have; `None` if there is only one numbering.
 pub(super) fn numbering(client: &str) -> Option<&'static str> {
-    value_of(NUMBERINGS, client)
+    look_up(NUMBERINGS, client)
 }
 
-pub(super) fn value_of(table: &[(&str, &'static str)], name: &str) -> Option<&'static str> {
+pub(super) fn look_up(table: &[(&str, &'static str)], name: &str) -> Option<&'static str> {
     table.iter().find(|(key, _)| is_same_name(key, name)).map(|(_, value)| *value)
 }
 

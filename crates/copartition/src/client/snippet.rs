@@ -4,7 +4,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use super::hook::{drop_in, drop_in_template};
-use super::{condition, package::client_of};
+use super::{condition, package::canonical_client_name};
 use crate::{DropIn, Partitioner, Unassigned};
 
 /// Code that installs a drop-in partitioner in a client.
@@ -46,7 +46,7 @@ pub enum ModuleSystem {
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn drop_in_snippets(client: &str, partitioner: &'static Partitioner) -> Vec<Snippet> {
-    let client = client_of(client);
+    let client = canonical_client_name(client);
     let Some(template) = drop_in_template(client) else { return Vec::new() };
     let unassigned = DropIn::new(partitioner, Unassigned::Client).unassigned();
     let is_supported = match unassigned {
@@ -62,7 +62,7 @@ pub fn drop_in_snippets(client: &str, partitioner: &'static Partitioner) -> Vec<
         imports,
         code: code.replace("NAME", partitioner.name()),
         location: template.location,
-        condition: condition::of_drop_in(client),
+        condition: condition::for_drop_in(client),
     };
     let code = template.full_code.unwrap_or(template.line);
     if template.is_javascript {

@@ -4,7 +4,7 @@ use alloc::string::ToString;
 use core::fmt;
 
 use super::package::has_own_versions;
-use super::{Client, back_end, index, parts, parts_as_written, resolve, version};
+use super::{Client, back_end, index, parts, resolve, split_name, version};
 use crate::Error;
 
 /// Says why a client's row may be wrong for the version in a name, and which versions were checked.
@@ -21,12 +21,12 @@ use crate::Error;
 #[derive(Clone, Copy, Debug)]
 pub struct VersionNote {
     row: &'static Client,
-    doubt: Option<Doubt>,
+    doubt: Option<VersionWarning>,
     assumption: Option<&'static str>,
 }
 
 #[derive(Clone, Copy, Debug)]
-enum Doubt {
+enum VersionWarning {
     /// The version is outside the range that was run or read.
     NotChecked,
     /// The version is older than the row, and no row describes it.
@@ -34,7 +34,7 @@ enum Doubt {
     /// The version is so short that it also stands for releases of this earlier row.
     TooShort(&'static Client),
     /// The version is that of a package which is built on the client.
-    OfAnotherPackage,
+    FrameworkVersion,
 }
 
 impl VersionNote {
@@ -47,10 +47,10 @@ impl VersionNote {
     #[doc(hidden)]
     pub fn with_setting(name: &str, row: Option<&'static Client>) -> Result<Option<Self>, Error> {
         let (client, version, _) = parts(name);
-        let row = row.filter(|row| row.name == client && row.covers(version));
+        let row = row.filter(|row| row.name == client && row.covers_version(version));
         let of_name = resolve(name)?.version_note;
         let about_version = of_name.filter(|note| note.doubt.is_some());
-        Ok(about_version.or_else(|| Self::of(name, row?)).or(of_name))
+        Ok(about_version.or_else(|| Self::for_name(name, row?)).or(of_name))
     }
 
     /// Returns what is left of the note if settings say which back end the tool uses.
@@ -60,28 +60,28 @@ impl VersionNote {
     }
 
     /// Returns the note for a name that has found this row; `None` if there is no doubt.
-    pub(super) fn of(name: &str, row: &'static Client) -> Option<Self> {
-        let (doubt, assumption) = (Doubt::of(name, row), back_end::assumption(name));
+    pub(super) fn for_name(name: &str, row: &'static Client) -> Option<Self> {
+        let (doubt, assumption) = (VersionWarning::for_name(name, row), back_end::assumption(name));
         (doubt.is_some() || assumption.is_some()).then_some(Self { row, doubt, assumption })
     }
 }
 
-impl Doubt {
-    fn of(name: &str, row: &'static Client) -> Option<Self> {
-        let (package, version, setting) = parts_as_written(name);
-        let version = version::numbers(version?)?;
+impl VersionWarning {
+    fn for_name(name: &str, row: &'static Client) -> Option<Self> {
+        let (package, version, setting) = split_name(name);
+        let version = version::numeric_part(version?)?;
         let is_checked = row.checked.is_some_and(|(oldest, newest)| {
-            version::loose_order(version, oldest).is_ge()
-                && version::loose_order(version, newest).is_le()
+            version::compare_common_prefix(version, oldest).is_ge()
+                && version::compare_common_prefix(version, newest).is_le()
         });
         let keyed = |row: &Client| row.partitioner().map(|it| it.keyed().to_string());
         let earlier = index::rows(row.name).find(|other| {
-            other.is_chosen_by(setting)
-                && other.until.is_some_and(|until| version::spans(version, until))
+            other.matches_setting(setting)
+                && other.until.is_some_and(|until| version::spans_bound(version, until))
                 && keyed(other) != keyed(row)
         });
         Some(match earlier {
-            _ if has_own_versions(package) => Self::OfAnotherPackage,
+            _ if has_own_versions(package) => Self::FrameworkVersion,
             _ if !version::is_within(Some(version), row.since, None) => Self::TooOld,
             Some(earlier) => Self::TooShort(earlier),
             None if is_checked => return None,
@@ -107,7 +107,7 @@ impl Doubt {
                  partitions: give the whole version",
                 earlier.until.unwrap_or_default()
             )?,
-            Self::OfAnotherPackage => {
+            Self::FrameworkVersion => {
                 write!(f, "this package is built on {name}, which has other version numbers")?;
             }
         }

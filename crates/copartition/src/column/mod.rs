@@ -55,7 +55,7 @@ impl KeyStore {
     ) -> Result<Keys<'a>, Error> {
         let first_row = self.first_row;
         let too_large = |(row, number): (usize, i128)| {
-            at_row(format.malformed(number.to_string().as_bytes()), first_row, row)
+            at_row(format.invalid_text_error(number.to_string().as_bytes()), first_row, row)
         };
         let keys = match (format, numbers) {
             (KeyFormat::Int, Integers::Int32(numbers)) => Keys::ints(numbers),

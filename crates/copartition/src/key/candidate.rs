@@ -3,7 +3,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 
-use super::schema_id::{Varint, split_indexes, split_prefix};
+use super::schema_id::{VarintEncoding, split_indexes, split_prefix};
 use super::{json_string, uuid};
 
 /// What a key's bytes could have been before they were serialized.
@@ -78,7 +78,7 @@ pub enum Candidate<'a> {
 }
 
 /// The latest time that counts as that of a window: the year 2248.
-const LATEST: i64 = 1 << 43;
+const WINDOW_TIME_LIMIT_MS: i64 = 1 << 43;
 
 /// Returns all possible readings of a key's bytes: several if they are ambiguous, and none if they
 /// match no form.
@@ -100,17 +100,17 @@ const LATEST: i64 = 1 << 43;
 /// ```
 pub fn candidates(key: &[u8]) -> Vec<Candidate<'_>> {
     let mut candidates = Vec::new();
-    if let Some(text) = text(key) {
+    if let Some(text) = as_printable_text(key) {
         candidates.push(Candidate::Utf8(text));
-        candidates.extend(unquoted(text).map(Candidate::Json));
-        candidates.extend(uuid_of(key).map(Candidate::Uuid));
+        candidates.extend(parse_json_string(text).map(Candidate::Json));
+        candidates.extend(parse_lowercase_uuid(key).map(Candidate::Uuid));
     }
-    candidates.extend(by_length(key).into_iter().flatten());
+    candidates.extend(fixed_width_candidates(key).into_iter().flatten());
     if let Some((schema_id, payload)) = split_prefix(key) {
         candidates.push(Candidate::SchemaIdPrefix { schema_id, payload });
-        let zigzag = split_indexes(payload, Varint::ZigZag);
-        let plain =
-            split_indexes(payload, Varint::Plain).filter(|plain| Some(plain) != zigzag.as_ref());
+        let zigzag = split_indexes(payload, VarintEncoding::ZigZag);
+        let plain = split_indexes(payload, VarintEncoding::Plain)
+            .filter(|plain| Some(plain) != zigzag.as_ref());
         candidates.extend(zigzag.map(|(message_indexes, payload)| {
             Candidate::SchemaIdPrefixProtobuf { schema_id, message_indexes, payload }
         }));
@@ -118,12 +118,12 @@ pub fn candidates(key: &[u8]) -> Vec<Candidate<'_>> {
             Candidate::SchemaIdPrefixProtobufDeprecated { schema_id, message_indexes, payload }
         }));
     }
-    if let Some((inner, start)) = split_time(key) {
+    if let Some((inner, start)) = split_timestamp(key) {
         if !inner.is_empty() {
             candidates.push(Candidate::TimeWindowed { inner, start });
         }
         // The session's end is stored before its start.
-        if let Some((inner, end)) = split_time(inner)
+        if let Some((inner, end)) = split_timestamp(inner)
             && !inner.is_empty()
             && start <= end
         {
@@ -200,14 +200,14 @@ impl fmt::Display for Candidate<'_> {
     }
 }
 
-fn text(key: &[u8]) -> Option<&str> {
+fn as_printable_text(key: &[u8]) -> Option<&str> {
     let text = core::str::from_utf8(key).ok()?;
     let control = |c: char| c < ' ' && !matches!(c, '\t' | '\n' | '\r');
     (!text.contains(control)).then_some(text)
 }
 
 /// The text inside JSON's quotes.
-fn unquoted(json: &str) -> Option<String> {
+fn parse_json_string(json: &str) -> Option<String> {
     let inside = json.strip_prefix('"')?.strip_suffix('"')?;
     let mut text = String::with_capacity(inside.len());
     let mut units = Vec::new();
@@ -217,7 +217,7 @@ fn unquoted(json: &str) -> Option<String> {
             '"' | '\t' | '\n' | '\r' => return None,
             '\\' => characters.next()?,
             _ => {
-                flush(&mut units, &mut text)?;
+                flush_utf16(&mut units, &mut text)?;
                 text.push(character);
                 continue;
             }
@@ -228,7 +228,7 @@ fn unquoted(json: &str) -> Option<String> {
             units.push(u16::from_str_radix(&digits, 16).ok().filter(|_| hex)?);
             continue;
         }
-        flush(&mut units, &mut text)?;
+        flush_utf16(&mut units, &mut text)?;
         text.push(match escaped {
             '"' | '\\' | '/' => escaped,
             'b' => '\u{8}',
@@ -239,25 +239,25 @@ fn unquoted(json: &str) -> Option<String> {
             _ => return None,
         });
     }
-    flush(&mut units, &mut text)?;
+    flush_utf16(&mut units, &mut text)?;
     Some(text)
 }
 
 /// Appends the units of adjoining `\u` escapes, which may be pairs; a lone surrogate is invalid.
-fn flush(units: &mut Vec<u16>, text: &mut String) -> Option<()> {
+fn flush_utf16(units: &mut Vec<u16>, text: &mut String) -> Option<()> {
     text.push_str(&String::from_utf16(units).ok()?);
     units.clear();
     Some(())
 }
 
-fn uuid_of(key: &[u8]) -> Option<[u8; 16]> {
+fn parse_lowercase_uuid(key: &[u8]) -> Option<[u8; 16]> {
     let text: [u8; 36] = key.try_into().ok()?;
-    let bytes = super::format::uuid_bytes(&text)?;
+    let bytes = super::format::parse_uuid(&text)?;
     (uuid(bytes) == text).then_some(bytes)
 }
 
 /// The numbers with the size of the key.
-fn by_length(key: &[u8]) -> [Option<Candidate<'_>>; 2] {
+fn fixed_width_candidates(key: &[u8]) -> [Option<Candidate<'_>>; 2] {
     match *key {
         [flag @ (0 | 1)] => [Some(Candidate::Boolean(flag == 1)), None],
         [a, b] => [Some(Candidate::Short(i16::from_be_bytes([a, b]))), None],
@@ -277,8 +277,8 @@ fn by_length(key: &[u8]) -> [Option<Candidate<'_>>; 2] {
 }
 
 /// The last eight bytes as a time, and the bytes before them.
-fn split_time(key: &[u8]) -> Option<(&[u8], i64)> {
+fn split_timestamp(key: &[u8]) -> Option<(&[u8], i64)> {
     let (before, time) = key.split_last_chunk::<8>()?;
     let time = i64::from_be_bytes(*time);
-    (0..LATEST).contains(&time).then_some((before, time))
+    (0..WINDOW_TIME_LIMIT_MS).contains(&time).then_some((before, time))
 }

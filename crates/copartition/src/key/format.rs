@@ -157,28 +157,27 @@ impl KeyFormat {
                 key.extend_from_slice(text);
                 Some(())
             }
-            Self::Hex => hex(text, key),
-            Self::Base64 => base64(text, key),
-            Self::Int => number(text).map(|number| key.extend(int(number))),
-            Self::Long => number(text).map(|number| key.extend(long(number))),
-            Self::Uuid => uuid_bytes(text).map(|bytes| key.extend(uuid(bytes))),
-            Self::UuidBytes => uuid_bytes(text).map(|bytes| key.extend(bytes)),
-            Self::Short => number(text).map(|number| key.extend(short(number))),
-            Self::Float => real::<f32>(text).map(|number| key.extend(float(number))),
-            Self::Double => real::<f64>(text).map(|number| key.extend(double(number))),
-            Self::Boolean => number(text).map(|flag| key.extend(boolean(flag))),
+            Self::Hex => decode_hex(text, key),
+            Self::Base64 => decode_base64(text, key),
+            Self::Int => parse_value(text).map(|number| key.extend(int(number))),
+            Self::Long => parse_value(text).map(|number| key.extend(long(number))),
+            Self::Uuid => parse_uuid(text).map(|bytes| key.extend(uuid(bytes))),
+            Self::UuidBytes => parse_uuid(text).map(|bytes| key.extend(bytes)),
+            Self::Short => parse_value(text).map(|number| key.extend(short(number))),
+            Self::Float => parse_float::<f32>(text).map(|number| key.extend(float(number))),
+            Self::Double => parse_float::<f64>(text).map(|number| key.extend(double(number))),
+            Self::Boolean => parse_value(text).map(|flag| key.extend(boolean(flag))),
             Self::Json => core::str::from_utf8(text)
                 .ok()
                 .map(|text| key.extend(json_string(text).into_bytes())),
-            Self::KafkajsNumber => {
-                real::<f64>(text).map(|number| key.extend(kafkajs_number(number).into_bytes()))
-            }
+            Self::KafkajsNumber => parse_float::<f64>(text)
+                .map(|number| key.extend(kafkajs_number(number).into_bytes())),
         };
-        encoded.ok_or_else(|| self.malformed(text))
+        encoded.ok_or_else(|| self.invalid_text_error(text))
     }
 
     #[cold]
-    pub(crate) fn malformed(self, text: &[u8]) -> Error {
+    pub(crate) fn invalid_text_error(self, text: &[u8]) -> Error {
         let wanted = match self {
             Self::Utf8 => "text",
             Self::Hex => "an even number of hexadecimal digits",
@@ -202,7 +201,7 @@ impl KeyFormat {
 }
 
 /// Refuses a `+`, which Rust's own parser accepts: no language writes one.
-fn number<N: core::str::FromStr>(text: &[u8]) -> Option<N> {
+fn parse_value<N: core::str::FromStr>(text: &[u8]) -> Option<N> {
     let text = core::str::from_utf8(text).ok()?;
     if text.starts_with('+') { None } else { text.parse().ok() }
 }
@@ -210,12 +209,13 @@ fn number<N: core::str::FromStr>(text: &[u8]) -> Option<N> {
 /// Refuses a number that is too large for its type. Rust's own parser returns infinity for it, but
 /// only a text without digits means infinity. A 32-bit number is parsed directly: through 64 bits
 /// it would be rounded twice.
-fn real<N: core::str::FromStr + Into<f64> + Copy>(text: &[u8]) -> Option<N> {
+fn parse_float<N: core::str::FromStr + Into<f64> + Copy>(text: &[u8]) -> Option<N> {
     let is_written_out = text.iter().any(u8::is_ascii_digit);
-    number::<N>(text).filter(|number| !(is_written_out && Into::<f64>::into(*number).is_infinite()))
+    parse_value::<N>(text)
+        .filter(|number| !(is_written_out && Into::<f64>::into(*number).is_infinite()))
 }
 
-fn hex(text: &[u8], key: &mut Vec<u8>) -> Option<()> {
+fn decode_hex(text: &[u8], key: &mut Vec<u8>) -> Option<()> {
     let (pairs, odd) = text.as_chunks::<2>();
     if !odd.is_empty() {
         return None;
@@ -236,7 +236,7 @@ fn hex_digit(digit: u8) -> Option<u8> {
 }
 
 /// Refuses unused bits that are not 0, so that each key has one spelling.
-fn base64(text: &[u8], key: &mut Vec<u8>) -> Option<()> {
+fn decode_base64(text: &[u8], key: &mut Vec<u8>) -> Option<()> {
     let (quads, odd) = text.as_chunks::<4>();
     if !odd.is_empty() {
         return None;
@@ -270,11 +270,11 @@ fn base64_digit(digit: u8) -> Option<u8> {
 }
 
 /// The 16 bytes of a UUID's 36 characters, of either case.
-pub(super) fn uuid_bytes(text: &[u8]) -> Option<[u8; 16]> {
+pub(super) fn parse_uuid(text: &[u8]) -> Option<[u8; 16]> {
     let mut bytes = Vec::with_capacity(16);
     let mut groups = text.split(|byte| *byte == b'-');
     for digits in [8, 4, 4, 4, 12] {
-        hex(groups.next().filter(|group| group.len() == digits)?, &mut bytes)?;
+        decode_hex(groups.next().filter(|group| group.len() == digits)?, &mut bytes)?;
     }
     bytes.try_into().ok().filter(|_| groups.next().is_none())
 }

@@ -20,11 +20,11 @@ use alloc::vec::Vec;
 ///
 /// [`kafkajs_string`]: super::kafkajs_string
 pub fn string(units: impl IntoIterator<Item = u16>) -> Vec<u8> {
-    utf8(units, '?')
+    utf16_to_utf8(units, '?')
 }
 
 /// Encodes UTF-16 units, with `replacement` for each surrogate without its pair.
-pub(super) fn utf8(units: impl IntoIterator<Item = u16>, replacement: char) -> Vec<u8> {
+pub(super) fn utf16_to_utf8(units: impl IntoIterator<Item = u16>, replacement: char) -> Vec<u8> {
     char::decode_utf16(units)
         .map(|character| character.unwrap_or(replacement))
         .collect::<String>()

@@ -10,7 +10,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::fmt::Write;
 
-use super::java::utf8;
+use super::java::utf16_to_utf8;
 
 /// Returns what kafkajs writes for a string's UTF-16 units: UTF-8, and U+FFFD (`EF BF BD`) for each
 /// surrogate without its pair, where Java's [`string`](super::string) writes `?`.
@@ -23,7 +23,7 @@ use super::java::utf8;
 /// assert_eq!(copartition::key::kafkajs_string([0x61, 0xd800]), b"a\xef\xbf\xbd");
 /// ```
 pub fn kafkajs_string(units: impl IntoIterator<Item = u16>) -> Vec<u8> {
-    utf8(units, char::REPLACEMENT_CHARACTER)
+    utf16_to_utf8(units, char::REPLACEMENT_CHARACTER)
 }
 
 /// Returns the text that kafkajs hashes for a number: `String(number)`, so 42 is `42`, not Java's
@@ -55,7 +55,7 @@ pub fn kafkajs_number(number: f64) -> String {
     if number.is_infinite() {
         return format!("{sign}Infinity");
     }
-    let scientific = shortest(number.abs());
+    let scientific = format_shortest_scientific(number.abs());
     let (mantissa, exponent) = scientific.split_once('e').unwrap_or((&scientific, "0"));
     let digits = mantissa.replace('.', "");
     let point = 1 + exponent.parse::<i32>().unwrap_or(0);
@@ -81,7 +81,7 @@ pub fn kafkajs_number(number: f64) -> String {
 ///
 /// If two such texts are equally near, JavaScript takes the even one. Rust does that only when it is
 /// given the number of digits.
-fn shortest(number: f64) -> String {
+fn format_shortest_scientific(number: f64) -> String {
     let rounded_up = format!("{number:e}");
     let digits = rounded_up.bytes().take_while(|byte| *byte != b'e').filter(u8::is_ascii_digit);
     let even = format!("{number:.*e}", digits.count().saturating_sub(1));

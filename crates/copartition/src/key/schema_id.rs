@@ -16,7 +16,7 @@ use alloc::vec::Vec;
 /// assert_eq!(key, b"\x00\x00\x00\x00\x07\x0auser-1");
 /// ```
 pub fn schema_id_prefix(schema_id: u32, payload: &[u8]) -> Vec<u8> {
-    prefix(schema_id, &[], payload)
+    build_key(schema_id, &[], payload)
 }
 
 /// Returns only the five bytes that [`schema_id_prefix`] writes before a payload, for callers with
@@ -49,7 +49,7 @@ pub fn schema_id_prefix_protobuf(
     message_indexes: &[u32],
     payload: &[u8],
 ) -> Vec<u8> {
-    prefix(schema_id, &indexes(message_indexes, zigzag), payload)
+    build_key(schema_id, &encode_indexes(message_indexes, zigzag), payload)
 }
 
 /// Returns the same with the plain varints of confluent_kafka's `use.deprecated.format`.
@@ -64,7 +64,7 @@ pub fn schema_id_prefix_protobuf_deprecated(
     message_indexes: &[u32],
     payload: &[u8],
 ) -> Vec<u8> {
-    prefix(schema_id, &indexes(message_indexes, u64::from), payload)
+    build_key(schema_id, &encode_indexes(message_indexes, u64::from), payload)
 }
 
 /// Returns the value of the header `__key_schema_id` that a serializer in header mode sends: the
@@ -93,7 +93,7 @@ pub fn schema_id_header(guid: [u8; 16]) -> [u8; 17] {
 /// ```
 pub fn schema_id_header_protobuf(guid: [u8; 16], message_indexes: &[u32]) -> Vec<u8> {
     let mut header = schema_id_header(guid).to_vec();
-    header.extend(indexes(message_indexes, zigzag));
+    header.extend(encode_indexes(message_indexes, zigzag));
     header
 }
 
@@ -106,7 +106,7 @@ pub(super) fn split_prefix(key: &[u8]) -> Option<(u32, &[u8])> {
 
 /// How a non-negative number is encoded.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Varint {
+pub(super) enum VarintEncoding {
     /// Twice the number, as if it were signed.
     ZigZag,
     /// The number itself.
@@ -114,7 +114,7 @@ pub(super) enum Varint {
 }
 
 /// Reads message indexes, and the bytes after them.
-pub(super) fn split_indexes(bytes: &[u8], spelled: Varint) -> Option<(Vec<u32>, &[u8])> {
+pub(super) fn split_indexes(bytes: &[u8], spelled: VarintEncoding) -> Option<(Vec<u32>, &[u8])> {
     let (count, mut rest) = split_varint(bytes, spelled)?;
     if count == 0 {
         return Some((Vec::from([0]), rest));
@@ -129,19 +129,19 @@ pub(super) fn split_indexes(bytes: &[u8], spelled: Varint) -> Option<(Vec<u32>, 
     (indexes != [0]).then_some((indexes, rest))
 }
 
-fn prefix(schema_id: u32, indexes: &[u8], payload: &[u8]) -> Vec<u8> {
+fn build_key(schema_id: u32, indexes: &[u8], payload: &[u8]) -> Vec<u8> {
     [&schema_id_prefix_bytes(schema_id), indexes, payload].concat()
 }
 
-fn indexes(indexes: &[u32], number: fn(u32) -> u64) -> Vec<u8> {
+fn encode_indexes(indexes: &[u32], number: fn(u32) -> u64) -> Vec<u8> {
     let mut bytes = Vec::new();
     if indexes == [0] {
-        varint(0, &mut bytes);
+        write_varint(0, &mut bytes);
         return bytes;
     }
-    varint(number(indexes.len() as u32), &mut bytes);
+    write_varint(number(indexes.len() as u32), &mut bytes);
     for &index in indexes {
-        varint(number(index), &mut bytes);
+        write_varint(number(index), &mut bytes);
     }
     bytes
 }
@@ -151,7 +151,7 @@ fn zigzag(number: u32) -> u64 {
     2 * u64::from(number)
 }
 
-fn varint(mut number: u64, bytes: &mut Vec<u8>) {
+fn write_varint(mut number: u64, bytes: &mut Vec<u8>) {
     while number >= 0x80 {
         bytes.push(number as u8 | 0x80);
         number >>= 7;
@@ -160,7 +160,7 @@ fn varint(mut number: u64, bytes: &mut Vec<u8>) {
 }
 
 /// Reads a non-negative varint, and the bytes after it.
-fn split_varint(bytes: &[u8], spelled: Varint) -> Option<(u32, &[u8])> {
+fn split_varint(bytes: &[u8], spelled: VarintEncoding) -> Option<(u32, &[u8])> {
     let mut number = 0_u64;
     let mut rest = bytes;
     // Five groups of seven bits hold 32.
@@ -170,9 +170,9 @@ fn split_varint(bytes: &[u8], spelled: Varint) -> Option<(u32, &[u8])> {
         rest = after;
         if byte < 0x80 {
             return match spelled {
-                Varint::ZigZag if !number.is_multiple_of(2) => None,
-                Varint::ZigZag => u32::try_from(number / 2).ok(),
-                Varint::Plain => u32::try_from(number).ok(),
+                VarintEncoding::ZigZag if !number.is_multiple_of(2) => None,
+                VarintEncoding::ZigZag => u32::try_from(number / 2).ok(),
+                VarintEncoding::Plain => u32::try_from(number).ok(),
             }
             .filter(|number| *number < 1 << 31)
             .map(|number| (number, rest));

@@ -61,12 +61,12 @@ impl Partitioner {
     pub fn place(&self, key: Option<&[u8]>, n: PartitionCount) -> Placement {
         match (self.keyed, key) {
             (Keyed::Rule(rule), Some(key))
-                if self.empty_key == EmptyKey::Hashed || !rule.input(key).is_empty() =>
+                if self.empty_key == EmptyKey::Hashed || !rule.hashed_bytes(key).is_empty() =>
             {
                 Placement::Partition(rule.partition(key, n))
             }
             (Keyed::Rule(_), Some(_)) | (_, Some([])) => self.place_empty(),
-            (_, None) => self.place_missing(n),
+            (_, None) => self.place_null(n),
             (Keyed::Partition0, _) => Placement::Partition(0),
             _ => Placement::Unassigned,
         }
@@ -121,7 +121,7 @@ impl Partitioner {
     /// Returns the partitioner that places a part of the key as this one places a key; `None` unless this
     /// one gives the partitions of Java's, librdkafka's or Sarama's default.
     pub fn by_part(&self, part: KeyPart) -> Option<&'static Self> {
-        PARTITIONER_ROWS.get(PARTITIONERS.len() + by_part::find(self, part)?)
+        PARTITIONER_ROWS.get(PARTITIONERS.len() + by_part::find_row_index(self, part)?)
     }
 
     /// Returns the partition if the rule is Java's or Sarama's and the key is not empty, and otherwise `None`.
@@ -148,7 +148,7 @@ impl Partitioner {
     }
 
     #[cold]
-    fn place_missing(&self, n: PartitionCount) -> Placement {
+    fn place_null(&self, n: PartitionCount) -> Placement {
         match (self.null_key, self.rule()) {
             (NullKey::HashedAsEmpty, Some(rule)) => Placement::Partition(rule.partition(b"", n)),
             (NullKey::HashedAs(hash), Some(rule)) => match rule.reduction() {
@@ -212,7 +212,7 @@ impl Partitioner {
     pub fn dividend(&self, key: Option<&[u8]>) -> Result<Option<u32>, Error> {
         let hashed = match (self.keyed, key) {
             (Keyed::Rule(rule), Some(key))
-                if self.empty_key == EmptyKey::Hashed || !rule.input(key).is_empty() =>
+                if self.empty_key == EmptyKey::Hashed || !rule.hashed_bytes(key).is_empty() =>
             {
                 rule.dividend(key)
             }

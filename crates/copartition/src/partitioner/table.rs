@@ -10,13 +10,13 @@ use crate::rule::{self, RULES, Rule};
 ///
 /// A row's partitions never change. The clients that use it, and since when, are in
 /// [`CLIENTS`](crate::CLIENTS).
-pub static PARTITIONERS: &[Partitioner] = ALL.split_at(LISTED).0;
+pub static PARTITIONERS: &[Partitioner] = ALL_ROWS.split_at(LISTED_COUNT).0;
 
 /// [`PARTITIONERS`], and after them those for a part of the key, which no list shows. Wrappers use an
 /// index into this as a handle.
-pub static PARTITIONER_ROWS: &[Partitioner] = &ALL;
+pub static PARTITIONER_ROWS: &[Partitioner] = &ALL_ROWS;
 
-const LISTED: usize = OF_CLIENTS.len() + RULES.len();
+const LISTED_COUNT: usize = CLIENT_PARTITIONERS.len() + RULES.len();
 
 /// The settings that choose what a tool hashes, where several of its partitioners have the same one.
 const BEATS_HASH: &str = "partition.hash.hash";
@@ -25,7 +25,7 @@ const DEBEZIUM_FIELDS: &str = "partition.payload.fields";
 const TICDC_PARTITION: &str = "partition in sink.dispatchers";
 
 /// The clients' partitioners: name, aliases, rule, empty key, null key.
-const OF_CLIENTS: &[Partitioner] = &[
+const CLIENT_PARTITIONERS: &[Partitioner] = &[
     // Apache Kafka's Java producer: `BuiltInPartitioner`, `DefaultPartitioner` and their siblings.
     JAVA,
     Partitioner::new(
@@ -123,7 +123,7 @@ const OF_CLIENTS: &[Partitioner] = &[
         EmptyKey::Unassigned(Random),
         Unassigned(Sticky),
     )
-    .hashing(PartitionKey, "partition_key:"),
+    .with_hashed_input(PartitionKey, "partition_key:"),
     Partitioner::new(
         "rdkafka-ruby:partition_key_murmur2_random",
         &[],
@@ -131,7 +131,7 @@ const OF_CLIENTS: &[Partitioner] = &[
         EmptyKey::Unassigned(Random),
         Unassigned(Sticky),
     )
-    .hashing(PartitionKey, "partition_key:"),
+    .with_hashed_input(PartitionKey, "partition_key:"),
     // IBM/sarama partitioner.go.
     SARAMA,
     Partitioner::new(
@@ -177,7 +177,7 @@ const OF_CLIENTS: &[Partitioner] = &[
         RoundRobin,
         RoundRobin,
     ),
-    Partitioner::left_to_the_caller("sarama:manual", &["NewManualPartitioner"]),
+    Partitioner::manual("sarama:manual", &["NewManualPartitioner"]),
     // segmentio/kafka-go balancer.go.
     Partitioner::ignoring_keys("kafka-go:round_robin", &[], RoundRobin, RoundRobin),
     Partitioner::new("kafka-go:hash", &[], &rule::FNV1A_ABS, Hashed, Unassigned(RoundRobin)),
@@ -257,7 +257,7 @@ const OF_CLIENTS: &[Partitioner] = &[
         Balanced,
         Balanced,
     ),
-    Partitioner::left_to_the_caller("franz-go:manual", &["ManualPartitioner"]),
+    Partitioner::manual("franz-go:manual", &["ManualPartitioner"]),
     // tulios/kafkajs: DefaultPartitioner, and the one of 1.x, today's LegacyPartitioner.
     Partitioner::new(
         "kafkajs",
@@ -335,7 +335,7 @@ const OF_CLIENTS: &[Partitioner] = &[
         Unassigned(Random),
     ),
     Partitioner::new("ruby-kafka:partition_key", &[], &rule::CRC32, Hashed, Unassigned(Random))
-        .hashing(PartitionKey, "partition_key:"),
+        .with_hashed_input(PartitionKey, "partition_key:"),
     // kafka-rust/kafka-rust src/producer.rs.
     #[cfg(feature = "digests")]
     Partitioner::new(
@@ -353,7 +353,7 @@ const OF_CLIENTS: &[Partitioner] = &[
         Unassigned(RoundRobin),
     ),
     // kafka4beam/brod, kafkaex/kafka_ex and spreedly/kaffe.
-    Partitioner::left_to_the_caller("brod", &[]),
+    Partitioner::manual("brod", &[]),
     Partitioner::ignoring_keys("brod:random", &[], Random, Random),
     Partitioner::new("brod:hash", &[], &rule::PHASH2, Hashed, HashedAs(45_914_356)),
     Partitioner::new("kafka_ex", &[], &rule::MURMUR2, Hashed, Unassigned(Random)),
@@ -382,9 +382,9 @@ const OF_CLIENTS: &[Partitioner] = &[
     Partitioner::ignoring_keys("beats:random", &[], Random, Random),
     Partitioner::ignoring_keys("beats:round_robin", &[], RoundRobin, RoundRobin),
     Partitioner::new("beats:fields", &[], &rule::FNV1A_MASK, Hashed, Unassigned(Random))
-        .hashing(Fields, BEATS_HASH),
+        .with_hashed_input(Fields, BEATS_HASH),
     Partitioner::new("beats@7.12.0:fields", &[], &rule::FNV1A_ABS, Hashed, Unassigned(Random))
-        .hashing(Fields, BEATS_HASH),
+        .with_hashed_input(Fields, BEATS_HASH),
     Partitioner::new(
         "telegraf",
         &[],
@@ -421,7 +421,7 @@ const OF_CLIENTS: &[Partitioner] = &[
         Unassigned(Random),
     ),
     // Flink, Debezium, Maxwell, Spring Cloud Stream, MirrorMaker.
-    Partitioner::left_to_the_caller("flink:fixed", &["FlinkFixedPartitioner"]),
+    Partitioner::manual("flink:fixed", &["FlinkFixedPartitioner"]),
     Partitioner::new(
         "debezium:partition_routing",
         &["PartitionRouting"],
@@ -429,7 +429,7 @@ const OF_CLIENTS: &[Partitioner] = &[
         Hashed,
         Unassigned(BuiltIn),
     )
-    .hashing(Fields, DEBEZIUM_FIELDS),
+    .with_hashed_input(Fields, DEBEZIUM_FIELDS),
     Partitioner::new(
         "debezium:partition_routing_murmur",
         &[],
@@ -437,7 +437,7 @@ const OF_CLIENTS: &[Partitioner] = &[
         Hashed,
         Unassigned(BuiltIn),
     )
-    .hashing(Fields, DEBEZIUM_FIELDS),
+    .with_hashed_input(Fields, DEBEZIUM_FIELDS),
     Partitioner::maxwell("maxwell", &rule::JAVA_STRING_ABS, Database),
     Partitioner::maxwell("maxwell:table", &rule::JAVA_STRING_ABS, Table),
     Partitioner::maxwell("maxwell:primary_key", &rule::JAVA_STRING_ABS, PrimaryKey),
@@ -453,8 +453,8 @@ const OF_CLIENTS: &[Partitioner] = &[
     Partitioner::maxwell("maxwell:murmur3_primary_key", &rule::MURMUR3_ABS, PrimaryKey),
     Partitioner::maxwell("maxwell:murmur3_column", &rule::MURMUR3_ABS, Columns),
     Partitioner::new("spring-cloud-stream", &[], &rule::JAVA_STRING_JAVA_ABS, Hashed, Refused)
-        .hashing(PartitionKey, "partitionKeyExpression"),
-    Partitioner::left_to_the_caller("mirrormaker", &[]),
+        .with_hashed_input(PartitionKey, "partitionKeyExpression"),
+    Partitioner::manual("mirrormaker", &[]),
     // Flink CDC's default, and RisingWave, whose librdkafka cannot be given another partitioner.
     Partitioner::always_partition_0("flink-cdc", &["all-to-zero"]),
     Partitioner::new(
@@ -465,7 +465,7 @@ const OF_CLIENTS: &[Partitioner] = &[
         Unassigned(Sticky),
     ),
     // Streamiz, Dekaf, CockroachDB's changefeeds, Materialize's sinks.
-    Partitioner::left_to_the_caller("streamiz:source_partition", &[]),
+    Partitioner::manual("streamiz:source_partition", &[]),
     Partitioner::new(
         "dekaf",
         &[],
@@ -477,29 +477,29 @@ const OF_CLIENTS: &[Partitioner] = &[
     Partitioner::new("cockroachdb:murmur2", &[], &rule::MURMUR2, Hashed, Unassigned(Caller)),
     Partitioner::new("cockroachdb", &[], &rule::FNV1A_ABS, Hashed, Unassigned(Caller)),
     Partitioner::new("materialize", &[], &rule::SEAHASH, Hashed, Partition0)
-        .hashing(HashedInput::KeyWithoutSchemaId, "PARTITION BY"),
-    Partitioner::left_to_the_caller("materialize:partition_by", &[])
-        .hashing(HashedInput::Expression, "PARTITION BY"),
+        .with_hashed_input(HashedInput::KeyWithoutSchemaId, "PARTITION BY"),
+    Partitioner::manual("materialize:partition_by", &[])
+        .with_hashed_input(HashedInput::Expression, "PARTITION BY"),
     // alibaba/canal MQMessageUtils.java.
     Partitioner::new("canal", &[], &rule::JAVA_STRING_XOR, Hashed, Refused)
-        .hashing(HashedInput::DatabaseAndColumns, CANAL_HASH),
+        .with_hashed_input(HashedInput::DatabaseAndColumns, CANAL_HASH),
     Partitioner::new("canal:no_database_hash", &[], &rule::JAVA_STRING_XOR, Hashed, HashedAsEmpty)
-        .hashing(Columns, CANAL_HASH),
+        .with_hashed_input(Columns, CANAL_HASH),
     Partitioner::new("canal:table", &[], &rule::JAVA_STRING_ABS, Hashed, Refused)
-        .hashing(Table, CANAL_HASH),
+        .with_hashed_input(Table, CANAL_HASH),
     Partitioner::always_partition_0("canal:no_partition_hash", &[]),
     // pingcap/tiflow, the package dispatcher.
     Partitioner::new("ticdc", &[], &rule::CRC32_XOR, Hashed, HashedAsEmpty)
-        .hashing(HashedInput::DatabaseAndTable, TICDC_PARTITION),
+        .with_hashed_input(HashedInput::DatabaseAndTable, TICDC_PARTITION),
     Partitioner::new("ticdc:index_value", &[], &rule::CRC32_XOR, Hashed, HashedAsEmpty)
-        .hashing(HashedInput::TableAndColumns, TICDC_PARTITION),
-    Partitioner::left_to_the_caller("ticdc:ts", &[])
-        .hashing(HashedInput::Transaction, TICDC_PARTITION),
-    Partitioner::left_to_the_caller("ticdc@4", &[])
-        .hashing(HashedInput::TableAndColumns, TICDC_PARTITION),
+        .with_hashed_input(HashedInput::TableAndColumns, TICDC_PARTITION),
+    Partitioner::manual("ticdc:ts", &[])
+        .with_hashed_input(HashedInput::Transaction, TICDC_PARTITION),
+    Partitioner::manual("ticdc@4", &[])
+        .with_hashed_input(HashedInput::TableAndColumns, TICDC_PARTITION),
     // Azure Event Hubs' own clients, which do not use Kafka's protocol.
     Partitioner::new("event-hubs", &[], &rule::LOOKUP3, Hashed, Unassigned(RoundRobin))
-        .hashing(PartitionKey, "partitionKey"),
+        .with_hashed_input(PartitionKey, "partitionKey"),
     Partitioner::new(
         "azure-eventhub:buffered_mode",
         &[],
@@ -507,22 +507,23 @@ const OF_CLIENTS: &[Partitioner] = &[
         Hashed,
         Unassigned(RoundRobin),
     )
-    .hashing(PartitionKey, "partition_key"),
+    .with_hashed_input(PartitionKey, "partition_key"),
 ];
 
 impl Partitioner {
     /// Says what the client hashes instead of the record's key, and which setting chooses that.
-    const fn hashing(self, hashed_input: HashedInput, setting: &'static str) -> Self {
+    const fn with_hashed_input(self, hashed_input: HashedInput, setting: &'static str) -> Self {
         Self { hashed_input, input_setting: Some(setting), ..self }
     }
 
     /// Maxwell combines each hash with each input.
     const fn maxwell(name: &'static str, rule: &'static Rule, input: HashedInput) -> Self {
-        Self::new(name, &[], rule, Hashed, Refused).hashing(input, "producer_partition_by")
+        Self::new(name, &[], rule, Hashed, Refused)
+            .with_hashed_input(input, "producer_partition_by")
     }
 
     /// The partitioner that a rule's own name stands for.
-    const fn of(rule: &'static Rule) -> Self {
+    const fn from_rule(rule: &'static Rule) -> Self {
         Self::new(rule.name(), &[], rule, Hashed, Unassigned(Caller))
     }
 
@@ -545,27 +546,28 @@ impl Partitioner {
     }
 
     /// A client or a setting without a partitioner: the caller chooses each record's partition.
-    const fn left_to_the_caller(name: &'static str, aliases: &'static [&'static str]) -> Self {
+    const fn manual(name: &'static str, aliases: &'static [&'static str]) -> Self {
         Self { keyed: Keyed::Caller, ..Self::ignoring_keys(name, aliases, Caller, Caller) }
     }
 
     const fn always_partition_0(name: &'static str, aliases: &'static [&'static str]) -> Self {
         let (keyed, empty_key) = (Keyed::Partition0, EmptyKey::Partition0);
-        Self { keyed, empty_key, null_key: Partition0, ..Self::left_to_the_caller(name, aliases) }
+        Self { keyed, empty_key, null_key: Partition0, ..Self::manual(name, aliases) }
     }
 }
 
-static ALL: [Partitioner; LISTED + by_part::COUNT] = {
-    let mut all = [const { Partitioner::of(&rule::MURMUR2) }; LISTED + by_part::COUNT];
+static ALL_ROWS: [Partitioner; LISTED_COUNT + by_part::ROW_COUNT] = {
+    let mut all =
+        [const { Partitioner::from_rule(&rule::MURMUR2) }; LISTED_COUNT + by_part::ROW_COUNT];
     let mut i = 0;
     while i < all.len() {
         #[expect(clippy::indexing_slicing, reason = "runs at compile time")]
-        let row = if i < OF_CLIENTS.len() {
-            OF_CLIENTS[i]
-        } else if i < LISTED {
-            Partitioner::of(RULES[i - OF_CLIENTS.len()])
+        let row = if i < CLIENT_PARTITIONERS.len() {
+            CLIENT_PARTITIONERS[i]
+        } else if i < LISTED_COUNT {
+            Partitioner::from_rule(RULES[i - CLIENT_PARTITIONERS.len()])
         } else {
-            by_part::row(i - LISTED)
+            by_part::build_row(i - LISTED_COUNT)
         };
         #[expect(clippy::indexing_slicing, reason = "runs at compile time")]
         {

@@ -3,7 +3,7 @@
 use super::room::Room;
 use super::{Hashes, Rows, Spread};
 use crate::Keys;
-use crate::keys::{Layout, viewed};
+use crate::keys::{KeyLayout, resolve_view};
 
 /// How many bytes can be read from the start of each key. Only few keys are longer.
 const BEHIND: usize = 64;
@@ -62,11 +62,11 @@ impl<const KEYS: usize, const ROOM: usize> Chunk<KEYS, ROOM> {
     ) -> Hashed<'_> {
         let taken = most.min(KEYS);
         match (keys.layout(), hashes.ints) {
-            (Layout::Ints(ints), Some((hash, _))) => {
+            (KeyLayout::Ints(ints), Some((hash, _))) => {
                 hash(&ints[row..row + taken], &mut self.hashes[..taken]);
                 Hashed { taken, hashes: Some(&self.hashes[..taken]), lengths: &[] }
             }
-            (Layout::Longs(longs), Some((_, hash))) => {
+            (KeyLayout::Longs(longs), Some((_, hash))) => {
                 hash(&longs[row..row + taken], &mut self.hashes[..taken]);
                 Hashed { taken, hashes: Some(&self.hashes[..taken]), lengths: &[] }
             }
@@ -102,13 +102,13 @@ impl<const KEYS: usize, const ROOM: usize> Chunk<KEYS, ROOM> {
         spread: Spread,
     ) -> (usize, Place<'a>) {
         match keys.layout() {
-            Layout::Offsets32(bytes, offsets) => {
+            KeyLayout::Offsets32(bytes, offsets) => {
                 let offsets = &offsets[row..=row + taken];
                 let (taken, place) = self.between(bytes, offsets, 0);
                 spread(&offsets[..=taken], &mut self.starts, &mut self.lengths);
                 (taken, place)
             }
-            Layout::Offsets64(bytes, offsets) => {
+            KeyLayout::Offsets64(bytes, offsets) => {
                 let offsets = &offsets[row..=row + taken];
                 let (taken, place) = self.between(bytes, offsets, 0);
                 let lanes = self.starts.iter_mut().zip(&mut self.lengths);
@@ -118,7 +118,7 @@ impl<const KEYS: usize, const ROOM: usize> Chunk<KEYS, ROOM> {
                 }
                 (taken, place)
             }
-            Layout::Separated(bytes, separators) => {
+            KeyLayout::Separated(bytes, separators) => {
                 let separators = &separators[row..=row + taken];
                 let (taken, place) = self.between(bytes, separators, 1);
                 spread(&separators[..=taken], &mut self.starts, &mut self.lengths);
@@ -127,16 +127,16 @@ impl<const KEYS: usize, const ROOM: usize> Chunk<KEYS, ROOM> {
                 }
                 (taken, place)
             }
-            Layout::Fixed(bytes, width) => self.fixed(&bytes[row * width..], width, taken),
-            Layout::Views(views, buffers) => self.viewed(&views[row..], buffers, taken),
-            Layout::Slices(slices) => self.pack(slices[row..row + taken].iter().copied()),
-            Layout::Ints(ints) => {
+            KeyLayout::Fixed(bytes, width) => self.fixed(&bytes[row * width..], width, taken),
+            KeyLayout::Views(views, buffers) => self.viewed(&views[row..], buffers, taken),
+            KeyLayout::Slices(slices) => self.pack(slices[row..row + taken].iter().copied()),
+            KeyLayout::Ints(ints) => {
                 self.numbers(ints[row..row + taken].iter().map(|int| int.to_be_bytes()))
             }
-            Layout::Longs(longs) => {
+            KeyLayout::Longs(longs) => {
                 self.numbers(longs[row..row + taken].iter().map(|long| long.to_be_bytes()))
             }
-            Layout::Dictionary(..) => (taken, Place::Nowhere),
+            KeyLayout::Dictionary(..) => (taken, Place::Nowhere),
         }
     }
 
@@ -247,7 +247,7 @@ impl<const KEYS: usize, const ROOM: usize> Chunk<KEYS, ROOM> {
         let mut start = 0;
         let mut packed = 0;
         for (row, view) in views[..taken].iter().enumerate() {
-            let key = viewed(view, buffers).unwrap_or_default();
+            let key = resolve_view(view, buffers).unwrap_or_default();
             let end = start + key.len();
             if end + BEHIND > ROOM {
                 break;
