@@ -147,9 +147,9 @@ fn a_verdict_is_wrong_no_more_often_than_the_chance_that_it_states() -> Outcome 
     let random = format!(
         "{wrong} of {answers} answers were wrong, and the stated chances predicted {stated:.0}."
     );
-    let page = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/health.md");
+    let page = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/README.md");
     for text in [table, random, format!("for {accused} of {asked} such topics")] {
-        assert!(std::fs::read_to_string(page)?.contains(&text), "docs/health.md wants\n{text}");
+        assert!(std::fs::read_to_string(page)?.contains(&text), "{page} must contain\n{text}");
     }
     Ok(())
 }
