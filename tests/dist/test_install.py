@@ -270,7 +270,7 @@ def test_command_by_pip_and_npx(tmp_path: Path) -> None:
     started = seconds()
     subprocess.run([tmp_path / "bin/pip", "install", "--no-index", wheel], check=True)
     assert subprocess.check_output([tmp_path / "bin/copartition", *asked]) == b"5\n"
-    SECONDS["pip, the command"] = seconds() - started
+    SECONDS["pip, the CLI"] = seconds() - started
     packages = [released("copartition-cli-[0-9]*.tgz"), released("copartition-cli-linux-x64-*.tgz")]
     (tmp_path / "package.json").write_text("{}")
     subprocess.run(["npm", "install", "--offline", *packages], cwd=tmp_path, check=True)

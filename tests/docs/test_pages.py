@@ -53,7 +53,7 @@ def read_blocks(page: str) -> Iterator[Block]:
 
 
 BLOCKS = [block for page in PAGES for block in read_blocks(page)]
-SHOWN_ONLY = {"text", "json", "toml", "properties", "make", "cmake", "yaml", "xml"}
+SHOWN_ONLY = {"text", "json", "toml", "properties", "make", "cmake", "yaml", "xml", "dockerfile"}
 SESSIONS = dict.fromkeys(block.page for block in BLOCKS if block.fence == "python")
 RUN_ALONE = [block for block in BLOCKS if block.fence not in {"python", "rust", *SHOWN_ONLY}]
 

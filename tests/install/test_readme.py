@@ -65,16 +65,23 @@ def test_npm_install(user, repository):
     has_not_grown(module, "npm")
 
 
-def ship_as_shown(user, repository, language, *programs):
-    """Follows the recipe for a container, with only these programs for its second step."""
+def run_dockerfile(user, repository, image, *programs):
+    """Runs the two `RUN` lines of the manual's Dockerfile, the second with only these programs."""
     page = (ROOT / "docs/install.md").read_text("utf-8")
-    [(build, install)] = re.findall(rf"^\| {language} \| `(.*)` \| `(.*)` \|$", page, re.M)
-    user.run("sh", "-c", build.replace("CHECKOUT", shlex.quote(str(repository))))
+    [dockerfile] = re.findall(rf"```dockerfile\n(FROM {image}:.*?)```", page, re.S)
+    build, install = re.findall(r"^RUN (.*)", dockerfile, re.M)
+    user.run("sh", "-c", build.replace("/src/copartition", shlex.quote(str(repository))))
     folder = user.keep_only("sh", "node", "npm", "objdump")
     for program in programs:
         (folder / program.name).symlink_to(program)
     user.run("sh", "-c", install)
-    [module] = [it for it in user.folder.rglob("*") if it.suffix in (".so", ".node")]
+    return install
+
+
+def check_native_module(user):
+    """Checks that the module in the user's project is stripped, and which glibc it needs."""
+    page = (ROOT / "docs/install.md").read_text("utf-8")
+    [module] = [path for path in user.folder.rglob("*") if path.suffix in (".so", ".node")]
     assert "no symbols" in user.run("objdump", "--syms", module)
     # The page names the glibc for a build on Debian 12, which has 2.36.
     if platform.libc_ver() == ("glibc", "2.36"):
@@ -83,16 +90,22 @@ def ship_as_shown(user, repository, language, *programs):
 
 
 @pytest.mark.slow
-def test_a_wheel_installs_where_rust_is_not(user, repository, programs):
-    ship_as_shown(user, repository, "Python", programs / "pip")
+def test_a_wheel_installs_without_rust(user, repository, programs):
+    install = run_dockerfile(user, repository, "python", programs / "pip")
     program = f"import copartition; print(*(copartition.partition(key, 6) for key in {KEYS}))"
     assert user.run(programs / "python", "-c", program).split() == PARTITIONS
+
+    # The variant for Lambda installs into the project. `-S` hides the virtualenv's packages.
+    user.run("sh", "-c", f"{install} --target .")
+    assert user.run(programs / "python", "-S", "-c", program).split() == PARTITIONS
+    check_native_module(user)
 
 
 @pytest.mark.usefixtures("node_project")
 @pytest.mark.slow
-def test_an_npm_package_installs_where_rust_is_not(user, repository):
-    ship_as_shown(user, repository, "Node.js")
+def test_an_npm_package_installs_without_rust(user, repository):
+    run_dockerfile(user, repository, "node")
+    check_native_module(user)
     places_the_keys(user)
 
 
