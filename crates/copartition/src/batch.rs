@@ -4,7 +4,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 
 use crate::keys::KeyLayout;
-use crate::simd::{Chunk, Divisor, Hashes, Kernel};
+use crate::simd::{Chunk, Divisor, Kernel, RuleKernel};
 use crate::{
     EmptyKey, Error, Keyed, Keys, NullKey, PartitionCount, Partitioner, Placement, Reduction, Rule,
 };
@@ -134,7 +134,7 @@ impl Partitioner {
         let out = output_prefix(out, keys.len())?;
         let rule = self.rule().filter(|rule| rule.reduction().is_some());
         let rule = rule.ok_or_else(|| Error::no_hash(self.name()))?;
-        let hashes = kernel.and_then(|kernel| kernel.hashes(rule));
+        let hashes = kernel.and_then(|kernel| kernel.for_rule(rule));
         Batch::new(HashOperation { rule, hashes }, keys).fill(out);
         Ok(())
     }
@@ -186,7 +186,7 @@ impl Partitioner {
     ) -> PartitionOperation<'_> {
         let by_kernel = match self.keyed() {
             Keyed::Rule(rule) => kernel.and_then(|kernel| {
-                Some((kernel.hashes(rule)?, rule.reduction()?, Divisor::new(n)))
+                Some((kernel.for_rule(rule)?, rule.reduction()?, Divisor::new(n)))
             }),
             _ => None,
         };
@@ -202,7 +202,7 @@ trait BatchOperation: Copy {
     fn compute(&self, key: Option<&[u8]>) -> Self::Output;
 
     /// Returns how a kernel hashes the keys, if it has this hash.
-    fn kernel_functions(&self) -> Option<Hashes>;
+    fn kernel_functions(&self) -> Option<RuleKernel>;
 
     /// Returns whether it is computed from the hash for an empty key too.
     fn is_empty_key_hashed(&self) -> bool;
@@ -222,7 +222,7 @@ trait BatchOperation: Copy {
 struct PartitionOperation<'a> {
     partitioner: &'a Partitioner,
     n: PartitionCount,
-    by_kernel: Option<(Hashes, Reduction, Divisor)>,
+    by_kernel: Option<(RuleKernel, Reduction, Divisor)>,
 }
 
 impl BatchOperation for PartitionOperation<'_> {
@@ -237,7 +237,7 @@ impl BatchOperation for PartitionOperation<'_> {
     }
 
     #[inline]
-    fn kernel_functions(&self) -> Option<Hashes> {
+    fn kernel_functions(&self) -> Option<RuleKernel> {
         self.by_kernel.map(|(hashes, ..)| hashes)
     }
 
@@ -258,7 +258,7 @@ impl BatchOperation for PartitionOperation<'_> {
 #[derive(Clone, Copy)]
 struct HashOperation<'a> {
     rule: &'a Rule,
-    hashes: Option<Hashes>,
+    hashes: Option<RuleKernel>,
 }
 
 impl BatchOperation for HashOperation<'_> {
@@ -269,7 +269,7 @@ impl BatchOperation for HashOperation<'_> {
         key.and_then(|key| self.rule.hash(key)).unwrap_or_default()
     }
 
-    fn kernel_functions(&self) -> Option<Hashes> {
+    fn kernel_functions(&self) -> Option<RuleKernel> {
         self.hashes
     }
 
@@ -357,7 +357,7 @@ impl<'a, M: BatchOperation> Batch<'a, M> {
         };
         while !out.is_empty() {
             let hashed = chunk.hash(self.keys, row, out.len(), hashes);
-            let (front, rest) = out.split_at_mut(hashed.taken);
+            let (front, rest) = out.split_at_mut(hashed.key_count);
             if let Some(hashes) = hashed.hashes {
                 self.making.compute_from_hashes(hashes, front);
                 if !self.making.is_empty_key_hashed() {
@@ -367,7 +367,7 @@ impl<'a, M: BatchOperation> Batch<'a, M> {
             } else {
                 self.making.compute_scalar(self.keys, row, front);
             }
-            row += hashed.taken;
+            row += hashed.key_count;
             out = rest;
         }
     }

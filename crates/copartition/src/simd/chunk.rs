@@ -1,7 +1,7 @@
 #![expect(clippy::indexing_slicing, reason = "a column is checked, and lanes are below KEYS")]
 
-use super::room::Room;
-use super::{Hashes, Rows, Spread};
+use super::scratch_buffer::ScratchBuffer;
+use super::{KeySpans, RuleKernel, Spread};
 use crate::Keys;
 use crate::keys::{KeyLayout, resolve_view};
 
@@ -19,14 +19,14 @@ const MOST_BYTES: usize = 1 << 30;
 pub(crate) struct Chunk<const KEYS: usize, const ROOM: usize> {
     starts: [u32; KEYS],
     lengths: [u32; KEYS],
-    room: Room<ROOM>,
+    room: ScratchBuffer<ROOM>,
     hashes: [u32; KEYS],
 }
 
 /// The keys of a chunk.
-pub(crate) struct Hashed<'a> {
+pub(crate) struct HashedChunk<'a> {
     /// How many there are.
-    pub(crate) taken: usize,
+    pub(crate) key_count: usize,
     /// Their hashes; `None` if they must be hashed one by one.
     pub(crate) hashes: Option<&'a [u32]>,
     /// Their lengths; `None` if no key can be empty.
@@ -45,8 +45,13 @@ enum Place<'a> {
 
 impl<const KEYS: usize, const ROOM: usize> Chunk<KEYS, ROOM> {
     pub(crate) const fn new() -> Self {
-        const { assert!(KEYS.is_multiple_of(Rows::AT_ONCE) && ROOM >= 8 * KEYS + BEHIND) };
-        Self { starts: [0; KEYS], lengths: [0; KEYS], room: Room::new(), hashes: [0; KEYS] }
+        const { assert!(KEYS.is_multiple_of(KeySpans::AT_ONCE) && ROOM >= 8 * KEYS + BEHIND) };
+        Self {
+            starts: [0; KEYS],
+            lengths: [0; KEYS],
+            room: ScratchBuffer::new(),
+            hashes: [0; KEYS],
+        }
     }
 
     /// Hashes up to `most` keys of the column from `row` on.
@@ -58,17 +63,17 @@ impl<const KEYS: usize, const ROOM: usize> Chunk<KEYS, ROOM> {
         keys: &Keys<'_>,
         row: usize,
         most: usize,
-        hashes: Hashes,
-    ) -> Hashed<'_> {
+        hashes: RuleKernel,
+    ) -> HashedChunk<'_> {
         let taken = most.min(KEYS);
         match (keys.layout(), hashes.ints) {
             (KeyLayout::Ints(ints), Some((hash, _))) => {
                 hash(&ints[row..row + taken], &mut self.hashes[..taken]);
-                Hashed { taken, hashes: Some(&self.hashes[..taken]), lengths: &[] }
+                HashedChunk { key_count: taken, hashes: Some(&self.hashes[..taken]), lengths: &[] }
             }
             (KeyLayout::Longs(longs), Some((_, hash))) => {
                 hash(&longs[row..row + taken], &mut self.hashes[..taken]);
-                Hashed { taken, hashes: Some(&self.hashes[..taken]), lengths: &[] }
+                HashedChunk { key_count: taken, hashes: Some(&self.hashes[..taken]), lengths: &[] }
             }
             _ => {
                 self.room.clear();
@@ -80,15 +85,17 @@ impl<const KEYS: usize, const ROOM: usize> Chunk<KEYS, ROOM> {
                         self.room.add(&[0; BEHIND]);
                         (self.room.bytes(), false)
                     }
-                    Place::Nowhere => return Hashed { taken, hashes: None, lengths: &[] },
+                    Place::Nowhere => {
+                        return HashedChunk { key_count: taken, hashes: None, lengths: &[] };
+                    }
                 };
-                let lanes = taken.next_multiple_of(Rows::AT_ONCE);
+                let lanes = taken.next_multiple_of(KeySpans::AT_ONCE);
                 self.starts[taken..lanes].fill(0);
                 self.lengths[taken..lanes].fill(0);
                 let (starts, lengths) = (&self.starts[..lanes], &self.lengths[..lanes]);
-                let rows = Rows { bytes, starts, lengths, more_ahead };
+                let rows = KeySpans { bytes, starts, lengths, more_ahead };
                 (hashes.rows)(rows, &mut self.hashes[..lanes]);
-                Hashed { taken, hashes: Some(&self.hashes[..taken]), lengths }
+                HashedChunk { key_count: taken, hashes: Some(&self.hashes[..taken]), lengths }
             }
         }
     }
@@ -229,7 +236,7 @@ impl<const KEYS: usize, const ROOM: usize> Chunk<KEYS, ROOM> {
                 (*start, *length) = (at, len);
                 run += 1;
             }
-            if run >= taken.min(Rows::AT_ONCE) {
+            if run >= taken.min(KeySpans::AT_ONCE) {
                 return (run, Place::Viewed(buffer));
             }
         }
@@ -262,7 +269,7 @@ impl<const KEYS: usize, const ROOM: usize> Chunk<KEYS, ROOM> {
                 buffers.get(buffer as usize).and_then(|buffer| buffer.get(at as usize..))
             };
             match from.and_then(|from| from.first_chunk()) {
-                Some(block) if key.len() <= Room::<ROOM>::BLOCK => {
+                Some(block) if key.len() <= ScratchBuffer::<ROOM>::BLOCK => {
                     self.room.add_of_block(block, key.len());
                 }
                 _ => self.room.add(key),
@@ -317,18 +324,18 @@ mod tests {
 
     #[test]
     fn a_length_that_another_thread_has_changed_is_harmless() {
-        let (mut starts, mut lengths) = ([0; Rows::AT_ONCE], [16; Rows::AT_ONCE]);
+        let (mut starts, mut lengths) = ([0; KeySpans::AT_ONCE], [16; KeySpans::AT_ONCE]);
         (starts[5], lengths[5]) = (100, 4000);
         let mut kernels = 0;
         for kernel in Kernel::available() {
             for hash in [kernel.murmur2, kernel.crc32, kernel.fnv1a] {
-                let rows = Rows {
+                let rows = KeySpans {
                     bytes: &[7; 256],
                     starts: &starts,
                     lengths: &lengths,
                     more_ahead: false,
                 };
-                let mut hashes = [0; Rows::AT_ONCE];
+                let mut hashes = [0; KeySpans::AT_ONCE];
                 hash(rows, &mut hashes);
                 assert!(hashes[0] != 0 && hashes[0] == hashes[31]);
             }

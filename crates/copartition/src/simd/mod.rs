@@ -1,29 +1,29 @@
 //! Kernels: the hashes of many keys at once.
 //!
 //! Single calls define the result, and every kernel must return the same. `Chunk` converts keys of
-//! any layout to `Rows`, the only form that kernels read.
+//! any layout to `KeySpans`, the only form that kernels read.
 
 mod chunk;
 mod divisor;
-mod lines;
+mod key_spans;
+mod line_ends;
 mod portable;
 #[allow(unsafe_code, reason = "memory that is not made zero")]
-mod room;
-mod rows;
+mod scratch_buffer;
 #[cfg(all(feature = "std", target_arch = "x86_64"))]
 #[allow(unsafe_code, reason = "vectors and reads of rows; each with its reason")]
 mod x86_64;
 
 pub(crate) use chunk::Chunk;
 pub(crate) use divisor::Divisor;
-use rows::Rows;
+use key_spans::KeySpans;
 
 use alloc::vec::Vec;
 
 use crate::{Reduction, Rule};
 
 /// Hashes rows of keys: one number for each.
-type HashRows = fn(Rows<'_>, &mut [u32]);
+type HashRows = fn(KeySpans<'_>, &mut [u32]);
 
 /// Splits offsets into starts and lengths.
 type Spread = fn(&[i32], &mut [u32], &mut [u32]);
@@ -57,7 +57,7 @@ impl Kernel {
         murmur2_of_ints: portable::murmur2_of_ints,
         murmur2_of_longs: portable::murmur2_of_longs,
         reduce: portable::reduce,
-        line_ends: lines::line_ends,
+        line_ends: line_ends::line_ends,
     };
 
     /// Returns the kernels that run on this machine, the fastest first and [`Self::PORTABLE`] last.
@@ -94,7 +94,7 @@ impl Kernel {
 
     /// Returns how the kernel hashes for a rule; `None` if it does not have this hash.
     #[inline]
-    pub(crate) fn hashes(self, rule: &Rule) -> Option<Hashes> {
+    pub(crate) fn for_rule(self, rule: &Rule) -> Option<RuleKernel> {
         // A kernel hashes whole keys.
         let (rows, ints) = match rule.hash_name().filter(|_| rule.key_part().is_none())? {
             "murmur2" => (self.murmur2, Some((self.murmur2_of_ints, self.murmur2_of_longs))),
@@ -102,13 +102,13 @@ impl Kernel {
             "fnv1a" => (self.fnv1a, None),
             _ => return None,
         };
-        Some(Hashes { spread: self.spread, rows, ints, reduce: self.reduce })
+        Some(RuleKernel { spread: self.spread, rows, ints, reduce: self.reduce })
     }
 }
 
 /// How a kernel hashes for one rule.
 #[derive(Clone, Copy)]
-pub(crate) struct Hashes {
+pub(crate) struct RuleKernel {
     spread: Spread,
     rows: HashRows,
     ints: Option<(HashInts, HashLongs)>,

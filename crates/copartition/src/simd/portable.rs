@@ -2,7 +2,7 @@
 
 #![expect(clippy::indexing_slicing, reason = "lanes are below LANES")]
 
-use super::{Divisor, Rows};
+use super::{Divisor, KeySpans};
 use crate::Reduction;
 use crate::hash::{self, murmur2 as murmur};
 
@@ -17,7 +17,7 @@ type Lanes = [u32; LANES];
 
 /// The murmur2 of each key.
 #[inline(always)]
-pub(super) fn murmur2(rows: Rows<'_>, out: &mut [u32]) {
+pub(super) fn murmur2(rows: KeySpans<'_>, out: &mut [u32]) {
     let readable = rows.readable() as u32;
     let (starts, last_starts) = rows.starts.as_chunks();
     let (lengths, last_lengths) = rows.lengths.as_chunks();
@@ -38,7 +38,7 @@ pub(super) fn murmur2(rows: Rows<'_>, out: &mut [u32]) {
 
 #[inline(always)]
 fn murmur2_block(
-    rows: Rows<'_>,
+    rows: KeySpans<'_>,
     readable: u32,
     first: usize,
     starts: &Lanes,
@@ -88,14 +88,14 @@ fn murmur2_block(
 }
 
 /// The CRC-32 of each key.
-pub(super) fn crc32(rows: Rows<'_>, out: &mut [u32]) {
+pub(super) fn crc32(rows: KeySpans<'_>, out: &mut [u32]) {
     for (row, out) in out.iter_mut().enumerate() {
         *out = hash::crc32(rows.key(row));
     }
 }
 
 /// The FNV-1a of each key.
-pub(super) fn fnv1a(rows: Rows<'_>, out: &mut [u32]) {
+pub(super) fn fnv1a(rows: KeySpans<'_>, out: &mut [u32]) {
     for (row, out) in out.iter_mut().enumerate() {
         *out = hash::fnv1a(rows.key(row));
     }

@@ -17,9 +17,9 @@ unsafe impl Words for Fnv1a {
         // SAFETY: as above.
         unsafe {
             let hash = byte(hash, word);
-            let hash = byte(hash, word.shifted_right::<8>());
-            let hash = byte(hash, word.shifted_right::<16>());
-            byte(hash, word.shifted_right::<24>())
+            let hash = byte(hash, word.shift_right::<8>());
+            let hash = byte(hash, word.shift_right::<16>());
+            byte(hash, word.shift_right::<24>())
         }
     }
 
@@ -28,11 +28,11 @@ unsafe impl Words for Fnv1a {
         // SAFETY: as above.
         unsafe {
             let one = byte(hash, tail);
-            let two = byte(one, tail.shifted_right::<8>());
-            let three = byte(two, tail.shifted_right::<16>());
-            let hash = hash.replaced(odd.is(V::splat(1)), one);
-            let hash = hash.replaced(odd.is(V::splat(2)), two);
-            hash.replaced(odd.is(V::splat(3)), three)
+            let two = byte(one, tail.shift_right::<8>());
+            let three = byte(two, tail.shift_right::<16>());
+            let hash = hash.blend(odd.equal_to(V::splat(1)), one);
+            let hash = hash.blend(odd.equal_to(V::splat(2)), two);
+            hash.blend(odd.equal_to(V::splat(3)), three)
         }
     }
 
@@ -53,5 +53,5 @@ unsafe impl Words for Fnv1a {
 #[inline(always)]
 unsafe fn byte<V: Vector>(hash: V, bytes: V) -> V {
     // SAFETY: as for this function.
-    unsafe { hash.xor(bytes.and(V::splat(0xff))).times(V::splat(fnv::PRIME)) }
+    unsafe { hash.xor(bytes.and(V::splat(0xff))).mul(V::splat(fnv::PRIME)) }
 }

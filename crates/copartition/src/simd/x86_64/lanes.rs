@@ -6,14 +6,14 @@
 use core::arch::asm;
 use core::arch::x86_64::{_MM_HINT_T0, _mm_loadu_si128, _mm_prefetch};
 
-use super::super::Rows;
+use super::super::KeySpans;
 use super::vector::Vector;
 
 /// How far ahead key bytes are prefetched: the hardware does not recognize the pattern of rows.
 const AHEAD: usize = 8192;
 
 /// How many keys can wait for others of a similar length.
-const WAITING: usize = 2 * Rows::AT_ONCE;
+const WAITING: usize = 2 * KeySpans::AT_ONCE;
 
 /// A hash of a key's words, and of the one to three bytes after them.
 ///
@@ -40,10 +40,10 @@ pub(super) unsafe trait Words {
 /// The CPU must have the features that `V` needs.
 #[inline(always)]
 pub(super) unsafe fn hash<W: Words, V: Vector, const GROUPS: usize>(
-    rows: Rows<'_>,
+    rows: KeySpans<'_>,
     out: &mut [u32],
 ) {
-    const { assert!(Rows::AT_ONCE.is_multiple_of(GROUPS * V::LANES)) };
+    const { assert!(KeySpans::AT_ONCE.is_multiple_of(GROUPS * V::LANES)) };
     let lanes = GROUPS * V::LANES;
     assert!(rows.starts.len() == out.len() && rows.lengths.len() == out.len());
     assert!(out.len().is_multiple_of(lanes));
@@ -63,13 +63,13 @@ pub(super) unsafe fn hash<W: Words, V: Vector, const GROUPS: usize>(
             ahead.to(&rows, first + lanes - 1);
             let starts = rows.starts.as_ptr().add(first);
             let mut length = [V::splat(0); GROUPS];
-            let (mut seed, mut any) = (length, [V::all(); GROUPS]);
+            let (mut seed, mut any) = (length, [V::full_mask(); GROUPS]);
             for group in 0..GROUPS {
                 length[group] = V::load(rows.lengths.as_ptr().add(first + group * V::LANES));
                 seed[group] = W::seed(length[group]);
-                any[group] = V::splat(0).is_below(length[group]);
+                any[group] = V::splat(0).less_than(length[group]);
             }
-            if !V::is_any(any) {
+            if !V::is_any_set(any) {
                 out[first..first + lanes].fill(W::whole(b""));
                 continue;
             }
@@ -89,11 +89,11 @@ pub(super) unsafe fn hash<W: Words, V: Vector, const GROUPS: usize>(
                     W::finish(run.hash[group], run.tail[group], length[group].and(V::splat(3)));
                 hash.store(out.as_mut_ptr().add(first + group * V::LANES));
             }
-            if V::is_any(run.left) {
+            if V::is_any_set(run.left) {
                 for group in 0..GROUPS {
                     let mut hashes = [0; 16];
                     run.hash[group].store(hashes.as_mut_ptr());
-                    let mut left = V::bits(run.left[group]);
+                    let mut left = V::to_bitmask(run.left[group]);
                     while left != 0 {
                         let lane = left.trailing_zeros() as usize;
                         left &= left - 1;
@@ -132,7 +132,7 @@ struct Run<V: Vector, const GROUPS: usize> {
 /// bytes can be read at that distance from what `start` returns.
 #[inline(always)]
 unsafe fn run<W: Words, V: Vector, const GROUPS: usize>(
-    rows: &Rows<'_>,
+    rows: &KeySpans<'_>,
     ahead: &mut Ahead,
     mut starts: *const u32,
     start: impl Fn(*const u32, usize, usize) -> usize,
@@ -144,7 +144,7 @@ unsafe fn run<W: Words, V: Vector, const GROUPS: usize>(
     unsafe {
         let mut tail = [V::splat(0); GROUPS];
         // All words so far were whole: the next one is whole or the tail.
-        let mut whole = [V::all(); GROUPS];
+        let mut whole = [V::full_mask(); GROUPS];
         let mut done = 0;
         loop {
             ahead.step(rows);
@@ -154,14 +154,14 @@ unsafe fn run<W: Words, V: Vector, const GROUPS: usize>(
             let mut bytes = rows.bytes.as_ptr().wrapping_add(done);
             asm!("/* {0} {1} */", inout(reg) starts, inout(reg) bytes, options(nostack, preserves_flags));
             for (group, words) in words.iter_mut().enumerate() {
-                *words = V::words(|lane| {
+                *words = V::transpose(|lane| {
                     let start = start(starts, group * V::LANES + lane, done);
                     _mm_loadu_si128(bytes.wrapping_add(start).cast())
                 });
             }
-            let mut full = [V::all(); GROUPS];
+            let mut full = [V::full_mask(); GROUPS];
             for group in 0..GROUPS {
-                full[group] = V::splat(done as u32 + 15).is_below(length[group]);
+                full[group] = V::splat(done as u32 + 15).less_than(length[group]);
             }
             // No closures here: they would be compiled without the features.
             macro_rules! take {
@@ -174,9 +174,9 @@ unsafe fn run<W: Words, V: Vector, const GROUPS: usize>(
             macro_rules! look {
                 ($index:literal) => {
                     for group in 0..GROUPS {
-                        tail[group] = tail[group].replaced(whole[group], words[group][$index]);
+                        tail[group] = tail[group].blend(whole[group], words[group][$index]);
                         let above = V::splat(done as u32 + 4 * $index + 3);
-                        whole[group] = above.is_below(length[group]);
+                        whole[group] = above.less_than(length[group]);
                     }
                 };
             }
@@ -184,11 +184,11 @@ unsafe fn run<W: Words, V: Vector, const GROUPS: usize>(
                 ($index:literal) => {
                     for group in 0..GROUPS {
                         let taken = W::word(hash[group], words[group][$index]);
-                        hash[group] = hash[group].replaced(whole[group], taken);
+                        hash[group] = hash[group].blend(whole[group], taken);
                     }
                 };
             }
-            if V::are_all(full) {
+            if V::is_all_set(full) {
                 take!(0);
                 take!(1);
                 take!(2);
@@ -199,18 +199,18 @@ unsafe fn run<W: Words, V: Vector, const GROUPS: usize>(
                 look!(1);
                 take_whole!(1);
                 look!(2);
-                if V::is_any(whole) {
+                if V::is_any_set(whole) {
                     take_whole!(2);
                     look!(3);
                     take_whole!(3);
                 }
             }
             done += 16;
-            let mut left = [V::all(); GROUPS];
+            let mut left = [V::full_mask(); GROUPS];
             for group in 0..GROUPS {
-                left[group] = V::splat(done as u32).is_below(length[group]);
+                left[group] = V::splat(done as u32).less_than(length[group]);
             }
-            if V::count(left) <= few || done >= until {
+            if V::count_set(left) <= few || done >= until {
                 return Run { hash, tail, done, left };
             }
         }
@@ -240,7 +240,7 @@ impl Waiting {
     #[inline(always)]
     fn push<W: Words>(
         &mut self,
-        rows: &Rows<'_>,
+        rows: &KeySpans<'_>,
         row: usize,
         done: usize,
         hash: u32,
@@ -274,10 +274,10 @@ impl Waiting {
     #[inline(always)]
     unsafe fn run<W: Words, V: Vector, const GROUPS: usize>(
         &mut self,
-        rows: &Rows<'_>,
+        rows: &KeySpans<'_>,
         out: &mut [u32],
     ) {
-        const LANES: usize = Rows::AT_ONCE;
+        const LANES: usize = KeySpans::AT_ONCE;
         let lanes = GROUPS * V::LANES;
         let taken = self.len.min(lanes);
         self.len -= taken;
@@ -332,7 +332,7 @@ impl Waiting {
                 let hash =
                     W::finish(run.hash[group], run.tail[group], length[group].and(V::splat(3)));
                 hash.store(finished.as_mut_ptr().add(lane));
-                left |= u64::from(V::bits(run.left[group])) << lane;
+                left |= u64::from(V::to_bitmask(run.left[group])) << lane;
             }
             for lane in 0..taken {
                 let row = keys[lane] as usize;
@@ -358,20 +358,20 @@ struct Ahead {
 
 impl Ahead {
     #[inline(always)]
-    fn new(rows: &Rows<'_>) -> Self {
+    fn new(rows: &KeySpans<'_>) -> Self {
         // The bytes before were prefetched with the previous chunk.
         Self { at: if rows.more_ahead { AHEAD } else { usize::MAX }, until: 0 }
     }
 
     /// Requests the bytes up to a distance after the key of a row.
     #[inline(always)]
-    fn to(&mut self, rows: &Rows<'_>, row: usize) {
+    fn to(&mut self, rows: &KeySpans<'_>, row: usize) {
         self.until = rows.starts[row] as usize + AHEAD;
     }
 
     /// Prefetches the next few: all at once would delay the bytes that are needed now.
     #[inline(always)]
-    fn step(&mut self, rows: &Rows<'_>) {
+    fn step(&mut self, rows: &KeySpans<'_>) {
         if self.at < self.until {
             for line in 0..8 {
                 let address = rows.bytes.as_ptr().wrapping_add(self.at + 64 * line);

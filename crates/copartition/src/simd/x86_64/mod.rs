@@ -15,8 +15,8 @@ mod vector;
 
 use alloc::vec::Vec;
 
-use super::lines as safe_lines;
-use super::{Divisor, Kernel, Rows, portable};
+use super::line_ends as safe_lines;
+use super::{Divisor, Kernel, KeySpans, portable};
 use crate::Reduction;
 use avx2::Avx2;
 use avx512::Avx512;
@@ -41,13 +41,13 @@ macro_rules! kernel {
             }
 
             #[target_feature(enable = $features)]
-            fn murmur2(rows: Rows<'_>, out: &mut [u32]) {
+            fn murmur2(rows: KeySpans<'_>, out: &mut [u32]) {
                 // SAFETY: this function is compiled with the features that the callee needs.
                 unsafe { $murmur2(rows, out) };
             }
 
             #[target_feature(enable = $features)]
-            fn fnv1a(rows: Rows<'_>, out: &mut [u32]) {
+            fn fnv1a(rows: KeySpans<'_>, out: &mut [u32]) {
                 // SAFETY: this function is compiled with the features that the callee needs.
                 unsafe { $fnv1a(rows, out) };
             }
@@ -140,7 +140,7 @@ kernel!(
 pub(super) fn avx2() -> Option<Kernel> {
     has_avx2().then(|| {
         // SAFETY: the machine has the features.
-        let crc32 = |rows: Rows<'_>, out: &mut [u32]| unsafe { crc32_avx2(rows, out) };
+        let crc32 = |rows: KeySpans<'_>, out: &mut [u32]| unsafe { crc32_avx2(rows, out) };
         // SAFETY: the kernel's features were detected above.
         let kernel = unsafe { for_avx2::kernel() };
         Kernel { crc32: if has_products() { crc32 } else { portable::crc32 }, ..kernel }
@@ -156,7 +156,7 @@ pub(super) fn avx512() -> Option<Kernel> {
         && std::is_x86_feature_detected!("avx512vl");
     (has && has_avx2()).then(|| {
         // SAFETY: the machine has the features.
-        let crc32 = |rows: Rows<'_>, out: &mut [u32]| unsafe { crc32_avx512(rows, out) };
+        let crc32 = |rows: KeySpans<'_>, out: &mut [u32]| unsafe { crc32_avx512(rows, out) };
         // SAFETY: the kernel's features were detected above.
         let kernel = unsafe { for_avx512::kernel() };
         Kernel { crc32: if has_products() { crc32 } else { portable::crc32 }, ..kernel }
@@ -185,13 +185,13 @@ fn has_products() -> bool {
 }
 
 #[target_feature(enable = "avx2,vpclmulqdq")]
-fn crc32_avx2(rows: Rows<'_>, out: &mut [u32]) {
+fn crc32_avx2(rows: KeySpans<'_>, out: &mut [u32]) {
     // SAFETY: this function is compiled with the features that the callee needs.
     unsafe { crc32::crc32::<Avx2>(rows, out) };
 }
 
 #[target_feature(enable = "avx512f,avx512bw,avx512dq,avx512vl,vpclmulqdq")]
-fn crc32_avx512(rows: Rows<'_>, out: &mut [u32]) {
+fn crc32_avx512(rows: KeySpans<'_>, out: &mut [u32]) {
     // SAFETY: this function is compiled with the features that the callee needs.
     unsafe { crc32::crc32::<Avx512>(rows, out) };
 }

@@ -17,11 +17,11 @@ pub(super) unsafe fn of_longs<V: Vector>(longs: &[i64], out: &mut [u32]) {
     for (longs, out) in longs.chunks_exact(V::LANES).zip(out.chunks_exact_mut(V::LANES)) {
         // SAFETY: the caller has the features, and both have as many numbers as the vector.
         unsafe {
-            let [first, second] = V::halves(longs.as_ptr());
+            let [first, second] = V::load_long_halves(longs.as_ptr());
             let hash = Murmur2::word(Murmur2::seed(V::splat(8)), first);
             let hash = Murmur2::word(hash, second);
             let hash = Murmur2::finish(hash, V::splat(0), V::splat(0));
-            hash.in_order().store(out.as_mut_ptr());
+            hash.restore_lane_order().store(out.as_mut_ptr());
         }
     }
     portable::murmur2_of_longs(longs_left, out_left);
@@ -40,9 +40,9 @@ unsafe impl Words for Murmur2 {
         // SAFETY: as above.
         unsafe {
             let m = V::splat(M);
-            let mixed = word.times(m);
-            let mixed = mixed.xor(mixed.shifted_right::<24>()).times(m);
-            hash.times(m).xor(mixed)
+            let mixed = word.mul(m);
+            let mixed = mixed.xor(mixed.shift_right::<24>()).mul(m);
+            hash.mul(m).xor(mixed)
         }
     }
 
@@ -51,11 +51,11 @@ unsafe impl Words for Murmur2 {
         // SAFETY: as above.
         unsafe {
             let m = V::splat(M);
-            let beyond = V::splat(!0).shifted_left_by(odd.shifted_left::<3>());
-            let mixed = hash.xor(tail.and_not(beyond)).times(m);
-            let hash = mixed.replaced(odd.is(V::splat(0)), hash);
-            let hash = hash.xor(hash.shifted_right::<13>()).times(m);
-            hash.xor(hash.shifted_right::<15>())
+            let beyond = V::splat(!0).shift_left_by(odd.shift_left::<3>());
+            let mixed = hash.xor(tail.and_not(beyond)).mul(m);
+            let hash = mixed.blend(odd.equal_to(V::splat(0)), hash);
+            let hash = hash.xor(hash.shift_right::<13>()).mul(m);
+            hash.xor(hash.shift_right::<15>())
         }
     }
 

@@ -27,8 +27,8 @@ pub(super) unsafe fn reduce<V: Vector>(by: Reduction, n: Divisor, hashes: &[u32]
     match by {
         Reduction::Mask => remainders!(hash, hash.and(V::splat(0x7fff_ffff))),
         Reduction::Unsigned => remainders!(hash, hash),
-        Reduction::Abs => remainders!(hash, hash.absolute()),
-        Reduction::JavaAbs => remainders!(hash, hash.absolute().and(V::splat(0x7fff_ffff))),
+        Reduction::Abs => remainders!(hash, hash.abs()),
+        Reduction::JavaAbs => remainders!(hash, hash.abs().and(V::splat(0x7fff_ffff))),
     }
 }
 
@@ -41,9 +41,9 @@ pub(super) unsafe fn reduce<V: Vector>(by: Reduction, n: Divisor, hashes: &[u32]
 unsafe fn remainder<V: Vector>(n: Divisor, numbers: V) -> V {
     // SAFETY: as for this function.
     unsafe {
-        let high = numbers.times_high(V::splat(n.reciprocal));
-        let half = numbers.minus(high).shifted_right_by(V::splat(n.first_shift));
-        let quotient = half.plus(high).shifted_right_by(V::splat(n.second_shift));
-        numbers.minus(quotient.times(V::splat(n.n)))
+        let high = numbers.mul_high(V::splat(n.reciprocal));
+        let half = numbers.sub(high).shift_right_by(V::splat(n.first_shift));
+        let quotient = half.add(high).shift_right_by(V::splat(n.second_shift));
+        numbers.sub(quotient.mul(V::splat(n.n)))
     }
 }

@@ -20,37 +20,37 @@ pub(super) unsafe trait Vector: Copy {
     unsafe fn and(self, other: Self) -> Self;
     /// The bits that `other` does not have.
     unsafe fn and_not(self, other: Self) -> Self;
-    unsafe fn plus(self, other: Self) -> Self;
-    unsafe fn minus(self, other: Self) -> Self;
-    unsafe fn times(self, other: Self) -> Self;
+    unsafe fn add(self, other: Self) -> Self;
+    unsafe fn sub(self, other: Self) -> Self;
+    unsafe fn mul(self, other: Self) -> Self;
     /// The upper 32 bits of each product.
-    unsafe fn times_high(self, other: Self) -> Self;
+    unsafe fn mul_high(self, other: Self) -> Self;
     /// The absolute value; that of -2^31 is 2^31.
-    unsafe fn absolute(self) -> Self;
-    unsafe fn shifted_left<const BITS: u32>(self) -> Self;
-    unsafe fn shifted_right<const BITS: u32>(self) -> Self;
+    unsafe fn abs(self) -> Self;
+    unsafe fn shift_left<const BITS: u32>(self) -> Self;
+    unsafe fn shift_right<const BITS: u32>(self) -> Self;
     /// Shifts each number by its own number of bits.
-    unsafe fn shifted_left_by(self, bits: Self) -> Self;
+    unsafe fn shift_left_by(self, bits: Self) -> Self;
     /// The same to the right.
-    unsafe fn shifted_right_by(self, bits: Self) -> Self;
+    unsafe fn shift_right_by(self, bits: Self) -> Self;
     /// Where it is less than `other`; both are below 2^31.
-    unsafe fn is_below(self, other: Self) -> Self::Mask;
-    unsafe fn is(self, other: Self) -> Self::Mask;
+    unsafe fn less_than(self, other: Self) -> Self::Mask;
+    unsafe fn equal_to(self, other: Self) -> Self::Mask;
     /// Takes the number from `other` where the mask is set.
-    unsafe fn replaced(self, mask: Self::Mask, other: Self) -> Self;
+    unsafe fn blend(self, mask: Self::Mask, other: Self) -> Self;
     /// True everywhere.
-    unsafe fn all() -> Self::Mask;
-    unsafe fn are_all<const MASKS: usize>(masks: [Self::Mask; MASKS]) -> bool;
-    unsafe fn is_any<const MASKS: usize>(masks: [Self::Mask; MASKS]) -> bool;
-    unsafe fn count<const MASKS: usize>(masks: [Self::Mask; MASKS]) -> u32;
+    unsafe fn full_mask() -> Self::Mask;
+    unsafe fn is_all_set<const MASKS: usize>(masks: [Self::Mask; MASKS]) -> bool;
+    unsafe fn is_any_set<const MASKS: usize>(masks: [Self::Mask; MASKS]) -> bool;
+    unsafe fn count_set<const MASKS: usize>(masks: [Self::Mask; MASKS]) -> u32;
     /// One bit for each number, the first in the lowest bit.
-    unsafe fn bits(mask: Self::Mask) -> u32;
+    unsafe fn to_bitmask(mask: Self::Mask) -> u32;
     /// Returns the first four bytes of each number and the last four, the highest first, in an order
-    /// that [`Self::in_order`] undoes.
-    unsafe fn halves(longs: *const i64) -> [Self; 2];
-    unsafe fn in_order(self) -> Self;
+    /// that [`Self::restore_lane_order`] undoes.
+    unsafe fn load_long_halves(longs: *const i64) -> [Self; 2];
+    unsafe fn restore_lane_order(self) -> Self;
     /// Returns the first word of each row, then the second, the third, the fourth.
-    unsafe fn words(row: impl Fn(usize) -> __m128i) -> [Self; 4];
+    unsafe fn transpose(row: impl Fn(usize) -> __m128i) -> [Self; 4];
 }
 
 /// The same vector as blocks of 16 bytes, four words each.
@@ -58,27 +58,27 @@ pub(super) unsafe trait Vector: Copy {
 /// # Safety
 ///
 /// As of [`Vector`]; the machine has VPCLMULQDQ too.
-pub(super) unsafe trait Blocks: Vector {
+pub(super) unsafe trait BlockVector: Vector {
     /// The same block everywhere.
-    unsafe fn repeated(block: __m128i) -> Self;
-    unsafe fn of(block: impl Fn(usize) -> __m128i) -> Self;
+    unsafe fn splat_block(block: __m128i) -> Self;
+    unsafe fn from_blocks(block: impl Fn(usize) -> __m128i) -> Self;
     /// The larger number of each pair, as signed numbers.
-    unsafe fn highest_of(self, other: Self) -> Self;
+    unsafe fn max_signed(self, other: Self) -> Self;
     /// The smaller number of each pair, as unsigned numbers.
-    unsafe fn lowest_of(self, other: Self) -> Self;
+    unsafe fn min_unsigned(self, other: Self) -> Self;
     /// Numbers above 100 become 100, and those below -100 become -100; they are signed.
-    unsafe fn within_100(self) -> Self;
-    unsafe fn minus_bytes(self, other: Self) -> Self;
+    unsafe fn clamp_to_100(self) -> Self;
+    unsafe fn sub_bytes(self, other: Self) -> Self;
     /// The lowest byte of a word of each block, everywhere in the block.
-    unsafe fn byte_of_word<const WORD: usize>(self) -> Self;
+    unsafe fn broadcast_low_byte<const WORD: usize>(self) -> Self;
     /// The bytes of each block in another order: 0 where a place is negative.
-    unsafe fn shuffled(self, places: Self) -> Self;
+    unsafe fn shuffle_bytes(self, places: Self) -> Self;
     /// Inverts the bytes whose place is 0 to 3.
-    unsafe fn inverted_below_4(self, places: Self) -> Self;
+    unsafe fn invert_where_index_below_4(self, places: Self) -> Self;
     /// Drops the first bytes of each block; zeros follow its last.
-    unsafe fn bytes_dropped<const BYTES: i32>(self) -> Self;
+    unsafe fn shift_bytes_right<const BYTES: i32>(self) -> Self;
     /// The carry-less product of one half of each block and one of the other's.
-    unsafe fn product<const HALVES: i32>(self, other: Self) -> Self;
+    unsafe fn carryless_mul<const HALVES: i32>(self, other: Self) -> Self;
     /// Takes the second word of each block of another for one of its own.
-    unsafe fn with_word_1_of<const WORD: usize>(self, other: Self) -> Self;
+    unsafe fn insert_word_1<const WORD: usize>(self, other: Self) -> Self;
 }

@@ -4,13 +4,13 @@ use core::mem::MaybeUninit;
 
 /// A buffer for copies of keys that are not contiguous, and of those at the very end of their
 /// memory. It is not initialized, which would take longer than a small batch.
-pub(super) struct Room<const BYTES: usize> {
+pub(super) struct ScratchBuffer<const BYTES: usize> {
     bytes: [MaybeUninit<u8>; BYTES],
     /// How many bytes were written.
     written: usize,
 }
 
-impl<const BYTES: usize> Room<BYTES> {
+impl<const BYTES: usize> ScratchBuffer<BYTES> {
     pub(super) const fn new() -> Self {
         Self { bytes: [const { MaybeUninit::uninit() }; BYTES], written: 0 }
     }

@@ -2,7 +2,7 @@
 ///
 /// A row is read 16 bytes at a time, also past the key's end.
 #[derive(Clone, Copy)]
-pub(super) struct Rows<'a> {
+pub(super) struct KeySpans<'a> {
     pub(super) bytes: &'a [u8],
     /// Where each key starts.
     pub(super) starts: &'a [u32],
@@ -13,7 +13,7 @@ pub(super) struct Rows<'a> {
     pub(super) more_ahead: bool,
 }
 
-impl<'a> Rows<'a> {
+impl<'a> KeySpans<'a> {
     /// How many keys a kernel reads at once. The number of rows is a multiple of this; the last
     /// rows may be empty.
     pub(super) const AT_ONCE: usize = 32;
