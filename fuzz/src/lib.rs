@@ -12,11 +12,12 @@ use std::ptr::{null, null_mut};
 
 use copartition::key::{KeyFormat, candidates};
 use copartition::{Kernel, Keys, PARTITIONERS, PartitionCount, Validity, resolve};
-use copartition_analysis::records::{By, LogEntry, Source};
-use copartition_analysis::report::Screen;
+use copartition_analysis::records::{LabelSource, RecordMetadata, RecordSource};
+use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
-    Analysis, Answer, CheckConfigOptions, ChooseKeyOptions, Observed, ShowKey, Shown,
-    SimulatedAssigner, SpreadCounter, key_notes, key_readings, split_keys, visible,
+    Analysis, AnalysisResult, CheckConfigOptions, ChooseKeyOptions, KeyDisplay, KeyDisplayFormat,
+    ObservedTopic, SimulatedAssigner, SpreadCounter, find_split_keys, interpret_key, key_notes,
+    visible,
 };
 use copartition_capi as c;
 use copartition_input::{
@@ -76,7 +77,7 @@ pub fn dump_log(data: &[u8]) {
 /// Any input without options: every encoding, container and tool.
 pub fn detected(data: &[u8]) {
     for (name, purpose, by) in [
-        ("in", Purpose::Partitions, Some(By::Header("h".into()))),
+        ("in", Purpose::Partitions, Some(LabelSource::Header("h".into()))),
         ("in", Purpose::Load, None),
         ("in.csv", Purpose::Partitions, None),
         ("in", Purpose::Partitions, None),
@@ -147,23 +148,22 @@ pub fn configuration(data: &[u8]) {
         for client in
             ["kafka-connect", "spring-cloud-stream", "confluent-kafka-dotnet", "node-rdkafka"]
         {
-            let Ok(checked) = CheckConfigOptions::default().answer_with_file(client, &settings)
-            else {
+            let Ok(checked) = CheckConfigOptions::default().run_with_file(client, &settings) else {
                 continue;
             };
             let agree = checked.scopes.iter().all(|scope| scope.partitioner == checked.partitioner);
             assert!(agree || checked.cannot_tell, "one verdict for producers that differ");
-            drop(checked.report("", 10).page());
+            drop(checked.to_report("", 10).to_html_page());
         }
     }
 }
 
 /// The bytes of one key: what they may mean, how they are shown, and their text as other bytes.
 pub fn key_bytes(key: &[u8]) {
-    let _ = (key_readings(key).verdict(), key_notes(key));
+    let _ = (interpret_key(key).summary(), key_notes(key));
     candidates(key).iter().for_each(|candidate| drop(candidate.value()));
-    for show in ShowKey::ALL {
-        let shown = show.text(key);
+    for show in KeyDisplayFormat::ALL {
+        let shown = show.format_key(key);
         assert_eq!(visible(&shown), shown);
     }
     for format in KeyFormat::ALL {
@@ -369,10 +369,10 @@ fn with_fields(format: InputFormat, data: &[u8]) {
     };
     let options = ChooseKeyOptions { partitions: Some(n), ..Default::default() };
     if let Ok(mut choose) = options.start()
-        && choose.add(source.as_mut()).is_ok()
+        && choose.read_source(source.as_mut()).is_ok()
         && let Ok(choice) = choose.finish()
     {
-        choice.report("in", 10).page();
+        choice.to_report("in", 10).to_html_page();
     }
 }
 
@@ -390,30 +390,30 @@ fn fields(which: u8) -> Fields {
         offset: named(2, "o"),
         timestamp: named(3, "t"),
         value: named(4, "v"),
-        by: named(5, "b").map(By::Field),
+        by: named(5, "b").map(LabelSource::Field),
         null_token: Some(b"NULL".into()),
         ..Fields::default()
     }
 }
 
 /// Asks questions about all records of a source.
-fn read(source: Option<Box<dyn Source>>) {
+fn read(source: Option<Box<dyn RecordSource>>) {
     let (Some(mut source), Ok(n), Ok(java)) =
         (source, PartitionCount::try_from(12), resolve("java"))
     else {
         return;
     };
     let Ok(spread) = SpreadCounter::new(&java, n, SimulatedAssigner::Apart, 0) else { return };
-    let mut spread = spread.within(100, 1 << 20);
-    let read = spread.add(source.as_mut());
+    let mut spread = spread.with_limits(100, 1 << 20);
+    let read = spread.read_source(source.as_mut());
     if let Err(why) = read {
         assert!(why.to_string().starts_with("in"));
     }
-    let shown = Shown::default();
-    let report = spread.answer(3, &shown).report("in", 10);
-    let text = report.text(Screen { width: 80, has_color: false, with_details: true });
+    let shown = KeyDisplay::default();
+    let report = spread.to_result(3, &shown).to_report("in", 10);
+    let text = report.to_text(TerminalOptions { width: 80, has_color: false, show_details: true });
     assert!(!text.contains(|c: char| c.is_control() && c != '\n'));
-    let mut observed = Observed::within(n, 100, 1 << 16);
-    observed.add_key(Some(text.as_bytes()), 3, 1, LogEntry::default());
-    split_keys(&observed, &shown).report("in", 10).page();
+    let mut observed = ObservedTopic::with_memory_limit(n, 100, 1 << 16);
+    observed.add_key(Some(text.as_bytes()), 3, 1, RecordMetadata::default());
+    find_split_keys(&observed, &shown).to_report("in", 10).to_html_page();
 }

@@ -20,15 +20,15 @@ pub const KEYS_PER_PARTITION: usize = 1;
 pub const KEY_PREFIX: &str = "key-";
 
 /// The partition count that `choose-key` compares keys for.
-pub const PARTITIONS_TO_CHOOSE_FOR: u32 = 12;
+pub const CHOOSE_KEY_PARTITIONS: u32 = 12;
 
 /// The most records that `scan` reads of a topic.
-pub const SCANNED_RECORDS: u64 = 10_000;
+pub const SCAN_SAMPLE_RECORDS: u64 = 10_000;
 
 /// The brokers in the commands that `where` prints.
 pub const BOOTSTRAP_SERVERS: &str = "localhost:9092";
 
 /// Returns the given partitioner, or else [`PARTITIONER`].
-pub(crate) fn partitioner(given: Option<Resolved>) -> Result<Resolved, Error> {
+pub(crate) fn partitioner_or_default(given: Option<Resolved>) -> Result<Resolved, Error> {
     given.map_or_else(|| resolve(PARTITIONER).map_err(Error::asked), Ok)
 }

@@ -8,20 +8,20 @@ pub use copartition::deprecated_policy as policy;
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 
-use crate::answer::Csv;
+use crate::answer::CsvTable;
 
 /// A value that its deprecated member has in other words, or in another shape.
-pub(crate) trait Reworded: Serialize {
+pub(crate) trait HasDeprecatedForm: Serialize {
     fn as_deprecated(&self) -> impl Serialize;
 }
 
-impl Reworded for String {
+impl HasDeprecatedForm for String {
     fn as_deprecated(&self) -> impl Serialize {
         policy(self)
     }
 }
 
-impl Reworded for Option<String> {
+impl HasDeprecatedForm for Option<String> {
     fn as_deprecated(&self) -> impl Serialize {
         self.as_deref().map(policy)
     }
@@ -37,9 +37,9 @@ macro_rules! renamed {
 }
 
 renamed! {
-    checklists: Reworded, checklist = Reworded::as_deprecated;
+    checklists: HasDeprecatedForm, checklist = HasDeprecatedForm::as_deprecated;
     hash_chance: Serialize, hash_luck = identity;
-    null_key: Reworded, missing_key = Reworded::as_deprecated;
+    null_key: HasDeprecatedForm, missing_key = HasDeprecatedForm::as_deprecated;
     null_key_records: Serialize, missing_key_records = identity;
     same_null_key: Serialize, same_missing_key = identity;
     unassigned_records: Serialize, unkeyed_records = identity;
@@ -56,7 +56,7 @@ pub(crate) fn resolved_to<S: Serializer>(
 }
 
 /// Appends a column `missing_key...` for each column `null_key...`.
-pub(crate) fn columns(Csv { mut header, rows }: Csv<'_>) -> Csv<'_> {
+pub(crate) fn with_deprecated_columns(CsvTable { mut header, rows }: CsvTable<'_>) -> CsvTable<'_> {
     const RENAMED: [(&str, &str); 4] = [
         ("null_key", "missing_key"),
         ("null_key_like", "missing_key_like"),
@@ -70,11 +70,11 @@ pub(crate) fn columns(Csv { mut header, rows }: Csv<'_>) -> Csv<'_> {
     header.extend(names);
     let rows = rows.map(move |mut row| {
         for at in &copied {
-            row.push(Csv::cell(row.get(*at).map(|cell| policy(cell))));
+            row.push(CsvTable::optional_cell(row.get(*at).map(|cell| policy(cell))));
         }
         row
     });
-    Csv::new(header, rows)
+    CsvTable::new(header, rows)
 }
 
 fn both<S: Serializer>(

@@ -7,7 +7,7 @@
 //! |---|---|
 //! | about records | `start` returns an [`Analysis`], which reads each [`Source`](records::Source) |
 //! | about a key or a client | `answer` |
-//! | without options | a function: [`settings()`], [`probe_keys()`], [`clients()`] |
+//! | without options | a function: [`find_matching_settings()`], [`make_probe_keys()`], [`list_clients()`] |
 //!
 //! A topic is judged in steps, each of which returns a value that later steps only read:
 //!
@@ -15,7 +15,7 @@
 //! records -> observed -> forms -> inference -> health -> advice -> a question's answer -> its report
 //! ```
 //!
-//! An [`Answer`] is serialized as the JSON document, and makes a [`Report`](report::Report), which
+//! An [`AnalysisResult`] is serialized as the JSON document, and makes a [`Report`](report::Report), which
 //! [`report`] writes as text or as a page. No function here writes anything, reads arguments or keeps
 //! global state.
 
@@ -50,68 +50,70 @@ use copartition_message::{error, secret};
 
 // These names are for other crates. Inside this one, modules import each other by their path.
 pub use analysis::Analysis;
-pub use answer::{Answer, Csv, Rows, SCHEMA};
+pub use answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 pub use arguments::{
-    Allowed, Era, check_period, moment_of, set_clock, time_of, time_text, whole_number,
+    MismatchLimit, PartitionCountPeriod, check_period, format_timestamp, parse_timestamp,
+    parse_timestamp_or_age, parse_unsigned, set_clock,
 };
 pub use clients::{
     ClientSetting, Clients, Fix, PartitionerNames, PolicyDifference, RemedySetting, Settings,
-    clients, clients_of, settings,
+    clients_using, find_matching_settings, list_clients,
 };
 pub use copartition_message::visible;
 pub use error::{Error, ErrorKind};
 pub use forms::{KeysOfForm, TwoEncodings};
-pub use health::{Check, FindingKind, ScanFinding, ScanState, TopicFinding};
+pub use health::{CheckCommand, FindingKind, ScanFinding, ScanState, TopicFinding};
 pub use inference::{
-    ByHand, CandidateRule, CountBound, CountChange, DecidingKey, Fit, LogPosition, LogSpan,
-    MAX_CHANCE, Part, SameRule, Tool, Upgrade, Verdict,
+    ByHand, CandidateRule, CountBound, CountChange, DecidingKey, LogPosition, LogSpan, MAX_P_VALUE,
+    Part, RuleFit, SameRule, Tool, Upgrade, Verdict,
 };
 pub use key::{
-    Decode, Decoder, HashedForm, KeyReadings, KeyVersion, Reading, SchemaKey, ShowKey, Shown,
-    ShownKey, delivery_note, input_note, key_digest, key_hex, key_notes, key_readings,
-    place_record, placement_kind,
+    HashedForm, KeyDecoder, KeyDecoderRef, KeyDisplay, KeyDisplayFormat, KeyInterpretation,
+    KeyInterpretations, KeyVersion, SchemaKey, ShownKey, delivery_note, hashed_input_note,
+    interpret_key, key_hex, key_notes, place_record, placement_kind, redacted_digest,
 };
-pub use observed::{Observed, SOURCE_PARTITION_HEADERS, Seen};
+pub use observed::{KeyOccurrence, ObservedTopic, SOURCE_PARTITION_HEADERS};
 pub use questions::check_config::{
     CheckConfigOptions, CheckedConfig, ClientLikeness, ClientNote, Effect, FileSetting,
-    ProducerScope, SettingFinding, SettingValue, Step,
+    PathSegment, ProducerScope, SettingFinding, SettingValue,
 };
 pub use questions::choose_key::{
-    ChooseKey, ChooseKeyOptions, KeyChoice, KeyVerdict, MadeFrom, PossibleKey,
+    ChooseKeyAnalysis, ChooseKeyOptions, KeyChoice, KeyVerdict, MadeFrom, PossibleKey,
 };
 pub use questions::compare::{
     Checked, CoPartitioned, CompareOptions, Compared, ComparedTopic, Comparison, ComparisonCheck,
     DifferentKey, Remedy, TopicToCompare, compare,
 };
 pub use questions::explain::{
-    ExplainOptions, ExplainedKey, Explanation, OnePartition, PartitionerAnswer, SameClients,
-    SameHere,
+    ClientsOnPartition, EquivalentClients, ExplainOptions, ExplainedKey, Explanation,
+    PartitionerAnswer, SameHere,
 };
 #[cfg(feature = "command")]
-pub use questions::find::{Elsewhere, Find, FindOptions, FoundOn, FoundRecord, Written};
+pub use questions::find::{Elsewhere, Find, FindOptions, FoundOn, FoundRecord, WriteOrder};
 #[cfg(feature = "command")]
-pub use questions::group::{Coordinator, GroupCoordinator, GroupOptions, GroupPartition};
+pub use questions::group::{CoordinatorInfo, GroupCoordinator, GroupOptions, GroupPartition};
 pub use questions::identify::{
     Identification, Identified, IdentifyAnalysis, IdentifyOptions, RecordCounts, identify,
 };
 #[cfg(feature = "command")]
 pub use questions::key_forms::{
-    GivenKey, KeyForm, KeyOptions, KeyQuestion, Keys, PlacedBytes, PlacedForm, PlacedReading,
-    Wrapping, is_spelling, key_forms, written_by,
+    GivenKey, KeyOptions, KeyQuery, KeyWrapping, Keys, PlacedBytes, PlacedForm, PlacedReading,
+    SerializedKey, describe_serializer, is_raw_bytes_format, serialize_in_all_forms,
 };
 pub use questions::keys_for::{KeyFor, KeysFor, KeysForOptions};
 pub use questions::plan::{
-    Checklist, CountShare, Flow, MovedKey, Moves, Plan, PlanAnalysis, PlanCounts, PlanOptions,
-    PlanSide, PlanTotals, Policies, PolicyMet, Side,
+    Checklist, CountShare, Flow, MoveCounter, MovedKey, Partitioning, Plan, PlanAnalysis,
+    PlanCounts, PlanOptions, PlanSide, PlanTotals, Policies, PolicyMet,
 };
-pub use questions::probe_keys::{ProbeKeys, probe_keys};
+pub use questions::probe_keys::{ProbeKeys, make_probe_keys};
 #[cfg(feature = "command")]
 pub use questions::scan::{
-    Extent, Sample, Scan, ScanAnalysis, ScanHint, ScanOptions, ScanTotals, ScannedTopic,
+    ReadExtent, SampledSource, Scan, ScanAnalysis, ScanHint, ScanOptions, ScanTotals, ScannedTopic,
     TopicWriter,
 };
 pub use questions::split_keys::{
-    KeyPlace, SplitKey, SplitKeys, SplitKeysAnalysis, SplitKeysOptions, SplitTotals, split_keys,
+    KeyPlace, SplitKey, SplitKeys, SplitKeysAnalysis, SplitKeysOptions, SplitTotals,
+    find_split_keys,
 };
 pub use questions::spread::{
     ChanceVerdict, FullestPartition, HashChance, HotKey, KeyAspect, KeyHealth, KeyState, KeyTotals,
@@ -119,12 +121,14 @@ pub use questions::spread::{
     RecordTotals, SimulatedAssigner, Spread, SpreadAnalysis, SpreadCounter, SpreadCounts,
     SpreadOptions,
 };
-pub use questions::verify::{Mismatch, Verified, VerifiedTotals, Verify, VerifyOptions};
+pub use questions::verify::{Mismatch, Verified, VerifiedTotals, VerifyAnalysis, VerifyOptions};
 #[cfg(feature = "command")]
-pub use questions::watch::{Watch, WatchFinding, WatchTotals, WatchedTopic, WrongRecords, watched};
+pub use questions::watch::{
+    TopicWatcher, WatchFinding, WatchTotals, WatchedTopic, WrongRecords, watch_status_report,
+};
 #[cfg(feature = "command")]
 pub use questions::where_key::{
-    KeyThen, ReadCommands, WhereKey, WhereOptions, read_commands, where_key,
+    KeyThen, ReadCommands, WhereKey, WhereOptions, build_read_commands, locate_key,
 };
 #[cfg(feature = "schema")]
 pub use schemas::schemas;

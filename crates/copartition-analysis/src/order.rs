@@ -4,11 +4,11 @@
 ///
 /// Each use of `sort_by_key` adds 4 kB to the module that the web page loads first. All uses of this
 /// function share one sort, of the numbers with their positions.
-pub(crate) fn lowest_first<T>(items: &mut [T], number: impl Fn(&T) -> u64) {
+pub(crate) fn sort_ascending_by<T>(items: &mut [T], number: impl Fn(&T) -> u64) {
     items.sort_by_cached_key(number);
 }
 
-/// Sorts like [`lowest_first`], with the highest number first.
-pub(crate) fn highest_first<T>(items: &mut [T], number: impl Fn(&T) -> u64) {
-    lowest_first(items, |item| u64::MAX - number(item));
+/// Sorts like [`sort_ascending_by`], with the highest number first.
+pub(crate) fn sort_descending_by<T>(items: &mut [T], number: impl Fn(&T) -> u64) {
+    sort_ascending_by(items, |item| u64::MAX - number(item));
 }

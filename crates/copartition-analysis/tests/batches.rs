@@ -5,8 +5,8 @@ use std::io::{self, Cursor, Read};
 
 use copartition::key::KeyFormat;
 use copartition::{PARTITIONERS, PartitionCount, Partitioner, UNASSIGNED, resolve};
-use copartition_analysis::records::{Batch, Source};
-use copartition_analysis::{RecordCounter, Shown, SimulatedAssigner, SpreadCounter};
+use copartition_analysis::records::{Batch, RecordSource};
+use copartition_analysis::{KeyDisplay, RecordCounter, SimulatedAssigner, SpreadCounter};
 use copartition_input::{Fields, InputFormat, open};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
@@ -41,7 +41,7 @@ fn texts() -> Vec<Vec<u8>> {
     texts.map(|text| text.as_bytes().to_vec()).chain([vec![b'\n'; 300_000]]).collect()
 }
 
-fn lines(text: &[u8], step: usize, fields: &Fields) -> Outcome<Box<dyn Source>> {
+fn lines(text: &[u8], step: usize, fields: &Fields) -> Outcome<Box<dyn RecordSource>> {
     let input = Dribble(Cursor::new(text.to_vec()), step);
     Ok(open(InputFormat::Lines, "in", Box::new(input), fields)?)
 }
@@ -94,7 +94,7 @@ fn lines_are_keys_with_their_numbers_however_the_input_is_cut() -> Outcome {
 }
 
 fn counted_records(counter: &RecordCounter) -> Vec<u64> {
-    counter.answer().per_partition.iter().map(|load| load.records).collect()
+    counter.to_result().per_partition.iter().map(|load| load.records).collect()
 }
 
 #[test]
@@ -107,7 +107,7 @@ fn counts_only_equals_a_spread_for_every_partitioner() -> Outcome {
         let short = text.get(..8_000).unwrap_or(text);
         PARTITIONERS.iter().map(move |it| (if it.name() == "java" { text } else { short }, it))
     }) {
-        let counted = |spread: &mut dyn FnMut(&mut dyn Source) -> Result<(), String>| {
+        let counted = |spread: &mut dyn FnMut(&mut dyn RecordSource) -> Result<(), String>| {
             let mut source = lines(text, 50_000, &with_null_token())?;
             Ok::<_, Box<dyn std::error::Error>>(spread(source.as_mut()))
         };
@@ -115,27 +115,31 @@ fn counts_only_equals_a_spread_for_every_partitioner() -> Outcome {
         assert_eq!(by.partitioner.name(), partitioner.name());
         let mut spread = SpreadCounter::new(&by, n, SimulatedAssigner::Apart, 0)?;
         let mut counts = RecordCounter::new(&by, n, SimulatedAssigner::Apart, 0)?;
-        let wanted = counted(&mut |source| spread.add(source).map_err(|why| why.to_string()))?;
-        let got = counted(&mut |source| counts.add(source).map_err(|why| why.to_string()))?;
+        let wanted =
+            counted(&mut |source| spread.read_source(source).map_err(|why| why.to_string()))?;
+        let got = counted(&mut |source| counts.read_source(source).map_err(|why| why.to_string()))?;
         assert_eq!(got, wanted, "{}", partitioner.name());
         cases += 1;
         if wanted.is_err() {
             refused += 1;
             continue;
         }
-        let report = spread.answer(0, &Shown::default());
+        let report = spread.to_result(0, &KeyDisplay::default());
         let records: Vec<u64> = report.per_partition.iter().map(|load| load.records).collect();
         assert_eq!(counted_records(&counts), records, "{}", partitioner.name());
         assert_eq!(
             (
-                counts.answer().totals.rows,
-                counts.answer().totals.records,
-                counts.answer().totals.placed_records
+                counts.to_result().totals.rows,
+                counts.to_result().totals.records,
+                counts.to_result().totals.placed_records
             ),
             (report.totals.rows, report.totals.records, report.totals.placed_records)
         );
         assert_eq!(
-            (counts.answer().totals.null_key_records, counts.answer().totals.empty_key_records),
+            (
+                counts.to_result().totals.null_key_records,
+                counts.to_result().totals.empty_key_records
+            ),
             (report.totals.null_key_records, report.totals.empty_key_records)
         );
         // The expected result comes from single calls, one per key.
@@ -172,15 +176,21 @@ fn counts_only_has_weights_partitions_and_assigners() -> Outcome {
                 let (by, how) = (resolve(name)?, how.parse::<SimulatedAssigner>()?);
                 let mut spread = SpreadCounter::new(&by, n, how, 9)?;
                 let mut counts = RecordCounter::new(&by, n, how, 9)?;
-                spread.add(source()?.as_mut())?;
-                counts.add(source()?.as_mut())?;
-                let report = spread.answer(0, &Shown::default());
+                spread.read_source(source()?.as_mut())?;
+                counts.read_source(source()?.as_mut())?;
+                let report = spread.to_result(0, &KeyDisplay::default());
                 let records: Vec<u64> =
                     report.per_partition.iter().map(|load| load.records).collect();
                 assert_eq!(counted_records(&counts), records, "{name}, {how}");
-                assert_eq!(counts.answer().totals.explicit_records, report.totals.explicit_records);
-                assert_eq!(counts.answer().totals.assigned_records, report.totals.assigned_records);
-                assert_eq!(counts.answer().totals.skew, report.totals.skew);
+                assert_eq!(
+                    counts.to_result().totals.explicit_records,
+                    report.totals.explicit_records
+                );
+                assert_eq!(
+                    counts.to_result().totals.assigned_records,
+                    report.totals.assigned_records
+                );
+                assert_eq!(counts.to_result().totals.skew, report.totals.skew);
                 cases += 1;
             }
         }
@@ -210,7 +220,9 @@ fn errors_have_their_line_in_every_batch() -> Outcome {
             let mut counts = RecordCounter::new(&by, n, SimulatedAssigner::Apart, 0)?;
             let mut spread = SpreadCounter::new(&by, n, SimulatedAssigner::Apart, 0)?;
             let source = || lines(text.as_bytes(), usize::MAX, &fields);
-            for came in [counts.add(source()?.as_mut()), spread.add(source()?.as_mut())] {
+            for came in
+                [counts.read_source(source()?.as_mut()), spread.read_source(source()?.as_mut())]
+            {
                 let came = came.err().map(|why| why.to_string()).unwrap_or_default();
                 assert!(came.starts_with(&format!("in:{line}: ")) && came.contains(why), "{came}");
                 cases += 1;
@@ -231,12 +243,12 @@ fn a_refused_record_is_reported_before_a_later_read_error() -> Outcome {
     let mut counts =
         RecordCounter::new(&resolve("pykafka:hashing")?, n, SimulatedAssigner::Apart, 0)?;
     let input = Box::new(Cursor::new(csv.clone()));
-    let came = counts.add(open(InputFormat::Csv, "in", input, &fields)?.as_mut());
+    let came = counts.read_source(open(InputFormat::Csv, "in", input, &fields)?.as_mut());
     let came = came.err().map(|why| why.to_string()).unwrap_or_default();
     assert_eq!(came, "in:40002: pykafka:hashing refuses a record without a key");
     let mut counts = RecordCounter::new(&resolve("java")?, n, SimulatedAssigner::Apart, 0)?;
     let input = Box::new(Cursor::new(csv));
-    let came = counts.add(open(InputFormat::Csv, "in", input, &fields)?.as_mut());
+    let came = counts.read_source(open(InputFormat::Csv, "in", input, &fields)?.as_mut());
     let came = came.err().map(|why| why.to_string()).unwrap_or_default();
     assert!(came.starts_with("in:50003: "), "{came}");
     Ok(())
@@ -248,7 +260,7 @@ fn a_batch_that_was_pushed_is_a_column_too() -> Outcome {
     let fields = Fields { key: Some("k".into()), ..with_null_token() };
     let mut source = open(InputFormat::Csv, "in", Box::new(csv.as_bytes()), &fields)?;
     let (mut batch, n) = (Batch::new(), PartitionCount::try_from(6)?);
-    assert!(source.read(&mut batch)? && batch.is_keys_alone());
+    assert!(source.read(&mut batch)? && batch.has_only_keys());
     let mut placed = vec![0; batch.len()];
     let java = Partitioner::named("java")?;
     java.place_batch(&batch.keys()?, n, &mut placed)?;

@@ -1,7 +1,9 @@
 //! Tests what a configuration does, and which of its settings have no effect.
 
 use copartition::{CLIENTS, Partitioner, Usage, drop_in_snippets};
-use copartition_analysis::{Answer, CheckConfigOptions, CheckedConfig, Effect, settings};
+use copartition_analysis::{
+    AnalysisResult, CheckConfigOptions, CheckedConfig, Effect, find_matching_settings,
+};
 
 type Outcome<T = ()> = Result<T, copartition::Error>;
 
@@ -11,7 +13,7 @@ fn asked(client: &str, given: &[&str]) -> Outcome<CheckedConfig> {
 
 fn beside(client: &str, given: &[&str], like: &str) -> Outcome<CheckedConfig> {
     let given: Vec<String> = given.iter().map(|text| (*text).into()).collect();
-    CheckConfigOptions { settings: given, like: Some(like.into()) }.answer(client)
+    CheckConfigOptions { settings: given, target_partitioner: Some(like.into()) }.run(client)
 }
 
 fn effects(checked: &CheckedConfig) -> Vec<(&str, &'static str)> {
@@ -24,7 +26,7 @@ fn partitioner(checked: &CheckedConfig) -> &'static str {
 }
 
 fn is_wrong(checked: &CheckedConfig) -> bool {
-    checked.wrong().next().is_some()
+    checked.wrong_settings().next().is_some()
 }
 
 #[test]
@@ -75,7 +77,7 @@ fn the_settings_really_make_the_clients_match() -> Outcome {
     let mut possible = 0;
     for name in ["java", "librdkafka:consistent_random", "sarama:hash"] {
         for client in CLIENTS.iter().filter(|row| row.default && row.is_current()) {
-            let Some(row) = settings(client.name, name)?.row else { continue };
+            let Some(row) = find_matching_settings(client.name, name)?.client_row else { continue };
             let likeness = beside(client.name, &[row.written], name)?.like;
             let is_alike = likeness.is_some_and(|likeness| likeness.same_keys);
             assert!(is_alike, "{} like {name}: {}", client.name, row.written);
@@ -99,7 +101,7 @@ fn every_old_version_is_given_a_setting_that_it_has() -> Outcome {
                 continue;
             }
             for like in ["java", "librdkafka:consistent_random", "sarama:hash"] {
-                let settings = settings(&client, like)?;
+                let settings = find_matching_settings(&client, like)?;
                 let Some(written) = settings.written else { continue };
                 let checked = beside(&client, &[written], like)?;
                 let is_alike = checked.like.as_ref().is_some_and(|like| like.same_keys);
@@ -142,7 +144,7 @@ fn a_setting_that_came_later_is_named_with_its_version() -> Outcome {
         ("sarama", "config.Producer.Partitioner = sarama.NewMurmur2Partitioner", "1.50.0", true),
         ("kafka-go@0.2.0", "Balancer: &kafka.Murmur2Balancer{}", "0.3.1", false),
     ] {
-        let settings = settings(client, "java")?;
+        let settings = find_matching_settings(client, "java")?;
         assert_eq!(settings.written, Some(written), "{client}");
         assert_eq!((settings.since, settings.possible), (Some(since), possible), "{client}");
         let like = asked(client, &[])?.like;
@@ -179,8 +181,9 @@ fn check_config_understands_each_printed_snippet() -> Outcome {
 fn a_drop_in_that_ignores_keys_is_not_advised_once_it_is_installed() -> Outcome {
     let line = r#"partitioner=copartition.kafka_python.partitioner("java:round_robin")"#;
     for (settings, is_advised) in [(vec![], true), (vec![line.into()], false)] {
-        let options = CheckConfigOptions { settings, like: Some("java:round_robin".into()) };
-        let report = options.answer("kafka-python")?.report("", 10).fragment();
+        let options =
+            CheckConfigOptions { settings, target_partitioner: Some("java:round_robin".into()) };
+        let report = options.run("kafka-python")?.to_report("", 10).to_html_fragment();
         assert_eq!(report.contains("this does it"), is_advised, "{report}");
     }
     Ok(())
@@ -191,7 +194,9 @@ fn check_config_understands_the_drop_in_line() -> Outcome {
     let mut asked_about = 0;
     for name in ["java", "librdkafka:consistent_random", "sarama:hash", "kafkajs@1"] {
         for client in CLIENTS.iter().filter(|row| row.default && row.is_current()) {
-            let Some(written) = settings(client.name, name)?.drop_in else { continue };
+            let Some(written) = find_matching_settings(client.name, name)?.drop_in else {
+                continue;
+            };
             // With a name for one topic, the other topics have another partitioner.
             let written = written.replace(".TOPIC=", "=");
             let checked = asked(client.name, &written.lines().collect::<Vec<_>>())?;

@@ -26,7 +26,7 @@ fn choice(
     let (partitions, entity) = (PartitionCount::new(12), entity.map(Into::into));
     let mut choose = ChooseKeyOptions { partitions, keys, entity, ..Default::default() }.start()?;
     let events = Box::new(std::io::Cursor::new(events));
-    choose.add(open(format, "events", events, &fields)?.as_mut())?;
+    choose.read_source(open(format, "events", events, &fields)?.as_mut())?;
     Ok(choose.finish()?)
 }
 
@@ -77,7 +77,7 @@ fn orders_are_the_key_and_not_the_tenant_with_half_of_the_traffic() -> Outcome {
 
     let tenant = key(&choice, "tenant")?;
     assert!((0.45..0.55).contains(&tenant.heaviest_share), "{tenant:?}");
-    assert_eq!(tenant.heaviest.text(), "tenant-0");
+    assert_eq!(tenant.heaviest.to_text(), "tenant-0");
     assert!(tenant.skew > Some(5.0));
     assert_eq!((tenant.distinct_keys, tenant.split_entities), (101, Some(0.0)));
     assert!(tenant.sentence.starts_with("tenant tenant-0 has "), "{}", tenant.sentence);

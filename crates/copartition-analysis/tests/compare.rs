@@ -3,27 +3,27 @@
 
 use copartition::key::{json_string, long, schema_id_prefix, uuid};
 use copartition::{PartitionCount, Partitioner, Placement, Rule};
-use copartition_analysis::records::{Batch, Description, LogEntry, Source};
+use copartition_analysis::records::{Batch, RecordMetadata, RecordSource, SourceInfo};
 use copartition_analysis::{
-    Answer, Checked, CoPartitioned, Compared, Comparison, Identified, Observed, Shown,
-    TopicToCompare,
+    AnalysisResult, Checked, CoPartitioned, Compared, Comparison, Identified, KeyDisplay,
+    ObservedTopic, TopicToCompare,
 };
 
 use copartition_input::{Fields, InputFormat, open};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
-fn empty_topic(n: i64) -> Outcome<Observed> {
-    Ok(Observed::new(PartitionCount::try_from(n)?, usize::MAX))
+fn empty_topic(n: i64) -> Outcome<ObservedTopic> {
+    Ok(ObservedTopic::new(PartitionCount::try_from(n)?, usize::MAX))
 }
 
 /// A topic with some keys, all placed by one rule.
-fn topic(rule: &str, n: i64, keys: impl IntoIterator<Item = Vec<u8>>) -> Outcome<Observed> {
+fn topic(rule: &str, n: i64, keys: impl IntoIterator<Item = Vec<u8>>) -> Outcome<ObservedTopic> {
     let rule = Rule::named(rule).ok_or("no such rule")?;
     let mut observed = empty_topic(n)?;
-    let n = observed.count();
+    let n = observed.partition_count();
     for key in keys {
-        observed.add_key(Some(&key), rule.partition(&key, n), 1, LogEntry::default());
+        observed.add_key(Some(&key), rule.partition(&key, n), 1, RecordMetadata::default());
     }
     Ok(observed)
 }
@@ -32,23 +32,23 @@ fn users(range: std::ops::Range<u32>) -> impl Iterator<Item = Vec<u8>> {
     range.map(|i| format!("user-{i}").into_bytes())
 }
 
-fn partition_of(observed: &Observed, key: &[u8]) -> Option<u32> {
-    observed.seen(key).first().map(|seen| seen.partition)
+fn partition_of(observed: &ObservedTopic, key: &[u8]) -> Option<u32> {
+    observed.occurrences(key).first().map(|seen| seen.partition)
 }
 
 /// Compares `one` and `other`.
-fn compare(one: &Observed, other: &Observed) -> Comparison {
+fn compare(one: &ObservedTopic, other: &ObservedTopic) -> Comparison {
     comparisons(one, other).comparisons.swap_remove(0)
 }
 
-fn comparisons(one: &Observed, other: &Observed) -> Compared {
+fn comparisons(one: &ObservedTopic, other: &ObservedTopic) -> Compared {
     let topics = [("one", one), ("other", other)].map(|(name, observed)| TopicToCompare {
         name: name.into(),
         input: name.into(),
-        arguments: name.into(),
+        cli_arguments: name.into(),
         observed: observed.clone(),
     });
-    copartition_analysis::compare(&topics, &Shown::default(), usize::MAX)
+    copartition_analysis::compare(&topics, &KeyDisplay::default(), usize::MAX)
 }
 
 /// What differs.
@@ -107,7 +107,7 @@ fn two_rules_mean_no_and_the_answer_has_the_setting() -> Outcome {
     for different in &compared.different_keys {
         let at = ["murmur2", "crc32"].map(|rule| {
             let rule = Rule::named(rule)?;
-            Some(vec![rule.partition(different.key.bytes()?, one.count())])
+            Some(vec![rule.partition(different.key.bytes()?, one.partition_count())])
         });
         let is_on = [&different.one_lies_on, &different.other_lies_on];
         assert_eq!(at, is_on.map(|partitions| Some(partitions.clone())));
@@ -129,8 +129,8 @@ fn two_rules_mean_no_and_the_answer_has_the_setting() -> Outcome {
 fn one_key_on_two_partitions_is_enough_for_no() -> Outcome {
     let key = b"UFJPRDAuQVNTRVQuMzEwMQ.002.AC000HN.01_RMSVel";
     let (mut one, mut other) = (empty_topic(30)?, empty_topic(30)?);
-    one.add_key(Some(key), 12, 1, LogEntry::default());
-    other.add_key(Some(key), 13, 1, LogEntry::default());
+    one.add_key(Some(key), 12, 1, RecordMetadata::default());
+    other.add_key(Some(key), 13, 1, RecordMetadata::default());
     let compared = compare(&one, &other);
     assert_eq!(compared.copartitioned, CoPartitioned::No);
     assert_eq!(found(&compared, Checked::Count), "30 in both");
@@ -263,13 +263,13 @@ fn a_few_equal_values_are_not_reported() -> Outcome {
 fn a_key_on_two_partitions_of_a_topic_is_split() -> Outcome {
     let one = topic("murmur2", 12, users(0..40))?;
     let mut other = topic("murmur2", 12, users(0..40))?;
-    let n = other.count();
+    let n = other.partition_count();
     let crc32 = Rule::named("crc32").ok_or("no rule")?;
     let second = |key: &Vec<u8>| crc32.partition(key, n);
     let split: Vec<Vec<u8>> =
         users(0..40).filter(|key| partition_of(&one, key) != Some(second(key))).collect();
     for key in split.iter().take(5) {
-        other.add_key(Some(key), second(key), 1, LogEntry::default());
+        other.add_key(Some(key), second(key), 1, RecordMetadata::default());
     }
     let compared = compare(&one, &other);
     assert_eq!(compared.copartitioned, CoPartitioned::No);
@@ -278,7 +278,7 @@ fn a_key_on_two_partitions_of_a_topic_is_split() -> Outcome {
     let advice = "copy other into a new topic with a producer that matches java. At the switch, make all \
                   producers of other match java, also idle jobs";
     assert_eq!(compared.advice, [advice]);
-    let page = comparisons(&one, &other).report("", 10).page();
+    let page = comparisons(&one, &other).to_report("", 10).to_html_page();
     assert!(page.contains("copartition split-keys other") && page.contains("identify other"));
     // Keys that are split in the same way in both topics count as split: a join finds only some of
     // their records.
@@ -292,11 +292,11 @@ fn a_key_on_two_partitions_of_a_topic_is_split() -> Outcome {
 #[test]
 fn a_topic_whose_producer_was_exchanged_matches_since_then() -> Outcome {
     let data = "../../examples/data";
-    let topic = |name: &str| -> Outcome<Observed> {
+    let topic = |name: &str| -> Outcome<ObservedTopic> {
         let mut observed = empty_topic(12)?;
         let file = std::fs::File::open(format!("{data}/{name}.ndjson"))?;
         let fields = Fields::default();
-        observed.add(open(InputFormat::Ndjson, name, Box::new(file), &fields)?.as_mut())?;
+        observed.read_source(open(InputFormat::Ndjson, name, Box::new(file), &fields)?.as_mut())?;
         Ok(observed)
     };
     let (orders, switched) = (topic("orders")?, topic("payments-switched")?);
@@ -315,11 +315,12 @@ fn keys_that_may_not_be_shown_are_no_examples() -> Outcome {
     let mut named = Vec::new();
     for (observed, name) in topics.into_iter().zip(["one", "other"]) {
         let [name, input, arguments] = [name; 3].map(String::from);
-        named.push(TopicToCompare { name, input, arguments, observed: observed? });
+        named.push(TopicToCompare { name, input, cli_arguments: arguments, observed: observed? });
     }
     for redact in [false, true] {
-        let shown = Shown { redact, ..Shown::default() };
-        let page = copartition_analysis::compare(&named, &shown, 10).report("", 10).page();
+        let shown = KeyDisplay { redact, ..KeyDisplay::default() };
+        let page =
+            copartition_analysis::compare(&named, &shown, 10).to_report("", 10).to_html_page();
         assert_eq!(page.contains("user-"), !redact);
     }
     Ok(())
@@ -329,16 +330,16 @@ fn keys_that_may_not_be_shown_are_no_examples() -> Outcome {
 fn the_empty_key_has_its_own_check() -> Outcome {
     let [mut java, mut other] = [(); 2].map(|()| topic("murmur2", 12, users(0..40)));
     let (java, other) = (java.as_mut().map_err(|_| "java")?, other.as_mut().map_err(|_| "other")?);
-    let placed = Partitioner::named("java")?.place(Some(b""), java.count());
+    let placed = Partitioner::named("java")?.place(Some(b""), java.partition_count());
     let Placement::Partition(at) = placed else { return Err("java hashes empty keys".into()) };
-    java.add_key(Some(b""), at, 1, LogEntry::default());
+    java.add_key(Some(b""), at, 1, RecordMetadata::default());
     let is_same_in = |compared: &Comparison| {
         let check = compared.checks.iter().find(|check| check.check == Checked::EmptyKey);
         check.and_then(|check| check.fine)
     };
     assert_eq!(is_same_in(&compare(java, other)), None);
     for partition in [at, (at + 1) % 12] {
-        other.add_key(Some(b""), partition, 1, LogEntry::default());
+        other.add_key(Some(b""), partition, 1, RecordMetadata::default());
         let compared = compare(java, other);
         let is_same = partition == at;
         assert_eq!(is_same_in(&compared), Some(is_same));
@@ -354,12 +355,12 @@ fn a_topic_that_has_grown_is_named() -> Outcome {
     let one = topic("murmur2", 24, users(0..200))?;
     let twelve = topic("murmur2", 12, users(0..200))?;
     let mut mirrored = empty_topic(24)?;
-    for (key, seen) in twelve.keys() {
+    for (key, seen) in twelve.sorted_keys() {
         mirrored.add_key(
             Some(key),
             seen.first().ok_or("nowhere")?.partition,
             1,
-            LogEntry::default(),
+            RecordMetadata::default(),
         );
     }
     let compared = compare(&one, &mirrored);
@@ -378,9 +379,9 @@ fn samples_of_two_topics_hold_the_same_keys() -> Outcome {
     let n = PartitionCount::try_from(12)?;
     let murmur2 = Rule::named("murmur2").ok_or("no rule")?;
     let sampled = |keys: std::ops::Range<u32>, most| {
-        let mut observed = Observed::new(n, most);
+        let mut observed = ObservedTopic::new(n, most);
         for key in users(keys) {
-            observed.add_key(Some(&key), murmur2.partition(&key, n), 1, LogEntry::default());
+            observed.add_key(Some(&key), murmur2.partition(&key, n), 1, RecordMetadata::default());
         }
         observed
     };
@@ -399,9 +400,9 @@ fn samples_of_two_topics_hold_the_same_keys() -> Outcome {
 
 #[test]
 fn one_shared_key_on_the_same_partition_may_be_chance() -> Outcome {
-    let topic = || -> Outcome<Observed> {
-        let mut seen = Observed::new(PartitionCount::try_from(2)?, 10);
-        seen.add_key(Some(b"user-1"), 0, 1, LogEntry::default());
+    let topic = || -> Outcome<ObservedTopic> {
+        let mut seen = ObservedTopic::new(PartitionCount::try_from(2)?, 10);
+        seen.add_key(Some(b"user-1"), 0, 1, RecordMetadata::default());
         Ok(seen)
     };
     let compared = compare(&topic()?, &topic()?);
@@ -419,7 +420,7 @@ struct Live {
     is_read: bool,
 }
 
-impl Source for Live {
+impl RecordSource for Live {
     fn name(&self) -> &'static str {
         "live"
     }
@@ -429,14 +430,14 @@ impl Source for Live {
         let rule = Rule::named("murmur2").filter(|_| !self.is_read);
         for key in rule.iter().flat_map(|_| users(0..200)) {
             let partition = rule.map(|rule| rule.partition(&key, self.placed_with));
-            batch.next_key().extend_from_slice(&key);
-            batch.push(true, partition, 1, 1, LogEntry::default());
+            batch.key_buffer().extend_from_slice(&key);
+            batch.push(true, partition, 1, 1, RecordMetadata::default());
         }
         Ok(!std::mem::replace(&mut self.is_read, true))
     }
 
-    fn describe(&self) -> Description<'_> {
-        Description { partition_count: self.count, ..Description::default() }
+    fn info(&self) -> SourceInfo<'_> {
+        SourceInfo { partition_count: self.count, ..SourceInfo::default() }
     }
 }
 
@@ -445,9 +446,9 @@ fn a_count_that_a_user_gave_is_asked_about_and_that_of_a_live_topic_is_not() -> 
     let [n, placed_with] = [12, 6].map(PartitionCount::try_from);
     let (n, placed_with) = (n?, placed_with?);
     for (count, is_asked) in [(None, true), (Some(n), false)] {
-        let mut observed = Observed::new(n, usize::MAX);
-        observed.add(&mut Live { count, placed_with, is_read: false })?;
-        let identified = Identified::new(&observed).report("", 10).page();
+        let mut observed = ObservedTopic::new(n, usize::MAX);
+        observed.read_source(&mut Live { count, placed_with, is_read: false })?;
+        let identified = Identified::new(&observed).to_report("", 10).to_html_page();
         assert_eq!(identified.contains("use -n 6"), is_asked);
         let compared = compare(&observed, &observed);
         let [one, _] = compared.advice.as_slice() else { return Err("two".into()) };

@@ -2,14 +2,17 @@
 
 use copartition::key::KeyFormat;
 use copartition::{PartitionCount, Placement, resolve};
-use copartition_analysis::records::{Batch, By, Description, Source};
+use copartition_analysis::records::{Batch, LabelSource, RecordSource, SourceInfo};
 use copartition_analysis::{
-    Analysis, CheckConfigOptions, ChooseKeyOptions, Coordinator, Era, Error, ExplainOptions,
-    FindOptions, GroupOptions, Identified, KeyOptions, KeysForOptions, Moves, Observed,
-    RecordCounter, Shown, Side, SimulatedAssigner, SpreadCounter, TopicToCompare, VerifyOptions,
-    Watch, WhereOptions, clients, compare, probe_keys, settings, split_keys,
+    Analysis, CheckConfigOptions, ChooseKeyOptions, CoordinatorInfo, Error, ExplainOptions,
+    FindOptions, GroupOptions, Identified, KeyDisplay, KeyOptions, KeysForOptions, MoveCounter,
+    ObservedTopic, PartitionCountPeriod, Partitioning, RecordCounter, SimulatedAssigner,
+    SpreadCounter, TopicToCompare, TopicWatcher, VerifyOptions, WhereOptions, compare,
+    find_matching_settings, find_split_keys, list_clients, make_probe_keys,
 };
-use copartition_analysis::{Extent, SCHEMA, Sample, ScanOptions, SchemaKey, ShownKey};
+use copartition_analysis::{
+    ReadExtent, SCHEMA_VERSION, SampledSource, ScanOptions, SchemaKey, ShownKey,
+};
 use copartition_input::{Fields, InputFormat, KeyField, open, settings_of};
 use serde_json::Value;
 
@@ -17,7 +20,8 @@ type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 const HEADER: &str = "key,partition,offset,timestamp,value,service\n";
 
-const REDACTED: Shown = Shown { show_key: copartition_analysis::ShowKey::Auto, redact: true };
+const REDACTED: KeyDisplay =
+    KeyDisplay { format: copartition_analysis::KeyDisplayFormat::Auto, redact: true };
 
 /// 40 keys that `placed_by` puts on this many partitions, and a record without a key.
 fn records(placed_by: &str, n: i64, first_offset: i64) -> Outcome<String> {
@@ -35,7 +39,7 @@ fn records(placed_by: &str, n: i64, first_offset: i64) -> Outcome<String> {
     Ok(csv)
 }
 
-fn source(csv: &str) -> Outcome<Box<dyn Source>> {
+fn source(csv: &str) -> Outcome<Box<dyn RecordSource>> {
     let name = |name: &str| Some(name.to_string());
     let fields = Fields {
         key: Some("key".into()),
@@ -43,7 +47,7 @@ fn source(csv: &str) -> Outcome<Box<dyn Source>> {
         offset: name("offset"),
         timestamp: name("timestamp"),
         value: name("value"),
-        by: By::named("field:service"),
+        by: LabelSource::from_name("field:service"),
         null_token: Some(Vec::new()),
         ..Fields::default()
     };
@@ -55,10 +59,10 @@ fn source(csv: &str) -> Outcome<Box<dyn Source>> {
 struct WholeTopic {
     name: &'static str,
     count: PartitionCount,
-    records: Box<dyn Source>,
+    records: Box<dyn RecordSource>,
 }
 
-impl Source for WholeTopic {
+impl RecordSource for WholeTopic {
     fn name(&self) -> &str {
         self.name
     }
@@ -67,29 +71,29 @@ impl Source for WholeTopic {
         self.records.read(batch)
     }
 
-    fn describe(&self) -> Description<'_> {
-        Description { partition_count: Some(self.count), ..Description::default() }
+    fn info(&self) -> SourceInfo<'_> {
+        SourceInfo { partition_count: Some(self.count), ..SourceInfo::default() }
     }
 }
 
-impl Sample for WholeTopic {
-    fn extent(&self) -> Extent {
-        Extent { offsets: 41, ..Extent::default() }
+impl SampledSource for WholeTopic {
+    fn extent(&self) -> ReadExtent {
+        ReadExtent { offsets: 41, ..ReadExtent::default() }
     }
 }
 
 /// Every document, by the command that prints it: of two topics that differ, of one with both, of
 /// one that has grown, and of one with all records on one partition.
-fn documents(shown: &Shown) -> Outcome<Vec<(&'static str, Value)>> {
+fn documents(shown: &KeyDisplay) -> Outcome<Vec<(&'static str, Value)>> {
     let (java, librdkafka) = (records("java", 12, 0)?, records("librdkafka", 12, 0)?);
     let grown = [records("java", 6, 0)?, records("java", 12, 100)?];
     let constant: String = (0..20).map(|i| format!("customer-{i},3,{i},1000,v,x\n")).collect();
     let n = PartitionCount::try_from(12)?;
     let resolved = resolve("java")?;
-    let observed = |all: &[&str]| -> Outcome<Observed> {
-        let mut observed = Observed::new(n, usize::MAX);
+    let observed = |all: &[&str]| -> Outcome<ObservedTopic> {
+        let mut observed = ObservedTopic::new(n, usize::MAX);
         for csv in all {
-            observed.add(source(csv)?.as_mut())?;
+            observed.read_source(source(csv)?.as_mut())?;
         }
         Ok(observed)
     };
@@ -107,106 +111,122 @@ fn documents(shown: &Shown) -> Outcome<Vec<(&'static str, Value)>> {
     let mut spread = SpreadCounter::new(&resolved, n, SimulatedAssigner::Apart, 0)?;
     let mut one_partition = SpreadCounter::new(&resolved, n, SimulatedAssigner::Apart, 0)?;
     let mut counts = RecordCounter::new(&resolved, n, SimulatedAssigner::Apart, 0)?;
-    counts.add(source(&java)?.as_mut())?;
-    one_partition.add(source(&format!("{HEADER}{constant}"))?.as_mut())?;
+    counts.read_source(source(&java)?.as_mut())?;
+    one_partition.read_source(source(&format!("{HEADER}{constant}"))?.as_mut())?;
     let mut verify =
-        VerifyOptions { top: Some(usize::MAX), shown: *shown, ..Default::default() }.start(n)?;
+        VerifyOptions { top: Some(usize::MAX), key_display: *shown, ..Default::default() }
+            .start(n)?;
     let to = resolve("librdkafka")?;
-    let from = Side { resolved, count: n };
-    let mut moves = Moves::new(from, Side { resolved: to, count: PartitionCount::try_from(18)? });
-    let expected = Moves::new(from, Side { resolved, count: PartitionCount::try_from(20)? });
+    let from = Partitioning { resolved, partition_count: n };
+    let mut moves = MoveCounter::new(
+        from,
+        Partitioning { resolved: to, partition_count: PartitionCount::try_from(18)? },
+    );
+    let expected = MoveCounter::new(
+        from,
+        Partitioning { resolved, partition_count: PartitionCount::try_from(20)? },
+    );
     for csv in [&java, &librdkafka] {
-        spread.add(source(csv)?.as_mut())?;
-        verify.add(source(csv)?.as_mut())?;
-        moves.add(source(csv)?.as_mut())?;
+        spread.read_source(source(csv)?.as_mut())?;
+        verify.read_source(source(csv)?.as_mut())?;
+        moves.read_source(source(csv)?.as_mut())?;
     }
-    let (mut watch, mut batch) = (Watch::new("orders", resolved, n, 1000, shown), Batch::new());
+    let (mut watch, mut batch) =
+        (TopicWatcher::new("orders", resolved, n, 1000, shown), Batch::new());
     source(&librdkafka)?.read(&mut batch)?;
-    watch.add(&batch);
+    watch.add_batch(&batch);
     let mut choose =
-        ChooseKeyOptions { partitions: Some(n), shown: *shown, ..Default::default() }.start()?;
+        ChooseKeyOptions { partitions: Some(n), key_display: *shown, ..Default::default() }
+            .start()?;
     let busy = (0..40).map(|i| format!("customer-{},{i}\n", i % 2 * i)).collect::<String>();
     let events = Fields { key: Some(KeyField::Event), ..Fields::default() };
     let busy = Box::new(std::io::Cursor::new(format!("customer,event\n{busy}")));
-    choose.add(open(InputFormat::Csv, "events.csv", busy, &events)?.as_mut())?;
+    choose.read_source(open(InputFormat::Csv, "events.csv", busy, &events)?.as_mut())?;
     let topic = |name: &str, csv: &String| -> Outcome<TopicToCompare> {
         let [name, input, arguments] = [name; 3].map(String::from);
-        Ok(TopicToCompare { name, input, arguments, observed: observed(&[csv])? })
+        Ok(TopicToCompare { name, input, cli_arguments: arguments, observed: observed(&[csv])? })
     };
     let topics = [topic("orders", &java)?, topic("payments", &librdkafka)?];
-    let made =
-        KeysForOptions { partition: vec![3, 4], each: Some(2), ..Default::default() }.answer(n)?;
+    let made = KeysForOptions {
+        partitions: vec![3, 4],
+        keys_per_partition: Some(2),
+        ..Default::default()
+    }
+    .run(n)?;
     let given = ["partitioner=consistent".into(), "sticky.partitioning.linger.ms=50".into()];
-    let config = CheckConfigOptions { settings: given.into(), like: None };
+    let config = CheckConfigOptions { settings: given.into(), target_partitioner: None };
     let services = "services:\n  a: {environment: {Kafka__Partitioner: Murmur2}}\n  b: {environment: {Kafka__Partitioner: Consistent}}\n";
     let services = settings_of("compose.yml", services.as_bytes())?;
     let services =
-        CheckConfigOptions::default().answer_with_file("confluent-kafka-dotnet", &services)?;
-    let explain = ExplainOptions { all: true, shown: *shown };
+        CheckConfigOptions::default().run_with_file("confluent-kafka-dotnet", &services)?;
+    let explain = ExplainOptions { all: true, key_display: *shown };
     let (key, sixteen) = (Some(&b"customer-2"[..]), PartitionCount::try_from(16)?);
-    let mut find =
-        FindOptions { all_partitions: true, shown: *shown, ..Default::default() }.start(key, n)?;
-    find.add(source(&librdkafka)?.as_mut(), |_| Ok::<_, Error>(()))?;
-    let coordinator =
-        Coordinator { count: n, broker: 1, address: "broker:9092".into(), leaders: Vec::new() };
-    let group =
-        GroupOptions { partitions: None, coordinator: Some(coordinator) }.answer("my-group");
+    let mut find = FindOptions { all_partitions: true, key_display: *shown, ..Default::default() }
+        .start(key, n)?;
+    find.read_source(source(&librdkafka)?.as_mut(), |_| Ok::<_, Error>(()))?;
+    let coordinator = CoordinatorInfo {
+        partition_count: n,
+        broker: 1,
+        address: "broker:9092".into(),
+        leaders: Vec::new(),
+    };
+    let group = GroupOptions { partitions: None, coordinator: Some(coordinator) }.run("my-group");
     let forms = |text: &[u8], key_format| {
-        KeyOptions { partitions: Some(n), key_format, shown: *shown, ..Default::default() }
-            .answer([text])
+        KeyOptions { partitions: Some(n), key_format, key_display: *shown, ..Default::default() }
+            .run([text])
     };
     let where_key = WhereOptions {
-        history: Era::history("6,12")?,
+        history: PartitionCountPeriod::parse_history("6,12")?,
         topic: Some("orders".into()),
-        shown: *shown,
+        key_display: *shown,
         ..Default::default()
     };
-    let mut scan = ScanOptions { shown: *shown, ..Default::default() }.start(2);
+    let mut scan = ScanOptions { key_display: *shown, ..Default::default() }.start(2);
     for (name, csv) in [("orders", &java), ("payments", &librdkafka)] {
-        scan.add(&mut WholeTopic { name, count: n, records: source(csv)? });
+        scan.add_topic(&mut WholeTopic { name, count: n, records: source(csv)? });
     }
     let framed = b"\0\0\0\0\x07\x14customer-1".to_vec();
     let versions = [SchemaKey { schema_id: 7, version: Some(1), format: "avro", key: framed }];
     Ok(vec![
-        ("where", serde_json::to_value(where_key.answer(key, n)?)?),
-        ("where", serde_json::to_value(where_key.answer_versions(&versions, n)?)?),
-        ("explain", serde_json::to_value(explain.answer(key, sixteen))?),
+        ("where", serde_json::to_value(where_key.run(key, n)?)?),
+        ("where", serde_json::to_value(where_key.run_with_versions(&versions, n)?)?),
+        ("explain", serde_json::to_value(explain.run(key, sixteen))?),
         ("key", serde_json::to_value(forms(b"customer-1", KeyFormat::Utf8)?)?),
         ("key", serde_json::to_value(forms(b"00ff", KeyFormat::Hex)?)?),
         ("find", serde_json::to_value(find)?),
         ("group", serde_json::to_value(group)?),
-        ("spread", serde_json::to_value(spread.answer(100, shown))?),
-        ("spread", serde_json::to_value(one_partition.answer(100, shown))?),
-        ("spread --counts-only", serde_json::to_value(counts.answer())?),
+        ("spread", serde_json::to_value(spread.to_result(100, shown))?),
+        ("spread", serde_json::to_value(one_partition.to_result(100, shown))?),
+        ("spread --counts-only", serde_json::to_value(counts.to_result())?),
         ("identify", serde_json::to_value(Identified::new(&both))?),
         ("identify", serde_json::to_value(Identified::new(&grown))?),
         ("identify", serde_json::to_value(Identified::new(&upgraded))?),
         ("identify", serde_json::to_value(Identified::new(&by_number))?),
         ("identify", serde_json::to_value(Identified::new(&by_database))?),
-        ("split-keys", serde_json::to_value(split_keys(&by_number, shown))?),
-        ("split-keys", serde_json::to_value(split_keys(&both, shown))?),
+        ("split-keys", serde_json::to_value(find_split_keys(&by_number, shown))?),
+        ("split-keys", serde_json::to_value(find_split_keys(&both, shown))?),
         ("verify", serde_json::to_value(verify.finish()?)?),
         ("keys-for", serde_json::to_value(made)?),
-        ("probe-keys", serde_json::to_value(probe_keys(n))?),
+        ("probe-keys", serde_json::to_value(make_probe_keys(n))?),
         ("compare", serde_json::to_value(compare(&topics, shown, 100))?),
-        ("plan", serde_json::to_value(moves.plan(shown))?),
-        ("plan", serde_json::to_value(expected.plan(shown))?),
+        ("plan", serde_json::to_value(moves.to_plan(shown))?),
+        ("plan", serde_json::to_value(expected.to_plan(shown))?),
         ("choose-key", serde_json::to_value(choose.finish()?)?),
-        ("settings", serde_json::to_value(settings("librdkafka", "java")?)?),
-        ("clients", serde_json::to_value(clients())?),
-        ("check-config", serde_json::to_value(config.answer("confluent-kafka")?)?),
-        ("check-config", serde_json::to_value(CheckConfigOptions::default().answer("kafkajs")?)?),
+        ("settings", serde_json::to_value(find_matching_settings("librdkafka", "java")?)?),
+        ("clients", serde_json::to_value(list_clients())?),
+        ("check-config", serde_json::to_value(config.run("confluent-kafka")?)?),
+        ("check-config", serde_json::to_value(CheckConfigOptions::default().run("kafkajs")?)?),
         ("check-config", serde_json::to_value(services)?),
         ("scan", serde_json::to_value(scan.finish())?),
-        ("watch", serde_json::to_value(watch.judge(n, 0).first().ok_or("nothing was found")?)?),
+        ("watch", serde_json::to_value(watch.evaluate(n, 0).first().ok_or("nothing was found")?)?),
     ])
 }
 
 #[test]
 fn every_document_starts_with_its_schema() -> Outcome {
-    let documents = documents(&Shown::default())?;
+    let documents = documents(&KeyDisplay::default())?;
     for (command, document) in &documents {
-        assert_eq!(document["schema"], SCHEMA, "{command}");
+        assert_eq!(document["schema"], SCHEMA_VERSION, "{command}");
     }
     assert_eq!(documents.len(), 31);
     Ok(())
@@ -215,10 +235,14 @@ fn every_document_starts_with_its_schema() -> Outcome {
 #[test]
 fn a_key_is_text_and_hexadecimal_or_a_digest() -> Outcome {
     let cases = [
-        (Some(&b"user-3"[..]), Shown::default(), r#"{"key":"user-3","key_hex":"757365722d33"}"#),
-        (Some(b""), Shown::default(), r#"{"key":"","key_hex":""}"#),
-        (Some(b"\xff"), Shown::default(), r#"{"key":null,"key_hex":"ff"}"#),
-        (None, Shown::default(), r#"{"key":null,"key_hex":null}"#),
+        (
+            Some(&b"user-3"[..]),
+            KeyDisplay::default(),
+            r#"{"key":"user-3","key_hex":"757365722d33"}"#,
+        ),
+        (Some(b""), KeyDisplay::default(), r#"{"key":"","key_hex":""}"#),
+        (Some(b"\xff"), KeyDisplay::default(), r#"{"key":null,"key_hex":"ff"}"#),
+        (None, KeyDisplay::default(), r#"{"key":null,"key_hex":null}"#),
         (Some(b"user-3"), REDACTED, r#"{"key_digest":"92303aa08483"}"#),
         (None, REDACTED, r#"{"key_digest":null}"#),
     ];
@@ -231,7 +255,7 @@ fn a_key_is_text_and_hexadecimal_or_a_digest() -> Outcome {
 #[test]
 fn redacted_documents_hold_no_key() -> Outcome {
     let hex = copartition_analysis::key_hex(b"customer-");
-    let has_keys = |shown: &Shown| -> Outcome<Vec<&'static str>> {
+    let has_keys = |shown: &KeyDisplay| -> Outcome<Vec<&'static str>> {
         let holds = |document: &Value| {
             let text = document.to_string();
             text.contains("customer-") || text.contains(&hex)
@@ -240,7 +264,7 @@ fn redacted_documents_hold_no_key() -> Outcome {
         Ok(documents.iter().filter(|(_, it)| holds(it)).map(|(command, _)| *command).collect())
     };
     assert_eq!(
-        has_keys(&Shown::default())?,
+        has_keys(&KeyDisplay::default())?,
         [
             "where",
             "where",
@@ -264,7 +288,7 @@ fn redacted_documents_hold_no_key() -> Outcome {
 
 #[test]
 fn a_plan_lists_every_key_that_moves_and_nothing_without_keys() -> Outcome {
-    let documents = documents(&Shown::default())?;
+    let documents = documents(&KeyDisplay::default())?;
     let plans: Vec<&Value> =
         documents.iter().filter(|it| it.0 == "plan").map(|(_, document)| document).collect();
     let [counted, expected] = plans.as_slice() else { return Err("two are wanted".into()) };
@@ -283,7 +307,7 @@ mod schema {
     use copartition_analysis::schemas;
     use serde_json::{Map, Value};
 
-    use super::{Outcome, REDACTED, Shown, documents};
+    use super::{KeyDisplay, Outcome, REDACTED, documents};
 
     /// The schemas leave these members out. Each stands beside the one that replaced it.
     const DEPRECATED: [(&str, &str); 7] = [
@@ -358,7 +382,9 @@ mod schema {
     fn a_schema_describes_its_document() -> Outcome {
         let schemas = schemas();
         let mut held = Held::new();
-        for (command, document) in [documents(&Shown::default())?, documents(&REDACTED)?].concat() {
+        for (command, document) in
+            [documents(&KeyDisplay::default())?, documents(&REDACTED)?].concat()
+        {
             let schema = schemas.iter().find(|it| it.0 == command).ok_or(command)?.1.as_value();
             hold(&document, schema, schema, &mut held)
                 .map_err(|why| format!("{command}: {why}"))?;

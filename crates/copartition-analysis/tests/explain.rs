@@ -1,14 +1,14 @@
 //! Tests `explain`: every partitioner once, equal answers together.
 
 use copartition::{CLIENTS, PARTITIONERS, PartitionCount, Usage};
-use copartition_analysis::report::Screen;
-use copartition_analysis::{Answer, ExplainOptions, Explanation, PartitionerAnswer};
+use copartition_analysis::report::TerminalOptions;
+use copartition_analysis::{AnalysisResult, ExplainOptions, Explanation, PartitionerAnswer};
 
 const ALL: bool = true;
 const CURRENT: bool = false;
 
 fn explain(key: Option<&[u8]>, n: PartitionCount, all: bool) -> Explanation {
-    ExplainOptions { all, ..Default::default() }.answer(key, n)
+    ExplainOptions { all, ..Default::default() }.run(key, n)
 }
 
 #[test]
@@ -64,8 +64,8 @@ fn a_client_that_agrees_on_this_key_only_is_not_shown_as_the_same() -> Result<()
 {
     let text = |n| {
         let explained = explain(Some(b"user-3"), PartitionCount::try_from(n)?, CURRENT);
-        let screen = Screen { width: 200, has_color: false, with_details: false };
-        Ok::<_, copartition::Error>(explained.report("", 10).text(screen))
+        let screen = TerminalOptions { width: 200, has_color: false, show_details: false };
+        Ok::<_, copartition::Error>(explained.to_report("", 10).to_text(screen))
     };
     let platformatic = |text: &str| {
         let line = text.lines().find(|line| line.contains("platformatic"));

@@ -1,8 +1,8 @@
 //! Tests `find`: the records of one key, and why some are on another partition.
 
 use copartition::{PartitionCount, Partitioner, Placement, Rule, resolve};
-use copartition_analysis::report::Screen;
-use copartition_analysis::{Answer, Error, Find, FindOptions, Written};
+use copartition_analysis::report::TerminalOptions;
+use copartition_analysis::{AnalysisResult, Error, Find, FindOptions, WriteOrder};
 use copartition_input::{Fields, InputFormat, open};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
@@ -19,7 +19,7 @@ fn searched(find: &mut Find, rows: &str) -> Outcome {
     };
     let csv = Box::new(std::io::Cursor::new(format!("key,partition,timestamp\n{rows}")));
     let mut source = open(InputFormat::Csv, "orders.csv", csv, &fields)?;
-    Ok(find.add(source.as_mut(), |_| Ok::<_, Error>(()))?)
+    Ok(find.read_source(source.as_mut(), |_| Ok::<_, Error>(()))?)
 }
 
 fn find(name: &str, n: i64, key: Option<&[u8]>) -> Outcome<Find> {
@@ -33,7 +33,7 @@ fn find(name: &str, n: i64, key: Option<&[u8]>) -> Outcome<Find> {
 
 /// The answer in one sentence.
 fn verdict(find: &Find) -> String {
-    find.report("orders", 10).verdict().to_owned()
+    find.to_report("orders", 10).headline().to_owned()
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn a_topic_that_grew_has_the_older_records_where_the_older_count_puts_them() -> 
     assert_eq!(found.len(), 1);
     for found in found {
         assert_eq!(found.partition, 5);
-        assert_eq!(found.written, Written::Before);
+        assert_eq!(found.written, WriteOrder::Before);
         assert!(found.counts.contains(&6), "{:?}", found.counts);
         assert!(found.counts.iter().all(|count| (6..8).contains(count)));
     }
@@ -104,7 +104,7 @@ fn another_client_is_named_where_its_default_puts_the_key_there() -> Outcome {
     let found = &split.elsewhere;
     assert_eq!(found.len(), 1);
     for found in found {
-        assert_eq!(found.written, Written::Among);
+        assert_eq!(found.written, WriteOrder::Among);
         let names = &found.partitioners;
         assert!(names.contains(&"librdkafka:consistent_random"), "{names:?}");
         assert!(!names.contains(&"java"), "{names:?}");
@@ -115,10 +115,10 @@ fn another_client_is_named_where_its_default_puts_the_key_there() -> Outcome {
 #[test]
 fn records_on_other_partitions_are_earlier_later_or_of_unknown_time() -> Outcome {
     for (rows, expected) in [
-        ("user-3,5,10\nuser-3,0,20\n", Written::After),
-        ("user-3,0,10\nuser-3,5,20\n", Written::Before),
-        ("user-3,0,10\nuser-3,5,10\n", Written::Among),
-        ("user-3,0,10\n", Written::NotKnown),
+        ("user-3,5,10\nuser-3,0,20\n", WriteOrder::After),
+        ("user-3,0,10\nuser-3,5,20\n", WriteOrder::Before),
+        ("user-3,0,10\nuser-3,5,10\n", WriteOrder::Among),
+        ("user-3,0,10\n", WriteOrder::NotKnown),
     ] {
         let mut user_3 = find("java", 6, Some(KEY))?;
         searched(&mut user_3, rows)?;
@@ -150,8 +150,8 @@ fn records_that_the_client_places_are_never_wrong() -> Outcome {
 fn the_report_has_the_keys_partitions_and_possible_reasons() -> Outcome {
     let mut grown = find("java", 8, Some(KEY))?;
     searched(&mut grown, "user-3,5,10\nuser-3,5,20\nuser-3,3,30\n")?;
-    let screen = Screen { width: 100, has_color: false, with_details: false };
-    let text = grown.report("orders", 2).with_input("-t orders").text(screen);
+    let screen = TerminalOptions { width: 100, has_color: false, show_details: false };
+    let text = grown.to_report("orders", 2).with_input("-t orders").to_text(screen);
     snapbox::assert_data_eq!(
         text,
         snapbox::str![[r#"

@@ -4,11 +4,12 @@
 #![expect(clippy::unwrap_used, reason = "a test stops at what it does not expect")]
 
 use copartition::{PartitionCount, Partitioner, Placement, resolve};
-use copartition_analysis::records::{Batch, Source};
-use copartition_analysis::report::Mood;
+use copartition_analysis::records::{Batch, RecordSource};
+use copartition_analysis::report::Severity;
 use copartition_analysis::{
-    Analysis, Answer, Error, ErrorKind, ExplainOptions, FindOptions, Identified, IdentifyOptions,
-    PlanOptions, Shown, SpreadOptions, Verified, VerifyOptions, Watch, place_record,
+    Analysis, AnalysisResult, Error, ErrorKind, ExplainOptions, FindOptions, Identified,
+    IdentifyOptions, KeyDisplay, PlanOptions, SpreadOptions, TopicWatcher, Verified, VerifyOptions,
+    place_record,
 };
 use copartition_input::{Fields, InputFormat, open};
 use serde_json::{Value, json};
@@ -23,7 +24,7 @@ fn count(n: u32) -> PartitionCount {
     PartitionCount::new(n).unwrap()
 }
 
-fn source(records: &[Record]) -> Box<dyn Source> {
+fn source(records: &[Record]) -> Box<dyn RecordSource> {
     let line = |(key, partition, value): &Record| {
         json!({"key": key, "partition": partition, "value": value.to_string()}).to_string() + "\n"
     };
@@ -37,9 +38,9 @@ fn source(records: &[Record]) -> Box<dyn Source> {
     open(InputFormat::Ndjson, "topic", Box::new(text), &fields).unwrap()
 }
 
-fn answer<A: Analysis>(started: Result<A, Error>, records: &[Record]) -> Result<A::Answer, Error> {
+fn answer<A: Analysis>(started: Result<A, Error>, records: &[Record]) -> Result<A::Output, Error> {
     let mut analysis = started?;
-    analysis.add(source(records).as_mut())?;
+    analysis.read_source(source(records).as_mut())?;
     analysis.finish()
 }
 
@@ -155,8 +156,11 @@ fn a_key_counts_as_the_partition_key_only_if_it_fits() {
 fn spread_and_plan_take_the_input_or_cannot_tell() {
     let by = |name| resolve(name).ok();
     let spread = |name| SpreadOptions { partitioner: by(name), ..SpreadOptions::default() };
-    let plan =
-        |name| PlanOptions { partitioner: by(name), to: Some(count(40)), ..PlanOptions::default() };
+    let plan = |name| PlanOptions {
+        partitioner: by(name),
+        to_partitions: Some(count(40)),
+        ..PlanOptions::default()
+    };
     let keys = maxwell_topic(|_| None);
 
     let loads = answer(spread("maxwell").start(count(20)), &keys).unwrap().per_partition;
@@ -188,14 +192,15 @@ fn find_reads_the_partition_of_the_database() {
 #[test]
 fn watch_finds_no_fault_in_what_it_cannot_judge() {
     let watched = |name| {
-        let mut watch = Watch::new("t", resolve(name).unwrap(), count(20), 100, &Shown::default());
+        let mut watch =
+            TopicWatcher::new("t", resolve(name).unwrap(), count(20), 100, &KeyDisplay::default());
         let mut batch = Batch::new();
         source(&maxwell_topic(|_| Some(SHOP))).read(&mut batch).unwrap();
-        watch.add(&batch);
+        watch.add_batch(&batch);
         for now in [0, 60_000] {
-            watch.judge(count(20), now);
+            watch.evaluate(count(20), now);
         }
-        (watch.totals().wrong_records() > 0, watch.cannot_tell().is_some())
+        (watch.totals().wrong_records() > 0, watch.inconclusive_reason().is_some())
     };
     assert_eq!(watched("maxwell"), (false, false));
     assert_eq!(watched("maxwell:column"), (false, true));
@@ -205,7 +210,7 @@ fn watch_finds_no_fault_in_what_it_cannot_judge() {
 
 #[test]
 fn explain_says_which_partitions_are_not_by_the_key() {
-    let explained = ExplainOptions::default().answer(Some(maxwell_key(1).as_bytes()), count(20));
+    let explained = ExplainOptions::default().run(Some(maxwell_key(1).as_bytes()), count(20));
     let of = |name| explained.answers.iter().find(|it| it.partitioner.name() == name).unwrap();
     assert_eq!((of("maxwell").partition, of("maxwell").is_assumed), (Some(SHOP), false));
     assert_eq!((of("canal").partition, of("canal").placement), (None, "unknown"));
@@ -216,12 +221,12 @@ fn explain_says_which_partitions_are_not_by_the_key() {
 fn identify_finds_maxwells_setting_in_its_keys() {
     let by_database = identify(20, &maxwell_topic(|_| Some(SHOP)));
     assert_eq!(by_database.partitioner, Some("maxwell"));
-    assert_eq!(by_database.report("t", 0).mood(), Mood::Fine);
+    assert_eq!(by_database.to_report("t", 0).severity(), Severity::Ok);
     let by_id = maxwell_topic(|id| Some(of_bytes("maxwell", &id.to_string(), 20)));
     assert_eq!(identify(20, &by_id).partitioner, Some("maxwell:primary_key"));
     let by_column = identify(20, &maxwell_topic(|id| Some(id * id % 19)));
-    assert_eq!(by_column.report("t", 0).mood(), Mood::Unsure);
-    let tool = by_column.placed.tool.unwrap();
+    assert_eq!(by_column.to_report("t", 0).severity(), Severity::Unknown);
+    let tool = by_column.identification.tool.unwrap();
     assert_eq!((tool.client, tool.partitioner), ("maxwell", None));
 }
 
@@ -237,7 +242,7 @@ fn identify_names_the_tool_by_its_values() {
         (json!({"database": "a", "table": "b"}), None),
     ];
     for (value, client) in cases {
-        let found = identify(5, &without_keys(&value)).placed;
+        let found = identify(5, &without_keys(&value)).identification;
         assert_eq!(found.tool.as_ref().map(|tool| tool.client), client, "{value}");
         let setting = found.tool.and_then(|tool| tool.input_setting);
         assert!(setting.is_none_or(|setting| found.sentence.contains(setting)), "{value}");
@@ -248,7 +253,7 @@ fn identify_names_the_tool_by_its_values() {
 fn identify_names_no_tool_if_a_rule_explains_the_keys() {
     let by_java = maxwell_topic(|id| Some(of_bytes("java", &maxwell_key(id), 20)));
     let found = identify(20, &by_java);
-    assert_eq!((found.partitioner, found.placed.tool.is_none()), (Some("java"), true));
+    assert_eq!((found.partitioner, found.identification.tool.is_none()), (Some("java"), true));
 }
 
 #[test]

@@ -5,12 +5,12 @@ use copartition::key::{
     time_windowed,
 };
 use copartition_analysis::{
-    KeyForm, ShowKey, Wrapping, is_spelling, key_forms, key_hex, key_notes, key_readings,
-    written_by,
+    KeyDisplayFormat, KeyWrapping, SerializedKey, describe_serializer, interpret_key,
+    is_raw_bytes_format, key_hex, key_notes, serialize_in_all_forms,
 };
 
 /// Forms joined, and their bytes in hexadecimal.
-fn shown(forms: &[KeyForm]) -> Vec<(String, String)> {
+fn shown(forms: &[SerializedKey]) -> Vec<(String, String)> {
     forms.iter().map(|form| (form.names.join("|"), key_hex(&form.key))).collect()
 }
 
@@ -21,7 +21,7 @@ fn pairs<const N: usize>(pairs: [(&str, &str); N]) -> Vec<(String, String)> {
 #[test]
 fn a_small_number_has_every_form_of_a_number() {
     assert_eq!(
-        shown(&key_forms(b"42")),
+        shown(&serialize_in_all_forms(b"42")),
         pairs([
             ("utf8|kafkajs-number", "3432"),
             ("int", "0000002a"),
@@ -37,7 +37,7 @@ fn a_small_number_has_every_form_of_a_number() {
 #[test]
 fn a_number_has_no_form_that_it_does_not_fit() {
     let names = |text: &[u8]| -> Vec<String> {
-        key_forms(text).into_iter().flat_map(|form| form.names).collect()
+        serialize_in_all_forms(text).into_iter().flat_map(|form| form.names).collect()
     };
     assert_eq!(names(b"2147483648"), ["utf8", "kafkajs-number", "long", "float", "double", "json"]);
     assert_eq!(names(b"1e300"), ["utf8", "double", "json", "kafkajs-number"]);
@@ -49,7 +49,7 @@ fn a_number_has_no_form_that_it_does_not_fit() {
 
 #[test]
 fn a_number_that_64_bits_cannot_hold_is_rounded_by_kafkajs_and_not_by_a_long() {
-    let forms = shown(&key_forms(b"9007199254740993"));
+    let forms = shown(&serialize_in_all_forms(b"9007199254740993"));
     assert!(forms.contains(&("utf8".into(), key_hex(b"9007199254740993"))));
     assert!(forms.contains(&("kafkajs-number".into(), key_hex(b"9007199254740992"))));
     assert!(forms.contains(&("long".into(), "0020000000000001".into())));
@@ -58,12 +58,12 @@ fn a_number_that_64_bits_cannot_hold_is_rounded_by_kafkajs_and_not_by_a_long() {
 #[test]
 fn a_boolean_and_a_uuid_have_forms_of_their_own() {
     assert_eq!(
-        shown(&key_forms(b"true")),
+        shown(&serialize_in_all_forms(b"true")),
         pairs([("utf8", "74727565"), ("boolean", "01"), ("json", "227472756522")])
     );
     let lower = "123e4567-e89b-12d3-a456-426614174000";
     let text = key_hex(lower.as_bytes());
-    let forms = shown(&key_forms(lower.as_bytes()));
+    let forms = shown(&serialize_in_all_forms(lower.as_bytes()));
     assert_eq!(forms.first(), Some(&("utf8|uuid".into(), text.clone())));
     assert_eq!(
         forms.get(1),
@@ -71,7 +71,7 @@ fn a_boolean_and_a_uuid_have_forms_of_their_own() {
     );
     // In upper case the text is another key, but the UUID is the same.
     let upper = lower.to_uppercase();
-    let forms = shown(&key_forms(upper.as_bytes()));
+    let forms = shown(&serialize_in_all_forms(upper.as_bytes()));
     assert_eq!(forms.first(), Some(&("utf8".into(), key_hex(upper.as_bytes()))));
     assert_eq!(forms.get(1), Some(&("uuid".into(), text)));
 }
@@ -81,11 +81,11 @@ fn no_two_forms_have_equal_bytes_and_each_has_a_serializer() {
     let mut forms = 0;
     for text in ["", "0", "-0", "1", "-1", "1.5", "1e21", "NaN", "true", "null", "\"a\"", "é", "-5"]
     {
-        let mut found = key_forms(text.as_bytes());
+        let mut found = serialize_in_all_forms(text.as_bytes());
         for form in &found {
             assert_eq!(form.names.len(), form.written_by.len());
             for (name, by) in form.names.iter().zip(&form.written_by) {
-                assert_eq!((written_by(name), by.is_empty()), (*by, false), "{name}");
+                assert_eq!((describe_serializer(name), by.is_empty()), (*by, false), "{name}");
                 forms += 1;
             }
         }
@@ -101,19 +101,22 @@ fn no_two_forms_have_equal_bytes_and_each_has_a_serializer() {
 fn every_key_format_that_a_serializer_writes_is_asked() {
     // Each format with a text that is valid in it.
     let texts = ["7", "true", "123e4567-e89b-12d3-a456-426614174000"];
-    let found: Vec<_> =
-        texts.iter().flat_map(|text| key_forms(text.as_bytes())).flat_map(|it| it.names).collect();
+    let found: Vec<_> = texts
+        .iter()
+        .flat_map(|text| serialize_in_all_forms(text.as_bytes()))
+        .flat_map(|it| it.names)
+        .collect();
     let missing: Vec<_> = KeyFormat::ALL
         .into_iter()
         .filter(|format| !found.iter().any(|form| form == format.name()))
         .collect();
     assert_eq!(missing, [KeyFormat::Hex, KeyFormat::Base64]);
-    assert!(missing.into_iter().all(is_spelling));
+    assert!(missing.into_iter().all(is_raw_bytes_format));
 }
 
 #[test]
 fn a_key_is_wrapped_as_the_core_does_it() {
-    let wrapping = Wrapping {
+    let wrapping = KeyWrapping {
         schema_id: Some(7),
         message_indexes: Some(vec![2, 1]),
         window_start: Some(10),
@@ -121,7 +124,7 @@ fn a_key_is_wrapped_as_the_core_does_it() {
     };
     let framed = schema_id_prefix(7, b"k");
     let protobuf = schema_id_prefix_protobuf(7, &[2, 1], b"k");
-    let forms = wrapping.forms(b"k");
+    let forms = wrapping.wrap(b"k");
     let key = |name: &str| {
         let form = forms.iter().find(|form| form.names.iter().any(|form| form == name));
         form.map(|form| form.key.as_slice()).unwrap_or_default()
@@ -139,26 +142,29 @@ fn a_key_is_wrapped_as_the_core_does_it() {
 
 #[test]
 fn the_first_message_of_a_file_is_the_same_in_the_deprecated_format() {
-    let wrapping =
-        Wrapping { schema_id: Some(7), message_indexes: Some(vec![0]), ..Wrapping::default() };
+    let wrapping = KeyWrapping {
+        schema_id: Some(7),
+        message_indexes: Some(vec![0]),
+        ..KeyWrapping::default()
+    };
     assert_eq!(
-        shown(&wrapping.forms(b"k")),
+        shown(&wrapping.wrap(b"k")),
         pairs([
             ("schema-id-prefix", "00000000076b"),
             ("schema-id-prefix-protobuf|schema-id-prefix-protobuf-deprecated", "0000000007006b"),
         ])
     );
-    assert_eq!(Wrapping::default().forms(b"k"), []);
+    assert_eq!(KeyWrapping::default().wrap(b"k"), []);
 }
 
 #[test]
 fn eight_bytes_are_ambiguous_and_every_reading_is_given() {
     let key = key::long(42);
-    let read = key_readings(&key);
+    let read = interpret_key(&key);
     let readings: Vec<_> = read
-        .readings
+        .interpretations
         .iter()
-        .map(|it| (it.within.join(">"), it.candidate.to_string(), key_hex(it.key)))
+        .map(|it| (it.outer_forms.join(">"), it.candidate.to_string(), key_hex(it.key)))
         .collect();
     let whole = "000000000000002a".to_string();
     let row = |within: &str, candidate: &str, key: &str| {
@@ -175,25 +181,29 @@ fn eight_bytes_are_ambiguous_and_every_reading_is_given() {
         ]
     );
     // Read without indexes, the payload has three bytes, which no known serializer writes.
-    assert_eq!((read.ways, read.is_ambiguous()), (4, true));
+    assert_eq!((read.count, read.is_ambiguous()), (4, true));
 }
 
 #[test]
 fn only_several_readings_are_ambiguous() {
-    let text = key_readings(b"user-3");
-    assert_eq!((text.readings.len(), text.ways, text.is_ambiguous()), (1, 1, false));
-    let nothing = key_readings(b"\xff\xff\xff");
-    assert_eq!((nothing.readings.len(), nothing.ways, nothing.is_ambiguous()), (0, 0, false));
+    let text = interpret_key(b"user-3");
+    assert_eq!((text.interpretations.len(), text.count, text.is_ambiguous()), (1, 1, false));
+    let nothing = interpret_key(b"\xff\xff\xff");
+    assert_eq!(
+        (nothing.interpretations.len(), nothing.count, nothing.is_ambiguous()),
+        (0, 0, false)
+    );
 }
 
 #[test]
 fn written_values_can_be_read_back() {
     let framed = schema_id_prefix(300, b"user-3");
     let wrapped = session_windowed(&framed, 1_700_000_000_000, 1_700_000_060_000);
-    let read = key_readings(&wrapped);
-    let innermost = read.readings.iter().find(|it| it.candidate == Candidate::Utf8("user-3"));
+    let read = interpret_key(&wrapped);
+    let innermost =
+        read.interpretations.iter().find(|it| it.candidate == Candidate::Utf8("user-3"));
     assert_eq!(
-        innermost.map(|it| it.within.as_slice()),
+        innermost.map(|it| it.outer_forms.as_slice()),
         Some(["session-windowed", "schema-id-prefix"].as_slice())
     );
     assert_eq!(innermost.map(|it| it.key), Some(b"user-3".as_slice()));
@@ -202,13 +212,13 @@ fn written_values_can_be_read_back() {
 /// Without a limit of nesting a key of zeros would have readings in billions.
 #[test]
 fn a_long_key_has_few_readings() {
-    let read = key_readings(&[0; 4096]);
-    assert!((2..100).contains(&read.readings.len()), "{}", read.readings.len());
-    for reading in &read.readings {
-        assert!(reading.within.len() <= 2);
-        let windows = reading.within.iter().filter(|form| form.ends_with("windowed"));
+    let read = interpret_key(&[0; 4096]);
+    assert!((2..100).contains(&read.interpretations.len()), "{}", read.interpretations.len());
+    for reading in &read.interpretations {
+        assert!(reading.outer_forms.len() <= 2);
+        let windows = reading.outer_forms.iter().filter(|form| form.ends_with("windowed"));
         assert!(windows.count() <= 1);
-        let around = reading.within.last().copied().unwrap_or_default();
+        let around = reading.outer_forms.last().copied().unwrap_or_default();
         assert!(!around.starts_with("schema-id-prefix") || reading.inner().is_none());
     }
 }
@@ -221,9 +231,9 @@ fn every_form_has_a_serializer() {
         [&key::uuid(uuid), &uuid, &[1], &[0, 1], &[0; 4], &[0; 8], b"\"a\"", &[0; 24], b"user-3"];
     let mut forms = std::collections::BTreeSet::new();
     for key in keys {
-        for reading in key_readings(key).readings {
+        for reading in interpret_key(key).interpretations {
             let form = reading.candidate.form();
-            assert!(!written_by(form).is_empty(), "{form}");
+            assert!(!describe_serializer(form).is_empty(), "{form}");
             forms.insert(form);
         }
     }
@@ -256,22 +266,26 @@ fn each_warning_is_one_sentence() {
 #[test]
 fn keys_are_shown_by_their_form_and_as_hexadecimal_when_they_have_not_its_length() {
     for (show, key, text) in [
-        (ShowKey::Int, &b"\xff\xff\xff\xfe"[..], "-2"),
-        (ShowKey::Long, &[0, 0, 0, 0, 0, 0, 0, 42], "42"),
-        (ShowKey::Short, &[0xff, 0xff], "-1"),
-        (ShowKey::Float, &[0x3f, 0xc0, 0, 0], "1.5"),
-        (ShowKey::Double, &[0x3f, 0xf8, 0, 0, 0, 0, 0, 0], "1.5"),
-        (ShowKey::Boolean, &[1], "true"),
-        (ShowKey::Boolean, &[2], "0x02"),
-        (ShowKey::UuidBytes, &[0x11; 16], "11111111-1111-1111-1111-111111111111"),
-        (ShowKey::UuidBytes, b"ab", "0x6162"),
-        (ShowKey::Int, b"ab", "0x6162"),
+        (KeyDisplayFormat::Int, &b"\xff\xff\xff\xfe"[..], "-2"),
+        (KeyDisplayFormat::Long, &[0, 0, 0, 0, 0, 0, 0, 42], "42"),
+        (KeyDisplayFormat::Short, &[0xff, 0xff], "-1"),
+        (KeyDisplayFormat::Float, &[0x3f, 0xc0, 0, 0], "1.5"),
+        (KeyDisplayFormat::Double, &[0x3f, 0xf8, 0, 0, 0, 0, 0, 0], "1.5"),
+        (KeyDisplayFormat::Boolean, &[1], "true"),
+        (KeyDisplayFormat::Boolean, &[2], "0x02"),
+        (KeyDisplayFormat::UuidBytes, &[0x11; 16], "11111111-1111-1111-1111-111111111111"),
+        (KeyDisplayFormat::UuidBytes, b"ab", "0x6162"),
+        (KeyDisplayFormat::Int, b"ab", "0x6162"),
     ] {
-        assert_eq!((show, show.text(key)), (show, text.to_string()));
+        assert_eq!((show, show.format_key(key)), (show, text.to_string()));
     }
-    let names = ShowKey::ALL.map(ShowKey::name);
-    assert!(names.iter().all(|name| ShowKey::named(name).is_some_and(|show| show.name() == *name)));
+    let names = KeyDisplayFormat::ALL.map(KeyDisplayFormat::name);
+    assert!(
+        names
+            .iter()
+            .all(|name| KeyDisplayFormat::from_name(name).is_some_and(|show| show.name() == *name))
+    );
     // A form's name is that of its key format.
     let formats = names.iter().filter(|name| KeyFormat::named(name).is_some());
-    assert_eq!(formats.count(), ShowKey::ALL.len() - 1);
+    assert_eq!(formats.count(), KeyDisplayFormat::ALL.len() - 1);
 }

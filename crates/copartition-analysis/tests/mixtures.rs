@@ -1,10 +1,10 @@
 //! Tests mixtures: which partitioner wrote how much of a topic, and since when.
 
 use copartition::{PartitionCount, Rule, group_partition};
-use copartition_analysis::records::LogEntry;
+use copartition_analysis::records::RecordMetadata;
 use copartition_analysis::{
-    Analysis, Era, HashedForm, Identification, Observed, Verdict, VerifyOptions, identify,
-    time_text,
+    Analysis, HashedForm, Identification, ObservedTopic, PartitionCountPeriod, Verdict,
+    VerifyOptions, format_timestamp, identify,
 };
 use copartition_input::{Fields, InputFormat, open};
 use fastrand::Rng;
@@ -23,7 +23,7 @@ fn count(n: i64) -> Outcome<PartitionCount> {
 
 /// The log of a topic: each record is the next one of its partition, a second after the one before.
 struct Log {
-    observed: Observed,
+    observed: ObservedTopic,
     ends: Vec<i64>,
     records: i64,
 }
@@ -31,15 +31,15 @@ struct Log {
 impl Log {
     fn new(n: PartitionCount) -> Self {
         let ends = vec![0; n.get() as usize];
-        Self { observed: Observed::new(n, 20_000), ends, records: 0 }
+        Self { observed: ObservedTopic::new(n, 20_000), ends, records: 0 }
     }
 
     fn append(&mut self, key: &str, partition: u32) {
         let Some(end) = self.ends.get_mut(partition as usize) else { return };
-        let log = LogEntry {
+        let log = RecordMetadata {
             offset: Some(*end),
             timestamp: Some(self.records * 1000),
-            ..LogEntry::default()
+            ..RecordMetadata::default()
         };
         *end += 1;
         self.records += 1;
@@ -51,7 +51,7 @@ impl Log {
 fn shares(identified: &Identification) -> Vec<(&'static str, u32, f64)> {
     let parts = identified.parts.iter().filter_map(|part| {
         let rule = part.candidates.first()?.rule.name();
-        Some((rule, part.count.get(), part.share * 100.0))
+        Some((rule, part.partition_count.get(), part.share * 100.0))
     });
     let mut shares: Vec<_> = parts.collect();
     shares.sort_by(|one, other| (one.0, one.1).cmp(&(other.0, other.1)));
@@ -64,7 +64,7 @@ fn keys_that_fit_two_parts_are_divided_like_the_others() -> Outcome {
     let (java, librdkafka) = (rule("murmur2")?, rule("crc32")?);
     let n = count(3)?;
     // A third of the keys are on the same partition with both rules.
-    let mut seen = Observed::new(n, 20_000);
+    let mut seen = ObservedTopic::new(n, 20_000);
     for i in 0..6_000 {
         let key = format!("user-{i}");
         let at = match rng.u8(0..10) {
@@ -72,7 +72,7 @@ fn keys_that_fit_two_parts_are_divided_like_the_others() -> Outcome {
             5..8 => librdkafka.partition(key.as_bytes(), n),
             _ => rng.u32(0..3),
         };
-        seen.add_key(Some(key.as_bytes()), at, 1, LogEntry::default());
+        seen.add_key(Some(key.as_bytes()), at, 1, RecordMetadata::default());
     }
     let identified = identify(&seen);
     assert_eq!(identified.verdict, Verdict::Mixture);
@@ -99,12 +99,12 @@ fn a_label_tells_which_service_has_which_partitioner() -> Outcome {
     let fields = Fields {
         key: Some("key".into()),
         partition: Some("partition".into()),
-        by: copartition_analysis::records::By::named("field:service"),
+        by: copartition_analysis::records::LabelSource::from_name("field:service"),
         ..Fields::default()
     };
     let csv = Box::new(std::io::Cursor::new(format!("key,partition,service\n{csv}").into_bytes()));
-    let mut seen = Observed::new(count(6)?, 20_000);
-    seen.add(open(InputFormat::Csv, "in.csv", csv, &fields)?.as_mut())?;
+    let mut seen = ObservedTopic::new(count(6)?, 20_000);
+    seen.read_source(open(InputFormat::Csv, "in.csv", csv, &fields)?.as_mut())?;
     let identified = identify(&seen);
     assert_eq!(seen.labels(), ["billing", "shop", "web"]);
     assert!(identified.labels.values().eq(&[300, 300, 300]));
@@ -193,8 +193,8 @@ fn an_older_count_is_bounded_by_the_last_records() -> Outcome {
 #[test]
 fn the_coordinators_formula_is_found_in_their_own_topics() -> Outcome {
     let n = count(50)?;
-    let mut offsets = Observed::new(n, 1_000);
-    let mut transactions = Observed::new(n, 1_000);
+    let mut offsets = ObservedTopic::new(n, 1_000);
+    let mut transactions = ObservedTopic::new(n, 1_000);
     for i in 0..100 {
         let id = format!("group-{i}");
         let text = |text: &str| [&(text.len() as u16).to_be_bytes()[..], text.as_bytes()].concat();
@@ -204,15 +204,15 @@ fn the_coordinators_formula_is_found_in_their_own_topics() -> Outcome {
         let group = [&[0, 2][..], &text(&id)].concat();
         let transaction = [&[0, 0][..], &text(&id)].concat();
         for key in [commit, group] {
-            offsets.add_key(Some(&key), partition, 1, LogEntry::default());
+            offsets.add_key(Some(&key), partition, 1, RecordMetadata::default());
         }
-        transactions.add_key(Some(&transaction), partition, 1, LogEntry::default());
+        transactions.add_key(Some(&transaction), partition, 1, RecordMetadata::default());
     }
     for seen in [offsets, transactions] {
         let identified = identify(&seen);
         assert_eq!(identified.verdict, Verdict::OtherBytes, "{}", identified.sentence);
         let [part] = identified.parts.as_slice() else { return Err("one part is wanted".into()) };
-        assert_eq!(part.form, HashedForm::Coordinated);
+        assert_eq!(part.hashed_form, HashedForm::Coordinator);
         let rules: Vec<_> = part.candidates.iter().map(|it| it.rule.name()).collect();
         assert_eq!(rules, ["java-string-java-abs"]);
         assert!(identified.sentence.starts_with("placed by the coordinators' formula, all "));
@@ -224,11 +224,11 @@ fn the_coordinators_formula_is_found_in_their_own_topics() -> Outcome {
 fn the_sentence_says_what_a_person_needs() -> Outcome {
     let java = rule("murmur2")?;
     let sentence = |n: i64, keys: u32, before: i64| -> Outcome<String> {
-        let mut seen = Observed::new(count(n)?, 1_000);
+        let mut seen = ObservedTopic::new(count(n)?, 1_000);
         for i in 0..keys {
             let key = format!("user-{i}");
             let at = java.partition(key.as_bytes(), count(before)?);
-            seen.add_key(Some(key.as_bytes()), at, 1, LogEntry::default());
+            seen.add_key(Some(key.as_bytes()), at, 1, RecordMetadata::default());
         }
         Ok(identify(&seen).sentence)
     };
@@ -264,7 +264,7 @@ fn a_record_is_right_under_the_count_of_its_time() -> Outcome {
     assert_ne!(six, eight);
     let rows = [(99_000, six), (99_000, eight), (100_000, six), (100_000, eight)];
     let csv: String =
-        rows.iter().map(|(time, at)| format!("{key},{at},{}\n", time_text(*time))).collect();
+        rows.iter().map(|(time, at)| format!("{key},{at},{}\n", format_timestamp(*time))).collect();
     let verified = |history: &str| -> Outcome<Vec<u64>> {
         let fields = Fields {
             key: Some("key".into()),
@@ -275,10 +275,11 @@ fn a_record_is_right_under_the_count_of_its_time() -> Outcome {
         let csv = format!("key,partition,time\n{csv}").into_bytes();
         let csv = Box::new(std::io::Cursor::new(csv));
         let mut source = open(InputFormat::Csv, "in.csv", csv, &fields)?;
-        let now = Era::history(history)?.last().ok_or("no count")?.count;
+        let now =
+            PartitionCountPeriod::parse_history(history)?.last().ok_or("no count")?.partition_count;
         let mut verify =
             VerifyOptions { history: Some(history.into()), ..Default::default() }.start(now)?;
-        verify.add(source.as_mut())?;
+        verify.read_source(source.as_mut())?;
         let verified = verify.finish()?;
         Ok(verified.mismatches.iter().map(|mismatch| mismatch.line).collect())
     };

@@ -3,11 +3,11 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use copartition::{PartitionCount, resolve};
-use copartition_analysis::records::{Part, Source};
-use copartition_analysis::report::Screen;
+use copartition_analysis::records::{RecordFilter, RecordSource};
+use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
-    Analysis, Answer, CompareOptions, Error, ErrorKind, FindOptions, IdentifyOptions, PlanOptions,
-    SpreadOptions, VerifyOptions,
+    Analysis, AnalysisResult, CompareOptions, Error, ErrorKind, FindOptions, IdentifyOptions,
+    PlanOptions, SpreadOptions, VerifyOptions,
 };
 use copartition_input::{Fields, InputFormat, open};
 
@@ -16,17 +16,17 @@ type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 const N: PartitionCount = PartitionCount::new(12).expect("12 is a partition count");
 
 /// 40 records that librdkafka wrote to 12 partitions.
-fn payments() -> Outcome<Box<dyn Source>> {
+fn payments() -> Outcome<Box<dyn RecordSource>> {
     let records = include_bytes!("../../../examples/data/payments.ndjson");
     Ok(open(InputFormat::Ndjson, "payments", Box::new(&records[..]), &Fields::default())?)
 }
 
-fn lines(keys: String) -> Outcome<Box<dyn Source>> {
+fn lines(keys: String) -> Outcome<Box<dyn RecordSource>> {
     Ok(open(InputFormat::Lines, "keys", Box::new(std::io::Cursor::new(keys)), &Fields::default())?)
 }
 
-fn about_payments<A: Analysis>(mut analysis: A) -> Outcome<A::Answer> {
-    analysis.add(payments()?.as_mut())?;
+fn about_payments<A: Analysis>(mut analysis: A) -> Outcome<A::Output> {
+    analysis.read_source(payments()?.as_mut())?;
     Ok(analysis.finish()?)
 }
 
@@ -48,7 +48,8 @@ fn plan_finds_the_partitioner_only_if_none_is_given() -> Outcome {
         (java, None, ["java", "java"]),
     ] {
         let to = PartitionCount::new(24);
-        let options = PlanOptions { partitioner, to, to_partitioner, ..Default::default() };
+        let options =
+            PlanOptions { partitioner, to_partitions: to, to_partitioner, ..Default::default() };
         let plan = about_payments(options.start(N)?)?.totals;
         assert_eq!([plan.from.partitioner, plan.to.partitioner], expected);
     }
@@ -57,7 +58,7 @@ fn plan_finds_the_partitioner_only_if_none_is_given() -> Outcome {
 
 #[test]
 fn a_missing_option_is_named_in_the_callers_spelling() -> Outcome {
-    let why = PlanOptions::default().answer(N).err().ok_or("no error")?;
+    let why = PlanOptions::default().run_without_records(N).err().ok_or("no error")?;
     assert_eq!(why.to_string(), "to or to_partitioner must be given");
     assert_eq!(why.in_camel_case().to_string(), "to or toPartitioner must be given");
     assert_eq!(Error::asked("got user_id").in_camel_case().to_string(), "got user_id");
@@ -67,7 +68,7 @@ fn a_missing_option_is_named_in_the_callers_spelling() -> Outcome {
 #[test]
 fn compare_needs_two_topics() -> Outcome {
     let options = CompareOptions::default();
-    let why = options.answer(&[options.topic("orders".into(), N)]).err().ok_or("no error")?;
+    let why = options.run(&[options.new_topic("orders".into(), N)]).err().ok_or("no error")?;
     assert_eq!(why.to_string(), "topics must be at least 2, got 1");
     Ok(())
 }
@@ -76,8 +77,9 @@ fn compare_needs_two_topics() -> Outcome {
 fn an_error_about_a_record_keeps_its_kind() -> Outcome {
     for (since, expected) in [(None, ErrorKind::NoPartition), (Some(0), ErrorKind::NoTime)] {
         let mut analysis = IdentifyOptions::default().start(N)?;
-        let part = Part { since, ..Part::default() };
-        let added = part.read(lines("user-1\n".into())?.as_mut(), |source| analysis.add(source));
+        let part = RecordFilter { since, ..RecordFilter::default() };
+        let added =
+            part.apply(lines("user-1\n".into())?.as_mut(), |source| analysis.read_source(source));
         let why = added.err().ok_or("no error")?;
         assert_eq!(why.kind(), expected);
         assert!(why.to_string().starts_with("keys:1: "), "{why}");
@@ -91,12 +93,12 @@ fn spread_gives_no_cause_for_an_interrupted_input() -> Outcome {
     let keys: String = (0..900).map(|number| format!("hot\n{number}\n")).collect();
     for is_interrupted in [false, true] {
         let mut analysis = SpreadOptions::default().start(N)?;
-        analysis.add(lines(keys.clone())?.as_mut())?;
+        analysis.read_source(lines(keys.clone())?.as_mut())?;
         STOPPED.store(is_interrupted, Ordering::Relaxed);
-        let part = Part { stopped: Some(&STOPPED), ..Part::default() };
-        part.read(lines(keys.clone())?.as_mut(), |source| analysis.add(source))?;
-        let screen = Screen { width: 100, has_color: false, with_details: false };
-        let text = analysis.finish()?.report("keys", 10).text(screen);
+        let part = RecordFilter { stop_flag: Some(&STOPPED), ..RecordFilter::default() };
+        part.apply(lines(keys.clone())?.as_mut(), |source| analysis.read_source(source))?;
+        let screen = TerminalOptions { width: 100, has_color: false, show_details: false };
+        let text = analysis.finish()?.to_report("keys", 10).to_text(screen);
         assert_eq!(text.contains("\ncause "), !is_interrupted, "{text}");
     }
     Ok(())
@@ -106,7 +108,7 @@ fn spread_gives_no_cause_for_an_interrupted_input() -> Outcome {
 fn find_reads_the_keys_own_partition_first() -> Outcome {
     let passes = |key: Option<&[u8]>, all_partitions| -> Outcome<Vec<Vec<u32>>> {
         let options = FindOptions { all_partitions, ..Default::default() };
-        let passes = options.start(key, PartitionCount::try_from(6)?)?.passes();
+        let passes = options.start(key, PartitionCount::try_from(6)?)?.read_passes();
         Ok(passes.map(|is_read| (0..6).filter(|partition| is_read(*partition)).collect()).collect())
     };
     assert_eq!(passes(Some(b"user-3"), false)?, [[5]]);

@@ -1,10 +1,10 @@
 //! Tests `plan`: the expected share equals the measured one, and the counts add up.
 
 use copartition::{PartitionCount, resolve};
-use copartition_analysis::report::Screen;
+use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
-    Analysis, Answer, Moves, Observed, Plan, PlanTotals, Shown, Side, SimulatedAssigner,
-    SpreadCounter, VerifyOptions,
+    Analysis, AnalysisResult, KeyDisplay, MoveCounter, ObservedTopic, Partitioning, Plan,
+    PlanTotals, SimulatedAssigner, SpreadCounter, VerifyOptions,
 };
 use copartition_input::{Fields, InputFormat, open};
 use fastrand::Rng;
@@ -13,16 +13,19 @@ use crate::scale::is_full_run;
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
-fn side(partitioner: &str, n: u32) -> Outcome<Side> {
-    Ok(Side { resolved: resolve(partitioner)?, count: PartitionCount::try_from(i64::from(n))? })
+fn side(partitioner: &str, n: u32) -> Outcome<Partitioning> {
+    Ok(Partitioning {
+        resolved: resolve(partitioner)?,
+        partition_count: PartitionCount::try_from(i64::from(n))?,
+    })
 }
 
-fn moves(from: (&str, u32), to: (&str, u32)) -> Outcome<Moves> {
-    Ok(Moves::new(side(from.0, from.1)?, side(to.0, to.1)?))
+fn moves(from: (&str, u32), to: (&str, u32)) -> Outcome<MoveCounter> {
+    Ok(MoveCounter::new(side(from.0, from.1)?, side(to.0, to.1)?))
 }
 
-fn plan(moves: &Moves) -> Plan {
-    moves.plan(&Shown::default())
+fn plan(moves: &MoveCounter) -> Plan {
+    moves.to_plan(&KeyDisplay::default())
 }
 
 /// The expected share for a change.
@@ -224,8 +227,8 @@ fn with_keys_a_better_count_moves_fewer_of_these_keys() -> Outcome {
         };
         let moved = |plan: &Plan| plan.moved.iter().flatten().count();
         let (asked, doubled) = (plan_for(18)?, moved(&plan_for(24)?));
-        let screen = Screen { width: 100, has_color: false, with_details: false };
-        let text = asked.report("", 0).text(screen);
+        let screen = TerminalOptions { width: 100, has_color: false, show_details: false };
+        let text = asked.to_report("", 0).to_text(screen);
         let is_better = doubled < moved(&asked);
         assert_eq!(asked.totals.counts_that_move_less.len(), usize::from(is_better), "{text}");
         assert_eq!(text.contains(&format!("24 partitions ({}.0%)", doubled * 10)), is_better);
@@ -292,9 +295,11 @@ fn who_wrote_the_records_is_found_unless_it_is_named() -> Outcome {
     let plan = |partitioner, to: Option<&str>, n| -> Outcome<PlanTotals> {
         let mut moves = moves(("java", 12), (to.unwrap_or("java"), n))?;
         let fields = Fields::default();
-        moves.add(open(InputFormat::Ndjson, "in", Box::new(&payments[..]), &fields)?.as_mut())?;
+        moves.read_source(
+            open(InputFormat::Ndjson, "in", Box::new(&payments[..]), &fields)?.as_mut(),
+        )?;
         if partitioner == "found" {
-            moves.find_partitioner(to.is_none());
+            moves.infer_current_partitioner(to.is_none());
         }
         Ok(plan(&moves).totals)
     };
@@ -322,8 +327,10 @@ fn only_the_records_of_the_client_that_changes_move() -> Outcome {
     let purchases = include_bytes!("../../../examples/data/purchases.ndjson");
     let mut moves = moves(("java", 12), ("java", 12))?;
     let fields = Fields::default();
-    moves.add(open(InputFormat::Ndjson, "in", Box::new(&purchases[..]), &fields)?.as_mut())?;
-    moves.find_partitioner(false);
+    moves.read_source(
+        open(InputFormat::Ndjson, "in", Box::new(&purchases[..]), &fields)?.as_mut(),
+    )?;
+    moves.infer_current_partitioner(false);
     let plan = plan(&moves).totals;
     assert_eq!(plan.from.partitioner, "librdkafka:consistent_random");
     let counted = plan.counted.ok_or("keys were counted")?;
@@ -343,8 +350,8 @@ fn where_keys_are_ignored_nobody_can_tell_which_ones_move() -> Outcome {
     };
     let mut moves = moves(("java", 12), ("java", 24))?;
     let input = Box::new(std::io::Cursor::new(rows));
-    moves.add(open(InputFormat::Csv, "rows.csv", input, &fields)?.as_mut())?;
-    moves.find_partitioner(true);
+    moves.read_source(open(InputFormat::Csv, "rows.csv", input, &fields)?.as_mut())?;
+    moves.infer_current_partitioner(true);
     let sentence = plan(&moves).totals.sentence;
     assert!(sentence.ends_with("cannot tell which keys move"), "{sentence}");
     Ok(())
@@ -363,7 +370,7 @@ fn records_that_are_not_where_the_partitioner_puts_them_are_counted() -> Outcome
     };
     let mut moves = moves(("java", 6), ("java", 12))?;
     let input = Box::new(std::io::Cursor::new(rows));
-    moves.add(open(InputFormat::Csv, "rows.csv", input, &fields)?.as_mut())?;
+    moves.read_source(open(InputFormat::Csv, "rows.csv", input, &fields)?.as_mut())?;
     let counted = plan(&moves).totals.counted.ok_or("keys were counted")?;
     assert_eq!((counted.records, counted.null_key_records), (23, 7));
     assert_eq!((counted.keys, counted.elsewhere_records), (2, 9));
@@ -380,7 +387,7 @@ fn a_partition_that_the_topic_does_not_have_is_an_error() -> Outcome {
     let mut moves = moves(("java", 6), ("java", 12))?;
     let input = Box::new(&b"key,partition\nuser-3,5\nuser-3,6\n"[..]);
     let mut source = open(InputFormat::Csv, "rows.csv", input, &fields)?;
-    let why = moves.add(source.as_mut()).map_err(|why| why.to_string());
+    let why = moves.read_source(source.as_mut()).map_err(|why| why.to_string());
     let wanted = "rows.csv:3: partition must be a whole number below 6, the partition count, got 6";
     assert_eq!(why, Err(wanted.to_string()));
     Ok(())
@@ -400,11 +407,11 @@ fn records_that_no_number_counts_are_an_error_of_every_question() -> Outcome {
     };
     let n = PartitionCount::try_from(6)?;
     let refused = [
-        moves(("java", 6), ("java", 12))?.add(source()?.as_mut()),
-        Observed::new(n, 10).add(source()?.as_mut()),
-        VerifyOptions::default().start(n)?.add(source()?.as_mut()),
+        moves(("java", 6), ("java", 12))?.read_source(source()?.as_mut()),
+        ObservedTopic::new(n, 10).read_source(source()?.as_mut()),
+        VerifyOptions::default().start(n)?.read_source(source()?.as_mut()),
         SpreadCounter::new(&resolve("java")?, n, SimulatedAssigner::Apart, 0)?
-            .add(source()?.as_mut()),
+            .read_source(source()?.as_mut()),
     ];
     for refused in refused {
         let why = refused.map_err(|why| why.to_string());

@@ -1,12 +1,12 @@
 //! Tests the pages: they have the numbers of the analysis, and no markup from keys.
 
 use copartition::{PartitionCount, Partitioner, Placement, resolve};
-use copartition_analysis::records::{LogEntry, Source};
+use copartition_analysis::records::{RecordMetadata, RecordSource};
 use copartition_analysis::report::Report;
 use copartition_analysis::{
-    Analysis, Answer, Identified, Moves, Observed, Shown, Side, SimulatedAssigner, Spread,
-    SpreadCounter, TopicToCompare, Verified, VerifyOptions, compare, identify, key_digest,
-    split_keys, time_text,
+    Analysis, AnalysisResult, Identified, KeyDisplay, MoveCounter, ObservedTopic, Partitioning,
+    SimulatedAssigner, Spread, SpreadCounter, TopicToCompare, Verified, VerifyOptions, compare,
+    find_split_keys, format_timestamp, identify, redacted_digest,
 };
 use copartition_input::{Fields, InputFormat, open};
 
@@ -27,19 +27,20 @@ fn count(n: i64) -> Result<PartitionCount> {
 }
 
 /// A topic whose keys java and librdkafka placed, some of them both; each on its own label.
-fn observed(keys: &[&str], n: i64) -> Result<Observed> {
-    let mut observed = Observed::new(count(n)?, usize::MAX);
-    observed.add(topic_of_two(keys, n)?.as_mut())?;
+fn observed(keys: &[&str], n: i64) -> Result<ObservedTopic> {
+    let mut observed = ObservedTopic::new(count(n)?, usize::MAX);
+    observed.read_source(topic_of_two(keys, n)?.as_mut())?;
     Ok(observed)
 }
 
-fn verified(keys: &[&str], n: i64, shown: &Shown) -> Result<Verified> {
-    let mut verify = VerifyOptions { shown: *shown, ..Default::default() }.start(count(n)?)?;
-    verify.add(topic_of_two(keys, n)?.as_mut())?;
+fn verified(keys: &[&str], n: i64, shown: &KeyDisplay) -> Result<Verified> {
+    let mut verify =
+        VerifyOptions { key_display: *shown, ..Default::default() }.start(count(n)?)?;
+    verify.read_source(topic_of_two(keys, n)?.as_mut())?;
     Ok(verify.finish()?)
 }
 
-fn topic_of_two(keys: &[&str], n: i64) -> Result<Box<dyn Source>> {
+fn topic_of_two(keys: &[&str], n: i64) -> Result<Box<dyn RecordSource>> {
     let (n, mut csv) = (count(n)?, String::from("key,partition,by,offset,at,value\n"));
     let rows = keys.iter().map(|key| key.to_string()).chain((0..60).map(|i| format!("user-{i}")));
     for (i, key) in rows.enumerate() {
@@ -60,7 +61,7 @@ fn topic_of_two(keys: &[&str], n: i64) -> Result<Box<dyn Source>> {
         offset: named("offset"),
         timestamp: named("at"),
         value: named("value"),
-        by: copartition_analysis::records::By::named("field:by"),
+        by: copartition_analysis::records::LabelSource::from_name("field:by"),
         null_token: Some(Vec::new()),
         ..Fields::default()
     };
@@ -68,44 +69,47 @@ fn topic_of_two(keys: &[&str], n: i64) -> Result<Box<dyn Source>> {
     Ok(open(InputFormat::Csv, "topic.csv", input, &fields)?)
 }
 
-fn lines(keys: &[&str]) -> Result<Box<dyn Source>> {
+fn lines(keys: &[&str]) -> Result<Box<dyn RecordSource>> {
     // A line feed would be two keys.
     let text: String = keys.iter().map(|key| format!("{key}\n")).collect();
     let input = Box::new(std::io::Cursor::new(text.into_bytes()));
     Ok(open(InputFormat::Lines, "keys.txt", input, &Fields::default())?)
 }
 
-fn spread_of(keys: &[&str], n: i64, shown: &Shown) -> Result<Spread> {
+fn spread_of(keys: &[&str], n: i64, shown: &KeyDisplay) -> Result<Spread> {
     let mut counter =
         SpreadCounter::new(&resolve("java")?, count(n)?, SimulatedAssigner::Apart, 0)?;
-    counter.add(lines(keys)?.as_mut())?;
-    Ok(counter.answer(100, shown))
+    counter.read_source(lines(keys)?.as_mut())?;
+    Ok(counter.to_result(100, shown))
 }
 
-fn moves_of(keys: &[&str], n: i64, m: i64) -> Result<Moves> {
+fn moves_of(keys: &[&str], n: i64, m: i64) -> Result<MoveCounter> {
     let side = |n| {
-        Ok::<_, Box<dyn std::error::Error>>(Side { resolved: resolve("java")?, count: count(n)? })
+        Ok::<_, Box<dyn std::error::Error>>(Partitioning {
+            resolved: resolve("java")?,
+            partition_count: count(n)?,
+        })
     };
-    let mut moves = Moves::new(side(n)?, side(m)?);
-    moves.add(lines(keys)?.as_mut())?;
+    let mut moves = MoveCounter::new(side(n)?, side(m)?);
+    moves.read_source(lines(keys)?.as_mut())?;
     Ok(moves)
 }
 
-fn topic(name: &str, observed: Observed) -> TopicToCompare {
-    TopicToCompare { name: name.into(), input: name.into(), arguments: name.into(), observed }
+fn topic(name: &str, observed: ObservedTopic) -> TopicToCompare {
+    TopicToCompare { name: name.into(), input: name.into(), cli_arguments: name.into(), observed }
 }
 
 /// The six reports of a topic that holds these keys, under this name.
-fn reports(name: &str, keys: &[&str], shown: &Shown) -> Result<Vec<Report>> {
+fn reports(name: &str, keys: &[&str], shown: &KeyDisplay) -> Result<Vec<Report>> {
     let topics = [topic(name, observed(keys, 6)?), topic(name, observed(keys, 8)?)];
     let observed = observed(keys, 6)?;
     Ok(vec![
-        spread_of(keys, 6, shown)?.report(name, usize::MAX),
-        Identified::new(&observed).report(name, usize::MAX),
-        split_keys(&observed, shown).report(name, usize::MAX),
-        verified(keys, 6, shown)?.report(name, usize::MAX),
-        compare(&topics, shown, 10).report("", usize::MAX),
-        moves_of(keys, 6, 12)?.plan(shown).report(name, usize::MAX),
+        spread_of(keys, 6, shown)?.to_report(name, usize::MAX),
+        Identified::new(&observed).to_report(name, usize::MAX),
+        find_split_keys(&observed, shown).to_report(name, usize::MAX),
+        verified(keys, 6, shown)?.to_report(name, usize::MAX),
+        compare(&topics, shown, 10).to_report("", usize::MAX),
+        moves_of(keys, 6, 12)?.to_plan(shown).to_report(name, usize::MAX),
     ])
 }
 
@@ -132,8 +136,8 @@ fn has(page: &str, text: &str) {
 fn a_spread_s_page_has_every_partition_s_records_and_keys_the_hot_keys_and_the_reasons() -> Result {
     let keys: Vec<String> = (0..500).map(|i| format!("user-{}", i % 90)).collect();
     let keys: Vec<&str> = keys.iter().map(String::as_str).collect();
-    let spread = spread_of(&keys, 12, &Shown::default())?;
-    let page = spread.report("orders", usize::MAX).page();
+    let spread = spread_of(&keys, 12, &KeyDisplay::default())?;
+    let page = spread.to_report("orders", usize::MAX).to_html_page();
     let mut rows = 0;
     for load in &spread.per_partition {
         for amount in [load.records, load.keys] {
@@ -146,7 +150,7 @@ fn a_spread_s_page_has_every_partition_s_records_and_keys_the_hot_keys_and_the_r
         }
     }
     assert_eq!(rows, 24);
-    spread.hot_keys.iter().take(25).for_each(|hot| has(&page, &hot.key.text()));
+    spread.hot_keys.iter().take(25).for_each(|hot| has(&page, &hot.key.to_text()));
     assert!(!spread.keys.key_health.is_empty());
     spread.keys.key_health.iter().for_each(|finding| has(&page, &finding.verdict));
     let chance = spread.keys.hash_chance.ok_or("the keys must be tested")?;
@@ -159,18 +163,18 @@ fn a_spread_s_page_has_every_partition_s_records_and_keys_the_hot_keys_and_the_r
 fn a_page_of_identify_has_the_shares_of_each_label() -> Result {
     let observed = observed(&[], 6)?;
     let answer = Identified::new(&observed);
-    let page = answer.report("orders", usize::MAX).page();
-    let identified = answer.placed;
+    let page = answer.to_report("orders", usize::MAX).to_html_page();
+    let identified = answer.identification;
     has(&page, &identified.sentence);
     assert_eq!(identified.parts.len(), 2);
     for part in &identified.parts {
-        has(&page, &part.who());
+        has(&page, &part.describe_clients());
         has(&page, &part.records.to_string());
         has(&page, &format!("{:.1}%", part.share * 100.0));
         assert!(!part.spans.is_empty());
         for span in &part.spans {
             let at = span.first.timestamp.ok_or("the input has times")?;
-            has(&page, &time_text(at).replace('T', " "));
+            has(&page, &format_timestamp(at).replace('T', " "));
         }
     }
     observed.labels().iter().for_each(|label| has(&page, label));
@@ -180,7 +184,7 @@ fn a_page_of_identify_has_the_shares_of_each_label() -> Result {
 
 #[test]
 fn a_page_has_each_setting_of_a_step_on_its_own_line() -> Result {
-    let page = Identified::new(&observed(&[], 6)?).report("orders", usize::MAX).page();
+    let page = Identified::new(&observed(&[], 6)?).to_report("orders", usize::MAX).to_html_page();
     assert!(page.contains("\nother clients: copartition settings"), "{page}");
     assert!(!page.contains('␊'), "{page}");
     Ok(())
@@ -188,17 +192,19 @@ fn a_page_has_each_setting_of_a_step_on_its_own_line() -> Result {
 
 #[test]
 fn a_page_of_split_keys_has_their_last_records() -> Result {
-    let mut observed = Observed::new(count(6)?, usize::MAX);
+    let mut observed = ObservedTopic::new(count(6)?, usize::MAX);
     for (partition, offset, tombstone) in [(1, 40, Some(false)), (4, 71, Some(true))] {
-        let log = LogEntry {
+        let log = RecordMetadata {
             offset: Some(offset),
             timestamp: Some(1_796_004_608_500 + offset),
             tombstone,
-            ..LogEntry::default()
+            ..RecordMetadata::default()
         };
         observed.add_key(Some(b"user-1"), partition, 3, log);
     }
-    let page = split_keys(&observed, &Shown::default()).report("orders", usize::MAX).page();
+    let page = find_split_keys(&observed, &KeyDisplay::default())
+        .to_report("orders", usize::MAX)
+        .to_html_page();
     has(&page, "1 of 1 key is on more than one partition");
     has(&page, "user-1");
     has(&page, "40");
@@ -211,12 +217,12 @@ fn a_page_of_split_keys_has_their_last_records() -> Result {
 #[test]
 fn a_comparison_s_page_has_every_check_the_keys_that_differ_the_remedy_and_the_advice() -> Result {
     let placed_by = |name: &str| {
-        let mut observed = Observed::new(count(12)?, usize::MAX);
+        let mut observed = ObservedTopic::new(count(12)?, usize::MAX);
         for i in 0..40 {
             let key = format!("user-{i}");
             let placed = Partitioner::named(name)?.place(Some(key.as_bytes()), count(12)?);
             if let Placement::Partition(partition) = placed {
-                observed.add_key(Some(key.as_bytes()), partition, 1, LogEntry::default());
+                observed.add_key(Some(key.as_bytes()), partition, 1, RecordMetadata::default());
             }
         }
         Ok::<_, Box<dyn std::error::Error>>(observed)
@@ -226,8 +232,8 @@ fn a_comparison_s_page_has_every_check_the_keys_that_differ_the_remedy_and_the_a
         topic("invoices", placed_by("java")?),
         topic("payments", placed_by("librdkafka")?),
     ];
-    let compared = compare(&topics, &Shown::default(), 30);
-    let page = compared.report("", usize::MAX).page();
+    let compared = compare(&topics, &KeyDisplay::default(), 30);
+    let page = compared.to_report("", usize::MAX).to_html_page();
     let [same, differ] = &compared.comparisons[..] else {
         return Err("two comparisons must be made".into());
     };
@@ -239,7 +245,7 @@ fn a_comparison_s_page_has_every_check_the_keys_that_differ_the_remedy_and_the_a
     assert_eq!(differ.checks.len(), 5);
     differ.checks.iter().for_each(|check| has(&page, &check.found));
     differ.different_keys.iter().take(25).for_each(|different| {
-        has(&page, &different.key.text());
+        has(&page, &different.key.to_text());
     });
     has(
         &page,
@@ -258,8 +264,8 @@ fn a_comparison_s_page_has_every_check_the_keys_that_differ_the_remedy_and_the_a
 fn a_change_s_page_has_every_flow_the_busiest_keys_and_the_checklist() -> Result {
     let keys: Vec<String> = (0..200).map(|i| format!("user-{i}")).collect();
     let keys: Vec<&str> = keys.iter().map(String::as_str).collect();
-    let plan = moves_of(&keys, 6, 9)?.plan(&Shown::default());
-    let page = plan.report("orders", usize::MAX).page();
+    let plan = moves_of(&keys, 6, 9)?.to_plan(&KeyDisplay::default());
+    let page = plan.to_report("orders", usize::MAX).to_html_page();
     has(&page, &plan.totals.sentence);
     let flows = plan.flows.ok_or("keys were counted")?;
     assert!(flows.len() > 12);
@@ -279,10 +285,13 @@ fn a_change_s_page_has_every_flow_the_busiest_keys_and_the_checklist() -> Result
     less.for_each(|less| has(&page, &format!("{} partitions", less.partitions)));
     has(&page, "The busiest keys that move");
     let side = |n| {
-        Ok::<_, Box<dyn std::error::Error>>(Side { resolved: resolve("java")?, count: count(n)? })
+        Ok::<_, Box<dyn std::error::Error>>(Partitioning {
+            resolved: resolve("java")?,
+            partition_count: count(n)?,
+        })
     };
-    let expected = Moves::new(side(6)?, side(9)?).plan(&Shown::default());
-    has(&expected.report("", 10).page(), "66.7% of all keys are expected to move");
+    let expected = MoveCounter::new(side(6)?, side(9)?).to_plan(&KeyDisplay::default());
+    has(&expected.to_report("", 10).to_html_page(), "66.7% of all keys are expected to move");
     Ok(())
 }
 
@@ -295,9 +304,9 @@ fn no_text_becomes_markup_or_is_hidden() -> Result {
     ];
     let mut pages = 0;
     for hostile in HOSTILE {
-        for report in reports(hostile, &HOSTILE, &Shown::default())? {
-            let report = report.made_by(hostile).with_note(hostile);
-            for page in [report.page(), report.fragment()] {
+        for report in reports(hostile, &HOSTILE, &KeyDisplay::default())? {
+            let report = report.with_command(hostile).with_note(hostile);
+            for page in [report.to_html_page(), report.to_html_fragment()] {
                 for tag in page.split('<').skip(1) {
                     let name: String = tag
                         .trim_start_matches('/')
@@ -321,7 +330,7 @@ fn no_text_becomes_markup_or_is_hidden() -> Result {
         }
     }
     assert_eq!(pages, HOSTILE.len() * 6 * 2);
-    let page = reports("orders", &HOSTILE, &Shown::default())?.swap_remove(0).page();
+    let page = reports("orders", &HOSTILE, &KeyDisplay::default())?.swap_remove(0).to_html_page();
     has(&page, "user\\u{202e}1-resu");
     assert!(page.contains("&lt;script&gt;alert(1)&lt;/script&gt;"), "{page}");
     Ok(())
@@ -330,8 +339,8 @@ fn no_text_becomes_markup_or_is_hidden() -> Result {
 #[test]
 fn a_page_asks_for_nothing_from_elsewhere_and_runs_nothing() -> Result {
     let mut pages = 0;
-    for report in reports("orders", &["user-1"], &Shown::default())? {
-        let page = report.made_by("copartition").page();
+    for report in reports("orders", &["user-1"], &KeyDisplay::default())? {
+        let page = report.with_command("copartition").to_html_page();
         for asks in ["http:", "https:", "//", "src=", "href", "url(", "@import", "<script", "<link"]
         {
             assert!(!page.contains(asks), "{asks} in {page}");
@@ -346,15 +355,15 @@ fn a_page_asks_for_nothing_from_elsewhere_and_runs_nothing() -> Result {
 #[test]
 fn a_redacted_page_has_digests_and_no_key() -> Result {
     let keys = ["secret-1", "secret-2", "secret-3", "secret-4", "secret-5", "secret-6"];
-    let redacted = Shown { redact: true, ..Shown::default() };
+    let redacted = KeyDisplay { redact: true, ..KeyDisplay::default() };
     let (mut hidden, mut digests) = (0, 0);
-    for (shown, is_hidden) in [(Shown::default(), false), (redacted, true)] {
+    for (shown, is_hidden) in [(KeyDisplay::default(), false), (redacted, true)] {
         for report in reports("orders", &keys, &shown)? {
-            let page = report.page();
+            let page = report.to_html_page();
             if is_hidden {
                 assert!(!page.contains("secret"), "{page}");
                 hidden += 1;
-                let has = |key: &&str| page.contains(&key_digest(key.as_bytes()));
+                let has = |key: &&str| page.contains(&redacted_digest(key.as_bytes()));
                 digests += usize::from(keys.iter().any(has));
             }
         }
@@ -369,16 +378,16 @@ fn a_page_with_many_partitions_and_keys_is_cut() -> Result {
     let long = "x".repeat(100_000);
     let keys: Vec<String> = (0..2_000).map(|i| format!("user-{i}")).chain([long]).collect();
     let keys: Vec<&str> = keys.iter().map(String::as_str).collect();
-    let shown = Shown::default();
+    let shown = KeyDisplay::default();
     let many = || {
-        let mut observed = Observed::new(count(100)?, usize::MAX);
+        let mut observed = ObservedTopic::new(count(100)?, usize::MAX);
         for (key, i) in keys.iter().zip(0..) {
             for partition in [i % 100, (i + 7) % 100] {
-                observed.add_key(Some(key.as_bytes()), partition, 1, LogEntry::default());
+                observed.add_key(Some(key.as_bytes()), partition, 1, RecordMetadata::default());
             }
         }
         for partition in 0..100 {
-            observed.add_key(Some(b""), partition, 1, LogEntry::default());
+            observed.add_key(Some(b""), partition, 1, RecordMetadata::default());
         }
         Ok::<_, Box<dyn std::error::Error>>(observed)
     };
@@ -386,26 +395,29 @@ fn a_page_with_many_partitions_and_keys_is_cut() -> Result {
     let topics = [topic("orders", many()?), topic("payments", many()?)];
     let reports = [
         (
-            spread_of(&keys, 1000, &shown)?.report("orders", usize::MAX),
+            spread_of(&keys, 1000, &shown)?.to_report("orders", usize::MAX),
             "These are the 64 fullest of 1000 partitions; the other 936 have",
         ),
         (
-            Identified::new(&observed).report("orders", usize::MAX),
+            Identified::new(&observed).to_report("orders", usize::MAX),
             "These are the 64 fullest of 100 partitions; the other 36 have",
         ),
         (
-            split_keys(&observed, &shown).report("orders", usize::MAX),
+            find_split_keys(&observed, &shown).to_report("orders", usize::MAX),
             "1977 more keys are left out here.",
         ),
-        (compare(&topics, &shown, 10).report("", usize::MAX), "1977 more keys are left out here."),
         (
-            moves_of(&keys, 1000, 1500)?.plan(&shown).report("orders", usize::MAX),
+            compare(&topics, &shown, 10).to_report("", usize::MAX),
+            "1977 more keys are left out here.",
+        ),
+        (
+            moves_of(&keys, 1000, 1500)?.to_plan(&shown).to_report("orders", usize::MAX),
             "more flows are left out here.",
         ),
     ];
     let mut pages = 0;
     for (report, says) in reports {
-        let page = report.page();
+        let page = report.to_html_page();
         assert!(page.len() < 100_000, "{}", page.len());
         has(&page, says);
         pages += 1;
@@ -416,18 +428,19 @@ fn a_page_with_many_partitions_and_keys_is_cut() -> Result {
 
 #[test]
 fn a_report_without_records_has_no_answer() -> Result {
-    let (empty, shown) = (Observed::new(count(6)?, 10), Shown::default());
+    let (empty, shown) = (ObservedTopic::new(count(6)?, 10), KeyDisplay::default());
     let topics =
-        ["orders", "payments"].map(|name| count(6).map(|n| topic(name, Observed::new(n, 10))));
+        ["orders", "payments"].map(|name| count(6).map(|n| topic(name, ObservedTopic::new(n, 10))));
     let topics = topics.into_iter().collect::<Result<Vec<_>>>()?;
     let reports = [
-        spread_of(&[], 6, &shown)?.report("orders", usize::MAX),
-        Identified::new(&empty).report("orders", usize::MAX),
-        split_keys(&empty, &shown).report("orders", usize::MAX),
-        compare(&topics, &shown, 10).report("", usize::MAX),
-        moves_of(&[], 6, 12)?.plan(&shown).report("orders", usize::MAX),
+        spread_of(&[], 6, &shown)?.to_report("orders", usize::MAX),
+        Identified::new(&empty).to_report("orders", usize::MAX),
+        find_split_keys(&empty, &shown).to_report("orders", usize::MAX),
+        compare(&topics, &shown, 10).to_report("", usize::MAX),
+        moves_of(&[], 6, 12)?.to_plan(&shown).to_report("orders", usize::MAX),
     ];
-    let unsure = reports.iter().filter(|report| report.page().contains("class=\"verdict unsure\""));
+    let unsure =
+        reports.iter().filter(|report| report.to_html_page().contains("class=\"verdict unsure\""));
     assert_eq!(unsure.count(), 5);
     Ok(())
 }

@@ -2,20 +2,20 @@
 //! reports.
 
 use copartition::PartitionCount;
-use copartition_analysis::records::LogEntry;
+use copartition_analysis::records::RecordMetadata;
 use copartition_analysis::{
-    Analysis, Answer, Identification, Identified, Observed, Shown, Verdict, VerifyOptions,
-    identify, split_keys,
+    Analysis, AnalysisResult, Identification, Identified, KeyDisplay, ObservedTopic, Verdict,
+    VerifyOptions, find_split_keys, identify,
 };
 use copartition_input::{Fields, InputFormat, open};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 /// A topic with its partition count, and the partitions of its keys.
-fn topic(n: i64, keys: &[(&str, u32)]) -> Outcome<Observed> {
-    let mut observed = Observed::new(PartitionCount::try_from(n)?, 1_000);
+fn topic(n: i64, keys: &[(&str, u32)]) -> Outcome<ObservedTopic> {
+    let mut observed = ObservedTopic::new(PartitionCount::try_from(n)?, 1_000);
     for (key, partition) in keys {
-        observed.add_key(Some(key.as_bytes()), *partition, 1, LogEntry::default());
+        observed.add_key(Some(key.as_bytes()), *partition, 1, RecordMetadata::default());
     }
     Ok(observed)
 }
@@ -101,11 +101,11 @@ const EXPLICIT: [(&str, u32); 8] =
 fn explicit_partitions_are_by_no_rule_that_is_known() -> Outcome {
     let identified = identify(&topic(2, &EXPLICIT)?);
     assert_eq!((identified.verdict, identified.parts.len()), (Verdict::None, 0));
-    let page = Identified::new(&topic(2, &EXPLICIT)?).report("orders", 10).page();
+    let page = Identified::new(&topic(2, &EXPLICIT)?).to_report("orders", 10).to_html_page();
     for what in ["explicit partitions", "of the producer&#39;s own", "other key bytes"] {
         assert!(page.contains(what), "{page}");
     }
-    assert!(split_keys(&topic(2, &EXPLICIT)?, &Shown::default()).split.is_empty());
+    assert!(find_split_keys(&topic(2, &EXPLICIT)?, &KeyDisplay::default()).split.is_empty());
     Ok(())
 }
 
@@ -121,7 +121,7 @@ fn verify_names_the_records_that_are_not_where_java_puts_them() -> Outcome {
     let mut source =
         open(InputFormat::Csv, "in.csv", Box::new(std::io::Cursor::new(csv)), &fields)?;
     let mut verify = VerifyOptions::default().start(PartitionCount::try_from(2)?)?;
-    verify.add(source.as_mut())?;
+    verify.read_source(source.as_mut())?;
     let verified = verify.finish()?;
     let differ: Vec<&[u8]> =
         verified.mismatches.iter().filter_map(|mismatch| mismatch.key.bytes()).collect();

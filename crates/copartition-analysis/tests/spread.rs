@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU64;
 
 use copartition::{PartitionCount, resolve};
-use copartition_analysis::limits::MOST_COUNTED_PARTITIONS;
-use copartition_analysis::{Shown, SimulatedAssigner, Spread, SpreadCounter};
+use copartition_analysis::limits::MAX_COUNTED_PARTITIONS;
+use copartition_analysis::{KeyDisplay, SimulatedAssigner, Spread, SpreadCounter};
 use copartition_input::{Fields, InputFormat, open};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
@@ -32,8 +32,8 @@ fn spread(
         },
     };
     let input = Box::new(std::io::Cursor::new(input.to_string()));
-    spread.add(open(format, "in", input, &fields)?.as_mut())?;
-    Ok(spread.answer(3, &Shown::default()))
+    spread.read_source(open(format, "in", input, &fields)?.as_mut())?;
+    Ok(spread.to_result(3, &KeyDisplay::default()))
 }
 
 fn records(report: &Spread) -> Vec<u64> {
@@ -191,7 +191,7 @@ fn weights_that_overflow_are_an_error() {
 #[test]
 fn more_partitions_than_can_be_counted_are_an_error() -> Outcome {
     let java = &resolve("java")?;
-    let most = PartitionCount::try_from(i64::from(MOST_COUNTED_PARTITIONS))?;
+    let most = PartitionCount::try_from(i64::from(MAX_COUNTED_PARTITIONS))?;
     assert!(SpreadCounter::new(java, most, SimulatedAssigner::Apart, 0).is_ok());
     let more =
         SpreadCounter::new(java, PartitionCount::try_from(i32::MAX)?, SimulatedAssigner::Apart, 0);
@@ -224,8 +224,8 @@ fn the_flights_add_up() -> Outcome {
         Fields { key: Some("origin".into()), weight: Some("count".into()), ..Fields::default() };
     let mut spread = SpreadCounter::new(java, n, SimulatedAssigner::Apart, 0)?;
     let input = Box::new(std::fs::File::open(FLIGHTS)?);
-    spread.add(open(InputFormat::Csv, "flights.csv", input, &fields)?.as_mut())?;
-    let report = spread.answer(1, &Shown::default());
+    spread.read_source(open(InputFormat::Csv, "flights.csv", input, &fields)?.as_mut())?;
+    let report = spread.to_result(1, &KeyDisplay::default());
     // awk -F, 'NR > 1 { n++; s += $3 } END { print n, s }' examples/data/flights.csv
     assert_eq!((report.totals.rows, report.totals.records), (5366, FLIGHTS_TOTAL));
     let counted = report.per_partition.iter().map(|load| (load.records, load.keys));
@@ -250,13 +250,13 @@ fn sequence(
     let mut spread =
         SpreadCounter::new(partitioner, PartitionCount::try_from(n)?, unassigned, seed)?;
     let fields = Fields { null_token: Some(b"NULL".to_vec()), ..Fields::default() };
-    let mut before = records(&spread.answer(0, &Shown::default()));
+    let mut before = records(&spread.to_result(0, &KeyDisplay::default()));
     let mut placed = Vec::new();
     for key in keys {
         let line = key.as_deref().unwrap_or("NULL").to_string() + "\n";
         let input = Box::new(std::io::Cursor::new(line));
-        spread.add(open(InputFormat::Lines, "in", input, &fields)?.as_mut())?;
-        let after = records(&spread.answer(0, &Shown::default()));
+        spread.read_source(open(InputFormat::Lines, "in", input, &fields)?.as_mut())?;
+        let after = records(&spread.to_result(0, &KeyDisplay::default()));
         let gained = after.iter().zip(&before).position(|(after, before)| after > before);
         placed.push(gained.ok_or("no partition gained")? as u32);
         before = after;
@@ -299,8 +299,8 @@ fn built_in_leaves_a_partition_only_when_its_bytes_have_come() -> Outcome {
     let (mut bytes, mut draws, mut changes) = (0, 0, 0);
     let pairs = placed.iter().zip(placed.iter().skip(1));
     for (key, (now, next)) in keys.iter().zip(pairs) {
-        bytes +=
-            u64::from(SimulatedAssigner::RECORD_BYTES) + key.as_ref().map_or(0, String::len) as u64;
+        bytes += u64::from(SimulatedAssigner::RECORD_OVERHEAD_BYTES)
+            + key.as_ref().map_or(0, String::len) as u64;
         let may_change = bytes >= BYTES;
         if may_change {
             (bytes, draws) = (0, draws + 1);
@@ -315,7 +315,7 @@ fn built_in_leaves_a_partition_only_when_its_bytes_have_come() -> Outcome {
 
 #[test]
 fn built_in_of_equal_records_switches_after_whole_batches() -> Outcome {
-    let bytes = 10 * SimulatedAssigner::RECORD_BYTES;
+    let bytes = 10 * SimulatedAssigner::RECORD_OVERHEAD_BYTES;
     let placed = sequence(5, SimulatedAssigner::BuiltIn { bytes }, 5, &vec![None; 600])?;
     assert!(runs(&placed).iter().all(|run| run.is_multiple_of(10)));
     // One byte more takes one record more.

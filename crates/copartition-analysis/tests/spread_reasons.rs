@@ -5,11 +5,11 @@ use std::collections::HashMap;
 use std::fmt::Write as _;
 
 use copartition::{PartitionCount, Placement, resolve};
-use copartition_analysis::limits::KEY_MEMORY;
-use copartition_analysis::report::Screen;
+use copartition_analysis::limits::DEFAULT_KEY_MEMORY;
+use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
-    Answer, ChanceVerdict, KeyAspect, KeyState, LoadPattern, Shown, SimulatedAssigner, Spread,
-    SpreadCounter,
+    AnalysisResult, ChanceVerdict, KeyAspect, KeyDisplay, KeyState, LoadPattern, SimulatedAssigner,
+    Spread, SpreadCounter,
 };
 use copartition_input::{Fields, InputFormat, open};
 
@@ -20,7 +20,7 @@ type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 fn report_of(n: u32, max_keys: usize, format: InputFormat, input: String) -> Outcome<Spread> {
     let count = PartitionCount::try_from(i64::from(n))?;
     let mut spread = SpreadCounter::new(&resolve("java")?, count, SimulatedAssigner::Apart, 0)?
-        .within(max_keys, KEY_MEMORY);
+        .with_limits(max_keys, DEFAULT_KEY_MEMORY);
     let fields = match format {
         InputFormat::Lines => Fields { null_token: Some(b"NO KEY".to_vec()), ..Fields::default() },
         _ => Fields {
@@ -31,8 +31,10 @@ fn report_of(n: u32, max_keys: usize, format: InputFormat, input: String) -> Out
             ..Fields::default()
         },
     };
-    spread.add(open(format, "in", Box::new(std::io::Cursor::new(input)), &fields)?.as_mut())?;
-    Ok(spread.answer(10, &Shown::default()))
+    spread.read_source(
+        open(format, "in", Box::new(std::io::Cursor::new(input)), &fields)?.as_mut(),
+    )?;
+    Ok(spread.to_result(10, &KeyDisplay::default()))
 }
 
 fn lines(n: u32, keys: impl IntoIterator<Item = String>) -> Outcome<Spread> {
@@ -64,8 +66,8 @@ fn verdict(report: &Spread, aspect: KeyAspect) -> &str {
 
 /// What a wide terminal prints with the details.
 fn told(spread: &Spread) -> String {
-    let screen = Screen { width: 1000, has_color: false, with_details: true };
-    spread.report("orders", usize::MAX).text(screen)
+    let screen = TerminalOptions { width: 1000, has_color: false, show_details: true };
+    spread.to_report("orders", usize::MAX).to_text(screen)
 }
 
 /// Random numbers, the same in every run.
@@ -283,9 +285,13 @@ fn bytes_are_reported_if_every_value_has_a_size() -> Outcome {
         ..Fields::default()
     };
     let input = Box::new(std::io::Cursor::new(input.join("\n")));
-    spread.add(open(InputFormat::Ndjson, "in", input, &fields)?.as_mut())?;
-    let bytes: Vec<_> =
-        spread.answer(0, &Shown::default()).per_partition.iter().map(|load| load.bytes).collect();
+    spread.read_source(open(InputFormat::Ndjson, "in", input, &fields)?.as_mut())?;
+    let bytes: Vec<_> = spread
+        .to_result(0, &KeyDisplay::default())
+        .per_partition
+        .iter()
+        .map(|load| load.bytes)
+        .collect();
     assert_eq!(bytes, [Some(0), Some(8), Some(0)]);
     Ok(())
 }
@@ -305,8 +311,8 @@ fn rates_are_reported_if_every_record_has_a_timestamp() -> Outcome {
         let mut spread = SpreadCounter::new(java, n, SimulatedAssigner::Apart, 0)?;
         let input = format!("key,p,t,v,w\n{}\n", rows.join("\n"));
         let input = Box::new(std::io::Cursor::new(input));
-        spread.add(open(InputFormat::Csv, "in", input, &fields)?.as_mut())?;
-        Ok(spread.answer(0, &Shown::default()))
+        spread.read_source(open(InputFormat::Csv, "in", input, &fields)?.as_mut())?;
+        Ok(spread.to_result(0, &KeyDisplay::default()))
     };
     // Not in the order of their times, and of two records each.
     let rows = ["a,1,1764450008000,12345,2", "b,1,1764450010000,1,2", "c,2,1764450000000,1,2"];
@@ -431,7 +437,7 @@ fn a_hot_key_that_comes_late_is_found() -> Outcome {
     let input = keys.fold(String::new(), |input, key| input + &key + "\n");
     let report = report_of(12, MOST, InputFormat::Lines, input)?;
     let late = report.hot_keys.first().ok_or("no hot key")?;
-    assert_eq!(late.key.text(), "late");
+    assert_eq!(late.key.to_text(), "late");
     assert!(late.records < 3_060 && late.records_at_most >= 3_060, "{late:?}");
     assert!(late.records_at_most - late.records <= 60_000 * 128 / MOST as u64, "{late:?}");
     Ok(())
@@ -470,7 +476,7 @@ fn long_keys_beyond_the_bound_in_bytes_are_estimated() -> Outcome {
     assert_eq!(spread.totals.placed_records, 1260);
     assert!(spread.keys.keys.abs_diff(261) <= 6, "{}", spread.keys.keys);
     let hot = spread.hot_keys.first().ok_or("no hot key")?;
-    assert_eq!(hot.key.text(), "hot");
+    assert_eq!(hot.key.to_text(), "hot");
     assert!((hot.records..=hot.records_at_most).contains(&1000), "{hot:?}");
     Ok(())
 }
@@ -487,7 +493,7 @@ fn a_sample_of_keys_answers_as_all_of_them_do() -> Outcome {
     };
     assert_eq!(records(&exact), records(&bounded));
     let hot = |report: &Spread| -> Vec<String> {
-        report.hot_keys.iter().map(|hot| hot.key.text()).collect()
+        report.hot_keys.iter().map(|hot| hot.key.to_text()).collect()
     };
     assert_eq!(hot(&exact), hot(&bounded));
     let weights = exact.keys.key_weight.zip(bounded.keys.key_weight).ok_or("no weight")?;
@@ -510,7 +516,7 @@ fn keys_of_any_length_stay_different() -> Outcome {
     });
     let report = lines(6, keys)?;
     assert_eq!(report.keys.keys, 2 * lengths.len() as u64);
-    assert!(report.hot_keys.iter().all(|hot| hot.records == 3 && hot.key.text().ends_with('k')));
+    assert!(report.hot_keys.iter().all(|hot| hot.records == 3 && hot.key.to_text().ends_with('k')));
     Ok(())
 }
 
@@ -651,8 +657,8 @@ fn text_and_numbers_in_bytes_are_two_encodings() -> Outcome {
         let mut spread = SpreadCounter::new(&resolve("java")?, count, SimulatedAssigner::Apart, 0)?;
         let fields = Fields { key_format: copartition::key::KeyFormat::Hex, ..Fields::default() };
         let input = Box::new(std::io::Cursor::new(keys.join("\n")));
-        spread.add(open(InputFormat::Lines, "in", input, &fields)?.as_mut())?;
-        Ok(spread.answer(0, &Shown::default()))
+        spread.read_source(open(InputFormat::Lines, "in", input, &fields)?.as_mut())?;
+        Ok(spread.to_result(0, &KeyDisplay::default()))
     };
     let text = || (0..400).map(|i| hex(format!("user-{i}")));
     let longs = || (0..400).map(|i| format!("{:016x}", i * 77));

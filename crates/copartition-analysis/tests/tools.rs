@@ -5,11 +5,11 @@
 use std::path::Path;
 
 use copartition::{CLIENTS, PartitionCount, Placement, Usage, resolve};
-use copartition_analysis::{CheckConfigOptions, CheckedConfig, settings};
+use copartition_analysis::{CheckConfigOptions, CheckedConfig, find_matching_settings};
 
 fn checked(client: &str, given: &[&str]) -> CheckedConfig {
     let settings = given.iter().map(|text| (*text).into()).collect();
-    CheckConfigOptions { settings, like: None }.answer(client).unwrap()
+    CheckConfigOptions { settings, target_partitioner: None }.run(client).unwrap()
 }
 
 #[test]
@@ -40,7 +40,8 @@ fn a_tool_has_the_partitioner_of_its_version_and_back_end() {
 #[test]
 fn a_back_end_is_never_guessed_in_silence() {
     for name in ["faststream", "faststream@0.7.8", "faststream:confluent"] {
-        for error in [resolve(name).unwrap_err(), settings(name, "java").unwrap_err()] {
+        for error in [resolve(name).unwrap_err(), find_matching_settings(name, "java").unwrap_err()]
+        {
             let text = error.to_string();
             assert!(text.ends_with("name faststream.confluent or faststream.kafka"), "{text}");
         }
@@ -49,7 +50,13 @@ fn a_back_end_is_never_guessed_in_silence() {
     let note = |client, setting| checked(client, &[setting]).version_note;
     assert!(note("redpanda-connect", "output.label=orders").unwrap().starts_with(assumed));
     assert_eq!(note("redpanda-connect", "output.kafka.topic=orders"), None);
-    assert!(settings("benthos", "java").unwrap().version_note.unwrap().starts_with(assumed));
+    assert!(
+        find_matching_settings("benthos", "java")
+            .unwrap()
+            .version_note
+            .unwrap()
+            .starts_with(assumed)
+    );
     assert!(resolve("redpanda-connect:redpanda").unwrap().version_note.is_none());
     // A doubt about the version stays, whether or not the back end is known.
     let both = note("redpanda-connect@99", "output.label=orders").unwrap();
@@ -74,11 +81,11 @@ fn the_advice_is_a_setting_that_this_version_of_the_tool_has() {
         ("flink-cdc", "partition.strategy: hash-by-key", true),
         ("flink-cdc@3.1.0", "partition.strategy: hash-by-key", false),
     ] {
-        let advice = settings(client, "java").unwrap();
+        let advice = find_matching_settings(client, "java").unwrap();
         assert!(advice.written.unwrap().contains(part), "{client}: {:?}", advice.written);
         assert_eq!(advice.possible, possible, "{client}");
     }
-    let advice = settings("risingwave", "java").unwrap();
+    let advice = find_matching_settings("risingwave", "java").unwrap();
     assert_eq!((advice.written, advice.hook, advice.drop_in), (None, None, None));
     let error = resolve("risingwave:murmur2_random").unwrap_err().to_string();
     assert!(!error.contains("librdkafka:"), "{error}");
@@ -90,7 +97,11 @@ fn a_client_that_passes_a_partitioner_to_librdkafka_can_match_all_three_families
     let passing: Vec<_> = passing.filter(|row| row.is_current()).collect();
     for row in &passing {
         for like in ["java", "librdkafka", "sarama"] {
-            assert!(settings(row.name, like).unwrap().possible, "{} like {like}", row.name);
+            assert!(
+                find_matching_settings(row.name, like).unwrap().possible,
+                "{} like {like}",
+                row.name
+            );
         }
     }
     assert!(passing.len() >= 17, "{}", passing.len());
@@ -180,7 +191,7 @@ fn settings_prints_the_lines_that_the_page_for_java_frameworks_shows() {
     let mut shown: Vec<&str> = blocks.map(|(_, lines)| lines.trim()).filter(is_recipe).collect();
     let frameworks = CLIENTS.iter().filter(|row| row.usage == Usage::Default);
     let mut printed: Vec<String> = frameworks
-        .filter_map(|row| settings(row.name, "librdkafka").unwrap().drop_in)
+        .filter_map(|row| find_matching_settings(row.name, "librdkafka").unwrap().drop_in)
         .filter(|lines| lines.contains(".partitioner.class"))
         .map(|lines| lines.replace(":consistent_random", "").replace("TOPIC", "orders"))
         .collect();

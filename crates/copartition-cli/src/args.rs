@@ -7,7 +7,9 @@ use clap::{ArgAction, Args, ValueEnum};
 use copartition::key::KeyFormat;
 use copartition::{CLIENTS, Client, Error, PartitionCount, Resolved, resolve};
 use copartition_analysis::report::quoted;
-use copartition_analysis::{self as analysis, SchemaKey, ShowKey, defaults, whole_number};
+use copartition_analysis::{
+    self as analysis, KeyDisplayFormat, SchemaKey, defaults, parse_unsigned,
+};
 
 use crate::failure::Outcome;
 use crate::page::Html;
@@ -140,7 +142,7 @@ impl Partitioner {
 /// so in every output format.
 pub(crate) fn resolve_with_note(name: &str) -> Result<Resolved, Error> {
     let resolved = resolve(name)?;
-    if let Some(text) = analysis::input_note(resolved.partitioner) {
+    if let Some(text) = analysis::hashed_input_note(resolved.partitioner) {
         note(&text);
     }
     Ok(resolved)
@@ -256,8 +258,8 @@ impl Plain {
 #[derive(Clone, Default, Args)]
 pub(crate) struct Shown {
     /// How keys are shown; JSON always has the bytes in hexadecimal
-    #[arg(long, value_name = "HOW", default_value = "auto", value_parser = named(ShowKey::ALL.map(ShowKey::name), ShowKey::named))]
-    pub(crate) show_key: ShowKey,
+    #[arg(long, value_name = "HOW", default_value = "auto", value_parser = named(KeyDisplayFormat::ALL.map(KeyDisplayFormat::name), KeyDisplayFormat::from_name))]
+    pub(crate) show_key: KeyDisplayFormat,
     /// Show a short digest instead of each key
     #[arg(long, action = ArgAction::SetTrue)]
     pub(crate) redact: bool,
@@ -266,11 +268,11 @@ pub(crate) struct Shown {
 }
 
 impl Shown {
-    pub(crate) fn get(&self) -> analysis::Shown {
-        let is_decoded = self.show_key == ShowKey::Auto && !self.redact;
+    pub(crate) fn get(&self) -> analysis::KeyDisplay {
+        let is_decoded = self.show_key == KeyDisplayFormat::Auto && !self.redact;
         let decoder = is_decoded.then(|| self.schemas.decoder()).flatten();
-        let show_key = decoder.map_or(self.show_key, ShowKey::Decoded);
-        analysis::Shown { show_key, redact: self.redact }
+        let show_key = decoder.map_or(self.show_key, KeyDisplayFormat::Decoded);
+        analysis::KeyDisplay { format: show_key, redact: self.redact }
     }
 }
 
@@ -289,18 +291,18 @@ pub(crate) enum Form {
 
 /// A count is read as text, so that the core makes the error if it is not a number.
 pub(crate) fn partition_count(text: &str) -> Result<PartitionCount, Error> {
-    match whole_number::<i64>(text.as_bytes()) {
+    match parse_unsigned::<i64>(text.as_bytes()) {
         Some(count) => PartitionCount::try_from(count),
         None => Err(Error::partition_count(text)),
     }
 }
 
 pub(crate) fn top(text: &str) -> Result<usize, &'static str> {
-    whole_number(text.as_bytes()).ok_or("must be a whole number of 0 or more")
+    parse_unsigned(text.as_bytes()).ok_or("must be a whole number of 0 or more")
 }
 
 pub(crate) fn at_least_one(text: &str) -> Result<usize, &'static str> {
-    let number = whole_number(text.as_bytes()).filter(|number| *number > 0);
+    let number = parse_unsigned(text.as_bytes()).filter(|number| *number > 0);
     number.ok_or("must be a whole number of 1 or more")
 }
 

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use clap::Args;
 use copartition_analysis::report::quoted;
-use copartition_analysis::{Answer, CheckConfigOptions, ErrorKind, FileSetting, defaults};
+use copartition_analysis::{AnalysisResult, CheckConfigOptions, ErrorKind, FileSetting, defaults};
 use copartition_input::read_settings;
 
 use crate::args::Plain;
@@ -37,9 +37,11 @@ pub(crate) struct CheckConfig {
 }
 
 pub(crate) fn run(args: &CheckConfig, out: &mut Out) -> Outcome {
-    let options =
-        CheckConfigOptions { settings: args.settings.clone(), like: Some(args.like.clone()) };
-    let checked = options.answer_with_file(&args.client, &file(args)?)?;
+    let options = CheckConfigOptions {
+        settings: args.settings.clone(),
+        target_partitioner: Some(args.like.clone()),
+    };
+    let checked = options.run_with_file(&args.client, &file(args)?)?;
     for text in checked.version_note.iter().chain(&checked.like_version_note) {
         note(text);
     }
@@ -96,8 +98,9 @@ fn example(client: &str) -> Option<String> {
         copartition::client_rows(client).ok()?.filter(|row| row.is_current() && !row.default);
     rows.find_map(|row| {
         let works = |setting: &String| {
-            let options = CheckConfigOptions { settings: vec![setting.clone()], like: None };
-            let checked = options.answer_with_file(row.name, &[]);
+            let options =
+                CheckConfigOptions { settings: vec![setting.clone()], target_partitioner: None };
+            let checked = options.run_with_file(row.name, &[]);
             checked.is_ok_and(|it| {
                 it.partitioner == Some(row.partitioner) && it.status().exit_code() == 0
             })

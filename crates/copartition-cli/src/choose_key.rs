@@ -5,7 +5,7 @@ use std::ffi::OsString;
 use clap::Args;
 use copartition_analysis::records::Coverage;
 use copartition_analysis::report::quoted_path;
-use copartition_analysis::{Analysis, Answer, ChooseKeyOptions};
+use copartition_analysis::{Analysis, AnalysisResult, ChooseKeyOptions};
 use copartition_input::InputFormat;
 
 use crate::args::{Printed, named, partition_count};
@@ -55,7 +55,7 @@ pub(crate) fn run(args: &ChooseKey, out: &mut Out) -> Outcome {
         partitions: args.partitions.as_deref().map(partition_count).transpose()?,
         keys: args.key.iter().map(|key| key.split(',').map(Into::into).collect()).collect(),
         entity: args.entity.clone(),
-        shown: args.printed.shown.get(),
+        key_display: args.printed.shown.get(),
     };
     let mut analysis = options.start()?;
     let reading =
@@ -63,7 +63,7 @@ pub(crate) fn run(args: &ChooseKey, out: &mut Out) -> Outcome {
     let mut skips = Skips::default();
     for file in &args.files {
         reading.read(file, &Wanted::default(), &mut |source| {
-            analysis.add(source).map(|()| skips.add(source))
+            analysis.read_source(source).map(|()| skips.add(source))
         })?;
     }
     let answer = analysis.finish()?;
@@ -71,7 +71,7 @@ pub(crate) fn run(args: &ChooseKey, out: &mut Out) -> Outcome {
     let words = files.chain([format!("-n {}", answer.partitions)]);
     let words = words.chain(reading.arguments(args.printed.shown.redact));
     let input = words.collect::<Vec<_>>().join(" ");
-    let report = |most| answer.report(&name_of(&args.files), most).with_input(&input);
+    let report = |most| answer.to_report(&name_of(&args.files), most).with_input(&input);
     out.answer_for(&args.printed, page, (&answer, &skips), &Coverage::default(), &report)
 }
 

@@ -1,7 +1,7 @@
 //! `copartition clients`: the catalogue of clients, their settings and all partitioners.
 
 use clap::Args;
-use copartition_analysis::clients;
+use copartition_analysis::list_clients;
 
 use crate::args::Plain;
 use crate::failure::Outcome;
@@ -19,7 +19,7 @@ pub(crate) struct Clients {
 }
 
 pub(crate) fn run(args: &Clients, out: &mut Out) -> Outcome {
-    out.plain_answer(&args.printed, &clients())
+    out.plain_answer(&args.printed, &list_clients())
 }
 
 const EXAMPLES: &str = r"Examples:

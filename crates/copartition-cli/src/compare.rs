@@ -2,7 +2,7 @@
 
 use clap::Args;
 use copartition_analysis::records::Coverage;
-use copartition_analysis::{Answer, CompareOptions, TopicToCompare};
+use copartition_analysis::{AnalysisResult, CompareOptions, TopicToCompare};
 
 use crate::args::Printed;
 use crate::failure::Outcome;
@@ -33,20 +33,20 @@ pub(crate) fn run(args: &Compare, out: &mut Out) -> Outcome {
         top: Some(args.printed.top),
         key_memory: Some(args.inputs.key_memory()),
         max_keys: args.max_keys,
-        shown: args.printed.shown.get(),
+        key_display: args.printed.shown.get(),
     };
     let (mut topics, mut skips) = (Vec::new(), Skips::default());
     let mut coverage = Coverage { is_comparison: true, ..Coverage::default() };
     for input in args.inputs.open(args.printed.shown.redact)? {
         let mut topic = TopicToCompare {
             input: input.given.clone(),
-            arguments: input.arguments.clone(),
-            ..options.topic(input.name.clone(), input.count())
+            cli_arguments: input.arguments.clone(),
+            ..options.new_topic(input.name.clone(), input.count())
         };
         input.read(|source| {
-            topic.add(source)?;
+            topic.read_source(source)?;
             skips.add(source);
-            coverage.merge(source.describe().coverage());
+            coverage.merge(source.info().coverage());
             Ok(())
         })?;
         if topic.needs_more_memory() {
@@ -54,9 +54,9 @@ pub(crate) fn run(args: &Compare, out: &mut Out) -> Outcome {
         }
         topics.push(topic);
     }
-    let compared = options.answer(&topics)?;
+    let compared = options.run(&topics)?;
     // Each topic has a name and arguments of its own.
-    let report = |most| compared.report("", most);
+    let report = |most| compared.to_report("", most);
     out.answer_for(&args.printed, page, (&compared, &skips), &coverage, &report)
 }
 

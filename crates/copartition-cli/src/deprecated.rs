@@ -6,7 +6,7 @@ use std::process::ExitCode;
 
 use clap::{Arg, ArgAction, ArgMatches, Args, FromArgMatches};
 use copartition::{CLIENTS, Client, PARTITIONERS, Partitioner};
-use copartition_analysis::{Answer, SCHEMA, clients, defaults, deprecated};
+use copartition_analysis::{AnalysisResult, SCHEMA_VERSION, defaults, deprecated, list_clients};
 use serde::Serialize;
 
 use crate::args::{Form, Plain, at_least_one};
@@ -109,15 +109,15 @@ pub(crate) fn partitioners(args: &Plain, out: &mut Out) -> Outcome {
     let rows = PARTITIONERS.iter().map(row);
     match args.format.format {
         Form::Table => {
-            out.report(&clients().report("", 0), true)?;
+            out.report(&list_clients().to_report("", 0), true)?;
         }
         Form::Json => {
             let content = Table { partitioners: rows.collect() };
-            out.json(&Document { schema: SCHEMA, content })?;
+            out.json(&Document { schema: SCHEMA_VERSION, content })?;
         }
         Form::Ndjson => {
             for content in rows {
-                out.ndjson(&Document { schema: SCHEMA, content })?;
+                out.ndjson(&Document { schema: SCHEMA_VERSION, content })?;
             }
         }
         Form::Csv => {

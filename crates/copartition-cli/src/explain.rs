@@ -46,8 +46,8 @@ pub(crate) fn run(args: &Explain, out: &mut Out) -> Outcome {
         }
         None => (args.key.bytes()?, args.key.arguments(args.shown.redact, &args.count.argument())),
     };
-    let options = ExplainOptions { all: args.all, shown: args.shown.get() };
-    let explained = options.answer(key.as_deref(), args.count.get()?);
+    let options = ExplainOptions { all: args.all, key_display: args.shown.get() };
+    let explained = options.run(key.as_deref(), args.count.get()?);
     let printed =
         Printed { details: args.all, ..Printed::of_key(&args.format, &args.html, &args.shown) };
     out.answer_about(&printed, printed.html.open()?, &explained, "", &again)

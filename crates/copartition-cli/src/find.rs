@@ -1,9 +1,9 @@
 //! `copartition find`: the records of a key in a live topic.
 
 use clap::Args;
-use copartition_analysis::limits::MOST_LISTED_RECORDS;
-use copartition_analysis::records::{Part, Source};
-use copartition_analysis::{self as analysis, Answer, Csv, FindOptions};
+use copartition_analysis::limits::MAX_LISTED_RECORDS;
+use copartition_analysis::records::{RecordFilter, RecordSource};
+use copartition_analysis::{self as analysis, AnalysisResult, CsvTable, FindOptions};
 
 use crate::args::{Form, Key, Partitioner, Printed};
 use crate::failure::{Failure, Outcome};
@@ -46,7 +46,7 @@ pub(crate) fn run(args: &Find, out: &mut Out) -> Outcome {
     let versions = args.key.versions(&args.printed.shown, Some(&args.topic))?;
     let resolved = args.partitioner.resolve()?;
     args.partitioner.say(&resolved, form);
-    let mut topic = args.broker.open(&args.topic, None, None, &Part::default())?;
+    let mut topic = args.broker.open(&args.topic, None, None, &RecordFilter::default())?;
     let is_printed_at_once = page.is_none() && matches!(form, Form::Ndjson | Form::Csv);
     let top = match form {
         _ if is_printed_at_once => Some(0),
@@ -58,10 +58,10 @@ pub(crate) fn run(args: &Find, out: &mut Out) -> Outcome {
         partitioner: Some(resolved),
         all_partitions: args.all_partitions,
         top,
-        shown: args.printed.shown.get(),
+        key_display: args.printed.shown.get(),
     };
     let mut find = match &versions {
-        Some(versions) => options.start_versions(versions, topic.partition_count())?,
+        Some(versions) => options.start_with_versions(versions, topic.partition_count())?,
         None => options.start(key.as_deref(), topic.partition_count())?,
     };
     let mut has_header = false;
@@ -70,31 +70,31 @@ pub(crate) fn run(args: &Find, out: &mut Out) -> Outcome {
             return Ok(());
         }
         if form == Form::Csv {
-            let Csv { header, rows } = find.csv();
+            let CsvTable { header, rows } = find.to_csv();
             if !std::mem::replace(&mut has_header, true) {
                 out.csv([header])?;
             }
             out.csv(rows)?;
         } else {
-            find.rows(out)?;
+            find.write_rows(out)?;
         }
         out.flush()
     };
-    for is_wanted in find.passes() {
+    for is_wanted in find.read_passes() {
         topic.only(is_wanted);
-        find.add(&mut topic, &mut each)?;
+        find.read_source(&mut topic, &mut each)?;
     }
-    let coverage = topic.describe().coverage();
+    let coverage = topic.info().coverage();
     if is_printed_at_once {
-        let report = find.report(&args.topic, 0).with_coverage(&coverage);
-        return out.exit(coverage.status(find.status()), &report, form);
+        let report = find.to_report(&args.topic, 0).with_coverage(&coverage);
+        return out.exit(coverage.adjust_status(find.status()), &report, form);
     }
-    if find.records.len() == MOST_LISTED_RECORDS {
-        let most = MOST_LISTED_RECORDS;
+    if find.records.len() == MAX_LISTED_RECORDS {
+        let most = MAX_LISTED_RECORDS;
         note(&format!("only the first {most} records are listed; --format ndjson prints all"));
     }
     let input = args.broker.arguments(&args.topic, None).join(" ");
-    let report = |most| find.report(&args.topic, most).with_input(&input);
+    let report = |most| find.to_report(&args.topic, most).with_input(&input);
     out.answer_for(&args.printed, page, (&find, &Skips::default()), &coverage, &report)
 }
 

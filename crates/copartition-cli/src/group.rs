@@ -47,7 +47,7 @@ pub(crate) fn run(args: &Group, out: &mut Out) -> Outcome {
         let (properties, timeout) = (args.connection.properties(None)?, args.connection.timeout);
         options.coordinator = Some(find_coordinator(&args.name, &properties, timeout)?);
     }
-    out.answer_about(&printed, page, &options.answer(&args.name), "", "")
+    out.answer_about(&printed, page, &options.run(&args.name), "", "")
 }
 
 const EXAMPLES: &str = r"Examples:

@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use clap::Args;
-use copartition_analysis::records::By;
+use copartition_analysis::records::LabelSource;
 use copartition_analysis::report::quoted_option;
 use copartition_analysis::{Analysis, IdentifyOptions};
 
@@ -41,7 +41,7 @@ pub(crate) struct Identify {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum GroupBy {
     /// The records' label.
-    Label(By),
+    Label(LabelSource),
     /// Their place in the log.
     Offset,
 }
@@ -52,7 +52,7 @@ impl FromStr for GroupBy {
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         match text {
             "offset" => Ok(Self::Offset),
-            text => By::named(text)
+            text => LabelSource::from_name(text)
                 .map(Self::Label)
                 .ok_or("must be header:NAME, field:NAME, hour, producer-id or offset"),
         }
@@ -64,7 +64,7 @@ pub(crate) fn run(args: &Identify, out: &mut Out) -> Outcome {
         Some(GroupBy::Label(by)) => Some(by.clone()),
         Some(GroupBy::Offset) | None => None,
     };
-    let has_values = matches!(label, Some(By::Header(_) | By::Field(_)));
+    let has_values = matches!(label, Some(LabelSource::Header(_) | LabelSource::Field(_)));
     let page = args.printed.html.open()?;
     let input = args.input.open_by(label)?;
     let options = IdentifyOptions {
@@ -72,10 +72,10 @@ pub(crate) fn run(args: &Identify, out: &mut Out) -> Outcome {
         all: args.all,
         by_offset: args.by == Some(GroupBy::Offset),
         redact_labels: has_values && args.printed.shown.redact,
-        shown: args.printed.shown.get(),
+        key_display: args.printed.shown.get(),
     };
     let mut analysis = options.start(input.count())?;
-    let read = input.read(|source| analysis.add(source))?;
+    let read = input.read(|source| analysis.read_source(source))?;
     let answer = analysis.finish()?;
     if let Some(field) = answer.suggested_time_field() {
         let field = quoted_option("--timestamp-field", field);

@@ -15,7 +15,7 @@ use std::sync::atomic::AtomicBool;
 
 use clap::Args;
 use copartition::PartitionCount;
-use copartition_analysis::records::{By, Coverage, Part, Source};
+use copartition_analysis::records::{Coverage, LabelSource, RecordFilter, RecordSource};
 use copartition_analysis::report::{quoted, quoted_path};
 use copartition_input::Purpose;
 
@@ -68,9 +68,9 @@ static NEVER: AtomicBool = AtomicBool::new(false);
 pub(crate) struct Opened<'a> {
     input: &'a Input,
     count: PartitionCount,
-    by: Option<By>,
+    by: Option<LabelSource>,
     purpose: Purpose,
-    part: Part,
+    part: RecordFilter,
     topic: Option<live::ReadTopic>,
 }
 
@@ -81,7 +81,7 @@ impl Input {
     }
 
     /// The same, with what records are grouped by.
-    pub(crate) fn open_by(&self, by: Option<By>) -> Outcome<Opened<'_>> {
+    pub(crate) fn open_by(&self, by: Option<LabelSource>) -> Outcome<Opened<'_>> {
         if !self.is_asked() {
             return Err(Failure::Error(NOTHING_TO_READ.into()));
         }
@@ -181,7 +181,7 @@ impl<'a> Opened<'a> {
     /// Returns the sources one by one, and prints warnings about them.
     pub(crate) fn read<E>(
         self,
-        mut each: impl FnMut(&mut dyn Source) -> Result<(), E>,
+        mut each: impl FnMut(&mut dyn RecordSource) -> Result<(), E>,
     ) -> Outcome<WasRead<'a>>
     where
         Failure: From<E>,
@@ -190,12 +190,10 @@ impl<'a> Opened<'a> {
         // Nobody else ends a stdin that is typed.
         let is_typed = input.files.iter().any(|file| file == "-") && io::stdin().is_terminal();
         let stopped = if is_typed { &NEVER } else { stopped_by_ctrl_c() };
-        let part = Part { stopped: Some(stopped), ..part };
+        let part = RecordFilter { stop_flag: Some(stopped), ..part };
         let (mut coverage, mut skips) = (Coverage::default(), Skips::default());
-        let mut each = |source: &mut dyn Source| {
-            part.read(source, |part| {
-                each(part).map(|()| coverage.merge(part.describe().coverage()))
-            })
+        let mut each = |source: &mut dyn RecordSource| {
+            part.apply(source, |part| each(part).map(|()| coverage.merge(part.info().coverage())))
         };
         if let Some(mut topic) = self.topic {
             each(&mut topic)?;
@@ -205,10 +203,10 @@ impl<'a> Opened<'a> {
         let mut first: Option<String> = None;
         for path in &input.files {
             let mut topic = None;
-            input.reading.read(path, &wanted, &mut |source: &mut dyn Source| {
+            input.reading.read(path, &wanted, &mut |source: &mut dyn RecordSource| {
                 let done = each(source);
                 skips.add(source);
-                topic = source.describe().topic.map(String::from);
+                topic = source.info().topic.map(String::from);
                 done
             })?;
             match (&first, topic) {

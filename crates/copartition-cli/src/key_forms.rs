@@ -6,7 +6,7 @@ use std::ffi::OsString;
 use clap::{Args, value_parser};
 use copartition::key::KeyFormat;
 use copartition::{Error, PartitionCount};
-use copartition_analysis::{KeyOptions, Wrapping};
+use copartition_analysis::{KeyOptions, KeyWrapping};
 
 use crate::args::{Format, Partitioner, Printed, Shown, named, partition_count};
 use crate::failure::{Failure, Outcome};
@@ -68,8 +68,8 @@ impl KeyForms {
         self.partitions.as_deref().map(partition_count).transpose()
     }
 
-    pub(crate) fn wrapping(&self) -> Wrapping {
-        Wrapping {
+    pub(crate) fn wrapping(&self) -> KeyWrapping {
+        KeyWrapping {
             schema_id: self.subject.schema_id,
             message_indexes: self.message_indexes.clone(),
             window_start: self.window_start,
@@ -99,11 +99,11 @@ pub(crate) fn run(args: &KeyForms, out: &mut Out) -> Outcome {
         partitions,
         key_format: args.key_format,
         wrapping: args.wrapping(),
-        shown: shown.get(),
+        key_display: shown.get(),
     };
     let answer = match encoded.is_empty() {
-        true => options.answer(args.texts.iter().map(|text| text.as_encoded_bytes()))?,
-        false => options.answer_versions(&encoded)?,
+        true => options.run(args.texts.iter().map(|text| text.as_encoded_bytes()))?,
+        false => options.run_with_versions(&encoded)?,
     };
     args.partitioner.say(&resolved, args.format.format);
     let printed = Printed::of_key(&args.format, &args.html, &shown);

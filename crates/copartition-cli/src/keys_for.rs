@@ -2,7 +2,7 @@
 //! apart.
 
 use clap::Args;
-use copartition_analysis::{KeysForOptions, defaults, probe_keys};
+use copartition_analysis::{KeysForOptions, defaults, make_probe_keys};
 
 use crate::args::{Count, Partitioner, Plain, at_least_one};
 use crate::failure::Outcome;
@@ -50,17 +50,17 @@ pub(crate) fn run(args: &KeysFor, out: &mut Out) -> Outcome {
     let resolved = args.partitioner.resolve()?;
     let options = KeysForOptions {
         partitioner: Some(resolved),
-        partition: args.partition.clone(),
-        each: Some(args.each),
+        partitions: args.partition.clone(),
+        keys_per_partition: Some(args.each),
         prefix: Some(args.prefix.clone()),
     };
-    let answer = options.answer(n)?;
+    let answer = options.run(n)?;
     args.partitioner.say(&resolved, args.printed.format.format);
     out.plain_answer(&args.printed, &answer)
 }
 
 pub(crate) fn probe(args: &ProbeKeys, out: &mut Out) -> Outcome {
-    out.plain_answer(&args.printed, &probe_keys(args.count.get()?))
+    out.plain_answer(&args.printed, &make_probe_keys(args.count.get()?))
 }
 
 const EXAMPLES: &str = r"Examples:

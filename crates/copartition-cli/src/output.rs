@@ -3,10 +3,10 @@
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
 
-use copartition_analysis::SCHEMA;
+use copartition_analysis::SCHEMA_VERSION;
 use copartition_analysis::records::Coverage;
-use copartition_analysis::report::{Report, Screen};
-use copartition_analysis::{Answer, Csv, Rows, Status, is_hidden};
+use copartition_analysis::report::{Report, TerminalOptions};
+use copartition_analysis::{AnalysisResult, CsvTable, RowSink, Status, is_hidden};
 use serde::Serialize;
 
 use crate::args::{Form, Plain, Printed};
@@ -28,14 +28,14 @@ struct JsonRow<T> {
 /// The width of text if it is not known from a terminal.
 const WIDTH: usize = 100;
 
-impl Rows for Out {
+impl RowSink for Out {
     type Error = Failure;
 
-    fn row(&mut self, row: &'static str, part: &impl Serialize) -> Outcome<()> {
-        self.ndjson(&JsonRow { schema: SCHEMA, row, content: part })
+    fn write_row(&mut self, row: &'static str, part: &impl Serialize) -> Outcome<()> {
+        self.ndjson(&JsonRow { schema: SCHEMA_VERSION, row, content: part })
     }
 
-    fn whole(&mut self, answer: &impl Serialize) -> Outcome<()> {
+    fn write_standalone(&mut self, answer: &impl Serialize) -> Outcome<()> {
         self.ndjson(answer)
     }
 }
@@ -119,12 +119,12 @@ impl Out {
         &mut self,
         args: &Printed,
         page: Option<Page>,
-        answer: &impl Answer,
+        answer: &impl AnalysisResult,
         read: &WasRead<'_>,
     ) -> Outcome {
         let (name, arguments) = (read.input.name(), read.input.arguments(args.shown.redact));
         self.answer_for(args, page, (answer, &read.skips), &read.coverage, &|most| {
-            answer.report(&name, most).with_input(&arguments)
+            answer.to_report(&name, most).with_input(&arguments)
         })
         .map(|exit| read.exit(exit))
     }
@@ -134,12 +134,12 @@ impl Out {
         &mut self,
         args: &Printed,
         page: Option<Page>,
-        answer: &impl Answer,
+        answer: &impl AnalysisResult,
         name: &str,
         arguments: &str,
     ) -> Outcome {
         self.answer_for(args, page, (answer, &Skips::default()), &Coverage::default(), &|most| {
-            answer.report(name, most).with_input(arguments)
+            answer.to_report(name, most).with_input(arguments)
         })
     }
 
@@ -148,7 +148,7 @@ impl Out {
         &mut self,
         args: &Printed,
         page: Option<Page>,
-        (answer, skips): (&impl Answer, &Skips),
+        (answer, skips): (&impl AnalysisResult, &Skips),
         coverage: &Coverage,
         report: &dyn Fn(usize) -> Report,
     ) -> Outcome {
@@ -158,14 +158,14 @@ impl Out {
         // After a long input, a full disk must not take both.
         let written = page.map_or(Ok(()), |page| page.write(report(usize::MAX), &self.command));
         printed.and(written)?;
-        self.exit(coverage.status(answer.status()), &shown, args.format.format)
+        self.exit(coverage.adjust_status(answer.status()), &shown, args.format.format)
     }
 
     /// Prints an answer in the chosen format.
     fn print(
         &mut self,
         args: &Printed,
-        answer: &impl Answer,
+        answer: &impl AnalysisResult,
         skipped: &Skips,
         report: &Report,
     ) -> Outcome<()> {
@@ -175,9 +175,9 @@ impl Out {
             }
             Form::Json if skipped.is_empty() => self.json(answer)?,
             Form::Json => self.json(&WithSkipped { answer, skipped })?,
-            Form::Ndjson => answer.rows(self)?,
+            Form::Ndjson => answer.write_rows(self)?,
             Form::Csv => {
-                let Csv { header, rows } = answer.csv();
+                let CsvTable { header, rows } = answer.to_csv();
                 self.csv([header])?;
                 self.csv(rows)?;
             }
@@ -188,7 +188,11 @@ impl Out {
     /// Writes a report as text, and returns how many lines it has.
     pub(crate) fn report(&mut self, report: &Report, with_details: bool) -> Outcome<usize> {
         let width = terminal_size::terminal_size().map_or(WIDTH, |(width, _)| width.0.into());
-        let text = report.text(Screen { width, has_color: self.has_color, with_details });
+        let text = report.to_text(TerminalOptions {
+            width,
+            has_color: self.has_color,
+            show_details: with_details,
+        });
         self.bytes(text.as_bytes())?;
         Ok(text.lines().count())
     }
@@ -198,13 +202,13 @@ impl Out {
     pub(crate) fn exit(&mut self, status: Status, report: &Report, form: Form) -> Outcome {
         if status == Status::Unknown && form != Form::Table {
             self.flush()?;
-            note(report.verdict());
+            note(report.headline());
         }
         Ok(ExitCode::from(status.exit_code()))
     }
 
     /// Prints an answer that is not about a topic.
-    pub(crate) fn plain_answer(&mut self, args: &Plain, answer: &impl Answer) -> Outcome {
+    pub(crate) fn plain_answer(&mut self, args: &Plain, answer: &impl AnalysisResult) -> Outcome {
         let args = args.printed();
         self.answer_about(&args, args.html.open()?, answer, "", "")
     }

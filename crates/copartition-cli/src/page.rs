@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use clap::{ArgMatches, Args, Command};
+use copartition_analysis::format_timestamp;
 use copartition_analysis::report::Report;
-use copartition_analysis::time_text;
 
 use crate::failure::{Failure, Outcome};
 
@@ -64,9 +64,9 @@ impl Page {
     /// Writes the page, whole or not at all; `command` is the one that made it.
     pub(crate) fn write(&self, report: Report, command: &str) -> Outcome<()> {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-        let now = time_text(i64::try_from(now.as_millis()).unwrap_or(i64::MAX));
-        let report = report.made_by(command).with_note(format!("Made {now}"));
-        let written = self.put(report.page().as_bytes());
+        let now = format_timestamp(i64::try_from(now.as_millis()).unwrap_or(i64::MAX));
+        let report = report.with_command(command).with_note(format!("Made {now}"));
+        let written = self.put(report.to_html_page().as_bytes());
         written.map_err(|why| {
             let _ = fs::remove_file(&self.unfinished);
             failed(&self.given, &why)

@@ -4,7 +4,7 @@ use std::process::ExitCode;
 
 use clap::Args;
 use copartition::{HashedInput, Placement, UNASSIGNED};
-use copartition_analysis::records::{Batch, Source};
+use copartition_analysis::records::{Batch, RecordSource};
 use copartition_input::Purpose;
 
 use crate::args::{Format, Partitioner, Shown};
@@ -44,7 +44,7 @@ pub(crate) fn run(args: &Place, out: &mut Out) -> Outcome {
 
 /// Prints the results so far before it waits for more input.
 fn place(
-    source: &mut dyn Source,
+    source: &mut dyn RecordSource,
     question: &Question,
     answers: &mut Answers<'_>,
     out: &mut Out,
@@ -69,14 +69,14 @@ fn place(
 }
 
 fn one_by_one(
-    source: &dyn Source,
+    source: &dyn RecordSource,
     batch: &Batch,
     question: &Question,
     answers: &mut Answers<'_>,
     out: &mut Out,
 ) -> Outcome<()> {
     for record in batch.records() {
-        let place = || source.place(record.line);
+        let place = || source.location(record.line);
         let placement = question.place(record.key).map_err(|why| why.with_place(&place()))?;
         if placement == Placement::Refused {
             let refused = question.partitioner().partition(record.key, question.partitions);

@@ -2,7 +2,7 @@
 
 use copartition::{PartitionCount, Partitioner, Placement, Resolved, UNASSIGNED};
 use copartition_analysis::records::Batch;
-use copartition_analysis::{Error, Shown, WhereKey, place_record, placement_kind, where_key};
+use copartition_analysis::{Error, KeyDisplay, WhereKey, locate_key, place_record, placement_kind};
 
 use crate::args::Form;
 use crate::failure::Outcome;
@@ -12,7 +12,7 @@ use crate::output::Out;
 pub(crate) struct Question {
     pub(crate) resolved: Resolved,
     pub(crate) partitions: PartitionCount,
-    pub(crate) shown: Shown,
+    pub(crate) shown: KeyDisplay,
 }
 
 impl Question {
@@ -26,7 +26,7 @@ impl Question {
     }
 
     fn answer(&self, key: Option<&[u8]>) -> WhereKey {
-        where_key(&self.resolved, self.partitions, key, &self.shown)
+        locate_key(&self.resolved, self.partitions, key, &self.shown)
     }
 }
 
@@ -41,7 +41,7 @@ impl<'a> Answers<'a> {
     /// Prints the text before all rows.
     pub(crate) fn start(question: &'a Question, form: Form, out: &mut Out) -> Outcome<Self> {
         if form == Form::Csv {
-            out.csv([WhereKey::cell_names(&question.shown)])?;
+            out.csv([WhereKey::csv_columns(&question.shown)])?;
         }
         Ok(Self { question, form, rows: 0 })
     }
@@ -59,7 +59,7 @@ impl<'a> Answers<'a> {
                 placement => out.line(placement_kind(placement))?,
             },
             Form::Ndjson => out.ndjson(&self.question.answer(key))?,
-            Form::Csv => out.csv([self.question.answer(key).cells()])?,
+            Form::Csv => out.csv([self.question.answer(key).csv_cells()])?,
             Form::Json => {
                 out.line(if self.rows == 0 { "[" } else { "," })?;
                 out.json(&self.question.answer(key))?;

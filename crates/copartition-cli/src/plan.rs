@@ -51,9 +51,9 @@ pub(crate) fn run(args: &Plan, out: &mut Out) -> Outcome {
     let options = PlanOptions {
         partitioner: args.partitioner.given()?,
         to_partitioner: args.to_partitioner.as_deref().map(resolve_with_note).transpose()?,
-        to: args.to()?,
+        to_partitions: args.to()?,
         key_memory: Some(args.input.key_memory()),
-        shown: args.printed.shown.get(),
+        key_display: args.printed.shown.get(),
     };
     let form = args.printed.format.format;
     if let Some(from) = &options.partitioner {
@@ -68,11 +68,11 @@ pub(crate) fn run(args: &Plan, out: &mut Out) -> Outcome {
         let count = args.input.given_count()?.ok_or(Failure::Error(String::new()))?;
         let read =
             WasRead { input: &args.input, coverage: Coverage::default(), skips: Skips::default() };
-        return out.answer(&args.printed, page, &options.answer(count)?, &read);
+        return out.answer(&args.printed, page, &options.run_without_records(count)?, &read);
     }
     let input = args.input.open()?.read_for(Purpose::Keys);
     let mut analysis = options.start(input.count())?;
-    let read = input.read(|source| analysis.add(source))?;
+    let read = input.read(|source| analysis.read_source(source))?;
     let plan = analysis.finish()?;
     if plan.needs_more_memory() {
         args.input.say_full();

@@ -6,7 +6,7 @@ use std::sync::atomic::Ordering;
 use clap::builder::{NonEmptyStringValueParser, Resettable};
 use clap::{Arg, Args};
 use copartition_analysis::report::quoted_option;
-use copartition_analysis::{ScanOptions, defaults, moment_of};
+use copartition_analysis::{ScanOptions, defaults, parse_timestamp_or_age};
 use copartition_input::{SampleRequest, TopicSamples, UnreadTopic};
 
 use crate::args::{Printed, at_least_one};
@@ -37,7 +37,7 @@ pub(crate) struct Scan {
     exclude: Vec<String>,
     /// Read at most this many records of each topic, evenly from its partitions
     #[arg(long, value_name = "N", value_parser = at_least_one)]
-    #[arg(default_value_t = defaults::SCANNED_RECORDS as usize)]
+    #[arg(default_value_t = defaults::SCAN_SAMPLE_RECORDS as usize)]
     sample: usize,
     /// Read only the records since a time: 1h (an hour ago; or 90s, 30m, 2d), or like 2026-11-30 or
     /// 2026-11-30T02:10 in UTC, or in milliseconds since 1970
@@ -56,7 +56,8 @@ fn for_all(arg: Arg) -> Arg {
 
 pub(crate) fn run(args: &Scan, out: &mut Out) -> Outcome {
     let page = args.printed.html.open()?;
-    let (sample, since) = (args.sample as u64, args.since.as_deref().map(moment_of).transpose()?);
+    let (sample, since) =
+        (args.sample as u64, args.since.as_deref().map(parse_timestamp_or_age).transpose()?);
     let properties = args.connection.properties(None)?;
     let servers = properties.get("bootstrap.servers").unwrap_or_default().to_string();
     let request = SampleRequest {
@@ -80,15 +81,15 @@ pub(crate) fn run(args: &Scan, out: &mut Out) -> Outcome {
     let options = ScanOptions {
         sample: Some(sample),
         since,
-        arguments: arguments.join(" "),
-        shown: args.printed.shown.get(),
+        cli_arguments: arguments.join(" "),
+        key_display: args.printed.shown.get(),
     };
     let mut scan = options.start(all);
     let mut progress = Progress::new(&servers, all as u64);
     for (done, topic) in (1..).zip(topics) {
         match topic {
-            Ok(mut sample) => scan.add(&mut sample),
-            Err(UnreadTopic { name, why }) => scan.add_unread(&name, &why),
+            Ok(mut sample) => scan.add_topic(&mut sample),
+            Err(UnreadTopic { name, why }) => scan.add_unreadable_topic(&name, &why),
         }
         progress.is_at(done);
     }

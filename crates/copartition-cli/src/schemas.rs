@@ -5,7 +5,7 @@ use std::ffi::{OsStr, OsString};
 
 use clap::Args;
 use copartition::key::KeyFormat;
-use copartition_analysis::{Decoder, SchemaKey, is_spelling};
+use copartition_analysis::{KeyDecoderRef, SchemaKey, is_raw_bytes_format};
 use copartition_input::{KeySchemas, Properties, Wanted};
 
 use crate::failure::{Failure, Outcome};
@@ -81,10 +81,10 @@ impl Schemas {
 
     /// Returns what decodes keys. If the registry does not answer, that is printed, and keys are shown
     /// as bytes.
-    pub(crate) fn decoder(&self) -> Option<Decoder> {
+    pub(crate) fn decoder(&self) -> Option<KeyDecoderRef> {
         let schemas: &'static KeySchemas = self.opened.get()?;
         schemas.check();
-        Some(Decoder(schemas))
+        Some(KeyDecoderRef(schemas))
     }
 
     /// Returns the key bytes of a value under each version of its schema, the oldest first. `None` if
@@ -96,7 +96,7 @@ impl Schemas {
         subject: &Subject,
         topic: Option<&str>,
     ) -> Outcome<Option<Vec<SchemaKey>>> {
-        let Some(schemas) = self.opened.get().filter(|_| !is_spelling(format)) else {
+        let Some(schemas) = self.opened.get().filter(|_| !is_raw_bytes_format(format)) else {
             return Ok(None);
         };
         let refused = |why: String| Err(Failure::Error(why));

@@ -2,7 +2,7 @@
 
 use clap::Args;
 use copartition::resolve;
-use copartition_analysis::{defaults, settings};
+use copartition_analysis::{defaults, find_matching_settings};
 
 use crate::args::{Form, Plain, say_row};
 use crate::failure::Outcome;
@@ -26,7 +26,7 @@ pub(crate) struct Settings {
 }
 
 pub(crate) fn run(args: &Settings, out: &mut Out) -> Outcome {
-    let answer = settings(&args.client, &args.like)?;
+    let answer = find_matching_settings(&args.client, &args.like)?;
     // The table has these notes beside the advice.
     if args.printed.format.format == Form::Table {
         say_row(&args.like, &resolve(&args.like)?);

@@ -30,10 +30,10 @@ pub(crate) fn run(args: &SplitKeys, out: &mut Out) -> Outcome {
     let options = SplitKeysOptions {
         key_memory: Some(args.input.key_memory()),
         max_keys: args.max_keys,
-        shown: args.printed.shown.get(),
+        key_display: args.printed.shown.get(),
     };
     let mut analysis = options.start(input.count())?;
-    let read = input.read(|source| analysis.add(source))?;
+    let read = input.read(|source| analysis.read_source(source))?;
     let found = analysis.finish()?;
     if found.needs_more_memory() {
         args.input.say_full();

@@ -55,15 +55,15 @@ pub(crate) fn run(args: &Spread, out: &mut Out) -> Outcome {
         seed: Some(args.seed),
         top: Some(args.printed.top),
         key_memory: Some(args.input.key_memory()),
-        shown: args.printed.shown.get(),
+        key_display: args.printed.shown.get(),
     };
     if args.counts_only {
         let mut analysis = options.start_counts_only(input.count())?;
-        let read = input.read(|source| analysis.add(source))?;
+        let read = input.read(|source| analysis.read_source(source))?;
         return out.answer(&args.printed, page, &analysis.finish()?, &read);
     }
     let mut analysis = options.start(input.count())?;
-    let read = input.read(|source| analysis.add(source))?;
+    let read = input.read(|source| analysis.read_source(source))?;
     for (key, records) in analysis.null_like_keys() {
         note(&format!(
             "records whose key is the text {key}: {records}; if that stands for a null key, use \

@@ -5,9 +5,9 @@ use std::ffi::{OsStr, OsString};
 use std::fs::File;
 
 use clap::Args;
-use copartition_analysis::limits::KEY_MEMORY;
+use copartition_analysis::limits::DEFAULT_KEY_MEMORY;
 use copartition_analysis::records::Batch;
-use copartition_analysis::{Allowed, Analysis, VerifyOptions};
+use copartition_analysis::{Analysis, MismatchLimit, VerifyOptions};
 use copartition_input::{Detected, Fields, InputFormat, Purpose, detect};
 
 use crate::args::{Form, Partitioner, Printed, top};
@@ -32,7 +32,7 @@ pub(crate) struct Verify {
     pub(crate) partitioner: Partitioner,
     /// How many records may be on a wrong partition: a number, or a share such as 0.5%
     #[arg(long, value_name = "N|P%", default_value_t)]
-    pub(crate) max_mismatch: Allowed,
+    pub(crate) max_mismatch: MismatchLimit,
     /// How many distinct keys must be checked [default: those of --keys, or 1]
     #[arg(long, value_name = "N", value_parser = top)]
     pub(crate) min_keys: Option<usize>,
@@ -56,17 +56,17 @@ pub(crate) fn run(args: &Verify, out: &mut Out) -> Outcome {
         partitioner: Some(resolved),
         history: args.history.clone(),
         since: input.since(),
-        only,
+        only_keys: only,
         max_mismatch: Some(args.max_mismatch),
         min_keys: args.min_keys,
         top: Some(args.printed.top),
-        shown: args.printed.shown.get(),
+        key_display: args.printed.shown.get(),
     };
     let mut analysis = options.start(input.count())?;
     args.partitioner.say(&resolved, args.printed.format.format);
-    let read = input.read(|source| analysis.add(source))?;
+    let read = input.read(|source| analysis.read_source(source))?;
     let answer = analysis.finish()?;
-    if answer.is_list_cut && matches!(args.printed.format.format, Form::Csv | Form::Ndjson) {
+    if answer.is_list_truncated && matches!(args.printed.format.format, Form::Csv | Form::Ndjson) {
         let (listed, wrong) = (answer.mismatches.len(), answer.totals.wrong_records);
         note(&format!("only {listed} of {wrong} wrong records are listed; --top sets the number"));
     }
@@ -96,13 +96,13 @@ fn keys_of(path: &OsStr) -> Outcome<HashSet<Vec<u8>>> {
                 keys.insert(key.to_vec());
             }
         }
-        if bytes > KEY_MEMORY {
-            let most = KEY_MEMORY >> 20;
+        if bytes > DEFAULT_KEY_MEMORY {
+            let most = DEFAULT_KEY_MEMORY >> 20;
             let why = format!("{name}: the keys must fit in {most} MiB of memory, got more");
             return Err(Failure::Error(why));
         }
     }
-    detected.into_iter().chain(source.describe().warnings).for_each(|line| note(&line));
+    detected.into_iter().chain(source.info().warnings).for_each(|line| note(&line));
     Ok(keys)
 }
 

@@ -15,7 +15,8 @@ use clap::{Args, ValueEnum};
 use copartition_analysis::records::Batch;
 use copartition_analysis::report::Report;
 use copartition_analysis::{
-    Watch as Watched, WatchFinding, WatchedTopic, defaults, moment_of, watched,
+    TopicWatcher as Watched, WatchFinding, WatchedTopic, defaults, parse_timestamp_or_age,
+    watch_status_report,
 };
 use copartition_input::{FollowRequest, Followed};
 use signal_hook::consts::{SIGINT, SIGTERM};
@@ -92,7 +93,7 @@ pub(crate) fn run(args: &Watch, out: &mut Out) -> Outcome {
         say_row(&args.partitioner, &resolved);
         say_version_note(&resolved);
     }
-    let since = args.since.as_deref().map(moment_of).transpose()?;
+    let since = args.since.as_deref().map(parse_timestamp_or_age).transpose()?;
     let mut followed = Followed::open(FollowRequest {
         topics: args.topics.clone(),
         properties: args.connection.properties(None)?,
@@ -119,17 +120,21 @@ pub(crate) fn run(args: &Watch, out: &mut Out) -> Outcome {
             let (name, count) = (topic.name(), topic.partition_count());
             note(&format!("{name}: {} partitions now", count.get()));
             let watch = Watched::new(name, resolved, count, most_keys, &shown);
-            topics.push(Topic::new(if is_by_own { watch.by_own_partitioner() } else { watch }));
+            topics.push(Topic::new(if is_by_own {
+                watch.with_inferred_partitioner()
+            } else {
+                watch
+            }));
         }
         let (mut is_idle, mut is_full) = (true, false);
         let pairs = followed.topics().iter_mut().zip(&mut topics);
         // A topic that is still full could not be checked, and waits until it can.
-        for (live, topic) in pairs.filter(|(_, topic)| !topic.watch.is_full()) {
+        for (live, topic) in pairs.filter(|(_, topic)| !topic.watch.is_backlog_full()) {
             live.read(&mut batch, &mut earlier);
-            topic.watch.learn(&earlier);
-            topic.watch.add(&batch);
+            topic.watch.add_history(&earlier);
+            topic.watch.add_batch(&batch);
             is_idle &= batch.is_empty() && earlier.is_empty();
-            is_full |= topic.watch.is_full();
+            is_full |= topic.watch.is_backlog_full();
         }
         let is_due = tick.is_due();
         if !is_due && !is_full {
@@ -160,7 +165,7 @@ pub(crate) fn run(args: &Watch, out: &mut Out) -> Outcome {
         }
     }
     screen.end(&topics)?;
-    let cannot_tell = topics.iter().any(|topic| topic.watch.cannot_tell().is_some());
+    let cannot_tell = topics.iter().any(|topic| topic.watch.inconclusive_reason().is_some());
     Ok(if cannot_tell { ExitCode::from(3) } else { ExitCode::SUCCESS })
 }
 
@@ -205,7 +210,7 @@ impl<'a> Screen<'a> {
             Form::Ndjson => self.out.ndjson(finding)?,
             Form::Table => {
                 let input = self.args.connection.arguments(&finding.topic, None).join(" ");
-                self.out.report(&finding.report().with_input(input), false)?;
+                self.out.report(&finding.to_report().with_input(input), false)?;
                 self.out.line("")?;
             }
         }
@@ -240,11 +245,11 @@ impl<'a> Screen<'a> {
 fn report(topics: &[Topic]) -> Report {
     let topics = topics.iter().map(|topic| WatchedTopic {
         watch: &topic.watch,
-        per_second: topic.per_second,
-        behind: topic.behind,
-        trouble: topic.trouble.as_deref(),
+        records_per_second: topic.per_second,
+        lag: topic.behind,
+        read_error: topic.trouble.as_deref(),
     });
-    watched(&topics.collect::<Vec<_>>())
+    watch_status_report(&topics.collect::<Vec<_>>())
 }
 
 /// Set by Ctrl-C and SIGTERM. The second Ctrl-C ends the process at once.

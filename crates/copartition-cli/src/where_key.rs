@@ -7,7 +7,9 @@ use clap::Args;
 use copartition::Placement;
 use copartition::key::KeyFormat;
 use copartition_analysis::records::Batch;
-use copartition_analysis::{Era, WhereOptions, defaults, delivery_note, is_spelling, key_notes};
+use copartition_analysis::{
+    PartitionCountPeriod, WhereOptions, defaults, delivery_note, is_raw_bytes_format, key_notes,
+};
 use copartition_input::{Fields, InputFormat, Purpose, open};
 
 use crate::args::{Form, Format, Key, Partitioner, Printed, Shown, partition_count};
@@ -74,10 +76,13 @@ pub(crate) struct Where {
 
 impl Where {
     /// The partition counts of the topic, the oldest first.
-    pub(crate) fn history(&self) -> Outcome<Vec<Era>> {
+    pub(crate) fn history(&self) -> Outcome<Vec<PartitionCountPeriod>> {
         match (&self.history, &self.partitions) {
-            (Some(history), _) => Ok(Era::history(history)?),
-            (None, Some(count)) => Ok(vec![Era { count: partition_count(count)?, until: None }]),
+            (Some(history), _) => Ok(PartitionCountPeriod::parse_history(history)?),
+            (None, Some(count)) => Ok(vec![PartitionCountPeriod {
+                partition_count: partition_count(count)?,
+                until: None,
+            }]),
             // clap requires one of them.
             (None, None) => Ok(Vec::new()),
         }
@@ -91,7 +96,7 @@ impl Where {
 
 pub(crate) fn run(args: &Where, out: &mut Out) -> Outcome {
     let history = args.history()?;
-    let partitions = history.last().map(|era| era.count);
+    let partitions = history.last().map(|era| era.partition_count);
     let partitions = partitions.ok_or_else(|| copartition::Error::partition_count(""))?;
     let versions = args.key.versions(&args.shown, args.topic.as_deref())?;
     let question =
@@ -104,7 +109,7 @@ pub(crate) fn run(args: &Where, out: &mut Out) -> Outcome {
                 "--history, --topic and --html take one key, got - for stdin".into(),
             ));
         }
-        if args.shown.schemas.is_given() && !is_spelling(args.key.format.key_format) {
+        if args.shown.schemas.is_given() && !is_raw_bytes_format(args.key.format.key_format) {
             return Err(Failure::Error("a schema encodes one key, got - for stdin".into()));
         }
         return answer_stdin(args, &question, out);
@@ -121,11 +126,11 @@ pub(crate) fn run(args: &Where, out: &mut Out) -> Outcome {
         history,
         topic: args.topic.clone(),
         bootstrap_servers: Some(args.bootstrap_server.clone()),
-        shown: question.shown,
+        key_display: question.shown,
     };
     let answer = match &versions {
-        Some(versions) => options.answer_versions(versions, partitions)?,
-        None => options.answer(key, partitions)?,
+        Some(versions) => options.run_with_versions(versions, partitions)?,
+        None => options.run(key, partitions)?,
     };
     if args.topic.is_some() && answer.commands.is_empty() {
         note("no command: such a record can be on any partition");
@@ -161,9 +166,9 @@ fn answer_stdin(args: &Where, question: &Question, out: &mut Out) -> Outcome {
             let key = record.key;
             // The lines are what is hashed, so the null token stands for a null input.
             let placement = match key {
-                Some(_) => {
-                    question.place(key).map_err(|why| why.with_place(&source.place(record.line)))?
-                }
+                Some(_) => question
+                    .place(key)
+                    .map_err(|why| why.with_place(&source.location(record.line)))?,
                 None => question.partitioner().place(None, question.partitions),
             };
             if placement == Placement::Refused && refused.is_none() {
@@ -177,7 +182,7 @@ fn answer_stdin(args: &Where, question: &Question, out: &mut Out) -> Outcome {
         }
     }
     answers.end(out)?;
-    source.describe().warnings.iter().for_each(|warning| note(warning));
+    source.info().warnings.iter().for_each(|warning| note(warning));
     match refused {
         None => Ok(ExitCode::SUCCESS),
         Some((line, key)) => {

@@ -4,8 +4,9 @@ use copartition_analysis::FileSetting;
 use copartition_input::settings_of;
 
 fn read(name: &str, text: impl AsRef<[u8]>) -> Vec<String> {
-    let line =
-        |it: &FileSetting| it.text().map_or(it.name(), |text| format!("{}={text}", it.name()));
+    let line = |it: &FileSetting| {
+        it.value_text().map_or(it.dotted_name(), |text| format!("{}={text}", it.dotted_name()))
+    };
     match settings_of(name, text.as_ref()) {
         Ok(settings) => settings.iter().map(line).collect(),
         Err(why) => vec![why.to_string()],

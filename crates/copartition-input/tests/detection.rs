@@ -12,7 +12,7 @@ use std::io::Cursor;
 
 use copartition::PartitionCount;
 use copartition::key::KeyFormat;
-use copartition_analysis::records::{Batch, By, LostKeys};
+use copartition_analysis::records::{Batch, LabelSource, LostKeys};
 use copartition_input::{DateOrder, Fields, Purpose, detect};
 use fastrand::Rng;
 
@@ -44,15 +44,15 @@ fn read(name: &str, input: impl Into<Vec<u8>>, fields: &Fields) -> Result<Read, 
         for record in batch.records() {
             read.records.push((record.key.map(Into::into), record.partition));
             read.lines.push(record.line);
-            read.times.push(record.log.timestamp);
+            read.times.push(record.metadata.timestamp);
         }
     }
-    let (note, labels) = (found.note.unwrap_or_default(), source.describe().labels.into());
+    let (note, labels) = (found.note.unwrap_or_default(), source.info().labels.into());
     Ok(Read {
         note,
         labels,
-        warnings: source.describe().warnings,
-        lost: source.describe().lost_keys,
+        warnings: source.info().warnings,
+        lost: source.info().lost_keys,
         ..read
     })
 }
@@ -208,7 +208,7 @@ fn keys_that_a_tool_changed_are_recovered_where_that_is_certain() {
 #[test]
 fn json_keys_of_the_console_consumer_count_as_decoded_unless_a_rule_explains_them() {
     let decoded = written("Partition:$P\t\"$K\"\t{}\n", &orders());
-    assert_eq!(read("in", &*decoded, &options()).unwrap().lost.map(|it| it.lost), Some(40));
+    assert_eq!(read("in", &*decoded, &options()).unwrap().lost.map(|it| it.lost_records), Some(40));
     let exact = Fields { exact_bytes: true, ..options() };
     assert_eq!(read("in", decoded, &exact).unwrap().records.len(), 40);
 
@@ -222,7 +222,7 @@ fn json_keys_of_the_console_consumer_count_as_decoded_unless_a_rule_explains_the
 
 #[test]
 fn headers_are_found_in_every_shape() {
-    let by = Fields { by: Some(By::Header("h".into())), ..options() };
+    let by = Fields { by: Some(LabelSource::Header("h".into())), ..options() };
     for headers in [
         r#"["g","y","h","x"]"#,
         r#"{"g":"y","h":"x"}"#,
@@ -365,7 +365,7 @@ fn large_inputs_keep_their_order_their_lines_and_their_counts() {
         let found = read("in", &*text, &options()).unwrap();
         assert!(found.records == placed(&records), "{record}");
         assert!(found.lines.iter().copied().eq((0..40_000).map(|at| 2 + at * lines)), "{record}");
-        assert_eq!(found.lost.map(|it| (it.lost, it.of)), Some((1, 40_001)));
+        assert_eq!(found.lost.map(|it| (it.lost_records, it.keyed_records)), Some((1, 40_001)));
         let why =
             read("in", [&*text, broken, &text[start.len()..]].concat(), &options()).unwrap_err();
         assert!(why.starts_with(&format!("in:{}: ", 2 + 40_001 * lines)), "{why}");

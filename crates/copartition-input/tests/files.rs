@@ -4,9 +4,9 @@ use std::io::{self, Read};
 
 use copartition::PartitionCount;
 use copartition::key::KeyFormat;
-use copartition_analysis::limits::KEY_MEMORY;
-use copartition_analysis::records::{Batch, Part};
-use copartition_analysis::{Observed, Shown, SimulatedAssigner, SpreadCounter};
+use copartition_analysis::limits::DEFAULT_KEY_MEMORY;
+use copartition_analysis::records::{Batch, RecordFilter};
+use copartition_analysis::{KeyDisplay, ObservedTopic, SimulatedAssigner, SpreadCounter};
 use copartition_input::{Fields, InputFormat, open};
 
 type Row = (Option<Vec<u8>>, Option<u32>, u64, u64);
@@ -107,7 +107,7 @@ fn spaces_and_blank_lines_at_the_end_are_kept_with_a_warning()
     let keys: Vec<_> = batch.records().filter_map(|record| record.key).collect();
     assert_eq!(keys, [b"a ".as_slice(), b"", b"b", b"", b""]);
     assert_eq!(
-        source.describe().warnings,
+        source.info().warnings,
         [
             "in: keys with a space at their start or end, which is a part of the key: 1",
             "in: blank lines at the end, read as empty keys: 2"
@@ -401,7 +401,7 @@ fn a_json_field_that_no_record_has_is_warned_about() -> Result<(), Box<dyn std::
     let input = Box::new(&b"{\"key\":\"a\"}\n"[..]);
     let mut source = open(InputFormat::Ndjson, "in", input, &fields("kee", None, None))?;
     while source.read(&mut Batch::new())? {}
-    assert_eq!(source.describe().warnings, ["in: no record has a field kee"]);
+    assert_eq!(source.info().warnings, ["in: no record has a field kee"]);
     Ok(())
 }
 
@@ -544,21 +544,26 @@ fn a_sample_of_keys_holds_the_same_keys_of_every_input() -> Result<(), Box<dyn s
         null_token: Some(b"NO KEY".to_vec()),
         ..Fields::default()
     };
-    let observed = |keys: std::ops::Range<u32>| -> Result<Observed, Box<dyn std::error::Error>> {
-        let rows: String = keys.map(|key| format!("user-{},{}\n", key % 9000, key % 12)).collect();
-        let input = Box::new(io::Cursor::new(format!("k,p\n{rows}")));
-        let mut csv = open(InputFormat::Csv, "in", input, &fields)?;
-        let mut observed = Observed::new(n, usize::MAX);
-        let sample = Part { keys: Some("10%".parse()?), ..Part::default() };
-        sample.read(csv.as_mut(), |source| observed.add(source))?;
-        Ok(observed)
-    };
+    let observed =
+        |keys: std::ops::Range<u32>| -> Result<ObservedTopic, Box<dyn std::error::Error>> {
+            let rows: String =
+                keys.map(|key| format!("user-{},{}\n", key % 9000, key % 12)).collect();
+            let input = Box::new(io::Cursor::new(format!("k,p\n{rows}")));
+            let mut csv = open(InputFormat::Csv, "in", input, &fields)?;
+            let mut observed = ObservedTopic::new(n, usize::MAX);
+            let sample =
+                RecordFilter { key_sample: Some("10%".parse()?), ..RecordFilter::default() };
+            sample.apply(csv.as_mut(), |source| observed.read_source(source))?;
+            Ok(observed)
+        };
     let [one, other] = [observed(0..9000)?, observed(3000..21_000)?];
     assert!(one.is_sampled() && (850..950).contains(&one.key_count()), "{}", one.key_count());
-    assert_eq!(one.records(), one.key_count() as u64);
+    assert_eq!(one.record_count(), one.key_count() as u64);
     // All records of each key.
-    assert_eq!(other.records(), 2 * other.key_count() as u64);
-    let keys = |of: &Observed| of.keys().iter().map(|(key, _)| key.to_vec()).collect::<Vec<_>>();
+    assert_eq!(other.record_count(), 2 * other.key_count() as u64);
+    let keys = |of: &ObservedTopic| {
+        of.sorted_keys().iter().map(|(key, _)| key.to_vec()).collect::<Vec<_>>()
+    };
     assert_eq!(keys(&one), keys(&other));
     Ok(())
 }
@@ -574,10 +579,10 @@ fn a_sample_of_keys_keeps_the_share_of_records_without_a_key_and_the_estimates()
     // The limit for exact counting is so low that their number is an estimate.
     let mut spread =
         SpreadCounter::new(&java, PartitionCount::try_from(12)?, SimulatedAssigner::Apart, 0)?
-            .within(1000, KEY_MEMORY);
-    let sample = Part { keys: Some("10%".parse()?), ..Part::default() };
-    sample.read(lines.as_mut(), |source| spread.add(source))?;
-    let report = spread.answer(0, &Shown::default());
+            .with_limits(1000, DEFAULT_KEY_MEMORY);
+    let sample = RecordFilter { key_sample: Some("10%".parse()?), ..RecordFilter::default() };
+    sample.apply(lines.as_mut(), |source| spread.read_source(source))?;
+    let report = spread.to_result(0, &KeyDisplay::default());
     assert!((9_700..10_300).contains(&report.totals.null_key_records), "{report:?}");
     assert!(!report.keys.keys_exact);
     let keyed = report.totals.records - report.totals.null_key_records;

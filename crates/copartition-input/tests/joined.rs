@@ -32,7 +32,7 @@ fn read(text: &str, fields: &Fields) -> Result<Read, Error> {
         let text = |key: Option<&[u8]>| String::from_utf8_lossy(key.unwrap_or(b"NULL")).into();
         records.extend(batch.records().map(|record| (text(record.key), record.partition)));
     }
-    let skipped = source.describe().skipped.into_iter();
+    let skipped = source.info().skipped.into_iter();
     Ok(Read { records, skipped: skipped.map(|it| (it.kind, it.count, it.first_line)).collect() })
 }
 

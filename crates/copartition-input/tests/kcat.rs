@@ -3,14 +3,14 @@
 use std::io::Cursor;
 
 use copartition::{PartitionCount, Rule};
-use copartition_analysis::records::{Batch, By, Source};
+use copartition_analysis::records::{Batch, LabelSource, RecordSource};
 use copartition_input::{Fields, Purpose, detect};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 const CONSOLE_CONSUMER: &str = "Partition:%p\t%k\t%s\n";
 
-fn open(name: &str, dump: &[u8], fields: Fields) -> Outcome<Box<dyn Source>> {
+fn open(name: &str, dump: &[u8], fields: Fields) -> Outcome<Box<dyn RecordSource>> {
     let partitions = Some(PartitionCount::try_from(12)?);
     let fields = Fields { partitions, purpose: Purpose::Partitions, ..fields };
     Ok(detect(None, name, Box::new(Cursor::new(dump.to_vec())), &fields)?.source)
@@ -35,7 +35,7 @@ fn round_trip(keys: &[Vec<u8>], format: &str) -> Outcome<(Vec<Vec<u8>>, Option<S
     while source.read(&mut batch)? {
         read.extend(batch.records().map(|record| record.key.unwrap_or_default().to_vec()));
     }
-    Ok((read, source.describe().coverage().gap()))
+    Ok((read, source.info().coverage().describe_gap()))
 }
 
 fn longs(ids: std::ops::Range<u64>) -> Vec<Vec<u8>> {
@@ -120,11 +120,11 @@ fn a_fractional_ts_is_read_or_gets_a_warning() -> Outcome {
             (open("dump", dump.as_bytes(), Fields::default())?, Batch::new());
         source.read(&mut batch)?;
         assert_eq!(
-            batch.records().next().map(|record| record.log.timestamp),
+            batch.records().next().map(|record| record.metadata.timestamp),
             Some(expected),
             "{ts}"
         );
-        assert_eq!(source.describe().warnings.len(), warnings, "{ts}");
+        assert_eq!(source.info().warnings.len(), warnings, "{ts}");
     }
     Ok(())
 }
@@ -135,7 +135,7 @@ fn an_empty_dump_can_be_grouped_by_anything() -> Outcome {
         [("stdin", ""), ("a.csv", ""), ("a.ndjson", ""), ("a.ndjson", "\n"), ("a.json", "[]\n")]
     {
         for by in ["header:service", "field:service", "hour", "producer-id"] {
-            let fields = Fields { by: By::named(by), ..Fields::default() };
+            let fields = Fields { by: LabelSource::from_name(by), ..Fields::default() };
             assert!(!open(name, dump.as_bytes(), fields)?.read(&mut Batch::new())?, "{name} {by}");
         }
     }

@@ -47,7 +47,7 @@ fn read_from(input: impl Read + 'static, fields: &Fields) -> Result<Found, Error
             found.partitions.extend(record.partition);
         }
     }
-    let source = detected.source.describe();
+    let source = detected.source.info();
     let note = detected.note.unwrap_or_default();
     Ok(Found { note, warnings: source.warnings, lost: source.lost_keys, ..found })
 }
@@ -320,7 +320,9 @@ fn what_a_printed_table_has_cut_or_left_out_is_named() {
     ] {
         let found = read(table).unwrap();
         assert_eq!(found.keys, ["user-1"]);
-        assert!(found.lost.is_some_and(|lost| lost.lost == 1 && lost.why.contains("cut")));
+        assert!(
+            found.lost.is_some_and(|lost| lost.lost_records == 1 && lost.reason.contains("cut"))
+        );
         assert!(found.warnings.iter().any(|it| it.contains("leaves out rows")), "{found:?}");
     }
 }
@@ -454,7 +456,9 @@ fn null_keys_do_not_show_that_keys_are_base64() {
     assert_eq!(found.records()[200..], records);
     let beyond_any_sample = read(&written(&null.repeat(1100), pattern, &records)).unwrap();
     assert!(
-        beyond_any_sample.lost.is_some_and(|it| it.lost == 20 && it.why.contains("--key-format"))
+        beyond_any_sample
+            .lost
+            .is_some_and(|it| it.lost_records == 20 && it.reason.contains("--key-format"))
     );
 }
 

@@ -2,7 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test must stop if its file cannot be read")]
 
-use copartition_analysis::{Answer, CheckConfigOptions, CheckedConfig};
+use copartition_analysis::{AnalysisResult, CheckConfigOptions, CheckedConfig};
 use copartition_input::settings_of;
 
 const ROUND_ROBIN: &str = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
@@ -11,7 +11,7 @@ const DOTNET: &str = "confluent-kafka-dotnet";
 fn checked(client: &str, name: &str, text: &str, arguments: &[&str]) -> CheckedConfig {
     let file = settings_of(name, text.replace("RR", ROUND_ROBIN).as_bytes()).unwrap();
     let settings = arguments.iter().map(|text| text.replace("RR", ROUND_ROBIN)).collect();
-    CheckConfigOptions { settings, like: None }.answer_with_file(client, &file).unwrap()
+    CheckConfigOptions { settings, target_partitioner: None }.run_with_file(client, &file).unwrap()
 }
 
 /// The exit status, and the partitioner; that of each producer if they differ.

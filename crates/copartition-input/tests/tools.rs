@@ -5,7 +5,7 @@ use std::fs;
 use std::io::{self, Read, Write};
 
 use copartition::key::KeyFormat;
-use copartition_analysis::records::{Batch, By, LogEntry, LostKeys, Source};
+use copartition_analysis::records::{Batch, LabelSource, LostKeys, RecordMetadata, RecordSource};
 use copartition_input::{Fields, InputFormat, Purpose, open};
 
 type Result<T, E = Box<dyn std::error::Error>> = std::result::Result<T, E>;
@@ -26,7 +26,7 @@ struct Sent {
 
 /// What was read.
 struct Read1 {
-    records: Vec<(Sent, LogEntry)>,
+    records: Vec<(Sent, RecordMetadata)>,
     labels: Vec<String>,
     warnings: Vec<String>,
     lost: Option<LostKeys>,
@@ -62,27 +62,27 @@ fn read_by(
     read_all(open(format, name, Box::new(input), fields).map_err(text)?)
 }
 
-fn read_all(mut source: Box<dyn Source>) -> Result<Read1, String> {
+fn read_all(mut source: Box<dyn RecordSource>) -> Result<Read1, String> {
     let text = |why: copartition_analysis::Error| why.to_string();
     let (mut batch, mut records) = (Batch::new(), Vec::new());
     while source.read(&mut batch).map_err(text)? {
         records.extend(batch.records().map(|record| {
-            let is_there = record.log.tombstone != Some(true);
+            let is_there = record.metadata.tombstone != Some(true);
             let sent = Sent {
                 partition: record.partition,
-                offset: record.log.offset,
-                timestamp: record.log.timestamp,
+                offset: record.metadata.offset,
+                timestamp: record.metadata.timestamp,
                 key: record.key.map(<[u8]>::to_vec),
-                value: record.log.value_bytes.filter(|_| is_there),
+                value: record.metadata.value_bytes.filter(|_| is_there),
             };
-            (sent, record.log)
+            (sent, record.metadata)
         }));
     }
     Ok(Read1 {
         records,
-        labels: source.describe().labels.to_vec(),
-        warnings: source.describe().warnings,
-        lost: source.describe().lost_keys,
+        labels: source.info().labels.to_vec(),
+        warnings: source.info().warnings,
+        lost: source.info().lost_keys,
     })
 }
 
@@ -270,7 +270,7 @@ fn records_are_grouped_by_what_the_tools_print() -> Result<()> {
     };
     let none = Fields::default();
     let (kcat, console) = (data("kcat-1.7.1.ndjson")?, data("console-consumer-4.1.0.txt")?);
-    let service = || By::Header("service".into());
+    let service = || LabelSource::Header("service".into());
     // The last header of a name counts, and one without a value is null.
     let services =
         [("(no such header)", 17), ("billing", 1), ("checkout", 1), ("null", 1), ("retry", 1)];
@@ -278,24 +278,28 @@ fn records_are_grouped_by_what_the_tools_print() -> Result<()> {
     is(&labels(ConsoleConsumer, &console, &none, service())?, &services);
     for (format, input) in [(Kcat, &kcat), (ConsoleConsumer, &console)] {
         let hours = [("2026-01-01T00:00Z", 18), ("2026-01-01T01:00Z", 3)];
-        is(&labels(format, input, &none, By::Hour)?, &hours);
+        is(&labels(format, input, &none, LabelSource::Hour)?, &hours);
     }
     let key = Fields { key: Some("k".into()), timestamp: Some("t".into()), ..Fields::default() };
     let csv = b"k,s,t\na,x,0\nb,,3600000\nc,x,\n";
-    is(&labels(Csv, csv, &key, By::Field("s".into()))?, &[("", 1), ("x", 2)]);
+    is(&labels(Csv, csv, &key, LabelSource::Field("s".into()))?, &[("", 1), ("x", 2)]);
     let ndjson = b"{\"k\":\"a\",\"s\":\"x\",\"t\":0}\n{\"k\":\"b\",\"s\":7}\n{\"k\":\"c\"}\n";
     let fields = [("(no such field)", 1), ("7", 1), ("x", 1)];
-    is(&labels(Ndjson, ndjson, &key, By::Field("s".into()))?, &fields);
+    is(&labels(Ndjson, ndjson, &key, LabelSource::Field("s".into()))?, &fields);
     let hours = [("(no timestamp)", 1), ("1970-01-01T00:00Z", 1), ("1970-01-01T01:00Z", 1)];
-    is(&labels(Csv, csv, &key, By::Hour)?, &hours);
+    is(&labels(Csv, csv, &key, LabelSource::Hour)?, &hours);
 
     let of_value = br#"{"topic":"t","partition":0,"offset":0,"ts":0,"key":"a","payload":"{\"s\":{\"name\":\"x\"}}"}"#;
     for path in ["s.name", "payload.s.name"] {
-        is(&labels(Kcat, of_value, &none, By::Field(path.into()))?, &[("x", 1)]);
+        is(&labels(Kcat, of_value, &none, LabelSource::Field(path.into()))?, &[("x", 1)]);
     }
 
     assert_eq!(
-        error(InputFormat::Lines, &kcat, &Fields { by: Some(By::Hour), ..Fields::default() }),
+        error(
+            InputFormat::Lines,
+            &kcat,
+            &Fields { by: Some(LabelSource::Hour), ..Fields::default() }
+        ),
         "in: one key per line has nothing for --by; name another format with --input"
     );
     let without = b"CreateTime:1\tPartition:0\ta\tb\n";
@@ -343,14 +347,18 @@ fn records_with_decoded_keys_are_left_out_and_counted() -> Result<()> {
         let input = line(members) + &line(r#""key":"b""#);
         let found = read(InputFormat::Kcat, input.as_bytes(), &Fields::default())?;
         assert_eq!(keys(&found), [Some(&b"b"[..])], "{members}");
-        assert_eq!(found.lost, Some(LostKeys { lost: 1, of: 2, why }), "{members}");
+        assert_eq!(
+            found.lost,
+            Some(LostKeys { lost_records: 1, keyed_records: 2, reason: why }),
+            "{members}"
+        );
         let each = Fields { purpose: Purpose::EachKey, ..Fields::default() };
         let refused = error(InputFormat::Kcat, input.as_bytes(), &each);
         assert!(refused.starts_with("in:1: key must be the bytes that were sent"), "{refused}");
     }
     let own = Fields { key: Some("m.key".into()), ..Fields::default() };
     let line = br#"{"m":{"key":"a","keySchemaId":7}}"#;
-    assert_eq!(read(InputFormat::Ndjson, line, &own)?.lost.map(|it| it.why), Some(decoded));
+    assert_eq!(read(InputFormat::Ndjson, line, &own)?.lost.map(|it| it.reason), Some(decoded));
     let unset = br#"{"m":{"key":"a","keySchemaId":null},"keySchemaId":5}"#;
     assert_eq!(read(InputFormat::Ndjson, unset, &own).map(|read| read.records.len()), Ok(1));
     let hex = Fields { key_format: KeyFormat::Hex, ..own };
@@ -787,7 +795,7 @@ mod parquet {
             offset: Some("log.offset".into()),
             timestamp: Some("time".into()),
             value: Some("value".into()),
-            by: Some(By::Field("text".into())),
+            by: Some(LabelSource::Field("text".into())),
             ..fields("key")
         };
         for compression in FILES {

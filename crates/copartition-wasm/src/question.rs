@@ -1,10 +1,13 @@
 use std::error::Error;
 
 use copartition::key::KeyFormat;
-use copartition_analysis::report::{Mood, Report};
-use copartition_analysis::{Answer, ExplainOptions, OnePartition, PlanOptions, defaults, settings};
+use copartition_analysis::report::{Report, Severity};
+use copartition_analysis::{
+    AnalysisResult, ClientsOnPartition, ExplainOptions, PlanOptions, defaults,
+    find_matching_settings,
+};
 #[cfg(feature = "records")]
-use copartition_analysis::{IdentifyOptions, KeyOptions, SplitKeysOptions, clients};
+use copartition_analysis::{IdentifyOptions, KeyOptions, SplitKeysOptions, list_clients};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -84,7 +87,7 @@ struct Reply<'a, A> {
     html: String,
     /// The clients on each partition, where the question is about a key.
     #[serde(skip_serializing_if = "Option::is_none")]
-    by_partition: Option<Vec<OnePartition>>,
+    by_partition: Option<Vec<ClientsOnPartition>>,
     /// What was detected in the records, and warnings about them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     notes: Vec<String>,
@@ -111,8 +114,8 @@ fn answered_in_json(question: Question, records: Vec<u8>) -> Result<String, Box<
         Question::Explain { key, key_format, partitions } => {
             let key = key.map(|key| bytes(&key, key_format.as_deref())).transpose()?;
             let options = ExplainOptions { all: true, ..Default::default() };
-            let explained = options.answer(key.as_deref(), count(&partitions)?);
-            reply(&explained, "", Some(explained.by_partition()))
+            let explained = options.run(key.as_deref(), count(&partitions)?);
+            reply(&explained, "", Some(explained.clients_by_partition()))
         }
         #[cfg(feature = "records")]
         Question::Key { key, key_format, partitions } => {
@@ -121,16 +124,16 @@ fn answered_in_json(question: Question, records: Vec<u8>) -> Result<String, Box<
                 key_format: format(key_format.as_deref())?,
                 ..Default::default()
             };
-            reply(&options.answer([key.as_bytes()])?, "", None)
+            reply(&options.run([key.as_bytes()])?, "", None)
         }
         Question::Plan { partitions, to } => {
             let partitions = count(&partitions)?;
-            let options = PlanOptions { to: Some(count(&to)?), ..Default::default() };
-            reply(&options.answer(partitions)?, "", None)
+            let options = PlanOptions { to_partitions: Some(count(&to)?), ..Default::default() };
+            reply(&options.run_without_records(partitions)?, "", None)
         }
         #[cfg(feature = "records")]
         Question::PlanTopic { to, topic } => {
-            let options = PlanOptions { to: Some(count(&to)?), ..Default::default() };
+            let options = PlanOptions { to_partitions: Some(count(&to)?), ..Default::default() };
             reply_about(topic.analyze(records, |n| options.start(n))?, &topic.name)
         }
         #[cfg(feature = "records")]
@@ -143,39 +146,44 @@ fn answered_in_json(question: Question, records: Vec<u8>) -> Result<String, Box<
             let options = SplitKeysOptions::default();
             reply_about(topic.analyze(records, |n| options.start(n))?, &topic.name)
         }
-        Question::Settings { client, like } => reply(&settings(&client, &like)?, "", None),
+        Question::Settings { client, like } => {
+            reply(&find_matching_settings(&client, &like)?, "", None)
+        }
         #[cfg(feature = "records")]
-        Question::Clients {} => reply(&clients(), "", None),
+        Question::Clients {} => reply(&list_clients(), "", None),
     }
 }
 
 fn reply(
-    answer: &impl Answer,
+    answer: &impl AnalysisResult,
     name: &str,
-    by_partition: Option<Vec<OnePartition>>,
+    by_partition: Option<Vec<ClientsOnPartition>>,
 ) -> Result<String, Box<dyn Error>> {
-    reply_with(answer, &answer.report(name, defaults::TOP), by_partition, Vec::new())
+    reply_with(answer, &answer.to_report(name, defaults::TOP), by_partition, Vec::new())
 }
 
 #[cfg(feature = "records")]
-fn reply_about(analyzed: Analyzed<impl Answer>, name: &str) -> Result<String, Box<dyn Error>> {
-    let report = analyzed.answer.report(name, defaults::TOP).with_coverage(&analyzed.coverage);
+fn reply_about(
+    analyzed: Analyzed<impl AnalysisResult>,
+    name: &str,
+) -> Result<String, Box<dyn Error>> {
+    let report = analyzed.answer.to_report(name, defaults::TOP).with_coverage(&analyzed.coverage);
     reply_with(&analyzed.answer, &report, None, analyzed.notes)
 }
 
 fn reply_with(
-    answer: &impl Answer,
+    answer: &impl AnalysisResult,
     report: &Report,
-    by_partition: Option<Vec<OnePartition>>,
+    by_partition: Option<Vec<ClientsOnPartition>>,
     notes: Vec<String>,
 ) -> Result<String, Box<dyn Error>> {
-    let mood = match report.mood() {
-        Mood::Fine => "fine",
-        Mood::Notable => "notable",
-        Mood::Differs => "differs",
-        Mood::Unsure => "unsure",
+    let mood = match report.severity() {
+        Severity::Ok => "fine",
+        Severity::Notice => "notable",
+        Severity::Failure => "differs",
+        Severity::Unknown => "unsure",
     };
-    let (verdict, html) = (report.verdict(), report.folded());
+    let (verdict, html) = (report.headline(), report.to_folded_html());
     Ok(serde_json::to_string(&Reply { answer, verdict, mood, html, by_partition, notes })?)
 }
 

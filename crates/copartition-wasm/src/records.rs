@@ -44,7 +44,7 @@ impl Records {
         &self,
         records: Vec<u8>,
         start: impl FnOnce(PartitionCount) -> Result<A, analysis::Error>,
-    ) -> Result<Analyzed<A::Answer>, Box<dyn Error>> {
+    ) -> Result<Analyzed<A::Output>, Box<dyn Error>> {
         let records: Rc<[u8]> = records.into();
         let count = match self.partitions {
             Some(_) => self.count()?,
@@ -52,13 +52,13 @@ impl Records {
         };
         let mut analysis = start(count)?;
         let Detected { mut source, note, format, .. } = self.source(&records, Some(count))?;
-        analysis.add(source.as_mut()).map_err(|why| match (why.kind(), format) {
+        analysis.read_source(source.as_mut()).map_err(|why| match (why.kind(), format) {
             (ErrorKind::NoPartition, InputFormat::Lines) => {
                 format!("{why}: each line must be a key and its partition, such as user-3,5")
             }
             _ => why.to_string(),
         })?;
-        let description = source.describe();
+        let description = source.info();
         let coverage = description.coverage();
         let notes = note.into_iter().chain(description.warnings).collect();
         Ok(Analyzed { answer: analysis.finish()?, notes, coverage })

@@ -9,15 +9,15 @@
 //!   sees it (KIP-534), so a higher `delete.retention.ms` protects only later tombstones.
 //! - The copy is checked before anything else is written to the new topic.
 
-use crate::report::{Command, Instruction, quoted};
+use crate::report::{Instruction, SuggestedCommand, quoted};
 
 /// The parts of a move to a new topic that depend on the topic and on its fault.
 #[derive(Default)]
-pub(crate) struct TopicMove {
+pub(crate) struct TopicMigration {
     /// The partitioner of the new topic; `None` if one of the `decisions` chooses it.
     pub(crate) partitioner: Option<&'static str>,
     /// The partition count of the new topic.
-    pub(crate) partitions: u32,
+    pub(crate) partition_count: u32,
     /// Whether the old topic is compacted; `None` if that is not known.
     pub(crate) is_compacted: Option<bool>,
     /// What the user must decide before the first copy. That can take days.
@@ -27,9 +27,9 @@ pub(crate) struct TopicMove {
     /// What the user does after the first copy, while the clients still run.
     pub(crate) preparations: Vec<Instruction>,
     /// The command that lists the misplaced keys, whose values a correct delete would have missed.
-    pub(crate) suspect_keys: Option<Command>,
+    pub(crate) suspect_keys: Option<SuggestedCommand>,
     /// What to change while the producers are stopped.
-    pub(crate) changes: Vec<Instruction>,
+    pub(crate) producer_changes: Vec<Instruction>,
     /// The subcommand that checks the new topic at the end, with its options.
     pub(crate) final_check: String,
 }
@@ -40,7 +40,7 @@ pub(crate) struct CustomCopy {
     pub(crate) check: Instruction,
 }
 
-impl TopicMove {
+impl TopicMigration {
     /// Returns the steps in their order.
     pub(crate) fn steps(&self) -> Vec<Instruction> {
         let mut steps = Vec::new();
@@ -74,11 +74,11 @@ impl TopicMove {
             steps.push(self.compare_with_source());
         }
 
-        steps.extend_from_slice(&self.changes);
+        steps.extend_from_slice(&self.producer_changes);
         steps.push(Instruction::new("Start the consumers and then the producers, on NEW."));
         steps.push(
             Instruction::new("Check NEW after every producer and periodic job has written to it.")
-                .with_command(Command::OnNewTopic(self.final_check.clone())),
+                .with_command(SuggestedCommand::OnNewTopic(self.final_check.clone())),
         );
         steps
     }
@@ -95,12 +95,12 @@ impl TopicMove {
         } else {
             "Copy the records, while the clients run.".into()
         };
-        let command = Command::Copy(format!("-P {}", self.partitioner_name()));
+        let command = SuggestedCommand::TopicCopier(format!("-P {}", self.partitioner_name()));
         [
             Instruction::new(first).with_command(command.clone()),
             second.with_command(command),
             Instruction::new("Check the copy. It must print PASS.")
-                .with_command(Command::Copy("--check".into())),
+                .with_command(SuggestedCommand::TopicCopier("--check".into())),
         ]
     }
 
@@ -108,7 +108,7 @@ impl TopicMove {
         self.if_compacted(
             "Raise delete.retention.ms to outlast the move. That protects only new deletes.",
         )
-        .with_command(Command::KafkaTool(
+        .with_command(SuggestedCommand::KafkaTool(
             "kafka-configs.sh --bootstrap-server BROKER --topic TOPIC --alter --add-config \
                  delete.retention.ms=MILLISECONDS"
                 .into(),
@@ -117,17 +117,17 @@ impl TopicMove {
 
     fn save_deletes(&self) -> Instruction {
         self.if_compacted(&format!("Save the deletes now. {DELETE_DEADLINE}"))
-            .with_command(Command::SaveDeletes)
+            .with_command(SuggestedCommand::SaveDeletes)
     }
 
     fn create_topic(&self) -> Instruction {
         Instruction::new(
             "Create the topic NEW with all settings of the old one, above all cleanup.policy.",
         )
-        .with_command(Command::KafkaTool(format!(
+        .with_command(SuggestedCommand::KafkaTool(format!(
             "kafka-topics.sh --bootstrap-server BROKER --create --topic NEW --partitions {} \
                  --replication-factor REPLICAS --config NAME=VALUE",
-            self.partitions
+            self.partition_count
         )))
     }
 
@@ -167,7 +167,7 @@ impl TopicMove {
 }
 
 /// Returns the steps that change a topic without a move. Its old records stay on their partitions.
-pub(crate) fn change_in_place(changes: &[Instruction]) -> Vec<Instruction> {
+pub(crate) fn in_place_steps(changes: &[Instruction]) -> Vec<Instruction> {
     let mut steps = vec![stop_producers(), drain_consumers()];
     steps.extend_from_slice(changes);
     steps.push(Instruction::new("Start the consumers and then the producers."));
@@ -184,7 +184,7 @@ fn stop_producers() -> Instruction {
 
 fn drain_consumers() -> Instruction {
     Instruction::new("Stop the consumers once they have read everything.").with_command(
-        Command::KafkaTool(
+        SuggestedCommand::KafkaTool(
             "kafka-consumer-groups.sh --bootstrap-server BROKER --describe --group GROUP".into(),
         ),
     )
@@ -192,7 +192,7 @@ fn drain_consumers() -> Instruction {
 
 fn reset_offsets() -> Instruction {
     Instruction::new("Move each consumer group to the end of NEW, except those of Kafka Streams.")
-        .with_command(Command::KafkaTool(
+        .with_command(SuggestedCommand::KafkaTool(
             "kafka-consumer-groups.sh --bootstrap-server BROKER --group GROUP --topic NEW --reset-offsets \
              --to-latest --execute"
                 .into(),

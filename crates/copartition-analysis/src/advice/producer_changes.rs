@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use copartition::Rule;
 
 use crate::clients::Fix;
-use crate::inference::{Part, rule_name};
-use crate::report::{Command, Instruction, key_count, quoted};
+use crate::inference::{Part, describe_rule};
+use crate::report::{Instruction, SuggestedCommand, format_key_count, quoted};
 
 /// What the records show about producers without a known partitioner.
 #[derive(Clone, Debug)]
@@ -36,13 +36,13 @@ const DROP_COUNT: &str = "Remove that number from its code or its settings, or r
 
 /// Returns the step for the producers of a known partitioner.
 pub(super) fn match_partitioner(fix: &Fix, moved_keys: usize) -> Instruction {
-    let (whose, like) = (fix.whose(), quoted(fix.like.name()));
+    let (whose, like) = (fix.client_name(), quoted(fix.like.name()));
     let mut text = format!(
         "Make the {whose} producers match {like}, also idle jobs and other clients that hash with {}.",
         fix.rule.name()
     );
     if moved_keys > 0 {
-        text += &format!(" That also moves {} that only they wrote.", key_count(moved_keys));
+        text += &format!(" That also moves {} that only they wrote.", format_key_count(moved_keys));
     }
     with_settings(text, fix)
 }
@@ -52,7 +52,7 @@ pub(super) fn match_partitioner(fix: &Fix, moved_keys: usize) -> Instruction {
 pub(super) fn match_unknown_producers(lead: &Lead, like: Option<&str>) -> Instruction {
     let producers = match (lead, like) {
         (_, None) => "all producers".into(),
-        (Lead::KeyPart(rule), _) => format!("the producers that use {}", rule_name(rule)),
+        (Lead::KeyPart(rule), _) => format!("the producers that use {}", describe_rule(rule)),
         (Lead::EmptyKeys, _) => "the producers of the empty or null keys".into(),
         _ => "the producers of the unexplained records".into(),
     };
@@ -60,7 +60,10 @@ pub(super) fn match_unknown_producers(lead: &Lead, like: Option<&str>) -> Instru
         format!("Change {producers} to match {}.", like.map_or("PARTITIONER".into(), quoted));
     let text = match lead {
         Lead::ProbableClient(fix) => {
-            return with_settings(format!("{task} Their few records fit {}.", fix.whose()), fix);
+            return with_settings(
+                format!("{task} Their few records fit {}.", fix.client_name()),
+                fix,
+            );
         }
         Lead::OnePartition(partition) => {
             return Instruction::new(format!(
@@ -79,8 +82,9 @@ pub(super) fn match_unknown_producers(lead: &Lead, like: Option<&str>) -> Instru
              partitioner of their own."
         ),
     };
-    let command =
-        like.map(|like| Command::Plain(format!("settings CLIENT --like {}", quoted(like))));
+    let command = like.map(|like| {
+        SuggestedCommand::WithoutInput(format!("settings CLIENT --like {}", quoted(like)))
+    });
     Instruction { command, ..Instruction::new(text) }
 }
 
@@ -108,15 +112,24 @@ pub(super) fn use_one_key_form(fixes: BTreeSet<&str>) -> Instruction {
 }
 
 /// Returns what to do about a producer that uses an old partition count.
-pub(crate) fn fix_of_stale(stale: &Part) -> String {
-    format!("find the producer that computes partitions with {}. {DROP_COUNT}", stale.count.get())
+pub(crate) fn stale_count_hint(stale: &Part) -> String {
+    format!(
+        "find the producer that computes partitions with {}. {DROP_COUNT}",
+        stale.partition_count.get()
+    )
 }
 
 fn with_settings(text: String, fix: &Fix) -> Instruction {
-    if fix.is_for_the_commonest() {
-        return Instruction { lines: fix.lines(), ..Instruction::new(format!("{text} Set:")) };
+    if fix.covers_most_common_client() {
+        return Instruction {
+            setting_lines: fix.setting_lines(),
+            ..Instruction::new(format!("{text} Set:"))
+        };
     }
-    let (whose, like) = (fix.whose(), quoted(fix.like.name()));
+    let (whose, like) = (fix.client_name(), quoted(fix.like.name()));
     Instruction::new(format!("{text} This prints how; put your client's name for {whose}:"))
-        .with_command(Command::Plain(format!("settings {} --like {like}", quoted(&whose))))
+        .with_command(SuggestedCommand::WithoutInput(format!(
+            "settings {} --like {like}",
+            quoted(&whose)
+        )))
 }

@@ -21,7 +21,7 @@ pub(crate) fn count<S: Serializer>(
     serializer.serialize_u32(count.get())
 }
 
-pub(crate) fn perhaps_count<S: Serializer>(
+pub(crate) fn optional_count<S: Serializer>(
     count: &Option<PartitionCount>,
     serializer: S,
 ) -> Result<S::Ok, S::Error> {

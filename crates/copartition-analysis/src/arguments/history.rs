@@ -1,21 +1,21 @@
 use copartition::PartitionCount;
 
-use super::{moment_of, whole_number};
+use super::{parse_timestamp_or_age, parse_unsigned};
 use crate::error::Error;
 
 /// A partition count, and until when a topic had it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Era {
+pub struct PartitionCountPeriod {
     /// The topic's partition count.
-    pub count: PartitionCount,
+    pub partition_count: PartitionCount,
     /// When this count ended, in milliseconds since 1970; `None` when that is not known, or when
     /// the topic still has it.
     pub until: Option<i64>,
 }
 
-impl Era {
+impl PartitionCountPeriod {
     /// Reads the partition counts that a topic had, the oldest first: `12,24@TIME` is 12 until TIME
-    /// and 24 since then. Without `@TIME` the time of the change is not known. [`moment_of`] reads
+    /// and 24 since then. Without `@TIME` the time of the change is not known. [`parse_timestamp_or_age`] reads
     /// the time.
     ///
     /// # Errors
@@ -24,22 +24,22 @@ impl Era {
     /// order.
     ///
     /// ```
-    /// use copartition_analysis::Era;
+    /// use copartition_analysis::PartitionCountPeriod;
     ///
-    /// let eras = Era::history("12,24@2026-11-30T00:00:00Z")?;
-    /// assert_eq!((eras[0].count.get(), eras[0].until), (12, Some(1_795_996_800_000)));
-    /// assert_eq!((eras[1].count.get(), eras[1].until), (24, None));
+    /// let eras = PartitionCountPeriod::parse_history("12,24@2026-11-30T00:00:00Z")?;
+    /// assert_eq!((eras[0].partition_count.get(), eras[0].until), (12, Some(1_795_996_800_000)));
+    /// assert_eq!((eras[1].partition_count.get(), eras[1].until), (24, None));
     /// # Ok::<(), copartition_analysis::Error>(())
     /// ```
-    pub fn history(text: &str) -> Result<Vec<Self>, Error> {
+    pub fn parse_history(text: &str) -> Result<Vec<Self>, Error> {
         let mut eras: Vec<Self> = Vec::new();
         let mut last_change = None;
         for era in text.split(',') {
             let (count, since) = match era.split_once('@') {
-                Some((count, since)) => (count, Some(moment_of(since)?)),
+                Some((count, since)) => (count, Some(parse_timestamp_or_age(since)?)),
                 None => (era, None),
             };
-            let count = match whole_number::<i64>(count.as_bytes()) {
+            let count = match parse_unsigned::<i64>(count.as_bytes()) {
                 Some(number) => PartitionCount::try_from(number),
                 None => Err(copartition::Error::partition_count(count)),
             };
@@ -59,7 +59,7 @@ impl Era {
                     before.until = since;
                 }
             }
-            eras.push(Self { count, until: None });
+            eras.push(Self { partition_count: count, until: None });
         }
         Ok(eras)
     }
@@ -68,17 +68,20 @@ impl Era {
     ///
     /// # Errors
     ///
-    /// As [`history`](Self::history), and a history that ends with another count.
-    pub fn history_until(text: Option<&str>, now: PartitionCount) -> Result<Vec<Self>, Error> {
+    /// As [`parse_history`](Self::parse_history), and a history that ends with another count.
+    pub fn parse_history_ending_with(
+        text: Option<&str>,
+        now: PartitionCount,
+    ) -> Result<Vec<Self>, Error> {
         let Some(text) = text else {
-            return Ok(vec![Self { count: now, until: None }]);
+            return Ok(vec![Self { partition_count: now, until: None }]);
         };
-        let history = Self::history(text)?;
+        let history = Self::parse_history(text)?;
         match history.last() {
-            Some(last) if last.count != now => Err(Error::asked(format_args!(
+            Some(last) if last.partition_count != now => Err(Error::asked(format_args!(
                 "history must end with the topic's partition count {}, got {}",
                 now.get(),
-                last.count.get()
+                last.partition_count.get()
             ))),
             _ => Ok(history),
         }
@@ -86,7 +89,7 @@ impl Era {
 
     /// Finds the eras of a history in which a record of this timestamp may have been sent: one, or
     /// more where it is not known when a count changed; all of them without a timestamp.
-    pub fn at(history: &[Self], timestamp: Option<i64>) -> &[Self] {
+    pub fn possible_at(history: &[Self], timestamp: Option<i64>) -> &[Self] {
         let Some(time) = timestamp else {
             return history;
         };
@@ -108,8 +111,11 @@ mod tests {
     use super::*;
 
     fn counts_at(history: &str, time: Option<i64>) -> Result<Vec<u32>, Error> {
-        let history = Era::history(history)?;
-        Ok(Era::at(&history, time).iter().map(|era| era.count.get()).collect())
+        let history = PartitionCountPeriod::parse_history(history)?;
+        Ok(PartitionCountPeriod::possible_at(&history, time)
+            .iter()
+            .map(|era| era.partition_count.get())
+            .collect())
     }
 
     #[test]
@@ -134,7 +140,7 @@ mod tests {
     #[test]
     fn a_history_that_is_none_is_an_error() {
         for text in ["", "0", "12,", "12@5", "12,24@", "12,24@5,48@5", "12;24", "12,24@soon"] {
-            assert!(Era::history(text).is_err(), "{text}");
+            assert!(PartitionCountPeriod::parse_history(text).is_err(), "{text}");
         }
     }
 }

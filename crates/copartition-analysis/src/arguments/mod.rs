@@ -1,12 +1,14 @@
 //! Reads arguments from text: numbers, times, a topic's partition counts.
 
-mod allowed;
 mod history;
-mod number;
+mod integer;
+mod mismatch_limit;
 mod time;
 
-pub use allowed::Allowed;
-pub use history::Era;
-pub use number::whole_number;
-pub(crate) use time::now;
-pub use time::{check_period, moment_of, set_clock, time_of, time_text};
+pub use history::PartitionCountPeriod;
+pub use integer::parse_unsigned;
+pub use mismatch_limit::MismatchLimit;
+pub(crate) use time::now_millis;
+pub use time::{
+    check_period, format_timestamp, parse_timestamp, parse_timestamp_or_age, set_clock,
+};

@@ -8,25 +8,25 @@ use crate::error::Error;
 const DAY: i64 = 86_400_000;
 
 /// Reads the time of a question: how long ago, such as `90s`, `30m`, `1h` or `2d`, or a time as
-/// [`time_of`] reads it.
+/// [`parse_timestamp`] reads it.
 ///
 /// # Errors
 ///
 /// Anything else, and a number that is probably in seconds.
 ///
 /// ```
-/// use copartition_analysis::moment_of;
+/// use copartition_analysis::parse_timestamp_or_age;
 ///
-/// assert!(moment_of("1h")? < moment_of("1m")?);
-/// let why = moment_of("1796004608").unwrap_err().to_string();
+/// assert!(parse_timestamp_or_age("1h")? < parse_timestamp_or_age("1m")?);
+/// let why = parse_timestamp_or_age("1796004608").unwrap_err().to_string();
 /// assert!(why.contains("1796004608000"), "{why}");
 /// # Ok::<(), copartition_analysis::Error>(())
 /// ```
-pub fn moment_of(text: &str) -> Result<i64, Error> {
+pub fn parse_timestamp_or_age(text: &str) -> Result<i64, Error> {
     if let Some(ago) = ago(text) {
-        return Ok(now() - ago);
+        return Ok(now_millis() - ago);
     }
-    let Ok(time) = time_of(text) else {
+    let Ok(time) = parse_timestamp(text) else {
         return Err(Error::asked(format_args!(
             "time must be like 1h (an hour ago), 2026-11-30T02:10 (UTC) or milliseconds since 1970, \
              got {text:?}"
@@ -51,19 +51,19 @@ pub fn check_period(start: Option<i64>, end: Option<i64>) -> Result<(), Error> {
     match start.zip(end) {
         Some((start, end)) if start >= end => Err(Error::asked(format_args!(
             "the period must end after its start, got {} to {}; give the earlier time as the start",
-            time_text(start),
-            time_text(end)
+            format_timestamp(start),
+            format_timestamp(end)
         ))),
         _ => Ok(()),
     }
 }
 
 /// The current time, in milliseconds since 1970.
-pub(crate) fn now() -> i64 {
+pub(crate) fn now_millis() -> i64 {
     CLOCK.get_or_init(|| system_time)()
 }
 
-/// Gives [`moment_of`] a clock, in milliseconds since 1970. WebAssembly needs this before the first
+/// Gives [`parse_timestamp_or_age`] a clock, in milliseconds since 1970. WebAssembly needs this before the first
 /// question, since it has none of its own.
 pub fn set_clock(now: fn() -> i64) {
     CLOCK.get_or_init(|| now);
@@ -84,7 +84,7 @@ fn ago(text: &str) -> Option<i64> {
     let units = [('s', 1000), ('m', 60_000), ('h', 3_600_000), ('d', DAY)];
     let (number, unit) =
         units.iter().find_map(|(unit, it)| Some((text.strip_suffix(*unit)?, it)))?;
-    super::whole_number::<i64>(number.as_bytes())?.checked_mul(*unit)
+    super::parse_unsigned::<i64>(number.as_bytes())?.checked_mul(*unit)
 }
 
 /// Reads a time: milliseconds since 1970, a date such as `2026-11-30`, or a date and a time as RFC
@@ -96,15 +96,15 @@ fn ago(text: &str) -> Option<i64> {
 /// Anything else.
 ///
 /// ```
-/// use copartition_analysis::{time_of, time_text};
+/// use copartition_analysis::{parse_timestamp, format_timestamp};
 ///
-/// assert_eq!(time_of("1796004608500")?, 1_796_004_608_500);
-/// assert_eq!(time_of("2026-11-30T03:10:08.5+01:00")?, 1_796_004_608_500);
-/// assert_eq!(time_text(1_796_004_608_500), "2026-11-30T02:10:08.500Z");
-/// assert_eq!(time_of("2026-11-30")?, time_of("2026-11-30T00:00:00Z")?);
+/// assert_eq!(parse_timestamp("1796004608500")?, 1_796_004_608_500);
+/// assert_eq!(parse_timestamp("2026-11-30T03:10:08.5+01:00")?, 1_796_004_608_500);
+/// assert_eq!(format_timestamp(1_796_004_608_500), "2026-11-30T02:10:08.500Z");
+/// assert_eq!(parse_timestamp("2026-11-30")?, parse_timestamp("2026-11-30T00:00:00Z")?);
 /// # Ok::<(), copartition_analysis::Error>(())
 /// ```
-pub fn time_of(text: &str) -> Result<i64, Error> {
+pub fn parse_timestamp(text: &str) -> Result<i64, Error> {
     let milliseconds = text.bytes().all(|byte| byte.is_ascii_digit());
     let time = if milliseconds { text.parse().ok() } else { rfc_3339(text) };
     time.ok_or_else(|| {
@@ -117,7 +117,7 @@ pub fn time_of(text: &str) -> Result<i64, Error> {
 
 /// Writes a time in milliseconds since 1970 as RFC 3339 has it, in UTC. A client can send any 64 bits
 /// as a timestamp: beyond about 262,000 years it stays a number.
-pub fn time_text(milliseconds: i64) -> String {
+pub fn format_timestamp(milliseconds: i64) -> String {
     let Some(time) = DateTime::from_timestamp_millis(milliseconds) else {
         return milliseconds.to_string();
     };
@@ -152,7 +152,12 @@ mod tests {
             let time = day * DAY + day.rem_euclid(86_400) * 1000 + 123;
             // The year 0 starts on this day.
             if day >= -719_528 {
-                assert_eq!(time_of(&time_text(time)).ok(), Some(time), "{}", time_text(time));
+                assert_eq!(
+                    parse_timestamp(&format_timestamp(time)).ok(),
+                    Some(time),
+                    "{}",
+                    format_timestamp(time)
+                );
                 times += 1;
             }
         }
@@ -171,15 +176,15 @@ mod tests {
             ("2000-02-29T00:01", 951_782_460_000),
             ("2000-02-29T01:00+01:00", 951_782_400_000),
         ] {
-            assert_eq!(time_of(text).ok(), Some(expected), "{text}");
+            assert_eq!(parse_timestamp(text).ok(), Some(expected), "{text}");
         }
     }
 
     #[test]
     fn a_timestamp_in_a_smaller_unit_is_still_written() {
-        assert_eq!(time_text(1_796_004_608_500_000), "58883-02-13T09:01:40.000Z");
-        assert_eq!(time_text(1_796_004_608_500_000_000), "1796004608500000000");
-        assert_eq!(time_text(i64::MIN), i64::MIN.to_string());
+        assert_eq!(format_timestamp(1_796_004_608_500_000), "58883-02-13T09:01:40.000Z");
+        assert_eq!(format_timestamp(1_796_004_608_500_000_000), "1796004608500000000");
+        assert_eq!(format_timestamp(i64::MIN), i64::MIN.to_string());
     }
 
     #[test]
@@ -207,14 +212,14 @@ mod tests {
             "2026-11-30T02:10:08Z ",
             "+026-11-30T02:10:08Z",
         ] {
-            let why = time_of(text).map_err(|why| why.to_string());
+            let why = parse_timestamp(text).map_err(|why| why.to_string());
             assert!(why.is_err_and(|why| why.ends_with(&format!("got {text:?}"))), "{text}");
         }
     }
 
     #[test]
     fn a_moment_may_be_an_age_and_is_never_in_seconds() -> Result<(), Error> {
-        let ages = ["3600s", "60m", "1h", "2d"].map(moment_of);
+        let ages = ["3600s", "60m", "1h", "2d"].map(parse_timestamp_or_age);
         let [seconds, minutes, hour, days] = ages;
         let (hour, days) = (hour?, days?);
         for same in [seconds?, minutes?] {
@@ -228,11 +233,12 @@ mod tests {
             ("-1h", "got \"-1h\""),
             ("9223372036854775807d", "got \"9223372036854775807d\""),
         ] {
-            let why = moment_of(given).err().map(|why| why.to_string()).unwrap_or_default();
+            let why =
+                parse_timestamp_or_age(given).err().map(|why| why.to_string()).unwrap_or_default();
             assert!(why.ends_with(expected), "{given}: {why}");
         }
-        assert_eq!(moment_of("0")?, 0);
-        assert_eq!(moment_of("2026-11-30T00:00")?, time_of("2026-11-30")?);
+        assert_eq!(parse_timestamp_or_age("0")?, 0);
+        assert_eq!(parse_timestamp_or_age("2026-11-30T00:00")?, parse_timestamp("2026-11-30")?);
         Ok(())
     }
 }

@@ -35,7 +35,7 @@ struct RuleClient {
     partitioner: &'static str,
 }
 
-pub(crate) fn rule_and_clients<S: Serializer>(
+pub(crate) fn serialize_rule_with_clients<S: Serializer>(
     rule: &&'static Rule,
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
@@ -46,14 +46,14 @@ pub(crate) fn rule_and_clients<S: Serializer>(
         usage: client.usage.name(),
         partitioner: client.partitioner,
     };
-    let clients = clients_of(rule).into_iter().map(client).collect();
-    let usage = usage_of(rule).map(|usage| usage.name());
+    let clients = clients_using(rule).into_iter().map(client).collect();
+    let usage = rule_usage(rule).map(|usage| usage.name());
     RuleAndClients { rule: rule.name(), usage, clients }.serialize(serializer)
 }
 
 /// Returns the clients that use a rule, the most common first: defaults of current clients, then
 /// settings, retired versions and ports.
-pub fn clients_of(rule: &Rule) -> Vec<&'static Client> {
+pub fn clients_using(rule: &Rule) -> Vec<&'static Client> {
     static BY_RULE: LazyLock<HashMap<&str, Vec<&Client>>> = LazyLock::new(|| {
         let mut clients: Vec<&Client> = CLIENTS.iter().collect();
         clients.sort_by_key(|client| client.usage);
@@ -71,9 +71,9 @@ pub fn clients_of(rule: &Rule) -> Vec<&'static Client> {
 /// The rules, the most common first, each with the most common way in which it is used; `None` for one
 /// that no client row has. Rules over several values place no key, and are left out. Computed once: the
 /// tables never change.
-pub(crate) fn rules() -> &'static [(&'static Rule, Option<Usage>)] {
+pub(crate) fn ranked_rules() -> &'static [(&'static Rule, Option<Usage>)] {
     static RANKED: LazyLock<Vec<(&Rule, Option<Usage>)>> = LazyLock::new(|| {
-        let usage = |rule| clients_of(rule).first().map(|client| client.usage);
+        let usage = |rule| clients_using(rule).first().map(|client| client.usage);
         let of_keys = RULES.iter().filter(|rule| rule.separator().is_none());
         let mut rules: Vec<_> = of_keys.map(|rule| (*rule, usage(rule))).collect();
         rules.sort_by_key(|(_, usage)| (usage.is_none(), *usage));
@@ -83,14 +83,18 @@ pub(crate) fn rules() -> &'static [(&'static Rule, Option<Usage>)] {
 }
 
 /// The commonest way in which a rule is used.
-pub(crate) fn usage_of(rule: &Rule) -> Option<Usage> {
-    rules().iter().find(|(ranked, _)| ranked.name() == rule.name()).and_then(|(_, usage)| *usage)
+pub(crate) fn rule_usage(rule: &Rule) -> Option<Usage> {
+    ranked_rules()
+        .iter()
+        .find(|(ranked, _)| ranked.name() == rule.name())
+        .and_then(|(_, usage)| *usage)
 }
 
 /// Names the clients that have a rule in the most common way, each once; a port by its code.
-pub(crate) fn names(rule: &Rule) -> Vec<&'static str> {
+pub(crate) fn common_client_names(rule: &Rule) -> Vec<&'static str> {
     let mut names: Vec<&'static str> = Vec::new();
-    for client in clients_of(rule).iter().filter(|client| Some(client.usage) == usage_of(rule)) {
+    for client in clients_using(rule).iter().filter(|client| Some(client.usage) == rule_usage(rule))
+    {
         let name = if client.usage == Usage::Port { client.written } else { client.name };
         if !names.contains(&name) {
             names.push(name);
@@ -100,6 +104,6 @@ pub(crate) fn names(rule: &Rule) -> Vec<&'static str> {
 }
 
 /// Names the partitioner of a rule's most common client, or the rule if no client has it.
-pub(crate) fn partitioner_of(rule: &'static Rule) -> &'static str {
-    clients_of(rule).first().map_or(rule.name(), |client| client.partitioner)
+pub(crate) fn common_partitioner_name(rule: &'static Rule) -> &'static str {
+    clients_using(rule).first().map_or(rule.name(), |client| client.partitioner)
 }

@@ -3,7 +3,7 @@
 use copartition::{Client, Partitioner, Rule};
 use serde::Serialize;
 
-use super::{clients_of, settings};
+use super::{clients_using, find_matching_settings};
 use crate::answer::as_json;
 use crate::report::quoted;
 
@@ -48,7 +48,9 @@ impl Fix {
     pub(crate) fn new(rule: &'static Rule, like: &'static Partitioner) -> Self {
         let mut found: Vec<RemedySetting> = Vec::new();
         for writer in writers(rule) {
-            let Ok(set) = settings(&writer.full_name(), like.name()) else { continue };
+            let Ok(set) = find_matching_settings(&writer.full_name(), like.name()) else {
+                continue;
+            };
             let (Some(written), since, client) = (set.written, set.since, set.client) else {
                 continue;
             };
@@ -70,41 +72,43 @@ impl Fix {
     /// Finds the settings with which all producers of a topic match one of them. `rules` are their
     /// rules, the biggest share first. That one stays, unless a setting exists only for matching
     /// another one, such as Java.
-    pub(crate) fn to_agree(rules: &[&'static Rule]) -> Vec<Self> {
+    pub(crate) fn unify_rules(rules: &[&'static Rule]) -> Vec<Self> {
         let to_match = |like: &&'static Rule| {
-            let partitioner = clients_of(like).first()?.partitioner()?;
+            let partitioner = clients_using(like).first()?.partitioner()?;
             let others = rules.iter().filter(|rule| rule.name() != like.name());
             Some(others.map(|rule| Self::new(rule, partitioner)).collect::<Vec<_>>())
         };
         let mut ways = rules.iter().filter_map(to_match);
         let Some(first) = ways.next() else { return Vec::new() };
-        match first.iter().all(Self::is_for_the_commonest) {
+        match first.iter().all(Self::covers_most_common_client) {
             true => first,
-            false => ways.find(|way| way.iter().all(Self::is_for_the_commonest)).unwrap_or(first),
+            false => {
+                ways.find(|way| way.iter().all(Self::covers_most_common_client)).unwrap_or(first)
+            }
         }
     }
 
     /// Whether the most common client of the rule has such a setting.
-    pub(crate) fn is_for_the_commonest(&self) -> bool {
+    pub(crate) fn covers_most_common_client(&self) -> bool {
         let first = writers(self.rule).first().map(|row| row.name);
         let mut clients = self.settings.iter().flat_map(|setting| &setting.clients);
         clients.any(|client| Some(*client) == first)
     }
 
     /// Names the clients to change, by the most common one.
-    pub(crate) fn whose(&self) -> String {
-        whose(self.rule)
+    pub(crate) fn client_name(&self) -> String {
+        likely_client_name(self.rule)
     }
 
     /// Returns the settings to paste, one per line.
-    pub(crate) fn lines(&self) -> Vec<String> {
+    pub(crate) fn setting_lines(&self) -> Vec<String> {
         RemedySetting::lines(&self.settings, &quoted(self.like.name()))
     }
 
     /// Returns the settings to paste, as names and values.
-    pub(crate) fn facts(&self) -> Vec<(String, String)> {
-        let whose = self.whose();
-        RemedySetting::facts(
+    pub(crate) fn to_facts(&self) -> Vec<(String, String)> {
+        let whose = self.client_name();
+        RemedySetting::fix_facts(
             &self.settings,
             &format!("the {whose} producers"),
             &whose,
@@ -115,21 +119,21 @@ impl Fix {
 
 impl RemedySetting {
     /// Names the clients, and the first version that has the setting.
-    pub(crate) fn who(&self) -> String {
+    pub(crate) fn describe_clients(&self) -> String {
         let since = self.since.map(|since| format!(", {since} and later"));
         self.clients.join(", ") + &since.unwrap_or_default()
     }
 
     /// Says what else must be true for the setting to work.
-    pub(crate) fn only_if(&self) -> Option<String> {
+    pub(crate) fn describe_condition(&self) -> Option<String> {
         self.condition.map(|condition| format!("it works only if {condition}"))
     }
 
     fn lines(settings: &[Self], like: &str) -> Vec<String> {
         let mut lines = Vec::new();
         for set in settings.iter().take(MOST_SETTINGS) {
-            lines.push(format!("{}  ({})", set.written, set.who()));
-            lines.extend(set.only_if().map(|condition| format!("({condition})")));
+            lines.push(format!("{}  ({})", set.written, set.describe_clients()));
+            lines.extend(set.describe_condition().map(|condition| format!("({condition})")));
         }
         if settings.len() > MOST_SETTINGS {
             lines.push(format!("other clients: copartition settings CLIENT --like {like}"));
@@ -138,7 +142,7 @@ impl RemedySetting {
     }
 
     /// Tells `who` has to set what, ready to be pasted, as names and values. Most of them use `client`.
-    pub(crate) fn facts(
+    pub(crate) fn fix_facts(
         settings: &[Self],
         who: &str,
         client: &str,
@@ -159,7 +163,7 @@ impl RemedySetting {
 }
 
 /// Names the clients that most probably wrote by a rule, by the most common one.
-pub(crate) fn whose(rule: &Rule) -> String {
+pub(crate) fn likely_client_name(rule: &Rule) -> String {
     writers(rule).first().map_or_else(|| rule.name().into(), |writer| writer.full_name())
 }
 
@@ -167,7 +171,7 @@ pub(crate) fn whose(rule: &Rule) -> String {
 /// settings.
 fn writers(rule: &Rule) -> Vec<&'static Client> {
     let rank = |row: &Client| (!row.default, !row.is_current());
-    let mut writers = clients_of(rule);
+    let mut writers = clients_using(rule);
     let first = writers.iter().map(|row| rank(row)).min();
     writers.retain(|row| Some(rank(row)) == first);
     writers

@@ -2,30 +2,36 @@
 
 mod by_rule;
 mod fix;
-mod one_partition;
 mod policy;
 mod settings;
+mod skew_causes;
 mod snippet;
 
 use copartition::{CLIENTS, Client, Known, PARTITIONERS, Partitioner, Usage};
 use serde::Serialize;
 
-use crate::answer::{Answer, Csv, Rows, SCHEMA};
+use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 use crate::deprecated;
-use crate::key::{input_words, what_is_hashed};
-use crate::report::{Block, Mood, Report};
+use crate::key::{describe_hashed_input, input_description};
+use crate::report::{Report, ReportBlock, Severity};
 
 #[cfg(feature = "schema")]
 pub(crate) use self::by_rule::RuleAndClients;
-pub use self::by_rule::clients_of;
-pub(crate) use self::by_rule::partitioner_of;
-pub(crate) use self::by_rule::{names, rule_and_clients, rules, usage_of};
-pub(crate) use self::fix::whose;
+pub use self::by_rule::clients_using;
+pub(crate) use self::by_rule::common_partitioner_name;
+pub(crate) use self::by_rule::{
+    common_client_names, ranked_rules, rule_usage, serialize_rule_with_clients,
+};
+pub(crate) use self::fix::likely_client_name;
 pub use self::fix::{Fix, RemedySetting};
-pub(crate) use self::one_partition::{FIX_OF_EMPTY_KEYS, empty_keys_on, keys_on, null_keys_on};
-pub(crate) use self::policy::{is_unassigned, policy};
-pub use self::settings::{PolicyDifference, Settings, settings};
-pub(crate) use self::settings::{and_later, input_condition, pasted};
+pub(crate) use self::policy::{describe_policy, is_unassigned_policy};
+pub use self::settings::{PolicyDifference, Settings, find_matching_settings};
+pub(crate) use self::settings::{
+    format_for_pasting, format_since_version, partition_key_condition,
+};
+pub(crate) use self::skew_causes::{
+    EMPTY_KEYS_HINT, explain_constant_partition, explain_empty_key_skew, explain_null_key_skew,
+};
 pub(crate) use self::snippet::{add_declarations, add_snippets};
 
 /// Every client with its settings, and every partitioner with its names.
@@ -117,14 +123,14 @@ pub struct PartitionerNames {
 /// Lists every client with its settings, and every partitioner with its names.
 ///
 /// ```
-/// let catalogue = copartition_analysis::clients();
+/// let catalogue = copartition_analysis::list_clients();
 /// let java = &catalogue.clients[0];
 /// assert_eq!((java.client, java.keyed.as_str(), java.default), ("java", "murmur2", true));
 /// assert_eq!(catalogue.partitioners[0].aliases[0], "BuiltInPartitioner");
 /// ```
-pub fn clients() -> Clients {
+pub fn list_clients() -> Clients {
     Clients {
-        schema: SCHEMA,
+        schema: SCHEMA_VERSION,
         clients: CLIENTS.iter().filter_map(ClientSetting::new).collect(),
         partitioners: PARTITIONERS.iter().map(PartitionerNames::new).collect(),
     }
@@ -166,7 +172,7 @@ impl ClientSetting {
     /// Words to follow the rule's name, if it does not hash the key.
     fn other_input(&self) -> String {
         let other = self.row.partitioner().filter(|by| by.input_setting().is_some());
-        other.map(|by| format!(", by {}", input_words(by.hashed_input()))).unwrap_or_default()
+        other.map(|by| format!(", by {}", input_description(by.hashed_input()))).unwrap_or_default()
     }
 
     /// The setting, and how it is known what it does.
@@ -208,8 +214,8 @@ impl PartitionerNames {
     }
 }
 
-impl Answer for Clients {
-    fn report(&self, _: &str, _: usize) -> Report {
+impl AnalysisResult for Clients {
+    fn to_report(&self, _: &str, _: usize) -> Report {
         let of_clients = || self.clients.chunk_by(|one, next| one.client == next.client);
         let is_current = |rows: &&[ClientSetting]| rows.iter().any(ClientSetting::is_current);
         let verdict = format!(
@@ -217,50 +223,55 @@ impl Answer for Clients {
             of_clients().filter(is_current).count()
         );
         let title = "Clients, and what each of their settings does".into();
-        let mut report = Report::new(title, verdict, Mood::Fine);
+        let mut report = Report::new(title, verdict, Severity::Ok);
         for rows in of_clients().filter(is_current) {
-            report.heading(rows.first().map_or("", |row| row.client));
+            report.add_heading(rows.first().map_or("", |row| row.client));
             let versions = checked(rows).map(|versions| ("  checked".into(), versions));
             let rows = rows.iter().filter(|row| row.is_current());
             let told = rows.map(|row| {
                 let star = if row.default { "*" } else { " " };
                 (
                     format!("{star} {}", row.partitioner),
-                    format!("{} ({}{})", row.written, policy(&row.keyed), row.other_input()),
+                    format!(
+                        "{} ({}{})",
+                        row.written,
+                        describe_policy(&row.keyed),
+                        row.other_input()
+                    ),
                 )
             });
-            report.put(Block::Facts(told.chain(versions).collect()));
+            report.add_block(ReportBlock::Facts(told.chain(versions).collect()));
         }
-        report.next(
+        report.add_next_step(
             "the setting that makes a client match another, such as",
             "settings librdkafka --like java",
         );
-        report.details();
+        report.start_details();
         for names in &self.partitioners {
-            report.heading(format!("Partitioner {}", names.partitioner));
+            report.add_heading(format!("Partitioner {}", names.partitioner));
             let aliases = names.aliases.iter().map(|alias| ("other name", (*alias).into()));
             let clients = names.clients.iter().map(|client| ("client", client.clone()));
             let policies = [
-                ("keys", policy(&names.keyed)),
-                ("empty key", policy(&names.empty_key)),
-                ("null key", policy(&names.null_key)),
+                ("keys", describe_policy(&names.keyed)),
+                ("empty key", describe_policy(&names.empty_key)),
+                ("null key", describe_policy(&names.null_key)),
             ];
             let other =
                 Partitioner::find(names.partitioner).filter(|_| names.input_setting.is_some());
-            let input = other.map(|by| ("hashes", what_is_hashed(by)));
-            report.facts(input.into_iter().chain(policies).chain(aliases).chain(clients));
+            let input = other.map(|by| ("hashes", describe_hashed_input(by)));
+            report.add_facts(input.into_iter().chain(policies).chain(aliases).chain(clients));
         }
         let known = self.clients.iter().map(ClientSetting::known);
-        report.list("How it is known what each setting does", known.collect());
+        report.add_list("How it is known what each setting does", known.collect());
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
-        self.clients.iter().try_for_each(|client| rows.row("client", client))?;
-        self.partitioners.iter().try_for_each(|names| rows.row("partitioner", names))
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
+        self.clients.iter().try_for_each(|client| rows.write_row("client", client))?;
+        self.partitioners.iter().try_for_each(|names| rows.write_row("partitioner", names))
     }
 
-    fn csv(&self) -> Csv<'_> {
+    fn to_csv(&self) -> CsvTable<'_> {
         let header = [
             "client",
             "since",
@@ -281,9 +292,9 @@ impl Answer for Clients {
         let rows = self.clients.iter().map(|row| {
             vec![
                 row.client.into(),
-                Csv::cell(row.since),
-                Csv::cell(row.until),
-                Csv::cell(row.setting),
+                CsvTable::optional_cell(row.since),
+                CsvTable::optional_cell(row.until),
+                CsvTable::optional_cell(row.setting),
                 row.written.into(),
                 row.default.to_string(),
                 row.partitioner.into(),
@@ -292,18 +303,21 @@ impl Answer for Clients {
                 row.null_key.clone(),
                 row.usage.into(),
                 row.known.into(),
-                Csv::cell(row.version),
-                Csv::cell(row.source),
-                Csv::cell(row.why_not_run),
+                CsvTable::optional_cell(row.version),
+                CsvTable::optional_cell(row.source),
+                CsvTable::optional_cell(row.why_not_run),
             ]
         });
         // New columns come last, since programs may read the others by their position.
         let versions = self.clients.iter();
-        let versions =
-            versions.map(|it| [it.oldest_checked, it.newest_checked, it.numbering].map(Csv::cell));
-        let inputs =
-            self.clients.iter().map(|it| [it.hashed_input.into(), Csv::cell(it.input_setting)]);
-        deprecated::columns(Csv::new(header, rows))
+        let versions = versions.map(|it| {
+            [it.oldest_checked, it.newest_checked, it.numbering].map(CsvTable::optional_cell)
+        });
+        let inputs = self
+            .clients
+            .iter()
+            .map(|it| [it.hashed_input.into(), CsvTable::optional_cell(it.input_setting)]);
+        deprecated::with_deprecated_columns(CsvTable::new(header, rows))
             .with_columns(["oldest_checked", "newest_checked", "numbering"], versions)
             .with_columns(["hashed_input", "input_setting"], inputs)
     }

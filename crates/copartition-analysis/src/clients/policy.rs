@@ -3,7 +3,7 @@
 use copartition::Assigner;
 
 /// Returns a policy for people, such as `round robin` for `round_robin`.
-pub(crate) fn policy(policy: &str) -> String {
+pub(crate) fn describe_policy(policy: &str) -> String {
     match policy {
         "caller" => "chosen by the caller".into(),
         "hashed_as_empty" => "hashed like an empty key".into(),
@@ -12,6 +12,6 @@ pub(crate) fn policy(policy: &str) -> String {
 }
 
 /// Returns whether the client chooses a partition when it sends, so that none can be relied on.
-pub(crate) fn is_unassigned(policy: &str) -> bool {
+pub(crate) fn is_unassigned_policy(policy: &str) -> bool {
     Assigner::ALL.iter().any(|assigner| assigner.name() == policy)
 }

@@ -7,11 +7,11 @@ use copartition::{
 use serde::Serialize;
 
 use super::snippet::{add_declarations, add_snippets};
-use super::{is_unassigned, policy};
-use crate::answer::{Answer, Csv, Rows, SCHEMA};
+use super::{describe_policy, is_unassigned_policy};
+use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 use crate::deprecated;
-use crate::key::input_note;
-use crate::report::{Block, Mood, Report};
+use crate::key::hashed_input_note;
+use crate::report::{Report, ReportBlock, Severity};
 use crate::status::Status;
 
 /// The setting that makes a client put every key where another partitioner does.
@@ -59,7 +59,7 @@ pub struct Settings {
     pub null_key: PolicyDifference,
     /// The client's row with that setting.
     #[serde(skip)]
-    pub row: Option<&'static Client>,
+    pub client_row: Option<&'static Client>,
     /// The setting that the client has now, if its name has one that is not the default.
     #[serde(skip)]
     current_setting: Option<&'static str>,
@@ -83,7 +83,7 @@ pub struct PolicyDifference {
     pub differs: Option<bool>,
 }
 
-impl deprecated::Reworded for PolicyDifference {
+impl deprecated::HasDeprecatedForm for PolicyDifference {
     fn as_deprecated(&self) -> impl Serialize {
         let set = self.set.as_deref().map(deprecated::policy);
         Self { like: deprecated::policy(&self.like), set, differs: self.differs }
@@ -97,29 +97,29 @@ impl deprecated::Reworded for PolicyDifference {
 /// `unknown_client`, a version that is not known, and `unknown_partitioner`.
 ///
 /// ```
-/// let settings = copartition_analysis::settings("librdkafka", "java")?;
+/// let settings = copartition_analysis::find_matching_settings("librdkafka", "java")?;
 /// assert_eq!(settings.written, Some("partitioner=murmur2_random"));
 /// assert_eq!(settings.empty_key.differs, Some(false));
 ///
-/// let old = copartition_analysis::settings("sarama@1.40.0", "java")?;
+/// let old = copartition_analysis::find_matching_settings("sarama@1.40.0", "java")?;
 /// assert_eq!((old.possible, old.since), (false, Some("1.50.0")));
 ///
-/// let settings = copartition_analysis::settings("java", "librdkafka")?;
+/// let settings = copartition_analysis::find_matching_settings("java", "librdkafka")?;
 /// assert!(settings.written.is_none() && settings.hook.is_some());
 ///
-/// let settings = copartition_analysis::settings("kafkajs", "sarama")?;
+/// let settings = copartition_analysis::find_matching_settings("kafkajs", "sarama")?;
 /// let written =
 ///     "createPartitioner: require('copartition/kafkajs').createPartitioner('sarama:hash')";
 /// assert_eq!(settings.drop_in.as_deref(), Some(written));
 /// # Ok::<(), copartition::Error>(())
 /// ```
-pub fn settings(client: &str, like: &str) -> Result<Settings, Error> {
+pub fn find_matching_settings(client: &str, like: &str) -> Result<Settings, Error> {
     let found = MatchingSetting::find(client, like)?;
     let current = resolve(client)?.client.filter(|row| !row.default);
     let MatchingSetting { client, version, like, row, possible, since, .. } = found;
     let set = found.partitioner();
     Ok(Settings {
-        schema: SCHEMA,
+        schema: SCHEMA_VERSION,
         client,
         version: version.map(Into::into),
         version_note: found.version_note.map(|note| note.to_string()),
@@ -135,7 +135,7 @@ pub fn settings(client: &str, like: &str) -> Result<Settings, Error> {
         drop_in: drop_in(client, like),
         empty_key: PolicyDifference::new(like.empty_key(), set.map(Partitioner::empty_key)),
         null_key: PolicyDifference::new(like.null_key(), set.map(Partitioner::null_key)),
-        row,
+        client_row: row,
         current_setting: current.and_then(Client::setting_name),
         is_set_already: current.zip(row).is_some_and(|(now, to)| now.partitioner == to.partitioner),
         snippets: drop_in_snippets(client, like),
@@ -143,12 +143,12 @@ pub fn settings(client: &str, like: &str) -> Result<Settings, Error> {
 }
 
 /// Returns ` (1.50.0 and later)` for the first version that has something.
-pub(crate) fn and_later(since: Option<&str>) -> String {
+pub(crate) fn format_since_version(since: Option<&str>) -> String {
     since.map_or_else(String::new, |since| format!(" ({since} and later)"))
 }
 
 /// Returns a row's setting as it goes into a file: one property a line, each with one value.
-pub(crate) fn pasted(written: &str) -> String {
+pub(crate) fn format_for_pasting(written: &str) -> String {
     let is_property = |text: &str| text.contains('=') && !text.contains([' ', '(', '{']);
     let lines = written.split(", ").map(|line| line.split(" or ").next().unwrap_or(line));
     let lines: Vec<&str> = lines.collect();
@@ -156,7 +156,7 @@ pub(crate) fn pasted(written: &str) -> String {
 }
 
 /// Says when two partitioners with one rule match, if just one of them hashes a partition key.
-pub(crate) fn input_condition(one: &str, other: &str) -> Option<(&'static str, String)> {
+pub(crate) fn partition_key_condition(one: &str, other: &str) -> Option<(&'static str, String)> {
     let takes_partition_key = |name| {
         Partitioner::find(name).is_some_and(|by| by.hashed_input() == HashedInput::PartitionKey)
     };
@@ -177,14 +177,14 @@ impl PolicyDifference {
     /// Whether a reader of the topic can see a difference: where both choose when they send, no
     /// partition can be relied on.
     fn matters(&self) -> bool {
-        let is_assigned = |policy: &str| !is_unassigned(policy);
+        let is_assigned = |policy: &str| !is_unassigned_policy(policy);
         self.differs == Some(true)
             && (is_assigned(&self.like) || self.set.as_deref().is_some_and(is_assigned))
     }
 
     fn told(&self, settings: &Settings) -> String {
-        let like = policy(&self.like);
-        match self.set.as_deref().map(policy) {
+        let like = describe_policy(&self.like);
+        match self.set.as_deref().map(describe_policy) {
             Some(set) if set != like => {
                 format!("{set} with this setting, {like} with {}", settings.like)
             }
@@ -223,93 +223,94 @@ impl Settings {
     }
 }
 
-impl Answer for Settings {
+impl AnalysisResult for Settings {
     fn status(&self) -> Status {
         let needs_update = self.since.is_some() && !self.possible;
-        if self.written.zip(self.row).is_none() || needs_update {
+        if self.written.zip(self.client_row).is_none() || needs_update {
             Status::Failed
         } else {
             Status::Passed
         }
     }
 
-    fn report(&self, _: &str, _: usize) -> Report {
+    fn to_report(&self, _: &str, _: usize) -> Report {
         let Self { client, like, .. } = self;
         let name = self.client_name();
         let title = format!("What makes {name} match {like}");
-        let Some((written, row)) = self.written.zip(self.row) else {
+        let Some((written, row)) = self.written.zip(self.client_row) else {
             let verdict = format!("no setting makes {name} match {like}");
-            let mut report = Report::new(title, verdict, Mood::Differs);
-            report.facts(self.hook.map(|hook| ("needs code", hook.into())));
-            if let Some(note) = Partitioner::find(like).and_then(input_note) {
+            let mut report = Report::new(title, verdict, Severity::Failure);
+            report.add_facts(self.hook.map(|hook| ("needs code", hook.into())));
+            if let Some(note) = Partitioner::find(like).and_then(hashed_input_note) {
                 let way_out =
                     "Your code can get the partition for it from copartition's function partition";
-                report.facts([("note", format!("{note}. {way_out}"))]);
+                report.add_facts([("note", format!("{note}. {way_out}"))]);
             }
             add_snippets(&mut report, &self.snippets);
-            report.facts(self.assumptions());
+            report.add_facts(self.assumptions());
             let other = resolve(like).ok().and_then(|resolved| resolved.client);
             let other = other.map(|row| row.name);
             let can_match = |other: &&str| {
-                settings(other, &name).is_ok_and(|set| set.possible || !set.snippets.is_empty())
+                find_matching_settings(other, &name)
+                    .is_ok_and(|set| set.possible || !set.snippets.is_empty())
             };
             if self.snippets.is_empty()
                 && let Some(other) = other.filter(can_match)
             {
                 let what = format!("the other way round: {other} can match {name}");
-                report.next(what, format!("settings {other} --like {name}"));
+                report.add_next_step(what, format!("settings {other} --like {name}"));
             }
             return report;
         };
         let is_in_use = self.is_set_already || row.default && self.current_setting.is_none();
-        let later = and_later(self.since);
+        let later = format_since_version(self.since);
         let (verdict, mood) = match self.since.filter(|_| !self.possible) {
             Some(since) => {
                 let verdict = format!(
                     "no setting makes {name} match {like}; update {client} to {since} or later, then \
                      use this"
                 );
-                (verdict, Mood::Differs)
+                (verdict, Severity::Failure)
             }
             None if self.is_set_already => {
-                (format!("{name}{later} matches {like} already: no change is needed"), Mood::Fine)
+                (format!("{name}{later} matches {like} already: no change is needed"), Severity::Ok)
             }
             None if is_in_use => (
                 format!("{name}{later} matches {like} by default: no setting is needed"),
-                Mood::Fine,
+                Severity::Ok,
             ),
-            None => (format!("this makes {name}{later} match {like}"), Mood::Fine),
+            None => (format!("this makes {name}{later} match {like}"), Severity::Ok),
         };
         let mut report = Report::new(title, verdict, mood);
         match is_in_use && self.possible {
             true if self.is_set_already => {}
-            true => report.facts([("the default is", written.into())]),
+            true => report.add_facts([("the default is", written.into())]),
             false => {
-                report.put(Block::Code(pasted(written)));
+                report.add_block(ReportBlock::Code(format_for_pasting(written)));
                 add_declarations(&mut report, written);
             }
         }
-        report.facts(self.assumptions());
-        report.facts(input_condition(row.partitioner, like));
+        report.add_facts(self.assumptions());
+        report.add_facts(partition_key_condition(row.partitioner, like));
         let earlier = row.earlier_default().filter(|_| row.default && self.since.is_some());
         if let Some(earlier) = earlier.filter(|_| self.possible) {
             let command = format!("settings {} --like {like}", earlier.full_name());
-            report.next(format!("{client} {}", earlier.versions()), command);
+            report.add_next_step(format!("{client} {}", earlier.versions()), command);
         }
         let policies = [("empty key", &self.empty_key), ("null key", &self.null_key)];
         let told = |matters| {
             let policies = policies.into_iter().filter(move |(_, it)| it.matters() == matters);
             policies.map(|(name, policy)| (name, policy.told(self)))
         };
-        report.facts(told(true));
+        report.add_facts(told(true));
         if !is_in_use {
             let command =
                 format!("plan -n PARTITIONS --partitioner {name} --to-partitioner {like}");
-            report.next("old records do not move: what that means for a topic", command);
+            report.add_next_step("old records do not move: what that means for a topic", command);
         }
-        report.details();
-        report.facts(told(false));
-        report.facts(
+        report.start_details();
+        report.add_facts(told(false));
+        report.add_facts(
             [
                 self.partitioner.map(|set| ("partitioner", set.into())),
                 self.hook.map(|hook| ("in code", hook.into())),
@@ -318,15 +319,15 @@ impl Answer for Settings {
             .flatten(),
         );
         add_snippets(&mut report, &self.snippets);
-        report.facts(self.snippet_condition().map(|condition| ("only if", condition.into())));
+        report.add_facts(self.snippet_condition().map(|condition| ("only if", condition.into())));
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
-        rows.whole(self)
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
+        rows.write_standalone(self)
     }
 
-    fn csv(&self) -> Csv<'_> {
+    fn to_csv(&self) -> CsvTable<'_> {
         let header = [
             "client",
             "version",
@@ -346,18 +347,22 @@ impl Answer for Settings {
         ];
         let mut row = vec![
             self.client.into(),
-            Csv::cell(self.version.as_deref()),
+            CsvTable::optional_cell(self.version.as_deref()),
             self.like.into(),
             self.possible.to_string(),
-            Csv::cell(self.written),
-            Csv::cell(self.since),
-            Csv::cell(self.partitioner),
-            Csv::cell(self.hook),
-            Csv::cell(self.drop_in.as_deref()),
+            CsvTable::optional_cell(self.written),
+            CsvTable::optional_cell(self.since),
+            CsvTable::optional_cell(self.partitioner),
+            CsvTable::optional_cell(self.hook),
+            CsvTable::optional_cell(self.drop_in.as_deref()),
         ];
         for PolicyDifference { like, set, differs } in [&self.empty_key, &self.null_key] {
-            row.extend([like.clone(), Csv::cell(set.as_deref()), Csv::cell(*differs)]);
+            row.extend([
+                like.clone(),
+                CsvTable::optional_cell(set.as_deref()),
+                CsvTable::optional_cell(*differs),
+            ]);
         }
-        deprecated::columns(Csv::new(header, std::iter::once(row)))
+        deprecated::with_deprecated_columns(CsvTable::new(header, std::iter::once(row)))
     }
 }

@@ -2,12 +2,12 @@
 
 use copartition::{ModuleSystem, Snippet, setting_declarations};
 
-use crate::report::{Block, Report};
+use crate::report::{Report, ReportBlock};
 
 /// Adds the code of a drop-in to a report, with its imports and its place in the user's file.
 pub(crate) fn add_snippets(report: &mut Report, snippets: &[Snippet]) {
     for snippet in snippets {
-        report.paragraph(match snippet.module_system {
+        report.add_paragraph(match snippet.module_system {
             None => "With copartition installed, this does it:",
             Some(ModuleSystem::EsModule) => {
                 "With copartition installed, this does it in an ES module or in TypeScript:"
@@ -15,15 +15,15 @@ pub(crate) fn add_snippets(report: &mut Report, snippets: &[Snippet]) {
             Some(ModuleSystem::CommonJs) => "Or in CommonJS:",
         });
         let code = format!("{}\n\n{}", snippet.imports, snippet.code);
-        report.put(Block::Code(code.trim_start().into()));
+        report.add_block(ReportBlock::Code(code.trim_start().into()));
     }
-    report.facts(snippets.first().map(|snippet| ("where", snippet.location.into())));
+    report.add_facts(snippets.first().map(|snippet| ("where", snippet.location.into())));
 }
 
 /// Adds the imports and functions that a client's own setting refers to, if there are any.
 pub(crate) fn add_declarations(report: &mut Report, setting: &str) {
     if let Some(declarations) = setting_declarations(setting) {
-        report.paragraph("It needs this after the file's other imports:");
-        report.put(Block::Code(declarations.into()));
+        report.add_paragraph("It needs this after the file's other imports:");
+        report.add_block(ReportBlock::Code(declarations.into()));
     }
 }

@@ -1,14 +1,14 @@
 //! Finds binary keys that were decoded as UTF-8, which replaces each invalid byte with U+FFFD.
 
-use crate::key::form::is_text;
-use crate::observed::Observed;
+use crate::key::key_form::is_text;
+use crate::observed::ObservedTopic;
 
 /// Smallest fraction of the records that must have U+FFFD, unless the keys' width proves the damage.
 /// Below it, the character may belong to a few names inside Avro keys.
 const MIN_DAMAGED_FRACTION: f64 = 0.05;
 
 /// What to do about damaged keys. A copy cannot repair them, because their bytes are gone.
-pub(crate) const FIX_OF_DAMAGED_KEYS: &str = "either a producer or the dump decoded binary keys as UTF-8. \
+pub(crate) const DAMAGED_KEYS_HINT: &str = "either a producer or the dump decoded binary keys as UTF-8. \
      If this is a dump, check the topic itself with -b BROKER -t TOPIC. If the topic has these keys, make \
      each producer and relay pass keys on as bytes, and fill a new topic from the original source";
 
@@ -16,7 +16,7 @@ pub(crate) const FIX_OF_DAMAGED_KEYS: &str = "either a producer or the dump deco
 ///
 /// `00 00 03 ef bf bd` among keys of four bytes is damaged. The `int` `00 ef bf bd` among them is not,
 /// and neither is a name with U+FFFD among text keys.
-pub(super) fn count_damaged_keys(observed: &Observed) -> usize {
+pub(super) fn count_damaged_keys(observed: &ObservedTopic) -> usize {
     let keys = || observed.nonempty_keys().map(|(key, _)| key);
     let damaged = || keys().filter(|key| has_replacement(key));
     let Some(first) = damaged().next() else { return 0 };
@@ -37,7 +37,8 @@ pub(super) fn count_damaged_keys(observed: &Observed) -> usize {
         intact_widths().all(|other| other == width)
             && damaged().any(|key| String::from_utf8_lossy(key).chars().count() == width)
     });
-    let records = |key| observed.seen(key).iter().map(|seen| seen.records as f64).sum::<f64>();
+    let records =
+        |key| observed.occurrences(key).iter().map(|seen| seen.records as f64).sum::<f64>();
     let fraction = damaged().map(records).sum::<f64>() / keys().map(records).sum::<f64>();
     if had_fixed_width || fraction >= MIN_DAMAGED_FRACTION { damaged().count() } else { 0 }
 }

@@ -2,23 +2,23 @@
 //!
 //! | question | where |
 //! |---|---|
-//! | which bytes of the keys are hashed | `layout` |
-//! | which keys name the same entity | `twins`, and `encodings` for the answer |
-//! | which printable keys are binary numbers | `numbers` |
+//! | which bytes of the keys are hashed | `internal_layout` |
+//! | which keys name the same entity | `duplicate_ids`, and `findings` for the answer |
+//! | which printable keys are binary numbers | `number_ranges` |
 //! | whether binary keys were decoded as text | `damaged_keys` |
-//! | whether the keys gained a prefix | `prefix` |
+//! | whether the keys gained a prefix | `added_prefix` |
 
+mod added_prefix;
 mod damaged_keys;
-mod encodings;
-mod layout;
-mod numbers;
-mod prefix;
-mod twins;
+mod duplicate_ids;
+mod findings;
+mod internal_layout;
+mod number_ranges;
 
-pub(crate) use damaged_keys::FIX_OF_DAMAGED_KEYS;
-pub(crate) use encodings::KeyForms;
-pub use encodings::{KeysOfForm, TwoEncodings};
-pub(crate) use layout::{KeyLayout, Votes};
-pub(crate) use numbers::NumberRanges;
-pub(crate) use prefix::GainedPrefix;
-pub(crate) use twins::{Twins, twins};
+pub(crate) use added_prefix::AddedPrefix;
+pub(crate) use damaged_keys::DAMAGED_KEYS_HINT;
+pub(crate) use duplicate_ids::{DuplicateIds, find_duplicate_ids};
+pub(crate) use findings::KeyFormFindings;
+pub use findings::{KeysOfForm, TwoEncodings};
+pub(crate) use internal_layout::{HashedFormVotes, InternalKeyLayout};
+pub(crate) use number_ranges::NumberRanges;

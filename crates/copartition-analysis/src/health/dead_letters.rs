@@ -1,11 +1,11 @@
 //! Judges a dead-letter topic, whose partitions are those of its sources and of no partitioner.
 
 use crate::inference::{Inference, Part, Verdict};
-use crate::observed::{DeadLetterSign, Observed, Seen};
+use crate::observed::{DeadLetterEvidence, KeyOccurrence, ObservedTopic};
 
 /// A topic whose records keep the partition that they had in their source.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Forwarded {
+pub(crate) struct DeadLetterTopic {
     /// Whether the records' headers say so; otherwise the topic's name does.
     is_certain: bool,
     /// The records that somebody else wrote.
@@ -13,17 +13,17 @@ pub(crate) struct Forwarded {
     records: u64,
 }
 
-impl Forwarded {
+impl DeadLetterTopic {
     /// Returns `None` for other topics, and where one partitioner explains all records anyway.
-    pub(super) fn find(observed: &Observed, inference: &Inference) -> Option<Self> {
-        let records = observed.records();
-        match (observed.origin().dead_letter_sign()?, inference.verdict) {
+    pub(super) fn find(observed: &ObservedTopic, inference: &Inference) -> Option<Self> {
+        let records = observed.record_count();
+        match (observed.metadata().dead_letter_evidence()?, inference.verdict) {
             (_, Verdict::One | Verdict::Several | Verdict::NoKeys) => None,
-            (DeadLetterSign::Headers { foreign }, _) => {
+            (DeadLetterEvidence::Headers { foreign_records: foreign }, _) => {
                 Some(Self { is_certain: true, foreign, records })
             }
-            (DeadLetterSign::Name, _) => Sources::find(observed, inference)
-                .filter(|_| inference.unexplained_share == 0.0 && inference.split_keys == 0)
+            (DeadLetterEvidence::Name, _) => DeadLetterSources::find(observed, inference)
+                .filter(|_| inference.unexplained_share == 0.0 && inference.split_key_count == 0)
                 .map(|_| Self { is_certain: false, foreign: 0, records }),
         }
     }
@@ -39,7 +39,7 @@ impl Forwarded {
         }
     }
 
-    pub(crate) fn fact(self) -> (&'static str, String) {
+    pub(crate) fn to_fact(self) -> (&'static str, String) {
         let text = match self.is_certain {
             true => "the partition of each record against its header",
             false => {
@@ -54,19 +54,21 @@ impl Forwarded {
 /// The producers of the sources of a dead-letter topic whose records have no headers. No more can be asked
 /// of such a record than that one of them explains it: a source may have any partitioner and any count.
 #[derive(Clone, Debug)]
-pub(crate) struct Sources(Vec<Part>);
+pub(crate) struct DeadLetterSources(Vec<Part>);
 
-impl Sources {
+impl DeadLetterSources {
     /// Returns `None` for other topics. One partitioner with the topic's own count is no sign of a source:
     /// it may as well be a wrong producer.
-    pub(crate) fn find(observed: &Observed, inference: &Inference) -> Option<Self> {
-        let is_by_name = observed.origin().dead_letter_sign() == Some(DeadLetterSign::Name);
+    pub(crate) fn find(observed: &ObservedTopic, inference: &Inference) -> Option<Self> {
+        let is_by_name =
+            observed.metadata().dead_letter_evidence() == Some(DeadLetterEvidence::Name);
         let has_sources = matches!(inference.verdict, Verdict::Mixture | Verdict::OtherCount);
-        (is_by_name && has_sources).then(|| Self(inference.parts.clone()))
+        (is_by_name && has_sources).then(|| Self(inference.components.clone()))
     }
 
     /// Whether a record of the topic keeps the partition that it had in one of the sources.
-    pub(crate) fn explain(&self, observed: &Observed, key: &[u8], partition: u32) -> bool {
-        self.0.iter().any(|part| part.puts(key, partition)) && !Seen::is_split(observed.seen(key))
+    pub(crate) fn explains(&self, observed: &ObservedTopic, key: &[u8], partition: u32) -> bool {
+        self.0.iter().any(|part| part.explains(key, partition))
+            && !KeyOccurrence::spans_partitions(observed.occurrences(key))
     }
 }

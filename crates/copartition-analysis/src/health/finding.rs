@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::{FindingKind, ScanState};
-use crate::observed::{Activity, TimeFrame};
+use crate::observed::{Activity, ObservationWindow};
 
 /// Something that is wrong with a topic, or deserves attention.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -32,7 +32,7 @@ pub struct TopicFinding {
 
 impl TopicFinding {
     pub(super) const fn new(kind: FindingKind, keys: usize) -> Self {
-        let state = kind.in_scan().state();
+        let state = kind.to_scan_finding().state();
         Self {
             kind,
             state,
@@ -51,14 +51,14 @@ impl TopicFinding {
         self,
         cause: Option<Activity>,
         others: Option<Activity>,
-        topic: Option<TimeFrame>,
+        topic: Option<ObservationWindow>,
     ) -> Self {
         let Some((cause, topic)) = cause.zip(topic) else { return self };
         let others = others.map_or(topic.period, |others| others.period);
         let later = if others.first > cause.period.first { others } else { cause.period };
         let ongoing = cause.is_ongoing(others.first, topic);
         Self {
-            since: later.since_in(topic.period),
+            since: later.late_start_within(topic.period),
             // After a handover, the conflict lasts until the first record of the new producer.
             until: (ongoing == Some(false)).then_some(cause.period.last.max(later.first)),
             ongoing,
@@ -72,7 +72,7 @@ impl TopicFinding {
     pub(super) fn between(
         self,
         writers: impl Iterator<Item = Activity>,
-        topic: Option<TimeFrame>,
+        topic: Option<ObservationWindow>,
     ) -> Self {
         let mut writers: Vec<Activity> = writers.collect();
         writers.sort_by_key(|writer| writer.period.last);

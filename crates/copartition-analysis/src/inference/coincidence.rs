@@ -2,7 +2,7 @@
 
 use copartition::PartitionCount;
 
-use super::homemade_hash::HomemadeHash;
+use super::custom_hash::HomemadeHash;
 use super::hypothesis::Hypothesis;
 use super::{Pair, explains, has_split_key, screened};
 
@@ -34,12 +34,12 @@ const AS_GOOD: f64 = 0.5;
 /// keys are so regular that many hashes agree with their partitions.
 pub(super) fn is_matched(hypothesis: &Hypothesis, pairs: &[&Pair<'_>]) -> bool {
     // Only Kafka itself writes such keys.
-    if hypothesis.form.is_kafkas() {
+    if hypothesis.form.is_internal() {
         return false;
     }
     let hashed: Vec<(Vec<u8>, u32)> = pairs
         .iter()
-        .filter_map(|pair| Some((hypothesis.form.of(pair.key)?, pair.partition)))
+        .filter_map(|pair| Some((hypothesis.form.hashed_bytes(pair.key)?, pair.partition)))
         .collect();
     let placed: Vec<(&[u8], u32)> = hashed.iter().map(|(key, at)| (key.as_slice(), *at)).collect();
     let explained = pairs.iter().filter(|pair| explains(hypothesis, pair)).count();

@@ -9,15 +9,15 @@ use copartition::{PartitionCount, Rule};
 
 use super::coincidence::is_matched;
 use super::hypothesis::{Hypothesis, ranked, simple};
-use super::{HashedForm, MAX_CHANCE_OF_A_RARE_ONE, Pair, chance, explains, screened};
+use super::{HashedForm, MAX_CHANCE_OF_A_RARE_ONE, Pair, explains, screened, significance};
 
 /// The rules that explain the partitions of more keys than a coincidence would.
 #[derive(Clone, Debug)]
-pub struct Fit {
+pub struct RuleFit {
     /// One rule, or two that each placed a part of the keys.
     pub rules: Vec<&'static Rule>,
     /// The bytes that the first rule hashes.
-    pub form: HashedForm,
+    pub hashed_form: HashedForm,
     /// How many of the checked observations they explain.
     pub explained: usize,
     /// How many distinct observations were checked: at most a few hundred.
@@ -29,7 +29,7 @@ const OTHER_COUNTS: usize = 64;
 /// Greater counts that are tried if the topic's is not known.
 const ROUND_COUNTS: [u32; 7] = [72, 96, 100, 120, 128, 200, 256];
 
-impl Fit {
+impl RuleFit {
     /// Finds what explains keys and their partitions; `None` if every fit may be a coincidence.
     ///
     /// The records may be the first ones of a topic: from a few of its partitions only, or from before it
@@ -37,12 +37,12 @@ impl Fit {
     /// since each of them is another chance for a coincidence.
     ///
     /// ```
-    /// use copartition_analysis::Fit;
+    /// use copartition_analysis::RuleFit;
     ///
     /// let keys = ["user-1", "user-2", "user-3", "user-4", "user-5", "user-6"].map(str::as_bytes);
     /// let placed = |partitions: [u32; 6]| keys.into_iter().zip(partitions).collect::<Vec<_>>();
-    /// assert_eq!(Fit::find(&placed([2, 2, 5, 1, 4, 5]), None, 1).map(|it| it.explained), Some(6));
-    /// assert!(Fit::find(&placed([2, 2, 5, 0, 0, 3]), None, 1).is_none());
+    /// assert_eq!(RuleFit::find(&placed([2, 2, 5, 1, 4, 5]), None, 1).map(|it| it.explained), Some(6));
+    /// assert!(RuleFit::find(&placed([2, 2, 5, 0, 0, 3]), None, 1).is_none());
     /// ```
     pub fn find(
         observations: &[(&[u8], u32)],
@@ -64,10 +64,10 @@ impl Fit {
         let usual = with(&likely);
         // A small count explains more keys by chance, so each count has its own best default.
         let best: Vec<_> = likely.iter().filter_map(|it| trial.best(&with(&[*it]))).collect();
-        let tried = chance::predictions(&usual, &pairs);
+        let tried = significance::predictions(&usual, &pairs);
         let of_one = best.iter().filter_map(|best| trial.of_one(*best, tried));
         let of_one = of_one.min_by_key(|fit| Reverse(fit.explained));
-        if of_one.as_ref().is_some_and(Self::is_whole) {
+        if of_one.as_ref().is_some_and(Self::explains_all) {
             return of_one;
         }
         let of_two = best.iter().find_map(|(first, _)| trial.of_two(first, &usual));
@@ -80,7 +80,7 @@ impl Fit {
     }
 
     /// Returns whether every checked observation is explained.
-    pub const fn is_whole(&self) -> bool {
+    pub const fn explains_all(&self) -> bool {
         self.explained == self.checked
     }
 }
@@ -103,12 +103,12 @@ impl Trial<'_> {
     }
 
     /// Tests the best of `tried` hypotheses.
-    fn of_one(&self, (best, explained): (Hypothesis, usize), tried: usize) -> Option<Fit> {
+    fn of_one(&self, (best, explained): (Hypothesis, usize), tried: usize) -> Option<RuleFit> {
         let (pairs, tried) = (self.pairs, tried * self.readings);
         // A hash that scatters keys is right for one in n, even if the sample has only one partition.
         let by_chance = match best.follows_digits() {
-            true => chance::of_matches(explained, pairs, &best, tried),
-            false => chance::of_trials(explained, pairs, &best, by_accident(&best), tried),
+            true => significance::of_matches(explained, pairs, &best, tried),
+            false => significance::of_trials(explained, pairs, &best, by_accident(&best), tried),
         };
         let is_proved = match explained == pairs.len() {
             true => by_chance <= best.max_chance() && !self.may_be_counter(&best),
@@ -118,12 +118,12 @@ impl Trial<'_> {
     }
 
     /// Tests two partitioners together. With few partitions, neither explains enough without the other.
-    fn of_two(&self, first: &Hypothesis, usual: &[Hypothesis]) -> Option<Fit> {
+    fn of_two(&self, first: &Hypothesis, usual: &[Hypothesis]) -> Option<RuleFit> {
         let counted = usual.iter().map(|second| (second, self.explained(&[first, second])));
         let (second, explained) = counted.min_by_key(|(_, explained)| Reverse(*explained))?;
         let right = 1.0 - (1.0 - by_accident(first)) * (1.0 - by_accident(second));
         let tried = usual.len() * usual.len() / 2 * self.readings;
-        let by_chance = chance::of_trials(explained, self.pairs, first, right, tried);
+        let by_chance = significance::of_trials(explained, self.pairs, first, right, tried);
         // A second rule always explains some of the rest by chance, so it must explain all of it.
         let is_needed = explained == self.pairs.len() && second.rule.name() != first.rule.name();
         (is_needed && by_chance <= MAX_CHANCE_OF_A_RARE_ONE)
@@ -146,9 +146,9 @@ impl Trial<'_> {
         hypothesis.follows_digits() && 2 * texts.len() <= self.pairs.len()
     }
 
-    fn fit(&self, first: &Hypothesis, second: Option<&Hypothesis>, explained: usize) -> Fit {
+    fn fit(&self, first: &Hypothesis, second: Option<&Hypothesis>, explained: usize) -> RuleFit {
         let rules = [first].into_iter().chain(second).map(|it| it.rule).collect();
-        Fit { rules, form: first.form, explained, checked: self.pairs.len() }
+        RuleFit { rules, hashed_form: first.form, explained, checked: self.pairs.len() }
     }
 }
 

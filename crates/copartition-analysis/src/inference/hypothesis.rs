@@ -5,9 +5,9 @@ use std::collections::HashSet;
 
 use copartition::{KeyPart, PARTITIONER_ROWS, PartitionCount, Rule, Usage};
 
-use super::{HashedForm, MAX_CHANCE, MAX_CHANCE_OF_A_PART, MAX_CHANCE_OF_A_RARE_ONE, Pair};
-use crate::clients::{rules, usage_of};
-use crate::key::text;
+use super::{HashedForm, MAX_CHANCE_OF_A_PART, MAX_CHANCE_OF_A_RARE_ONE, MAX_P_VALUE, Pair};
+use crate::clients::{ranked_rules, rule_usage};
+use crate::key::as_printable_text;
 
 /// What places groups and transactional ids, see [`copartition::group_partition`].
 const COORDINATORS: &str = "java-string-java-abs";
@@ -33,7 +33,7 @@ impl Hypothesis {
     /// How many different hashes these keys have. A rule that uses only a part of each key may give all of
     /// them the same one.
     pub(super) fn inputs(&self, pairs: &[&Pair<'_>]) -> usize {
-        let hash = |pair: &&Pair<'_>| self.rule.hash(&self.form.of(pair.key)?);
+        let hash = |pair: &&Pair<'_>| self.rule.hash(&self.form.hashed_bytes(pair.key)?);
         let hashes: HashSet<Option<u32>> = pairs.iter().map(hash).collect();
         if hashes.contains(&None) { pairs.len() } else { hashes.len() }
     }
@@ -46,8 +46,8 @@ impl Hypothesis {
         let always = is_of(&["java-", "kafka-node", "python2"]);
         match self.form {
             // Only the coordinators write such keys.
-            HashedForm::Coordinated => false,
-            form if form == HashedForm::Itself || form.is_kafkas() => always,
+            HashedForm::Coordinator => false,
+            form if form == HashedForm::WholeKey || form.is_internal() => always,
             _ => always || is_of(&["crc32", "fnv1a"]),
         }
     }
@@ -55,8 +55,8 @@ impl Hypothesis {
     /// Whether most producers do it: it is a current client's default, with a hash that scatters the digits
     /// of a key.
     pub(super) fn is_common(&self) -> bool {
-        (self.form == HashedForm::Itself || self.form.is_kafkas())
-            && usage_of(self.rule) == Some(Usage::Default)
+        (self.form == HashedForm::WholeKey || self.form.is_internal())
+            && rule_usage(self.rule) == Some(Usage::Default)
             && !self.follows_digits()
     }
 
@@ -68,14 +68,14 @@ impl Hypothesis {
 
     /// The greatest chance of coincidence at which it is an answer.
     pub(super) fn max_chance(&self) -> f64 {
-        if self.is_common() { MAX_CHANCE } else { MAX_CHANCE_OF_A_RARE_ONE }
+        if self.is_common() { MAX_P_VALUE } else { MAX_CHANCE_OF_A_RARE_ONE }
     }
 }
 
 /// The rules over the key itself at the topic's count, the most common first.
 pub(super) fn simple(pairs: &[&Pair<'_>], n: PartitionCount) -> Vec<Hypothesis> {
     let rules = rules_for(pairs.iter().map(|pair| pair.key));
-    rules.map(|rule| Hypothesis { rule, form: HashedForm::Itself, count: n }).collect()
+    rules.map(|rule| Hypothesis { rule, form: HashedForm::WholeKey, count: n }).collect()
 }
 
 /// The rules over a part of the key, such as that of `java+before=:`. Of several cuts that give the same
@@ -88,7 +88,7 @@ pub(super) fn of_key_parts(pairs: &[&Pair<'_>], n: PartitionCount) -> Vec<Hypoth
     }
     let rules = PARTITIONER_ROWS.iter().filter_map(|by| by.rule());
     let rules = rules.filter(|rule| rule.key_part().is_some_and(|part| parts.contains(&part)));
-    rules.map(|rule| Hypothesis { rule, form: HashedForm::Itself, count: n }).collect()
+    rules.map(|rule| Hypothesis { rule, form: HashedForm::WholeKey, count: n }).collect()
 }
 
 /// Returns for each byte whether a key has it.
@@ -105,27 +105,28 @@ pub(super) fn bytes_in(pairs: &[&Pair<'_>]) -> [bool; 256] {
 /// The clients' defaults over the key inside, for each of Kafka's own forms that all keys have. A changelog
 /// follows whoever wrote the input of its task.
 pub(super) fn of_kafka(pairs: &[&Pair<'_>], n: PartitionCount) -> Vec<Hypothesis> {
-    let is_of_all = |form: &HashedForm| pairs.iter().all(|pair| form.inside(pair.key).is_some());
-    let forms = HashedForm::OWN.into_iter().filter(is_of_all);
-    let all = forms
-        .flat_map(|form| rules().iter().map(move |(rule, _)| Hypothesis { rule, form, count: n }));
+    let is_of_all = |form: &HashedForm| pairs.iter().all(|pair| form.inner_key(pair.key).is_some());
+    let forms = HashedForm::INTERNAL.into_iter().filter(is_of_all);
+    let all = forms.flat_map(|form| {
+        ranked_rules().iter().map(move |(rule, _)| Hypothesis { rule, form, count: n })
+    });
     all.filter(|it| is_tried(it.rule, it.form)).collect()
 }
 
 /// Other bytes and a client that few run: both together are too rare.
 fn is_tried(rule: &Rule, form: HashedForm) -> bool {
     match form {
-        HashedForm::Itself => true,
-        HashedForm::Coordinated => rule.name() == COORDINATORS,
-        _ => usage_of(rule) == Some(Usage::Default),
+        HashedForm::WholeKey => true,
+        HashedForm::Coordinator => rule.name() == COORDINATORS,
+        _ => rule_usage(rule) == Some(Usage::Default),
     }
 }
 
 /// The form of the keys that a rule of Kafka Streams cuts its times off.
 pub(super) fn windows_of(rule: &Rule) -> Option<HashedForm> {
     match rule.name() {
-        "murmur2-windowed" => Some(HashedForm::Inner),
-        "murmur2-session-windowed" => Some(HashedForm::Session),
+        "murmur2-windowed" => Some(HashedForm::TimeWindow),
+        "murmur2-session-windowed" => Some(HashedForm::SessionWindow),
         _ => None,
     }
 }
@@ -139,11 +140,11 @@ const OF_TEXT: [&str; 5] =
 fn rules_for<'a>(
     keys: impl Iterator<Item = &'a [u8]> + Clone,
 ) -> impl Iterator<Item = &'static Rule> {
-    rules().iter().map(|(rule, _)| *rule).filter(move |rule| {
+    ranked_rules().iter().map(|(rule, _)| *rule).filter(move |rule| {
         if OF_TEXT.iter().any(|family| rule.name().starts_with(family)) {
-            return keys.clone().any(|key| text(key).is_some());
+            return keys.clone().any(|key| as_printable_text(key).is_some());
         }
-        windows_of(rule).is_none_or(|form| keys.clone().all(|key| form.inside(key).is_some()))
+        windows_of(rule).is_none_or(|form| keys.clone().all(|key| form.inner_key(key).is_some()))
     })
 }
 
@@ -160,9 +161,9 @@ pub(super) fn ranked(
     let mut ranked = Vec::new();
     for &form in forms {
         let keys: Vec<(Vec<u8>, u32)> =
-            seen.iter().filter_map(|&(key, at)| Some((form.of(key)?, at))).collect();
+            seen.iter().filter_map(|&(key, at)| Some((form.hashed_bytes(key)?, at))).collect();
         // A few binary keys have one of Kafka's own forms by chance.
-        if keys.is_empty() || form.is_kafkas() && keys.len() * 10 < seen.len() {
+        if keys.is_empty() || form.is_internal() && keys.len() * 10 < seen.len() {
             continue;
         }
         for rule in rules_for(keys.iter().map(|(key, _)| key.as_slice())) {
@@ -174,7 +175,7 @@ pub(super) fn ranked(
             for (place, &count) in counts.iter().enumerate() {
                 let hypothesis = Hypothesis { rule, form, count };
                 // With 2 partitions, such a hash is the XOR of some bits, and so are many formulas.
-                if count.get() == 2 && form != HashedForm::Itself && hypothesis.follows_digits() {
+                if count.get() == 2 && form != HashedForm::WholeKey && hypothesis.follows_digits() {
                     continue;
                 }
                 let explained = hashes

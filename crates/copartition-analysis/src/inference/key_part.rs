@@ -2,7 +2,7 @@
 
 use copartition::{Cut, KeyPart as NamedPart};
 
-use crate::key::window_key;
+use crate::key::strip_window_times;
 
 /// How many levels of a path are tried: `/eu/store-7/shelf-2/order/19` may be placed by its shelf.
 const LEVELS: usize = 4;
@@ -19,7 +19,7 @@ pub(super) enum KeyPart {
     First(usize),
     WithoutFirst(usize),
     Last(usize),
-    /// All but one or two times of eight bytes, see [`window_key`].
+    /// All but one or two times of eight bytes, see [`strip_window_times`].
     WithoutTimes(usize),
 }
 
@@ -49,7 +49,7 @@ impl KeyPart {
             Self::WithoutFirst(bytes) => key.get(bytes..),
             Self::Last(bytes) => Some(key.get(key.len().saturating_sub(bytes)..).unwrap_or(key)),
             // Kafka Streams cuts off its times: that is a client's rule.
-            Self::WithoutTimes(times) if window_key(key, times).is_some() => None,
+            Self::WithoutTimes(times) if strip_window_times(key, times).is_some() => None,
             Self::WithoutTimes(times) => key.get(..key.len().checked_sub(8 * times)?),
         }
     }

@@ -5,38 +5,38 @@ use std::collections::BTreeMap;
 use copartition::{PartitionCount, Rule, Usage};
 use serde::Serialize;
 
-use super::{ByHand, CountChange, DecidingKey, HashedForm, LogSpan, Tool, Unexplained, Upgrade};
+use super::{ByHand, CountChange, DecidingKey, HashedForm, LogSpan, Residual, Tool, Upgrade};
 use crate::answer::as_json;
-use crate::clients::{rule_and_clients, usage_of};
-use crate::observed::{Activity, TimeFrame};
+use crate::clients::{rule_usage, serialize_rule_with_clients};
+use crate::observed::{Activity, ObservationWindow};
 
 /// Which rules explain which records of a topic. Only this module writes it.
 #[derive(Clone, Debug)]
 pub(crate) struct Inference {
     pub(crate) verdict: Verdict,
     /// The topic's partition count today.
-    pub(crate) count: PartitionCount,
+    pub(crate) partition_count: PartitionCount,
     /// The number of distinct keys, without the empty one.
-    pub(crate) keys: usize,
-    pub(crate) split_keys: usize,
+    pub(crate) key_count: usize,
+    pub(crate) split_key_count: usize,
     /// The chance that the fit is a coincidence.
-    pub(crate) chance: f64,
+    pub(crate) p_value: f64,
     /// The groups of records that one rule explains, the biggest first.
-    pub(crate) parts: Vec<Part>,
+    pub(crate) components: Vec<Part>,
     /// The share of the keyed records that no part explains.
     pub(crate) unexplained_share: f64,
     /// What these records have in common, if there are parts beside them.
-    pub(crate) unexplained: Unexplained,
+    pub(crate) residual: Residual,
     /// A rule over a part of the key that fits the unexplained records, with too few parts to be sure.
-    pub(crate) possible_key_part: Option<&'static Rule>,
-    pub(crate) by_hand: Option<ByHand>,
+    pub(crate) possible_key_part_rule: Option<&'static Rule>,
+    pub(crate) custom_formula: Option<ByHand>,
     pub(crate) upgrade: Option<Upgrade>,
     pub(crate) tool: Option<Tool>,
     /// The changes of the partition count that the records show, the earliest first.
-    pub(crate) changes: Vec<CountChange>,
-    pub(crate) deciding_keys: Vec<DecidingKey>,
+    pub(crate) count_changes: Vec<CountChange>,
+    pub(crate) distinguishing_keys: Vec<DecidingKey>,
     /// The number of keyed records with each label.
-    pub(crate) labels: BTreeMap<String, u64>,
+    pub(crate) records_by_label: BTreeMap<String, u64>,
     /// The partition that all keys are on, if there is only one.
     pub(crate) only_partition: Option<u32>,
     /// Whether the keys are a sample.
@@ -45,9 +45,9 @@ pub(crate) struct Inference {
     pub(crate) are_shares_sampled: bool,
     /// A partitioner's name and its share, if it placed too few of the records to be a part.
     pub(crate) partial_fit: Option<(String, f64)>,
-    pub(crate) time_frame: Option<TimeFrame>,
+    pub(crate) observation_window: Option<ObservationWindow>,
     /// Whether compaction has removed the records that tell a growth from a stale partition count.
-    pub(crate) is_growth_doubtful: bool,
+    pub(crate) is_growth_ambiguous: bool,
 }
 
 /// The kind of answer.
@@ -109,11 +109,11 @@ pub struct Part {
     /// The partition count under which it fits.
     #[serde(rename = "partitions", serialize_with = "as_json::count")]
     #[cfg_attr(feature = "schema", schemars(with = "u32"))]
-    pub count: PartitionCount,
+    pub partition_count: PartitionCount,
     /// Which bytes were hashed: the key itself, or a form of it.
     #[serde(rename = "hashed")]
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
-    pub form: HashedForm,
+    pub hashed_form: HashedForm,
     /// The records that it explains. For a mixture this is an estimate: some records fit several parts.
     pub records: u64,
     /// Their share of the keyed records, from 0 to 1.
@@ -140,7 +140,7 @@ pub struct Part {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct CandidateRule {
     /// The rule; if several are the same for keys like these, the most common one.
-    #[serde(flatten, serialize_with = "rule_and_clients")]
+    #[serde(flatten, serialize_with = "serialize_rule_with_clients")]
     #[cfg_attr(feature = "schema", schemars(with = "crate::clients::RuleAndClients"))]
     pub rule: &'static Rule,
     /// Other rules that are the same for keys like these.
@@ -157,7 +157,7 @@ pub struct SameRule {
     pub rule: &'static Rule,
     /// If the two are the same for every key with this partition count: another count with which they
     /// differ. Null if they differ for other keys.
-    #[serde(serialize_with = "as_json::perhaps_count")]
+    #[serde(serialize_with = "as_json::optional_count")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<u32>"))]
     pub part_at: Option<PartitionCount>,
 }
@@ -165,6 +165,6 @@ pub struct SameRule {
 impl CandidateRule {
     /// Returns the most common way in which the rule is used; `None` where no client is known.
     pub fn usage(&self) -> Option<Usage> {
-        usage_of(self.rule)
+        rule_usage(self.rule)
     }
 }

@@ -6,9 +6,9 @@ use copartition::{PartitionCount, Partitioner, Placement, client_rows};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{Inference, MAX_CHANCE, Pair, Verdict};
-use crate::key::{RuleInput, ToolKey, what_is_hashed};
-use crate::observed::Observed;
+use super::{Inference, MAX_P_VALUE, Pair, Verdict};
+use crate::key::{CdcKey, RuleInput, describe_hashed_input};
+use crate::observed::ObservedTopic;
 
 /// A tool whose records look like the topic's, and which can hash something else than the key.
 #[derive(Clone, Debug, Serialize)]
@@ -57,16 +57,16 @@ impl Tool {
     /// Looks for the tool if no rule over the keys explains the topic.
     pub(super) fn find(
         found: &Inference,
-        observed: &Observed,
+        observed: &ObservedTopic,
         pairs: &[&Pair<'_>],
     ) -> Option<Self> {
         use Verdict::{Constant, KeysIgnored, NoKeys, RoundRobin, TooFew};
-        let n = found.count;
+        let n = found.partition_count;
         let is_open = [NoKeys, TooFew, Constant, RoundRobin, KeysIgnored, Verdict::None];
         if n.get() == 1 || !is_open.contains(&found.verdict) {
             return None;
         }
-        let name = of_keys(pairs).or_else(|| of_values(&observed.origin().first_values))?;
+        let name = of_keys(pairs).or_else(|| of_values(&observed.metadata().first_values))?;
         let client = name.split(':').next()?;
         let fit = fit(client, pairs, n);
         let by = fit.or(Partitioner::find(name))?;
@@ -84,18 +84,18 @@ impl Tool {
     }
 
     /// Says what it hashes, in words.
-    pub(crate) fn hashed(&self) -> String {
-        what_is_hashed(self.by).to_string()
+    pub(crate) fn describe_hashed_input(&self) -> String {
+        describe_hashed_input(self.by).to_string()
     }
 
     /// Names the setting that chooses what the tool hashes. A tool's user cannot change more than that.
-    pub(crate) fn fix(&self) -> Option<String> {
+    pub(crate) fn setting_hint(&self) -> Option<String> {
         Some(format!("if it is {}, {} chooses what it hashes", self.client, self.input_setting?))
     }
 
     /// Returns the answer in one sentence, given that of the keys alone.
     pub(crate) fn describe(&self, found: &Inference, of_keys: &str) -> String {
-        let (client, hashed) = (self.client, self.hashed());
+        let (client, hashed) = (self.client, self.describe_hashed_input());
         if let Some(name) = self.partitioner {
             return format!("placed like {name}, which hashes {hashed}, not the record's key");
         }
@@ -103,7 +103,7 @@ impl Tool {
         let tool = format!(
             "the records look like those of {client}{also}, which can hash {hashed} instead of the key"
         );
-        match found.is_hidden_by_a_tool() {
+        match found.may_hash_hidden_input() {
             true => format!("cannot tell by the keys: {tool}"),
             false => format!("{of_keys}; {tool}"),
         }
@@ -113,17 +113,17 @@ impl Tool {
 impl Inference {
     /// Whether a tool may have hashed something that the keys do not show. Split keys are a fault
     /// whichever tool wrote them.
-    pub(crate) fn is_hidden_by_a_tool(&self) -> bool {
+    pub(crate) fn may_hash_hidden_input(&self) -> bool {
         let is_open = matches!(self.verdict, Verdict::NoKeys | Verdict::TooFew | Verdict::None);
         self.tool.as_ref().is_some_and(|tool| tool.partitioner.is_none())
             && is_open
-            && self.split_keys == 0
+            && self.split_key_count == 0
     }
 }
 
 fn of_keys(pairs: &[&Pair<'_>]) -> Option<&'static str> {
     let asked = pairs.iter().step_by(pairs.len() / ASKED_KEYS + 1);
-    of_most(&asked.map(|pair| Some(ToolKey::read(pair.key)?.client())).collect::<Vec<_>>())
+    of_most(&asked.map(|pair| Some(CdcKey::parse(pair.key)?.client())).collect::<Vec<_>>())
 }
 
 fn of_values(values: &[Vec<u8>]) -> Option<&'static str> {
@@ -148,7 +148,7 @@ fn fit(client: &str, pairs: &[&Pair<'_>], n: PartitionCount) -> Option<&'static 
         let (by, mut inputs) = (row.partitioner()?, HashSet::new());
         by.input_setting()?;
         for pair in pairs {
-            match RuleInput::of(by, Some(pair.key)) {
+            match RuleInput::from_key(by, Some(pair.key)) {
                 RuleInput::Unassigned => {}
                 RuleInput::Known(Some(input))
                     if by.place(Some(&input), n) == Placement::Partition(pair.partition) =>
@@ -159,7 +159,7 @@ fn fit(client: &str, pairs: &[&Pair<'_>], n: PartitionCount) -> Option<&'static 
             }
         }
         let chance = f64::from(n.get()).powf(-(inputs.len() as f64));
-        (chance <= MAX_CHANCE || row.default && !inputs.is_empty()).then_some(by)
+        (chance <= MAX_P_VALUE || row.default && !inputs.is_empty()).then_some(by)
     })
 }
 

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use copartition::key::uuid;
 use serde_json::Value;
 
-use super::form::{Body, Form, LONGEST_KEY, STRUCT, is_text};
-use super::framing::Strictness;
+use super::key_form::{KeyBody, KeyForm, MAX_CLASSIFIED_KEY_BYTES, STRUCT, is_text};
+use super::schema_id_prefix::PrefixDetection;
 use super::spelling::{swapped, with_lower_uuids};
 use crate::digest::digest;
 
@@ -55,7 +55,7 @@ impl Entity {
     }
 
     /// Whether names show that two keys are of different types, as `{"order":1}` and `{"user":1}` are.
-    pub(crate) fn is_other_type(&self, other: &Self) -> bool {
+    pub(crate) fn is_different_type(&self, other: &Self) -> bool {
         self.names
             .iter()
             .zip(other.names)
@@ -66,60 +66,63 @@ impl Entity {
 /// Returns a digest of the entity that a key most likely names: the same in each form of the key.
 pub(crate) fn entity_digest(key: &[u8]) -> u64 {
     let key = if is_text(key) { key.trim_ascii_end() } else { key };
-    let form = (key.len() <= LONGEST_KEY).then(|| Form::of(key, Strictness::Likely));
-    let named = form.map(|form| Named::of(key, form, &[]));
-    named.and_then(|named| Some(named.whole.first()?.digest)).unwrap_or_else(|| digest(key))
+    let form = (key.len() <= MAX_CLASSIFIED_KEY_BYTES)
+        .then(|| KeyForm::detect(key, PrefixDetection::Strict));
+    let named = form.map(|form| EntityCandidates::from_key(key, form, &[]));
+    named.and_then(|named| Some(named.current.first()?.digest)).unwrap_or_else(|| digest(key))
 }
 
 /// What a key names.
 #[derive(Default)]
-pub(crate) struct Named {
+pub(crate) struct EntityCandidates {
     /// Its readings, the most likely first.
-    pub(crate) whole: Vec<Entity>,
+    pub(crate) current: Vec<Entity>,
     /// What it would have been before a field was added to its schema, each with a number for that field's
-    /// place, from 1 to [`MOST_FIELDS`].
-    pub(crate) before: Vec<(usize, Entity)>,
+    /// place, from 1 to [`MAX_KEY_FIELDS`].
+    pub(crate) before_added_field: Vec<(usize, Entity)>,
 }
 
 type Fields = BTreeMap<String, String>;
 
 /// A key with more fields is not tried without each of them.
-pub(crate) const MOST_FIELDS: usize = 8;
+pub(crate) const MAX_KEY_FIELDS: usize = 8;
 
-impl Named {
+impl EntityCandidates {
     /// Reads a key of this form. `lengths` are those of the payloads that it may have had before.
-    pub(crate) fn of(key: &[u8], form: Form, lengths: &[usize]) -> Self {
+    pub(crate) fn from_key(key: &[u8], form: KeyForm, lengths: &[usize]) -> Self {
         let bytes = form.payload(key);
         let mut named = Self::default();
         match form.body {
-            Body::Quoted | Body::Json(_) | Body::Envelope(_) => named.json(bytes, form.body),
-            Body::Struct(_) => named.fields(&struct_fields(bytes), None),
-            Body::Hex => {
+            KeyBody::Quoted | KeyBody::Json(_) | KeyBody::Envelope(_) => {
+                named.json(bytes, form.body)
+            }
+            KeyBody::Struct(_) => named.fields(&struct_fields(bytes), None),
+            KeyBody::UuidHex => {
                 let digits = std::str::from_utf8(bytes).unwrap_or_default();
                 let number = u128::from_str_radix(digits, 16).unwrap_or(0);
                 named.add(&uuid(number.to_be_bytes()));
             }
-            Body::Int | Body::Long | Body::UuidBytes => named.fixed_width(bytes),
-            Body::Binary if form.frame.is_some() => {
+            KeyBody::Int | KeyBody::Long | KeyBody::UuidBytes => named.fixed_width(bytes),
+            KeyBody::Binary if form.schema_prefix.is_some() => {
                 named.payload(bytes);
-                named.whole.iter_mut().for_each(|entity| entity.is_guess = true);
+                named.current.iter_mut().for_each(|entity| entity.is_guess = true);
                 named.shorter_payloads(bytes, lengths);
             }
-            Body::Text | Body::Binary => {}
+            KeyBody::Text | KeyBody::Binary => {}
         }
         // With the schema id in a header, the key is only the payload.
-        named.whole.push(match form.body {
-            Body::Binary => Entity::undecoded(bytes),
+        named.current.push(match form.body {
+            KeyBody::Binary => Entity::undecoded(bytes),
             _ => Entity::new(bytes),
         });
-        if form.frame.is_some() && key.len() == 8 {
+        if form.schema_prefix.is_some() && key.len() == 8 {
             named.fixed_width(key);
         }
         named
     }
 
     fn add(&mut self, value: &[u8]) {
-        self.whole.push(Entity::new(value));
+        self.current.push(Entity::new(value));
     }
 
     fn fixed_width(&mut self, bytes: &[u8]) {
@@ -133,9 +136,9 @@ impl Named {
         }
     }
 
-    fn json(&mut self, bytes: &[u8], body: Body) {
+    fn json(&mut self, bytes: &[u8], body: KeyBody) {
         let Ok(json) = serde_json::from_slice::<Value>(bytes) else { return };
-        let payload = json.get("payload").filter(|_| matches!(body, Body::Envelope(_)));
+        let payload = json.get("payload").filter(|_| matches!(body, KeyBody::Envelope(_)));
         let schema = payload.and(json.pointer("/schema/name")).and_then(Value::as_str);
         let schema = schema.map(|name| digest(name.as_bytes()));
         match payload.unwrap_or(&json) {
@@ -148,12 +151,12 @@ impl Named {
     }
 
     fn fields(&mut self, fields: &Fields, schema: Option<u64>) {
-        self.whole.push(Entity::of_fields(fields, schema));
-        let is_tried = (2..=MOST_FIELDS).contains(&fields.len());
+        self.current.push(Entity::of_fields(fields, schema));
+        let is_tried = (2..=MAX_KEY_FIELDS).contains(&fields.len());
         for (place, added) in (1..).zip(fields.keys()).filter(|_| is_tried) {
             let mut before = fields.clone();
             before.remove(added);
-            self.before.push((place, Entity::of_fields(&before, schema)));
+            self.before_added_field.push((place, Entity::of_fields(&before, schema)));
         }
     }
 
@@ -173,12 +176,12 @@ impl Named {
         }
         // Avro: a field that may be null has the number of its branch before it.
         for bytes in [Some(bytes), bytes.strip_prefix(&[2])].into_iter().flatten() {
-            let known = self.whole.len();
+            let known = self.current.len();
             self.string(bytes, 2);
             if let Some((zigzag, [])) = varint(bytes).filter(|(zigzag, _)| zigzag % 2 == 0) {
                 self.add((zigzag / 2).to_string().as_bytes());
             }
-            if self.whole.len() > known {
+            if self.current.len() > known {
                 break;
             }
         }
@@ -197,7 +200,8 @@ impl Named {
     fn shorter_payloads(&mut self, bytes: &[u8], lengths: &[usize]) {
         for &length in lengths.iter().rev().filter(|length| **length < bytes.len()) {
             let ends = [bytes.get(..length), bytes.get(bytes.len() - length..)];
-            self.before.extend((1..).zip(ends.into_iter().flatten().map(Entity::undecoded)));
+            self.before_added_field
+                .extend((1..).zip(ends.into_iter().flatten().map(Entity::undecoded)));
         }
     }
 }

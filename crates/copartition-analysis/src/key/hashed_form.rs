@@ -4,9 +4,9 @@ use copartition::key::{self, Candidate, candidates};
 use copartition::{PartitionCount, Partitioner, Placement, Rule, group_partition};
 use serde::{Serialize, Serializer};
 
-use super::framing::{Frame, Strictness};
 use super::rule_input::RuleInput;
-use super::window::{after_time, window_key};
+use super::schema_id_prefix::{PrefixDetection, SchemaIdPrefix};
+use super::window::{after_time, strip_window_times};
 
 /// Which bytes were hashed: the key's own or others.
 ///
@@ -17,11 +17,11 @@ use super::window::{after_time, window_key};
 #[non_exhaustive]
 pub enum HashedForm {
     /// The key as it is.
-    Itself,
+    WholeKey,
     /// What stands behind a schema id.
-    Payload,
+    SchemaPayload,
     /// What stands inside a windowed key.
-    Inner,
+    TimeWindow,
     /// The text inside JSON's quotes.
     Unquoted,
     /// The text in JSON's quotes.
@@ -37,9 +37,9 @@ pub enum HashedForm {
     /// A UUID's text, where the key is its 16 bytes.
     UuidText,
     /// The group or transactional id in a key of `__consumer_offsets` or `__transaction_state`.
-    Coordinated,
+    Coordinator,
     /// The key before the end and the start of a session (`SessionKeySchema`).
-    Session,
+    SessionWindow,
     /// The key before a time and a sequence number, in the changelog of a window store or of a join of
     /// streams (`WindowKeySchema.toStoreKeyBinary`).
     WindowStore,
@@ -57,9 +57,9 @@ pub enum HashedForm {
 impl HashedForm {
     /// Every form, the key itself first.
     pub const ALL: [Self; 16] = [
-        Self::Itself,
-        Self::Payload,
-        Self::Inner,
+        Self::WholeKey,
+        Self::SchemaPayload,
+        Self::TimeWindow,
         Self::Unquoted,
         Self::Quoted,
         Self::Decimal,
@@ -67,8 +67,8 @@ impl HashedForm {
         Self::Long,
         Self::UuidBytes,
         Self::UuidText,
-        Self::Coordinated,
-        Self::Session,
+        Self::Coordinator,
+        Self::SessionWindow,
         Self::WindowStore,
         Self::OuterJoin,
         Self::JoinBuffer,
@@ -76,13 +76,13 @@ impl HashedForm {
     ];
 
     /// The forms of Kafka's own topics. Of two that a key can both have, the stricter one is first.
-    pub(crate) const OWN: [Self; 7] = [
-        Self::Session,
-        Self::Inner,
+    pub(crate) const INTERNAL: [Self; 7] = [
+        Self::SessionWindow,
+        Self::TimeWindow,
         Self::WindowStore,
         Self::OuterJoin,
         Self::JoinBuffer,
-        Self::Coordinated,
+        Self::Coordinator,
         Self::ForeignKey,
     ];
 
@@ -92,15 +92,15 @@ impl HashedForm {
     }
 
     /// Returns what was hashed, in words.
-    pub const fn words(self) -> &'static str {
+    pub const fn description(self) -> &'static str {
         self.names().1
     }
 
     const fn names(self) -> (&'static str, &'static str) {
         match self {
-            Self::Itself => ("itself", "the key bytes themselves"),
-            Self::Payload => ("payload", "the payload behind the schema id"),
-            Self::Inner => ("inner", "the key inside the window"),
+            Self::WholeKey => ("itself", "the key bytes themselves"),
+            Self::SchemaPayload => ("payload", "the payload behind the schema id"),
+            Self::TimeWindow => ("inner", "the key inside the window"),
             Self::Unquoted => ("unquoted", "the text without JSON's quotes"),
             Self::Quoted => ("json", "the text in JSON's quotes"),
             Self::Decimal => ("decimal", "the number in decimal"),
@@ -108,10 +108,10 @@ impl HashedForm {
             Self::Long => ("long", "the number as a 64-bit long"),
             Self::UuidBytes => ("uuid-bytes", "the UUID's 16 bytes"),
             Self::UuidText => ("uuid", "the UUID's text"),
-            Self::Coordinated => {
+            Self::Coordinator => {
                 ("coordinated", "the group or transactional id in a coordinator's key")
             }
-            Self::Session => ("session", "the key inside the session"),
+            Self::SessionWindow => ("session", "the key inside the session"),
             Self::WindowStore => ("window-store", "the key inside a window store's key"),
             Self::OuterJoin => ("outer-join", "the key inside an outer join's key"),
             Self::JoinBuffer => ("join-buffer", "the key inside a join buffer's key"),
@@ -120,27 +120,27 @@ impl HashedForm {
     }
 
     /// Returns whether Kafka itself hashes keys in this form.
-    pub fn is_kafkas(self) -> bool {
-        Self::OWN.contains(&self)
+    pub fn is_internal(self) -> bool {
+        Self::INTERNAL.contains(&self)
     }
 
     pub(crate) const fn is_window(self) -> bool {
-        matches!(self, Self::Inner | Self::Session | Self::WindowStore)
+        matches!(self, Self::TimeWindow | Self::SessionWindow | Self::WindowStore)
     }
 
     /// Returns the key inside a key of one of Kafka's own forms; `None` if it has another form.
-    pub(crate) fn inside(self, key: &[u8]) -> Option<&[u8]> {
+    pub(crate) fn inner_key(self, key: &[u8]) -> Option<&[u8]> {
         let inner = match self {
-            Self::Inner => window_key(key, 1),
-            Self::Session => window_key(key, 2),
-            Self::WindowStore => window_key(without_sequence(key)?, 1),
+            Self::TimeWindow => strip_window_times(key, 1),
+            Self::SessionWindow => strip_window_times(key, 2),
+            Self::WindowStore => strip_window_times(without_sequence(key)?, 1),
             Self::OuterJoin => match after_time(key)? {
                 [0 | 1, inner @ ..] => Some(inner),
                 _ => None,
             },
             Self::JoinBuffer => without_sequence(after_time(key.strip_prefix(&[0])?)?),
             Self::ForeignKey => foreign_key(key),
-            Self::Coordinated => return coordinated(key),
+            Self::Coordinator => return coordinated(key),
             _ => None,
         };
         inner.filter(|inner| !inner.is_empty())
@@ -150,11 +150,11 @@ impl HashedForm {
     #[inline]
     pub(crate) fn partition(self, rule: &Rule, key: &[u8], n: PartitionCount) -> Option<u32> {
         match self {
-            Self::Itself => Some(rule.partition(key, n)),
+            Self::WholeKey => Some(rule.partition(key, n)),
             // No producer places these records.
-            Self::Coordinated => Some(group_partition(text(self.inside(key)?)?, n)),
-            _ if self.is_kafkas() => Some(rule.partition(self.inside(key)?, n)),
-            _ => Some(rule.partition(&self.of(key)?, n)),
+            Self::Coordinator => Some(group_partition(as_printable_text(self.inner_key(key)?)?, n)),
+            _ if self.is_internal() => Some(rule.partition(self.inner_key(key)?, n)),
+            _ => Some(rule.partition(&self.hashed_bytes(key)?, n)),
         }
     }
 
@@ -166,12 +166,12 @@ impl HashedForm {
         key: Option<&[u8]>,
         n: PartitionCount,
     ) -> Placement {
-        let Some(key) = key.filter(|_| self != Self::Itself) else {
-            return RuleInput::of(by, key).place(by, n);
+        let Some(key) = key.filter(|_| self != Self::WholeKey) else {
+            return RuleInput::from_key(by, key).place(by, n);
         };
-        match (self, self.inside(key)) {
+        match (self, self.inner_key(key)) {
             (_, None) => Placement::Refused,
-            (Self::Coordinated, Some(id)) => {
+            (Self::Coordinator, Some(id)) => {
                 Placement::Partition(group_partition(&String::from_utf8_lossy(id), n))
             }
             (_, inner) => by.place(inner, n),
@@ -179,16 +179,18 @@ impl HashedForm {
     }
 
     /// Returns the bytes that a key has in this form; `None` for a key that has no such form.
-    pub fn of(self, bytes: &[u8]) -> Option<Vec<u8>> {
+    pub fn hashed_bytes(self, bytes: &[u8]) -> Option<Vec<u8>> {
         let number = || {
             let text = std::str::from_utf8(bytes).ok()?;
             let number: i64 = text.parse().ok()?;
             (number.to_string() == text).then_some(number)
         };
         match self {
-            Self::Itself => return Some(bytes.to_vec()),
-            Self::Payload => return Some(Frame::split(bytes, Strictness::Possible)?.1.to_vec()),
-            _ if self.is_kafkas() => return self.inside(bytes).map(<[u8]>::to_vec),
+            Self::WholeKey => return Some(bytes.to_vec()),
+            Self::SchemaPayload => {
+                return Some(SchemaIdPrefix::split(bytes, PrefixDetection::Lenient)?.1.to_vec());
+            }
+            _ if self.is_internal() => return self.inner_key(bytes).map(<[u8]>::to_vec),
             _ => {}
         }
         candidates(bytes).into_iter().find_map(|candidate| match (self, candidate) {
@@ -224,7 +226,7 @@ fn foreign_key(key: &[u8]) -> Option<&[u8]> {
     let (&[0, 0, high, low], both) = key.split_first_chunk()? else { return None };
     let (foreign, primary) = both.split_at_checked(usize::from(high) << 8 | usize::from(low))?;
     // Every long from 2^32 to 2^34 starts like that.
-    let is_long = key.len() == 8 && text(both).is_none();
+    let is_long = key.len() == 8 && as_printable_text(both).is_none();
     (!primary.is_empty() && !is_long).then_some(foreign)
 }
 
@@ -234,10 +236,12 @@ fn coordinated(bytes: &[u8]) -> Option<&[u8]> {
     let (&[0, kind @ 0..=31, high, low], bytes) = bytes.split_first_chunk()? else { return None };
     let id = bytes.get(..usize::from(high) << 8 | usize::from(low))?;
     // Only a consumer that commits without joining a group can have an empty id.
-    text(id).filter(|id| !id.is_empty() || kind == 1 && !bytes.is_empty()).map(str::as_bytes)
+    as_printable_text(id)
+        .filter(|id| !id.is_empty() || kind == 1 && !bytes.is_empty())
+        .map(str::as_bytes)
 }
 
 /// The key as text; `None` if it is binary.
-pub(crate) fn text(key: &[u8]) -> Option<&str> {
+pub(crate) fn as_printable_text(key: &[u8]) -> Option<&str> {
     std::str::from_utf8(key).ok().filter(|text| !text.contains(char::is_control))
 }

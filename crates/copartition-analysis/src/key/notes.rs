@@ -1,7 +1,7 @@
 use copartition::{PartitionCount, Partitioner};
 
 /// The texts that programs write in place of a null key.
-pub(crate) const NULL_LIKE: [&str; 5] = ["null", "NULL", "None", "nil", "undefined"];
+pub(crate) const NULL_LIKE_TEXTS: [&str; 5] = ["null", "NULL", "None", "nil", "undefined"];
 
 /// Returns what is suspicious about a key's bytes, one sentence each.
 ///
@@ -15,7 +15,7 @@ pub(crate) const NULL_LIKE: [&str; 5] = ["null", "NULL", "None", "nil", "undefin
 /// ```
 pub fn key_notes(key: &[u8]) -> Vec<String> {
     let mut notes = Vec::new();
-    if let Some(text) = NULL_LIKE.iter().find(|text| text.as_bytes() == key) {
+    if let Some(text) = NULL_LIKE_TEXTS.iter().find(|text| text.as_bytes() == key) {
         notes.push(format!(
             "the key is the text {text}, not a null key: to send no key, give the client its own \
              null"

@@ -5,8 +5,8 @@ use std::borrow::Cow;
 use copartition::{HashedInput, PartitionCount, Partitioner, Placement, Rule};
 use serde::de::IgnoredAny;
 
-use super::framing::{Frame, Strictness};
-use super::tool_key::{ChangedRow, ToolKey};
+use super::cdc_key::{CdcKey, ChangedRow};
+use super::schema_id_prefix::{PrefixDetection, SchemaIdPrefix};
 use crate::error::{Error, ErrorKind};
 
 /// What a record's key says about the input of a partitioner's rule.
@@ -24,7 +24,7 @@ pub(crate) enum RuleInput<'a> {
 
 impl<'a> RuleInput<'a> {
     #[inline]
-    pub(crate) fn of(by: &Partitioner, key: Option<&'a [u8]>) -> Self {
+    pub(crate) fn from_key(by: &Partitioner, key: Option<&'a [u8]>) -> Self {
         match by.hashed_input() {
             HashedInput::Key => Self::Known(key.map(Cow::Borrowed)),
             _ => Self::of_another_input(by, key),
@@ -63,17 +63,17 @@ impl<'a> RuleInput<'a> {
         if input == HashedInput::PartitionKey {
             return Self::Assumed(key.into());
         }
-        match ToolKey::read(key) {
-            Some(ToolKey::Row(row)) => of_row(&row, input, rule)
+        match CdcKey::parse(key) {
+            Some(CdcKey::Row(row)) => of_row(&row, input, rule)
                 .map_or(Self::Missing, |text| Self::Known(Some(text.into_bytes().into()))),
-            Some(ToolKey::Broadcast) => Self::Unassigned,
+            Some(CdcKey::Broadcast) => Self::Unassigned,
             None if is_json_object(key) => Self::Missing,
             None => typed(key, input, rule).map_or(Self::Missing, Self::Assumed),
         }
     }
 
     fn without_schema_id(key: &'a [u8]) -> Self {
-        let framed = Frame::split(key, Strictness::Possible);
+        let framed = SchemaIdPrefix::split(key, PrefixDetection::Lenient);
         let payload = framed.filter(|(frame, _)| frame.confluent_id() > Some(0)).map(|it| it.1);
         match payload {
             // A large number of eight bytes starts like a schema id.
@@ -106,36 +106,36 @@ pub fn place_record(
     key: Option<&[u8]>,
     n: PartitionCount,
 ) -> Result<Placement, Error> {
-    match RuleInput::of(by, key) {
-        RuleInput::Missing => Err(missing_input(by)),
+    match RuleInput::from_key(by, key) {
+        RuleInput::Missing => Err(missing_input_error(by)),
         input => Ok(input.place(by, n)),
     }
 }
 
 /// Says how keys are read for a partitioner that does not hash the key itself; `None` if it does.
-pub fn input_note(by: &Partitioner) -> Option<String> {
+pub fn hashed_input_note(by: &Partitioner) -> Option<String> {
     let (name, input) = (by.name(), by.hashed_input());
     let to_give = match input {
         HashedInput::Key => return None,
         _ if by.rule().is_none() => return None,
         HashedInput::KeyWithoutSchemaId => {
-            return Some(format!("{name} hashes {}", input_words(input)));
+            return Some(format!("{name} hashes {}", input_description(input)));
         }
         _ if input.can_be_the_key() => "give that as the key",
         _ => "give that as the key, or the record's key if it contains that",
     };
-    Some(format!("{name} hashes {}, not the record's key: {to_give}", what_is_hashed(by)))
+    Some(format!("{name} hashes {}, not the record's key: {to_give}", describe_hashed_input(by)))
 }
 
 /// Returns the input and its setting: `the database's name (producer_partition_by)`.
-pub(crate) fn what_is_hashed(by: &Partitioner) -> String {
+pub(crate) fn describe_hashed_input(by: &Partitioner) -> String {
     let setting = by.input_setting().map(|setting| format!(" ({setting})"));
-    format!("{}{}", input_words(by.hashed_input()), setting.unwrap_or_default())
+    format!("{}{}", input_description(by.hashed_input()), setting.unwrap_or_default())
 }
 
 /// Makes the error for keys that do not have the input, with what to pass instead.
 #[cold]
-pub(crate) fn missing_input(by: &Partitioner) -> Error {
+pub(crate) fn missing_input_error(by: &Partitioner) -> Error {
     let has_separator = by.rule().and_then(Rule::separator).is_some();
     let needed = match by.hashed_input() {
         _ if by.rule().is_none() => "The partition cannot be computed here",
@@ -152,14 +152,14 @@ pub(crate) fn missing_input(by: &Partitioner) -> Error {
         }
         _ => "Give that as the key",
     };
-    let (name, hashed) = (by.name(), what_is_hashed(by));
+    let (name, hashed) = (by.name(), describe_hashed_input(by));
     Error::asked(format_args!(
         "cannot tell: {name} hashes {hashed}, not the record's key. {needed}"
     ))
     .with_kind(ErrorKind::CannotTell)
 }
 
-pub(crate) const fn input_words(input: HashedInput) -> &'static str {
+pub(crate) const fn input_description(input: HashedInput) -> &'static str {
     match input {
         HashedInput::KeyWithoutSchemaId => "the key without its schema id",
         HashedInput::PartitionKey => "the partition key",
@@ -221,7 +221,7 @@ pub const fn placement_kind(placement: Placement) -> &'static str {
     }
 }
 
-pub(crate) const fn partition_of(placement: Placement) -> Option<u32> {
+pub(crate) const fn assigned_partition(placement: Placement) -> Option<u32> {
     match placement {
         Placement::Partition(partition) => Some(partition),
         Placement::Unassigned | Placement::Refused => None,

@@ -3,8 +3,8 @@
 use copartition::{PartitionCount, Partitioner};
 use serde::Serialize;
 
-use super::rule_input::{RuleInput, partition_of};
-use super::{Shown, ShownKey};
+use super::rule_input::{RuleInput, assigned_partition};
+use super::{KeyDisplay, ShownKey};
 use crate::error::Error;
 
 /// The key bytes of a value under one version of its schema. The command makes them: the libraries for
@@ -42,12 +42,17 @@ impl SchemaKey {
         versions.last().ok_or_else(|| Error::asked("a schema must have a version, got none"))
     }
 
-    pub(crate) fn placed(&self, by: &Partitioner, n: PartitionCount, shown: &Shown) -> KeyVersion {
+    pub(crate) fn to_key_version(
+        &self,
+        by: &Partitioner,
+        n: PartitionCount,
+        shown: &KeyDisplay,
+    ) -> KeyVersion {
         KeyVersion {
             schema_id: self.schema_id,
             version: self.version,
             key: ShownKey::new(Some(&self.key), shown),
-            partition: partition_of(RuleInput::of(by, Some(&self.key)).place(by, n)),
+            partition: assigned_partition(RuleInput::from_key(by, Some(&self.key)).place(by, n)),
         }
     }
 }

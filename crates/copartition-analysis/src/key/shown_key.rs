@@ -1,12 +1,12 @@
 use serde::{Serialize, Serializer};
 
-use super::{Decoder, ShowKey, Shown, key_digest, key_hex};
+use super::{KeyDecoderRef, KeyDisplay, KeyDisplayFormat, key_hex, redacted_digest};
 
 /// A key in an answer, and how it may be shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShownKey {
     bytes: Option<Box<[u8]>>,
-    shown: Shown,
+    shown: KeyDisplay,
 }
 
 /// A key in a document: its bytes, and its text where they are UTF-8; or a digest instead of both.
@@ -33,7 +33,7 @@ struct Written {
 
 impl ShownKey {
     /// Shows a key; `None` is no key.
-    pub fn new(key: Option<&[u8]>, shown: &Shown) -> Self {
+    pub fn new(key: Option<&[u8]>, shown: &KeyDisplay) -> Self {
         Self { bytes: key.map(Into::into), shown: *shown }
     }
 
@@ -43,23 +43,23 @@ impl ShownKey {
     }
 
     /// Returns the key for people.
-    pub fn text(&self) -> String {
-        self.shown.text(self.bytes())
+    pub fn to_text(&self) -> String {
+        self.shown.format_key(self.bytes())
     }
 
     /// Returns the key's value as JSON, if its schema is known and keys may be shown.
     pub(crate) fn decoded(&self) -> Option<String> {
-        match self.shown.show_key {
-            ShowKey::Decoded(Decoder(decoder)) if !self.shown.redact => {
+        match self.shown.format {
+            KeyDisplayFormat::Decoded(KeyDecoderRef(decoder)) if !self.shown.redact => {
                 decoder.decode(self.bytes()?)
             }
             _ => None,
         }
     }
 
-    /// Returns the key's two cells of a table for programs, see [`Shown::fields`].
-    pub fn fields(&self) -> [String; 2] {
-        self.shown.fields(self.bytes())
+    /// Returns the key's two cells of a table for programs, see [`KeyDisplay::csv_cells`].
+    pub fn csv_cells(&self) -> [String; 2] {
+        self.shown.csv_cells(self.bytes())
     }
 }
 
@@ -70,7 +70,7 @@ impl Serialize for ShownKey {
             Written {
                 key: None,
                 key_hex: None,
-                key_digest: Some(key.map(key_digest)),
+                key_digest: Some(key.map(redacted_digest)),
                 key_decoded: None,
             }
         } else {

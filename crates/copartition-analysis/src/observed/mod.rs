@@ -2,50 +2,51 @@
 //! the parts that several threads have read can be merged.
 
 mod activity;
-mod origin;
+mod metadata;
+mod occurrence;
 mod period;
-mod seen;
 
-pub(crate) use activity::{Activity, ActivityLog, TimeFrame};
-pub(crate) use origin::DeadLetterSign;
-pub use origin::SOURCE_PARTITION_HEADERS;
-pub(crate) use period::{MINUTE, Period};
-pub(crate) use seen::On;
-pub use seen::Seen;
+pub(crate) use activity::{Activity, ActivityBuilder, ObservationWindow};
+pub(crate) use metadata::DeadLetterEvidence;
+pub use metadata::SOURCE_PARTITION_HEADERS;
+pub use occurrence::KeyOccurrence;
+pub(crate) use occurrence::PartitionSpread;
+pub(crate) use period::{MINUTE_MILLIS, Period};
 
 use copartition::{PartitionCount, Rule};
 use hashbrown::HashMap;
 
 use crate::error::Error;
 use crate::key::HashedForm;
-use crate::limits::{IDENTIFIED_KEY_MEMORY, KEY_MEMORY, MOST_COUNTED_PARTITIONS};
+use crate::limits::{DEFAULT_KEY_MEMORY, IDENTIFY_KEY_MEMORY, MAX_COUNTED_PARTITIONS};
 use crate::records::{
-    Batch, Coverage, HeapBytes, KeyTable, LogEntry, Record, Source, counted, outside,
+    Batch, Coverage, HeapBytes, KeyTable, Record, RecordMetadata, RecordSource,
+    checked_add_records, partition_range_error,
 };
-use origin::Origin;
-use seen::SeenList;
+use metadata::TopicMetadata;
+use occurrence::SeenList;
 
 /// The distinct keys of a topic, with the partitions and times of their records.
 ///
 /// Memory is bounded: if there are too many keys, those with the smallest digests are kept, each
 /// with all its records. The samples of two topics then have the same keys.
 #[derive(Clone)]
-pub struct Observed {
+pub struct ObservedTopic {
     count: PartitionCount,
     /// Whether a source returned only a sample of its keys.
     is_sample: bool,
     /// Whether a source knows that the topic has this count; otherwise a user gave it.
     is_count_known: bool,
-    origin: Origin,
+    origin: TopicMetadata,
     keys: KeyTable<Places>,
     labels: Vec<String>,
     records: u64,
     null_key_records: u64,
-    null_keys_on: On,
-    empty_keys_on: On,
+    null_keys_on: PartitionSpread,
+    empty_keys_on: PartitionSpread,
     /// When the records with a null key or an empty one were written.
     keyless_period: Option<Period>,
-    /// Empty for a topic of more than [`MOST_COUNTED_PARTITIONS`].
+    /// Empty for a topic of more than [`MAX_COUNTED_PARTITIONS`].
     partition_records: Vec<u64>,
     /// How many records are on the partition after that of the record before them, and the last
     /// record's partition.
@@ -61,12 +62,12 @@ enum Rest {
     /// They are not.
     Ignored,
     /// They will be, by the rule that this function finds, before keys must be left out.
-    Later(FindRule),
-    Of(&'static Rule, HashedForm, Box<Observed>),
+    Later(FindDominantRule),
+    Of(&'static Rule, HashedForm, Box<ObservedTopic>),
 }
 
 /// Finds the rule that placed most keys, and which of their bytes it hashed.
-pub(crate) type FindRule = fn(&Observed) -> Option<(&'static Rule, HashedForm)>;
+pub(crate) type FindDominantRule = fn(&ObservedTopic) -> Option<(&'static Rule, HashedForm)>;
 
 /// The records of one key.
 #[derive(Clone, Default)]
@@ -85,38 +86,38 @@ const PARTS_MEMORY: usize = 16 << 20;
 /// With more places, an index is faster than a look at each.
 const MOST_LOOKED_AT: usize = 64;
 
-impl Observed {
+impl ObservedTopic {
     /// The most keys that `identify` needs: this many are enough to tell all rules apart, also in a
     /// mixture.
-    pub const MOST_IDENTIFIED_KEYS: usize = 20_000;
+    pub const MAX_INFERENCE_KEYS: usize = 20_000;
 
     /// Starts with no records of a topic of `count` partitions, and keeps at most `max_keys` keys,
-    /// but at least one, in [`KEY_MEMORY`]; if that is enough for `identify`, in
-    /// [`IDENTIFIED_KEY_MEMORY`].
+    /// but at least one, in [`DEFAULT_KEY_MEMORY`]; if that is enough for `identify`, in
+    /// [`IDENTIFY_KEY_MEMORY`].
     pub fn new(count: PartitionCount, max_keys: usize) -> Self {
-        Self::within(
+        Self::with_memory_limit(
             count,
             max_keys,
             match max_keys {
-                ..=Self::MOST_IDENTIFIED_KEYS => IDENTIFIED_KEY_MEMORY,
-                _ => KEY_MEMORY,
+                ..=Self::MAX_INFERENCE_KEYS => IDENTIFY_KEY_MEMORY,
+                _ => DEFAULT_KEY_MEMORY,
             },
         )
     }
 
-    /// The same with another limit than [`KEY_MEMORY`] for the memory of the keys, in bytes.
-    pub fn within(count: PartitionCount, max_keys: usize, key_memory: usize) -> Self {
+    /// The same with another limit than [`DEFAULT_KEY_MEMORY`] for the memory of the keys, in bytes.
+    pub fn with_memory_limit(count: PartitionCount, max_keys: usize, key_memory: usize) -> Self {
         Self {
             count,
             is_sample: false,
             is_count_known: false,
-            origin: Origin::default(),
+            origin: TopicMetadata::default(),
             keys: KeyTable::new(max_keys.max(1), key_memory),
             labels: Vec::new(),
             records: 0,
             null_key_records: 0,
-            null_keys_on: On::Nothing,
-            empty_keys_on: On::Nothing,
+            null_keys_on: PartitionSpread::Empty,
+            empty_keys_on: PartitionSpread::Empty,
             keyless_period: None,
             partition_records: Vec::new(),
             in_turn_records: 0,
@@ -126,13 +127,13 @@ impl Observed {
     }
 
     /// Also collects all records that are not where the rule of most others puts them.
-    pub(crate) fn with_rest(self, find: FindRule) -> Self {
+    pub(crate) fn with_outlier_tracking(self, find: FindDominantRule) -> Self {
         Self { rest: Rest::Later(find), ..self }
     }
 
     /// Returns the records that are not where the rule of most others puts them, and that rule; nothing
     /// if all keys are kept.
-    pub(crate) fn rest(&self) -> Option<(&'static Rule, &Self)> {
+    pub(crate) fn outliers(&self) -> Option<(&'static Rule, &Self)> {
         match &self.rest {
             Rest::Of(rule, _, rest) => Some((rule, rest)),
             Rest::Ignored | Rest::Later(_) => None,
@@ -140,18 +141,18 @@ impl Observed {
     }
 
     #[cold]
-    fn start_rest(&mut self, find: FindRule) {
+    fn start_rest(&mut self, find: FindDominantRule) {
         self.rest = Rest::Ignored;
         // One very long key can fill the table at once. The keys that were dropped cannot be checked.
-        if self.keys.is_sample() {
+        if self.keys.is_sampled() {
             return;
         }
         let Some((rule, form)) = find(self) else { return };
-        let mut rest = Self::new(self.count, Self::MOST_IDENTIFIED_KEYS);
+        let mut rest = Self::new(self.count, Self::MAX_INFERENCE_KEYS);
         for (key, places) in self.keys.iter().filter(|(key, _)| !key.is_empty()) {
             let partition = form.partition(rule, key, self.count);
             for seen in places.seen.iter().filter(|seen| Some(seen.partition) != partition) {
-                rest.add_seen(key, seen);
+                rest.add_occurrence(key, seen);
             }
         }
         self.rest = Rest::Of(rule, form, Box::new(rest));
@@ -163,35 +164,37 @@ impl Observed {
     ///
     /// What the source finds malformed, a record without a partition, and one whose partition is
     /// outside `0 .. n`, with its line number.
-    pub fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
+    pub fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
         let mut batch = Batch::new();
-        let description = source.describe();
-        self.is_sample |= description.is_sample_of_keys;
+        let description = source.info();
+        self.is_sample |= description.is_key_sample;
         self.is_count_known |= description.partition_count == Some(self.count);
         // The labels of this source, as indexes of all labels.
         let mut labels: Vec<u32> = Vec::new();
         while source.read(&mut batch)? {
-            for label in source.describe().labels.iter().skip(labels.len()) {
+            for label in source.info().labels.iter().skip(labels.len()) {
                 labels.push(label_index(&mut self.labels, label));
             }
             self.origin.count(&batch, self.count);
             for (row, record) in batch.records().enumerate() {
-                if let Some(keys) = batch.keys_ahead(row) {
+                if let Some(keys) = batch.keys_to_prefetch(row) {
                     self.keys.prefetch(keys);
                 }
-                let label = record.log.label.and_then(|label| labels.get(label as usize).copied());
-                let record = Record { log: LogEntry { label, ..record.log }, ..record };
+                let label =
+                    record.metadata.label.and_then(|label| labels.get(label as usize).copied());
+                let record =
+                    Record { metadata: RecordMetadata { label, ..record.metadata }, ..record };
                 self.add_record(&record)
-                    .map_err(|why| why.with_place(&source.place(record.line)))?;
+                    .map_err(|why| why.with_place(&source.location(record.line)))?;
             }
         }
-        self.take_name(source);
-        self.origin.coverage.merge(source.describe().coverage());
-        self.take_cleanup_policy(source);
+        self.read_metadata(source);
+        self.origin.coverage.merge(source.info().coverage());
+        self.read_cleanup_policy(source);
         Ok(())
     }
 
-    pub(crate) fn take_cleanup_policy(&mut self, source: &dyn Source) {
+    pub(crate) fn read_cleanup_policy(&mut self, source: &dyn RecordSource) {
         self.origin.is_compacted = source.is_compacted().or(self.origin.is_compacted);
     }
 
@@ -201,12 +204,12 @@ impl Observed {
     }
 
     /// Takes the name of a source's topic, after some of its records were read.
-    pub(crate) fn take_name(&mut self, source: &dyn Source) {
+    pub(crate) fn read_metadata(&mut self, source: &dyn RecordSource) {
         self.origin.take_name(source);
     }
 
     /// Gives the topic a name, for records that come without a source.
-    pub(crate) fn named(mut self, name: &str) -> Self {
+    pub(crate) fn with_name(mut self, name: &str) -> Self {
         self.origin.name = name.into();
         self
     }
@@ -216,7 +219,7 @@ impl Observed {
         self.origin.count(batch, self.count);
         for record in batch.records() {
             if let Some(partition) = record.partition.filter(|at| *at < self.count.get()) {
-                self.add_key(record.key, partition, record.weight, record.log);
+                self.add_key(record.key, partition, record.weight, record.metadata);
             }
         }
     }
@@ -227,16 +230,16 @@ impl Observed {
         self.origin.coverage.merge(coverage);
     }
 
-    pub(crate) const fn origin(&self) -> &Origin {
+    pub(crate) const fn metadata(&self) -> &TopicMetadata {
         &self.origin
     }
 
     /// Returns the same topic with a part of each key in its place.
-    pub(crate) fn with_keys(&self, part: impl Fn(&[u8]) -> &[u8]) -> Self {
-        let mut other = Self::within(self.count, usize::MAX, PARTS_MEMORY);
+    pub(crate) fn map_keys(&self, part: impl Fn(&[u8]) -> &[u8]) -> Self {
+        let mut other = Self::with_memory_limit(self.count, usize::MAX, PARTS_MEMORY);
         for (key, seen) in self.unsorted_keys() {
             for seen in seen {
-                other.add_seen(part(key), seen);
+                other.add_occurrence(part(key), seen);
             }
         }
         Self {
@@ -251,18 +254,18 @@ impl Observed {
     }
 
     /// Returns the keys that were kept, in the order of their first records.
-    pub(crate) fn unsorted_keys(&self) -> impl Iterator<Item = (&[u8], &[Seen])> {
+    pub(crate) fn unsorted_keys(&self) -> impl Iterator<Item = (&[u8], &[KeyOccurrence])> {
         self.keys.iter().map(|(key, places)| (key, places.seen.as_slice()))
     }
 
     /// Returns how many of these keys are on more than one partition.
     pub(crate) fn split_key_count(&self) -> usize {
-        self.unsorted_keys().filter(|(_, seen)| Seen::is_split(seen)).count()
+        self.unsorted_keys().filter(|(_, seen)| KeyOccurrence::spans_partitions(seen)).count()
     }
 
     /// Returns which share of the keys that were added is kept.
-    pub(crate) fn kept_share(&self) -> f64 {
-        self.keys.kept_share()
+    pub(crate) fn sampling_rate(&self) -> f64 {
+        self.keys.sampling_rate()
     }
 
     /// Returns the partition that all records with an empty key are on; `None` if they are on several.
@@ -276,18 +279,24 @@ impl Observed {
 
     fn add_record(&mut self, record: &Record<'_>) -> Result<(), Error> {
         let partition = record.partition.ok_or_else(Error::no_partition)?;
-        if let Some(why) = outside(partition, self.count.get()) {
+        if let Some(why) = partition_range_error(partition, self.count.get()) {
             return Err(Error::asked(why));
         }
-        counted(self.records, record.weight).map_err(Error::asked)?;
-        self.add_key(record.key, partition, record.weight, record.log);
+        checked_add_records(self.records, record.weight).map_err(Error::asked)?;
+        self.add_key(record.key, partition, record.weight, record.metadata);
         Ok(())
     }
 
     /// Adds records of one key, or without one, on a partition that is below the count.
-    pub fn add_key(&mut self, key: Option<&[u8]>, partition: u32, records: u64, log: LogEntry) {
+    pub fn add_key(
+        &mut self,
+        key: Option<&[u8]>,
+        partition: u32,
+        records: u64,
+        log: RecordMetadata,
+    ) {
         self.records = self.records.saturating_add(records);
-        if self.count.get() <= MOST_COUNTED_PARTITIONS {
+        if self.count.get() <= MAX_COUNTED_PARTITIONS {
             let at = partition as usize;
             if self.partition_records.len() <= at {
                 self.partition_records.resize(at + 1, 0);
@@ -302,7 +311,7 @@ impl Observed {
         self.last_partition = Some(partition);
         if let Some(time) = log.timestamp.filter(|_| key.is_none_or(<[u8]>::is_empty)) {
             let added = Period { first: time, last: time, records };
-            self.keyless_period = Period::around(self.keyless_period.into_iter().chain([added]));
+            self.keyless_period = Period::spanning(self.keyless_period.into_iter().chain([added]));
         }
         let Some(key) = key else {
             self.null_key_records = self.null_key_records.saturating_add(records);
@@ -312,7 +321,7 @@ impl Observed {
         if key.is_empty() {
             self.empty_keys_on.add(partition);
         }
-        self.keys.change(key, |places| places.add(partition, records, log));
+        self.keys.update(key, |places| places.add(partition, records, log));
         match &mut self.rest {
             Rest::Ignored => {}
             Rest::Later(find) => {
@@ -329,24 +338,24 @@ impl Observed {
         }
     }
 
-    /// Adds the records of a key that another [`Observed`] has collected.
-    pub(crate) fn add_seen(&mut self, key: &[u8], seen: &Seen) {
+    /// Adds the records of a key that another [`ObservedTopic`] has collected.
+    pub(crate) fn add_occurrence(&mut self, key: &[u8], seen: &KeyOccurrence) {
         self.add_key(Some(key), seen.partition, seen.records, seen.first());
         self.add_key(Some(key), seen.partition, 0, seen.last());
     }
 
-    /// Adds all keys to an empty [`Observed`] that may keep fewer of them, and returns that one.
+    /// Adds all keys to an empty [`ObservedTopic`] that may keep fewer of them, and returns that one.
     pub(crate) fn copy_into(&self, empty: Self) -> Self {
         let mut copy = Self { origin: self.origin.clone(), is_sample: self.is_sampled(), ..empty };
         for (key, seen) in self.unsorted_keys() {
-            seen.iter().for_each(|seen| copy.add_seen(key, seen));
+            seen.iter().for_each(|seen| copy.add_occurrence(key, seen));
         }
         copy
     }
 
     /// Returns the keys that were kept, without the empty one: clients that agree on all other keys
     /// differ for it.
-    pub(crate) fn nonempty_keys(&self) -> impl Iterator<Item = (&[u8], &[Seen])> {
+    pub(crate) fn nonempty_keys(&self) -> impl Iterator<Item = (&[u8], &[KeyOccurrence])> {
         self.unsorted_keys().filter(|(key, _)| !key.is_empty())
     }
 
@@ -355,20 +364,20 @@ impl Observed {
     }
 
     /// Returns the time that the records with a key cover; `None` if they have no timestamps.
-    pub(crate) fn time_frame(&self) -> Option<TimeFrame> {
-        let period = Period::from_records(self.nonempty_keys().flat_map(|(_, seen)| seen))?;
-        let Origin { is_partial, coverage, .. } = self.origin;
-        Some(TimeFrame { period, is_partial, lacks_newest: !coverage.has_newest() })
+    pub(crate) fn observation_window(&self) -> Option<ObservationWindow> {
+        let period = Period::from_occurrences(self.nonempty_keys().flat_map(|(_, seen)| seen))?;
+        let TopicMetadata { is_partial, coverage, .. } = self.origin;
+        Some(ObservationWindow { period, is_partial, is_missing_newest: !coverage.has_newest() })
     }
 
     /// Returns the topic's partition count.
-    pub fn count(&self) -> PartitionCount {
+    pub fn partition_count(&self) -> PartitionCount {
         self.count
     }
 
     /// Returns the number of all records, including those without a key and those of keys that were
     /// not kept.
-    pub fn records(&self) -> u64 {
+    pub fn record_count(&self) -> u64 {
         self.records
     }
 
@@ -384,12 +393,12 @@ impl Observed {
 
     /// Returns whether records with an empty key are on several partitions, also outside of the sample.
     pub(crate) fn is_empty_key_split(&self) -> bool {
-        self.empty_keys_on == On::Several
+        self.empty_keys_on == PartitionSpread::Several
     }
 
     /// Returns the number of records with an empty key.
     pub fn empty_key_records(&self) -> u64 {
-        self.seen(b"").iter().map(|seen| seen.records).sum()
+        self.occurrences(b"").iter().map(|seen| seen.records).sum()
     }
 
     /// Returns the number of records on each partition, up to the last that has one; nothing for a
@@ -400,13 +409,15 @@ impl Observed {
 
     /// Returns which share of the records follow the record before them to the next partition, from
     /// 0 to 1; this is only useful if the input is in the order in which records were sent.
-    pub fn in_turn_share(&self) -> f64 {
+    pub fn round_robin_fraction(&self) -> f64 {
         self.in_turn_records as f64 / self.records.max(1) as f64
     }
 
     /// Replaces each label by a digest.
     pub(crate) fn redact_labels(&mut self) {
-        self.labels.iter_mut().for_each(|label| *label = crate::records::Labels::redacted(label));
+        self.labels
+            .iter_mut()
+            .for_each(|label| *label = crate::records::LabelInterner::redact(label));
     }
 
     /// Returns the labels of the records.
@@ -417,22 +428,22 @@ impl Observed {
     /// Returns whether the keys are a sample: there were too many, or a source returned only a
     /// sample.
     pub fn is_sampled(&self) -> bool {
-        self.is_sample || self.keys.is_sample()
+        self.is_sample || self.keys.is_sampled()
     }
 
     /// Returns whether a source returned only a sample of its keys.
-    pub(crate) fn is_sample_of_source(&self) -> bool {
+    pub(crate) fn is_source_sampled(&self) -> bool {
         self.is_sample
     }
 
     /// Returns whether the keys needed more memory than they may take, so that only a sample was kept.
-    pub fn is_full(&self) -> bool {
-        self.keys.is_full()
+    pub fn is_memory_full(&self) -> bool {
+        self.keys.is_memory_full()
     }
 
     /// Returns whether a key would be in the sample.
-    pub(crate) fn holds(&self, key: &[u8]) -> bool {
-        self.keys.holds(key)
+    pub(crate) fn is_in_sample(&self, key: &[u8]) -> bool {
+        self.keys.is_in_sample(key)
     }
 
     /// Returns the number of keys that were kept.
@@ -441,17 +452,20 @@ impl Observed {
     }
 
     /// Returns where the records of a key are; empty for an unknown key.
-    pub fn seen(&self, key: &[u8]) -> &[Seen] {
+    pub fn occurrences(&self, key: &[u8]) -> &[KeyOccurrence] {
         self.keys.get(key).map_or(&[], |places| &places.seen)
     }
 
     /// Returns the keys that were kept, in ascending order.
-    pub fn keys(&self) -> Vec<(&[u8], &[Seen])> {
-        self.keys_where(|_| true)
+    pub fn sorted_keys(&self) -> Vec<(&[u8], &[KeyOccurrence])> {
+        self.sorted_keys_where(|_| true)
     }
 
     /// Returns some of them, in the same order.
-    pub(crate) fn keys_where(&self, is_wanted: impl Fn(&[Seen]) -> bool) -> Vec<(&[u8], &[Seen])> {
+    pub(crate) fn sorted_keys_where(
+        &self,
+        is_wanted: impl Fn(&[KeyOccurrence]) -> bool,
+    ) -> Vec<(&[u8], &[KeyOccurrence])> {
         let mut keys: Vec<_> = self.unsorted_keys().filter(|(_, seen)| is_wanted(seen)).collect();
         keys.sort_unstable_by_key(|(key, _)| *key);
         keys
@@ -460,7 +474,7 @@ impl Observed {
 
 impl Places {
     #[inline]
-    fn add(&mut self, partition: u32, records: u64, log: LogEntry) {
+    fn add(&mut self, partition: u32, records: u64, log: RecordMetadata) {
         let Self { seen, index } = self;
         let place = (partition, log.label);
         let at = match index {
@@ -470,7 +484,7 @@ impl Places {
         if let Some(seen) = at.and_then(|at| seen.as_mut_slice().get_mut(at)) {
             return seen.add(records, log);
         }
-        seen.push(Seen::new(partition, records, log));
+        seen.push(KeyOccurrence::new(partition, records, log));
         if let Some(index) = index {
             index.insert(place, seen.len() - 1);
         } else if seen.len() > MOST_LOOKED_AT {
@@ -481,7 +495,7 @@ impl Places {
 }
 
 impl HeapBytes for Places {
-    const IN_ANSWER: usize = size_of::<(&[u8], &[Seen])>();
+    const RESULT_BYTES: usize = size_of::<(&[u8], &[KeyOccurrence])>();
 
     fn heap_bytes(&self) -> usize {
         let index = self.index.as_ref().map_or(0, |index| index.capacity());

@@ -1,9 +1,9 @@
 //! When some records were written.
 
-use super::Seen;
+use super::KeyOccurrence;
 
 /// One minute, in milliseconds.
-pub(crate) const MINUTE: i64 = 60_000;
+pub(crate) const MINUTE_MILLIS: i64 = 60_000;
 /// A gap is far longer than a pause if it lasts this many times as long.
 pub(super) const FAR_LONGER: i64 = 10;
 
@@ -17,15 +17,17 @@ pub(crate) struct Period {
 
 impl Period {
     /// Returns `None` if no record has a time.
-    pub(crate) fn from_records<'a>(seen: impl IntoIterator<Item = &'a Seen>) -> Option<Self> {
-        Self::around(seen.into_iter().filter_map(|seen| {
+    pub(crate) fn from_occurrences<'a>(
+        seen: impl IntoIterator<Item = &'a KeyOccurrence>,
+    ) -> Option<Self> {
+        Self::spanning(seen.into_iter().filter_map(|seen| {
             let (one, other) = (seen.first().timestamp?, seen.last().timestamp?);
             Some(Self { first: one.min(other), last: one.max(other), records: seen.records })
         }))
     }
 
     /// Returns the period that contains all of these.
-    pub(crate) fn around(periods: impl IntoIterator<Item = Self>) -> Option<Self> {
+    pub(crate) fn spanning(periods: impl IntoIterator<Item = Self>) -> Option<Self> {
         periods.into_iter().reduce(|one, other| Self {
             first: one.first.min(other.first),
             last: one.last.max(other.last),
@@ -34,13 +36,13 @@ impl Period {
     }
 
     /// Returns the first time, if these records began clearly later than those of the whole topic.
-    pub(crate) fn since_in(self, topic: Self) -> Option<i64> {
+    pub(crate) fn late_start_within(self, topic: Self) -> Option<i64> {
         (self.first.saturating_sub(topic.first) > self.longest_random_gap()).then_some(self.first)
     }
 
     /// Returns the last time, if these records end clearly earlier than those of the whole topic. Their
     /// producer may still come back.
-    pub(crate) fn until_in(self, topic: Self) -> Option<i64> {
+    pub(crate) fn early_end_within(self, topic: Self) -> Option<i64> {
         (topic.last.saturating_sub(self.last) > self.longest_random_gap()).then_some(self.last)
     }
 

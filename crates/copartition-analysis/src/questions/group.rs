@@ -3,8 +3,8 @@
 use copartition::{COORDINATOR_PARTITIONS, PartitionCount, group_partition};
 use serde::Serialize;
 
-use crate::answer::{Answer, Csv, Rows, SCHEMA};
-use crate::report::{Mood, Report};
+use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
+use crate::report::{Report, Severity};
 use crate::status::Status;
 
 /// The partition of `__consumer_offsets` that holds a consumer group.
@@ -46,9 +46,9 @@ pub struct GroupCoordinator {
 /// other partitions too: so this can prove that a computed partition is wrong, but not that it is
 /// right.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Coordinator {
+pub struct CoordinatorInfo {
     /// The partition count of `__consumer_offsets`.
-    pub count: PartitionCount,
+    pub partition_count: PartitionCount,
     /// The coordinator's id.
     pub broker: i32,
     /// Its host and port.
@@ -57,7 +57,7 @@ pub struct Coordinator {
     pub leaders: Vec<Option<i32>>,
 }
 
-impl Coordinator {
+impl CoordinatorInfo {
     /// Returns how many partitions of `__consumer_offsets` the coordinator leads.
     fn led(&self) -> usize {
         self.leaders.iter().filter(|leader| **leader == Some(self.broker)).count()
@@ -77,28 +77,28 @@ pub struct GroupOptions {
     /// The partition count of `__consumer_offsets`; by default the cluster's, or else Kafka's default.
     pub partitions: Option<PartitionCount>,
     /// The group's coordinator, to check the partition against.
-    pub coordinator: Option<Coordinator>,
+    pub coordinator: Option<CoordinatorInfo>,
 }
 
 impl GroupOptions {
     /// Finds the partition of a group.
     ///
     /// ```
-    /// assert_eq!(copartition_analysis::GroupOptions::default().answer("my-group").partition, 12);
+    /// assert_eq!(copartition_analysis::GroupOptions::default().run("my-group").partition, 12);
     /// ```
-    pub fn answer(self, group: &str) -> GroupPartition {
-        let of_cluster = self.coordinator.as_ref().map(|coordinator| coordinator.count);
+    pub fn run(self, group: &str) -> GroupPartition {
+        let of_cluster = self.coordinator.as_ref().map(|coordinator| coordinator.partition_count);
         let n = self.partitions.or(of_cluster).unwrap_or(COORDINATOR_PARTITIONS);
         let partition = group_partition(group, n);
         GroupPartition {
-            schema: SCHEMA,
+            schema: SCHEMA_VERSION,
             group: group.into(),
             partitions: n.get(),
             partition,
             coordinator: self.coordinator.map(|coordinator| GroupCoordinator {
                 leads: coordinator.leads(partition),
                 partitions_led: coordinator.led(),
-                partitions_now: coordinator.count.get(),
+                partitions_now: coordinator.partition_count.get(),
                 broker: coordinator.broker,
                 address: coordinator.address,
             }),
@@ -106,7 +106,7 @@ impl GroupOptions {
     }
 }
 
-impl Answer for GroupPartition {
+impl AnalysisResult for GroupPartition {
     fn status(&self) -> Status {
         match self.coordinator.as_ref().map(|it| it.leads) {
             None | Some(Some(true)) => Status::Passed,
@@ -115,10 +115,10 @@ impl Answer for GroupPartition {
         }
     }
 
-    fn report(&self, _name: &str, _most: usize) -> Report {
+    fn to_report(&self, _name: &str, _most: usize) -> Report {
         let Self { group, partition, partitions, .. } = self;
         let title = format!("Partition of __consumer_offsets that holds {group}");
-        let mood = Mood::of(self.status(), false);
+        let mood = Severity::from_status(self.status(), false);
         let mut report = Report::new(title, format!("{partition} (of {partitions})"), mood);
         let Some(asked) = &self.coordinator else { return report };
         let GroupCoordinator { broker, address, leads, partitions_led, partitions_now } = asked;
@@ -134,27 +134,33 @@ impl Answer for GroupPartition {
                 .into(),
             None => "none now: ask again later".into(),
         };
-        report
-            .facts([("coordinator", format!("broker {broker} at {address}")), ("leader", leader)]);
+        report.add_facts([
+            ("coordinator", format!("broker {broker} at {address}")),
+            ("leader", leader),
+        ]);
         if partitions != partitions_now {
-            report.paragraph(format!("__consumer_offsets has {partitions_now} partitions now"));
+            report.add_paragraph(format!("__consumer_offsets has {partitions_now} partitions now"));
         }
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
-        rows.whole(self)
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
+        rows.write_standalone(self)
     }
 
-    fn csv(&self) -> Csv<'_> {
+    fn to_csv(&self) -> CsvTable<'_> {
         let mut header = vec!["group", "partitions", "partition"];
         let mut row =
             vec![self.group.clone(), self.partitions.to_string(), self.partition.to_string()];
         if let Some(asked) = &self.coordinator {
             header.extend(["coordinator", "address", "leads"]);
-            row.extend([asked.broker.to_string(), asked.address.clone(), Csv::cell(asked.leads)]);
+            row.extend([
+                asked.broker.to_string(),
+                asked.address.clone(),
+                CsvTable::optional_cell(asked.leads),
+            ]);
         }
-        Csv::new(header, std::iter::once(row)).with_hex("group_hex")
+        CsvTable::new(header, std::iter::once(row)).with_hex_column("group_hex")
     }
 }
 
@@ -165,8 +171,8 @@ mod tests {
     #[test]
     fn a_coordinator_leads_its_groups_partition_or_speaks_against_it()
     -> Result<(), copartition::Error> {
-        let coordinator = Coordinator {
-            count: PartitionCount::try_from(4)?,
+        let coordinator = CoordinatorInfo {
+            partition_count: PartitionCount::try_from(4)?,
             broker: 2,
             address: "b:9092".into(),
             leaders: vec![Some(1), Some(2), None, Some(2)],

@@ -3,13 +3,13 @@
 use copartition::{PartitionCount, Partitioner, Placement, Resolved};
 use serde::Serialize;
 
-use crate::answer::{Answer, Csv, Rows, SCHEMA};
+use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 use crate::defaults;
 use crate::error::Error;
 use crate::key::{key_hex, place_record};
-use crate::limits::KEY_MEMORY;
-use crate::records::outside;
-use crate::report::{Block, Mood, Report, Row, TableColumn};
+use crate::limits::DEFAULT_KEY_MEMORY;
+use crate::records::partition_range_error;
+use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow};
 use crate::status::Status;
 
 /// Keys for the wanted partitions.
@@ -50,9 +50,9 @@ pub struct KeysForOptions {
     /// The partitioner; [`defaults::PARTITIONER`] by default.
     pub partitioner: Option<Resolved>,
     /// The partitions to make keys for; without any, all.
-    pub partition: Vec<u32>,
+    pub partitions: Vec<u32>,
     /// How many keys to make for each; [`defaults::KEYS_PER_PARTITION`] by default.
-    pub each: Option<usize>,
+    pub keys_per_partition: Option<usize>,
     /// What each key starts with; [`defaults::KEY_PREFIX`] by default.
     pub prefix: Option<String>,
 }
@@ -65,7 +65,7 @@ impl KeysForOptions {
     ///
     /// # Errors
     ///
-    /// A partition that is not below the count, and more keys than fit in [`KEY_MEMORY`].
+    /// A partition that is not below the count, and more keys than fit in [`DEFAULT_KEY_MEMORY`].
     ///
     /// ```
     /// use copartition::PartitionCount;
@@ -73,25 +73,29 @@ impl KeysForOptions {
     ///
     /// let n = PartitionCount::try_from(6)?;
     /// let users = KeysForOptions { prefix: Some("user-".into()), ..Default::default() };
-    /// let made = KeysForOptions { partition: vec![5, 0, 5], ..users.clone() }.answer(n)?;
+    /// let made = KeysForOptions { partitions: vec![5, 0, 5], ..users.clone() }.run(n)?;
     /// assert_eq!((made.keys[0].partition, made.keys[1].partition), (5, 0));
     /// assert_eq!(made.keys[0].key, "user-3");
-    /// assert_eq!(KeysForOptions { each: Some(2), ..users.clone() }.answer(n)?.keys.len(), 12);
-    /// assert!(KeysForOptions { partition: vec![6], ..users }.answer(n).is_err());
+    /// assert_eq!(KeysForOptions { keys_per_partition: Some(2), ..users.clone() }.run(n)?.keys.len(), 12);
+    /// assert!(KeysForOptions { partitions: vec![6], ..users }.run(n).is_err());
     /// # Ok::<(), Box<dyn std::error::Error>>(())
     /// ```
-    pub fn answer(&self, n: PartitionCount) -> Result<KeysFor, Error> {
-        let Resolved { partitioner, version_note, .. } = defaults::partitioner(self.partitioner)?;
-        let each = self.each.unwrap_or(defaults::KEYS_PER_PARTITION);
+    pub fn run(&self, n: PartitionCount) -> Result<KeysFor, Error> {
+        let Resolved { partitioner, version_note, .. } =
+            defaults::partitioner_or_default(self.partitioner)?;
+        let each = self.keys_per_partition.unwrap_or(defaults::KEYS_PER_PARTITION);
         let prefix = self.prefix.as_deref().unwrap_or(defaults::KEY_PREFIX);
-        let given = &self.partition;
+        let given = &self.partitions;
         let count = n.get();
-        if let Some(why) = given.iter().find_map(|partition| outside(*partition, count)) {
+        if let Some(why) =
+            given.iter().find_map(|partition| partition_range_error(*partition, count))
+        {
             return Err(Error::asked(why));
         }
         // The search for one partition takes about as long as for all, so the limit counts them
         // all.
-        let most = KEY_MEMORY / prefix.len().saturating_mul(8).saturating_add(BYTES_OF_A_KEY);
+        let most =
+            DEFAULT_KEY_MEMORY / prefix.len().saturating_mul(8).saturating_add(BYTES_OF_A_KEY);
         if each.saturating_mul(count as usize) > most {
             return Err(Error::asked(format_args!(
                 "the partition count times the keys for each partition must be at most {most}, got {count} \
@@ -127,7 +131,7 @@ impl KeysForOptions {
             })
         });
         Ok(KeysFor {
-            schema: SCHEMA,
+            schema: SCHEMA_VERSION,
             partitions: count,
             partitioner: partitioner.name(),
             version_note: version_note.map(|note| note.to_string()),
@@ -147,7 +151,7 @@ impl KeysFor {
     }
 }
 
-impl Answer for KeysFor {
+impl AnalysisResult for KeysFor {
     fn status(&self) -> Status {
         if self.ignores_keys() || self.keys.len() < self.wanted {
             Status::Unknown
@@ -156,9 +160,9 @@ impl Answer for KeysFor {
         }
     }
 
-    fn report(&self, _: &str, _: usize) -> Report {
+    fn to_report(&self, _: &str, _: usize) -> Report {
         let Self { partitions, partitioner, keys, wanted, .. } = self;
-        let mood = Mood::of(self.status(), false);
+        let mood = Severity::from_status(self.status(), false);
         let verdict = match keys.len() {
             _ if self.ignores_keys() => format!("no keys: {partitioner} ignores keys"),
             found if found < *wanted => format!("only {found} of {wanted} keys were found"),
@@ -167,29 +171,29 @@ impl Answer for KeysFor {
         let mut report = Report::new("Keys for partitions".into(), verdict, mood);
         let part = Partitioner::find(partitioner).and_then(|by| by.rule()?.key_part());
         let why = "all keys have the same part. Choose a prefix (--prefix) without the separator";
-        report.facts(part.filter(|_| keys.len() < *wanted).map(|_| ("why", why.into())));
+        report.add_facts(part.filter(|_| keys.len() < *wanted).map(|_| ("why", why.into())));
         if !keys.is_empty() {
             let row =
-                |made: &KeyFor| Row::Cells(vec![made.partition.to_string(), made.key.clone()]);
+                |made: &KeyFor| TableRow::Cells(vec![made.partition.to_string(), made.key.clone()]);
             let columns = [TableColumn::number("partition"), TableColumn::key()];
-            report.table(columns, keys.iter().map(row));
-            report.details();
-            report.heading("Key bytes");
+            report.add_table(columns, keys.iter().map(row));
+            report.start_details();
+            report.add_heading("Key bytes");
             let bytes = keys.iter().map(|made| (made.key.clone(), made.key_hex.clone()));
-            report.put(Block::Facts(bytes.collect()));
+            report.add_block(ReportBlock::Facts(bytes.collect()));
         }
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
-        self.keys.iter().try_for_each(|key| rows.row("key", key))
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
+        self.keys.iter().try_for_each(|key| rows.write_row("key", key))
     }
 
-    fn csv(&self) -> Csv<'_> {
+    fn to_csv(&self) -> CsvTable<'_> {
         let rows = self.keys.iter().map(|made| {
             let KeyFor { key, key_hex, partition } = made;
             vec![key.clone(), key_hex.clone(), partition.to_string()]
         });
-        Csv::new(["key", "key_hex", "partition"], rows)
+        CsvTable::new(["key", "key_hex", "partition"], rows)
     }
 }

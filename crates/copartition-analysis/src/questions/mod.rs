@@ -1,5 +1,5 @@
 //! What a user can ask. In a question's folder, `mod.rs` has the options and does the asking,
-//! `answer.rs` has the type that is serialized, and `report.rs` has the wording. A short question is one
+//! `result.rs` has the type that is serialized, and `report.rs` has the wording. A short question is one
 //! file.
 
 pub(crate) mod check_config;

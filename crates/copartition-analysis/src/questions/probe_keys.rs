@@ -3,10 +3,10 @@
 use copartition::{PartitionCount, RULES};
 use serde::Serialize;
 
-use crate::answer::{Answer, Csv, Rows, SCHEMA};
-use crate::inference::{DecidingKey, keys_that_part};
+use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
+use crate::inference::{DecidingKey, find_distinguishing_keys};
 use crate::key::key_hex;
-use crate::report::{Block, Mood, Report};
+use crate::report::{Report, ReportBlock, Severity};
 
 /// Test keys: a service sends them, and their partitions show which partitioner it uses.
 #[derive(Clone, Debug, Serialize)]
@@ -30,13 +30,13 @@ const PROBE_KEYS: usize = 20;
 ///
 /// ```
 /// let n = copartition::PartitionCount::try_from(12)?;
-/// assert!(copartition_analysis::probe_keys(n).keys.len() >= 20);
+/// assert!(copartition_analysis::make_probe_keys(n).keys.len() >= 20);
 /// # Ok::<(), copartition::Error>(())
 /// ```
-pub fn probe_keys(n: PartitionCount) -> ProbeKeys {
+pub fn make_probe_keys(n: PartitionCount) -> ProbeKeys {
     let rules: Vec<_> = RULES.iter().copied().filter(|rule| rule.separator().is_none()).collect();
-    let keys = keys_that_part(&rules, n, PROBE_KEYS);
-    ProbeKeys { schema: SCHEMA, partitions: n.get(), partitioner: None, keys }
+    let keys = find_distinguishing_keys(&rules, n, PROBE_KEYS);
+    ProbeKeys { schema: SCHEMA_VERSION, partitions: n.get(), partitioner: None, keys }
 }
 
 /// What a service sends.
@@ -45,34 +45,36 @@ struct Sent<'a> {
     key: &'a str,
 }
 
-impl Answer for ProbeKeys {
-    fn report(&self, _: &str, _: usize) -> Report {
+impl AnalysisResult for ProbeKeys {
+    fn to_report(&self, _: &str, _: usize) -> Report {
         let title = format!("Keys that show the partitioner, with {} partitions", self.partitions);
         let verdict =
             format!("{} keys that show which partitioner a service uses", self.keys.len());
-        let mut report = Report::new(title, verdict, Mood::Fine);
-        report.put(Block::Code(self.keys.iter().map(|key| key.key.clone() + "\n").collect()));
-        report.next(
+        let mut report = Report::new(title, verdict, Severity::Ok);
+        report.add_block(ReportBlock::Code(
+            self.keys.iter().map(|key| key.key.clone() + "\n").collect(),
+        ));
+        report.add_next_step(
             "when the service has sent them: which partitioner it has",
             "identify -b BROKERS -t TOPIC",
         );
-        report.details();
-        report.heading("Where each rule puts them");
+        report.start_details();
+        report.add_heading("Where each rule puts them");
         let places = self.keys.iter().map(|key| {
             let places = key.partitions.iter().map(|(rule, at)| format!("{} {at}", rule.name()));
             (key.key.clone(), places.collect::<Vec<_>>().join(", "))
         });
-        report.put(Block::Facts(places.collect()));
+        report.add_block(ReportBlock::Facts(places.collect()));
         report
     }
 
     /// Each line is exactly what a service sends.
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
-        self.keys.iter().try_for_each(|key| rows.whole(&Sent { key: &key.key }))
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
+        self.keys.iter().try_for_each(|key| rows.write_standalone(&Sent { key: &key.key }))
     }
 
-    fn csv(&self) -> Csv<'_> {
+    fn to_csv(&self) -> CsvTable<'_> {
         let rows = self.keys.iter().map(|key| vec![key.key.clone(), key_hex(key.key.as_bytes())]);
-        Csv::new(["key", "key_hex"], rows)
+        CsvTable::new(["key", "key_hex"], rows)
     }
 }

@@ -2,7 +2,7 @@ use std::ops::Sub;
 
 use copartition::{Kernel, Keys, Validity};
 
-use super::Blocks;
+use super::LineBlockReader;
 use super::key_table::PREFETCHED_KEYS;
 use crate::error::Error;
 
@@ -24,7 +24,7 @@ pub struct Batch {
     // entries would fill the processor's cache.
     partitions: Vec<Option<u32>>,
     weights: Vec<u64>,
-    log: Vec<LogEntry>,
+    log: Vec<RecordMetadata>,
     forwarded: Vec<bool>,
 }
 
@@ -51,13 +51,13 @@ pub struct Record<'a> {
     /// The line on which the record starts in its file, from 1; in a topic its offset.
     pub line: u64,
     /// Further data from the input.
-    pub log: LogEntry,
+    pub metadata: RecordMetadata,
 }
 
 /// The data of a record in a topic's log besides its key. Each is absent if the input does not have
 /// it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct LogEntry {
+pub struct RecordMetadata {
     /// The record's offset in its partition.
     pub offset: Option<i64>,
     /// Its timestamp in milliseconds since 1970: the producer's, unless the topic uses
@@ -67,13 +67,13 @@ pub struct LogEntry {
     pub value_bytes: Option<u64>,
     /// Whether it has no value: on a compacted topic it deletes its key.
     pub tombstone: Option<bool>,
-    /// The record's label, as an index of [`Description::labels`](super::Description::labels).
+    /// The record's label, as an index of [`SourceInfo::labels`](super::SourceInfo::labels).
     pub label: Option<u32>,
 }
 
-impl LogEntry {
+impl RecordMetadata {
     /// Returns what orders the records of a partition: the offset, or else the timestamp.
-    pub(crate) fn place(&self) -> (Option<i64>, Option<i64>) {
+    pub(crate) fn sort_key(&self) -> (Option<i64>, Option<i64>) {
         (self.offset, self.timestamp)
     }
 
@@ -81,7 +81,7 @@ impl LogEntry {
     /// partition. It is false if the two have neither in common.
     pub(crate) fn is_before(&self, other: &Self) -> bool {
         if self.offset.is_some() && other.offset.is_some() {
-            return self.place() < other.place();
+            return self.sort_key() < other.sort_key();
         }
         matches!((self.timestamp, other.timestamp), (Some(own), Some(other)) if own < other)
     }
@@ -123,7 +123,7 @@ impl Batch {
     ///
     /// # Errors
     ///
-    /// None for a batch that a [`Source`](super::Source) filled: its columns are valid.
+    /// None for a batch that a [`RecordSource`](super::RecordSource) filled: its columns are valid.
     pub fn keys(&self) -> Result<Keys<'_>, copartition::Error> {
         let keys = match self.block.is_empty() {
             true => Keys::with_large_offsets(&self.bytes, &self.offsets)?,
@@ -136,12 +136,12 @@ impl Batch {
     }
 
     /// Returns whether the input has only keys: no partitions and no weights.
-    pub fn is_keys_alone(&self) -> bool {
+    pub fn has_only_keys(&self) -> bool {
         self.partitions.is_empty() && self.weights.is_empty()
     }
 
     /// Returns the number of null keys and the number of empty keys.
-    pub(crate) fn missing_and_empty_keys(&self) -> (u64, u64) {
+    pub(crate) fn count_null_and_empty_keys(&self) -> (u64, u64) {
         if !self.validity.is_empty() {
             let keys = || self.records().map(|record| record.key);
             let missing = keys().filter(Option::is_none).count();
@@ -158,7 +158,7 @@ impl Batch {
 
     /// Returns the keys to prefetch before a row: those of the next few rows, once for all of them.
     #[inline]
-    pub(crate) fn keys_ahead(&self, row: usize) -> Option<impl Iterator<Item = &[u8]>> {
+    pub(crate) fn keys_to_prefetch(&self, row: usize) -> Option<impl Iterator<Item = &[u8]>> {
         let next = row..self.len.min(row + PREFETCHED_KEYS);
         row.is_multiple_of(PREFETCHED_KEYS).then(|| next.filter_map(|row| self.key(row)))
     }
@@ -184,7 +184,7 @@ impl Batch {
             partition: self.partitions.get(row).copied().flatten(),
             weight: self.weights.get(row).copied().unwrap_or(1),
             line: self.lines.get(row).copied().unwrap_or(self.block.first + row as u64),
-            log: self.log.get(row).copied().unwrap_or_default(),
+            metadata: self.log.get(row).copied().unwrap_or_default(),
         }
     }
 
@@ -204,27 +204,27 @@ impl Batch {
 
     /// Notes that the last record is on the partition that it had in its source, as one of
     /// [`SOURCE_PARTITION_HEADERS`](crate::SOURCE_PARTITION_HEADERS) says.
-    pub fn set_forwarded(&mut self) {
+    pub fn mark_on_source_partition(&mut self) {
         self.forwarded.resize(self.len.saturating_sub(1), false);
         self.forwarded.push(true);
     }
 
-    /// Returns whether [`set_forwarded`](Self::set_forwarded) was called for a row.
+    /// Returns whether [`mark_on_source_partition`](Self::mark_on_source_partition) was called for a row.
     #[inline]
-    pub(crate) fn is_forwarded(&self, row: usize) -> bool {
+    pub(crate) fn is_on_source_partition(&self, row: usize) -> bool {
         self.forwarded.get(row) == Some(&true)
     }
 
     /// Returns whether it was called for any row.
-    pub(crate) fn has_forwarded(&self) -> bool {
+    pub(crate) fn has_any_on_source_partition(&self) -> bool {
         !self.forwarded.is_empty()
     }
 
     /// Reads the next whole lines of an input as keys; `false` at the end. `line` is the number of
     /// the last line before them, and `name` the input's.
-    pub fn take_lines(
+    pub fn read_lines(
         &mut self,
-        blocks: &mut Blocks,
+        blocks: &mut LineBlockReader,
         name: &str,
         line: u64,
     ) -> Result<bool, Error> {
@@ -240,25 +240,25 @@ impl Batch {
     }
 
     /// Makes every key with this text a null key.
-    pub fn forget(&mut self, null_token: &[u8]) {
+    pub fn nullify_keys_equal_to(&mut self, null_token: &[u8]) {
         for row in 0..self.len {
             let is_missing = self.key(row) == Some(null_token);
             self.set_validity(row, !is_missing);
         }
     }
 
-    /// Returns the lines that [`take_lines`](Self::take_lines) read, after a line end.
+    /// Returns the lines that [`read_lines`](Self::read_lines) read, after a line end.
     pub fn lines_text(&self) -> &[u8] {
         self.block.bytes()
     }
 
     /// The end of the key column, where the next record's key is written before it is pushed.
     #[inline]
-    pub fn next_key(&mut self) -> &mut Vec<u8> {
+    pub fn key_buffer(&mut self) -> &mut Vec<u8> {
         &mut self.bytes
     }
 
-    /// Adds a record, whose key was written to [`next_key`](Self::next_key). Unknown data is
+    /// Adds a record, whose key was written to [`key_buffer`](Self::key_buffer). Unknown data is
     /// `None`, and an unknown weight is 1.
     #[inline]
     pub fn push(
@@ -267,7 +267,7 @@ impl Batch {
         partition: Option<u32>,
         weight: u64,
         line: u64,
-        log: LogEntry,
+        log: RecordMetadata,
     ) {
         let row = self.len;
         self.len += 1;
@@ -282,8 +282,8 @@ impl Batch {
             self.weights.resize(row, 1);
             self.weights.push(weight);
         }
-        if log != LogEntry::default() {
-            self.log.resize(row, LogEntry::default());
+        if log != RecordMetadata::default() {
+            self.log.resize(row, RecordMetadata::default());
             self.log.push(log);
         }
     }

@@ -6,7 +6,7 @@
 //!
 //! A period or a sample that the user asked for is not a gap: the result is about those records.
 
-use super::{LostKeys, Skipped};
+use super::{LostKeys, SkippedLines};
 use crate::status::Status;
 
 /// The gaps in what was read of an input. The default has no gap.
@@ -17,13 +17,13 @@ pub struct Coverage {
     /// The records whose key bytes a dump has lost.
     pub lost_keys: Option<LostKeys>,
     /// The first skipped line that may be a record.
-    pub doubtful_line: Option<Skipped>,
+    pub possible_record_line: Option<SkippedLines>,
     /// The offsets behind a transaction that stayed open.
-    pub hidden: Option<HiddenOffsets>,
+    pub hidden_offsets: Option<HiddenOffsets>,
     /// Whether a sample was too small to reach the end of each partition.
-    pub lacks_newest: bool,
+    pub is_missing_newest: bool,
     /// Whether a check that makes a claim about every key has seen only a sample of the keys.
-    pub lacks_keys: bool,
+    pub is_missing_keys: bool,
     /// Whether the keys of several inputs are compared with each other.
     pub is_comparison: bool,
 }
@@ -48,55 +48,56 @@ impl Coverage {
     /// Adds the gaps of another source.
     pub fn merge(&mut self, other: Self) {
         self.is_interrupted |= other.is_interrupted;
-        self.lost_keys = LostKeys::sum(self.lost_keys, other.lost_keys);
-        self.doubtful_line = self.doubtful_line.or(other.doubtful_line);
-        self.hidden = self.hidden.or(other.hidden);
-        self.lacks_newest |= other.lacks_newest;
-        self.lacks_keys |= other.lacks_keys;
+        self.lost_keys = LostKeys::merge(self.lost_keys, other.lost_keys);
+        self.possible_record_line = self.possible_record_line.or(other.possible_record_line);
+        self.hidden_offsets = self.hidden_offsets.or(other.hidden_offsets);
+        self.is_missing_newest |= other.is_missing_newest;
+        self.is_missing_keys |= other.is_missing_keys;
     }
 
     /// Returns whether enough was read for a check to pass.
-    pub fn is_enough(&self) -> bool {
-        self.gap().is_none()
+    pub fn is_complete(&self) -> bool {
+        self.describe_gap().is_none()
     }
 
     /// Returns whether the newest records were read, which alone show whether a producer still writes.
     pub(crate) const fn has_newest(&self) -> bool {
-        !self.is_interrupted && self.hidden.is_none() && !self.lacks_newest
+        !self.is_interrupted && self.hidden_offsets.is_none() && !self.is_missing_newest
     }
 
     /// Returns the status of the whole input, given the status of the records that were read.
-    pub fn status(&self, read: Status) -> Status {
-        let stands = self.is_enough() || read == Status::Failed && self.can_prove_fault();
+    pub fn adjust_status(&self, read: Status) -> Status {
+        let stands = self.is_complete() || read == Status::Failed && self.can_prove_fault();
         if stands { read } else { Status::Unknown }
     }
 
     /// Describes the most important gap and the way out; `None` if enough was read.
-    pub fn gap(&self) -> Option<String> {
+    pub fn describe_gap(&self) -> Option<String> {
         Some(if self.is_interrupted {
             "the input was not read to its end".into()
         } else if let Some(lost) = self.lost_keys {
             lost.to_string()
-        } else if let Some(HiddenOffsets { count, readable }) = self.hidden {
+        } else if let Some(HiddenOffsets { count, readable }) = self.hidden_offsets {
             format!(
                 "the newest {count} of {} offsets are behind an open transaction; \
                  -X isolation.level=read_uncommitted reads them",
                 readable.saturating_add(count)
             )
-        } else if self.lacks_newest {
+        } else if self.is_missing_newest {
             "the sample is too small for the newest records of each partition; raise --sample"
                 .into()
-        } else if self.lacks_keys {
+        } else if self.is_missing_keys {
             "only a sample of the keys was checked".into()
         } else {
-            self.doubtful_line?.doubt()?
+            self.possible_record_line?.data_loss_warning()?
         })
     }
 
     /// Returns whether a fault in the records that were read is a fault of the topic. A dump that
     /// has changed keys may itself be the reason why two inputs differ.
     pub(crate) fn can_prove_fault(&self) -> bool {
-        self.lost_keys.is_none_or(|keys| keys.lost < keys.of && !self.is_comparison)
+        self.lost_keys
+            .is_none_or(|keys| keys.lost_records < keys.keyed_records && !self.is_comparison)
     }
 
     /// Returns whether a scan has read enough topics to pass. Few users may read every topic of a

@@ -2,8 +2,8 @@
 
 use serde_json::{Map, Value};
 
-use super::{Batch, LogEntry, Source};
-use crate::arguments::whole_number;
+use super::{Batch, RecordMetadata, RecordSource};
+use crate::arguments::parse_unsigned;
 use crate::error::Error;
 
 /// The default separator between the values of several fields.
@@ -46,7 +46,7 @@ const MOST_BYTES: usize = 1 << 20;
 
 /// Adds a field to an event. An event is written as the key of its record, so that every source of
 /// records can return events.
-pub fn add_field(event: &mut Vec<u8>, name: &[u8], value: Option<&[u8]>) {
+pub fn push_event_field(event: &mut Vec<u8>, name: &[u8], value: Option<&[u8]>) {
     let value = value.map(|value| value.get(..LONGEST_VALUE).unwrap_or(value));
     if event.len() + name.len() > MOST_BYTES {
         return;
@@ -60,7 +60,10 @@ pub fn add_field(event: &mut Vec<u8>, name: &[u8], value: Option<&[u8]>) {
 
 /// Calls `put` with each field of a JSON object. Nested members have a dotted path; arrays are left
 /// out.
-pub fn json_fields(members: &Map<String, Value>, put: &mut impl FnMut(&str, Option<&[u8]>)) {
+pub fn for_each_json_field(
+    members: &Map<String, Value>,
+    put: &mut impl FnMut(&str, Option<&[u8]>),
+) {
     members_of(&mut String::new(), members, put);
 }
 
@@ -88,16 +91,16 @@ fn members_of(
 }
 
 /// Reads events from JSON objects, which another source returns as its keys.
-pub struct JsonEvents<'a> {
-    texts: &'a mut dyn Source,
+pub struct JsonEventSource<'a> {
+    texts: &'a mut dyn RecordSource,
     /// The field with the number of records that an event stands for.
     weight: Option<String>,
     batch: Batch,
 }
 
-impl<'a> JsonEvents<'a> {
+impl<'a> JsonEventSource<'a> {
     /// Reads them from `texts`.
-    pub fn new(texts: &'a mut dyn Source, weight: Option<String>) -> Self {
+    pub fn new(texts: &'a mut dyn RecordSource, weight: Option<String>) -> Self {
         Self { texts, weight, batch: Batch::new() }
     }
 
@@ -107,9 +110,9 @@ impl<'a> JsonEvents<'a> {
             return Err(Error::got("event must be an object of fields", got));
         };
         let (mut weight, named) = (Ok(1), self.weight.as_deref());
-        json_fields(&members, &mut |name, value| match named == Some(name) {
-            true => weight = value.and_then(whole_number).ok_or_else(|| shown(value)),
-            false => add_field(event, name.as_bytes(), value),
+        for_each_json_field(&members, &mut |name, value| match named == Some(name) {
+            true => weight = value.and_then(parse_unsigned).ok_or_else(|| shown(value)),
+            false => push_event_field(event, name.as_bytes(), value),
         });
         let wanted = |field| format!("weight in field {field} must be a whole number");
         weight.map_err(|got| Error::got(wanted(named.unwrap_or_default()), got))
@@ -120,29 +123,29 @@ fn shown(value: Option<&[u8]>) -> String {
     String::from_utf8_lossy(value.unwrap_or(b"null")).into_owned()
 }
 
-impl Source for JsonEvents<'_> {
+impl RecordSource for JsonEventSource<'_> {
     fn name(&self) -> &str {
         self.texts.name()
     }
 
-    fn place(&self, line: u64) -> String {
-        self.texts.place(line)
+    fn location(&self, line: u64) -> String {
+        self.texts.location(line)
     }
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
         batch.clear();
         let is_there = self.texts.read(&mut self.batch)?;
         for record in self.batch.records() {
-            let weight = self.event_into(record.key.unwrap_or(b"{}"), batch.next_key());
-            let weight = weight.map_err(|why| Error::of(&self.place(record.line), why))?;
-            batch.push(true, None, weight, record.line, LogEntry::default());
+            let weight = self.event_into(record.key.unwrap_or(b"{}"), batch.key_buffer());
+            let weight = weight.map_err(|why| Error::of(&self.location(record.line), why))?;
+            batch.push(true, None, weight, record.line, RecordMetadata::default());
         }
         Ok(is_there)
     }
 }
 
 /// Reads the fields of an event: each name and its value, `None` for a missing one.
-pub(crate) fn fields(mut event: &[u8]) -> impl Iterator<Item = (&[u8], Option<&[u8]>)> {
+pub(crate) fn event_fields(mut event: &[u8]) -> impl Iterator<Item = (&[u8], Option<&[u8]>)> {
     std::iter::from_fn(move || Some((next(&mut event)??, next(&mut event)?)))
 }
 

@@ -6,24 +6,24 @@ use super::key_table::{CACHED_KEYS, PREFETCHED_KEYS};
 use crate::digest::digest;
 
 /// A value for each distinct key, by a digest of the key. With more than `most` keys, those of a sample.
-pub(crate) struct KeyDigests<V> {
+pub(crate) struct KeyDigestMap<V> {
     most: usize,
     values: HashMap<u64, V>,
     /// Only digests that start with this many zeros are kept.
     zeros: u32,
 }
 
-impl<V: Default> KeyDigests<V> {
+impl<V: Default> KeyDigestMap<V> {
     pub(crate) fn new(most: usize) -> Self {
         Self { most, values: HashMap::new(), zeros: 0 }
     }
 
-    pub(crate) fn most(&self) -> usize {
+    pub(crate) fn max_keys(&self) -> usize {
         self.most
     }
 
     /// Changes the value of a key, at first the default; nothing for a key outside the sample.
-    pub(crate) fn change(&mut self, key: &[u8], change: impl FnOnce(&mut V)) {
+    pub(crate) fn update(&mut self, key: &[u8], change: impl FnOnce(&mut V)) {
         let digest = digest(key);
         if digest.leading_zeros() < self.zeros {
             return;
@@ -55,12 +55,12 @@ impl<V: Default> KeyDigests<V> {
     /// Adds a key, and returns whether it is new and in the sample.
     pub(crate) fn insert(&mut self, key: &[u8]) -> bool {
         let before = self.values.len();
-        self.change(key, |_| {});
+        self.update(key, |_| {});
         self.values.len() != before
     }
 
     /// Returns how many keys have such a value: an estimate if the keys are a sample.
-    pub(crate) fn count(&self, has: impl Fn(&V) -> bool) -> usize {
+    pub(crate) fn estimate_count(&self, has: impl Fn(&V) -> bool) -> usize {
         self.values.values().filter(|value| has(value)).count() << self.zeros
     }
 
@@ -76,13 +76,13 @@ mod tests {
 
     #[test]
     fn distinct_keys_are_counted_exactly_or_estimated() {
-        let (mut exact, mut estimated) = (KeyDigests::new(50_000), KeyDigests::new(10_000));
+        let (mut exact, mut estimated) = (KeyDigestMap::new(50_000), KeyDigestMap::new(10_000));
         for key in (0..100_000).map(|key| (key % 50_000_u32).to_be_bytes()) {
-            exact.change(&key, |(): &mut ()| {});
-            estimated.change(&key, |(): &mut ()| {});
+            exact.update(&key, |(): &mut ()| {});
+            estimated.update(&key, |(): &mut ()| {});
         }
-        assert_eq!(exact.count(|()| true), 50_000);
-        let count = estimated.count(|()| true);
+        assert_eq!(exact.estimate_count(|()| true), 50_000);
+        let count = estimated.estimate_count(|()| true);
         assert!((47_500..52_500).contains(&count), "{count}");
         assert!(estimated.values.len() <= 10_000);
     }

@@ -32,14 +32,14 @@ pub(super) const CACHED_KEYS: usize = 1 << 15;
 /// A value that reports its memory on the heap, so that the table can keep its limit.
 pub(crate) trait HeapBytes {
     /// The bytes that an answer needs for each such value, such as its place in a sorted list.
-    const IN_ANSWER: usize = 0;
+    const RESULT_BYTES: usize = 0;
 
     fn heap_bytes(&self) -> usize;
 }
 
 impl<V: Default + HeapBytes> KeyTable<V> {
     /// The bytes of an entry, with its share of the index while that grows.
-    const ENTRY: usize = size_of::<(TableKey, V)>() + 32 + V::IN_ANSWER;
+    const ENTRY: usize = size_of::<(TableKey, V)>() + 32 + V::RESULT_BYTES;
 
     /// Starts without keys, and keeps at most `max_keys` in at most `max_bytes`.
     pub(crate) fn new(max_keys: usize, max_bytes: usize) -> Self {
@@ -49,8 +49,8 @@ impl<V: Default + HeapBytes> KeyTable<V> {
     }
 
     /// Calls `change` with the value of a key; not if the key is not in the sample.
-    pub(crate) fn change(&mut self, key: &[u8], change: impl FnOnce(&mut V)) {
-        if !self.holds(key) {
+    pub(crate) fn update(&mut self, key: &[u8], change: impl FnOnce(&mut V)) {
+        if !self.is_in_sample(key) {
             return;
         }
         let hash = self.index.hash(key);
@@ -83,7 +83,7 @@ impl<V: Default + HeapBytes> KeyTable<V> {
                 *hash = self.index.hash(key);
             }
             // A key outside the sample is overwritten by the next one, which avoids a branch.
-            held += usize::from(self.holds(key));
+            held += usize::from(self.is_in_sample(key));
         }
         let hashes = hashes.get(..held).unwrap_or_default();
         self.index.prefetch(hashes);
@@ -133,23 +133,23 @@ impl<V: Default + HeapBytes> KeyTable<V> {
     }
 
     /// Whether some keys were left out.
-    pub(crate) fn is_sample(&self) -> bool {
+    pub(crate) fn is_sampled(&self) -> bool {
         self.digest_below != u64::MAX
     }
 
     /// Whether some keys were left out because they needed too much memory.
-    pub(crate) fn is_full(&self) -> bool {
+    pub(crate) fn is_memory_full(&self) -> bool {
         self.is_full
     }
 
     /// Which share of all keys is kept.
-    pub(crate) fn kept_share(&self) -> f64 {
+    pub(crate) fn sampling_rate(&self) -> f64 {
         self.digest_below as f64 / u64::MAX as f64
     }
 
     /// Whether a key would be kept.
-    pub(crate) fn holds(&self, key: &[u8]) -> bool {
-        !self.is_sample() || digest(key) < self.digest_below
+    pub(crate) fn is_in_sample(&self, key: &[u8]) -> bool {
+        !self.is_sampled() || digest(key) < self.digest_below
     }
 
     /// The number of keys that were kept.
@@ -189,11 +189,11 @@ mod tests {
         for number in 0..3000_usize {
             // Long keys, then long values.
             let key = number.to_string().into_bytes().repeat(if number < 1500 { 500 } else { 1 });
-            table.change(&key, |value| value.resize(if number < 1500 { 0 } else { 2000 }, 0));
+            table.update(&key, |value| value.resize(if number < 1500 { 0 } else { 2000 }, 0));
             let bytes: usize = table.iter().map(|(key, value)| key.len() + value.len()).sum();
             assert!(bytes <= MOST, "{bytes}");
         }
-        assert!(table.is_full() && table.len() > 100, "{}", table.len());
+        assert!(table.is_memory_full() && table.len() > 100, "{}", table.len());
         // A key in the sample has all that was added to it.
         assert!(
             table.iter().all(|(key, value)| value.len() == if key.len() > 4 { 0 } else { 2000 })

@@ -4,28 +4,28 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LostKeys {
     /// How many records.
-    pub lost: u64,
+    pub lost_records: u64,
     /// All records with a key.
-    pub of: u64,
+    pub keyed_records: u64,
     /// What happened to the first of these keys.
-    pub why: &'static str,
+    pub reason: &'static str,
 }
 
 const EXACT_DUMP: &str = "For an exact dump: kcat -C -J -e -b BROKERS -t TOPIC";
 
 impl LostKeys {
     /// Returns the error about one key, for a command that cannot leave it out.
-    pub fn of_one(why: &str) -> String {
+    pub fn single_key_message(why: &str) -> String {
         format!(
             "key must be the bytes that were sent, but the dump has lost those of some keys ({why}). {EXACT_DUMP}"
         )
     }
 
     /// Adds the losses of two inputs.
-    pub fn sum(one: Option<Self>, other: Option<Self>) -> Option<Self> {
+    pub fn merge(one: Option<Self>, other: Option<Self>) -> Option<Self> {
         let add = |one: Self, other: Self| Self {
-            lost: one.lost + other.lost,
-            of: one.of + other.of,
+            lost_records: one.lost_records + other.lost_records,
+            keyed_records: one.keyed_records + other.keyed_records,
             ..one
         };
         one.into_iter().chain(other).reduce(add)
@@ -34,7 +34,7 @@ impl LostKeys {
 
 impl fmt::Display for LostKeys {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { lost, of, why } = self;
+        let Self { lost_records: lost, keyed_records: of, reason: why } = self;
         write!(f, "the dump has lost the key bytes of {lost} of {of} records ({why}). {EXACT_DUMP}")
     }
 }

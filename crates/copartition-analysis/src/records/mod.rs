@@ -1,59 +1,59 @@
 //! Records in batches, read from any kind of input.
 //!
-//! A [`Source`] returns them in batches, so that there is no call and no allocation per record.
+//! A [`RecordSource`] returns them in batches, so that there is no call and no allocation per record.
 //! Keys stay bytes from the input to the answer.
 
 mod batch;
-mod blocks;
-mod bounds;
-mod by;
+mod batch_placements;
 mod coverage;
-mod description;
 mod event;
+mod filter;
 mod first_values;
-mod given;
+mod in_memory;
 mod key_digests;
 mod key_index;
-mod key_share;
+mod key_sample;
 mod key_table;
+mod label_source;
 mod labels;
+mod line_blocks;
 mod lost_keys;
-mod part;
-mod placed;
 mod read_ahead;
 mod skipped;
+mod source_info;
 mod table_key;
+mod validation;
 
-pub use batch::{Batch, LogEntry, Record};
-pub use blocks::{Blocks, lines};
-pub(crate) use bounds::{counted, outside};
-pub use by::By;
+pub use batch::{Batch, Record, RecordMetadata};
+pub(crate) use batch_placements::BatchPlacements;
 pub use coverage::{Coverage, HiddenOffsets};
-pub use description::{Description, KeyBytes};
-pub(crate) use event::fields;
-pub use event::{JsonEvents, KEY_SEPARATOR, add_field, join_key, json_fields};
+pub(crate) use event::event_fields;
+pub use event::{JsonEventSource, KEY_SEPARATOR, for_each_json_field, join_key, push_event_field};
+pub use filter::RecordFilter;
 pub use first_values::FirstValues;
-pub use given::{Given, Rows};
-pub(crate) use key_digests::KeyDigests;
-pub use key_share::KeyShare;
+pub use in_memory::{InMemorySource, RecordWriter};
+pub(crate) use key_digests::KeyDigestMap;
+pub use key_sample::KeySample;
 pub(crate) use key_table::{HeapBytes, KeyTable};
-pub use labels::Labels;
+pub use label_source::LabelSource;
+pub use labels::LabelInterner;
+pub use line_blocks::{LineBlockReader, split_lines};
 pub use lost_keys::LostKeys;
-pub use part::Part;
-pub(crate) use placed::Placed;
-pub(crate) use read_ahead::{At, each_batch};
-pub use skipped::{Skipped, SkippedKind};
+pub(crate) use read_ahead::{LineError, for_each_batch};
+pub use skipped::{SkippedKind, SkippedLines};
+pub use source_info::{KeyFidelity, SourceInfo};
 pub(crate) use table_key::TableKey;
+pub(crate) use validation::{checked_add_records, partition_range_error};
 
 use crate::error::Error;
 
 /// Returns records, batch by batch.
-pub trait Source {
+pub trait RecordSource {
     /// Returns the name that messages give this source, such as its file's.
     fn name(&self) -> &str;
 
     /// Returns the place of a record for messages, from its [`line`](Record::line).
-    fn place(&self, line: u64) -> String {
+    fn location(&self, line: u64) -> String {
         format!("{}:{line}", self.name())
     }
 
@@ -69,8 +69,8 @@ pub trait Source {
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error>;
 
     /// Returns what the source knows besides its records, as far as it has read.
-    fn describe(&self) -> Description<'_> {
-        Description::default()
+    fn info(&self) -> SourceInfo<'_> {
+        SourceInfo::default()
     }
 
     /// Returns whether the topic's `cleanup.policy` has `compact`, if the source can find out.

@@ -2,18 +2,18 @@ use std::panic::resume_unwind;
 use std::sync::mpsc::{channel, sync_channel};
 use std::thread;
 
-use super::{Batch, Source};
+use super::{Batch, RecordSource};
 use crate::error::Error;
 
 /// An error in a record, and its line.
-pub(crate) struct At {
+pub(crate) struct LineError {
     line: u64,
     why: Error,
 }
 
-impl At {
+impl LineError {
     /// Adds the line to an error.
-    pub(crate) fn line<W: Into<Error>>(line: u64) -> impl Fn(W) -> Self {
+    pub(crate) fn at_line<W: Into<Error>>(line: u64) -> impl Fn(W) -> Self {
         move |why| Self { line, why: why.into() }
     }
 }
@@ -27,9 +27,9 @@ const AHEAD: usize = 4;
 /// `each` runs in another thread and should rarely allocate: glibc would request that thread's memory
 /// from the system and return it again and again. The source stays in this thread; an input of one
 /// batch needs no second one. There are at most [`AHEAD`] + 2 batches at a time.
-pub(crate) fn each_batch(
-    source: &mut dyn Source,
-    mut each: impl FnMut(&Batch) -> Result<(), At> + Send,
+pub(crate) fn for_each_batch(
+    source: &mut dyn RecordSource,
+    mut each: impl FnMut(&Batch) -> Result<(), LineError> + Send,
 ) -> Result<(), Error> {
     let mut batch = Batch::new();
     let mut is_first = true;
@@ -38,16 +38,16 @@ pub(crate) fn each_batch(
         if !is_first && !cfg!(target_family = "wasm") {
             return continue_in_two_threads(source, batch, each);
         }
-        each(&batch).map_err(|at| Error::of(&source.place(at.line), at.why))?;
+        each(&batch).map_err(|at| Error::of(&source.location(at.line), at.why))?;
         is_first = false;
     }
     Ok(())
 }
 
 fn continue_in_two_threads(
-    source: &mut dyn Source,
+    source: &mut dyn RecordSource,
     mut batch: Batch,
-    mut each: impl FnMut(&Batch) -> Result<(), At> + Send,
+    mut each: impl FnMut(&Batch) -> Result<(), LineError> + Send,
 ) -> Result<(), Error> {
     let (processed, read) = thread::scope(|scope| {
         let (ready, to_process) = sync_channel::<Batch>(AHEAD);
@@ -75,6 +75,6 @@ fn continue_in_two_threads(
         (worker.join().unwrap_or_else(|panic| resume_unwind(panic)), read)
     });
     // An error in a record comes before a read error after it.
-    processed.map_err(|at: At| Error::of(&source.place(at.line), at.why))?;
+    processed.map_err(|at: LineError| Error::of(&source.location(at.line), at.why))?;
     read
 }

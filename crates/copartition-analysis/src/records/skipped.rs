@@ -4,7 +4,7 @@ use serde::Serialize;
 
 /// The lines or elements of an input that were skipped for the same reason.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Skipped {
+pub struct SkippedLines {
     /// What they are.
     pub kind: SkippedKind,
     /// How many they are.
@@ -50,10 +50,10 @@ pub enum SkippedKind {
     CutKey,
 }
 
-impl Skipped {
+impl SkippedLines {
     /// Returns why an answer about the other records may not hold for the whole input. Lost keys
     /// are left to [`LostKeys`](super::LostKeys), which knows more about them.
-    pub fn doubt(&self) -> Option<String> {
+    pub fn data_loss_warning(&self) -> Option<String> {
         let why = match self.kind {
             SkippedKind::CutLine => {
                 "has no line end and may be cut, so it was not read. If it is whole, add a line end"
@@ -75,7 +75,7 @@ impl Skipped {
     }
 }
 
-impl fmt::Display for Skipped {
+impl fmt::Display for SkippedLines {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let what = match self.kind {
             SkippedKind::Blank => "empty lines",

@@ -1,7 +1,7 @@
 //! A report as HTML: a whole page, a fragment with its style, or one whose details are folded.
 
-use super::escaped::escaped;
-use super::{Block, Finding, Mood, Report, Row, Table, TableColumn, drawing};
+use super::escape::escaped;
+use super::{CheckItem, Report, ReportBlock, Severity, Table, TableColumn, TableRow, charts};
 
 const STYLE: &str = include_str!("style.css");
 
@@ -66,55 +66,58 @@ fn body(report: &Report) -> String {
     body + &format!("<p>copartition {}</p></footer>\n</div>\n", env!("CARGO_PKG_VERSION"))
 }
 
-fn class(mood: Mood) -> &'static str {
+fn class(mood: Severity) -> &'static str {
     match mood {
-        Mood::Fine => "fine",
-        Mood::Notable | Mood::Differs => "differs",
-        Mood::Unsure => "unsure",
+        Severity::Ok => "fine",
+        Severity::Notice | Severity::Failure => "differs",
+        Severity::Unknown => "unsure",
     }
 }
 
-fn block_html(block: &Block, input: &str) -> String {
+fn block_html(block: &ReportBlock, input: &str) -> String {
     match block {
-        Block::Heading(text) => format!("<h2>{}</h2>\n", escaped(text)),
-        Block::Subheading(text) => format!("<h3>{}</h3>\n", escaped(text)),
-        Block::Text(text) => format!("<p>{}</p>\n", escaped(text)),
-        Block::List(items) => {
+        ReportBlock::Heading(text) => format!("<h2>{}</h2>\n", escaped(text)),
+        ReportBlock::Subheading(text) => format!("<h3>{}</h3>\n", escaped(text)),
+        ReportBlock::Paragraph(text) => format!("<p>{}</p>\n", escaped(text)),
+        ReportBlock::List(items) => {
             let items = items.iter().map(|item| format!("<li>{}</li>\n", escaped(item)));
             format!("<ul>\n{}</ul>\n", items.collect::<String>())
         }
-        Block::Instructions(steps) => {
+        ReportBlock::Instructions(steps) => {
             let items = steps.iter().map(|step| {
-                let lines =
-                    step.lines.iter().cloned().chain(step.command.iter().map(|it| it.line(input)));
+                let lines = step
+                    .setting_lines
+                    .iter()
+                    .cloned()
+                    .chain(step.command.iter().map(|it| it.to_command_line(input)));
                 let lines = lines.reduce(|one, other| format!("{one}\n{other}"));
                 let lines = lines.as_deref().map(code).unwrap_or_default();
                 format!("<li>{}{lines}</li>\n", escaped(&step.text))
             });
             format!("<ol>\n{}</ol>\n", items.collect::<String>())
         }
-        Block::Facts(facts) => {
+        ReportBlock::Facts(facts) => {
             let facts = facts.iter().map(|(name, value)| {
                 format!("<dt>{}</dt><dd>{}</dd>\n", escaped(name), escaped(value))
             });
             format!("<dl>\n{}</dl>\n", facts.collect::<String>())
         }
-        Block::Findings(findings) => {
+        ReportBlock::CheckItems(findings) => {
             let items: String = findings.iter().map(finding).collect();
             format!("<ul class=\"findings\">\n{items}</ul>\n")
         }
-        Block::Bars(bars) => drawing::bars(bars),
-        Block::Stacks(stacks) => drawing::stacks(stacks),
-        Block::Table(table) => table_html(table),
-        Block::Timeline(timeline) => format!(
+        ReportBlock::BarChart(bars) => charts::bars(bars),
+        ReportBlock::StackedBarChart(stacks) => charts::stacks(stacks),
+        ReportBlock::Table(table) => table_html(table),
+        ReportBlock::Timeline(timeline) => format!(
             "<h3>{}</h3>\n{}<details>\n<summary>Evidence</summary>\n<p>{}</p>\n{}</details>\n",
             escaped(&timeline.title),
-            drawing::lanes(&timeline.lanes),
+            charts::lanes(&timeline.lanes),
             escaped(&timeline.evidence),
             timeline.command.as_deref().map(code).unwrap_or_default(),
         ),
-        Block::Flows(flows) => drawing::flows(flows),
-        Block::Code(text) => code(text),
+        ReportBlock::Flows(flows) => charts::flows(flows),
+        ReportBlock::Code(text) => code(text),
     }
 }
 
@@ -124,21 +127,21 @@ fn code(text: &str) -> String {
     format!("<pre tabindex=\"0\">{}</pre>\n", lines.join("\n"))
 }
 
-fn finding(finding: &Finding) -> String {
+fn finding(finding: &CheckItem) -> String {
     // Not everybody can see the colors.
-    let sign = match finding.mood {
-        Mood::Fine => "✓",
-        Mood::Notable | Mood::Differs => "!",
-        Mood::Unsure => "?",
+    let sign = match finding.severity {
+        Severity::Ok => "✓",
+        Severity::Notice | Severity::Failure => "!",
+        Severity::Unknown => "?",
     };
     let advice = finding.advice.as_deref();
     let advice =
         advice.map(|advice| format!("<br><span class=\"advice\">{}</span>", escaped(advice)));
     format!(
         "<li class=\"{}\"><span class=\"sign\">{sign}</span><div><b>{}</b> {}{}</div></li>\n",
-        class(finding.mood),
-        escaped(&finding.about),
-        escaped(&finding.found),
+        class(finding.severity),
+        escaped(&finding.subject),
+        escaped(&finding.outcome),
         advice.unwrap_or_default(),
     )
 }
@@ -154,23 +157,23 @@ fn table_html(table: &Table) -> String {
     for row in &table.rows {
         text += "<tr>";
         match row {
-            Row::Of(key) => {
+            TableRow::KeyHeading(key) => {
                 text += &format!(
                     "<th scope=\"rowgroup\" class=\"key of\" colspan=\"{columns}\">key {}</th>",
                     escaped(key)
                 );
             }
-            Row::Command(command) => {
+            TableRow::Command(command) => {
                 text +=
                     &format!("<td class=\"key\" colspan=\"{columns}\">{}</td>", escaped(command));
             }
-            Row::Cells(cells) => {
+            TableRow::Cells(cells) => {
                 for (cell, column) in cells.iter().zip(&table.columns) {
                     let class = match column {
                         TableColumn::Number(_) => " class=\"number\"",
                         TableColumn::Text(_) if is_time(cell) => " class=\"time\"",
                         TableColumn::Text(_) => "",
-                        TableColumn::Name(_) => " class=\"topic\"",
+                        TableColumn::TopicName(_) => " class=\"topic\"",
                         TableColumn::Key(_) => " class=\"key\"",
                     };
                     text += &format!("<td{class}>{}</td>", escaped(cell));

@@ -7,21 +7,21 @@ use super::{quoted, quoted_option};
 pub(crate) struct Instruction {
     pub(crate) text: String,
     /// Settings to choose from.
-    pub(crate) lines: Vec<String>,
-    pub(crate) command: Option<Command>,
+    pub(crate) setting_lines: Vec<String>,
+    pub(crate) command: Option<SuggestedCommand>,
 }
 
 /// A command that the report's input completes. Words in capitals are for the user to fill in.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Command {
+pub(crate) enum SuggestedCommand {
     /// It reads no records.
-    Plain(String),
+    WithoutInput(String),
     /// It reads the same records as the report.
     OnInput(String),
     /// It reads the topic NEW in the same cluster.
     OnNewTopic(String),
     /// It runs the topic copier from the topic to NEW, with these options.
-    Copy(String),
+    TopicCopier(String),
     /// It runs one of Kafka's scripts. The words BROKER and TOPIC stand for those of the input.
     KafkaTool(String),
     /// It writes the topic's tombstones to a file.
@@ -30,17 +30,17 @@ pub(crate) enum Command {
 
 impl Instruction {
     pub(crate) fn new(text: impl Into<String>) -> Self {
-        Self { text: text.into(), lines: Vec::new(), command: None }
+        Self { text: text.into(), setting_lines: Vec::new(), command: None }
     }
 
-    pub(crate) fn with_command(self, command: Command) -> Self {
+    pub(crate) fn with_command(self, command: SuggestedCommand) -> Self {
         Self { command: Some(command), ..self }
     }
 }
 
-impl Command {
+impl SuggestedCommand {
     /// Returns the whole command line. `input` has the arguments with which the report's records were read.
-    pub(crate) fn line(&self, input: &str) -> String {
+    pub(crate) fn to_command_line(&self, input: &str) -> String {
         let words = shlex::split(input).unwrap_or_default();
         let options = || words.iter().map(String::as_str).zip(words.iter().skip(1));
         let value = |flag, placeholder: &str| {
@@ -52,7 +52,7 @@ impl Command {
         };
         let (broker, topic) = (value("-b", "BROKER"), value("-t", "TOPIC"));
         match self {
-            Self::Plain(command) => format!("copartition {command}"),
+            Self::WithoutInput(command) => format!("copartition {command}"),
             Self::OnInput(command) if input.is_empty() => {
                 format!("copartition {command} -b BROKER -t TOPIC")
             }
@@ -63,7 +63,7 @@ impl Command {
                     cluster => format!("copartition {command}{cluster} -t NEW"),
                 }
             }
-            Self::Copy(options) => format!(
+            Self::TopicCopier(options) => format!(
                 "python -m copartition.copy {broker} {topic} NEW {options}{}",
                 repeated(&["-F", "--token-command", "-X"])
             ),

@@ -4,17 +4,17 @@
 //! terminal, as a page, or in a notebook. Every text is escaped when it is written, since anybody
 //! may have chosen the keys.
 
-mod drawing;
-mod escaped;
+mod charts;
+mod escape;
 mod html;
 mod instruction;
 mod key_versions;
 mod text;
 
-pub(crate) use self::instruction::{Command, Instruction};
-pub use self::text::Screen;
-use crate::arguments::time_text;
-use crate::limits::MOST_COUNTED_PARTITIONS;
+pub(crate) use self::instruction::{Instruction, SuggestedCommand};
+pub use self::text::TerminalOptions;
+use crate::arguments::format_timestamp;
+use crate::limits::MAX_COUNTED_PARTITIONS;
 use crate::records::Coverage;
 use crate::status::Status;
 pub use copartition_message::{quoted, quoted_option, quoted_path};
@@ -26,15 +26,15 @@ pub use copartition_message::{quoted, quoted_option, quoted_path};
 ///
 /// ```
 /// use copartition::PartitionCount;
-/// use copartition_analysis::records::LogEntry;
-/// use copartition_analysis::{Answer, Observed, Shown, split_keys};
+/// use copartition_analysis::records::RecordMetadata;
+/// use copartition_analysis::{AnalysisResult, ObservedTopic, KeyDisplay, find_split_keys};
 ///
-/// let mut observed = Observed::new(PartitionCount::try_from(6)?, usize::MAX);
+/// let mut observed = ObservedTopic::new(PartitionCount::try_from(6)?, usize::MAX);
 /// for partition in [2, 0] {
-///     observed.add_key(Some(b"<user-1>"), partition, 1, LogEntry::default());
+///     observed.add_key(Some(b"<user-1>"), partition, 1, RecordMetadata::default());
 /// }
-/// let report = split_keys(&observed, &Shown::default()).report("orders", 10);
-/// let page = report.made_by("copartition split-keys orders.ndjson -n 6").page();
+/// let report = find_split_keys(&observed, &KeyDisplay::default()).to_report("orders", 10);
+/// let page = report.with_command("copartition split-keys orders.ndjson -n 6").to_html_page();
 /// assert!(page.starts_with("<!doctype html>"));
 /// assert!(page.contains("1 of 1 key is on more than one partition"));
 /// assert!(page.contains("&lt;user-1&gt;"));
@@ -46,8 +46,8 @@ pub struct Report {
     name: String,
     title: String,
     verdict: String,
-    mood: Mood,
-    blocks: Vec<Block>,
+    mood: Severity,
+    blocks: Vec<ReportBlock>,
     /// The first block that a terminal prints only with `--details`.
     details_from: Option<usize>,
     /// The next questions, each with its command.
@@ -61,39 +61,39 @@ pub struct Report {
 impl Report {
     /// Returns the whole page, self-contained: no script, no font, no picture from elsewhere. It is
     /// readable on a phone, in the dark and on paper.
-    pub fn page(&self) -> String {
+    pub fn to_html_page(&self) -> String {
         html::page(self)
     }
 
     /// Returns the report as text for a terminal: the verdict, what to do, and what to ask next.
-    pub fn text(&self, screen: Screen) -> String {
+    pub fn to_text(&self, screen: TerminalOptions) -> String {
         text::text(self, screen)
     }
 
     /// Returns whether the answer is good or bad.
-    pub fn mood(&self) -> Mood {
+    pub fn severity(&self) -> Severity {
         self.mood
     }
 
     /// Returns the answer in one sentence.
-    pub fn verdict(&self) -> &str {
+    pub fn headline(&self) -> &str {
         &self.verdict
     }
 
     /// Returns the report as a part of another page, such as a notebook's cell.
-    pub fn fragment(&self) -> String {
+    pub fn to_html_fragment(&self) -> String {
         html::fragment(self)
     }
 
     /// Returns the answer as a part of a page that has the report's style sheet and its own title. What a
     /// terminal prints only with `--details` is folded, and the next commands are left out.
-    pub fn folded(&self) -> String {
+    pub fn to_folded_html(&self) -> String {
         html::folded(self)
     }
 
     /// Adds the command that makes the report again. It is shown as it is: secrets must be left
     /// out.
-    pub fn made_by(mut self, command: impl Into<String>) -> Self {
+    pub fn with_command(mut self, command: impl Into<String>) -> Self {
         self.command = command.into();
         self
     }
@@ -106,21 +106,21 @@ impl Report {
 
     /// Says what was not read of the input. That becomes the headline, unless a fault stands.
     pub fn with_coverage(mut self, coverage: &Coverage) -> Self {
-        let Some(gap) = coverage.gap() else { return self };
-        let (name, text) = if self.mood == Mood::Differs && coverage.can_prove_fault() {
+        let Some(gap) = coverage.describe_gap() else { return self };
+        let (name, text) = if self.mood == Severity::Failure && coverage.can_prove_fault() {
             ("but", gap)
         } else {
-            self.mood = Mood::Unsure;
+            self.mood = Severity::Unknown;
             let read = std::mem::replace(&mut self.verdict, format!("cannot tell: {gap}"));
             if coverage.lost_keys.is_some() {
                 // The keys that a dump has left intact are not typical, so their numbers would mislead.
                 self.blocks.clear();
                 self.details_from = None;
-                return self.alone();
+                return self.without_next_steps();
             }
             ("read", read.trim_start_matches("cannot tell: ").into())
         };
-        self.blocks.insert(0, Block::Facts(vec![(name.into(), text)]));
+        self.blocks.insert(0, ReportBlock::Facts(vec![(name.into(), text)]));
         self.details_from = self.details_from.map(|from| from + 1);
         self
     }
@@ -133,12 +133,12 @@ impl Report {
     }
 
     /// Leaves out the next questions: their commands cannot read what a program has in memory.
-    pub fn alone(mut self) -> Self {
+    pub fn without_next_steps(mut self) -> Self {
         self.next.clear();
         self
     }
 
-    pub(crate) fn new(title: String, verdict: String, mood: Mood) -> Self {
+    pub(crate) fn new(title: String, verdict: String, mood: Severity) -> Self {
         Self {
             name: String::new(),
             title,
@@ -154,18 +154,18 @@ impl Report {
     }
 
     /// Adds the name of the topic or file.
-    pub(crate) fn about(mut self, name: &str) -> Self {
+    pub(crate) fn with_subject(mut self, name: &str) -> Self {
         self.name = name.into();
         self
     }
 
     /// A terminal prints the following blocks only with `--details`.
-    pub(crate) fn details(&mut self) {
+    pub(crate) fn start_details(&mut self) {
         self.details_from.get_or_insert(self.blocks.len());
     }
 
     /// Adds a next question, and the command that answers it.
-    pub(crate) fn next(&mut self, what: impl Into<String>, command: impl Into<String>) {
+    pub(crate) fn add_next_step(&mut self, what: impl Into<String>, command: impl Into<String>) {
         let next = (what.into(), command.into());
         if !self.next.contains(&next) {
             self.next.push(next);
@@ -180,144 +180,144 @@ impl Report {
         words.into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
     }
 
-    pub(crate) fn heading(&mut self, text: impl Into<String>) {
-        self.blocks.push(Block::Heading(text.into()));
+    pub(crate) fn add_heading(&mut self, text: impl Into<String>) {
+        self.blocks.push(ReportBlock::Heading(text.into()));
     }
 
-    pub(crate) fn paragraph(&mut self, text: impl Into<String>) {
-        self.blocks.push(Block::Text(text.into()));
+    pub(crate) fn add_paragraph(&mut self, text: impl Into<String>) {
+        self.blocks.push(ReportBlock::Paragraph(text.into()));
     }
 
     /// A list under a heading; nothing if there are no items.
-    pub(crate) fn list(&mut self, heading: &str, items: Vec<String>) {
+    pub(crate) fn add_list(&mut self, heading: &str, items: Vec<String>) {
         if !items.is_empty() {
-            self.heading(heading);
-            self.blocks.push(Block::List(items));
+            self.add_heading(heading);
+            self.blocks.push(ReportBlock::List(items));
         }
     }
 
     /// Names and values; nothing if there are none.
-    pub(crate) fn facts(&mut self, facts: impl IntoIterator<Item = (&'static str, String)>) {
+    pub(crate) fn add_facts(&mut self, facts: impl IntoIterator<Item = (&'static str, String)>) {
         let facts = facts.into_iter().map(|(name, value)| (name.into(), value));
         let facts: Vec<_> = facts.collect();
         if !facts.is_empty() {
-            self.blocks.push(Block::Facts(facts));
+            self.blocks.push(ReportBlock::Facts(facts));
         }
     }
 
-    pub(crate) fn table(
+    pub(crate) fn add_table(
         &mut self,
         columns: impl IntoIterator<Item = TableColumn>,
-        rows: impl IntoIterator<Item = Row>,
+        rows: impl IntoIterator<Item = TableRow>,
     ) {
         let (columns, rows) = (columns.into_iter().collect(), rows.into_iter().collect());
-        self.blocks.push(Block::Table(Table { columns, rows }));
+        self.blocks.push(ReportBlock::Table(Table { columns, rows }));
     }
 
     /// Adds a line with the number of rows left out, if there are any. `what` is their name.
-    pub(crate) fn left_out(&mut self, all: usize, most: usize, what: &str) {
+    pub(crate) fn add_omitted_count(&mut self, all: usize, most: usize, what: &str) {
         match all.checked_sub(most) {
             None | Some(0) => {}
             Some(1) => {
                 let what = what.strip_suffix('s').unwrap_or(what);
-                self.paragraph(format!("1 more {what} is left out here."));
+                self.add_paragraph(format!("1 more {what} is left out here."));
             }
-            Some(more) => self.paragraph(format!("{more} more {what} are left out here.")),
+            Some(more) => self.add_paragraph(format!("{more} more {what} are left out here.")),
         }
     }
 
-    pub(crate) fn put(&mut self, block: Block) {
+    pub(crate) fn add_block(&mut self, block: ReportBlock) {
         self.blocks.push(block);
     }
 }
 
 /// How an answer, or a part of it, looks: good or bad. The exit status is the answer's [`Status`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mood {
+pub enum Severity {
     /// All is well.
-    Fine,
+    Ok,
     /// Nothing failed, but something deserves attention.
-    Notable,
+    Notice,
     /// Something differs.
-    Differs,
+    Failure,
     /// The answer is not known.
-    Unsure,
+    Unknown,
 }
 
-impl Mood {
+impl Severity {
     /// Returns how an answer with this status looks.
-    pub(crate) const fn of(status: Status, is_notable: bool) -> Self {
+    pub(crate) const fn from_status(status: Status, is_notable: bool) -> Self {
         match status {
-            Status::Failed => Self::Differs,
-            Status::Unknown => Self::Unsure,
-            Status::Passed if is_notable => Self::Notable,
-            Status::Passed => Self::Fine,
+            Status::Failed => Self::Failure,
+            Status::Unknown => Self::Unknown,
+            Status::Passed if is_notable => Self::Notice,
+            Status::Passed => Self::Ok,
         }
     }
 }
 
 /// A part of a report.
 #[derive(Clone, Debug)]
-pub(crate) enum Block {
+pub(crate) enum ReportBlock {
     Heading(String),
     /// A heading inside a part.
     Subheading(String),
-    Text(String),
+    Paragraph(String),
     List(Vec<String>),
     /// What to do, in this order.
     Instructions(Vec<Instruction>),
     /// Names and values.
     Facts(Vec<(String, String)>),
-    Findings(Vec<Finding>),
-    Bars(Bars),
-    Stacks(Stacks),
+    CheckItems(Vec<CheckItem>),
+    BarChart(BarChart),
+    StackedBarChart(StackedBarChart),
     Table(Table),
     Timeline(Timeline),
     /// How much goes from where to where.
-    Flows(Vec<FlowLine>),
+    Flows(Vec<PartitionFlow>),
     /// Commands or settings, ready to be pasted.
     Code(String),
 }
 
 /// What was checked, whether it passed, and what was found.
 #[derive(Clone, Debug)]
-pub(crate) struct Finding {
-    pub(crate) about: String,
-    pub(crate) mood: Mood,
-    pub(crate) found: String,
+pub(crate) struct CheckItem {
+    pub(crate) subject: String,
+    pub(crate) severity: Severity,
+    pub(crate) outcome: String,
     pub(crate) advice: Option<String>,
 }
 
 /// A bar for each of several amounts, in the given order. A page shows the longest
-/// [`MOST_PARTITIONS`]; a terminal prints them all.
+/// [`MAX_SHOWN_PARTITIONS`]; a terminal prints them all.
 #[derive(Clone, Debug)]
-pub(crate) struct Bars {
+pub(crate) struct BarChart {
     /// What a bar stands for, such as `partition`.
-    pub(crate) of: &'static str,
+    pub(crate) label_heading: &'static str,
     /// What is counted, such as `records`.
-    pub(crate) unit: &'static str,
+    pub(crate) value_heading: &'static str,
     /// What the notes are, such as `share`.
-    pub(crate) note: &'static str,
+    pub(crate) note_heading: &'static str,
     pub(crate) bars: Vec<Bar>,
     /// The range in which amounts are expected, drawn behind the bars.
-    pub(crate) expected: Option<(f64, f64)>,
+    pub(crate) expected_range: Option<(f64, f64)>,
     /// The mean, drawn as a line.
     pub(crate) mean: Option<f64>,
     /// Whether names are long, such as keys: they get a line of their own.
-    pub(crate) is_named: bool,
+    pub(crate) has_long_labels: bool,
 }
 
 #[derive(Clone, Debug)]
 pub(crate) struct Bar {
-    pub(crate) name: String,
-    pub(crate) amount: u64,
+    pub(crate) label: String,
+    pub(crate) value: u64,
     pub(crate) note: String,
 }
 
 /// A bar of parts for each of several labels.
 #[derive(Clone, Debug)]
-pub(crate) struct Stacks {
-    pub(crate) parts: Vec<String>,
+pub(crate) struct StackedBarChart {
+    pub(crate) series: Vec<String>,
     /// A label and the amount of each part.
     pub(crate) rows: Vec<(String, Vec<u64>)>,
 }
@@ -326,7 +326,7 @@ pub(crate) struct Stacks {
 #[derive(Clone, Debug)]
 pub(crate) struct Timeline {
     pub(crate) title: String,
-    pub(crate) lanes: Vec<Lane>,
+    pub(crate) lanes: Vec<TimelineLane>,
     pub(crate) evidence: String,
     /// The command that tells more.
     pub(crate) command: Option<String>,
@@ -334,7 +334,7 @@ pub(crate) struct Timeline {
 
 /// A writer, with the times of its first and its last record.
 #[derive(Clone, Debug)]
-pub(crate) struct Lane {
+pub(crate) struct TimelineLane {
     pub(crate) name: String,
     pub(crate) first: i64,
     pub(crate) last: i64,
@@ -344,7 +344,7 @@ pub(crate) struct Lane {
 #[derive(Clone, Debug)]
 pub(crate) struct Table {
     pub(crate) columns: Vec<TableColumn>,
-    pub(crate) rows: Vec<Row>,
+    pub(crate) rows: Vec<TableRow>,
 }
 
 #[derive(Clone, Debug)]
@@ -353,7 +353,7 @@ pub(crate) enum TableColumn {
     Number(String),
     Text(String),
     /// The name of a topic. A terminal shortens it, so that each row stays one line.
-    Name(String),
+    TopicName(String),
     /// Printed as code; may be broken anywhere.
     Key(String),
 }
@@ -373,9 +373,9 @@ impl TableColumn {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) enum Row {
+pub(crate) enum TableRow {
     /// The key that the following rows are about.
-    Of(String),
+    KeyHeading(String),
     Cells(Vec<String>),
     /// A command about the row before, ready to be pasted.
     Command(String),
@@ -383,52 +383,52 @@ pub(crate) enum Row {
 
 /// One line of a flow.
 #[derive(Clone, Debug)]
-pub(crate) struct FlowLine {
+pub(crate) struct PartitionFlow {
     pub(crate) from: u32,
     pub(crate) to: u32,
-    pub(crate) amount: u64,
+    pub(crate) records: u64,
     pub(crate) keys: u64,
 }
 
 /// Up to this many partitions each get a bar or a row; if there are more, the most important ones
 /// do.
-pub(crate) const MOST_PARTITIONS: usize = 64;
+pub(crate) const MAX_SHOWN_PARTITIONS: usize = 64;
 /// The most keys on a page: nobody reads more.
-pub(crate) const MAX_KEYS: usize = 25;
+pub(crate) const MAX_SHOWN_KEYS: usize = 25;
 /// A key may have a megabyte.
-pub(crate) const MOST_CHARACTERS: usize = 100;
+pub(crate) const MAX_SHOWN_CHARS: usize = 100;
 
 /// The records of each of `n` partitions, in order.
-pub(crate) fn partition_bars(report: &mut Report, records: &[u64], n: u64) {
-    if n > MOST_COUNTED_PARTITIONS.into() {
-        let most = MOST_COUNTED_PARTITIONS;
-        return report.paragraph(format!("not counted for more than {most} partitions"));
+pub(crate) fn add_partition_chart(report: &mut Report, records: &[u64], n: u64) {
+    if n > MAX_COUNTED_PARTITIONS.into() {
+        let most = MAX_COUNTED_PARTITIONS;
+        return report.add_paragraph(format!("not counted for more than {most} partitions"));
     }
     let all: u64 = records.iter().fold(0, |all, records| all.saturating_add(*records));
     // The partitions after the last one with records are empty.
     let records = records.iter().copied().chain(std::iter::repeat(0));
     let bars = (0..n).zip(records).map(|(partition, records)| Bar {
-        name: partition.to_string(),
-        amount: records,
-        note: percent(records as f64 / all.max(1) as f64),
+        label: partition.to_string(),
+        value: records,
+        note: format_percent(records as f64 / all.max(1) as f64),
     });
-    report.put(Block::Bars(Bars {
-        of: "partition",
-        unit: "records",
-        note: "share",
+    report.add_block(ReportBlock::BarChart(BarChart {
+        label_heading: "partition",
+        value_heading: "records",
+        note_heading: "share",
         bars: bars.collect(),
-        expected: None,
+        expected_range: None,
         mean: Some(all as f64 / n.max(1) as f64),
-        is_named: false,
+        has_long_labels: false,
     }));
 }
 
 /// Text of a bounded length.
-pub(crate) fn shortened(text: String) -> String {
-    of_at_most(MOST_CHARACTERS, text)
+pub(crate) fn truncate_for_display(text: String) -> String {
+    truncate_chars(MAX_SHOWN_CHARS, text)
 }
 
-pub(crate) fn of_at_most(most: usize, text: String) -> String {
+pub(crate) fn truncate_chars(most: usize, text: String) -> String {
     match text.char_indices().nth(most) {
         Some((end, _)) => text.get(..end).unwrap_or_default().to_string() + "…",
         None => text,
@@ -436,7 +436,7 @@ pub(crate) fn of_at_most(most: usize, text: String) -> String {
 }
 
 /// A list of partitions, cut if it is long.
-pub(crate) fn places(partitions: &[u32]) -> String {
+pub(crate) fn format_partitions(partitions: &[u32]) -> String {
     const MOST: usize = 12;
     let first = partitions.iter().take(MOST).map(ToString::to_string);
     let more = partitions.len().saturating_sub(MOST);
@@ -444,7 +444,7 @@ pub(crate) fn places(partitions: &[u32]) -> String {
     first.chain(more).collect::<Vec<_>>().join(", ")
 }
 
-pub(crate) fn percent(share: f64) -> String {
+pub(crate) fn format_percent(share: f64) -> String {
     match share {
         // Neither none nor all.
         0.0..0.0005 if share > 0.0 => "under 0.1%".into(),
@@ -454,29 +454,29 @@ pub(crate) fn percent(share: f64) -> String {
 }
 
 /// A time that may be broken between date and hour.
-pub(crate) fn time(milliseconds: Option<i64>) -> String {
-    milliseconds.map_or_else(|| "-".into(), |time| time_text(time).replacen('T', " ", 1))
+pub(crate) fn format_time(milliseconds: Option<i64>) -> String {
+    milliseconds.map_or_else(|| "-".into(), |time| format_timestamp(time).replacen('T', " ", 1))
 }
 
 /// A time without its seconds, for a narrow column.
-pub(crate) fn minute(milliseconds: i64) -> String {
-    let time = time(Some(milliseconds));
+pub(crate) fn format_time_to_minute(milliseconds: i64) -> String {
+    let time = format_time(Some(milliseconds));
     time.rsplit_once(':').map_or(time.as_str(), |(minute, _)| minute).into()
 }
 
 /// A length of time in one unit, rounded: `7 hours`.
-pub(crate) fn duration(milliseconds: i64) -> String {
+pub(crate) fn format_duration(milliseconds: i64) -> String {
     let units = [("days", 86_400_000), ("hours", 3_600_000), ("min", 60_000), ("s", 1000)];
     let (name, unit) =
         units.into_iter().find(|(_, unit)| milliseconds >= 2 * unit).unwrap_or(("ms", 1));
     format!("{} {name}", milliseconds.saturating_add(unit / 2) / unit)
 }
 
-pub(crate) fn number(number: Option<i64>) -> String {
+pub(crate) fn format_optional_number(number: Option<i64>) -> String {
     number.map_or_else(|| "-".into(), |number| number.to_string())
 }
 
 /// `1 key` or `3 keys`.
-pub(crate) fn key_count(keys: usize) -> String {
+pub(crate) fn format_key_count(keys: usize) -> String {
     format!("{keys} {}", if keys == 1 { "key" } else { "keys" })
 }

@@ -7,19 +7,20 @@ use std::fmt::Write;
 use unicode_width::UnicodeWidthStr;
 
 use super::{
-    Bars, Block, Finding, FlowLine, Mood, Report, Row, Stacks, Table, TableColumn, percent,
+    BarChart, CheckItem, PartitionFlow, Report, ReportBlock, Severity, StackedBarChart, Table,
+    TableColumn, TableRow, format_percent,
 };
 use crate::visible::visible;
 
 /// What a report is printed on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Screen {
+pub struct TerminalOptions {
     /// How many columns it has.
     pub width: usize,
     /// Whether it shows bold text.
     pub has_color: bool,
     /// Whether the details are printed too. A page always has them.
-    pub with_details: bool,
+    pub show_details: bool,
 }
 
 /// Wider bars would not show more.
@@ -29,20 +30,20 @@ const LEAST_TEXT: usize = 20;
 /// Between two columns.
 const GAP: usize = 2;
 
-pub(super) fn text(report: &Report, screen: Screen) -> String {
+pub(super) fn text(report: &Report, screen: TerminalOptions) -> String {
     let mut text = Text { out: String::new(), screen };
     text.bold(&match report.name.is_empty() {
         true => report.verdict.clone(),
         false => format!("{}: {}", report.name, report.verdict),
     });
     let shown = match report.details_from {
-        Some(from) if !screen.with_details => from,
+        Some(from) if !screen.show_details => from,
         _ => report.blocks.len(),
     };
     let mut is_behind_heading = false;
     for block in report.blocks.iter().take(shown) {
         // No empty line between a heading and its text.
-        let is_heading = matches!(block, Block::Heading(_) | Block::Subheading(_));
+        let is_heading = matches!(block, ReportBlock::Heading(_) | ReportBlock::Subheading(_));
         if !std::mem::replace(&mut is_behind_heading, is_heading) {
             text.out.push('\n');
         }
@@ -57,37 +58,39 @@ pub(super) fn text(report: &Report, screen: Screen) -> String {
 
 struct Text {
     out: String,
-    screen: Screen,
+    screen: TerminalOptions,
 }
 
 impl Text {
-    fn block(&mut self, block: &Block, input: &str) {
+    fn block(&mut self, block: &ReportBlock, input: &str) {
         match block {
-            Block::Heading(text) | Block::Subheading(text) => self.bold(text),
-            Block::Text(text) => self.wrapped("", text),
-            Block::List(items) => items.iter().for_each(|item| self.wrapped("- ", item)),
-            Block::Instructions(steps) => {
+            ReportBlock::Heading(text) | ReportBlock::Subheading(text) => self.bold(text),
+            ReportBlock::Paragraph(text) => self.wrapped("", text),
+            ReportBlock::List(items) => items.iter().for_each(|item| self.wrapped("- ", item)),
+            ReportBlock::Instructions(steps) => {
                 for (step, number) in steps.iter().zip(1..) {
                     self.wrapped(&format!("{number}. "), &step.text);
-                    step.lines.iter().for_each(|line| self.wrapped("     ", line));
+                    step.setting_lines.iter().for_each(|line| self.wrapped("     ", line));
                     // A wrapped command could not be pasted.
                     step.command
                         .iter()
-                        .for_each(|it| self.line(&format!("     {}", it.line(input))));
+                        .for_each(|it| self.line(&format!("     {}", it.to_command_line(input))));
                 }
             }
-            Block::Facts(facts) => self.facts(facts),
-            Block::Findings(findings) => self.findings(findings),
-            Block::Bars(bars) => self.bars(bars),
-            Block::Stacks(stacks) => self.stacks(stacks),
-            Block::Table(table) => self.table(table),
-            Block::Timeline(timeline) => {
+            ReportBlock::Facts(facts) => self.facts(facts),
+            ReportBlock::CheckItems(findings) => self.findings(findings),
+            ReportBlock::BarChart(bars) => self.bars(bars),
+            ReportBlock::StackedBarChart(stacks) => self.stacks(stacks),
+            ReportBlock::Table(table) => self.table(table),
+            ReportBlock::Timeline(timeline) => {
                 self.bold(&timeline.title);
                 self.wrapped("", &timeline.evidence);
                 timeline.command.iter().for_each(|command| self.line(&format!("  {command}")));
             }
-            Block::Flows(flows) => self.flows(flows),
-            Block::Code(text) => text.lines().for_each(|line| self.line(&format!("  {line}"))),
+            ReportBlock::Flows(flows) => self.flows(flows),
+            ReportBlock::Code(text) => {
+                text.lines().for_each(|line| self.line(&format!("  {line}")))
+            }
         }
     }
 
@@ -134,44 +137,52 @@ impl Text {
     }
 
     /// Checks that passed are only printed with `--details`.
-    fn findings(&mut self, findings: &[Finding]) {
-        let is_shown = |it: &&Finding| it.mood == Mood::Differs || self.screen.with_details;
+    fn findings(&mut self, findings: &[CheckItem]) {
+        let is_shown =
+            |it: &&CheckItem| it.severity == Severity::Failure || self.screen.show_details;
         let facts = findings.iter().filter(is_shown).map(|finding| {
             let advice = finding.advice.iter().map(|advice| format!("; {advice}"));
-            (finding.about.clone(), finding.found.clone() + &advice.collect::<String>())
+            (finding.subject.clone(), finding.outcome.clone() + &advice.collect::<String>())
         });
         let facts: Vec<_> = facts.collect();
         self.facts(&facts);
     }
 
-    fn bars(&mut self, bars: &Bars) {
-        let amounts = || bars.bars.iter().map(|bar| bar.amount);
+    fn bars(&mut self, bars: &BarChart) {
+        let amounts = || bars.bars.iter().map(|bar| bar.value);
         let most = amounts().max().unwrap_or(0);
         let widest = |head: &str, cells: &mut dyn Iterator<Item = usize>| {
             cells.max().unwrap_or(0).max(columns(head))
         };
-        let names = widest(bars.of, &mut bars.bars.iter().map(|bar| columns(&bar.name)));
-        let unit = widest(bars.unit, &mut amounts().map(|amount| amount.to_string().len()));
-        let note = widest(bars.note, &mut bars.bars.iter().map(|bar| columns(&bar.note)));
-        if bars.is_named {
+        let names =
+            widest(bars.label_heading, &mut bars.bars.iter().map(|bar| columns(&bar.label)));
+        let unit =
+            widest(bars.value_heading, &mut amounts().map(|amount| amount.to_string().len()));
+        let note = widest(bars.note_heading, &mut bars.bars.iter().map(|bar| columns(&bar.note)));
+        if bars.has_long_labels {
             // A long name comes last, in place of the bar.
-            let head =
-                format!("{}  {}  {}", right(bars.unit, unit), right(bars.note, note), bars.of);
+            let head = format!(
+                "{}  {}  {}",
+                right(bars.value_heading, unit),
+                right(bars.note_heading, note),
+                bars.label_heading
+            );
             self.bold(&head);
             for bar in &bars.bars {
-                let amount = right(&bar.amount.to_string(), unit);
+                let amount = right(&bar.value.to_string(), unit);
                 let label = format!("{amount}  {}  ", right(&bar.note, note));
-                self.cut(&label, &bar.name);
+                self.cut(&label, &bar.label);
             }
             return;
         }
-        let head = [(bars.of, names), (bars.unit, unit), (bars.note, note)];
+        let head =
+            [(bars.label_heading, names), (bars.value_heading, unit), (bars.note_heading, note)];
         self.bold(&head.map(|(head, width)| right(head, width)).join("  "));
         let room = self.screen.width.saturating_sub(names + unit + note + 3 * GAP).min(WIDEST_BAR);
         for bar in &bars.bars {
-            let amount = right(&bar.amount.to_string(), unit);
-            let drawn = drawn(bar.amount, most, room);
-            let (name, note) = (right(&bar.name, names), right(&bar.note, note));
+            let amount = right(&bar.value.to_string(), unit);
+            let drawn = drawn(bar.value, most, room);
+            let (name, note) = (right(&bar.label, names), right(&bar.note, note));
             self.line(&format!("{name}  {amount}  {note}  {drawn}"));
         }
     }
@@ -186,15 +197,15 @@ impl Text {
     }
 
     /// Shares in columns, since a terminal has too few colors for bars with parts.
-    fn stacks(&mut self, stacks: &Stacks) {
+    fn stacks(&mut self, stacks: &StackedBarChart) {
         let mut columns = vec![TableColumn::number("records")];
-        columns.extend(stacks.parts.iter().map(TableColumn::number));
+        columns.extend(stacks.series.iter().map(TableColumn::number));
         columns.push(TableColumn::text("of"));
         let rows = stacks.rows.iter().map(|(label, amounts)| {
             let all: u64 = amounts.iter().sum();
-            let share = |amount: &u64| percent(*amount as f64 / all.max(1) as f64);
+            let share = |amount: &u64| format_percent(*amount as f64 / all.max(1) as f64);
             let cells = std::iter::once(all.to_string()).chain(amounts.iter().map(share));
-            Row::Cells(cells.chain([label.clone()]).collect())
+            TableRow::Cells(cells.chain([label.clone()]).collect())
         });
         self.table(&Table { columns, rows: rows.collect() });
     }
@@ -203,7 +214,7 @@ impl Text {
         let heads = table.columns.iter().map(TableColumn::name);
         let mut widths: Vec<usize> = heads.map(columns).collect();
         let cell_rows = table.rows.iter().filter_map(|row| match row {
-            Row::Cells(cells) => Some(cells.as_slice()),
+            TableRow::Cells(cells) => Some(cells.as_slice()),
             _ => None,
         });
         for cells in cell_rows.clone() {
@@ -214,7 +225,7 @@ impl Text {
         // If the table is too wide for the screen, a first column of topic names gets narrower.
         let excess = (widths.iter().sum::<usize>() + GAP * widths.len())
             .saturating_sub(self.screen.width + GAP);
-        if let (Some(TableColumn::Name(_)), Some(width)) =
+        if let (Some(TableColumn::TopicName(_)), Some(width)) =
             (table.columns.first(), widths.first_mut())
         {
             *width = width.saturating_sub(excess).max(LEAST_TEXT).min(*width);
@@ -223,14 +234,14 @@ impl Text {
             let cells = cells.zip(&table.columns).zip(&widths);
             let cells = cells.map(|((cell, column), width)| match column {
                 TableColumn::Number(_) => right(&cell, *width),
-                TableColumn::Name(_) => left(&without_middle(&cell, *width), *width),
+                TableColumn::TopicName(_) => left(&without_middle(&cell, *width), *width),
                 TableColumn::Text(_) | TableColumn::Key(_) => left(&cell, *width),
             });
             cells.collect::<Vec<_>>().join("  ")
         };
         // Two names that would be shortened to the same text get lines of their own.
         let short_name = |cells: &[String]| {
-            let is_name = matches!(table.columns.first(), Some(TableColumn::Name(_)));
+            let is_name = matches!(table.columns.first(), Some(TableColumn::TopicName(_)));
             let (name, width) = cells.first().zip(widths.first()).filter(|_| is_name)?;
             (columns(name) > *width).then(|| without_middle(name, *width))
         };
@@ -244,15 +255,15 @@ impl Text {
         for row in &table.rows {
             match row {
                 // Without the label, a numeric key would look like a value of the first column.
-                Row::Of(key) => self.cut("key ", key),
+                TableRow::KeyHeading(key) => self.cut("key ", key),
                 // Always in one line: a wrapped command could not be pasted.
-                Row::Command(command) => self.line(&format!("  {command}")),
-                Row::Cells(cells) if is_ambiguous(cells) => {
+                TableRow::Command(command) => self.line(&format!("  {command}")),
+                TableRow::Cells(cells) if is_ambiguous(cells) => {
                     cells.iter().take(1).for_each(|name| self.line(name));
                     let others = cells.iter().skip(1).cloned();
                     self.cut("", &aligned(&mut std::iter::once(String::new()).chain(others)));
                 }
-                Row::Cells(cells) => {
+                TableRow::Cells(cells) => {
                     let line = aligned(&mut cells.iter().map(|cell| visible(cell).into_owned()));
                     let is_whole = cells.len() == table.columns.len();
                     let before =
@@ -283,7 +294,7 @@ impl Text {
 
     /// A table of the keys that go from each partition to each other one; if it is too wide, a line
     /// for each pair.
-    fn flows(&mut self, flows: &[FlowLine]) {
+    fn flows(&mut self, flows: &[PartitionFlow]) {
         const HEAD: &str = "keys from → to";
         let from = flows.iter().map(|flow| flow.from + 1).max().unwrap_or(0);
         let to = flows.iter().map(|flow| flow.to + 1).max().unwrap_or(0);
@@ -296,15 +307,15 @@ impl Text {
             };
             let row = |from: u32| {
                 let cells = (0..to).map(|to| cell(from, to));
-                Row::Cells(std::iter::once(from.to_string()).chain(cells).collect())
+                TableRow::Cells(std::iter::once(from.to_string()).chain(cells).collect())
             };
             let heads = std::iter::once(HEAD.into()).chain((0..to).map(|to| to.to_string()));
             let columns = heads.map(TableColumn::Number).collect();
             return self.table(&Table { columns, rows: (0..from).map(row).collect() });
         }
-        let row = |flow: &FlowLine| {
-            let cells = [flow.from.into(), flow.to.into(), flow.keys, flow.amount];
-            Row::Cells(cells.iter().map(u64::to_string).collect())
+        let row = |flow: &PartitionFlow| {
+            let cells = [flow.from.into(), flow.to.into(), flow.keys, flow.records];
+            TableRow::Cells(cells.iter().map(u64::to_string).collect())
         };
         let columns = ["from", "to", "keys", "records"].map(TableColumn::number).into();
         self.table(&Table { columns, rows: flows.iter().map(row).collect() });
@@ -325,7 +336,7 @@ impl Text {
 impl TableColumn {
     pub(super) fn name(&self) -> &str {
         match self {
-            Self::Number(name) | Self::Text(name) | Self::Name(name) | Self::Key(name) => name,
+            Self::Number(name) | Self::Text(name) | Self::TopicName(name) | Self::Key(name) => name,
         }
     }
 }

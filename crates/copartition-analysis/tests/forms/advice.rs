@@ -1,8 +1,8 @@
 //! Advice that does no harm.
 
 use copartition::PartitionCount;
-use copartition_analysis::report::Mood;
-use copartition_analysis::{Answer, SplitKeysOptions};
+use copartition_analysis::report::Severity;
+use copartition_analysis::{AnalysisResult, SplitKeysOptions};
 
 use super::{Outcome, Topic, users, words};
 
@@ -17,8 +17,8 @@ fn the_producers_of_nearly_all_records_stay_unless_a_join_says_otherwise() -> Ou
     let topic = mixture(940, 60)?;
     let identified = topic.identify()?;
     assert_eq!(identified.partitioner, Some("librdkafka:consistent_random"));
-    assert!(words(&identified.report("", 10)).contains("joined with a topic that Java wrote"));
-    assert!(words(&topic.verify()?.report("", 10)).contains("own partitioner is librdkafka"));
+    assert!(words(&identified.to_report("", 10)).contains("joined with a topic that Java wrote"));
+    assert!(words(&topic.verify()?.to_report("", 10)).contains("own partitioner is librdkafka"));
     let advice = mixture(0, 100)?.compare(&topic)?.advice;
     assert!(
         advice.iter().all(|it| it.contains("matches java. At the switch")) && !advice.is_empty(),
@@ -32,7 +32,7 @@ fn the_producers_of_nearly_all_records_stay_unless_a_join_says_otherwise() -> Ou
 fn verify_says_that_a_topic_of_one_other_partitioner_is_consistent() -> Outcome {
     let verified = mixture(100, 0)?.verify()?;
     assert_eq!(verified.written_by, Some("librdkafka:consistent_random"));
-    assert!(words(&verified.report("", 10)).contains("one partitioner wrote the whole topic"));
+    assert!(words(&verified.to_report("", 10)).contains("one partitioner wrote the whole topic"));
     assert_eq!(mixture(100, 100)?.verify()?.written_by, None);
     Ok(())
 }
@@ -42,7 +42,7 @@ fn nobody_is_told_to_wait_for_a_compacted_topic() -> Outcome {
     for is_compacted in [true, false] {
         let topic = Topic { is_compacted: Some(is_compacted), ..mixture(40, 40)? };
         assert_eq!(
-            words(&topic.split_keys()?.report("", 10)).contains("keep the topic, unless"),
+            words(&topic.split_keys()?.to_report("", 10)).contains("keep the topic, unless"),
             !is_compacted
         );
     }
@@ -54,10 +54,10 @@ fn growth_is_harmless_if_no_key_has_two_records() -> Outcome {
     let before = Topic::new("events", 6)?.send("murmur2", users(0..150))?;
     let grown = Topic { count: PartitionCount::try_from(12)?, ..before }
         .send("murmur2", users(150..300))?;
-    assert_eq!(grown.identify()?.report("", 10).mood(), Mood::Notable);
+    assert_eq!(grown.identify()?.to_report("", 10).severity(), Severity::Notice);
     let compacted = Topic { is_compacted: Some(true), ..grown.clone() };
     for topic in [compacted, grown.send("murmur2", users(299..300))?] {
-        assert_eq!(topic.identify()?.report("", 10).mood(), Mood::Differs);
+        assert_eq!(topic.identify()?.to_report("", 10).severity(), Severity::Failure);
     }
     Ok(())
 }
@@ -66,9 +66,9 @@ fn growth_is_harmless_if_no_key_has_two_records() -> Outcome {
 fn counts_from_a_sample_say_so() -> Outcome {
     let topic = mixture(2_000, 2_000)?;
     let options = SplitKeysOptions { max_keys: Some(500), ..SplitKeysOptions::default() };
-    let report = topic.ask(options.start(topic.count)?)?.report("", 10);
-    assert!(report.verdict().contains("keys of a sample are on"), "{}", report.verdict());
-    assert!(!topic.split_keys()?.report("", 10).verdict().contains("sample"));
+    let report = topic.ask(options.start(topic.count)?)?.to_report("", 10);
+    assert!(report.headline().contains("keys of a sample are on"), "{}", report.headline());
+    assert!(!topic.split_keys()?.to_report("", 10).headline().contains("sample"));
     Ok(())
 }
 
@@ -76,7 +76,7 @@ fn counts_from_a_sample_say_so() -> Outcome {
 fn empty_keys_on_one_partition_name_the_clients() -> Outcome {
     for keyed in [0, 40] {
         let topic = mixture(0, keyed)?.send("murmur2", vec![Vec::new(); 200])?;
-        let page = words(&topic.identify()?.report("", 10));
+        let page = words(&topic.identify()?.to_report("", 10));
         assert!(page.contains("These put it on this partition: java, "), "{page}");
     }
     Ok(())

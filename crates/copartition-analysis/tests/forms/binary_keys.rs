@@ -1,9 +1,9 @@
 //! Tests that binary keys are not judged as text, and that their real faults are still found.
 
-use copartition_analysis::records::LogEntry;
+use copartition_analysis::records::RecordMetadata;
 use copartition_analysis::{
-    Analysis, Answer, CoPartitioned, FindingKind, Observed, ScanOptions, Shown, SpreadOptions,
-    Status, split_keys,
+    Analysis, AnalysisResult, CoPartitioned, FindingKind, KeyDisplay, ObservedTopic, ScanOptions,
+    SpreadOptions, Status, find_split_keys,
 };
 use fastrand::Rng;
 
@@ -12,16 +12,16 @@ use crate::scale::is_full_run;
 
 /// Returns the encodings in which `split-keys` finds one id twice.
 fn key_form_faults(keys: impl IntoIterator<Item = Vec<u8>>) -> Outcome<Vec<(&'static str, usize)>> {
-    let mut observed = Observed::new(1_i64.try_into()?, usize::MAX);
+    let mut observed = ObservedTopic::new(1_i64.try_into()?, usize::MAX);
     for (time, key) in (0..).zip(keys) {
         observed.add_key(
             Some(&key),
             0,
             1,
-            LogEntry { timestamp: Some(time), ..LogEntry::default() },
+            RecordMetadata { timestamp: Some(time), ..RecordMetadata::default() },
         );
     }
-    let faults = split_keys(&observed, &Shown::default()).totals.two_encodings;
+    let faults = find_split_keys(&observed, &KeyDisplay::default()).totals.two_encodings;
     Ok(faults.iter().map(|fault| (fault.encoding, fault.ids)).collect())
 }
 
@@ -78,7 +78,7 @@ fn unix_seconds_are_healthy_in_every_question() -> Outcome {
     assert_eq!(seconds.compare(&seconds)?.copartitioned, CoPartitioned::Yes);
 
     let mut spread = SpreadOptions::default().start(seconds.count)?;
-    spread.add(&mut seconds.clone())?;
+    spread.read_source(&mut seconds.clone())?;
     assert!(serde_json::to_string(&spread.finish()?)?.contains("the keys are binary numbers"));
     Ok(())
 }
@@ -90,8 +90,8 @@ fn shorts_that_read_as_digits_share_no_ids_with_another_topic() -> Outcome {
     assert_eq!(shorts.compare(&ints)?.copartitioned, CoPartitioned::NotTested);
 
     let mut scan = ScanOptions::default().start(2);
-    scan.add(&mut shorts);
-    scan.add(&mut ints);
+    scan.add_topic(&mut shorts);
+    scan.add_topic(&mut ints);
     assert!(scan.finish().hints.is_empty());
     Ok(())
 }
@@ -139,11 +139,11 @@ fn keys_that_a_relay_decoded_do_not_pass() -> Outcome {
             relayed.identify()?.findings.iter().map(|finding| finding.kind).collect();
         assert_eq!(kinds, [FindingKind::DamagedKeys]);
         assert_eq!(relayed.split_keys()?.status(), Status::Failed);
-        assert!(words(&relayed.verify()?.report("", 10)).contains("U+FFFD"));
+        assert!(words(&relayed.verify()?.to_report("", 10)).contains("U+FFFD"));
 
         let compared = topic(keys)?.compared(&relayed)?;
         assert_eq!(compared.status(), Status::Unknown);
-        let report = words(&compared.report("", 10));
+        let report = words(&compared.to_report("", 10));
         assert!(report.contains("U+FFFD") && report.contains("either a producer or the dump"));
     }
     Ok(())

@@ -1,8 +1,8 @@
 //! One entity under two keys, and keys that only look like that.
 
 use copartition::key::{long, schema_id_prefix, schema_id_prefix_protobuf};
-use copartition_analysis::report::Mood;
-use copartition_analysis::{Answer, CoPartitioned, Shown, SplitKeysOptions};
+use copartition_analysis::report::Severity;
+use copartition_analysis::{AnalysisResult, CoPartitioned, KeyDisplay, SplitKeysOptions};
 
 use super::{Outcome, Topic, topic, users, words};
 
@@ -167,8 +167,8 @@ fn an_entity_in_two_forms_is_a_fault_in_every_question() -> Outcome {
         let newer = found.forms.last().ok_or("no form")?;
         assert!(newer.written.starts_with(written), "{case}: {}", newer.written);
         assert_eq!(newer.first_timestamp, Some(80), "{case}");
-        assert_eq!(split.report("", 10).mood(), Mood::Differs, "{case}");
-        assert_eq!(both.identify()?.report("", 10).mood(), Mood::Differs, "{case}");
+        assert_eq!(split.to_report("", 10).severity(), Severity::Failure, "{case}");
+        assert_eq!(both.identify()?.to_report("", 10).severity(), Severity::Failure, "{case}");
         let verified = both.verify()?;
         assert_eq!(
             (verified.totals.passed, verified.two_encodings.len()),
@@ -217,7 +217,7 @@ fn keys_that_only_look_alike_are_healthy() -> Outcome {
     for (case, (one, other)) in in_turn.into_iter().enumerate() {
         let both = topic((1..81).map(one).chain((1..81).map(other)))?;
         assert_eq!(both.split_keys()?.totals.two_encodings, [], "{case}");
-        assert_eq!(both.identify()?.report("", 10).mood(), Mood::Fine, "{case}");
+        assert_eq!(both.identify()?.to_report("", 10).severity(), Severity::Ok, "{case}");
         assert_eq!(both.compare(&both)?.copartitioned, CoPartitioned::Yes, "{case}");
     }
     Ok(())
@@ -226,13 +226,13 @@ fn keys_that_only_look_alike_are_healthy() -> Outcome {
 #[test]
 fn small_ids_in_two_schemas_side_by_side_may_be_two_types() -> Outcome {
     let types = topic((1..81).flat_map(|i| [avro_int(1, i), avro_int(2, i)]))?;
-    let report = types.split_keys()?.report("", 10);
-    assert_eq!(report.mood(), Mood::Fine);
+    let report = types.split_keys()?.to_report("", 10);
+    assert_eq!(report.severity(), Severity::Ok);
     assert!(words(&report).contains("80 ids occur with schema id 1 and with schema id 2"));
     assert_eq!(types.compare(&types)?.copartitioned, CoPartitioned::Yes);
     // The same UUID is the same entity.
     let versions = topic((1..81).flat_map(|i| [1, 2].map(|id| avro_string(id, &uuid(i)))))?;
-    assert_eq!(versions.split_keys()?.report("", 10).mood(), Mood::Differs);
+    assert_eq!(versions.split_keys()?.to_report("", 10).severity(), Severity::Failure);
     Ok(())
 }
 
@@ -253,7 +253,7 @@ fn a_sample_gives_an_estimate() -> Outcome {
     let answer = both.ask(options.start(both.count)?)?;
     let found = answer.totals.two_encodings.first().ok_or("not found")?;
     assert!(found.estimated && (7_000..9_000).contains(&found.ids), "{found:?}");
-    assert!(answer.report("", 10).verdict().contains(&format!("about {} ids", found.ids)));
+    assert!(answer.to_report("", 10).headline().contains(&format!("about {} ids", found.ids)));
     Ok(())
 }
 
@@ -262,11 +262,13 @@ fn redacted_answers_have_no_example() -> Outcome {
     let quoted = (0..40).map(|i| format!("\"user-{i}\"").into());
     let both = topic(users(0..40).chain(quoted))?;
     for redact in [false, true] {
-        let options =
-            SplitKeysOptions { shown: Shown { redact, ..Shown::default() }, ..Default::default() };
+        let options = SplitKeysOptions {
+            key_display: KeyDisplay { redact, ..KeyDisplay::default() },
+            ..Default::default()
+        };
         let answer = both.ask(options.start(both.count)?)?;
         assert_eq!(serde_json::to_string(&answer)?.contains("user-"), !redact);
-        assert_eq!(answer.report("", 10).page().contains("user-"), !redact);
+        assert_eq!(answer.to_report("", 10).to_html_page().contains("user-"), !redact);
     }
     assert!(!serde_json::to_string(&both.identify()?)?.contains("user-"));
     Ok(())

@@ -4,7 +4,7 @@ use std::iter::repeat_n;
 
 use copartition::{Partitioner, group_partition};
 use copartition_analysis::{
-    Answer, IdentifyOptions, ScanFinding, ScanOptions, ScanState, Shown, Status,
+    AnalysisResult, IdentifyOptions, KeyDisplay, ScanFinding, ScanOptions, ScanState, Status,
 };
 
 use super::{Outcome, topic, users, words};
@@ -17,12 +17,12 @@ fn verify_says_when_only_the_empty_keys_differ() -> Outcome {
     }
     let verified = orders.verify()?;
     assert_eq!(verified.status(), Status::Failed);
-    let report = words(&verified.report("", 10));
+    let report = words(&verified.to_report("", 10));
     assert!(report.contains("only the empty keys differ") && !report.contains("tenant"));
     assert!(report.contains("Change the producers of the empty or null keys to match java."));
 
     let verified = orders.send("crc32", users(0..9))?.verify()?;
-    assert!(!words(&verified.report("", 10)).contains("only the empty keys differ"));
+    assert!(!words(&verified.to_report("", 10)).contains("only the empty keys differ"));
     Ok(())
 }
 
@@ -30,18 +30,20 @@ fn verify_says_when_only_the_empty_keys_differ() -> Outcome {
 fn identify_and_scan_show_a_dominant_key_unless_it_is_redacted() -> Outcome {
     for (other_keys, redact) in [(0, false), (2, false), (0, true)] {
         let mut logs = topic(repeat_n(b"$pod".to_vec(), 300).chain(users(0..other_keys)))?;
-        let shown = Shown { redact, ..Shown::default() };
-        let identified =
-            logs.ask(IdentifyOptions { shown, ..IdentifyOptions::default() }.start(logs.count)?)?;
+        let shown = KeyDisplay { redact, ..KeyDisplay::default() };
+        let identified = logs.ask(
+            IdentifyOptions { key_display: shown, ..IdentifyOptions::default() }
+                .start(logs.count)?,
+        )?;
         assert_eq!(identified.status(), Status::Unknown);
-        assert!(!words(&logs.compared(&logs)?.report("", 10)).contains("$pod"));
+        assert!(!words(&logs.compared(&logs)?.to_report("", 10)).contains("$pod"));
 
-        let mut scan = ScanOptions { shown, ..ScanOptions::default() }.start(1);
-        scan.add(&mut logs);
+        let mut scan = ScanOptions { key_display: shown, ..ScanOptions::default() }.start(1);
+        scan.add_topic(&mut logs);
         let scan = scan.finish();
         assert_eq!(scan.status(), Status::Unknown);
         assert_eq!(scan.topics.first().map(|topic| topic.finding), Some(ScanFinding::DominantKey));
-        for text in [words(&identified.report("", 10)), serde_json::to_string(&scan)?] {
+        for text in [words(&identified.to_report("", 10)), serde_json::to_string(&scan)?] {
             assert!(text.contains("records have the same key"));
             assert_eq!(text.contains("$pod"), !redact);
         }
@@ -61,7 +63,7 @@ fn one_busy_client_is_not_a_dominant_key_in_kafkas_internal_topics() -> Outcome 
             }
 
             let mut scan = ScanOptions::default().start(1);
-            scan.add(&mut internal);
+            scan.add_topic(&mut internal);
             let state = scan.finish().topics.first().map(|topic| topic.state);
             assert!(matches!(state, Some(ScanState::Healthy | ScanState::Undecided)), "{state:?}");
         }
@@ -85,9 +87,9 @@ fn the_rule_of_three_tenants_is_named_before_any_copy() -> Outcome {
         let identified = tenants.identify()?;
         assert_ne!(identified.partitioner, Some("java+before=:"));
         for report in [
-            identified.report("", 10),
-            tenants.verify()?.report("", 10),
-            plain.compared(&tenants)?.report("", 10),
+            identified.to_report("", 10),
+            tenants.verify()?.to_report("", 10),
+            plain.compared(&tenants)?.to_report("", 10),
         ] {
             let text = words(&report);
             let named = text.find("uses 'java+before=:'").ok_or_else(|| text.clone())?;

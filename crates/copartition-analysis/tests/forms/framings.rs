@@ -1,8 +1,8 @@
 //! The framings of the schema registries, and binary keys that only start like one.
 
 use copartition::key::{Candidate, candidates, long};
-use copartition_analysis::report::Mood;
-use copartition_analysis::{Answer, HashedForm};
+use copartition_analysis::report::Severity;
+use copartition_analysis::{AnalysisResult, HashedForm};
 
 use super::{Outcome, bytes, topic};
 
@@ -39,7 +39,11 @@ fn the_keys_of_the_real_serializers_name_one_entity() -> Outcome {
 #[test]
 fn a_payload_starts_behind_each_framing() -> Outcome {
     for key in [APICURIO[0], AS_CONFLUENT, GLUE[0]] {
-        assert_eq!(HashedForm::Payload.of(&bytes(key)?), Some(b"\x06P-1".to_vec()), "{key}");
+        assert_eq!(
+            HashedForm::SchemaPayload.hashed_bytes(&bytes(key)?),
+            Some(b"\x06P-1".to_vec()),
+            "{key}"
+        );
     }
     // Keys that are too short for another framing have the payload that the core finds.
     for key in (0..9).flat_map(|length| {
@@ -49,7 +53,7 @@ fn a_payload_starts_behind_each_framing() -> Outcome {
             Candidate::SchemaIdPrefix { payload, .. } => Some(payload.to_vec()),
             _ => None,
         });
-        assert_eq!(HashedForm::Payload.of(&key), of_core, "{key:?}");
+        assert_eq!(HashedForm::SchemaPayload.hashed_bytes(&key), of_core, "{key:?}");
     }
     Ok(())
 }
@@ -74,7 +78,7 @@ fn a_tenant_before_an_id_is_no_schema_id() -> Outcome {
             [long(tenant).split_at(skipped).1, format!("customer-{i}").as_bytes()].concat()
         };
         let tenants = topic((0..80).flat_map(|i| [key(1, i), key(2, i)]))?;
-        assert_eq!(tenants.split_keys()?.report("", 10).mood(), Mood::Fine);
+        assert_eq!(tenants.split_keys()?.to_report("", 10).severity(), Severity::Ok);
     }
     Ok(())
 }

@@ -2,7 +2,8 @@
 
 use copartition::{PartitionCount, Rule};
 use copartition_analysis::{
-    Answer, Extent, FindingKind, Sample, Scan, ScanFinding, ScanOptions, ScanState, Status,
+    AnalysisResult, FindingKind, ReadExtent, SampledSource, Scan, ScanFinding, ScanOptions,
+    ScanState, Status,
 };
 
 use super::{Outcome, Topic, users, words};
@@ -29,15 +30,15 @@ pub(crate) fn written(name: &str, count: i64, producers: &[Producer]) -> Outcome
     Ok(topic)
 }
 
-impl Sample for Topic {
-    fn extent(&self) -> Extent {
-        Extent { lacks_newest: self.name == CUT, ..Extent::default() }
+impl SampledSource for Topic {
+    fn extent(&self) -> ReadExtent {
+        ReadExtent { is_missing_newest: self.name == CUT, ..ReadExtent::default() }
     }
 }
 
 fn scan(topics: &[Topic]) -> Scan {
     let mut scan = ScanOptions::default().start(topics.len());
-    topics.iter().for_each(|topic| scan.add(&mut topic.clone()));
+    topics.iter().for_each(|topic| scan.add_topic(&mut topic.clone()));
     scan.finish()
 }
 
@@ -50,11 +51,12 @@ fn the_only_current_writer_stays_however_little_it_wrote() -> Outcome {
     for (old, new) in [("crc32", "murmur2"), ("murmur2", "crc32")] {
         let topic = written("orders", 6, &[(old, 6, 0..80, 0..=7), (new, 6, 0..80, 9..=9)])?;
         let identified = topic.identify()?;
-        let changed: Vec<_> = identified.placed.fixes.iter().map(|fix| fix.rule.name()).collect();
+        let changed: Vec<_> =
+            identified.identification.fixes.iter().map(|fix| fix.rule.name()).collect();
         assert_eq!(changed, [old]);
-        assert!(words(&identified.report("", 10)).contains("also idle jobs"));
+        assert!(words(&identified.to_report("", 10)).contains("also idle jobs"));
         let warns =
-            words(&topic.verify()?.report("", 10)).contains("own partitioner is librdkafka");
+            words(&topic.verify()?.to_report("", 10)).contains("own partitioner is librdkafka");
         assert_eq!(warns, new == "crc32");
     }
     Ok(())
@@ -67,7 +69,7 @@ fn strays_that_fit_by_chance_do_not_keep_a_stopped_producer_alive() -> Outcome {
         ("crc32", 6, 0..300, 6..=9),
         ("murmur2", 1, 300..312, 0..=9),
     ];
-    let placed = written("orders", 6, &producers)?.identify()?.placed;
+    let placed = written("orders", 6, &producers)?.identify()?.identification;
     assert_eq!(placed.fixes.iter().map(|fix| fix.rule.name()).collect::<Vec<_>>(), ["murmur2"]);
     Ok(())
 }
@@ -83,7 +85,7 @@ fn a_stale_count_is_not_growth_and_no_suggested_check_hides_it() -> Outcome {
             findings.iter().all(|it| it.ongoing == (last_day == 9).then_some(true)),
             "{findings:?}"
         );
-        for report in [topic.identify()?.report("", 10), topic.verify()?.report("", 10)] {
+        for report in [topic.identify()?.to_report("", 10), topic.verify()?.to_report("", 10)] {
             assert_eq!(words(&report).contains("--history 12,18"), expected == ScanFinding::Grown);
         }
     }
@@ -95,7 +97,7 @@ fn two_partitioners_are_found_among_a_few_busy_keys() -> Outcome {
     for keys in [6, 12] {
         let producers = [("murmur2", 10, 0..keys, 0..=9), ("crc32", 10, 0..keys, 8..=9)];
         let identified = written("positions", 10, &producers)?.identify()?;
-        assert!(identified.placed.sentence.starts_with("two partitioners"), "{keys}");
+        assert!(identified.identification.sentence.starts_with("two partitioners"), "{keys}");
         assert_eq!(identified.partitioner, Some("java"));
     }
     Ok(())
@@ -109,7 +111,7 @@ fn strays_on_one_partition_are_a_fault_only_if_their_keys_are_elsewhere_too() ->
         let producers = [("murmur2", 12, 0..80, 0..=9), ("murmur2", 1, keys, 0..=9)];
         let topic = written("moves", 12, &producers)?;
         assert_eq!(finding(&topic), Some(expected));
-        assert!(topic.identify()?.placed.sentence.contains("is all on partition 0"));
+        assert!(topic.identify()?.identification.sentence.contains("is all on partition 0"));
     }
     Ok(())
 }
@@ -122,7 +124,7 @@ fn keys_that_never_meet_are_a_notice_and_get_no_fix_that_splits_them() -> Outcom
         assert_eq!(finding(&topic), Some(ScanFinding::SeparatePartitioners));
         let identified = topic.identify()?;
         assert_eq!(identified.status(), Status::Failed);
-        assert_eq!(identified.placed.fixes.is_empty(), last_day > 0);
+        assert_eq!(identified.identification.fixes.is_empty(), last_day > 0);
     }
     Ok(())
 }
@@ -176,10 +178,13 @@ fn scan_lists_what_goes_on_first_and_says_when_the_rest_was_last_seen() -> Outco
             (kind, state, Some(2 * DAY), Some(4 * DAY), None)
         ]
     );
-    let report = scanned.report("cluster", 10);
-    let screen =
-        copartition_analysis::report::Screen { width: 100, has_color: false, with_details: false };
-    let text = report.text(screen);
+    let report = scanned.to_report("cluster", 10);
+    let screen = copartition_analysis::report::TerminalOptions {
+        width: 100,
+        has_color: false,
+        show_details: false,
+    };
+    let text = report.to_text(screen);
     let line = |topic| text.lines().find(|line| line.starts_with(topic)).unwrap_or_default();
     let days_active = |topic| {
         let ages: Vec<i64> = line(topic).split(' ').filter_map(|word| word.parse().ok()).collect();
@@ -187,8 +192,8 @@ fn scan_lists_what_goes_on_first_and_says_when_the_rest_was_last_seen() -> Outco
     };
     assert_eq!(["b-broken", "a-mended"].map(days_active), [Some(3), Some(2)], "{text}");
     // The second producer of the broken topic starts after two thirds of the time.
-    assert!(report.page().contains(r#"x="66.00%" width="34.00%""#));
-    assert_eq!(report.page().matches("<summary>Evidence</summary>").count(), 2);
+    assert!(report.to_html_page().contains(r#"x="66.00%" width="34.00%""#));
+    assert_eq!(report.to_html_page().matches("<summary>Evidence</summary>").count(), 2);
     Ok(())
 }
 
@@ -197,7 +202,7 @@ fn verify_and_compare_follow_the_history_too() -> Outcome {
     let apart = [("murmur2", 6, 0..80, 0..=9), ("crc32", 6, 80..160, 0..=9)];
     let taken_over = [("murmur2", 6, 0..80, 0..=6), ("crc32", 6, 0..80, 7..=9)];
     let verified = written("trail", 6, &apart)?.verify()?;
-    assert!(words(&verified.report("", 10)).contains("each key stays on one partition"));
+    assert!(words(&verified.to_report("", 10)).contains("each key stays on one partition"));
     for (producers, advice) in
         [(apart, "no key of a is split"), (taken_over, "of a match librdkafka")]
     {

@@ -14,7 +14,7 @@ mod spellings;
 mod views;
 
 use copartition::{PartitionCount, Rule};
-use copartition_analysis::records::{Batch, Description, LogEntry, Source};
+use copartition_analysis::records::{Batch, RecordMetadata, RecordSource, SourceInfo};
 use copartition_analysis::report::Report;
 use copartition_analysis::{
     Analysis, CompareOptions, Compared, Comparison, Error, Identified, IdentifyOptions, SplitKeys,
@@ -29,7 +29,7 @@ struct Topic {
     name: String,
     count: PartitionCount,
     /// Each with its key and partition, and whether a header names that as the source's partition.
-    records: Vec<(Vec<u8>, u32, LogEntry, bool)>,
+    records: Vec<(Vec<u8>, u32, RecordMetadata, bool)>,
     is_compacted: Option<bool>,
 }
 
@@ -48,7 +48,7 @@ impl Topic {
             if of == name {
                 let key = bytes(hex)?;
                 let (offset, timestamp) = (Some(offset.parse()?), Some(time.parse()?));
-                let log = LogEntry { offset, timestamp, ..LogEntry::default() };
+                let log = RecordMetadata { offset, timestamp, ..RecordMetadata::default() };
                 topic.records.push((key, partition.parse()?, log, false));
             }
         }
@@ -59,8 +59,12 @@ impl Topic {
     /// Appends a record.
     fn put(&mut self, key: &[u8], partition: u32) {
         let at = Some(self.records.len() as i64);
-        let log =
-            LogEntry { offset: at, timestamp: at, tombstone: Some(false), ..LogEntry::default() };
+        let log = RecordMetadata {
+            offset: at,
+            timestamp: at,
+            tombstone: Some(false),
+            ..RecordMetadata::default()
+        };
         self.records.push((key.to_vec(), partition, log, false));
     }
 
@@ -71,8 +75,8 @@ impl Topic {
         Ok(self)
     }
 
-    fn ask<A: Analysis>(&self, mut analysis: A) -> Outcome<A::Answer> {
-        analysis.add(&mut self.clone())?;
+    fn ask<A: Analysis>(&self, mut analysis: A) -> Outcome<A::Output> {
+        analysis.read_source(&mut self.clone())?;
         Ok(analysis.finish()?)
     }
 
@@ -96,15 +100,15 @@ impl Topic {
         let options = CompareOptions::default();
         let mut topics = Vec::new();
         for topic in [self, other] {
-            let mut read = options.topic(topic.name.clone(), topic.count);
-            read.add(&mut topic.clone())?;
+            let mut read = options.new_topic(topic.name.clone(), topic.count);
+            read.read_source(&mut topic.clone())?;
             topics.push(read);
         }
-        Ok(options.answer(&topics)?)
+        Ok(options.run(&topics)?)
     }
 }
 
-impl Source for Topic {
+impl RecordSource for Topic {
     fn name(&self) -> &str {
         &self.name
     }
@@ -114,10 +118,10 @@ impl Source for Topic {
         // Small batches, as a live topic has them.
         for (key, partition, log, is_forwarded) in self.records.drain(..self.records.len().min(500))
         {
-            batch.next_key().extend(key);
+            batch.key_buffer().extend(key);
             batch.push(true, Some(partition), 1, 1, log);
             if is_forwarded {
-                batch.set_forwarded();
+                batch.mark_on_source_partition();
             }
         }
         Ok(!batch.is_empty())
@@ -127,8 +131,8 @@ impl Source for Topic {
         self.is_compacted
     }
 
-    fn describe(&self) -> Description<'_> {
-        Description { partition_count: Some(self.count), ..Description::default() }
+    fn info(&self) -> SourceInfo<'_> {
+        SourceInfo { partition_count: Some(self.count), ..SourceInfo::default() }
     }
 }
 
@@ -148,5 +152,5 @@ fn users(range: std::ops::Range<u32>) -> impl Iterator<Item = Vec<u8>> {
 
 /// The text of a report as a page has it: on one line.
 fn words(report: &Report) -> String {
-    report.page().replace("&#39;", "'")
+    report.to_html_page().replace("&#39;", "'")
 }

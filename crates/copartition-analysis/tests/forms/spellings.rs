@@ -1,7 +1,7 @@
 //! Spellings that may be meant are notices, and other byte orders and NUL bytes are faults.
 
-use copartition_analysis::report::Mood;
-use copartition_analysis::{Answer, CoPartitioned};
+use copartition_analysis::report::Severity;
+use copartition_analysis::{AnalysisResult, CoPartitioned};
 
 use super::{Outcome, bytes, topic, words};
 
@@ -18,13 +18,13 @@ fn letter_case_and_leading_zeros_are_notices_in_every_question() -> Outcome {
         let both = topic(usual().chain((0..9).map(other).map(Vec::from)))?;
         let (split, identified, verified) = (both.split_keys()?, both.identify()?, both.verify()?);
         for (found, report) in [
-            (&split.totals.two_spellings, split.report("", 10)),
-            (&identified.two_spellings, identified.report("", 10)),
-            (&verified.two_spellings, verified.report("", 10)),
+            (&split.totals.two_spellings, split.to_report("", 10)),
+            (&identified.two_spellings, identified.to_report("", 10)),
+            (&verified.two_spellings, verified.to_report("", 10)),
         ] {
             let found: Vec<_> = found.iter().map(|it| (it.encoding, it.ids)).collect();
             assert_eq!(found, [(encoding, 9)]);
-            assert_eq!(report.mood(), Mood::Fine);
+            assert_eq!(report.severity(), Severity::Ok);
             assert!(words(&report).contains("9 ids occur"), "{encoding}");
         }
         let compared = topic(usual())?.compare(&both)?;

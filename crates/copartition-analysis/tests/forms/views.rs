@@ -2,9 +2,11 @@
 
 use copartition::key::{Candidate, candidates, schema_id_prefix, session_windowed, time_windowed};
 use copartition::{Placement, Rule, resolve};
-use copartition_analysis::records::{Batch, Source};
-use copartition_analysis::report::Mood;
-use copartition_analysis::{Answer, CoPartitioned, HashedForm, Shown, Status, Watch};
+use copartition_analysis::records::{Batch, RecordSource};
+use copartition_analysis::report::Severity;
+use copartition_analysis::{
+    AnalysisResult, CoPartitioned, HashedForm, KeyDisplay, Status, TopicWatcher,
+};
 
 use super::history::written;
 use super::{Outcome, Topic, topic, users, words};
@@ -13,19 +15,19 @@ fn by_java(count: i64) -> Outcome<Topic> {
     written("orders", count, &[("murmur2", count, 0..80, 0..=9)])
 }
 
-fn watch(topic: &Topic) -> Outcome<Watch> {
-    Ok(Watch::new(&topic.name, resolve("java")?, topic.count, 1000, &Shown::default()))
+fn watch(topic: &Topic) -> Outcome<TopicWatcher> {
+    Ok(TopicWatcher::new(&topic.name, resolve("java")?, topic.count, 1000, &KeyDisplay::default()))
 }
 
 /// Gives the watch all records, and lets it judge those that it holds back.
-fn follow(watch: &mut Watch, mut topic: Topic) -> Outcome<u64> {
+fn follow(watch: &mut TopicWatcher, mut topic: Topic) -> Outcome<u64> {
     let mut batch = Batch::new();
     while topic.read(&mut batch)? {
-        watch.add(&batch);
+        watch.add_batch(&batch);
     }
-    watch.find_own();
+    watch.try_infer_partitioner();
     for now in [0, 60_000] {
-        watch.judge(topic.count, now);
+        watch.evaluate(topic.count, now);
     }
     Ok(watch.totals().wrong_records())
 }
@@ -39,7 +41,7 @@ fn compare_tells_a_stale_count_from_growth() -> Outcome {
         let other = written("payments", 18, &producers)?;
         let compared = by_java(18)?.compared(&other)?;
         assert_eq!(compared.topics.last().ok_or("no topic")?.findings, other.identify()?.findings);
-        let page = words(&compared.report("", 10));
+        let page = words(&compared.to_report("", 10));
         assert_eq!(page.contains("find the producer that computes partitions with 12"), is_stale);
         assert_eq!(page.contains("partitions were added"), !is_stale, "{page}");
         assert!(!page.contains("make all producers"), "{page}");
@@ -72,7 +74,7 @@ fn compare_names_a_tool_that_does_not_hash_the_key() -> Outcome {
     keys().for_each(|key| changes.put(key.as_bytes(), at));
     let compared = topic(keys().map(String::into_bytes))?.compared(&changes)?;
     assert_eq!(compared.status(), Status::Failed);
-    let page = words(&compared.report("", 10));
+    let page = words(&compared.to_report("", 10));
     assert!(
         page.contains("if it is maxwell, producer_partition_by chooses what it hashes"),
         "{page}"
@@ -93,11 +95,11 @@ fn compare_has_notices_for_letter_case_and_leading_zeros() -> Outcome {
     for [plain, other] in spellings {
         let between = topic(keys(plain))?.compared(&topic(keys(other))?)?;
         assert_eq!(between.status(), Status::Unknown);
-        assert!(words(&between.report("", 10)).contains(notice));
+        assert!(words(&between.to_report("", 10)).contains(notice));
         let within = topic(keys(plain))?.compared(&topic(keys(plain).chain(keys(other)))?)?;
         assert_eq!(within.comparisons.first().map(|it| it.copartitioned), Some(CoPartitioned::Yes));
-        assert_eq!(within.report("", 10).mood(), Mood::Notable);
-        assert!(words(&within.report("", 10)).contains("in orders: 80 ids occur"));
+        assert_eq!(within.to_report("", 10).severity(), Severity::Notice);
+        assert!(words(&within.to_report("", 10)).contains("in orders: 80 ids occur"));
     }
     Ok(())
 }
@@ -105,9 +107,9 @@ fn compare_has_notices_for_letter_case_and_leading_zeros() -> Outcome {
 #[test]
 fn watch_expects_the_partitioner_that_still_writes() -> Outcome {
     let topic = written("orders", 6, &[("crc32", 6, 0..80, 0..=7), ("murmur2", 6, 0..80, 8..=9)])?;
-    let mut watch = watch(&topic)?.by_own_partitioner();
+    let mut watch = watch(&topic)?.with_inferred_partitioner();
     follow(&mut watch, topic)?;
-    assert_eq!(watch.expected(), Some("java"));
+    assert_eq!(watch.expected_partitioner(), Some("java"));
     Ok(())
 }
 
@@ -130,7 +132,8 @@ fn a_schema_id_is_no_window_even_if_the_first_record_fits_one() -> Outcome {
     let mut topic = Topic::new("orders", 18)?;
     let java = Rule::named("murmur2").ok_or("no such rule")?;
     let key = schema_id_prefix(1, b"\x10report-3");
-    let inner = HashedForm::WindowStore.of(&key).ok_or("the key does not look like a window")?;
+    let inner =
+        HashedForm::WindowStore.hashed_bytes(&key).ok_or("the key does not look like a window")?;
     topic.put(&key, java.partition(&inner, topic.count));
     assert_ne!(java.partition(&key, topic.count), java.partition(&inner, topic.count));
     assert_eq!(topic.verify()?.totals.wrong_records, 1);
@@ -144,16 +147,16 @@ fn every_likely_window_is_one_that_the_core_lists() {
     let mut likely = 0;
     for (start, end) in times.into_iter().flat_map(|start| times.map(|end| (start, end))) {
         for (form, key) in [
-            (HashedForm::Inner, time_windowed(b"k", start)),
-            (HashedForm::Session, session_windowed(b"k", start, end)),
+            (HashedForm::TimeWindow, time_windowed(b"k", start)),
+            (HashedForm::SessionWindow, session_windowed(b"k", start, end)),
         ] {
             let is_listed = candidates(&key).iter().any(|it| match it {
-                Candidate::TimeWindowed { .. } => form == HashedForm::Inner,
-                Candidate::SessionWindowed { .. } => form == HashedForm::Session,
+                Candidate::TimeWindowed { .. } => form == HashedForm::TimeWindow,
+                Candidate::SessionWindowed { .. } => form == HashedForm::SessionWindow,
                 _ => false,
             });
-            likely += usize::from(form.of(&key).is_some());
-            assert!(is_listed || form.of(&key).is_none(), "{form:?}, {start} to {end}");
+            likely += usize::from(form.hashed_bytes(&key).is_some());
+            assert!(is_listed || form.hashed_bytes(&key).is_none(), "{form:?}, {start} to {end}");
         }
     }
     assert_eq!(likely, 3 * 6 + 6);

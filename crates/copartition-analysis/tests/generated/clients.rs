@@ -1,7 +1,7 @@
 //! The client tables of the README and of `docs/clients/`.
 
 use copartition::{CLIENTS, Client, Keyed, Known, RULES, Usage, client_rows};
-use copartition_analysis::{Settings, settings};
+use copartition_analysis::{Settings, find_matching_settings};
 
 use super::page::table;
 
@@ -173,8 +173,8 @@ fn matches_java(row: &Client) -> bool {
 
 /// The setting that makes a client match Java, or the code that does.
 fn to_match_java(client: &str) -> String {
-    match settings(client, "java").unwrap() {
-        Settings { row: Some(row), .. } => {
+    match find_matching_settings(client, "java").unwrap() {
+        Settings { client_row: Some(row), .. } => {
             let since = row.since.map_or_else(String::new, |since| format!(" ({since} and later)"));
             format!("`{}`{since}{}", row.written, only_if(row))
         }
@@ -189,16 +189,16 @@ fn only_if(row: &Client) -> String {
 
 /// The version since which a client matches Java by default, if an older one did not.
 fn since(default: &Client) -> String {
-    let since = settings(default.name, "java").unwrap().since;
+    let since = find_matching_settings(default.name, "java").unwrap().since;
     since.map_or_else(String::new, |since| format!(", since {since}"))
 }
 
 /// The setting with which older versions match Java, if they did not by default.
 fn to_match_java_before(default: &Client) -> Option<String> {
-    let since = settings(default.name, "java").unwrap().since?;
+    let since = find_matching_settings(default.name, "java").unwrap().since?;
     let earlier = client_rows(default.name).unwrap().find(|row| row.until == Some(since))?;
     let earlier = earlier.full_name();
-    let is_possible = settings(&earlier, "java").unwrap().possible;
+    let is_possible = find_matching_settings(&earlier, "java").unwrap().possible;
     is_possible.then(|| format!("before {since}: {}", to_match_java(&earlier)))
 }
 

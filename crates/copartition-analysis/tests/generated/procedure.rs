@@ -10,10 +10,10 @@ pub(super) fn step_lists(client: &str, partitions: i64) -> [String; 2] {
     let options = PlanOptions {
         partitioner: Some(resolve(client).unwrap()),
         to_partitioner: Some(resolve("java").unwrap()),
-        to: Some(PartitionCount::try_from(partitions).unwrap()),
+        to_partitions: Some(PartitionCount::try_from(partitions).unwrap()),
         ..PlanOptions::default()
     };
-    let plan = options.answer(PartitionCount::try_from(12).unwrap()).unwrap();
+    let plan = options.run_without_records(PartitionCount::try_from(12).unwrap()).unwrap();
     [0, 1].map(|index| to_markdown(&plan.totals.checklists[index].steps))
 }
 

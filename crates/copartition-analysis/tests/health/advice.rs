@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use copartition_analysis::records::LogEntry;
-use copartition_analysis::{Identified, Observed};
+use copartition_analysis::records::RecordMetadata;
+use copartition_analysis::{Identified, ObservedTopic};
 
 use crate::commands::{self, identify_text};
 use crate::details::{JAVA, LIBRDKAFKA, assert_says, identify};
@@ -51,9 +51,14 @@ fn java_is_not_told_to_use_a_setting_that_it_lacks() -> Outcome {
     let topic = History::of([LIBRDKAFKA, JAVA.share(20)]).topic()?;
     assert_says(&identify_text(&topic)?, "copartition settings java --like librdkafka");
     let topic = History::of([LIBRDKAFKA, JAVA.share(50)]).topic()?;
-    let mut without_times = Observed::new(topic.count, 1000);
+    let mut without_times = ObservedTopic::new(topic.count, 1000);
     for record in &topic.records {
-        without_times.add_key(record.key.as_deref(), record.partition, 1, LogEntry::default());
+        without_times.add_key(
+            record.key.as_deref(),
+            record.partition,
+            1,
+            RecordMetadata::default(),
+        );
     }
     assert_eq!(Identified::new(&without_times).partitioner, Some("java"));
     Ok(())

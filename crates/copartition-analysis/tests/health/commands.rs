@@ -2,10 +2,10 @@
 
 use copartition::{PartitionCount, resolve};
 use copartition_analysis::records::Batch;
-use copartition_analysis::report::{Report, Screen};
+use copartition_analysis::report::{Report, TerminalOptions};
 use copartition_analysis::{
-    Analysis, Answer, CompareOptions, IdentifyOptions, ScanOptions, Shown, SplitKeysOptions,
-    VerifyOptions, Watch, set_clock, settings,
+    Analysis, AnalysisResult, CompareOptions, IdentifyOptions, KeyDisplay, ScanOptions,
+    SplitKeysOptions, TopicWatcher, VerifyOptions, find_matching_settings, set_clock,
 };
 use serde_json::{Value, json};
 
@@ -21,12 +21,12 @@ pub(crate) struct Output {
 }
 
 impl Output {
-    fn of(answer: &impl Answer) -> Outcome<Self> {
+    fn of(answer: &impl AnalysisResult) -> Outcome<Self> {
         let status = answer.status().exit_code();
         Ok(Self {
             status,
             document: serde_json::to_value(answer)?,
-            printed: printed(answer.report("orders", 1)),
+            printed: printed(answer.to_report("orders", 1)),
         })
     }
 
@@ -68,7 +68,7 @@ pub(crate) fn scan(topic: &Topic) -> Outcome<Output> {
 
 pub(crate) fn scan_all(topics: Vec<Reader<'_>>) -> Outcome<Output> {
     let mut scan = ScanOptions::default().start(topics.len());
-    topics.into_iter().for_each(|mut topic| scan.add(&mut topic));
+    topics.into_iter().for_each(|mut topic| scan.add_topic(&mut topic));
     Output::of(&scan.finish())
 }
 
@@ -104,7 +104,7 @@ pub(crate) fn run(line: &str, topic: &Topic) -> Outcome<Output> {
     };
     match words.iter().map(String::as_str).collect::<Vec<_>>().as_slice() {
         ["copartition", "settings", client, "--like", like] => {
-            Output::of(&settings(&client.replace("CLIENT", "librdkafka"), like)?)
+            Output::of(&find_matching_settings(&client.replace("CLIENT", "librdkafka"), like)?)
         }
         ["copartition", command @ .., "-b", "kafka:9092", "-t", "orders" | "NEW"] => {
             match command {
@@ -124,28 +124,34 @@ pub(crate) fn run(line: &str, topic: &Topic) -> Outcome<Output> {
 
 /// Returns the first finding of `watch -P auto` as it is printed, if it reads the whole topic at once.
 pub(crate) fn watch_text(topic: &Topic) -> Outcome<String> {
-    let watch = Watch::new(topic.name, resolve("java")?, topic.count, 10_000, &Shown::default());
+    let watch = TopicWatcher::new(
+        topic.name,
+        resolve("java")?,
+        topic.count,
+        10_000,
+        &KeyDisplay::default(),
+    );
     let (mut watch, mut batch, mut findings) =
-        (watch.by_own_partitioner(), Batch::new(), Vec::new());
+        (watch.with_inferred_partitioner(), Batch::new(), Vec::new());
     fill(&mut batch, &topic.records);
-    watch.add(&batch);
+    watch.add_batch(&batch);
     for now in [0, 60_000] {
-        watch.find_own();
-        findings.extend(watch.judge(topic.count, now));
+        watch.try_infer_partitioner();
+        findings.extend(watch.evaluate(topic.count, now));
     }
-    Ok(findings.first().map(|finding| printed(finding.report())).unwrap_or_default())
+    Ok(findings.first().map(|finding| printed(finding.to_report())).unwrap_or_default())
 }
 
 pub(crate) fn scan_text(topic: &Topic) -> String {
     let mut scan = ScanOptions::default().start(1);
-    scan.add(&mut topic.reader());
-    one_line(&printed(scan.finish().report(topic.name, 10)))
+    scan.add_topic(&mut topic.reader());
+    one_line(&printed(scan.finish().to_report(topic.name, 10)))
 }
 
 /// The screen is so wide that no sentence is wrapped.
 fn printed(report: Report) -> String {
-    let screen = Screen { width: 1000, has_color: false, with_details: false };
-    report.with_input("-b kafka:9092 -t orders").text(screen)
+    let screen = TerminalOptions { width: 1000, has_color: false, show_details: false };
+    report.with_input("-b kafka:9092 -t orders").to_text(screen)
 }
 
 fn one_line(text: &str) -> String {
@@ -165,11 +171,11 @@ pub(crate) fn compare(one: &Topic, other: &Topic) -> Outcome<Output> {
     let options = CompareOptions::default();
     let mut topics = Vec::new();
     for topic in [one, other] {
-        let mut read = options.topic(topic.name.into(), topic.count);
-        read.add(&mut topic.reader())?;
+        let mut read = options.new_topic(topic.name.into(), topic.count);
+        read.read_source(&mut topic.reader())?;
         topics.push(read);
     }
-    Output::of(&options.answer(&topics)?)
+    Output::of(&options.run(&topics)?)
 }
 
 /// Watches the topic from its first day on. `partitioner` is a name, or `auto` for the topic's own.
@@ -177,9 +183,10 @@ pub(crate) fn watch(history: &History, topic: &Topic, partitioner: &str) -> Outc
     let count_on = |day| PartitionCount::try_from(i64::from(history.partitions_at(start_of(day))));
     let is_by_own = partitioner == "auto";
     let expected = resolve(if is_by_own { "java" } else { partitioner })?;
-    let mut watch = Watch::new(topic.name, expected, count_on(0)?, 10_000, &Shown::default());
+    let mut watch =
+        TopicWatcher::new(topic.name, expected, count_on(0)?, 10_000, &KeyDisplay::default());
     if is_by_own {
-        watch = watch.by_own_partitioner();
+        watch = watch.with_inferred_partitioner();
     }
     let (mut batch, mut findings) = (Batch::new(), Vec::new());
     let mut unread = topic.records.as_slice();
@@ -189,25 +196,25 @@ pub(crate) fn watch(history: &History, topic: &Topic, partitioner: &str) -> Outc
         let (records, later) = unread.split_at(unread.partition_point(|record| record.time < end));
         unread = later;
         // A real watch asks for the count every second, so it sees growth before the day's records.
-        findings.extend(watch.judge(count_on(day)?, start_of(day)));
+        findings.extend(watch.evaluate(count_on(day)?, start_of(day)));
         fill(&mut batch, records);
-        watch.add(&batch);
-        watch.find_own();
+        watch.add_batch(&batch);
+        watch.try_infer_partitioner();
     }
     let document = json!({
         "findings": findings,
-        "partitioner": watch.expected(),
+        "partitioner": watch.expected_partitioner(),
         "wrong_records": watch.totals().wrong_records(),
     });
     // The command runs until it is stopped, so wrong records do not change its exit status.
     Ok(Output {
-        status: if watch.cannot_tell().is_some() { 3 } else { 0 },
+        status: if watch.inconclusive_reason().is_some() { 3 } else { 0 },
         document,
         printed: String::new(),
     })
 }
 
 fn ask(mut analysis: impl Analysis, topic: &Topic) -> Outcome<Output> {
-    analysis.add(&mut topic.reader())?;
+    analysis.read_source(&mut topic.reader())?;
     Output::of(&analysis.finish()?)
 }

@@ -1,7 +1,7 @@
 //! Checks the details of an answer that `kinds` does not pin: times, shares, advice and sentences.
 
-use copartition_analysis::records::LogEntry;
-use copartition_analysis::{FindingKind, Identified, Observed};
+use copartition_analysis::records::RecordMetadata;
+use copartition_analysis::{FindingKind, Identified, ObservedTopic};
 
 use crate::Outcome;
 use crate::commands::{self, Output};
@@ -213,13 +213,14 @@ fn keys_that_stay_on_two_partitions_are_not_ignored() -> Outcome {
 fn a_stray_record_without_a_split_key_is_a_fault_only_in_a_part_of_the_log() -> Outcome {
     let topic = History { entities: Some(2000), ..History::of([JAVA]) }.topic()?;
     for (start, kind) in [(0, FindingKind::PinnedKeys), (350, FindingKind::MisplacedRecords)] {
-        let mut observed = Observed::new(topic.count, 1000);
+        let mut observed = ObservedTopic::new(topic.count, 1000);
         for record in &topic.records {
-            let log = LogEntry { offset: Some(start + record.offset), ..LogEntry::default() };
+            let log =
+                RecordMetadata { offset: Some(start + record.offset), ..RecordMetadata::default() };
             observed.add_key(record.key.as_deref(), record.partition, 1, log);
         }
         let elsewhere = (partition_by("murmur2", b"stray", 12)? + 1) % 12;
-        observed.add_key(Some(b"stray"), elsewhere, 1, LogEntry::default());
+        observed.add_key(Some(b"stray"), elsewhere, 1, RecordMetadata::default());
         let findings = Identified::new(&observed).findings;
         assert_eq!(findings.iter().map(|finding| finding.kind).collect::<Vec<_>>(), [kind]);
     }

@@ -2,11 +2,11 @@
 //! of a topic.
 
 use copartition::resolve;
-use copartition_analysis::records::{Batch, Description, Source};
-use copartition_analysis::report::{Report, Screen};
+use copartition_analysis::records::{Batch, RecordSource, SourceInfo};
+use copartition_analysis::report::{Report, TerminalOptions};
 use copartition_analysis::{
-    Analysis, Answer, Error, Extent, Sample, ScanOptions, Shown, Verified, VerifyOptions, Watch,
-    WatchFinding,
+    Analysis, AnalysisResult, Error, KeyDisplay, ReadExtent, SampledSource, ScanOptions,
+    TopicWatcher, Verified, VerifyOptions, WatchFinding,
 };
 
 use crate::history::Placing::{Always, Rule};
@@ -18,28 +18,30 @@ const JAVA: Producer = Producer::new(Rule("murmur2"));
 const LIBRDKAFKA: Producer = Producer::new(Rule("crc32"));
 
 fn words(report: &Report) -> String {
-    let text = report.text(Screen { width: 200, has_color: false, with_details: false });
+    let text =
+        report.to_text(TerminalOptions { width: 200, has_color: false, show_details: false });
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the first finding of a watch that reads the whole topic at once, and its text.
 fn watched(history: &History, is_by_own: bool) -> Outcome<(WatchFinding, String)> {
     let (topic, mut batch) = (history.topic()?, Batch::new());
-    let watch = Watch::new("orders", resolve("java")?, topic.count, 10_000, &Shown::default());
-    let mut watch = if is_by_own { watch.by_own_partitioner() } else { watch };
+    let watch =
+        TopicWatcher::new("orders", resolve("java")?, topic.count, 10_000, &KeyDisplay::default());
+    let mut watch = if is_by_own { watch.with_inferred_partitioner() } else { watch };
     fill(&mut batch, &topic.records);
-    watch.add(&batch);
-    watch.find_own();
-    let mut findings = [0, 60_000].into_iter().flat_map(|now| watch.judge(topic.count, now));
+    watch.add_batch(&batch);
+    watch.try_infer_partitioner();
+    let mut findings = [0, 60_000].into_iter().flat_map(|now| watch.evaluate(topic.count, now));
     let finding = findings.next().ok_or("no finding")?;
-    let text = words(&finding.report());
+    let text = words(&finding.to_report());
     Ok((finding, text))
 }
 
 fn verified(topic: &Topic, history: Option<&str>) -> Outcome<Verified> {
     let options = VerifyOptions { history: history.map(Into::into), ..VerifyOptions::default() };
     let mut verify = options.start(topic.count)?;
-    verify.add(&mut topic.reader())?;
+    verify.read_source(&mut topic.reader())?;
     Ok(verify.finish()?)
 }
 
@@ -58,7 +60,7 @@ fn watch_warns_like_verify_of_a_fix_that_moves_whole_keys() -> Outcome {
         let (finding, text) = watched(&history, false)?;
         let note = finding.note.unwrap_or_default();
         let warning = note.strip_prefix("in the records read so far, ").ok_or(text.clone())?;
-        let of_verify = words(&verified(&history.topic()?, None)?.report("orders", 10));
+        let of_verify = words(&verified(&history.topic()?, None)?.to_report("orders", 10));
         assert!(of_verify.contains(warning), "{warning}\n{of_verify}");
         assert!(text.contains(warning) && text.contains("copartition watch -P auto"), "{text}");
     }
@@ -102,7 +104,7 @@ fn a_history_without_times_does_not_pass_a_stale_count() -> Outcome {
     let topic = History { growth, ..History::of([JAVA, JAVA.stale(8)]) }.topic()?;
     let answer = verified(&topic, Some("8,12"))?;
     assert_eq!((answer.totals.passed, answer.status().exit_code()), (None, 3));
-    let text = words(&answer.report("orders", 10));
+    let text = words(&answer.to_report("orders", 10));
     assert!(text.contains("a producer kept using 8 partitions"), "{text}");
     assert_eq!(verified(&topic, Some(suggested_history(&text)?))?.totals.passed, Some(false));
     Ok(())
@@ -113,7 +115,7 @@ fn the_suggested_history_of_a_grown_topic_passes() -> Outcome {
     let topic =
         History { growth: Some(Growth { from: 8, day: 10 }), ..History::of([JAVA]) }.topic()?;
     assert_eq!(verified(&topic, Some("8,12"))?.totals.passed, Some(true));
-    let of_verify = words(&verified(&topic, None)?.report("orders", 10));
+    let of_verify = words(&verified(&topic, None)?.to_report("orders", 10));
     for text in [of_verify, commands::identify_text(&topic)?] {
         let history = suggested_history(&text)?;
         assert_eq!(history, "8,12");
@@ -134,7 +136,7 @@ fn watch_does_not_take_a_schema_id_of_eight_bytes_for_a_window() -> Outcome {
 /// A topic of which some offsets were left out.
 struct Stretches<'a>(Reader<'a>);
 
-impl Source for Stretches<'_> {
+impl RecordSource for Stretches<'_> {
     fn name(&self) -> &str {
         self.0.name()
     }
@@ -143,14 +145,14 @@ impl Source for Stretches<'_> {
         self.0.read(batch)
     }
 
-    fn describe(&self) -> Description<'_> {
-        self.0.describe()
+    fn info(&self) -> SourceInfo<'_> {
+        self.0.info()
     }
 }
 
-impl Sample for Stretches<'_> {
-    fn extent(&self) -> Extent {
-        Extent { skipped: 100, ..self.0.extent() }
+impl SampledSource for Stretches<'_> {
+    fn extent(&self) -> ReadExtent {
+        ReadExtent { skipped: 100, ..self.0.extent() }
     }
 }
 
@@ -162,7 +164,7 @@ fn one_stretch_of_a_backfill_is_no_producer_of_one_partition() -> Outcome {
         let is_then = |time| is_one_stretch && (start_of(10)..start_of(12)).contains(&time);
         topic.records.retain(|record| record.partition == 4 || !is_then(record.time));
         let mut scan = ScanOptions::default().start(1);
-        scan.add(&mut Stretches(topic.reader()));
+        scan.add_topic(&mut Stretches(topic.reader()));
         Ok(scan.finish().topics.remove(0).evidence)
     };
     let backfill = evidence(LIBRDKAFKA.share(300), true)?;
@@ -177,8 +179,8 @@ fn a_scan_since_a_time_does_not_know_the_start() -> Outcome {
     let mut topic = History::of([JAVA, LIBRDKAFKA]).topic()?;
     topic.records.retain(|record| record.time >= start_of(20));
     let mut scan = ScanOptions { since: Some(start_of(20)), ..ScanOptions::default() }.start(1);
-    scan.add(&mut topic.reader());
-    let report = scan.finish().report("cluster", 10);
+    scan.add_topic(&mut topic.reader());
+    let report = scan.finish().to_report("cluster", 10);
     let text = words(&report);
     assert!(text.contains(" earlier ") && !text.contains("log start"), "{text}");
     Ok(())
@@ -188,7 +190,7 @@ fn a_scan_since_a_time_does_not_know_the_start() -> Outcome {
 fn a_history_whose_time_is_a_little_off_leads_to_one_that_passes() -> Outcome {
     let topic =
         History { growth: Some(Growth { from: 8, day: 10 }), ..History::of([JAVA]) }.topic()?;
-    let text = words(&verified(&topic, Some("8,12@2026-01-11T03:00:00Z"))?.report("orders", 10));
+    let text = words(&verified(&topic, Some("8,12@2026-01-11T03:00:00Z"))?.to_report("orders", 10));
     assert!(text.starts_with("FAIL") && !text.contains("Find the producers"), "{text}");
     assert_eq!(verified(&topic, Some(suggested_history(&text)?))?.totals.passed, Some(true));
     Ok(())
@@ -204,11 +206,12 @@ fn scan_has_one_line_per_topic_and_counts_its_hints() -> Outcome {
         ("a", vec![JAVA]),
         ("b", vec![LIBRDKAFKA]),
     ] {
-        scan.add(&mut History { name, ..History::of(producers) }.topic()?.reader());
+        scan.add_topic(&mut History { name, ..History::of(producers) }.topic()?.reader());
     }
-    let report = scan.finish().report("cluster", 10);
-    let [text, details] = [false, true]
-        .map(|with_details| report.text(Screen { width: 100, has_color: false, with_details }));
+    let report = scan.finish().to_report("cluster", 10);
+    let [text, details] = [false, true].map(|with_details| {
+        report.to_text(TerminalOptions { width: 100, has_color: false, show_details: with_details })
+    });
     let rows: Vec<&str> = text.split("\n\n").nth(1).ok_or("no table")?.lines().skip(1).collect();
     assert_eq!(rows.len(), 2, "{text}");
     assert!(rows.iter().all(|row| row.chars().count() <= 100 && row.ends_with(" ago")), "{text}");

@@ -3,7 +3,7 @@
 //! An invariant holds for any seed. A rate is a promise that records cannot always support, such as that a
 //! silent producer has stopped: it may be broken in a stated share of the histories.
 
-use copartition_analysis::{Check as Command, FindingKind, Status};
+use copartition_analysis::{CheckCommand as Command, FindingKind, Status};
 use serde_json::json;
 
 use crate::Outcome;
@@ -194,7 +194,7 @@ impl<'a> Trial<'a> {
         let is_found = |kind: &FindingKind| names.iter().any(|name| json!(kind) == json!(name));
         let found: Vec<_> =
             FindingKind::ALL.iter().map(|(kind, _)| *kind).filter(is_found).collect();
-        let status = |command| Status::of(command, found.iter().copied()).exit_code();
+        let status = |command| Status::from_findings(command, found.iter().copied()).exit_code();
         let is_same = names == self.identify.each("/findings", "kind")?;
         self.check("table: scan and identify have the same findings", true, is_same);
         let is_as_told = self.identify.status == status(Command::Identify)

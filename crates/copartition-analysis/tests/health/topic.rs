@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use copartition::PartitionCount;
-use copartition_analysis::records::{Batch, Description, LogEntry, Source};
-use copartition_analysis::{Error, Extent, Sample};
+use copartition_analysis::records::{Batch, RecordMetadata, RecordSource, SourceInfo};
+use copartition_analysis::{Error, ReadExtent, SampledSource};
 
 use crate::key_form::{Entity, KeyForm};
 
@@ -72,21 +72,21 @@ pub(crate) fn put_in_order(records: &mut [Record]) {
 pub(crate) fn fill(batch: &mut Batch, records: &[Record]) {
     batch.clear();
     for record in records {
-        let log = LogEntry {
+        let log = RecordMetadata {
             offset: Some(record.offset),
             timestamp: Some(record.time),
             tombstone: Some(record.is_tombstone),
-            ..LogEntry::default()
+            ..RecordMetadata::default()
         };
-        batch.next_key().extend(record.key.iter().flatten());
+        batch.key_buffer().extend(record.key.iter().flatten());
         batch.push(record.key.is_some(), Some(record.partition), 1, record.offset as u64, log);
         if record.names_source_partition {
-            batch.set_forwarded();
+            batch.mark_on_source_partition();
         }
     }
 }
 
-impl Source for Reader<'_> {
+impl RecordSource for Reader<'_> {
     fn name(&self) -> &str {
         self.topic.name
     }
@@ -100,19 +100,19 @@ impl Source for Reader<'_> {
         Some(self.topic.is_compacted)
     }
 
-    fn describe(&self) -> Description<'_> {
-        Description { partition_count: Some(self.topic.count), ..Description::default() }
+    fn info(&self) -> SourceInfo<'_> {
+        SourceInfo { partition_count: Some(self.topic.count), ..SourceInfo::default() }
     }
 }
 
-impl Sample for Reader<'_> {
-    fn extent(&self) -> Extent {
+impl SampledSource for Reader<'_> {
+    fn extent(&self) -> ReadExtent {
         let offsets = self.topic.records.len() as u64;
-        Extent {
+        ReadExtent {
             offsets,
             skipped: self.topic.skipped,
             behind_transaction: self.behind_transaction,
-            ..Extent::default()
+            ..ReadExtent::default()
         }
     }
 }

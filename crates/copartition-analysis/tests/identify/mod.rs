@@ -8,11 +8,11 @@ mod structured_keys;
 mod thresholds;
 
 use copartition::{PartitionCount, RULES, Rule};
-use copartition_analysis::records::LogEntry;
-use copartition_analysis::report::Mood;
+use copartition_analysis::records::RecordMetadata;
+use copartition_analysis::report::Severity;
 use copartition_analysis::{
-    Analysis, Answer, HashedForm, Identification, Identified, IdentifyOptions, MAX_CHANCE,
-    Observed, Part, Shown, Verdict, identify, split_keys,
+    Analysis, AnalysisResult, HashedForm, Identification, Identified, IdentifyOptions, KeyDisplay,
+    MAX_P_VALUE, ObservedTopic, Part, Verdict, find_split_keys, identify,
 };
 use copartition_input::{Fields, InputFormat, open};
 use fastrand::Rng;
@@ -37,9 +37,9 @@ fn random_key(rng: &mut Rng) -> Vec<u8> {
 
 /// The answer for a topic of `n` partitions that has these keys, one record each.
 fn identified(n: u32, keys: impl IntoIterator<Item = (String, u32)>) -> Outcome<Identification> {
-    let mut observed = Observed::new(PartitionCount::try_from(i64::from(n))?, 20_000);
+    let mut observed = ObservedTopic::new(PartitionCount::try_from(i64::from(n))?, 20_000);
     for (key, partition) in keys {
-        observed.add_key(Some(key.as_bytes()), partition, 1, LogEntry::default());
+        observed.add_key(Some(key.as_bytes()), partition, 1, RecordMetadata::default());
     }
     Ok(identify(&observed))
 }
@@ -50,13 +50,13 @@ fn topic(
     keys: usize,
     rng: &mut Rng,
     mut place: impl FnMut(&mut Vec<u8>, PartitionCount, &mut Rng) -> u32,
-) -> Outcome<Observed> {
+) -> Outcome<ObservedTopic> {
     let n = PartitionCount::try_from(i64::from(n))?;
-    let mut observed = Observed::new(n, 20_000);
+    let mut observed = ObservedTopic::new(n, 20_000);
     for _ in 0..keys {
         let mut key = random_key(rng);
         let partition = place(&mut key, n, rng);
-        observed.add_key(Some(&key), partition, 1, LogEntry::default());
+        observed.add_key(Some(&key), partition, 1, RecordMetadata::default());
     }
     Ok(observed)
 }
@@ -88,7 +88,8 @@ fn named(identified: &Identification) -> Vec<&'static str> {
 
 /// The first rule of each part, and its count.
 fn firsts(parts: &[Part]) -> Vec<(&'static str, u32)> {
-    let first = |part: &Part| Some((part.candidates.first()?.rule.name(), part.count.get()));
+    let first =
+        |part: &Part| Some((part.candidates.first()?.rule.name(), part.partition_count.get()));
     parts.iter().filter_map(first).collect()
 }
 
@@ -198,7 +199,7 @@ impl Trials {
             }
             trials.answers += 1;
             trials.stated += identified.chance;
-            assert!(identified.chance <= MAX_CHANCE, "{identified:?}");
+            assert!(identified.chance <= MAX_P_VALUE, "{identified:?}");
             let right = by.is_some_and(|rule| named(&identified).contains(&rule.name()));
             trials.wrong += u32::from(!right);
         }
@@ -222,7 +223,7 @@ fn too_few_keys_have_no_answer() -> Outcome {
         assert_eq!(identified.verdict, Verdict::TooFew, "{keys} keys of {n}");
         assert!(named(&identified).contains(&"murmur2"));
     }
-    let none = identify(&Observed::new(PartitionCount::try_from(6)?, 10));
+    let none = identify(&ObservedTopic::new(PartitionCount::try_from(6)?, 10));
     assert_eq!((none.verdict, none.keys), (Verdict::NoKeys, 0));
     Ok(())
 }
@@ -235,10 +236,10 @@ fn random_partitions_match_no_rule() -> Outcome {
         assert_eq!(identify(&seen).verdict, Verdict::None);
     }
     // Issue 352 of confluentinc/kafka-streams-examples: 1 to 4 on one, 5 to 8 on the other.
-    let mut seen = Observed::new(PartitionCount::try_from(2)?, 10);
+    let mut seen = ObservedTopic::new(PartitionCount::try_from(2)?, 10);
     for key in 1..=8_u8 {
         let text = key.to_string();
-        seen.add_key(Some(text.as_bytes()), u32::from(key > 4), 1, LogEntry::default());
+        seen.add_key(Some(text.as_bytes()), u32::from(key > 4), 1, RecordMetadata::default());
     }
     let identified = identify(&seen);
     assert_eq!((identified.verdict, identified.parts.len()), (Verdict::None, 0));
@@ -289,8 +290,8 @@ fn twenty_wrong_records_among_100_000_keys_are_found() -> Outcome {
     };
     let csv = Box::new(std::io::Cursor::new(csv));
     let mut analysis = IdentifyOptions::default().start(n)?;
-    analysis.add(open(InputFormat::Csv, "in.csv", csv, &fields)?.as_mut())?;
-    let found = analysis.finish()?.placed;
+    analysis.read_source(open(InputFormat::Csv, "in.csv", csv, &fields)?.as_mut())?;
+    let found = analysis.finish()?.identification;
     assert_eq!(
         found.sentence,
         "two partitioners wrote this topic: java (murmur2) over 99.9%, librdkafka (crc32) under 0.1%"
@@ -306,25 +307,28 @@ fn twenty_wrong_records_among_100_000_keys_are_found() -> Outcome {
 fn an_id_as_text_and_as_a_long_is_two_keys() -> Outcome {
     let n = PartitionCount::try_from(12)?;
     let murmur2 = rule("murmur2")?;
-    let mut observed = Observed::new(n, 20_000);
+    let mut observed = ObservedTopic::new(n, 20_000);
     for id in 0..300_i64 {
         let (text, long) = (id.to_string().into_bytes(), id.to_be_bytes().to_vec());
         for key in if id % 3 == 0 { vec![text, long] } else { vec![text] } {
-            observed.add_key(Some(&key), murmur2.partition(&key, n), 1, LogEntry::default());
+            observed.add_key(Some(&key), murmur2.partition(&key, n), 1, RecordMetadata::default());
         }
     }
-    let found = Identified::new(&observed).report("orders", 10);
+    let found = Identified::new(&observed).to_report("orders", 10);
     assert_eq!(
-        (found.verdict(), found.mood()),
+        (found.headline(), found.severity()),
         (
             "placed like java (murmur2), all 400 keys; 100 ids are written in two ways",
-            Mood::Differs
+            Severity::Failure
         )
     );
-    let found = split_keys(&observed, &Shown::default()).report("orders", 10);
+    let found = find_split_keys(&observed, &KeyDisplay::default()).to_report("orders", 10);
     assert_eq!(
-        (found.verdict(), found.mood()),
-        ("each of 400 keys is on one partition; 100 ids are written in two ways", Mood::Differs)
+        (found.headline(), found.severity()),
+        (
+            "each of 400 keys is on one partition; 100 ids are written in two ways",
+            Severity::Failure
+        )
     );
     Ok(())
 }
@@ -375,18 +379,18 @@ fn other_key_bytes_are_named() -> Outcome {
         (|i| (json_string(&i.to_string()).into(), i.to_string().into()), HashedForm::Unquoted),
         (
             |i| (schema_id_prefix(7, i.to_string().as_bytes()), i.to_string().into()),
-            HashedForm::Payload,
+            HashedForm::SchemaPayload,
         ),
     ];
     for (pair, form) in cases {
-        let mut seen = Observed::new(n, 1_000);
+        let mut seen = ObservedTopic::new(n, 1_000);
         for i in 0..200 {
             let (read, hashed) = pair(i * 31 + 1_000);
-            seen.add_key(Some(&read), java.partition(&hashed, n), 1, LogEntry::default());
+            seen.add_key(Some(&read), java.partition(&hashed, n), 1, RecordMetadata::default());
         }
         let identified = identify(&seen);
         assert_eq!(identified.verdict, Verdict::OtherBytes, "{form:?}: {identified:?}");
-        assert_eq!(identified.parts.first().map(|part| part.form), Some(form));
+        assert_eq!(identified.parts.first().map(|part| part.hashed_form), Some(form));
     }
     Ok(())
 }
@@ -411,11 +415,11 @@ fn rules_that_agree_for_a_count_have_one_for_which_they_differ() -> Outcome {
 fn a_tie_names_keys_that_decide_it() -> Outcome {
     // Three keys with a hash below 2^31, at which mask and unsigned agree.
     let (n, java) = (PartitionCount::try_from(50)?, rule("murmur2")?);
-    let mut seen = Observed::new(n, 100);
+    let mut seen = ObservedTopic::new(n, 100);
     let low = |key: &String| java.hash(key.as_bytes()).is_some_and(|hash| hash < 1 << 31);
     for key in (0..).map(|i| format!("user-{i}")).filter(low).take(3) {
         let partition = java.partition(key.as_bytes(), n);
-        seen.add_key(Some(key.as_bytes()), partition, 1, LogEntry::default());
+        seen.add_key(Some(key.as_bytes()), partition, 1, RecordMetadata::default());
     }
     let identified = identify(&seen);
     assert_eq!(identified.verdict, Verdict::Several);
@@ -433,12 +437,12 @@ fn a_tie_names_keys_that_decide_it() -> Outcome {
 fn keys_that_are_ignored_are_not_resolved_to_a_partitioner() -> Outcome {
     let mut rng = Rng::with_seed(9);
     let n = PartitionCount::try_from(6)?;
-    let [mut random, mut in_turn, mut constant] = [(); 3].map(|()| Observed::new(n, 1_000));
+    let [mut random, mut in_turn, mut constant] = [(); 3].map(|()| ObservedTopic::new(n, 1_000));
     for i in 0..2_000 {
         let key = format!("user-{}", rng.u32(0..300));
-        random.add_key(Some(key.as_bytes()), rng.u32(0..6), 1, LogEntry::default());
-        in_turn.add_key(Some(key.as_bytes()), i % 6, 1, LogEntry::default());
-        constant.add_key(Some(key.as_bytes()), 3, 1, LogEntry::default());
+        random.add_key(Some(key.as_bytes()), rng.u32(0..6), 1, RecordMetadata::default());
+        in_turn.add_key(Some(key.as_bytes()), i % 6, 1, RecordMetadata::default());
+        constant.add_key(Some(key.as_bytes()), 3, 1, RecordMetadata::default());
     }
     assert_eq!(identify(&random).verdict, Verdict::KeysIgnored);
     assert_eq!(identify(&in_turn).verdict, Verdict::RoundRobin);
@@ -451,7 +455,7 @@ fn an_empty_key_does_not_speak_against_a_client_that_sends_it_anywhere() -> Outc
     let (mut rng, crc32) = (Rng::with_seed(10), rule("crc32")?);
     let mut seen = topic(12, 100, &mut rng, |key, n, _| crc32.partition(key, n))?;
     for partition in 0..12 {
-        seen.add_key(Some(b""), partition, 5, LogEntry::default());
+        seen.add_key(Some(b""), partition, 5, RecordMetadata::default());
     }
     let identified = identify(&seen);
     assert_eq!((identified.verdict, identified.keys), (Verdict::One, 100));

@@ -2,8 +2,8 @@
 //! common client placed them, it must be named.
 
 use copartition::PartitionCount;
-use copartition_analysis::records::LogEntry;
-use copartition_analysis::{Identification, Observed, Verdict, identify};
+use copartition_analysis::records::RecordMetadata;
+use copartition_analysis::{Identification, ObservedTopic, Verdict, identify};
 use fastrand::Rng;
 
 use super::placements::{PLACEMENTS, Sent};
@@ -26,14 +26,18 @@ fn keys(shape: Shape, keys: usize, rng: &mut Rng) -> Vec<Vec<u8>> {
     made
 }
 
-fn topic(keys: &[Vec<u8>], n: PartitionCount, mut place: impl FnMut(&Sent<'_>) -> u32) -> Observed {
+fn topic(
+    keys: &[Vec<u8>],
+    n: PartitionCount,
+    mut place: impl FnMut(&Sent<'_>) -> u32,
+) -> ObservedTopic {
     let mut sorted: Vec<&Vec<u8>> = keys.iter().collect();
     sorted.sort_unstable();
-    let mut observed = Observed::new(n, 20_000);
+    let mut observed = ObservedTopic::new(n, 20_000);
     for (turn, key) in (0..).zip(keys) {
         let rank = sorted.partition_point(|other| *other < key) as f64 / sorted.len() as f64;
         let partition = place(&Sent { key, turn, rank, n });
-        observed.add_key(Some(key), partition, 1, LogEntry::default());
+        observed.add_key(Some(key), partition, 1, RecordMetadata::default());
     }
     observed
 }

@@ -6,9 +6,9 @@ use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, ValueEnum};
 use copartition::PartitionCount;
 use copartition_analysis::Error;
-use copartition_analysis::records::{Batch, By, Description, Part, Source};
+use copartition_analysis::parse_unsigned;
+use copartition_analysis::records::{Batch, LabelSource, RecordFilter, RecordSource, SourceInfo};
 use copartition_analysis::report::quoted_option;
-use copartition_analysis::whole_number;
 use copartition_input::{Offsets, Properties, TokenCommand, Topic, TopicRequest};
 
 use crate::failure::Outcome;
@@ -115,8 +115,8 @@ impl Live {
     pub(super) fn open(
         &self,
         given: Option<PartitionCount>,
-        by: Option<By>,
-        part: &Part,
+        by: Option<LabelSource>,
+        part: &RecordFilter,
     ) -> Outcome<Option<ReadTopic>> {
         let open = |name: &String| self.broker.open_by(name, None, given, by, part);
         self.topic.as_ref().map(open).transpose()
@@ -140,7 +140,7 @@ impl Broker {
         name: &str,
         config: Option<&OsString>,
         given: Option<PartitionCount>,
-        part: &Part,
+        part: &RecordFilter,
     ) -> Outcome<ReadTopic> {
         self.open_by(name, config, given, None, part)
     }
@@ -151,8 +151,8 @@ impl Broker {
         name: &str,
         config: Option<&OsString>,
         given: Option<PartitionCount>,
-        by: Option<By>,
-        part: &Part,
+        by: Option<LabelSource>,
+        part: &RecordFilter,
     ) -> Outcome<ReadTopic> {
         let mut request = TopicRequest { by, ..self.request(name, config)? };
         request.offsets.check_period(part.since, part.until)?;
@@ -177,7 +177,7 @@ impl Broker {
                 "{name}: a sample of at most {most} records, evenly from the partitions"
             ));
         }
-        if let Some(hidden) = topic.describe().hidden {
+        if let Some(hidden) = topic.info().hidden_offsets {
             note(&format!("{name}: an open transaction hides {} of its offsets", hidden.count));
         }
         Ok(ReadTopic::new(topic))
@@ -346,7 +346,7 @@ impl ReadTopic {
     }
 }
 
-impl Source for ReadTopic {
+impl RecordSource for ReadTopic {
     fn name(&self) -> &str {
         self.topic.name()
     }
@@ -361,14 +361,14 @@ impl Source for ReadTopic {
         self.topic.is_compacted()
     }
 
-    fn describe(&self) -> Description<'_> {
-        Description { partition_count: Some(self.topic.partition_count()), ..self.topic.describe() }
+    fn info(&self) -> SourceInfo<'_> {
+        SourceInfo { partition_count: Some(self.topic.partition_count()), ..self.topic.info() }
     }
 }
 
 fn sample(text: &str) -> Result<u64, &'static str> {
     let least = |number: &u64| *number > 0;
-    whole_number(text.as_bytes()).filter(least).ok_or("must be a whole number of 1 or more")
+    parse_unsigned(text.as_bytes()).filter(least).ok_or("must be a whole number of 1 or more")
 }
 
 fn seconds(text: &str) -> Result<Duration, &'static str> {

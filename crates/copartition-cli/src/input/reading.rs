@@ -8,7 +8,7 @@ use clap::Args;
 use copartition::PartitionCount;
 use copartition::key::KeyFormat;
 use copartition_analysis::ErrorKind;
-use copartition_analysis::records::{By, KEY_SEPARATOR, Source};
+use copartition_analysis::records::{KEY_SEPARATOR, LabelSource, RecordSource};
 use copartition_analysis::report::quoted_option;
 use copartition_input::{
     DateOrder, Detected, Fields, InputFormat, KeyField, Pipe, Purpose, detect,
@@ -24,7 +24,7 @@ use crate::stderr::note;
 pub(crate) struct Wanted {
     pub(crate) purpose: Purpose,
     pub(crate) partitions: Option<PartitionCount>,
-    pub(crate) by: Option<By>,
+    pub(crate) by: Option<LabelSource>,
 }
 
 /// How to read records from files.
@@ -214,7 +214,7 @@ impl Reading {
         &self,
         path: &OsString,
         wanted: &Wanted,
-        each: &mut impl FnMut(&mut dyn Source) -> Result<(), E>,
+        each: &mut impl FnMut(&mut dyn RecordSource) -> Result<(), E>,
     ) -> Outcome<()>
     where
         Failure: From<E>,
@@ -223,7 +223,7 @@ impl Reading {
             self.file(path, wanted)?;
         detected.inspect(|detected| note(detected));
         let read = each(source.as_mut());
-        let warn = || source.describe().warnings.iter().for_each(|warning| note(warning));
+        let warn = || source.info().warnings.iter().for_each(|warning| note(warning));
         read.map_err(|why| match Failure::from(why) {
             Failure::Analysis(why) if why.kind() == ErrorKind::NoPartition => {
                 why.with_hint(&partition_hint).into()

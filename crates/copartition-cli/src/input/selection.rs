@@ -1,10 +1,10 @@
 //! The flags that limit the records to read, and the memory for their keys.
 
 use clap::Args;
-use copartition_analysis::limits::{KEY_MEMORY, LIVE_KEY_MEMORY};
-use copartition_analysis::records::{KeyShare, Part};
+use copartition_analysis::limits::{DEFAULT_KEY_MEMORY, LIVE_KEY_MEMORY};
+use copartition_analysis::records::{KeySample, RecordFilter};
 use copartition_analysis::report::quoted_option;
-use copartition_analysis::{Error, check_period, moment_of, whole_number};
+use copartition_analysis::{Error, check_period, parse_timestamp_or_age, parse_unsigned};
 
 use crate::stderr::note;
 
@@ -21,7 +21,7 @@ pub(super) struct Selection {
     /// Read only a share of the keys, such as 1%, each with all its records; it is the same keys in
     /// every input
     #[arg(long, value_name = "P%")]
-    sample_keys: Option<KeyShare>,
+    sample_keys: Option<KeySample>,
     /// The most memory for keys, such as 64M or 2G. If they need more, a sample of them is kept, each
     /// with all its records [default: 256M, or 64M for live topics and for identify]
     #[arg(long, value_name = "SIZE", value_parser = memory)]
@@ -38,7 +38,7 @@ fn memory(text: &str) -> Result<usize, &'static str> {
         "g" | "gb" | "gi" | "gib" => Some(30),
         _ => None,
     };
-    let bytes = whole_number::<usize>(number.as_bytes()).filter(|number| *number > 0);
+    let bytes = parse_unsigned::<usize>(number.as_bytes()).filter(|number| *number > 0);
     let bytes = bytes.and_then(|number| number.checked_mul(1 << power?));
     bytes.ok_or("must be a number of bytes, such as 64M or 2G")
 }
@@ -53,7 +53,7 @@ impl Selection {
     /// The most memory for the keys of each input, in bytes.
     pub(super) fn key_memory(&self, live_topics: usize) -> usize {
         let mib = (LIVE_KEY_MEMORY >> 20).checked_div(live_topics);
-        self.key_memory.unwrap_or(mib.map_or(KEY_MEMORY, |mib| mib.max(1) << 20))
+        self.key_memory.unwrap_or(mib.map_or(DEFAULT_KEY_MEMORY, |mib| mib.max(1) << 20))
     }
 
     /// Prints that this limit was met.
@@ -68,12 +68,12 @@ impl Selection {
         ));
     }
 
-    pub(super) fn part(&self) -> Result<Part, Error> {
+    pub(super) fn part(&self) -> Result<RecordFilter, Error> {
         // The end is read first, so that the running clock cannot put `1h` after `1h`.
-        let until = self.until.as_deref().map(moment_of).transpose()?;
-        let since = self.since.as_deref().map(moment_of).transpose()?;
+        let until = self.until.as_deref().map(parse_timestamp_or_age).transpose()?;
+        let since = self.since.as_deref().map(parse_timestamp_or_age).transpose()?;
         check_period(since, until)?;
-        Ok(Part { keys: self.sample_keys, since, until, stopped: None })
+        Ok(RecordFilter { key_sample: self.sample_keys, since, until, stop_flag: None })
     }
 
     /// The flags that choose records by their time.

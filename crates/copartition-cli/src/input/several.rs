@@ -6,7 +6,7 @@ use std::path::Path;
 use clap::ArgGroup;
 use clap::Args;
 use copartition::PartitionCount;
-use copartition_analysis::records::{Part, Source};
+use copartition_analysis::records::{RecordFilter, RecordSource};
 use copartition_analysis::report::quoted_path;
 use copartition_analysis::{self as analysis, visible};
 use copartition_input::Purpose;
@@ -68,7 +68,7 @@ pub(crate) struct OneInput<'a> {
     pub(crate) arguments: String,
     count: PartitionCount,
     from: From<'a>,
-    part: Part,
+    part: RecordFilter,
 }
 
 enum From<'a> {
@@ -179,7 +179,7 @@ impl Inputs {
         asked: Asked<'a>,
         own: Option<PartitionCount>,
         of_files: Option<PartitionCount>,
-        part: Part,
+        part: RecordFilter,
         redact: bool,
     ) -> Outcome<OneInput<'a>> {
         match asked {
@@ -232,12 +232,12 @@ impl OneInput<'_> {
     /// Returns the source, and prints warnings about it.
     pub(crate) fn read(
         self,
-        mut each: impl FnMut(&mut dyn Source) -> Result<(), analysis::Error>,
+        mut each: impl FnMut(&mut dyn RecordSource) -> Result<(), analysis::Error>,
     ) -> Outcome<()> {
         let part = self.part;
         let wanted =
             Wanted { purpose: Purpose::Partitions, partitions: Some(self.count), by: None };
-        let mut each = |source: &mut dyn Source| part.read(source, &mut each);
+        let mut each = |source: &mut dyn RecordSource| part.apply(source, &mut each);
         match self.from {
             From::File(path, reading) => reading.read(path, &wanted, &mut each),
             From::Topic(mut topic) => Ok(each(topic.as_mut())?),

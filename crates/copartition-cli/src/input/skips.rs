@@ -1,6 +1,6 @@
 use serde::Serialize;
 
-use copartition_analysis::records::{Skipped, Source};
+use copartition_analysis::records::{RecordSource, SkippedLines};
 
 /// What was skipped in the files of a command.
 #[derive(Default, Serialize)]
@@ -10,14 +10,14 @@ pub(crate) struct Skips(Vec<SkippedIn>);
 struct SkippedIn {
     input: String,
     #[serde(flatten)]
-    skipped: Skipped,
+    skipped: SkippedLines,
 }
 
 impl Skips {
     /// Adds what a source has skipped, after it was read.
-    pub(crate) fn add(&mut self, source: &dyn Source) {
+    pub(crate) fn add(&mut self, source: &dyn RecordSource) {
         let named = |skipped| SkippedIn { input: source.name().into(), skipped };
-        self.0.extend(source.describe().skipped.into_iter().map(named));
+        self.0.extend(source.info().skipped.into_iter().map(named));
     }
 
     pub(crate) const fn is_empty(&self) -> bool {

@@ -66,7 +66,7 @@ impl Metrics {
             totals: topic.watch.totals().clone(),
             behind: topic.behind,
             is_readable: topic.is_readable,
-            expected: topic.watch.expected(),
+            expected: topic.watch.expected_partitioner(),
         });
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = topics.collect();
     }

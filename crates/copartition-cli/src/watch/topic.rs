@@ -2,13 +2,13 @@
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use copartition_analysis::{Watch, WatchFinding};
+use copartition_analysis::{TopicWatcher, WatchFinding};
 use copartition_input::FollowedTopic;
 
 use crate::stderr::note;
 
 pub(super) struct Topic {
-    pub(super) watch: Watch,
+    pub(super) watch: TopicWatcher,
     records: u64,
     pub(super) per_second: u64,
     pub(super) behind: Option<u64>,
@@ -19,7 +19,7 @@ pub(super) struct Topic {
 }
 
 impl Topic {
-    pub(super) fn new(watch: Watch) -> Self {
+    pub(super) fn new(watch: TopicWatcher) -> Self {
         Self {
             watch,
             records: 0,
@@ -34,18 +34,19 @@ impl Topic {
     /// Takes what the last check has found, and returns what is new.
     pub(super) fn judge(&mut self, live: &mut FollowedTopic) -> Vec<WatchFinding> {
         let (count, now) = (live.partition_count(), now());
-        let recreated = live.take_recreated().then(|| self.watch.start_again(count, now));
+        let recreated =
+            live.take_recreated().then(|| self.watch.restart_after_recreation(count, now));
         let mut findings = Vec::from_iter(recreated);
         let name = live.name();
         if live.is_checked() {
             if !live.has_earlier_records()
-                && let Some(own) = self.watch.find_own()
+                && let Some(own) = self.watch.try_infer_partitioner()
             {
                 note(&format!("{name}: expecting {own}, which identify finds in its records"));
             }
-            findings.extend(self.watch.judge(count, now));
+            findings.extend(self.watch.evaluate(count, now));
         }
-        if let Some(why) = self.watch.cannot_tell().filter(|_| !self.is_doubt_told) {
+        if let Some(why) = self.watch.inconclusive_reason().filter(|_| !self.is_doubt_told) {
             note(&format!("{name}: {why}"));
             self.is_doubt_told = true;
         }

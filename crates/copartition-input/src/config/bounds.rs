@@ -1,7 +1,7 @@
 //! The bounds that keep the settings of any file small.
 
 use copartition_analysis::limits::MOST_SETTINGS;
-use copartition_analysis::{FileSetting, Step};
+use copartition_analysis::{FileSetting, PathSegment};
 use copartition_login::text::MOST_BYTES;
 
 pub(super) const MOST_LEVELS: usize = 64;
@@ -41,7 +41,7 @@ pub(super) struct Bounded {
 
 impl Bounded {
     pub(super) fn add(&mut self, setting: FileSetting) -> Result<(), String> {
-        self.bytes += check_name(&setting.place)? + setting.text().map_or(0, str::len);
+        self.bytes += check_name(&setting.path)? + setting.value_text().map_or(0, str::len);
         if self.bytes > MOST_BYTES {
             return Err(format!("settings must have at most {MOST_BYTES} bytes, got more"));
         }
@@ -54,7 +54,7 @@ impl Bounded {
 }
 
 /// Returns the length of the name at a place.
-pub(super) fn check_name(place: &[Step]) -> Result<usize, String> {
+pub(super) fn check_name(place: &[PathSegment]) -> Result<usize, String> {
     match place.iter().map(|step| 1 + step.name().map_or(0, str::len)).sum() {
         bytes @ ..=MOST_NAME_BYTES => Ok(bytes),
         _ => Err(format!("a setting's name must have at most {MOST_NAME_BYTES} bytes, got more")),

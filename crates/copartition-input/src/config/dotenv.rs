@@ -1,7 +1,7 @@
 //! Settings in a `.env` file.
 
 use copartition_analysis::limits::MOST_SETTINGS;
-use copartition_analysis::{FileSetting, SettingValue, Step};
+use copartition_analysis::{FileSetting, PathSegment, SettingValue};
 
 use super::line_setting::line_setting;
 
@@ -17,7 +17,7 @@ pub(super) fn parse(text: &str) -> Option<Vec<FileSetting>> {
     let variables = dotenvy::from_read_iter(text.as_bytes()).take(MOST_SETTINGS + 1);
     let setting = |(name, value): (String, String)| {
         let value = SettingValue::Exact(value.replace(DOLLAR, "$").into());
-        line_setting(vec![Step::Document(1)], name, value)
+        line_setting(vec![PathSegment::Document(1)], name, value)
     };
     variables.map(|variable| variable.ok().map(setting)).collect()
 }

@@ -1,6 +1,6 @@
 //! Settings inside the value of another one: a whole file, JSON, or the options of a command or a JVM.
 
-use copartition_analysis::{FileSetting, SettingValue, Step};
+use copartition_analysis::{FileSetting, PathSegment, SettingValue};
 
 use super::bounds::{Bounded, check_signs};
 use super::kubernetes::is_of_secret;
@@ -13,13 +13,13 @@ const MOST_DEPTH: usize = 5;
 pub(super) fn expanded(settings: Vec<FileSetting>) -> Result<Vec<FileSetting>, String> {
     let (mut all, mut before) = (Bounded::default(), "");
     for setting in &settings {
-        let is_item = matches!(setting.place.last(), Some(Step::Item(1..)));
+        let is_item = matches!(setting.path.last(), Some(PathSegment::Item(1..)));
         if is_item && announces_password(before) {
             all.add(FileSetting { value: SettingValue::None, ..setting.clone() })?;
         } else {
             add(&mut all, setting.clone(), is_of_secret(setting, &settings), 0)?;
         }
-        before = setting.text().unwrap_or_default();
+        before = setting.value_text().unwrap_or_default();
     }
     Ok(all.settings)
 }
@@ -28,7 +28,7 @@ pub(super) fn expanded(settings: Vec<FileSetting>) -> Result<Vec<FileSetting>, S
 enum Content {
     /// Nothing but the value itself.
     Value,
-    Settings(Step, Vec<FileSetting>),
+    Settings(PathSegment, Vec<FileSetting>),
     /// Settings that cannot be read.
     Unread,
 }
@@ -45,23 +45,28 @@ fn add(
             return all.add(FileSetting { value: SettingValue::None, ..outer });
         }
         Content::Settings(step, settings) if depth < MOST_DEPTH => (step, settings),
-        _ => return all.add(FileSetting { value: SettingValue::Unread, ..outer }),
+        _ => return all.add(FileSetting { value: SettingValue::Unparsed, ..outer }),
     };
     // The items of a list of options are for one program.
-    if step == Step::Options {
-        outer.place.pop_if(|last| matches!(last, Step::Item(_)));
+    if step == PathSegment::Options {
+        outer.path.pop_if(|last| matches!(last, PathSegment::Item(_)));
     }
-    let has_names = step == Step::File
+    let has_names = step == PathSegment::File
         && !is_secret
-        && outer.public_steps >= outer.place.len()
+        && outer.public_segment_count >= outer.path.len()
         && is_file_name(last_name(&outer));
-    for FileSetting { place, value, public_steps } in settings {
+    for FileSetting { path: place, value, public_segment_count: public_steps } in settings {
         let public_steps = match has_names {
-            true => outer.place.len() + 1 + public_steps,
-            false => outer.public_steps.min(outer.place.len()),
+            true => outer.path.len() + 1 + public_steps,
+            false => outer.public_segment_count.min(outer.path.len()),
         };
-        let place = [&outer.place, std::slice::from_ref(&step), &place].concat();
-        add(all, FileSetting { place, value, public_steps }, is_secret, depth + 1)?;
+        let place = [&outer.path, std::slice::from_ref(&step), &place].concat();
+        add(
+            all,
+            FileSetting { path: place, value, public_segment_count: public_steps },
+            is_secret,
+            depth + 1,
+        )?;
     }
     Ok(())
 }
@@ -74,8 +79,8 @@ fn content(setting: &FileSetting) -> Content {
         .iter()
         .any(|end| letters.ends_with(end));
     let holds_settings = is_spring_json || is_jvm_options || is_file_name(name);
-    let text = match setting.text().map(str::trim) {
-        None if holds_settings && setting.value == SettingValue::Elsewhere => {
+    let text = match setting.value_text().map(str::trim) {
+        None if holds_settings && setting.value == SettingValue::External => {
             return Content::Unread;
         }
         None | Some("") => return Content::Value,
@@ -88,26 +93,26 @@ fn content(setting: &FileSetting) -> Content {
     let may_matter = ["partit", "balancer"].iter().any(|word| lower.contains(word));
     let is_about_kafka = may_matter || ["bootstrap", "broker"].iter().any(|it| lower.contains(it));
     let is_command = ["args", "command", "entrypoint"].contains(&name);
-    let is_item = matches!(setting.place.last(), Some(Step::Item(_)));
+    let is_item = matches!(setting.path.last(), Some(PathSegment::Item(_)));
     let file = |step, syntax: Syntax| Some((step, syntax.parse(name, text).ok()?));
     let read = if is_spring_json {
-        file(Step::Options, Syntax::Json)
+        file(PathSegment::Options, Syntax::Json)
     } else if is_file_name(name) && text.contains(['\n', '=', '{']) {
-        file(Step::File, Syntax::of(name, text))
+        file(PathSegment::File, Syntax::of(name, text))
     } else if !is_about_kafka && !lower.contains("spring") {
         return Content::Value;
     } else if text.starts_with('{') && text.contains('"') {
-        file(Step::File, Syntax::Json)
+        file(PathSegment::File, Syntax::Json)
     } else if let Some(one) = pair(text).filter(|_| is_item) {
-        Some((Step::Options, vec![one]))
+        Some((PathSegment::Options, vec![one]))
     } else if is_command
         || is_jvm_options
         || text.starts_with('-') && !text.starts_with("---")
         || text.contains(" -D")
     {
-        options(text).map(|settings| (Step::Options, settings))
+        options(text).map(|settings| (PathSegment::Options, settings))
     } else if text.contains('\n') {
-        file(Step::File, Syntax::of("", text))
+        file(PathSegment::File, Syntax::of("", text))
     } else {
         return Content::Value;
     };
@@ -124,7 +129,8 @@ fn options(command: &str) -> Option<Vec<FileSetting>> {
     let (words, mut settings) = (shlex::split(command)?, Vec::new());
     let befores = std::iter::once("").chain(words.iter().map(String::as_str));
     for (word, _) in words.iter().zip(befores).filter(|(_, before)| !announces_password(before)) {
-        let named = |name: &str, value| FileSetting::new(vec![Step::Name(name.into())], value);
+        let named =
+            |name: &str, value| FileSetting::new(vec![PathSegment::Name(name.into())], value);
         let other = || match word.strip_prefix("--").filter(|name| is_name(name)) {
             // Such a word is a script for `sh -c`.
             _ if word.contains(char::is_whitespace) => {
@@ -134,7 +140,7 @@ fn options(command: &str) -> Option<Vec<FileSetting>> {
                 Some(named("argument", SettingValue::Exact(word.trim_start_matches('-').into())))
             }
             // Only the program knows whether the next word is the flag's value.
-            flag => flag.map(|name| named(name, SettingValue::Elsewhere)),
+            flag => flag.map(|name| named(name, SettingValue::External)),
         };
         settings.extend(pair(word).or_else(other));
     }
@@ -147,8 +153,9 @@ fn pair(word: &str) -> Option<FileSetting> {
     let (name, value) = word.split_once('=').filter(|(name, _)| is_name(name))?;
     // Several options may share one item of a list.
     let is_one = !value.contains(" -");
-    is_one
-        .then(|| FileSetting::new(vec![Step::Name(name.into())], SettingValue::Exact(value.into())))
+    is_one.then(|| {
+        FileSetting::new(vec![PathSegment::Name(name.into())], SettingValue::Exact(value.into()))
+    })
 }
 
 fn is_name(name: &str) -> bool {
@@ -168,5 +175,5 @@ fn is_file_name(name: &str) -> bool {
 
 /// The name of the setting, or of the list that it is an item of.
 fn last_name(setting: &FileSetting) -> &str {
-    setting.place.iter().rev().find_map(Step::name).unwrap_or_default()
+    setting.path.iter().rev().find_map(PathSegment::name).unwrap_or_default()
 }

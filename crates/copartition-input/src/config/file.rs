@@ -23,8 +23,8 @@ pub fn read_settings(path: &OsStr) -> Result<Vec<FileSetting>, Error> {
 /// ```
 /// let yaml = b"producer:\n  partitioner:\n    ignore.keys: true\n";
 /// let settings = copartition_input::settings_of("a.yml", yaml)?;
-/// assert_eq!(settings[0].name(), "producer.partitioner.ignore.keys");
-/// assert_eq!(settings[0].text(), Some("true"));
+/// assert_eq!(settings[0].dotted_name(), "producer.partitioner.ignore.keys");
+/// assert_eq!(settings[0].value_text(), Some("true"));
 /// # Ok::<(), copartition_analysis::Error>(())
 /// ```
 ///

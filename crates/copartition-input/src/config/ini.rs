@@ -2,7 +2,7 @@
 
 use configparser::ini::{Ini, IniDefault};
 use copartition_analysis::limits::MOST_SETTINGS;
-use copartition_analysis::{Error, FileSetting, SettingValue, Step};
+use copartition_analysis::{Error, FileSetting, PathSegment, SettingValue};
 
 use super::bounds::{Bounded, too_many};
 use super::line_setting::line_setting;
@@ -39,9 +39,9 @@ pub(super) fn parse(name: &str, text: &str) -> Result<Vec<FileSetting>, Error> {
     for (at, (section, line, body)) in sections.iter().enumerate() {
         let namesakes =
             |among| sections.iter().take(among).filter(|(it, ..)| it == section).count();
-        let mut place = vec![Step::Document(1)];
-        place.extend(section.map(|section| Step::Name(section.into())));
-        place.extend((namesakes(sections.len()) > 1).then(|| Step::Item(namesakes(at))));
+        let mut place = vec![PathSegment::Document(1)];
+        place.extend(section.map(|section| PathSegment::Name(section.into())));
+        place.extend((namesakes(sections.len()) > 1).then(|| PathSegment::Item(namesakes(at))));
         let invalid = || {
             let why = "file must be valid INI, with name=value in each line of this section";
             Error::at(name, *line, why)

@@ -1,6 +1,6 @@
 //! Which syntax a configuration file has, and the reader for each.
 
-use copartition_analysis::{Error, ErrorKind, FileSetting, SettingValue, Step};
+use copartition_analysis::{Error, ErrorKind, FileSetting, PathSegment, SettingValue};
 
 use super::bounds::check_signs;
 use copartition_login::lines;
@@ -103,7 +103,7 @@ fn properties(name: &str, text: &str) -> Result<Vec<FileSetting>, Error> {
             return Err(why.with_kind(ErrorKind::NotProperties));
         };
         let document = 1 + borders.partition_point(|border| *border < line.number);
-        let place = vec![Step::Document(document)];
+        let place = vec![PathSegment::Document(document)];
         Ok(line_setting(place, own, SettingValue::Property(value.into())))
     };
     lines::parse(name, text)?.into_iter().map(setting).collect()

@@ -1,7 +1,7 @@
 //! Nested settings, as JSON, YAML and TOML have them, and their places.
 
 use copartition_analysis::limits::MOST_SETTINGS;
-use copartition_analysis::{FileSetting, SettingValue, Step};
+use copartition_analysis::{FileSetting, PathSegment, SettingValue};
 
 use super::bounds::{Bounded, MOST_LEVELS, check_name, too_deep, too_many};
 use super::line_setting::line_setting;
@@ -38,7 +38,7 @@ impl Tree {
             if self.text(document).is_some() {
                 return Ok(None);
             }
-            flat.walk(Step::Document(number), document, 0)?;
+            flat.walk(PathSegment::Document(number), document, 0)?;
         }
         Ok(Some(flat.settings.settings))
     }
@@ -59,13 +59,13 @@ struct Flat<'a> {
     tree: &'a Tree,
     settings: Bounded,
     /// The way to the value that is being read.
-    place: Vec<Step>,
+    place: Vec<PathSegment>,
     steps: usize,
 }
 
 impl<'a> Flat<'a> {
     /// Adds the settings of the value `at`, which is one step further inside.
-    fn walk(&mut self, step: Step, at: usize, level: usize) -> Result<(), String> {
+    fn walk(&mut self, step: PathSegment, at: usize, level: usize) -> Result<(), String> {
         self.step(level)?;
         self.place.push(step);
         check_name(&self.place)?;
@@ -82,7 +82,7 @@ impl<'a> Flat<'a> {
                     self.add(None)?;
                 }
                 for (name, at) in members {
-                    self.walk(Step::Name(name.into()), at, level + 1)?;
+                    self.walk(PathSegment::Name(name.into()), at, level + 1)?;
                 }
             }
         }
@@ -98,12 +98,12 @@ impl<'a> Flat<'a> {
                 && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-:".contains(c))
         };
         let is_variable =
-            matches!(self.place.last().and_then(Step::name), Some("env" | "environment"));
+            matches!(self.place.last().and_then(PathSegment::name), Some("env" | "environment"));
         if let Some(text) = self.tree.text(at).filter(|_| is_variable) {
             let (name, value) = match text.split_once('=') {
                 Some((name, value)) => (name, SettingValue::Exact(value.into())),
                 // Compose passes such a variable on from its own environment.
-                None => (text, SettingValue::Elsewhere),
+                None => (text, SettingValue::External),
             };
             if is_name(name) {
                 return self.settings.add(line_setting(self.place.clone(), name.into(), value));
@@ -115,14 +115,14 @@ impl<'a> Flat<'a> {
             && let Some(name) = self.tree.text(name)
         {
             if kind == "value" {
-                return self.walk(Step::Name(name.into()), value, level);
+                return self.walk(PathSegment::Name(name.into()), value, level);
             }
-            self.place.push(Step::Name(name.into()));
-            self.walk(Step::Name(kind.into()), value, level)?;
+            self.place.push(PathSegment::Name(name.into()));
+            self.walk(PathSegment::Name(kind.into()), value, level)?;
             self.place.pop();
             return Ok(());
         }
-        self.walk(Step::Item(index), at, level)
+        self.walk(PathSegment::Item(index), at, level)
     }
 
     /// The members of a map, with those that YAML's `<<` merges into it. Its own ones replace these.
@@ -162,7 +162,7 @@ impl<'a> Flat<'a> {
 
     /// A name without a value inside a password is that password in braces, which YAML reads as a map.
     fn add(&mut self, value: Option<&str>) -> Result<(), String> {
-        let is_password = |step: &Step| {
+        let is_password = |step: &PathSegment| {
             let name = step.name().unwrap_or_default().to_ascii_lowercase();
             value.is_none() && ["pass", "secret", "token"].iter().any(|word| name.contains(word))
         };
@@ -171,7 +171,11 @@ impl<'a> Flat<'a> {
         let value = value.map_or(SettingValue::None, |text| SettingValue::Exact(text.into()));
         match self.place.len() {
             1 => Ok(()),
-            _ => self.settings.add(FileSetting { place: self.place.clone(), value, public_steps }),
+            _ => self.settings.add(FileSetting {
+                path: self.place.clone(),
+                value,
+                public_segment_count: public_steps,
+            }),
         }
     }
 }

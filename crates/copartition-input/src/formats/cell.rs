@@ -185,7 +185,7 @@ impl fmt::Display for Cell<'_> {
 pub(super) fn digits(text: &[u8]) -> Option<u64> {
     // Up to 19 digits cannot overflow.
     if text.is_empty() || text.len() > 19 {
-        return copartition_analysis::whole_number(text);
+        return copartition_analysis::parse_unsigned(text);
     }
     text.iter().try_fold(0, |number: u64, byte| {
         let digit = byte.wrapping_sub(b'0');

@@ -4,8 +4,8 @@ use std::io::{ErrorKind, Read};
 use std::mem;
 
 use copartition_analysis::Error;
-use copartition_analysis::limits::MOST_LINE_BYTES;
-use copartition_analysis::records::{Batch, Description, Source};
+use copartition_analysis::limits::MAX_LINE_BYTES;
+use copartition_analysis::records::{Batch, RecordSource, SourceInfo};
 
 use super::container::{At, Container};
 use super::recorder::Recorder;
@@ -119,13 +119,13 @@ impl Chunks {
             if let Some(why) = self.failure.take() {
                 return Err(why);
             }
-            if left >= MOST_LINE_BYTES {
+            if left >= MAX_LINE_BYTES {
                 let what = self.container.unfinished();
-                let why = format_args!("{what} must end within {MOST_LINE_BYTES} bytes, got more");
+                let why = format_args!("{what} must end within {MAX_LINE_BYTES} bytes, got more");
                 return Err(Error::at(&self.name, self.line + 1, why));
             }
             // A long record is parsed again only after it has doubled, which keeps the time linear.
-            self.fill(if left < 4096 { left + 1 } else { (2 * left).min(MOST_LINE_BYTES) });
+            self.fill(if left < 4096 { left + 1 } else { (2 * left).min(MAX_LINE_BYTES) });
         }
     }
 
@@ -181,7 +181,7 @@ impl Chunks {
     }
 }
 
-impl Source for Chunks {
+impl RecordSource for Chunks {
     fn name(&self) -> &str {
         &self.name
     }
@@ -208,7 +208,7 @@ impl Source for Chunks {
         Ok(!self.is_done || !batch.is_empty())
     }
 
-    fn describe(&self) -> Description<'_> {
+    fn info(&self) -> SourceInfo<'_> {
         self.recorder.describe(&self.name, self.container.warnings())
     }
 }

@@ -1,7 +1,7 @@
 use copartition_analysis::Error;
-use copartition_analysis::limits::MOST_LINE_BYTES;
-use copartition_analysis::records::{By, SkippedKind};
-use copartition_analysis::whole_number;
+use copartition_analysis::limits::MAX_LINE_BYTES;
+use copartition_analysis::parse_unsigned;
+use copartition_analysis::records::{LabelSource, SkippedKind};
 
 use super::binary_keys::{BinaryKeys, MAX_SAMPLED_LINES};
 use super::cell::{Cell, KEY, LABEL, OFFSET, PARTITION, Row, TIME, VALUE};
@@ -24,7 +24,7 @@ pub(super) struct ConsoleConsumer {
     binary_keys: Option<BinaryKeys>,
     /// Whether the last record was skipped, because its key is cut.
     is_after_cut_key: bool,
-    by: Option<By>,
+    by: Option<LabelSource>,
     headers: HeaderNames,
     /// The text for a null value.
     null: Vec<u8>,
@@ -206,7 +206,7 @@ impl Start {
                     let time = column
                         .strip_prefix(b"CreateTime:")
                         .or_else(|| column.strip_prefix(b"LogAppendTime:"))?;
-                    if time == b"-1" { None } else { Some(whole_number(time)?) }
+                    if time == b"-1" { None } else { Some(parse_unsigned(time)?) }
                 }
             };
         }
@@ -232,7 +232,7 @@ fn named(rest: &mut &[u8], name: &[u8]) -> Option<Vec<u8>> {
     let (column, behind) = cut(rest)?;
     *rest = behind;
     let digits = column.strip_prefix(name)?;
-    whole_number::<u64>(digits).map(|_| digits.into())
+    parse_unsigned::<u64>(digits).map(|_| digits.into())
 }
 
 /// Cuts at the first tab.
@@ -298,14 +298,14 @@ impl ConsoleConsumer {
             printed.may_have_headers = key.contains(&b':');
         }
         let value_of = match (&self.by, headers) {
-            (Some(By::Header(_)), None) => {
+            (Some(LabelSource::Header(_)), None) => {
                 return Err(fail(
                     "headers must be printed (print.headers=true) to group records by them, \
                      got none"
                         .into(),
                 ));
             }
-            (Some(By::Header(name)), Some(headers)) => {
+            (Some(LabelSource::Header(name)), Some(headers)) => {
                 last_header(headers, name, &mut self.headers)
             }
             _ => None,
@@ -336,7 +336,7 @@ impl ConsoleConsumer {
         }
         let Some(last) = &mut self.last else { return Role::Skipped(SkippedKind::Title) };
         last.value_bytes += 1 + line.len() as u64;
-        if self.keeps_values && last.value.len() < MOST_LINE_BYTES {
+        if self.keeps_values && last.value.len() < MAX_LINE_BYTES {
             last.value.push(b'\n');
             last.value.extend_from_slice(line);
         }

@@ -1,9 +1,9 @@
 use copartition::key::KeyFormat;
 
 use copartition_analysis::Error;
-use copartition_analysis::limits::MOST_LINE_BYTES;
+use copartition_analysis::limits::MAX_LINE_BYTES;
+use copartition_analysis::parse_unsigned;
 use copartition_analysis::records::SkippedKind;
-use copartition_analysis::whole_number;
 
 use super::cell::{Cell, KEY, LABEL, OFFSET, PARTITION, Row, TIME, TOPIC, VALUE};
 use super::container::{At, Container, Piece, Role, Sink, between_records, next_line, shown};
@@ -332,7 +332,7 @@ impl Printed {
             rest = behind.get(1..).unwrap_or_default();
             match name {
                 b"offset" => {
-                    printed.offset = Some(whole_number(value).ok_or_else(wrong)?);
+                    printed.offset = Some(parse_unsigned(value).ok_or_else(wrong)?);
                 }
                 b"CreateTime" | b"LogAppendTime" => {
                     printed.timestamp = size(value).ok_or_else(wrong)?;
@@ -385,9 +385,9 @@ impl Printed {
             None => {
                 self.text.push(b'\n');
                 self.text.extend_from_slice(line);
-                if self.text.len() > MOST_LINE_BYTES {
+                if self.text.len() > MAX_LINE_BYTES {
                     return Err(
-                        format!("key must have at most {MOST_LINE_BYTES} bytes, got more").into()
+                        format!("key must have at most {MAX_LINE_BYTES} bytes, got more").into()
                     );
                 }
                 self.take_value(format)
@@ -480,7 +480,7 @@ impl LogBatch {
         let is_control = value(b"isControl") == Some(b"true");
         let records =
             match value(b"count") {
-                Some(count) => Some(whole_number(count).ok_or_else(|| {
+                Some(count) => Some(parse_unsigned(count).ok_or_else(|| {
                     Error::got("batch must have a count of records", shown(count))
                 })?),
                 None => None,
@@ -494,7 +494,7 @@ impl LogBatch {
 fn size<N: std::str::FromStr>(text: &[u8]) -> Option<Option<N>> {
     match text {
         b"-1" => Some(None),
-        text => whole_number(text).map(Some),
+        text => parse_unsigned(text).map(Some),
     }
 }
 
@@ -536,7 +536,7 @@ fn behind_headers(text: &[u8]) -> Option<&[u8]> {
 fn topic_partition(folder: &[u8]) -> Option<(&[u8], u32)> {
     let read = |folder: &[u8]| {
         let dash = memchr::memrchr(b'-', folder)?;
-        Some((dash, whole_number(folder.get(dash + 1..)?)?))
+        Some((dash, parse_unsigned(folder.get(dash + 1..)?)?))
     };
     let (dash, partition) = read(folder).or_else(|| {
         let end = [&b"-delete"[..], b"-future", b"-stray"]

@@ -4,7 +4,7 @@ use std::io::{self, BufRead, BufReader, Cursor, ErrorKind, Read};
 use std::mem;
 
 use copartition_analysis::Error;
-use copartition_analysis::limits::MOST_LINE_BYTES;
+use copartition_analysis::limits::MAX_LINE_BYTES;
 
 use super::compressed::{self, Compression};
 use super::pipe::is_pause;
@@ -69,10 +69,10 @@ impl Start {
 
     /// Doubles the start; `false` if there is no more, or the limit of a record is reached.
     pub(super) fn grow(&mut self) -> Result<bool, Error> {
-        if self.is_whole || self.bytes.len() >= MOST_LINE_BYTES {
+        if self.is_whole || self.bytes.len() >= MAX_LINE_BYTES {
             return Ok(false);
         }
-        self.fill((2 * self.bytes.len()).clamp(SAMPLE, MOST_LINE_BYTES))?;
+        self.fill((2 * self.bytes.len()).clamp(SAMPLE, MAX_LINE_BYTES))?;
         Ok(true)
     }
 

@@ -1,7 +1,7 @@
 use copartition::PartitionCount;
 use copartition::key::KeyFormat;
 
-use copartition_analysis::records::By;
+use copartition_analysis::records::LabelSource;
 
 use super::cell::{OFFSET, PARTITION, TIME, VALUE, WEIGHT};
 use super::time::DateOrder;
@@ -26,7 +26,7 @@ pub struct Fields {
     /// Its value. Only its length is used, and whether it exists.
     pub value: Option<String>,
     /// What records are grouped by.
-    pub by: Option<By>,
+    pub by: Option<LabelSource>,
     /// The text that stands for a null key.
     pub null_token: Option<Vec<u8>>,
     /// How to convert a key's text to bytes.

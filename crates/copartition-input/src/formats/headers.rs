@@ -8,7 +8,7 @@ use memchr::memmem::Finder;
 use serde_json::Value;
 
 use copartition_analysis::SOURCE_PARTITION_HEADERS;
-use copartition_analysis::records::By;
+use copartition_analysis::records::LabelSource;
 
 /// The names of the headers that were read, for the warning if the wanted one is not among them.
 #[derive(Clone, Default)]
@@ -71,8 +71,8 @@ impl HeaderNames {
         found
     }
 
-    pub(super) fn warning(&self, by: Option<&By>) -> Option<String> {
-        let Some(By::Header(wanted)) = by.filter(|_| !self.is_found) else { return None };
+    pub(super) fn warning(&self, by: Option<&LabelSource>) -> Option<String> {
+        let Some(LabelSource::Header(wanted)) = by.filter(|_| !self.is_found) else { return None };
         let there_are = match self.others.as_slice() {
             [] => "no record has headers".into(),
             [one] => format!("there is: {one}"),

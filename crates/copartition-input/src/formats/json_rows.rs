@@ -1,7 +1,7 @@
 //! Records as JSON arrays, such as `["user-1",3]`: one after the other, or inside another array.
 
 use copartition_analysis::Error;
-use copartition_analysis::limits::MOST_FIELDS;
+use copartition_analysis::limits::MAX_FIELDS;
 
 use super::cell::{Cell, Row, SLOTS};
 use super::container::{Role, Sink, other_shape};
@@ -28,7 +28,7 @@ pub(super) fn is_row(text: &[u8]) -> Result<bool, Stop> {
 /// Reads the row that starts at the scanner's place.
 pub(super) fn cells<'a>(scanner: &mut Scanner<'a>) -> Result<Vec<Cell<'a>>, Stop> {
     let mut cells = Vec::new();
-    scanner.elements(1, |cell| cells.extend((cells.len() < MOST_FIELDS).then_some(cell)))?;
+    scanner.elements(1, |cell| cells.extend((cells.len() < MAX_FIELDS).then_some(cell)))?;
     Ok(cells)
 }
 

@@ -3,7 +3,7 @@
 use copartition::key::KeyFormat;
 
 use copartition_analysis::Error;
-use copartition_analysis::records::{add_field, join_key, json_fields};
+use copartition_analysis::records::{for_each_json_field, join_key, push_event_field};
 
 use super::cell::{
     Cell, KEY, KEY_ENCODING, KEY_SCHEMA, KEY_SIZE, PARTITION, RAW_KEY, Row, SLOTS, VALUE, digits,
@@ -238,7 +238,7 @@ fn event(layout: &Layout, row: &Row<'_>, key: &mut Vec<u8>) -> Result<(), Error>
     let weight = layout.name(super::cell::WEIGHT);
     let mut put = |name: &str, value: Option<&[u8]>| {
         if weight != Some(name) {
-            add_field(key, name.as_bytes(), unless_null(layout, value));
+            push_event_field(key, name.as_bytes(), unless_null(layout, value));
         }
     };
     match layout.key {
@@ -246,7 +246,7 @@ fn event(layout: &Layout, row: &Row<'_>, key: &mut Vec<u8>) -> Result<(), Error>
         Key::Members => {
             let members = serde_json::from_slice(&row.get(KEY).text().unwrap_or_default());
             let members = members.map_err(|why| Error::got("event must be JSON in UTF-8", why))?;
-            json_fields(&members, &mut put);
+            for_each_json_field(&members, &mut put);
         }
         _ => {
             for (name, cell) in layout.names.iter().skip(SLOTS).flatten().zip(&row.parts) {
@@ -263,7 +263,7 @@ fn of_message(layout: &Layout, row: &Row<'_>, put: &mut impl FnMut(&str, Option<
     put(layout.name(KEY).unwrap_or_default(), row.get(KEY).text().as_deref());
     let value = layout.name(VALUE).unwrap_or_default();
     if let Ok(members) = serde_json::from_slice(&row.get(VALUE).text().unwrap_or_default()) {
-        json_fields(&members, &mut |name, text| put(&format!("{value}.{name}"), text));
+        for_each_json_field(&members, &mut |name, text| put(&format!("{value}.{name}"), text));
     }
 }
 

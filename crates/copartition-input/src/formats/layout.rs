@@ -3,7 +3,7 @@
 use copartition::key::KeyFormat;
 
 use copartition_analysis::Error;
-use copartition_analysis::records::{By, KeyBytes, Labels};
+use copartition_analysis::records::{KeyFidelity, LabelInterner, LabelSource};
 
 use super::cell::{
     HEADERS, KEY, KEY_SCHEMA, LABEL, OFFSET, PARTITION, SLOTS, TIME, TOPIC, VALUE, WEIGHT,
@@ -147,13 +147,15 @@ impl Layout {
             *found = match (slot, fields.named(slot), &fields.by) {
                 (KEY, ..) => name.clone(),
                 // As in a live topic, a field is one of the record's value.
-                (LABEL, _, Some(By::Field(name))) if is_kcat && !is_member(name) => {
+                (LABEL, _, Some(LabelSource::Field(name))) if is_kcat && !is_member(name) => {
                     Some(format!("payload.{name}"))
                 }
-                (_, Some(name), _) | (LABEL, _, Some(By::Field(name))) => Some(given(name)),
+                (_, Some(name), _) | (LABEL, _, Some(LabelSource::Field(name))) => {
+                    Some(given(name))
+                }
                 (HEADERS, ..) if holder != Holder::Json => None,
                 // The first records of a tool may have no headers.
-                (HEADERS, _, by) if is_wanted || matches!(by, Some(By::Header(_))) => {
+                (HEADERS, _, by) if is_wanted || matches!(by, Some(LabelSource::Header(_))) => {
                     let own = if tool.field(KEY) == Some("Key") { "Headers" } else { "headers" };
                     usual(slot).unwrap_or_default().or(is_of_tool.then(|| own.into()))
                 }
@@ -178,11 +180,11 @@ impl Layout {
             Holder::Json | Holder::JsonRows => "ndjson",
             Holder::Parquet => "parquet",
         };
-        Labels::new(fields.by.as_ref(), source, format, |by| match by {
-            By::Field(_) => true,
-            By::Hour => layout.has(TIME),
-            By::Header(_) => layout.has(HEADERS),
-            By::ProducerId => false,
+        LabelInterner::new(fields.by.as_ref(), source, format, |by| match by {
+            LabelSource::Field(_) => true,
+            LabelSource::Hour => layout.has(TIME),
+            LabelSource::Header(_) => layout.has(HEADERS),
+            LabelSource::ProducerId => false,
         })?;
         Ok(layout)
     }
@@ -193,12 +195,12 @@ impl Layout {
         format: &str,
         (tool, slots): (&'static Tool, &[usize]),
         fields: &Fields,
-        has: impl FnOnce(&By) -> bool,
+        has: impl FnOnce(&LabelSource) -> bool,
     ) -> Result<Self, Error> {
         if let Some(field) = fields.all_named().next() {
             return Err(no_fields(source, &format!("a field {field}"), format));
         }
-        Labels::new(fields.by.as_ref(), source, format, has)?;
+        LabelInterner::new(fields.by.as_ref(), source, format, has)?;
         let key = match &fields.key {
             None => Key::One,
             Some(KeyField::One(name)) if name == "key" => Key::One,
@@ -274,14 +276,14 @@ impl Layout {
     }
 
     /// Decides whether the keys are the bytes that were sent. Any tool but `kcat -J` may have decoded them.
-    pub(super) fn key_bytes(&self) -> KeyBytes {
+    pub(super) fn key_bytes(&self) -> KeyFidelity {
         let is_given = self.fields.has_key_format() || self.fields.exact_bytes;
         match self.text {
             _ if is_given || self.is_encoded() || self.tool.keys == Keys::AsStrings => {
-                KeyBytes::Exact
+                KeyFidelity::Exact
             }
-            KeyText::Written(_) => KeyBytes::InNotation,
-            _ => KeyBytes::Printed,
+            KeyText::Written(_) => KeyFidelity::PrintedIrreversibly,
+            _ => KeyFidelity::Printed,
         }
     }
 

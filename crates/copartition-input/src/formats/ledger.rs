@@ -8,7 +8,7 @@ use std::mem;
 use memchr::memmem;
 
 use copartition::PartitionCount;
-use copartition_analysis::records::{Skipped, SkippedKind};
+use copartition_analysis::records::{SkippedKind, SkippedLines};
 use copartition_analysis::{Error, Secret};
 
 use super::cell::{KEY, digits};
@@ -17,7 +17,7 @@ use super::{console_consumer, names};
 
 /// What was skipped of an input.
 pub(super) struct Ledger {
-    skipped: Vec<Skipped>,
+    skipped: Vec<SkippedLines>,
     /// A number below this may be a partition.
     partitions: u64,
     run: Run,
@@ -57,7 +57,7 @@ impl Ledger {
         Self { skipped: Vec::new(), partitions, run: Run::default(), lower_case: Vec::new() }
     }
 
-    pub(super) fn skipped(&self) -> &[Skipped] {
+    pub(super) fn skipped(&self) -> &[SkippedLines] {
         &self.skipped
     }
 
@@ -87,7 +87,7 @@ impl Ledger {
 
     /// Counts something that is known to be what its kind says.
     pub(super) fn count(&mut self, kind: SkippedKind, line: u64) {
-        self.add(Skipped { kind, count: 1, first_line: line });
+        self.add(SkippedLines { kind, count: 1, first_line: line });
     }
 
     /// Takes the counts of a ledger for later lines.
@@ -95,7 +95,7 @@ impl Ledger {
         later.skipped.drain(..).for_each(|skipped| self.add(skipped));
     }
 
-    fn add(&mut self, more: Skipped) {
+    fn add(&mut self, more: SkippedLines) {
         match self.skipped.iter_mut().find(|skipped| skipped.kind == more.kind) {
             Some(skipped) => skipped.count += more.count,
             None => self.skipped.push(more),

@@ -5,7 +5,9 @@ use std::io::Read;
 use copartition::key::KeyFormat;
 
 use copartition_analysis::Error;
-use copartition_analysis::records::{Batch, Blocks, Description, LogEntry, SkippedKind, Source};
+use copartition_analysis::records::{
+    Batch, LineBlockReader, RecordMetadata, RecordSource, SkippedKind, SourceInfo,
+};
 
 use super::container::without_return;
 use super::encoding::{BYTE_ORDER_MARK, Start};
@@ -19,7 +21,7 @@ const MARK_START: u8 = 0xef;
 /// Reads lines as keys. Where it can, a batch takes the lines as they were read, without a copy.
 pub(super) struct Lines {
     name: String,
-    blocks: Blocks,
+    blocks: LineBlockReader,
     fields: Fields,
     /// The lines, if each is converted to a key.
     texts: Batch,
@@ -55,7 +57,7 @@ impl Lines {
         let input: Box<dyn Read> = start.after(0).0;
         Ok(Self {
             name,
-            blocks: Blocks::new(input),
+            blocks: LineBlockReader::new(input),
             fields: fields.clone(),
             texts: Batch::new(),
             line: 0,
@@ -78,10 +80,10 @@ impl Lines {
             }
             let is_valid = fields.null_token.as_deref() != Some(text);
             if is_valid {
-                let written = fields.key_format.encode(text, batch.next_key());
+                let written = fields.key_format.encode(text, batch.key_buffer());
                 written.map_err(|why| Error::at(name, record.line, why))?;
             }
-            batch.push(is_valid, None, 1, record.line, LogEntry::default());
+            batch.push(is_valid, None, 1, record.line, RecordMetadata::default());
         }
         Ok(())
     }
@@ -106,13 +108,13 @@ fn literal_warning(start: &Start, fields: &Fields) -> Option<String> {
     })
 }
 
-impl Source for Lines {
+impl RecordSource for Lines {
     fn name(&self) -> &str {
         &self.name
     }
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
-        if !batch.take_lines(&mut self.blocks, &self.name, self.line)? {
+        if !batch.read_lines(&mut self.blocks, &self.name, self.line)? {
             return Ok(false);
         }
         self.line += batch.len() as u64;
@@ -137,12 +139,12 @@ impl Source for Lines {
             std::mem::swap(batch, &mut self.texts);
             self.convert(batch)?;
         } else if let Some(null_token) = &self.fields.null_token {
-            batch.forget(null_token);
+            batch.nullify_keys_equal_to(null_token);
         }
         Ok(true)
     }
 
-    fn describe(&self) -> Description<'_> {
+    fn info(&self) -> SourceInfo<'_> {
         let is_null = self.fields.null_token.as_deref() == Some(b"");
         let counted = [
             (
@@ -164,6 +166,6 @@ impl Source for Lines {
             .chain(counted)
             .chain(skipped.iter().map(ToString::to_string));
         let warnings = warnings.map(|warning| format!("{}: {warning}", self.name)).collect();
-        Description { warnings, skipped, ..Description::default() }
+        SourceInfo { warnings, skipped, ..SourceInfo::default() }
     }
 }

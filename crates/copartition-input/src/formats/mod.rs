@@ -58,7 +58,7 @@ use std::fs::File;
 use std::io::Read;
 
 use copartition_analysis::Error;
-use copartition_analysis::records::Source;
+use copartition_analysis::records::RecordSource;
 
 use self::chunks::Chunks;
 use self::detect::key_list::LINE_FORMAT;
@@ -73,7 +73,7 @@ use self::tools::HOW_TO_DUMP;
 /// An input that is ready to be read.
 pub struct Detected {
     /// Its records.
-    pub source: Box<dyn Source>,
+    pub source: Box<dyn RecordSource>,
     /// The format that is nearest to what was found.
     pub format: InputFormat,
     /// What was found, in one line; `None` if the options or the input's name say it all.
@@ -134,7 +134,7 @@ pub fn open(
     name: &str,
     input: Box<dyn Read>,
     fields: &Fields,
-) -> Result<Box<dyn Source>, Error> {
+) -> Result<Box<dyn RecordSource>, Error> {
     Ok(detect(Some(format), name, input, fields)?.source)
 }
 

@@ -8,7 +8,7 @@ use parquet::errors::ParquetError;
 use parquet::file::reader::{FileReader, SerializedFileReader};
 
 use copartition_analysis::Error;
-use copartition_analysis::records::{Batch, Description, Source};
+use copartition_analysis::records::{Batch, RecordSource, SourceInfo};
 
 use super::cell::{Cell, KEY, Row, SLOTS};
 use super::container::Sink;
@@ -170,7 +170,7 @@ impl Parquet {
     }
 }
 
-impl Source for Parquet {
+impl RecordSource for Parquet {
     fn name(&self) -> &str {
         &self.name
     }
@@ -203,7 +203,7 @@ impl Source for Parquet {
         Ok(true)
     }
 
-    fn describe(&self) -> Description<'_> {
+    fn info(&self) -> SourceInfo<'_> {
         self.recorder.describe(&self.name, Vec::new())
     }
 }

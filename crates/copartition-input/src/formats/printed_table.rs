@@ -1,7 +1,7 @@
 //! Records as the rows of a table that was printed for people: by psql, MySQL, DuckDB or Spark's `show()`.
 
 use copartition_analysis::Error;
-use copartition_analysis::limits::MOST_FIELDS;
+use copartition_analysis::limits::MAX_FIELDS;
 use copartition_analysis::records::SkippedKind;
 
 use super::alignment::{Alignment, words};
@@ -114,7 +114,7 @@ impl Frame {
         let starts = |name: &&[u8]| *name != b"1" && line.trim_ascii_start().starts_with(name);
         self.alignment.is_some()
             && names.peek().is_some_and(starts)
-            && names.eq(words(line, MOST_FIELDS))
+            && names.eq(words(line, MAX_FIELDS))
     }
 
     /// Returns the fields of a row. If a field has a bar in it, only those below the header's bars count.

@@ -7,7 +7,8 @@ use copartition::key::KeyFormat;
 
 use copartition_analysis::Error;
 use copartition_analysis::records::{
-    Batch, By, Description, FirstValues, Labels, LogEntry, LostKeys, SkippedKind,
+    Batch, FirstValues, LabelInterner, LabelSource, LostKeys, RecordMetadata, SkippedKind,
+    SourceInfo,
 };
 
 use super::cell::{
@@ -27,7 +28,7 @@ use super::{cell, json_string, time};
 /// Checks the fields of rows, and keeps what is suspicious about them.
 pub(super) struct Recorder {
     layout: Arc<Layout>,
-    labels: Labels,
+    labels: LabelInterner,
     headers: HeaderNames,
     first_values: FirstValues,
     topic: Option<String>,
@@ -67,7 +68,7 @@ impl Recorder {
     pub(super) fn new(layout: Layout) -> Self {
         let is_named = |slot: &usize| match *slot {
             KEY | SLOTS.. => true,
-            LABEL => matches!(layout.fields.by, Some(By::Field(_))),
+            LABEL => matches!(layout.fields.by, Some(LabelSource::Field(_))),
             slot => layout.fields.named(slot).is_some(),
         };
         let unseen = (0..layout.names.len()).filter(|slot| layout.has(*slot)).filter(is_named);
@@ -76,7 +77,7 @@ impl Recorder {
     }
 
     fn with(layout: Arc<Layout>, topic: Option<String>, unseen: Vec<usize>) -> Self {
-        let labels = Labels::of_all(layout.fields.by.clone());
+        let labels = LabelInterner::new_unchecked(layout.fields.by.clone());
         let (headers, first_values, tally) = Default::default();
         let count = layout.fields.partitions;
         let (ledger, first_records) = (Ledger::new(count), FirstRecords::new(count));
@@ -117,7 +118,7 @@ impl Recorder {
     /// Returns a recorder for another thread. Labels are numbered in their order, and a chunk of
     /// events could be much larger than its text, so these are read in one thread.
     pub(super) fn fork(&self) -> Option<Self> {
-        let is_plain = self.labels.by().is_none() && !self.layout.fields.is_of_events();
+        let is_plain = self.labels.label_source().is_none() && !self.layout.fields.is_of_events();
         let is_ready = self.topic.is_some() || !self.layout.has(TOPIC);
         let fork = || Self {
             first_records: self.first_records.clone(),
@@ -153,13 +154,13 @@ impl Recorder {
     }
 
     /// Describes the input `name`. Its container's warnings come first.
-    pub(super) fn describe(&self, name: &str, warnings: Vec<String>) -> Description<'_> {
+    pub(super) fn describe(&self, name: &str, warnings: Vec<String>) -> SourceInfo<'_> {
         let skipped = self.ledger.skipped();
         // Lost keys have their own sentence, with the cause.
         let told = skipped.iter().filter(|it| it.kind != SkippedKind::LostKey);
         let warnings =
             warnings.into_iter().chain(self.warnings()).chain(told.map(ToString::to_string));
-        Description {
+        SourceInfo {
             topic: self.topic.as_deref(),
             labels: self.labels.texts(),
             first_values: self.first_values.values(),
@@ -167,15 +168,15 @@ impl Recorder {
             warnings: warnings.map(|warning| format!("{name}: {warning}")).collect(),
             skipped: skipped.into(),
             lost_keys: self.lost_keys(),
-            key_bytes: self.layout.key_bytes(),
-            ..Description::default()
+            key_fidelity: self.layout.key_bytes(),
+            ..SourceInfo::default()
         }
     }
 
     fn lost_keys(&self) -> Option<LostKeys> {
         let Tally { keys, lost_keys, why_lost, .. } = self.tally;
         let why_lost = why_lost.filter(|_| !self.lost_keys_kept());
-        why_lost.map(|why| LostKeys { lost: lost_keys, of: keys, why })
+        why_lost.map(|why| LostKeys { lost_records: lost_keys, keyed_records: keys, reason: why })
     }
 
     fn warnings(&self) -> Vec<String> {
@@ -221,7 +222,7 @@ impl Recorder {
         let unseen = self.unseen.iter().filter_map(|slot| layout.name(*slot));
         let unseen = unseen.map(|field| format!("no record has a field {field}"));
         let has_headers = layout.has(HEADERS);
-        let header = self.headers.warning(self.labels.by()).filter(|_| has_headers);
+        let header = self.headers.warning(self.labels.label_source()).filter(|_| has_headers);
         counted.chain(unseen).chain(header).filter(|_| tally.rows > 0).collect()
     }
 
@@ -265,9 +266,9 @@ impl Recorder {
         if self.first_values.wants_more() {
             self.keep_value(row.get(VALUE));
         }
-        let label = self.labels.by().is_some().then(|| self.label(row, timestamp));
-        let start = batch.next_key().len();
-        let written = key_writer::write(&self.layout, row, &mut self.text, batch.next_key())?;
+        let label = self.labels.label_source().is_some().then(|| self.label(row, timestamp));
+        let start = batch.key_buffer().len();
+        let written = key_writer::write(&self.layout, row, &mut self.text, batch.key_buffer())?;
         let is_valid = !matches!(written, Written::Null | Written::NullText);
         self.tally.keys += u64::from(is_valid);
         let mut skipped = None;
@@ -282,21 +283,21 @@ impl Recorder {
         let first = &self.first_records;
         if first.wants_more() || first.is_other_shape(row.shape) || row.unfinished.is_some() {
             let is_known = is_valid && !matches!(written, Written::Lost(_));
-            let key = batch.next_key().get(start..).filter(|key| is_known && !key.is_empty());
+            let key = batch.key_buffer().get(start..).filter(|key| is_known && !key.is_empty());
             skipped = self.compare_with_first(row, key.zip(partition))?.or(skipped);
         }
         if let Some(kind) = skipped {
             self.ledger.count(kind, row.line);
-            batch.next_key().truncate(start);
+            batch.key_buffer().truncate(start);
             return Ok(());
         }
         let (offset, label) = (offset.map(|offset| offset as i64), label.flatten());
-        let log = LogEntry { offset, timestamp, value_bytes, tombstone, label };
+        let log = RecordMetadata { offset, timestamp, value_bytes, tombstone, label };
         batch.push(is_valid, partition, weight, row.line, log);
         if let (Cell::Nested(json), Some(partition)) = (row.get(HEADERS), partition)
             && headers::name_partition(json, partition, self.layout.tool.has_base64_headers)
         {
-            batch.set_forwarded();
+            batch.mark_on_source_partition();
         }
         Ok(())
     }
@@ -361,7 +362,7 @@ impl Recorder {
     #[cold]
     fn keeps_lost(&mut self, why: &'static str) -> Result<bool, Error> {
         if self.layout.fields.purpose == Purpose::EachKey {
-            return Err(LostKeys::of_one(why).into());
+            return Err(LostKeys::single_key_message(why).into());
         }
         self.tally.lost_keys += 1;
         self.tally.why_lost.get_or_insert(why);
@@ -501,17 +502,17 @@ impl Recorder {
 
     fn label(&mut self, row: &Row<'_>, timestamp: Option<i64>) -> Option<u32> {
         let cell = row.get(LABEL);
-        let text = match (self.labels.by(), cell, row.get(HEADERS)) {
-            (Some(By::Header(name)), _, Cell::Nested(headers)) => {
+        let text = match (self.labels.label_source(), cell, row.get(HEADERS)) {
+            (Some(LabelSource::Header(name)), _, Cell::Nested(headers)) => {
                 let is_base64 = self.layout.tool.has_base64_headers;
                 self.headers.last_in_json(headers, name, is_base64).map(Into::into)
             }
-            (Some(By::Field(_)), Cell::Null | Cell::Nested(_), _) => {
+            (Some(LabelSource::Field(_)), Cell::Null | Cell::Nested(_), _) => {
                 Some(cell.to_string().into_bytes().into())
             }
             _ => cell.text(),
         };
-        self.labels.of(timestamp, text.as_deref())
+        self.labels.intern(timestamp, text.as_deref())
     }
 }
 
@@ -522,7 +523,10 @@ impl Sink for BatchSink<'_> {
 
     fn skip(&mut self, kind: SkippedKind, text: &[u8], line: u64) -> Result<(), At> {
         if kind == SkippedKind::CutKey && self.recorder.layout.fields.purpose == Purpose::EachKey {
-            return Err((line, LostKeys::of_one("a line-based dump cuts binary keys").into()));
+            return Err((
+                line,
+                LostKeys::single_key_message("a line-based dump cuts binary keys").into(),
+            ));
         }
         self.recorder.ledger.skip(kind, text, line)
     }

@@ -3,7 +3,7 @@
 use csv_core::{ReaderBuilder, Terminator};
 
 use copartition_analysis::Error;
-use copartition_analysis::limits::MOST_FIELDS;
+use copartition_analysis::limits::MAX_FIELDS;
 use copartition_analysis::records::SkippedKind;
 
 use super::cell::{Cell, KEY, PARTITION, Row, SLOTS};
@@ -350,11 +350,10 @@ impl Splitter {
             match text.get(at) {
                 Some(byte) if *byte == separator => {
                     self.ends.push(at);
-                    if self.ends.len() >= MOST_FIELDS {
-                        return Err(format!(
-                            "row must have at most {MOST_FIELDS} fields, got more"
-                        )
-                        .into());
+                    if self.ends.len() >= MAX_FIELDS {
+                        return Err(
+                            format!("row must have at most {MAX_FIELDS} fields, got more").into()
+                        );
                     }
                     start = at + 1;
                 }

@@ -5,7 +5,7 @@ use apache_avro::reader::datum::GenericDatumReader;
 use apache_avro::schema::ResolvedSchema;
 use apache_avro::types::Value;
 use apache_avro::writer::datum::GenericDatumWriter;
-use copartition_analysis::limits::LONGEST_HASHED_KEY;
+use copartition_analysis::limits::MAX_HASHED_KEY_BYTES;
 
 use super::avro_leniency::{accept_any_name, add_defaults, default_of, relaxed};
 use super::json::Json;
@@ -20,7 +20,7 @@ pub(super) struct Avro {
 impl Avro {
     pub(super) fn parse(text: &SchemaText) -> Result<Self, String> {
         // A key of a few bytes may claim to have a string of gigabytes.
-        apache_avro::util::max_allocation_bytes(LONGEST_HASHED_KEY);
+        apache_avro::util::max_allocation_bytes(MAX_HASHED_KEY_BYTES);
         accept_any_name();
         let references = text.references.iter().map(|(_, text)| relaxed(text));
         let references: Vec<String> = references.collect::<Result<_, _>>()?;

@@ -6,7 +6,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use copartition::key::{Candidate, candidates};
-use copartition_analysis::{Decode, Error, SchemaKey};
+use copartition_analysis::{Error, KeyDecoder, SchemaKey};
 use copartition_login::Properties;
 
 use super::format::Schema;
@@ -117,7 +117,7 @@ impl KeySchemas {
     }
 }
 
-impl Decode for KeySchemas {
+impl KeyDecoder for KeySchemas {
     fn decode(&self, key: &[u8]) -> Option<String> {
         let id = candidates(key).into_iter().find_map(|candidate| match candidate {
             Candidate::SchemaIdPrefix { schema_id, .. } => Some(schema_id),

@@ -1,7 +1,7 @@
 use std::time::{Duration, Instant};
 
 use copartition::PartitionCount;
-use copartition_analysis::{Coordinator, Error};
+use copartition_analysis::{CoordinatorInfo, Error};
 use copartition_login::Properties;
 
 use super::connection::{NO_SERVERS, OFFSETS, OWN, within};
@@ -20,7 +20,7 @@ pub fn find_coordinator(
     group: &str,
     properties: &Properties,
     timeout: Duration,
-) -> Result<Coordinator, Error> {
+) -> Result<CoordinatorInfo, Error> {
     let servers = properties.get("bootstrap.servers").filter(|servers| !servers.is_empty());
     let Some(servers) = servers else {
         return Err(Error::asked(NO_SERVERS));
@@ -40,5 +40,5 @@ pub fn find_coordinator(
     let (broker, address) = consumer.coordinator(group, deadline).map_err(of_servers)?;
     // Read after the coordinator, which may just have changed.
     let leaders = consumer.leaders(deadline).map_err(of_servers)?;
-    Ok(Coordinator { count, broker, address, leaders })
+    Ok(CoordinatorInfo { partition_count: count, broker, address, leaders })
 }

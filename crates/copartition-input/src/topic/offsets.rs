@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use copartition_analysis::{Error, check_period, moment_of, whole_number};
+use copartition_analysis::{Error, check_period, parse_timestamp_or_age, parse_unsigned};
 
 /// Where reading starts and ends in each partition, like kcat's `-o`.
 ///
@@ -39,7 +39,7 @@ enum Start {
 
 impl Offsets {
     /// Parses `beginning`, `end`, an offset, a negative number for the last records, `group:` and a
-    /// consumer group to start where it is, `s@` and a time to start at, or `e@` and a time to stop before, as [`moment_of`] reads it; `-1h` is
+    /// consumer group to start where it is, `s@` and a time to start at, or `e@` and a time to stop before, as [`parse_timestamp_or_age`] reads it; `-1h` is
     /// `s@1h`. If there are several starts or several ends, the last one wins.
     ///
     /// # Errors
@@ -49,7 +49,8 @@ impl Offsets {
         let mut offsets = Self::default();
         for word in words {
             let word = word.as_ref();
-            let number = |text: &str| whole_number::<i64>(text.as_bytes()).ok_or_else(|| not(word));
+            let number =
+                |text: &str| parse_unsigned::<i64>(text.as_bytes()).ok_or_else(|| not(word));
             match word {
                 "beginning" => offsets.start = Start::Beginning,
                 "end" => offsets.start = Start::End,
@@ -62,10 +63,12 @@ impl Offsets {
                     offsets.start = Start::Group(tail(word, 6).into())
                 }
                 _ => match (word.get(..1), word.get(..2)) {
-                    (_, Some("s@")) => offsets.start = Start::Time(moment_of(tail(word, 2))?),
-                    (_, Some("e@")) => offsets.end = Some(moment_of(tail(word, 2))?),
+                    (_, Some("s@")) => {
+                        offsets.start = Start::Time(parse_timestamp_or_age(tail(word, 2))?)
+                    }
+                    (_, Some("e@")) => offsets.end = Some(parse_timestamp_or_age(tail(word, 2))?),
                     (Some("-"), _) if word.ends_with(['s', 'm', 'h', 'd']) => {
-                        offsets.start = Start::Time(moment_of(tail(word, 1))?);
+                        offsets.start = Start::Time(parse_timestamp_or_age(tail(word, 1))?);
                     }
                     (Some("-"), _) => offsets.start = Start::Last(number(tail(word, 1))?),
                     _ => offsets.start = Start::At(number(word)?),

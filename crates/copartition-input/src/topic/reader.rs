@@ -9,7 +9,8 @@ use copartition::PartitionCount;
 use copartition_analysis::Error;
 use copartition_analysis::SOURCE_PARTITION_HEADERS;
 use copartition_analysis::records::{
-    Batch, By, Description, FirstValues, HiddenOffsets, Labels, LogEntry, Source,
+    Batch, FirstValues, HiddenOffsets, LabelInterner, LabelSource, RecordMetadata, RecordSource,
+    SourceInfo,
 };
 use copartition_login::Properties;
 
@@ -32,7 +33,7 @@ pub struct TopicRequest {
     /// The most records to read, evenly from the partitions, each from its start.
     pub sample: Option<u64>,
     /// What to group records by.
-    pub by: Option<By>,
+    pub by: Option<LabelSource>,
     /// How long a broker may take to answer.
     pub timeout: Duration,
 }
@@ -48,7 +49,7 @@ pub struct Topic {
     count: PartitionCount,
     consumer: Consumer,
     partitions: Vec<Partition>,
-    labels: Labels,
+    labels: LabelInterner,
     /// The header that records are grouped by.
     header: Option<CString>,
     timeout: Duration,
@@ -154,8 +155,8 @@ impl Topic {
         let (client, _) = Client::new(&settings, &own).map_err(Error::asked)?;
         let consumer = Consumer::new(&client, &topic).map_err(Error::asked)?;
         Ok(Self {
-            labels: Labels::new(by.as_ref(), &topic, "a live topic", |by| {
-                matches!(by, By::Header(_) | By::Hour | By::Field(_))
+            labels: LabelInterner::new(by.as_ref(), &topic, "a live topic", |by| {
+                matches!(by, LabelSource::Header(_) | LabelSource::Hour | LabelSource::Field(_))
             })?,
             header: header_name(by, &topic)?,
             name: topic,
@@ -259,7 +260,7 @@ const UP_TO_AN_END: [(&str, &str); 2] = [
     ("auto.offset.reset", "error"),
 ];
 
-impl Source for Topic {
+impl RecordSource for Topic {
     fn name(&self) -> &str {
         &self.name
     }
@@ -304,15 +305,15 @@ impl Source for Topic {
                         first_values.add(message.value().unwrap_or_default());
                     }
                     let header = header.as_deref().and_then(|header| message.header(header));
-                    let field = match labels.by() {
-                        Some(By::Field(name)) => {
+                    let field = match labels.label_source() {
+                        Some(LabelSource::Field(name)) => {
                             message.value().and_then(|it| value_field(it, name))
                         }
                         _ => None,
                     };
                     push(
                         &message,
-                        labels.of(message.timestamp(), header.or(field.as_deref())),
+                        labels.intern(message.timestamp(), header.or(field.as_deref())),
                         batch,
                     );
                     partition.is_open = partition.left > 0 && !partition.range.is_empty();
@@ -351,36 +352,36 @@ impl Source for Topic {
         Some(policy.contains("compact"))
     }
 
-    fn describe(&self) -> Description<'_> {
-        Description {
+    fn info(&self) -> SourceInfo<'_> {
+        SourceInfo {
             labels: self.labels.texts(),
             first_values: self.first_values.values(),
-            headers: &self.headers.0,
-            hidden: self.hidden(),
-            ..Description::default()
+            header_names: &self.headers.0,
+            hidden_offsets: self.hidden(),
+            ..SourceInfo::default()
         }
     }
 }
 
 pub(super) fn push(message: &Message<'_>, label: Option<u32>, batch: &mut Batch) {
-    let log = LogEntry {
+    let log = RecordMetadata {
         offset: Some(message.offset),
         timestamp: message.timestamp(),
         value_bytes: Some(message.value_bytes.unwrap_or(0) as u64),
         tombstone: Some(message.value_bytes.is_none()),
         label,
     };
-    batch.next_key().extend_from_slice(message.key.unwrap_or_default());
+    batch.key_buffer().extend_from_slice(message.key.unwrap_or_default());
     let line = u64::try_from(message.offset).unwrap_or(0);
     batch.push(message.key.is_some(), u32::try_from(message.partition).ok(), 1, line, log);
     let source = SOURCE_PARTITION_HEADERS.iter().find_map(|name| message.header(name));
     if source == Some(&message.partition.to_be_bytes()) {
-        batch.set_forwarded();
+        batch.mark_on_source_partition();
     }
 }
 
-fn header_name(by: Option<By>, topic: &str) -> Result<Option<CString>, Error> {
-    let Some(By::Header(name)) = by else {
+fn header_name(by: Option<LabelSource>, topic: &str) -> Result<Option<CString>, Error> {
+    let Some(LabelSource::Header(name)) = by else {
         return Ok(None);
     };
     let name = CString::new(name);

@@ -4,8 +4,8 @@ use std::ops::{ControlFlow, Range};
 use std::time::{Duration, Instant};
 
 use copartition::PartitionCount;
-use copartition_analysis::records::{Batch, Description, Source};
-use copartition_analysis::{Error, Extent, Sample};
+use copartition_analysis::records::{Batch, RecordSource, SourceInfo};
+use copartition_analysis::{Error, ReadExtent, SampledSource};
 
 use super::consumer::{Consumer, Event, Message};
 use super::offsets::{length, shares};
@@ -35,7 +35,7 @@ pub(super) struct TopicLogs {
 pub struct TopicSample {
     name: String,
     count: PartitionCount,
-    extent: Extent,
+    extent: ReadExtent,
     is_compacted: Option<bool>,
     headers: Vec<String>,
     /// `None` after they were returned.
@@ -44,13 +44,13 @@ pub struct TopicSample {
     since: Option<i64>,
 }
 
-impl Sample for TopicSample {
-    fn extent(&self) -> Extent {
+impl SampledSource for TopicSample {
+    fn extent(&self) -> ReadExtent {
         self.extent
     }
 }
 
-impl Source for TopicSample {
+impl RecordSource for TopicSample {
     fn name(&self) -> &str {
         &self.name
     }
@@ -66,13 +66,13 @@ impl Source for TopicSample {
         self.is_compacted
     }
 
-    fn describe(&self) -> Description<'_> {
-        Description {
+    fn info(&self) -> SourceInfo<'_> {
+        SourceInfo {
             topic: Some(&self.name),
             partition_count: Some(self.count),
-            headers: &self.headers,
+            header_names: &self.headers,
             skips_older_records: self.since.is_some(),
-            ..Description::default()
+            ..SourceInfo::default()
         }
     }
 }
@@ -119,7 +119,7 @@ impl Sampling {
         let sample = TopicSample {
             name,
             count,
-            extent: Extent { offsets, behind_transaction, ..Extent::default() },
+            extent: ReadExtent { offsets, behind_transaction, ..ReadExtent::default() },
             is_compacted: cleanup_policy.map(|policy| policy.contains("compact")),
             headers: Vec::new(),
             records: Some(Batch::new()),
@@ -142,9 +142,9 @@ impl Sampling {
 
     /// Returns the records, with what is unread.
     pub(super) fn finish(self) -> TopicSample {
-        let extent = Extent {
+        let extent = ReadExtent {
             skipped: total(self.plans.iter().map(SamplePlan::skipped)),
-            lacks_newest: !self.plans.iter().all(SamplePlan::has_newest),
+            is_missing_newest: !self.plans.iter().all(SamplePlan::has_newest),
             ..self.sample.extent
         };
         TopicSample { extent, ..self.sample }

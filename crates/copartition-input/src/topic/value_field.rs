@@ -1,6 +1,6 @@
 //! Reads a field of a record's value, for `--by field:NAME`.
 
-use copartition_analysis::records::json_fields;
+use copartition_analysis::records::for_each_json_field;
 
 /// Kafka refuses larger records by default, and the tree of a JSON text takes many times its bytes.
 const MOST_BYTES: usize = 4 << 20;
@@ -13,7 +13,7 @@ pub(super) fn value_field(value: &[u8], name: &str) -> Option<Vec<u8>> {
         [0, _, _, _, _, json @ ..] | json => json,
     };
     let mut found = None;
-    json_fields(&serde_json::from_slice(json).ok()?, &mut |path, text| {
+    for_each_json_field(&serde_json::from_slice(json).ok()?, &mut |path, text| {
         if path == name || found.is_none() && path.strip_prefix("payload.") == Some(name) {
             found = Some(text.unwrap_or(b"null").to_vec());
         }

@@ -4,8 +4,10 @@ use std::io::{self, Cursor, Read};
 
 use copartition::Rule;
 use copartition::key::KeyFormat;
-use copartition_analysis::records::{Batch, Source};
-use copartition_analysis::{Analysis, Answer, Error, SplitKeysOptions, Status, VerifyOptions};
+use copartition_analysis::records::{Batch, RecordSource};
+use copartition_analysis::{
+    Analysis, AnalysisResult, Error, SplitKeysOptions, Status, VerifyOptions,
+};
 use copartition_input::{Fields, Purpose, detect};
 use fastrand::Rng;
 
@@ -70,8 +72,8 @@ fn verdicts(file: &File, options: &str, pieces: Option<Rng>) -> Result<Verdicts,
         partition: it.partition.unwrap_or(u32::MAX),
     };
     let records = batches.iter().flat_map(Batch::records).map(record).collect();
-    let coverage = source.describe().coverage();
-    let verdict = |status: Status| match coverage.status(status) {
+    let coverage = source.info().coverage();
+    let verdict = |status: Status| match coverage.adjust_status(status) {
         Status::Unknown => None,
         status => Some(status != Status::Failed),
     };
@@ -80,14 +82,17 @@ fn verdicts(file: &File, options: &str, pieces: Option<Rng>) -> Result<Verdicts,
     Ok(Verdicts { is_right, is_whole, records })
 }
 
-fn status(mut analysis: impl Analysis<Answer: Answer>, batches: &[Batch]) -> Result<Status, Error> {
-    analysis.add(&mut Again(batches.iter()))?;
+fn status(
+    mut analysis: impl Analysis<Output: AnalysisResult>,
+    batches: &[Batch],
+) -> Result<Status, Error> {
+    analysis.read_source(&mut Again(batches.iter()))?;
     Ok(analysis.finish()?.status())
 }
 
 struct Again<'a>(std::slice::Iter<'a, Batch>);
 
-impl Source for Again<'_> {
+impl RecordSource for Again<'_> {
     fn name(&self) -> &'static str {
         "orders"
     }
@@ -96,13 +101,13 @@ impl Source for Again<'_> {
         batch.clear();
         let Some(next) = self.0.next() else { return Ok(false) };
         for record in next.records() {
-            batch.next_key().extend_from_slice(record.key.unwrap_or_default());
+            batch.key_buffer().extend_from_slice(record.key.unwrap_or_default());
             batch.push(
                 record.key.is_some(),
                 record.partition,
                 record.weight,
                 record.line,
-                record.log,
+                record.metadata,
             );
         }
         Ok(true)

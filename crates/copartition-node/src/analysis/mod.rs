@@ -9,10 +9,10 @@ mod records;
 use std::collections::HashSet;
 
 use copartition::key::KeyFormat;
-use copartition_analysis::records::JsonEvents;
+use copartition_analysis::records::JsonEventSource;
 use copartition_analysis::{
-    self as analysis, Allowed, Analysis, CheckConfigOptions, ChooseKeyOptions, CompareOptions,
-    ExplainOptions, IdentifyOptions, KeysForOptions, PlanOptions, SimulatedAssigner,
+    self as analysis, Analysis, CheckConfigOptions, ChooseKeyOptions, CompareOptions,
+    ExplainOptions, IdentifyOptions, KeysForOptions, MismatchLimit, PlanOptions, SimulatedAssigner,
     SplitKeysOptions, SpreadOptions, VerifyOptions,
 };
 use napi::{Env, ValueType};
@@ -83,7 +83,7 @@ fn verify(
                 partitioner: partitioner.0.as_ref().map(|name| name.0),
                 since: given.get(c"since", time)?,
                 history: given.get(c"history", key::read_text)?,
-                only: given
+                only_keys: given
                     .get(c"only", |keys, name| read_key_set(list, name, keys, records.format))?,
                 max_mismatch: given.get(c"maxMismatch", read_allowed)?,
                 min_keys: given.get(c"minKeys", read_size)?,
@@ -104,7 +104,8 @@ fn spread(
     partitioner: Optional<PartitionerName>,
     options: Value<'_>,
 ) -> napi::Result<String> {
-    let assigner = |it, name| Ok(SimulatedAssigner::read(name, &key::read_text(it, name)?)?);
+    let assigner =
+        |it, name| Ok(SimulatedAssigner::parse_option(name, &key::read_text(it, name)?)?);
     let seed = |it, name| Ok(whole_number::read(it, name, 0..=*whole_number::SAFE.end())? as u64);
     json(list.env, || {
         let (records, options) = Options::read(options, |given| {
@@ -141,11 +142,11 @@ fn compare(list: Value<'_>, topics: Value<'_>, options: Value<'_>) -> napi::Resu
             };
             let columns =
                 records.columns(list, &format!("{name}.keys"), given.property(c"keys")?)?;
-            let mut topic = options.topic(name, count::read(given.property(c"partitions")?)?);
-            columns.read(|source| topic.add(source))?;
+            let mut topic = options.new_topic(name, count::read(given.property(c"partitions")?)?);
+            columns.read(|source| topic.read_source(source))?;
             Ok(topic)
         })?;
-        Ok(options.answer(&topics)?)
+        Ok(options.run(&topics)?)
     })
 }
 
@@ -155,7 +156,7 @@ fn plan(env: Env, list: Value<'_>, options: Value<'_>) -> napi::Result<String> {
         let (partitions, options, keys, records) = Options::read(options, |given| {
             let partitions = given.value(c"partitions")?;
             let options = PlanOptions {
-                to: given.get(c"to", |it, _| count::read(it))?,
+                to_partitions: given.get(c"to", |it, _| count::read(it))?,
                 partitioner: given.get(c"partitioner", |it, _| name::partitioner(it))?,
                 to_partitioner: given.get(c"toPartitioner", |it, _| name::partitioner(it))?,
                 ..Default::default()
@@ -165,7 +166,7 @@ fn plan(env: Env, list: Value<'_>, options: Value<'_>) -> napi::Result<String> {
         let undefined = Value::new(env, ())?;
         let n = count::read(partitions.unwrap_or(undefined))?;
         if keys.or(records.observed).or(records.weights).is_none() && records.format.is_none() {
-            return Ok(options.answer(n)?);
+            return Ok(options.run_without_records(n)?);
         }
         run(options.start(n)?, records.columns(list, "keys", keys.unwrap_or(undefined))?)
     })
@@ -184,7 +185,7 @@ fn explain(key: Value<'_>, partitions: Count, options: Value<'_>) -> napi::Resul
             None => unsafe { key::read(key, &mut buffer) }?,
             Some(it) => key_format::encode(key, KeyName::Single, it, &mut buffer, &mut encoded)?,
         };
-        Ok(options.answer(bytes, partitions.0))
+        Ok(options.run(bytes, partitions.0))
     })
 }
 
@@ -214,7 +215,7 @@ fn choose_key(
         })?;
         let mut analysis = options.start()?;
         let events = Records::default().columns(list, "events", events)?;
-        events.read(|texts| analysis.add(&mut JsonEvents::new(texts, weight)))?;
+        events.read(|texts| analysis.read_source(&mut JsonEventSource::new(texts, weight)))?;
         Ok(analysis.finish()?)
     })
 }
@@ -235,18 +236,18 @@ fn keys_for(
         let options = Options::read(options, |given| {
             Ok(KeysForOptions {
                 partitioner: partitioner.0.as_ref().map(|name| name.0),
-                partition: given.get(c"partition", one_or_many)?.unwrap_or_default(),
-                each: given.get(c"each", positive)?,
+                partitions: given.get(c"partition", one_or_many)?.unwrap_or_default(),
+                keys_per_partition: given.get(c"each", positive)?,
                 prefix: given.get(c"prefix", key::read_text)?,
             })
         })?;
-        Ok(options.answer(partitions.0)?)
+        Ok(options.run(partitions.0)?)
     })
 }
 
 #[napi(catch_unwind)]
 fn probe_keys(env: Env, partitions: Count) -> napi::Result<String> {
-    json(env, || Ok(analysis::probe_keys(partitions.0)))
+    json(env, || Ok(analysis::make_probe_keys(partitions.0)))
 }
 
 /// Each setting is `name=value`.
@@ -259,7 +260,8 @@ fn check_config(
 ) -> napi::Result<String> {
     json(list.env, || {
         let settings = settings.0.map_or(Ok(Vec::new()), |it| texts(list, "settings", it))?;
-        Ok(CheckConfigOptions { settings, like: like.0.map(|name| name.0) }.answer(&client.0)?)
+        Ok(CheckConfigOptions { settings, target_partitioner: like.0.map(|name| name.0) }
+            .run(&client.0)?)
     })
 }
 
@@ -268,8 +270,8 @@ fn json<T: Serialize>(env: Env, ask: impl FnOnce() -> Result<T, Failure>) -> nap
         .map_err(|why| napi::Error::from_reason(why.to_string()))
 }
 
-fn run<A: Analysis>(mut analysis: A, columns: Columns<'_>) -> Result<A::Answer, Failure> {
-    columns.read(|source| analysis.add(source))?;
+fn run<A: Analysis>(mut analysis: A, columns: Columns<'_>) -> Result<A::Output, Failure> {
+    columns.read(|source| analysis.read_source(source))?;
     Ok(analysis.finish()?)
 }
 
@@ -309,7 +311,7 @@ fn texts(list: Value<'_>, what: &str, texts: Value<'_>) -> Result<Vec<String>, F
 /// Milliseconds since 1970, text, or a `Date`.
 fn time(time: Value<'_>, what: &str) -> Result<i64, Failure> {
     if let Some(text) = time.string()? {
-        return Ok(analysis::moment_of(&text)?);
+        return Ok(analysis::parse_timestamp_or_age(&text)?);
     }
     if let Some(milliseconds) = time.date()?.filter(|time| !time.is_nan()) {
         return Ok(milliseconds as i64);
@@ -321,9 +323,11 @@ fn time(time: Value<'_>, what: &str) -> Result<i64, Failure> {
     }
 }
 
-fn read_allowed(most: Value<'_>, what: &str) -> Result<Allowed, Failure> {
+fn read_allowed(most: Value<'_>, what: &str) -> Result<MismatchLimit, Failure> {
     match most.kind()? {
-        ValueType::String | ValueType::Number => Ok(Allowed::read(what, &most.printed()?)?),
+        ValueType::String | ValueType::Number => {
+            Ok(MismatchLimit::parse_option(what, &most.printed()?)?)
+        }
         _ => Err(type_error(what, "a number or a string", most)),
     }
 }

@@ -6,7 +6,7 @@ use copartition::Error;
 use copartition::column::KeyStore;
 use copartition::key::KeyFormat;
 use copartition_analysis as analysis;
-use copartition_analysis::records::{Given, LogEntry, Rows, Source};
+use copartition_analysis::records::{InMemorySource, RecordMetadata, RecordSource, RecordWriter};
 use napi::{Env, ValueType};
 
 use crate::columns::key_column;
@@ -164,16 +164,16 @@ impl Columns<'_> {
     /// code, such as a getter.
     pub(crate) fn read(
         &self,
-        add: impl FnOnce(&mut dyn Source) -> Result<(), analysis::Error>,
+        add: impl FnOnce(&mut dyn RecordSource) -> Result<(), analysis::Error>,
     ) -> Result<(), Failure> {
         self.check_lengths()?;
         let mut failed = None;
-        let mut given = Given::new(&self.keys.name, |rows| {
+        let mut given = InMemorySource::new(&self.keys.name, |rows| {
             // SAFETY: `fill` copies what it reads into `rows`, and keeps no JavaScript value.
             let filled = unsafe { scoped(self.env, || self.fill(rows)) };
             filled.map_err(|why| {
                 failed = Some(why);
-                rows.refuse("not read")
+                rows.record_error("not read")
             })
         });
         let added = add(&mut given);
@@ -199,21 +199,21 @@ impl Columns<'_> {
         }
     }
 
-    fn fill(&self, rows: &mut Rows<'_>) -> Result<(), Failure> {
+    fn fill(&self, rows: &mut RecordWriter<'_>) -> Result<(), Failure> {
         let (mut buffer, mut encoded) = (KeyBuffer::new(), Vec::new());
-        while !rows.is_full() && rows.index() < self.keys.length.into() {
-            let at = rows.index() as u32;
+        while !rows.is_full() && rows.next_index() < self.keys.length.into() {
+            let at = rows.next_index() as u32;
             let element = self.keys.listed.map(|keys| keys.element(at)).transpose()?;
             let partition = number(&self.observed, at, 0..=i32::MAX.into())?;
             let weight = number(&self.weights, at, 0..=*whole_number::SAFE.end())?;
             let label = value(&self.labels, at, |label, place| key::read_text(label, place))?;
-            let log = LogEntry {
+            let log = RecordMetadata {
                 offset: value(&self.offsets, at, long)?,
                 timestamp: value(&self.timestamps, at, long)?,
                 tombstone: value(&self.tombstones, at, |it, place| {
                     it.truth()?.ok_or_else(|| type_error(place, "a boolean or null", it))
                 })?,
-                ..LogEntry::default()
+                ..RecordMetadata::default()
             };
             // Read last, since the user's code (a getter) could move or free the bytes.
             let place = Place { name: &self.keys.name, at };

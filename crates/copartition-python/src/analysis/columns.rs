@@ -3,7 +3,7 @@
 use copartition::Error;
 use copartition::key::KeyFormat;
 use copartition_analysis as analysis;
-use copartition_analysis::records::{Given, LogEntry, Rows, Source};
+use copartition_analysis::records::{InMemorySource, RecordMetadata, RecordSource, RecordWriter};
 use pyo3::prelude::*;
 use pyo3::types::{PyIterator, PyList, PyString};
 
@@ -55,15 +55,15 @@ impl Columns {
         &self,
         py: Python<'_>,
         name: &str,
-        add: impl FnOnce(&mut dyn Source) -> Result<(), analysis::Error> + Send,
+        add: impl FnOnce(&mut dyn RecordSource) -> Result<(), analysis::Error> + Send,
     ) -> PyResult<()> {
         let mut open = Open::new(self, py, name)?;
         let mut raised = None;
         let added = py.detach(|| {
-            let mut given = Given::new(name, |rows| {
+            let mut given = InMemorySource::new(name, |rows| {
                 Python::attach(|py| open.fill(py, rows)).map_err(|why| {
                     raised = Some(why);
-                    rows.refuse("the iterable has raised")
+                    rows.record_error("the iterable has raised")
                 })
             });
             add(&mut given)
@@ -106,13 +106,13 @@ impl Open {
         })
     }
 
-    fn fill(&mut self, py: Python<'_>, rows: &mut Rows<'_>) -> PyResult<()> {
+    fn fill(&mut self, py: Python<'_>, rows: &mut RecordWriter<'_>) -> PyResult<()> {
         py.check_signals()?;
         while !rows.is_full() {
             let Some(key) = self.keys.next(py)? else {
-                return self.at_end(py, rows.index());
+                return self.at_end(py, rows.next_index());
             };
-            let row = Row { index: rows.index(), keys: &self.keys };
+            let row = Row { index: rows.next_index(), keys: &self.keys };
             let observed = row.of(py, &mut self.observed)?;
             let weight = row.of(py, &mut self.weights)?;
             let label = row.of(py, &mut self.labels)?;
@@ -122,11 +122,11 @@ impl Open {
 
             let partition = row.number(observed.as_ref(), "observed", 0..=i32::MAX as u32)?;
             let weight = row.number(weight.as_ref(), "weights", 0..=i64::MAX)?;
-            let log = LogEntry {
+            let log = RecordMetadata {
                 offset: row.number(offset.as_ref(), "offsets", 0..=i64::MAX)?,
                 timestamp: row.number(timestamp.as_ref(), "timestamps", i64::MIN..=i64::MAX)?,
                 tombstone: tombstone.map(|it| row.flag(&it, "tombstones")).transpose()?,
-                ..LogEntry::default()
+                ..RecordMetadata::default()
             };
             let label = label.as_ref().map(|label| row.text(label, "labels")).transpose()?;
             let argument = Argument::Row { column: &self.keys.name, index: row.index };

@@ -10,11 +10,11 @@ use std::collections::HashSet;
 
 use copartition::key::KeyFormat;
 use copartition::{ErrorId, PartitionCount, Placement, Resolved};
-use copartition_analysis::records::JsonEvents;
-use copartition_analysis::report::Screen;
+use copartition_analysis::records::JsonEventSource;
+use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
-    self as analysis, Allowed, Analysis, Answer, CheckConfigOptions, ChooseKeyOptions,
-    CompareOptions, ExplainOptions, IdentifyOptions, KeysForOptions, PlanOptions,
+    self as analysis, Analysis, AnalysisResult, CheckConfigOptions, ChooseKeyOptions,
+    CompareOptions, ExplainOptions, IdentifyOptions, KeysForOptions, MismatchLimit, PlanOptions,
     SimulatedAssigner, SplitKeysOptions, SpreadOptions, VerifyOptions, defaults,
 };
 use pyo3::exceptions::PyValueError;
@@ -36,7 +36,8 @@ use crate::exports::settings::text;
 type Reported = (String, (String, String, String, String), bool);
 
 /// The text of a report has this many columns.
-const SCREEN: Screen = Screen { width: 100, has_color: false, with_details: false };
+const SCREEN: TerminalOptions =
+    TerminalOptions { width: 100, has_color: false, show_details: false };
 
 /// The name of the given records in reports.
 const NAME: &str = "the topic";
@@ -67,7 +68,7 @@ pub(crate) fn place_records(
 /// How keys are read for a partitioner that does not hash the key itself.
 #[pyfunction]
 pub(crate) fn input_note(partitioner: &Bound<'_, PyAny>) -> PyResult<Option<String>> {
-    Ok(analysis::input_note(resolved(partitioner, "")?.partitioner))
+    Ok(analysis::hashed_input_note(resolved(partitioner, "")?.partitioner))
 }
 
 /// The keys that are on more than one partition.
@@ -88,7 +89,7 @@ pub(crate) fn verify(py: Python<'_>, columns: Columns, asked: Arguments<'_>) -> 
         min_keys: asked.nullable("min_keys", count)?,
         top: asked.get("top", count)?,
         since: asked.nullable("since", time)?,
-        only: asked.nullable("only", |keys, _| only_keys(keys, columns.key_format(py)?))?,
+        only_keys: asked.nullable("only", |keys, _| only_keys(keys, columns.key_format(py)?))?,
         ..Default::default()
     };
     analyze(py, &columns, options.start(n))
@@ -105,11 +106,11 @@ pub(crate) fn compare(
     let mut read = Vec::new();
     for (name, columns, partitions) in topics {
         let keys = format!("{name}.keys");
-        let mut topic = options.topic(name, partition_count::read(&partitions)?);
-        columns.read(py, &keys, |source| topic.add(source))?;
+        let mut topic = options.new_topic(name, partition_count::read(&partitions)?);
+        columns.read(py, &keys, |source| topic.read_source(source))?;
         read.push(topic);
     }
-    report(py, NAME, || options.answer(&read))
+    report(py, NAME, || options.run(&read))
 }
 
 /// What moves when the count or the partitioner changes.
@@ -123,13 +124,13 @@ pub(crate) fn plan(
     let n = asked.partitions()?;
     let options = PlanOptions {
         partitioner: asked.nullable("partitioner", resolved)?,
-        to: asked.nullable("to", |to, _| partition_count::read(to))?,
+        to_partitions: asked.nullable("to", |to, _| partition_count::read(to))?,
         to_partitioner: asked.nullable("to_partitioner", resolved)?,
         ..Default::default()
     };
     match columns {
         Some(columns) => analyze(py, &columns, options.start(n)),
-        None => report(py, "", || options.answer(n)),
+        None => report(py, "", || options.run_without_records(n)),
     }
 }
 
@@ -159,7 +160,7 @@ pub(crate) fn explain(
     let n = partition_count::read(partitions)?;
     let bytes = key::read_formatted(key, key_format)?;
     let options = ExplainOptions { all, ..Default::default() };
-    report(key.py(), "", || Ok(options.answer(bytes.as_deref(), n)))
+    report(key.py(), "", || Ok(options.run(bytes.as_deref(), n)))
 }
 
 /// Which field, or which fields together, make a good key; the columns' keys are events in JSON.
@@ -177,7 +178,9 @@ pub(crate) fn choose_key(
     };
     let weight = asked.nullable("weight", string)?;
     let mut analysis = options.start().map_err(|why| raise_input(py, &why))?;
-    columns.read(py, "events", |texts| analysis.add(&mut JsonEvents::new(texts, weight)))?;
+    columns.read(py, "events", |texts| {
+        analysis.read_source(&mut JsonEventSource::new(texts, weight))
+    })?;
     report(py, "the events", || analysis.finish())
 }
 
@@ -187,18 +190,19 @@ pub(crate) fn keys_for(py: Python<'_>, asked: Arguments<'_>) -> PyResult<Reporte
     let n = asked.partitions()?;
     let options = KeysForOptions {
         partitioner: asked.get("partitioner", resolved)?,
-        partition: asked.get("partition", partition_list)?.unwrap_or_default(),
-        each: asked.get("each", |it, name| whole_number::read(it, name, 1..=u32::MAX as usize))?,
+        partitions: asked.get("partition", partition_list)?.unwrap_or_default(),
+        keys_per_partition: asked
+            .get("each", |it, name| whole_number::read(it, name, 1..=u32::MAX as usize))?,
         prefix: asked.get("prefix", string)?,
     };
-    report(py, "", || options.answer(n))
+    report(py, "", || options.run(n))
 }
 
 /// Keys that show which partitioner a service uses.
 #[pyfunction]
 pub(crate) fn probe_keys(partitions: &Bound<'_, PyAny>) -> PyResult<Reported> {
     let n = partition_count::read(partitions)?;
-    report(partitions.py(), "", || Ok(analysis::probe_keys(n)))
+    report(partitions.py(), "", || Ok(analysis::make_probe_keys(n)))
 }
 
 /// What a client's configuration does; each setting is `name=value`.
@@ -214,13 +218,13 @@ pub(crate) fn check_config(
         string(&setting?, &format!("settings[{index}]"))
     };
     let options = CheckConfigOptions {
-        like: Some(text(like, ErrorId::UnknownPartitioner)?.into()),
+        target_partitioner: Some(text(like, ErrorId::UnknownPartitioner)?.into()),
         settings: iterator("settings", settings)?
             .enumerate()
             .map(setting)
             .collect::<PyResult<_>>()?,
     };
-    let checked = options.answer(name).map_err(|error| raise(py, &error))?;
+    let checked = options.run(name).map_err(|error| raise(py, &error))?;
     report(py, "", || Ok(checked))
 }
 
@@ -260,22 +264,27 @@ fn analyze(
     started: Result<impl Analysis + Send, analysis::Error>,
 ) -> PyResult<Reported> {
     let mut analysis = started.map_err(|why| raise_input(py, &why))?;
-    columns.read(py, "keys", |source| analysis.add(source))?;
+    columns.read(py, "keys", |source| analysis.read_source(source))?;
     report(py, NAME, || analysis.finish())
 }
 
 /// Computes without Python's lock, and returns the answer as JSON, and its report; `name` is that of
 /// the records.
-fn report<A: Answer>(
+fn report<A: AnalysisResult>(
     py: Python<'_>,
     name: &str,
     ask: impl FnOnce() -> Result<A, analysis::Error> + Send,
 ) -> PyResult<Reported> {
     let reported: Result<_, analysis::Error> = py.detach(|| {
         let answer = ask()?;
-        let [short, long] =
-            [defaults::TOP, usize::MAX].map(|most| answer.report(name, most).alone());
-        let report = (long.verdict().to_string(), short.text(SCREEN), long.fragment(), long.page());
+        let [short, long] = [defaults::TOP, usize::MAX]
+            .map(|most| answer.to_report(name, most).without_next_steps());
+        let report = (
+            long.headline().to_string(),
+            short.to_text(SCREEN),
+            long.to_html_fragment(),
+            long.to_html_page(),
+        );
         Ok((serde_json::to_string(&answer), report, answer.status() == analysis::Status::Passed))
     });
     let (json, report, passed) = reported.map_err(|why| raise_input(py, &why))?;
@@ -304,7 +313,8 @@ fn count(number: &Bound<'_, PyAny>, what: &str) -> PyResult<usize> {
 fn time(time: &Bound<'_, PyAny>, what: &str) -> PyResult<i64> {
     let refused = |why: String| raise_input(time.py(), &analysis::Error::asked(why));
     if let Ok(text) = time.cast::<PyString>() {
-        return analysis::moment_of(text.to_str()?).map_err(|why| raise_input(time.py(), &why));
+        return analysis::parse_timestamp_or_age(text.to_str()?)
+            .map_err(|why| raise_input(time.py(), &why));
     }
     let Some(seconds) = time.getattr_opt("timestamp")? else {
         return whole_number::read(time, what, i64::MIN..=i64::MAX);
@@ -317,17 +327,17 @@ fn time(time: &Bound<'_, PyAny>, what: &str) -> PyResult<i64> {
     Ok((seconds * 1000.0).floor() as i64)
 }
 
-fn allowed(allowed: &Bound<'_, PyAny>, what: &str) -> PyResult<Allowed> {
+fn allowed(allowed: &Bound<'_, PyAny>, what: &str) -> PyResult<MismatchLimit> {
     let given = match (WholeNumber::of(allowed)?, allowed.cast::<PyString>()) {
         (_, Ok(text)) => text.to_str()?.to_string(),
         (WholeNumber::Is(number), _) => number.to_string(),
         (WholeNumber::TooLarge(got) | WholeNumber::Not(got), _) => got,
     };
-    Allowed::read(what, &given).map_err(|why| raise_input(allowed.py(), &why))
+    MismatchLimit::parse_option(what, &given).map_err(|why| raise_input(allowed.py(), &why))
 }
 
 fn assigner(text: &Bound<'_, PyAny>, what: &str) -> PyResult<SimulatedAssigner> {
-    let assigner = SimulatedAssigner::read(what, read_text(text, what)?);
+    let assigner = SimulatedAssigner::parse_option(what, read_text(text, what)?);
     assigner.map_err(|why| raise_input(text.py(), &why))
 }
 

@@ -6,17 +6,17 @@ use crate::secret::Secret;
 #[derive(Clone, Debug)]
 pub struct FileSetting {
     /// The way from the start of the file to the setting.
-    pub place: Vec<Step>,
+    pub path: Vec<PathSegment>,
     /// Its value.
     pub value: SettingValue,
     /// How many steps of `place` are surely names. The others were cut out of a value and may be a
     /// password, so they are shown only if the setting is about partitions.
-    pub public_steps: usize,
+    pub public_segment_count: usize,
 }
 
 /// One step on the way to a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Step {
+pub enum PathSegment {
     /// Into the document with this number, from 1.
     Document(usize),
     /// Into a member, a section or a variable. The name may have several levels, such as `a.b`.
@@ -41,19 +41,19 @@ pub enum SettingValue {
     /// The rest of a line in an INI file, with its quotes.
     Ini(Secret),
     /// The value is encrypted, or is in another file.
-    Elsewhere,
+    External,
     /// The value holds more settings, which could not be read.
-    Unread,
+    Unparsed,
 }
 
 impl FileSetting {
     /// Makes a setting whose steps are all names.
-    pub fn new(place: Vec<Step>, value: SettingValue) -> Self {
-        Self { public_steps: place.len(), place, value }
+    pub fn new(place: Vec<PathSegment>, value: SettingValue) -> Self {
+        Self { public_segment_count: place.len(), path: place, value }
     }
 
     /// Returns the text of the value, if it has one.
-    pub fn text(&self) -> Option<&str> {
+    pub fn value_text(&self) -> Option<&str> {
         match &self.value {
             SettingValue::Exact(text) | SettingValue::Property(text) | SettingValue::Ini(text) => {
                 Some(text.expose())
@@ -63,19 +63,24 @@ impl FileSetting {
     }
 
     /// Returns the whole name, with a dot between its levels.
-    pub fn name(&self) -> String {
-        dotted(&self.place)
+    pub fn dotted_name(&self) -> String {
+        dotted(&self.path)
     }
 
     /// Returns the text of the setting that has these `names` inside the place `outer`.
-    pub fn find<'a>(all: &'a [Self], outer: &[Step], names: &[&str]) -> Option<&'a str> {
-        let is_it =
-            |inner: &[Step]| inner.iter().map(Step::name).eq(names.iter().copied().map(Some));
-        all.iter().find(|it| it.place.strip_prefix(outer).is_some_and(is_it))?.text()
+    pub fn find_value<'a>(
+        all: &'a [Self],
+        outer: &[PathSegment],
+        names: &[&str],
+    ) -> Option<&'a str> {
+        let is_it = |inner: &[PathSegment]| {
+            inner.iter().map(PathSegment::name).eq(names.iter().copied().map(Some))
+        };
+        all.iter().find(|it| it.path.strip_prefix(outer).is_some_and(is_it))?.value_text()
     }
 }
 
-impl Step {
+impl PathSegment {
     /// Returns the name, if the step has one.
     pub fn name(&self) -> Option<&str> {
         match self {
@@ -91,16 +96,16 @@ impl Step {
 
 /// Joins steps with dots. A name must not have a sign that ends one, or its value would be shown as a
 /// part of it. .NET writes `:` between levels.
-pub(super) fn dotted(steps: &[Step]) -> String {
+pub(super) fn dotted(steps: &[PathSegment]) -> String {
     let ends = |c: char| c.is_whitespace() || "=('\"".contains(c);
     let levels = steps.iter().filter_map(|step| match step {
-        Step::Document(1) | Step::File | Step::Options => None,
-        Step::Document(number) => Some(format!("document{number}")),
-        Step::Name(name) => {
+        PathSegment::Document(1) | PathSegment::File | PathSegment::Options => None,
+        PathSegment::Document(number) => Some(format!("document{number}")),
+        PathSegment::Name(name) => {
             let name = without_password(name.trim_matches(['"', '\'']));
             Some(name.replace(':', ".").replace(ends, "_"))
         }
-        Step::Item(index) => Some(index.to_string()),
+        PathSegment::Item(index) => Some(index.to_string()),
     });
     levels.collect::<Vec<_>>().join(".")
 }

@@ -2,17 +2,17 @@
 //! wrong.
 //!
 //! One file can configure several producers, so `scopes/` first groups the settings by producer.
-//! `given.rs` then looks up each producer's settings in two tables. A **row** of the core's
+//! `client_config.rs` then looks up each producer's settings in two tables. A **row** of the core's
 //! [`CLIENTS`] says which partitioner a setting selects. A **fact** of `facts.rs` says what the
-//! rows cannot, such as that a version ignores the setting. `merged.rs` combines the results.
+//! rows cannot, such as that a version ignores the setting. `merge.rs` combines the results.
 
 mod choice;
+mod client_config;
 mod facts;
 mod file_setting;
 mod frameworks;
-mod given;
 mod java_class;
-mod merged;
+mod merge;
 mod quotes;
 mod report;
 mod scopes;
@@ -25,12 +25,12 @@ use copartition::{
 };
 use serde::Serialize;
 
-pub use self::file_setting::{FileSetting, SettingValue, Step};
-use self::given::ClientConfig;
-use self::merged::Merged;
+use self::client_config::ClientConfig;
+pub use self::file_setting::{FileSetting, PathSegment, SettingValue};
+use self::merge::Merged;
 use self::scopes::{Entries, Scopes};
-use crate::answer::SCHEMA;
-use crate::clients::settings;
+use crate::answer::SCHEMA_VERSION;
+use crate::clients::find_matching_settings;
 use crate::defaults;
 use crate::deprecated;
 use crate::limits::MOST_SETTINGS;
@@ -198,10 +198,10 @@ const CONFIRM: &str = "a configuration does not prove what runs: send the keys t
 #[derive(Clone, Default)]
 pub struct CheckConfigOptions {
     /// Lines in the client's own words: `partitioner=murmur2_random`, `'partitioner': 'murmur2_random'`
-    /// or what [`settings()`] returns. If two contradict each other, the last one wins.
+    /// or what [`find_matching_settings()`] returns. If two contradict each other, the last one wins.
     pub settings: Vec<String>,
     /// The name of the partitioner to compare with; [`defaults::PARTITIONER`] by default.
-    pub like: Option<String>,
+    pub target_partitioner: Option<String>,
 }
 
 impl CheckConfigOptions {
@@ -220,14 +220,14 @@ impl CheckConfigOptions {
     /// use copartition_analysis::{CheckConfigOptions, Effect};
     ///
     /// let settings = vec!["partitioner=consistent".into(), "sticky.partitioning.linger.ms=50".into()];
-    /// let checked = CheckConfigOptions { settings, like: None }.answer("confluent-kafka")?;
+    /// let checked = CheckConfigOptions { settings, target_partitioner: None }.run("confluent-kafka")?;
     /// assert_eq!(checked.partitioner, Some("librdkafka:consistent"));
     /// assert_eq!(checked.settings[1].effect, Effect::Ignored);
     /// assert!(!checked.like.unwrap().same_keys);
     /// # Ok::<(), copartition::Error>(())
     /// ```
-    pub fn answer(&self, client: &str) -> Result<CheckedConfig, Error> {
-        self.answer_with_file(client, &[])
+    pub fn run(&self, client: &str) -> Result<CheckedConfig, Error> {
+        self.run_with_file(client, &[])
     }
 
     /// Returns the same for the settings of a file, which those of the options replace. There is one
@@ -235,8 +235,8 @@ impl CheckConfigOptions {
     ///
     /// # Errors
     ///
-    /// As for [`answer`](Self::answer), and more than 200 producers.
-    pub fn answer_with_file(
+    /// As for [`run`](Self::run), and more than 200 producers.
+    pub fn run_with_file(
         &self,
         client: &str,
         file: &[FileSetting],
@@ -250,7 +250,7 @@ impl CheckConfigOptions {
         let merged = Merged::new(&given, &scopes);
         let decision = merged.decision;
         let own = decision.partitioner;
-        let other = resolve(self.like.as_deref().unwrap_or(defaults::PARTITIONER))?;
+        let other = resolve(self.target_partitioner.as_deref().unwrap_or(defaults::PARTITIONER))?;
         let likeness = |own: Option<&Partitioner>, undo| {
             own.map(|own| ClientLikeness::new(client, own, other.partitioner, undo)).transpose()
         };
@@ -274,7 +274,7 @@ impl CheckConfigOptions {
             version_note = version_note.and_then(VersionNote::with_known_back_end);
         }
         Ok(CheckedConfig {
-            schema: SCHEMA,
+            schema: SCHEMA_VERSION,
             client: given.client,
             version: given.version.map(Into::into),
             version_note: version_note.map(|note| note.to_string()),
@@ -308,7 +308,7 @@ impl ClientLikeness {
         let is_like_java = Partitioner::find("java").is_some_and(|java| same_keys(java, like));
         let same_keys = same_keys(own, like);
         let undo = undo.filter(|_| is_like_java && !same_keys);
-        let matching = settings(client, like.name())?;
+        let matching = find_matching_settings(client, like.name())?;
         let condition = matching.condition;
         let remedy = (!same_keys).then_some(matching);
         let unassigned = |one: NullKey| matches!(one, NullKey::Unassigned(_));

@@ -4,14 +4,17 @@ use copartition::version::is_within;
 use copartition::{Partitioner, drop_in, drop_in_snippets};
 
 use super::{CheckedConfig, Effect, ProducerScope, SettingFinding};
-use crate::answer::{Answer, Csv, Rows};
-use crate::clients::{add_declarations, add_snippets, and_later, input_condition, pasted, policy};
-use crate::report::{Block, Mood, Report, Row, TableColumn, quoted};
+use crate::answer::{AnalysisResult, CsvTable, RowSink};
+use crate::clients::{
+    add_declarations, add_snippets, describe_policy, format_for_pasting, format_since_version,
+    partition_key_condition,
+};
+use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, quoted};
 use crate::status::Status;
 
 impl CheckedConfig {
     /// Returns the settings that are ignored, refused or deprecated.
-    pub fn wrong(&self) -> impl Iterator<Item = &SettingFinding> {
+    pub fn wrong_settings(&self) -> impl Iterator<Item = &SettingFinding> {
         self.settings.iter().filter(|setting| setting.effect.is_wrong())
     }
 
@@ -33,17 +36,17 @@ impl CheckedConfig {
                     scope.like.as_ref().map(|like| if like.same_keys { "yes" } else { "no" });
                 let partitioner = scope.partitioner.unwrap_or("cannot tell");
                 let cells = [&scope.name, partitioner, is_same.unwrap_or("-")];
-                Row::Cells(cells.map(String::from).into())
+                TableRow::Cells(cells.map(String::from).into())
             };
             let columns = ["producer", "partitioner", &like].map(TableColumn::text);
-            report.table(columns, self.scopes.iter().map(row));
+            report.add_table(columns, self.scopes.iter().map(row));
         } else if !self.scopes.is_empty() && !self.cannot_tell {
             let names: Vec<_> = self.scopes.iter().map(|scope| scope.name.as_str()).collect();
-            report.paragraph(format!("This is true of each producer: {}.", names.join("; ")));
+            report.add_paragraph(format!("This is true of each producer: {}.", names.join("; ")));
         }
         if !self.other_services.is_empty() {
             let names = self.other_services.join("; ");
-            report.paragraph(format!("Not counted as producers: {names}."));
+            report.add_paragraph(format!("Not counted as producers: {names}."));
         }
     }
 
@@ -76,7 +79,7 @@ impl CheckedConfig {
             }
             _ => "cannot tell where keys go: your own code or an unknown value decides".into(),
         };
-        let wrong: Vec<_> = self.wrong().collect();
+        let wrong: Vec<_> = self.wrong_settings().collect();
         match wrong.as_slice() {
             [] => keys,
             [one] => format!("{keys}; {} is {}", one.setting, one.effect.name()),
@@ -90,7 +93,7 @@ impl CheckedConfig {
         if let Some(own) = own.filter(|own| own.rule().is_some()) {
             let [own, other] = [own.name(), other].map(quoted);
             let command = format!("plan -n PARTITIONS -P {own} --to-partitioner {other}");
-            report.next("old records do not move: what that means for a topic", command);
+            report.add_next_step("old records do not move: what that means for a topic", command);
         }
     }
 
@@ -100,7 +103,7 @@ impl CheckedConfig {
         let other = like.partitioner;
         // A partitioner that ignores keys does not even match itself, and no change helps.
         if self.partitioner == Some(other) {
-            report.paragraph(format!("It already uses {other}."));
+            report.add_paragraph(format!("It already uses {other}."));
             return;
         }
 
@@ -110,10 +113,10 @@ impl CheckedConfig {
             .map(|other| drop_in_snippets(self.client, other))
             .unwrap_or_default();
         if let Some(snippet) = snippets.first() {
-            report.paragraph(format!("No setting makes it match {other}."));
+            report.add_paragraph(format!("No setting makes it match {other}."));
             add_snippets(report, &snippets);
             if like.condition.is_none() {
-                report.facts(snippet.condition.map(|condition| ("only if", condition.into())));
+                report.add_facts(snippet.condition.map(|condition| ("only if", condition.into())));
             }
             self.suggest_plan(report, other);
             return;
@@ -122,78 +125,81 @@ impl CheckedConfig {
         match (&like.remedy, like.hook) {
             (Some(written), _) => {
                 let since = like.remedy_since;
-                report.paragraph(
+                report.add_paragraph(
                     match since.filter(|_| !is_within(self.version.as_deref(), since, None)) {
                         Some(since) => format!(
                             "To match {other}, update {} to {since} or later, then use:",
                             self.client
                         ),
-                        None => format!("To match {other}, use{}:", and_later(since)),
+                        None => format!("To match {other}, use{}:", format_since_version(since)),
                     },
                 );
-                report.put(Block::Code(pasted(written)));
+                report.add_block(ReportBlock::Code(format_for_pasting(written)));
                 add_declarations(report, written);
                 self.suggest_plan(report, other);
             }
-            (None, Some(hook)) => report
-                .paragraph(format!("No setting makes it match {other}; it takes code: {hook}.")),
-            (None, None) => report.paragraph(format!("Nothing makes it match {other}.")),
+            (None, Some(hook)) => report.add_paragraph(format!(
+                "No setting makes it match {other}; it takes code: {hook}."
+            )),
+            (None, None) => report.add_paragraph(format!("Nothing makes it match {other}.")),
         }
     }
 }
 
-impl Answer for CheckedConfig {
+impl AnalysisResult for CheckedConfig {
     fn status(&self) -> Status {
-        match self.wrong().next() {
+        match self.wrong_settings().next() {
             _ if self.cannot_tell => Status::Unknown,
             Some(_) => Status::Failed,
             None => Status::Passed,
         }
     }
 
-    fn report(&self, _: &str, _: usize) -> Report {
+    fn to_report(&self, _: &str, _: usize) -> Report {
         let version = self.version.iter().map(|version| format!("@{version}"));
         let name = self.client.to_string() + &version.collect::<String>();
-        let mood = Mood::of(self.status(), false);
+        let mood = Severity::from_status(self.status(), false);
         let title = format!("What the configuration of {name} does");
-        let mut report = Report::new(title, self.verdict(), mood).about(&name);
+        let mut report = Report::new(title, self.verdict(), mood).with_subject(&name);
         self.add_producers(&mut report);
-        report.facts(self.settings.iter().map(|finding| {
+        report.add_facts(self.settings.iter().map(|finding| {
             let SettingFinding { setting, effect, text, .. } = finding;
             let text = if text.is_empty() { setting.clone() } else { format!("{setting}: {text}") };
             (effect.name(), text)
         }));
         if self.like.as_ref().is_some_and(|like| like.same_keys) {
             let like = self.like.as_ref().map(|like| like.partitioner);
-            report.facts(self.partitioner.zip(like).and_then(|(own, it)| input_condition(own, it)));
+            report.add_facts(
+                self.partitioner.zip(like).and_then(|(own, it)| partition_key_condition(own, it)),
+            );
             let policies = self.policies().into_iter().filter(|(_, is_same, _)| !is_same);
-            report.facts(policies.map(|(name, _, text)| (name, text)));
+            report.add_facts(policies.map(|(name, _, text)| (name, text)));
         }
-        self.notes.iter().for_each(|note| report.paragraph(note.text));
+        self.notes.iter().for_each(|note| report.add_paragraph(note.text));
         self.add_fix(&mut report);
         let condition = self.like.as_ref().and_then(|like| like.condition);
-        report.facts(condition.map(|condition| ("only if", condition.into())));
+        report.add_facts(condition.map(|condition| ("only if", condition.into())));
         let cuts_keys =
             |name: &&str| Partitioner::find(name).and_then(|by| by.rule()?.key_part()).is_some();
         let names = self.like.iter().map(|like| like.partitioner);
         match names.chain(self.partitioner).find(cuts_keys) {
             // This partitioner hashes a part of the key, and the probe keys have no parts.
-            Some(name) => report.next(
+            Some(name) => report.add_next_step(
                 "to prove what really runs, check the service's new records",
                 format!("verify -P {} -b BROKERS -t TOPIC --since 1h", quoted(name)),
             ),
-            None => report.next(
+            None => report.add_next_step(
                 "to prove what really runs, send these keys with the service, then run copartition \
                  identify",
                 "probe-keys -n PARTITIONS",
             ),
         }
-        report.details();
+        report.start_details();
         if let Some(own) = self.partitioner {
-            report.heading("Partitioner");
+            report.add_heading("Partitioner");
             let decision = self.resolved_to.iter().map(|row| ("decided by", row.clone()));
             let policies = self.policies().into_iter().map(|(name, _, text)| (name, text));
-            report.facts(decision.chain([("partitioner", own.into())]).chain(policies));
+            report.add_facts(decision.chain([("partitioner", own.into())]).chain(policies));
         }
         let settings = self.settings.iter().map(|it| (it.setting.as_str(), it.source));
         let notes = self.notes.iter().map(|note| (self.client, note.source));
@@ -201,29 +207,29 @@ impl Answer for CheckedConfig {
         let sources: Vec<_> =
             sources.map(|(about, source)| (about.into(), source.into())).collect();
         if !sources.is_empty() {
-            report.heading("How this is known");
-            report.put(Block::Facts(sources));
+            report.add_heading("How this is known");
+            report.add_block(ReportBlock::Facts(sources));
         }
         if !self.not_known.is_empty() {
-            report.heading("Settings that are not known to affect partitions");
-            report.paragraph(self.not_known.join(", "));
+            report.add_heading("Settings that are not known to affect partitions");
+            report.add_paragraph(self.not_known.join(", "));
         }
         let others = [
             ("Clients that match it by default", &self.same_keys_by_default),
             ("Clients that do not", &self.other_keys_by_default),
         ];
         for (heading, clients) in others.into_iter().filter(|(_, clients)| !clients.is_empty()) {
-            report.heading(heading);
-            report.paragraph(clients.join(", "));
+            report.add_heading(heading);
+            report.add_paragraph(clients.join(", "));
         }
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
-        rows.whole(self)
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
+        rows.write_standalone(self)
     }
 
-    fn csv(&self) -> Csv<'_> {
+    fn to_csv(&self) -> CsvTable<'_> {
         let header = ["client", "partitioner", "setting", "effect", "text", "source"];
         let rows = self.settings.iter().map(|finding| {
             let SettingFinding { setting, effect, text, source } = finding;
@@ -232,7 +238,7 @@ impl Answer for CheckedConfig {
                 .map(String::from)
                 .into()
         });
-        Csv::new(header, rows).with_hex("setting_hex")
+        CsvTable::new(header, rows).with_hex_column("setting_hex")
     }
 }
 
@@ -243,10 +249,10 @@ impl CheckedConfig {
         let Some(like) = &self.like else { return Vec::new() };
         let Some(other) = Partitioner::find(like.partitioner) else { return Vec::new() };
         let line = |name, is_same: bool, own: &Option<String>, other: String| {
-            let own = policy(own.as_deref().unwrap_or_default());
+            let own = describe_policy(own.as_deref().unwrap_or_default());
             let text = match is_same {
                 true => own,
-                false => format!("{own}; with {}: {}", like.partitioner, policy(&other)),
+                false => format!("{own}; with {}: {}", like.partitioner, describe_policy(&other)),
             };
             (name, is_same, text)
         };

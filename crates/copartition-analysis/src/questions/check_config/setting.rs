@@ -108,8 +108,8 @@ impl<'a> Setting<'a> {
         match value {
             _ if is_other_file => self.gap = Some(Gap::OtherFile),
             SettingValue::None => {}
-            SettingValue::Elsewhere => self.gap = Some(Gap::Value),
-            SettingValue::Unread => self.gap = Some(Gap::Unread),
+            SettingValue::External => self.gap = Some(Gap::Value),
+            SettingValue::Unparsed => self.gap = Some(Gap::Unread),
             SettingValue::Exact(text) | SettingValue::Property(text) | SettingValue::Ini(text) => {
                 let text = text.expose().trim();
                 match quotes {

@@ -1,22 +1,22 @@
 use copartition::{PartitionCount, Resolved};
 
-use super::answer::{FEW_SPLIT, KeyChoice, KeyVerdict, PossibleKey};
 use super::entities::Entities;
 use super::events::{Events, FieldNames};
-use super::looks::ValueShapes;
 use super::redaction::shown_names;
+use super::result::{FEW_SPLIT, KeyChoice, KeyVerdict, PossibleKey};
+use super::value_shapes::ValueShapes;
 use crate::analysis::Analysis;
-use crate::answer::SCHEMA;
+use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
 use crate::error::Error;
-use crate::key::{Shown, ShownKey};
-use crate::limits::KEY_MEMORY;
+use crate::key::{KeyDisplay, ShownKey};
+use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::questions::spread::{SimulatedAssigner, Spread, SpreadCounter};
-use crate::records::{Batch, Source};
+use crate::records::{Batch, RecordSource};
 
 /// Asks which field of events, or which pair of fields, makes a good key.
 ///
-/// A source gives each event as its record's key, see [`add_field`](crate::records::add_field). The
+/// A source gives each event as its record's key, see [`push_event_field`](crate::records::push_event_field). The
 /// first 100,000 events, or 64 MiB of them, tell which fields there are and which pairs are worth a
 /// look; then all events are counted. Memory is bounded in bytes.
 ///
@@ -30,7 +30,7 @@ use crate::records::{Batch, Source};
 /// let fields = Fields { key: Some(KeyField::Event), ..Fields::default() };
 /// let partitions = PartitionCount::new(6);
 /// let mut choose = ChooseKeyOptions { partitions, ..Default::default() }.start()?;
-/// choose.add(open(InputFormat::Csv, "events.csv", events, &fields)?.as_mut())?;
+/// choose.read_source(open(InputFormat::Csv, "events.csv", events, &fields)?.as_mut())?;
 ///
 /// let choice = choose.finish()?;
 /// assert_eq!(choice.keys[0].fields, ["user"]);
@@ -40,18 +40,18 @@ use crate::records::{Batch, Source};
 /// ```
 #[derive(Clone, Debug, Default)]
 pub struct ChooseKeyOptions {
-    /// The partition count; [`defaults::PARTITIONS_TO_CHOOSE_FOR`] by default.
+    /// The partition count; [`defaults::CHOOSE_KEY_PARTITIONS`] by default.
     pub partitions: Option<PartitionCount>,
     /// The fields of each key to compare; without any, the fields of the events are compared.
     pub keys: Vec<Vec<String>>,
     /// The field that identifies what must stay in order: all its records must have one key.
     pub entity: Option<String>,
     /// How keys are shown.
-    pub shown: Shown,
+    pub key_display: KeyDisplay,
 }
 
 /// Reads the events for [`ChooseKeyOptions`].
-pub struct ChooseKey {
+pub struct ChooseKeyAnalysis {
     options: ChooseKeyOptions,
     by: Resolved,
     count: PartitionCount,
@@ -104,16 +104,16 @@ impl ChooseKeyOptions {
     /// # Errors
     ///
     /// More partitions than [`MAX_PARTITIONS`](Self::MAX_PARTITIONS).
-    pub fn start(self) -> Result<ChooseKey, Error> {
-        let by = defaults::partitioner(None)?;
-        let default = PartitionCount::try_from(i64::from(defaults::PARTITIONS_TO_CHOOSE_FOR));
+    pub fn start(self) -> Result<ChooseKeyAnalysis, Error> {
+        let by = defaults::partitioner_or_default(None)?;
+        let default = PartitionCount::try_from(i64::from(defaults::CHOOSE_KEY_PARTITIONS));
         let count = self.partitions.map_or(default, Ok).map_err(Error::asked)?;
         if count.get() > Self::MAX_PARTITIONS {
             let (most, got) = (Self::MAX_PARTITIONS, count.get());
             let why = format_args!("a key must be chosen for at most {most} partitions, got {got}");
             return Err(Error::asked(why));
         }
-        Ok(ChooseKey {
+        Ok(ChooseKeyAnalysis {
             options: self,
             by,
             count,
@@ -128,10 +128,10 @@ impl ChooseKeyOptions {
     }
 }
 
-impl Analysis for ChooseKey {
-    type Answer = KeyChoice;
+impl Analysis for ChooseKeyAnalysis {
+    type Output = KeyChoice;
 
-    fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
+    fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
         self.source = source.name().into();
         let mut batch = Batch::new();
         while source.read(&mut batch)? {
@@ -154,18 +154,18 @@ impl Analysis for ChooseKey {
 
     fn finish(mut self) -> Result<KeyChoice, Error> {
         let counted = self.counted.take().map_or_else(|| self.pick_candidates(), Ok)?;
-        Ok(self.choice(&counted, &self.options.shown))
+        Ok(self.choice(&counted, &self.options.key_display))
     }
 }
 
-impl ChooseKey {
+impl ChooseKeyAnalysis {
     /// Uses the first events to decide what to count, and then counts them.
     fn pick_candidates(&mut self) -> Result<Counted, Error> {
         let first = std::mem::take(&mut self.first);
         let fields = 0..self.names.all().len();
         let columns = |field| first.iter().filter_map(move |events| events.column(field));
         self.looks = fields.clone().map(|field| ValueShapes::count(columns(field))).collect();
-        let ChooseKeyOptions { keys, entity, shown, .. } = &self.options;
+        let ChooseKeyOptions { keys, entity, key_display: shown, .. } = &self.options;
         let given: Vec<_> = keys.iter().flatten().chain(entity).collect();
         self.shown_names = match shown.redact {
             true => shown_names(self.names.all(), &first, &given),
@@ -236,7 +236,7 @@ impl ChooseKey {
         keys: Vec<Vec<usize>>,
         entity: Option<Entity>,
     ) -> Result<Vec<PossibleKey>, Error> {
-        Ok(self.choice(&self.count(first, keys, entity)?, &Shown::default()).keys)
+        Ok(self.choice(&self.count(first, keys, entity)?, &KeyDisplay::default()).keys)
     }
 
     /// Counts the first events by keys of these fields.
@@ -250,7 +250,7 @@ impl ChooseKey {
         let max_keys = SpreadCounter::MAX_KEYS / keys.len().max(1);
         let counter = |key| {
             let spread = SpreadCounter::new(&self.by, self.count, SimulatedAssigner::Apart, 0)?;
-            Ok((key, spread.within(max_keys, KEY_MEMORY)))
+            Ok((key, spread.with_limits(max_keys, DEFAULT_KEY_MEMORY)))
         };
         let keys = keys.into_iter().map(counter).collect::<Result<_, Error>>()?;
         let mut counted = Counted { keys, entity, entities, left_out: 0 };
@@ -258,10 +258,10 @@ impl ChooseKey {
         Ok(counted)
     }
 
-    fn choice(&self, counted: &Counted, shown: &Shown) -> KeyChoice {
+    fn choice(&self, counted: &Counted, shown: &KeyDisplay) -> KeyChoice {
         let name = |field: &usize| self.shown_names.get(*field).cloned().unwrap_or_default();
         let mut choice = KeyChoice {
-            schema: SCHEMA,
+            schema: SCHEMA_VERSION,
             partitions: self.count.get(),
             records: 0,
             entity: counted.entity.map(|entity| name(&entity.field)),
@@ -271,7 +271,7 @@ impl ChooseKey {
         };
         let split = counted.entities.split().unwrap_or_default();
         for (at, (columns, spread)) in counted.keys.iter().enumerate() {
-            let Spread { totals, keys, hot_keys, .. } = spread.answer(1, shown);
+            let Spread { totals, keys, hot_keys, .. } = spread.to_result(1, shown);
             let heaviest = hot_keys.into_iter().next();
             let keyed = (totals.records - totals.null_key_records) as f64;
             let looks = columns
@@ -337,7 +337,7 @@ impl Counted {
             self.entities.add(entities, keys.iter().map(Some));
         }
         for ((_, spread), batch) in self.keys.iter_mut().zip(keys) {
-            spread.add(&mut SingleBatch { name: source, batch: Some(batch) })?;
+            spread.read_source(&mut SingleBatch { name: source, batch: Some(batch) })?;
         }
         Ok(())
     }
@@ -349,7 +349,7 @@ struct SingleBatch<'a> {
     batch: Option<Batch>,
 }
 
-impl Source for SingleBatch<'_> {
+impl RecordSource for SingleBatch<'_> {
     fn name(&self) -> &str {
         self.name
     }

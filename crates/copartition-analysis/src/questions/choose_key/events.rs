@@ -1,6 +1,6 @@
 use hashbrown::HashMap;
 
-use crate::records::{Batch, KEY_SEPARATOR, LogEntry, fields, join_key};
+use crate::records::{Batch, KEY_SEPARATOR, RecordMetadata, event_fields, join_key};
 
 /// The fields by their names, in the order in which they first came.
 #[derive(Default)]
@@ -56,7 +56,7 @@ impl Events {
     pub(super) fn from_batch(batch: &Batch, names: &mut FieldNames) -> Self {
         let mut events = Self::default();
         for record in batch.records() {
-            for (name, value) in fields(record.key.unwrap_or_default()) {
+            for (name, value) in event_fields(record.key.unwrap_or_default()) {
                 let Some(at) = names.column_or_new(name) else { continue };
                 while events.columns.len() <= at {
                     events.columns.push(Batch::new());
@@ -66,11 +66,11 @@ impl Events {
                     // If a name occurs twice, the first value counts.
                     if column.len() == events.rows.len() {
                         let bytes = value.unwrap_or_default();
-                        column.next_key().extend_from_slice(bytes);
+                        column.key_buffer().extend_from_slice(bytes);
                         let (weight, line) = (record.weight, record.line);
                         // An empty value counts as missing, because CSV cannot leave a field out.
                         let is_there = !bytes.is_empty();
-                        column.push(is_there, None, weight, line, LogEntry::default());
+                        column.push(is_there, None, weight, line, RecordMetadata::default());
                     }
                 }
             }
@@ -100,8 +100,8 @@ impl Events {
         let mut keys = Batch::new();
         for (row, (weight, line)) in self.rows.iter().enumerate() {
             let values = columns.iter().map(|at| self.columns.get(*at)?.key(row));
-            let is_there = join_key(values, KEY_SEPARATOR, keys.next_key());
-            keys.push(is_there, None, *weight, *line, LogEntry::default());
+            let is_there = join_key(values, KEY_SEPARATOR, keys.key_buffer());
+            keys.push(is_there, None, *weight, *line, RecordMetadata::default());
         }
         keys
     }
@@ -110,6 +110,6 @@ impl Events {
 /// Appends a null for each event that did not have the column's field.
 fn pad_with_nulls(column: &mut Batch, rows: &[(u64, u64)]) {
     for (weight, line) in rows.iter().skip(column.len()) {
-        column.push(false, None, *weight, *line, LogEntry::default());
+        column.push(false, None, *weight, *line, RecordMetadata::default());
     }
 }

@@ -2,16 +2,16 @@
 //!
 //! A good key has many values that repeat and spread evenly. It also never splits an **entity**:
 //! the thing whose records must stay in order, such as a customer. `chooser.rs` picks **candidate**
-//! keys from the first events and counts the load of each, and `answer.rs` judges them.
+//! keys from the first events and counts the load of each, and `result.rs` judges them.
 
-mod answer;
 mod chooser;
 mod entities;
 mod events;
-mod looks;
 mod redaction;
 mod report;
+mod result;
+mod value_shapes;
 
-pub use answer::{KeyChoice, KeyVerdict, PossibleKey};
-pub use chooser::{ChooseKey, ChooseKeyOptions};
-pub use looks::MadeFrom;
+pub use chooser::{ChooseKeyAnalysis, ChooseKeyOptions};
+pub use result::{KeyChoice, KeyVerdict, PossibleKey};
+pub use value_shapes::MadeFrom;

@@ -1,10 +1,10 @@
 //! The report of `choose-key`: the best key, then all keys in a table.
 
-use super::answer::{KeyChoice, KeyVerdict, PossibleKey};
-use super::looks::MadeFrom;
 use super::redaction::is_hidden;
-use crate::answer::{Answer, Csv, Rows};
-use crate::report::{Mood, Report, Row, TableColumn, percent, quoted_option};
+use super::result::{KeyChoice, KeyVerdict, PossibleKey};
+use super::value_shapes::MadeFrom;
+use crate::answer::{AnalysisResult, CsvTable, RowSink};
+use crate::report::{Report, Severity, TableColumn, TableRow, format_percent, quoted_option};
 use crate::status::Status;
 
 /// With fewer records a key cannot be judged.
@@ -12,7 +12,7 @@ const LEAST_RECORDS: u64 = 100;
 /// Names of fields that say how many records a row stands for.
 const COUNTS: [&str; 3] = ["count", "records", "weight"];
 
-impl Answer for KeyChoice {
+impl AnalysisResult for KeyChoice {
     fn status(&self) -> Status {
         if self.keys.is_empty() || self.records < LEAST_RECORDS {
             Status::Unknown
@@ -21,18 +21,18 @@ impl Answer for KeyChoice {
         }
     }
 
-    fn report(&self, name: &str, most: usize) -> Report {
+    fn to_report(&self, name: &str, most: usize) -> Report {
         let (mood, verdict) = self.verdict();
         let title = format!("A key for {name}");
-        let mut report = Report::new(title, verdict, mood).about(name);
+        let mut report = Report::new(title, verdict, mood).with_subject(name);
         self.add_key_tables(&mut report, most, mood);
-        if let Some(best) = self.keys.first().filter(|_| mood != Mood::Unsure) {
+        if let Some(best) = self.keys.first().filter(|_| mood != Severity::Unknown) {
             self.add_next_steps(&mut report, best);
         }
-        report.details();
-        report.heading("Columns");
+        report.start_details();
+        report.add_heading("Columns");
         let n = self.partitions;
-        report.facts([
+        report.add_facts([
             ("values", "distinct keys; ~ marks an estimate".into()),
             ("heaviest", "the busiest key's share of the records".into()),
             (
@@ -47,11 +47,11 @@ impl Answer for KeyChoice {
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
-        self.keys.iter().try_for_each(|key| rows.row("key", key))
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
+        self.keys.iter().try_for_each(|key| rows.write_row("key", key))
     }
 
-    fn csv(&self) -> Csv<'_> {
+    fn to_csv(&self) -> CsvTable<'_> {
         let header =
             ["fields", "verdict", "distinct_keys", "heaviest_share", "skew", "most_partitions"];
         let rows = self.keys.iter().map(|key| {
@@ -60,51 +60,55 @@ impl Answer for KeyChoice {
                 key.verdict.word().into(),
                 key.distinct_keys.to_string(),
                 key.heaviest_share.to_string(),
-                Csv::cell(key.skew),
+                CsvTable::optional_cell(key.skew),
                 key.most_partitions.to_string(),
             ]
         });
-        Csv::new(header, rows).with_hex("fields_hex")
+        CsvTable::new(header, rows).with_hex_column("fields_hex")
     }
 }
 
 impl KeyChoice {
-    fn verdict(&self) -> (Mood, String) {
+    fn verdict(&self) -> (Severity, String) {
         let partitions = match self.partitions {
             1 => "1 partition".into(),
             n => format!("{n} partitions"),
         };
         let Some(best) = self.keys.first().filter(|_| self.records >= LEAST_RECORDS) else {
             let records = self.records;
-            return (Mood::Unsure, format!("cannot tell: too few records ({records})"));
+            return (Severity::Unknown, format!("cannot tell: too few records ({records})"));
         };
         let key = best.fields.join(",");
         match best.verdict {
             KeyVerdict::Good if best.is_current() => {
-                (Mood::Fine, format!("the current key is a good key for {partitions}"))
+                (Severity::Ok, format!("the current key is a good key for {partitions}"))
             }
-            KeyVerdict::Good => (Mood::Fine, format!("{key} is a good key for {partitions}")),
+            KeyVerdict::Good => (Severity::Ok, format!("{key} is a good key for {partitions}")),
             KeyVerdict::Fair => {
                 let why = &best.sentence;
-                (Mood::Notable, format!("{key} is the best key here for {partitions}: {why}"))
+                (Severity::Notice, format!("{key} is the best key here for {partitions}: {why}"))
             }
-            KeyVerdict::Poor => (Mood::Notable, format!("no good key here for {partitions}")),
+            KeyVerdict::Poor => (Severity::Notice, format!("no good key here for {partitions}")),
         }
     }
 
     /// The verdicts, and below them the numbers side by side.
-    fn add_key_tables(&self, report: &mut Report, most: usize, mood: Mood) {
+    fn add_key_tables(&self, report: &mut Report, most: usize, mood: Severity) {
         if self.keys.is_empty() {
             return;
         }
         let shown = || self.keys.iter().take(most);
         let verdict = |key: &PossibleKey| {
             let verdict = format!("{}: {}", key.verdict.word(), key.sentence);
-            Row::Cells(vec![key.fields.join(","), verdict])
+            TableRow::Cells(vec![key.fields.join(","), verdict])
         };
-        if mood != Mood::Unsure {
-            report.table(["key", "verdict"].map(TableColumn::text), shown().map(verdict));
-            report.left_out(self.keys.len() + self.left_out, most.min(self.keys.len()), "keys");
+        if mood != Severity::Unknown {
+            report.add_table(["key", "verdict"].map(TableColumn::text), shown().map(verdict));
+            report.add_omitted_count(
+                self.keys.len() + self.left_out,
+                most.min(self.keys.len()),
+                "keys",
+            );
             self.add_entity_note(report);
         }
 
@@ -120,17 +124,17 @@ impl KeyChoice {
             let mut cells = vec![
                 key.fields.join(","),
                 format!("{estimate}{}", key.distinct_keys),
-                percent(key.heaviest_share),
+                format_percent(key.heaviest_share),
                 key.skew.map_or_else(|| "-".into(), |skew| format!("{skew:.1}")),
                 key.most_partitions.to_string(),
-                percent(key.missing_share(self.records)),
+                format_percent(key.missing_share(self.records)),
                 key.made_from.map_or("-", MadeFrom::words).into(),
             ];
-            let splits = || key.split_entities.map_or_else(|| "-".into(), percent);
+            let splits = || key.split_entities.map_or_else(|| "-".into(), format_percent);
             cells.extend(self.entity.is_some().then(splits));
-            Row::Cells(cells)
+            TableRow::Cells(cells)
         };
-        report.table(columns, shown().map(numbers));
+        report.add_table(columns, shown().map(numbers));
     }
 
     fn add_entity_note(&self, report: &mut Report) {
@@ -144,7 +148,7 @@ impl KeyChoice {
                 "not known. Name the field whose records must stay in order: --entity FIELD".into()
             }
         };
-        report.facts([("entity", note)]);
+        report.add_facts([("entity", note)]);
     }
 
     fn add_next_steps(&self, report: &mut Report, best: &PossibleKey) {
@@ -152,19 +156,22 @@ impl KeyChoice {
             if best.has_repeating_values() && best.most_partitions < u64::from(self.partitions) {
                 let fix = "send the busiest value to a topic of its own; or add a field to the key \
                            (--key ONE,OTHER), if only records with the same two values need an order";
-                report.facts([("fix", fix.into())]);
+                report.add_facts([("fix", fix.into())]);
             }
         } else {
             let fields =
                 best.fields.iter().map(|field| if is_hidden(field) { "NAME" } else { field });
             let fields = fields.map(|field| format!(" {}", quoted_option("--key-field", field)));
             let command = format!("spread{}", fields.collect::<String>());
-            report.next("the load of each partition with this key", command);
+            report.add_next_step("the load of each partition with this key", command);
         }
         let is_count = |key: &&PossibleKey| COUNTS.iter().any(|name| key.fields == [*name]);
         if let Some(count) = self.keys.iter().find(is_count).map(|key| key.fields.concat()) {
             let what = format!("if {count} is the number of records that a row stands for");
-            report.next(what, format!("choose-key {}", quoted_option("--weight-field", &count)));
+            report.add_next_step(
+                what,
+                format!("choose-key {}", quoted_option("--weight-field", &count)),
+            );
         }
     }
 }

@@ -3,19 +3,19 @@
 
 use copartition::{Partitioner, Rule};
 
-use super::pair::Pair;
+use super::compared_side::ComparedSide;
 use super::remedy::Remedy;
 use super::same_values::SameValues;
-use super::side::ComparedSide;
+use super::topic_pair::Pair;
 use super::{Checked, CoPartitioned};
-use crate::advice::{GET_EXACT_KEYS, fix_of_stale};
+use crate::advice::{EXACT_KEYS_HINT, stale_count_hint};
 use crate::clients::Fix;
 use crate::defaults;
-use crate::forms::FIX_OF_DAMAGED_KEYS;
+use crate::forms::DAMAGED_KEYS_HINT;
 use crate::health::FindingKind::{self, *};
-use crate::inference::{Verdict, describe_possible_key_part, partitioner_name};
-use crate::questions::identify::which_count;
-use crate::report::{quoted, time};
+use crate::inference::{Verdict, describe_possible_key_part, partitioner_name_for_rule};
+use crate::questions::identify::partition_count_hint;
+use crate::report::{format_time, quoted};
 
 /// The findings that say that partitions were added.
 pub(super) const GROWN: &[FindingKind] =
@@ -48,13 +48,13 @@ impl Pair<'_> {
     }
 
     fn has_decoded_keys(&self) -> bool {
-        self.sides.iter().any(|side| side.health().sent_form().is_some())
+        self.sides.iter().any(|side| side.health().suspected_original_form().is_some())
     }
 
     /// What can be done besides the settings.
     pub(super) fn advice(&self) -> Vec<String> {
         if let Some(name) = self.with_damaged_keys() {
-            return vec![format!("in {name}, {FIX_OF_DAMAGED_KEYS}")];
+            return vec![format!("in {name}, {DAMAGED_KEYS_HINT}")];
         }
         let mut advice = Vec::new();
         if self.found.copartitioned == CoPartitioned::NotTested {
@@ -75,7 +75,7 @@ impl Pair<'_> {
                 .iter()
                 .filter(|it| self.has_decoded_keys() || !it.has_any(&[TooFewKeys]));
             let doubted = sides.filter(|it| it.health().key_doubt.is_some());
-            advice.extend(doubted.map(|side| format!("{}: {GET_EXACT_KEYS}", side.name())));
+            advice.extend(doubted.map(|side| format!("{}: {EXACT_KEYS_HINT}", side.name())));
         }
         if self.has_decoded_keys() {
             return advice;
@@ -89,7 +89,7 @@ impl Pair<'_> {
         }
         if self.found.copartitioned == CoPartitioned::No {
             for side in self.sides {
-                if let Some(rule) = side.placed().possible_key_part {
+                if let Some(rule) = side.placed().possible_key_part_rule {
                     advice.push(format!("first find out whether in {} {}. If one does, use that rule for both topics instead", side.name(), describe_possible_key_part(rule)));
                 }
             }
@@ -136,14 +136,16 @@ impl Pair<'_> {
             return remedy.like;
         }
         if let Some(rule) = self.key_part_rule() {
-            return partitioner_name(rule);
+            return partitioner_name_for_rule(rule);
         }
         // The topic whose producers agree comes first, so that it stays if a setting allows that.
         let mut sides = self.sides.each_ref();
         sides.sort_by_key(|side| side.has_any(DISAGREE));
         let rules: Vec<&Rule> = sides.into_iter().filter_map(rule_to_match).collect();
-        let agreed = Fix::to_agree(&rules).first().map(|fix| fix.like.name());
-        agreed.or(rules.first().map(|rule| partitioner_name(rule))).unwrap_or(defaults::PARTITIONER)
+        let agreed = Fix::unify_rules(&rules).first().map(|fix| fix.like.name());
+        agreed
+            .or(rules.first().map(|rule| partitioner_name_for_rule(rule)))
+            .unwrap_or(defaults::PARTITIONER)
     }
 
     /// Returns the first rule over a part of the key. It stays, since another one would scatter related keys.
@@ -154,18 +156,19 @@ impl Pair<'_> {
     /// What to do about who wrote one topic, beside another.
     fn advice_on(&self, side: &ComparedSide<'_>, beside: &ComparedSide<'_>) -> Vec<String> {
         let (name, placed, like) = (side.name(), side.placed(), self.like());
-        let (copy, stale) = (copy(name, like), placed.stale_part());
+        let (copy, stale) = (copy(name, like), placed.stale_component());
         // `health` also calls two partition counts separate partitioners.
         let is_mixed = side.has_any(DISAGREE)
-            && (placed.partitioners().len() > 1 || placed.unexplained_share > 0.0);
-        let is_whole = self.found.copartitioned == CoPartitioned::Yes && placed.split_keys == 0;
+            && (placed.components_by_partitioner().len() > 1 || placed.unexplained_share > 0.0);
+        let is_whole =
+            self.found.copartitioned == CoPartitioned::Yes && placed.split_key_count == 0;
         if is_whole && placed.verdict == Verdict::Mixture {
             return vec![format!(
                 "no key of {name} is split, and a setting would move some: change its producers only \
                  together with those of the other topic"
             )];
         }
-        let of_stale = stale.map(|stale| format!("in {name}, {}", fix_of_stale(stale)));
+        let of_stale = stale.map(|stale| format!("in {name}, {}", stale_count_hint(stale)));
         match of_stale {
             _ if is_mixed => {
                 let mut advice = vec![self.make_agree(side, beside)];
@@ -186,10 +189,11 @@ impl Pair<'_> {
                 "partitions were added to {name}, and old records stayed where they were: {copy}"
             );
         }
-        let fits = placed.parts.first().map_or(placed.count, |part| part.count);
-        let (given, fits) = (placed.count.get(), fits.get());
+        let fits =
+            placed.components.first().map_or(placed.partition_count, |part| part.partition_count);
+        let (given, fits) = (placed.partition_count.get(), fits.get());
         match self.found.copartitioned {
-            CoPartitioned::Yes => which_count(given, fits, name),
+            CoPartitioned::Yes => partition_count_hint(given, fits, name),
             // The right count alone does not make these topics fit each other.
             _ => format!(
                 "does {name} have {given} partitions? If it has {fits}, compare again with the count \
@@ -202,7 +206,7 @@ impl Pair<'_> {
     /// What to do about a topic whose producers disagree.
     fn make_agree(&self, side: &ComparedSide<'_>, beside: &ComparedSide<'_>) -> String {
         let (name, placed, like) = (side.name(), side.placed(), self.like());
-        let is_like = |rule: &'static Rule| partitioner_name(rule) == like;
+        let is_like = |rule: &'static Rule| partitioner_name_for_rule(rule) == like;
         if rule_to_match(beside).is_some_and(|rule| !is_like(rule)) && !beside.has_any(DISAGREE) {
             return format!(
                 "copy both topics into new ones with a producer that matches {like}. At the switch, make all \
@@ -212,11 +216,11 @@ impl Pair<'_> {
         }
         let copy = copy(name, like);
         // A user may just have changed the others, but a silent job may also come back.
-        let others = placed.parts.iter().filter(|part| !part.rule().is_some_and(is_like));
+        let others = placed.components.iter().filter(|part| !part.rule().is_some_and(is_like));
         let lasts: Option<Vec<i64>> = others.map(|part| part.until).collect();
         let last = lasts.and_then(|lasts| lasts.into_iter().max());
         let last = last.filter(|_| placed.unexplained_share == 0.0);
-        let since = last.map(|_| format!(" (all records after {} match)", time(last)));
+        let since = last.map(|_| format!(" (all records after {} match)", format_time(last)));
         format!(
             "{copy}. At the switch, make all producers of {name} match {like}, also idle jobs{}",
             since.unwrap_or_default()
@@ -231,10 +235,10 @@ impl Pair<'_> {
         }
         let (name, like) = (side.name(), self.like());
         if let Some(tool) = &side.placed().tool {
-            let setting = tool.fix().map(|fix| format!(": {fix}")).unwrap_or_default();
+            let setting = tool.setting_hint().map(|fix| format!(": {fix}")).unwrap_or_default();
             return Some(format!(
                 "a join needs {name} to be placed by its key, not by {}{setting}. Or {}",
-                tool.hashed(),
+                tool.describe_hashed_input(),
                 copy(name, like)
             ));
         }

@@ -3,8 +3,8 @@
 use copartition::Rule;
 use serde::Serialize;
 
-use crate::clients::{Fix, RemedySetting, clients_of, whose};
-use crate::report::{Block, Report};
+use crate::clients::{Fix, RemedySetting, clients_using, likely_client_name};
+use crate::report::{Report, ReportBlock};
 
 /// Settings with which the producers of a topic match another partitioner.
 #[derive(Clone, Debug, Serialize)]
@@ -26,7 +26,8 @@ impl Remedy {
     /// Finds the settings with which the producers of a topic match another rule. They use `rule`
     /// now.
     pub(super) fn new(topic: &str, rule: &'static Rule, like: &Rule) -> Option<Self> {
-        let Fix { rule, like, settings } = Fix::new(rule, clients_of(like).first()?.partitioner()?);
+        let Fix { rule, like, settings } =
+            Fix::new(rule, clients_using(like).first()?.partitioner()?);
         Some(Self { topic: topic.into(), rule: rule.name(), like: like.name(), settings })
     }
 
@@ -38,8 +39,8 @@ impl Remedy {
     /// The first settings, and how to find another client's.
     pub(super) fn facts(&self) -> Vec<(String, String)> {
         let who = format!("the producers of {}", self.topic);
-        let client = Rule::named(self.rule).map_or_else(|| "CLIENT".into(), whose);
-        let mut facts = RemedySetting::facts(&self.settings, &who, &client, self.like);
+        let client = Rule::named(self.rule).map_or_else(|| "CLIENT".into(), likely_client_name);
+        let mut facts = RemedySetting::fix_facts(&self.settings, &who, &client, self.like);
         if let Some((label, text)) = facts.first_mut() {
             *label = "then".into();
             if !self.settings.is_empty() {
@@ -52,14 +53,19 @@ impl Remedy {
     /// Adds the settings of all clients, ready to be pasted.
     pub(super) fn settings(&self, report: &mut Report) {
         let Self { topic, rule, like, settings } = self;
-        report.put(Block::Subheading(format!("To make {topic} ({rule}) match {like}")));
+        report.add_block(ReportBlock::Subheading(format!("To make {topic} ({rule}) match {like}")));
         let settings = settings.iter().map(|it| {
-            let condition = it.only_if().map(|condition| format!("# {condition}\n"));
-            format!("# {}\n{}{}\n", it.who(), condition.unwrap_or_default(), it.written)
+            let condition = it.describe_condition().map(|condition| format!("# {condition}\n"));
+            format!(
+                "# {}\n{}{}\n",
+                it.describe_clients(),
+                condition.unwrap_or_default(),
+                it.written
+            )
         });
         match settings.collect::<String>() {
-            none if none.is_empty() => report.paragraph("No setting does this: it needs code."),
-            settings => report.put(Block::Code(settings)),
+            none if none.is_empty() => report.add_paragraph("No setting does this: it needs code."),
+            settings => report.add_block(ReportBlock::Code(settings)),
         }
     }
 }

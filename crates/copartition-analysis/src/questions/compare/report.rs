@@ -6,16 +6,17 @@ use super::{
     Checked, CoPartitioned, Compared, ComparedTopic, Comparison, ComparisonCheck, DifferentKey,
     Remedy,
 };
-use crate::answer::{Answer, Csv, Rows};
-use crate::health::{Check, FindingKind, ScanState, TopicFinding};
+use crate::answer::{AnalysisResult, CsvTable, RowSink};
+use crate::health::{CheckCommand, FindingKind, ScanState, TopicFinding};
 use crate::inference::Verdict;
 use crate::questions::identify::Identified;
 use crate::report::{
-    Block, Finding, MAX_KEYS, Mood, Report, Row, TableColumn, of_at_most, places, shortened,
+    CheckItem, MAX_SHOWN_KEYS, Report, ReportBlock, Severity, TableColumn, TableRow,
+    format_partitions, truncate_chars, truncate_for_display,
 };
 use crate::status::Status;
 
-impl Answer for Compared {
+impl AnalysisResult for Compared {
     fn status(&self) -> Status {
         let findings = self.comparisons.iter().filter_map(|it| match it.copartitioned {
             CoPartitioned::Yes => None,
@@ -23,38 +24,40 @@ impl Answer for Compared {
             CoPartitioned::NotTested => Some(FindingKind::NotChecked),
         });
         let nothing = self.comparisons.is_empty().then_some(FindingKind::NotChecked);
-        Status::of(Check::Compare, findings.chain(nothing))
+        Status::from_findings(CheckCommand::Compare, findings.chain(nothing))
     }
 
-    fn report(&self, _: &str, most: usize) -> Report {
+    fn to_report(&self, _: &str, most: usize) -> Report {
         let names: Vec<&str> = self.topics.iter().map(|topic| topic.name.as_str()).collect();
         let remarks: Vec<_> = self.topics.iter().flat_map(|it| it.remarks.clone()).collect();
         let has_passed = self.status() == Status::Passed;
-        let (mood, verdict) = (Mood::of(self.status(), !remarks.is_empty()), self.verdict());
+        let (mood, verdict) =
+            (Severity::from_status(self.status(), !remarks.is_empty()), self.verdict());
         let title = format!("Are {} co-partitioned?", names.join(", "));
         let mut report = Report::new(title, verdict, mood);
         if !remarks.is_empty() {
-            report.put(Block::Facts(remarks));
+            report.add_block(ReportBlock::Facts(remarks));
         }
         for comparison in &self.comparisons {
             if self.comparisons.len() > 1 {
-                report.heading(&comparison.sentence);
+                report.add_heading(&comparison.sentence);
             }
             comparison.causes(&mut report);
             comparison.keys(&mut report, most);
             if has_passed {
-                report.list("Not checked", comparison.not_checked.clone());
+                report.add_list("Not checked", comparison.not_checked.clone());
             }
         }
         if self.topics.iter().any(|topic| topic.sampled) {
-            report
-                .paragraph("Only a sample of the keys was compared, the same keys of each topic.");
+            report.add_paragraph(
+                "Only a sample of the keys was compared, the same keys of each topic.",
+            );
         }
         self.next(&mut report);
-        report.details();
+        report.start_details();
         for topic in &self.topics {
-            report.heading(&topic.name);
-            report.facts([
+            report.add_heading(&topic.name);
+            report.add_facts([
                 ("partitions", topic.partitions.to_string()),
                 ("records", topic.records.to_string()),
                 ("keys", topic.keys.to_string()),
@@ -63,17 +66,19 @@ impl Answer for Compared {
             ]);
         }
         for comparison in &self.comparisons {
-            report.heading(format!("{} and {}", comparison.one, comparison.other));
-            report.put(Block::Findings(comparison.checks.iter().map(finding).collect()));
+            report.add_heading(format!("{} and {}", comparison.one, comparison.other));
+            report.add_block(ReportBlock::CheckItems(
+                comparison.checks.iter().map(finding).collect(),
+            ));
             comparison.remedies.iter().for_each(|remedy| remedy.settings(&mut report));
             if !has_passed {
-                report.list("Not checked", comparison.not_checked.clone());
+                report.add_list("Not checked", comparison.not_checked.clone());
             }
         }
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
         /// A key, and the topics that have it.
         #[derive(Serialize)]
         struct OfTopics<'a> {
@@ -83,36 +88,36 @@ impl Answer for Compared {
             key: &'a DifferentKey,
         }
         for topic in &self.topics {
-            rows.row("topic", topic)?;
+            rows.write_row("topic", topic)?;
         }
         for comparison in &self.comparisons {
             let Comparison { one, other, .. } = comparison;
             for key in comparison.all_different_keys() {
-                rows.row("different_key", &OfTopics { one, other, key })?;
+                rows.write_row("different_key", &OfTopics { one, other, key })?;
             }
             let (different_keys, more_different_keys) = (Vec::new(), Vec::new());
             let without = Comparison { different_keys, more_different_keys, ..comparison.clone() };
-            rows.row("comparison", &without)?;
+            rows.write_row("comparison", &without)?;
         }
         Ok(())
     }
 
-    fn csv(&self) -> Csv<'_> {
+    fn to_csv(&self) -> CsvTable<'_> {
         let on = |partitions: &[u32]| {
             partitions.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
         };
         let rows = self.comparisons.iter().flat_map(move |comparison| {
             comparison.all_different_keys().map(move |different| {
-                let [key, bytes] = different.key.fields();
+                let [key, bytes] = different.key.csv_cells();
                 let [one, other] = [&comparison.one, &comparison.other].map(String::clone);
                 let [at, others] = [&different.one_lies_on, &different.other_lies_on];
                 vec![one, other, key, bytes, on(at), on(others)]
             })
         });
-        let [key, bytes] = self.shown.field_names();
-        Csv::new(["one", "other", key, bytes, "one_lies_on", "other_lies_on"], rows)
-            .with_hex("one_hex")
-            .with_hex("other_hex")
+        let [key, bytes] = self.shown.csv_columns();
+        CsvTable::new(["one", "other", key, bytes, "one_lies_on", "other_lies_on"], rows)
+            .with_hex_column("one_hex")
+            .with_hex_column("other_hex")
     }
 }
 
@@ -152,16 +157,19 @@ impl Compared {
                 let ComparedTopic { name, arguments, .. } = topic;
                 if is_split {
                     let what = format!("which keys of {name} are on more than one partition");
-                    report.next(what, format!("split-keys {arguments}"));
+                    report.add_next_step(what, format!("split-keys {arguments}"));
                 }
                 if topic.verdict == Verdict::Mixture || !topic.remarks.is_empty() {
                     let what = format!("who wrote which part of {name}");
-                    report.next(what, format!("identify {arguments}"));
+                    report.add_next_step(what, format!("identify {arguments}"));
                 }
                 let may_grow = comparison.remedies.is_empty() && !comparison.follows_another;
                 if topic.partitions < beside.partitions && may_grow {
                     let what = format!("what more partitions change for {name}");
-                    report.next(what, format!("plan {arguments} --to {}", beside.partitions));
+                    report.add_next_step(
+                        what,
+                        format!("plan {arguments} --to {}", beside.partitions),
+                    );
                 }
             }
             if let Some(Remedy { topic, like, .. }) = comparison.easiest_remedy() {
@@ -172,7 +180,10 @@ impl Compared {
                     arguments += &format!(" --to {}", beside.partitions);
                 }
                 let what = format!("what this changes for {topic}, and all steps in their order");
-                report.next(what, format!("plan {arguments} --to-partitioner {like} --details"));
+                report.add_next_step(
+                    what,
+                    format!("plan {arguments} --to-partitioner {like} --details"),
+                );
             }
             let have_keys = [one, other].iter().all(|it| it.keys > 0 || it.records == 0);
             let is_damaged = one
@@ -182,7 +193,7 @@ impl Compared {
                 .any(|finding| finding.kind == FindingKind::DamagedKeys);
             if comparison.copartitioned == CoPartitioned::NotTested && have_keys && !is_damaged {
                 let what = "test keys to send to both: they show who uses which partitioner";
-                report.next(what, format!("probe-keys -n {}", one.partitions));
+                report.add_next_step(what, format!("probe-keys -n {}", one.partitions));
             }
         }
     }
@@ -195,7 +206,7 @@ impl Comparison {
         // The partitions of the keys are only the consequence.
         let causes = differs.filter(|check| check.check != Checked::SharedKeys);
         let mut facts: Vec<(String, String)> =
-            causes.map(|it| ("cause".into(), it.cause())).collect();
+            causes.map(|it| ("cause".into(), it.describe_failure())).collect();
         let key_bytes = self.checks.iter().find(|check| check.check == Checked::KeyBytes);
         if let Some(check) = key_bytes.filter(|it| self.shared_keys == 0 && it.fine.is_none()) {
             facts.push(("keys".into(), check.found.clone()));
@@ -215,33 +226,38 @@ impl Comparison {
         // Last: whoever changes the live producers first moves their keys before the records.
         facts.extend(self.easiest_remedy().into_iter().flat_map(Remedy::facts));
         if !facts.is_empty() {
-            report.put(Block::Facts(facts));
+            report.add_block(ReportBlock::Facts(facts));
         }
     }
 
     fn keys(&self, report: &mut Report, most: usize) {
         /// Two columns of this width fit on a phone.
         const MOST_OF_A_HEAD: usize = 20;
-        let (all, most) = (self.all_different_keys().count(), most.min(MAX_KEYS));
+        let (all, most) = (self.all_different_keys().count(), most.min(MAX_SHOWN_KEYS));
         if all.min(most) == 0 {
             return;
         }
         let row = |different: &DifferentKey| {
             let [at, others] = [&different.one_lies_on, &different.other_lies_on];
-            Row::Cells(vec![places(at), places(others), shortened(different.key.text())])
+            TableRow::Cells(vec![
+                format_partitions(at),
+                format_partitions(others),
+                truncate_for_display(different.key.to_text()),
+            ])
         };
-        let column = |name: &String| TableColumn::number(of_at_most(MOST_OF_A_HEAD, name.clone()));
-        report.table(
+        let column =
+            |name: &String| TableColumn::number(truncate_chars(MOST_OF_A_HEAD, name.clone()));
+        report.add_table(
             [column(&self.one), column(&self.other), TableColumn::key()],
             self.all_different_keys().take(most).map(row),
         );
-        report.left_out(all, most, "keys");
+        report.add_omitted_count(all, most, "keys");
     }
 }
 
 impl ComparisonCheck {
     /// What is wrong and what was found, for a condition that is not met.
-    pub(crate) fn cause(&self) -> String {
+    pub(crate) fn describe_failure(&self) -> String {
         format!("{}: {}", self.difference, self.found)
     }
 }
@@ -272,15 +288,15 @@ impl Checked {
     }
 }
 
-fn finding(ComparisonCheck { check, fine, found, .. }: &ComparisonCheck) -> Finding {
-    Finding {
-        about: check.words().into(),
-        mood: match fine {
-            Some(true) => Mood::Fine,
-            Some(false) => Mood::Differs,
-            None => Mood::Unsure,
+fn finding(ComparisonCheck { check, fine, found, .. }: &ComparisonCheck) -> CheckItem {
+    CheckItem {
+        subject: check.words().into(),
+        severity: match fine {
+            Some(true) => Severity::Ok,
+            Some(false) => Severity::Failure,
+            None => Severity::Unknown,
         },
-        found: found.clone(),
+        outcome: found.clone(),
         advice: None,
     }
 }
@@ -290,6 +306,6 @@ pub(super) fn remarks(name: &str, identified: &Identified) -> Vec<(String, Strin
     let is_notable = |it: &&TopicFinding| matches!(it.state, ScanState::Fault | ScanState::Notice);
     let worst = identified.findings.iter().find(is_notable);
     let found = worst.map(|worst| (worst.state.name(), identified.headline()));
-    let all = found.into_iter().chain(identified.health.forms.notices());
+    let all = found.into_iter().chain(identified.health.key_forms.notice_facts());
     all.map(|(label, text)| (label.into(), format!("in {name}: {text}"))).collect()
 }

@@ -1,18 +1,18 @@
 //! What every client does with one key, side by side.
 
-mod answer;
 mod report;
+mod result;
 
 use std::cmp::Reverse;
 
 use copartition::{CLIENTS, PARTITIONERS, PartitionCount, Partitioner, RULES, Rule, Usage};
 
-use self::answer::UNKNOWN;
-pub use self::answer::{
-    ExplainedKey, Explanation, OnePartition, PartitionerAnswer, SameClients, SameHere,
+use self::result::UNKNOWN;
+pub use self::result::{
+    ClientsOnPartition, EquivalentClients, ExplainedKey, Explanation, PartitionerAnswer, SameHere,
 };
-use crate::answer::SCHEMA;
-use crate::key::{RuleInput, Shown, ShownKey, partition_of, placement_kind};
+use crate::answer::SCHEMA_VERSION;
+use crate::key::{KeyDisplay, RuleInput, ShownKey, assigned_partition, placement_kind};
 
 /// Asks what every client does with a key.
 #[derive(Clone, Debug, Default)]
@@ -20,7 +20,7 @@ pub struct ExplainOptions {
     /// Whether to add the partitioners of retired clients, and the rules under their own names.
     pub all: bool,
     /// How keys are shown.
-    pub shown: Shown,
+    pub key_display: KeyDisplay,
 }
 
 impl ExplainOptions {
@@ -31,33 +31,33 @@ impl ExplainOptions {
     /// use copartition_analysis::ExplainOptions;
     ///
     /// let n = PartitionCount::try_from(6)?;
-    /// let explained = ExplainOptions::default().answer(Some(b"user-3"), n);
+    /// let explained = ExplainOptions::default().run(Some(b"user-3"), n);
     /// let first = &explained.answers[0];
     /// assert_eq!((first.partitioner.name(), first.partition), ("java", Some(5)));
     /// # Ok::<(), copartition::Error>(())
     /// ```
-    pub fn answer(&self, key: Option<&[u8]>, n: PartitionCount) -> Explanation {
-        let shown = &self.shown;
+    pub fn run(&self, key: Option<&[u8]>, n: PartitionCount) -> Explanation {
+        let shown = &self.key_display;
         let mut answers = Vec::new();
         for partitioner in PARTITIONERS {
             let usage = usage(partitioner);
             if !self.all && !matches!(usage, Some(Usage::Default | Usage::Setting)) {
                 continue;
             }
-            let input = RuleInput::of(partitioner, key);
+            let input = RuleInput::from_key(partitioner, key);
             let placement = input.place(partitioner, n);
             answers.push(PartitionerAnswer {
                 partitioner,
                 kind: if Rule::named(partitioner.name()).is_some() { "rule" } else { "client" },
                 default: usage == Some(Usage::Default),
                 keyed: partitioner.keyed().to_string(),
-                hash: shown.hash(input.hash(partitioner)),
+                hash: shown.visible_hash(input.hash(partitioner)),
                 placement: if input == RuleInput::Missing {
                     UNKNOWN
                 } else {
                     placement_kind(placement)
                 },
-                partition: partition_of(placement),
+                partition: assigned_partition(placement),
                 empty_key: partitioner.empty_key().to_string(),
                 null_key: partitioner.null_key().to_string(),
                 hashed_input: partitioner.hashed_input().name(),
@@ -76,7 +76,7 @@ impl ExplainOptions {
         });
         let same_here = key.map(|_| same_here(n, &answers)).unwrap_or_default();
         let asked = ExplainedKey { key: ShownKey::new(key, shown), partitions: n.get() };
-        Explanation { schema: SCHEMA, asked, answers, same_here }
+        Explanation { schema: SCHEMA_VERSION, query: asked, answers, same_here }
     }
 }
 

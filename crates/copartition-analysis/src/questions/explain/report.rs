@@ -2,17 +2,17 @@
 
 use copartition::{CLIENTS, PartitionCount, Partitioner, Usage, resolve};
 
-use super::{Explanation, OnePartition, PartitionerAnswer, SameClients, SameHere};
-use crate::answer::{Alone, Answer, Csv, Rows};
+use super::{ClientsOnPartition, EquivalentClients, Explanation, PartitionerAnswer, SameHere};
+use crate::answer::{AnalysisResult, CsvTable, RowSink, StandaloneRow};
 use crate::deprecated;
-use crate::key::input_words;
+use crate::key::input_description;
 use crate::order;
-use crate::questions::plan::{Side, share_that_moves};
-use crate::report::{Block, Mood, Report, Row, TableColumn, number};
+use crate::questions::plan::{Partitioning, expected_moved_share};
+use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, format_optional_number};
 
-impl Answer for Explanation {
-    fn report(&self, _name: &str, _most: usize) -> Report {
-        let (key, n) = (self.asked.key.text(), self.asked.partitions);
+impl AnalysisResult for Explanation {
+    fn to_report(&self, _name: &str, _most: usize) -> Report {
+        let (key, n) = (self.query.key.to_text(), self.query.partitions);
         let lines = self.lines();
         let mut partitions = Vec::new();
         for partition in lines.iter().filter_map(|line| line.partition) {
@@ -32,30 +32,32 @@ impl Answer for Explanation {
             }
         };
         let title = format!("What clients do with {key} over {n} partitions");
-        let mut report = Report::new(title, verdict, Mood::Fine).about(&key);
+        let mut report = Report::new(title, verdict, Severity::Ok).with_subject(&key);
         if n > 1 {
             self.add_defaults(&mut report, &lines);
         }
         // Rules under their own names are only there with the option `all`.
         if self.answers.iter().all(|answer| answer.kind == "client") {
             let what = "every setting and version, and what empty and null keys do";
-            report.next(what, "explain --all");
+            report.add_next_step(what, "explain --all");
         }
-        report.details();
+        report.start_details();
         self.add_all_partitioners(&mut report);
-        report.list("Defaults that depend on the version", self.by_version());
+        report.add_list("Defaults that depend on the version", self.by_version());
         let same = self.same_here.iter().map(|SameHere { rules: [one, other], part_at }| {
             format!("{one} and {other}: the same with {n} partitions, not with {part_at}")
         });
-        report.list("Rules that give the same partitions here", same.collect());
+        report.add_list("Rules that give the same partitions here", same.collect());
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
-        self.answers.iter().try_for_each(|answer| rows.whole(&Alone::new(&self.asked, answer)))
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
+        self.answers
+            .iter()
+            .try_for_each(|answer| rows.write_standalone(&StandaloneRow::new(&self.query, answer)))
     }
 
-    fn csv(&self) -> Csv<'_> {
+    fn to_csv(&self) -> CsvTable<'_> {
         let header = [
             "partitioner",
             "kind",
@@ -73,16 +75,16 @@ impl Answer for Explanation {
                 answer.kind.into(),
                 answer.default.to_string(),
                 answer.keyed.clone(),
-                Csv::cell(answer.hash),
+                CsvTable::optional_cell(answer.hash),
                 answer.placement.into(),
-                Csv::cell(answer.partition),
+                CsvTable::optional_cell(answer.partition),
                 answer.empty_key.clone(),
                 answer.null_key.clone(),
             ]
         });
         let inputs =
             self.answers.iter().map(|it| [it.hashed_input.into(), it.is_assumed.to_string()]);
-        deprecated::columns(Csv::new(header, rows))
+        deprecated::with_deprecated_columns(CsvTable::new(header, rows))
             .with_columns(["hashed_input", "is_assumed"], inputs)
     }
 }
@@ -130,20 +132,20 @@ impl Explanation {
     /// use copartition_analysis::ExplainOptions;
     ///
     /// let n = PartitionCount::try_from(6)?;
-    /// let places = ExplainOptions::default().answer(Some(b"user-3"), n).by_partition();
+    /// let places = ExplainOptions::default().run(Some(b"user-3"), n).clients_by_partition();
     /// let first = places.iter().map(|place| (place.partition, place.clients[0].names[0]));
     /// let expected = [(Some(5), "java"), (Some(0), "librdkafka"), (Some(2), "sarama")];
     /// assert_eq!(first.take(3).collect::<Vec<_>>(), expected);
     /// # Ok::<(), copartition::Error>(())
     /// ```
-    pub fn by_partition(&self) -> Vec<OnePartition> {
+    pub fn clients_by_partition(&self) -> Vec<ClientsOnPartition> {
         let lines = self.lines();
-        let mut places: Vec<OnePartition> = Vec::new();
+        let mut places: Vec<ClientsOnPartition> = Vec::new();
         for line in &lines {
-            let can_differ = line.partition.is_some() && self.asked.key.bytes().is_some();
+            let can_differ = line.partition.is_some() && self.query.key.bytes().is_some();
             let first = lines.iter().find(|it| it.partition == line.partition);
             let first = first.filter(|it| can_differ && it.why != line.why);
-            let same = SameClients {
+            let same = EquivalentClients {
                 names: line.clients.clone(),
                 rule: line.why.clone(),
                 coincidence: first.map(|first| self.difference(first, line)),
@@ -151,7 +153,10 @@ impl Explanation {
             match places.iter_mut().find(|place| place.partition == line.partition) {
                 Some(place) => place.clients.push(same),
                 None => {
-                    places.push(OnePartition { partition: line.partition, clients: vec![same] });
+                    places.push(ClientsOnPartition {
+                        partition: line.partition,
+                        clients: vec![same],
+                    });
                 }
             }
         }
@@ -178,10 +183,10 @@ impl Explanation {
             }
         }
         for line in &mut lines {
-            order::lowest_first(&mut line.clients, |name| rank(name) as u64);
+            order::sort_ascending_by(&mut line.clients, |name| rank(name) as u64);
         }
-        order::lowest_first(&mut lines, |line| line.rank() as u64);
-        order::highest_first(&mut lines, |line| line.partition.is_some().into());
+        order::sort_ascending_by(&mut lines, |line| line.rank() as u64);
+        order::sort_descending_by(&mut lines, |line| line.partition.is_some().into());
         lines
     }
 
@@ -204,7 +209,7 @@ impl Explanation {
 
     /// The rule that gives the partition, or how the client chooses one.
     fn why(&self, answer: &PartitionerAnswer) -> String {
-        let policy = match self.asked.key.bytes() {
+        let policy = match self.query.key.bytes() {
             None => &answer.null_key,
             Some([]) if answer.empty_key != "hashed" => &answer.empty_key,
             Some(_) => &answer.keyed,
@@ -222,16 +227,16 @@ impl Explanation {
     /// A line for each family of clients that people know; then the others. Two clients may agree
     /// on this key but not on others: the line says so.
     fn add_defaults(&self, report: &mut Report, lines: &[ClientLine]) {
-        let has_key = self.asked.key.bytes().is_some();
+        let has_key = self.query.key.bytes().is_some();
         let (known, others): (Vec<&ClientLine>, Vec<&ClientLine>) =
             lines.iter().partition(|line| line.rank() < POPULAR.len() || !has_key);
         let row = |line: &&ClientLine| {
-            let partition = number(line.partition.map(i64::from));
-            Row::Cells(vec![partition, abbreviate_names(&line.clients), line.why.clone()])
+            let partition = format_optional_number(line.partition.map(i64::from));
+            TableRow::Cells(vec![partition, abbreviate_names(&line.clients), line.why.clone()])
         };
         let texts = ["clients, by default", "rule"].map(TableColumn::text);
         let columns = [TableColumn::number("partition")].into_iter().chain(texts);
-        report.table(columns, known.iter().map(row));
+        report.add_table(columns, known.iter().map(row));
         let mut facts: Vec<(String, String)> = Vec::new();
         for (at, line) in known.iter().chain(&others).enumerate() {
             let mut before = known.iter().take(at);
@@ -252,10 +257,10 @@ impl Explanation {
             }
         }
         // Coincidences come first.
-        order::highest_first(&mut facts, |(name, _)| name.ends_with("too").into());
+        order::sort_descending_by(&mut facts, |(name, _)| name.ends_with("too").into());
         facts.extend(self.not_by_key());
         if !facts.is_empty() {
-            report.put(Block::Facts(facts));
+            report.add_block(ReportBlock::Facts(facts));
         }
     }
 
@@ -266,9 +271,9 @@ impl Explanation {
             let (name, input) = (answer.partitioner.name(), answer.partitioner.hashed_input());
             match answer.partition {
                 Some(partition) => {
-                    format!("{name} (on {partition} if this is {})", input_words(input))
+                    format!("{name} (on {partition} if this is {})", input_description(input))
                 }
-                None => format!("{name} (hashes {})", input_words(input)),
+                None => format!("{name} (hashes {})", input_description(input)),
             }
         });
         let clients: Vec<String> = clients.collect();
@@ -310,11 +315,14 @@ impl Explanation {
     }
 
     fn percent_that_differ(&self, first: &ClientLine, line: &ClientLine) -> f64 {
-        let share = PartitionCount::new(self.asked.partitions).and_then(|count| {
+        let share = PartitionCount::new(self.query.partitions).and_then(|count| {
             let side = |line: &ClientLine| {
-                Some(Side { resolved: resolve(line.partitioner.name()).ok()?, count })
+                Some(Partitioning {
+                    resolved: resolve(line.partitioner.name()).ok()?,
+                    partition_count: count,
+                })
             };
-            Some(share_that_moves(side(first)?, side(line)?))
+            Some(expected_moved_share(side(first)?, side(line)?))
         });
         share.unwrap_or_default() * 100.0
     }
@@ -323,8 +331,8 @@ impl Explanation {
     fn add_all_partitioners(&self, report: &mut Report) {
         let rows = self.answers.iter().map(|answer| {
             let star = if answer.default { "* " } else { "  " };
-            Row::Cells(vec![
-                number(answer.partition.map(i64::from)),
+            TableRow::Cells(vec![
+                format_optional_number(answer.partition.map(i64::from)),
                 format!("{star}{}", answer.partitioner.name()),
                 answer.hash.map_or_else(|| "-".into(), |hash| hash.to_string()),
                 words(&answer.empty_key),
@@ -332,8 +340,8 @@ impl Explanation {
                 words(answer.hashed_input),
             ])
         });
-        report.heading("Every partitioner (* is a client's default)");
-        report.table(
+        report.add_heading("Every partitioner (* is a client's default)");
+        report.add_table(
             [
                 TableColumn::number("partition"),
                 TableColumn::text("  partitioner"),

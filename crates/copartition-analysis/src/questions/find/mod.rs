@@ -1,20 +1,20 @@
 //! Finds the records of one key in a topic, and why some are on another partition.
 
-mod answer;
 mod report;
+mod result;
 
 use std::collections::BTreeSet;
 
 use copartition::{CLIENTS, PartitionCount, Placement, Resolved, Usage};
 
-pub use self::answer::{Elsewhere, Find, FoundOn, FoundRecord, Written};
-use crate::answer::SCHEMA;
+pub use self::result::{Elsewhere, Find, FoundOn, FoundRecord, WriteOrder};
+use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
 use crate::error::{Error, ErrorKind};
-use crate::key::{RuleInput, SchemaKey, Shown, ShownKey, what_is_hashed};
-use crate::limits::MOST_LISTED_RECORDS;
-use crate::observed::Seen;
-use crate::records::{Batch, LogEntry, Record, Source};
+use crate::key::{KeyDisplay, RuleInput, SchemaKey, ShownKey, describe_hashed_input};
+use crate::limits::MAX_LISTED_RECORDS;
+use crate::observed::KeyOccurrence;
+use crate::records::{Batch, Record, RecordMetadata, RecordSource};
 
 /// Asks for the records of one key.
 #[derive(Clone, Debug, Default)]
@@ -25,10 +25,10 @@ pub struct FindOptions {
     pub partitioner: Option<Resolved>,
     /// Whether to read the other partitions too, besides the one where the key should be.
     pub all_partitions: bool,
-    /// How many records to list; at most [`MOST_LISTED_RECORDS`], which is the default.
+    /// How many records to list; at most [`MAX_LISTED_RECORDS`], which is the default.
     pub top: Option<usize>,
     /// How keys are shown.
-    pub shown: Shown,
+    pub key_display: KeyDisplay,
 }
 
 impl FindOptions {
@@ -38,9 +38,9 @@ impl FindOptions {
     ///
     /// A key that the client refuses, and an unassigned one unless all partitions are read.
     pub fn start(self, key: Option<&[u8]>, n: PartitionCount) -> Result<Find, Error> {
-        let resolved = defaults::partitioner(self.partitioner)?;
+        let resolved = defaults::partitioner_or_default(self.partitioner)?;
         let by = resolved.partitioner;
-        let input = match RuleInput::of(by, key) {
+        let input = match RuleInput::from_key(by, key) {
             // `where` accepts a bare name, such as a database for Maxwell. Here it is a record's
             // key.
             RuleInput::Assumed(_) if !by.hashed_input().can_be_the_key() => RuleInput::Missing,
@@ -51,7 +51,7 @@ impl FindOptions {
                 return Err(Error::asked(format_args!(
                     "cannot tell: {} hashes {}, not the record's key. Add --all-partitions",
                     by.name(),
-                    what_is_hashed(by)
+                    describe_hashed_input(by)
                 ))
                 .with_kind(ErrorKind::CannotTell));
             }
@@ -66,8 +66,8 @@ impl FindOptions {
             )));
         }
         Ok(Find {
-            schema: SCHEMA,
-            key: ShownKey::new(key, &self.shown),
+            schema: SCHEMA_VERSION,
+            key: ShownKey::new(key, &self.key_display),
             topic: self.topic,
             partitions: n.get(),
             partitioner: resolved.partitioner,
@@ -82,8 +82,8 @@ impl FindOptions {
             versions_on: BTreeSet::new(),
             seen: Vec::new(),
             count: n,
-            most_records: self.top.unwrap_or(usize::MAX).min(MOST_LISTED_RECORDS),
-            shown: self.shown,
+            most_records: self.top.unwrap_or(usize::MAX).min(MAX_LISTED_RECORDS),
+            shown: self.key_display,
         })
     }
 
@@ -92,10 +92,14 @@ impl FindOptions {
     /// # Errors
     ///
     /// The same, and no version.
-    pub fn start_versions(self, versions: &[SchemaKey], n: PartitionCount) -> Result<Find, Error> {
+    pub fn start_with_versions(
+        self,
+        versions: &[SchemaKey],
+        n: PartitionCount,
+    ) -> Result<Find, Error> {
         let mut find = self.start(Some(&SchemaKey::newest(versions)?.key), n)?;
         find.versions =
-            versions.iter().map(|it| it.placed(find.partitioner, n, &find.shown)).collect();
+            versions.iter().map(|it| it.to_key_version(find.partitioner, n, &find.shown)).collect();
         Ok(find)
     }
 }
@@ -103,7 +107,7 @@ impl FindOptions {
 impl Find {
     /// Returns which partitions to read, one pass after the other. The key's own partition comes
     /// first, so that its records are not delayed by the others.
-    pub fn passes(&self) -> impl Iterator<Item = impl Fn(u32) -> bool + use<>> + use<> {
+    pub fn read_passes(&self) -> impl Iterator<Item = impl Fn(u32) -> bool + use<>> + use<> {
         let of_versions = self.versions.iter().filter_map(|version| version.partition);
         let own: Vec<u32> = self.placed_on.into_iter().chain(of_versions).collect();
         let passes =
@@ -122,9 +126,9 @@ impl Find {
     ///
     /// What the source finds malformed, a record of the key without a partition, and what `each`
     /// returns.
-    pub fn add<E: From<Error>>(
+    pub fn read_source<E: From<Error>>(
         &mut self,
-        source: &mut dyn Source,
+        source: &mut dyn RecordSource,
         mut each: impl FnMut(&Self) -> Result<(), E>,
     ) -> Result<(), E> {
         let (mut batch, key) = (Batch::new(), self.key.clone());
@@ -135,9 +139,9 @@ impl Find {
                 if version.is_none() && record.key != key.bytes() {
                     continue;
                 }
-                let partition = record
-                    .partition
-                    .ok_or_else(|| Error::no_partition().with_place(&source.place(record.line)))?;
+                let partition = record.partition.ok_or_else(|| {
+                    Error::no_partition().with_place(&source.location(record.line))
+                })?;
                 self.add_record(partition, &record, version);
             }
             each(self)?;
@@ -152,7 +156,7 @@ impl Find {
 
     fn add_record(&mut self, partition: u32, record: &Record<'_>, version: Option<usize>) {
         self.versions_on.extend(version.map(|version| (version, partition)));
-        let log = LogEntry { label: None, ..record.log };
+        let log = RecordMetadata { label: None, ..record.metadata };
         self.records.push(FoundRecord {
             partition,
             offset: log.offset,
@@ -161,7 +165,7 @@ impl Find {
             tombstone: log.tombstone,
             schema_id: version.and_then(|at| self.versions.get(at)).map(|it| it.schema_id),
         });
-        let once = Seen::new(partition, record.weight, log);
+        let once = KeyOccurrence::new(partition, record.weight, log);
         match self.seen.iter_mut().find(|seen| seen.partition == partition) {
             Some(seen) => seen.merge(&once),
             None => self.seen.push(once),
@@ -171,7 +175,7 @@ impl Find {
     /// Completes the answer: where the key is, and the possible reasons.
     fn conclude(&mut self) {
         self.seen.sort_unstable_by_key(|on| on.partition);
-        let on = |seen: &Seen| FoundOn {
+        let on = |seen: &KeyOccurrence| FoundOn {
             partition: seen.partition,
             records: seen.records,
             first_offset: seen.first().offset,
@@ -191,9 +195,13 @@ impl Find {
 
     /// Finds what can have put the key on an unexpected partition: an older schema id, a smaller
     /// partition count, or another client's default.
-    fn explain_misplaced(&self, seen: &Seen, on_expected: Option<&Seen>) -> Elsewhere {
+    fn explain_misplaced(
+        &self,
+        seen: &KeyOccurrence,
+        on_expected: Option<&KeyOccurrence>,
+    ) -> Elsewhere {
         let partition = seen.partition;
-        let written = on_expected.map_or(Written::NotKnown, |it| compare_times(seen, it));
+        let written = on_expected.map_or(WriteOrder::NotKnown, |it| compare_times(seen, it));
         let found_here = self.versions_on.iter().rev().filter(|(_, on)| *on == seen.partition);
         let versions: Vec<_> = found_here.filter_map(|(at, _)| self.versions.get(*at)).collect();
         if let Some(older) = versions.iter().find(|it| it.partition == Some(seen.partition)) {
@@ -205,12 +213,12 @@ impl Find {
         // The partition must exist with this count.
         let counts = (seen.partition.saturating_add(1)..self.partitions).rev();
         let by = self.partitioner;
-        let place = |count| RuleInput::of(by, key).place(by, count);
+        let place = |count| RuleInput::from_key(by, key).place(by, count);
         let is_there = |count: &u32| PartitionCount::new(*count).map(place) == Some(there);
         let defaults = CLIENTS.iter().filter(|row| row.usage == Usage::Default);
         let mut partitioners: Vec<&'static str> = Vec::new();
         for partitioner in defaults.filter_map(|row| row.partitioner()) {
-            let input = RuleInput::of(partitioner, key);
+            let input = RuleInput::from_key(partitioner, key);
             if matches!(input, RuleInput::Known(_))
                 && input.place(partitioner, self.count) == there
                 && !partitioners.contains(&partitioner.name())
@@ -225,12 +233,12 @@ impl Find {
 
 /// Offsets of different partitions cannot be compared. Timestamps can, though most come from
 /// producers' clocks.
-fn compare_times(seen: &Seen, on_expected: &Seen) -> Written {
-    let times = |seen: &Seen| Some((seen.first().timestamp?, seen.last().timestamp?));
+fn compare_times(seen: &KeyOccurrence, on_expected: &KeyOccurrence) -> WriteOrder {
+    let times = |seen: &KeyOccurrence| Some((seen.first().timestamp?, seen.last().timestamp?));
     match (times(seen), times(on_expected)) {
-        (Some((_, last)), Some((first_here, _))) if last < first_here => Written::Before,
-        (Some((first, _)), Some((_, last_here))) if first > last_here => Written::After,
-        (Some(_), Some(_)) => Written::Among,
-        _ => Written::NotKnown,
+        (Some((_, last)), Some((first_here, _))) if last < first_here => WriteOrder::Before,
+        (Some((first, _)), Some((_, last_here))) if first > last_here => WriteOrder::After,
+        (Some(_), Some(_)) => WriteOrder::Among,
+        _ => WriteOrder::NotKnown,
     }
 }

@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 
-use super::{Elsewhere, Find, FoundRecord, Written};
-use crate::answer::{Alone, Answer, Csv, Rows};
-use crate::key::{KeyVersion, ShownKey, what_is_hashed};
-use crate::report::{Mood, Report, Row, TableColumn, number, time};
+use super::{Elsewhere, Find, FoundRecord, WriteOrder};
+use crate::answer::{AnalysisResult, CsvTable, RowSink, StandaloneRow};
+use crate::key::{KeyVersion, ShownKey, describe_hashed_input};
+use crate::report::{Report, Severity, TableColumn, TableRow, format_optional_number, format_time};
 use crate::status::Status;
 
 /// A record, and the partition where its key should be.
@@ -16,7 +16,7 @@ struct PlacedRecord<'a> {
     placed_on: Option<u32>,
 }
 
-impl Answer for Find {
+impl AnalysisResult for Find {
     fn status(&self) -> Status {
         match (self.lies_on.is_empty(), self.elsewhere.is_empty()) {
             (true, _) => Status::Unknown,
@@ -25,24 +25,25 @@ impl Answer for Find {
         }
     }
 
-    fn report(&self, _name: &str, most: usize) -> Report {
-        let title = format!("Records of {} in {}", self.key.text(), self.topic);
-        let mut report = Report::new(title, self.sentence(), Mood::of(self.status(), false));
-        KeyVersion::table(&self.versions, &mut report);
+    fn to_report(&self, _name: &str, most: usize) -> Report {
+        let title = format!("Records of {} in {}", self.key.to_text(), self.topic);
+        let mut report =
+            Report::new(title, self.sentence(), Severity::from_status(self.status(), false));
+        KeyVersion::add_table(&self.versions, &mut report);
         if self.lies_on.is_empty() {
             return report;
         }
         for elsewhere in &self.elsewhere {
-            report.paragraph(self.reasons(elsewhere));
+            report.add_paragraph(self.reasons(elsewhere));
         }
         let most = most.min(self.records.len());
         let mut records: Vec<&FoundRecord> = self.records.iter().collect();
         records.sort_by_key(|record| record.timestamp);
         let rows = records.into_iter().take(most).map(|record| {
-            Row::Cells(vec![
+            TableRow::Cells(vec![
                 record.partition.to_string(),
-                number(record.offset),
-                time(record.timestamp),
+                format_optional_number(record.offset),
+                format_time(record.timestamp),
                 match (record.tombstone, record.value_bytes) {
                     (Some(true), _) => "none: deletes the key".into(),
                     (_, Some(1)) => "1 byte".into(),
@@ -52,55 +53,55 @@ impl Answer for Find {
             ])
         });
         let numbers = ["partition", "offset"].map(TableColumn::number);
-        report.table(numbers.into_iter().chain(["time", "value"].map(TableColumn::text)), rows);
+        report.add_table(numbers.into_iter().chain(["time", "value"].map(TableColumn::text)), rows);
         let all = self.lies_on.iter().map(|on| on.records).sum::<u64>();
-        report.left_out(usize::try_from(all).unwrap_or(usize::MAX), most, "records");
+        report.add_omitted_count(usize::try_from(all).unwrap_or(usize::MAX), most, "records");
         if !self.elsewhere.is_empty() {
-            report.next("one key proves little: who wrote this topic", "identify");
+            report.add_next_step("one key proves little: who wrote this topic", "identify");
         } else if !self.all_partitions {
-            report.paragraph("Other partitions were not read: --all-partitions does.");
+            report.add_paragraph("Other partitions were not read: --all-partitions does.");
         }
-        report.details();
+        report.start_details();
         let rows = self.lies_on.iter().map(|on| {
-            Row::Cells(vec![
+            TableRow::Cells(vec![
                 on.partition.to_string(),
                 on.records.to_string(),
-                number(on.first_offset),
-                number(on.last_offset),
-                time(on.last_timestamp),
+                format_optional_number(on.first_offset),
+                format_optional_number(on.last_offset),
+                format_time(on.last_timestamp),
             ])
         });
         let numbers =
             ["partition", "records", "first offset", "last offset"].map(TableColumn::number);
-        report.table(numbers.into_iter().chain([TableColumn::text("last record")]), rows);
+        report.add_table(numbers.into_iter().chain([TableColumn::text("last record")]), rows);
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
         self.records.iter().try_for_each(|record| {
             let (key, placed_on) = self.key_of(record);
-            rows.whole(&Alone::new(key, &PlacedRecord { record, placed_on }))
+            rows.write_standalone(&StandaloneRow::new(key, &PlacedRecord { record, placed_on }))
         })
     }
 
-    fn csv(&self) -> Csv<'_> {
-        let [key, bytes] = self.shown.field_names();
+    fn to_csv(&self) -> CsvTable<'_> {
+        let [key, bytes] = self.shown.csv_columns();
         let names = ["partition", "offset", "timestamp", "value_bytes", "tombstone", "placed_on"];
         let rows = self.records.iter().map(|record| {
             let (key, placed_on) = self.key_of(record);
-            let [key, bytes] = key.fields();
+            let [key, bytes] = key.csv_cells();
             vec![
                 key,
                 bytes,
                 record.partition.to_string(),
-                Csv::cell(record.offset),
-                Csv::cell(record.timestamp),
-                Csv::cell(record.value_bytes),
-                Csv::cell(record.tombstone),
-                Csv::cell(placed_on),
+                CsvTable::optional_cell(record.offset),
+                CsvTable::optional_cell(record.timestamp),
+                CsvTable::optional_cell(record.value_bytes),
+                CsvTable::optional_cell(record.tombstone),
+                CsvTable::optional_cell(placed_on),
             ]
         });
-        Csv::new([key, bytes].into_iter().chain(names), rows)
+        CsvTable::new([key, bytes].into_iter().chain(names), rows)
     }
 }
 
@@ -149,7 +150,7 @@ impl Find {
                 self.lies_on.len(),
                 self.partitions,
                 match self.partitioner.input_setting() {
-                    Some(_) => format!("{name} hashes {}", what_is_hashed(self.partitioner)),
+                    Some(_) => format!("{name} hashes {}", describe_hashed_input(self.partitioner)),
                     None => format!("with {name} the client chooses when it sends"),
                 }
             ),
@@ -166,12 +167,12 @@ impl Find {
             );
         }
         let written = match written {
-            Written::Before => {
+            WriteOrder::Before => {
                 "written before the others: the topic has grown, or its producer changed"
             }
-            Written::After => "written after the others: its producer has changed",
-            Written::Among => "written among the others: two producers disagree",
-            Written::NotKnown => "it is not known when they were written",
+            WriteOrder::After => "written after the others: its producer has changed",
+            WriteOrder::Among => "written among the others: two producers disagree",
+            WriteOrder::NotKnown => "it is not known when they were written",
         };
         let mut text = format!("Partition {partition}: {written}.");
         if !counts.is_empty() {

@@ -20,7 +20,7 @@ pub struct Identification {
     /// The topic's partition count.
     #[serde(rename = "partitions", serialize_with = "as_json::count")]
     #[cfg_attr(feature = "schema", schemars(with = "u32"))]
-    pub count: PartitionCount,
+    pub partition_count: PartitionCount,
     /// The number of distinct keys. Empty keys are left out: clients that agree on all other keys can
     /// differ for them.
     pub keys: usize,
@@ -64,18 +64,18 @@ impl Identification {
             sentence,
             fixes,
             verdict: found.verdict,
-            count: found.count,
-            keys: found.keys,
-            split_keys: found.split_keys,
-            chance: found.chance,
+            partition_count: found.partition_count,
+            keys: found.key_count,
+            split_keys: found.split_key_count,
+            chance: found.p_value,
             unexplained_share: found.unexplained_share,
-            parts: found.parts,
-            by_hand: found.by_hand.or_else(|| ByHand::of_key_part(only_rule?)),
+            parts: found.components,
+            by_hand: found.custom_formula.or_else(|| ByHand::from_key_part_rule(only_rule?)),
             upgrade: found.upgrade,
             tool: found.tool,
-            changes: found.changes,
-            deciding_keys: found.deciding_keys,
-            labels: found.labels,
+            changes: found.count_changes,
+            deciding_keys: found.distinguishing_keys,
+            labels: found.records_by_label,
         }
     }
 }

@@ -1,20 +1,22 @@
 //! Finds the key bytes of a value, and the possible values of key bytes.
 
-mod answer;
-mod forms;
 mod report;
+mod result;
+mod serializers;
 
 use copartition::key::KeyFormat;
 use copartition::{PartitionCount, Resolved};
 
-pub use self::answer::{GivenKey, KeyQuestion, Keys, PlacedBytes, PlacedForm, PlacedReading};
-pub use self::forms::{KeyForm, Wrapping, is_spelling, key_forms, written_by};
-use crate::answer::SCHEMA;
+pub use self::result::{GivenKey, KeyQuery, Keys, PlacedBytes, PlacedForm, PlacedReading};
+pub use self::serializers::{
+    KeyWrapping, SerializedKey, describe_serializer, is_raw_bytes_format, serialize_in_all_forms,
+};
+use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
 use crate::error::Error;
 use crate::key::{
-    Reading, RuleInput, SchemaKey, Shown, ShownKey, key_hex, key_notes, key_readings, partition_of,
-    placement_kind,
+    KeyDisplay, KeyInterpretation, RuleInput, SchemaKey, ShownKey, assigned_partition,
+    interpret_key, key_hex, key_notes, placement_kind,
 };
 
 /// Asks which bytes serializers write for a value, and where these go.
@@ -27,9 +29,9 @@ pub struct KeyOptions {
     /// How a text becomes key bytes.
     pub key_format: KeyFormat,
     /// The schema id and the window that wrap the key.
-    pub wrapping: Wrapping,
+    pub wrapping: KeyWrapping,
     /// How keys are shown.
-    pub shown: Shown,
+    pub key_display: KeyDisplay,
 }
 
 impl KeyOptions {
@@ -46,15 +48,15 @@ impl KeyOptions {
     ///
     /// let partitions = PartitionCount::new(12);
     /// let options = KeyOptions { partitions, key_format: KeyFormat::Long, ..Default::default() };
-    /// assert_eq!(options.answer([b"42".as_slice()])?.keys[0].bytes.partition, Some(4));
+    /// assert_eq!(options.run([b"42".as_slice()])?.keys[0].bytes.partition, Some(4));
     /// # Ok::<(), copartition_analysis::Error>(())
     /// ```
-    pub fn answer<'a>(&self, texts: impl IntoIterator<Item = &'a [u8]>) -> Result<Keys, Error> {
+    pub fn run<'a>(&self, texts: impl IntoIterator<Item = &'a [u8]>) -> Result<Keys, Error> {
         let asked = self.question()?;
         let keys =
             texts.into_iter().map(|text| asked.describe_key(text, self.key_format, &self.wrapping));
         let keys = keys.collect::<Result<_, _>>()?;
-        Ok(Keys { schema: SCHEMA, asked, keys })
+        Ok(Keys { schema: SCHEMA_VERSION, query: asked, keys })
     }
 
     /// The same for texts with a key under each version of their schema, the oldest first. The bytes of
@@ -63,50 +65,50 @@ impl KeyOptions {
     /// # Errors
     ///
     /// A text without a version, and a window that ends before it starts.
-    pub fn answer_versions(&self, texts: &[(&[u8], Vec<SchemaKey>)]) -> Result<Keys, Error> {
+    pub fn run_with_versions(&self, texts: &[(&[u8], Vec<SchemaKey>)]) -> Result<Keys, Error> {
         let asked = self.question()?;
         let keys = texts
             .iter()
             .map(|(text, versions)| asked.describe_versions(text, versions, &self.wrapping));
         let keys = keys.collect::<Result<_, _>>()?;
-        Ok(Keys { schema: SCHEMA, asked, keys })
+        Ok(Keys { schema: SCHEMA_VERSION, query: asked, keys })
     }
 
-    fn question(&self) -> Result<KeyQuestion, Error> {
+    fn question(&self) -> Result<KeyQuery, Error> {
         if let (Some(start), Some(end)) = (self.wrapping.window_start, self.wrapping.window_end)
             && end < start
         {
             let why = format_args!("window end must not be before the start {start}, got {end}");
             return Err(Error::asked(why));
         }
-        let resolved = defaults::partitioner(self.partitioner)?;
-        Ok(KeyQuestion {
+        let resolved = defaults::partitioner_or_default(self.partitioner)?;
+        Ok(KeyQuery {
             partitions: self.partitions,
             partitioner: resolved.partitioner,
             resolved_to: resolved.client,
             version_note: resolved.version_note.map(|note| note.to_string()),
-            shown: self.shown,
+            shown: self.key_display,
         })
     }
 }
 
-impl KeyQuestion {
+impl KeyQuery {
     fn describe_key(
         &self,
         text: &[u8],
         format: KeyFormat,
-        wrapping: &Wrapping,
+        wrapping: &KeyWrapping,
     ) -> Result<GivenKey, copartition::Error> {
         let mut key = Vec::new();
         format.encode(text, &mut key)?;
         // A value gets its forms. Hex and base64 are bytes already, and get the values they may
         // encode.
-        let is_raw_bytes = is_spelling(format);
+        let is_raw_bytes = is_raw_bytes_format(format);
         let forms = match is_raw_bytes {
-            true => wrapping.forms(&key),
-            false => [key_forms(text), wrapping.forms_of_value(text, &key)].concat(),
+            true => wrapping.wrap(&key),
+            false => [serialize_in_all_forms(text), wrapping.forms_of_value(text, &key)].concat(),
         };
-        let read = is_raw_bytes.then(|| key_readings(&key));
+        let read = is_raw_bytes.then(|| interpret_key(&key));
         let shown = std::str::from_utf8(text).ok().filter(|_| !self.shown.redact);
         Ok(GivenKey {
             text: shown.map(Into::into),
@@ -114,7 +116,8 @@ impl KeyQuestion {
             bytes: self.place(&key),
             forms: forms.into_iter().map(|form| self.form(form)).collect(),
             ambiguous: read.as_ref().map(|read| read.is_ambiguous()),
-            readings: read.map(|read| read.readings.iter().map(|it| self.reading(it)).collect()),
+            readings: read
+                .map(|read| read.interpretations.iter().map(|it| self.reading(it)).collect()),
             notes: key_notes(if is_raw_bytes { &key } else { text }),
         })
     }
@@ -123,13 +126,13 @@ impl KeyQuestion {
         &self,
         text: &[u8],
         versions: &[SchemaKey],
-        wrapping: &Wrapping,
+        wrapping: &KeyWrapping,
     ) -> Result<GivenKey, Error> {
         let newest = SchemaKey::newest(versions)?;
         let forms = versions.iter().map(|SchemaKey { schema_id, version, format, key }| {
             let version = version.map(|version| format!(", version {version}")).unwrap_or_default();
             let names = vec![format!("schema id {schema_id}{version}")];
-            KeyForm { names, written_by: vec![written_by(format)], key: key.clone() }
+            SerializedKey { names, written_by: vec![describe_serializer(format)], key: key.clone() }
         });
         let forms = wrapping.in_windows(&newest.key, forms.collect());
         Ok(GivenKey {
@@ -143,11 +146,11 @@ impl KeyQuestion {
         })
     }
 
-    fn form(&self, KeyForm { names, written_by, key }: KeyForm) -> PlacedForm {
+    fn form(&self, SerializedKey { names, written_by, key }: SerializedKey) -> PlacedForm {
         PlacedForm { bytes: self.place(&key), names, written_by }
     }
 
-    fn reading(&self, reading: &Reading<'_>) -> PlacedReading {
+    fn reading(&self, reading: &KeyInterpretation<'_>) -> PlacedReading {
         let form = reading.candidate.form();
         let value = reading.candidate.value();
         let value = match reading.inner() {
@@ -155,19 +158,19 @@ impl KeyQuestion {
             Some(inner) => Some(format!("{value}: {}", key_hex(inner))),
             None => Some(value),
         };
-        let (within, bytes) = (reading.within.clone(), self.place(reading.key));
-        PlacedReading { form, within, value, written_by: written_by(form), bytes }
+        let (within, bytes) = (reading.outer_forms.clone(), self.place(reading.key));
+        PlacedReading { form, within, value, written_by: describe_serializer(form), bytes }
     }
 
     fn place(&self, key: &[u8]) -> PlacedBytes {
-        let input = RuleInput::of(self.partitioner, Some(key));
+        let input = RuleInput::from_key(self.partitioner, Some(key));
         let placement = self.partitions.map(|n| input.place(self.partitioner, n));
         PlacedBytes {
             key: ShownKey::new(Some(key), &self.shown),
             bytes: key.len(),
-            hash: self.shown.hash(input.hash(self.partitioner)),
+            hash: self.shown.visible_hash(input.hash(self.partitioner)),
             placement: placement.map(placement_kind),
-            partition: placement.and_then(partition_of),
+            partition: placement.and_then(assigned_partition),
         }
     }
 }

@@ -1,36 +1,38 @@
 //! The wording of `key`.
 
 use super::{GivenKey, Keys, PlacedBytes};
-use crate::answer::{Alone, Answer, Csv, Rows};
-use crate::report::{Block, Mood, Report, Row, TableColumn};
+use crate::answer::{AnalysisResult, CsvTable, RowSink, StandaloneRow};
+use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow};
 
-impl Answer for Keys {
-    fn report(&self, _name: &str, _most: usize) -> Report {
+impl AnalysisResult for Keys {
+    fn to_report(&self, _name: &str, _most: usize) -> Report {
         let title = "Which bytes a key is, and where they go";
         let verdict = match self.keys.as_slice() {
             [one] => self.sentence(one),
             several => format!("{} keys", several.len()),
         };
-        let mut report = Report::new(title.into(), verdict, Mood::Fine);
+        let mut report = Report::new(title.into(), verdict, Severity::Ok);
         for key in &self.keys {
             if self.keys.len() > 1 {
-                report.heading(self.sentence(key));
+                report.add_heading(self.sentence(key));
             }
             if key.readings.is_some() && key.bytes.key.decoded().is_some() {
-                report.facts([("decoded", key.bytes.key.text())]);
+                report.add_facts([("decoded", key.bytes.key.to_text())]);
             }
             self.forms(&mut report, key);
-            key.notes.iter().for_each(|note| report.paragraph(note));
+            key.notes.iter().for_each(|note| report.add_paragraph(note));
         }
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
-        self.keys.iter().try_for_each(|key| rows.whole(&Alone::new(&self.asked, key)))
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
+        self.keys
+            .iter()
+            .try_for_each(|key| rows.write_standalone(&StandaloneRow::new(&self.query, key)))
     }
 
-    fn csv(&self) -> Csv<'_> {
-        let [_, bytes] = self.asked.shown.field_names();
+    fn to_csv(&self) -> CsvTable<'_> {
+        let [_, bytes] = self.query.shown.csv_columns();
         let header = [
             "text",
             "as",
@@ -44,7 +46,8 @@ impl Answer for Keys {
             "partition",
             "written_by",
         ];
-        Csv::new(header, self.keys.iter().flat_map(GivenKey::cells)).with_hex("text_hex")
+        CsvTable::new(header, self.keys.iter().flat_map(GivenKey::cells))
+            .with_hex_column("text_hex")
     }
 }
 
@@ -52,7 +55,7 @@ impl GivenKey {
     /// A row for each reading, and then for each form.
     fn cells(&self) -> impl Iterator<Item = Vec<String>> {
         let row = |form: String, within: String, value: String, by: String, key: &PlacedBytes| {
-            let [_, bytes] = key.key.fields();
+            let [_, bytes] = key.key.csv_cells();
             vec![
                 self.text.clone().unwrap_or_default(),
                 self.key_format.into(),
@@ -61,9 +64,9 @@ impl GivenKey {
                 value,
                 bytes,
                 key.bytes.to_string(),
-                Csv::cell(key.hash),
-                Csv::cell(key.placement),
-                Csv::cell(key.partition),
+                CsvTable::optional_cell(key.hash),
+                CsvTable::optional_cell(key.placement),
+                CsvTable::optional_cell(key.partition),
                 by,
             ]
         };
@@ -83,7 +86,7 @@ impl Keys {
     fn sentence(&self, key: &GivenKey) -> String {
         let shown = match &key.text {
             Some(text) if !text.is_empty() => text.clone(),
-            _ => key.bytes.key.text(),
+            _ => key.bytes.key.to_text(),
         };
         let bytes = match key.bytes.bytes {
             1 => "1 byte".into(),
@@ -104,11 +107,11 @@ impl Keys {
 
     /// The value of each reading or the bytes of each form, where they go, and who writes them.
     fn forms(&self, report: &mut Report, key: &GivenKey) {
-        let place = if self.asked.partitions.is_some() { "partition" } else { "hash" };
-        let placed = |bytes: &PlacedBytes| match (self.asked.partitions, bytes.partition) {
+        let place = if self.query.partitions.is_some() { "partition" } else { "hash" };
+        let placed = |bytes: &PlacedBytes| match (self.query.partitions, bytes.partition) {
             (None, _) => bytes.hash.map_or_else(|| "-".into(), |hash| hash.to_string()),
             (_, Some(partition)) => partition.to_string(),
-            (_, None) => Csv::cell(bytes.placement),
+            (_, None) => CsvTable::optional_cell(bytes.placement),
         };
         let readings = key.readings.iter().flatten().map(|it| {
             let around = it.within.iter().rev().map(|form| format!(" in {form}"));
@@ -118,7 +121,7 @@ impl Keys {
         });
         add_table(report, [place, "could be", "value"], readings.collect());
         let forms = key.forms.iter().map(|it| {
-            let [_, bytes] = it.bytes.key.fields();
+            let [_, bytes] = it.bytes.key.csv_cells();
             let names = it.names.iter().map(String::as_str);
             let written_by = names.zip(it.written_by.iter().copied()).collect();
             ([placed(&it.bytes), it.names.join(", "), bytes], written_by)
@@ -159,10 +162,10 @@ fn add_table(report: &mut Report, [place, form, bytes]: [&str; 3], rows: Vec<For
                 }
             }
         }
-        cells.push(Row::Cells(row));
+        cells.push(TableRow::Cells(row));
     }
-    report.table(columns, cells);
+    report.add_table(columns, cells);
     if !below.is_empty() {
-        report.put(Block::Facts(below));
+        report.add_block(ReportBlock::Facts(below));
     }
 }

@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 
-use super::Side;
-use crate::advice::{TopicMove, change_in_place};
-use crate::deprecated::Reworded;
-use crate::report::{Command, Instruction, quoted};
+use super::Partitioning;
+use crate::advice::{TopicMigration, in_place_steps};
+use crate::deprecated::HasDeprecatedForm;
+use crate::report::{Instruction, SuggestedCommand, quoted};
 
 /// What to do for one kind of topic.
 #[derive(Clone, Debug, Serialize)]
@@ -25,7 +25,9 @@ impl Checklist {
         let mut steps = Vec::new();
         for Instruction { text, command, .. } in &instructions {
             steps.push(match command {
-                Some(command) => format!("{text} Run: {}", command.line("-b BOOTSTRAP -t OLD")),
+                Some(command) => {
+                    format!("{text} Run: {}", command.to_command_line("-b BOOTSTRAP -t OLD"))
+                }
                 None => text.clone(),
             });
         }
@@ -33,7 +35,7 @@ impl Checklist {
     }
 }
 
-impl Reworded for Vec<Checklist> {
+impl HasDeprecatedForm for Vec<Checklist> {
     /// The first checklist is safe for every topic.
     fn as_deprecated(&self) -> impl Serialize {
         self.first().map(|checklist| &checklist.steps)
@@ -42,9 +44,13 @@ impl Reworded for Vec<Checklist> {
 
 /// Returns the steps for each kind of topic. The first ones are safe for every topic, since someone
 /// in a hurry reads no others. They are the only ones where partitions would be removed.
-pub(super) fn checklists(from: Side, to: Side, is_compacted: Option<bool>) -> Vec<Checklist> {
+pub(super) fn checklists(
+    from: Partitioning,
+    to: Partitioning,
+    is_compacted: Option<bool>,
+) -> Vec<Checklist> {
     let new_topic = new_topic(from, to, is_compacted);
-    if to.count < from.count {
+    if to.partition_count < from.partition_count {
         return vec![Checklist::new("Any topic", new_topic)];
     }
     vec![
@@ -54,11 +60,11 @@ pub(super) fn checklists(from: Side, to: Side, is_compacted: Option<bool>) -> Ve
 }
 
 /// Returns the steps for a topic in which no record may stay on its old partition.
-fn new_topic(from: Side, to: Side, is_compacted: Option<bool>) -> Vec<Instruction> {
+fn new_topic(from: Partitioning, to: Partitioning, is_compacted: Option<bool>) -> Vec<Instruction> {
     let partitioner = to.partitioner().name();
-    let topic_move = TopicMove {
+    let topic_move = TopicMigration {
         partitioner: Some(partitioner),
-        partitions: to.count.get(),
+        partition_count: to.partition_count.get(),
         is_compacted,
         preparations: vec![
             Instruction::new(
@@ -69,41 +75,42 @@ fn new_topic(from: Side, to: Side, is_compacted: Option<bool>) -> Vec<Instructio
                  isolation.level=read_committed, and sends all its results again.",
             ),
         ],
-        changes: vec![match_partitioner(from, to)],
+        producer_changes: vec![match_partitioner(from, to)],
         final_check: format!("verify -P {}", quoted(partitioner)),
-        ..TopicMove::default()
+        ..TopicMigration::default()
     };
     topic_move.steps()
 }
 
 /// Returns the steps for a topic that keeps its old records where they are.
-fn in_place(from: Side, to: Side) -> Vec<Instruction> {
+fn in_place(from: Partitioning, to: Partitioning) -> Vec<Instruction> {
     let mut changes = Vec::new();
-    if from.count != to.count {
+    if from.partition_count != to.partition_count {
         changes.push(Instruction::new(
             "Set auto.offset.reset=earliest in the consumers, or they miss the first records of the new \
              partitions.",
         ));
         let command = format!(
             "kafka-topics.sh --bootstrap-server BROKER --alter --topic TOPIC --partitions {}",
-            to.count.get()
+            to.partition_count.get()
         );
         changes.push(
-            Instruction::new("Add the partitions.").with_command(Command::KafkaTool(command)),
+            Instruction::new("Add the partitions.")
+                .with_command(SuggestedCommand::KafkaTool(command)),
         );
     }
     if !from.has_the_rule_of(to) {
         changes.push(match_partitioner(from, to));
     }
-    change_in_place(&changes)
+    in_place_steps(&changes)
 }
 
-fn match_partitioner(from: Side, to: Side) -> Instruction {
+fn match_partitioner(from: Partitioning, to: Partitioning) -> Instruction {
     let client = match from.resolved.client {
         Some(client) if !from.has_the_rule_of(to) => client.full_name(),
         _ => "CLIENT".into(),
     };
     let like = quoted(to.partitioner().name());
     Instruction::new(format!("Make all producers match {like}, also idle jobs."))
-        .with_command(Command::Plain(format!("settings {client} --like {like}")))
+        .with_command(SuggestedCommand::WithoutInput(format!("settings {client} --like {like}")))
 }

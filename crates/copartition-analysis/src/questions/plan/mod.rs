@@ -1,26 +1,26 @@
 //! What moves when a partition count or a partitioner changes, and what to do about it.
 
-mod answer;
 mod checklist;
-mod moves;
+mod expected_share;
+mod move_counter;
 mod report;
-mod share;
+mod result;
 
 use copartition::{PartitionCount, Placement, Resolved};
 
-pub use self::answer::{
+pub use self::checklist::Checklist;
+pub(crate) use self::expected_share::expected_moved_share;
+pub use self::move_counter::{MoveCounter, Partitioning};
+pub use self::result::{
     CountShare, Flow, MovedKey, Plan, PlanCounts, PlanSide, PlanTotals, Policies, PolicyMet,
 };
-pub use self::checklist::Checklist;
-pub use self::moves::{Moves, Side};
-pub(crate) use self::share::share_that_moves;
 use crate::analysis::Analysis;
-use crate::answer::SCHEMA;
+use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
 use crate::error::Error;
-use crate::key::{Shown, partition_of, placement_kind};
-use crate::limits::KEY_MEMORY;
-use crate::records::Source;
+use crate::key::{KeyDisplay, assigned_partition, placement_kind};
+use crate::limits::DEFAULT_KEY_MEMORY;
+use crate::records::RecordSource;
 
 /// Asks what moves when a topic's partition count or its producers' partitioner changes.
 #[derive(Clone, Debug, Default)]
@@ -29,13 +29,13 @@ pub struct PlanOptions {
     /// [`defaults::PARTITIONER`].
     pub partitioner: Option<Resolved>,
     /// The partition count after the change; by default the one before.
-    pub to: Option<PartitionCount>,
+    pub to_partitions: Option<PartitionCount>,
     /// The partitioner after the change; by default the one before.
     pub to_partitioner: Option<Resolved>,
-    /// The most memory for keys in bytes; [`KEY_MEMORY`] by default.
+    /// The most memory for keys in bytes; [`DEFAULT_KEY_MEMORY`] by default.
     pub key_memory: Option<usize>,
     /// How keys are shown.
-    pub shown: Shown,
+    pub key_display: KeyDisplay,
 }
 
 impl PlanOptions {
@@ -45,15 +45,21 @@ impl PlanOptions {
     ///
     /// Neither `to` nor `to_partitioner` is given.
     pub fn start(self, partitions: PartitionCount) -> Result<PlanAnalysis, Error> {
-        if self.to.is_none() && self.to_partitioner.is_none() {
+        if self.to_partitions.is_none() && self.to_partitioner.is_none() {
             return Err(Error::missing_option(&["to", "to_partitioner"], str::to_owned));
         }
-        let from = Side { resolved: defaults::partitioner(self.partitioner)?, count: partitions };
-        let to = Side {
-            resolved: self.to_partitioner.unwrap_or(from.resolved),
-            count: self.to.unwrap_or(partitions),
+        let from = Partitioning {
+            resolved: defaults::partitioner_or_default(self.partitioner)?,
+            partition_count: partitions,
         };
-        let moves = Moves::within([from, to], self.key_memory.unwrap_or(KEY_MEMORY));
+        let to = Partitioning {
+            resolved: self.to_partitioner.unwrap_or(from.resolved),
+            partition_count: self.to_partitions.unwrap_or(partitions),
+        };
+        let moves = MoveCounter::with_memory_limit(
+            [from, to],
+            self.key_memory.unwrap_or(DEFAULT_KEY_MEMORY),
+        );
         Ok(PlanAnalysis { options: self, moves })
     }
 
@@ -62,38 +68,38 @@ impl PlanOptions {
     /// # Errors
     ///
     /// As for [`start`](Self::start).
-    pub fn answer(self, partitions: PartitionCount) -> Result<Plan, Error> {
+    pub fn run_without_records(self, partitions: PartitionCount) -> Result<Plan, Error> {
         // Calling `finish` would link the code for records into the small WebAssembly module.
         let PlanAnalysis { options, moves } = self.start(partitions)?;
-        Ok(moves.expected_plan(&options.shown))
+        Ok(moves.expected_plan(&options.key_display))
     }
 }
 
 /// Reads the records for [`PlanOptions`].
 pub struct PlanAnalysis {
     options: PlanOptions,
-    moves: Moves,
+    moves: MoveCounter,
 }
 
 impl Analysis for PlanAnalysis {
-    type Answer = Plan;
+    type Output = Plan;
 
-    fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
-        self.moves.add(source)
+    fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
+        self.moves.read_source(source)
     }
 
     fn finish(mut self) -> Result<Plan, Error> {
         if self.options.partitioner.is_none() {
-            self.moves.find_partitioner(self.options.to_partitioner.is_none());
+            self.moves.infer_current_partitioner(self.options.to_partitioner.is_none());
         }
         self.moves.require_fitting_keys()?;
-        Ok(self.moves.plan(&self.options.shown))
+        Ok(self.moves.to_plan(&self.options.key_display))
     }
 }
 
-impl Moves {
+impl MoveCounter {
     /// Returns what moves.
-    pub fn plan(&self, shown: &Shown) -> Plan {
+    pub fn to_plan(&self, shown: &KeyDisplay) -> Plan {
         let mut plan = self.expected_plan(shown);
         if !self.is_counted {
             return plan;
@@ -121,10 +127,10 @@ impl Moves {
     }
 
     /// Returns the plan for all possible keys, whatever records were read.
-    fn expected_plan(&self, shown: &Shown) -> Plan {
+    fn expected_plan(&self, shown: &KeyDisplay) -> Plan {
         let [from, to] = [self.from, self.to];
-        let expected_share = share::share_that_moves(from, to);
-        let policy = |side: Side, key: Option<&[u8]>| {
+        let expected_share = expected_share::expected_moved_share(from, to);
+        let policy = |side: Partitioning, key: Option<&[u8]>| {
             let policy = match key {
                 Some(_) => side.partitioner().empty_key().to_string(),
                 None => side.partitioner().null_key().to_string(),
@@ -132,10 +138,10 @@ impl Moves {
             PolicyMet::new(policy, side.place(key))
         };
         let policies = |key| Policies { from: policy(from, key), to: policy(to, key) };
-        let [n, m] = [from.count.get(), to.count.get()];
+        let [n, m] = [from.partition_count.get(), to.partition_count.get()];
         let is_multiple = m > n && m.is_multiple_of(n) && from.has_the_rule_of(to);
         Plan {
-            schema: SCHEMA,
+            schema: SCHEMA_VERSION,
             totals: PlanTotals {
                 from: PlanSide::new(from),
                 to: PlanSide::new(to),
@@ -145,7 +151,7 @@ impl Moves {
                 counted: None,
                 empty_key: policies(Some(b"")),
                 null_key: policies(None),
-                counts_that_move_less: share::counts_that_move_less(from, to),
+                counts_that_move_less: expected_share::counts_that_move_less(from, to),
                 checklists: match expected_share == 0.0 {
                     true => Vec::new(),
                     false => checklist::checklists(from, to, self.is_compacted),
@@ -178,9 +184,9 @@ impl Moves {
 }
 
 impl PlanSide {
-    fn new(side: Side) -> Self {
+    fn new(side: Partitioning) -> Self {
         Self {
-            partitions: side.count.get(),
+            partitions: side.partition_count.get(),
             partitioner: side.partitioner().name(),
             resolved_to: side.resolved.client.map(ToString::to_string),
             version_note: side.resolved.version_note.map(|note| note.to_string()),
@@ -190,6 +196,10 @@ impl PlanSide {
 
 impl PolicyMet {
     fn new(policy: String, placement: Placement) -> Self {
-        Self { policy, placement: placement_kind(placement), partition: partition_of(placement) }
+        Self {
+            policy,
+            placement: placement_kind(placement),
+            partition: assigned_partition(placement),
+        }
     }
 }

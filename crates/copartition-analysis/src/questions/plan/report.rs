@@ -1,19 +1,20 @@
 //! The wording of `plan`.
 
 use super::{
-    Checklist, Flow, MovedKey, Plan, PlanCounts, PlanSide, PlanTotals, Policies, PolicyMet, Side,
+    Checklist, Flow, MovedKey, Partitioning, Plan, PlanCounts, PlanSide, PlanTotals, Policies,
+    PolicyMet,
 };
-use crate::answer::{Answer, Csv, Rows};
+use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::defaults;
-use crate::inference::WITHOUT_A_NAME;
+use crate::inference::UNNAMED_FORMULA_HINT;
 use crate::order;
 use crate::report::{
-    Block, FlowLine, MAX_KEYS, MOST_PARTITIONS, Mood, Report, Row, TableColumn, number, percent,
-    quoted, shortened,
+    MAX_SHOWN_KEYS, MAX_SHOWN_PARTITIONS, PartitionFlow, Report, ReportBlock, Severity,
+    TableColumn, TableRow, format_optional_number, format_percent, quoted, truncate_for_display,
 };
 use crate::status::Status;
 
-impl Answer for Plan {
+impl AnalysisResult for Plan {
     fn status(&self) -> Status {
         // Keys that move are expected here, not an error.
         match &self.totals.counted {
@@ -22,19 +23,19 @@ impl Answer for Plan {
         }
     }
 
-    fn report(&self, name: &str, most: usize) -> Report {
+    fn to_report(&self, name: &str, most: usize) -> Report {
         let PlanTotals { from, to, sentence, expected_share, counted, .. } = &self.totals;
         let of = if name.is_empty() { String::new() } else { format!(" in {name}") };
         let title = format!("What moves{of} from {} to {}", from.words(), to.words());
         let is_notable =
             matches!(counted, Some(PlanCounts { moved_keys: 0, elsewhere_records: 1.., .. }));
-        let mood = Mood::of(self.status(), is_notable);
-        let mut report = Report::new(title, sentence.clone(), mood).about(name);
-        report.facts(self.facts().into_iter().chain(self.caution()));
-        report.details();
+        let mood = Severity::from_status(self.status(), is_notable);
+        let mut report = Report::new(title, sentence.clone(), mood).with_subject(name);
+        report.add_facts(self.facts().into_iter().chain(self.caution()));
+        report.start_details();
         for Checklist { topic, instructions, .. } in &self.totals.checklists {
-            report.heading(*topic);
-            report.put(Block::Instructions(instructions.clone()));
+            report.add_heading(*topic);
+            report.add_block(ReportBlock::Instructions(instructions.clone()));
         }
         match counted {
             None if *expected_share > 0.0 => {
@@ -49,20 +50,22 @@ impl Answer for Plan {
                 if from.partitioner != to.partitioner {
                     change += &format!(" --to-partitioner {}", quoted(to.partitioner));
                 }
-                report.next(
+                report.add_next_step(
                     "which keys of a topic move",
                     format!("plan -b localhost:9092 -t TOPIC{change}"),
                 );
             }
-            _ if self.totals.unnamed_formula.is_some() => report.next(WITHOUT_A_NAME, "split-keys"),
+            _ if self.totals.unnamed_formula.is_some() => {
+                report.add_next_step(UNNAMED_FORMULA_HINT, "split-keys")
+            }
             Some(PlanCounts { elsewhere_records: 1.., .. }) => {
-                report.next("who writes this topic", "identify");
+                report.add_next_step("who writes this topic", "identify");
             }
             _ => {}
         }
         self.flows(&mut report);
         self.keys(&mut report, most);
-        report.heading("Totals");
+        report.add_heading("Totals");
         let numbers = counted.iter().flat_map(|counted| {
             [
                 ("keys", counted.keys.to_string()),
@@ -76,29 +79,29 @@ impl Answer for Plan {
             ("empty key", self.totals.empty_key.words()),
             ("null key", self.totals.null_key.words()),
         ];
-        let expected = ("expected", format!("{} of all keys", percent(*expected_share)));
-        report.facts(std::iter::once(expected).chain(numbers).chain(policies));
+        let expected = ("expected", format!("{} of all keys", format_percent(*expected_share)));
+        report.add_facts(std::iter::once(expected).chain(numbers).chain(policies));
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
         for flow in self.flows.iter().flatten() {
-            rows.row("flow", flow)?;
+            rows.write_row("flow", flow)?;
         }
         for key in self.moved.iter().flatten() {
-            rows.row("moved_key", key)?;
+            rows.write_row("moved_key", key)?;
         }
-        rows.row("total", &self.totals)
+        rows.write_row("total", &self.totals)
     }
 
-    fn csv(&self) -> Csv<'_> {
+    fn to_csv(&self) -> CsvTable<'_> {
         let rows = self.moved.iter().flatten().map(|moved| {
-            let [key, bytes] = moved.key.fields();
-            let [from, to] = [moved.from, moved.to].map(Csv::cell);
+            let [key, bytes] = moved.key.csv_cells();
+            let [from, to] = [moved.from, moved.to].map(CsvTable::optional_cell);
             vec![key, bytes, from, to, moved.records.to_string()]
         });
-        let [key, bytes] = self.shown.field_names();
-        Csv::new([key, bytes, "from", "to", "records"], rows)
+        let [key, bytes] = self.shown.csv_columns();
+        CsvTable::new([key, bytes, "from", "to", "records"], rows)
     }
 }
 
@@ -163,7 +166,7 @@ impl Plan {
         if !counts_that_move_less.is_empty() {
             let less = counts_that_move_less.iter().map(|less| {
                 let share = less.counted_share.unwrap_or(less.expected_share);
-                format!("{} partitions ({})", less.partitions, percent(share))
+                format!("{} partitions ({})", less.partitions, format_percent(share))
             });
             let less = less.collect::<Vec<_>>().join(", ");
             facts.push(("better", format!("fewer keys move with {less}")));
@@ -186,55 +189,60 @@ impl Plan {
         /// How many flows are listed if they cannot be drawn.
         const MOST_FLOWS: usize = 40;
         let Some(flows) = self.flows.as_ref().filter(|flows| !flows.is_empty()) else { return };
-        report.heading("From partition to partition");
+        report.add_heading("From partition to partition");
         let most = self.totals.from.partitions.max(self.totals.to.partitions);
-        if most as usize <= MOST_PARTITIONS && flows.len() <= MOST_RIBBONS {
-            let line = |&Flow { from, to, keys, records }: &Flow| FlowLine {
+        if most as usize <= MAX_SHOWN_PARTITIONS && flows.len() <= MOST_RIBBONS {
+            let line = |&Flow { from, to, keys, records }: &Flow| PartitionFlow {
                 from,
                 to,
-                amount: records,
+                records: records,
                 keys,
             };
-            return report.put(Block::Flows(flows.iter().map(line).collect()));
+            return report.add_block(ReportBlock::Flows(flows.iter().map(line).collect()));
         }
         let mut moving: Vec<&Flow> = flows.iter().filter(|flow| flow.from != flow.to).collect();
-        order::highest_first(&mut moving, |flow| flow.records);
+        order::sort_descending_by(&mut moving, |flow| flow.records);
         let row = |flow: &&Flow| {
             let cells = [flow.from.into(), flow.to.into(), flow.records, flow.keys];
-            Row::Cells(cells.iter().map(u64::to_string).collect())
+            TableRow::Cells(cells.iter().map(u64::to_string).collect())
         };
-        report.table(
+        report.add_table(
             ["from", "to", "records", "keys"].map(TableColumn::number),
             moving.iter().take(MOST_FLOWS).map(row),
         );
-        report.left_out(moving.len(), MOST_FLOWS, "flows");
+        report.add_omitted_count(moving.len(), MOST_FLOWS, "flows");
     }
 
     /// The keys that move, those with the most records first.
     fn keys(&self, report: &mut Report, most: usize) {
         let mut moved: Vec<&MovedKey> = self.moved.iter().flatten().collect();
-        let most = most.min(MAX_KEYS);
+        let most = most.min(MAX_SHOWN_KEYS);
         if moved.len().min(most) == 0 {
             return;
         }
-        order::highest_first(&mut moved, |key| key.records);
-        report.heading("The busiest keys that move");
+        order::sort_descending_by(&mut moved, |key| key.records);
+        report.add_heading("The busiest keys that move");
         let row = |moved: &&MovedKey| {
-            let [from, to] = [moved.from, moved.to].map(|it| number(it.map(i64::from)));
-            let key = shortened(moved.key.text());
-            Row::Cells(vec![from, to, moved.records.to_string(), key])
+            let [from, to] =
+                [moved.from, moved.to].map(|it| format_optional_number(it.map(i64::from)));
+            let key = truncate_for_display(moved.key.to_text());
+            TableRow::Cells(vec![from, to, moved.records.to_string(), key])
         };
         let numbers = ["from", "to", "records"].map(TableColumn::number);
-        report.table(
+        report.add_table(
             numbers.into_iter().chain([TableColumn::key()]),
             moved.iter().take(most).map(row),
         );
-        report.left_out(moved.len(), most, "keys");
+        report.add_omitted_count(moved.len(), most, "keys");
     }
 }
 
-pub(super) fn sentence(counted: Option<&PlanCounts>, expected_share: f64, from: Side) -> String {
-    let expected = format!("{} of all keys are expected to move", percent(expected_share));
+pub(super) fn sentence(
+    counted: Option<&PlanCounts>,
+    expected_share: f64,
+    from: Partitioning,
+) -> String {
+    let expected = format!("{} of all keys are expected to move", format_percent(expected_share));
     let Some(counted) = counted else {
         return expected;
     };
@@ -253,8 +261,8 @@ pub(super) fn sentence(counted: Option<&PlanCounts>, expected_share: f64, from: 
         "{moved_keys} of {keys} keys{} {} ({}), with {} of {} records",
         if sampled { " in a sample" } else { "" },
         if moved_keys == 1 { "moves" } else { "move" },
-        percent(moved_keys as f64 / keys as f64),
-        percent(moved_records as f64 / keyed.max(1) as f64),
+        format_percent(moved_keys as f64 / keys as f64),
+        format_percent(moved_records as f64 / keyed.max(1) as f64),
         if sampled { "their" } else { "the keyed" }
     )
 }

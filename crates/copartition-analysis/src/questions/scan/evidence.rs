@@ -7,7 +7,13 @@ use crate::observed::Period;
 use crate::questions::identify::Identified;
 
 pub(super) fn evidence(identified: &Identified, finding: ScanFinding) -> String {
-    let Inference { count, verdict, keys, split_keys, .. } = identified.inference;
+    let Inference {
+        partition_count: count,
+        verdict,
+        key_count: keys,
+        split_key_count: split_keys,
+        ..
+    } = identified.inference;
     let (health, told) = (&identified.health, identified.headline());
     let told = match finding {
         ScanFinding::Empty => "there are no records".into(),
@@ -19,7 +25,7 @@ pub(super) fn evidence(identified: &Identified, finding: ScanFinding) -> String 
         {
             format!("no known partitioner, but each of {keys} keys is on one partition")
         }
-        ScanFinding::TwoKeyForms => health.forms.mention().unwrap_or(told),
+        ScanFinding::TwoKeyForms => health.key_forms.fault_summary().unwrap_or(told),
         ScanFinding::SimilarKeys if identified.two_spellings.is_empty() => {
             format!("{told}; some keys differ only in their schema")
         }
@@ -30,7 +36,7 @@ pub(super) fn evidence(identified: &Identified, finding: ScanFinding) -> String 
             format!("{told}; no key is on two partitions")
         }
         ScanFinding::Skew => {
-            let why = identified.why_skewed().filter(|(name, _)| *name == "why");
+            let why = identified.skew_facts().filter(|(name, _)| *name == "why");
             why.fold(told, |told, (_, why)| format!("{told}; {why}"))
         }
         ScanFinding::SplitKeys if split_keys > 0 && verdict != Verdict::None => {
@@ -48,7 +54,7 @@ pub(super) fn evidence(identified: &Identified, finding: ScanFinding) -> String 
         }
         _ => told,
     };
-    match health.all_missed_deletes() {
+    match health.total_ineffective_tombstones() {
         0 => told,
         missed => format!("{told}; deletes that missed their values: {missed}"),
     }
@@ -62,10 +68,10 @@ pub(super) fn writers(identified: &Identified) -> Vec<TopicWriter> {
         first_timestamp: period.map(|period| period.first),
         last_timestamp: period.map(|period| period.last),
     };
-    let parts = inference.parts.iter().map(|part| {
-        let mut name = part.who_by_what();
-        if part.count != inference.count {
-            name += &format!(", {} partitions", part.count.get());
+    let parts = inference.components.iter().map(|part| {
+        let mut name = part.describe_clients_and_form();
+        if part.partition_count != inference.partition_count {
+            name += &format!(", {} partitions", part.partition_count.get());
         }
         writer(
             name,
@@ -74,13 +80,13 @@ pub(super) fn writers(identified: &Identified) -> Vec<TopicWriter> {
         )
     });
     let unexplained = (inference.unexplained_share > 0.0).then(|| {
-        let name = inference.unexplained.partition.map(|on| format!("always partition {on}"));
-        let period = if inference.parts.is_empty() {
+        let name = inference.residual.only_partition.map(|on| format!("always partition {on}"));
+        let period = if inference.components.is_empty() {
             inference.period()
         } else {
-            inference.unexplained.activity.map(|it| it.period)
+            inference.residual.activity.map(|it| it.period)
         };
-        let unknown = match inference.unexplained.is_one_stretch {
+        let unknown = match inference.residual.is_undersampled {
             true => "too little read to name it",
             false => "no known partitioner",
         };

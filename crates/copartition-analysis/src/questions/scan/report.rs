@@ -1,16 +1,17 @@
 //! How a scan is told.
 
-use super::answer::{Scan, ScanHint, ScanTotals, ScannedTopic};
-use crate::answer::{Answer, Csv, Rows};
-use crate::arguments::now;
+use super::result::{Scan, ScanHint, ScanTotals, ScannedTopic};
+use crate::answer::{AnalysisResult, CsvTable, RowSink};
+use crate::arguments::now_millis;
 use crate::health::{ScanFinding, ScanState};
 use crate::records::Coverage;
 use crate::report::{
-    Block, Lane, Mood, Report, Row, Table, TableColumn, Timeline, duration, percent, time,
+    Report, ReportBlock, Severity, Table, TableColumn, TableRow, Timeline, TimelineLane,
+    format_duration, format_percent, format_time,
 };
 use crate::status::Status;
 
-impl Answer for Scan {
+impl AnalysisResult for Scan {
     fn status(&self) -> Status {
         let ScanTotals { faults, unread, notices, healthy, .. } = self.totals;
         // A dominant key is worth a notice, but leaves too few keys to judge the topic.
@@ -28,9 +29,9 @@ impl Answer for Scan {
     }
 
     /// Lists every fault, and at most `most` rows of each other kind.
-    fn report(&self, name: &str, most: usize) -> Report {
+    fn to_report(&self, name: &str, most: usize) -> Report {
         let is_notable = self.totals.unread + self.totals.notices + self.hints.len() > 0;
-        let (mood, verdict) = (Mood::of(self.status(), is_notable), self.verdict());
+        let (mood, verdict) = (Severity::from_status(self.status(), is_notable), self.verdict());
         let mut report =
             Report::new(format!("Which topics of {name} have a problem"), verdict, mood);
         let [faults, unread, notices, undecided, healthy] = [
@@ -43,49 +44,52 @@ impl Answer for Scan {
         .map(|state| self.topics.iter().filter(move |topic| topic.state == state));
         let [faults, notices]: [Vec<_>; 2] = [faults.collect(), notices.take(most).collect()];
         for (state, topics) in [("fault", &faults), ("notice", &notices)] {
-            let mut columns = vec![TableColumn::Name("topic".into()), TableColumn::text(state)];
+            let mut columns =
+                vec![TableColumn::TopicName("topic".into()), TableColumn::text(state)];
             columns.extend(["keys affected", "began", "last seen"].map(TableColumn::number));
             put(&mut report, columns, topics.iter().map(|it| it.line(self.totals.since)).collect());
         }
-        report.left_out(self.totals.notices, most, "notices");
+        report.add_omitted_count(self.totals.notices, most, "notices");
         let listed = [faults, notices].concat();
         if listed.iter().any(|topic| topic.is_sample() && topic.affected_share() > 0.0) {
-            report.paragraph(
+            report.add_paragraph(
                 "~ marks a share in a sample. In the whole topic, it can be much higher.",
             );
         }
-        report.facts(listed.iter().filter(|it| it.missed_deletes > 0).map(|it| {
+        report.add_facts(listed.iter().filter(|it| it.missed_deletes > 0).map(|it| {
             let keys = counted(it.missed_deletes, "deleted key");
             let sample = if it.is_sample() { " in its sample" } else { "" };
             ("missed deletes", format!("{} still has a value for {keys}{sample}", it.topic))
         }));
-        let unread =
-            unread.take(most).map(|it| Row::Cells(vec![it.topic.clone(), it.evidence.clone()]));
+        let unread = unread
+            .take(most)
+            .map(|it| TableRow::Cells(vec![it.topic.clone(), it.evidence.clone()]));
         put(
             &mut report,
             ["topic", "not read, because"].map(TableColumn::text).into(),
             unread.collect(),
         );
-        report.left_out(self.totals.unread, most, "unread topics");
-        report.facts(self.counts());
+        report.add_omitted_count(self.totals.unread, most, "unread topics");
+        report.add_facts(self.counts());
         if let Some(command) = listed.first().and_then(|worst| worst.next.clone()) {
-            report.paragraph("For the cause and the steps to take, such as for the first topic:");
-            report.put(Block::Code(command));
+            report
+                .add_paragraph("For the cause and the steps to take, such as for the first topic:");
+            report.add_block(ReportBlock::Code(command));
         }
-        report.details();
+        report.start_details();
         if !listed.is_empty() {
-            report.heading("Who wrote when");
+            report.add_heading("Who wrote when");
         }
-        listed.iter().for_each(|topic| report.put(Block::Timeline(topic.timeline())));
+        listed.iter().for_each(|topic| report.add_block(ReportBlock::Timeline(topic.timeline())));
         if !self.hints.is_empty() {
-            report.heading("Hints about joins");
+            report.add_heading("Hints about joins");
         }
         let hints = self.hints.iter().flat_map(ScanHint::rows).collect();
         put(&mut report, ["topic", "hint"].map(TableColumn::text).into(), hints);
         for (heading, topics) in [("Undecided", undecided), ("Healthy", healthy)] {
-            let rows: Vec<Row> = topics.map(ScannedTopic::detail).collect();
+            let rows: Vec<TableRow> = topics.map(ScannedTopic::detail).collect();
             if !rows.is_empty() {
-                report.heading(heading);
+                report.add_heading(heading);
             }
             let read = TableColumn::number("records read");
             put(
@@ -97,23 +101,23 @@ impl Answer for Scan {
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
-        self.topics.iter().try_for_each(|topic| rows.row("topic", topic))?;
-        self.hints.iter().try_for_each(|hint| rows.row("hint", hint))?;
-        rows.row("total", &self.totals)
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
+        self.topics.iter().try_for_each(|topic| rows.write_row("topic", topic))?;
+        self.hints.iter().try_for_each(|hint| rows.write_row("hint", hint))?;
+        rows.write_row("total", &self.totals)
     }
 
-    fn csv(&self) -> Csv<'_> {
+    fn to_csv(&self) -> CsvTable<'_> {
         let rows = self.topics.iter().map(|topic| {
             let finding = serde_json::to_value(topic.finding).unwrap_or_default();
             vec![
                 topic.topic.clone(),
                 topic.state.name().into(),
-                Csv::cell(finding.as_str()),
+                CsvTable::optional_cell(finding.as_str()),
                 topic.evidence.clone(),
-                Csv::cell(topic.next.as_ref()),
-                Csv::cell(topic.partitions),
-                Csv::cell(topic.partitioner),
+                CsvTable::optional_cell(topic.next.as_ref()),
+                CsvTable::optional_cell(topic.partitions),
+                CsvTable::optional_cell(topic.partitioner),
                 topic.records.to_string(),
                 topic.whole.to_string(),
             ]
@@ -129,13 +133,13 @@ impl Answer for Scan {
             "records",
             "whole",
         ];
-        Csv::new(header, rows).with_hex("topic_hex")
+        CsvTable::new(header, rows).with_hex_column("topic_hex")
     }
 }
 
-fn put(report: &mut Report, columns: Vec<TableColumn>, rows: Vec<Row>) {
+fn put(report: &mut Report, columns: Vec<TableColumn>, rows: Vec<TableRow>) {
     if !rows.is_empty() {
-        report.put(Block::Table(Table { columns, rows }));
+        report.add_block(ReportBlock::Table(Table { columns, rows }));
     }
 }
 
@@ -173,7 +177,7 @@ impl Scan {
             let findings: Vec<_> = topics.map(|topic| topic.finding).collect();
             let why = findings
                 .chunk_by(PartialEq::eq)
-                .filter_map(|same| Some(format!("{} ({})", same.first()?.words(), same.len())));
+                .filter_map(|same| Some(format!("{} ({})", same.first()?.label(), same.len())));
             let why = why.collect::<Vec<_>>().join(", ");
             counts.push(("undecided", format!("{}: {why}", counted(undecided, "topic"))));
         }
@@ -186,7 +190,8 @@ impl Scan {
                 ),
             ));
         }
-        let since = since.map(|since| format!(" since {}", time(Some(since)))).unwrap_or_default();
+        let since =
+            since.map(|since| format!(" since {}", format_time(Some(since)))).unwrap_or_default();
         let sum =
             |of: fn(&ScannedTopic) -> u64| self.topics.iter().map(of).fold(0, u64::saturating_add);
         let skipped = sum(|topic| topic.skipped_offsets);
@@ -212,8 +217,10 @@ impl Scan {
 impl ScannedTopic {
     /// The topic in one line, with the same columns as every other one. Records before `read_from` were
     /// not read.
-    fn line(&self, read_from: Option<i64>) -> Row {
-        let ago = |time: i64| format!("{} ago", duration(now().saturating_sub(time).max(0)));
+    fn line(&self, read_from: Option<i64>) -> TableRow {
+        let ago = |time: i64| {
+            format!("{} ago", format_duration(now_millis().saturating_sub(time).max(0)))
+        };
         let (since, last_seen) =
             self.findings.first().map_or((None, None), |it| (it.since, it.last_seen));
         let began = match (since, last_seen) {
@@ -224,24 +231,36 @@ impl ScannedTopic {
         };
         let share = match self.affected_share() {
             0.0 => "-".into(),
-            share => format!("{}{}", if self.is_sample() { "~" } else { "" }, percent(share)),
+            share => {
+                format!("{}{}", if self.is_sample() { "~" } else { "" }, format_percent(share))
+            }
         };
         let last_seen = last_seen.max(since).map_or("-".into(), ago);
-        Row::Cells(vec![self.topic.clone(), self.finding.words().into(), share, began, last_seen])
+        TableRow::Cells(vec![
+            self.topic.clone(),
+            self.finding.label().into(),
+            share,
+            began,
+            last_seen,
+        ])
     }
 
     fn timeline(&self) -> Timeline {
         let lanes = self.writers.iter().filter_map(|writer| {
-            let share = writer.share.map(|share| format!(", {}", percent(share)));
+            let share = writer.share.map(|share| format!(", {}", format_percent(share)));
             let (first, last) = writer.first_timestamp.zip(writer.last_timestamp)?;
-            Some(Lane { name: writer.name.clone() + &share.unwrap_or_default(), first, last })
+            Some(TimelineLane {
+                name: writer.name.clone() + &share.unwrap_or_default(),
+                first,
+                last,
+            })
         });
         Timeline {
             title: format!(
                 "{}{}: {}",
                 self.topic,
                 if self.compacted == Some(true) { " (compacted)" } else { "" },
-                self.finding.words()
+                self.finding.label()
             ),
             lanes: lanes.collect(),
             evidence: match self.is_sample() {
@@ -252,17 +271,17 @@ impl ScannedTopic {
         }
     }
 
-    fn detail(&self) -> Row {
+    fn detail(&self) -> TableRow {
         let read = match self.offsets.filter(|_| !self.whole) {
             Some(offsets) => format!("{} of {offsets}", self.records),
             None => self.records.to_string(),
         };
-        Row::Cells(vec![self.topic.clone(), read, self.evidence.clone()])
+        TableRow::Cells(vec![self.topic.clone(), read, self.evidence.clone()])
     }
 }
 
 impl ScanHint {
-    fn rows(&self) -> [Row; 2] {
+    fn rows(&self) -> [TableRow; 2] {
         let (first, same) = self.topics.split_first().unzip();
         let same = match same.filter(|same| !same.is_empty()) {
             Some(same) => format!(". The same holds for {}", few(same)),
@@ -274,7 +293,7 @@ impl ScanHint {
             self.evidence
         );
         let cells = vec![first.cloned().unwrap_or_default(), evidence];
-        [Row::Cells(cells), Row::Command(self.next.clone())]
+        [TableRow::Cells(cells), TableRow::Command(self.next.clone())]
     }
 }
 

@@ -8,12 +8,12 @@ use std::cmp::Reverse;
 use copartition::PartitionCount;
 use hashbrown::HashMap;
 
-use super::answer::ScanHint;
+use super::result::ScanHint;
 use crate::forms::NumberRanges;
-use crate::key::{Shown, entity_digest};
-use crate::observed::Observed;
+use crate::key::{KeyDisplay, entity_digest};
+use crate::observed::ObservedTopic;
 use crate::questions::compare::{Checked, CoPartitioned, CompareOptions, Comparison, compare};
-use crate::records::LogEntry;
+use crate::records::RecordMetadata;
 
 /// The most keys that are kept of a topic.
 const MOST_KEPT: usize = 4096;
@@ -41,11 +41,11 @@ struct Kept {
 
 impl KeptKeys {
     /// Keeps as many keys as fit in `memory` bytes.
-    pub(super) fn new(name: &str, observed: &Observed, memory: usize) -> Self {
+    pub(super) fn new(name: &str, observed: &ObservedTopic, memory: usize) -> Self {
         let numbers = NumberRanges::from_keys(observed.unsorted_keys().map(|(key, _)| key));
         let keys = observed
             .unsorted_keys()
-            .filter(|(key, _)| !key.is_empty() && !numbers.is_digits_by_chance(key));
+            .filter(|(key, _)| !key.is_empty() && !numbers.is_binary_number_resembling_digits(key));
         let keys =
             keys.filter_map(|(key, seen)| Some((entity_digest(key), key, seen.first()?.partition)));
         let mut keys: Vec<(u64, &[u8], u32)> = keys.collect();
@@ -57,7 +57,7 @@ impl KeptKeys {
             bytes <= memory
         });
         let keys = keys.map(|(entity, key, partition)| Kept { entity, key: key.into(), partition });
-        Self { name: name.into(), count: observed.count(), keys: keys.collect() }
+        Self { name: name.into(), count: observed.partition_count(), keys: keys.collect() }
     }
 
     fn get(&self, entity: u64) -> Option<&Kept> {
@@ -65,9 +65,9 @@ impl KeptKeys {
     }
 
     /// Asks `compare` about some keys that both topics have; `None` if there are too few.
-    fn compare(&self, other: &Self, shown: &Shown) -> Option<Comparison> {
+    fn compare(&self, other: &Self, shown: &KeyDisplay) -> Option<Comparison> {
         let options = CompareOptions::default();
-        let mut topics = [self, other].map(|it| options.topic(it.name.clone(), it.count));
+        let mut topics = [self, other].map(|it| options.new_topic(it.name.clone(), it.count));
         let shared = self.keys.iter().filter_map(|kept| Some([kept, other.get(kept.entity)?]));
         let shared: Vec<[&Kept; 2]> = shared.take(MOST_COMPARED).collect();
         if shared.len() < LEAST_SHARED {
@@ -75,7 +75,12 @@ impl KeptKeys {
         }
         for both in shared {
             for (topic, kept) in topics.iter_mut().zip(both) {
-                topic.observed.add_key(Some(&kept.key), kept.partition, 1, LogEntry::default());
+                topic.observed.add_key(
+                    Some(&kept.key),
+                    kept.partition,
+                    1,
+                    RecordMetadata::default(),
+                );
             }
         }
         compare(&topics, shown, 0).comparisons.pop()
@@ -89,7 +94,7 @@ type Group<'a> = Vec<&'a KeptKeys>;
 /// `command` makes the command that compares two topics.
 pub(super) fn hints(
     mut topics: Vec<KeptKeys>,
-    shown: &Shown,
+    shown: &KeyDisplay,
     command: impl Fn([&str; 2]) -> String,
 ) -> Vec<ScanHint> {
     // A topic with many keys comes first, since more topics share keys with it.
@@ -131,7 +136,7 @@ fn families(topics: &[KeptKeys]) -> Vec<Vec<&KeptKeys>> {
     families
 }
 
-fn groups<'a>(family: &[&'a KeptKeys], shown: &Shown) -> Vec<Group<'a>> {
+fn groups<'a>(family: &[&'a KeptKeys], shown: &KeyDisplay) -> Vec<Group<'a>> {
     let mut groups: Vec<Group<'a>> = Vec::new();
     for topic in family {
         let is_same = |first: &&KeptKeys| {
@@ -150,7 +155,7 @@ fn groups<'a>(family: &[&'a KeptKeys], shown: &Shown) -> Vec<Group<'a>> {
 fn hint(
     group: &Group<'_>,
     larger: &Group<'_>,
-    shown: &Shown,
+    shown: &KeyDisplay,
     command: impl Fn([&str; 2]) -> String,
 ) -> Option<ScanHint> {
     let (one, other) = (larger.first()?, group.first()?);
@@ -163,8 +168,8 @@ fn hint(
         topics: names(group),
         others: names(larger),
         evidence: match cause.check {
-            Checked::Count | Checked::Partitioner => cause.cause(),
-            _ => format!("{} (in a sample of the shared keys)", cause.cause()),
+            Checked::Count | Checked::Partitioner => cause.describe_failure(),
+            _ => format!("{} (in a sample of the shared keys)", cause.describe_failure()),
         },
         next: command([&one.name, &other.name]),
     })

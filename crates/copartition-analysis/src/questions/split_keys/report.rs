@@ -1,22 +1,23 @@
 //! The wording of `split-keys`.
 
 use super::{KeyPlace, SplitKey, SplitKeys, SplitTotals};
-use crate::answer::{Answer, Csv, Rows};
-use crate::health::{Check, FindingKind};
+use crate::answer::{AnalysisResult, CsvTable, RowSink};
+use crate::health::{CheckCommand, FindingKind};
 use crate::report::{
-    MAX_KEYS, Mood, Report, Row, TableColumn, key_count, number, partition_bars, shortened, time,
+    MAX_SHOWN_KEYS, Report, Severity, TableColumn, TableRow, add_partition_chart, format_key_count,
+    format_optional_number, format_time, truncate_for_display,
 };
 use crate::status::Status;
 
 /// A key may be on every partition of many.
 const MOST_PLACES: usize = 12;
 
-impl Answer for SplitKeys {
+impl AnalysisResult for SplitKeys {
     fn status(&self) -> Status {
-        self.health.status(Check::SplitKeys)
+        self.health.status(CheckCommand::SplitKeys)
     }
 
-    fn report(&self, name: &str, most: usize) -> Report {
+    fn to_report(&self, name: &str, most: usize) -> Report {
         let SplitTotals { records, keys, split_keys, undead_keys, sampled, .. } = self.totals;
         let misplaced = self.totals.misplaced_records;
         let of_sample = if sampled { " of a sample" } else { "" };
@@ -35,41 +36,41 @@ impl Answer for SplitKeys {
             (_, 1) => format!("1 of {of_keys} is on more than one partition"),
             _ => format!("{split_keys} of {of_keys} are on more than one partition"),
         };
-        let mood = Mood::of(self.status(), split_keys > 0);
+        let mood = Severity::from_status(self.status(), split_keys > 0);
         let title = format!("Keys of {name} on more than one partition");
-        let mut verdict = verdict + &self.health.forms.sentence_end();
+        let mut verdict = verdict + &self.health.key_forms.headline_suffix();
         if self.totals.undecided_keys > 0 {
             verdict += "; distinct timestamps would decide whether a delete missed the value of ";
-            verdict += &key_count(self.totals.undecided_keys);
+            verdict += &format_key_count(self.totals.undecided_keys);
         }
-        let mut report = Report::new(title, verdict, mood).about(name);
-        report.facts(self.health.forms.facts());
+        let mut report = Report::new(title, verdict, mood).with_subject(name);
+        report.add_facts(self.health.key_forms.to_facts());
         if let (0, Some(misplaced @ 1..)) = (split_keys, misplaced) {
             let why = format!("{misplaced} of {records} records; their keys may be split");
-            report.facts([("misplaced", why)]);
-            report.next("who wrote them, and which setting fixes it", "identify");
+            report.add_facts([("misplaced", why)]);
+            report.add_next_step("who wrote them, and which setting fixes it", "identify");
         }
-        if split_keys > 0 && self.health.has(FindingKind::DeadLetters) {
+        if split_keys > 0 && self.health.has_finding(FindingKind::DeadLetters) {
             let why = "a dead-letter topic keeps the partitions of its sources: check those";
-            report.facts([("why", why.into())]);
-        } else if split_keys == 1 && self.health.has(FindingKind::SplitEmptyKey) {
+            report.add_facts([("why", why.into())]);
+        } else if split_keys == 1 && self.health.has_finding(FindingKind::SplitEmptyKey) {
             let why = "only the empty key is split: some clients, such as librdkafka, spread it like a \
                        null key. That is fine unless its records need an order";
-            report.facts([("why", why.into())]);
+            report.add_facts([("why", why.into())]);
         }
-        report.facts(self.notices.iter().cloned());
+        report.add_facts(self.notices.iter().cloned());
         self.keys(&mut report, most);
-        self.advice.report(&self.health, "split-keys", &mut report);
-        if self.health.has(FindingKind::SplitKeys) {
-            report.next("who wrote them, and when", "identify");
-            report.next("if the topic is joined with another one", "compare OTHER");
+        self.advice.add_to_report(&self.health, "split-keys", &mut report);
+        if self.health.has_finding(FindingKind::SplitKeys) {
+            report.add_next_step("who wrote them, and when", "identify");
+            report.add_next_step("if the topic is joined with another one", "compare OTHER");
         }
-        report.details();
-        report.heading("Records");
-        partition_bars(&mut report, &self.per_partition, self.totals.partitions.into());
-        report.heading("Totals");
+        report.start_details();
+        report.add_heading("Records");
+        add_partition_chart(&mut report, &self.per_partition, self.totals.partitions.into());
+        report.add_heading("Totals");
         let sample = if sampled { " (a sample, each key with all its records)" } else { "" };
-        report.facts([
+        report.add_facts([
             ("records", records.to_string()),
             ("partitions", self.totals.partitions.to_string()),
             ("keys", format!("{keys}{sample}")),
@@ -80,30 +81,30 @@ impl Answer for SplitKeys {
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
         for key in &self.split {
-            rows.row("split_key", key)?;
+            rows.write_row("split_key", key)?;
         }
-        rows.row("total", &self.totals)
+        rows.write_row("total", &self.totals)
     }
 
-    fn csv(&self) -> Csv<'_> {
+    fn to_csv(&self) -> CsvTable<'_> {
         let places = self.split.iter().flat_map(|key| {
             key.lies_on.iter().map(move |on| {
-                let [shown, bytes] = key.key.fields();
+                let [shown, bytes] = key.key.csv_cells();
                 vec![
                     shown,
                     bytes,
                     key.undead.to_string(),
                     on.partition.to_string(),
                     on.records.to_string(),
-                    Csv::cell(on.last_offset),
-                    Csv::cell(on.last_timestamp),
-                    Csv::cell(on.last_is_tombstone),
+                    CsvTable::optional_cell(on.last_offset),
+                    CsvTable::optional_cell(on.last_timestamp),
+                    CsvTable::optional_cell(on.last_is_tombstone),
                 ]
             })
         });
-        let [key, bytes] = self.shown.field_names();
+        let [key, bytes] = self.shown.csv_columns();
         let names = [
             "undead",
             "partition",
@@ -112,7 +113,7 @@ impl Answer for SplitKeys {
             "last_timestamp",
             "last_is_tombstone",
         ];
-        Csv::new([key, bytes].into_iter().chain(names), places)
+        CsvTable::new([key, bytes].into_iter().chain(names), places)
     }
 }
 
@@ -121,20 +122,20 @@ impl SplitKeys {
     fn keys(&self, report: &mut Report, most: usize) {
         let mut keys: Vec<&SplitKey> = self.split.iter().collect();
         keys.sort_by_key(|key| !key.undead);
-        let most = most.min(MAX_KEYS);
+        let most = most.min(MAX_SHOWN_KEYS);
         let mut rows = Vec::new();
         for key in keys.iter().take(most) {
-            rows.push(Row::Of(shortened(key.key.text())));
+            rows.push(TableRow::KeyHeading(truncate_for_display(key.key.to_text())));
             rows.extend(key.lies_on.iter().take(MOST_PLACES).map(|on| cells(key, on)));
             match key.lies_on.len().checked_sub(MOST_PLACES) {
                 None | Some(0) => {}
-                Some(more) => rows.push(Row::Cells(vec![format!("and {more} more")])),
+                Some(more) => rows.push(TableRow::Cells(vec![format!("and {more} more")])),
             }
         }
         if rows.is_empty() {
             return;
         }
-        report.table(
+        report.add_table(
             [
                 TableColumn::number("partition"),
                 TableColumn::number("records"),
@@ -143,20 +144,20 @@ impl SplitKeys {
             ],
             rows,
         );
-        report.left_out(keys.len(), most, "keys");
+        report.add_omitted_count(keys.len(), most, "keys");
     }
 }
 
-fn cells(key: &SplitKey, on: &KeyPlace) -> Row {
+fn cells(key: &SplitKey, on: &KeyPlace) -> TableRow {
     let state = match on.last_is_tombstone {
         Some(true) => ", deleted here",
         Some(false) if key.undead => ", not deleted here",
         _ => "",
     };
-    Row::Cells(vec![
+    TableRow::Cells(vec![
         on.partition.to_string(),
         on.records.to_string(),
-        number(on.last_offset),
-        time(on.last_timestamp) + state,
+        format_optional_number(on.last_offset),
+        format_time(on.last_timestamp) + state,
     ])
 }

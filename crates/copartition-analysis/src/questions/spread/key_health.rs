@@ -3,10 +3,10 @@ use copartition::key::{Candidate, candidates};
 use serde::Serialize;
 
 use super::key_weight::KeyWeight;
-use crate::clients::FIX_OF_EMPTY_KEYS;
+use crate::clients::EMPTY_KEYS_HINT;
 use crate::forms::NumberRanges;
-use crate::key::{Body, Form, Strictness, uuid_version};
-use crate::report::percent;
+use crate::key::{KeyBody, KeyForm, PrefixDetection, uuid_version};
+use crate::report::format_percent;
 
 /// A finding about one aspect of the keys. Its sentences contain no keys.
 #[derive(Clone, Debug, Serialize)]
@@ -146,7 +146,7 @@ impl KeyStatistics<'_> {
     /// A number of records and its share of all.
     fn with_share(&self, records: u64) -> String {
         let share = records as f64 / self.records.max(1) as f64;
-        format!("{records} of {} records ({})", self.records, percent(share))
+        format!("{records} of {} records ({})", self.records, format_percent(share))
     }
 }
 
@@ -190,7 +190,7 @@ fn evenness(stats: &KeyStatistics<'_>) -> Outcome {
     let n = f64::from(stats.n);
     let effective = weight.effective_keys.round();
     if stats.n > 1 && weight.keys_above_even > 0 {
-        let share = percent(weight.heaviest_share);
+        let share = format_percent(weight.heaviest_share);
         return poor(
             format!("one key has {share} of the records, more than the average partition"),
             "add a second field to this key (then only records with the same value in both stay in \
@@ -222,7 +222,7 @@ fn stability(stats: &KeyStatistics<'_>) -> Outcome {
     let (times, uuids) = (forms.share(forms.times), forms.share(forms.time_uuids()));
     if times >= MOST {
         return poor(
-            format!("{} of the keys are timestamps", percent(times)),
+            format!("{} of the keys are timestamps", format_percent(times)),
             "use an id as the key, such as that of the customer: with a timestamp, the records of one \
              customer go to many partitions",
         );
@@ -233,7 +233,10 @@ fn stability(stats: &KeyStatistics<'_>) -> Outcome {
             false => String::new(),
         };
         return poor(
-            format!("{} of the keys have only one record{kind}", percent(stats.single_share)),
+            format!(
+                "{} of the keys have only one record{kind}",
+                format_percent(stats.single_share)
+            ),
             "use a key that several records share, such as the id of a customer, or no key: with a new \
              key per record nothing is in order, and compaction deletes nothing",
         );
@@ -244,7 +247,7 @@ fn stability(stats: &KeyStatistics<'_>) -> Outcome {
             "keys have several records, although they are time-based UUIDs (version {versions})"
         ));
     }
-    fine(format!("{} of the keys have several records", percent(1.0 - stats.single_share)))
+    fine(format!("{} of the keys have several records", format_percent(1.0 - stats.single_share)))
 }
 
 fn missing(stats: &KeyStatistics<'_>) -> Outcome {
@@ -272,7 +275,7 @@ fn empty(stats: &KeyStatistics<'_>) -> Outcome {
         Some(Placement::Refused) => ": this client refuses them".into(),
         None => String::new(),
     };
-    poor(format!("{} have an empty key{goes}", stats.with_share(stats.empty)), FIX_OF_EMPTY_KEYS)
+    poor(format!("{} have an empty key{goes}", stats.with_share(stats.empty)), EMPTY_KEYS_HINT)
 }
 
 fn null_like(stats: &KeyStatistics<'_>) -> Outcome {
@@ -286,7 +289,7 @@ fn null_like(stats: &KeyStatistics<'_>) -> Outcome {
     }
 }
 
-/// How many keys have each kind of [`Form`].
+/// How many keys have each kind of [`KeyForm`].
 #[derive(Default)]
 pub(super) struct FormCounts {
     keys: u64,
@@ -312,16 +315,20 @@ impl FormCounts {
     pub(super) const MOST: usize = 10_000;
 
     pub(super) fn add(&mut self, key: &[u8], numbers: &NumberRanges) {
-        let Form { frame, body } = Form::of(key, Strictness::Possible);
+        let KeyForm { schema_prefix: frame, body } = KeyForm::detect(key, PrefixDetection::Lenient);
         self.keys += 1;
         let count = match (frame, body) {
             (None, _) if matches!(key.len(), 1 | 2 | 4 | 8) && numbers.contains(key) => {
                 &mut self.fixed
             }
-            (None, Body::Quoted) => &mut self.quoted,
+            (None, KeyBody::Quoted) => &mut self.quoted,
             (
                 None,
-                Body::Text | Body::Hex | Body::Json(_) | Body::Envelope(_) | Body::Struct(_),
+                KeyBody::Text
+                | KeyBody::UuidHex
+                | KeyBody::Json(_)
+                | KeyBody::Envelope(_)
+                | KeyBody::Struct(_),
             ) => &mut self.text,
             _ if matches!(key.len(), 1 | 2 | 4 | 8 | 16) => {
                 // A number below 2^56 looks like a key with a schema id.
@@ -333,7 +340,7 @@ impl FormCounts {
             (None, _) => &mut self.other,
         };
         *count += 1;
-        self.times += u64::from(is_time(key));
+        self.times += u64::from(looks_like_timestamp(key));
         let version = candidates(key).iter().find_map(|candidate| match candidate {
             Candidate::Uuid(bytes) | Candidate::UuidBytes(bytes) => uuid_version(bytes),
             _ => None,
@@ -381,7 +388,7 @@ impl FormCounts {
             [] => cannot_tell("the keys are too few"),
             [(_, kind)] => fine(format!("the keys are {kind}")),
             kinds => {
-                let part = |&(keys, kind)| format!("{} {kind}", percent(self.share(keys)));
+                let part = |&(keys, kind)| format!("{} {kind}", format_percent(self.share(keys)));
                 let parts: Vec<_> = kinds.iter().map(part).collect();
                 poor(
                     format!("the keys are written in different ways: {}", parts.join(", ")),
@@ -398,7 +405,7 @@ const SECONDS: std::ops::Range<u64> = 1_000_000_000..2_200_000_000;
 
 /// Whether a key is a point in time: seconds to nanoseconds since 1970 in digits, milliseconds as a
 /// long, or ISO 8601's date with what follows.
-pub(crate) fn is_time(key: &[u8]) -> bool {
+pub(crate) fn looks_like_timestamp(key: &[u8]) -> bool {
     let seconds = |time: u64, a_second: u64| SECONDS.contains(&(time / a_second));
     let number = || std::str::from_utf8(key).ok()?.parse().ok();
     match key.len() {

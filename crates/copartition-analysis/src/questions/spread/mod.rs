@@ -4,42 +4,42 @@
 //! [`SpreadCounter`] wraps it and also counts keys, to find hot keys and the cause of skew. A
 //! **row** of the input has a **weight**: the number of records that it stands for.
 
-mod answer;
-mod cause;
-mod chance;
-mod counter;
-mod counts;
-mod heavy_keys;
-mod kept_keys;
+mod heavy_hitters;
 mod key_counts;
 mod key_health;
+mod key_sketch;
 mod key_weight;
-mod pattern;
-mod reasons;
+mod load_pattern;
+mod offset_gaps;
 mod record_counter;
+mod record_counts;
 mod report;
+mod result;
 mod simulated_assigner;
-mod survivors;
-mod time_seen;
+mod skew_cause;
+mod spread_counter;
+mod statistics;
+mod time_range;
+mod uniformity_test;
 
 use copartition::{PartitionCount, Resolved};
 
-pub use self::answer::{FullestPartition, HotKey, KeyTotals, KeylessLoad, PartitionLoad, Spread};
-pub use self::chance::{ChanceVerdict, HashChance};
-pub use self::counter::SpreadCounter;
-pub use self::counts::{PartitionRecords, RecordTotals, SpreadCounts};
-pub(crate) use self::key_health::is_time;
+pub(crate) use self::key_health::looks_like_timestamp;
 pub use self::key_health::{KeyAspect, KeyHealth, KeyState};
 pub use self::key_weight::KeyWeight;
-pub use self::pattern::LoadPattern;
+pub use self::load_pattern::LoadPattern;
 pub use self::record_counter::RecordCounter;
+pub use self::record_counts::{PartitionRecords, RecordTotals, SpreadCounts};
+pub use self::result::{FullestPartition, HotKey, KeyTotals, KeylessLoad, PartitionLoad, Spread};
 pub use self::simulated_assigner::SimulatedAssigner;
+pub use self::spread_counter::SpreadCounter;
+pub use self::uniformity_test::{ChanceVerdict, HashChance};
 use crate::analysis::Analysis;
 use crate::defaults;
 use crate::error::Error;
-use crate::key::Shown;
-use crate::limits::KEY_MEMORY;
-use crate::records::Source;
+use crate::key::KeyDisplay;
+use crate::limits::DEFAULT_KEY_MEMORY;
+use crate::records::RecordSource;
 
 /// Asks how even the load of the partitions is, and why it is not.
 #[derive(Clone, Debug, Default)]
@@ -52,10 +52,10 @@ pub struct SpreadOptions {
     pub seed: Option<u64>,
     /// How many hot keys to list; [`defaults::TOP`] by default.
     pub top: Option<usize>,
-    /// The most memory for keys in bytes; [`KEY_MEMORY`] by default.
+    /// The most memory for keys in bytes; [`DEFAULT_KEY_MEMORY`] by default.
     pub key_memory: Option<usize>,
     /// How keys are shown.
-    pub shown: Shown,
+    pub key_display: KeyDisplay,
 }
 
 impl SpreadOptions {
@@ -63,10 +63,10 @@ impl SpreadOptions {
     ///
     /// # Errors
     ///
-    /// More partitions than [`MOST_COUNTED_PARTITIONS`](crate::limits::MOST_COUNTED_PARTITIONS).
+    /// More partitions than [`MAX_COUNTED_PARTITIONS`](crate::limits::MAX_COUNTED_PARTITIONS).
     pub fn start(self, partitions: PartitionCount) -> Result<SpreadAnalysis, Error> {
         let counter = SpreadCounter::wrapping(self.start_counts_only(partitions)?)
-            .within(SpreadCounter::MAX_KEYS, self.key_memory.unwrap_or(KEY_MEMORY));
+            .with_limits(SpreadCounter::MAX_KEYS, self.key_memory.unwrap_or(DEFAULT_KEY_MEMORY));
         Ok(SpreadAnalysis { options: self, counter, is_interrupted: false })
     }
 
@@ -76,7 +76,7 @@ impl SpreadOptions {
     ///
     /// As for [`start`](Self::start).
     pub fn start_counts_only(&self, partitions: PartitionCount) -> Result<RecordCounter, Error> {
-        let partitioner = defaults::partitioner(self.partitioner)?;
+        let partitioner = defaults::partitioner_or_default(self.partitioner)?;
         let seed = self.seed.unwrap_or(defaults::SEED);
         RecordCounter::new(&partitioner, partitions, self.unassigned.unwrap_or_default(), seed)
     }
@@ -97,29 +97,29 @@ impl SpreadAnalysis {
 }
 
 impl Analysis for SpreadAnalysis {
-    type Answer = Spread;
+    type Output = Spread;
 
-    fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
-        self.counter.add(source)?;
-        self.is_interrupted |= source.describe().is_interrupted;
+    fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
+        self.counter.read_source(source)?;
+        self.is_interrupted |= source.info().is_interrupted;
         Ok(())
     }
 
     fn finish(self) -> Result<Spread, Error> {
         let top = self.options.top.unwrap_or(defaults::TOP);
-        let answer = self.counter.answer(top, &self.options.shown);
+        let answer = self.counter.to_result(top, &self.options.key_display);
         Ok(Spread { is_partial: self.is_interrupted, ..answer })
     }
 }
 
 impl Analysis for RecordCounter {
-    type Answer = SpreadCounts;
+    type Output = SpreadCounts;
 
-    fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
-        Self::add(self, source)
+    fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
+        Self::read_source(self, source)
     }
 
     fn finish(self) -> Result<SpreadCounts, Error> {
-        Ok(self.answer())
+        Ok(self.to_result())
     }
 }

@@ -1,11 +1,14 @@
 use copartition::{HashedInput, PartitionCount, Partitioner, Placement, Resolved};
 
-use super::counts::{RecordTotals, SpreadCounts};
+use super::record_counts::{RecordTotals, SpreadCounts};
 use super::simulated_assigner::{Assigner, SimulatedAssigner};
 use crate::error::Error;
-use crate::key::{RuleInput, missing_input};
-use crate::limits::MOST_COUNTED_PARTITIONS;
-use crate::records::{At, Batch, Record, Source, counted, each_batch, outside};
+use crate::key::{RuleInput, missing_input_error};
+use crate::limits::MAX_COUNTED_PARTITIONS;
+use crate::records::{
+    Batch, LineError, Record, RecordSource, checked_add_records, for_each_batch,
+    partition_range_error,
+};
 
 /// Counts the records of each partition, and keeps no keys.
 ///
@@ -20,9 +23,9 @@ use crate::records::{At, Batch, Record, Source, counted, each_batch, outside};
 /// let mut counter = RecordCounter::new(&java, n, SimulatedAssigner::Apart, 0)?;
 /// let keys = Box::new(&b"user-1\nuser-2\nuser-3\nuser-1\n"[..]);
 /// let mut lines = open(InputFormat::Lines, "keys.txt", keys, &Fields::default())?;
-/// counter.add(lines.as_mut())?;
+/// counter.read_source(lines.as_mut())?;
 ///
-/// let counts = counter.answer();
+/// let counts = counter.to_result();
 /// assert_eq!(counts.per_partition[2].records, 3);
 /// assert_eq!(counts.totals.skew, Some(4.5));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
@@ -50,16 +53,16 @@ impl RecordCounter {
     ///
     /// # Errors
     ///
-    /// More partitions than [`MOST_COUNTED_PARTITIONS`].
+    /// More partitions than [`MAX_COUNTED_PARTITIONS`].
     pub fn new(
         by: &Resolved,
         count: PartitionCount,
         assigner: SimulatedAssigner,
         seed: u64,
     ) -> Result<Self, Error> {
-        if count.get() > MOST_COUNTED_PARTITIONS {
+        if count.get() > MAX_COUNTED_PARTITIONS {
             return Err(Error::asked(format_args!(
-                "a spread must be over at most {MOST_COUNTED_PARTITIONS} partitions, got {}",
+                "a spread must be over at most {MAX_COUNTED_PARTITIONS} partitions, got {}",
                 count.get()
             )));
         }
@@ -89,28 +92,28 @@ impl RecordCounter {
     ///
     /// What the source finds malformed, a partition outside `0 .. n`, weights that add up to 2^64
     /// or more, and a record that the client refuses, with its line number.
-    pub fn add(&mut self, source: &mut dyn Source) -> Result<(), Error> {
-        each_batch(source, |batch| {
+    pub fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
+        for_each_batch(source, |batch| {
             self.require_inputs(batch)?;
             if self.count_keys(batch) {
                 return Ok(());
             }
             for record in batch.records() {
-                self.count(&record, None, |_, _, _| {}).map_err(At::line(record.line))?;
+                self.count(&record, None, |_, _, _| {}).map_err(LineError::at_line(record.line))?;
             }
             Ok(())
         })
     }
 
     /// Fails for a record without a partition whose key lacks what the partitioner hashes.
-    pub(super) fn require_inputs(&self, batch: &Batch) -> Result<(), At> {
+    pub(super) fn require_inputs(&self, batch: &Batch) -> Result<(), LineError> {
         let by = self.partitioner;
         let mut to_place = batch.records().filter(|record| record.partition.is_none());
         let missing = match by.hashed_input() {
             HashedInput::Key => None,
-            _ => to_place.find(|record| RuleInput::of(by, record.key) == RuleInput::Missing),
+            _ => to_place.find(|record| RuleInput::from_key(by, record.key) == RuleInput::Missing),
         };
-        missing.map_or(Ok(()), |it| Err(At::line(it.line)(missing_input(by))))
+        missing.map_or(Ok(()), |it| Err(LineError::at_line(it.line)(missing_input_error(by))))
     }
 
     /// Counts a batch of plain keys at once; returns `false` and counts nothing if they must be
@@ -118,7 +121,7 @@ impl RecordCounter {
     fn count_keys(&mut self, batch: &Batch) -> bool {
         let Self { partitioner, count, partition_records, totals, .. } = self;
         let is_key_hashed = partitioner.hashed_input() == HashedInput::Key;
-        if totals.assigner != SimulatedAssigner::Apart || !batch.is_keys_alone() || !is_key_hashed {
+        if totals.assigner != SimulatedAssigner::Apart || !batch.has_only_keys() || !is_key_hashed {
             return false;
         }
         let rows = batch.len() as u64;
@@ -132,7 +135,7 @@ impl RecordCounter {
         totals.rows += rows;
         totals.records = records;
         totals.placed_records += rows - unassigned;
-        let (missing, empty) = batch.missing_and_empty_keys();
+        let (missing, empty) = batch.count_null_and_empty_keys();
         totals.null_key_records += missing;
         totals.empty_key_records += empty;
         true
@@ -149,13 +152,13 @@ impl RecordCounter {
     ) -> Result<CountedOn, String> {
         let (weight, totals) = (record.weight, &mut self.totals);
         totals.rows += 1;
-        totals.records = counted(totals.records, weight)?;
+        totals.records = checked_add_records(totals.records, weight)?;
         let known = record.partition.map(Placement::Partition).or(placed);
         let placement = known.unwrap_or_else(|| {
-            RuleInput::of(self.partitioner, record.key).place(self.partitioner, self.count)
+            RuleInput::from_key(self.partitioner, record.key).place(self.partitioner, self.count)
         });
         if let Some(partition) = record.partition {
-            if let Some(why) = outside(partition, self.count.get()) {
+            if let Some(why) = partition_range_error(partition, self.count.get()) {
                 return Err(why);
             }
             totals.explicit_records += weight;
@@ -196,7 +199,7 @@ impl RecordCounter {
     }
 
     /// Returns the answer so far.
-    pub fn answer(&self) -> SpreadCounts {
+    pub fn to_result(&self) -> SpreadCounts {
         SpreadCounts::new(self.totals(), &self.partition_records)
     }
 

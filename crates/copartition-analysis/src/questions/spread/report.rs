@@ -2,15 +2,16 @@
 
 use serde::Serialize;
 
-use super::answer::{KeyTotals, PartitionLoad, Spread};
-use super::chance::ChanceVerdict;
-use super::counts::RecordTotals;
 use super::key_health::{KeyHealth, KeyState};
-use super::{cause, reasons};
-use crate::answer::{Answer, Csv, Rows};
+use super::record_counts::RecordTotals;
+use super::result::{KeyTotals, PartitionLoad, Spread};
+use super::uniformity_test::ChanceVerdict;
+use super::{skew_cause, statistics};
+use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::report::{
-    Bar, Bars, Block, Finding, MAX_KEYS, MOST_PARTITIONS, Mood, Report, Row, TableColumn,
-    of_at_most, partition_bars, percent, places, quoted,
+    Bar, BarChart, CheckItem, MAX_SHOWN_KEYS, MAX_SHOWN_PARTITIONS, Report, ReportBlock, Severity,
+    TableColumn, TableRow, add_partition_chart, format_partitions, format_percent, quoted,
+    truncate_chars,
 };
 use crate::status::Status;
 
@@ -23,51 +24,52 @@ struct Total<'a> {
     keys: &'a KeyTotals,
 }
 
-impl Answer for Spread {
+impl AnalysisResult for Spread {
     fn status(&self) -> Status {
         self.totals.status()
     }
 
-    fn report(&self, name: &str, _most: usize) -> Report {
+    fn to_report(&self, name: &str, _most: usize) -> Report {
         let records: Vec<u64> = self.per_partition.iter().map(|load| load.records).collect();
         let mut report = self.totals.report(name, &records, self.is_chance());
         if !self.is_partial {
-            report.facts(cause::find_cause(self));
+            report.add_facts(skew_cause::find_cause(self));
         }
-        partition_bars(&mut report, &records, self.totals.partitions.into());
+        add_partition_chart(&mut report, &records, self.totals.partitions.into());
         self.add_hot_keys(&mut report);
         self.suggest_next(&mut report);
-        report.details();
-        let reasons = reasons::describe_statistics(self);
+        report.start_details();
+        let reasons = statistics::describe_statistics(self);
         if !reasons.is_empty() {
-            report.heading("Statistics");
-            report.facts(reasons);
+            report.add_heading("Statistics");
+            report.add_facts(reasons);
         }
         self.add_key_bars(&mut report);
         self.add_bytes_and_rates(&mut report);
-        report.heading("Key health");
-        report.put(Block::Findings(self.keys.key_health.iter().map(finding).collect()));
+        report.add_heading("Key health");
+        report
+            .add_block(ReportBlock::CheckItems(self.keys.key_health.iter().map(finding).collect()));
         let estimate = if self.keys.keys_exact { "" } else { " (an estimate)" };
         self.totals.add_totals(&mut report, Some(format!("{}{estimate}", self.keys.keys)));
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
         for load in &self.per_partition {
-            rows.row("partition", load)?;
+            rows.write_row("partition", load)?;
         }
         for key in &self.hot_keys {
-            rows.row("hot_key", key)?;
+            rows.write_row("hot_key", key)?;
         }
-        rows.row("total", &Total { records: &self.totals, keys: &self.keys })
+        rows.write_row("total", &Total { records: &self.totals, keys: &self.keys })
     }
 
-    fn csv(&self) -> Csv<'_> {
+    fn to_csv(&self) -> CsvTable<'_> {
         let rows = self.per_partition.iter().map(|load| {
             let PartitionLoad { partition, records, share, keys, .. } = load;
             vec![partition.to_string(), records.to_string(), share.to_string(), keys.to_string()]
         });
-        Csv::new(["partition", "records", "share", "keys"], rows)
+        CsvTable::new(["partition", "records", "share", "keys"], rows)
     }
 }
 
@@ -95,28 +97,28 @@ impl Spread {
         let bars = hot_keys().map(|hot| {
             let place = match hot.lies_on.as_slice() {
                 [] => "no partition".into(),
-                partitions => places(partitions),
+                partitions => format_partitions(partitions),
             };
             Bar {
-                name: format!("{}  ({place})", of_at_most(MOST_CHARACTERS, hot.key.text())),
-                amount: hot.records,
-                note: percent(hot.share),
+                label: format!("{}  ({place})", truncate_chars(MOST_CHARACTERS, hot.key.to_text())),
+                value: hot.records,
+                note: format_percent(hot.share),
             }
         });
-        let bars: Vec<Bar> = bars.take(MAX_KEYS).collect();
+        let bars: Vec<Bar> = bars.take(MAX_SHOWN_KEYS).collect();
         if bars.is_empty() {
             return;
         }
-        report.put(Block::Bars(Bars {
-            of: "hot key (partition)",
-            unit: "records",
-            note: "share",
+        report.add_block(ReportBlock::BarChart(BarChart {
+            label_heading: "hot key (partition)",
+            value_heading: "records",
+            note_heading: "share",
             bars,
-            expected: None,
+            expected_range: None,
             mean: None,
-            is_named: true,
+            has_long_labels: true,
         }));
-        report.left_out(hot_keys().count(), MAX_KEYS, "hot keys");
+        report.add_omitted_count(hot_keys().count(), MAX_SHOWN_KEYS, "hot keys");
     }
 
     fn suggest_next(&self, report: &mut Report) {
@@ -126,9 +128,12 @@ impl Spread {
         if totals.placed_records == 0 && totals.null_key_records > 0 {
             let command =
                 format!("spread -P {} --unassigned sticky:100", quoted(totals.partitioner));
-            report.next("how null keys spread if a client sends batches of 100 records", command);
+            report.add_next_step(
+                "how null keys spread if a client sends batches of 100 records",
+                command,
+            );
         } else if totals.explicit_records == totals.records && self.keys.keys > 0 && !is_on_one {
-            report.next("which partitioner wrote this topic", "identify");
+            report.add_next_step("which partitioner wrote this topic", "identify");
         }
     }
 
@@ -139,21 +144,21 @@ impl Spread {
         }
         let keys: u64 = self.per_partition.iter().map(|load| load.keys).sum();
         let bars = self.per_partition.iter().map(|load| Bar {
-            name: load.partition.to_string(),
-            amount: load.keys,
-            note: percent(load.keys as f64 / keys.max(1) as f64),
+            label: load.partition.to_string(),
+            value: load.keys,
+            note: format_percent(load.keys as f64 / keys.max(1) as f64),
         });
         let chance = self.keys.hash_chance.as_ref();
         let chance = chance.filter(|chance| chance.verdict != ChanceVerdict::NotByKey);
-        report.heading("Keys");
-        report.put(Block::Bars(Bars {
-            of: "partition",
-            unit: "keys",
-            note: "share",
+        report.add_heading("Keys");
+        report.add_block(ReportBlock::BarChart(BarChart {
+            label_heading: "partition",
+            value_heading: "keys",
+            note_heading: "share",
             bars: bars.collect(),
-            expected: chance.map(|chance| (chance.fewest, chance.most)),
+            expected_range: chance.map(|chance| (chance.fewest, chance.most)),
             mean: None,
-            is_named: false,
+            has_long_labels: false,
         }));
     }
 
@@ -173,32 +178,32 @@ impl Spread {
         }
         let mut loads: Vec<&PartitionLoad> = self.per_partition.iter().collect();
         let all = loads.len();
-        if all > MOST_PARTITIONS {
+        if all > MAX_SHOWN_PARTITIONS {
             loads.sort_by_key(|load| std::cmp::Reverse((load.bytes, load.records)));
-            loads.truncate(MOST_PARTITIONS);
+            loads.truncate(MAX_SHOWN_PARTITIONS);
         }
         let row = |load: &PartitionLoad| {
             let cells = known.iter().map(|(_, cell)| cell(load).unwrap_or_default());
-            Row::Cells(std::iter::once(load.partition.to_string()).chain(cells).collect())
+            TableRow::Cells(std::iter::once(load.partition.to_string()).chain(cells).collect())
         };
         let names = known.iter().map(|(name, _)| TableColumn::number(*name));
         let columns = std::iter::once(TableColumn::number("partition")).chain(names);
         let rows = loads.iter().map(|load| row(load));
-        report.heading("Bytes and rates");
-        report.table(columns, rows);
-        report.left_out(all, MOST_PARTITIONS, "partitions");
+        report.add_heading("Bytes and rates");
+        report.add_table(columns, rows);
+        report.add_omitted_count(all, MAX_SHOWN_PARTITIONS, "partitions");
     }
 }
 
-fn finding(finding: &KeyHealth) -> Finding {
-    Finding {
-        about: finding.aspect.words().into(),
-        mood: match finding.state {
-            KeyState::Fine => Mood::Fine,
-            KeyState::Poor => Mood::Differs,
-            KeyState::CannotTell => Mood::Unsure,
+fn finding(finding: &KeyHealth) -> CheckItem {
+    CheckItem {
+        subject: finding.aspect.words().into(),
+        severity: match finding.state {
+            KeyState::Fine => Severity::Ok,
+            KeyState::Poor => Severity::Failure,
+            KeyState::CannotTell => Severity::Unknown,
         },
-        found: finding.verdict.clone(),
+        outcome: finding.verdict.clone(),
         advice: finding.advice.clone(),
     }
 }

@@ -7,7 +7,7 @@ use copartition::assign::{BuiltIn, RoundRobin, Sticky, StickyCache};
 use fastrand::Rng;
 use serde::{Serialize, Serializer};
 
-use crate::arguments::whole_number;
+use crate::arguments::parse_unsigned;
 use crate::error::Error;
 
 /// How to count unassigned records, whose partition the client chooses when it sends: apart, or by
@@ -40,11 +40,11 @@ pub enum SimulatedAssigner {
     /// They are placed by [`BuiltIn`], as in kafka-clients 3.3 and later, with equally busy
     /// partitions.
     ///
-    /// The size of a record is that of its key plus [`Self::RECORD_BYTES`], as in a batch without
+    /// The size of a record is that of its key plus [`Self::RECORD_OVERHEAD_BYTES`], as in a batch without
     /// values, headers and compression.
     BuiltIn {
         /// `batch.size`: after this many bytes another partition is chosen. From 1 to
-        /// [`Self::MOST_BYTES`].
+        /// [`Self::MAX_BATCH_BYTES`].
         bytes: u32,
     },
 }
@@ -52,17 +52,17 @@ pub enum SimulatedAssigner {
 impl SimulatedAssigner {
     /// The size of a record of format 2 in a batch, with an empty key and no value: its length, its
     /// attributes, the deltas of its time and offset, two lengths and the number of its headers.
-    pub const RECORD_BYTES: u32 = 7;
+    pub const RECORD_OVERHEAD_BYTES: u32 = 7;
 
     /// From 2^30 on, the client's own `2 * batch.size` overflows.
-    pub const MOST_BYTES: u32 = (1 << 30) - 1;
+    pub const MAX_BATCH_BYTES: u32 = (1 << 30) - 1;
 
     /// Reads the text of an option; `name` is its name in the error.
     ///
     /// # Errors
     ///
     /// A text that names no assigner, and a number that is out of range.
-    pub fn read(name: &str, text: &str) -> Result<Self, Error> {
+    pub fn parse_option(name: &str, text: &str) -> Result<Self, Error> {
         text.parse().map_err(|why| Error::asked(format_args!("{name}: {why}, got {text:?}")))
     }
 }
@@ -74,15 +74,15 @@ impl FromStr for SimulatedAssigner {
         match text.split_once(':').map(|(how, number)| (how, number.as_bytes())) {
             None if text == "apart" => Ok(Self::Apart),
             None if text == "round-robin" => Ok(Self::RoundRobin),
-            Some(("sticky", number)) => match whole_number(number).and_then(NonZeroU64::new) {
+            Some(("sticky", number)) => match parse_unsigned(number).and_then(NonZeroU64::new) {
                 Some(records_per_batch) => Ok(Self::Sticky { records_per_batch }),
                 None => Err("give the records per batch, 1 or more, such as sticky:100".into()),
             },
-            Some(("builtin", number)) => match whole_number(number) {
-                Some(bytes @ 1..=Self::MOST_BYTES) => Ok(Self::BuiltIn { bytes }),
+            Some(("builtin", number)) => match parse_unsigned(number) {
+                Some(bytes @ 1..=Self::MAX_BATCH_BYTES) => Ok(Self::BuiltIn { bytes }),
                 _ => Err(format!(
                     "give batch.size in bytes, from 1 to {}, such as builtin:16384",
-                    Self::MOST_BYTES
+                    Self::MAX_BATCH_BYTES
                 )),
             },
             _ => Err("use apart, round-robin, sticky:RECORDS_PER_BATCH or builtin:BYTES, such as \
@@ -136,7 +136,7 @@ impl Assigner {
                 rng,
             }),
             SimulatedAssigner::BuiltIn { bytes } => {
-                let bytes = bytes.clamp(1, SimulatedAssigner::MOST_BYTES);
+                let bytes = bytes.clamp(1, SimulatedAssigner::MAX_BATCH_BYTES);
                 let built_in = BuiltIn::new(bytes.cast_signed());
                 Self::BuiltIn(BuiltInRuns { built_in, bytes: bytes.into(), produced: 0, rng })
             }
@@ -155,7 +155,7 @@ impl Assigner {
         mut place: impl FnMut(u32, u64),
     ) -> bool {
         let key_bytes = key.map_or(0, <[u8]>::len) as u64;
-        let record_bytes = u64::from(SimulatedAssigner::RECORD_BYTES) + key_bytes;
+        let record_bytes = u64::from(SimulatedAssigner::RECORD_OVERHEAD_BYTES) + key_bytes;
         let (per_run, drawn) = match self {
             Self::Apart => return false,
             Self::RoundRobin(_) => (1, 0),

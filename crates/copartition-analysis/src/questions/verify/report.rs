@@ -1,63 +1,71 @@
 //! Tells the answer of `verify`.
 
 use super::{Mismatch, Verified, VerifiedTotals};
-use crate::answer::{Answer, Csv, Rows};
-use crate::health::{Check, FindingKind};
+use crate::answer::{AnalysisResult, CsvTable, RowSink};
+use crate::health::{CheckCommand, FindingKind};
 use crate::inference::Verdict;
 use crate::key::HashedForm;
 use crate::questions::identify::Identification;
 use crate::report::{
-    Block, MAX_KEYS, Mood, Report, Row, Table, TableColumn, key_count, percent, quoted, shortened,
-    time,
+    MAX_SHOWN_KEYS, Report, ReportBlock, Severity, Table, TableColumn, TableRow, format_key_count,
+    format_percent, format_time, quoted, truncate_for_display,
 };
 use crate::status::Status;
 
-impl Answer for Verified {
+impl AnalysisResult for Verified {
     fn status(&self) -> Status {
-        self.health.status(Check::Verify)
+        self.health.status(CheckCommand::Verify)
     }
 
-    fn report(&self, name: &str, most: usize) -> Report {
+    fn to_report(&self, name: &str, most: usize) -> Report {
         let title =
             format!("Are the records of {name} where {} puts them?", self.totals.partitioner);
         let mut report = match self.status().passed() {
             None => {
                 let why = self.cannot_tell.clone().unwrap_or_default();
-                Report::new(title, why, Mood::Unsure).about(name)
+                Report::new(title, why, Severity::Unknown).with_subject(name)
             }
-            Some(true) => Report::new(title, format!("PASS {}", self.told(name)), Mood::Fine),
-            Some(false) => Report::new(title, format!("FAIL {}", self.told(name)), Mood::Differs),
+            Some(true) => Report::new(title, format!("PASS {}", self.told(name)), Severity::Ok),
+            Some(false) => {
+                Report::new(title, format!("FAIL {}", self.told(name)), Severity::Failure)
+            }
         };
-        if let Some(found) = self.elsewhere.as_ref().filter(|_| self.health.sent_form().is_none()) {
+        if let Some(found) =
+            self.elsewhere.as_ref().filter(|_| self.health.suspected_original_form().is_none())
+        {
             self.compared(&mut report, found);
         } else if let Some(checked) = self.checked_by() {
-            report.facts([("checked", checked)]);
+            report.add_facts([("checked", checked)]);
         }
         let split =
             self.health.finding(FindingKind::SplitKeys).filter(|_| !self.advice.has_steps());
         if let Some(split) = split {
-            let (keys, are) = (key_count(split.keys), if split.keys == 1 { "is" } else { "are" });
+            let (keys, are) =
+                (format_key_count(split.keys), if split.keys == 1 { "is" } else { "are" });
             let at_least = if self.is_sampled { "at least " } else { "" };
-            report.facts([("but", format!("{at_least}{keys} {are} split: the old records are on another partition than the new ones"))]);
-            report.next("the harm of split keys, and the steps that repair them", "split-keys");
+            report.add_facts([("but", format!("{at_least}{keys} {are} split: the old records are on another partition than the new ones"))]);
+            report.add_next_step(
+                "the harm of split keys, and the steps that repair them",
+                "split-keys",
+            );
         }
         self.next(&mut report);
-        if let Some(forms) = self.health.forms.mention() {
-            report.facts([("but", forms)]);
-            report.next("what is wrong with the keys", "split-keys");
+        if let Some(forms) = self.health.key_forms.fault_summary() {
+            report.add_facts([("but", forms)]);
+            report.add_next_step("what is wrong with the keys", "split-keys");
         }
-        report.facts(self.health.forms.notices());
+        report.add_facts(self.health.key_forms.notice_facts());
         let command = format!("verify -P {}", quoted(self.totals.partitioner));
-        self.advice.report(&self.health, &command, &mut report);
-        report.details();
+        self.advice.add_to_report(&self.health, &command, &mut report);
+        report.start_details();
         self.wrong_records(&mut report, most);
-        report.heading("Totals");
+        report.add_heading("Totals");
         let VerifiedTotals {
             records, right_records, wrong_records, unassigned_records, keys, ..
         } = self.totals;
         let all = self.totals.checked_records().max(1) as f64;
-        let share = |records: u64| format!("{records} ({})", percent(records as f64 / all));
-        report.facts([
+        let share = |records: u64| format!("{records} ({})", format_percent(records as f64 / all));
+        report.add_facts([
             ("records", records.to_string()),
             ("right", share(right_records)),
             ("wrong", share(wrong_records)),
@@ -72,28 +80,28 @@ impl Answer for Verified {
         report
     }
 
-    fn rows<R: Rows>(&self, rows: &mut R) -> Result<(), R::Error> {
+    fn write_rows<R: RowSink>(&self, rows: &mut R) -> Result<(), R::Error> {
         for mismatch in &self.mismatches {
-            rows.row("mismatch", mismatch)?;
+            rows.write_row("mismatch", mismatch)?;
         }
         if let Some(elsewhere) = &self.elsewhere {
-            rows.row("elsewhere", elsewhere)?;
+            rows.write_row("elsewhere", elsewhere)?;
         }
         for fix in &self.fixes {
-            rows.row("fix", fix)?;
+            rows.write_row("fix", fix)?;
         }
-        rows.row("total", &self.totals)
+        rows.write_row("total", &self.totals)
     }
 
-    fn csv(&self) -> Csv<'_> {
-        let [key, bytes] = self.asked.shown.field_names();
+    fn to_csv(&self) -> CsvTable<'_> {
+        let [key, bytes] = self.asked.shown.csv_columns();
         let rows = self.mismatches.iter().map(|mismatch| {
-            let [key, bytes] = mismatch.key.fields();
+            let [key, bytes] = mismatch.key.csv_cells();
             vec![
                 mismatch.source.clone(),
                 mismatch.line.to_string(),
-                Csv::cell(mismatch.offset),
-                Csv::cell(mismatch.timestamp),
+                CsvTable::optional_cell(mismatch.offset),
+                CsvTable::optional_cell(mismatch.timestamp),
                 key,
                 bytes,
                 mismatch.partition.to_string(),
@@ -101,14 +109,14 @@ impl Answer for Verified {
             ]
         });
         let header = ["source", "line", "offset", "timestamp", key, bytes, "partition", "wanted"];
-        Csv::new(header, rows).with_hex("source_hex")
+        CsvTable::new(header, rows).with_hex_column("source_hex")
     }
 }
 
 impl Verified {
     /// `orders since 2026-11-30 02:11:00.000Z: 36 of 40 records are on the wrong partition`.
     fn told(&self, name: &str) -> String {
-        let since = self.asked.since.map(|since| format!(" since {}", time(Some(since))));
+        let since = self.asked.since.map(|since| format!(" since {}", format_time(Some(since))));
         let since = since.unwrap_or_default();
         let (wrong, checked) = (self.totals.wrong_records, self.totals.checked_records());
         let records = format!("{checked} {}", if checked == 1 { "record" } else { "records" });
@@ -132,11 +140,13 @@ impl Verified {
     /// The rule of one of Kafka's own topics, or of a dead-letter topic.
     fn checked_by(&self) -> Option<String> {
         match (self.totals.hashed, self.totals.forwarded_records) {
-            (HashedForm::Itself, 0) => None,
-            (HashedForm::Itself, kept) => Some(format!(
+            (HashedForm::WholeKey, 0) => None,
+            (HashedForm::WholeKey, kept) => Some(format!(
                 "as a dead-letter topic: {kept} records keep their source's partition"
             )),
-            (form, _) => Some(format!("by {}, which is all that Kafka hashes here", form.words())),
+            (form, _) => {
+                Some(format!("by {}, which is all that Kafka hashes here", form.description()))
+            }
         }
     }
 
@@ -151,11 +161,13 @@ impl Verified {
         };
         let mut facts = vec![("expected".into(), expected)];
         let found = match (found.verdict, found.parts.as_slice()) {
-            (Verdict::One | Verdict::Several, [part]) if found.by_hand.is_none() => part.who(),
+            (Verdict::One | Verdict::Several, [part]) if found.by_hand.is_none() => {
+                part.describe_clients()
+            }
             _ => found.sentence.clone(),
         };
         facts.push(("found".into(), found));
-        if self.health.has(FindingKind::StalePartitionCount) {
+        if self.health.has_finding(FindingKind::StalePartitionCount) {
             let why = "a producer uses a smaller partition count than the others";
             facts.push(("why".into(), why.into()));
         }
@@ -164,11 +176,11 @@ impl Verified {
         }
         facts.extend(self.checked_by().map(|checked| ("checked".into(), checked)));
         facts.extend(self.why_optional.iter().map(|why| ("note".into(), why.clone())));
-        report.put(Block::Facts(facts));
+        report.add_block(ReportBlock::Facts(facts));
     }
 
     fn next(&self, report: &mut Report) {
-        if self.health.sent_form().is_some() {
+        if self.health.suspected_original_form().is_some() {
             return;
         }
         if let Some(history) = &self.history {
@@ -176,40 +188,42 @@ impl Verified {
                 true => "to check each record with the partition count of its time",
                 false => "if the topic had fewer partitions before, allow them at any time",
             };
-            report.next(
+            report.add_next_step(
                 what,
                 format!("verify -P {} --history {history}", quoted(self.totals.partitioner)),
             );
         }
         match self.written_by {
-            Some(by) => report
-                .next("to check it by its own partitioner", format!("verify -P {}", quoted(by))),
+            Some(by) => report.add_next_step(
+                "to check it by its own partitioner",
+                format!("verify -P {}", quoted(by)),
+            ),
             None if self.elsewhere.is_none() => {}
-            None => report.next("since when, and who else writes the topic", "identify"),
+            None => report.add_next_step("since when, and who else writes the topic", "identify"),
         }
     }
 
     fn wrong_records(&self, report: &mut Report, most: usize) {
-        let most = most.min(MAX_KEYS);
+        let most = most.min(MAX_SHOWN_KEYS);
         let row = |mismatch: &Mismatch| {
             let wanted = match mismatch.wanted.as_slice() {
                 [] => "refused".into(),
                 _ => mismatch.wanted("|"),
             };
-            Row::Cells(vec![
+            TableRow::Cells(vec![
                 mismatch.partition.to_string(),
                 wanted,
                 mismatch.place(),
-                time(mismatch.timestamp),
-                shortened(mismatch.key.text()),
+                format_time(mismatch.timestamp),
+                truncate_for_display(mismatch.key.to_text()),
             ])
         };
-        let rows: Vec<Row> = self.mismatches.iter().take(most).map(row).collect();
+        let rows: Vec<TableRow> = self.mismatches.iter().take(most).map(row).collect();
         if rows.is_empty() {
             return;
         }
-        report.heading("Records on a wrong partition");
-        report.put(Block::Table(Table {
+        report.add_heading("Records on a wrong partition");
+        report.add_block(ReportBlock::Table(Table {
             columns: vec![
                 TableColumn::number("partition"),
                 TableColumn::number("should be"),
@@ -220,6 +234,6 @@ impl Verified {
             rows,
         }));
         let wrong = usize::try_from(self.totals.wrong_records).unwrap_or(usize::MAX);
-        report.left_out(wrong, most.min(self.mismatches.len()), "records");
+        report.add_omitted_count(wrong, most.min(self.mismatches.len()), "records");
     }
 }

@@ -1,72 +1,72 @@
 //! What happens in a topic while it is written.
 //!
 //! A record that looks wrong may only show that partitions were added. So it is set aside until the
-//! command passes the current partition count to `Watch::judge`.
+//! command passes the current partition count to `TopicWatcher::evaluate`.
 
-mod advice;
-mod answer;
+mod guidance;
+mod misplacing_producer;
 mod report;
+mod result;
 mod sample;
-mod writer;
 
 use copartition::{HashedInput, PartitionCount, Placement, Resolved};
 
-pub use self::answer::{WatchFinding, WatchTotals, WrongRecords};
-pub use self::report::{WatchedTopic, watched};
+use self::misplacing_producer::Writer;
+pub use self::report::{WatchedTopic, watch_status_report};
+pub use self::result::{WatchFinding, WatchTotals, WrongRecords};
 use self::sample::TopicSample;
-use self::writer::Writer;
-use crate::arguments::Era;
-use crate::forms::Votes;
-use crate::health::is_broadcast;
+use crate::arguments::PartitionCountPeriod;
+use crate::forms::HashedFormVotes;
+use crate::health::is_broadcast_key;
 use crate::inference::infer;
-use crate::key::{HashedForm, InputEvidence, Shown, ShownKey, partition_of};
-use crate::observed::{Observed, On};
-use crate::questions::identify::{describe, describe_wrong_keyless_records};
+use crate::key::{HashedForm, HashedInputEvidence, KeyDisplay, ShownKey, assigned_partition};
+use crate::observed::{ObservedTopic, PartitionSpread};
+use crate::questions::identify::{describe_inference, describe_wrong_keyless_records};
 use crate::questions::verify::Mismatch;
-use crate::records::{Batch, KeyDigests, LogEntry, Placed};
+use crate::records::{Batch, BatchPlacements, KeyDigestMap, RecordMetadata};
 
 /// Counts the records of a live topic, and finds who puts some on a wrong partition.
 ///
-/// Records come in by [`add`](Self::add). [`judge`](Self::judge) must be called about once per second
+/// Records come in by [`add_batch`](Self::add_batch). [`evaluate`](Self::evaluate) must be called about once per second
 /// with the topic's partition count, since a record that looks wrong may only show that partitions were
 /// added. Memory is bounded.
 ///
 /// ```
 /// use copartition::{PartitionCount, Rule, resolve};
-/// use copartition_analysis::records::{Batch, LogEntry};
-/// use copartition_analysis::{Shown, Watch};
+/// use copartition_analysis::records::{Batch, RecordMetadata};
+/// use copartition_analysis::{KeyDisplay, TopicWatcher};
 ///
 /// let n = PartitionCount::try_from(12)?;
-/// let mut watch = Watch::new("orders", resolve("java")?, n, 1000, &Shown::default());
+/// let mut watch = TopicWatcher::new("orders", resolve("java")?, n, 1000, &KeyDisplay::default());
 /// let (mut batch, crc32) = (Batch::new(), Rule::named("crc32").unwrap());
 /// for i in 0..40 {
 ///     let key = format!("user-{i}");
-///     batch.next_key().extend_from_slice(key.as_bytes());
-///     batch.push(true, Some(crc32.partition(key.as_bytes(), n)), 1, i, LogEntry::default());
+///     batch.key_buffer().extend_from_slice(key.as_bytes());
+///     batch.push(true, Some(crc32.partition(key.as_bytes(), n)), 1, i, RecordMetadata::default());
 /// }
-/// watch.add(&batch);
-/// let findings = watch.judge(n, 0);
+/// watch.add_batch(&batch);
+/// let findings = watch.evaluate(n, 0);
 /// assert!(findings[0].sentence.ends_with("put there by librdkafka (crc32)"));
 /// assert_eq!(watch.totals().wrong[0].rule, "crc32");
 /// # Ok::<(), copartition::Error>(())
 /// ```
-pub struct Watch {
+pub struct TopicWatcher {
     topic: String,
     resolved: Resolved,
-    shown: Shown,
+    shown: KeyDisplay,
     /// The partition counts that the topic had since it is watched.
-    history: Vec<Era>,
+    history: Vec<PartitionCountPeriod>,
     counted: WatchTotals,
-    /// The same at the last [`judge`](Self::judge).
+    /// The same at the last [`evaluate`](Self::evaluate).
     totals: WatchTotals,
     /// Whether `resolved` is, or will be, the topic's own partitioner.
     is_by_own: bool,
     sample: TopicSample,
-    placed: Placed,
+    placed: BatchPlacements,
     /// Which bytes of the keys are hashed: in Kafka's own topics, not all.
-    votes: Votes,
-    evidence: InputEvidence,
-    keys: KeyDigests<On>,
+    votes: HashedFormVotes,
+    evidence: HashedInputEvidence,
+    keys: KeyDigestMap<PartitionSpread>,
     /// Who is known to write to wrong partitions.
     writers: Vec<Writer>,
     /// The wrong records that are not counted yet.
@@ -74,7 +74,7 @@ pub struct Watch {
     /// When the first of them was judged.
     waiting_since: Option<i64>,
     /// All that no known writer explains.
-    unexplained: Observed,
+    unexplained: ObservedTopic,
     /// Whether it was told that the writer of some is not known.
     is_unknown_told: bool,
     /// Whether split keys were reported while no partitioner was known.
@@ -85,7 +85,7 @@ pub struct Watch {
 struct Wrong {
     key: Option<Vec<u8>>,
     partition: u32,
-    log: LogEntry,
+    log: RecordMetadata,
     is_judged: bool,
 }
 
@@ -101,74 +101,74 @@ const PATIENCE: i64 = 5_000;
 /// attempt.
 const MAX_CHANCE: f64 = 1e-4;
 
-impl Watch {
+impl TopicWatcher {
     /// Starts with no records. `most_keys` is the number of keys that are kept to find split ones.
     pub fn new(
         topic: &str,
         resolved: Resolved,
         count: PartitionCount,
         most_keys: usize,
-        shown: &Shown,
+        shown: &KeyDisplay,
     ) -> Self {
         Self {
             topic: topic.into(),
             resolved,
             shown: *shown,
-            history: vec![Era { count, until: None }],
+            history: vec![PartitionCountPeriod { partition_count: count, until: None }],
             counted: WatchTotals::default(),
             totals: WatchTotals::default(),
             is_by_own: false,
             sample: TopicSample::new(topic, count, most_keys / DIGESTS_PER_KEY, false),
-            placed: Placed::default(),
-            votes: Votes::default(),
-            evidence: InputEvidence::default(),
-            keys: KeyDigests::new(most_keys),
+            placed: BatchPlacements::default(),
+            votes: HashedFormVotes::default(),
+            evidence: HashedInputEvidence::default(),
+            keys: KeyDigestMap::new(most_keys),
             writers: Vec::new(),
             waiting: Vec::new(),
             waiting_since: None,
-            unexplained: Observed::new(count, MOST_KEYS),
+            unexplained: ObservedTopic::new(count, MOST_KEYS),
             is_unknown_told: false,
             are_splits_reported: false,
         }
     }
 
     /// Expects the partitioner that `identify` finds in the topic's records instead. No record counts as wrong
-    /// before [`find_own`](Self::find_own) has found it, nor does one with an empty key or none: clients
+    /// before [`try_infer_partitioner`](Self::try_infer_partitioner) has found it, nor does one with an empty key or none: clients
     /// with the same hash differ for these.
-    pub fn by_own_partitioner(self) -> Self {
+    pub fn with_inferred_partitioner(self) -> Self {
         Self { is_by_own: true, sample: self.sample.searching(), ..self }
     }
 
     /// Takes older records, only to find the topic's own partitioner and for advice.
-    pub fn learn(&mut self, batch: &Batch) {
+    pub fn add_history(&mut self, batch: &Batch) {
         self.sample.add(batch);
     }
 
     /// Returns the topic's own partitioner once, as soon as the records show it.
-    pub fn find_own(&mut self) -> Option<&'static str> {
+    pub fn try_infer_partitioner(&mut self) -> Option<&'static str> {
         self.resolved = self.sample.find_own(self.counted.split_keys > 0)?;
         // The votes so far were about another partitioner.
         let (by, count) = (self.resolved.partitioner, self.partition_count());
-        self.votes = Votes::default();
+        self.votes = HashedFormVotes::default();
         for Wrong { key, partition, .. } in &self.waiting {
             let found = Placement::Partition(*partition);
             self.votes.add(key.as_deref().unwrap_or_default(), |form| {
                 form.place(by, key.as_deref(), count) == found
             });
         }
-        self.expected()
+        self.expected_partitioner()
     }
 
     /// Returns the partitioner that records are judged by; `None` while the topic's own is not known.
-    pub fn expected(&self) -> Option<&'static str> {
+    pub fn expected_partitioner(&self) -> Option<&'static str> {
         (!self.sample.is_searching()).then(|| self.resolved.partitioner.name())
     }
 
-    /// Goes on with a new topic of the same name. The records since the last [`judge`](Self::judge) are
+    /// Goes on with a new topic of the same name. The records since the last [`evaluate`](Self::evaluate) are
     /// forgotten, since they may be of either topic.
-    pub fn start_again(&mut self, count: PartitionCount, now: i64) -> WatchFinding {
-        let new = Self::new(&self.topic, self.resolved, count, self.keys.most(), &self.shown);
-        let new = if self.is_by_own { new.by_own_partitioner() } else { new };
+    pub fn restart_after_recreation(&mut self, count: PartitionCount, now: i64) -> WatchFinding {
+        let new = Self::new(&self.topic, self.resolved, count, self.keys.max_keys(), &self.shown);
+        let new = if self.is_by_own { new.with_inferred_partitioner() } else { new };
         let totals = WatchTotals { split_keys: 0, ..self.totals.clone() };
         *self = Self { counted: totals.clone(), totals, ..new };
         WatchFinding::recreated(&self.topic, count, now)
@@ -176,9 +176,9 @@ impl Watch {
 
     /// Says why some records are not judged, once that is clear: their keys are not what the partitioner
     /// hashes.
-    pub fn cannot_tell(&self) -> Option<String> {
+    pub fn inconclusive_reason(&self) -> Option<String> {
         let by = self.resolved.partitioner;
-        self.evidence.is_settled().then(|| self.evidence.cannot_tell(by)).flatten()
+        self.evidence.is_conclusive().then(|| self.evidence.inconclusive_reason(by)).flatten()
     }
 
     /// Returns the topic's name.
@@ -188,28 +188,28 @@ impl Watch {
 
     /// Returns the partition count that was given last.
     pub fn partition_count(&self) -> PartitionCount {
-        self.unexplained.count()
+        self.unexplained.partition_count()
     }
 
-    /// Returns what was counted up to the last [`judge`](Self::judge).
+    /// Returns what was counted up to the last [`evaluate`](Self::evaluate).
     pub fn totals(&self) -> &WatchTotals {
         &self.totals
     }
 
-    /// Returns whether so many records wait for [`judge`](Self::judge) that it should be called at once.
-    pub fn is_full(&self) -> bool {
+    /// Returns whether so many records wait for [`evaluate`](Self::evaluate) that it should be called at once.
+    pub fn is_backlog_full(&self) -> bool {
         self.waiting.len() >= MOST_WAITING
     }
 
     /// Counts the records of a batch, all of which must have a partition.
-    pub fn add(&mut self, batch: &Batch) {
-        self.learn(batch);
+    pub fn add_batch(&mut self, batch: &Batch) {
+        self.add_history(batch);
         let (partitioner, count) = (self.resolved.partitioner, self.partition_count());
         self.votes.add_batch(batch, partitioner, count);
-        let form = self.votes.form();
+        let form = self.votes.winner();
         match form {
-            HashedForm::Itself => self.placed.place(batch, partitioner, count),
-            _ => self.placed.forget(),
+            HashedForm::WholeKey => self.placed.compute(batch, partitioner, count),
+            _ => self.placed.clear(),
         }
         for (row, record) in batch.records().enumerate() {
             let Some(partition) = record.partition else { continue };
@@ -224,8 +224,9 @@ impl Watch {
                 Some(_) => {}
             }
             if let Some(key) = record.key {
-                self.keys.change(key, |on| match *on {
-                    On::One(before) if before != partition && is_broadcast(key) => {}
+                self.keys.update(key, |on| match *on {
+                    PartitionSpread::One(before)
+                        if before != partition && is_broadcast_key(key) => {}
                     _ => on.add(partition),
                 });
             }
@@ -235,14 +236,14 @@ impl Watch {
             let is_doubtful = partitioner.hashed_input() != HashedInput::Key
                 && self.evidence.add(partitioner, record.key, is_right, 1);
             match wanted {
-                _ if is_doubtful || batch.is_forwarded(row) => {}
+                _ if is_doubtful || batch.is_on_source_partition(row) => {}
                 _ if self.is_by_own && record.key.is_none_or(<[u8]>::is_empty) => {}
                 Placement::Unassigned => {}
                 Placement::Partition(wanted)
                     if wanted == partition && !self.sample.is_searching() => {}
                 _ => {
                     let key = record.key.map(<[u8]>::to_vec);
-                    let wrong = Wrong { key, partition, log: record.log, is_judged: false };
+                    let wrong = Wrong { key, partition, log: record.metadata, is_judged: false };
                     self.waiting.push(wrong);
                 }
             }
@@ -251,7 +252,7 @@ impl Watch {
 
     /// Judges the records that were on a wrong partition, now that the topic's partition count is
     /// known, and returns what is new. `now` is the time in milliseconds since 1970.
-    pub fn judge(&mut self, count: PartitionCount, now: i64) -> Vec<WatchFinding> {
+    pub fn evaluate(&mut self, count: PartitionCount, now: i64) -> Vec<WatchFinding> {
         let mut findings = Vec::new();
         if count != self.partition_count() {
             findings.push(self.grow(count, now));
@@ -267,7 +268,8 @@ impl Watch {
             findings.push(WatchFinding::split(&self.topic, diagnosis, now));
             self.are_splits_reported = true;
         }
-        self.counted.split_keys = self.keys.count(|on| matches!(on, On::Several));
+        self.counted.split_keys =
+            self.keys.estimate_count(|on| matches!(on, PartitionSpread::Several));
         self.totals.clone_from(&self.counted);
         findings
     }
@@ -295,7 +297,7 @@ impl Watch {
             } else {
                 if !std::mem::replace(&mut self.is_unknown_told, true) {
                     // A writer that was recognized meanwhile has emptied the collection.
-                    if self.unexplained.records() == 0 {
+                    if self.unexplained.record_count() == 0 {
                         for wrong in &waiting {
                             self.unexplained.add_key(
                                 wrong.key.as_deref(),
@@ -310,7 +312,7 @@ impl Watch {
                     let guidance = self.guidance(None, &found);
                     findings.push(WatchFinding::unknown(
                         describe_wrong_keyless_records(&self.unexplained)
-                            .unwrap_or_else(|| describe(&found, &self.unexplained)),
+                            .unwrap_or_else(|| describe_inference(&found, &self.unexplained)),
                         count,
                         self.resolved,
                         first,
@@ -333,7 +335,7 @@ impl Watch {
         if let Some(last) = self.history.last_mut() {
             last.until = Some(now);
         }
-        self.history.push(Era { count, until: None });
+        self.history.push(PartitionCountPeriod { partition_count: count, until: None });
         // Each writer goes on with the new count, and the topic's own one with the old count for a while.
         let known = self.writers.iter().filter(|writer| writer.count == before);
         let known: Vec<Writer> = known.map(|writer| writer.with(count)).collect();
@@ -344,20 +346,20 @@ impl Watch {
             self.writers.push(Writer::of(rule, before));
         }
         self.keys.clear();
-        self.unexplained = Observed::new(count, MOST_KEYS);
-        WatchFinding::grown(&self.topic, [before, count], self.expected(), now)
+        self.unexplained = ObservedTopic::new(count, MOST_KEYS);
+        WatchFinding::grown(&self.topic, [before, count], self.expected_partitioner(), now)
     }
 
     /// Whether a record is right with a partition count that the topic had at its time, or has now, or as
     /// a dead letter.
     fn is_right(&self, wrong: &Wrong) -> bool {
         let partitioner = self.resolved.partitioner;
-        let eras = Era::at(&self.history, wrong.log.timestamp);
-        let mut counts = eras.iter().map(|era| era.count).chain([self.partition_count()]);
+        let eras = PartitionCountPeriod::possible_at(&self.history, wrong.log.timestamp);
+        let mut counts = eras.iter().map(|era| era.partition_count).chain([self.partition_count()]);
         let (key, found) = (wrong.key.as_deref(), Placement::Partition(wrong.partition));
         // A record may have waited for the topic's own partitioner, which assigns it no partition.
         let allowed = [found, Placement::Unassigned];
-        counts.any(|count| allowed.contains(&self.votes.form().place(partitioner, key, count)))
+        counts.any(|count| allowed.contains(&self.votes.winner().place(partitioner, key, count)))
             || self.sample.is_forwarded(key, wrong.partition)
     }
 
@@ -374,11 +376,11 @@ impl Watch {
     /// Looks for the writers of the records that no known one explains.
     fn recognize(&mut self, waiting: &[Wrong], now: i64) -> Vec<WatchFinding> {
         let found = infer(&self.unexplained);
-        if found.chance > MAX_CHANCE || found.by_hand.is_some() {
+        if found.p_value > MAX_CHANCE || found.custom_formula.is_some() {
             return Vec::new();
         }
         let (mut findings, known) = (Vec::new(), self.writers.len());
-        for part in &found.parts {
+        for part in &found.components {
             let Some(writer) = Writer::new(part) else { continue };
             let is_its = |wrong: &&Wrong| {
                 wrong.key.as_ref().is_some_and(|key| writer.puts(key) == Some(wrong.partition))
@@ -390,14 +392,14 @@ impl Watch {
             self.writers.push(writer);
         }
         if self.writers.len() > known {
-            self.unexplained = Observed::new(found.count, MOST_KEYS);
+            self.unexplained = ObservedTopic::new(found.partition_count, MOST_KEYS);
         }
         findings
     }
 
     fn mismatch(&self, wrong: &Wrong) -> Mismatch {
         let (by, count) = (self.resolved.partitioner, self.partition_count());
-        let wanted = self.votes.form().place(by, wrong.key.as_deref(), count);
+        let wanted = self.votes.winner().place(by, wrong.key.as_deref(), count);
         Mismatch {
             source: self.topic.clone(),
             line: wrong.log.offset.and_then(|offset| u64::try_from(offset).ok()).unwrap_or(0),
@@ -405,7 +407,7 @@ impl Watch {
             timestamp: wrong.log.timestamp,
             key: ShownKey::new(wrong.key.as_deref(), &self.shown),
             partition: wrong.partition,
-            wanted: partition_of(wanted).into_iter().collect(),
+            wanted: assigned_partition(wanted).into_iter().collect(),
         }
     }
 }

@@ -2,14 +2,14 @@
 
 use copartition::{PartitionCount, Resolved, Rule};
 
-use super::advice::Guidance;
-use super::{Watch, WatchFinding, WatchTotals};
+use super::guidance::Guidance;
+use super::{TopicWatcher, WatchFinding, WatchTotals};
 use crate::advice::{Advice, Diagnosis};
-use crate::answer::SCHEMA;
-use crate::health::{Check, FindingKind};
+use crate::answer::SCHEMA_VERSION;
+use crate::health::{CheckCommand, FindingKind};
 use crate::inference::{Inference, Part};
 use crate::questions::verify::Mismatch;
-use crate::report::{Block, Mood, Report, Row, TableColumn, time};
+use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, format_time};
 use crate::status::Status;
 
 impl WatchFinding {
@@ -23,17 +23,17 @@ impl WatchFinding {
         now: i64,
     ) -> Self {
         let rule = part.rule().map(Rule::name);
-        let count = match part.count == found.count {
+        let count = match part.partition_count == found.partition_count {
             true => String::new(),
-            false => format!(" with {} partitions", part.count.get()),
+            false => format!(" with {} partitions", part.partition_count.get()),
         };
         Self {
             sentence: format!(
                 "records are on a wrong partition, put there by {}{count}",
-                part.who()
+                part.describe_clients()
             ),
             rule,
-            partitions: part.count.get(),
+            partitions: part.partition_count.get(),
             ..Self::of_record(expected, first, guidance, now)
         }
     }
@@ -60,7 +60,7 @@ impl WatchFinding {
         ];
         facts.extend(guidance.note.iter().map(|note| ("note".into(), note.clone())));
         Self {
-            schema: SCHEMA,
+            schema: SCHEMA_VERSION,
             finding: "wrong_partition",
             topic: first.source.clone(),
             found_at: now,
@@ -80,11 +80,11 @@ impl WatchFinding {
         let Diagnosis { inference, health, advice } = diagnosis;
         let sentence = format!(
             "keys are on more than one partition ({} of {} so far), and no partitioner is known",
-            inference.split_keys, inference.keys
+            inference.split_key_count, inference.key_count
         );
         Self {
             guidance: Guidance { health, advice, ..Guidance::default() },
-            ..Self::of_topic("split_keys", sentence, topic, inference.count, now)
+            ..Self::of_topic("split_keys", sentence, topic, inference.partition_count, now)
         }
     }
 
@@ -101,10 +101,10 @@ impl WatchFinding {
             before.get()
         );
         let mut guidance = Guidance {
-            advice: Advice::after_growth(before.get(), count.get(), expected),
+            advice: Advice::for_grown_topic(before.get(), count.get(), expected),
             ..Guidance::default()
         };
-        guidance.health.add(FindingKind::Grown);
+        guidance.health.add_finding(FindingKind::Grown);
         Self { guidance, ..Self::of_topic("partitions_added", sentence, topic, count, now) }
     }
 
@@ -125,7 +125,7 @@ impl WatchFinding {
         now: i64,
     ) -> Self {
         Self {
-            schema: SCHEMA,
+            schema: SCHEMA_VERSION,
             finding,
             topic: topic.into(),
             found_at: now,
@@ -141,20 +141,20 @@ impl WatchFinding {
     }
 
     /// Returns the finding for people.
-    pub fn report(&self) -> Report {
-        let title = format!("{}, {}", self.topic, time(Some(self.found_at)));
+    pub fn to_report(&self) -> Report {
+        let title = format!("{}, {}", self.topic, format_time(Some(self.found_at)));
         let mut report =
-            Report::new(title, self.sentence.clone(), Mood::Differs).about(&self.topic);
+            Report::new(title, self.sentence.clone(), Severity::Failure).with_subject(&self.topic);
         if !self.facts.is_empty() {
-            report.put(Block::Facts(self.facts.clone()));
+            report.add_block(ReportBlock::Facts(self.facts.clone()));
         }
-        self.guidance.advice.report(&self.guidance.health, "watch", &mut report);
+        self.guidance.advice.add_to_report(&self.guidance.health, "watch", &mut report);
         if self.guidance.suggests_own {
-            report.next("to watch it by its own partitioner", "watch -P auto");
+            report.add_next_step("to watch it by its own partitioner", "watch -P auto");
         }
         if self.first.is_some() || self.guidance.advice.has_steps() {
             // Only the older records show which keys are split.
-            report.next("who writes the topic, and which keys are split", "identify");
+            report.add_next_step("who writes the topic, and which keys are split", "identify");
         }
         report
     }
@@ -163,26 +163,27 @@ impl WatchFinding {
 /// A watched topic, and how fast it is written and read.
 pub struct WatchedTopic<'a> {
     /// What was counted.
-    pub watch: &'a Watch,
+    pub watch: &'a TopicWatcher,
     /// How many records were read in the last second.
-    pub per_second: u64,
+    pub records_per_second: u64,
     /// How many records are written but not read yet; `None` if the cluster does not tell.
-    pub behind: Option<u64>,
+    pub lag: Option<u64>,
     /// Why the topic, or a part of it, cannot be read.
-    pub trouble: Option<&'a str>,
+    pub read_error: Option<&'a str>,
 }
 
 /// More topics would not fit on a screen.
 const MOST_TOPICS: usize = 15;
 
 /// Returns the state of all watched topics, those with the most wrong records first.
-pub fn watched(topics: &[WatchedTopic<'_>]) -> Report {
+pub fn watch_status_report(topics: &[WatchedTopic<'_>]) -> Report {
     let wrong = |it: &&WatchedTopic<'_>| it.watch.totals().wrong_records();
     let all: u64 = topics.iter().map(|it| it.watch.totals().records()).sum();
     let all_wrong: u64 = topics.iter().map(|it| wrong(&it)).sum();
-    let unread = topics.iter().filter(|it| it.trouble.is_some()).count();
-    let is_unjudged =
-        |it: &WatchedTopic<'_>| it.watch.expected().is_none() && it.watch.totals().records() > 0;
+    let unread = topics.iter().filter(|it| it.read_error.is_some()).count();
+    let is_unjudged = |it: &WatchedTopic<'_>| {
+        it.watch.expected_partitioner().is_none() && it.watch.totals().records() > 0
+    };
     let unjudged = topics.iter().filter(|it| is_unjudged(it)).count();
     let cannot_tell = |count: usize, why: &str| {
         (
@@ -209,7 +210,7 @@ pub fn watched(topics: &[WatchedTopic<'_>]) -> Report {
         ),
     };
     // It asks of new records what `verify` asks of old ones.
-    let mood = Mood::of(Status::of(Check::Verify, finding), false);
+    let mood = Severity::from_status(Status::from_findings(CheckCommand::Verify, finding), false);
     let mut report = Report::new("Watched topics".into(), verdict, mood);
     let mut rows: Vec<&WatchedTopic<'_>> = topics.iter().collect();
     rows.sort_by_key(|it| std::cmp::Reverse(wrong(it)));
@@ -218,28 +219,29 @@ pub fn watched(topics: &[WatchedTopic<'_>]) -> Report {
         let numbers = [
             it.watch.partition_count().get().into(),
             it.watch.totals().records(),
-            it.per_second,
+            it.records_per_second,
             wrong(&it),
             *split_keys as u64,
             *null_key_records,
         ];
-        let behind = it.behind.map_or("?".into(), |behind| behind.to_string());
+        let behind = it.lag.map_or("?".into(), |behind| behind.to_string());
         let name = std::iter::once(it.watch.topic().into());
         let numbers = numbers.iter().map(ToString::to_string).chain([behind]);
-        Row::Cells(name.chain(numbers).collect())
+        TableRow::Cells(name.chain(numbers).collect())
     });
     let numbers =
         ["partitions", "records", "per second", "wrong", "split keys", "no key", "not read yet"];
-    let columns =
-        std::iter::once(TableColumn::Name("topic".into())).chain(numbers.map(TableColumn::number));
-    report.table(columns, rows);
-    report.left_out(topics.len(), MOST_TOPICS, "topics");
+    let columns = std::iter::once(TableColumn::TopicName("topic".into()))
+        .chain(numbers.map(TableColumn::number));
+    report.add_table(columns, rows);
+    report.add_omitted_count(topics.len(), MOST_TOPICS, "topics");
     let reasons = topics.iter().filter_map(|it| {
-        let why = it.trouble.or(is_unjudged(it).then_some("its records show no partitioner yet"))?;
+        let why =
+            it.read_error.or(is_unjudged(it).then_some("its records show no partitioner yet"))?;
         Some((it.watch.topic().into(), why.into()))
     });
     if unread + unjudged > 0 {
-        report.put(Block::Facts(reasons.take(MOST_TOPICS).collect()));
+        report.add_block(ReportBlock::Facts(reasons.take(MOST_TOPICS).collect()));
     }
     report
 }

@@ -24,17 +24,21 @@ pub struct ReadCommands {
 /// paste into a shell.
 ///
 /// ```
-/// use copartition_analysis::read_commands;
+/// use copartition_analysis::build_read_commands;
 ///
-/// let commands = read_commands("localhost:9092", "orders", 5)?;
+/// let commands = build_read_commands("localhost:9092", "orders", 5)?;
 /// assert_eq!(
 ///     commands.kcat,
 ///     r"kcat -C -b localhost:9092 -t orders -p 5 -o beginning -e -q -f '%o\t%T\t%k\t%s\n'"
 /// );
-/// assert!(read_commands("localhost:9092", "orders; rm", 5).is_err());
+/// assert!(build_read_commands("localhost:9092", "orders; rm", 5).is_err());
 /// # Ok::<(), copartition_analysis::Error>(())
 /// ```
-pub fn read_commands(servers: &str, topic: &str, partition: u32) -> Result<ReadCommands, Error> {
+pub fn build_read_commands(
+    servers: &str,
+    topic: &str,
+    partition: u32,
+) -> Result<ReadCommands, Error> {
     let is_legal = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
     // The rule of Kafka's Topic.validate. None of these characters is special for the shell or
     // kcat.
@@ -74,7 +78,7 @@ mod tests {
             ("-x", "-x"),
             ("é:1", "'é:1'"),
         ] {
-            let commands = read_commands(servers, "t", 0).map_err(|why| why.to_string());
+            let commands = build_read_commands(servers, "t", 0).map_err(|why| why.to_string());
             for command in commands.iter().flat_map(|it| [&it.kcat, &it.console_consumer]) {
                 assert!(command.contains(&format!(" {written} ")), "{servers}: {command}");
             }
@@ -87,7 +91,7 @@ mod tests {
         for (servers, topic) in
             [("a:1", ""), ("a:1", "a b"), ("a:1", "-x"), ("a:1", "a'b"), ("", "t"), ("a\n:1", "t")]
         {
-            assert!(read_commands(servers, topic, 0).is_err(), "{servers:?} {topic:?}");
+            assert!(build_read_commands(servers, topic, 0).is_err(), "{servers:?} {topic:?}");
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Finds inputs that have a part of their keys in another spelling, such as joined dumps of two tools.
 
 use copartition::PartitionCount;
-use copartition_analysis::{Fit, HashedForm};
+use copartition_analysis::{HashedForm, RuleFit};
 
 use super::sample::{LONGEST_KEY, Sample};
 use crate::formats::fields::Purpose;
@@ -16,7 +16,7 @@ struct Placed {
 }
 
 /// Returns a spelling in which the keys are proved that no partitioner explains as the layout has them.
-pub(super) fn other_spelling(layout: &Layout, sample: &Sample) -> Option<(KeyText, Fit)> {
+pub(super) fn other_spelling(layout: &Layout, sample: &Sample) -> Option<(KeyText, RuleFit)> {
     if layout.fields.purpose != Purpose::Partitions || !layout.may_guess_text() {
         return None;
     }
@@ -30,8 +30,8 @@ pub(super) fn other_spelling(layout: &Layout, sample: &Sample) -> Option<(KeyTex
     others.first()?;
     let given = layout.fields.partitions;
     let observations: Vec<_> = placed.iter().map(|it| (it.key.as_slice(), it.partition)).collect();
-    if let Some(fit) = Fit::find(&observations, given, 1) {
-        let last = placed.iter().map(|it| it.partition).max().filter(|_| !fit.is_whole())?;
+    if let Some(fit) = RuleFit::find(&observations, given, 1) {
+        let last = placed.iter().map(|it| it.partition).max().filter(|_| !fit.explains_all())?;
         let count = given.or(PartitionCount::new(last.saturating_add(1)))?;
         placed.retain(|it| {
             fit.rules.iter().all(|rule| rule.partition(&it.key, count) != it.partition)
@@ -41,8 +41,8 @@ pub(super) fn other_spelling(layout: &Layout, sample: &Sample) -> Option<(KeyTex
         let keys: Vec<_> =
             placed.iter().filter_map(|it| Some((it.respelled(text)?, it.partition))).collect();
         let observations: Vec<_> = keys.iter().map(|(key, at)| (key.as_slice(), *at)).collect();
-        let fit = Fit::find(&observations, given, others.len())?;
-        (fit.form == HashedForm::Itself).then_some((text, fit))
+        let fit = RuleFit::find(&observations, given, others.len())?;
+        (fit.hashed_form == HashedForm::WholeKey).then_some((text, fit))
     })
 }
 

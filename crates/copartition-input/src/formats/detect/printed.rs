@@ -3,7 +3,7 @@
 use memchr::memmem;
 
 use copartition_analysis::Error;
-use copartition_analysis::records::By;
+use copartition_analysis::records::LabelSource;
 
 use super::options::Options;
 use super::reading::{Basis, Otherwise, Reading, Readings};
@@ -125,7 +125,7 @@ pub(super) fn console_consumer(start: &Start, fields: &Fields) -> Result<Reading
     let console = ConsoleConsumer::new(start.lines().skip(before), fields);
     let mut slots = vec![KEY, OFFSET, TIME, VALUE];
     slots.extend(console.has_partitions().then_some(PARTITION));
-    let has = |by: &By| matches!(by, By::Header(_) | By::Hour);
+    let has = |by: &LabelSource| matches!(by, LabelSource::Header(_) | LabelSource::Hour);
     let tool = (&tools::CONSOLE_CONSUMER, slots.as_slice());
     let is_known = start.lines().take(before).all(is_notice);
     let from = if is_known { String::new() } else { format!(", from line {}", before + 1) };
@@ -136,7 +136,7 @@ pub(super) fn console_consumer(start: &Start, fields: &Fields) -> Result<Reading
 
 pub(super) fn dump_log(start: &Start, fields: &Fields) -> Result<Reading, Error> {
     let (format, key_format) = (InputFormat::DumpLog, fields.key_format);
-    let has = |by: &By| matches!(by, By::ProducerId | By::Hour);
+    let has = |by: &LabelSource| matches!(by, LabelSource::ProducerId | LabelSource::Hour);
     let tool = (&tools::DUMP_LOG, [KEY, PARTITION, OFFSET, TIME, VALUE].as_slice());
     let layout = Layout::fixed(&start.name, format.name(), tool, fields, has)?;
     let what = "the output of kafka-dump-log".into();
@@ -171,7 +171,7 @@ fn of_template(
 ) -> Result<Reading, Error> {
     let slots = [KEY, KEY_SIZE, PARTITION, OFFSET, TIME, VALUE, TOPIC].into_iter();
     let slots: Vec<_> = slots.filter(|slot| template.has(*slot)).collect();
-    let has = |by: &By| *by == By::Hour && template.has(TIME);
+    let has = |by: &LabelSource| *by == LabelSource::Hour && template.has(TIME);
     let layout = Layout::fixed(&start.name, tool.name, (tool, &slots), fields, has)?;
     if let Some(lines) = BinaryLines::detect(&template, start.text()) {
         return Ok(Reading::new(InputFormat::Lines, what, layout, move || lines.clone()));

@@ -6,7 +6,7 @@ use std::collections::{HashMap, HashSet};
 
 use copartition::key::KeyFormat;
 use copartition::{PartitionCount, Rule};
-use copartition_analysis::{Error, ErrorKind, Fit, HashedForm};
+use copartition_analysis::{Error, ErrorKind, HashedForm, RuleFit};
 
 use super::mixed;
 use super::reading::{Basis, Otherwise, Reading, Readings};
@@ -39,7 +39,10 @@ pub(super) fn decide(start: &Start, readings: Readings) -> Decision {
     let has_guesses = all.len() > 1 || spelled.peek().is_some();
     let given_fit = given.as_ref().filter(|_| has_guesses).and_then(|it| it.fit(1));
     let mut guesses = Vec::<Spelled>::new();
-    if !given_fit.as_ref().is_some_and(|fit| fit.is_whole() && fit.form == HashedForm::Itself) {
+    if !given_fit
+        .as_ref()
+        .is_some_and(|fit| fit.explains_all() && fit.hashed_form == HashedForm::WholeKey)
+    {
         for guess in spelled {
             match guesses.iter_mut().find(|other| other.keys == guess.keys) {
                 _ if given.as_ref().is_some_and(|given| given.keys == guess.keys) => {}
@@ -69,11 +72,11 @@ pub(super) fn decide(start: &Start, readings: Readings) -> Decision {
             let why = against_names(start, &given, guess, &fit);
             return Decision::Open(Otherwise::Rivals(why), vec![given, guess.clone()]);
         }
-        (Some((guess, fit)), None) if !fit.is_whole() && guess.has_rival(&guesses, tried) => {
+        (Some((guess, fit)), None) if !fit.explains_all() && guess.has_rival(&guesses, tried) => {
             let why = format!("the lines do not show where each key ends. {}", tools::HOW_TO_DUMP);
             return Decision::Open(Otherwise::Error(cannot_tell(start, &why)), Vec::new());
         }
-        (Some((guess, fit)), None) if !fit.is_whole() && guess.reading.needs_whole_fit => {
+        (Some((guess, fit)), None) if !fit.explains_all() && guess.reading.needs_whole_fit => {
             let why = "the lines show where each key ends only if no value has the separator in it";
             return Decision::Open(Otherwise::CannotTell(why), vec![guess.clone()]);
         }
@@ -122,8 +125,8 @@ pub(super) fn spell(reading: &Reading, start: &Start) -> Vec<Spelled> {
 }
 
 /// Of two fits that explain as many keys, the one that hashes the keys themselves is better.
-fn strength(fit: &Fit) -> (usize, bool) {
-    (fit.explained, fit.form == HashedForm::Itself)
+fn strength(fit: &RuleFit) -> (usize, bool) {
+    (fit.explained, fit.hashed_form == HashedForm::WholeKey)
 }
 
 impl Spelled {
@@ -131,8 +134,8 @@ impl Spelled {
         self.keys.iter().any(|(_, partition)| partition.is_some())
     }
 
-    fn fit(&self, tried: usize) -> Option<Fit> {
-        Fit::find(&observations(&self.keys), self.reading.layout.fields.partitions, tried)
+    fn fit(&self, tried: usize) -> Option<RuleFit> {
+        RuleFit::find(&observations(&self.keys), self.reading.layout.fields.partitions, tried)
     }
 
     /// Whether the only possible columns can be used as they are: the command ignores the partitions, the
@@ -162,7 +165,7 @@ impl Spelled {
         let shared: HashSet<_> = observations(&other.keys).into_iter().collect();
         let mut own = observations(&self.keys);
         own.retain(|observation| !shared.contains(observation));
-        Fit::find(&own, self.reading.layout.fields.partitions, tried).is_some()
+        RuleFit::find(&own, self.reading.layout.fields.partitions, tried).is_some()
     }
 
     /// Whether too few keys for a proof speak against decoding them: Java explains them only as text.
@@ -239,7 +242,8 @@ fn hashed_words(layout: &Layout, sample: &Sample) -> Vec<(Vec<u8>, u32)> {
     let Some(count) = layout.fields.partitions.filter(|_| is_text && !words.is_empty()) else {
         return Vec::new();
     };
-    let fit = Fit::find(&observations(&sample.keys(layout).unwrap_or_default()), Some(count), 1);
+    let fit =
+        RuleFit::find(&observations(&sample.keys(layout).unwrap_or_default()), Some(count), 1);
     let rules = fit.map_or_else(|| java().into_iter().collect(), |fit| fit.rules);
     let is_hashed = |(word, _): &&(Vec<u8>, u32)| {
         let mut own = words.iter().filter(|(other, _)| other == word);
@@ -257,12 +261,14 @@ fn has_unproved_json(layout: &Layout, sample: &Sample) -> bool {
     let mut json = observations(&keys);
     json.retain(|(key, _)| matches!(key, [b'"' | b'{', ..]));
     // A fit without the quotes shows that the tool has added them.
-    let is_proved = || Fit::find(&json, count, 1).is_some_and(|fit| fit.form == HashedForm::Itself);
+    let is_proved = || {
+        RuleFit::find(&json, count, 1).is_some_and(|fit| fit.hashed_form == HashedForm::WholeKey)
+    };
     !json.is_empty() && !fits_java(&json, count) && !is_proved()
 }
 
 /// Says what a fit explains.
-pub(super) fn told(fit: &Fit) -> String {
+pub(super) fn told(fit: &RuleFit) -> String {
     let rules: Vec<_> = fit.rules.iter().map(|rule| rule.name()).collect();
     let verb = if rules.len() == 1 { "explains" } else { "explain" };
     let (explained, checked) = (fit.explained, fit.checked);
@@ -272,7 +278,7 @@ pub(super) fn told(fit: &Fit) -> String {
     )
 }
 
-fn against_names(start: &Start, given: &Spelled, guess: &Spelled, fit: &Fit) -> Error {
+fn against_names(start: &Start, given: &Spelled, guess: &Spelled, fit: &RuleFit) -> Error {
     let [named, other] = [given, guess].map(|it| it.reading.layout.name(KEY).unwrap_or_default());
     let why = format!(
         "no known partitioner explains the field {named}, but with {other} as the key, {}",
@@ -283,7 +289,7 @@ fn against_names(start: &Start, given: &Spelled, guess: &Spelled, fit: &Fit) -> 
     redacted.shown_as(cannot_tell(start, &why).to_string())
 }
 
-fn of_two_spellings(start: &Start, other: KeyText, fit: &Fit) -> Error {
+fn of_two_spellings(start: &Start, other: KeyText, fit: &RuleFit) -> Error {
     let why = format!(
         "a part of the keys is written in another way ({}): read so, {}. Give each part as a file of \
          its own, or add --key-format if all keys are written in one way",

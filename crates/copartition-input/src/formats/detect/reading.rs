@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use copartition_analysis::{Error, Fit};
+use copartition_analysis::{Error, RuleFit};
 
 use super::options::Options;
 use crate::formats::container::Container;
@@ -30,7 +30,7 @@ pub(in crate::formats) struct Reading {
     /// Whether a key that no partitioner explains may as well have a part of its value in it.
     pub(super) needs_whole_fit: bool,
     /// What explains its partitions, if it was chosen for that.
-    pub(super) proof: Option<Fit>,
+    pub(super) proof: Option<RuleFit>,
 }
 
 /// Why an input may be read in some way.

@@ -8,10 +8,10 @@
 //! Caches, databases and sinks have partitioners too. A block with no other sign of Kafka is doubtful: it
 //! is checked by itself, and never takes the place of a producer around or beside it.
 
-use super::super::given::ClientConfig;
+use super::super::client_config::ClientConfig;
 use super::super::setting::Setting;
 use super::entry::{Entry, Origin};
-use super::level::Level;
+use super::name_level::Level;
 use super::role::{PRODUCER_LISTS, Role, has_named_members};
 
 /// What a setting shows about the block that it is in.

@@ -1,11 +1,11 @@
 //! Splits the place of a setting in a file into the name that the client sees, and its
 //! surroundings: the profile, the YAML document, or the name of a file in a ConfigMap.
 
-use super::super::file_setting::{FileSetting, SettingValue, Step, dotted};
-use super::super::given::ClientConfig;
+use super::super::client_config::ClientConfig;
+use super::super::file_setting::{FileSetting, PathSegment, SettingValue, dotted};
 use super::super::quotes::Quotes;
 use super::super::setting::Setting;
-use super::level::Level;
+use super::name_level::Level;
 use super::programs::{self, Part, Program, label};
 
 /// The settings of a file and then the arguments.
@@ -75,15 +75,16 @@ impl Entries {
 
 impl Entry {
     fn new(setting: &FileSetting, part: Part, documents: &Documents<'_>) -> Self {
-        let place = setting.place.as_slice();
-        let is_border = |step: &Step| step.is_into_value() || matches!(step, Step::Document(_));
+        let place = setting.path.as_slice();
+        let is_border =
+            |step: &PathSegment| step.is_into_value() || matches!(step, PathSegment::Document(_));
         let own = place.iter().rposition(is_border).map_or(0, |at| at + 1).max(part.start);
         let mut name = dotted(place.get(own..).unwrap_or_default());
         let (mut outer, mut profile) = (Vec::new(), None);
         for (at, step) in place.iter().enumerate().take(own).skip(part.start) {
             let here = place.get(..=at).unwrap_or_default();
             match (step, step.name().and_then(profile_of_file)) {
-                (Step::Document(number), _) => match documents.profile(here) {
+                (PathSegment::Document(number), _) => match documents.profile(here) {
                     Some(name) => profile = Some(name),
                     None if documents.is_separate(here) => outer.push(format!("document{number}")),
                     None => {}
@@ -97,22 +98,24 @@ impl Entry {
         if let Some((first, rest)) = name.strip_prefix('%').and_then(|it| it.split_once('.')) {
             (profile, name) = (Some(first.into()), rest.into());
         }
-        let activates = setting.text().filter(|_| letters(place) == "springprofilesactive");
+        let activates = setting.value_text().filter(|_| letters(place) == "springprofilesactive");
         let activates = activates.into_iter().flat_map(|names| names.split(','));
         // A line with a quoted name is code, in which quotes are no part of the value either.
         let is_code =
-            place.last().and_then(Step::name).is_some_and(|it| it.starts_with(['"', '\'']));
-        let public_name = dotted(place.get(..setting.public_steps).unwrap_or(place));
+            place.last().and_then(PathSegment::name).is_some_and(|it| it.starts_with(['"', '\'']));
+        let public_name = dotted(place.get(..setting.public_segment_count).unwrap_or(place));
         Self {
-            text: setting.text().map_or(name.clone(), |value| format!("{name}={}", value.trim())),
-            names: Some([setting.name(), public_name]),
+            text: setting
+                .value_text()
+                .map_or(name.clone(), |value| format!("{name}={}", value.trim())),
+            names: Some([setting.dotted_name(), public_name]),
             value: if is_code { SettingValue::None } else { setting.value.clone() },
             is_other_file: part.is_other_file,
             outer,
             profile,
             activates: activates.map(|name| name.trim().into()).collect(),
             origin: match place.iter().rfind(|step| step.is_into_value()) {
-                _ if place.contains(&Step::File) => Origin::InnerFile,
+                _ if place.contains(&PathSegment::File) => Origin::InnerFile,
                 Some(_) => Origin::Options,
                 None => Origin::File,
             },
@@ -162,23 +165,23 @@ impl Entry {
 /// What is known of the documents of a file, also of those in its values.
 struct Documents<'a> {
     /// The place of each document that is limited to a profile, with that profile.
-    profiles: Vec<(&'a [Step], &'a str)>,
+    profiles: Vec<(&'a [PathSegment], &'a str)>,
     /// The places at which a second document follows the first.
-    with_several: Vec<&'a [Step]>,
+    with_several: Vec<&'a [PathSegment]>,
 }
 
 impl<'a> Documents<'a> {
     fn find(file: &'a [FileSetting]) -> Self {
         let (mut profiles, mut with_several) = (Vec::new(), Vec::new());
         for setting in file {
-            let at = setting.place.iter().rposition(|step| matches!(step, Step::Document(_)));
-            let Some(document) = at.and_then(|at| setting.place.get(..=at)) else { continue };
+            let at = setting.path.iter().rposition(|step| matches!(step, PathSegment::Document(_)));
+            let Some(document) = at.and_then(|at| setting.path.get(..=at)) else { continue };
             if let Some(name) =
-                setting.text().filter(|_| CONDITIONS.contains(&&*letters(&setting.place)))
+                setting.value_text().filter(|_| CONDITIONS.contains(&&*letters(&setting.path)))
             {
                 profiles.push((document, label(name)));
             }
-            if let Some((Step::Document(2..), outer)) = document.split_last() {
+            if let Some((PathSegment::Document(2..), outer)) = document.split_last() {
                 with_several.push(outer);
             }
         }
@@ -186,30 +189,33 @@ impl<'a> Documents<'a> {
         // Spring Boot merges the documents of a file.
         with_several.retain(|outer| {
             !file.iter().any(|setting| {
-                let inner = setting.place.strip_prefix(*outer).and_then(|inner| inner.get(1));
-                inner.and_then(Step::name).is_some_and(|it| it.split('.').next() == Some("spring"))
+                let inner = setting.path.strip_prefix(*outer).and_then(|inner| inner.get(1));
+                inner
+                    .and_then(PathSegment::name)
+                    .is_some_and(|it| it.split('.').next() == Some("spring"))
             })
         });
         Self { profiles, with_several }
     }
 
-    fn profile(&self, document: &[Step]) -> Option<String> {
+    fn profile(&self, document: &[PathSegment]) -> Option<String> {
         let own = self.profiles.iter().filter(|(place, _)| *place == document);
         let names: Vec<_> = own.map(|(_, name)| *name).collect();
         (!names.is_empty()).then(|| names.join(","))
     }
 
     /// Whether a document is one of several that do not add up to one configuration.
-    fn is_separate(&self, document: &[Step]) -> bool {
+    fn is_separate(&self, document: &[PathSegment]) -> bool {
         document.split_last().is_some_and(|(_, outer)| self.with_several.contains(&outer))
     }
 }
 
 /// Returns a Spring setting's name in lower case without separators, so all spellings are equal.
-fn letters(place: &[Step]) -> String {
-    let names = place.rsplit(|step| matches!(step, Step::Document(_))).next().unwrap_or_default();
+fn letters(place: &[PathSegment]) -> String {
+    let names =
+        place.rsplit(|step| matches!(step, PathSegment::Document(_))).next().unwrap_or_default();
     let is_outside = |name: &&str| !name.to_ascii_lowercase().starts_with("spring");
-    let names = names.iter().filter_map(Step::name).skip_while(is_outside);
+    let names = names.iter().filter_map(PathSegment::name).skip_while(is_outside);
     names.map(|name| Level::new(name).letters).collect()
 }
 

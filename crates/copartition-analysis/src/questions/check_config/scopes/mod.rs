@@ -6,7 +6,7 @@
 
 mod blocks;
 mod entry;
-mod level;
+mod name_level;
 mod programs;
 mod role;
 
@@ -17,7 +17,7 @@ pub(super) use self::entry::Entries;
 use self::entry::{Entry, Origin};
 use self::programs::Program;
 pub(super) use self::role::Role;
-use super::given::ClientConfig;
+use super::client_config::ClientConfig;
 use super::setting::Setting;
 
 /// Each producer is checked with all settings that reach it, so their number bounds the time.

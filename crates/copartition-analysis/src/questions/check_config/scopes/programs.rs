@@ -1,7 +1,7 @@
 //! The programs that a file describes: the services of Compose, and the containers and other resources
 //! of Kubernetes. Any other file describes one program.
 
-use super::super::file_setting::{FileSetting, Step};
+use super::super::file_setting::{FileSetting, PathSegment};
 
 /// A program, which shares no settings with another one.
 #[derive(Default)]
@@ -63,15 +63,15 @@ const SERVERS: &[&str] = &[
 /// Returns the programs of a file, and what each setting is to its program.
 pub(super) fn find_programs(file: &[FileSetting]) -> (Vec<Program>, Vec<Part>) {
     let layout = Layout::read(file);
-    let mut programs: Vec<(&[Step], Program)> = Vec::new();
+    let mut programs: Vec<(&[PathSegment], Program)> = Vec::new();
     let mut parts = Vec::new();
     for (at, setting) in file.iter().enumerate() {
-        let (root, is_service) = layout.root(&setting.place);
+        let (root, is_service) = layout.root(&setting.path);
         match programs.iter_mut().find(|(known, _)| *known == root) {
             Some((_, program)) => program.settings.push(at),
             None => programs.push((root, layout.program(root, is_service, at))),
         }
-        parts.push(layout.part(&setting.place, root));
+        parts.push(layout.part(&setting.path, root));
     }
     // A ConfigMap or Secret that a container uses is no program. Its settings go to the container.
     let mut used = Vec::new();
@@ -84,7 +84,7 @@ pub(super) fn find_programs(file: &[FileSetting]) -> (Vec<Program>, Vec<Part>) {
         };
         used.push(target);
         // A volume belongs to the pod, and so to each of its containers.
-        let user = layout.root(&setting.place).0;
+        let user = layout.root(&setting.path).0;
         let users =
             programs.iter_mut().filter(|(root, it)| it.is_service && root.starts_with(user));
         for (_, program) in users.filter(|_| reference.usage != Usage::OneValue) {
@@ -98,8 +98,9 @@ pub(super) fn find_programs(file: &[FileSetting]) -> (Vec<Program>, Vec<Part>) {
         own.any(|(setting, part)| part.is_other_file || refers_to_kafka(setting))
     };
     // Services with the same image run the same code.
-    let image =
-        |root| ["image", "build"].iter().find_map(|name| FileSetting::find(file, root, &[name]));
+    let image = |root| {
+        ["image", "build"].iter().find_map(|name| FileSetting::find_value(file, root, &[name]))
+    };
     let clients = programs.iter().filter(|(_, it)| it.may_be_client && may_use_kafka(it));
     let images: Vec<_> = clients.filter_map(|(root, _)| image(root)).collect();
     for (root, program) in programs.iter_mut().filter(|(_, it)| it.may_be_client) {
@@ -111,10 +112,10 @@ pub(super) fn find_programs(file: &[FileSetting]) -> (Vec<Program>, Vec<Part>) {
 
 fn refers_to_kafka(setting: &FileSetting) -> bool {
     // Unrelated services often share a network called `kafka`, so that name proves nothing.
-    if setting.place.iter().any(|step| step.name() == Some("networks")) {
+    if setting.path.iter().any(|step| step.name() == Some("networks")) {
         return false;
     }
-    let texts = setting.place.iter().filter_map(Step::name).chain(setting.text());
+    let texts = setting.path.iter().filter_map(PathSegment::name).chain(setting.value_text());
     texts.map(str::to_ascii_lowercase).any(|text| KAFKA_WORDS.iter().any(|it| text.contains(it)))
 }
 
@@ -129,45 +130,49 @@ struct Layout<'a> {
     file: &'a [FileSetting],
     is_compose: bool,
     /// The place of each resource of Kubernetes, with its kind and its name.
-    resources: Vec<(&'a [Step], &'a str, &'a str)>,
+    resources: Vec<(&'a [PathSegment], &'a str, &'a str)>,
 }
 
 impl<'a> Layout<'a> {
     fn read(file: &'a [FileSetting]) -> Self {
         let is_compose = file.iter().any(|setting| {
-            let name = |at: usize| setting.place.get(at).and_then(Step::name).unwrap_or_default();
+            let name =
+                |at: usize| setting.path.get(at).and_then(PathSegment::name).unwrap_or_default();
             name(1) == "services" && COMPOSE_KEYS.contains(&name(3))
         });
         let resources = file.iter().filter_map(|setting| {
-            let (last, root) = setting.place.split_last()?;
-            let is_top =
-                matches!(root, [Step::Document(_)] | [Step::Document(_), _, Step::Item(_)]);
-            let kind = setting.text().filter(|_| is_top && last.name() == Some("kind"))?;
-            let name = FileSetting::find(file, root, &["metadata", "name"]);
-            let name = name.or(FileSetting::find(file, root, &["apiVersion"]).map(|_| ""))?;
+            let (last, root) = setting.path.split_last()?;
+            let is_top = matches!(
+                root,
+                [PathSegment::Document(_)] | [PathSegment::Document(_), _, PathSegment::Item(_)]
+            );
+            let kind = setting.value_text().filter(|_| is_top && last.name() == Some("kind"))?;
+            let name = FileSetting::find_value(file, root, &["metadata", "name"]);
+            let name = name.or(FileSetting::find_value(file, root, &["apiVersion"]).map(|_| ""))?;
             Some((root, kind, name))
         });
         Self { file, is_compose, resources: resources.collect() }
     }
 
-    fn resource(&self, place: &[Step]) -> Option<&(&'a [Step], &'a str, &'a str)> {
+    fn resource(&self, place: &[PathSegment]) -> Option<&(&'a [PathSegment], &'a str, &'a str)> {
         let around = self.resources.iter().filter(|(root, ..)| place.starts_with(root));
         around.max_by_key(|(root, ..)| root.len())
     }
 
-    fn is_resource(&self, root: &[Step], reference: &Reference<'_>) -> bool {
+    fn is_resource(&self, root: &[PathSegment], reference: &Reference<'_>) -> bool {
         self.resources.iter().any(|&(own, kind, name)| {
             own == root && kind.ends_with(reference.kind) && name == reference.name
         })
     }
 
     /// Returns the place of a setting's program, and whether that is a service.
-    fn root(&self, place: &'a [Step]) -> (&'a [Step], bool) {
-        let outside = place.split(Step::is_into_value).next().unwrap_or_default();
+    fn root(&self, place: &'a [PathSegment]) -> (&'a [PathSegment], bool) {
+        let outside = place.split(PathSegment::is_into_value).next().unwrap_or_default();
         let container = outside.windows(2).position(|steps| {
-            matches!(steps, [list, Step::Item(_)] if matches!(list.name(), Some("containers" | "initContainers")))
+            matches!(steps, [list, PathSegment::Item(_)] if matches!(list.name(), Some("containers" | "initContainers")))
         });
-        let is_service = self.is_compose && place.get(1).and_then(Step::name) == Some("services");
+        let is_service =
+            self.is_compose && place.get(1).and_then(PathSegment::name) == Some("services");
         let service = container.map(|at| at + 2).or(is_service.then_some(3));
         match service.and_then(|length| place.get(..length)) {
             Some(root) => (root, true),
@@ -175,25 +180,26 @@ impl<'a> Layout<'a> {
         }
     }
 
-    fn program(&self, root: &[Step], is_service: bool, first: usize) -> Program {
-        let own = |name| FileSetting::find(self.file, root, &[name]);
+    fn program(&self, root: &[PathSegment], is_service: bool, first: usize) -> Program {
+        let own = |name| FileSetting::find_value(self.file, root, &[name]);
         let resource =
             self.resource(root).map(|(_, kind, name)| format!("{} {}", label(kind), label(name)));
         let service = match root.last().filter(|_| is_service) {
-            Some(Step::Item(at)) => Some(format!(
+            Some(PathSegment::Item(at)) => Some(format!(
                 "container {}",
                 own("name").map_or(at.to_string(), |it| label(it).into())
             )),
-            last => last.and_then(Step::name).map(|name| format!("service {name}")),
+            last => last.and_then(PathSegment::name).map(|name| format!("service {name}")),
         };
         let names: Vec<_> = resource.iter().chain(&service).map(|name| name.trim_end()).collect();
         let image = own("image").and_then(|image| image.rsplit('/').next()).unwrap_or_default();
         let image = image.split([':', '@']).next().unwrap_or_default();
         let is_server = SERVERS.iter().any(|server| image.ends_with(server));
         let mentions = |word: &str| {
-            let own = self.file.iter().filter(|setting| setting.place.starts_with(root));
-            let mut texts = own
-                .flat_map(|it| it.place.last().and_then(Step::name).into_iter().chain(it.text()));
+            let own = self.file.iter().filter(|setting| setting.path.starts_with(root));
+            let mut texts = own.flat_map(|it| {
+                it.path.last().and_then(PathSegment::name).into_iter().chain(it.value_text())
+            });
             texts.any(|text| text.contains(word))
         };
         // A broker's image often runs `kafka-topics --create`. Its console producer sends keys only with `parse.key`.
@@ -210,8 +216,8 @@ impl<'a> Layout<'a> {
         }
     }
 
-    fn part(&self, place: &[Step], root: &[Step]) -> Part {
-        let name = |at: usize| place.get(at).and_then(Step::name).unwrap_or_default();
+    fn part(&self, place: &[PathSegment], root: &[PathSegment]) -> Part {
+        let name = |at: usize| place.get(at).and_then(PathSegment::name).unwrap_or_default();
         let first = name(root.len());
         let is_template = match root {
             [] => self.is_compose && name(1).starts_with("x-"),
@@ -242,7 +248,7 @@ enum Usage {
 
 impl<'a> Reference<'a> {
     fn read(setting: &'a FileSetting) -> Option<Self> {
-        let [outer, last] = setting.place.last_chunk()?;
+        let [outer, last] = setting.path.last_chunk()?;
         let (kind, usage) = match (outer.name()?, last.name()?) {
             ("configMapRef", "name") => ("ConfigMap", Usage::Variables),
             ("secretRef", "name") => ("Secret", Usage::Variables),
@@ -252,6 +258,6 @@ impl<'a> Reference<'a> {
             ("secretKeyRef", "name") => ("Secret", Usage::OneValue),
             _ => return None,
         };
-        Some(Self { kind, name: setting.text()?, usage })
+        Some(Self { kind, name: setting.value_text()?, usage })
     }
 }

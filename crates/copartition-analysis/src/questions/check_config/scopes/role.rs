@@ -1,7 +1,7 @@
 //! Which kind of client a setting is for, as the levels of its name say.
 
 use super::super::Effect;
-use super::level::Level;
+use super::name_level::Level;
 
 /// What a setting is for.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -1,0 +1,94 @@
+//! Tells a topic's binary numbers from its text keys.
+//!
+//! One key cannot show what it is: the `int` 1798400032 is also the text `k1h `. But the numbers around
+//! it have the same width and a similar most significant byte, and many of them are not printable.
+
+use crate::key::key_form::is_text;
+
+/// The width of the widest number, in bytes.
+const MAX_WIDTH: usize = 16;
+/// Numbers that are written without leading zeros differ in width. Only up to this width are they so
+/// dense that one is the start of another.
+const MAX_DENSE_WIDTH: usize = 3;
+/// A range holds numbers if at least one in this many of its keys is binary.
+const MAX_KEYS_PER_BINARY_KEY: usize = 10;
+
+/// The ranges of values in which the keys of a topic are binary numbers.
+#[derive(Default)]
+pub(crate) struct NumberRanges {
+    /// The counts for each width, read as big-endian and as little-endian.
+    by_width: [[Histogram; 2]; MAX_WIDTH + 1],
+}
+
+/// The keys of one width, counted by their four most significant bits.
+type Histogram = [RangeCount; 16];
+
+#[derive(Clone, Copy, Default)]
+struct RangeCount {
+    keys: usize,
+    binary_keys: usize,
+}
+
+impl NumberRanges {
+    /// Finds the ranges from the distinct keys of a topic.
+    pub(crate) fn from_keys<'a>(keys: impl Iterator<Item = &'a [u8]>) -> Self {
+        let mut ranges = Self::default();
+        for key in keys {
+            let Some(histograms) = ranges.by_width.get_mut(key.len()) else { continue };
+            // NUL bytes prove nothing, because C strings and UTF-16 have them too.
+            let is_binary = !is_text(key) && !key.split(|byte| *byte == 0).all(is_text);
+            for (histogram, index) in histograms.iter_mut().zip(range_indexes(key)) {
+                if let Some(count) = histogram.get_mut(index) {
+                    count.keys += 1;
+                    count.binary_keys += usize::from(is_binary);
+                }
+            }
+        }
+
+        // The end that varies more is the least significant one, which says nothing about the range.
+        for [big_endian, little_endian] in &mut ranges.by_width {
+            match binary_range_count(big_endian).cmp(&binary_range_count(little_endian)) {
+                std::cmp::Ordering::Less => *little_endian = Histogram::default(),
+                std::cmp::Ordering::Greater => *big_endian = Histogram::default(),
+                std::cmp::Ordering::Equal => {}
+            }
+        }
+        ranges
+    }
+
+    /// Returns whether a key lies among binary numbers. `k1h ` does among the Unix seconds of 2026, and
+    /// does not among the `int`s from 1 to 100,000.
+    pub(crate) fn contains(&self, key: &[u8]) -> bool {
+        let histograms = self.by_width.get(key.len()).into_iter().flatten();
+        histograms
+            .zip(range_indexes(key))
+            .filter_map(|(histogram, index)| histogram.get(index))
+            .any(|count| {
+                count.binary_keys > 0 && count.binary_keys * MAX_KEYS_PER_BINARY_KEY >= count.keys
+            })
+    }
+
+    /// Returns whether a key is a binary number that reads as another number: the `short` 13362 is `42`.
+    pub(crate) fn is_binary_number_resembling_digits(&self, key: &[u8]) -> bool {
+        key.strip_prefix(b"-").unwrap_or(key).iter().all(u8::is_ascii_digit) && self.contains(key)
+    }
+}
+
+/// Returns whether two keys that look like one text are two numbers. Each comes with its topic's ranges.
+pub(super) fn are_numbers(keys: [(&[u8], &NumberRanges); 2]) -> bool {
+    let [one, other] = keys.map(|(key, _)| key.len());
+    (one == other || one.max(other) <= MAX_DENSE_WIDTH)
+        && keys.iter().all(|(key, ranges)| ranges.contains(key))
+}
+
+/// Returns a key's index in the histogram of each byte order. All keys of one byte are in one range.
+fn range_indexes(key: &[u8]) -> [usize; 2] {
+    match key {
+        [first, .., last] => [first, last].map(|byte| usize::from(byte >> 4)),
+        _ => [0, 0],
+    }
+}
+
+fn binary_range_count(histogram: &Histogram) -> usize {
+    histogram.iter().filter(|count| count.binary_keys > 0).count()
+}

@@ -1,0 +1,225 @@
+//! The forms of a value: the key bytes that each serializer writes for it, such as text or a long.
+
+use copartition::key::{
+    KeyFormat, json_string, schema_id_prefix, schema_id_prefix_protobuf,
+    schema_id_prefix_protobuf_deprecated, session_windowed, time_windowed,
+};
+
+/// Key bytes, and every form that results in them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SerializedKey {
+    /// The forms' names: a [`KeyFormat`]'s, or what [`KeyWrapping`] puts around a key.
+    pub names: Vec<String>,
+    /// The serializers that write them, one for each form: see [`describe_serializer`].
+    pub written_by: Vec<&'static str>,
+    /// The bytes.
+    pub key: Vec<u8>,
+}
+
+/// Returns every form that a text can take as a key, in the order of [`KeyFormat::ALL`]; forms with
+/// equal bytes are one.
+///
+/// `hex` and `base64` are spellings of bytes and not forms. A whole number has no form of fewer bits
+/// than it needs; as a fraction it is rounded, but has no form in which it would become infinite.
+///
+/// ```
+/// use copartition_analysis::serialize_in_all_forms;
+///
+/// let forms = serialize_in_all_forms(b"42");
+/// assert_eq!(forms[0].names, ["utf8", "kafkajs-number"]);
+/// assert_eq!(forms[1].names, ["int"]);
+/// assert_eq!(forms[1].key, [0, 0, 0, 42]);
+/// assert_eq!(forms[1].written_by, [
+///     "IntegerSerializer of Java and confluent_kafka"
+/// ]);
+/// ```
+pub fn serialize_in_all_forms(text: &[u8]) -> Vec<SerializedKey> {
+    let mut forms = Vec::new();
+    for format in KeyFormat::ALL {
+        let mut key = Vec::new();
+        if !is_raw_bytes_format(format) && format.encode(text, &mut key).is_ok() {
+            push(&mut forms, format.name().into(), format.name(), key);
+        }
+    }
+    forms
+}
+
+/// Returns whether a format spells bytes, instead of writing a value as a serializer does.
+pub const fn is_raw_bytes_format(format: KeyFormat) -> bool {
+    matches!(format, KeyFormat::Hex | KeyFormat::Base64)
+}
+
+/// What serializers add around a key's own bytes.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct KeyWrapping {
+    /// The id that a schema registry gave the key's schema.
+    pub schema_id: Option<u32>,
+    /// With a schema id: the path to a Protobuf message in its file.
+    pub message_indexes: Option<Vec<u32>>,
+    /// The start of a window in milliseconds since 1970.
+    pub window_start: Option<i64>,
+    /// With a start: the end of a session window in milliseconds since 1970.
+    pub window_end: Option<i64>,
+}
+
+impl KeyWrapping {
+    /// Returns the key wrapped in this: first with the schema id, then each form in its windows.
+    ///
+    /// ```
+    /// use copartition_analysis::KeyWrapping;
+    ///
+    /// let wrapping =
+    ///     KeyWrapping { schema_id: Some(7), window_start: Some(1), ..KeyWrapping::default() };
+    /// let names: Vec<_> =
+    ///     wrapping.wrap(b"k").into_iter().map(|form| form.names.concat()).collect();
+    /// assert_eq!(names, [
+    ///     "schema-id-prefix",
+    ///     "time-windowed",
+    ///     "time-windowed(schema-id-prefix)",
+    /// ]);
+    /// ```
+    pub fn wrap(&self, key: &[u8]) -> Vec<SerializedKey> {
+        self.in_windows(key, self.framed(key))
+    }
+
+    /// The same for a value, where `key` is only the bytes of its text or its number. The serializers
+    /// of a registry do not write these bytes behind the id: they encode the value.
+    pub(super) fn forms_of_value(&self, text: &[u8], key: &[u8]) -> Vec<SerializedKey> {
+        let mut forms = Vec::new();
+        if let Some(id) = self.schema_id {
+            for (form, payload) in payloads(text) {
+                push(&mut forms, form.into(), form, schema_id_prefix(id, &payload));
+            }
+        }
+        for SerializedKey { names, key, .. } in self.framed(key) {
+            names.into_iter().for_each(|name| push(&mut forms, name, NOT_ENCODED, key.clone()));
+        }
+        self.in_windows(key, forms)
+    }
+
+    fn framed(&self, key: &[u8]) -> Vec<SerializedKey> {
+        let mut forms = Vec::new();
+        let mut framed = |form: &'static str, key| push(&mut forms, form.into(), form, key);
+        if let Some(id) = self.schema_id {
+            framed("schema-id-prefix", schema_id_prefix(id, key));
+            if let Some(indexes) = &self.message_indexes {
+                let form = "schema-id-prefix-protobuf";
+                framed(form, schema_id_prefix_protobuf(id, indexes, key));
+                let form = "schema-id-prefix-protobuf-deprecated";
+                framed(form, schema_id_prefix_protobuf_deprecated(id, indexes, key));
+            }
+        }
+        forms
+    }
+
+    /// Adds the key and each of its forms in their windows.
+    pub(super) fn in_windows(
+        &self,
+        key: &[u8],
+        mut forms: Vec<SerializedKey>,
+    ) -> Vec<SerializedKey> {
+        let Some(start) = self.window_start else {
+            return forms;
+        };
+        let bare = SerializedKey { names: Vec::new(), written_by: Vec::new(), key: key.into() };
+        for inner in std::iter::once(bare).chain(forms.clone()) {
+            let around = inner.names.first().map(|form| format!("({form})")).unwrap_or_default();
+            let mut windowed = |form: &'static str, key| {
+                push(&mut forms, format!("{form}{around}"), form, key);
+            };
+            windowed("time-windowed", time_windowed(&inner.key, start));
+            if let Some(end) = self.window_end {
+                windowed("session-windowed", session_windowed(&inner.key, start, end));
+            }
+        }
+        forms
+    }
+}
+
+/// Stands for the serializer of a key that is not encoded behind its schema id.
+const NOT_ENCODED: &str = "as-it-is";
+
+/// Returns what Avro and JSON Schema write for a text whose schema is a plain string or number.
+fn payloads(text: &[u8]) -> Vec<(&'static str, Vec<u8>)> {
+    let Ok(text) = std::str::from_utf8(text) else { return Vec::new() };
+    let length = avro_long(text.len() as i64);
+    let mut payloads = vec![
+        ("avro-string", [&length, text.as_bytes()].concat()),
+        ("json-schema-string", json_string(text).into_bytes()),
+    ];
+    if let Some(number) = text.parse::<i64>().ok().filter(|number| number.to_string() == text) {
+        payloads.extend([("avro-long", avro_long(number)), ("json-schema-integer", text.into())]);
+    }
+    payloads
+}
+
+/// A number in zigzag form, seven bits per byte, the lowest first.
+fn avro_long(number: i64) -> Vec<u8> {
+    let mut rest = ((number << 1) ^ (number >> 63)).cast_unsigned();
+    let mut bytes = Vec::new();
+    while rest >= 0x80 {
+        bytes.push(rest as u8 | 0x80);
+        rest >>= 7;
+    }
+    bytes.push(rest as u8);
+    bytes
+}
+
+/// Returns which serializer writes a form: of a [`KeyFormat`], of a
+/// [`Candidate`](copartition::key::Candidate) or of a [`KeyWrapping`], by its name; empty for an
+/// unknown name.
+pub fn describe_serializer(form: &str) -> &'static str {
+    match form {
+        "utf8" => "a string or raw bytes, from any client",
+        "json" => "a string as JSON: JSON.stringify, confluent_kafka's JSONSerializer since 2.11",
+        "kafkajs-number" => "a number, as kafkajs hashes it",
+        "int" => "IntegerSerializer of Java and confluent_kafka",
+        "long" => "Java's LongSerializer",
+        "short" => "Java's ShortSerializer",
+        "float" => "Java's FloatSerializer",
+        "double" => "DoubleSerializer of Java and confluent_kafka",
+        "boolean" => "Java's BooleanSerializer",
+        "uuid" => "Java's UUIDSerializer",
+        "uuid-bytes" => "a UUID's 16 bytes: Python's uuid.bytes, Go's uuid[:]",
+        "avro-string" => "Avro with a schema registry, for a string",
+        "avro-long" => "Avro with a schema registry, for an int or a long",
+        "json-schema-string" => "JSON Schema with a schema registry, for a string",
+        "json-schema-integer" => "JSON Schema with a schema registry, for an integer",
+        "avro" => "Avro with a schema registry",
+        "protobuf" => "Protobuf with a schema registry",
+        "json-schema" => "JSON Schema with a schema registry, without spaces",
+        NOT_ENCODED => "your own code, which puts the id before bytes that are not encoded",
+        "schema-id-prefix" => {
+            "Avro and JSON Schema with a schema registry; Protobuf of @platformatic/kafka and \
+             @kafkajs/confluent-schema-registry"
+        }
+        "schema-id-prefix-protobuf" => "Protobuf with a schema registry",
+        "schema-id-prefix-protobuf-deprecated" => {
+            "confluent_kafka's ProtobufSerializer with use.deprecated.format"
+        }
+        "time-windowed" => {
+            "Kafka Streams' TimeWindowedSerializer; it places by the inner key, as \
+             kafka-streams:windowed"
+        }
+        "session-windowed" => {
+            "Kafka Streams' SessionWindowedSerializer; it places by the inner key, as \
+             kafka-streams:session_windowed"
+        }
+        _ => "",
+    }
+}
+
+/// Adds a form. If another one has the same bytes, that one only gets a further name.
+fn push(forms: &mut Vec<SerializedKey>, name: String, form: &str, key: Vec<u8>) {
+    match forms.iter_mut().find(|known| known.key == key) {
+        Some(known) => {
+            known.names.push(name);
+            known.written_by.push(describe_serializer(form));
+        }
+        None => forms.push(SerializedKey {
+            names: vec![name],
+            written_by: vec![describe_serializer(form)],
+            key,
+        }),
+    }
+}

@@ -1,0 +1,70 @@
+//! The answer of `where`.
+
+use copartition::{Client, Partitioner};
+use serde::Serialize;
+
+use super::ReadCommands;
+use crate::answer::as_json;
+use crate::deprecated;
+use crate::key::{KeyDisplay, KeyVersion, ShownKey};
+
+/// The partition of a key with one partitioner.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct WhereKey {
+    /// The version of this shape.
+    pub schema: u32,
+    /// The key; null for a record without one.
+    #[serde(flatten)]
+    pub key: ShownKey,
+    /// The topic's partition count.
+    pub partitions: u32,
+    /// The name that always means this partitioner.
+    #[serde(serialize_with = "as_json::partitioner")]
+    #[cfg_attr(feature = "schema", schemars(with = "String"))]
+    pub partitioner: &'static Partitioner,
+    /// The client, versions and setting that the given name was resolved to; null for a rule's name.
+    #[serde(flatten, serialize_with = "deprecated::resolved_to")]
+    #[cfg_attr(feature = "schema", schemars(!flatten, with = "Option<String>"))]
+    pub resolved_to: Option<&'static Client>,
+    /// Why the result may be wrong for the client's name: its version was not checked, or it leaves
+    /// the tool's back end open. It is null if there is no such doubt.
+    pub version_note: Option<String>,
+    /// What the partitioner hashes, such as database; absent if that is the key.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hashed_input: Option<&'static str>,
+    /// The rule's 32 bits, unsigned; null without a key, where the rule has no such hash, and where
+    /// keys are redacted.
+    pub hash: Option<u32>,
+    /// `partition`; `unassigned` where the client chooses when it sends; or `refused`.
+    pub placement: &'static str,
+    /// The partition; null unless `placement` is `partition`.
+    pub partition: Option<u32>,
+    /// The key's partition with each partition count that the topic had, the oldest first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub history: Vec<KeyThen>,
+    /// For a value with a schema: its key under each version, the oldest first. The other members are
+    /// about the newest one.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub versions: Vec<KeyVersion>,
+    /// The commands that read the key's partitions, the current one first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub commands: Vec<ReadCommands>,
+    #[serde(skip)]
+    pub(super) shown: KeyDisplay,
+}
+
+/// A key's partition with one of the topic's partition counts.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct KeyThen {
+    /// The partition count.
+    pub partitions: u32,
+    /// When it changed, in milliseconds since 1970; null if that is not known, and for the current
+    /// count.
+    pub until: Option<i64>,
+    /// `partition`, `unassigned` or `refused`, as in the answer.
+    pub placement: &'static str,
+    /// The partition; null unless `placement` is `partition`.
+    pub partition: Option<u32>,
+}
