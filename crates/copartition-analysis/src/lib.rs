@@ -1,23 +1,71 @@
-//! Questions about keys and topics, and their answers.
+//! Diagnoses Kafka topics: which partitioner wrote a topic, whether records are on the right
+//! partitions, why the load is skewed, and what a new partition count would move.
 //!
-//! Each question is a file or a folder in `questions`, and has one entry: its options, such as [`VerifyOptions`]. They
-//! apply the [`defaults`] and the checks, so that the command and the wrappers only convert values.
+//! The CLI, the Python and Node.js bindings and the web page all call this crate, so they give the
+//! same results. It opens no file and no connection: callers supply records through a
+//! [`RecordSource`](records::RecordSource), and print or serialize the result.
 //!
-//! | question | entry |
+//! # Entry points
+//!
+//! A *question* is the analysis behind one CLI command, such as `verify`. Most questions have a
+//! module in `questions` and an options type, such as [`VerifyOptions`]. The options type applies
+//! the [`defaults`] and validates its fields, so that callers only convert values.
+//!
+//! | the question needs | call |
 //! |---|---|
-//! | about records | `start` returns an [`Analysis`], which reads each [`Source`](records::Source) |
-//! | about a key or a client | `answer` |
-//! | without options | a function: [`find_matching_settings()`], [`make_probe_keys()`], [`list_clients()`] |
+//! | records | `start` on the options, then [`Analysis::read_source`] and [`Analysis::finish`] |
+//! | only a key or a client | `run` on the options |
+//! | no options | [`find_matching_settings`], [`list_clients`] or [`make_probe_keys`] |
 //!
-//! A topic is judged in steps, each of which returns a value that later steps only read:
+//! `compare`, `find`, `scan` and `watch` read records too, but have their own methods for that.
 //!
-//! ```text
-//! records -> observed -> forms -> inference -> health -> advice -> a question's answer -> its report
-//! ```
+//! A result implements [`AnalysisResult`]. It serializes to the command's JSON document, and
+//! converts to CSV or to a [`Report`](report::Report), which renders as terminal text or HTML.
+//! The names of serialized types and fields are public: the JSON reference, Python's classes and
+//! TypeScript's interfaces are generated from them and from their doc comments.
 //!
-//! An [`AnalysisResult`] is serialized as the JSON document, and makes a [`Report`](report::Report), which
-//! [`report`] writes as text or as a page. No function here writes anything, reads arguments or keeps
-//! global state.
+//! # The pipeline
+//!
+//! A record does not name its producer, but its partition is a function of its key. So the crate
+//! compares each record's partition with the one that each known client would choose. The
+//! questions that diagnose a topic share these stages, so that they cannot contradict each other:
+//!
+//! | module | job | main type |
+//! |---|---|---|
+//! | [`records`] | reads records in batches | [`Batch`](records::Batch) |
+//! | `observed` | stores each key's partitions and times in bounded memory | [`ObservedTopic`] |
+//! | `forms` | finds how the keys are serialized, and duplicated ids | `KeyFormFindings` |
+//! | `inference` | finds which rules explain which records | `Inference` |
+//! | `health` | decides what is wrong with the topic | `Health` |
+//! | `advice` | lists the steps that repair it | `Advice` |
+//! | `questions` | assembles a command's result and its report | such as [`Identified`] |
+//!
+//! A module imports only from earlier stages, which `tests/layers.rs` checks.
+//!
+//! # Glossary
+//!
+//! - A **rule** ([`copartition::Rule`]) maps key bytes and a partition count to a partition, such
+//!   as `murmur2`. A **partitioner** adds to a rule what a client does with null and empty keys.
+//! - An **observation** is one distinct key on one partition, however many records it has.
+//!   [`KeyOccurrence`] stores the number, offsets and times of those records.
+//! - The **hashed form** ([`HashedForm`]) says which bytes the producer hashed. That is usually
+//!   the whole key, but Kafka's **internal** topics hash only an **inner key**, such as the key
+//!   without its window.
+//! - A **hypothesis** is a rule, a hashed form and a partition count. It **explains** an
+//!   observation if it gives the key that partition.
+//! - The **p-value** is the probability that a hypothesis fits so well by coincidence. It is called
+//!   `chance` in JSON.
+//! - A **component** ([`Part`]) is the set of records that one hypothesis explains. A second
+//!   partitioner or an earlier partition count adds a component, which makes the topic a
+//!   **mixture**. The **residual** is the records that no component explains.
+//! - A **split key** has records on more than one partition. That breaks its order, joins and
+//!   compaction.
+//! - An **entity** is the thing that a key identifies, such as customer 42. A **key form** is one
+//!   way to serialize it, such as text or a `long`. Kafka treats two forms as different keys.
+//! - A **finding** ([`FindingKind`]) is one conclusion about a topic's health. It is a **fault** if
+//!   an entity's records are, or will be, in two places, and a **notice** if the topic only looks
+//!   unusual.
+//! - A **label** is the value by which the user groups records, such as a header or the hour.
 
 #![cfg_attr(
     not(feature = "command"),
