@@ -4,7 +4,7 @@ use std::convert::Infallible;
 use std::fs::File;
 
 use copartition_analysis::Error;
-use copartition_analysis::records::{Batch, Source};
+use copartition_analysis::records::{Batch, RecordSource};
 
 use super::fields::Fields;
 
@@ -21,7 +21,7 @@ impl Parquet {
     }
 }
 
-impl Source for Parquet {
+impl RecordSource for Parquet {
     fn name(&self) -> &str {
         match self.0 {}
     }

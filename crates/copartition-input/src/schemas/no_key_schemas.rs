@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use copartition_analysis::{Decode, Error, SchemaKey};
+use copartition_analysis::{Error, KeyDecoder, SchemaKey};
 use copartition_login::Properties;
 
 use super::wanted::Wanted;
@@ -39,7 +39,7 @@ impl KeySchemas {
     }
 }
 
-impl Decode for KeySchemas {
+impl KeyDecoder for KeySchemas {
     fn decode(&self, _: &[u8]) -> Option<String> {
         match *self {}
     }
