@@ -16,14 +16,15 @@ use copartition_analysis::records::{LabelSource, RecordMetadata, RecordSource};
 use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
     Analysis, AnalysisResult, CheckConfigOptions, ChooseKeyOptions, KeyDisplay, KeyDisplayFormat,
-    ObservedTopic, SimulatedAssigner, SpreadCounter, find_split_keys, interpret_key, key_notes,
-    visible,
+    ObservedTopic, SimulatedAssigner, SpreadCounter, escape_invisible, find_split_keys,
+    interpret_key, key_notes,
 };
 use copartition_capi as c;
 use copartition_input::{
-    Fields, InputFormat, KeyField, Properties, Purpose, detect, open, open_parquet, settings_of,
+    InputFormat, KeyField, Properties, ReadOptions, ReadPurpose, detect, open, open_parquet,
+    parse_settings,
 };
-use copartition_login::{Store, parse_token};
+use copartition_login::{KeyStore, parse_token};
 
 /// A target: it gets bytes, and returns.
 pub type Target = fn(&[u8]);
@@ -61,30 +62,35 @@ pub fn ndjson(data: &[u8]) {
 
 /// The output of `kcat -J`.
 pub fn kcat(data: &[u8]) {
-    read(open(InputFormat::Kcat, "in", input(data), &Fields::default()).ok());
+    read(open(InputFormat::Kcat, "in", input(data), &ReadOptions::default()).ok());
 }
 
 /// The output of kafka-console-consumer.
 pub fn console_consumer(data: &[u8]) {
-    read(open(InputFormat::ConsoleConsumer, "in", input(data), &Fields::default()).ok());
+    read(open(InputFormat::ConsoleConsumer, "in", input(data), &ReadOptions::default()).ok());
 }
 
 /// The output of kafka-dump-log.
 pub fn dump_log(data: &[u8]) {
-    read(open(InputFormat::DumpLog, "in", input(data), &Fields::default()).ok());
+    read(open(InputFormat::DumpLog, "in", input(data), &ReadOptions::default()).ok());
 }
 
 /// Any input without options: every encoding, container and tool.
 pub fn detected(data: &[u8]) {
     for (name, purpose, by) in [
-        ("in", Purpose::Partitions, Some(LabelSource::Header("h".into()))),
-        ("in", Purpose::Load, None),
-        ("in.csv", Purpose::Partitions, None),
-        ("in", Purpose::Partitions, None),
-        ("in", Purpose::EachKey, None),
+        ("in", ReadPurpose::KeysAndPartitions, Some(LabelSource::Header("h".into()))),
+        ("in", ReadPurpose::PartitionLoad, None),
+        ("in.csv", ReadPurpose::KeysAndPartitions, None),
+        ("in", ReadPurpose::KeysAndPartitions, None),
+        ("in", ReadPurpose::EachKey, None),
     ] {
         let partitions = PartitionCount::new(12).filter(|_| name == "in");
-        let fields = Fields { purpose, by, partitions, ..Fields::default() };
+        let fields = ReadOptions {
+            purpose,
+            group_by: by,
+            partition_count: partitions,
+            ..ReadOptions::default()
+        };
         read(detect(None, name, input(data), &fields).ok().map(|found| found.source));
     }
 }
@@ -92,7 +98,7 @@ pub fn detected(data: &[u8]) {
 /// Lines: plain, in gzip and in zstd.
 pub fn compressed(data: &[u8]) {
     for name in ["in", "in.gz", "in.zst"] {
-        read(open(InputFormat::Lines, name, input(data), &Fields::default()).ok());
+        read(open(InputFormat::Lines, name, input(data), &ReadOptions::default()).ok());
     }
 }
 
@@ -112,7 +118,7 @@ pub fn parquet(data: &[u8]) {
 pub fn properties(data: &[u8]) {
     let mut properties = Properties::default();
     if properties.add_file("in", data).is_ok() {
-        let _ = properties.for_librdkafka();
+        let _ = properties.to_librdkafka_config();
     }
 }
 
@@ -120,10 +126,10 @@ pub fn properties(data: &[u8]) {
 pub fn store(data: &[u8]) {
     // Without a password, JKS compares no checksum, so a changed key still reaches the decryption.
     for password in [None, Some("hunter2")] {
-        let Ok(store) = Store::parse(data, password) else { continue };
-        drop(store.trusted_pem());
-        for key in store.keys() {
-            drop((key.chain_pem(), key.key_pem(Some("hunter2"))));
+        let Ok(store) = KeyStore::parse(data, password) else { continue };
+        drop(store.trusted_certificates_pem());
+        for key in store.key_entries() {
+            drop((key.chain_pem(), key.private_key_pem(Some("hunter2"))));
         }
     }
 }
@@ -144,7 +150,7 @@ pub fn token(data: &[u8]) {
 /// A configuration to check, under a name of each syntax.
 pub fn configuration(data: &[u8]) {
     for name in ["in", "in.json", "in.yml", "in.env", "in.ini", "in.toml"] {
-        let Ok(settings) = settings_of(name, data) else { continue };
+        let Ok(settings) = parse_settings(name, data) else { continue };
         for client in
             ["kafka-connect", "spring-cloud-stream", "confluent-kafka-dotnet", "node-rdkafka"]
         {
@@ -164,7 +170,7 @@ pub fn key_bytes(key: &[u8]) {
     candidates(key).iter().for_each(|candidate| drop(candidate.value()));
     for show in KeyDisplayFormat::ALL {
         let shown = show.format_key(key);
-        assert_eq!(visible(&shown), shown);
+        assert_eq!(escape_invisible(&shown), shown);
     }
     for format in KeyFormat::ALL {
         let _ = format.encode(key, &mut Vec::new());
@@ -359,7 +365,7 @@ fn input(data: &[u8]) -> Box<Cursor<Vec<u8>>> {
 fn with_fields(format: InputFormat, data: &[u8]) {
     let Some((&which, data)) = data.split_first() else { return };
     let fields = fields(which);
-    if !matches!(fields.key, Some(KeyField::Event)) {
+    if !matches!(fields.key_field, Some(KeyField::AllFields)) {
         return read(open(format, "in", input(data), &fields).ok());
     }
     let (Ok(mut source), Ok(n)) =
@@ -377,22 +383,22 @@ fn with_fields(format: InputFormat, data: &[u8]) {
 }
 
 /// The fields that a byte chooses.
-fn fields(which: u8) -> Fields {
+fn fields(which: u8) -> ReadOptions {
     let named = |bit: u8, name: &str| (which >> bit & 1 == 1).then(|| name.to_string());
-    Fields {
-        key: Some(match which >> 6 {
-            0 => KeyField::Event,
+    ReadOptions {
+        key_field: Some(match which >> 6 {
+            0 => KeyField::AllFields,
             1 => KeyField::Joined(vec!["k".into(), "p".into()], ":".into()),
             _ => "k".into(),
         }),
-        partition: named(0, "p"),
-        weight: named(1, "w"),
-        offset: named(2, "o"),
-        timestamp: named(3, "t"),
-        value: named(4, "v"),
-        by: named(5, "b").map(LabelSource::Field),
+        partition_field: named(0, "p"),
+        weight_field: named(1, "w"),
+        offset_field: named(2, "o"),
+        timestamp_field: named(3, "t"),
+        value_field: named(4, "v"),
+        group_by: named(5, "b").map(LabelSource::Field),
         null_token: Some(b"NULL".into()),
-        ..Fields::default()
+        ..ReadOptions::default()
     }
 }
 

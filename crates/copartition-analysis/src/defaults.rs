@@ -30,5 +30,5 @@ pub const BOOTSTRAP_SERVERS: &str = "localhost:9092";
 
 /// Returns the given partitioner, or else [`PARTITIONER`].
 pub(crate) fn partitioner_or_default(given: Option<Resolved>) -> Result<Resolved, Error> {
-    given.map_or_else(|| resolve(PARTITIONER).map_err(Error::asked), Ok)
+    given.map_or_else(|| resolve(PARTITIONER).map_err(Error::new), Ok)
 }

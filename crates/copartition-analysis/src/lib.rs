@@ -107,7 +107,7 @@ pub use clients::{
     ClientSetting, Clients, Fix, PartitionerNames, PolicyDifference, RemedySetting, Settings,
     clients_using, find_matching_settings, list_clients,
 };
-pub use copartition_message::visible;
+pub use copartition_message::{escape_invisible, invisible};
 pub use error::{Error, ErrorKind};
 pub use forms::{KeysOfForm, TwoEncodings};
 pub use health::{CheckCommand, FindingKind, ScanFinding, ScanState, TopicFinding};
@@ -115,6 +115,7 @@ pub use inference::{
     ByHand, CandidateRule, CountBound, CountChange, DecidingKey, LogPosition, LogSpan, MAX_P_VALUE,
     Part, RuleFit, SameRule, Tool, Upgrade, Verdict,
 };
+pub use invisible::is_invisible;
 pub use key::{
     HashedForm, KeyDecoder, KeyDecoderRef, KeyDisplay, KeyDisplayFormat, KeyInterpretation,
     KeyInterpretations, KeyVersion, SchemaKey, ShownKey, delivery_note, hashed_input_note,
@@ -180,9 +181,8 @@ pub use questions::where_key::{
 };
 #[cfg(feature = "schema")]
 pub use schemas::schemas;
-pub use secret::{Secret, may_be_base64};
+pub use secret::{Secret, may_be_base64_fragment};
 pub use status::Status;
-pub use visible::is_hidden;
 
 /// The earlier name of [`TopicToCompare`].
 #[deprecated(note = "use TopicToCompare")]

@@ -1,7 +1,7 @@
 //! The limits that no input exceeds, so that none takes all memory. A limit that only one module needs
 //! is in that module.
 
-pub use copartition_message::MOST_SETTINGS;
+pub use copartition_message::MAX_SETTINGS;
 
 /// The most bytes that a line or a row may have: an input without line ends, such as a disk image,
 /// must not take all memory.

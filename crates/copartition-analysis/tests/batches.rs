@@ -7,7 +7,7 @@ use copartition::key::KeyFormat;
 use copartition::{PARTITIONERS, PartitionCount, Partitioner, UNASSIGNED, resolve};
 use copartition_analysis::records::{Batch, RecordSource};
 use copartition_analysis::{KeyDisplay, RecordCounter, SimulatedAssigner, SpreadCounter};
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{InputFormat, ReadOptions, open};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
@@ -41,17 +41,17 @@ fn texts() -> Vec<Vec<u8>> {
     texts.map(|text| text.as_bytes().to_vec()).chain([vec![b'\n'; 300_000]]).collect()
 }
 
-fn lines(text: &[u8], step: usize, fields: &Fields) -> Outcome<Box<dyn RecordSource>> {
+fn lines(text: &[u8], step: usize, fields: &ReadOptions) -> Outcome<Box<dyn RecordSource>> {
     let input = Dribble(Cursor::new(text.to_vec()), step);
     Ok(open(InputFormat::Lines, "in", Box::new(input), fields)?)
 }
 
-fn with_null_token() -> Fields {
-    Fields { null_token: Some(b"NULL".to_vec()), ..Fields::default() }
+fn with_null_token() -> ReadOptions {
+    ReadOptions { null_token: Some(b"NULL".to_vec()), ..ReadOptions::default() }
 }
 
 /// The lines, split in the simplest way.
-fn split<'a>(text: &'a [u8], fields: &Fields) -> Vec<Option<&'a [u8]>> {
+fn split<'a>(text: &'a [u8], fields: &ReadOptions) -> Vec<Option<&'a [u8]>> {
     let mut lines: Vec<_> = text.split(|byte| *byte == b'\n').map(Some).collect();
     // After the last line end there is no further line.
     lines.pop_if(|last| *last == Some(b""));
@@ -66,7 +66,7 @@ fn split<'a>(text: &'a [u8], fields: &Fields) -> Vec<Option<&'a [u8]>> {
 fn lines_are_keys_with_their_numbers_however_the_input_is_cut() -> Outcome {
     let mut cases = 0;
     for text in texts() {
-        for fields in [Fields::default(), with_null_token()] {
+        for fields in [ReadOptions::default(), with_null_token()] {
             let wanted = split(&text, &fields);
             for step in [usize::MAX, 100_003, 4096, 77, 1] {
                 if step < 100 && text.len() > 10_000 {
@@ -166,10 +166,10 @@ fn counts_only_has_weights_partitions_and_assigners() -> Outcome {
     for how in ["apart", "round-robin", "sticky:3", "builtin:40"] {
         for (partition, weight) in [(None, None), (Some("p"), None), (None, Some("w"))] {
             for name in ["java", "kafka-go:round_robin", "sarama:random"] {
-                let fields = Fields {
-                    key: Some("k".into()),
-                    partition: partition.map(str::to_string),
-                    weight: weight.map(str::to_string),
+                let fields = ReadOptions {
+                    key_field: Some("k".into()),
+                    partition_field: partition.map(str::to_string),
+                    weight_field: weight.map(str::to_string),
                     ..with_null_token()
                 };
                 let source = || open(InputFormat::Csv, "in", Box::new(csv.as_bytes()), &fields);
@@ -203,7 +203,7 @@ fn counts_only_has_weights_partitions_and_assigners() -> Outcome {
 fn errors_have_their_line_in_every_batch() -> Outcome {
     let n = PartitionCount::try_from(6)?;
     let (refusing, java) = (resolve("pykafka:hashing")?, resolve("java")?);
-    let hex = Fields { key_format: KeyFormat::Hex, ..Fields::default() };
+    let hex = ReadOptions { key_format: KeyFormat::Hex, ..ReadOptions::default() };
     let mut cases = 0;
     for line in [1, 2, 100_000, 150_000] {
         for (by, bad, fields, why) in [
@@ -238,7 +238,7 @@ fn a_refused_record_is_reported_before_a_later_read_error() -> Outcome {
     // Both errors are after the first batch. The malformed row is read first.
     let rows = |from, to| (from..to).map(|row| format!("a-{row}\n")).collect::<String>();
     let csv = format!("k\n{}NULL\n{}\"x\"y\n", rows(0, 40_000), rows(0, 10_000));
-    let fields = Fields { key: Some("k".into()), ..with_null_token() };
+    let fields = ReadOptions { key_field: Some("k".into()), ..with_null_token() };
     let n = PartitionCount::try_from(6)?;
     let mut counts =
         RecordCounter::new(&resolve("pykafka:hashing")?, n, SimulatedAssigner::Apart, 0)?;
@@ -257,7 +257,7 @@ fn a_refused_record_is_reported_before_a_later_read_error() -> Outcome {
 #[test]
 fn a_batch_that_was_pushed_is_a_column_too() -> Outcome {
     let csv = "k\na\n\"\"\nNULL\nb\nNULL\nc\nd\ne\nf\ng\n";
-    let fields = Fields { key: Some("k".into()), ..with_null_token() };
+    let fields = ReadOptions { key_field: Some("k".into()), ..with_null_token() };
     let mut source = open(InputFormat::Csv, "in", Box::new(csv.as_bytes()), &fields)?;
     let (mut batch, n) = (Batch::new(), PartitionCount::try_from(6)?);
     assert!(source.read(&mut batch)? && batch.has_only_keys());

@@ -7,7 +7,7 @@ use copartition::PartitionCount;
 use copartition_analysis::{
     Analysis, ChooseKeyOptions, KeyChoice, KeyVerdict, MadeFrom, PossibleKey,
 };
-use copartition_input::{Fields, InputFormat, KeyField, open};
+use copartition_input::{InputFormat, KeyField, ReadOptions, open};
 use fastrand::Rng;
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
@@ -21,8 +21,11 @@ fn choice(
 ) -> Outcome<KeyChoice> {
     let keys: Vec<Vec<String>> =
         keys.iter().map(|key| key.split(',').map(Into::into).collect()).collect();
-    let fields =
-        Fields { key: Some(KeyField::Event), weight: weight(&events), ..Fields::default() };
+    let fields = ReadOptions {
+        key_field: Some(KeyField::AllFields),
+        weight_field: weight(&events),
+        ..ReadOptions::default()
+    };
     let (partitions, entity) = (PartitionCount::new(12), entity.map(Into::into));
     let mut choose = ChooseKeyOptions { partitions, keys, entity, ..Default::default() }.start()?;
     let events = Box::new(std::io::Cursor::new(events));

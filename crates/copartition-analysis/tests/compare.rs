@@ -9,7 +9,7 @@ use copartition_analysis::{
     ObservedTopic, TopicToCompare,
 };
 
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{InputFormat, ReadOptions, open};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
@@ -295,7 +295,7 @@ fn a_topic_whose_producer_was_exchanged_matches_since_then() -> Outcome {
     let topic = |name: &str| -> Outcome<ObservedTopic> {
         let mut observed = empty_topic(12)?;
         let file = std::fs::File::open(format!("{data}/{name}.ndjson"))?;
-        let fields = Fields::default();
+        let fields = ReadOptions::default();
         observed.read_source(open(InputFormat::Ndjson, name, Box::new(file), &fields)?.as_mut())?;
         Ok(observed)
     };

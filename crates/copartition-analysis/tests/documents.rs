@@ -13,7 +13,7 @@ use copartition_analysis::{
 use copartition_analysis::{
     ReadExtent, SCHEMA_VERSION, SampledSource, ScanOptions, SchemaKey, ShownKey,
 };
-use copartition_input::{Fields, InputFormat, KeyField, open, settings_of};
+use copartition_input::{InputFormat, KeyField, ReadOptions, open, parse_settings};
 use serde_json::Value;
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
@@ -41,15 +41,15 @@ fn records(placed_by: &str, n: i64, first_offset: i64) -> Outcome<String> {
 
 fn source(csv: &str) -> Outcome<Box<dyn RecordSource>> {
     let name = |name: &str| Some(name.to_string());
-    let fields = Fields {
-        key: Some("key".into()),
-        partition: name("partition"),
-        offset: name("offset"),
-        timestamp: name("timestamp"),
-        value: name("value"),
-        by: LabelSource::from_name("field:service"),
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: name("partition"),
+        offset_field: name("offset"),
+        timestamp_field: name("timestamp"),
+        value_field: name("value"),
+        group_by: LabelSource::from_name("field:service"),
         null_token: Some(Vec::new()),
-        ..Fields::default()
+        ..ReadOptions::default()
     };
     let data = std::io::Cursor::new(csv.as_bytes().to_vec());
     Ok(open(InputFormat::Csv, "orders.csv", Box::new(data), &fields)?)
@@ -139,7 +139,7 @@ fn documents(shown: &KeyDisplay) -> Outcome<Vec<(&'static str, Value)>> {
         ChooseKeyOptions { partitions: Some(n), key_display: *shown, ..Default::default() }
             .start()?;
     let busy = (0..40).map(|i| format!("customer-{},{i}\n", i % 2 * i)).collect::<String>();
-    let events = Fields { key: Some(KeyField::Event), ..Fields::default() };
+    let events = ReadOptions { key_field: Some(KeyField::AllFields), ..ReadOptions::default() };
     let busy = Box::new(std::io::Cursor::new(format!("customer,event\n{busy}")));
     choose.read_source(open(InputFormat::Csv, "events.csv", busy, &events)?.as_mut())?;
     let topic = |name: &str, csv: &String| -> Outcome<TopicToCompare> {
@@ -156,7 +156,7 @@ fn documents(shown: &KeyDisplay) -> Outcome<Vec<(&'static str, Value)>> {
     let given = ["partitioner=consistent".into(), "sticky.partitioning.linger.ms=50".into()];
     let config = CheckConfigOptions { settings: given.into(), target_partitioner: None };
     let services = "services:\n  a: {environment: {Kafka__Partitioner: Murmur2}}\n  b: {environment: {Kafka__Partitioner: Consistent}}\n";
-    let services = settings_of("compose.yml", services.as_bytes())?;
+    let services = parse_settings("compose.yml", services.as_bytes())?;
     let services =
         CheckConfigOptions::default().run_with_file("confluent-kafka-dotnet", &services)?;
     let explain = ExplainOptions { all: true, key_display: *shown };

@@ -3,7 +3,7 @@
 use copartition::{PartitionCount, Partitioner, Placement, Rule, resolve};
 use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{AnalysisResult, Error, Find, FindOptions, WriteOrder};
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{InputFormat, ReadOptions, open};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
@@ -11,11 +11,11 @@ const KEY: &[u8] = b"user-3";
 
 /// Finds a key in `key,partition,timestamp` lines.
 fn searched(find: &mut Find, rows: &str) -> Outcome {
-    let fields = Fields {
-        key: Some("key".into()),
-        partition: Some("partition".into()),
-        timestamp: Some("timestamp".into()),
-        ..Fields::default()
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("partition".into()),
+        timestamp_field: Some("timestamp".into()),
+        ..ReadOptions::default()
     };
     let csv = Box::new(std::io::Cursor::new(format!("key,partition,timestamp\n{rows}")));
     let mut source = open(InputFormat::Csv, "orders.csv", csv, &fields)?;

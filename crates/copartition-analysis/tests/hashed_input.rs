@@ -11,7 +11,7 @@ use copartition_analysis::{
     IdentifyOptions, KeyDisplay, PlanOptions, SpreadOptions, TopicWatcher, Verified, VerifyOptions,
     place_record,
 };
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{InputFormat, ReadOptions, open};
 use serde_json::{Value, json};
 
 /// A record's key, its partition if it is known, and its value.
@@ -28,11 +28,11 @@ fn source(records: &[Record]) -> Box<dyn RecordSource> {
     let line = |(key, partition, value): &Record| {
         json!({"key": key, "partition": partition, "value": value.to_string()}).to_string() + "\n"
     };
-    let fields = Fields {
-        key: Some("key".into()),
-        partition: records.iter().any(|it| it.1.is_some()).then(|| "partition".into()),
-        value: Some("value".into()),
-        ..Fields::default()
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: records.iter().any(|it| it.1.is_some()).then(|| "partition".into()),
+        value_field: Some("value".into()),
+        ..ReadOptions::default()
     };
     let text = std::io::Cursor::new(records.iter().map(line).collect::<String>());
     open(InputFormat::Ndjson, "topic", Box::new(text), &fields).unwrap()

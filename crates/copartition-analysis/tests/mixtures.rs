@@ -6,7 +6,7 @@ use copartition_analysis::{
     Analysis, HashedForm, Identification, ObservedTopic, PartitionCountPeriod, Verdict,
     VerifyOptions, format_timestamp, identify,
 };
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{InputFormat, ReadOptions, open};
 use fastrand::Rng;
 
 use crate::scale::is_full_run;
@@ -96,11 +96,11 @@ fn a_label_tells_which_service_has_which_partitioner() -> Outcome {
             Ok(format!("{key},{},{service}\n", by.partition(key.as_bytes(), count(6)?)))
         })
         .collect::<Outcome<String>>()?;
-    let fields = Fields {
-        key: Some("key".into()),
-        partition: Some("partition".into()),
-        by: copartition_analysis::records::LabelSource::from_name("field:service"),
-        ..Fields::default()
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("partition".into()),
+        group_by: copartition_analysis::records::LabelSource::from_name("field:service"),
+        ..ReadOptions::default()
     };
     let csv = Box::new(std::io::Cursor::new(format!("key,partition,service\n{csv}").into_bytes()));
     let mut seen = ObservedTopic::new(count(6)?, 20_000);
@@ -266,11 +266,11 @@ fn a_record_is_right_under_the_count_of_its_time() -> Outcome {
     let csv: String =
         rows.iter().map(|(time, at)| format!("{key},{at},{}\n", format_timestamp(*time))).collect();
     let verified = |history: &str| -> Outcome<Vec<u64>> {
-        let fields = Fields {
-            key: Some("key".into()),
-            partition: Some("partition".into()),
-            timestamp: Some("time".into()),
-            ..Fields::default()
+        let fields = ReadOptions {
+            key_field: Some("key".into()),
+            partition_field: Some("partition".into()),
+            timestamp_field: Some("time".into()),
+            ..ReadOptions::default()
         };
         let csv = format!("key,partition,time\n{csv}").into_bytes();
         let csv = Box::new(std::io::Cursor::new(csv));

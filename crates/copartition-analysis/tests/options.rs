@@ -9,7 +9,7 @@ use copartition_analysis::{
     Analysis, AnalysisResult, CompareOptions, Error, ErrorKind, FindOptions, IdentifyOptions,
     PlanOptions, SpreadOptions, VerifyOptions,
 };
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{InputFormat, ReadOptions, open};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
@@ -18,11 +18,16 @@ const N: PartitionCount = PartitionCount::new(12).expect("12 is a partition coun
 /// 40 records that librdkafka wrote to 12 partitions.
 fn payments() -> Outcome<Box<dyn RecordSource>> {
     let records = include_bytes!("../../../examples/data/payments.ndjson");
-    Ok(open(InputFormat::Ndjson, "payments", Box::new(&records[..]), &Fields::default())?)
+    Ok(open(InputFormat::Ndjson, "payments", Box::new(&records[..]), &ReadOptions::default())?)
 }
 
 fn lines(keys: String) -> Outcome<Box<dyn RecordSource>> {
-    Ok(open(InputFormat::Lines, "keys", Box::new(std::io::Cursor::new(keys)), &Fields::default())?)
+    Ok(open(
+        InputFormat::Lines,
+        "keys",
+        Box::new(std::io::Cursor::new(keys)),
+        &ReadOptions::default(),
+    )?)
 }
 
 fn about_payments<A: Analysis>(mut analysis: A) -> Outcome<A::Output> {
@@ -60,8 +65,8 @@ fn plan_finds_the_partitioner_only_if_none_is_given() -> Outcome {
 fn a_missing_option_is_named_in_the_callers_spelling() -> Outcome {
     let why = PlanOptions::default().run_without_records(N).err().ok_or("no error")?;
     assert_eq!(why.to_string(), "to or to_partitioner must be given");
-    assert_eq!(why.in_camel_case().to_string(), "to or toPartitioner must be given");
-    assert_eq!(Error::asked("got user_id").in_camel_case().to_string(), "got user_id");
+    assert_eq!(why.with_camel_case_options().to_string(), "to or toPartitioner must be given");
+    assert_eq!(Error::new("got user_id").with_camel_case_options().to_string(), "got user_id");
     Ok(())
 }
 
@@ -75,7 +80,9 @@ fn compare_needs_two_topics() -> Outcome {
 
 #[test]
 fn an_error_about_a_record_keeps_its_kind() -> Outcome {
-    for (since, expected) in [(None, ErrorKind::NoPartition), (Some(0), ErrorKind::NoTime)] {
+    for (since, expected) in
+        [(None, ErrorKind::MissingPartition), (Some(0), ErrorKind::MissingTimestamp)]
+    {
         let mut analysis = IdentifyOptions::default().start(N)?;
         let part = RecordFilter { since, ..RecordFilter::default() };
         let added =

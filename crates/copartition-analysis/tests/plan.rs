@@ -6,7 +6,7 @@ use copartition_analysis::{
     Analysis, AnalysisResult, KeyDisplay, MoveCounter, ObservedTopic, Partitioning, Plan,
     PlanTotals, SimulatedAssigner, SpreadCounter, VerifyOptions,
 };
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{InputFormat, ReadOptions, open};
 use fastrand::Rng;
 
 use crate::scale::is_full_run;
@@ -294,7 +294,7 @@ fn who_wrote_the_records_is_found_unless_it_is_named() -> Outcome {
     let payments = include_bytes!("../../../examples/data/payments.ndjson");
     let plan = |partitioner, to: Option<&str>, n| -> Outcome<PlanTotals> {
         let mut moves = moves(("java", 12), (to.unwrap_or("java"), n))?;
-        let fields = Fields::default();
+        let fields = ReadOptions::default();
         moves.read_source(
             open(InputFormat::Ndjson, "in", Box::new(&payments[..]), &fields)?.as_mut(),
         )?;
@@ -326,7 +326,7 @@ fn who_wrote_the_records_is_found_unless_it_is_named() -> Outcome {
 fn only_the_records_of_the_client_that_changes_move() -> Outcome {
     let purchases = include_bytes!("../../../examples/data/purchases.ndjson");
     let mut moves = moves(("java", 12), ("java", 12))?;
-    let fields = Fields::default();
+    let fields = ReadOptions::default();
     moves.read_source(
         open(InputFormat::Ndjson, "in", Box::new(&purchases[..]), &fields)?.as_mut(),
     )?;
@@ -343,10 +343,10 @@ fn only_the_records_of_the_client_that_changes_move() -> Outcome {
 fn where_keys_are_ignored_nobody_can_tell_which_ones_move() -> Outcome {
     let rows = (0..600).map(|turn| format!("user-{},{}\n", turn % 77, turn % 12));
     let rows = format!("key,partition\n{}", rows.collect::<String>());
-    let fields = Fields {
-        key: Some("key".into()),
-        partition: Some("partition".into()),
-        ..Fields::default()
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("partition".into()),
+        ..ReadOptions::default()
     };
     let mut moves = moves(("java", 12), ("java", 24))?;
     let input = Box::new(std::io::Cursor::new(rows));
@@ -361,12 +361,12 @@ fn where_keys_are_ignored_nobody_can_tell_which_ones_move() -> Outcome {
 fn records_that_are_not_where_the_partitioner_puts_them_are_counted() -> Outcome {
     // user-3 is Java's 5 of 6, user-1 its 2.
     let rows = "key,partition,count\nuser-3,5,2\nuser-3,0,9\nuser-1,2,1\nuser-1,,4\nNONE,1,7\n";
-    let fields = Fields {
-        key: Some("key".into()),
-        partition: Some("partition".into()),
-        weight: Some("count".into()),
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("partition".into()),
+        weight_field: Some("count".into()),
         null_token: Some(b"NONE".to_vec()),
-        ..Fields::default()
+        ..ReadOptions::default()
     };
     let mut moves = moves(("java", 6), ("java", 12))?;
     let input = Box::new(std::io::Cursor::new(rows));
@@ -379,10 +379,10 @@ fn records_that_are_not_where_the_partitioner_puts_them_are_counted() -> Outcome
 
 #[test]
 fn a_partition_that_the_topic_does_not_have_is_an_error() -> Outcome {
-    let fields = Fields {
-        key: Some("key".into()),
-        partition: Some("partition".into()),
-        ..Fields::default()
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("partition".into()),
+        ..ReadOptions::default()
     };
     let mut moves = moves(("java", 6), ("java", 12))?;
     let input = Box::new(&b"key,partition\nuser-3,5\nuser-3,6\n"[..]);
@@ -396,11 +396,11 @@ fn a_partition_that_the_topic_does_not_have_is_an_error() -> Outcome {
 #[test]
 fn records_that_no_number_counts_are_an_error_of_every_question() -> Outcome {
     let rows = format!("key,partition,count\nuser-1,2,{0}\nuser-1,2,{0}\n", u64::MAX);
-    let fields = Fields {
-        key: Some("key".into()),
-        partition: Some("partition".into()),
-        weight: Some("count".into()),
-        ..Fields::default()
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("partition".into()),
+        weight_field: Some("count".into()),
+        ..ReadOptions::default()
     };
     let source = || {
         open(InputFormat::Csv, "rows.csv", Box::new(std::io::Cursor::new(rows.clone())), &fields)

@@ -8,7 +8,7 @@ use copartition_analysis::{
     SimulatedAssigner, Spread, SpreadCounter, TopicToCompare, Verified, VerifyOptions, compare,
     find_split_keys, format_timestamp, identify, redacted_digest,
 };
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{InputFormat, ReadOptions, open};
 
 type Result<T = ()> = std::result::Result<T, Box<dyn std::error::Error>>;
 
@@ -55,15 +55,15 @@ fn topic_of_two(keys: &[&str], n: i64) -> Result<Box<dyn RecordSource>> {
         }
     }
     let named = |name: &str| Some(name.to_string());
-    let fields = Fields {
-        key: Some("key".into()),
-        partition: named("partition"),
-        offset: named("offset"),
-        timestamp: named("at"),
-        value: named("value"),
-        by: copartition_analysis::records::LabelSource::from_name("field:by"),
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: named("partition"),
+        offset_field: named("offset"),
+        timestamp_field: named("at"),
+        value_field: named("value"),
+        group_by: copartition_analysis::records::LabelSource::from_name("field:by"),
         null_token: Some(Vec::new()),
-        ..Fields::default()
+        ..ReadOptions::default()
     };
     let input = Box::new(std::io::Cursor::new(csv.into_bytes()));
     Ok(open(InputFormat::Csv, "topic.csv", input, &fields)?)
@@ -73,7 +73,7 @@ fn lines(keys: &[&str]) -> Result<Box<dyn RecordSource>> {
     // A line feed would be two keys.
     let text: String = keys.iter().map(|key| format!("{key}\n")).collect();
     let input = Box::new(std::io::Cursor::new(text.into_bytes()));
-    Ok(open(InputFormat::Lines, "keys.txt", input, &Fields::default())?)
+    Ok(open(InputFormat::Lines, "keys.txt", input, &ReadOptions::default())?)
 }
 
 fn spread_of(keys: &[&str], n: i64, shown: &KeyDisplay) -> Result<Spread> {

@@ -7,7 +7,7 @@ use copartition_analysis::{
     Analysis, AnalysisResult, Identification, Identified, KeyDisplay, ObservedTopic, Verdict,
     VerifyOptions, find_split_keys, identify,
 };
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{InputFormat, ReadOptions, open};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
@@ -113,10 +113,10 @@ fn explicit_partitions_are_by_no_rule_that_is_known() -> Outcome {
 fn verify_names_the_records_that_are_not_where_java_puts_them() -> Outcome {
     let rows: String = EXPLICIT.iter().map(|(key, at)| format!("{key},{at}\n")).collect();
     let csv = format!("key,partition\n{rows}").into_bytes();
-    let fields = Fields {
-        key: Some("key".into()),
-        partition: Some("partition".into()),
-        ..Fields::default()
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("partition".into()),
+        ..ReadOptions::default()
     };
     let mut source =
         open(InputFormat::Csv, "in.csv", Box::new(std::io::Cursor::new(csv)), &fields)?;

@@ -7,7 +7,7 @@ use std::num::NonZeroU64;
 use copartition::{PartitionCount, resolve};
 use copartition_analysis::limits::MAX_COUNTED_PARTITIONS;
 use copartition_analysis::{KeyDisplay, SimulatedAssigner, Spread, SpreadCounter};
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{InputFormat, ReadOptions, open};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
@@ -23,12 +23,12 @@ fn spread(
     let mut spread =
         SpreadCounter::new(&resolve(partitioner)?, PartitionCount::try_from(n)?, unassigned, 0)?;
     let fields = match format {
-        InputFormat::Lines => Fields::default(),
-        _ => Fields {
-            key: Some("k".into()),
-            partition: Some("p".into()),
-            weight: Some("w".into()),
-            ..Fields::default()
+        InputFormat::Lines => ReadOptions::default(),
+        _ => ReadOptions {
+            key_field: Some("k".into()),
+            partition_field: Some("p".into()),
+            weight_field: Some("w".into()),
+            ..ReadOptions::default()
         },
     };
     let input = Box::new(std::io::Cursor::new(input.to_string()));
@@ -220,8 +220,11 @@ fn the_flights_add_up() -> Outcome {
         load.1.insert(origin);
     }
 
-    let fields =
-        Fields { key: Some("origin".into()), weight: Some("count".into()), ..Fields::default() };
+    let fields = ReadOptions {
+        key_field: Some("origin".into()),
+        weight_field: Some("count".into()),
+        ..ReadOptions::default()
+    };
     let mut spread = SpreadCounter::new(java, n, SimulatedAssigner::Apart, 0)?;
     let input = Box::new(std::fs::File::open(FLIGHTS)?);
     spread.read_source(open(InputFormat::Csv, "flights.csv", input, &fields)?.as_mut())?;
@@ -249,7 +252,7 @@ fn sequence(
     let partitioner = &resolve("kafka-go:round_robin")?;
     let mut spread =
         SpreadCounter::new(partitioner, PartitionCount::try_from(n)?, unassigned, seed)?;
-    let fields = Fields { null_token: Some(b"NULL".to_vec()), ..Fields::default() };
+    let fields = ReadOptions { null_token: Some(b"NULL".to_vec()), ..ReadOptions::default() };
     let mut before = records(&spread.to_result(0, &KeyDisplay::default()));
     let mut placed = Vec::new();
     for key in keys {

@@ -11,7 +11,7 @@ use copartition_analysis::{
     AnalysisResult, ChanceVerdict, KeyAspect, KeyDisplay, KeyState, LoadPattern, SimulatedAssigner,
     Spread, SpreadCounter,
 };
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{InputFormat, ReadOptions, open};
 
 use crate::scale::is_full_run;
 
@@ -22,13 +22,15 @@ fn report_of(n: u32, max_keys: usize, format: InputFormat, input: String) -> Out
     let mut spread = SpreadCounter::new(&resolve("java")?, count, SimulatedAssigner::Apart, 0)?
         .with_limits(max_keys, DEFAULT_KEY_MEMORY);
     let fields = match format {
-        InputFormat::Lines => Fields { null_token: Some(b"NO KEY".to_vec()), ..Fields::default() },
-        _ => Fields {
-            key: Some("k".into()),
-            partition: Some("p".into()),
-            offset: Some("o".into()),
+        InputFormat::Lines => {
+            ReadOptions { null_token: Some(b"NO KEY".to_vec()), ..ReadOptions::default() }
+        }
+        _ => ReadOptions {
+            key_field: Some("k".into()),
+            partition_field: Some("p".into()),
+            offset_field: Some("o".into()),
             null_token: Some(b"NO KEY".to_vec()),
-            ..Fields::default()
+            ..ReadOptions::default()
         },
     };
     spread.read_source(
@@ -278,11 +280,11 @@ fn bytes_are_reported_if_every_value_has_a_size() -> Outcome {
         0,
     )?;
     let input = [r#"{"key":"ab","p":1,"payload":"12345"}"#, r#"{"key":null,"p":1,"payload":"1"}"#];
-    let fields = Fields {
-        key: Some("key".into()),
-        partition: Some("p".into()),
-        value: Some("payload".into()),
-        ..Fields::default()
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("p".into()),
+        value_field: Some("payload".into()),
+        ..ReadOptions::default()
     };
     let input = Box::new(std::io::Cursor::new(input.join("\n")));
     spread.read_source(open(InputFormat::Ndjson, "in", input, &fields)?.as_mut())?;
@@ -298,13 +300,13 @@ fn bytes_are_reported_if_every_value_has_a_size() -> Outcome {
 
 #[test]
 fn rates_are_reported_if_every_record_has_a_timestamp() -> Outcome {
-    let fields = Fields {
-        key: Some("key".into()),
-        partition: Some("p".into()),
-        timestamp: Some("t".into()),
-        value: Some("v".into()),
-        weight: Some("w".into()),
-        ..Fields::default()
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("p".into()),
+        timestamp_field: Some("t".into()),
+        value_field: Some("v".into()),
+        weight_field: Some("w".into()),
+        ..ReadOptions::default()
     };
     let report = |rows: &[&str]| -> Outcome<Spread> {
         let (java, n) = (&resolve("java")?, PartitionCount::try_from(3)?);
@@ -655,7 +657,8 @@ fn text_and_numbers_in_bytes_are_two_encodings() -> Outcome {
     let of = |keys: Vec<String>| -> Outcome<Spread> {
         let count = PartitionCount::try_from(6)?;
         let mut spread = SpreadCounter::new(&resolve("java")?, count, SimulatedAssigner::Apart, 0)?;
-        let fields = Fields { key_format: copartition::key::KeyFormat::Hex, ..Fields::default() };
+        let fields =
+            ReadOptions { key_format: copartition::key::KeyFormat::Hex, ..ReadOptions::default() };
         let input = Box::new(std::io::Cursor::new(keys.join("\n")));
         spread.read_source(open(InputFormat::Lines, "in", input, &fields)?.as_mut())?;
         Ok(spread.to_result(0, &KeyDisplay::default()))

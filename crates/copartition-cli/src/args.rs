@@ -6,7 +6,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{ArgAction, Args, ValueEnum};
 use copartition::key::KeyFormat;
 use copartition::{CLIENTS, Client, Error, PartitionCount, Resolved, resolve};
-use copartition_analysis::report::quoted;
+use copartition_analysis::report::shell_quote;
 use copartition_analysis::{
     self as analysis, KeyDisplayFormat, SchemaKey, defaults, parse_unsigned,
 };
@@ -79,8 +79,8 @@ impl Key {
             format => format!("--key-format {} {options}", format.name()),
         };
         match key.starts_with('-') {
-            true => format!("{options} -- {}", quoted(&key)),
-            false => format!("{} {options}", quoted(&key)),
+            true => format!("{options} -- {}", shell_quote(&key)),
+            false => format!("{} {options}", shell_quote(&key)),
         }
     }
 }
@@ -104,7 +104,7 @@ pub(crate) struct Count {
 impl Count {
     /// The argument, for another command with the same one.
     pub(crate) fn argument(&self) -> String {
-        format!("-n {}", quoted(&self.partitions))
+        format!("-n {}", shell_quote(&self.partitions))
     }
 
     pub(crate) fn get(&self) -> Result<PartitionCount, Error> {

@@ -4,7 +4,7 @@ use std::ffi::OsString;
 use std::path::Path;
 
 use clap::Args;
-use copartition_analysis::report::quoted;
+use copartition_analysis::report::shell_quote;
 use copartition_analysis::{AnalysisResult, CheckConfigOptions, ErrorKind, FileSetting, defaults};
 use copartition_input::read_settings;
 
@@ -107,7 +107,7 @@ fn example(client: &str) -> Option<String> {
         };
         let setting =
             [format!("partitioner={}", row.setting), row.written.into()].into_iter().find(works)?;
-        Some(format!("{} {}", row.name, quoted(&setting)))
+        Some(format!("{} {}", row.name, shell_quote(&setting)))
     })
 }
 

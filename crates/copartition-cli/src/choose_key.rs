@@ -4,7 +4,7 @@ use std::ffi::OsString;
 
 use clap::Args;
 use copartition_analysis::records::Coverage;
-use copartition_analysis::report::quoted_path;
+use copartition_analysis::report::shell_quote_path;
 use copartition_analysis::{Analysis, AnalysisResult, ChooseKeyOptions};
 use copartition_input::InputFormat;
 
@@ -37,7 +37,7 @@ pub(crate) struct ChooseKey {
     #[arg(short = 'n', long, value_name = "N", allow_negative_numbers = true)]
     partitions: Option<String>,
     /// The input's format [default: detected]
-    #[arg(long, value_name = "FORMAT", value_parser = named(InputFormat::ALL.map(InputFormat::name), InputFormat::named))]
+    #[arg(long, value_name = "FORMAT", value_parser = named(InputFormat::ALL.map(InputFormat::name), InputFormat::from_name))]
     input: Option<InputFormat>,
     /// The field with the number of records that a row stands for
     #[arg(long, value_name = "FIELD")]
@@ -67,7 +67,7 @@ pub(crate) fn run(args: &ChooseKey, out: &mut Out) -> Outcome {
         })?;
     }
     let answer = analysis.finish()?;
-    let files = args.files.iter().map(|file| quoted_path(&file.to_string_lossy()));
+    let files = args.files.iter().map(|file| shell_quote_path(&file.to_string_lossy()));
     let words = files.chain([format!("-n {}", answer.partitions)]);
     let words = words.chain(reading.arguments(args.printed.shown.redact));
     let input = words.collect::<Vec<_>>().join(" ");

@@ -4,7 +4,7 @@ use std::str::FromStr;
 
 use clap::Args;
 use copartition_analysis::records::LabelSource;
-use copartition_analysis::report::quoted_option;
+use copartition_analysis::report::shell_quote_option;
 use copartition_analysis::{Analysis, IdentifyOptions};
 
 use crate::args::Printed;
@@ -78,7 +78,7 @@ pub(crate) fn run(args: &Identify, out: &mut Out) -> Outcome {
     let read = input.read(|source| analysis.read_source(source))?;
     let answer = analysis.finish()?;
     if let Some(field) = answer.suggested_time_field() {
-        let field = quoted_option("--timestamp-field", field);
+        let field = shell_quote_option("--timestamp-field", field);
         note(&format!("to see when each partitioner wrote, add {field}"));
     }
     out.answer(&args.printed, page, &answer, &read)

@@ -16,8 +16,8 @@ use std::sync::atomic::AtomicBool;
 use clap::Args;
 use copartition::PartitionCount;
 use copartition_analysis::records::{Coverage, LabelSource, RecordFilter, RecordSource};
-use copartition_analysis::report::{quoted, quoted_path};
-use copartition_input::Purpose;
+use copartition_analysis::report::{shell_quote, shell_quote_path};
+use copartition_input::ReadPurpose;
 
 pub(crate) use self::file_names::name_of;
 pub(crate) use self::interrupt::stopped_by_ctrl_c;
@@ -69,7 +69,7 @@ pub(crate) struct Opened<'a> {
     input: &'a Input,
     count: PartitionCount,
     by: Option<LabelSource>,
-    purpose: Purpose,
+    purpose: ReadPurpose,
     part: RecordFilter,
     topic: Option<live::ReadTopic>,
 }
@@ -93,7 +93,7 @@ impl Input {
                 return Err(of_files_only(flag));
             }
         }
-        let (part, purpose) = (self.selection.part()?, Purpose::Partitions);
+        let (part, purpose) = (self.selection.part()?, ReadPurpose::KeysAndPartitions);
         if let Some(topic) = self.live.open(given, by.clone(), &part)? {
             let count = given.unwrap_or(topic.partition_count());
             return Ok(Opened { input: self, count, by, purpose, part, topic: Some(topic) });
@@ -142,8 +142,8 @@ impl Input {
     /// The arguments with which another command reads the same input; `redact` is whether no key
     /// may be shown.
     pub(crate) fn arguments(&self, redact: bool) -> String {
-        let files = self.files.iter().map(|file| quoted_path(&file.to_string_lossy()));
-        let count = self.partitions.iter().map(|count| format!("-n {}", quoted(count)));
+        let files = self.files.iter().map(|file| shell_quote_path(&file.to_string_lossy()));
+        let count = self.partitions.iter().map(|count| format!("-n {}", shell_quote(count)));
         let words = self.live.arguments().into_iter().chain(files).chain(count);
         let words = words.chain(self.reading.arguments(redact)).chain(self.selection.arguments());
         words.collect::<Vec<_>>().join(" ")
@@ -152,7 +152,7 @@ impl Input {
 
 /// Several files are one input, so that they must be of one topic.
 fn two_topics(files: &[OsString], [first, other]: [&str; 2]) -> Failure {
-    let files = files.iter().map(|file| quoted_path(&file.to_string_lossy()));
+    let files = files.iter().map(|file| shell_quote_path(&file.to_string_lossy()));
     let files = files.collect::<Vec<_>>().join(" ");
     Failure::Error(format!(
         "the files must be of one topic, got {first} and {other}: give the files of one topic, or \
@@ -169,7 +169,7 @@ impl<'a> Opened<'a> {
     }
 
     /// Sets what the records are read for, if the command does not need their partitions.
-    pub(crate) fn read_for(self, purpose: Purpose) -> Self {
+    pub(crate) fn read_for(self, purpose: ReadPurpose) -> Self {
         Self { purpose, ..self }
     }
 

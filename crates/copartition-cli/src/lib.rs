@@ -45,7 +45,7 @@ use std::process::ExitCode;
 use clap::builder::{Resettable, StyledStr};
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, ArgMatches, CommandFactory};
-use copartition_analysis::visible;
+use copartition_analysis::escape_invisible;
 use copartition_input::Properties;
 
 use crate::commands::{Arguments, Command};
@@ -220,9 +220,9 @@ fn misused(why: &clap::Error, given: &[OsString]) -> ExitCode {
     } else if is(|given| given.starts_with("--redact")) {
         let what = why.kind().as_str().unwrap_or("the arguments are not understood");
         stderr::note(&format!("{what} (not shown because of --redact)"));
-    } else if is(|given| visible(given) != given) {
+    } else if is(|given| escape_invisible(given) != given) {
         let text = why.render().to_string();
-        text.lines().for_each(|line| eprintln!("{}", visible(line)));
+        text.lines().for_each(|line| eprintln!("{}", escape_invisible(line)));
     } else {
         let _ = why.print();
     }

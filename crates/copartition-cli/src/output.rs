@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use copartition_analysis::SCHEMA_VERSION;
 use copartition_analysis::records::Coverage;
 use copartition_analysis::report::{Report, TerminalOptions};
-use copartition_analysis::{AnalysisResult, CsvTable, RowSink, Status, is_hidden};
+use copartition_analysis::{AnalysisResult, CsvTable, RowSink, Status, is_invisible};
 use serde::Serialize;
 
 use crate::args::{Form, Plain, Printed};
@@ -47,11 +47,11 @@ struct VisibleJson<W>(W);
 impl<W: Write> Write for VisibleJson<W> {
     fn write(&mut self, json: &[u8]) -> io::Result<usize> {
         let text = if json.is_ascii() { "" } else { str::from_utf8(json).unwrap_or_default() };
-        if !text.contains(is_hidden) {
+        if !text.contains(is_invisible) {
             return self.0.write(json);
         }
         for character in text.chars() {
-            if is_hidden(character) {
+            if is_invisible(character) {
                 for unit in character.encode_utf16(&mut [0; 2]) {
                     write!(self.0, "\\u{unit:04x}")?;
                 }

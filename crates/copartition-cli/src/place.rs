@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use clap::Args;
 use copartition::{HashedInput, Placement, UNASSIGNED};
 use copartition_analysis::records::{Batch, RecordSource};
-use copartition_input::Purpose;
+use copartition_input::ReadPurpose;
 
 use crate::args::{Format, Partitioner, Shown};
 use crate::failure::{Failure, Outcome};
@@ -33,7 +33,7 @@ pub(crate) struct Place {
 
 pub(crate) fn run(args: &Place, out: &mut Out) -> Outcome {
     let resolved = args.partitioner.resolve()?;
-    let input = args.input.open()?.read_for(Purpose::EachKey);
+    let input = args.input.open()?.read_for(ReadPurpose::EachKey);
     args.partitioner.say(&resolved, args.format.format);
     let question = Question { resolved, partitions: input.count(), shown: args.shown.get() };
     let mut answers = Answers::start(&question, args.format.format, out)?;
@@ -77,7 +77,7 @@ fn one_by_one(
 ) -> Outcome<()> {
     for record in batch.records() {
         let place = || source.location(record.line);
-        let placement = question.place(record.key).map_err(|why| why.with_place(&place()))?;
+        let placement = question.place(record.key).map_err(|why| why.with_context(&place()))?;
         if placement == Placement::Refused {
             let refused = question.partitioner().partition(record.key, question.partitions);
             refused.map_err(|why| Failure::Error(format!("{}: {why}", place())))?;

@@ -4,7 +4,7 @@ use clap::Args;
 use copartition::{Error, PartitionCount};
 use copartition_analysis::records::Coverage;
 use copartition_analysis::{Analysis, PlanOptions};
-use copartition_input::Purpose;
+use copartition_input::ReadPurpose;
 
 use crate::args::{Partitioner, Printed, partition_count, resolve_with_note, say};
 use crate::failure::{Failure, Outcome};
@@ -70,7 +70,7 @@ pub(crate) fn run(args: &Plan, out: &mut Out) -> Outcome {
             WasRead { input: &args.input, coverage: Coverage::default(), skips: Skips::default() };
         return out.answer(&args.printed, page, &options.run_without_records(count)?, &read);
     }
-    let input = args.input.open()?.read_for(Purpose::Keys);
+    let input = args.input.open()?.read_for(ReadPurpose::Keys);
     let mut analysis = options.start(input.count())?;
     let read = input.read(|source| analysis.read_source(source))?;
     let plan = analysis.finish()?;

@@ -3,7 +3,7 @@
 use std::io::{self, Read};
 use std::time::Duration;
 
-use copartition_analysis::visible;
+use copartition_analysis::escape_invisible;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 /// Most inputs are read in less time, and a line would only flicker.
@@ -26,7 +26,7 @@ impl Progress {
         let style = ProgressStyle::with_template("{msg}: {percent} %, {eta} left");
         let bar = ProgressBar::with_draw_target(Some(length), ProgressDrawTarget::hidden())
             .with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()))
-            .with_message(visible(name).into_owned());
+            .with_message(escape_invisible(name).into_owned());
         Self { bar, target: (length > 0).then_some(target) }
     }
 

@@ -5,9 +5,9 @@ use std::sync::atomic::Ordering;
 
 use clap::builder::{NonEmptyStringValueParser, Resettable};
 use clap::{Arg, Args};
-use copartition_analysis::report::quoted_option;
+use copartition_analysis::report::shell_quote_option;
 use copartition_analysis::{ScanOptions, defaults, parse_timestamp_or_age};
-use copartition_input::{SampleRequest, TopicSamples, UnreadTopic};
+use copartition_input::{FailedTopic, MultiTopicSampler, SampleRequest};
 
 use crate::args::{Printed, at_least_one};
 use crate::failure::Outcome;
@@ -64,20 +64,20 @@ pub(crate) fn run(args: &Scan, out: &mut Out) -> Outcome {
         topics: args.topics.clone(),
         excluded: args.exclude.clone(),
         properties,
-        sample,
+        max_records: sample,
         since,
         timeout: args.connection.timeout,
     };
     let stopped = stopped_by_ctrl_c();
-    let topics = TopicSamples::open(request, stopped)?;
+    let topics = MultiTopicSampler::open(request, stopped)?;
     if !topics.ignored_properties().is_empty() {
         let ignored = topics.ignored_properties().join(", ");
         note(&format!("ignored properties, which librdkafka does not have: {ignored}"));
     }
-    let all = topics.left();
+    let all = topics.remaining_topics();
     note(&format!("{servers}: {all} {}", if all == 1 { "topic" } else { "topics" }));
     let mut arguments = args.connection.cluster_arguments();
-    arguments.extend(args.since.iter().map(|since| quoted_option("--since", since)));
+    arguments.extend(args.since.iter().map(|since| shell_quote_option("--since", since)));
     let options = ScanOptions {
         sample: Some(sample),
         since,
@@ -89,7 +89,7 @@ pub(crate) fn run(args: &Scan, out: &mut Out) -> Outcome {
     for (done, topic) in (1..).zip(topics) {
         match topic {
             Ok(mut sample) => scan.add_topic(&mut sample),
-            Err(UnreadTopic { name, why }) => scan.add_unreadable_topic(&name, &why),
+            Err(FailedTopic { name, error: why }) => scan.add_unreadable_topic(&name, &why),
         }
         progress.is_at(done);
     }

@@ -6,7 +6,7 @@ use std::ffi::{OsStr, OsString};
 use clap::Args;
 use copartition::key::KeyFormat;
 use copartition_analysis::{KeyDecoderRef, SchemaKey, is_raw_bytes_format};
-use copartition_input::{KeySchemas, Properties, Wanted};
+use copartition_input::{KeySchemas, Properties, SchemaSelector};
 
 use crate::failure::{Failure, Outcome};
 use crate::stderr::note;
@@ -69,8 +69,8 @@ impl Schemas {
         properties: impl FnOnce() -> Outcome<Properties>,
     ) -> Outcome<()> {
         let schemas = match (&self.schema_registry, &self.key_schema) {
-            (Some(url), _) => KeySchemas::of_registry(url, &properties()?, subjects, note),
-            (None, Some(file)) => KeySchemas::of_file(file.as_ref(), note),
+            (Some(url), _) => KeySchemas::from_registry(url, &properties()?, subjects, note),
+            (None, Some(file)) => KeySchemas::from_file(file.as_ref(), note),
             (None, None) => return Ok(()),
         };
         // Every key of an answer refers to them, until the command ends.
@@ -83,7 +83,7 @@ impl Schemas {
     /// as bytes.
     pub(crate) fn decoder(&self) -> Option<KeyDecoderRef> {
         let schemas: &'static KeySchemas = self.opened.get()?;
-        schemas.check();
+        schemas.check_connection();
         Some(KeyDecoderRef(schemas))
     }
 
@@ -110,7 +110,7 @@ impl Schemas {
             return refused("with a schema, the key must be UTF-8, got other bytes".into());
         };
         let wanted = match (subject.schema_id, &subject.subject, topic) {
-            (Some(id), ..) => Wanted::Id(id),
+            (Some(id), ..) => SchemaSelector::Id(id),
             _ if self.key_schema.is_some() => {
                 return refused(
                     "the schema's id is a part of the key bytes: add --schema-id ID. `copartition key \
@@ -118,8 +118,8 @@ impl Schemas {
                         .into(),
                 );
             }
-            (_, Some(subject), _) => Wanted::Subject(subject.clone()),
-            (_, None, Some(topic)) => Wanted::Subject(format!("{topic}-key")),
+            (_, Some(subject), _) => SchemaSelector::Subject(subject.clone()),
+            (_, None, Some(topic)) => SchemaSelector::Subject(format!("{topic}-key")),
             (None, None, None) => {
                 return refused(
                     "the key's schema must be named, such as --subject orders-key or --schema-id 7, \
@@ -128,7 +128,10 @@ impl Schemas {
                 );
             }
         };
-        schemas.keys(text, &wanted, subject.message.as_deref()).map(Some).map_err(Failure::Analysis)
+        schemas
+            .encode_key(text, &wanted, subject.message.as_deref())
+            .map(Some)
+            .map_err(Failure::Analysis)
     }
 }
 

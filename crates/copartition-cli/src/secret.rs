@@ -6,9 +6,9 @@ use std::path::Path;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{ArgMatches, Command};
 use copartition::{KeyPart, Partitioner};
-use copartition_analysis::may_be_base64;
-use copartition_analysis::report::{quoted, quoted_option};
-use copartition_input::{TokenCommand, split_login};
+use copartition_analysis::may_be_base64_fragment;
+use copartition_analysis::report::{shell_quote, shell_quote_option};
+use copartition_input::{TokenCommand, split_credentials};
 
 use crate::failure::{Failure, Outcome};
 use crate::page::names_input_file;
@@ -35,7 +35,7 @@ pub(crate) fn without_secrets(given: &[OsString], operands: &Operands<'_>, redac
                 shown_property(&word)
             }
             _ if words.last().is_some_and(|flag| flag == TOKEN_COMMAND) => {
-                quoted(&TokenCommand::shown(&word))
+                shell_quote(&TokenCommand::redact(&word))
             }
             _ if hides_next => hidden(&word),
             Some("") => "-X".into(),
@@ -44,9 +44,9 @@ pub(crate) fn without_secrets(given: &[OsString], operands: &Operands<'_>, redac
             None if redact && word.starts_with("--null-token=") => "--null-token=...".into(),
             None => match word.split_once('=') {
                 Some((TOKEN_COMMAND, text)) => {
-                    quoted_option(TOKEN_COMMAND, &TokenCommand::shown(text))
+                    shell_quote_option(TOKEN_COMMAND, &TokenCommand::redact(text))
                 }
-                _ => quoted(&split_login(&word).0),
+                _ => shell_quote(&split_credentials(&word).0),
             },
         };
         hides_next = !hides_next && (word == "-X" || redact && word == "--null-token");
@@ -98,7 +98,9 @@ pub(crate) fn shown_property(property: &str) -> String {
 fn hidden(property: &str) -> String {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
     match property.trim_start_matches('=').split_once('=') {
-        Some((name, value)) if name.chars().all(is_plain) && !may_be_base64(name, value) => {
+        Some((name, value))
+            if name.chars().all(is_plain) && !may_be_base64_fragment(name, value) =>
+        {
             format!("{name}=...")
         }
         _ => "...".into(),
@@ -113,7 +115,7 @@ pub(crate) fn without_passwords(mut why: clap::Error) -> clap::Error {
         _ => ContextKind::InvalidValue,
     };
     if let Some(ContextValue::String(word)) = why.get(kind) {
-        let word = split_login(word).0;
+        let word = split_credentials(word).0;
         why.insert(
             kind,
             ContextValue::String(if word.contains('=') { hidden(&word) } else { word }),

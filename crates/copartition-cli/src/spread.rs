@@ -2,7 +2,7 @@
 
 use clap::Args;
 use copartition_analysis::{Analysis, SimulatedAssigner, SpreadOptions, defaults};
-use copartition_input::Purpose;
+use copartition_input::ReadPurpose;
 
 use crate::args::{Partitioner, Printed};
 use crate::failure::{Failure, Outcome};
@@ -47,7 +47,7 @@ pub(crate) fn run(args: &Spread, out: &mut Out) -> Outcome {
                 .into(),
         ));
     }
-    let input = args.input.open()?.read_for(Purpose::Load);
+    let input = args.input.open()?.read_for(ReadPurpose::PartitionLoad);
     args.partitioner.say(&resolved, args.printed.format.format);
     let options = SpreadOptions {
         partitioner: Some(resolved),

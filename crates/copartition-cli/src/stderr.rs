@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use copartition_analysis::visible;
+use copartition_analysis::escape_invisible;
 
 /// An error may repeat a whole line of the input.
 const MOST_CHARACTERS: usize = 2000;
@@ -13,5 +13,5 @@ pub(crate) fn note(text: &str) {
         Some((end, _)) => (text.get(..end).unwrap_or_default(), "…"),
         None => (text, ""),
     };
-    let _ = writeln!(io::stderr(), "copartition: {}{more}", visible(text));
+    let _ = writeln!(io::stderr(), "copartition: {}{more}", escape_invisible(text));
 }

@@ -8,7 +8,7 @@ use clap::Args;
 use copartition_analysis::limits::DEFAULT_KEY_MEMORY;
 use copartition_analysis::records::Batch;
 use copartition_analysis::{Analysis, MismatchLimit, VerifyOptions};
-use copartition_input::{Detected, Fields, InputFormat, Purpose, detect};
+use copartition_input::{DetectedInput, InputFormat, ReadOptions, ReadPurpose, detect};
 
 use crate::args::{Form, Partitioner, Printed, top};
 use crate::failure::{Failure, Outcome};
@@ -80,14 +80,15 @@ const BESIDE_A_KEY: usize = 64;
 fn keys_of(path: &OsStr) -> Outcome<HashSet<Vec<u8>>> {
     let name = path.to_string_lossy();
     let file = File::open(path).map_err(|why| Failure::Error(format!("{name}: {why}")))?;
-    let format = InputFormat::of_file(&name);
-    let fields = Fields {
-        key: format.map(|_| "key".into()),
-        purpose: Purpose::EachKey,
+    let format = InputFormat::from_file_name(&name);
+    let fields = ReadOptions {
+        key_field: format.map(|_| "key".into()),
+        purpose: ReadPurpose::EachKey,
         is_file: true,
-        ..Fields::default()
+        ..ReadOptions::default()
     };
-    let Detected { mut source, note: detected, .. } = detect(None, &name, Box::new(file), &fields)?;
+    let DetectedInput { mut source, note: detected, .. } =
+        detect(None, &name, Box::new(file), &fields)?;
     let (mut batch, mut keys, mut bytes) = (Batch::new(), HashSet::new(), 0);
     while source.read(&mut batch)? {
         for key in batch.records().filter_map(|record| record.key) {

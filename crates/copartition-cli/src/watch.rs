@@ -18,7 +18,7 @@ use copartition_analysis::{
     TopicWatcher as Watched, WatchFinding, WatchedTopic, defaults, parse_timestamp_or_age,
     watch_status_report,
 };
-use copartition_input::{FollowRequest, Followed};
+use copartition_input::{FollowRequest, TopicFollower};
 use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::{register, register_conditional_shutdown};
 
@@ -94,11 +94,11 @@ pub(crate) fn run(args: &Watch, out: &mut Out) -> Outcome {
         say_version_note(&resolved);
     }
     let since = args.since.as_deref().map(parse_timestamp_or_age).transpose()?;
-    let mut followed = Followed::open(FollowRequest {
+    let mut followed = TopicFollower::open(FollowRequest {
         topics: args.topics.clone(),
         properties: args.connection.properties(None)?,
         since,
-        earlier: if is_by_own { RECORDS_TO_LEARN } else { 0 },
+        warm_up_records: if is_by_own { RECORDS_TO_LEARN } else { 0 },
         timeout: args.connection.timeout,
     })?;
     let metrics = args.listen.map(Metrics::serve).transpose()?;
@@ -109,14 +109,14 @@ pub(crate) fn run(args: &Watch, out: &mut Out) -> Outcome {
             ignored.join(", ")
         ));
     }
-    let most_keys = MOST_KEYS / followed.topics().len().max(1);
+    let most_keys = MOST_KEYS / followed.topics_mut().len().max(1);
     let shown = args.shown.get();
     let mut topics: Vec<Topic> = Vec::new();
     let mut screen = Screen::new(out, args);
     let (ended, mut batch, mut earlier) = (ended()?, Batch::new(), Batch::new());
     let [mut tick, mut check_all, mut look] = [TICK, CHECK_ALL, LOOK].map(Every::new);
     while !ended.load(Ordering::Relaxed) {
-        for topic in followed.topics().iter().skip(topics.len()) {
+        for topic in followed.topics_mut().iter().skip(topics.len()) {
             let (name, count) = (topic.name(), topic.partition_count());
             note(&format!("{name}: {} partitions now", count.get()));
             let watch = Watched::new(name, resolved, count, most_keys, &shown);
@@ -127,7 +127,7 @@ pub(crate) fn run(args: &Watch, out: &mut Out) -> Outcome {
             }));
         }
         let (mut is_idle, mut is_full) = (true, false);
-        let pairs = followed.topics().iter_mut().zip(&mut topics);
+        let pairs = followed.topics_mut().iter_mut().zip(&mut topics);
         // A topic that is still full could not be checked, and waits until it can.
         for (live, topic) in pairs.filter(|(_, topic)| !topic.watch.is_backlog_full()) {
             live.read(&mut batch, &mut earlier);
@@ -148,11 +148,11 @@ pub(crate) fn run(args: &Watch, out: &mut Out) -> Outcome {
             look.restart();
         }
         let is_all = check_all.is_due();
-        followed.check(is_all)?;
+        followed.refresh(is_all)?;
         if is_all {
             check_all.restart();
         }
-        for (live, topic) in followed.topics().iter_mut().zip(&mut topics) {
+        for (live, topic) in followed.topics_mut().iter_mut().zip(&mut topics) {
             topic.judge(live).iter().try_for_each(|finding| screen.finding(finding))?;
         }
         if is_due {

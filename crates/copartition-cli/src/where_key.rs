@@ -10,7 +10,7 @@ use copartition_analysis::records::Batch;
 use copartition_analysis::{
     PartitionCountPeriod, WhereOptions, defaults, delivery_note, is_raw_bytes_format, key_notes,
 };
-use copartition_input::{Fields, InputFormat, Purpose, open};
+use copartition_input::{InputFormat, ReadOptions, ReadPurpose, open};
 
 use crate::args::{Form, Format, Key, Partitioner, Printed, Shown, partition_count};
 use crate::failure::{Failure, Outcome};
@@ -148,12 +148,12 @@ pub(crate) fn run(args: &Where, out: &mut Out) -> Outcome {
 
 /// Answers each line at once.
 fn answer_stdin(args: &Where, question: &Question, out: &mut Out) -> Outcome {
-    let fields = Fields {
+    let fields = ReadOptions {
         null_token: args.null_token.as_ref().map(|token| token.as_encoded_bytes().to_vec()),
         key_format: args.key.format.key_format,
         exact_bytes: args.exact_bytes,
-        purpose: Purpose::EachKey,
-        ..Fields::default()
+        purpose: ReadPurpose::EachKey,
+        ..ReadOptions::default()
     };
     let stdin = Box::new(std::io::stdin().lock());
     let mut source = open(InputFormat::Lines, "stdin", stdin, &fields)?;
@@ -168,7 +168,7 @@ fn answer_stdin(args: &Where, question: &Question, out: &mut Out) -> Outcome {
             let placement = match key {
                 Some(_) => question
                     .place(key)
-                    .map_err(|why| why.with_place(&source.location(record.line)))?,
+                    .map_err(|why| why.with_context(&source.location(record.line)))?,
                 None => question.partitioner().place(None, question.partitions),
             };
             if placement == Placement::Refused && refused.is_none() {

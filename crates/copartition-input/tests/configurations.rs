@@ -1,13 +1,13 @@
 //! Reads configuration files of each syntax, and refuses hostile ones.
 
 use copartition_analysis::FileSetting;
-use copartition_input::settings_of;
+use copartition_input::parse_settings;
 
 fn read(name: &str, text: impl AsRef<[u8]>) -> Vec<String> {
     let line = |it: &FileSetting| {
         it.value_text().map_or(it.dotted_name(), |text| format!("{}={text}", it.dotted_name()))
     };
-    match settings_of(name, text.as_ref()) {
+    match parse_settings(name, text.as_ref()) {
         Ok(settings) => settings.iter().map(line).collect(),
         Err(why) => vec![why.to_string()],
     }

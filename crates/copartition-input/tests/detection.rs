@@ -13,7 +13,7 @@ use std::io::Cursor;
 use copartition::PartitionCount;
 use copartition::key::KeyFormat;
 use copartition_analysis::records::{Batch, LabelSource, LostKeys};
-use copartition_input::{DateOrder, Fields, Purpose, detect};
+use copartition_input::{DateOrder, ReadOptions, ReadPurpose, detect};
 use fastrand::Rng;
 
 use crate::scale::is_full_run;
@@ -31,12 +31,16 @@ struct Read {
     lost: Option<LostKeys>,
 }
 
-fn options() -> Fields {
+fn options() -> ReadOptions {
     let partitions = PartitionCount::try_from(12).ok();
-    Fields { partitions, purpose: Purpose::Partitions, ..Fields::default() }
+    ReadOptions {
+        partition_count: partitions,
+        purpose: ReadPurpose::KeysAndPartitions,
+        ..ReadOptions::default()
+    }
 }
 
-fn read(name: &str, input: impl Into<Vec<u8>>, fields: &Fields) -> Result<Read, String> {
+fn read(name: &str, input: impl Into<Vec<u8>>, fields: &ReadOptions) -> Result<Read, String> {
     let found = detect(None, name, Box::new(Cursor::new(input.into())), fields);
     let found = found.map_err(|why| why.to_string())?;
     let (mut source, mut batch, mut read) = (found.source, Batch::new(), Read::default());
@@ -137,8 +141,8 @@ fn every_tool_gives_the_same_records() {
     let expected = [vec![(None, Some(4))], placed(&orders)].concat();
     for [told, start, record, end] in DUMPS {
         let dump = [start, &written(record, &orders), end].concat();
-        for purpose in [Purpose::Partitions, Purpose::Load] {
-            let found = read("dump", &*dump, &Fields { purpose, ..options() }).unwrap();
+        for purpose in [ReadPurpose::KeysAndPartitions, ReadPurpose::PartitionLoad] {
+            let found = read("dump", &*dump, &ReadOptions { purpose, ..options() }).unwrap();
             assert_eq!(found.records, expected, "{record}");
             assert!(found.note.contains(told) && found.lost.is_none(), "{record}: {}", found.note);
         }
@@ -150,12 +154,15 @@ fn options_win() {
     let spark = r#"{"topic":"t","partition":4,"offset":0,"timestampType":0,"key":"YQ==","other":"b","p":7}"#;
     let first = |fields| read("in", spark, &fields).unwrap().records.remove(0);
     assert_eq!(first(options()), (Some("a".into()), Some(4)));
-    assert_eq!(first(Fields { is_key_format_given: true, ..options() }).0, Some("YQ==".into()));
-    assert_eq!(first(Fields { partition: Some("p".into()), ..options() }).1, Some(7));
-    let other = Fields { key: Some("other".into()), ..options() };
+    assert_eq!(
+        first(ReadOptions { is_key_format_explicit: true, ..options() }).0,
+        Some("YQ==".into())
+    );
+    assert_eq!(first(ReadOptions { partition_field: Some("p".into()), ..options() }).1, Some(7));
+    let other = ReadOptions { key_field: Some("other".into()), ..options() };
     assert_eq!(first(other.clone()), (Some("b".into()), Some(4)));
-    assert_eq!(first(Fields { purpose: Purpose::Load, ..other }).1, None);
-    let format = Fields { line_format: Some("%K [%p] %k: %s\\n".into()), ..options() };
+    assert_eq!(first(ReadOptions { purpose: ReadPurpose::PartitionLoad, ..other }).1, None);
+    let format = ReadOptions { line_format: Some("%K [%p] %k: %s\\n".into()), ..options() };
     let found = read("in", "-1 [3] : v\n0 [4] : v\n1 [5] a: b: c\n", &format).unwrap();
     assert_eq!(
         found.records,
@@ -209,10 +216,11 @@ fn keys_that_a_tool_changed_are_recovered_where_that_is_certain() {
 fn json_keys_of_the_console_consumer_count_as_decoded_unless_a_rule_explains_them() {
     let decoded = written("Partition:$P\t\"$K\"\t{}\n", &orders());
     assert_eq!(read("in", &*decoded, &options()).unwrap().lost.map(|it| it.lost_records), Some(40));
-    let exact = Fields { exact_bytes: true, ..options() };
+    let exact = ReadOptions { exact_bytes: true, ..options() };
     assert_eq!(read("in", decoded, &exact).unwrap().records.len(), 40);
 
-    let (rule, count) = (copartition::Rule::named("crc32").unwrap(), options().partitions.unwrap());
+    let (rule, count) =
+        (copartition::Rule::named("crc32").unwrap(), options().partition_count.unwrap());
     let json = orders().into_iter().map(|(key, _)| format!("\"{key}\""));
     let sent: Vec<_> =
         json.map(|key| (key.clone(), rule.partition(key.as_bytes(), count))).collect();
@@ -222,7 +230,7 @@ fn json_keys_of_the_console_consumer_count_as_decoded_unless_a_rule_explains_the
 
 #[test]
 fn headers_are_found_in_every_shape() {
-    let by = Fields { by: Some(LabelSource::Header("h".into())), ..options() };
+    let by = ReadOptions { group_by: Some(LabelSource::Header("h".into())), ..options() };
     for headers in [
         r#"["g","y","h","x"]"#,
         r#"{"g":"y","h":"x"}"#,
@@ -239,8 +247,8 @@ fn headers_are_found_in_every_shape() {
 fn times_are_read_in_their_usual_spellings() {
     // 2026-09-21T14:13:20Z, as `date -u -d @1790000000` prints.
     const TIME: i64 = 1_790_000_000_000;
-    let named = Fields { timestamp: Some("time".into()), ..options() };
-    let time = |text: &str, fields: &Fields| {
+    let named = ReadOptions { timestamp_field: Some("time".into()), ..options() };
+    let time = |text: &str, fields: &ReadOptions| {
         read("in.csv", format!("key,time\na,\"{text}\"\n"), fields).map(|found| found.times[0])
     };
     for (text, more) in [
@@ -271,7 +279,7 @@ fn times_are_read_in_their_usual_spellings() {
         "in.csv:2: timestamp in field time must show which number is the day (add --date-order dmy or \
          mdy), got \"01/02/2026\""
     );
-    let day_first = Fields { date_order: Some(DateOrder::DayFirst), ..named.clone() };
+    let day_first = ReadOptions { date_order: Some(DateOrder::DayFirst), ..named.clone() };
     assert_eq!(time("01/02/2026", &day_first), time("2026-02-01", &named));
     let later = read("in.csv", "key,time\na,01/02/2026\nb,01/13/2026\n", &named).unwrap();
     assert_eq!(Ok(later.times[0]), time("2026-01-02", &named));
@@ -385,7 +393,7 @@ fn a_record_with_the_word_key_is_no_header() {
 
 #[test]
 fn keys_of_several_parts_stay_whole_lines() {
-    let keys = Fields { purpose: Purpose::Keys, key_format: KeyFormat::Utf8, ..options() };
+    let keys = ReadOptions { purpose: ReadPurpose::Keys, key_format: KeyFormat::Utf8, ..options() };
     for pattern in
         ["$K:$P\n", "tenant,$P\n", "$K|$K\n", "{\"id\":\"$K\"}\n", "[$K]\n", "the key $K\n"]
     {
@@ -406,7 +414,7 @@ fn a_log_or_yaml_is_read_as_keys_only_with_a_warning() {
         ("users:\n  - ann\n  - bob\n", Some("looks like YAML")),
         ("tenant:1\n-7\nINFO\n", None),
     ] {
-        let found = read("in", text, &Fields::default()).unwrap();
+        let found = read("in", text, &ReadOptions::default()).unwrap();
         assert_eq!(found.records.len(), text.lines().count());
         let warning =
             found.warnings.first().and_then(|it| it.strip_prefix("in: ")?.split(',').next());

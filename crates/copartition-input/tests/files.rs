@@ -7,7 +7,7 @@ use copartition::key::KeyFormat;
 use copartition_analysis::limits::DEFAULT_KEY_MEMORY;
 use copartition_analysis::records::{Batch, RecordFilter};
 use copartition_analysis::{KeyDisplay, ObservedTopic, SimulatedAssigner, SpreadCounter};
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{InputFormat, ReadOptions, open};
 
 type Row = (Option<Vec<u8>>, Option<u32>, u64, u64);
 
@@ -28,14 +28,14 @@ impl Read for Dribble {
     }
 }
 
-fn read(format: InputFormat, input: &[u8], fields: &Fields) -> Result<Vec<Row>, String> {
+fn read(format: InputFormat, input: &[u8], fields: &ReadOptions) -> Result<Vec<Row>, String> {
     read_by(format, input, fields, usize::MAX)
 }
 
 fn read_by(
     format: InputFormat,
     input: &[u8],
-    fields: &Fields,
+    fields: &ReadOptions,
     step: usize,
 ) -> Result<Vec<Row>, String> {
     let input = Dribble { bytes: input.to_vec(), at: 0, step };
@@ -53,7 +53,7 @@ fn read_by(
 fn keys(
     format: InputFormat,
     input: &[u8],
-    fields: &Fields,
+    fields: &ReadOptions,
 ) -> Result<Vec<Option<Vec<u8>>>, String> {
     Ok(read(format, input, fields)?.into_iter().map(|row| row.0).collect())
 }
@@ -62,18 +62,18 @@ fn some(keys: &[&[u8]]) -> Vec<Option<Vec<u8>>> {
     keys.iter().map(|key| Some(key.to_vec())).collect()
 }
 
-fn fields(key: &str, partition: Option<&str>, weight: Option<&str>) -> Fields {
-    Fields {
-        key: Some(key.into()),
-        partition: partition.map(Into::into),
-        weight: weight.map(Into::into),
-        ..Fields::default()
+fn fields(key: &str, partition: Option<&str>, weight: Option<&str>) -> ReadOptions {
+    ReadOptions {
+        key_field: Some(key.into()),
+        partition_field: partition.map(Into::into),
+        weight_field: weight.map(Into::into),
+        ..ReadOptions::default()
     }
 }
 
 #[test]
 fn a_blank_line_is_an_empty_key_and_the_last_line_needs_no_end() {
-    let all = Fields::default();
+    let all = ReadOptions::default();
     assert_eq!(keys(InputFormat::Lines, b"a\n\nb", &all), Ok(some(&[b"a", b"", b"b"])));
     assert_eq!(keys(InputFormat::Lines, b"a\n\nb\n", &all), Ok(some(&[b"a", b"", b"b"])));
     assert_eq!(keys(InputFormat::Lines, b"\n", &all), Ok(some(&[b""])));
@@ -82,7 +82,7 @@ fn a_blank_line_is_an_empty_key_and_the_last_line_needs_no_end() {
 
 #[test]
 fn keys_stay_bytes_that_are_not_text() {
-    let all = Fields::default();
+    let all = ReadOptions::default();
     let keys = keys(InputFormat::Lines, b"\xff\0\n\xff\xfe\0\n\xc3\n", &all);
     assert_eq!(keys, Ok(some(&[b"\xff\0", b"\xff\xfe\0", b"\xc3"])));
 }
@@ -90,18 +90,25 @@ fn keys_stay_bytes_that_are_not_text() {
 #[test]
 fn a_list_of_keys_is_text_unless_exact_bytes_are_asked_for() {
     let input = b"\xef\xbb\xbfa\r\n\xef\xbb\xbfb\r\nc\rd\n";
-    let text = keys(InputFormat::Lines, input, &Fields::default());
+    let text = keys(InputFormat::Lines, input, &ReadOptions::default());
     assert_eq!(text, Ok(some(&[b"a", b"b", b"c\rd"])));
-    let exact = keys(InputFormat::Lines, input, &Fields { exact_bytes: true, ..Fields::default() });
+    let exact = keys(
+        InputFormat::Lines,
+        input,
+        &ReadOptions { exact_bytes: true, ..ReadOptions::default() },
+    );
     assert_eq!(exact, Ok(some(&[b"\xef\xbb\xbfa\r", b"\xef\xbb\xbfb\r", b"c\rd"])));
-    assert_eq!(keys(InputFormat::Lines, b"a\rb\r", &Fields::default()), Ok(some(&[b"a", b"b"])));
+    assert_eq!(
+        keys(InputFormat::Lines, b"a\rb\r", &ReadOptions::default()),
+        Ok(some(&[b"a", b"b"]))
+    );
 }
 
 #[test]
 fn spaces_and_blank_lines_at_the_end_are_kept_with_a_warning()
 -> Result<(), Box<dyn std::error::Error>> {
     let input = Box::new(&b"a \r\n\r\nb\r\n\r\n\r\n"[..]);
-    let mut source = open(InputFormat::Lines, "in", input, &Fields::default())?;
+    let mut source = open(InputFormat::Lines, "in", input, &ReadOptions::default())?;
     let mut batch = Batch::new();
     assert!(source.read(&mut batch)?);
     let keys: Vec<_> = batch.records().filter_map(|record| record.key).collect();
@@ -121,8 +128,8 @@ fn every_cut_of_the_input_gives_the_same_records() -> Result<(), String> {
     let lines = b"user-1\n\nuser-2\r\n\xff\nlast";
     let csv = b"\xef\xbb\xbfkey,weight\r\nuser-1,1\n\r\n,2\n\"a,\"\"\r\nb\",3\r\n\"c\",4";
     let ndjson = b"\xef\xbb\xbf{\"key\":\"user-1\"}\n\n{\"key\":null}\r\n{\"key\":\"\\u00e9\"}";
-    let inputs: [(InputFormat, &[u8], Fields); 3] = [
-        (InputFormat::Lines, lines, Fields::default()),
+    let inputs: [(InputFormat, &[u8], ReadOptions); 3] = [
+        (InputFormat::Lines, lines, ReadOptions::default()),
         (InputFormat::Csv, csv, fields("key", None, Some("weight"))),
         (InputFormat::Ndjson, ndjson, fields("key", None, None)),
     ];
@@ -142,7 +149,7 @@ fn every_cut_of_the_input_gives_the_same_records() -> Result<(), String> {
 fn a_line_longer_than_a_block_is_one_key() -> Result<(), String> {
     let long = vec![b'x'; 1_000_000];
     let input = [b"a\n".as_slice(), &long, b"\nb\n"].concat();
-    let found = keys(InputFormat::Lines, &input, &Fields::default())?;
+    let found = keys(InputFormat::Lines, &input, &ReadOptions::default())?;
     assert_eq!(found, some(&[b"a", &long, b"b"]));
     Ok(())
 }
@@ -151,7 +158,7 @@ fn a_line_longer_than_a_block_is_one_key() -> Result<(), String> {
 fn a_line_above_the_limit_is_refused_even_if_it_ends() -> Result<(), Box<dyn std::error::Error>> {
     let long = io::repeat(b'x').take(65 << 20);
     let input = Box::new(b"a\n".chain(long).chain(&b"\n"[..]));
-    let mut source = open(InputFormat::Lines, "in", input, &Fields::default())?;
+    let mut source = open(InputFormat::Lines, "in", input, &ReadOptions::default())?;
     assert!(source.read(&mut Batch::new())?);
     let why = source.read(&mut Batch::new()).map_err(|why| why.to_string());
     assert_eq!(why, Err("in:2: line must end within 67108864 bytes, got more".into()));
@@ -161,7 +168,7 @@ fn a_line_above_the_limit_is_refused_even_if_it_ends() -> Result<(), Box<dyn std
 #[test]
 fn many_batches_keep_their_line_numbers() -> Result<(), String> {
     let input: String = (1..=200_000).map(|line| format!("key-{line}\n")).collect();
-    let rows = read(InputFormat::Lines, input.as_bytes(), &Fields::default())?;
+    let rows = read(InputFormat::Lines, input.as_bytes(), &ReadOptions::default())?;
     assert_eq!(rows.len(), 200_000);
     for (row, line) in rows.iter().zip(1_u64..) {
         assert_eq!(row, &(Some(format!("key-{line}").into_bytes()), None, 1, line));
@@ -191,7 +198,7 @@ fn an_input_without_a_byte_has_no_records() {
                 fields("key", None, Some("n"))
             }
             InputFormat::Parquet => continue,
-            _ => Fields::default(),
+            _ => ReadOptions::default(),
         };
         assert_eq!(read(format, b"", &fields), Ok(vec![]), "{format:?}");
     }
@@ -237,9 +244,9 @@ fn kcat_envelopes_are_read_as_they_are() {
 
 #[test]
 fn the_null_token_is_a_null_key_in_every_format() {
-    let token = |fields: Fields| Fields { null_token: Some(b"NULL".to_vec()), ..fields };
+    let token = |fields: ReadOptions| ReadOptions { null_token: Some(b"NULL".to_vec()), ..fields };
     let expected = Ok(vec![None, Some(b"a".to_vec())]);
-    assert_eq!(keys(InputFormat::Lines, b"NULL\na\n", &token(Fields::default())), expected);
+    assert_eq!(keys(InputFormat::Lines, b"NULL\na\n", &token(ReadOptions::default())), expected);
     let key = token(fields("k", None, None));
     assert_eq!(keys(InputFormat::Csv, b"k\nNULL\na\n", &key), expected);
     assert_eq!(keys(InputFormat::Ndjson, b"{\"k\":\"NULL\"}\n{\"k\":\"a\"}\n", &key), expected);
@@ -247,7 +254,7 @@ fn the_null_token_is_a_null_key_in_every_format() {
 
 #[test]
 fn a_json_number_is_its_text_or_has_a_key_format() {
-    let long = Fields { key_format: KeyFormat::Long, ..fields("key", None, None) };
+    let long = ReadOptions { key_format: KeyFormat::Long, ..fields("key", None, None) };
     assert_eq!(
         keys(
             InputFormat::Ndjson,
@@ -256,13 +263,13 @@ fn a_json_number_is_its_text_or_has_a_key_format() {
         ),
         Ok(some(&[&42_i64.to_be_bytes(), &(-1_i64).to_be_bytes(), &i64::MIN.to_be_bytes()]))
     );
-    let int = Fields { key_format: KeyFormat::Int, ..fields("key", None, None) };
+    let int = ReadOptions { key_format: KeyFormat::Int, ..fields("key", None, None) };
     assert_eq!(
         keys(InputFormat::Ndjson, b"{\"key\":2147483648}", &int),
         Err("in:1: key must be a 32-bit whole number for key format int, got \"2147483648\"".into())
     );
     let of = |key_format, value: &str| {
-        let fields = Fields { key_format, ..fields("key", None, None) };
+        let fields = ReadOptions { key_format, ..fields("key", None, None) };
         keys(InputFormat::Ndjson, format!("{{\"key\":{value}}}").as_bytes(), &fields)
     };
     for (format, value, bytes) in [
@@ -375,7 +382,8 @@ fn the_error_for_an_invalid_record_has_its_line_and_value() {
 #[test]
 fn fields_that_a_format_lacks_are_named() {
     let input = b"origin,destination,origin2,twice,twice\n";
-    let asked = |format, fields: &Fields| read(format, input, fields).err().unwrap_or_default();
+    let asked =
+        |format, fields: &ReadOptions| read(format, input, fields).err().unwrap_or_default();
     assert_eq!(
         asked(InputFormat::Csv, &fields("orign", None, None)),
         "in:1: header must have a column orign, got origin, destination, origin2, twice, twice"
@@ -386,7 +394,7 @@ fn fields_that_a_format_lacks_are_named() {
          got origin, destination, origin2, twice, twice"
     );
     assert_eq!(
-        asked(InputFormat::Csv, &Fields::default()),
+        asked(InputFormat::Csv, &ReadOptions::default()),
         "in: add --key-field NAME for the field with the key, and --partition-field NAME for the one with \
          the partition, if there is one, got the fields origin, destination, origin2, twice, twice"
     );
@@ -491,7 +499,7 @@ fn utf_16_is_read_with_and_without_its_mark() {
             }
         }
     }
-    let cut = keys(InputFormat::Lines, b"\xff\xfek\0\n", &Fields::default());
+    let cut = keys(InputFormat::Lines, b"\xff\xfek\0\n", &ReadOptions::default());
     assert_eq!(cut, Err("in: UTF-16 text is incomplete".into()));
 }
 
@@ -529,7 +537,7 @@ fn a_number_must_not_have_a_plus_sign() {
         refused += u32::from(read(InputFormat::Csv, input.as_bytes(), &csv).is_err());
     }
     for format in [KeyFormat::Int, KeyFormat::Long] {
-        let fields = Fields { key_format: format, ..Fields::default() };
+        let fields = ReadOptions { key_format: format, ..ReadOptions::default() };
         refused += u32::from(read(InputFormat::Lines, b"+5\n", &fields).is_err());
     }
     assert_eq!(refused, 4);
@@ -538,11 +546,11 @@ fn a_number_must_not_have_a_plus_sign() {
 #[test]
 fn a_sample_of_keys_holds_the_same_keys_of_every_input() -> Result<(), Box<dyn std::error::Error>> {
     let n = PartitionCount::try_from(12)?;
-    let fields = Fields {
-        key: Some("k".into()),
-        partition: Some("p".into()),
+    let fields = ReadOptions {
+        key_field: Some("k".into()),
+        partition_field: Some("p".into()),
         null_token: Some(b"NO KEY".to_vec()),
-        ..Fields::default()
+        ..ReadOptions::default()
     };
     let observed =
         |keys: std::ops::Range<u32>| -> Result<ObservedTopic, Box<dyn std::error::Error>> {
@@ -573,7 +581,7 @@ fn a_sample_of_keys_keeps_the_share_of_records_without_a_key_and_the_estimates()
 -> Result<(), Box<dyn std::error::Error>> {
     let rows: String =
         (0..400_000).map(|row| format!("{}\n", if row % 4 == 0 { -1 } else { row })).collect();
-    let fields = Fields { null_token: Some(b"-1".to_vec()), ..Fields::default() };
+    let fields = ReadOptions { null_token: Some(b"-1".to_vec()), ..ReadOptions::default() };
     let mut lines = open(InputFormat::Lines, "in", Box::new(io::Cursor::new(rows)), &fields)?;
     let java = copartition::resolve("java")?;
     // The limit for exact counting is so low that their number is an estimate.

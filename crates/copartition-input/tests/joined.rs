@@ -9,7 +9,7 @@ use std::io::Cursor;
 use copartition::PartitionCount;
 use copartition_analysis::Error;
 use copartition_analysis::records::{Batch, SkippedKind};
-use copartition_input::{Fields, KeyField, Purpose, detect};
+use copartition_input::{KeyField, ReadOptions, ReadPurpose, detect};
 
 const RECORDS: [(&str, u32); 4] = [("user-1", 8), ("user-2", 8), ("user-3", 11), ("user-4", 7)];
 
@@ -20,12 +20,16 @@ struct Read {
     skipped: Vec<(SkippedKind, u64, u64)>,
 }
 
-fn options() -> Fields {
+fn options() -> ReadOptions {
     let partitions = PartitionCount::try_from(12).ok();
-    Fields { partitions, purpose: Purpose::Partitions, ..Fields::default() }
+    ReadOptions {
+        partition_count: partitions,
+        purpose: ReadPurpose::KeysAndPartitions,
+        ..ReadOptions::default()
+    }
 }
 
-fn read(text: &str, fields: &Fields) -> Result<Read, Error> {
+fn read(text: &str, fields: &ReadOptions) -> Result<Read, Error> {
     let mut source = detect(None, "in", Box::new(Cursor::new(text.to_owned())), fields)?.source;
     let (mut batch, mut records) = (Batch::new(), Vec::new());
     while source.read(&mut batch)? {
@@ -142,8 +146,8 @@ fn a_last_line_without_an_end_is_read_only_if_its_partition_proves_it() {
 
 #[test]
 fn two_topics_are_refused_with_a_named_key_too() {
-    for purpose in [Purpose::Partitions, Purpose::Load] {
-        let fields = Fields { key: Some("id".into()), purpose, ..options() };
+    for purpose in [ReadPurpose::KeysAndPartitions, ReadPurpose::PartitionLoad] {
+        let fields = ReadOptions { key_field: Some("id".into()), purpose, ..options() };
         for pattern in [
             "topic,partition,id\n§a,$P,$K\n§§b,$P,$K\n§",
             "partition,id\n§$P,$K\n§topic,id,partition\n§a,$K,$P\n§§b,$K,$P\n§",
@@ -153,7 +157,7 @@ fn two_topics_are_refused_with_a_named_key_too() {
             assert!(why.contains("must be of one topic"), "{pattern}: {why}");
         }
     }
-    let events = Fields { key: Some("id".into()), ..Fields::default() };
+    let events = ReadOptions { key_field: Some("id".into()), ..ReadOptions::default() };
     assert_eq!(read("topic,id\nsport,a\nnews,b\n", &events).unwrap().records.len(), 2);
 }
 
@@ -170,7 +174,7 @@ fn two_topics_are_refused_in_a_guessed_format_too() {
 
 #[test]
 fn events_are_the_same_in_a_table_that_was_made_for_people() {
-    let events = Fields { key: Some(KeyField::Event), ..Fields::default() };
+    let events = ReadOptions { key_field: Some(KeyField::AllFields), ..ReadOptions::default() };
     let events = |pattern| read(&written(pattern), &events).unwrap().records;
     let plain = events("customer,amount,count\n§$K,$P,1\n§");
     assert_eq!(plain.len(), 4);
@@ -200,7 +204,10 @@ fn a_change_deep_in_a_large_file_holds_for_all_later_records() {
 #[test]
 fn a_json_record_is_read_by_its_own_names_whatever_the_earlier_ones_had() {
     let usual = r#"{"key":"a","the_partition_of_it":1,"the_partition_of_us":2}"#;
-    let fields = Fields { partition: Some("the_partition_of_it".into()), ..Fields::default() };
+    let fields = ReadOptions {
+        partition_field: Some("the_partition_of_it".into()),
+        ..ReadOptions::default()
+    };
     for other in [
         r#"{"key":"b","the_partition_of_us":2,"the_partition_of_it":3}"#,
         r#"{"kez":"a","the_partition_of_it":3,"the_partition_of_us":2,"key":"b"}"#,

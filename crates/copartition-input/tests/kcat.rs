@@ -4,15 +4,19 @@ use std::io::Cursor;
 
 use copartition::{PartitionCount, Rule};
 use copartition_analysis::records::{Batch, LabelSource, RecordSource};
-use copartition_input::{Fields, Purpose, detect};
+use copartition_input::{ReadOptions, ReadPurpose, detect};
 
 type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 const CONSOLE_CONSUMER: &str = "Partition:%p\t%k\t%s\n";
 
-fn open(name: &str, dump: &[u8], fields: Fields) -> Outcome<Box<dyn RecordSource>> {
+fn open(name: &str, dump: &[u8], fields: ReadOptions) -> Outcome<Box<dyn RecordSource>> {
     let partitions = Some(PartitionCount::try_from(12)?);
-    let fields = Fields { partitions, purpose: Purpose::Partitions, ..fields };
+    let fields = ReadOptions {
+        partition_count: partitions,
+        purpose: ReadPurpose::KeysAndPartitions,
+        ..fields
+    };
     Ok(detect(None, name, Box::new(Cursor::new(dump.to_vec())), &fields)?.source)
 }
 
@@ -30,7 +34,7 @@ fn round_trip(keys: &[Vec<u8>], format: &str) -> Outcome<(Vec<Vec<u8>>, Option<S
 
     let is_console_consumer = format.starts_with("Partition:");
     let line_format = (!is_console_consumer).then(|| format.trim_end().into());
-    let mut source = open("dump", &dump, Fields { line_format, ..Fields::default() })?;
+    let mut source = open("dump", &dump, ReadOptions { line_format, ..ReadOptions::default() })?;
     let (mut batch, mut read) = (Batch::new(), Vec::new());
     while source.read(&mut batch)? {
         read.extend(batch.records().map(|record| record.key.unwrap_or_default().to_vec()));
@@ -117,7 +121,7 @@ fn a_fractional_ts_is_read_or_gets_a_warning() -> Outcome {
     ] {
         let dump = format!(r#"{{"topic":"t","partition":8,"offset":0,"ts":{ts},"key":"user-1"}}"#);
         let (mut source, mut batch) =
-            (open("dump", dump.as_bytes(), Fields::default())?, Batch::new());
+            (open("dump", dump.as_bytes(), ReadOptions::default())?, Batch::new());
         source.read(&mut batch)?;
         assert_eq!(
             batch.records().next().map(|record| record.metadata.timestamp),
@@ -135,7 +139,8 @@ fn an_empty_dump_can_be_grouped_by_anything() -> Outcome {
         [("stdin", ""), ("a.csv", ""), ("a.ndjson", ""), ("a.ndjson", "\n"), ("a.json", "[]\n")]
     {
         for by in ["header:service", "field:service", "hour", "producer-id"] {
-            let fields = Fields { by: LabelSource::from_name(by), ..Fields::default() };
+            let fields =
+                ReadOptions { group_by: LabelSource::from_name(by), ..ReadOptions::default() };
             assert!(!open(name, dump.as_bytes(), fields)?.read(&mut Batch::new())?, "{name} {by}");
         }
     }

@@ -15,7 +15,7 @@ use std::io::{self, Cursor, Read};
 use copartition::PartitionCount;
 use copartition_analysis::records::{Batch, LostKeys};
 use copartition_analysis::{Error, ErrorKind};
-use copartition_input::{Fields, Purpose, detect};
+use copartition_input::{ReadOptions, ReadPurpose, detect};
 
 type Records = Vec<(String, u32)>;
 
@@ -34,11 +34,11 @@ impl Found {
     }
 }
 
-fn read_for(purpose: Purpose) -> Fields {
-    Fields { partitions: PartitionCount::new(12), purpose, ..Fields::default() }
+fn read_for(purpose: ReadPurpose) -> ReadOptions {
+    ReadOptions { partition_count: PartitionCount::new(12), purpose, ..ReadOptions::default() }
 }
 
-fn read_from(input: impl Read + 'static, fields: &Fields) -> Result<Found, Error> {
+fn read_from(input: impl Read + 'static, fields: &ReadOptions) -> Result<Found, Error> {
     let mut detected = detect(None, "in", Box::new(input), fields)?;
     let (mut batch, mut found) = (Batch::new(), Found::default());
     while detected.source.read(&mut batch)? {
@@ -53,7 +53,7 @@ fn read_from(input: impl Read + 'static, fields: &Fields) -> Result<Found, Error
 }
 
 fn read(text: &str) -> Result<Found, Error> {
-    read_from(Cursor::new(text.to_owned()), &read_for(Purpose::Partitions))
+    read_from(Cursor::new(text.to_owned()), &read_for(ReadPurpose::KeysAndPartitions))
 }
 
 fn records_of(dump: &str) -> Records {
@@ -159,7 +159,10 @@ fn a_part_of_a_topic_is_a_proof_even_without_the_partition_count() {
     let first_partitions: Records = orders().into_iter().filter(|(_, at)| *at < 3).collect();
     for records in [third, first_partitions] {
         for partitions in [PartitionCount::new(12), None] {
-            let fields = Fields { partitions, ..read_for(Purpose::Partitions) };
+            let fields = ReadOptions {
+                partition_count: partitions,
+                ..read_for(ReadPurpose::KeysAndPartitions)
+            };
             let found = read_from(Cursor::new(written("", "$P $K", &records)), &fields);
             assert_eq!(found.unwrap().records(), records);
         }
@@ -250,7 +253,7 @@ fn only_options_that_can_read_the_input_are_offered() {
 #[test]
 fn a_label_with_its_key_is_no_name_of_a_column() {
     let text = Cursor::new("Key (6 bytes): user-1\nKey (6 bytes): user-2\n");
-    let found = detect(None, "in.csv", Box::new(text), &read_for(Purpose::Partitions));
+    let found = detect(None, "in.csv", Box::new(text), &read_for(ReadPurpose::KeysAndPartitions));
     let said = found.map_or_else(|why| why.redacted().into(), |it| it.note.unwrap_or_default());
     assert!(said.contains("print.partition") && !said.contains("user-1"), "{said}");
 }
@@ -308,7 +311,7 @@ fn printed_tables_are_read_also_when_they_are_joined() {
         assert_eq!(read(&written(header, pattern, &at_random())).unwrap().records(), at_random());
     }
     let one_column = " user_id \n---------\n user-1\n(1 row)\n";
-    let found = read_from(Cursor::new(one_column), &read_for(Purpose::Load)).unwrap();
+    let found = read_from(Cursor::new(one_column), &read_for(ReadPurpose::PartitionLoad)).unwrap();
     assert_eq!(found.keys, ["user-1"]);
 }
 
@@ -357,7 +360,7 @@ fn the_speed_of_a_pipe_does_not_decide() {
         ("+---------+\n| user_id |\n+---------+\n", "| $W |", true),
         ("orders\nkey,partition\n", "$K,$P", false),
     ] {
-        let (text, fields) = (written(header, pattern, &orders()), read_for(Purpose::EachKey));
+        let (text, fields) = (written(header, pattern, &orders()), read_for(ReadPurpose::EachKey));
         let slow = read_from(Slow(Cursor::new(text.clone())), &fields).map_err(|it| it.to_string());
         assert_eq!(slow, read_from(Cursor::new(text), &fields).map_err(|it| it.to_string()));
         assert_eq!(slow.ok().map(|it| it.keys), is_read.then(|| keys.clone()), "{header}{pattern}");
@@ -379,7 +382,7 @@ fn what_is_no_list_of_keys_is_named() {
         (b"+--------+\n| user-1 |\n| user-2 |\n+--------+\n", "a printed table"),
         (b"CreateTime:1790000000000 : user-1 : v\n", "partitions, offsets or times"),
     ] {
-        for purpose in [Purpose::Load, Purpose::EachKey] {
+        for purpose in [ReadPurpose::PartitionLoad, ReadPurpose::EachKey] {
             let why = read_from(Cursor::new(input.to_vec()), &read_for(purpose)).unwrap_err();
             assert!(why.to_string().contains(what), "{why}");
         }
@@ -491,13 +494,16 @@ fn the_first_partitions_of_a_mixed_topic_are_a_proof() {
 fn a_short_list_of_keys_with_numbers_is_a_list() {
     for pattern in ["tenant:$P:user:$O", "2024-01-01 10:00:1$O", "$K:$P:$O"] {
         let text = written("", pattern, &at_random()[..8]);
-        for purpose in [Purpose::EachKey, Purpose::Load, Purpose::Keys] {
+        for purpose in [ReadPurpose::EachKey, ReadPurpose::PartitionLoad, ReadPurpose::Keys] {
             let found = read_from(Cursor::new(text.clone()), &read_for(purpose)).unwrap();
             assert_eq!(found.keys, text.lines().collect::<Vec<_>>());
         }
     }
     let text = "a/partition=3\nb/partition=4\n-----\n";
-    assert_eq!(read_from(Cursor::new(text), &read_for(Purpose::EachKey)).unwrap().keys.len(), 3);
+    assert_eq!(
+        read_from(Cursor::new(text), &read_for(ReadPurpose::EachKey)).unwrap().keys.len(),
+        3
+    );
 }
 
 #[test]
@@ -509,7 +515,7 @@ fn the_only_possible_columns_need_no_proof_if_java_fits_or_partitions_are_ignore
     );
     assert_eq!(read(&written("", "$P\t$K", &orders()[..1])).unwrap().records(), orders()[..1]);
     let text = Cursor::new(written("", "$P\t$K", &at_random()));
-    assert_eq!(read_from(text, &read_for(Purpose::EachKey)).unwrap().records(), at_random());
+    assert_eq!(read_from(text, &read_for(ReadPurpose::EachKey)).unwrap().records(), at_random());
 }
 
 #[test]

@@ -3,13 +3,13 @@
 #![expect(clippy::unwrap_used, reason = "a test must stop if its file cannot be read")]
 
 use copartition_analysis::{AnalysisResult, CheckConfigOptions, CheckedConfig};
-use copartition_input::settings_of;
+use copartition_input::parse_settings;
 
 const ROUND_ROBIN: &str = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
 const DOTNET: &str = "confluent-kafka-dotnet";
 
 fn checked(client: &str, name: &str, text: &str, arguments: &[&str]) -> CheckedConfig {
-    let file = settings_of(name, text.replace("RR", ROUND_ROBIN).as_bytes()).unwrap();
+    let file = parse_settings(name, text.replace("RR", ROUND_ROBIN).as_bytes()).unwrap();
     let settings = arguments.iter().map(|text| text.replace("RR", ROUND_ROBIN)).collect();
     CheckConfigOptions { settings, target_partitioner: None }.run_with_file(client, &file).unwrap()
 }

@@ -6,7 +6,7 @@ use std::io::{self, Read, Write};
 
 use copartition::key::KeyFormat;
 use copartition_analysis::records::{Batch, LabelSource, LostKeys, RecordMetadata, RecordSource};
-use copartition_input::{Fields, InputFormat, Purpose, open};
+use copartition_input::{InputFormat, ReadOptions, ReadPurpose, open};
 
 type Result<T, E = Box<dyn std::error::Error>> = std::result::Result<T, E>;
 
@@ -54,7 +54,7 @@ fn read_by(
     name: &str,
     format: InputFormat,
     input: &[u8],
-    fields: &Fields,
+    fields: &ReadOptions,
     step: usize,
 ) -> Result<Read1, String> {
     let text = |why: copartition_analysis::Error| why.to_string();
@@ -86,11 +86,11 @@ fn read_all(mut source: Box<dyn RecordSource>) -> Result<Read1, String> {
     })
 }
 
-fn read(format: InputFormat, input: &[u8], fields: &Fields) -> Result<Read1, String> {
+fn read(format: InputFormat, input: &[u8], fields: &ReadOptions) -> Result<Read1, String> {
     read_by("in", format, input, fields, usize::MAX)
 }
 
-fn error(format: InputFormat, input: &[u8], fields: &Fields) -> String {
+fn error(format: InputFormat, input: &[u8], fields: &ReadOptions) -> String {
     read(format, input, fields).err().unwrap_or_else(|| "no error".into())
 }
 
@@ -168,7 +168,7 @@ fn kcat_envelopes_lose_nothing_and_need_no_field() -> Result<()> {
     let expected: Vec<_> = all_sent().into_iter().filter(is_committed).collect();
     assert_eq!(expected.len(), 21);
     for format in [InputFormat::Kcat, InputFormat::Ndjson] {
-        let found = read(format, &input, &Fields::default())?;
+        let found = read(format, &input, &ReadOptions::default())?;
         assert_eq!(sorted(sent(&found)), expected, "{format:?}");
         assert_eq!(found.warnings, [""; 0]);
     }
@@ -189,7 +189,7 @@ fn the_console_consumer_only_loses_tabs_and_line_ends() -> Result<()> {
     let found = read(
         InputFormat::ConsoleConsumer,
         &data("console-consumer-4.1.0.txt")?,
-        &Fields::default(),
+        &ReadOptions::default(),
     )?;
     assert_eq!(sorted(sent(&found)), expected);
     assert_eq!(
@@ -205,7 +205,7 @@ fn the_console_consumer_only_loses_tabs_and_line_ends() -> Result<()> {
     let old = read(
         InputFormat::ConsoleConsumer,
         &data("console-consumer-2.3.1.txt")?,
-        &Fields::default(),
+        &ReadOptions::default(),
     )?;
     assert_eq!(old.records.len(), 22);
     assert!(old.records.iter().all(|(sent, _)| sent.partition.is_none() && sent.offset.is_none()));
@@ -218,7 +218,7 @@ fn the_console_consumer_only_loses_tabs_and_line_ends() -> Result<()> {
 
 #[test]
 fn the_console_consumers_other_columns_are_detected() -> Result<()> {
-    let null = Fields { null_token: Some(b"NULL".to_vec()), ..Fields::default() };
+    let null = ReadOptions { null_token: Some(b"NULL".to_vec()), ..ReadOptions::default() };
     let found =
         read(InputFormat::ConsoleConsumer, &data("console-consumer-4.1.0-epoch.txt")?, &null)?;
     let found_sent = sorted(sent(&found));
@@ -231,7 +231,7 @@ fn the_console_consumers_other_columns_are_detected() -> Result<()> {
     assert_eq!(tombstones.count(), 2);
     assert_eq!(found.warnings, [CONTINUED, CUT_KEYS]);
 
-    let load = Fields { purpose: Purpose::Load, ..null.clone() };
+    let load = ReadOptions { purpose: ReadPurpose::PartitionLoad, ..null.clone() };
     let text =
         read(InputFormat::ConsoleConsumer, &data("console-consumer-4.1.0-text.txt")?, &load)?;
     assert!(keys(&text).contains(&Some("\u{fffd}\0\u{fffd}".as_bytes())));
@@ -258,8 +258,8 @@ fn the_console_consumers_other_columns_are_detected() -> Result<()> {
 #[test]
 fn records_are_grouped_by_what_the_tools_print() -> Result<()> {
     use InputFormat::{ConsoleConsumer, Csv, Kcat, Ndjson};
-    let labels = |format, input: &[u8], fields: &Fields, by| -> Result<Vec<(String, usize)>> {
-        let found = read(format, input, &Fields { by: Some(by), ..fields.clone() })?;
+    let labels = |format, input: &[u8], fields: &ReadOptions, by| -> Result<Vec<(String, usize)>> {
+        let found = read(format, input, &ReadOptions { group_by: Some(by), ..fields.clone() })?;
         let of = |at| found.records.iter().filter(|(_, log)| log.label == Some(at)).count();
         Ok((0..).zip(found.labels.iter().cloned()).map(|(at, label)| (label, of(at))).collect())
     };
@@ -268,7 +268,7 @@ fn records_are_grouped_by_what_the_tools_print() -> Result<()> {
         found.sort_unstable();
         assert_eq!(found, expected);
     };
-    let none = Fields::default();
+    let none = ReadOptions::default();
     let (kcat, console) = (data("kcat-1.7.1.ndjson")?, data("console-consumer-4.1.0.txt")?);
     let service = || LabelSource::Header("service".into());
     // The last header of a name counts, and one without a value is null.
@@ -280,7 +280,11 @@ fn records_are_grouped_by_what_the_tools_print() -> Result<()> {
         let hours = [("2026-01-01T00:00Z", 18), ("2026-01-01T01:00Z", 3)];
         is(&labels(format, input, &none, LabelSource::Hour)?, &hours);
     }
-    let key = Fields { key: Some("k".into()), timestamp: Some("t".into()), ..Fields::default() };
+    let key = ReadOptions {
+        key_field: Some("k".into()),
+        timestamp_field: Some("t".into()),
+        ..ReadOptions::default()
+    };
     let csv = b"k,s,t\na,x,0\nb,,3600000\nc,x,\n";
     is(&labels(Csv, csv, &key, LabelSource::Field("s".into()))?, &[("", 1), ("x", 2)]);
     let ndjson = b"{\"k\":\"a\",\"s\":\"x\",\"t\":0}\n{\"k\":\"b\",\"s\":7}\n{\"k\":\"c\"}\n";
@@ -298,13 +302,17 @@ fn records_are_grouped_by_what_the_tools_print() -> Result<()> {
         error(
             InputFormat::Lines,
             &kcat,
-            &Fields { by: Some(LabelSource::Hour), ..Fields::default() }
+            &ReadOptions { group_by: Some(LabelSource::Hour), ..ReadOptions::default() }
         ),
         "in: one key per line has nothing for --by; name another format with --input"
     );
     let without = b"CreateTime:1\tPartition:0\ta\tb\n";
     assert_eq!(
-        error(ConsoleConsumer, without, &Fields { by: Some(service()), ..Fields::default() }),
+        error(
+            ConsoleConsumer,
+            without,
+            &ReadOptions { group_by: Some(service()), ..ReadOptions::default() }
+        ),
         "in:1: headers must be printed (print.headers=true) to group records by them, got none"
     );
     Ok(())
@@ -318,9 +326,9 @@ fn reads_of_any_size_give_the_same_records() -> Result<()> {
         (InputFormat::ConsoleConsumer, "console-consumer-4.1.0.txt"),
     ] {
         let input = data(name)?;
-        let whole = sent(&read(format, &input, &Fields::default())?);
+        let whole = sent(&read(format, &input, &ReadOptions::default())?);
         for step in [1, 2, 3, 7, 64, 1000] {
-            let found = read_by("in", format, &input, &Fields::default(), step)?;
+            let found = read_by("in", format, &input, &ReadOptions::default(), step)?;
             assert_eq!(sent(&found), whole, "{name} by {step}");
             compared += 1;
         }
@@ -345,23 +353,23 @@ fn records_with_decoded_keys_are_left_out_and_counted() -> Result<()> {
         let line =
             |members| format!(r#"{{"topic":"t","partition":0,"offset":0,"ts":1,{members}}}"#);
         let input = line(members) + &line(r#""key":"b""#);
-        let found = read(InputFormat::Kcat, input.as_bytes(), &Fields::default())?;
+        let found = read(InputFormat::Kcat, input.as_bytes(), &ReadOptions::default())?;
         assert_eq!(keys(&found), [Some(&b"b"[..])], "{members}");
         assert_eq!(
             found.lost,
             Some(LostKeys { lost_records: 1, keyed_records: 2, reason: why }),
             "{members}"
         );
-        let each = Fields { purpose: Purpose::EachKey, ..Fields::default() };
+        let each = ReadOptions { purpose: ReadPurpose::EachKey, ..ReadOptions::default() };
         let refused = error(InputFormat::Kcat, input.as_bytes(), &each);
         assert!(refused.starts_with("in:1: key must be the bytes that were sent"), "{refused}");
     }
-    let own = Fields { key: Some("m.key".into()), ..Fields::default() };
+    let own = ReadOptions { key_field: Some("m.key".into()), ..ReadOptions::default() };
     let line = br#"{"m":{"key":"a","keySchemaId":7}}"#;
     assert_eq!(read(InputFormat::Ndjson, line, &own)?.lost.map(|it| it.reason), Some(decoded));
     let unset = br#"{"m":{"key":"a","keySchemaId":null},"keySchemaId":5}"#;
     assert_eq!(read(InputFormat::Ndjson, unset, &own).map(|read| read.records.len()), Ok(1));
-    let hex = Fields { key_format: KeyFormat::Hex, ..own };
+    let hex = ReadOptions { key_format: KeyFormat::Hex, ..own };
     let line = br#"{"m":{"key":"0000000007aa","keySchemaId":7}}"#;
     assert_eq!(read(InputFormat::Ndjson, line, &hex).map(|read| read.records.len()), Ok(1));
     Ok(())
@@ -369,13 +377,13 @@ fn records_with_decoded_keys_are_left_out_and_counted() -> Result<()> {
 
 #[test]
 fn json_without_a_usual_key_field_or_of_two_topics_is_refused() {
-    let fields = Fields::default();
+    let fields = ReadOptions::default();
     assert_eq!(
         error(InputFormat::Ndjson, b"{\"id\":\"a\",\"p\":1}\n", &fields),
         "in: add --key-field NAME for the field with the key, and --partition-field NAME for the one \
          with the partition, if there is one, got the fields id, p"
     );
-    let named = Fields { partition: Some("p".into()), ..fields.clone() };
+    let named = ReadOptions { partition_field: Some("p".into()), ..fields.clone() };
     assert_eq!(
         error(InputFormat::ConsoleConsumer, b"", &named),
         "in: input format must be csv, tsv, ndjson or parquet to have a field p, got console-consumer"
@@ -397,14 +405,14 @@ fn json_without_a_usual_key_field_or_of_two_topics_is_refused() {
 
 #[test]
 fn own_fields_say_offset_time_and_value() -> Result<()> {
-    let fields = Fields {
-        key: Some("k".into()),
-        partition: Some("p".into()),
-        offset: Some("o".into()),
-        timestamp: Some("t".into()),
-        value: Some("v".into()),
+    let fields = ReadOptions {
+        key_field: Some("k".into()),
+        partition_field: Some("p".into()),
+        offset_field: Some("o".into()),
+        timestamp_field: Some("t".into()),
+        value_field: Some("v".into()),
         null_token: Some(b"\\N".to_vec()),
-        ..Fields::default()
+        ..ReadOptions::default()
     };
     let sent_as = |key: Option<&[u8]>, partition, offset, timestamp, value| Sent {
         partition,
@@ -469,7 +477,7 @@ fn a_dump_of_the_log_tells_keys_by_their_length() -> Result<()> {
     let aborted = "in: transactions that were aborted, whose records are counted too: 1";
     let lost = "in: keys with U+FFFD, which tools print for bytes that are not UTF-8; their partitions \
                 are probably wrong: 1";
-    let load = Fields { purpose: Purpose::Load, ..Fields::default() };
+    let load = ReadOptions { purpose: ReadPurpose::PartitionLoad, ..ReadOptions::default() };
     for version in ["2.8.2", "4.1.0"] {
         let input = data(&format!("dump-log-{version}.txt"))?;
         let found = read(InputFormat::DumpLog, &input, &load)?;
@@ -493,9 +501,11 @@ fn no_cut_of_a_dump_is_taken_for_a_whole_one() -> Result<()> {
     let mut ends = 0;
     for end in 1..input.len() {
         let cut = input.get(..end).unwrap_or_default();
-        if let Ok(found) =
-            read(InputFormat::DumpLog, cut, &Fields { exact_bytes: true, ..Fields::default() })
-        {
+        if let Ok(found) = read(
+            InputFormat::DumpLog,
+            cut,
+            &ReadOptions { exact_bytes: true, ..ReadOptions::default() },
+        ) {
             let next = input.get(end..).unwrap_or_default();
             let behind = [&b"baseOffset: "[..], b"\nbaseOffset: ", b"Dumping", b"\nDumping"];
             let count = found.records.len();
@@ -516,7 +526,7 @@ fn no_cut_of_a_dump_is_taken_for_a_whole_one() -> Result<()> {
 fn a_malformed_dump_is_named_with_its_line() {
     let dump = |rest: &str| {
         let input = format!("Dumping t-0/0.log\nLog starting offset: 0\n{rest}");
-        error(InputFormat::DumpLog, input.as_bytes(), &Fields::default())
+        error(InputFormat::DumpLog, input.as_bytes(), &ReadOptions::default())
     };
     let record = "| offset: 0 CreateTime: 1 keySize: 3 valueSize: 2 sequence: 0 headerKeys: []";
     let batch = "baseOffset: 0 lastOffset: 0 count: 1 producerId: -1 isControl: false\n";
@@ -554,7 +564,7 @@ fn a_malformed_dump_is_named_with_its_line() {
         assert_eq!(dump(&rest), expected, "{rest}");
     }
     assert_eq!(
-        error(InputFormat::DumpLog, b"user-1\n", &Fields::default()),
+        error(InputFormat::DumpLog, b"user-1\n", &ReadOptions::default()),
         "in:1: line must be what kafka-dump-log prints, which starts with Dumping and a file, got \
          \"user-1\""
     );
@@ -573,7 +583,7 @@ fn a_dump_says_its_partition_in_the_folder_and_may_have_decoded_keys() -> Result
         ("data/", None),
     ] {
         let input = format!("Dumping {folder}0.log\n{record} key: 12345678 payload: xy\n");
-        let found = read(InputFormat::DumpLog, input.as_bytes(), &Fields::default())?;
+        let found = read(InputFormat::DumpLog, input.as_bytes(), &ReadOptions::default())?;
         let partitions: Vec<_> = found.records.iter().map(|(sent, _)| sent.partition).collect();
         assert_eq!(partitions, [partition], "{folder}");
     }
@@ -581,7 +591,7 @@ fn a_dump_says_its_partition_in_the_folder_and_may_have_decoded_keys() -> Result
         "Dumping t-0/0.log\n{record} key: 42 payload: xy\n{record} key: -1 payload: x\ny\n\
          Dumping t-0/0.index\noffset: 0 position: 0\nMismatches in :t-0/0.index\n  Index offset: 0\n"
     );
-    let long = Fields { key_format: KeyFormat::Long, ..Fields::default() };
+    let long = ReadOptions { key_format: KeyFormat::Long, ..ReadOptions::default() };
     let found = read(InputFormat::DumpLog, input.as_bytes(), &long)?;
     let expected = [42_i64, -1].map(i64::to_be_bytes);
     assert_eq!(keys(&found), expected.each_ref().map(|key| Some(key.as_slice())));
@@ -599,7 +609,7 @@ fn a_dumped_key_of_a_million_lines_is_read_in_linear_time() -> Result<()> {
         "]x".repeat(500_000),
         " ".repeat(500_000),
     );
-    let exact = Fields { exact_bytes: true, ..Fields::default() };
+    let exact = ReadOptions { exact_bytes: true, ..ReadOptions::default() };
     let found = read(InputFormat::DumpLog, input.as_bytes(), &exact)?;
     assert!(keys(&found) == [Some(key.as_bytes())]);
     Ok(())
@@ -623,7 +633,7 @@ fn compressed_files_are_read_whole_or_not_at_all() -> Result<()> {
         ("in.zst", include_bytes!("data/keys-frames.zst").to_vec()),
     ];
     let read = |name: &str, input: &[u8]| {
-        read_by(name, InputFormat::Lines, input, &Fields::default(), usize::MAX)
+        read_by(name, InputFormat::Lines, input, &ReadOptions::default(), usize::MAX)
     };
     let mut cuts = 0;
     for (name, input) in inputs {
@@ -656,7 +666,7 @@ fn compressed_files_are_read_whole_or_not_at_all() -> Result<()> {
         ("a.gz", None),
         ("csv", None),
     ] {
-        assert_eq!(InputFormat::of_file(name), format, "{name}");
+        assert_eq!(InputFormat::from_file_name(name), format, "{name}");
     }
     Ok(())
 }
@@ -665,14 +675,14 @@ fn compressed_files_are_read_whole_or_not_at_all() -> Result<()> {
 #[ignore = "is slow: `cargo xtask test --full` runs it"]
 fn a_line_of_100_megabytes_is_refused_and_a_key_of_one_is_read() -> Result<()> {
     let mut checked = 0;
-    let own = Fields { key: Some("k".into()), ..Fields::default() };
+    let own = ReadOptions { key_field: Some("k".into()), ..ReadOptions::default() };
     for (format, fields, start, what) in [
-        (InputFormat::Lines, &Fields::default(), "a\n", "line"),
+        (InputFormat::Lines, &ReadOptions::default(), "a\n", "line"),
         (InputFormat::Csv, &own, "k\n", "row"),
         (InputFormat::Tsv, &own, "k\n", "row"),
         (InputFormat::Ndjson, &own, "{\"k\":\"a\"}\n{\"k\":\"", "record"),
-        (InputFormat::Kcat, &Fields::default(), "{\"key\":null}\n{\"key\":\"", "record"),
-        (InputFormat::ConsoleConsumer, &Fields::default(), "a\tb\n", "line"),
+        (InputFormat::Kcat, &ReadOptions::default(), "{\"key\":null}\n{\"key\":\"", "record"),
+        (InputFormat::ConsoleConsumer, &ReadOptions::default(), "a\tb\n", "line"),
     ] {
         let input = start.as_bytes().chain(io::repeat(b'x').take(100_000_000));
         let mut source = open(format, "in", Box::new(input), fields)?;
@@ -692,11 +702,11 @@ fn a_line_of_100_megabytes_is_refused_and_a_key_of_one_is_read() -> Result<()> {
     let key = "k".repeat(1_000_000);
     let kcat = format!(r#"{{"topic":"t","partition":0,"offset":0,"ts":1,"key":"{key}"}}"#);
     for (format, input, fields) in [
-        (InputFormat::Lines, key.clone(), &Fields::default()),
+        (InputFormat::Lines, key.clone(), &ReadOptions::default()),
         (InputFormat::Csv, format!("k\n\"{key}\"\n"), &own),
         (InputFormat::Ndjson, format!("{{\"k\":\"{key}\"}}"), &own),
-        (InputFormat::Kcat, kcat, &Fields::default()),
-        (InputFormat::ConsoleConsumer, format!("Offset:0\t{key}\tv\n"), &Fields::default()),
+        (InputFormat::Kcat, kcat, &ReadOptions::default()),
+        (InputFormat::ConsoleConsumer, format!("Offset:0\t{key}\tv\n"), &ReadOptions::default()),
     ] {
         let found = read(format, input.as_bytes(), fields)?;
         assert_eq!(keys(&found), [Some(key.as_bytes())], "{format:?}");
@@ -708,12 +718,12 @@ fn a_line_of_100_megabytes_is_refused_and_a_key_of_one_is_read() -> Result<()> {
 fn garbage_is_refused_by_every_format_that_has_a_shape() {
     let garbage: Vec<u8> =
         (0..10_000_u32).map(|i| (i.wrapping_mul(2_654_435_761) >> 13) as u8).collect();
-    let own = Fields { key: Some("k".into()), ..Fields::default() };
+    let own = ReadOptions { key_field: Some("k".into()), ..ReadOptions::default() };
     let mut refused = 0;
     for format in InputFormat::ALL {
         let fields = match format {
             InputFormat::Csv | InputFormat::Tsv | InputFormat::Ndjson => &own,
-            _ => &Fields::default(),
+            _ => &ReadOptions::default(),
         };
         let read = read(format, &garbage, fields);
         match format {
@@ -748,7 +758,7 @@ fn a_malformed_line_of_the_console_consumer_is_named() {
         ("just text\n", format!("in:1: {NO_TAB}. {HOW_TO_DUMP}")),
     ] {
         assert_eq!(
-            error(InputFormat::ConsoleConsumer, input.as_bytes(), &Fields::default()),
+            error(InputFormat::ConsoleConsumer, input.as_bytes(), &ReadOptions::default()),
             expected
         );
     }
@@ -756,7 +766,7 @@ fn a_malformed_line_of_the_console_consumer_is_named() {
     let perhaps = read(
         InputFormat::ConsoleConsumer,
         b"Offset:0\ta:b\tk\tx\nOffset:1\tc:d\tl\ty\n",
-        &Fields::default(),
+        &ReadOptions::default(),
     );
     let warnings = perhaps.map(|read| read.warnings);
     let expected = "in: the text before the key's column was read as headers (print.headers)";
@@ -773,7 +783,7 @@ mod parquet {
 
     const FILES: [&str; 5] = ["none", "snappy", "gzip", "zstd", "lz4"];
 
-    fn read(path: &str, fields: &Fields) -> Result<Read1, String> {
+    fn read(path: &str, fields: &ReadOptions) -> Result<Read1, String> {
         let file = File::open(path).map_err(|why| format!("{path}: {why}"))?;
         read_all(open_parquet("in", file, fields).map_err(|why| why.to_string())?.source)
     }
@@ -783,19 +793,19 @@ mod parquet {
         format!("{folder}/pyarrow-26.0.1-{compression}.parquet")
     }
 
-    fn fields(key: &str) -> Fields {
-        Fields { key: Some(key.into()), ..Fields::default() }
+    fn fields(key: &str) -> ReadOptions {
+        ReadOptions { key_field: Some(key.into()), ..ReadOptions::default() }
     }
 
     #[test]
     fn columns_of_every_writer_are_read_by_name() -> Result<()> {
-        let asked = Fields {
-            partition: Some("log.partition".into()),
-            weight: Some("count".into()),
-            offset: Some("log.offset".into()),
-            timestamp: Some("time".into()),
-            value: Some("value".into()),
-            by: Some(LabelSource::Field("text".into())),
+        let asked = ReadOptions {
+            partition_field: Some("log.partition".into()),
+            weight_field: Some("count".into()),
+            offset_field: Some("log.offset".into()),
+            timestamp_field: Some("time".into()),
+            value_field: Some("value".into()),
+            group_by: Some(LabelSource::Field("text".into())),
             ..fields("key")
         };
         for compression in FILES {
@@ -821,7 +831,7 @@ mod parquet {
     #[test]
     fn a_column_of_numbers_is_text_or_has_a_key_format() -> Result<()> {
         let first = |column: &str, key_format| {
-            let found = read(&path("snappy"), &Fields { key_format, ..fields(column) })?;
+            let found = read(&path("snappy"), &ReadOptions { key_format, ..fields(column) })?;
             Ok::<_, String>(found.records.first().and_then(|(sent, _)| sent.key.clone()))
         };
         assert_eq!(first("id", KeyFormat::Utf8)?, Some(b"-60".to_vec()));
@@ -847,7 +857,7 @@ mod parquet {
     #[test]
     fn a_logical_type_is_its_value_and_not_what_is_stored() -> Result<()> {
         let first = |column: &str, key_format| {
-            let found = read(&path("types"), &Fields { key_format, ..fields(column) })?;
+            let found = read(&path("types"), &ReadOptions { key_format, ..fields(column) })?;
             Ok::<_, String>(found.records.first().and_then(|(sent, _)| sent.key.clone()))
         };
         for (column, text) in [
@@ -875,10 +885,10 @@ mod parquet {
 
     #[test]
     fn errors_name_the_problem() {
-        let error = |fields: &Fields| read(&path("none"), fields).err().unwrap_or_default();
+        let error = |fields: &ReadOptions| read(&path("none"), fields).err().unwrap_or_default();
         let columns = "key, text, id, short, half, even, uuid, log.partition, log.offset, time, value, \
                        list.list.element, count";
-        assert_eq!(error(&Fields::default()), "");
+        assert_eq!(error(&ReadOptions::default()), "");
         assert_eq!(
             error(&fields("kee")),
             format!("in: file must have a column kee, got {columns}")
@@ -887,13 +897,15 @@ mod parquet {
             error(&fields("list.list.element")),
             "in: column list.list.element must have one value per row, got a list"
         );
-        let partition = |column: &str| Fields { partition: Some(column.into()), ..fields("key") };
+        let partition =
+            |column: &str| ReadOptions { partition_field: Some(column.into()), ..fields("key") };
         let wanted = |column| {
             format!("in:1: partition in field {column} must be a whole number of 0 or more, got")
         };
         assert_eq!(error(&partition("id")), format!("{} -60", wanted("id")));
         assert_eq!(error(&partition("text")), format!("{} \"user-0\"", wanted("text")));
-        let time = |column: &str| Fields { timestamp: Some(column.into()), ..fields("key") };
+        let time =
+            |column: &str| ReadOptions { timestamp_field: Some(column.into()), ..fields("key") };
         assert!(error(&time("text")).ends_with("got \"user-0\""));
         assert_eq!(
             super::error(InputFormat::Parquet, b"PAR1", &fields("key")),
@@ -953,10 +965,10 @@ mod parquet {
 
     #[test]
     fn a_damaged_file_is_an_error_and_never_ends_the_process() -> Result<()> {
-        let asked = Fields {
-            partition: Some("log.partition".into()),
-            timestamp: Some("time".into()),
-            value: Some("value".into()),
+        let asked = ReadOptions {
+            partition_field: Some("log.partition".into()),
+            timestamp_field: Some("time".into()),
+            value_field: Some("value".into()),
             ..fields("key")
         };
         let folder = std::env::temp_dir().join(format!("copartition-{}", std::process::id()));

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 type LoginModule = (String, Vec<(String, String)>);
 
 /// Parses `a.b.LoginModule required name="value" ...;`. If there are several, Java uses the first.
-pub(crate) fn login_module(jaas: &str) -> Option<LoginModule> {
+pub(crate) fn parse_login_module(jaas: &str) -> Option<LoginModule> {
     let mut words = jaas_words(jaas)?.into_iter();
     let (module, flag) = (words.next()?, words.next()?);
     let flags = ["required", "requisite", "sufficient", "optional"];

@@ -3,11 +3,11 @@
 use std::ffi::OsStr;
 use std::sync::Arc;
 
-use copartition_message::{Error, may_be_base64};
+use copartition_message::{Error, may_be_base64_fragment};
 
-use crate::providers::Providers;
+use crate::config_providers::ConfigProviders;
 use crate::token::TokenCommand;
-use crate::{lines, text};
+use crate::{properties_syntax, text_file};
 
 /// The settings of a client, from files and single arguments. If a name is set several times, the
 /// last one wins.
@@ -29,7 +29,7 @@ use crate::{lines, text};
 /// ```
 #[derive(Clone, Default)]
 pub struct Properties {
-    given: Vec<Property>,
+    entries: Vec<Property>,
     /// The places in `given` of values that a config provider did not give, each with the reason.
     unresolved: Vec<(usize, String)>,
     pub(crate) token_command: Option<Arc<TokenCommand>>,
@@ -44,7 +44,7 @@ pub struct Property {
     pub value: String,
     /// Whether it is from a file. Other programs may use the file too, so that an unknown name
     /// there is not an error.
-    pub in_file: bool,
+    pub is_from_file: bool,
 }
 
 impl Properties {
@@ -55,11 +55,12 @@ impl Properties {
     ///
     /// As for `add_file`, and a file that cannot be read or is above 4 MiB.
     pub fn read_file(&mut self, path: &OsStr) -> Result<(), Error> {
-        let (name, before) = (path.to_string_lossy(), self.given.len());
-        self.add_file(&name, &text::read(path)?)?;
-        let mut providers = Providers::new(self.given.iter().map(|it| (&*it.name, &*it.value)));
-        for (at, given) in self.given.iter_mut().enumerate().skip(before) {
-            match providers.resolved(&given.value) {
+        let (name, before) = (path.to_string_lossy(), self.entries.len());
+        self.add_file(&name, &text_file::read_bytes(path)?)?;
+        let mut providers =
+            ConfigProviders::new(self.entries.iter().map(|it| (&*it.name, &*it.value)));
+        for (at, given) in self.entries.iter_mut().enumerate().skip(before) {
+            match providers.resolve_references(&given.value) {
                 Ok(value) => given.value = value,
                 Err(why) => self.unresolved.push((at, format!("{name}: {}: {why}", given.name))),
             }
@@ -76,20 +77,22 @@ impl Properties {
     ///
     /// # Errors
     ///
-    /// More than [`MOST_SETTINGS`](copartition_message::MOST_SETTINGS), and several settings
+    /// More than [`MAX_SETTINGS`](copartition_message::MAX_SETTINGS), and several settings
     /// in one line, as for [`add_pair`](Self::add_pair).
     pub fn add_file(&mut self, name: &str, bytes: &[u8]) -> Result<(), Error> {
-        for lines::Line { number, pair } in lines::parse(name, &text::decoded(bytes))? {
-            let pair = pair.filter(|(name, value)| !may_be_base64(name, value));
+        for properties_syntax::LogicalLine { number, name_and_value: pair } in
+            properties_syntax::parse_lines(name, &text_file::decode(bytes))?
+        {
+            let pair = pair.filter(|(name, value)| !may_be_base64_fragment(name, value));
             let (own, value) = pair.unwrap_or_else(|| (format!("{name}:{number}"), String::new()));
-            let property = Property { name: own, value, in_file: true };
+            let property = Property { name: own, value, is_from_file: true };
             // The value of any other property is in no message, and may be for another program.
             if property.is_essential() && has_more_settings(&property.name, &property.value) {
                 let why =
                     "line must be one name=value, got several: write each in a line of its own";
-                return Err(Error::at(name, number, why));
+                return Err(Error::at_line(name, number, why));
             }
-            self.given.push(property);
+            self.entries.push(property);
         }
         Ok(())
     }
@@ -102,21 +105,21 @@ impl Properties {
     /// would repeat them in its error, with their passwords.
     pub fn add_pair(&mut self, pair: &str) -> Result<(), Error> {
         match pair.split_once('=') {
-            Some((name, value)) if has_more_settings(name.trim(), value) => Err(Error::asked(
+            Some((name, value)) if has_more_settings(name.trim(), value) => Err(Error::new(
                 "property must be one name=value, got several: give each one by itself",
             )),
             Some((name, value)) if !name.trim().is_empty() => {
                 self.add(name.trim(), value);
                 Ok(())
             }
-            _ => Err(Error::asked("property must be name=value, got something else")),
+            _ => Err(Error::new("property must be name=value, got something else")),
         }
     }
 
     /// Adds one setting.
     pub fn add(&mut self, name: &str, value: &str) {
         let (name, value) = (name.to_string(), value.to_string());
-        self.given.push(Property { name, value, in_file: false });
+        self.entries.push(Property { name, value, is_from_file: false });
     }
 
     /// Returns these settings behind some defaults. The last setting wins, so a user can replace a default
@@ -125,15 +128,15 @@ impl Properties {
     pub fn with_defaults<'a>(&self, defaults: impl Iterator<Item = (&'a str, &'a str)>) -> Self {
         let mut all = Self { token_command: self.token_command.clone(), ..Self::default() };
         defaults.for_each(|(name, value)| all.add(name, value));
-        let start = all.given.len();
-        all.given.extend_from_slice(&self.given);
+        let start = all.entries.len();
+        all.entries.extend_from_slice(&self.entries);
         all.unresolved.extend(self.unresolved.iter().map(|(at, why)| (start + at, why.clone())));
         all
     }
 
     /// Returns the settings as they were given, in their order.
-    pub fn given(&self) -> &[Property] {
-        &self.given
+    pub fn entries(&self) -> &[Property] {
+        &self.entries
     }
 
     /// Returns the current value of a name.
@@ -141,13 +144,13 @@ impl Properties {
         // librdkafka's other name for the same.
         let other = if name == "bootstrap.servers" { "metadata.broker.list" } else { name };
         let is_it = |given: &&Property| given.name == name || given.name == other;
-        self.given.iter().rev().find(is_it).map(|given| given.value.as_str())
+        self.entries.iter().rev().find(is_it).map(|given| given.value.as_str())
     }
 
     /// Returns why a config provider did not give the value of a name, unless a later setting replaces
     /// it. The value is then the reference itself, which must not be sent as a password.
-    pub fn unresolved(&self, name: &str) -> Option<&str> {
-        let last = self.given.iter().rposition(|given| given.name == name)?;
+    pub fn unresolved_reference_error(&self, name: &str) -> Option<&str> {
+        let last = self.entries.iter().rposition(|given| given.name == name)?;
         self.unresolved.iter().find(|(at, _)| *at == last).map(|(_, why)| why.as_str())
     }
 }
@@ -223,7 +226,7 @@ mod tests {
         ] {
             let mut properties = Properties::default();
             properties.add_file("f", text.as_bytes())?;
-            let names: Vec<_> = properties.given().iter().map(|given| &given.name).collect();
+            let names: Vec<_> = properties.entries().iter().map(|given| &given.name).collect();
             assert_eq!(names, ["a", "f:3"]);
         }
         let got = Properties::default().add_pair("secret").err().map(|why| why.to_string());

@@ -3,7 +3,7 @@
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 
 /// Gives PEM its line ends again. A value that is continued with `\` has none, and OpenSSL needs them.
-pub(crate) fn pem(text: &str) -> String {
+pub(crate) fn normalize_pem(text: &str) -> String {
     let mut pem = String::new();
     for part in text.split("-----").map(str::trim).filter(|part| !part.is_empty()) {
         if part.starts_with("BEGIN ") || part.starts_with("END ") {
@@ -21,7 +21,7 @@ pub(crate) fn pem(text: &str) -> String {
 
 /// Returns a list of ciphers with OpenSSL's names. Those of TLS 1.3 are left out, since librdkafka cannot
 /// choose among them.
-pub(crate) fn ciphers(list: &str) -> String {
+pub(crate) fn to_openssl_ciphers(list: &str) -> String {
     let cipher = |name: &str| match name.strip_prefix("TLS_").or(name.strip_prefix("SSL_")) {
         None => Some(name.to_string()),
         Some(standard) => {
@@ -38,11 +38,14 @@ pub(crate) fn ciphers(list: &str) -> String {
 
 /// Encodes DER as PEM. `label` is a kind such as `CERTIFICATE`.
 pub(crate) fn to_pem(label: &str, der: &[u8]) -> String {
-    pem(&format!("-----BEGIN {label}-----{}-----END {label}-----", BASE64_STANDARD.encode(der)))
+    normalize_pem(&format!(
+        "-----BEGIN {label}-----{}-----END {label}-----",
+        BASE64_STANDARD.encode(der)
+    ))
 }
 
 /// Returns the DER of each certificate in a PEM text.
-pub(crate) fn from_pem(text: &str) -> impl Iterator<Item = Vec<u8>> {
+pub(crate) fn certificates_from_pem(text: &str) -> impl Iterator<Item = Vec<u8>> {
     text.split("-----BEGIN CERTIFICATE-----").skip(1).filter_map(|rest| {
         let base64: String = rest.split('-').next()?.split_whitespace().collect();
         BASE64_STANDARD.decode(base64).ok()

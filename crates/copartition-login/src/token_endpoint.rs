@@ -3,11 +3,11 @@
 use copartition_message::Error;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
-use crate::client_config::{ClientConfig, Hint};
+use crate::client_config::{ClientConfig, FailureHint};
 use crate::properties::{Properties, Property};
-use crate::store_settings::TOKEN_ENDPOINT;
-use crate::translation::{ENDPOINT, JAAS};
-use crate::{login, tls};
+use crate::store_translation::TOKEN_ENDPOINT;
+use crate::translation::{JAAS_CONFIG, TOKEN_ENDPOINT_URL};
+use crate::{login_modules, tls};
 
 /// Java's `URLEncoder` escapes these characters, and writes a space as a plus sign.
 const URL_ENCODED: &AsciiSet =
@@ -29,7 +29,7 @@ impl Properties {
                     utf8_percent_encode(&it.value, URL_ENCODED).to_string().replace(' ', "+");
             }
         }
-        match config.get(ENDPOINT) {
+        match config.get(TOKEN_ENDPOINT_URL) {
             Some(url) if url.to_ascii_lowercase().starts_with("https:") => {
                 self.add_endpoint_stores(config)
             }
@@ -39,28 +39,30 @@ impl Properties {
 
     /// Java takes the TLS settings for a token endpoint from the options of the login module.
     fn add_endpoint_stores(&self, config: &mut ClientConfig) -> Result<(), Error> {
-        let options = login::tls_options(self.get(JAAS).unwrap_or_default());
-        if !TOKEN_ENDPOINT.settings.iter().any(|own| self.has(own)) {
-            config.add_truststore(&options, &TOKEN_ENDPOINT).map_err(|why| Error::of(JAAS, why))?;
+        let options = login_modules::tls_options(self.get(JAAS_CONFIG).unwrap_or_default());
+        if !TOKEN_ENDPOINT.settings.iter().any(|own| self.is_set(own)) {
+            config
+                .add_truststore(&options, &TOKEN_ENDPOINT)
+                .map_err(|why| Error::in_source(JAAS_CONFIG, why))?;
             if let Some(certificates) = options.get("ssl.truststore.certificates") {
-                config.set("https.ca.pem", &tls::pem(certificates));
+                config.set("https.ca.pem", &tls::normalize_pem(certificates));
             }
         }
-        config.check_pem(&TOKEN_ENDPOINT);
+        config.add_pem_trust_hint(&TOKEN_ENDPOINT);
         default_to_system_certificates(config);
-        for Property { name, .. } in options.given() {
+        for Property { name, .. } in options.entries() {
             // librdkafka has no such name, so the client lists it among the ignored properties.
-            let name = format!("{name} in {JAAS}");
+            let name = format!("{name} in {JAAS_CONFIG}");
             if ["ssl.keystore.location ", "ssl.keystore.key "].iter().any(|it| name.starts_with(it))
             {
                 let text = format!(
                     "{name} was not used, since librdkafka sends no certificate to a token endpoint. \
                      Fetch the token with --token-command"
                 );
-                config.hints.push(Hint { symptoms: &["OAUTHBEARER token"], text });
+                config.failure_hints.push(FailureHint { symptoms: &["OAUTHBEARER token"], text });
             }
             if !name.starts_with("ssl.truststore.") {
-                config.settings.push(Property { name, value: String::new(), in_file: true });
+                config.settings.push(Property { name, value: String::new(), is_from_file: true });
             }
         }
         Ok(())
@@ -79,6 +81,6 @@ fn default_to_system_certificates(config: &mut ClientConfig) {
     {
         // A librdkafka that does not have this setting may ignore it.
         let value = file.to_string_lossy().into();
-        config.settings.push(Property { name: as_file.into(), value, in_file: true });
+        config.settings.push(Property { name: as_file.into(), value, is_from_file: true });
     }
 }

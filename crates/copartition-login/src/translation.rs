@@ -6,9 +6,9 @@ use copartition_message::Error;
 
 use crate::client_config::ClientConfig;
 use crate::properties::{Properties, Property};
-use crate::store_settings::BROKER;
+use crate::store_translation::BROKER;
 use crate::token::TokenCommand;
-use crate::{login, tls};
+use crate::{login_modules, tls};
 
 impl Properties {
     /// Returns the settings with librdkafka's names, and reads the stores that they name.
@@ -19,11 +19,11 @@ impl Properties {
     /// # Errors
     ///
     /// A login module or a store that librdkafka cannot use, with what can be done about it.
-    pub fn for_librdkafka(&self) -> Result<ClientConfig, Error> {
+    pub fn to_librdkafka_config(&self) -> Result<ClientConfig, Error> {
         let token_command = self.token_command.clone();
         let mut config = ClientConfig { token_command, ..ClientConfig::default() };
-        for (at, given) in self.given().iter().enumerate() {
-            let mut later = self.given().iter().skip(at + 1);
+        for (at, given) in self.entries().iter().enumerate() {
+            let mut later = self.entries().iter().skip(at + 1);
             if !later.any(|later| later.name == given.name) {
                 self.translate(given, &mut config.settings)?;
             }
@@ -37,15 +37,15 @@ impl Properties {
                 .retain(|it| !is_source(&it.name) && !it.name.starts_with("sasl.mechanism"));
             config.set("sasl.mechanism", "OAUTHBEARER");
         } else if self.needs_token() {
-            return Err(Error::asked(if self.is_msk_iam() {
-                login::MSK_IAM
+            return Err(Error::new(if self.is_msk_iam() {
+                login_modules::MSK_IAM_NEEDS_TOKEN
             } else {
-                login::NO_TOKEN
+                login_modules::OAUTHBEARER_NEEDS_TOKEN
             }));
         }
         if self.protocol_has("SSL") {
             self.add_broker_stores(&mut config)?;
-            config.hint_at_pem_key();
+            config.add_pem_key_hint();
         }
         if self.protocol_has("SASL") {
             self.add_token_endpoint(&mut config)?;
@@ -60,7 +60,7 @@ impl Properties {
     ///
     /// The properties have a login that takes no token.
     pub fn set_token_command(&mut self, command: Arc<TokenCommand>) -> Result<(), Error> {
-        if !self.has("security.protocol") {
+        if !self.is_set("security.protocol") {
             self.add("security.protocol", "SASL_SSL");
         }
         let wanted = match self.mechanism().as_str() {
@@ -71,24 +71,27 @@ impl Properties {
             }
             _ => "sasl.mechanism=OAUTHBEARER",
         };
-        Err(Error::asked(format_args!(
+        Err(Error::new(format_args!(
             "--token-command needs {wanted}, got another login; add -X {wanted}, or leave the flag out"
         )))
     }
 
     /// Whether the login takes a token that librdkafka cannot get by itself.
     pub fn needs_token(&self) -> bool {
-        let has_source = self.get(ENDPOINT).is_some_and(|url| !url.starts_with("file:"))
+        let has_source = self.get(TOKEN_ENDPOINT_URL).is_some_and(|url| !url.starts_with("file:"))
             || self.get("sasl.oauthbearer.method").is_some_and(|it| it != "default")
-            || self.has("enable.sasl.oauthbearer.unsecure.jwt")
-            || self.get(JAAS).is_some_and(|it| it.contains("unsecuredLoginStringClaim_sub"));
+            || self.is_set("enable.sasl.oauthbearer.unsecure.jwt")
+            || self.get(JAAS_CONFIG).is_some_and(|it| it.contains("unsecuredLoginStringClaim_sub"));
         self.protocol_has("SASL")
             && (self.is_msk_iam() || self.mechanism() == "OAUTHBEARER" && !has_source)
     }
 
     fn is_msk_iam(&self) -> bool {
-        let classes =
-            [JAAS, "sasl.login.callback.handler.class", "sasl.client.callback.handler.class"];
+        let classes = [
+            JAAS_CONFIG,
+            "sasl.login.callback.handler.class",
+            "sasl.client.callback.handler.class",
+        ];
         self.mechanism() == "AWS_MSK_IAM"
             || classes
                 .into_iter()
@@ -98,17 +101,17 @@ impl Properties {
 
     fn mechanism(&self) -> String {
         let names = ["sasl.mechanism", "sasl.mechanisms"];
-        let last = self.given().iter().rfind(|it| names.contains(&it.name.as_str()));
+        let last = self.entries().iter().rfind(|it| names.contains(&it.name.as_str()));
         last.map(|it| it.value.to_ascii_uppercase()).unwrap_or_default()
     }
 
     /// librdkafka's own settings replace a store, so that `-X` can do that for a shared file.
     fn add_broker_stores(&self, config: &mut ClientConfig) -> Result<(), Error> {
-        if !BROKER.settings.iter().any(|own| self.has(own)) {
+        if !BROKER.settings.iter().any(|own| self.is_set(own)) {
             config.add_truststore(self, &BROKER)?;
         }
-        config.check_pem(&BROKER);
-        let has_own = self.has("ssl.certificate.location") || self.has("ssl.certificate.pem");
+        config.add_pem_trust_hint(&BROKER);
+        let has_own = self.is_set("ssl.certificate.location") || self.is_set("ssl.certificate.pem");
         match self.get("ssl.keystore.location") {
             Some(path) if !path.is_empty() && !has_own => config.add_keystore(self, path),
             _ => Ok(()),
@@ -123,10 +126,10 @@ impl Properties {
         let mut set = |name: &str, value: &str| {
             settings.push(Property { name: name.into(), value: value.into(), ..*given });
         };
-        if let Some(why) = self.unresolved(&given.name) {
+        if let Some(why) = self.unresolved_reference_error(&given.name) {
             // The file may also have the secrets of other services.
             let is_needed = given.is_essential() && !name.contains("registry");
-            return if is_needed { Err(Error::asked(why)) } else { Ok(()) };
+            return if is_needed { Err(Error::new(why)) } else { Ok(()) };
         }
         match name {
             _ if OF_THE_REGISTRY.iter().any(|start| name.starts_with(start)) => {}
@@ -138,9 +141,9 @@ impl Properties {
                 set(name, &servers.collect::<Vec<_>>().join(","));
             }
             // An application may wait long for a full fetch, which here would look like a silent broker.
-            "fetch.min.bytes" if given.in_file => {}
+            "fetch.min.bytes" if given.is_from_file => {}
             "fetch.max.wait.ms" | "fetch.wait.max.ms"
-                if given.in_file
+                if given.is_from_file
                     && given.value.parse().is_ok_and(|ms: u64| ms > MOST_FETCH_WAIT_MS) => {}
             "fetch.max.wait.ms" => set("fetch.wait.max.ms", &given.value),
             "connections.max.idle.ms" if given.value.starts_with('-') => set(name, "0"),
@@ -148,25 +151,29 @@ impl Properties {
             // A template leaves it empty for a cluster without SASL, and librdkafka rejects that.
             "sasl.mechanism" | "sasl.mechanisms" if given.value.is_empty() => {}
             "ssl.cipher.suites" => {
-                let ciphers = tls::ciphers(&given.value);
+                let ciphers = tls::to_openssl_ciphers(&given.value);
                 if !ciphers.is_empty() {
                     set(name, &ciphers);
                 }
             }
-            JAAS => {
+            JAAS_CONFIG => {
                 if self.protocol_has("SASL") {
-                    login::settings(&given.value)?.iter().for_each(|(name, it)| set(name, it));
+                    login_modules::translate_jaas_config(&given.value)?
+                        .iter()
+                        .for_each(|(name, it)| set(name, it));
                 }
             }
-            ENDPOINT => {
+            TOKEN_ENDPOINT_URL => {
                 set(name, &given.value);
                 if self.get("sasl.oauthbearer.method").is_none() {
                     set("sasl.oauthbearer.method", "oidc");
                 }
             }
-            "ssl.truststore.certificates" => set("ssl.ca.pem", &tls::pem(&given.value)),
-            "ssl.keystore.certificate.chain" => set("ssl.certificate.pem", &tls::pem(&given.value)),
-            "ssl.keystore.key" => set("ssl.key.pem", &tls::pem(&given.value)),
+            "ssl.truststore.certificates" => set("ssl.ca.pem", &tls::normalize_pem(&given.value)),
+            "ssl.keystore.certificate.chain" => {
+                set("ssl.certificate.pem", &tls::normalize_pem(&given.value))
+            }
+            "ssl.keystore.key" => set("ssl.key.pem", &tls::normalize_pem(&given.value)),
             // The stores are read later, with all their settings.
             "ssl.truststore.location"
             | "ssl.truststore.password"
@@ -186,7 +193,7 @@ impl Properties {
         Ok(())
     }
 
-    pub(crate) fn has(&self, name: &str) -> bool {
+    pub(crate) fn is_set(&self, name: &str) -> bool {
         self.get(name).is_some_and(|value| !value.is_empty())
     }
 
@@ -197,8 +204,8 @@ impl Properties {
     }
 }
 
-pub(crate) const JAAS: &str = "sasl.jaas.config";
-pub(crate) const ENDPOINT: &str = "sasl.oauthbearer.token.endpoint.url";
+pub(crate) const JAAS_CONFIG: &str = "sasl.jaas.config";
+pub(crate) const TOKEN_ENDPOINT_URL: &str = "sasl.oauthbearer.token.endpoint.url";
 
 /// This is the default of both clients.
 const MOST_FETCH_WAIT_MS: u64 = 500;
@@ -225,7 +232,7 @@ fn fit_bounds(settings: &mut Vec<Property>) {
             settings.extend([lower, upper].map(|name| Property {
                 name: name.into(),
                 value: high.max(least).to_string(),
-                in_file: true,
+                is_from_file: true,
             }));
         }
     }

@@ -27,9 +27,9 @@ struct Parts {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ErrorKind {
     /// A record has no partition, but the question needs one.
-    NoPartition,
+    MissingPartition,
     /// A record has no time, but the question needs one.
-    NoTime,
+    MissingTimestamp,
     /// A line of a configuration file is not `name=value`.
     NotProperties,
     /// None of these options was given, but the question needs one.
@@ -49,48 +49,48 @@ impl Error {
     /// texts, since a host may not know them exactly.
     ///
     /// ```
-    /// let error = copartition_message::Error::lengths("weights", 5, "more than 5");
+    /// let error = copartition_message::Error::length_mismatch("weights", 5, "more than 5");
     /// assert_eq!(error.to_string(), "weights must have one value per key (5), got more than 5");
     /// ```
     #[cold]
-    pub fn lengths(list: &str, keys: impl fmt::Display, got: impl fmt::Display) -> Self {
-        Self::asked(format_args!("{list} must have one value per key ({keys}), got {got}"))
+    pub fn length_mismatch(list: &str, keys: impl fmt::Display, got: impl fmt::Display) -> Self {
+        Self::new(format_args!("{list} must have one value per key ({keys}), got {got}"))
     }
 
     /// Makes the error about one record of an input.
     #[cold]
-    pub fn at(source: &str, line: u64, why: impl Into<Self>) -> Self {
-        why.into().with_place(&format!("{source}:{line}"))
+    pub fn at_line(source: &str, line: u64, why: impl Into<Self>) -> Self {
+        why.into().with_context(&format!("{source}:{line}"))
     }
 
     /// Makes the error about an input as a whole.
     #[cold]
-    pub fn of(source: &str, why: impl Into<Self>) -> Self {
-        why.into().with_place(source)
+    pub fn in_source(source: &str, why: impl Into<Self>) -> Self {
+        why.into().with_context(source)
     }
 
     /// Makes the error about the question. `why` must have nothing from the records.
     #[cold]
-    pub fn asked(why: impl fmt::Display) -> Self {
+    pub fn new(why: impl fmt::Display) -> Self {
         Self(Box::new(Parts { kind: ErrorKind::Other, text: why.to_string(), with_value: None }))
     }
 
     /// Makes an error that quotes a key, or any other part of the records.
     ///
     /// ```
-    /// let error = copartition_message::Error::got("key must be a number", "ann").with_place("a.csv");
+    /// let error = copartition_message::Error::invalid_value("key must be a number", "ann").with_context("a.csv");
     /// assert_eq!(error.to_string(), "a.csv: key must be a number, got ann");
     /// assert_eq!(error.redacted(), "a.csv: key must be a number");
     /// ```
     #[cold]
-    pub fn got(wanted: impl fmt::Display, value: impl Into<Secret>) -> Self {
+    pub fn invalid_value(wanted: impl fmt::Display, value: impl Into<Secret>) -> Self {
         let whole = format!("{wanted}, got {}", value.into().expose());
-        Self::asked(wanted).shown_as(whole)
+        Self::new(wanted).with_unredacted_text(whole)
     }
 
     /// Gives the error another text that quotes the records. Its own text is then the redacted one.
     #[cold]
-    pub fn shown_as(mut self, whole: impl Into<Secret>) -> Self {
+    pub fn with_unredacted_text(mut self, whole: impl Into<Secret>) -> Self {
         self.0.with_value = Some(whole.into());
         self
     }
@@ -112,7 +112,7 @@ impl Error {
     }
 
     /// Spells the options that the error names as JavaScript does: `toPartitioner`.
-    pub fn in_camel_case(self) -> Self {
+    pub fn with_camel_case_options(self) -> Self {
         match self.kind() {
             ErrorKind::MissingOption(names) => Self::missing_option(names, camel_case),
             _ => self,
@@ -122,26 +122,27 @@ impl Error {
     /// Makes the error for a call without any of these options; `spell` writes the name of each.
     pub fn missing_option(names: &'static [&'static str], spell: fn(&str) -> String) -> Self {
         let spelled: Vec<String> = names.iter().copied().map(spell).collect();
-        Self::asked(format_args!("{} must be given", spelled.join(" or ")))
+        Self::new(format_args!("{} must be given", spelled.join(" or ")))
             .with_kind(ErrorKind::MissingOption(names))
     }
 
     /// Makes the error for a record without a partition.
     #[cold]
-    pub fn no_partition() -> Self {
-        Self::asked("partition must be given for each record, got none")
-            .with_kind(ErrorKind::NoPartition)
+    pub fn missing_partition() -> Self {
+        Self::new("partition must be given for each record, got none")
+            .with_kind(ErrorKind::MissingPartition)
     }
 
     /// Makes the error for a record without a time.
     #[cold]
-    pub fn no_time() -> Self {
-        Self::asked("time must be given for each record, got none").with_kind(ErrorKind::NoTime)
+    pub fn missing_timestamp() -> Self {
+        Self::new("time must be given for each record, got none")
+            .with_kind(ErrorKind::MissingTimestamp)
     }
 
     /// Puts a record's place in front of the text.
     #[cold]
-    pub fn with_place(self, place: &str) -> Self {
+    pub fn with_context(self, place: &str) -> Self {
         self.reworded(|text| format!("{place}: {text}"))
     }
 
@@ -160,25 +161,25 @@ impl Error {
 
 impl From<String> for Error {
     fn from(why: String) -> Self {
-        Self::asked(why)
+        Self::new(why)
     }
 }
 
 impl From<&str> for Error {
     fn from(why: &str) -> Self {
-        Self::asked(why)
+        Self::new(why)
     }
 }
 
 impl From<fmt::Arguments<'_>> for Error {
     fn from(why: fmt::Arguments<'_>) -> Self {
-        Self::asked(why)
+        Self::new(why)
     }
 }
 
 impl From<io::Error> for Error {
     fn from(why: io::Error) -> Self {
-        Self::asked(why)
+        Self::new(why)
     }
 }
 
@@ -186,9 +187,9 @@ impl From<io::Error> for Error {
 impl From<copartition::Error> for Error {
     fn from(why: copartition::Error) -> Self {
         match why.id() {
-            ErrorId::KeyType => Self::asked("key must fit its key format").shown_as(why),
-            ErrorId::KeyRange => Self::asked(why.id().wanted()).shown_as(why),
-            _ => Self::asked(why),
+            ErrorId::KeyType => Self::new("key must fit its key format").with_unredacted_text(why),
+            ErrorId::KeyRange => Self::new(why.id().wanted()).with_unredacted_text(why),
+            _ => Self::new(why),
         }
     }
 }

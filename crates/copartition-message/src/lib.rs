@@ -3,14 +3,14 @@
 //! Such text may be a password, may have characters that a terminal executes, and may be pasted into a shell.
 
 pub mod error;
+pub mod invisible;
 pub mod secret;
-pub mod shell_word;
-pub mod visible;
+pub mod shell_quoting;
 
 pub use error::Error;
-pub use secret::may_be_base64;
-pub use shell_word::{quoted, quoted_option, quoted_path};
-pub use visible::visible;
+pub use invisible::escape_invisible;
+pub use secret::may_be_base64_fragment;
+pub use shell_quoting::{shell_quote, shell_quote_option, shell_quote_path};
 
 /// The most settings that a client's configuration may have. Clients know some 200.
-pub const MOST_SETTINGS: usize = 1000;
+pub const MAX_SETTINGS: usize = 1000;

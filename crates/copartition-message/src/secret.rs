@@ -4,7 +4,7 @@ use std::fmt;
 
 /// Text from the user's input that may be a key or a password.
 ///
-/// It has no `Display`, so that it cannot get into a message by mistake. [`Error::got`](crate::Error::got)
+/// It has no `Display`, so that it cannot get into a message by mistake. [`Error::invalid_value`](crate::Error::invalid_value)
 /// takes it, and can leave it out again.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Secret(String);
@@ -31,12 +31,12 @@ impl fmt::Debug for Secret {
 /// Returns whether `name=value` may be the end of a key or a password in base64, and no setting.
 ///
 /// ```
-/// use copartition_message::may_be_base64;
+/// use copartition_message::may_be_base64_fragment;
 ///
-/// assert!(may_be_base64("bWFkZXVwcHc", ""));
-/// assert!(!may_be_base64("client.id", "") && !may_be_base64("KAFKA_USER", ""));
+/// assert!(may_be_base64_fragment("bWFkZXVwcHc", ""));
+/// assert!(!may_be_base64_fragment("client.id", "") && !may_be_base64_fragment("KAFKA_USER", ""));
 /// ```
-pub fn may_be_base64(name: &str, value: &str) -> bool {
+pub fn may_be_base64_fragment(name: &str, value: &str) -> bool {
     let is_variable = name.contains('_') && !name.contains(char::is_lowercase);
     let is_property = name.contains('.') && name.starts_with(|c: char| c.is_ascii_lowercase());
     value.chars().all(|c| c == '=') && !is_variable && !is_property

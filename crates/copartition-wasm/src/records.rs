@@ -5,7 +5,7 @@ use std::rc::Rc;
 use copartition::PartitionCount;
 use copartition_analysis::records::{Batch, Coverage};
 use copartition_analysis::{self as analysis, Analysis, ErrorKind};
-use copartition_input::{Detected, Fields, InputFormat, KeyField, Purpose, detect};
+use copartition_input::{DetectedInput, InputFormat, KeyField, ReadOptions, ReadPurpose, detect};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -51,9 +51,9 @@ impl Records {
             None => self.least_count(&records)?,
         };
         let mut analysis = start(count)?;
-        let Detected { mut source, note, format, .. } = self.source(&records, Some(count))?;
+        let DetectedInput { mut source, note, format, .. } = self.source(&records, Some(count))?;
         analysis.read_source(source.as_mut()).map_err(|why| match (why.kind(), format) {
-            (ErrorKind::NoPartition, InputFormat::Lines) => {
+            (ErrorKind::MissingPartition, InputFormat::Lines) => {
                 format!("{why}: each line must be a key and its partition, such as user-3,5")
             }
             _ => why.to_string(),
@@ -68,15 +68,15 @@ impl Records {
         &self,
         records: &Rc<[u8]>,
         partitions: Option<PartitionCount>,
-    ) -> Result<Detected, analysis::Error> {
-        let fields = Fields {
-            key: self.key_field.clone().map(KeyField::One),
-            partition: self.partition_field.clone(),
-            partitions,
-            purpose: Purpose::Partitions,
+    ) -> Result<DetectedInput, analysis::Error> {
+        let fields = ReadOptions {
+            key_field: self.key_field.clone().map(KeyField::Single),
+            partition_field: self.partition_field.clone(),
+            partition_count: partitions,
+            purpose: ReadPurpose::KeysAndPartitions,
             // The page asks for such lines, and what is pasted there has no file's name.
-            expects_pairs: !self.name.contains('.'),
-            ..Fields::default()
+            expects_key_partition_pairs: !self.name.contains('.'),
+            ..ReadOptions::default()
         };
         let detected = detect(None, &self.name, Box::new(Cursor::new(Rc::clone(records))), &fields);
         detected.map_err(|why| match why.kind() {

@@ -9,7 +9,7 @@
 //!   sees it (KIP-534), so a higher `delete.retention.ms` protects only later tombstones.
 //! - The copy is checked before anything else is written to the new topic.
 
-use crate::report::{Instruction, SuggestedCommand, quoted};
+use crate::report::{Instruction, SuggestedCommand, shell_quote};
 
 /// The parts of a move to a new topic that depend on the topic and on its fault.
 #[derive(Default)]
@@ -162,7 +162,7 @@ impl TopicMigration {
     }
 
     fn partitioner_name(&self) -> String {
-        self.partitioner.map_or("PARTITIONER".into(), quoted)
+        self.partitioner.map_or("PARTITIONER".into(), shell_quote)
     }
 }
 

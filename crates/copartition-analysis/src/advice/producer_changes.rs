@@ -6,7 +6,7 @@ use copartition::Rule;
 
 use crate::clients::Fix;
 use crate::inference::{Part, describe_rule};
-use crate::report::{Instruction, SuggestedCommand, format_key_count, quoted};
+use crate::report::{Instruction, SuggestedCommand, format_key_count, shell_quote};
 
 /// What the records show about producers without a known partitioner.
 #[derive(Clone, Debug)]
@@ -36,7 +36,7 @@ const DROP_COUNT: &str = "Remove that number from its code or its settings, or r
 
 /// Returns the step for the producers of a known partitioner.
 pub(super) fn match_partitioner(fix: &Fix, moved_keys: usize) -> Instruction {
-    let (whose, like) = (fix.client_name(), quoted(fix.like.name()));
+    let (whose, like) = (fix.client_name(), shell_quote(fix.like.name()));
     let mut text = format!(
         "Make the {whose} producers match {like}, also idle jobs and other clients that hash with {}.",
         fix.rule.name()
@@ -57,7 +57,7 @@ pub(super) fn match_unknown_producers(lead: &Lead, like: Option<&str>) -> Instru
         _ => "the producers of the unexplained records".into(),
     };
     let task =
-        format!("Change {producers} to match {}.", like.map_or("PARTITIONER".into(), quoted));
+        format!("Change {producers} to match {}.", like.map_or("PARTITIONER".into(), shell_quote));
     let text = match lead {
         Lead::ProbableClient(fix) => {
             return with_settings(
@@ -83,7 +83,7 @@ pub(super) fn match_unknown_producers(lead: &Lead, like: Option<&str>) -> Instru
         ),
     };
     let command = like.map(|like| {
-        SuggestedCommand::WithoutInput(format!("settings CLIENT --like {}", quoted(like)))
+        SuggestedCommand::WithoutInput(format!("settings CLIENT --like {}", shell_quote(like)))
     });
     Instruction { command, ..Instruction::new(text) }
 }
@@ -126,10 +126,10 @@ fn with_settings(text: String, fix: &Fix) -> Instruction {
             ..Instruction::new(format!("{text} Set:"))
         };
     }
-    let (whose, like) = (fix.client_name(), quoted(fix.like.name()));
+    let (whose, like) = (fix.client_name(), shell_quote(fix.like.name()));
     Instruction::new(format!("{text} This prints how; put your client's name for {whose}:"))
         .with_command(SuggestedCommand::WithoutInput(format!(
             "settings {} --like {like}",
-            quoted(&whose)
+            shell_quote(&whose)
         )))
 }

@@ -14,7 +14,7 @@ use crate::inference::{
 };
 use crate::key::HashedForm;
 use crate::observed::{KeyOccurrence, ObservedTopic};
-use crate::report::{Instruction, SuggestedCommand, quoted};
+use crate::report::{Instruction, SuggestedCommand, shell_quote};
 
 /// The name of the partitioner to match; `None` if the user must choose one.
 type Like = Option<&'static str>;
@@ -75,7 +75,7 @@ const CHOOSE_PARTITIONER: &str =
 
 /// Returns a move with the topic copier, in which no producer changes yet.
 fn plain_move(like: Like, partitions: u32) -> TopicMigration {
-    let verify = like.map(|like| format!("verify -P {}", quoted(like)));
+    let verify = like.map(|like| format!("verify -P {}", shell_quote(like)));
     TopicMigration {
         partitioner: like,
         partition_count: partitions,
@@ -263,7 +263,9 @@ impl Evidence<'_> {
             && self.like != Some(partitioner_name_for_rule(rule))
         {
             let choice = match self.like_or_default() {
-                Some(like) => format!("use its rule instead of {} in all steps.", quoted(like)),
+                Some(like) => {
+                    format!("use its rule instead of {} in all steps.", shell_quote(like))
+                }
                 None => format!("use its rule instead of any other. {CHOOSE_PARTITIONER}"),
             };
             let possibility = describe_possible_key_part(rule);
@@ -280,7 +282,7 @@ impl Evidence<'_> {
             Some(like) if leads.iter().any(Lead::may_be_intended) => format!(
                 "Find out whether a producer keeps related keys together on purpose, such as a tenant's. If \
                  one does, use its rule instead of {} in all steps.",
-                quoted(like)
+                shell_quote(like)
             ),
             Some(_) => return None,
         };

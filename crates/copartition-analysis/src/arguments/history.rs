@@ -43,7 +43,7 @@ impl PartitionCountPeriod {
                 Some(number) => PartitionCount::try_from(number),
                 None => Err(copartition::Error::partition_count(count)),
             };
-            let count = count.map_err(Error::asked)?;
+            let count = count.map_err(Error::new)?;
             match (eras.last_mut(), since) {
                 (None, None) => {}
                 (None, Some(_)) => {
@@ -78,7 +78,7 @@ impl PartitionCountPeriod {
         };
         let history = Self::parse_history(text)?;
         match history.last() {
-            Some(last) if last.partition_count != now => Err(Error::asked(format_args!(
+            Some(last) if last.partition_count != now => Err(Error::new(format_args!(
                 "history must end with the topic's partition count {}, got {}",
                 now.get(),
                 last.partition_count.get()
@@ -103,7 +103,7 @@ impl PartitionCountPeriod {
 }
 
 fn invalid_history(text: &str, wanted: &str) -> Error {
-    Error::asked(format_args!("history must be like 12,24@TIME, with {wanted}, got {text:?}"))
+    Error::new(format_args!("history must be like 12,24@TIME, with {wanted}, got {text:?}"))
 }
 
 #[cfg(test)]

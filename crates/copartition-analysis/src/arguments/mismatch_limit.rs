@@ -30,7 +30,7 @@ impl MismatchLimit {
     ///
     /// A text that is neither a whole number nor a share.
     pub fn parse_option(name: &str, text: &str) -> Result<Self, Error> {
-        text.parse().map_err(|why| Error::asked(format_args!("{name} {why}, got {text}")))
+        text.parse().map_err(|why| Error::new(format_args!("{name} {why}, got {text}")))
     }
 
     /// Returns whether this many wrong records are allowed.

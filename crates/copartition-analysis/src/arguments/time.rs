@@ -27,14 +27,14 @@ pub fn parse_timestamp_or_age(text: &str) -> Result<i64, Error> {
         return Ok(now_millis() - ago);
     }
     let Ok(time) = parse_timestamp(text) else {
-        return Err(Error::asked(format_args!(
+        return Err(Error::new(format_args!(
             "time must be like 1h (an hour ago), 2026-11-30T02:10 (UTC) or milliseconds since 1970, \
              got {text:?}"
         )));
     };
     // Read as milliseconds, such a number would be in 1970, which the user hardly means.
     if SECONDS.contains(&time) && text.bytes().all(|byte| byte.is_ascii_digit()) {
-        return Err(Error::asked(format_args!(
+        return Err(Error::new(format_args!(
             "time must be in milliseconds since 1970, got seconds: write {text}000"
         )));
     }
@@ -49,7 +49,7 @@ pub fn parse_timestamp_or_age(text: &str) -> Result<i64, Error> {
 /// The period does not end after its start.
 pub fn check_period(start: Option<i64>, end: Option<i64>) -> Result<(), Error> {
     match start.zip(end) {
-        Some((start, end)) if start >= end => Err(Error::asked(format_args!(
+        Some((start, end)) if start >= end => Err(Error::new(format_args!(
             "the period must end after its start, got {} to {}; give the earlier time as the start",
             format_timestamp(start),
             format_timestamp(end)
@@ -108,7 +108,7 @@ pub fn parse_timestamp(text: &str) -> Result<i64, Error> {
     let milliseconds = text.bytes().all(|byte| byte.is_ascii_digit());
     let time = if milliseconds { text.parse().ok() } else { rfc_3339(text) };
     time.ok_or_else(|| {
-        Error::asked(format_args!(
+        Error::new(format_args!(
             "time must be milliseconds since 1970, or in UTC like 2026-11-30 or \
              2026-11-30T02:10:08, got {text:?}"
         ))

@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use super::{clients_using, find_matching_settings};
 use crate::answer::as_json;
-use crate::report::quoted;
+use crate::report::shell_quote;
 
 /// What to set so that clients match another partitioner.
 #[derive(Clone, Debug, Serialize)]
@@ -102,7 +102,7 @@ impl Fix {
 
     /// Returns the settings to paste, one per line.
     pub(crate) fn setting_lines(&self) -> Vec<String> {
-        RemedySetting::lines(&self.settings, &quoted(self.like.name()))
+        RemedySetting::lines(&self.settings, &shell_quote(self.like.name()))
     }
 
     /// Returns the settings to paste, as names and values.
@@ -148,7 +148,7 @@ impl RemedySetting {
         client: &str,
         like: &str,
     ) -> Vec<(String, String)> {
-        let like = quoted(like);
+        let like = shell_quote(like);
         let mut lines = vec![match settings.is_empty() {
             true => format!(
                 "no setting makes {who} match {like}; for what it takes: copartition settings \

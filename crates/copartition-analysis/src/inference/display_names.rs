@@ -4,7 +4,7 @@ use copartition::{PARTITIONER_ROWS, Partitioner, Rule, Usage};
 
 use super::{HashedForm, Part};
 use crate::clients::{clients_using, common_partitioner_name};
-use crate::report::quoted;
+use crate::report::shell_quote;
 
 impl Part {
     /// The same as [`Self::describe_clients`], and which bytes were hashed if these are not the key's own.
@@ -39,7 +39,7 @@ pub(crate) fn describe_rule(rule: &'static Rule) -> String {
         Some(client) if client.usage != Usage::Port => {
             format!("{} ({})", client.partitioner, rule.name())
         }
-        None if rule.key_part().is_some() => quoted(partitioner_name_for_rule(rule)),
+        None if rule.key_part().is_some() => shell_quote(partitioner_name_for_rule(rule)),
         _ => format!("a hand-made {}", rule.name()),
     }
 }

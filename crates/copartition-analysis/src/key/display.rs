@@ -7,7 +7,7 @@ use sha2::{Digest, Sha256};
 use super::decoder::KeyDecoderRef;
 use super::hashed_form::as_printable_text;
 use super::schema_id_prefix::{PrefixDetection, SchemaIdPrefix};
-use crate::visible::{is_hidden, visible};
+use crate::invisible::{escape_invisible, is_invisible};
 
 /// How key bytes are shown to people.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -96,12 +96,12 @@ impl KeyDisplayFormat {
     pub fn format_key(self, key: &[u8]) -> String {
         match self {
             Self::Auto => as_printable_text(key)
-                .map_or_else(|| format!("0x{}", key_hex(key)), |it| visible(it).into()),
+                .map_or_else(|| format!("0x{}", key_hex(key)), |it| escape_invisible(it).into()),
             Self::Decoded(KeyDecoderRef(decoder)) => {
                 let id = SchemaIdPrefix::split(key, PrefixDetection::Lenient)
                     .and_then(|it| it.0.confluent_id());
                 match decoder.decode(key).zip(id) {
-                    Some((value, id)) => format!("{} (schema id {id})", visible(&value)),
+                    Some((value, id)) => format!("{} (schema id {id})", escape_invisible(&value)),
                     None => Self::Auto.format_key(key),
                 }
             }
@@ -195,7 +195,7 @@ fn escaped(key: &[u8]) -> String {
     let mut text = String::new();
     for chunk in key.utf8_chunks() {
         for c in chunk.valid().chars() {
-            if is_hidden(c) {
+            if is_invisible(c) {
                 let mut bytes = [0; 4];
                 c.encode_utf8(&mut bytes).bytes().for_each(|byte| escape(byte, &mut text));
             } else {

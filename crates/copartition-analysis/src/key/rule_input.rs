@@ -153,10 +153,8 @@ pub(crate) fn missing_input_error(by: &Partitioner) -> Error {
         _ => "Give that as the key",
     };
     let (name, hashed) = (by.name(), describe_hashed_input(by));
-    Error::asked(format_args!(
-        "cannot tell: {name} hashes {hashed}, not the record's key. {needed}"
-    ))
-    .with_kind(ErrorKind::CannotTell)
+    Error::new(format_args!("cannot tell: {name} hashes {hashed}, not the record's key. {needed}"))
+        .with_kind(ErrorKind::CannotTell)
 }
 
 pub(crate) const fn input_description(input: HashedInput) -> &'static str {

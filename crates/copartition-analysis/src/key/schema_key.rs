@@ -39,7 +39,7 @@ pub struct KeyVersion {
 impl SchemaKey {
     /// Returns the last of the versions, which are given the oldest first.
     pub(crate) fn newest(versions: &[Self]) -> Result<&Self, Error> {
-        versions.last().ok_or_else(|| Error::asked("a schema must have a version, got none"))
+        versions.last().ok_or_else(|| Error::new("a schema must have a version, got none"))
     }
 
     pub(crate) fn to_key_version(

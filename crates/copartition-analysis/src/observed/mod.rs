@@ -185,7 +185,7 @@ impl ObservedTopic {
                 let record =
                     Record { metadata: RecordMetadata { label, ..record.metadata }, ..record };
                 self.add_record(&record)
-                    .map_err(|why| why.with_place(&source.location(record.line)))?;
+                    .map_err(|why| why.with_context(&source.location(record.line)))?;
             }
         }
         self.read_metadata(source);
@@ -278,11 +278,11 @@ impl ObservedTopic {
     }
 
     fn add_record(&mut self, record: &Record<'_>) -> Result<(), Error> {
-        let partition = record.partition.ok_or_else(Error::no_partition)?;
+        let partition = record.partition.ok_or_else(Error::missing_partition)?;
         if let Some(why) = partition_range_error(partition, self.count.get()) {
-            return Err(Error::asked(why));
+            return Err(Error::new(why));
         }
-        checked_add_records(self.records, record.weight).map_err(Error::asked)?;
+        checked_add_records(self.records, record.weight).map_err(Error::new)?;
         self.add_key(record.key, partition, record.weight, record.metadata);
         Ok(())
     }

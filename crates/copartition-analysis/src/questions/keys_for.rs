@@ -90,14 +90,14 @@ impl KeysForOptions {
         if let Some(why) =
             given.iter().find_map(|partition| partition_range_error(*partition, count))
         {
-            return Err(Error::asked(why));
+            return Err(Error::new(why));
         }
         // The search for one partition takes about as long as for all, so the limit counts them
         // all.
         let most =
             DEFAULT_KEY_MEMORY / prefix.len().saturating_mul(8).saturating_add(BYTES_OF_A_KEY);
         if each.saturating_mul(count as usize) > most {
-            return Err(Error::asked(format_args!(
+            return Err(Error::new(format_args!(
                 "the partition count times the keys for each partition must be at most {most}, got {count} \
                  times {each}"
             )));

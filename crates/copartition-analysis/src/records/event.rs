@@ -107,7 +107,7 @@ impl<'a> JsonEventSource<'a> {
     fn event_into(&self, text: &[u8], event: &mut Vec<u8>) -> Result<u64, Error> {
         let Ok(Value::Object(members)) = serde_json::from_slice(text) else {
             let got = String::from_utf8_lossy(text);
-            return Err(Error::got("event must be an object of fields", got));
+            return Err(Error::invalid_value("event must be an object of fields", got));
         };
         let (mut weight, named) = (Ok(1), self.weight.as_deref());
         for_each_json_field(&members, &mut |name, value| match named == Some(name) {
@@ -115,7 +115,7 @@ impl<'a> JsonEventSource<'a> {
             false => push_event_field(event, name.as_bytes(), value),
         });
         let wanted = |field| format!("weight in field {field} must be a whole number");
-        weight.map_err(|got| Error::got(wanted(named.unwrap_or_default()), got))
+        weight.map_err(|got| Error::invalid_value(wanted(named.unwrap_or_default()), got))
     }
 }
 
@@ -137,7 +137,8 @@ impl RecordSource for JsonEventSource<'_> {
         let is_there = self.texts.read(&mut self.batch)?;
         for record in self.batch.records() {
             let weight = self.event_into(record.key.unwrap_or(b"{}"), batch.key_buffer());
-            let weight = weight.map_err(|why| Error::of(&self.location(record.line), why))?;
+            let weight =
+                weight.map_err(|why| Error::in_source(&self.location(record.line), why))?;
             batch.push(true, None, weight, record.line, RecordMetadata::default());
         }
         Ok(is_there)

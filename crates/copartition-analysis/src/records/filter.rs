@@ -19,7 +19,7 @@ pub struct RecordFilter {
 impl RecordFilter {
     fn holds(&self, record: &Record<'_>) -> Result<bool, Error> {
         if self.since.is_some() || self.until.is_some() {
-            let time = record.metadata.timestamp.ok_or_else(Error::no_time)?;
+            let time = record.metadata.timestamp.ok_or_else(Error::missing_timestamp)?;
             let is_before = self.since.is_some_and(|since| time < since);
             if is_before || self.until.is_some_and(|until| time >= until) {
                 return Ok(false);
@@ -40,11 +40,11 @@ impl RecordFilter {
     ///
     /// ```
     /// use copartition_analysis::records::{Batch, RecordFilter, RecordSource};
-    /// use copartition_input::{Fields, InputFormat, open};
+    /// use copartition_input::{ReadOptions, InputFormat, open};
     ///
     /// let keys: String = (0..1000).map(|number| format!("user-{number}\n")).collect();
     /// let keys = Box::new(std::io::Cursor::new(keys));
-    /// let mut lines = open(InputFormat::Lines, "keys.txt", keys, &Fields::default())?;
+    /// let mut lines = open(InputFormat::Lines, "keys.txt", keys, &ReadOptions::default())?;
     /// let sample = RecordFilter { key_sample: Some("10%".parse()?), ..RecordFilter::default() };
     /// let mut records = 0;
     /// sample.apply(lines.as_mut(), |source| {
@@ -95,7 +95,7 @@ impl RecordSource for PartOf<'_> {
         batch.clear();
         for (row, record) in self.whole.records().enumerate() {
             let is_held = self.part.holds(&record);
-            if !is_held.map_err(|why| why.with_place(&self.source.location(record.line)))? {
+            if !is_held.map_err(|why| why.with_context(&self.source.location(record.line)))? {
                 continue;
             }
             batch.key_buffer().extend_from_slice(record.key.unwrap_or_default());

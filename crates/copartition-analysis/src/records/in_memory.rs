@@ -108,7 +108,7 @@ impl RecordWriter<'_> {
 
     /// Makes the error for the next record.
     pub fn record_error(&self, why: impl std::fmt::Display) -> Error {
-        Error::asked(why).with_place(&place(self.name, *self.next))
+        Error::new(why).with_context(&place(self.name, *self.next))
     }
 }
 

@@ -54,7 +54,7 @@ impl LabelInterner {
                 "--by hour needs timestamps: name their field with --timestamp-field".into()
             }
         };
-        Err(Error::of(name, why))
+        Err(Error::in_source(name, why))
     }
 
     /// The same for records that always have what `by` needs.

@@ -43,7 +43,7 @@ impl LineBlockReader {
         while self.given == HEAD && !self.ended {
             if self.filled >= HEAD + MAX_LINE_BYTES {
                 let why = format_args!("line must end within {MAX_LINE_BYTES} bytes, got more");
-                return Err(Error::at(name, line + 1, why));
+                return Err(Error::at_line(name, line + 1, why));
             }
             if self.filled == self.buffer.len() {
                 self.buffer.resize((self.buffer.len() * 2).min(HEAD + MAX_LINE_BYTES), 0);
@@ -51,7 +51,7 @@ impl LineBlockReader {
             let free = self.buffer.get_mut(self.filled..).unwrap_or_default();
             let read = match self.input.read(free) {
                 Err(why) if why.kind() == io::ErrorKind::Interrupted => continue,
-                read => read.map_err(|why| Error::of(name, why))?,
+                read => read.map_err(|why| Error::in_source(name, why))?,
             };
             let new = free.get(..read).unwrap_or_default();
             if let Some(end) = memrchr(b'\n', new) {

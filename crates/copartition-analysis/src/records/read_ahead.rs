@@ -38,7 +38,7 @@ pub(crate) fn for_each_batch(
         if !is_first && !cfg!(target_family = "wasm") {
             return continue_in_two_threads(source, batch, each);
         }
-        each(&batch).map_err(|at| Error::of(&source.location(at.line), at.why))?;
+        each(&batch).map_err(|at| Error::in_source(&source.location(at.line), at.why))?;
         is_first = false;
     }
     Ok(())
@@ -75,6 +75,6 @@ fn continue_in_two_threads(
         (worker.join().unwrap_or_else(|panic| resume_unwind(panic)), read)
     });
     // An error in a record comes before a read error after it.
-    processed.map_err(|at: LineError| Error::of(&source.location(at.line), at.why))?;
+    processed.map_err(|at: LineError| Error::in_source(&source.location(at.line), at.why))?;
     read
 }

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use crate::visible::is_hidden;
+use crate::invisible::is_invisible;
 
 /// Escapes text for an element or an attribute in double quotes.
 ///
@@ -21,7 +21,7 @@ pub(super) fn escaped(text: &str) -> String {
                 let picture = char::from_u32(0x2400 + u32::from(character));
                 escaped.push(picture.unwrap_or(char::REPLACEMENT_CHARACTER));
             }
-            _ if is_hidden(character) => {
+            _ if is_invisible(character) => {
                 // Writing to a String cannot fail.
                 let _ = write!(escaped, "\\u{{{:x}}}", u32::from(character));
             }

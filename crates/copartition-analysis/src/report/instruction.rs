@@ -1,6 +1,6 @@
 //! A numbered step of a report, with a command to paste.
 
-use super::{quoted, quoted_option};
+use super::{shell_quote, shell_quote_option};
 
 /// One thing to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,11 +44,13 @@ impl SuggestedCommand {
         let words = shlex::split(input).unwrap_or_default();
         let options = || words.iter().map(String::as_str).zip(words.iter().skip(1));
         let value = |flag, placeholder: &str| {
-            options().find(|it| it.0 == flag).map_or(placeholder.into(), |(_, value)| quoted(value))
+            options()
+                .find(|it| it.0 == flag)
+                .map_or(placeholder.into(), |(_, value)| shell_quote(value))
         };
         let repeated = |flags: &[&str]| -> String {
             let given = options().filter(|(flag, _)| flags.contains(flag));
-            given.map(|(flag, value)| format!(" {}", quoted_option(flag, value))).collect()
+            given.map(|(flag, value)| format!(" {}", shell_quote_option(flag, value))).collect()
         };
         let (broker, topic) = (value("-b", "BROKER"), value("-t", "TOPIC"));
         match self {

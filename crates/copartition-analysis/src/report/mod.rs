@@ -17,7 +17,7 @@ use crate::arguments::format_timestamp;
 use crate::limits::MAX_COUNTED_PARTITIONS;
 use crate::records::Coverage;
 use crate::status::Status;
-pub use copartition_message::{quoted, quoted_option, quoted_path};
+pub use copartition_message::{shell_quote, shell_quote_option, shell_quote_path};
 
 /// The answer to one question about a topic, for a browser or a notebook.
 ///

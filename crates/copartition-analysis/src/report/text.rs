@@ -10,7 +10,7 @@ use super::{
     BarChart, CheckItem, PartitionFlow, Report, ReportBlock, Severity, StackedBarChart, Table,
     TableColumn, TableRow, format_percent,
 };
-use crate::visible::visible;
+use crate::invisible::escape_invisible;
 
 /// What a report is printed on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -95,7 +95,7 @@ impl Text {
     }
 
     fn line(&mut self, line: &str) {
-        self.out.push_str(&visible(line.trim_end()));
+        self.out.push_str(&escape_invisible(line.trim_end()));
         self.out.push('\n');
     }
 
@@ -116,7 +116,7 @@ impl Text {
     fn wrapped(&mut self, label: &str, text: &str) {
         let indent = columns(label);
         let mut line = String::from(label);
-        for (at, word) in visible(text).split(' ').enumerate() {
+        for (at, word) in escape_invisible(text).split(' ').enumerate() {
             let width = columns(&line);
             if width > indent && width + 1 + columns(word) > self.screen.width {
                 self.line(&line);
@@ -219,7 +219,7 @@ impl Text {
         });
         for cells in cell_rows.clone() {
             for (width, cell) in widths.iter_mut().zip(cells) {
-                *width = (*width).max(columns(&visible(cell)));
+                *width = (*width).max(columns(&escape_invisible(cell)));
             }
         }
         // If the table is too wide for the screen, a first column of topic names gets narrower.
@@ -264,7 +264,8 @@ impl Text {
                     self.cut("", &aligned(&mut std::iter::once(String::new()).chain(others)));
                 }
                 TableRow::Cells(cells) => {
-                    let line = aligned(&mut cells.iter().map(|cell| visible(cell).into_owned()));
+                    let line =
+                        aligned(&mut cells.iter().map(|cell| escape_invisible(cell).into_owned()));
                     let is_whole = cells.len() == table.columns.len();
                     let before =
                         widths.iter().rev().skip(1).map(|width| width + GAP).sum::<usize>();
@@ -274,8 +275,9 @@ impl Text {
                         (Some(TableColumn::Text(_)), Some((last, before)))
                             if is_whole && is_too_wide =>
                         {
-                            let before =
-                                aligned(&mut before.iter().map(|cell| visible(cell).into_owned()));
+                            let before = aligned(
+                                &mut before.iter().map(|cell| escape_invisible(cell).into_owned()),
+                            );
                             if has_room {
                                 // A sentence continues below its first line.
                                 self.wrapped(&(before + "  "), last);
@@ -324,7 +326,7 @@ impl Text {
     /// A line whose last part may be cut at the edge of the screen.
     fn cut(&mut self, label: &str, text: &str) {
         let room = self.screen.width.saturating_sub(columns(label)).max(12);
-        let text = visible(text).into_owned();
+        let text = escape_invisible(text).into_owned();
         let text = match columns(text.trim_end()) > room {
             true => text.chars().take(room - 1).collect::<String>() + "…",
             false => text,

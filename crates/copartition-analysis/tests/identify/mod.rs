@@ -14,7 +14,7 @@ use copartition_analysis::{
     Analysis, AnalysisResult, HashedForm, Identification, Identified, IdentifyOptions, KeyDisplay,
     MAX_P_VALUE, ObservedTopic, Part, Verdict, find_split_keys, identify,
 };
-use copartition_input::{Fields, InputFormat, open};
+use copartition_input::{InputFormat, ReadOptions, open};
 use fastrand::Rng;
 
 use structured_keys::accusations;
@@ -283,10 +283,10 @@ fn twenty_wrong_records_among_100_000_keys_are_found() -> Outcome {
         let partition = by.partition(key.as_bytes(), n);
         csv += &format!("{key},{partition}\n");
     }
-    let fields = Fields {
-        key: Some("key".into()),
-        partition: Some("partition".into()),
-        ..Fields::default()
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("partition".into()),
+        ..ReadOptions::default()
     };
     let csv = Box::new(std::io::Cursor::new(csv));
     let mut analysis = IdentifyOptions::default().start(n)?;

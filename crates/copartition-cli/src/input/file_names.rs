@@ -3,7 +3,7 @@
 use std::ffi::OsString;
 use std::path::Path;
 
-use copartition_analysis::visible;
+use copartition_analysis::escape_invisible;
 
 /// The name of several files in a page.
 pub(crate) fn name_of(files: &[OsString]) -> String {
@@ -21,6 +21,6 @@ pub(crate) fn name_of(files: &[OsString]) -> String {
 pub(super) fn file_name(path: &OsString) -> String {
     match Path::new(path).file_name().unwrap_or(path) {
         name if name == "-" => "stdin".into(),
-        name => visible(&name.to_string_lossy()).into_owned(),
+        name => escape_invisible(&name.to_string_lossy()).into_owned(),
     }
 }

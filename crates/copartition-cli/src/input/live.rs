@@ -8,8 +8,8 @@ use copartition::PartitionCount;
 use copartition_analysis::Error;
 use copartition_analysis::parse_unsigned;
 use copartition_analysis::records::{Batch, LabelSource, RecordFilter, RecordSource, SourceInfo};
-use copartition_analysis::report::quoted_option;
-use copartition_input::{Offsets, Properties, TokenCommand, Topic, TopicRequest};
+use copartition_analysis::report::shell_quote_option;
+use copartition_input::{OffsetRange, Properties, TokenCommand, TopicReader, TopicRequest};
 
 use crate::failure::Outcome;
 use crate::progress::Progress;
@@ -154,10 +154,10 @@ impl Broker {
         by: Option<LabelSource>,
         part: &RecordFilter,
     ) -> Outcome<ReadTopic> {
-        let mut request = TopicRequest { by, ..self.request(name, config)? };
+        let mut request = TopicRequest { group_by: by, ..self.request(name, config)? };
         request.offsets.check_period(part.since, part.until)?;
-        request.offsets = request.offsets.since(part.since);
-        let topic = Topic::open(request)?;
+        request.offsets = request.offsets.with_default_start(part.since);
+        let topic = TopicReader::open(request)?;
         let ignored = topic.ignored_properties();
         if !ignored.is_empty() {
             let ignored = ignored.join(", ");
@@ -192,9 +192,9 @@ impl Broker {
         Ok(TopicRequest {
             topic: topic.into(),
             properties,
-            offsets: Offsets::parse(&self.offset)?,
-            sample: self.sample,
-            by: None,
+            offsets: OffsetRange::parse(&self.offset)?,
+            max_records: self.sample,
+            group_by: None,
             timeout: self.connection.timeout,
         })
     }
@@ -224,14 +224,14 @@ impl Connection {
         let Connection { bootstrap_server, property, command_config, .. } = self;
         let server = bootstrap_server.as_deref().filter(|_| config.is_none());
         let file = config.or(command_config.as_ref()).map(|file| file.to_string_lossy());
-        let token = self.token_command_for(config).map(TokenCommand::shown);
+        let token = self.token_command_for(config).map(TokenCommand::redact);
         let flags = [
             ("-b", server),
             ("-F", file.as_deref()),
             ("--token-command", token.as_deref()),
             ("-t", topic),
         ];
-        let flags = flags.map(|(flag, value)| Some(quoted_option(flag, value?)));
+        let flags = flags.map(|(flag, value)| Some(shell_quote_option(flag, value?)));
         let properties = property.iter().map(|property| format!("-X {}", shown_property(property)));
         flags.into_iter().flatten().chain(properties).collect()
     }
@@ -247,7 +247,7 @@ impl Connection {
             let command = Arc::new(TokenCommand::new(text, self.timeout)?);
             properties.set_token_command(Arc::clone(&command))?;
             // The first run happens here, so that its time does not count as the broker's.
-            command.token(|| false).map_err(Error::asked)?;
+            command.wait_for_valid_token(|| false).map_err(Error::new)?;
         }
         Ok(properties)
     }
@@ -322,14 +322,14 @@ pub(crate) fn has_default_broker() -> bool {
 
 /// A live topic that shows its progress.
 pub(crate) struct ReadTopic {
-    topic: Topic,
+    topic: TopicReader,
     length: u64,
     progress: Progress,
 }
 
 impl ReadTopic {
-    fn new(topic: Topic) -> Self {
-        let length = topic.left();
+    fn new(topic: TopicReader) -> Self {
+        let length = topic.remaining_offsets();
         let progress = Progress::new(topic.name(), length);
         Self { topic, length, progress }
     }
@@ -340,8 +340,8 @@ impl ReadTopic {
 
     /// Reads only some of the partitions from now on.
     pub(crate) fn only(&mut self, is_wanted: impl Fn(u32) -> bool) {
-        self.topic.only(is_wanted);
-        self.length = self.topic.left();
+        self.topic.select_partitions(is_wanted);
+        self.length = self.topic.remaining_offsets();
         self.progress = Progress::new(self.topic.name(), self.length);
     }
 }
@@ -353,7 +353,7 @@ impl RecordSource for ReadTopic {
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
         let read = self.topic.read(batch)?;
-        self.progress.is_at(self.length - self.topic.left());
+        self.progress.is_at(self.length - self.topic.remaining_offsets());
         Ok(read)
     }
 

@@ -9,9 +9,9 @@ use copartition::PartitionCount;
 use copartition::key::KeyFormat;
 use copartition_analysis::ErrorKind;
 use copartition_analysis::records::{KEY_SEPARATOR, LabelSource, RecordSource};
-use copartition_analysis::report::quoted_option;
+use copartition_analysis::report::shell_quote_option;
 use copartition_input::{
-    DateOrder, Detected, Fields, InputFormat, KeyField, Pipe, Purpose, detect,
+    DateOrder, DetectedInput, InputFormat, KeyField, PipeReader, ReadOptions, ReadPurpose, detect,
 };
 
 use crate::args::named;
@@ -22,7 +22,7 @@ use crate::stderr::note;
 /// What a command wants of a file.
 #[derive(Clone, Default)]
 pub(crate) struct Wanted {
-    pub(crate) purpose: Purpose,
+    pub(crate) purpose: ReadPurpose,
     pub(crate) partitions: Option<PartitionCount>,
     pub(crate) by: Option<LabelSource>,
 }
@@ -32,7 +32,7 @@ pub(crate) struct Wanted {
 pub(crate) struct Reading {
     /// The input's format [default: detected; tables, JSON, lists of keys and the dumps of the usual
     /// tools are recognised]
-    #[arg(long, value_name = "FORMAT", value_parser = named(InputFormat::ALL.map(InputFormat::name), InputFormat::named))]
+    #[arg(long, value_name = "FORMAT", value_parser = named(InputFormat::ALL.map(InputFormat::name), InputFormat::from_name))]
     input: Option<InputFormat>,
     /// The format of each line, as for kcat -f: such as '%p\t%k' for a partition, a tab and a key
     #[arg(long, value_name = "FORMAT", conflicts_with = "input")]
@@ -59,7 +59,7 @@ pub(crate) struct Reading {
     #[arg(long, value_name = "FIELD")]
     timestamp_field: Option<String>,
     /// Whether 01/02/2026 has the day or the month first [default: as the first dates show]
-    #[arg(long, value_name = "ORDER", value_parser = named(DateOrder::ALL.map(DateOrder::name), DateOrder::named))]
+    #[arg(long, value_name = "ORDER", value_parser = named(DateOrder::ALL.map(DateOrder::name), DateOrder::from_name))]
     date_order: Option<DateOrder>,
     /// The field with its value, to find tombstones and sizes
     #[arg(long, value_name = "FIELD")]
@@ -116,7 +116,7 @@ impl Reading {
             .into_iter()
             .chain(key_fields)
             .chain(others)
-            .filter_map(|(flag, value)| Some(quoted_option(flag, &value?)))
+            .filter_map(|(flag, value)| Some(shell_quote_option(flag, &value?)))
             .chain(self.exact_bytes.then(|| "--exact-bytes".into()))
             .collect()
     }
@@ -144,8 +144,8 @@ impl Reading {
 
     fn key(&self) -> Outcome<Option<KeyField>> {
         match (self.key_field.as_slice(), &self.key_field_separator) {
-            ([], None) => Ok(self.is_events.then_some(KeyField::Event)),
-            ([one], None) => Ok(Some(KeyField::One(one.clone()))),
+            ([], None) => Ok(self.is_events.then_some(KeyField::AllFields)),
+            ([one], None) => Ok(Some(KeyField::Single(one.clone()))),
             (few @ ([] | [_]), Some(_)) => Err(Failure::Error(format!(
                 "--key-field must be given twice or more for --key-field-separator, got {}",
                 few.len()
@@ -157,31 +157,31 @@ impl Reading {
         }
     }
 
-    fn file(&self, path: &OsString, wanted: &Wanted) -> Outcome<Detected> {
-        let fields = Fields {
-            key: self.key()?,
-            partition: self.partition_field.clone(),
-            weight: self.weight_field.clone(),
-            offset: self.offset_field.clone(),
-            timestamp: self.timestamp_field.clone(),
-            value: self.value_field.clone(),
-            by: wanted.by.clone(),
+    fn file(&self, path: &OsString, wanted: &Wanted) -> Outcome<DetectedInput> {
+        let fields = ReadOptions {
+            key_field: self.key()?,
+            partition_field: self.partition_field.clone(),
+            weight_field: self.weight_field.clone(),
+            offset_field: self.offset_field.clone(),
+            timestamp_field: self.timestamp_field.clone(),
+            value_field: self.value_field.clone(),
+            group_by: wanted.by.clone(),
             null_token: self.null_token.as_ref().map(|token| token.as_encoded_bytes().to_vec()),
             key_format: self.key_format.unwrap_or_default(),
-            is_key_format_given: self.key_format.is_some(),
+            is_key_format_explicit: self.key_format.is_some(),
             exact_bytes: self.exact_bytes,
             line_format: self.line_format.clone(),
             date_order: self.date_order,
-            partitions: wanted.partitions,
+            partition_count: wanted.partitions,
             purpose: wanted.purpose,
-            ..Fields::default()
+            ..ReadOptions::default()
         };
         let name = path.to_string_lossy();
         let fail = |why: io::Error| Failure::Error(format!("{name}: {why}"));
         if name == "-" {
             // Someone who types keys waits for each answer, whatever the first key looks like.
-            let is_typed = wanted.purpose == Purpose::EachKey && io::stdin().is_terminal();
-            let is_list = is_typed && fields.key.is_none() && fields.line_format.is_none();
+            let is_typed = wanted.purpose == ReadPurpose::EachKey && io::stdin().is_terminal();
+            let is_list = is_typed && fields.key_field.is_none() && fields.line_format.is_none();
             let format = self.input.or(is_list.then_some(InputFormat::Lines));
             return Ok(detect(
                 format,
@@ -192,8 +192,8 @@ impl Reading {
         }
         let mut file = File::open(path).map_err(fail)?;
         let metadata = file.metadata().map_err(fail)?;
-        let fields = Fields { is_file: metadata.is_file(), ..fields };
-        let is_parquet = match self.input.or_else(|| InputFormat::of_file(&name)) {
+        let fields = ReadOptions { is_file: metadata.is_file(), ..fields };
+        let is_parquet = match self.input.or_else(|| InputFormat::from_file_name(&name)) {
             Some(format) => format == InputFormat::Parquet,
             None => metadata.is_file() && starts_like_parquet(&mut file).map_err(fail)?,
         };
@@ -219,16 +219,16 @@ impl Reading {
     where
         Failure: From<E>,
     {
-        let Detected { mut source, note: detected, partition_hint, .. } =
+        let DetectedInput { mut source, note: detected, partition_hint, .. } =
             self.file(path, wanted)?;
         detected.inspect(|detected| note(detected));
         let read = each(source.as_mut());
         let warn = || source.info().warnings.iter().for_each(|warning| note(warning));
         read.map_err(|why| match Failure::from(why) {
-            Failure::Analysis(why) if why.kind() == ErrorKind::NoPartition => {
+            Failure::Analysis(why) if why.kind() == ErrorKind::MissingPartition => {
                 why.with_hint(&partition_hint).into()
             }
-            Failure::Analysis(why) if why.kind() == ErrorKind::NoTime => {
+            Failure::Analysis(why) if why.kind() == ErrorKind::MissingTimestamp => {
                 // A warning names the cause if the times could not be read.
                 warn();
                 why.with_hint("; name its field with --timestamp-field").into()
@@ -244,13 +244,13 @@ impl Reading {
 fn stream(
     input: impl Read + Send + 'static,
     format: Option<InputFormat>,
-    fields: &Fields,
+    fields: &ReadOptions,
 ) -> io::Result<Box<dyn Read>> {
-    let is_waited_for = fields.purpose == Purpose::EachKey && !fields.is_file;
+    let is_waited_for = fields.purpose == ReadPurpose::EachKey && !fields.is_file;
     Ok(match format {
         // A list needs no detection, and a table is only answered after its first rows.
         Some(InputFormat::Lines | InputFormat::Csv | InputFormat::Tsv) => Box::new(input),
-        _ if is_waited_for => Box::new(Pipe::new(input)?),
+        _ if is_waited_for => Box::new(PipeReader::new(input)?),
         _ => Box::new(input),
     })
 }

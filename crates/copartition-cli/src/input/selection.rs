@@ -3,7 +3,7 @@
 use clap::Args;
 use copartition_analysis::limits::{DEFAULT_KEY_MEMORY, LIVE_KEY_MEMORY};
 use copartition_analysis::records::{KeySample, RecordFilter};
-use copartition_analysis::report::quoted_option;
+use copartition_analysis::report::shell_quote_option;
 use copartition_analysis::{Error, check_period, parse_timestamp_or_age, parse_unsigned};
 
 use crate::stderr::note;
@@ -79,6 +79,6 @@ impl Selection {
     /// The flags that choose records by their time.
     pub(super) fn arguments(&self) -> impl Iterator<Item = String> {
         let times = [("--since", &self.since), ("--until", &self.until)];
-        times.into_iter().filter_map(|(flag, time)| Some(quoted_option(flag, time.as_ref()?)))
+        times.into_iter().filter_map(|(flag, time)| Some(shell_quote_option(flag, time.as_ref()?)))
     }
 }

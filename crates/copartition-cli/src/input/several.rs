@@ -7,9 +7,9 @@ use clap::ArgGroup;
 use clap::Args;
 use copartition::PartitionCount;
 use copartition_analysis::records::{RecordFilter, RecordSource};
-use copartition_analysis::report::quoted_path;
-use copartition_analysis::{self as analysis, visible};
-use copartition_input::Purpose;
+use copartition_analysis::report::shell_quote_path;
+use copartition_analysis::{self as analysis, escape_invisible};
+use copartition_input::ReadPurpose;
 
 use super::file_names::file_name;
 use super::live;
@@ -184,7 +184,7 @@ impl Inputs {
     ) -> Outcome<OneInput<'a>> {
         match asked {
             Asked::File(path) => {
-                let given = visible(&path.to_string_lossy()).into_owned();
+                let given = escape_invisible(&path.to_string_lossy()).into_owned();
                 let name = file_name(path);
                 if let Some((config, _)) =
                     given.split_once(':').filter(|_| !Path::new(path).exists())
@@ -200,7 +200,8 @@ impl Inputs {
                          `kafka-topics.sh --describe` prints it (-n 12, or -n 12,6 for two files)"
                     )));
                 };
-                let words = [quoted_path(&path.to_string_lossy()), format!("-n {}", count.get())];
+                let words =
+                    [shell_quote_path(&path.to_string_lossy()), format!("-n {}", count.get())];
                 let words = words.into_iter().chain(self.reading.arguments(redact));
                 let words = words.chain(self.selection.arguments());
                 let arguments = words.collect::<Vec<_>>().join(" ");
@@ -214,7 +215,7 @@ impl Inputs {
                 let arguments = words.collect::<Vec<_>>().join(" ");
                 let topic = self.broker.open(topic, config, own, &part)?;
                 let count = own.unwrap_or(topic.partition_count());
-                let given = visible(&name).into_owned();
+                let given = escape_invisible(&name).into_owned();
                 let name = given.clone();
                 let from = From::Topic(Box::new(topic));
                 Ok(OneInput { given, name, arguments, count, from, part })
@@ -235,8 +236,11 @@ impl OneInput<'_> {
         mut each: impl FnMut(&mut dyn RecordSource) -> Result<(), analysis::Error>,
     ) -> Outcome<()> {
         let part = self.part;
-        let wanted =
-            Wanted { purpose: Purpose::Partitions, partitions: Some(self.count), by: None };
+        let wanted = Wanted {
+            purpose: ReadPurpose::KeysAndPartitions,
+            partitions: Some(self.count),
+            by: None,
+        };
         let mut each = |source: &mut dyn RecordSource| part.apply(source, &mut each);
         match self.from {
             From::File(path, reading) => reading.read(path, &wanted, &mut each),

@@ -39,7 +39,7 @@ impl Topic {
         let mut findings = Vec::from_iter(recreated);
         let name = live.name();
         if live.is_checked() {
-            if !live.has_earlier_records()
+            if !live.has_warm_up_records()
                 && let Some(own) = self.watch.try_infer_partitioner()
             {
                 note(&format!("{name}: expecting {own}, which identify finds in its records"));
@@ -50,8 +50,8 @@ impl Topic {
             note(&format!("{name}: {why}"));
             self.is_doubt_told = true;
         }
-        (self.behind, self.is_readable) = (live.behind(), live.is_readable());
-        let trouble = live.trouble().filter(|_| self.is_readable.is_some());
+        (self.behind, self.is_readable) = (live.lag(), live.is_readable());
+        let trouble = live.read_error().filter(|_| self.is_readable.is_some());
         match (&self.trouble, &trouble, self.is_readable) {
             (None, Some(why), _) => note(&format!("{name}: {why}; trying again")),
             (Some(_), None, Some(_)) => note(&format!("{name}: reading again")),

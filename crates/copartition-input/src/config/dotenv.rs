@@ -1,9 +1,9 @@
 //! Settings in a `.env` file.
 
-use copartition_analysis::limits::MOST_SETTINGS;
+use copartition_analysis::limits::MAX_SETTINGS;
 use copartition_analysis::{FileSetting, PathSegment, SettingValue};
 
-use super::line_setting::line_setting;
+use super::line_setting::setting_from_line;
 
 /// Stands for `$` while the library reads. It would fill in variables of this process, which are not those
 /// of the service, and without a bound on their size.
@@ -14,10 +14,10 @@ const DOLLAR: &str = "\u{e000}";
 pub(super) fn parse(text: &str) -> Option<Vec<FileSetting>> {
     let lines: Vec<&str> = text.lines().map(str::trim_start).collect();
     let text = lines.join("\n").replace('$', DOLLAR);
-    let variables = dotenvy::from_read_iter(text.as_bytes()).take(MOST_SETTINGS + 1);
+    let variables = dotenvy::from_read_iter(text.as_bytes()).take(MAX_SETTINGS + 1);
     let setting = |(name, value): (String, String)| {
         let value = SettingValue::Exact(value.replace(DOLLAR, "$").into());
-        line_setting(vec![PathSegment::Document(1)], name, value)
+        setting_from_line(vec![PathSegment::Document(1)], name, value)
     };
     variables.map(|variable| variable.ok().map(setting)).collect()
 }

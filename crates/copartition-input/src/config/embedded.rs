@@ -2,22 +2,24 @@
 
 use copartition_analysis::{FileSetting, PathSegment, SettingValue};
 
-use super::bounds::{Bounded, check_signs};
-use super::kubernetes::is_of_secret;
-use super::syntax::Syntax;
+use super::kubernetes::is_secret_entry;
+use super::limits::{BoundedSettings, check_token_count};
+use super::syntax::ConfigSyntax;
 
 /// A script in a command may start a JVM whose options have JSON. Anything deeper is not read.
 const MOST_DEPTH: usize = 5;
 
 /// Replaces each setting that holds other settings by these.
-pub(super) fn expanded(settings: Vec<FileSetting>) -> Result<Vec<FileSetting>, String> {
-    let (mut all, mut before) = (Bounded::default(), "");
+pub(super) fn expand_embedded_settings(
+    settings: Vec<FileSetting>,
+) -> Result<Vec<FileSetting>, String> {
+    let (mut all, mut before) = (BoundedSettings::default(), "");
     for setting in &settings {
         let is_item = matches!(setting.path.last(), Some(PathSegment::Item(1..)));
         if is_item && announces_password(before) {
-            all.add(FileSetting { value: SettingValue::None, ..setting.clone() })?;
+            all.push(FileSetting { value: SettingValue::None, ..setting.clone() })?;
         } else {
-            add(&mut all, setting.clone(), is_of_secret(setting, &settings), 0)?;
+            add(&mut all, setting.clone(), is_secret_entry(setting, &settings), 0)?;
         }
         before = setting.value_text().unwrap_or_default();
     }
@@ -34,18 +36,18 @@ enum Content {
 }
 
 fn add(
-    all: &mut Bounded,
+    all: &mut BoundedSettings,
     mut outer: FileSetting,
     is_secret: bool,
     depth: usize,
 ) -> Result<(), String> {
     let (step, settings) = match content(&outer) {
-        Content::Value => return all.add(outer),
+        Content::Value => return all.push(outer),
         Content::Settings(_, settings) if settings.is_empty() => {
-            return all.add(FileSetting { value: SettingValue::None, ..outer });
+            return all.push(FileSetting { value: SettingValue::None, ..outer });
         }
         Content::Settings(step, settings) if depth < MOST_DEPTH => (step, settings),
-        _ => return all.add(FileSetting { value: SettingValue::Unparsed, ..outer }),
+        _ => return all.push(FileSetting { value: SettingValue::Unparsed, ..outer }),
     };
     // The items of a list of options are for one program.
     if step == PathSegment::Options {
@@ -94,15 +96,15 @@ fn content(setting: &FileSetting) -> Content {
     let is_about_kafka = may_matter || ["bootstrap", "broker"].iter().any(|it| lower.contains(it));
     let is_command = ["args", "command", "entrypoint"].contains(&name);
     let is_item = matches!(setting.path.last(), Some(PathSegment::Item(_)));
-    let file = |step, syntax: Syntax| Some((step, syntax.parse(name, text).ok()?));
+    let file = |step, syntax: ConfigSyntax| Some((step, syntax.parse(name, text).ok()?));
     let read = if is_spring_json {
-        file(PathSegment::Options, Syntax::Json)
+        file(PathSegment::Options, ConfigSyntax::Json)
     } else if is_file_name(name) && text.contains(['\n', '=', '{']) {
-        file(PathSegment::File, Syntax::of(name, text))
+        file(PathSegment::File, ConfigSyntax::detect(name, text))
     } else if !is_about_kafka && !lower.contains("spring") {
         return Content::Value;
     } else if text.starts_with('{') && text.contains('"') {
-        file(PathSegment::File, Syntax::Json)
+        file(PathSegment::File, ConfigSyntax::Json)
     } else if let Some(one) = pair(text).filter(|_| is_item) {
         Some((PathSegment::Options, vec![one]))
     } else if is_command
@@ -112,7 +114,7 @@ fn content(setting: &FileSetting) -> Content {
     {
         options(text).map(|settings| (PathSegment::Options, settings))
     } else if text.contains('\n') {
-        file(PathSegment::File, Syntax::of("", text))
+        file(PathSegment::File, ConfigSyntax::detect("", text))
     } else {
         return Content::Value;
     };
@@ -125,7 +127,7 @@ fn content(setting: &FileSetting) -> Content {
 
 /// Returns the settings among the words of a command; `None` if a shell would not read it.
 fn options(command: &str) -> Option<Vec<FileSetting>> {
-    check_signs(command).ok()?;
+    check_token_count(command).ok()?;
     let (words, mut settings) = (shlex::split(command)?, Vec::new());
     let befores = std::iter::once("").chain(words.iter().map(String::as_str));
     for (word, _) in words.iter().zip(befores).filter(|(_, before)| !announces_password(before)) {
@@ -170,7 +172,7 @@ fn announces_password(word: &str) -> bool {
 }
 
 fn is_file_name(name: &str) -> bool {
-    Syntax::of_name(name).is_some() || name.ends_with(".conf")
+    ConfigSyntax::from_file_name(name).is_some() || name.ends_with(".conf")
 }
 
 /// The name of the setting, or of the list that it is an item of.

@@ -3,18 +3,18 @@
 use std::ffi::OsStr;
 
 use copartition_analysis::{Error, FileSetting};
-use copartition_login::text;
+use copartition_login::text_file;
 
-use super::syntax::Syntax;
+use super::syntax::ConfigSyntax;
 use super::{embedded, kubernetes};
 
-/// Reads a file, and returns its settings as [`settings_of`] does.
+/// Reads a file, and returns its settings as [`parse_settings`] does.
 ///
 /// # Errors
 ///
-/// As for `settings_of`, and a file that cannot be read or is above 4 MiB.
+/// As for `parse_settings`, and a file that cannot be read or is above 4 MiB.
 pub fn read_settings(path: &OsStr) -> Result<Vec<FileSetting>, Error> {
-    settings_of(&path.to_string_lossy(), &text::read(path)?)
+    parse_settings(&path.to_string_lossy(), &text_file::read_bytes(path)?)
 }
 
 /// Returns each setting of the file `name` with its place. The file has properties, JSON, YAML, TOML,
@@ -22,7 +22,7 @@ pub fn read_settings(path: &OsStr) -> Result<Vec<FileSetting>, Error> {
 ///
 /// ```
 /// let yaml = b"producer:\n  partitioner:\n    ignore.keys: true\n";
-/// let settings = copartition_input::settings_of("a.yml", yaml)?;
+/// let settings = copartition_input::parse_settings("a.yml", yaml)?;
 /// assert_eq!(settings[0].dotted_name(), "producer.partitioner.ignore.keys");
 /// assert_eq!(settings[0].value_text(), Some("true"));
 /// # Ok::<(), copartition_analysis::Error>(())
@@ -31,10 +31,10 @@ pub fn read_settings(path: &OsStr) -> Result<Vec<FileSetting>, Error> {
 /// # Errors
 ///
 /// Invalid syntax, with the line's number but not its text, and more than
-/// [`MOST_SETTINGS`](copartition_analysis::limits::MOST_SETTINGS).
-pub fn settings_of(name: &str, bytes: &[u8]) -> Result<Vec<FileSetting>, Error> {
-    let text = text::decoded(bytes);
-    let settings = Syntax::of(name, &text).parse(name, &text)?;
-    let read = kubernetes::with_values(settings).and_then(embedded::expanded);
-    read.map_err(|why| Error::of(name, why))
+/// [`MAX_SETTINGS`](copartition_analysis::limits::MAX_SETTINGS).
+pub fn parse_settings(name: &str, bytes: &[u8]) -> Result<Vec<FileSetting>, Error> {
+    let text = text_file::decode(bytes);
+    let settings = ConfigSyntax::detect(name, &text).parse(name, &text)?;
+    let read = kubernetes::resolve_values(settings).and_then(embedded::expand_embedded_settings);
+    read.map_err(|why| Error::in_source(name, why))
 }

@@ -1,14 +1,14 @@
 //! Settings in INI files, as Python's `configparser` and Fluent Bit read them.
 
 use configparser::ini::{Ini, IniDefault};
-use copartition_analysis::limits::MOST_SETTINGS;
+use copartition_analysis::limits::MAX_SETTINGS;
 use copartition_analysis::{Error, FileSetting, PathSegment, SettingValue};
 
-use super::bounds::{Bounded, too_many};
-use super::line_setting::line_setting;
+use super::limits::{BoundedSettings, too_many_settings_error};
+use super::line_setting::setting_from_line;
 
 /// Returns the name of the section that a line starts.
-pub(super) fn section(line: &str) -> Option<&str> {
+pub(super) fn parse_section_header(line: &str) -> Option<&str> {
     let (name, rest) = line.trim().strip_prefix('[')?.split_once(']')?;
     let rest = rest.trim_start_matches(']').trim_start();
     let is_alone = rest.is_empty() || rest.starts_with(['#', ';']);
@@ -21,12 +21,12 @@ pub(super) fn parse(name: &str, text: &str) -> Result<Vec<FileSetting>, Error> {
     // So it gets one section at a time.
     let mut sections = vec![(None, 1, String::new())];
     for (number, line) in (1..).zip(text.lines()) {
-        match (section(line), sections.last_mut()) {
+        match (parse_section_header(line), sections.last_mut()) {
             (None, Some((_, _, body))) => body.extend([line, "\n"]),
             (section, _) => sections.push((section, number, String::new())),
         }
-        if sections.len() > MOST_SETTINGS {
-            return Err(Error::of(name, too_many()));
+        if sections.len() > MAX_SETTINGS {
+            return Err(Error::in_source(name, too_many_settings_error()));
         }
     }
     let mut dialect = IniDefault::default();
@@ -35,7 +35,7 @@ pub(super) fn parse(name: &str, text: &str) -> Result<Vec<FileSetting>, Error> {
     if sections.iter().any(|(section, ..)| *section == Some("OUTPUT")) {
         dialect.delimiters = vec![' ', '\t'];
     }
-    let mut settings = Bounded::default();
+    let mut settings = BoundedSettings::default();
     for (at, (section, line, body)) in sections.iter().enumerate() {
         let namesakes =
             |among| sections.iter().take(among).filter(|(it, ..)| it == section).count();
@@ -44,7 +44,7 @@ pub(super) fn parse(name: &str, text: &str) -> Result<Vec<FileSetting>, Error> {
         place.extend((namesakes(sections.len()) > 1).then(|| PathSegment::Item(namesakes(at))));
         let invalid = || {
             let why = "file must be valid INI, with name=value in each line of this section";
-            Error::at(name, *line, why)
+            Error::at_line(name, *line, why)
         };
         let read =
             Ini::new_from_defaults(dialect.clone()).read(body.clone()).map_err(|_| invalid())?;
@@ -52,8 +52,8 @@ pub(super) fn parse(name: &str, text: &str) -> Result<Vec<FileSetting>, Error> {
             // A name with a space may be a line of code, or hold a value.
             let value = value.filter(|_| !own.contains(char::is_whitespace));
             let value = value.map_or(SettingValue::None, |value| SettingValue::Ini(value.into()));
-            let setting = line_setting(place.clone(), own, value);
-            settings.add(setting).map_err(|why| Error::of(name, why))?;
+            let setting = setting_from_line(place.clone(), own, value);
+            settings.push(setting).map_err(|why| Error::in_source(name, why))?;
         }
     }
     Ok(settings.settings)

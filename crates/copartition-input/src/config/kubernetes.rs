@@ -3,33 +3,33 @@
 use copartition::key::KeyFormat;
 use copartition_analysis::{FileSetting, PathSegment, SettingValue};
 
-use super::bounds::Bounded;
-use copartition_login::text;
+use super::limits::BoundedSettings;
+use copartition_login::text_file;
 
 /// Decodes the values of Secrets, and gives each variable with `valueFrom` its value.
-pub(super) fn with_values(mut settings: Vec<FileSetting>) -> Result<Vec<FileSetting>, String> {
+pub(super) fn resolve_values(mut settings: Vec<FileSetting>) -> Result<Vec<FileSetting>, String> {
     let values: Vec<_> = settings.iter().map(|setting| decoded(setting, &settings)).collect();
     for (setting, value) in settings.iter_mut().zip(values) {
         if let Some(value) = value {
             setting.value = value;
         }
     }
-    let (mut all, mut last) = (Bounded::default(), None);
+    let (mut all, mut last) = (BoundedSettings::default(), None);
     for setting in &settings {
         let at = setting.path.iter().position(|step| step.name() == Some("valueFrom"));
         let variable = at.and_then(|at| setting.path.get(..at));
         if let Some(variable) = variable.filter(|_| variable != last) {
             let value = referred(variable, &settings).unwrap_or(SettingValue::External);
-            all.add(FileSetting::new(variable.to_vec(), value))?;
+            all.push(FileSetting::new(variable.to_vec(), value))?;
         }
         last = variable;
-        all.add(setting.clone())?;
+        all.push(setting.clone())?;
     }
     Ok(all.settings)
 }
 
 /// Whether the setting is an entry of a Secret.
-pub(super) fn is_of_secret(setting: &FileSetting, all: &[FileSetting]) -> bool {
+pub(super) fn is_secret_entry(setting: &FileSetting, all: &[FileSetting]) -> bool {
     entry(setting).is_some_and(|(root, ..)| kind(root, all) == Some("Secret"))
 }
 
@@ -57,7 +57,7 @@ fn decoded(setting: &FileSetting, all: &[FileSetting]) -> Option<SettingValue> {
     }
     let (base64, mut bytes) = (written.replace(char::is_whitespace, ""), Vec::new());
     Some(match KeyFormat::Base64.encode(base64.as_bytes(), &mut bytes) {
-        Ok(()) => SettingValue::Exact(text::decoded(&bytes).into()),
+        Ok(()) => SettingValue::Exact(text_file::decode(&bytes).into()),
         Err(_) => SettingValue::External,
     })
 }

@@ -2,14 +2,14 @@
 
 use copartition_analysis::{Error, ErrorKind, FileSetting, PathSegment, SettingValue};
 
-use super::bounds::check_signs;
-use copartition_login::lines;
+use super::limits::check_token_count;
+use copartition_login::properties_syntax;
 
-use super::line_setting::line_setting;
+use super::line_setting::setting_from_line;
 use super::{dotenv, ini, json, toml, yaml};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Syntax {
+pub(super) enum ConfigSyntax {
     Json,
     Yaml,
     Toml,
@@ -20,8 +20,8 @@ pub(super) enum Syntax {
     Properties,
 }
 
-impl Syntax {
-    pub(super) fn of_name(name: &str) -> Option<Self> {
+impl ConfigSyntax {
+    pub(super) fn from_file_name(name: &str) -> Option<Self> {
         let file = name.rsplit(['/', '\\']).next().unwrap_or(name).to_ascii_lowercase();
         match file.rsplit_once('.')?.1 {
             "json" | "jsonc" => Some(Self::Json),
@@ -34,7 +34,7 @@ impl Syntax {
     }
 
     /// Properties accept nearly any text, so that a file's content counts more than such a name.
-    pub(super) fn of(name: &str, text: &str) -> Self {
+    pub(super) fn detect(name: &str, text: &str) -> Self {
         let is_comment = |line: &&str| {
             ["#", "!", "//", ";"].iter().any(|start| line.trim_start().starts_with(start))
         };
@@ -51,12 +51,12 @@ impl Syntax {
         };
         let is_list = first.strip_prefix('[').map(str::trim_start);
         let is_list = is_list.is_some_and(|rest| rest.is_empty() || rest.starts_with('{'));
-        let has_sections = || lines().any(|line| ini::section(line).is_some());
-        match Self::of_name(name) {
+        let has_sections = || lines().any(|line| ini::parse_section_header(line).is_some());
+        match Self::from_file_name(name) {
             Some(syntax @ (Self::Yaml | Self::Toml)) => syntax,
             _ if first.starts_with('{') || is_list => Self::Json,
             Some(syntax @ (Self::Json | Self::Dotenv | Self::Ini)) => syntax,
-            _ if ini::section(first).is_none()
+            _ if ini::parse_section_header(first).is_none()
                 && (first == "---" || lines().zip(lines().skip(1)).any(nests)) =>
             {
                 Self::Yaml
@@ -71,7 +71,7 @@ impl Syntax {
     /// Returns the settings of the file `name`, without those inside its values.
     pub(super) fn parse(self, name: &str, text: &str) -> Result<Vec<FileSetting>, Error> {
         if !matches!(self, Self::Dotenv | Self::Properties) {
-            check_signs(text).map_err(|why| Error::of(name, why))?;
+            check_token_count(text).map_err(|why| Error::in_source(name, why))?;
         }
         let settings = match self {
             Self::Json => json::parse(name, text)?,
@@ -97,14 +97,15 @@ fn properties(name: &str, text: &str) -> Result<Vec<FileSetting>, Error> {
     let borders =
         (1..).zip(text.lines()).filter(|(_, line)| ["#---", "!---"].contains(&line.trim_end()));
     let borders: Vec<u64> = borders.map(|(number, _)| number).collect();
-    let setting = |line: lines::Line| {
-        let Some((own, value)) = line.pair else {
-            let why = Error::at(name, line.number, "line must be name=value, got something else");
+    let setting = |line: properties_syntax::LogicalLine| {
+        let Some((own, value)) = line.name_and_value else {
+            let why =
+                Error::at_line(name, line.number, "line must be name=value, got something else");
             return Err(why.with_kind(ErrorKind::NotProperties));
         };
         let document = 1 + borders.partition_point(|border| *border < line.number);
         let place = vec![PathSegment::Document(document)];
-        Ok(line_setting(place, own, SettingValue::Property(value.into())))
+        Ok(setting_from_line(place, own, SettingValue::Property(value.into())))
     };
-    lines::parse(name, text)?.into_iter().map(setting).collect()
+    properties_syntax::parse_lines(name, text)?.into_iter().map(setting).collect()
 }

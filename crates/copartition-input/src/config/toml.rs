@@ -3,7 +3,7 @@
 use copartition_analysis::{Error, FileSetting};
 use toml::de::{DeTable, DeValue};
 
-use super::tree::{Node, Tree};
+use super::tree::{Node, ValueTree};
 
 /// Returns the settings of the file `name`.
 pub(super) fn parse(name: &str, text: &str) -> Result<Option<Vec<FileSetting>>, Error> {
@@ -11,21 +11,23 @@ pub(super) fn parse(name: &str, text: &str) -> Result<Option<Vec<FileSetting>>, 
     let table = DeTable::parse(text).map_err(|why| {
         let before = text.bytes().take(why.span().map_or(0, |span| span.start));
         let line = 1 + before.filter(|byte| *byte == b'\n').count() as u64;
-        Error::at(name, line, format_args!("file must be valid TOML: {}", why.message()))
+        Error::at_line(name, line, format_args!("file must be valid TOML: {}", why.message()))
     })?;
-    let mut tree = Tree::default();
+    let mut tree = ValueTree::default();
     let document = add(&mut tree, &DeValue::Table(table.into_inner()));
-    document.and_then(|document| tree.settings(&[document])).map_err(|why| Error::of(name, why))
+    document
+        .and_then(|document| tree.flatten(&[document]))
+        .map_err(|why| Error::in_source(name, why))
 }
 
 /// The parser bounds the depth of this recursion.
-fn add(tree: &mut Tree, value: &DeValue<'_>) -> Result<usize, String> {
+fn add(tree: &mut ValueTree, value: &DeValue<'_>) -> Result<usize, String> {
     let node = match value {
-        DeValue::String(text) => Node::Text(text.to_string()),
-        DeValue::Integer(number) => Node::Text(number.to_string()),
-        DeValue::Float(number) => Node::Text(number.to_string()),
-        DeValue::Boolean(truth) => Node::Text(truth.to_string()),
-        DeValue::Datetime(time) => Node::Text(time.to_string()),
+        DeValue::String(text) => Node::Scalar(text.to_string()),
+        DeValue::Integer(number) => Node::Scalar(number.to_string()),
+        DeValue::Float(number) => Node::Scalar(number.to_string()),
+        DeValue::Boolean(truth) => Node::Scalar(truth.to_string()),
+        DeValue::Datetime(time) => Node::Scalar(time.to_string()),
         DeValue::Array(list) => {
             Node::List(list.iter().map(|it| add(tree, it.get_ref())).collect::<Result<_, _>>()?)
         }
@@ -35,11 +37,11 @@ fn add(tree: &mut Tree, value: &DeValue<'_>) -> Result<usize, String> {
             members.sort_by_key(|(name, _)| name.span().start);
             let mut parts = Vec::new();
             for (name, value) in members {
-                parts.push(tree.add(Node::Text(name.get_ref().to_string()))?);
+                parts.push(tree.push(Node::Scalar(name.get_ref().to_string()))?);
                 parts.push(add(tree, value.get_ref())?);
             }
             Node::Map(parts)
         }
     };
-    tree.add(node)
+    tree.push(node)
 }

@@ -1,15 +1,17 @@
 //! Nested settings, as JSON, YAML and TOML have them, and their places.
 
-use copartition_analysis::limits::MOST_SETTINGS;
+use copartition_analysis::limits::MAX_SETTINGS;
 use copartition_analysis::{FileSetting, PathSegment, SettingValue};
 
-use super::bounds::{Bounded, MOST_LEVELS, check_name, too_deep, too_many};
-use super::line_setting::line_setting;
+use super::limits::{
+    BoundedSettings, MAX_NESTING_DEPTH, check_name_length, too_deep_error, too_many_settings_error,
+};
+use super::line_setting::setting_from_line;
 
-/// A value. Its parts are places in the [`Tree`], so that an alias of YAML costs no memory.
+/// A value. Its parts are places in the [`ValueTree`], so that an alias of YAML costs no memory.
 pub(super) enum Node {
     Null,
-    Text(String),
+    Scalar(String),
     List(Vec<usize>),
     /// Each name is followed by its value.
     Map(Vec<usize>),
@@ -17,22 +19,26 @@ pub(super) enum Node {
 
 /// The values of a file.
 #[derive(Default)]
-pub(super) struct Tree(Vec<Node>);
+pub(super) struct ValueTree(Vec<Node>);
 
 /// Far more than the most settings need. This bound holds after aliases are replaced by their values.
-const MOST_NODES: usize = 100 * MOST_SETTINGS;
+const MOST_NODES: usize = 100 * MAX_SETTINGS;
 
-impl Tree {
+impl ValueTree {
     /// Adds a value after its parts, and returns its place.
-    pub(super) fn add(&mut self, node: Node) -> Result<usize, String> {
+    pub(super) fn push(&mut self, node: Node) -> Result<usize, String> {
         self.0.push(node);
-        if self.0.len() > MOST_NODES { Err(too_many()) } else { Ok(self.0.len() - 1) }
+        if self.0.len() > MOST_NODES {
+            Err(too_many_settings_error())
+        } else {
+            Ok(self.0.len() - 1)
+        }
     }
 
     /// Returns the settings of documents; `None` if one of them is only a text.
-    pub(super) fn settings(&self, documents: &[usize]) -> Result<Option<Vec<FileSetting>>, String> {
+    pub(super) fn flatten(&self, documents: &[usize]) -> Result<Option<Vec<FileSetting>>, String> {
         let mut flat =
-            Flat { tree: self, settings: Bounded::default(), place: Vec::new(), steps: 0 };
+            Flat { tree: self, settings: BoundedSettings::default(), place: Vec::new(), steps: 0 };
         let documents = documents.iter().filter(|at| !matches!(self.node(**at), Node::Null));
         for (number, &document) in (1..).zip(documents) {
             if self.text(document).is_some() {
@@ -49,15 +55,15 @@ impl Tree {
 
     fn text(&self, at: usize) -> Option<&str> {
         match self.node(at) {
-            Node::Text(text) => Some(text),
+            Node::Scalar(text) => Some(text),
             _ => None,
         }
     }
 }
 
 struct Flat<'a> {
-    tree: &'a Tree,
-    settings: Bounded,
+    tree: &'a ValueTree,
+    settings: BoundedSettings,
     /// The way to the value that is being read.
     place: Vec<PathSegment>,
     steps: usize,
@@ -68,10 +74,10 @@ impl<'a> Flat<'a> {
     fn walk(&mut self, step: PathSegment, at: usize, level: usize) -> Result<(), String> {
         self.step(level)?;
         self.place.push(step);
-        check_name(&self.place)?;
+        check_name_length(&self.place)?;
         match self.tree.node(at) {
             Node::Null => self.add(None)?,
-            Node::Text(text) => self.add(Some(text))?,
+            Node::Scalar(text) => self.add(Some(text))?,
             Node::List(items) if items.is_empty() => self.add(None)?,
             Node::List(items) => {
                 (0..).zip(items).try_for_each(|(index, at)| self.item(index, *at, level + 1))?;
@@ -106,7 +112,11 @@ impl<'a> Flat<'a> {
                 None => (text, SettingValue::External),
             };
             if is_name(name) {
-                return self.settings.add(line_setting(self.place.clone(), name.into(), value));
+                return self.settings.push(setting_from_line(
+                    self.place.clone(),
+                    name.into(),
+                    value,
+                ));
             }
         }
         if let [one, other] = self.members(at, level)?[..]
@@ -140,8 +150,8 @@ impl<'a> Flat<'a> {
         }
         for &map in merged.into_iter().flatten() {
             for member in self.members(map, level + 1)? {
-                if members.len() > MOST_SETTINGS {
-                    return Err(too_many());
+                if members.len() > MAX_SETTINGS {
+                    return Err(too_many_settings_error());
                 }
                 if members.iter().all(|(name, _)| *name != member.0) {
                     members.push(member);
@@ -153,9 +163,9 @@ impl<'a> Flat<'a> {
 
     fn step(&mut self, level: usize) -> Result<(), String> {
         self.steps += 1;
-        match (self.steps > MOST_NODES, level > MOST_LEVELS) {
-            (true, _) => Err(too_many()),
-            (_, true) => Err(too_deep()),
+        match (self.steps > MOST_NODES, level > MAX_NESTING_DEPTH) {
+            (true, _) => Err(too_many_settings_error()),
+            (_, true) => Err(too_deep_error()),
             _ => Ok(()),
         }
     }
@@ -171,7 +181,7 @@ impl<'a> Flat<'a> {
         let value = value.map_or(SettingValue::None, |text| SettingValue::Exact(text.into()));
         match self.place.len() {
             1 => Ok(()),
-            _ => self.settings.add(FileSetting {
+            _ => self.settings.push(FileSetting {
                 path: self.place.clone(),
                 value,
                 public_segment_count: public_steps,

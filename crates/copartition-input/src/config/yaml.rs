@@ -5,29 +5,29 @@ use std::collections::HashMap;
 use copartition_analysis::{Error, FileSetting};
 use saphyr_parser::{Event, Parser, ScalarStyle};
 
-use super::bounds::{MOST_LEVELS, too_deep};
-use super::tree::{Node, Tree};
+use super::limits::{MAX_NESTING_DEPTH, too_deep_error};
+use super::tree::{Node, ValueTree};
 
 /// Returns the settings of the file `name`; `None` if YAML takes all of it for one text.
 pub(super) fn parse(name: &str, text: &str) -> Result<Option<Vec<FileSetting>>, Error> {
-    let (mut tree, mut anchors, mut documents) = (Tree::default(), HashMap::new(), Vec::new());
+    let (mut tree, mut anchors, mut documents) = (ValueTree::default(), HashMap::new(), Vec::new());
     // The anchor and the parts of each list and map that has not ended yet.
     let mut open: Vec<(usize, Vec<usize>)> = Vec::new();
     for event in Parser::new_from_str(text) {
         let (event, span) = event.map_err(|why| {
             let line = why.marker().line() as u64;
-            Error::at(name, line, format_args!("file must be valid YAML: {}", why.info()))
+            Error::at_line(name, line, format_args!("file must be valid YAML: {}", why.info()))
         })?;
-        let here = |why: String| Error::at(name, span.start.line() as u64, why);
+        let here = |why: String| Error::at_line(name, span.start.line() as u64, why);
         let mut add = |anchor: usize, node| {
-            let at = tree.add(node).map_err(here)?;
+            let at = tree.push(node).map_err(here)?;
             anchors.insert(anchor, at);
             Ok::<_, Error>(at)
         };
         let at = match event {
             Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
-                if open.len() == MOST_LEVELS {
-                    return Err(here(too_deep()));
+                if open.len() == MAX_NESTING_DEPTH {
+                    return Err(here(too_deep_error()));
                 }
                 open.push((anchor, Vec::new()));
                 continue;
@@ -42,7 +42,7 @@ pub(super) fn parse(name: &str, text: &str) -> Result<Option<Vec<FileSetting>>, 
             {
                 add(anchor, Node::Null)?
             }
-            Event::Scalar(text, _, anchor, _) => add(anchor, Node::Text(text.into()))?,
+            Event::Scalar(text, _, anchor, _) => add(anchor, Node::Scalar(text.into()))?,
             Event::Alias(anchor) => *anchors
                 .get(&anchor)
                 .ok_or_else(|| here("an alias must not be inside its own anchor".into()))?,
@@ -50,5 +50,5 @@ pub(super) fn parse(name: &str, text: &str) -> Result<Option<Vec<FileSetting>>, 
         };
         open.last_mut().map_or(&mut documents, |(_, parts)| parts).push(at);
     }
-    tree.settings(&documents).map_err(|why| Error::of(name, why))
+    tree.flatten(&documents).map_err(|why| Error::in_source(name, why))
 }

@@ -13,7 +13,7 @@ const MAX_CONTROL_CHARACTERS_IN_TEXT: usize = 2;
 
 /// What the first records of a dump with binary keys show.
 #[derive(Clone)]
-pub(super) struct BinaryKeys {
+pub(super) struct BinaryKeyProfile {
     /// The longest length that many keys have. The cut ones may be the majority.
     pub(super) width: usize,
     /// The text between a key and its value.
@@ -23,7 +23,7 @@ pub(super) struct BinaryKeys {
     have_values_separators: bool,
 }
 
-impl BinaryKeys {
+impl BinaryKeyProfile {
     /// Takes the keys and values of the first records. Returns `None` if the keys are text, which
     /// includes Latin-1 and `acme\x1f17`.
     pub(super) fn detect(records: &[(&[u8], &[u8])], separator: &[u8]) -> Option<Self> {
@@ -63,7 +63,7 @@ impl BinaryKeys {
 
     /// Returns whether a line that is no record may have the rest of the key on the line before it.
     /// That happens if the key has a separator and then a line end.
-    pub(super) fn may_continue(&self, key: &[u8], next_line: &[u8]) -> bool {
+    pub(super) fn may_continue_on_next_line(&self, key: &[u8], next_line: &[u8]) -> bool {
         !self.is_complete(key)
             && memmem::find(next_line, &self.separator).is_some()
             && (self.has_text_values || key.len() < self.width)

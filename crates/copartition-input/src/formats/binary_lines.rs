@@ -5,27 +5,28 @@
 
 use copartition_analysis::records::SkippedKind;
 
-use super::binary_keys::{BinaryKeys, MAX_SAMPLED_LINES};
-use super::cell::{Cell, KEY, PARTITION, Row, VALUE};
-use super::container::{
-    At, Container, Piece, Role, Sink, next_line, start_of_line, without_return,
+use super::binary_keys::{BinaryKeyProfile, MAX_SAMPLED_LINES};
+use super::dump_tools::is_tool_message;
+use super::line_format::LineFormatParser;
+use super::parser::{
+    LineError, RecordParser, RowSink, Span, SpanKind, parse_next_line, peek_line,
+    strip_carriage_return,
 };
-use super::template::Template;
-use super::tools::is_notice;
+use super::row::{Cell, KEY_SLOT, PARTITION_SLOT, Row, VALUE_SLOT};
 
 /// A line format that skips the records whose binary key is cut.
 #[derive(Clone)]
-pub(super) struct BinaryLines {
-    template: Template,
-    keys: BinaryKeys,
+pub(super) struct BinaryLineParser {
+    template: LineFormatParser,
+    keys: BinaryKeyProfile,
     /// Whether a carriage return belongs to each line end, and so not to a key.
     has_crlf: bool,
     follows_fragment: bool,
 }
 
-impl BinaryLines {
+impl BinaryLineParser {
     /// Returns `None` if the keys at the start of an input are text.
-    pub(super) fn detect(template: &Template, start: &[u8]) -> Option<Self> {
+    pub(super) fn detect(template: &LineFormatParser, start: &[u8]) -> Option<Self> {
         if template.skips_other_lines() {
             return None;
         }
@@ -35,8 +36,8 @@ impl BinaryLines {
         let lines = start.split_inclusive(|byte| *byte == b'\n').take(MAX_SAMPLED_LINES);
         for line in lines.filter_map(|line| line.strip_suffix(b"\n")) {
             has_crlf &= line.ends_with(b"\r");
-            match template.split(without_return(line), 0) {
-                Some(row) => records.push((field(&row, KEY), field(&row, VALUE))),
+            match template.split(strip_carriage_return(line), 0) {
+                Some(row) => records.push((field(&row, KEY_SLOT), field(&row, VALUE_SLOT))),
                 None => fragments.push((line, &b""[..])),
             }
         }
@@ -45,16 +46,16 @@ impl BinaryLines {
         let may_be_cut = !has_keys && (records.is_empty() || template.ends_with_key());
         let sample = if may_be_cut { fragments } else { records };
 
-        let keys = BinaryKeys::detect(&sample, template.text_after_key())?;
+        let keys = BinaryKeyProfile::detect(&sample, template.text_after_key())?;
         let template = template.clone().with_binary_key_width(keys.width);
         Some(Self { template, keys, has_crlf, follows_fragment: false })
     }
 
     /// Returns the fields of a line; `None` if it is only a fragment of a record.
     fn split<'a>(&self, line: &'a [u8]) -> Option<Row<'a>> {
-        let row = self.template.split(without_return(line), 0)?;
-        let has_partition = matches!(row.get(PARTITION).whole(), Ok(Some(_)));
-        (has_partition || !self.template.has(PARTITION)).then_some(row)
+        let row = self.template.split(strip_carriage_return(line), 0)?;
+        let has_partition = matches!(row.get(PARTITION_SLOT).parse_integer(), Ok(Some(_)));
+        (has_partition || !self.template.has_slot(PARTITION_SLOT)).then_some(row)
     }
 
     /// Returns whether a line has only a part of its key. `following` is the next line, if there is one.
@@ -63,29 +64,30 @@ impl BinaryLines {
             return true;
         }
         let is_continued =
-            || following.is_some_and(|next| !is_notice(next) && self.split(next).is_none());
+            || following.is_some_and(|next| !is_tool_message(next) && self.split(next).is_none());
         if self.template.ends_with_key() {
             return line.ends_with(b"\r") && !self.has_crlf || is_continued();
         }
-        let (key, value) = (field(row, KEY), field(row, VALUE));
+        let (key, value) = (field(row, KEY_SLOT), field(row, VALUE_SLOT));
         self.keys.is_cut_at_separator(key, value)
-            || is_continued() && self.keys.may_continue(key, following.unwrap_or_default())
+            || is_continued()
+                && self.keys.may_continue_on_next_line(key, following.unwrap_or_default())
     }
 }
 
-impl Container for BinaryLines {
-    fn next(
+impl RecordParser for BinaryLineParser {
+    fn parse_next(
         &mut self,
         text: &[u8],
         is_end: bool,
         number: u64,
-        sink: &mut dyn Sink,
-    ) -> Result<Option<Piece>, At> {
+        sink: &mut dyn RowSink,
+    ) -> Result<Option<Span>, LineError> {
         let mut parts = text.splitn(2, |byte| *byte == b'\n');
         let (line, rest) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
-        let Some(following) = start_of_line(rest, is_end) else { return Ok(None) };
-        if is_notice(line) {
-            return self.template.next(text, is_end, number, sink);
+        let Some(following) = peek_line(rest, is_end) else { return Ok(None) };
+        if is_tool_message(line) {
+            return self.template.parse_next(text, is_end, number, sink);
         }
 
         let following = (!rest.is_empty()).then_some(following);
@@ -93,9 +95,9 @@ impl Container for BinaryLines {
         let is_whole = row.as_ref().is_some_and(|row| !self.is_cut(line, row, following));
         self.follows_fragment = row.is_none();
         if is_whole {
-            self.template.next(text, is_end, number, sink)
+            self.template.parse_next(text, is_end, number, sink)
         } else {
-            next_line(text, is_end, |_, _| Ok(Role::Skipped(SkippedKind::CutKey)))
+            parse_next_line(text, is_end, |_, _| Ok(SpanKind::Skipped(SkippedKind::CutKey)))
         }
     }
 }

@@ -3,12 +3,17 @@ use copartition_analysis::limits::MAX_LINE_BYTES;
 use copartition_analysis::parse_unsigned;
 use copartition_analysis::records::{LabelSource, SkippedKind};
 
-use super::binary_keys::{BinaryKeys, MAX_SAMPLED_LINES};
-use super::cell::{Cell, KEY, LABEL, OFFSET, PARTITION, Row, TIME, VALUE};
-use super::container::{At, Container, Piece, Role, Sink, next_line, shown, without_return};
-use super::fields::Fields;
-use super::headers::HeaderNames;
-use super::tools::{HOW_TO_DUMP, is_notice};
+use super::binary_keys::{BinaryKeyProfile, MAX_SAMPLED_LINES};
+use super::dump_tools::{DUMP_HINT, is_tool_message};
+use super::parser::{
+    LineError, RecordParser, RowSink, Span, SpanKind, excerpt, parse_next_line,
+    strip_carriage_return,
+};
+use super::read_options::ReadOptions;
+use super::record_headers::SeenHeaders;
+use super::row::{
+    Cell, KEY_SLOT, LABEL_SLOT, OFFSET_SLOT, PARTITION_SLOT, Row, TIMESTAMP_SLOT, VALUE_SLOT,
+};
 
 /// The output of kafka-console-consumer with `print.key=true`, and optionally with
 /// `print.timestamp`, `print.partition`, `print.offset` and `print.headers`.
@@ -18,14 +23,14 @@ use super::tools::{HOW_TO_DUMP, is_notice};
 /// tab or a line end is cut there, which only a binary key can show. (Tested with the output of 2.8.2,
 /// 4.1.0 and 4.4.0.)
 #[derive(Clone)]
-pub(super) struct ConsoleConsumer {
+pub(super) struct ConsoleConsumerParser {
     columns: Columns,
     /// What the keys look like; `None` if they are text.
-    binary_keys: Option<BinaryKeys>,
+    binary_keys: Option<BinaryKeyProfile>,
     /// Whether the last record was skipped, because its key is cut.
     is_after_cut_key: bool,
     by: Option<LabelSource>,
-    headers: HeaderNames,
+    headers: SeenHeaders,
     /// The text for a null value.
     null: Vec<u8>,
     /// Whether a key is made of the fields of values.
@@ -82,30 +87,33 @@ struct Printed {
 const NO_HEADERS: &[u8] = b"NO_HEADERS";
 
 /// Whether a line starts with one of the columns that only this tool prints.
-pub(super) fn is_record(line: &[u8]) -> bool {
+pub(super) fn is_record_line(line: &[u8]) -> bool {
     let start = Start::of(line);
     start.is_any() && start.strip(line, &mut Printed::default()).is_some()
 }
 
 /// Returns the first column without a label: the headers, or the key.
-pub(super) fn first_column(line: &[u8]) -> Option<&[u8]> {
+pub(super) fn first_unlabelled_column(line: &[u8]) -> Option<&[u8]> {
     Some(cut(Start::of(line).strip(line, &mut Printed::default())?)?.0)
 }
 
-impl ConsoleConsumer {
+impl ConsoleConsumerParser {
     /// Detects the columns from the first lines.
-    pub(super) fn new<'a>(lines: impl Iterator<Item = &'a [u8]> + Clone, fields: &Fields) -> Self {
+    pub(super) fn new<'a>(
+        lines: impl Iterator<Item = &'a [u8]> + Clone,
+        fields: &ReadOptions,
+    ) -> Self {
         let columns = Columns::of(lines.clone());
         let records: Vec<_> =
             lines.take(MAX_SAMPLED_LINES).filter_map(|line| columns.key_and_value(line)).collect();
         Self {
             columns,
-            binary_keys: BinaryKeys::detect(&records, b"\t"),
+            binary_keys: BinaryKeyProfile::detect(&records, b"\t"),
             is_after_cut_key: false,
-            by: fields.by.clone(),
-            headers: HeaderNames::default(),
+            by: fields.group_by.clone(),
+            headers: SeenHeaders::default(),
             null: fields.null_token.clone().unwrap_or(b"null".into()),
-            keeps_values: fields.key.is_some(),
+            keeps_values: fields.key_field.is_some(),
             has_records: false,
             last: None,
         }
@@ -116,25 +124,26 @@ impl ConsoleConsumer {
     }
 }
 
-impl Container for ConsoleConsumer {
-    fn next(
+impl RecordParser for ConsoleConsumerParser {
+    fn parse_next(
         &mut self,
         text: &[u8],
         is_end: bool,
         line: u64,
-        sink: &mut dyn Sink,
-    ) -> Result<Option<Piece>, At> {
-        next_line(text, is_end, |text, _| self.push(without_return(text), line, sink))
+        sink: &mut dyn RowSink,
+    ) -> Result<Option<Span>, LineError> {
+        parse_next_line(text, is_end, |text, _| self.push(strip_carriage_return(text), line, sink))
     }
 
-    fn end(&mut self, _line: u64, sink: &mut dyn Sink) -> Result<(), At> {
+    fn finish(&mut self, _line: u64, sink: &mut dyn RowSink) -> Result<(), LineError> {
         self.end_record(sink)
     }
 
     fn warnings(&self) -> Vec<String> {
         let perhaps = "the text before the key's column was read as headers (print.headers)";
         let perhaps = (self.columns.headers == Headers::Perhaps).then(|| perhaps.into());
-        let warnings = perhaps.into_iter().chain(self.headers.warning(self.by.as_ref()));
+        let warnings =
+            perhaps.into_iter().chain(self.headers.missing_header_warning(self.by.as_ref()));
         warnings.filter(|_| self.has_records).collect()
     }
 }
@@ -241,10 +250,15 @@ fn cut(line: &[u8]) -> Option<(&[u8], &[u8])> {
     Some((line.get(..at)?, line.get(at + 1..)?))
 }
 
-impl ConsoleConsumer {
-    fn push(&mut self, line: &[u8], number: u64, sink: &mut dyn Sink) -> Result<Role, At> {
-        if is_notice(line) {
-            return Ok(Role::Skipped(SkippedKind::Message));
+impl ConsoleConsumerParser {
+    fn push(
+        &mut self,
+        line: &[u8],
+        number: u64,
+        sink: &mut dyn RowSink,
+    ) -> Result<SpanKind, LineError> {
+        if is_tool_message(line) {
+            return Ok(SpanKind::Skipped(SkippedKind::Message));
         }
         // These columns have their names in each line, so dumps with different ones may be joined.
         let mut printed = Printed { line: number, ..Printed::default() };
@@ -266,7 +280,7 @@ impl ConsoleConsumer {
                 let (headers, rest) = cut(rest).ok_or_else(|| fail(WANTED.to_string() + NO_TAB))?;
                 if headers != NO_HEADERS && !headers.contains(&b':') {
                     let wanted = "headers must be NO_HEADERS or like name:value";
-                    return Err((number, Error::got(wanted, shown(headers))));
+                    return Err((number, Error::invalid_value(wanted, excerpt(headers))));
                 }
                 (Some(headers), rest)
             }
@@ -277,14 +291,14 @@ impl ConsoleConsumer {
             None => columns.start.is_any(),
         });
         if self.is_after_cut_key {
-            return Ok(Role::Skipped(SkippedKind::CutKey));
+            return Ok(SpanKind::Skipped(SkippedKind::CutKey));
         }
         let Some((key, value)) = cut(rest) else {
             let remedy = match columns.start.is_any() {
                 true => "; a key with a line end cannot be read",
                 false => "",
             };
-            return Err(fail(format!("{WANTED}{NO_TAB}{remedy}. {HOW_TO_DUMP}")));
+            return Err(fail(format!("{WANTED}{NO_TAB}{remedy}. {DUMP_HINT}")));
         };
         if headers.is_none() && key == NO_HEADERS {
             return Err(fail("headers must be printed for each record or none".into()));
@@ -293,7 +307,7 @@ impl ConsoleConsumer {
             if has_record_inside(rest) {
                 let wanted =
                     "line must be one record (if files were joined, one lacked its last line end)";
-                return Err((number, Error::got(wanted, shown(line))));
+                return Err((number, Error::invalid_value(wanted, excerpt(line))));
             }
             printed.may_have_headers = key.contains(&b':');
         }
@@ -319,22 +333,22 @@ impl ConsoleConsumer {
         printed.is_null = self.null == value;
         printed.is_in_json = matches!(value, b"{" | b"[");
         (self.has_records, self.last) = (true, Some(printed));
-        Ok(Role::Record)
+        Ok(SpanKind::Record)
     }
 
     /// Adds a line to the last value. Only indented JSON shows that the line belongs there.
-    fn continue_value(&mut self, line: &[u8]) -> Role {
+    fn continue_value(&mut self, line: &[u8]) -> SpanKind {
         if let (Some(keys), Some(last)) = (&self.binary_keys, &self.last)
             && !last.is_in_json
-            && keys.may_continue(&last.key, line)
+            && keys.may_continue_on_next_line(&last.key, line)
         {
             self.last = None;
             self.is_after_cut_key = true;
         }
         if self.is_after_cut_key {
-            return Role::Skipped(SkippedKind::CutKey);
+            return SpanKind::Skipped(SkippedKind::CutKey);
         }
-        let Some(last) = &mut self.last else { return Role::Skipped(SkippedKind::Title) };
+        let Some(last) = &mut self.last else { return SpanKind::Skipped(SkippedKind::Title) };
         last.value_bytes += 1 + line.len() as u64;
         if self.keeps_values && last.value.len() < MAX_LINE_BYTES {
             last.value.push(b'\n');
@@ -344,33 +358,35 @@ impl ConsoleConsumer {
         let is_in_json = last.is_in_json && matches!(line, [b' ' | b'\t' | b'}' | b']', ..]);
         last.is_in_json = is_in_json && matches!(line, [b' ' | b'\t', ..]);
         match line {
-            _ if is_in_json => Role::Record,
-            [] => Role::Skipped(SkippedKind::Blank),
-            _ => Role::Skipped(SkippedKind::Continuation),
+            _ if is_in_json => SpanKind::Record,
+            [] => SpanKind::Skipped(SkippedKind::Blank),
+            _ => SpanKind::Skipped(SkippedKind::Continuation),
         }
     }
 
     /// Adds the last record, whose value is complete.
-    fn end_record(&mut self, sink: &mut dyn Sink) -> Result<(), At> {
+    fn end_record(&mut self, sink: &mut dyn RowSink) -> Result<(), LineError> {
         let Some(last) = self.last.take() else {
             return Ok(());
         };
         let mut row = Row::new(last.line, 0);
         row.shape = last.may_have_headers.into();
-        row.set(KEY, Cell::Text(&last.key));
-        for (slot, text) in
-            [(PARTITION, &last.partition), (OFFSET, &last.offset), (LABEL, &last.header)]
-        {
+        row.set(KEY_SLOT, Cell::Text(&last.key));
+        for (slot, text) in [
+            (PARTITION_SLOT, &last.partition),
+            (OFFSET_SLOT, &last.offset),
+            (LABEL_SLOT, &last.header),
+        ] {
             row.set(slot, text.as_deref().map_or(Cell::Absent, Cell::Text));
         }
-        row.set(TIME, last.timestamp.map_or(Cell::Absent, Cell::Time));
+        row.set(TIMESTAMP_SLOT, last.timestamp.map_or(Cell::Absent, Cell::Timestamp));
         let value = match (last.is_null, self.keeps_values) {
             (true, _) => Cell::Null,
             (false, true) => Cell::Text(&last.value),
-            (false, false) => Cell::Length(last.value_bytes),
+            (false, false) => Cell::LengthOnly(last.value_bytes),
         };
-        row.set(VALUE, value);
-        sink.add(&row).map_err(|why| (last.line, why))
+        row.set(VALUE_SLOT, value);
+        sink.add_row(&row).map_err(|why| (last.line, why))
     }
 }
 
@@ -382,14 +398,14 @@ fn may_start_with_column(text: &[u8]) -> bool {
 /// Whether another record starts inside a text.
 fn has_record_inside(text: &[u8]) -> bool {
     let starts = memchr::memmem::find_iter(text, b"Partition:").take(10);
-    starts.filter_map(|at| text.get(at..)).any(is_record)
+    starts.filter_map(|at| text.get(at..)).any(is_record_line)
 }
 
-fn last_header<'a>(headers: &'a [u8], name: &str, names: &mut HeaderNames) -> Option<&'a [u8]> {
+fn last_header<'a>(headers: &'a [u8], name: &str, names: &mut SeenHeaders) -> Option<&'a [u8]> {
     // A value with a comma is cut there.
     headers.rsplit(|byte| *byte == b',').find_map(|header| {
         let (of, value) = header.split_at_checked(memchr::memchr(b':', header)?)?;
-        names.see(of, name);
+        names.observe(of, name);
         (of == name.as_bytes()).then(|| value.get(1..)).flatten()
     })
 }

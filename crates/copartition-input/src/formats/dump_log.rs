@@ -5,8 +5,14 @@ use copartition_analysis::limits::MAX_LINE_BYTES;
 use copartition_analysis::parse_unsigned;
 use copartition_analysis::records::SkippedKind;
 
-use super::cell::{Cell, KEY, LABEL, OFFSET, PARTITION, Row, TIME, TOPIC, VALUE};
-use super::container::{At, Container, Piece, Role, Sink, between_records, next_line, shown};
+use super::parser::{
+    LineError, RecordParser, RowSink, Span, SpanKind, classify_filler_line, excerpt,
+    parse_next_line,
+};
+use super::row::{
+    Cell, KEY_SLOT, LABEL_SLOT, OFFSET_SLOT, PARTITION_SLOT, Row, TIMESTAMP_SLOT, TOPIC_SLOT,
+    VALUE_SLOT,
+};
 
 /// The output of kafka-dump-log with `--print-data-log`.
 ///
@@ -14,7 +20,7 @@ use super::container::{At, Container, Piece, Role, Sink, between_records, next_l
 /// like its own. It also prints how many records a batch has, which shows a dump that was cut.
 /// (Tested with the output of 2.3.1, 2.8.2, 4.1.0 and 4.4.0.)
 #[derive(Default)]
-pub(super) struct DumpLog {
+pub(super) struct DumpLogParser {
     key_format: KeyFormat,
     topic: Option<Vec<u8>>,
     /// The segment that is being dumped.
@@ -67,22 +73,22 @@ struct Value {
     is_lossy: bool,
 }
 
-impl Container for DumpLog {
-    fn next(
+impl RecordParser for DumpLogParser {
+    fn parse_next(
         &mut self,
         text: &[u8],
         is_end: bool,
         line: u64,
-        sink: &mut dyn Sink,
-    ) -> Result<Option<Piece>, At> {
-        next_line(text, is_end, |text, _| self.push(text, line, sink))
+        sink: &mut dyn RowSink,
+    ) -> Result<Option<Span>, LineError> {
+        parse_next_line(text, is_end, |text, _| self.push(text, line, sink))
     }
 
-    fn end(&mut self, _line: u64, sink: &mut dyn Sink) -> Result<(), At> {
+    fn finish(&mut self, _line: u64, sink: &mut dyn RowSink) -> Result<(), LineError> {
         self.end_batch(sink)
     }
 
-    fn starts_file(&self, line: &[u8]) -> bool {
+    fn is_file_start(&self, line: &[u8]) -> bool {
         line.starts_with(b"Dumping ")
     }
 
@@ -102,39 +108,49 @@ impl Container for DumpLog {
     }
 }
 
-impl DumpLog {
+impl DumpLogParser {
     pub(super) fn new(key_format: KeyFormat) -> Self {
         Self { key_format, ..Self::default() }
     }
 
-    fn push(&mut self, line: &[u8], number: u64, sink: &mut dyn Sink) -> Result<Role, At> {
+    fn push(
+        &mut self,
+        line: &[u8],
+        number: u64,
+        sink: &mut dyn RowSink,
+    ) -> Result<SpanKind, LineError> {
         let fail = |why: Error| (number, why);
         if let Some(last) = &mut self.last
             && last.goes_on(self.key_format)
         {
             last.add(line, self.key_format).map_err(|why| (last.line, why))?;
-            return Ok(Role::Record);
+            return Ok(SpanKind::Record);
         }
         if let Some(path) = line.strip_prefix(b"Dumping ") {
             self.end_batch(sink)?;
-            return self.start_segment(path.trim_ascii_end()).map(|()| Role::Header).map_err(fail);
+            return self
+                .start_segment(path.trim_ascii_end())
+                .map(|()| SpanKind::Structure)
+                .map_err(fail);
         }
         let Some(segment) = &self.segment else {
-            return Err(fail(Error::got(
+            return Err(fail(Error::invalid_value(
                 "line must be what kafka-dump-log prints, which starts with Dumping and a file",
-                shown(line),
+                excerpt(line),
             )));
         };
         if line.starts_with(b"Log starting offset: ") || line.starts_with(b"Starting offset: ") {
-            return Ok(Role::Header);
+            return Ok(SpanKind::Structure);
         }
         if !segment.has_records {
-            return Ok(Role::Skipped(between_records(line).unwrap_or(SkippedKind::Unknown)));
+            return Ok(SpanKind::Skipped(
+                classify_filler_line(line).unwrap_or(SkippedKind::Unknown),
+            ));
         }
         if line.starts_with(b"baseOffset: ") {
             self.end_batch(sink)?;
             self.batch = Some(LogBatch::of(line, number).map_err(fail)?);
-            return Ok(Role::Header);
+            return Ok(SpanKind::Structure);
         }
         if is_record(line) {
             self.end_record(sink)?;
@@ -146,21 +162,21 @@ impl DumpLog {
                 self.invalid_bytes = Some(String::from_utf8_lossy(line).into_owned());
             }
             self.segment = Some(Segment { partition: None, has_records: false });
-            return Ok(Role::Skipped(SkippedKind::Message));
+            return Ok(SpanKind::Skipped(SkippedKind::Message));
         }
-        if let Some(kind) = between_records(line) {
-            return Ok(Role::Skipped(kind));
+        if let Some(kind) = classify_filler_line(line) {
+            return Ok(SpanKind::Skipped(kind));
         }
         match &self.last {
             // A value that was decoded or is not UTF-8 has another length than its text.
             Some(Printed { value: Some(value), value_bytes, .. })
                 if value.is_lossy || value_bytes.is_some_and(|bytes| value.printed < bytes) =>
             {
-                Ok(Role::Skipped(SkippedKind::Continuation))
+                Ok(SpanKind::Skipped(SkippedKind::Continuation))
             }
-            _ => Err(fail(Error::got(
+            _ => Err(fail(Error::invalid_value(
                 "line must be a batch or a record as kafka-dump-log prints them",
-                shown(line),
+                excerpt(line),
             ))),
         }
     }
@@ -185,7 +201,7 @@ impl DumpLog {
         Ok(())
     }
 
-    fn start_record(&mut self, line: &[u8], number: u64) -> Result<Role, Error> {
+    fn start_record(&mut self, line: &[u8], number: u64) -> Result<SpanKind, Error> {
         let (mut printed, mut rest) = Printed::of(line, number)?;
         if let Some(batch) = &mut self.batch {
             batch.printed += 1;
@@ -197,17 +213,20 @@ impl DumpLog {
         match rest {
             Rest::Control => {
                 self.aborted += u64::from(memchr::memmem::find(line, b": ABORT ").is_some());
-                return Ok(Role::Skipped(SkippedKind::TransactionMarker));
+                return Ok(SpanKind::Skipped(SkippedKind::TransactionMarker));
             }
             Rest::Key(text) => {
                 if printed.key_bytes.is_none() {
-                    return Err(Error::got("key of keySize -1 must not be printed", shown(text)));
+                    return Err(Error::invalid_value(
+                        "key of keySize -1 must not be printed",
+                        excerpt(text),
+                    ));
                 }
                 self.last = Some(printed);
                 if let Some(last) = &mut self.last {
                     last.start(text, self.key_format)?;
                 }
-                return Ok(Role::Record);
+                return Ok(SpanKind::Record);
             }
             Rest::Payload(text) => printed.start_value(text),
             Rest::Nothing => {}
@@ -216,7 +235,7 @@ impl DumpLog {
             None => self.last = Some(printed),
             Some(_) if printed.value_bytes.is_none() => {
                 self.unprinted += 1;
-                return Ok(Role::Skipped(SkippedKind::LostKey));
+                return Ok(SpanKind::Skipped(SkippedKind::LostKey));
             }
             Some(_) => {
                 return Err(
@@ -225,11 +244,11 @@ impl DumpLog {
                 );
             }
         }
-        Ok(Role::Record)
+        Ok(SpanKind::Record)
     }
 
     /// Adds the last record, which is complete.
-    fn end_record(&mut self, sink: &mut dyn Sink) -> Result<(), At> {
+    fn end_record(&mut self, sink: &mut dyn RowSink) -> Result<(), LineError> {
         let Some(last) = self.last.take() else {
             return Ok(());
         };
@@ -238,9 +257,9 @@ impl DumpLog {
         }
         let partition = self.segment.as_ref().and_then(|segment| segment.partition);
         let numbers = [
-            (PARTITION, partition.map(i64::from)),
-            (OFFSET, last.offset),
-            (LABEL, last.producer_id),
+            (PARTITION_SLOT, partition.map(i64::from)),
+            (OFFSET_SLOT, last.offset),
+            (LABEL_SLOT, last.producer_id),
         ];
         let numbers =
             numbers.map(|(slot, number)| (slot, number.map(|it| it.to_string().into_bytes())));
@@ -248,15 +267,15 @@ impl DumpLog {
         for (slot, number) in &numbers {
             row.set(*slot, number.as_deref().map_or(Cell::Absent, Cell::Number));
         }
-        row.set(KEY, last.key_bytes.map_or(Cell::Null, |_| Cell::Text(&last.text)));
-        row.set(TIME, last.timestamp.map_or(Cell::Absent, Cell::Time));
-        row.set(VALUE, last.value_bytes.map_or(Cell::Null, Cell::Length));
-        row.set(TOPIC, self.topic.as_deref().map_or(Cell::Absent, Cell::Text));
-        sink.add(&row).map_err(|why| (last.line, why))
+        row.set(KEY_SLOT, last.key_bytes.map_or(Cell::Null, |_| Cell::Text(&last.text)));
+        row.set(TIMESTAMP_SLOT, last.timestamp.map_or(Cell::Absent, Cell::Timestamp));
+        row.set(VALUE_SLOT, last.value_bytes.map_or(Cell::Null, Cell::LengthOnly));
+        row.set(TOPIC_SLOT, self.topic.as_deref().map_or(Cell::Absent, Cell::Text));
+        sink.add_row(&row).map_err(|why| (last.line, why))
     }
 
     /// Ends the last record and its batch.
-    fn end_batch(&mut self, sink: &mut dyn Sink) -> Result<(), At> {
+    fn end_batch(&mut self, sink: &mut dyn RowSink) -> Result<(), LineError> {
         self.end_record(sink)?;
         match self.batch.take() {
             Some(LogBatch { line, records: Some(wanted), printed, .. }) if printed != wanted => {
@@ -287,10 +306,10 @@ impl Printed {
     /// Reads a record's line up to the key, or to the value without one.
     fn of(line: &[u8], number: u64) -> Result<(Self, Rest<'_>), Error> {
         let wrong = || {
-            Error::got(
+            Error::invalid_value(
                 "record must be printed with its offset, keySize and valueSize (without \
                  --skip-record-metadata)",
-                shown(line),
+                excerpt(line),
             )
         };
         let mut printed = Self {
@@ -463,7 +482,7 @@ impl Printed {
     fn is_cut(&self) -> Error {
         let [key, value] = [self.key_bytes, self.value_bytes.map(|bytes| bytes as usize)]
             .map(|bytes| bytes.map_or("none".into(), |bytes| format!("{bytes} bytes")));
-        Error::asked(format_args!(
+        Error::new(format_args!(
             "record must be printed whole, a key of {key} and a value of {value}, got other text: \
              the dump is cut, or was made with a decoder class (use --key-format)"
         ))
@@ -478,13 +497,12 @@ impl LogBatch {
             words.next()
         };
         let is_control = value(b"isControl") == Some(b"true");
-        let records =
-            match value(b"count") {
-                Some(count) => Some(parse_unsigned(count).ok_or_else(|| {
-                    Error::got("batch must have a count of records", shown(count))
-                })?),
-                None => None,
-            };
+        let records = match value(b"count") {
+            Some(count) => Some(parse_unsigned(count).ok_or_else(|| {
+                Error::invalid_value("batch must have a count of records", excerpt(count))
+            })?),
+            None => None,
+        };
         let producer_id = value(b"producerId").and_then(size).flatten();
         Ok(Self { line: number, records, printed: 0, producer_id, is_control })
     }
@@ -531,7 +549,7 @@ fn behind_headers(text: &[u8]) -> Option<&[u8]> {
     .map(|rest| rest.strip_prefix(b" ").unwrap_or(rest))
 }
 
-/// Reads a partition's folder: `TOPIC-N`, with an ending such as `.ID-future` while it is moved or
+/// Reads a partition's folder: `TOPIC_SLOT-N`, with an ending such as `.ID-future` while it is moved or
 /// deleted.
 fn topic_partition(folder: &[u8]) -> Option<(&[u8], u32)> {
     let read = |folder: &[u8]| {

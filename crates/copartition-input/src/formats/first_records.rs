@@ -35,7 +35,7 @@ impl FirstRecords {
 
     /// Whether a record with a key has another shape than the first such record.
     #[inline]
-    pub(super) fn is_other_shape(&self, shape: u8) -> bool {
+    pub(super) fn has_different_shape(&self, shape: u8) -> bool {
         self.shape.is_some_and(|first| first != shape)
     }
 
@@ -61,7 +61,7 @@ impl FirstRecords {
     }
 
     /// Whether a partition's number may be the start of a larger one.
-    pub(super) fn may_go_on(&self, partition: u32) -> bool {
+    pub(super) fn may_be_truncated_partition(&self, partition: u32) -> bool {
         let least = u64::from(partition) * 10;
         partition > 0 && self.count.is_some_and(|count| least < count.get().into())
     }
@@ -69,7 +69,7 @@ impl FirstRecords {
     /// Whether no rule of the first records puts a key on this partition. Without a partition count or
     /// an earlier key, nothing speaks against it.
     #[cold]
-    pub(super) fn speak_against(&mut self, key: &[u8], partition: u32) -> bool {
+    pub(super) fn contradicts(&mut self, key: &[u8], partition: u32) -> bool {
         let Some(count) = self.count.filter(|_| !self.keys.is_empty()) else { return false };
         let rules = self.rules.get_or_insert_with(|| rules_of(&self.keys, count));
         !rules.iter().any(|rule| rule.partition(key, count) == partition)

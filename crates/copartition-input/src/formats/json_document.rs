@@ -7,14 +7,14 @@
 use copartition_analysis::Error;
 use copartition_analysis::records::SkippedKind;
 
-use super::cell::{Cell, KEY, PARTITION, TOPIC};
-use super::container::{Role, Sink, other_shape};
-use super::json_scanner::{Scanner, Stop};
-use super::names;
+use super::field_names;
+use super::json_scanner::{JsonScanner, ScanError};
+use super::parser::{RowSink, SpanKind, inconsistent_records_message};
+use super::row::{Cell, KEY_SLOT, PARTITION_SLOT, TOPIC_SLOT};
 
 /// The open arrays and objects.
 #[derive(Clone)]
-pub(super) struct Document {
+pub(super) struct DocumentState {
     /// The member that has the records, without its digits; `None` if they are at the top.
     wrapper: Option<Vec<u8>>,
     /// The fields of the key, the partition and the topic, if they are read.
@@ -53,11 +53,12 @@ enum Holds {
 const DEEPEST: usize = 16;
 
 /// What was read, or why the input is refused although it is valid JSON.
-pub(super) type Step = Result<Result<Role, Error>, Stop>;
+pub(super) type StepResult = Result<Result<SpanKind, Error>, ScanError>;
 
-impl Document {
+impl DocumentState {
     pub(super) fn new(wrapper: Option<&str>, names: &[Option<String>]) -> Self {
-        let fields = [KEY, PARTITION, TOPIC].map(|slot| names.get(slot).cloned().flatten());
+        let fields =
+            [KEY_SLOT, PARTITION_SLOT, TOPIC_SLOT].map(|slot| names.get(slot).cloned().flatten());
         let wrapper = wrapper.map(|name| without_digits(name.as_bytes()));
         Self { wrapper, fields, group: None, open: Vec::new() }
     }
@@ -67,7 +68,7 @@ impl Document {
     }
 
     /// Grows when the name of the first array is known.
-    pub(super) fn changes(&self) -> u64 {
+    pub(super) fn state_version(&self) -> u64 {
         self.group.is_some().into()
     }
 
@@ -79,38 +80,38 @@ impl Document {
 
     /// Reads anything but a record; `next` is its first byte.
     #[inline]
-    pub(super) fn step(
+    pub(super) fn parse_structure(
         &mut self,
         next: u8,
-        scanner: &mut Scanner<'_>,
-        sink: &mut dyn Sink,
-    ) -> Step {
+        scanner: &mut JsonScanner<'_>,
+        sink: &mut dyn RowSink,
+    ) -> StepResult {
         use Holds::{Documents, Members, OtherElements, OtherMembers, Records};
         let holds = self.holds();
         let is_array = matches!(holds, Records | Documents | OtherElements);
         let role = match (next, holds) {
-            (b',', _) => Role::Header,
+            (b',', _) => SpanKind::Structure,
             _ if !self.is_closed() && next == if is_array { b']' } else { b'}' } => {
                 let has_records = self.open.pop().is_some_and(|level| level.has_records);
                 match holds == Members && !has_records {
-                    true => Role::Skipped(SkippedKind::Element),
-                    false => Role::Header,
+                    true => SpanKind::Skipped(SkippedKind::Element),
+                    false => SpanKind::Structure,
                 }
             }
             _ if !is_array => return self.member(scanner, sink),
             (_, OtherElements) => {
                 let arrays = self.open.iter().filter(|level| level.holds == OtherElements).count();
                 self.enter(scanner, [OtherElements, OtherMembers])?;
-                let role = Role::Skipped(SkippedKind::Element);
-                return Ok(Ok(if arrays == 1 { role } else { Role::Header }));
+                let role = SpanKind::Skipped(SkippedKind::Element);
+                return Ok(Ok(if arrays == 1 { role } else { SpanKind::Structure }));
             }
             (b'[' | b'{', _) if self.open.len() < DEEPEST => {
                 self.enter(scanner, [holds, Members])?;
-                return Ok(Ok(Role::Header));
+                return Ok(Ok(SpanKind::Structure));
             }
-            _ => return Err(Stop::Expected(&"an object")),
+            _ => return Err(ScanError::Expected(&"an object")),
         };
-        scanner.at += 1;
+        scanner.position += 1;
         Ok(Ok(role))
     }
 
@@ -126,28 +127,28 @@ impl Document {
     /// Opens an array or an object, which then holds this, or reads another value.
     fn enter<'a>(
         &mut self,
-        scanner: &mut Scanner<'a>,
+        scanner: &mut JsonScanner<'a>,
         [array, object]: [Holds; 2],
-    ) -> Result<Cell<'a>, Stop> {
+    ) -> Result<Cell<'a>, ScanError> {
         let holds = match scanner.peek()? {
-            b'[' | b'{' if self.open.len() > DEEPEST => return scanner.value(0),
+            b'[' | b'{' if self.open.len() > DEEPEST => return scanner.scan_value(0),
             b'[' => array,
             b'{' => object,
             _ => {
-                let value = scanner.value(0)?;
+                let value = scanner.scan_value(0)?;
                 // A number may continue in the next text.
                 return scanner.peek().map(|_| value);
             }
         };
-        scanner.at += 1;
+        scanner.position += 1;
         self.open.push(Level { holds, is_like_record: [false; 2], has_records: false });
         Ok(Cell::Absent)
     }
 
     #[cold]
-    fn member(&mut self, scanner: &mut Scanner<'_>, sink: &mut dyn Sink) -> Step {
+    fn member(&mut self, scanner: &mut JsonScanner<'_>, sink: &mut dyn RowSink) -> StepResult {
         use Holds::{Groups, Members, Metadata, OtherElements, OtherMembers, Records};
-        let name = scanner.name()?.text().unwrap_or_default();
+        let name = scanner.scan_field_name()?.text().unwrap_or_default();
         let (holds, stem, depth) = (self.holds(), without_digits(&name), self.open.len());
         let is_key_nested = matches!(&self.fields, [Some(key), ..] if key.contains('.'));
         let inside = match holds {
@@ -161,30 +162,34 @@ impl Document {
         let name = String::from_utf8_lossy(&name);
         let [key, partition, topic] = &self.fields;
         let is_like = |field: &Option<String>, slot| {
-            field.as_ref().is_some_and(|field| *field == name || names::is_usual(&name, slot))
+            field
+                .as_ref()
+                .is_some_and(|field| *field == name || field_names::is_conventional(&name, slot))
         };
-        let Some(level) = self.open.get_mut(depth - 1) else { return Ok(Ok(Role::Header)) };
+        let Some(level) = self.open.get_mut(depth - 1) else { return Ok(Ok(SpanKind::Structure)) };
         level.has_records |= has_records;
-        level.is_like_record[0] |= is_like(key, KEY);
-        level.is_like_record[1] |= is_like(partition, PARTITION);
+        level.is_like_record[0] |= is_like(key, KEY_SLOT);
+        level.is_like_record[1] |= is_like(partition, PARTITION_SLOT);
         if level.is_like_record == [true; 2] && holds != Metadata {
-            return Ok(Err(other_shape("the same place in the JSON document").into()));
+            return Ok(Err(
+                inconsistent_records_message("the same place in the JSON document").into()
+            ));
         }
         if partition.is_none() {
-            return Ok(Ok(Role::Header));
+            return Ok(Ok(SpanKind::Structure));
         }
         if let (Members | Groups, Cell::Text(topic)) = (holds, value)
-            && names::is_usual(&name, TOPIC)
+            && field_names::is_conventional(&name, TOPIC_SLOT)
         {
-            return Ok(sink.see_topic(topic).map(|()| Role::Header));
+            return Ok(sink.observe_topic(topic).map(|()| SpanKind::Structure));
         }
         let is_group = holds == Groups && has_records && topic.is_none();
         if is_group && *self.group.get_or_insert_with(|| stem.clone()) != stem {
             let wanted =
                 "all records must be of one topic (write each topic into a file of its own)";
-            return Ok(Err(Error::got(wanted, format_args!("another array {name}"))));
+            return Ok(Err(Error::invalid_value(wanted, format_args!("another array {name}"))));
         }
-        Ok(Ok(Role::Header))
+        Ok(Ok(SpanKind::Structure))
     }
 }
 

@@ -1,11 +1,11 @@
 //! Picks fields from a JSON object by their dotted paths.
 
-use super::cell::{Cell, OwnedCell, Row};
-use super::json_scanner::{Scanner, Stop};
+use super::json_scanner::{JsonScanner, ScanError};
+use super::row::{Cell, OwnedCell, Row};
 
 /// The wanted members of an object, and of the objects in it.
 #[derive(Clone, Default)]
-pub(super) struct Paths {
+pub(super) struct FieldPaths {
     members: Vec<Member>,
 }
 
@@ -16,13 +16,13 @@ struct Member {
     slots: Vec<usize>,
     /// One of the slots that it leads to.
     leads_to: usize,
-    inside: Paths,
+    inside: FieldPaths,
 }
 
 /// Each dot of a path may be a part of a name, which doubles the ways to read the path.
 const MOST_DOTS_IN_NAMES: usize = 6;
 
-impl Paths {
+impl FieldPaths {
     pub(super) fn add(&mut self, path: &str, slot: usize) {
         self.member(path, slot).slots.push(slot);
         let dots = path.match_indices('.');
@@ -34,7 +34,7 @@ impl Paths {
     }
 
     /// Returns the slots that get a member's value; `None` if fields inside that value are wanted.
-    pub(super) fn slots_of(&self, name: &[u8]) -> Option<&[usize]> {
+    pub(super) fn slots_for_field(&self, name: &[u8]) -> Option<&[usize]> {
         match self.members.iter().find(|member| member.name == name) {
             Some(member) => member.inside.members.is_empty().then_some(&member.slots),
             None => Some(&[]),
@@ -43,32 +43,32 @@ impl Paths {
 
     /// Reads the object that starts at the scanner's place. The fields of an object that is written
     /// as text, such as the payload in the output of `kcat -J`, are added to `in_texts`.
-    pub(super) fn read<'a>(
+    pub(super) fn parse_object<'a>(
         &self,
-        scanner: &mut Scanner<'a>,
+        scanner: &mut JsonScanner<'a>,
         row: &mut Row<'a>,
         in_texts: &mut Vec<(usize, OwnedCell)>,
-    ) -> Result<(), Stop> {
+    ) -> Result<(), ScanError> {
         let mut seen = 0_u64;
-        scanner.members(|scanner, name| {
+        scanner.scan_object(|scanner, name| {
             let mut members = self.members.iter().zip(0..);
             let found = members.find(|(member, _)| is_same(&member.name, name));
-            scanner.names = mixed(scanner.names, name, found.is_some());
+            scanner.names_hash = mixed(scanner.names_hash, name, found.is_some());
             let Some((member, at)) = found else {
-                return scanner.value(1).map(drop);
+                return scanner.scan_value(1).map(drop);
             };
             let mark = 1_u64.checked_shl(at).unwrap_or(0);
             if seen & mark != 0 {
-                return Err(Stop::Twice(member.leads_to));
+                return Err(ScanError::DuplicateField(member.leads_to));
             }
             seen |= mark;
             let cell = match member.inside.members.is_empty() {
-                true => scanner.value(1)?,
+                true => scanner.scan_value(1)?,
                 false => member.inside.read_value(scanner, row, in_texts)?,
             };
             for &slot in &member.slots {
                 if !row.get(slot).is_absent() {
-                    return Err(Stop::Twice(slot));
+                    return Err(ScanError::DuplicateField(slot));
                 }
                 row.set(slot, cell);
             }
@@ -79,22 +79,25 @@ impl Paths {
     #[inline(never)]
     fn read_value<'a>(
         &self,
-        scanner: &mut Scanner<'a>,
+        scanner: &mut JsonScanner<'a>,
         row: &mut Row<'a>,
         in_texts: &mut Vec<(usize, OwnedCell)>,
-    ) -> Result<Cell<'a>, Stop> {
+    ) -> Result<Cell<'a>, ScanError> {
         if scanner.peek()? == b'{' {
-            let start = scanner.at;
-            self.read(scanner, row, in_texts)?;
-            return Ok(Cell::Nested(scanner.since(start)));
+            let start = scanner.position;
+            self.parse_object(scanner, row, in_texts)?;
+            return Ok(Cell::NestedJson(scanner.text_since(start)));
         }
-        let cell = scanner.value(1)?;
+        let cell = scanner.scan_value(1)?;
         let text = cell.text().unwrap_or_default();
-        let (mut inner, mut found) = (Scanner::new(&text), Row::new(0, row.parts.len()));
-        if matches!(inner.peek(), Ok(b'{')) && self.read(&mut inner, &mut found, in_texts).is_ok() {
-            let cells = (0..super::cell::SLOTS + row.parts.len()).map(|at| (at, found.get(at)));
+        let (mut inner, mut found) = (JsonScanner::new(&text), Row::new(0, row.key_fields.len()));
+        if matches!(inner.peek(), Ok(b'{'))
+            && self.parse_object(&mut inner, &mut found, in_texts).is_ok()
+        {
+            let cells = (0..super::row::FIXED_SLOT_COUNT + row.key_fields.len())
+                .map(|at| (at, found.get(at)));
             let cells = cells.filter(|(_, cell)| !cell.is_absent());
-            in_texts.extend(cells.map(|(slot, cell)| (slot, cell.owned())));
+            in_texts.extend(cells.map(|(slot, cell)| (slot, cell.to_owned_cell())));
         }
         Ok(cell)
     }

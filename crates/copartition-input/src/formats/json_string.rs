@@ -6,7 +6,7 @@ pub(super) fn decode(mut rest: &[u8], bytes: &mut Vec<u8>) {
     while let Some(at) = memchr::memchr(b'\\', rest) {
         let (plain, escape) = rest.split_at(at);
         bytes.extend_from_slice(plain);
-        let (character, length) = escaped(escape);
+        let (character, length) = decode_escape(escape);
         bytes.extend_from_slice(character.encode_utf8(&mut [0; 4]).as_bytes());
         rest = escape.get(length..).unwrap_or_default();
     }
@@ -18,7 +18,7 @@ pub(super) fn is_escaped(mut rest: &[u8]) -> bool {
     let mut is_sure = false;
     while let Some(at) = memchr::memchr2(b'\\', b'"', rest) {
         match rest.get(at..).unwrap_or_default() {
-            escape @ [b'\\', letter, after @ ..] if escaped(escape).1 > 1 => {
+            escape @ [b'\\', letter, after @ ..] if decode_escape(escape).1 > 1 => {
                 is_sure |= b"\"\\u".contains(letter);
                 rest = after;
             }
@@ -30,7 +30,7 @@ pub(super) fn is_escaped(mut rest: &[u8]) -> bool {
 
 /// Returns the character of the escape at the start of a text, and the escape's length.
 #[inline]
-pub(super) fn escaped(text: &[u8]) -> (char, usize) {
+pub(super) fn decode_escape(text: &[u8]) -> (char, usize) {
     let character = match text.get(1) {
         Some(plain @ (b'"' | b'\\' | b'/')) => char::from(*plain),
         Some(b'b') => '\x08',

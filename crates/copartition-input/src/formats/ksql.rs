@@ -8,20 +8,20 @@ use copartition::key::KeyFormat;
 
 use copartition_analysis::Error;
 
-use super::cell::{Cell, KEY, Row, TIME, VALUE};
-use super::container::Sink;
+use super::parser::RowSink;
+use super::row::{Cell, KEY_SLOT, Row, TIMESTAMP_SLOT, VALUE_SLOT};
 
 /// The format of the keys that follow, such as `HOPPING(KAFKA_STRING)`; `None` if an option names it.
 #[derive(Clone)]
-pub(super) struct KsqlKeys(Option<String>);
+pub(super) struct KsqlKeyDecoder(Option<String>);
 
-impl KsqlKeys {
+impl KsqlKeyDecoder {
     pub(super) fn new(recovers: bool) -> Self {
         Self(recovers.then(|| "KAFKA_STRING".into()))
     }
 
     /// Returns whether a line names the format of the keys or the values.
-    pub(super) fn see(&mut self, line: &[u8]) -> bool {
+    pub(super) fn observe_format_line(&mut self, line: &[u8]) -> bool {
         if let (Some(format), Some(formats)) = (&mut self.0, line.strip_prefix(b"Key format: ")) {
             let first = formats.split(|byte| *byte == b' ').next().unwrap_or_default();
             *format = String::from_utf8_lossy(first).into();
@@ -29,25 +29,25 @@ impl KsqlKeys {
         line.starts_with(b"Key format: ") || line.starts_with(b"Value format: ")
     }
 
-    pub(super) fn add(&self, row: Row<'_>, sink: &mut dyn Sink) -> Result<(), Error> {
+    pub(super) fn add_row(&self, row: Row<'_>, sink: &mut dyn RowSink) -> Result<(), Error> {
         let mut bytes = Vec::new();
         let mut row: Row<'_> = row;
-        for slot in [KEY, TIME, VALUE] {
+        for slot in [KEY_SLOT, TIMESTAMP_SLOT, VALUE_SLOT] {
             if let Cell::Text(b"<null>") = row.get(slot) {
                 row.set(slot, Cell::Null);
             }
         }
-        if let Cell::Text(b"N/A") = row.get(TIME) {
-            row.set(TIME, Cell::Null);
+        if let Cell::Text(b"N/A") = row.get(TIMESTAMP_SLOT) {
+            row.set(TIMESTAMP_SLOT, Cell::Null);
         }
-        if let (Some(format), Cell::Text(text)) = (&self.0, row.get(KEY)) {
+        if let (Some(format), Cell::Text(text)) = (&self.0, row.get(KEY_SLOT)) {
             let key = match recover(format, text, &mut bytes) {
                 Some(()) => Cell::Bytes(&bytes),
-                None => Cell::Decoded(text),
+                None => Cell::SchemaDecoded(text),
             };
-            row.set(KEY, key);
+            row.set(KEY_SLOT, key);
         }
-        sink.add(&row)
+        sink.add_row(&row)
     }
 }
 

@@ -4,38 +4,37 @@
 //! of the table in `tools`. The container splits the text into rows, and `recorder` makes records of these.
 //! `ledger` counts all other text.
 
-mod alignment;
 mod binary_keys;
 mod binary_lines;
-mod cell;
-mod chunks;
-mod compressed;
+mod byte_search;
+mod chunked_source;
+mod column_alignment;
+mod compression;
 mod console_consumer;
-mod container;
+mod delimited;
 mod detect;
 mod dump_log;
-mod encoding;
-mod fields;
+mod dump_tools;
+mod field_mapping;
+mod field_names;
 mod first_records;
-mod format;
-mod headers;
+mod input_format;
+mod input_head;
 mod json;
 mod json_document;
-mod json_order;
+mod json_field_order;
 mod json_paths;
 mod json_rows;
 mod json_scanner;
 mod json_shapes;
 mod json_string;
-mod key_text;
+mod key_encoding;
+mod key_lines;
+mod key_notation;
 mod key_writer;
 mod ksql;
-mod layout;
-mod ledger;
-mod lines;
+mod line_format;
 mod log_lines;
-mod names;
-mod notation;
 mod null_words;
 #[cfg_attr(not(feature = "parquet"), path = "no_parquet.rs")]
 mod parquet;
@@ -43,16 +42,17 @@ mod parquet;
 mod parquet_column;
 #[cfg(feature = "parquet")]
 mod parquet_pages;
+mod parser;
 mod pipe;
 mod printed_table;
-mod recorder;
-mod table;
-mod table_rows;
-mod template;
-mod time;
-mod tools;
-mod words;
-mod workers;
+mod read_options;
+mod record_builder;
+mod record_headers;
+mod row;
+mod skip_tracker;
+mod special_rows;
+mod timestamp;
+mod worker_pool;
 
 use std::fs::File;
 use std::io::Read;
@@ -60,18 +60,18 @@ use std::io::Read;
 use copartition_analysis::Error;
 use copartition_analysis::records::RecordSource;
 
-use self::chunks::Chunks;
-use self::detect::key_list::LINE_FORMAT;
-use self::encoding::Start;
-pub use self::fields::{Fields, KeyField, Purpose};
-pub use self::format::InputFormat;
-pub use self::pipe::Pipe;
-use self::recorder::Recorder;
-pub use self::time::DateOrder;
-use self::tools::HOW_TO_DUMP;
+use self::chunked_source::ChunkedSource;
+use self::detect::key_list::LINE_FORMAT_HINT;
+use self::dump_tools::DUMP_HINT;
+pub use self::input_format::InputFormat;
+use self::input_head::InputHead;
+pub use self::pipe::PipeReader;
+pub use self::read_options::{KeyField, ReadOptions, ReadPurpose};
+use self::record_builder::RecordBuilder;
+pub use self::timestamp::DateOrder;
 
 /// An input that is ready to be read.
-pub struct Detected {
+pub struct DetectedInput {
     /// Its records.
     pub source: Box<dyn RecordSource>,
     /// The format that is nearest to what was found.
@@ -93,35 +93,42 @@ pub fn detect(
     format: Option<InputFormat>,
     name: &str,
     input: Box<dyn Read>,
-    fields: &Fields,
-) -> Result<Detected, Error> {
-    let said = format.or_else(|| InputFormat::of_file(name));
+    fields: &ReadOptions,
+) -> Result<DetectedInput, Error> {
+    let said = format.or_else(|| InputFormat::from_file_name(name));
     let may_be_lines = said.is_none_or(|format| format == InputFormat::Lines);
     let is_table = matches!(said, Some(InputFormat::Csv | InputFormat::Tsv));
-    let is_interactive = fields.purpose == Purpose::EachKey;
-    let is_exact = fields.exact_bytes && may_be_lines && fields.key.is_none();
+    let is_interactive = fields.purpose == ReadPurpose::EachKey;
+    let is_exact = fields.exact_bytes && may_be_lines && fields.key_field.is_none();
     let mut start =
-        Start::new(name, input, is_interactive && !is_table && !fields.is_file, is_exact)?;
+        InputHead::new(name, input, is_interactive && !is_table && !fields.is_file, is_exact)?;
     // An input without records cannot lack what they are grouped by.
-    let is_empty = start.is_whole
-        && start.lines().all(|line| line == b"[]" || container::between_records(line).is_some());
-    let fields = if is_empty { &Fields { by: None, ..fields.clone() } } else { fields };
-    let found = detect::records(&mut start, format, fields)?;
-    let note = detect::note(&start, found.as_ref());
+    let is_empty = start.is_entire_input
+        && start.lines().all(|line| line == b"[]" || parser::classify_filler_line(line).is_some());
+    let fields = if is_empty { &ReadOptions { group_by: None, ..fields.clone() } } else { fields };
+    let found = detect::detect_format(&mut start, format, fields)?;
+    let note = detect::detection_note(&start, found.as_ref());
     let Some(found) = found else {
-        let doubt = detect::key_list::doubt(&start).filter(|_| format.is_none());
-        let source = Box::new(lines::Lines::new(start, fields, doubt)?);
+        let doubt = detect::key_list::format_warning(&start).filter(|_| format.is_none());
+        let source = Box::new(key_lines::KeyLineSource::new(start, fields, doubt)?);
         let partition_hint =
-            format!("; it was read as one key per line. {LINE_FORMAT}. {HOW_TO_DUMP}");
-        return Ok(Detected { source, format: InputFormat::Lines, note, partition_hint });
+            format!("; it was read as one key per line. {LINE_FORMAT_HINT}. {DUMP_HINT}");
+        return Ok(DetectedInput { source, format: InputFormat::Lines, note, partition_hint });
     };
     let partition_hint = detect::partition_hint(&mut start, format, &found);
-    let (container, mut recorder) = ((found.container)(), Recorder::new(found.layout));
-    let above = start.text().get(..found.skipped).unwrap_or_default();
-    recorder.skip_above(above, &*container).map_err(|(line, why)| Error::at(name, line, why))?;
-    let source =
-        Chunks::new(name, start.after(found.skipped), container, recorder, !is_interactive);
-    Ok(Detected { source: Box::new(source), format: found.format, note, partition_hint })
+    let (container, mut recorder) = ((found.make_parser)(), RecordBuilder::new(found.mapping));
+    let above = start.text().get(..found.preamble_bytes).unwrap_or_default();
+    recorder
+        .skip_preamble(above, &*container)
+        .map_err(|(line, why)| Error::at_line(name, line, why))?;
+    let source = ChunkedSource::new(
+        name,
+        start.into_reader_after(found.preamble_bytes),
+        container,
+        recorder,
+        !is_interactive,
+    );
+    Ok(DetectedInput { source: Box::new(source), format: found.format, note, partition_hint })
 }
 
 /// The same for an input of a known format, without the note.
@@ -133,7 +140,7 @@ pub fn open(
     format: InputFormat,
     name: &str,
     input: Box<dyn Read>,
-    fields: &Fields,
+    fields: &ReadOptions,
 ) -> Result<Box<dyn RecordSource>, Error> {
     Ok(detect(Some(format), name, input, fields)?.source)
 }
@@ -147,10 +154,10 @@ pub fn open(
 /// # Errors
 ///
 /// No key field, a column that does not exist or has lists, or a file that is not Parquet.
-pub fn open_parquet(name: &str, file: File, fields: &Fields) -> Result<Detected, Error> {
-    let source = parquet::Parquet::new(name, file, fields)?;
+pub fn open_parquet(name: &str, file: File, fields: &ReadOptions) -> Result<DetectedInput, Error> {
+    let source = parquet::ParquetSource::new(name, file, fields)?;
     let partition_hint =
-        format!("; if a column has it, name that with --partition-field. {HOW_TO_DUMP}");
-    let (note, format) = (source.note(), InputFormat::Parquet);
-    Ok(Detected { source: Box::new(source), format, note, partition_hint })
+        format!("; if a column has it, name that with --partition-field. {DUMP_HINT}");
+    let (note, format) = (source.detection_note(), InputFormat::Parquet);
+    Ok(DetectedInput { source: Box::new(source), format, note, partition_hint })
 }

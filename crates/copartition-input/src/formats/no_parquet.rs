@@ -6,22 +6,22 @@ use std::fs::File;
 use copartition_analysis::Error;
 use copartition_analysis::records::{Batch, RecordSource};
 
-use super::fields::Fields;
+use super::read_options::ReadOptions;
 
-pub(super) struct Parquet(Infallible);
+pub(super) struct ParquetSource(Infallible);
 
-impl Parquet {
-    pub(super) fn new(name: &str, _: File, _: &Fields) -> Result<Self, Error> {
+impl ParquetSource {
+    pub(super) fn new(name: &str, _: File, _: &ReadOptions) -> Result<Self, Error> {
         let why = "this build does not read Parquet: build it with `--features parquet`";
-        Err(Error::of(name, why))
+        Err(Error::in_source(name, why))
     }
 
-    pub(super) fn note(&self) -> Option<String> {
+    pub(super) fn detection_note(&self) -> Option<String> {
         match self.0 {}
     }
 }
 
-impl RecordSource for Parquet {
+impl RecordSource for ParquetSource {
     fn name(&self) -> &str {
         match self.0 {}
     }

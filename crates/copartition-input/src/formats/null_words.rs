@@ -18,9 +18,9 @@ pub(super) const fn is_null_word(text: &[u8]) -> bool {
 }
 
 /// What tables and Kafka's tools have for a null key.
-pub(super) const USUAL_NULLS: [&[u8]; 4] = [b"", b"NULL", b"null", b"\\N"];
+pub(super) const DEFAULT_NULL_TOKENS: [&[u8]; 4] = [b"", b"NULL", b"null", b"\\N"];
 
 /// Whether a text stands for a null key in any format.
 pub(super) fn may_be_null(text: &[u8]) -> bool {
-    USUAL_NULLS.contains(&text) || is_null_word(text)
+    DEFAULT_NULL_TOKENS.contains(&text) || is_null_word(text)
 }

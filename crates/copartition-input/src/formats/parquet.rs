@@ -10,22 +10,22 @@ use parquet::file::reader::{FileReader, SerializedFileReader};
 use copartition_analysis::Error;
 use copartition_analysis::records::{Batch, RecordSource, SourceInfo};
 
-use super::cell::{Cell, KEY, Row, SLOTS};
-use super::container::Sink;
-use super::fields::Fields;
-use super::layout::{Holder, Layout};
-use super::parquet_column::Column;
-use super::parquet_pages::CheckedPages;
-use super::recorder::Recorder;
-use super::tools;
+use super::dump_tools;
+use super::field_mapping::{FieldMapping, RowKind};
+use super::parquet_column::ParquetColumn;
+use super::parquet_pages::CheckedPageReader;
+use super::parser::RowSink;
+use super::read_options::ReadOptions;
+use super::record_builder::RecordBuilder;
+use super::row::{Cell, FIXED_SLOT_COUNT, KEY_SLOT, Row};
 
 /// Reads the rows of a Parquet file, only with the wanted columns.
-pub(super) struct Parquet {
+pub(super) struct ParquetSource {
     name: String,
     reader: SerializedFileReader<File>,
     /// Each wanted slot, and its column.
-    columns: Vec<(usize, Column)>,
-    recorder: Recorder,
+    columns: Vec<(usize, ParquetColumn)>,
+    recorder: RecordBuilder,
     /// The fields that no option named.
     found: Vec<String>,
     /// The next row group, the remaining rows of this one, and how many are read at once.
@@ -51,8 +51,8 @@ const LONG: usize = 4096;
 const LONG_TIMES: u64 = 100;
 const LONG_BYTES: u64 = 1 << 30;
 
-impl Parquet {
-    pub(super) fn new(name: &str, file: File, fields: &Fields) -> Result<Self, Error> {
+impl ParquetSource {
+    pub(super) fn new(name: &str, file: File, fields: &ReadOptions) -> Result<Self, Error> {
         let length = file.metadata().map_or(0, |file| file.len());
         let reader = unless_damaged(|| SerializedFileReader::new(file));
         let reader = reader.map_err(|why| malformed(name, &why))?;
@@ -60,7 +60,12 @@ impl Parquet {
         let paths: Vec<_> = schema.columns().iter().map(|column| column.path().string()).collect();
         let single = schema.columns().iter().filter(|column| column.max_rep_level() == 0);
         let single: Vec<_> = single.map(|column| column.path().string()).collect();
-        let layout = Layout::of_names(name, (Holder::Parquet, &single), &tools::UNKNOWN, fields)?;
+        let layout = FieldMapping::from_field_names(
+            name,
+            (RowKind::Parquet, &single),
+            &dump_tools::UNKNOWN,
+            fields,
+        )?;
         let column = |slot: usize, field: &String| {
             let mut columns = paths.iter().zip(schema.columns()).enumerate();
             let Some((at, (_, column))) = columns.find(|(_, (path, _))| *path == field) else {
@@ -75,25 +80,27 @@ impl Parquet {
                      LZO; write the file again with one of these"
                 ));
             }
-            let is_key = slot == KEY || slot >= SLOTS;
+            let is_key = slot == KEY_SLOT || slot >= FIXED_SLOT_COUNT;
             let is_number = matches!(fields.key_format, KeyFormat::Int | KeyFormat::Long);
-            let column = Column::new(at, column, is_key && (is_number || fields.is_of_events()));
-            if is_key && !column.has_text() {
+            let column =
+                ParquetColumn::new(at, column, is_key && (is_number || fields.reads_all_fields()));
+            if is_key && !column.can_be_key() {
                 return Err(format!(
                     "key in column {field} must be bytes, text or a number, got another type"
                 ));
             }
             Ok((slot, column))
         };
-        let wanted = layout.names.iter().enumerate();
+        let wanted = layout.slot_names.iter().enumerate();
         let columns = wanted.filter_map(|(slot, field)| Some(column(slot, field.as_ref()?)));
-        let columns = columns.collect::<Result<_, _>>().map_err(|why| Error::of(name, why))?;
+        let columns =
+            columns.collect::<Result<_, _>>().map_err(|why| Error::in_source(name, why))?;
         Ok(Self {
             name: name.into(),
             reader,
             columns,
-            found: layout.told(),
-            recorder: Recorder::new(layout),
+            found: layout.describe_detected_fields(),
+            recorder: RecordBuilder::new(layout),
             group: 0,
             left: 0,
             step: 1,
@@ -105,7 +112,7 @@ impl Parquet {
     }
 
     /// Tells which fields were found.
-    pub(super) fn note(&self) -> Option<String> {
+    pub(super) fn detection_note(&self) -> Option<String> {
         let fields = self.found.join(", ");
         (!fields.is_empty()).then(|| format!("{}: read as Parquet; fields: {fields}", self.name))
     }
@@ -120,7 +127,7 @@ impl Parquet {
         self.left = usize::try_from(metadata.num_rows()).unwrap_or(0);
         let mut bytes = 0;
         for (_, column) in &mut self.columns {
-            let chunk = metadata.column(column.at);
+            let chunk = metadata.column(column.index);
             let starts = [chunk.dictionary_page_offset(), Some(chunk.data_page_offset())];
             let sizes = [Some(chunk.compressed_size())];
             // The crate would panic.
@@ -128,8 +135,8 @@ impl Parquet {
                 return Err(ParquetError::General("a negative size".into()));
             }
             let (pages, kind) =
-                (group.get_column_page_reader(column.at)?, chunk.column_descr_ptr());
-            let pages = CheckedPages { pages, defined: kind.max_def_level() };
+                (group.get_column_page_reader(column.index)?, chunk.column_descr_ptr());
+            let pages = CheckedPageReader { pages, max_definition_level: kind.max_def_level() };
             column.reader = Some(get_column_reader(kind, Box::new(pages)));
             let size = chunk.uncompressed_size();
             bytes += usize::try_from(size).unwrap_or(0);
@@ -143,17 +150,20 @@ impl Parquet {
     /// Returns rows that were read last, until the batch is full.
     fn push(&mut self, batch: &mut Batch) -> Result<(), Error> {
         let mut sink = self.recorder.sink(batch, true);
-        let parts = self.columns.last().map_or(0, |(slot, _)| (slot + 1).saturating_sub(SLOTS));
+        let parts =
+            self.columns.last().map_or(0, |(slot, _)| (slot + 1).saturating_sub(FIXED_SLOT_COUNT));
         while self.returned < self.read && !sink.is_full() {
             self.row += 1;
             for (_, column) in &mut self.columns {
-                column.go_to(self.returned)?;
+                column.advance_to_row(self.returned)?;
             }
             self.returned += 1;
             let (mut row, mut long) = (Row::new(self.row, parts), 0);
             for (slot, column) in &self.columns {
-                let cell = column.cell();
-                if let (KEY | SLOTS.., Cell::Text(bytes) | Cell::Bytes(bytes)) = (*slot, cell) {
+                let cell = column.current_cell();
+                if let (KEY_SLOT | FIXED_SLOT_COUNT.., Cell::Text(bytes) | Cell::Bytes(bytes)) =
+                    (*slot, cell)
+                {
                     long += if bytes.len() > LONG { bytes.len() as u64 } else { 0 };
                 }
                 row.set(*slot, cell);
@@ -164,13 +174,13 @@ impl Parquet {
                      the file, got more"
                 )
             })?;
-            sink.add(&row)?;
+            sink.add_row(&row)?;
         }
         Ok(())
     }
 }
 
-impl RecordSource for Parquet {
+impl RecordSource for ParquetSource {
     fn name(&self) -> &str {
         &self.name
     }
@@ -178,7 +188,7 @@ impl RecordSource for Parquet {
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
         batch.clear();
         if self.returned < self.read {
-            self.push(batch).map_err(|why| Error::at(&self.name, self.row, why))?;
+            self.push(batch).map_err(|why| Error::at_line(&self.name, self.row, why))?;
             return Ok(true);
         }
         if self.left == 0 {
@@ -189,17 +199,17 @@ impl RecordSource for Parquet {
         }
         let rows = self.left.min(self.step);
         for (_, column) in &mut self.columns {
-            let read = unless_damaged(|| column.read(rows));
+            let read = unless_damaged(|| column.read_rows(rows));
             let read = read.map_err(|why| malformed(&self.name, &why))?;
             if read != rows {
-                let field = &column.field;
+                let field = &column.path;
                 let why = format_args!("column {field} must have {rows} more rows, got {read}");
-                return Err(Error::at(&self.name, self.row + 1, why));
+                return Err(Error::at_line(&self.name, self.row + 1, why));
             }
         }
         self.left -= rows;
         (self.read, self.returned) = (rows, 0);
-        self.push(batch).map_err(|why| Error::at(&self.name, self.row, why))?;
+        self.push(batch).map_err(|why| Error::at_line(&self.name, self.row, why))?;
         Ok(true)
     }
 
@@ -225,5 +235,5 @@ fn unless_damaged<T>(read: impl FnOnce() -> Result<T, ParquetError>) -> Result<T
 fn malformed(name: &str, why: &ParquetError) -> Error {
     let why = why.to_string();
     let why = why.strip_prefix("Parquet error: ").unwrap_or(&why);
-    Error::of(name, format_args!("file must be Parquet, got a malformed one: {why}"))
+    Error::in_source(name, format_args!("file must be Parquet, got a malformed one: {why}"))
 }

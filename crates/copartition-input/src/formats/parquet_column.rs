@@ -9,12 +9,12 @@ use parquet::data_type::{ByteArray, DataType};
 use parquet::errors::ParquetError;
 use parquet::schema::types::ColumnDescriptor;
 
-use super::cell::Cell;
+use super::row::Cell;
 
 /// A column, and its rows that were read last.
-pub(super) struct Column {
-    pub(super) field: String,
-    pub(super) at: usize,
+pub(super) struct ParquetColumn {
+    pub(super) path: String,
+    pub(super) index: usize,
     pub(super) reader: Option<ColumnReader>,
     meaning: Meaning,
     /// The definition level of a value; a lower level means null.
@@ -53,7 +53,7 @@ enum Meaning {
     Other,
 }
 
-impl Column {
+impl ParquetColumn {
     /// With `wants_numbers`, dates and times are the numbers that are stored.
     pub(super) fn new(at: usize, column: &ColumnDescriptor, wants_numbers: bool) -> Self {
         let meaning = match Meaning::of(column) {
@@ -61,8 +61,8 @@ impl Column {
             meaning => meaning,
         };
         Self {
-            field: column.path().string(),
-            at,
+            path: column.path().string(),
+            index: at,
             reader: None,
             meaning,
             defined: column.max_def_level(),
@@ -75,12 +75,12 @@ impl Column {
     }
 
     /// Whether its values could be keys.
-    pub(super) fn has_text(&self) -> bool {
+    pub(super) fn can_be_key(&self) -> bool {
         self.meaning != Meaning::Other
     }
 
     /// Reads the next rows, and returns their number.
-    pub(super) fn read(&mut self, rows: usize) -> Result<usize, ParquetError> {
+    pub(super) fn read_rows(&mut self, rows: usize) -> Result<usize, ParquetError> {
         let Self { reader, levels, values, taken, .. } = self;
         levels.clear();
         values.clear();
@@ -108,7 +108,7 @@ impl Column {
     }
 
     /// Goes to a row, the one after the last.
-    pub(super) fn go_to(&mut self, row: usize) -> Result<(), String> {
+    pub(super) fn advance_to_row(&mut self, row: usize) -> Result<(), String> {
         self.has_value = self.defined == 0 || self.levels.get(row) == Some(&self.defined);
         self.taken += usize::from(self.has_value);
         self.text.clear();
@@ -126,7 +126,7 @@ impl Column {
             }
             (Stored::Bytes(bytes), Meaning::Decimal(scale)) => {
                 let wanted =
-                    || format!("decimal in column {} must fit in 128 bits, got more", self.field);
+                    || format!("decimal in column {} must fit in 128 bits, got more", self.path);
                 decimal(signed(bytes.data()).ok_or_else(wanted)?, scale, text)
             }
             (Stored::Bytes(bytes), Meaning::Uuid) => {
@@ -148,12 +148,14 @@ impl Column {
     }
 
     /// Returns the value of the row that it went to.
-    pub(super) fn cell(&self) -> Cell<'_> {
+    pub(super) fn current_cell(&self) -> Cell<'_> {
         let value = self.values.get(self.taken.wrapping_sub(1)).filter(|_| self.has_value);
         match (value, self.meaning) {
             (None, _) => Cell::Null,
             (_, Meaning::Uuid | Meaning::Date | Meaning::Decimal(1..)) => Cell::Text(&self.text),
-            (Some(Stored::Whole(time)), Meaning::Time(units)) => Cell::Time(time.div_euclid(units)),
+            (Some(Stored::Whole(time)), Meaning::Time(units)) => {
+                Cell::Timestamp(time.div_euclid(units))
+            }
             (Some(Stored::Boolean(flag)), _) => Cell::Boolean(*flag),
             (Some(Stored::Bytes(text)), Meaning::Text) => Cell::Text(text.data()),
             (Some(Stored::Bytes(bytes)), Meaning::AsStored | Meaning::Other) => {

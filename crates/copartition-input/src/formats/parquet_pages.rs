@@ -12,13 +12,13 @@ use parquet::errors::{ParquetError, Result};
 const MOST_LENGTHS: u64 = 1 << 24;
 
 /// The pages of a column with one value per row.
-pub(super) struct CheckedPages {
+pub(super) struct CheckedPageReader {
     pub(super) pages: Box<dyn PageReader>,
     /// The column's highest definition level.
-    pub(super) defined: i16,
+    pub(super) max_definition_level: i16,
 }
 
-impl CheckedPages {
+impl CheckedPageReader {
     /// Returns `None` for a page that must not be decoded.
     fn check(&self, page: &Page) -> Option<()> {
         let (bytes, count) = (&**page.buffer(), page.num_values() as usize);
@@ -32,11 +32,11 @@ impl CheckedPages {
             Page::DataPageV2 { def_levels_byte_len, rep_levels_byte_len, .. } => {
                 def_levels_byte_len.checked_add(*rep_levels_byte_len)? as usize
             }
-            _ if self.defined == 0 => 0,
+            _ if self.max_definition_level == 0 => 0,
             Page::DataPage { def_level_encoding: Encoding::RLE, .. } => {
                 u32::from_le_bytes(*bytes.first_chunk()?).checked_add(4)? as usize
             }
-            _ => count.checked_mul(self.defined.ilog2() as usize + 1)?.div_ceil(8),
+            _ => count.checked_mul(self.max_definition_level.ilog2() as usize + 1)?.div_ceil(8),
         };
         let mut values = bytes.get(level_bytes..)?;
         (0..lists_of_lengths).try_for_each(|_| skip_lengths(&mut values))
@@ -69,7 +69,7 @@ fn varint(bytes: &mut &[u8]) -> Option<u64> {
     Some(groups.fold(0, |number, byte| number << 7 | u64::from(byte & 0x7f)))
 }
 
-impl PageReader for CheckedPages {
+impl PageReader for CheckedPageReader {
     fn get_next_page(&mut self) -> Result<Option<Page>> {
         match self.pages.get_next_page()? {
             Some(page) if self.check(&page).is_none() => {
@@ -88,7 +88,7 @@ impl PageReader for CheckedPages {
     }
 }
 
-impl Iterator for CheckedPages {
+impl Iterator for CheckedPageReader {
     type Item = Result<Page>;
 
     fn next(&mut self) -> Option<Self::Item> {

@@ -14,7 +14,7 @@ const BLOCK: usize = 64 * 1024;
 /// for a whole sample.
 ///
 /// A pause is an error of the kind `Interrupted`, after which every other reader just reads again.
-pub struct Pipe {
+pub struct PipeReader {
     blocks: Receiver<io::Result<Vec<u8>>>,
     block: Cursor<Vec<u8>>,
     /// When the first bytes after the last pause came.
@@ -24,7 +24,7 @@ pub struct Pipe {
 #[derive(Debug)]
 struct Pause;
 
-impl Pipe {
+impl PipeReader {
     /// Reads the input in a thread, since the standard library has no read with a timeout.
     ///
     /// # Errors
@@ -48,7 +48,7 @@ impl Pipe {
     }
 }
 
-impl Read for Pipe {
+impl Read for PipeReader {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         if self.block.fill_buf()?.is_empty() {
             let block = match self.since.filter(|_| self.block.get_ref().ends_with(b"\n")) {

@@ -4,17 +4,18 @@ use copartition_analysis::Error;
 use copartition_analysis::limits::MAX_FIELDS;
 use copartition_analysis::records::SkippedKind;
 
-use super::alignment::{Alignment, words};
-use super::cell::{Cell, PARTITION, Row, SLOTS};
-use super::container::{
-    At, Container, Piece, Role, Sink, between_records, next_line, without_return,
+use super::column_alignment::{ColumnAlignment, split_words};
+use super::dump_tools::is_tool_message;
+use super::parser::{
+    LineError, RecordParser, RowSink, Span, SpanKind, classify_filler_line, parse_next_line,
+    strip_carriage_return,
 };
-use super::tools::is_notice;
+use super::row::{Cell, FIXED_SLOT_COUNT, PARTITION_SLOT, Row};
 
 /// The rows after the header. The spaces around a field are padding.
 #[derive(Clone)]
-pub(super) struct PrintedTable {
-    frame: Frame,
+pub(super) struct PrintedTableParser {
+    frame: TableFrame,
     /// Each wanted slot, and its column.
     slots: Vec<(usize, usize)>,
     /// Whether the header of a later table was read, and rows of types may follow before its border.
@@ -23,7 +24,7 @@ pub(super) struct PrintedTable {
 
 /// How the rows of a table are drawn, as its header shows.
 #[derive(Clone)]
-pub(super) struct Frame {
+pub(super) struct TableFrame {
     /// Whether a bar starts and ends each row.
     has_edges: bool,
     /// The bars between fields; none if only spaces align the fields.
@@ -31,8 +32,8 @@ pub(super) struct Frame {
     /// After how many characters the header has each bar.
     positions: Vec<usize>,
     /// Where the fields are, if there are no bars.
-    alignment: Option<Alignment>,
-    pub(super) names: Vec<String>,
+    alignment: Option<ColumnAlignment>,
+    pub(super) column_names: Vec<String>,
 }
 
 const PLAIN_BARS: &[&str] = &["|"];
@@ -70,8 +71,8 @@ pub(super) fn is_aligned_row(line: &[u8]) -> bool {
     !(line.trim_ascii().is_empty() || is_footer || is_dots(line) || is_border(line))
 }
 
-impl Frame {
-    pub(super) fn of_header(header: &[u8]) -> Self {
+impl TableFrame {
+    pub(super) fn from_header(header: &[u8]) -> Self {
         let text = String::from_utf8_lossy(header);
         let is_drawn = DRAWN_BARS.iter().any(|bar| text.contains(bar));
         let bars = if is_drawn { DRAWN_BARS } else { PLAIN_BARS };
@@ -79,20 +80,21 @@ impl Frame {
         let positions =
             text.chars().enumerate().filter(|(_, it)| is_bar(*it)).map(|(at, _)| at).collect();
         let has_edges = text.trim_start().starts_with(is_bar);
-        let mut frame = Self { has_edges, bars, positions, alignment: None, names: Vec::new() };
+        let mut frame =
+            Self { has_edges, bars, positions, alignment: None, column_names: Vec::new() };
         let name = |field: &[u8]| String::from_utf8_lossy(field).trim().to_string();
-        frame.names = frame.split(header, |_| true).into_iter().map(name).collect();
+        frame.column_names = frame.split(header, |_| true).into_iter().map(name).collect();
         frame
     }
 
     /// Makes the frame of a table without bars.
-    pub(super) const fn aligned(names: Vec<String>, alignment: Alignment) -> Self {
+    pub(super) const fn from_alignment(names: Vec<String>, alignment: ColumnAlignment) -> Self {
         Self {
             has_edges: false,
             bars: &[],
             positions: Vec::new(),
             alignment: Some(alignment),
-            names,
+            column_names: names,
         }
     }
 
@@ -109,30 +111,34 @@ impl Frame {
 
     /// Whether a line has the names of a table without bars, at any places. Numbers are no names.
     fn is_aligned_header(&self, line: &[u8]) -> bool {
-        let mut names =
-            self.names.iter().flat_map(|it| it.split_whitespace()).map(str::as_bytes).peekable();
+        let mut names = self
+            .column_names
+            .iter()
+            .flat_map(|it| it.split_whitespace())
+            .map(str::as_bytes)
+            .peekable();
         let starts = |name: &&[u8]| *name != b"1" && line.trim_ascii_start().starts_with(name);
         self.alignment.is_some()
             && names.peek().is_some_and(starts)
-            && names.eq(words(line, MAX_FIELDS))
+            && names.eq(split_words(line, MAX_FIELDS))
     }
 
     /// Returns the fields of a row. If a field has a bar in it, only those below the header's bars count.
     fn fields<'a>(&self, line: &'a [u8]) -> Vec<&'a [u8]> {
         if let Some(alignment) = &self.alignment {
-            return alignment.cells(line).unwrap_or_default();
+            return alignment.split_row(line).unwrap_or_default();
         }
         let fields = self.split(line, |_| true);
-        if fields.len() <= self.names.len() {
+        if fields.len() <= self.column_names.len() {
             return fields;
         }
         let aligned = self.split(line, |position| self.positions.binary_search(&position).is_ok());
-        if aligned.len() == self.names.len() { aligned } else { fields }
+        if aligned.len() == self.column_names.len() { aligned } else { fields }
     }
 
     /// Splits a row at the bars whose position in characters `counts`.
     fn split<'a>(&self, line: &'a [u8], counts: impl Fn(usize) -> bool) -> Vec<&'a [u8]> {
-        let (mut fields, mut start) = (Vec::with_capacity(self.names.len() + 2), 0);
+        let (mut fields, mut start) = (Vec::with_capacity(self.column_names.len() + 2), 0);
         let characters = line.iter().enumerate().filter(|(_, byte)| **byte & 0xc0 != 0x80);
         for (position, (at, _)) in
             characters.enumerate().filter(|(_, (_, it))| matches!(it, b'|' | 0xe2))
@@ -150,8 +156,8 @@ impl Frame {
     }
 }
 
-impl PrintedTable {
-    pub(super) const fn new(frame: Frame, slots: Vec<(usize, usize)>) -> Self {
+impl PrintedTableParser {
+    pub(super) const fn new(frame: TableFrame, slots: Vec<(usize, usize)>) -> Self {
         Self { frame, slots, is_in_header: false }
     }
 
@@ -161,18 +167,18 @@ impl PrintedTable {
         line: &[u8],
         is_whole: bool,
         number: u64,
-        sink: &mut dyn Sink,
-    ) -> Result<Role, Error> {
+        sink: &mut dyn RowSink,
+    ) -> Result<SpanKind, Error> {
         if is_border(line) {
             self.is_in_header = false;
-            self.frame.alignment.iter_mut().for_each(|it| it.follow_border(line));
-            return Ok(Role::Header);
+            self.frame.alignment.iter_mut().for_each(|it| it.realign_to_border(line));
+            return Ok(SpanKind::Structure);
         }
         if self.frame.is_aligned_header(line) {
-            self.frame.alignment.iter_mut().for_each(|it| it.follow_header(line));
-            return Ok(Role::Header);
+            self.frame.alignment.iter_mut().for_each(|it| it.realign_to_header(line));
+            return Ok(SpanKind::Structure);
         }
-        let is_row = self.frame.is_row(line) && !is_notice(line);
+        let is_row = self.frame.is_row(line) && !is_tool_message(line);
         let fields = if is_row { self.frame.fields(line) } else { vec![line] };
         let trimmed = || fields.iter().map(|field| field.trim_ascii());
         // DuckDB puts dots for the rows that it leaves out, and Polars an ellipsis.
@@ -181,20 +187,22 @@ impl PrintedTable {
                 && trimmed().all(|field| field == "·".as_bytes() || field == "…".as_bytes())
             || line.starts_with(b"only showing top ");
         if is_gap {
-            return Ok(Role::Skipped(SkippedKind::OmittedRows));
+            return Ok(SpanKind::Skipped(SkippedKind::OmittedRows));
         }
         let is_header = is_row
             && !self.frame.bars.is_empty()
-            && trimmed().eq(self.frame.names.iter().map(String::as_bytes));
+            && trimmed().eq(self.frame.column_names.iter().map(String::as_bytes));
         self.is_in_header |= is_header && self.frame.bars == DRAWN_BARS;
         let is_footer = fields.len() == 1 && trimmed().all(is_row_count);
         if is_footer || is_header || is_row && self.is_in_header {
-            return Ok(Role::Header);
+            return Ok(SpanKind::Structure);
         }
         if !is_row {
-            return Ok(Role::Skipped(between_records(line).unwrap_or(SkippedKind::Unknown)));
+            return Ok(SpanKind::Skipped(
+                classify_filler_line(line).unwrap_or(SkippedKind::Unknown),
+            ));
         }
-        let (wanted, got) = (self.frame.names.len(), fields.len());
+        let (wanted, got) = (self.frame.column_names.len(), fields.len());
         // psql marks a field that goes on in the next line with a plus sign before the bar.
         let is_wrapped = !self.frame.has_edges
             && !self.frame.bars.is_empty()
@@ -206,7 +214,8 @@ impl PrintedTable {
             )
             .into());
         }
-        let parts = self.slots.last().map_or(0, |(slot, _)| (slot + 1).saturating_sub(SLOTS));
+        let parts =
+            self.slots.last().map_or(0, |(slot, _)| (slot + 1).saturating_sub(FIXED_SLOT_COUNT));
         let mut row = Row::new(number, parts);
         for &(slot, column) in &self.slots {
             row.set(slot, Cell::Text(fields.get(column).copied().unwrap_or_default().trim_ascii()));
@@ -217,22 +226,22 @@ impl PrintedTable {
             let filled =
                 fields.iter().rposition(|it| !it.is_empty() || !self.frame.bars.is_empty());
             let last = self.slots.iter().find(|(_, column)| Some(*column) >= filled);
-            row.unfinished = last.map(|(slot, _)| (*slot).min(SLOTS) as u8);
+            row.unterminated_slot = last.map(|(slot, _)| (*slot).min(FIXED_SLOT_COUNT) as u8);
         }
-        sink.add(&row).map(|()| Role::Record)
+        sink.add_row(&row).map(|()| SpanKind::Record)
     }
 }
 
-impl Container for PrintedTable {
-    fn next(
+impl RecordParser for PrintedTableParser {
+    fn parse_next(
         &mut self,
         text: &[u8],
         is_end: bool,
         line: u64,
-        sink: &mut dyn Sink,
-    ) -> Result<Option<Piece>, At> {
-        next_line(text, is_end, |text, has_end| {
-            self.add(without_return(text), has_end, line, sink).map_err(|why| (line, why))
+        sink: &mut dyn RowSink,
+    ) -> Result<Option<Span>, LineError> {
+        parse_next_line(text, is_end, |text, has_end| {
+            self.add(strip_carriage_return(text), has_end, line, sink).map_err(|why| (line, why))
         })
     }
 
@@ -241,10 +250,10 @@ impl Container for PrintedTable {
         is_border(line) || is_drawn || self.frame.is_aligned_header(line)
     }
 
-    fn partition_of(&self, line: &[u8]) -> Option<u64> {
-        let (_, column) = self.slots.iter().find(|(slot, _)| *slot == PARTITION)?;
+    fn partition_if_record(&self, line: &[u8]) -> Option<u64> {
+        let (_, column) = self.slots.iter().find(|(slot, _)| *slot == PARTITION_SLOT)?;
         let fields = self.frame.fields(line);
-        let is_row = self.frame.is_row(line) && fields.len() == self.frame.names.len();
-        Cell::Text(fields.get(*column).filter(|_| is_row)?.trim_ascii()).whole().ok()?
+        let is_row = self.frame.is_row(line) && fields.len() == self.frame.column_names.len();
+        Cell::Text(fields.get(*column).filter(|_| is_row)?.trim_ascii()).parse_integer().ok()?
     }
 }

@@ -7,24 +7,24 @@ use apache_avro::types::Value;
 use apache_avro::writer::datum::GenericDatumWriter;
 use copartition_analysis::limits::MAX_HASHED_KEY_BYTES;
 
-use super::avro_leniency::{accept_any_name, add_defaults, default_of, relaxed};
-use super::json::Json;
-use super::text::SchemaText;
+use super::avro_leniency::{accept_any_name, add_defaults, field_default, relax_schema_text};
+use super::ordered_json::OrderedJson;
+use super::schema_source::SchemaSource;
 
 #[derive(Clone)]
-pub(super) struct Avro {
+pub(super) struct AvroSchema {
     schema: Schema,
     references: Vec<Schema>,
 }
 
-impl Avro {
-    pub(super) fn parse(text: &SchemaText) -> Result<Self, String> {
+impl AvroSchema {
+    pub(super) fn parse(text: &SchemaSource) -> Result<Self, String> {
         // A key of a few bytes may claim to have a string of gigabytes.
         apache_avro::util::max_allocation_bytes(MAX_HASHED_KEY_BYTES);
         accept_any_name();
-        let references = text.references.iter().map(|(_, text)| relaxed(text));
+        let references = text.references.iter().map(|(_, text)| relax_schema_text(text));
         let references: Vec<String> = references.collect::<Result<_, _>>()?;
-        let parsed = Schema::parse_str_with_list(&relaxed(&text.text)?, references);
+        let parsed = Schema::parse_str_with_list(&relax_schema_text(&text.text)?, references);
         let (schema, references) = parsed.map_err(|why| why.to_string())?;
         Ok(Self { schema, references })
     }
@@ -35,13 +35,13 @@ impl Avro {
         record
             .fields
             .iter()
-            .map(|field| (field.name.clone(), default_of(field).is_none()))
+            .map(|field| (field.name.clone(), field_default(field).is_none()))
             .collect()
     }
 
-    pub(super) fn encode(&self, value: &Json) -> Result<Vec<u8>, String> {
+    pub(super) fn encode(&self, value: &OrderedJson) -> Result<Vec<u8>, String> {
         let told = |why: apache_avro::Error| why.to_string();
-        let mut value = value.value();
+        let mut value = value.to_value();
         let resolved = ResolvedSchema::new_with_schemata(self.all()).map_err(told)?;
         add_defaults(&mut value, &self.schema, resolved.get_names(), 0)?;
         let value = Value::try_from(value).map_err(told)?;
@@ -58,9 +58,9 @@ impl Avro {
         writer.build().and_then(|writer| writer.write_value_to_vec(value)).map_err(told)
     }
 
-    pub(super) fn decode(&self, mut payload: &[u8]) -> Option<Json> {
+    pub(super) fn decode(&self, mut payload: &[u8]) -> Option<OrderedJson> {
         if matches!(self.schema, Schema::Bytes) {
-            return Some(Json::Scalar(str::from_utf8(payload).ok()?.into()));
+            return Some(OrderedJson::Scalar(str::from_utf8(payload).ok()?.into()));
         }
         let reader = GenericDatumReader::builder(&self.schema).writer_schemata(self.all()).ok()?;
         let value = reader.build().ok()?.read_value(&mut payload).ok()?;
@@ -83,14 +83,16 @@ fn has_no_fixed_order(value: &Value) -> bool {
 }
 
 /// The library's own conversion would sort the fields of a record.
-fn json(value: Value) -> Option<Json> {
+fn json(value: Value) -> Option<OrderedJson> {
     match value {
         Value::Record(fields) => {
             let fields = fields.into_iter().map(|(name, value)| Some((name, json(value)?)));
-            fields.collect::<Option<_>>().map(Json::Object)
+            fields.collect::<Option<_>>().map(OrderedJson::Object)
         }
-        Value::Array(items) => items.into_iter().map(json).collect::<Option<_>>().map(Json::Array),
+        Value::Array(items) => {
+            items.into_iter().map(json).collect::<Option<_>>().map(OrderedJson::Array)
+        }
         Value::Union(_, value) => json(*value),
-        value => value.try_into().ok().map(Json::Scalar),
+        value => value.try_into().ok().map(OrderedJson::Scalar),
     }
 }

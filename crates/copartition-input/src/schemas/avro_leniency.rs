@@ -27,14 +27,14 @@ pub(super) fn accept_any_name() {
 }
 
 /// Returns the text of a schema without what the library would refuse, or would encode differently.
-pub(super) fn relaxed(text: &str) -> Result<String, String> {
+pub(super) fn relax_schema_text(text: &str) -> Result<String, String> {
     let mut schema = serde_json::from_str(text).map_err(|why| why.to_string())?;
     relax(&mut schema);
     Ok(schema.to_string())
 }
 
-/// Returns the default of a field of a [`relaxed`] schema. It may not fit the field's type.
-pub(super) fn default_of(field: &RecordField) -> Option<&Value> {
+/// Returns the default of a field of a [`relax_schema_text`] schema. It may not fit the field's type.
+pub(super) fn field_default(field: &RecordField) -> Option<&Value> {
     field.custom_attributes.get(DEFAULT)
 }
 
@@ -52,7 +52,7 @@ pub(super) fn add_defaults(
     match (defined(schema, names), value) {
         (Schema::Record(record), Value::Object(members)) => {
             record.fields.iter().try_for_each(|field| {
-                if let Some(default) = default_of(field) {
+                if let Some(default) = field_default(field) {
                     members.entry(&field.name).or_insert_with(|| default.clone());
                 }
                 members.get_mut(&field.name).map_or(Ok(()), |member| add(member, &field.schema))
@@ -111,7 +111,7 @@ fn has_shape(value: &Value, variant: &Schema) -> bool {
     match (variant, value) {
         (Schema::Record(record), Value::Object(members)) => {
             let has_value =
-                |it: &RecordField| members.contains_key(&it.name) || default_of(it).is_some();
+                |it: &RecordField| members.contains_key(&it.name) || field_default(it).is_some();
             record.fields.iter().all(has_value)
                 && members.keys().all(|name| record.lookup.contains_key(name))
         }

@@ -9,11 +9,11 @@ use copartition::key::{Candidate, candidates};
 use copartition_analysis::{Error, KeyDecoder, SchemaKey};
 use copartition_login::Properties;
 
-use super::format::Schema;
-use super::registry::{Refusal, Registered, Registry};
-use super::text::SchemaText;
-use super::versions::{Version, keys_of};
-use super::wanted::Wanted;
+use super::registry::{RegistryClient, RegistryError, SubjectVersion};
+use super::schema::KeySchema;
+use super::schema_source::SchemaSource;
+use super::selector::SchemaSelector;
+use super::versions::{SchemaVersion, encode_with_versions};
 
 /// Turns values into key bytes and back.
 pub struct KeySchemas {
@@ -23,17 +23,17 @@ pub struct KeySchemas {
 
 enum Place {
     /// One schema for every id.
-    File(Box<Schema>),
+    File(Box<KeySchema>),
     Registry(Box<Cached>),
 }
 
 /// A registry, and what it has answered.
 struct Cached {
-    registry: Registry,
+    registry: RegistryClient,
     /// The subjects that the keys probably have. They tell in which context an id is.
     subjects: Vec<String>,
     /// `None` for an id that it does not have, or whose schema cannot be read.
-    schemas: HashMap<u32, Option<Schema>>,
+    schemas: HashMap<u32, Option<KeySchema>>,
     is_checked: bool,
     /// When it last failed to answer.
     failed: Option<Instant>,
@@ -52,13 +52,13 @@ impl KeySchemas {
     /// # Errors
     ///
     /// An invalid URL, login or certificate.
-    pub fn of_registry(
+    pub fn from_registry(
         url: &str,
         properties: &Properties,
         subjects: Vec<String>,
         note: fn(&str),
     ) -> Result<Self, String> {
-        let registry = Registry::new(url, properties)?;
+        let registry = RegistryClient::new(url, properties)?;
         let cached = Cached {
             registry,
             subjects,
@@ -75,17 +75,17 @@ impl KeySchemas {
     /// # Errors
     ///
     /// A file that cannot be read, or is no valid schema.
-    pub fn of_file(file: &Path, note: fn(&str)) -> Result<Self, String> {
-        let schema = SchemaText::of_file(file).and_then(|text| Schema::parse(&text));
+    pub fn from_file(file: &Path, note: fn(&str)) -> Result<Self, String> {
+        let schema = SchemaSource::from_file(file).and_then(|text| KeySchema::parse(&text));
         let schema = schema.map_err(|why| format!("{}: {why}", file.display()))?;
         Ok(Self { place: Mutex::new(Place::File(Box::new(schema))), note })
     }
 
     /// Notes once if the registry does not answer.
-    pub fn check(&self) {
+    pub fn check_connection(&self) {
         if let Place::Registry(cached) = &mut *self.place()
             && !std::mem::replace(&mut cached.is_checked, true)
-            && let Err(Refusal::Failed(why)) = cached.registry.check()
+            && let Err(RegistryError::RequestFailed(why)) = cached.registry.check_connection()
         {
             cached.fail(&why);
         }
@@ -96,20 +96,20 @@ impl KeySchemas {
     /// # Errors
     ///
     /// Schemas that cannot be fetched or read, and a value that fits none of them.
-    pub fn keys(
+    pub fn encode_key(
         &self,
         text: &str,
-        wanted: &Wanted,
+        wanted: &SchemaSelector,
         message: Option<&str>,
     ) -> Result<Vec<SchemaKey>, Error> {
         let versions = match (&mut *self.place(), wanted) {
-            (Place::File(schema), Wanted::Id(id)) => {
-                vec![Version { id: *id, number: None, schema: Schema::clone(schema) }]
+            (Place::File(schema), SchemaSelector::Id(id)) => {
+                vec![SchemaVersion { id: *id, number: None, schema: KeySchema::clone(schema) }]
             }
-            (Place::File(_), Wanted::Subject(_)) => Vec::new(),
+            (Place::File(_), SchemaSelector::Subject(_)) => Vec::new(),
             (Place::Registry(cached), wanted) => cached.versions(wanted)?,
         };
-        keys_of(text, &versions, message, self.note)
+        encode_with_versions(text, &versions, message, self.note)
     }
 
     fn place(&self) -> MutexGuard<'_, Place> {
@@ -132,15 +132,16 @@ impl KeyDecoder for KeySchemas {
 }
 
 impl Cached {
-    fn versions(&mut self, wanted: &Wanted) -> Result<Vec<Version>, String> {
+    fn versions(&mut self, wanted: &SchemaSelector) -> Result<Vec<SchemaVersion>, String> {
         self.is_checked = true;
         let versions = match wanted {
-            Wanted::Id(id) => {
-                let schema = Schema::parse(&self.text(*id).map_err(Refusal::into_reason)?);
+            SchemaSelector::Id(id) => {
+                let schema =
+                    KeySchema::parse(&self.text(*id).map_err(RegistryError::into_message)?);
                 let schema = schema.map_err(|why| format!("schema id {id}: {why}"))?;
-                vec![Version { id: *id, number: None, schema }]
+                vec![SchemaVersion { id: *id, number: None, schema }]
             }
-            Wanted::Subject(subject) => self.readable_versions(subject)?,
+            SchemaSelector::Subject(subject) => self.readable_versions(subject)?,
         };
         self.schemas.extend(versions.iter().map(|it| (it.id, Some(it.schema.clone()))));
         Ok(versions)
@@ -148,20 +149,21 @@ impl Cached {
 
     /// Returns the versions of a subject, without the old or deleted ones that cannot be read. Without
     /// the current version the answer would be about keys that nobody writes, so that is an error.
-    fn readable_versions(&self, subject: &str) -> Result<Vec<Version>, String> {
+    fn readable_versions(&self, subject: &str) -> Result<Vec<SchemaVersion>, String> {
         let (mut versions, mut broken) = (Vec::new(), Vec::new());
-        for Registered { id, number, text } in
-            self.registry.versions(subject).map_err(Refusal::into_reason)?
+        for SubjectVersion { id, version: number, source: text } in
+            self.registry.fetch_versions(subject).map_err(RegistryError::into_message)?
         {
-            match text.and_then(|text| Schema::parse(&text)) {
-                Ok(schema) => versions.push(Version { id, number: Some(number), schema }),
+            match text.and_then(|text| KeySchema::parse(&text)) {
+                Ok(schema) => versions.push(SchemaVersion { id, number: Some(number), schema }),
                 Err(why) => broken.push((number, format!("schema id {id}: {why}"))),
             }
         }
         if broken.is_empty() {
             return Ok(versions);
         }
-        let current = self.registry.current_version(subject).map_err(Refusal::into_reason)?;
+        let current =
+            self.registry.fetch_current_version(subject).map_err(RegistryError::into_message)?;
         for (number, why) in broken {
             if Some(number) == current || versions.is_empty() {
                 return Err(why);
@@ -173,23 +175,25 @@ impl Cached {
 
     /// Returns the schema with an id, if the contexts of all subjects agree on it: a key does not tell
     /// which topic it is from.
-    fn text(&self, id: u32) -> Result<SchemaText, Refusal> {
+    fn text(&self, id: u32) -> Result<SchemaSource, RegistryError> {
         let mut subjects = self.subjects.iter().map(String::as_str);
-        let mut found = self.registry.schema(id, subjects.next());
+        let mut found = self.registry.fetch_schema(id, subjects.next());
         for subject in subjects {
-            found = match (found, self.registry.schema(id, Some(subject))) {
-                (Err(Refusal::Failed(why)), _) | (_, Err(Refusal::Failed(why))) => {
-                    return Err(Refusal::Failed(why));
+            found = match (found, self.registry.fetch_schema(id, Some(subject))) {
+                (Err(RegistryError::RequestFailed(why)), _)
+                | (_, Err(RegistryError::RequestFailed(why))) => {
+                    return Err(RegistryError::RequestFailed(why));
                 }
-                (Err(Refusal::Incomplete(why)), _) | (_, Err(Refusal::Incomplete(why))) => {
-                    return Err(Refusal::Incomplete(why));
+                (Err(RegistryError::MissingReference(why)), _)
+                | (_, Err(RegistryError::MissingReference(why))) => {
+                    return Err(RegistryError::MissingReference(why));
                 }
                 (Ok(one), Ok(other)) if one != other => {
                     let why = format!(
                         "schema id {id} has different schemas in the contexts of these topics"
                     );
                     (self.note)(&format!("{why}; its keys are shown as bytes"));
-                    return Err(Refusal::Absent(why));
+                    return Err(RegistryError::NotFound(why));
                 }
                 (one, other) => one.or(other),
             };
@@ -197,20 +201,20 @@ impl Cached {
         found
     }
 
-    fn schema(&mut self, id: u32) -> Option<&Schema> {
+    fn schema(&mut self, id: u32) -> Option<&KeySchema> {
         let may_ask =
             self.schemas.len() < MOST_IDS && self.failed.is_none_or(|at| at.elapsed() >= PAUSE);
         if may_ask && !self.schemas.contains_key(&id) {
             let told =
                 |why| (self.note)(&format!("schema id {id}: {why}; its keys are shown as bytes"));
             let schema = match self.text(id) {
-                Ok(text) => Schema::parse(&text).map_err(told).ok(),
-                Err(Refusal::Absent(_)) => None,
-                Err(Refusal::Incomplete(why)) => {
+                Ok(text) => KeySchema::parse(&text).map_err(told).ok(),
+                Err(RegistryError::NotFound(_)) => None,
+                Err(RegistryError::MissingReference(why)) => {
                     told(why);
                     None
                 }
-                Err(Refusal::Failed(why)) => {
+                Err(RegistryError::RequestFailed(why)) => {
                     self.fail(&why);
                     return None;
                 }
@@ -272,7 +276,7 @@ mod tests {
         let note =
             |note: &str| NOTES.lock().unwrap_or_else(PoisonError::into_inner).push(note.into());
         let subjects = vec!["orders-key".into()];
-        let schemas = KeySchemas::of_registry(&url, &Properties::default(), subjects, note)?;
+        let schemas = KeySchemas::from_registry(&url, &Properties::default(), subjects, note)?;
         Ok(schemas.decode(&[0, 0, 0, 0, 5, 2]))
     }
 

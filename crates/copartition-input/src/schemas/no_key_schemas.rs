@@ -5,7 +5,7 @@ use std::path::Path;
 use copartition_analysis::{Error, KeyDecoder, SchemaKey};
 use copartition_login::Properties;
 
-use super::wanted::Wanted;
+use super::selector::SchemaSelector;
 
 /// Has no value, since this build cannot read schemas.
 pub enum KeySchemas {}
@@ -14,7 +14,7 @@ const WHY: &str = "this build cannot read schemas: build it with `--features reg
 
 impl KeySchemas {
     /// Returns an error that says how to get a build with schemas.
-    pub fn of_registry(
+    pub fn from_registry(
         _: &str,
         _: &Properties,
         _: Vec<String>,
@@ -24,17 +24,22 @@ impl KeySchemas {
     }
 
     /// Returns an error that says how to get a build with schemas.
-    pub fn of_file(_: &Path, _: fn(&str)) -> Result<Self, String> {
+    pub fn from_file(_: &Path, _: fn(&str)) -> Result<Self, String> {
         Err(WHY.into())
     }
 
     /// Cannot be called.
-    pub fn check(&self) {
+    pub fn check_connection(&self) {
         match *self {}
     }
 
     /// Cannot be called.
-    pub fn keys(&self, _: &str, _: &Wanted, _: Option<&str>) -> Result<Vec<SchemaKey>, Error> {
+    pub fn encode_key(
+        &self,
+        _: &str,
+        _: &SchemaSelector,
+        _: Option<&str>,
+    ) -> Result<Vec<SchemaKey>, Error> {
         match *self {}
     }
 }

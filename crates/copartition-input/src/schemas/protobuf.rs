@@ -10,32 +10,32 @@ use protox::file::{
     ChainFileResolver, File, FileResolver, GoogleFileResolver, IncludeFileResolver,
 };
 
-use super::built_in;
-use super::json::Json;
-use super::text::SchemaText;
+use super::ordered_json::OrderedJson;
+use super::protobuf_built_ins;
+use super::schema_source::SchemaSource;
 
 /// A registry has no name for the schema itself.
 const NAME: &str = "copartition-key.proto";
 
 #[derive(Clone)]
-pub(super) struct Protobuf(FileDescriptor);
+pub(super) struct ProtobufSchema(FileDescriptor);
 
-impl Protobuf {
-    pub(super) fn parse(text: &SchemaText) -> Result<Self, String> {
+impl ProtobufSchema {
+    pub(super) fn parse(text: &SchemaSource) -> Result<Self, String> {
         let own = (NAME.into(), text.text.clone());
         let mut files = ChainFileResolver::new();
         files.add(GoogleFileResolver::new());
         files.add(Texts(text.references.iter().cloned().chain([own]).collect()));
-        if let Some(folder) = &text.folder {
+        if let Some(folder) = &text.import_directory {
             files.add(IncludeFileResolver::new(folder.clone()));
         }
-        files.add(Texts(built_in::files()));
+        files.add(Texts(protobuf_built_ins::files()));
         let mut compiler = Compiler::with_file_resolver(files);
         compiler.open_file(NAME).map_err(|why| why.to_string())?;
         compiler.descriptor_pool().get_file_by_name(NAME).map(Self).ok_or("it is empty".into())
     }
 
-    pub(super) fn fields(&self, message: Option<&str>) -> Vec<String> {
+    pub(super) fn field_names(&self, message: Option<&str>) -> Vec<String> {
         let Ok((_, message)) = self.message(message) else { return Vec::new() };
         message.fields().map(|field| field.name().into()).collect()
     }
@@ -43,11 +43,11 @@ impl Protobuf {
     /// Returns the indexes of the message, and its bytes.
     pub(super) fn encode(
         &self,
-        value: &Json,
+        value: &OrderedJson,
         message: Option<&str>,
     ) -> Result<(Vec<u32>, Vec<u8>), String> {
         let (indexes, message) = self.message(message)?;
-        let message = DynamicMessage::deserialize(message, value.value());
+        let message = DynamicMessage::deserialize(message, value.to_value());
         let message = message.map_err(|why| why.to_string())?;
         if message.fields().any(|(_, value)| value.as_map().is_some_and(|map| map.len() > 1)) {
             return Err("a map with several entries has other bytes in each client".into());
@@ -56,7 +56,7 @@ impl Protobuf {
     }
 
     /// Decodes key bytes with their schema id. Clients write the indexes in three ways.
-    pub(super) fn decode(&self, key: &[u8]) -> Option<Json> {
+    pub(super) fn decode(&self, key: &[u8]) -> Option<OrderedJson> {
         candidates(key).into_iter().find_map(|candidate| {
             let (indexes, payload) = match candidate {
                 Candidate::SchemaIdPrefix { payload, .. } => (vec![0], payload),

@@ -9,10 +9,10 @@ use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use ureq::Agent;
 
-use super::login::{headers, tls};
-use super::retries::Retries;
-use super::text::{Language, MOST_BYTES, SchemaText};
-use super::url::split_login;
+use super::authentication::{authentication_headers, tls_config};
+use super::retries::RetryPolicy;
+use super::schema_source::{MAX_FILE_BYTES, SchemaLanguage, SchemaSource};
+use super::url::split_credentials;
 
 /// How long the registry may take for one answer.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -20,37 +20,37 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 const MOST_VERSIONS: usize = 1000;
 const MOST_REFERENCES: usize = 100;
 
-pub(super) struct Registry {
+pub(super) struct RegistryClient {
     /// Without a login, so that it can be printed.
     url: String,
     agent: Agent,
     headers: Vec<(&'static str, String)>,
-    retries: Retries,
+    retries: RetryPolicy,
 }
 
 /// Why there is no answer, in one line that names the registry.
-pub(super) enum Refusal {
+pub(super) enum RegistryError {
     /// The registry does not have what was asked for.
-    Absent(String),
+    NotFound(String),
     /// It has the schema, but not one that the schema refers to.
-    Incomplete(String),
+    MissingReference(String),
     /// It is down, or refuses the login.
-    Failed(String),
+    RequestFailed(String),
 }
 
-impl Refusal {
-    pub(super) fn into_reason(self) -> String {
-        let (Self::Absent(why) | Self::Incomplete(why) | Self::Failed(why)) = self;
+impl RegistryError {
+    pub(super) fn into_message(self) -> String {
+        let (Self::NotFound(why) | Self::MissingReference(why) | Self::RequestFailed(why)) = self;
         why
     }
 }
 
 /// A version of a subject.
-pub(super) struct Registered {
+pub(super) struct SubjectVersion {
     pub(super) id: u32,
-    pub(super) number: u32,
+    pub(super) version: u32,
     /// The error says which of its references is gone.
-    pub(super) text: Result<SchemaText, String>,
+    pub(super) source: Result<SchemaSource, String>,
 }
 
 /// The registry's answer about a schema.
@@ -78,9 +78,9 @@ struct Reference {
     version: i64,
 }
 
-impl Registry {
+impl RegistryClient {
     pub(super) fn new(url: &str, properties: &Properties) -> Result<Self, String> {
-        let (url, login) = split_login(url);
+        let (url, login) = split_credentials(url);
         let is_encrypted = url.starts_with("https://");
         if !is_encrypted && !url.starts_with("http://") || url.contains(',') {
             return Err(format!(
@@ -93,30 +93,36 @@ impl Registry {
             .max_redirects(0)
             .timeout_global(Some(TIMEOUT));
         if is_encrypted {
-            config = config.tls_config(tls(properties)?);
+            config = config.tls_config(tls_config(properties)?);
         }
         Ok(Self {
             url: url.trim_end_matches('/').into(),
             agent: config.build().into(),
-            headers: headers(login, properties)?,
-            retries: Retries::of(properties)?,
+            headers: authentication_headers(login, properties)?,
+            retries: RetryPolicy::from_properties(properties)?,
         })
     }
 
     /// Asks for something small, to see whether the registry answers.
-    pub(super) fn check(&self) -> Result<(), Refusal> {
+    pub(super) fn check_connection(&self) -> Result<(), RegistryError> {
         self.get::<IgnoredAny>("schemas/types", "the list of schema types").map(|_| ())
     }
 
     /// Returns the schema with an id. Each context has ids of its own, and `subject` chooses the context.
     /// If it names none, the registry looks for the subject in all contexts.
-    pub(super) fn schema(&self, id: u32, subject: Option<&str>) -> Result<SchemaText, Refusal> {
+    pub(super) fn fetch_schema(
+        &self,
+        id: u32,
+        subject: Option<&str>,
+    ) -> Result<SchemaSource, RegistryError> {
         let (path, what) = (format!("schemas/ids/{id}"), format!("schema id {id}"));
         let Some(subject) = subject else { return self.text(self.get(&path, &what)?, "") };
         let of_subject = format!("{path}?subject={}", escaped(subject));
         match self.get::<Stored>(&of_subject, &format!("{what} of subject {subject}")) {
             // A key's subject need not be named after its topic.
-            Err(Refusal::Absent(_)) if context_of(subject).is_none() => self.schema(id, None),
+            Err(RegistryError::NotFound(_)) if context_of(subject).is_none() => {
+                self.fetch_schema(id, None)
+            }
             stored => {
                 let mut stored = stored?;
                 let has_references = stored.references.as_ref().is_some_and(|all| !all.is_empty());
@@ -137,15 +143,21 @@ impl Registry {
     }
 
     /// Returns the number of a subject's newest version that is not deleted, if there is one.
-    pub(super) fn current_version(&self, subject: &str) -> Result<Option<u32>, Refusal> {
+    pub(super) fn fetch_current_version(
+        &self,
+        subject: &str,
+    ) -> Result<Option<u32>, RegistryError> {
         match self.get::<Vec<u32>>(&format!("subjects/{}/versions", escaped(subject)), subject) {
-            Err(Refusal::Absent(_)) => Ok(None),
+            Err(RegistryError::NotFound(_)) => Ok(None),
             numbers => Ok(numbers?.into_iter().max()),
         }
     }
 
     /// Returns all versions of a subject, the oldest first. Deleted ones count too: their records stay.
-    pub(super) fn versions(&self, subject: &str) -> Result<Vec<Registered>, Refusal> {
+    pub(super) fn fetch_versions(
+        &self,
+        subject: &str,
+    ) -> Result<Vec<SubjectVersion>, RegistryError> {
         let path = format!("subjects/{}/versions?deleted=true", escaped(subject));
         let mut numbers: Vec<u32> = self.get(&path, &format!("subject {subject}"))?;
         if numbers.len() > MOST_VERSIONS {
@@ -161,32 +173,32 @@ impl Registry {
                 .id
                 .ok_or_else(|| self.failed(format!("a version of {subject} has no id")))?;
             let text = match self.text(stored, subject) {
-                Err(Refusal::Incomplete(why)) => Err(why),
+                Err(RegistryError::MissingReference(why)) => Err(why),
                 text => Ok(text?),
             };
-            Ok(Registered { id, number, text })
+            Ok(SubjectVersion { id, version: number, source: text })
         };
         numbers.into_iter().map(version).collect()
     }
 
-    fn version(&self, subject: &str, number: i64) -> Result<Stored, Refusal> {
+    fn version(&self, subject: &str, number: i64) -> Result<Stored, RegistryError> {
         let path = format!("subjects/{}/versions/{number}?deleted=true", escaped(subject));
         self.get(&path, &format!("version {number} of subject {subject}"))
     }
 
     /// Fetches the references of a schema that was asked for by `subject`.
-    fn text(&self, stored: Stored, subject: &str) -> Result<SchemaText, Refusal> {
+    fn text(&self, stored: Stored, subject: &str) -> Result<SchemaSource, RegistryError> {
         let language = match stored.schema_type.as_deref() {
-            Some("AVRO") => Language::Avro,
-            Some("PROTOBUF") => Language::Protobuf,
-            Some("JSON") => Language::JsonSchema,
+            Some("AVRO") => SchemaLanguage::Avro,
+            Some("PROTOBUF") => SchemaLanguage::Protobuf,
+            Some("JSON") => SchemaLanguage::JsonSchema,
             // Confluent leaves the type out for Avro, and Apicurio for every version of a subject.
-            _ => Language::of_text(&stored.schema),
+            _ => SchemaLanguage::detect(&stored.schema),
         };
         let mut references = Vec::new();
         let subject = stored.subject.as_deref().unwrap_or(subject);
         self.add_references(stored.references, subject, &mut Vec::new(), &mut references)?;
-        Ok(SchemaText { language, text: stored.schema, references, folder: None })
+        Ok(SchemaSource { language, text: stored.schema, references, import_directory: None })
     }
 
     /// Adds the text of each reference after those that it refers to itself. A reference that names
@@ -197,7 +209,7 @@ impl Registry {
         parent: &str,
         asked: &mut Vec<String>,
         texts: &mut Vec<(String, String)>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), RegistryError> {
         for Reference { name, subject, version } in references.into_iter().flatten() {
             if asked.contains(&name) {
                 continue;
@@ -213,8 +225,8 @@ impl Registry {
                 _ => subject,
             };
             let stored = self.version(&subject, version).map_err(|refusal| match refusal {
-                Refusal::Absent(why) => {
-                    Refusal::Incomplete(format!("{why}, but the schema refers to it"))
+                RegistryError::NotFound(why) => {
+                    RegistryError::MissingReference(format!("{why}, but the schema refers to it"))
                 }
                 refusal => refusal,
             })?;
@@ -226,7 +238,7 @@ impl Registry {
     }
 
     /// `what` names the thing at `path`, for the error if it is not there.
-    fn get<T: DeserializeOwned>(&self, path: &str, what: &str) -> Result<T, Refusal> {
+    fn get<T: DeserializeOwned>(&self, path: &str, what: &str) -> Result<T, RegistryError> {
         let send = || {
             let mut request = self.agent.get(format!("{}/{path}", self.url));
             for (name, value) in &self.headers {
@@ -238,19 +250,19 @@ impl Registry {
         let mut response = self.retries.send(send).map_err(unanswered)?;
         match response.status().as_u16() {
             200 => {
-                let body = response.body_mut().with_config().limit(MOST_BYTES).read_to_vec();
+                let body = response.body_mut().with_config().limit(MAX_FILE_BYTES).read_to_vec();
                 serde_json::from_slice(&body.map_err(unanswered)?)
                     .map_err(|_| self.failed("the answer is not that of a Schema Registry".into()))
             }
-            404 => Err(Refusal::Absent(format!("Schema Registry {}: {what} does not exist", self.url))),
+            404 => Err(RegistryError::NotFound(format!("Schema Registry {}: {what} does not exist", self.url))),
             401 => Err(self.failed("the login was refused (HTTP 401): set basic.auth.user.info=USER:PASSWORD in the file of -F".into())),
-            403 => Err(Refusal::Absent(format!("Schema Registry {}: this login may not read {what} (HTTP 403)", self.url))),
+            403 => Err(RegistryError::NotFound(format!("Schema Registry {}: this login may not read {what} (HTTP 403)", self.url))),
             _ => Err(self.failed(format!("it answered HTTP {}", response.status()))),
         }
     }
 
-    fn failed(&self, why: String) -> Refusal {
-        Refusal::Failed(format!("Schema Registry {}: {why}", self.url))
+    fn failed(&self, why: String) -> RegistryError {
+        RegistryError::RequestFailed(format!("Schema Registry {}: {why}", self.url))
     }
 }
 

@@ -10,20 +10,20 @@ use copartition_login::Properties;
 use ureq::Body;
 use ureq::http::Response;
 
-use super::login::get;
+use super::authentication::registry_property;
 
 type Attempt = Result<Response<Body>, ureq::Error>;
 
-pub(super) struct Retries {
+pub(super) struct RetryPolicy {
     most: u32,
     /// The longest wait before the first retry, in milliseconds. It doubles with each retry.
     first_wait: u32,
     longest_wait: u32,
 }
 
-impl Retries {
-    pub(super) fn of(properties: &Properties) -> Result<Self, String> {
-        let number = |name, default| match get(properties, name) {
+impl RetryPolicy {
+    pub(super) fn from_properties(properties: &Properties) -> Result<Self, String> {
+        let number = |name, default| match registry_property(properties, name) {
             Some(text) => {
                 text.parse().map_err(|_| format!("{name} must be a whole number, got {text}"))
             }

@@ -2,34 +2,35 @@
 
 use copartition_analysis::{Error, SchemaKey};
 
-use super::format::{Field, Schema};
-use super::json::Json;
+use super::ordered_json::OrderedJson;
+use super::schema::{KeySchema, SchemaField};
 
 /// One version of a key's schema.
-pub(super) struct Version {
+pub(super) struct SchemaVersion {
     pub(super) id: u32,
     /// Its number in the subject, if it was found by a subject.
     pub(super) number: Option<u32>,
-    pub(super) schema: Schema,
+    pub(super) schema: KeySchema,
 }
 
 /// Returns the key bytes of a text under each version that it fits, and gives `note` a line about each other one.
 ///
 /// The text is JSON or a plain string. Each version takes the fields that it has, and its own defaults
 /// for the rest. A single value is that of the key's only field.
-pub(super) fn keys_of(
+pub(super) fn encode_with_versions(
     text: &str,
-    versions: &[Version],
+    versions: &[SchemaVersion],
     message: Option<&str>,
     note: fn(&str),
 ) -> Result<Vec<SchemaKey>, Error> {
-    if message.is_some() && !versions.iter().any(|it| matches!(it.schema, Schema::Protobuf(_))) {
+    if message.is_some() && !versions.iter().any(|it| matches!(it.schema, KeySchema::Protobuf(_))) {
         return Err("--message is only for Protobuf, got another schema".into());
     }
-    let fields: Vec<Vec<Field>> = versions.iter().map(|it| it.schema.fields(message)).collect();
+    let fields: Vec<Vec<SchemaField>> =
+        versions.iter().map(|it| it.schema.fields(message)).collect();
     let readings = readings(text, &fields)?;
     let (mut keys, mut unfit) = (Vec::<SchemaKey>::new(), Vec::new());
-    for (Version { id, number, schema }, own) in versions.iter().zip(&fields) {
+    for (SchemaVersion { id, number, schema }, own) in versions.iter().zip(&fields) {
         let mut tried =
             readings.iter().map(|value| schema.encode(*id, &shaped(value, own, &fields), message));
         let first = tried.next().unwrap_or_else(|| Err(String::new()));
@@ -40,7 +41,7 @@ pub(super) fn keys_of(
                 keys.push(SchemaKey {
                     schema_id: *id,
                     version: *number,
-                    format: schema.name(),
+                    format: schema.language_name(),
                     key,
                 });
             }
@@ -48,7 +49,7 @@ pub(super) fn keys_of(
         }
     }
     match unfit.last() {
-        Some((id, why)) if keys.is_empty() => Err(Error::got(
+        Some((id, why)) if keys.is_empty() => Err(Error::invalid_value(
             format!("the key must fit its schema (id {id})"),
             format!("{text}: {why}"),
         )),
@@ -65,10 +66,10 @@ pub(super) fn keys_of(
 }
 
 /// Returns what a text may mean, the likeliest first: 42 is a number, or else a string.
-fn readings(text: &str, fields: &[Vec<Field>]) -> Result<Vec<Json>, Error> {
-    let string = Json::Scalar(text.into());
+fn readings(text: &str, fields: &[Vec<SchemaField>]) -> Result<Vec<OrderedJson>, Error> {
+    let string = OrderedJson::Scalar(text.into());
     match serde_json::from_str(text) {
-        Ok(Json::Object(members)) if fields.iter().any(|fields| !fields.is_empty()) => {
+        Ok(OrderedJson::Object(members)) if fields.iter().any(|fields| !fields.is_empty()) => {
             // A misspelled field would silently get its default.
             let known = || fields.iter().flatten().map(|field| field.name.as_str());
             if let Some(unknown) = members.keys().find(|name| known().all(|it| it != *name)) {
@@ -76,32 +77,39 @@ fn readings(text: &str, fields: &[Vec<Field>]) -> Result<Vec<Json>, Error> {
                 known.sort_unstable();
                 known.dedup();
                 let known = known.join(", ");
-                return Err(Error::got(format!("the key's fields must be among {known}"), unknown));
+                return Err(Error::invalid_value(
+                    format!("the key's fields must be among {known}"),
+                    unknown,
+                ));
             }
-            Ok(vec![Json::Object(members)])
+            Ok(vec![OrderedJson::Object(members)])
         }
         Ok(value) => Ok(vec![value, string]),
         Err(why) if text.starts_with('{') => {
             let wanted = "a key in braces must be JSON, such as '{\"id\":42}'";
-            Err(Error::got(wanted, format_args!("{text}: {why}")))
+            Err(Error::invalid_value(wanted, format_args!("{text}: {why}")))
         }
         Err(_) => Ok(vec![string]),
     }
 }
 
 /// Gives a value the shape of a version with the fields `own`.
-fn shaped(value: &Json, own: &[Field], all: &[Vec<Field>]) -> Json {
+fn shaped(value: &OrderedJson, own: &[SchemaField], all: &[Vec<SchemaField>]) -> OrderedJson {
     let has = |name: &str| own.iter().any(|field| field.name == name);
     match value {
         _ if own.is_empty() => value.clone(),
-        Json::Object(members) => {
+        OrderedJson::Object(members) => {
             let members = members.iter().filter(|(name, _)| has(name));
-            Json::Object(members.map(|(name, value)| (name.clone(), value.clone())).collect())
+            OrderedJson::Object(
+                members.map(|(name, value)| (name.clone(), value.clone())).collect(),
+            )
         }
         _ => {
             let versions = std::iter::once(own).chain(all.iter().map(Vec::as_slice));
             match versions.filter_map(only_field).find(|name| has(name)) {
-                Some(name) => Json::Object([(name.into(), value.clone())].into_iter().collect()),
+                Some(name) => {
+                    OrderedJson::Object([(name.into(), value.clone())].into_iter().collect())
+                }
                 None => value.clone(),
             }
         }
@@ -109,7 +117,7 @@ fn shaped(value: &Json, own: &[Field], all: &[Vec<Field>]) -> Json {
 }
 
 /// Returns the only field, or the only one that is required.
-fn only_field(fields: &[Field]) -> Option<&str> {
+fn only_field(fields: &[SchemaField]) -> Option<&str> {
     let mut wanted = fields.iter().filter(|field| field.is_required || fields.len() == 1);
     wanted.next().filter(|_| wanted.next().is_none()).map(|field| field.name.as_str())
 }

@@ -8,69 +8,79 @@ use std::time::{Duration, Instant};
 use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_resp_err_t::*;
 
-use super::client::{Client, ErrorText, Unanswered, code, milliseconds, plain, text, told, until};
-use super::connection::{NO_TOPIC, OFFSETS};
+use super::client::{
+    Client, ErrorBuffer, RequestError, error_message, read_error_code, simplify_message,
+    string_from_ptr, time_until, to_timeout_ms,
+};
+use super::connection::{CONSUMER_OFFSETS_TOPIC, UNKNOWN_TOPIC_MESSAGE};
 use super::consumer::Consumer;
 
 impl Consumer {
     /// Returns the topic's partition count. The outer error means that no broker answers, the inner
     /// one that the topic has a problem.
-    pub(super) fn partition_count(
+    pub(super) fn fetch_partition_count(
         &self,
         deadline: Instant,
-    ) -> Result<Result<i32, String>, Unanswered> {
-        let ask = |within| self.client.metadata(Some(self.topic), within);
-        self.client.answered(deadline, ask).map(|metadata| metadata.partition_count())
+    ) -> Result<Result<i32, String>, RequestError> {
+        let ask = |within| self.client.fetch_metadata(Some(self.topic), within);
+        self.client.retry_until(deadline, ask).map(|metadata| metadata.partition_count())
     }
 
     /// Returns the leader of each partition of the topic; `None` if it has none.
-    pub(super) fn leaders(&self, deadline: Instant) -> Result<Vec<Option<i32>>, String> {
-        self.client.metadata(Some(self.topic), until(deadline)).map(|metadata| metadata.leaders())
+    pub(super) fn fetch_leaders(&self, deadline: Instant) -> Result<Vec<Option<i32>>, String> {
+        self.client
+            .fetch_metadata(Some(self.topic), time_until(deadline))
+            .map(|metadata| metadata.leaders())
     }
 
     /// Returns a group's coordinator: its id and its address.
     ///
     /// librdkafka only finds the coordinator for another request, so that this one describes the
     /// group, which changes nothing.
-    pub(super) fn coordinator(
+    pub(super) fn fetch_coordinator(
         &self,
         group: &str,
         deadline: Instant,
     ) -> Result<(i32, String), String> {
         let group = CString::new(group).map_err(|_| "group must be text without a NUL")?;
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_DESCRIBECONSUMERGROUPS;
-        let answer = self.client.ask(operation, until(deadline), |options, queue| {
-            // SAFETY: the client and `group` are live, and so is what `ask` gives.
-            unsafe {
-                librdkafka::rd_kafka_DescribeConsumerGroups(
-                    self.client.as_ptr(),
-                    [group.as_ptr()].as_mut_ptr(),
-                    1,
-                    options,
-                    queue,
-                );
-            }
-        })?;
+        let answer =
+            self.client.send_admin_request(operation, time_until(deadline), |options, queue| {
+                // SAFETY: the client and `group` are live, and so is what `ask` gives.
+                unsafe {
+                    librdkafka::rd_kafka_DescribeConsumerGroups(
+                        self.client.as_ptr(),
+                        [group.as_ptr()].as_mut_ptr(),
+                        1,
+                        options,
+                        queue,
+                    );
+                }
+            })?;
         answer.coordinator()
     }
 
     /// Returns the offset after the last record of each of the partitions `0 .. count`, where records
     /// of open transactions count too.
-    pub(super) fn written_ends(&self, count: i32, deadline: Instant) -> Result<Vec<i64>, String> {
+    pub(super) fn fetch_high_watermarks(
+        &self,
+        count: i32,
+        deadline: Instant,
+    ) -> Result<Vec<i64>, String> {
         let name = self.topic_name.to_string_lossy();
-        Ok(self.client.written_ends(&[(&name, count)], until(deadline))?.concat())
+        Ok(self.client.fetch_high_watermarks(&[(&name, count)], time_until(deadline))?.concat())
     }
 
     /// Returns the topic's `cleanup.policy`; `None` if the broker does not tell it, such as to a user
     /// who may not describe configurations.
-    pub(super) fn cleanup_policy(&self, within: Duration) -> Option<String> {
+    pub(super) fn fetch_cleanup_policy(&self, within: Duration) -> Option<String> {
         let name = self.topic_name.to_string_lossy();
-        self.client.cleanup_policies(&[&name], within)?.pop()?
+        self.client.fetch_cleanup_policies(&[&name], within)?.pop()?
     }
 
     /// Returns the offsets that a consumer group has committed for the partitions `0 .. count`; `None`
     /// where it has committed none.
-    pub(super) fn committed(
+    pub(super) fn fetch_committed_offsets(
         &self,
         group: &str,
         count: i32,
@@ -79,29 +89,31 @@ impl Consumer {
         let nothing = || format!("consumer group {group} must have committed offsets, got none");
         // The broker would create the topic of groups when it is asked for one. Most users may not
         // describe that topic, and need not: only its certain absence is an answer.
-        let of_groups = Self::new(&self.client, OFFSETS)?;
-        if matches!(of_groups.partition_count(deadline), Ok(Err(why)) if why == NO_TOPIC) {
+        let of_groups = Self::new(&self.client, CONSUMER_OFFSETS_TOPIC)?;
+        if matches!(of_groups.fetch_partition_count(deadline), Ok(Err(why)) if why == UNKNOWN_TOPIC_MESSAGE)
+        {
             return Err(nothing());
         }
         let name = CString::new(group).map_err(|_| "group must be text without a NUL")?;
         let list = self.partitions(count, librdkafka::RD_KAFKA_OFFSET_INVALID.into());
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_LISTCONSUMERGROUPOFFSETS;
-        let answer = self.client.ask(operation, until(deadline), |options, queue| {
-            // SAFETY: the client, the list and `name` are live, and so is what `ask` gives. The request is
-            // copied, and ours to destroy.
-            unsafe {
-                let mut asked =
-                    librdkafka::rd_kafka_ListConsumerGroupOffsets_new(name.as_ptr(), list.0);
-                librdkafka::rd_kafka_ListConsumerGroupOffsets(
-                    self.client.as_ptr(),
-                    &mut asked,
-                    1,
-                    options,
-                    queue,
-                );
-                librdkafka::rd_kafka_ListConsumerGroupOffsets_destroy(asked);
-            }
-        })?;
+        let answer =
+            self.client.send_admin_request(operation, time_until(deadline), |options, queue| {
+                // SAFETY: the client, the list and `name` are live, and so is what `ask` gives. The request is
+                // copied, and ours to destroy.
+                unsafe {
+                    let mut asked =
+                        librdkafka::rd_kafka_ListConsumerGroupOffsets_new(name.as_ptr(), list.0);
+                    librdkafka::rd_kafka_ListConsumerGroupOffsets(
+                        self.client.as_ptr(),
+                        &mut asked,
+                        1,
+                        options,
+                        queue,
+                    );
+                    librdkafka::rd_kafka_ListConsumerGroupOffsets_destroy(asked);
+                }
+            })?;
         let mut offsets = vec![None; usize::try_from(count).unwrap_or(0)];
         answer.committed(|partition, offset| {
             let at = usize::try_from(partition).ok().and_then(|at| offsets.get_mut(at));
@@ -111,13 +123,13 @@ impl Consumer {
     }
 
     /// The partitions `0 .. count` of the topic, each with this offset.
-    fn partitions(&self, count: i32, offset: i64) -> List {
-        List::new([(self.topic_name.as_c_str(), count)], offset)
+    fn partitions(&self, count: i32, offset: i64) -> TopicPartitionList {
+        TopicPartitionList::new([(self.topic_name.as_c_str(), count)], offset)
     }
 
     /// Returns for each of the partitions `0 .. count` the offset of the first record at `time` or
     /// later, in milliseconds since 1970, or its [`START`] or [`END`]; `None` if there is none.
-    pub(super) fn offsets(
+    pub(super) fn fetch_offsets(
         &self,
         count: i32,
         time: i64,
@@ -125,7 +137,7 @@ impl Consumer {
     ) -> Result<Vec<Option<i64>>, String> {
         const PAUSE: Duration = Duration::from_millis(100);
         loop {
-            let (failed, why) = match self.ask_offsets(count, time, until(deadline)) {
+            let (failed, why) = match self.ask_offsets(count, time, time_until(deadline)) {
                 Ok(offsets) => return Ok(offsets),
                 Err(failed) => failed,
             };
@@ -140,7 +152,7 @@ impl Consumer {
                 RD_KAFKA_RESP_ERR_OFFSET_NOT_AVAILABLE,
             ];
             if !is_passing.iter().any(|passing| *passing as c_int == failed)
-                || until(deadline) < PAUSE
+                || time_until(deadline) < PAUSE
             {
                 return Err(why);
             }
@@ -160,17 +172,20 @@ impl Consumer {
             librdkafka::rd_kafka_offsets_for_times(
                 self.client.as_ptr(),
                 list.0,
-                milliseconds(within),
+                to_timeout_ms(within),
             )
         } as c_int;
-        self.client.serve(Duration::ZERO);
+        self.client.poll_callbacks(Duration::ZERO);
         if failed != RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
-            return Err((failed, self.client.heard().unwrap_or_else(|| told(failed))));
+            return Err((
+                failed,
+                self.client.last_connection_error().unwrap_or_else(|| error_message(failed)),
+            ));
         }
         let mut offsets = vec![None; usize::try_from(count).unwrap_or(0)];
         for (partition, offset, failed) in list.elements() {
             if failed != RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
-                return Err((failed, format!("partition {partition}: {}", told(failed))));
+                return Err((failed, format!("partition {partition}: {}", error_message(failed))));
             }
             let at = usize::try_from(partition).ok().and_then(|at| offsets.get_mut(at));
             if let Some(at) = at {
@@ -182,8 +197,8 @@ impl Consumer {
 }
 
 impl Client {
-    /// Returns for each topic what [`Consumer::cleanup_policy`] returns; `None` if no broker answers.
-    pub(super) fn cleanup_policies(
+    /// Returns for each topic what [`Consumer::fetch_cleanup_policy`] returns; `None` if no broker answers.
+    pub(super) fn fetch_cleanup_policies(
         &self,
         topics: &[&str],
         within: Duration,
@@ -191,7 +206,7 @@ impl Client {
         let names: Vec<CString> =
             topics.iter().map(|name| CString::new(*name).ok()).collect::<Option<_>>()?;
         let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_DESCRIBECONFIGS;
-        let answer = self.ask(operation, within, |options, queue| {
+        let answer = self.send_admin_request(operation, within, |options, queue| {
             // SAFETY: the client and the names are live, and so is what `ask` gives. The resources are
             // copied, and ours to destroy.
             unsafe {
@@ -210,14 +225,14 @@ impl Client {
 
     /// Sends a request of the admin API, which `send` makes with these options for this queue, and
     /// waits for its answer.
-    pub(super) fn ask(
+    pub(super) fn send_admin_request(
         &self,
         operation: librdkafka::rd_kafka_admin_op_t,
         within: Duration,
         send: impl FnOnce(*mut librdkafka::rd_kafka_AdminOptions_t, *mut librdkafka::rd_kafka_queue_t),
-    ) -> Result<Answer, String> {
-        let within = milliseconds(within).max(1);
-        let mut why = ErrorText::new();
+    ) -> Result<AdminResponse, String> {
+        let within = to_timeout_ms(within).max(1);
+        let mut why = ErrorBuffer::new();
         // SAFETY: the client is live; options and queue are ours until we destroy them, after their last
         // use.
         unsafe {
@@ -226,21 +241,22 @@ impl Client {
                 options,
                 within,
                 why.as_mut_ptr(),
-                ErrorText::SIZE,
+                ErrorBuffer::SIZE,
             );
             let queue = librdkafka::rd_kafka_queue_new(self.as_ptr());
             send(options, queue);
             librdkafka::rd_kafka_AdminOptions_destroy(options);
-            let event = NonNull::new(librdkafka::rd_kafka_queue_poll(queue, within)).map(Answer);
+            let event =
+                NonNull::new(librdkafka::rd_kafka_queue_poll(queue, within)).map(AdminResponse);
             librdkafka::rd_kafka_queue_destroy(queue);
             let Some(answer) = event else {
                 return Err(self
-                    .heard()
-                    .unwrap_or_else(|| told(RD_KAFKA_RESP_ERR__TIMED_OUT as c_int)));
+                    .last_connection_error()
+                    .unwrap_or_else(|| error_message(RD_KAFKA_RESP_ERR__TIMED_OUT as c_int)));
             };
             if librdkafka::rd_kafka_event_error(answer.0.as_ptr()) != RD_KAFKA_RESP_ERR_NO_ERROR {
                 let why = librdkafka::rd_kafka_event_error_string(answer.0.as_ptr());
-                return Err(plain(&text(why)));
+                return Err(simplify_message(&string_from_ptr(why)));
             }
             Ok(answer)
         }
@@ -248,9 +264,9 @@ impl Client {
 }
 
 /// Partitions of topics, each with an offset.
-pub(super) struct List(pub(super) *mut librdkafka::rd_kafka_topic_partition_list_t);
+pub(super) struct TopicPartitionList(pub(super) *mut librdkafka::rd_kafka_topic_partition_list_t);
 
-impl List {
+impl TopicPartitionList {
     /// Lists all partitions of these topics, which are given with their partition counts.
     pub(super) fn new<'a>(topics: impl IntoIterator<Item = (&'a CStr, i32)>, offset: i64) -> Self {
         // SAFETY: the list is ours until it is destroyed. It copies the names, and an element is used
@@ -279,13 +295,17 @@ impl List {
             // SAFETY: the list holds `count` elements, and lives as long as `self` is borrowed.
             unsafe {
                 let element = start.add(at);
-                ((*element).partition, (*element).offset, code(&raw const (*element).err))
+                (
+                    (*element).partition,
+                    (*element).offset,
+                    read_error_code(&raw const (*element).err),
+                )
             }
         })
     }
 }
 
-impl Drop for List {
+impl Drop for TopicPartitionList {
     fn drop(&mut self) {
         // SAFETY: it is ours and not used again.
         unsafe { librdkafka::rd_kafka_topic_partition_list_destroy(self.0) };
@@ -293,9 +313,9 @@ impl Drop for List {
 }
 
 /// The answer to a request of the admin API.
-pub(super) struct Answer(pub(super) NonNull<librdkafka::rd_kafka_event_t>);
+pub(super) struct AdminResponse(pub(super) NonNull<librdkafka::rd_kafka_event_t>);
 
-impl Answer {
+impl AdminResponse {
     /// Reads the coordinator out of the answer to `DescribeConsumerGroups` about one group.
     fn coordinator(&self) -> Result<(i32, String), String> {
         // SAFETY: the event is live, and owns all that is read of it. The answer is null in an event of
@@ -314,13 +334,13 @@ impl Answer {
             let group = *groups;
             let failed = librdkafka::rd_kafka_ConsumerGroupDescription_error(group);
             if !failed.is_null() {
-                return Err(text(librdkafka::rd_kafka_error_string(failed)));
+                return Err(string_from_ptr(librdkafka::rd_kafka_error_string(failed)));
             }
             let node = librdkafka::rd_kafka_ConsumerGroupDescription_coordinator(group);
             if node.is_null() {
                 return Err("broker must tell the group's coordinator, got none".into());
             }
-            let host = text(librdkafka::rd_kafka_Node_host(node));
+            let host = string_from_ptr(librdkafka::rd_kafka_Node_host(node));
             let port = librdkafka::rd_kafka_Node_port(node);
             Ok((librdkafka::rd_kafka_Node_id(node), format!("{host}:{port}")))
         }
@@ -344,14 +364,18 @@ impl Answer {
             }
             let failed = librdkafka::rd_kafka_group_result_error(*groups);
             if !failed.is_null() {
-                return Err(text(librdkafka::rd_kafka_error_string(failed)));
+                return Err(string_from_ptr(librdkafka::rd_kafka_error_string(failed)));
             }
             let partitions = librdkafka::rd_kafka_group_result_partitions(*groups);
             for at in 0..partitions.as_ref().map_or(0, |list| list.cnt.max(0) as usize) {
                 let one = (*partitions).elems.add(at);
-                let failed = code(&raw const (*one).err);
+                let failed = read_error_code(&raw const (*one).err);
                 if failed != RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
-                    return Err(format!("partition {}: {}", (*one).partition, told(failed)));
+                    return Err(format!(
+                        "partition {}: {}",
+                        (*one).partition,
+                        error_message(failed)
+                    ));
                 }
                 each((*one).partition, (*one).offset);
             }
@@ -370,18 +394,22 @@ impl Answer {
             }
             let topics = librdkafka::rd_kafka_DescribeConfigs_result_resources(answer, &mut count);
             let mut topics = (0..count).map(|at| *topics.add(at));
-            let topic =
-                topics.find(|it| text(librdkafka::rd_kafka_ConfigResource_name(*it)) == topic)?;
+            let topic = topics.find(|it| {
+                string_from_ptr(librdkafka::rd_kafka_ConfigResource_name(*it)) == topic
+            })?;
             let entries = librdkafka::rd_kafka_ConfigResource_configs(topic, &mut count);
             let mut entries = (0..count).map(|at| *entries.add(at));
-            let entry =
-                entries.find(|it| text(librdkafka::rd_kafka_ConfigEntry_name(*it)) == name)?;
-            Some(text(librdkafka::rd_kafka_ConfigEntry_value(entry)))
+            let entry = entries
+                .find(|it| string_from_ptr(librdkafka::rd_kafka_ConfigEntry_name(*it)) == name)?;
+            Some(string_from_ptr(librdkafka::rd_kafka_ConfigEntry_value(entry)))
         }
     }
 
     /// Calls `each` with each topic, partition and offset out of the answer to `ListOffsets`.
-    pub(super) fn offsets(&self, mut each: impl FnMut(&str, i32, i64)) -> Result<(), String> {
+    pub(super) fn for_each_listed_offset(
+        &self,
+        mut each: impl FnMut(&str, i32, i64),
+    ) -> Result<(), String> {
         // SAFETY: as above.
         unsafe {
             let answer = librdkafka::rd_kafka_event_ListOffsets_result(self.0.as_ptr());
@@ -393,18 +421,22 @@ impl Answer {
             for at in 0..count {
                 let one =
                     librdkafka::rd_kafka_ListOffsetsResultInfo_topic_partition(*found.add(at));
-                let failed = code(&raw const (*one).err);
+                let failed = read_error_code(&raw const (*one).err);
                 if failed != RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
-                    return Err(format!("partition {}: {}", (*one).partition, told(failed)));
+                    return Err(format!(
+                        "partition {}: {}",
+                        (*one).partition,
+                        error_message(failed)
+                    ));
                 }
-                each(&text((*one).topic), (*one).partition, (*one).offset);
+                each(&string_from_ptr((*one).topic), (*one).partition, (*one).offset);
             }
             Ok(())
         }
     }
 }
 
-impl Drop for Answer {
+impl Drop for AdminResponse {
     fn drop(&mut self) {
         // SAFETY: it is ours and not used again.
         unsafe { librdkafka::rd_kafka_event_destroy(self.0.as_ptr()) };

@@ -12,7 +12,7 @@ use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_conf_res_t::{RD_KAFKA_CONF_OK, RD_KAFKA_CONF_UNKNOWN};
 use rdkafka_sys::rd_kafka_resp_err_t::{self as ErrorCode, *};
 
-use super::connection::NO_TOPIC;
+use super::connection::UNKNOWN_TOPIC_MESSAGE;
 use super::token::set_token;
 
 /// A connection to a cluster, which several topics may share.
@@ -53,11 +53,11 @@ struct Heard {
 }
 
 /// Why there is no answer from a broker.
-pub(super) enum Unanswered {
+pub(super) enum RequestError {
     /// It took too long.
-    InTime(String),
+    Timeout(String),
     /// Waiting longer would not help.
-    Ever(String),
+    Fatal(String),
 }
 
 impl Client {
@@ -69,7 +69,7 @@ impl Client {
     ) -> Result<(Rc<Self>, Vec<String>), String> {
         let conf = Conf::new();
         let mut unknown = Vec::new();
-        for setting @ Property { name, value, in_file } in &config.settings {
+        for setting @ Property { name, value, is_from_file: in_file } in &config.settings {
             match conf.set(name, value) {
                 Err(None) if *in_file => unknown.push(name.clone()),
                 Err(None) => return Err(format!("librdkafka has no property {name}")),
@@ -77,7 +77,7 @@ impl Client {
                 Err(Some(_)) if *in_file && !setting.is_essential() => {
                     unknown.push(format!("{name} with this value"));
                 }
-                Err(Some(why)) => return Err(config.explained(&why)),
+                Err(Some(why)) => return Err(config.explain_error(&why)),
                 Ok(()) => {}
             }
         }
@@ -87,7 +87,7 @@ impl Client {
         let (heard, is_closing) = Default::default();
         let shared = Box::new(Shared { config: config.clone(), heard, is_closing });
         let opaque = ptr::from_ref(&*shared).cast_mut().cast::<c_void>();
-        let mut why = ErrorText::new();
+        let mut why = ErrorBuffer::new();
         // SAFETY: `conf` is live, and librdkafka owns it once it has made a client. `shared`
         // outlives the client, which `drop` destroys first.
         let native = unsafe {
@@ -100,9 +100,9 @@ impl Client {
                 librdkafka::rd_kafka_conf_set_oauthbearer_token_refresh_cb(conf.0, Some(refresh));
             }
             let kind = librdkafka::rd_kafka_type_t::RD_KAFKA_CONSUMER;
-            librdkafka::rd_kafka_new(kind, conf.0, why.as_mut_ptr(), ErrorText::SIZE)
+            librdkafka::rd_kafka_new(kind, conf.0, why.as_mut_ptr(), ErrorBuffer::SIZE)
         };
-        let native = NonNull::new(native).ok_or_else(|| config.explained(&why.text()))?;
+        let native = NonNull::new(native).ok_or_else(|| config.explain_error(&why.to_message()))?;
         std::mem::forget(conf);
         // SAFETY: the client is live. The background thread fetches tokens while we wait in calls that
         // serve no callbacks.
@@ -120,44 +120,44 @@ impl Client {
     }
 
     /// Returns the names of all topics, each with its partition count; `None` for a topic with an error.
-    pub(super) fn topics(
+    pub(super) fn list_topics(
         &self,
         deadline: Instant,
-    ) -> Result<Vec<(String, Option<i32>)>, Unanswered> {
-        self.answered(deadline, |within| Ok(self.metadata(None, within)?.topics()))
+    ) -> Result<Vec<(String, Option<i32>)>, RequestError> {
+        self.retry_until(deadline, |within| Ok(self.fetch_metadata(None, within)?.topics()))
     }
 
     /// Repeats a question in short steps, so that it can stop early if waiting is useless.
-    pub(super) fn answered<T>(
+    pub(super) fn retry_until<T>(
         &self,
         deadline: Instant,
         ask: impl Fn(Duration) -> Result<T, String>,
-    ) -> Result<T, Unanswered> {
+    ) -> Result<T, RequestError> {
         let mut slice = Duration::from_millis(250);
         loop {
             let slice_ends = deadline.min(Instant::now() + slice);
-            let answer = ask(until(slice_ends));
-            self.serve(Duration::ZERO);
+            let answer = ask(time_until(slice_ends));
+            self.poll_callbacks(Duration::ZERO);
             let why = match answer {
                 Ok(answer) => {
-                    self.forget();
+                    self.clear_connection_errors();
                     return Ok(answer);
                 }
                 Err(why) => why,
             };
             if Instant::now() >= deadline {
-                return Err(Unanswered::InTime(self.heard().unwrap_or(why)));
+                return Err(RequestError::Timeout(self.last_connection_error().unwrap_or(why)));
             }
             if self.is_hopeless(slice) {
-                return Err(Unanswered::Ever(self.hung_up()));
+                return Err(RequestError::Fatal(self.hung_up()));
             }
-            self.serve(until(slice_ends));
+            self.poll_callbacks(time_until(slice_ends));
             slice = (slice * 2).min(Duration::from_secs(10));
         }
     }
 
     /// Asks for the metadata of a topic, or of all.
-    pub(super) fn metadata(
+    pub(super) fn fetch_metadata(
         &self,
         topic: Option<NonNull<librdkafka::rd_kafka_topic_t>>,
         within: Duration,
@@ -170,17 +170,17 @@ impl Client {
                 topic.is_none().into(),
                 topic.map_or(ptr::null_mut(), NonNull::as_ptr),
                 &mut metadata,
-                milliseconds(within),
+                to_timeout_ms(within),
             )
         };
         match NonNull::new(metadata.cast_mut()) {
             Some(metadata) if failed == RD_KAFKA_RESP_ERR_NO_ERROR => Ok(Metadata(metadata)),
-            _ => Err(told(failed as c_int)),
+            _ => Err(error_message(failed as c_int)),
         }
     }
 
     /// Returns librdkafka's last message about its connections.
-    pub(super) fn heard(&self) -> Option<String> {
+    pub(super) fn last_connection_error(&self) -> Option<String> {
         self.shared.token_failure().or_else(|| self.shared.heard().last.clone())
     }
 
@@ -203,7 +203,7 @@ impl Client {
     }
 
     /// Forgets the messages about connections after a record arrived.
-    pub(super) fn forget(&self) {
+    pub(super) fn clear_connection_errors(&self) {
         *self.shared.heard() = Heard::default();
     }
 
@@ -215,9 +215,9 @@ impl Client {
     }
 
     /// Lets librdkafka call [`hear`], and waits at most this long for a message.
-    pub(super) fn serve(&self, within: Duration) {
+    pub(super) fn poll_callbacks(&self, within: Duration) {
         // SAFETY: the client is live.
-        unsafe { librdkafka::rd_kafka_poll(self.native.as_ptr(), milliseconds(within)) };
+        unsafe { librdkafka::rd_kafka_poll(self.native.as_ptr(), to_timeout_ms(within)) };
     }
 }
 
@@ -240,12 +240,16 @@ impl Metadata {
             if metadata.topic_cnt != 1 {
                 return Err(format!("broker must tell of one topic, got {}", metadata.topic_cnt));
             }
-            ((*metadata.topics).partition_cnt, code(&raw const (*metadata.topics).err))
+            ((*metadata.topics).partition_cnt, read_error_code(&raw const (*metadata.topics).err))
         };
         if failed == RD_KAFKA_RESP_ERR_UNKNOWN_TOPIC_OR_PART as c_int {
-            return Err(NO_TOPIC.into());
+            return Err(UNKNOWN_TOPIC_MESSAGE.into());
         }
-        if failed != RD_KAFKA_RESP_ERR_NO_ERROR as c_int { Err(told(failed)) } else { Ok(count) }
+        if failed != RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
+            Err(error_message(failed))
+        } else {
+            Ok(count)
+        }
     }
 
     pub(super) fn leaders(&self) -> Vec<Option<i32>> {
@@ -273,8 +277,9 @@ impl Metadata {
             // SAFETY: the metadata holds `count` topics, whose names end with a NUL.
             unsafe {
                 let topic = start.add(at);
-                let is_known = code(&raw const (*topic).err) == RD_KAFKA_RESP_ERR_NO_ERROR as c_int;
-                (text((*topic).topic), is_known.then_some((*topic).partition_cnt))
+                let is_known =
+                    read_error_code(&raw const (*topic).err) == RD_KAFKA_RESP_ERR_NO_ERROR as c_int;
+                (string_from_ptr((*topic).topic), is_known.then_some((*topic).partition_cnt))
             }
         });
         topics.collect()
@@ -295,15 +300,15 @@ unsafe extern "C" fn hear(
     opaque: *mut c_void,
 ) {
     // SAFETY: `Client::new` passes its `shared`, which outlives the client; `why` is librdkafka's.
-    let (shared, why) = unsafe { (&*opaque.cast::<Shared>(), text(why)) };
+    let (shared, why) = unsafe { (&*opaque.cast::<Shared>(), string_from_ptr(why)) };
     let mut heard = shared.heard();
     if code == RD_KAFKA_RESP_ERR__ALL_BROKERS_DOWN as c_int {
         // This message only has the number of brokers.
         heard.is_down = true;
     } else {
         let refusals = [RD_KAFKA_RESP_ERR__AUTHENTICATION, RD_KAFKA_RESP_ERR__SSL];
-        let why = plain(&why);
-        let explained = shared.config.explained(&why);
+        let why = simplify_message(&why);
+        let explained = shared.config.explain_error(&why);
         // With TLS 1.3, a rejected certificate has the code of any broken connection.
         let is_refused = explained != why || refusals.iter().any(|it| *it as c_int == code);
         if is_refused || !heard.is_refused {
@@ -321,14 +326,14 @@ unsafe extern "C" fn refresh(
     // SAFETY: `Client::new` passes its `shared`, which outlives the client.
     let Shared { config, is_closing, .. } = unsafe { &*opaque.cast::<Shared>() };
     if let Some(command) = &config.token_command {
-        let token = command.token(|| is_closing.load(Ordering::Relaxed));
+        let token = command.wait_for_valid_token(|| is_closing.load(Ordering::Relaxed));
         // SAFETY: a client is live during its callbacks.
         unsafe { set_token(client, config, token) };
     }
 }
 
 /// A message of librdkafka without the duration and without the server's address.
-pub(super) fn plain(why: &str) -> String {
+pub(super) fn simplify_message(why: &str) -> String {
     let why = why.split(" (after ").next().unwrap_or_default();
     why.split_once("/bootstrap: ").map_or(why, |(_, why)| why).trim_end().to_string()
 }
@@ -347,7 +352,7 @@ impl Conf {
         let (Ok(name), Ok(value)) = (CString::new(name), CString::new(value)) else {
             return Err(Some("property must be text without a NUL".into()));
         };
-        let mut why = ErrorText::new();
+        let mut why = ErrorBuffer::new();
         // SAFETY: the configuration is live, and all texts end with a NUL.
         let set = unsafe {
             librdkafka::rd_kafka_conf_set(
@@ -355,13 +360,13 @@ impl Conf {
                 name.as_ptr(),
                 value.as_ptr(),
                 why.as_mut_ptr(),
-                ErrorText::SIZE,
+                ErrorBuffer::SIZE,
             )
         };
         match set {
             RD_KAFKA_CONF_OK => Ok(()),
             RD_KAFKA_CONF_UNKNOWN => Err(None),
-            _ => Err(Some(why.text())),
+            _ => Err(Some(why.to_message())),
         }
     }
 }
@@ -374,9 +379,9 @@ impl Drop for Conf {
 }
 
 /// Where librdkafka writes why something failed.
-pub(super) struct ErrorText([u8; Self::SIZE]);
+pub(super) struct ErrorBuffer([u8; Self::SIZE]);
 
-impl ErrorText {
+impl ErrorBuffer {
     pub(super) const SIZE: usize = 512;
 
     pub(super) fn new() -> Self {
@@ -387,16 +392,16 @@ impl ErrorText {
         self.0.as_mut_ptr().cast()
     }
 
-    pub(super) fn text(&self) -> String {
+    pub(super) fn to_message(&self) -> String {
         let text = CStr::from_bytes_until_nul(&self.0).unwrap_or_default();
         text.to_string_lossy().into_owned()
     }
 }
 
-pub(super) fn told(failed: c_int) -> String {
+pub(super) fn error_message(failed: c_int) -> String {
     match ErrorCode::try_from(failed) {
         // SAFETY: librdkafka has a static text for every code.
-        Ok(failed) => unsafe { text(librdkafka::rd_kafka_err2str(failed)) },
+        Ok(failed) => unsafe { string_from_ptr(librdkafka::rd_kafka_err2str(failed)) },
         Err(_) => format!("error {failed} of Kafka's protocol"),
     }
 }
@@ -407,7 +412,7 @@ pub(super) fn told(failed: c_int) -> String {
 /// # Safety
 ///
 /// `failed` can be read.
-pub(super) unsafe fn code(failed: *const ErrorCode) -> c_int {
+pub(super) unsafe fn read_error_code(failed: *const ErrorCode) -> c_int {
     // SAFETY: as the caller says; the enum is an `i32`.
     unsafe { failed.cast::<c_int>().read() }
 }
@@ -415,7 +420,7 @@ pub(super) unsafe fn code(failed: *const ErrorCode) -> c_int {
 /// # Safety
 ///
 /// `text` is null, or ends with a NUL and lives during the call.
-pub(super) unsafe fn text(text: *const c_char) -> String {
+pub(super) unsafe fn string_from_ptr(text: *const c_char) -> String {
     match NonNull::new(text.cast_mut()) {
         // SAFETY: as the caller says.
         Some(text) => unsafe { CStr::from_ptr(text.as_ptr()) }.to_string_lossy().into_owned(),
@@ -423,10 +428,10 @@ pub(super) unsafe fn text(text: *const c_char) -> String {
     }
 }
 
-pub(super) fn until(deadline: Instant) -> Duration {
+pub(super) fn time_until(deadline: Instant) -> Duration {
     deadline.saturating_duration_since(Instant::now())
 }
 
-pub(super) fn milliseconds(duration: Duration) -> c_int {
+pub(super) fn to_timeout_ms(duration: Duration) -> c_int {
     c_int::try_from(duration.as_millis()).unwrap_or(c_int::MAX)
 }

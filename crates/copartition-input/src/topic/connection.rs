@@ -5,15 +5,16 @@ use std::time::Duration;
 use copartition_analysis::Error;
 use copartition_login::{ClientConfig, Properties};
 
-pub(super) const NO_SERVERS: &str = "the broker must be given, such as -b localhost:9092, got none";
+pub(super) const NO_BROKER_MESSAGE: &str =
+    "the broker must be given, such as -b localhost:9092, got none";
 
-pub(super) const NO_TOPIC: &str = "the topic does not exist";
+pub(super) const UNKNOWN_TOPIC_MESSAGE: &str = "the topic does not exist";
 
 /// The topic in which brokers keep consumer groups.
-pub(super) const OFFSETS: &str = "__consumer_offsets";
+pub(super) const CONSUMER_OFFSETS_TOPIC: &str = "__consumer_offsets";
 
 /// Properties that the user cannot change.
-pub(super) const OWN: [(&str, &str); 5] = [
+pub(super) const FORCED_PROPERTIES: [(&str, &str); 5] = [
     ("allow.auto.create.topics", "false"),
     ("enable.auto.commit", "false"),
     ("auto.commit.enable", "false"),
@@ -37,7 +38,10 @@ const RECORDS_AHEAD: usize = 16 * 1024;
 ///
 /// librdkafka queues all records of a fetch at once, and needs some 300 bytes for each. A fetch of tiny
 /// records therefore takes 25 times its size in memory.
-pub(super) fn fetching(partitions: usize, bytes: usize) -> [(&'static str, String); 3] {
+pub(super) fn fetch_size_properties(
+    partitions: usize,
+    bytes: usize,
+) -> [(&'static str, String); 3] {
     let per_partition = (bytes / partitions.max(1)).max(32 << 10);
     [
         ("queued.min.messages", RECORDS_AHEAD.to_string()),
@@ -48,14 +52,14 @@ pub(super) fn fetching(partitions: usize, bytes: usize) -> [(&'static str, Strin
 }
 
 /// The user's properties, and defaults for the others.
-pub(super) fn properties_for(
+pub(super) fn build_client_config(
     given: &Properties,
     defaults: &[(&str, String)],
 ) -> Result<ClientConfig, Error> {
     let defaults = defaults.iter().map(|(name, value)| (*name, value.as_str()));
-    given.with_defaults(DEFAULTS.into_iter().chain(defaults)).for_librdkafka()
+    given.with_defaults(DEFAULTS.into_iter().chain(defaults)).to_librdkafka_config()
 }
 
-pub(super) fn within(timeout: Duration) -> String {
+pub(super) fn timeout_message(timeout: Duration) -> String {
     format!("broker must answer within {} s", timeout.as_secs_f64())
 }

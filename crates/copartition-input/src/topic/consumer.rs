@@ -14,8 +14,10 @@ use std::time::Duration;
 use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_resp_err_t::*;
 
-pub(super) use super::client::{Client, Unanswered};
-use super::client::{code, milliseconds, plain, text, told};
+pub(super) use super::client::{Client, RequestError};
+use super::client::{
+    error_message, read_error_code, simplify_message, string_from_ptr, to_timeout_ms,
+};
 
 /// A topic of a cluster, and the queue for its records.
 pub(super) struct Consumer {
@@ -36,17 +38,17 @@ pub(super) struct Message<'a> {
 }
 
 /// An event from the queue.
-pub(super) enum Event<'a> {
+pub(super) enum ConsumerEvent<'a> {
     Message(Message<'a>),
     /// All records before this offset were returned, and the partition currently ends here.
-    End {
+    PartitionEnd {
         partition: i32,
         offset: i64,
     },
     /// The partition cannot be read further, with the reason.
     Failed {
         partition: i32,
-        why: String,
+        error: String,
     },
 }
 
@@ -74,7 +76,7 @@ impl Consumer {
     }
 
     /// Returns a partition's end as it was at the last answer of its broker.
-    pub(super) fn last_known_end(&self, partition: i32) -> Option<i64> {
+    pub(super) fn cached_end_offset(&self, partition: i32) -> Option<i64> {
         let (mut start, mut end) = (0, 0);
         // SAFETY: the client is live and the topic's name ends with a NUL.
         let failed = unsafe {
@@ -90,7 +92,7 @@ impl Consumer {
     }
 
     /// Starts to fetch a partition.
-    pub(super) fn start(&mut self, partition: i32, offset: i64) -> Result<(), String> {
+    pub(super) fn start_partition(&mut self, partition: i32, offset: i64) -> Result<(), String> {
         // SAFETY: the topic and the queue are this client's, and live as long as it does.
         let failed = unsafe {
             librdkafka::rd_kafka_consume_start_queue(
@@ -102,14 +104,14 @@ impl Consumer {
         };
         if failed != 0 {
             // SAFETY: asks for this thread's last error.
-            return Err(told(unsafe { librdkafka::rd_kafka_last_error() } as c_int));
+            return Err(error_message(unsafe { librdkafka::rd_kafka_last_error() } as c_int));
         }
         self.started.push(partition);
         Ok(())
     }
 
     /// Stops fetching a partition, and discards its fetched records.
-    pub(super) fn stop(&mut self, partition: i32) {
+    pub(super) fn stop_partition(&mut self, partition: i32) {
         if let Some(at) = self.started.iter().position(|started| *started == partition) {
             self.started.swap_remove(at);
             // SAFETY: the partition was started, and no callback is running.
@@ -125,7 +127,7 @@ impl Consumer {
     pub(super) fn poll(
         &self,
         within: Duration,
-        mut each: impl FnMut(Event<'_>) -> ControlFlow<()>,
+        mut each: impl FnMut(ConsumerEvent<'_>) -> ControlFlow<()>,
     ) {
         let mut messages = [ptr::null_mut(); 1000];
         // A call waits until there are as many as it may return.
@@ -135,7 +137,7 @@ impl Consumer {
             let taken = unsafe {
                 librdkafka::rd_kafka_consume_batch_queue(
                     self.queue.as_ptr(),
-                    milliseconds(wait),
+                    to_timeout_ms(wait),
                     messages.as_mut_ptr(),
                     most,
                 )
@@ -152,21 +154,21 @@ impl Consumer {
                 }
             }
             if taken > 0 {
-                self.client.forget();
+                self.client.clear_connection_errors();
             }
             if taken == 0 || next.is_break() {
                 break;
             }
             (most, wait) = (messages.len(), Duration::ZERO);
         }
-        self.client.serve(Duration::ZERO);
+        self.client.poll_callbacks(Duration::ZERO);
     }
 }
 
 impl Drop for Consumer {
     fn drop(&mut self) {
         while let Some(partition) = self.started.last() {
-            self.stop(*partition);
+            self.stop_partition(*partition);
         }
         // SAFETY: both are live and not used again; the client is destroyed later.
         unsafe {
@@ -210,7 +212,7 @@ impl Message<'_> {
                     &mut value,
                     &mut length,
                 );
-                let name = text(name);
+                let name = string_from_ptr(name);
                 if !name.is_empty() && !names.contains(&name) {
                     names.push(name);
                 }
@@ -241,31 +243,32 @@ impl Message<'_> {
 }
 
 /// The value of `time` for a partition's first offset.
-pub(super) const START: i64 = librdkafka::RD_KAFKA_OFFSET_BEGINNING as i64;
+pub(super) const EARLIEST_OFFSET: i64 = librdkafka::RD_KAFKA_OFFSET_BEGINNING as i64;
 /// The value of `time` for the offset after a partition's last record. If only committed records
 /// are read, open transactions do not count.
-pub(super) const END: i64 = librdkafka::RD_KAFKA_OFFSET_END as i64;
+pub(super) const LATEST_OFFSET: i64 = librdkafka::RD_KAFKA_OFFSET_END as i64;
 
 /// # Safety
 ///
 /// `message` is librdkafka's and lives as long as `'a`.
-unsafe fn event<'a>(message: *mut librdkafka::rd_kafka_message_t) -> Event<'a> {
+unsafe fn event<'a>(message: *mut librdkafka::rd_kafka_message_t) -> ConsumerEvent<'a> {
     // SAFETY: as the caller says.
-    let (partition, offset, failed) =
-        unsafe { ((*message).partition, (*message).offset, code(&raw const (*message).err)) };
+    let (partition, offset, failed) = unsafe {
+        ((*message).partition, (*message).offset, read_error_code(&raw const (*message).err))
+    };
     if failed == RD_KAFKA_RESP_ERR_NO_ERROR as c_int {
         // SAFETY: as the caller says, and the message's error is one.
         let native = unsafe { &*message };
         // SAFETY: librdkafka's key is null or so long.
         let key = unsafe { bytes(native.key, native.key_len) };
         let value_bytes = (!native.payload.is_null()).then_some(native.len);
-        Event::Message(Message { partition, offset, key, value_bytes, native })
+        ConsumerEvent::Message(Message { partition, offset, key, value_bytes, native })
     } else if failed == RD_KAFKA_RESP_ERR__PARTITION_EOF as c_int {
-        Event::End { partition, offset }
+        ConsumerEvent::PartitionEnd { partition, offset }
     } else {
         // SAFETY: an error's text is its message's; it ends with a NUL or is null.
-        let why = unsafe { text(librdkafka::rd_kafka_message_errstr(message)) };
-        Event::Failed { partition, why: plain(&why) }
+        let why = unsafe { string_from_ptr(librdkafka::rd_kafka_message_errstr(message)) };
+        ConsumerEvent::Failed { partition, error: simplify_message(&why) }
     }
 }
 

@@ -8,10 +8,13 @@ use copartition::PartitionCount;
 use copartition_analysis::Error;
 use copartition_login::Properties;
 
-use super::connection::{NO_SERVERS, OWN, fetching, properties_for, within};
-use super::consumer::{Client, Consumer, END, Unanswered};
+use super::connection::{
+    FORCED_PROPERTIES, NO_BROKER_MESSAGE, build_client_config, fetch_size_properties,
+    timeout_message,
+};
+use super::consumer::{Client, Consumer, LATEST_OFFSET, RequestError};
 use super::followed_topic::FollowedTopic;
-use super::names::Names;
+use super::topic_filter::TopicFilter;
 
 /// Which topics to follow, and how.
 pub struct FollowRequest {
@@ -24,7 +27,7 @@ pub struct FollowRequest {
     /// written from now on is read.
     pub since: Option<i64>,
     /// About how many records of each topic before these are read too, to learn from them.
-    pub earlier: u32,
+    pub warm_up_records: u32,
     /// How long a broker may take to answer.
     pub timeout: Duration,
 }
@@ -33,14 +36,14 @@ pub struct FollowRequest {
 /// or a topic was created again.
 ///
 /// Read-only: joins no consumer group, and commits, creates and writes nothing.
-pub struct Followed {
+pub struct TopicFollower {
     /// A broker answers the requests of a connection in their order, so that questions have a client
     /// of their own and do not wait behind fetches.
     asking: Rc<Client>,
     /// `None` if it must be made again.
     reading: Option<Rc<Client>>,
     properties: Properties,
-    names: Names,
+    names: TopicFilter,
     topics: Vec<FollowedTopic>,
     /// The places in `topics` in the order in which their ends are asked for, and whether each is asked
     /// alone: one topic without an answer fails a request about many.
@@ -66,34 +69,37 @@ const BYTES_PER_FETCH: usize = 1 << 20;
 /// The most partitions whose ends are asked for in one request.
 const PARTITIONS_AT_ONCE: u32 = 256;
 
-impl Followed {
+impl TopicFollower {
     /// Connects, and starts to read. A topic that cannot be read yet is tried again by
-    /// [`check`](Self::check), and is then read from the time of this call.
+    /// [`refresh`](Self::refresh), and is then read from the time of this call.
     ///
     /// # Errors
     ///
     /// As of [`Topic::open`](super::Topic::open); and patterns that no topic matches.
     pub fn open(request: FollowRequest) -> Result<Self, Error> {
-        let FollowRequest { topics, properties, since, earlier, timeout } = request;
+        let FollowRequest { topics, properties, since, warm_up_records: earlier, timeout } =
+            request;
         let servers = properties.get("bootstrap.servers").unwrap_or_default().to_string();
         if servers.is_empty() {
-            return Err(Error::asked(NO_SERVERS));
+            return Err(Error::new(NO_BROKER_MESSAGE));
         }
         let opened = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-        let names = Names::parse(topics)?;
+        let names = TopicFilter::parse(topics)?;
         let (asking, ignored) = connect(&properties, &[])?;
-        let of_servers = |why| Error::of(&servers, unanswered(why, timeout));
-        let listed = asking.topics(Instant::now() + timeout);
+        let of_servers = |why| Error::in_source(&servers, unanswered(why, timeout));
+        let listed = asking.list_topics(Instant::now() + timeout);
         let listed = listed.map_err(of_servers)?;
         let mut listed = without_errors(listed);
-        listed.retain(|(name, _)| names.has(name));
-        for name in names.plain() {
+        listed.retain(|(name, _)| names.matches(name));
+        for name in names.literal_names() {
             if listed.iter().all(|(listed, _)| listed != name) {
                 // The cluster tells why it does not list a topic.
                 let deadline = Instant::now() + timeout;
-                let topic = Consumer::new(&asking, name).map_err(Error::asked)?;
-                let count = topic.partition_count(deadline).map_err(of_servers)?;
-                let told = |why: String| Error::of(name, topic.told(&why, &servers, deadline));
+                let topic = Consumer::new(&asking, name).map_err(Error::new)?;
+                let count = topic.fetch_partition_count(deadline).map_err(of_servers)?;
+                let told = |why: String| {
+                    Error::in_source(name, topic.error_with_suggestion(&why, &servers, deadline))
+                };
                 listed.push((name.into(), count.map_err(told)?));
             }
         }
@@ -112,15 +118,15 @@ impl Followed {
         };
         followed.add(listed);
         if followed.topics.is_empty() {
-            return Err(Error::of(&servers, "no topic matches"));
+            return Err(Error::in_source(&servers, "no topic matches"));
         }
-        followed.check(true)?;
+        followed.refresh(true)?;
         followed.since = since.or(i64::try_from(opened.as_millis()).ok());
         Ok(followed)
     }
 
     /// Returns the topics. New ones are added at the end.
-    pub fn topics(&mut self) -> &mut [FollowedTopic] {
+    pub fn topics_mut(&mut self) -> &mut [FollowedTopic] {
         &mut self.topics
     }
 
@@ -129,23 +135,26 @@ impl Followed {
         &self.ignored
     }
 
-    /// Looks for new topics that match a pattern. The next [`check`](Self::check) of all topics follows
+    /// Looks for new topics that match a pattern. The next [`refresh`](Self::refresh) of all topics follows
     /// them from their start, or tells that no broker answers.
     pub fn find_new_topics(&mut self) {
         let known: HashSet<&str> = self.topics.iter().map(FollowedTopic::name).collect();
         let deadline = Instant::now() + self.timeout / 2;
-        let listed = self.names.has_patterns().then(|| self.asking.topics(deadline).ok());
+        let listed = self.names.has_patterns().then(|| self.asking.list_topics(deadline).ok());
         let mut listed = without_errors(listed.flatten().unwrap_or_default());
-        listed.retain(|(name, _)| !known.contains(name.as_str()) && self.names.has(name));
+        listed.retain(|(name, _)| !known.contains(name.as_str()) && self.names.matches(name));
         let before = self.topics.len();
         self.add(listed);
-        self.topics.iter_mut().skip(before).for_each(FollowedTopic::place_at_beginning);
+        self.topics
+            .iter_mut()
+            .skip(before)
+            .for_each(FollowedTopic::start_new_partitions_at_beginning);
     }
 
     fn add(&mut self, topics: Vec<(String, i32)>) {
         for (name, count) in topics {
             let Ok(count) = PartitionCount::try_from(count) else { continue };
-            let is_named = self.names.plain().any(|plain| plain == name);
+            let is_named = self.names.literal_names().any(|plain| plain == name);
             self.turns.push_back((self.topics.len(), false));
             self.topics.push(FollowedTopic::new(name, count, is_named));
         }
@@ -157,7 +166,7 @@ impl Followed {
     /// # Errors
     ///
     /// No client can be made.
-    pub fn check(&mut self, is_all: bool) -> Result<(), Error> {
+    pub fn refresh(&mut self, is_all: bool) -> Result<(), Error> {
         self.describe(is_all);
         if is_all {
             self.ask_for_ends();
@@ -168,7 +177,7 @@ impl Followed {
             None => {
                 self.topics.iter_mut().for_each(FollowedTopic::stop);
                 let counts = self.topics.iter().map(|it| it.partition_count().get() as usize);
-                let fetching = fetching(counts.sum(), BYTES_PER_FETCH);
+                let fetching = fetch_size_properties(counts.sum(), BYTES_PER_FETCH);
                 self.reading.insert(connect(&self.properties, &fetching)?.0)
             }
         };
@@ -184,18 +193,18 @@ impl Followed {
             return;
         }
         let patience = self.timeout / 2;
-        let ask = |within| self.asking.describe(&names, within);
-        match self.asking.answered(Instant::now() + patience, ask) {
+        let ask = |within| self.asking.describe_topics(&names, within);
+        match self.asking.retry_until(Instant::now() + patience, ask) {
             Ok(answers) => {
                 for (topic, answer) in asked.into_iter().zip(answers) {
-                    if topic.described(answer) {
+                    if topic.apply_description(answer) {
                         self.reading = None;
                     }
                 }
             }
             Err(why) => {
                 let why = unanswered(why, patience);
-                asked.into_iter().for_each(|topic| topic.unanswered(&why));
+                asked.into_iter().for_each(|topic| topic.set_request_error(&why));
             }
         }
     }
@@ -211,7 +220,7 @@ impl Followed {
                 && (group.is_empty() || !is_alone)
             {
                 self.turns.pop_front();
-                match self.topics.get(at).filter(|topic| topic.is_led()) {
+                match self.topics.get(at).filter(|topic| topic.has_all_leaders()) {
                     None => done.push((at, is_alone)),
                     Some(topic) => {
                         group.push(at);
@@ -227,7 +236,10 @@ impl Followed {
             match group[..] {
                 _ if is_answered => done.extend(group.iter().map(|at| (*at, false))),
                 [at] => {
-                    self.topics.get_mut(at).into_iter().for_each(|topic| topic.set_ends(None));
+                    self.topics
+                        .get_mut(at)
+                        .into_iter()
+                        .for_each(|topic| topic.set_end_offsets(None));
                     done.push((at, true));
                 }
                 _ => self.turns.extend(group.iter().map(|at| (*at, true))),
@@ -241,21 +253,22 @@ impl Followed {
         let topics: Vec<_> = group.iter().filter_map(|at| self.topics.get(*at)).collect();
         let counted = topics.iter().map(|it| (it.name(), it.partition_count().get() as i32));
         let counted: Vec<_> = counted.collect();
-        let at = |time| self.asking.offsets_of(&counted, time, self.timeout / 2);
+        let at = |time| self.asking.fetch_offsets(&counted, time, self.timeout / 2);
         // The ends come first: a record that is written between the two answers is then behind them.
-        let ends = at(END)?;
-        let starts = match self.since.filter(|_| topics.iter().any(|topic| !topic.is_placed())) {
-            Some(since) => at(since)?,
-            None => ends.clone(),
-        };
+        let ends = at(LATEST_OFFSET)?;
+        let starts =
+            match self.since.filter(|_| topics.iter().any(|topic| !topic.has_start_offsets())) {
+                Some(since) => at(since)?,
+                None => ends.clone(),
+            };
         for (at, (starts, ends)) in group.iter().zip(starts.iter().zip(&ends)) {
             let topic = self.topics.get_mut(*at)?;
-            if !topic.is_placed() {
+            if !topic.has_start_offsets() {
                 let starts =
                     starts.iter().zip(ends).map(|(start, end)| start.or(*end).unwrap_or(0));
-                topic.place(starts, self.earlier);
+                topic.set_start_offsets(starts, self.earlier);
             }
-            topic.set_ends(Some(ends));
+            topic.set_end_offsets(Some(ends));
         }
         Some(())
     }
@@ -265,14 +278,14 @@ fn connect(
     properties: &Properties,
     defaults: &[(&str, String)],
 ) -> Result<(Rc<Client>, Vec<String>), Error> {
-    let own: Vec<_> = OWN.into_iter().chain(FOLLOWING).collect();
-    Client::new(&properties_for(properties, defaults)?, &own).map_err(Error::asked)
+    let own: Vec<_> = FORCED_PROPERTIES.into_iter().chain(FOLLOWING).collect();
+    Client::new(&build_client_config(properties, defaults)?, &own).map_err(Error::new)
 }
 
-fn unanswered(why: Unanswered, timeout: Duration) -> String {
+fn unanswered(why: RequestError, timeout: Duration) -> String {
     match why {
-        Unanswered::Ever(why) => why,
-        Unanswered::InTime(why) => format!("{}: {why}", within(timeout)),
+        RequestError::Fatal(why) => why,
+        RequestError::Timeout(why) => format!("{}: {why}", timeout_message(timeout)),
     }
 }
 

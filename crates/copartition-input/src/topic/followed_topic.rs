@@ -7,12 +7,12 @@ use std::time::Duration;
 use copartition::PartitionCount;
 use copartition_analysis::records::Batch;
 
-use super::connection::NO_TOPIC;
-use super::consumer::{Client, Consumer, Event, START};
-use super::description::Description;
-use super::reader::push;
+use super::connection::UNKNOWN_TOPIC_MESSAGE;
+use super::consumer::{Client, Consumer, ConsumerEvent, EARLIEST_OFFSET};
+use super::reader::push_message;
+use super::topic_description::TopicDescription;
 
-/// One of the topics of [`Followed`](super::Followed).
+/// One of the topics of [`TopicFollower`](super::TopicFollower).
 pub struct FollowedTopic {
     name: String,
     /// Whether the user named it, and no pattern.
@@ -50,7 +50,7 @@ struct Partition {
 }
 
 impl FollowedTopic {
-    /// Makes a topic that waits for [`place`](Self::place).
+    /// Makes a topic that waits for [`set_start_offsets`](Self::set_start_offsets).
     pub(super) fn new(name: String, count: PartitionCount, is_named: bool) -> Self {
         Self {
             name,
@@ -87,20 +87,22 @@ impl FollowedTopic {
         let Self { consumer: Some(consumer), partitions, .. } = self else { return };
         consumer.poll(Duration::ZERO, |event| {
             let (number, next) = match &event {
-                Event::Message(message) => (message.partition, message.offset + 1),
-                Event::End { partition, offset } => (*partition, *offset),
-                Event::Failed { partition, .. } => (*partition, 0),
+                ConsumerEvent::Message(message) => (message.partition, message.offset + 1),
+                ConsumerEvent::PartitionEnd { partition, offset } => (*partition, *offset),
+                ConsumerEvent::Failed { partition, .. } => (*partition, 0),
             };
             let partition = usize::try_from(number).ok().and_then(|at| partitions.get_mut(at));
             let Some(partition) = partition else { return ControlFlow::Continue(()) };
             match event {
-                Event::Failed { why, .. } => {
+                ConsumerEvent::Failed { error: why, .. } => {
                     partition.failed = Some(why);
                     return ControlFlow::Continue(());
                 }
-                Event::Message(it) if it.offset < partition.first => push(&it, None, earlier),
-                Event::Message(it) => push(&it, None, batch),
-                Event::End { .. } => {}
+                ConsumerEvent::Message(it) if it.offset < partition.first => {
+                    push_message(&it, None, earlier)
+                }
+                ConsumerEvent::Message(it) => push_message(&it, None, batch),
+                ConsumerEvent::PartitionEnd { .. } => {}
             }
             // If the log is shortened later, its new records are not earlier ones.
             let first = if next < partition.first { partition.first } else { 0 };
@@ -115,7 +117,7 @@ impl FollowedTopic {
     }
 
     /// Returns whether records from before the start are still to come.
-    pub fn has_earlier_records(&self) -> bool {
+    pub fn has_warm_up_records(&self) -> bool {
         self.partitions.iter().any(|partition| partition.first > partition.next.unwrap_or(0))
     }
 
@@ -134,11 +136,11 @@ impl FollowedTopic {
     /// Returns whether every partition is read; `None` if the topic only matched a pattern, and is deleted.
     pub fn is_readable(&self) -> Option<bool> {
         let is_read = self.consumer.is_some() && self.partitions.iter().all(|it| it.is_read);
-        (self.is_named || !self.was_deleted).then(|| is_read && self.trouble().is_none())
+        (self.is_named || !self.was_deleted).then(|| is_read && self.read_error().is_none())
     }
 
     /// Returns why the topic, or a part of it, cannot be read now. It is tried again.
-    pub fn trouble(&self) -> Option<String> {
+    pub fn read_error(&self) -> Option<String> {
         let mut partitions = (0..).zip(&self.partitions);
         let failed =
             |(at, it): (u32, &Partition)| Some(format!("partition {at}: {}", it.failed.as_ref()?));
@@ -149,49 +151,51 @@ impl FollowedTopic {
     }
 
     /// Returns how many offsets are written and not read yet; `None` if the cluster does not tell.
-    pub fn behind(&self) -> Option<u64> {
-        let consumer = self.consumer.as_ref().filter(|_| self.is_led() && !self.is_silent)?;
+    pub fn lag(&self) -> Option<u64> {
+        let consumer =
+            self.consumer.as_ref().filter(|_| self.has_all_leaders() && !self.is_silent)?;
         let of = |(at, partition): (i32, &Partition)| {
-            let end = consumer.last_known_end(at).unwrap_or(0).max(partition.end);
+            let end = consumer.cached_end_offset(at).unwrap_or(0).max(partition.end);
             u64::try_from(end - partition.next.unwrap_or(0).max(partition.first)).unwrap_or(0)
         };
         Some((0..).zip(&self.partitions).map(of).sum())
     }
 
     /// Whether each partition had a leader at the last check.
-    pub(super) fn is_led(&self) -> bool {
+    pub(super) fn has_all_leaders(&self) -> bool {
         self.undescribed.is_none() && self.without_leader.is_none()
     }
 
-    pub(super) fn is_placed(&self) -> bool {
+    pub(super) fn has_start_offsets(&self) -> bool {
         !self.partitions.is_empty()
     }
 
     /// Notes that no broker has answered.
-    pub(super) fn unanswered(&mut self, why: &str) {
+    pub(super) fn set_request_error(&mut self, why: &str) {
         self.undescribed = Some(why.into());
     }
 
     /// Takes the cluster's answer, and returns whether a client that has read the topic is outdated.
-    pub(super) fn described(&mut self, answer: Result<Description, String>) -> bool {
-        let Description { id, count, without_leader } = match answer {
-            Ok(description) => description,
-            Err(why) => {
-                if why == NO_TOPIC {
-                    // The client must not go on in a new topic of this name.
-                    (self.was_deleted, self.consumer) = (true, None);
-                    self.has_unchecked_records = false;
+    pub(super) fn apply_description(&mut self, answer: Result<TopicDescription, String>) -> bool {
+        let TopicDescription { id, partition_count: count, leaderless_partition: without_leader } =
+            match answer {
+                Ok(description) => description,
+                Err(why) => {
+                    if why == UNKNOWN_TOPIC_MESSAGE {
+                        // The client must not go on in a new topic of this name.
+                        (self.was_deleted, self.consumer) = (true, None);
+                        self.has_unchecked_records = false;
+                    }
+                    (self.undescribed, self.was_refused) = (Some(why), true);
+                    return false;
                 }
-                (self.undescribed, self.was_refused) = (Some(why), true);
-                return false;
-            }
-        };
+            };
         let is_other = match (self.id, id) {
             (Some(before), Some(id)) => before != id,
             _ => self.was_deleted || count.get() < self.count.get(),
         };
         let has_grown = count.get() > self.count.get();
-        let is_outdated = is_other || self.is_placed() && (has_grown || self.was_refused);
+        let is_outdated = is_other || self.has_start_offsets() && (has_grown || self.was_refused);
         // A smaller count of the same topic is from a broker with older metadata.
         if is_other || has_grown {
             self.count = count;
@@ -200,8 +204,8 @@ impl FollowedTopic {
             (self.is_recreated, self.consumer) = (true, None);
             self.partitions.clear();
         }
-        if is_other || self.is_placed() {
-            self.place_at_beginning();
+        if is_other || self.has_start_offsets() {
+            self.start_new_partitions_at_beginning();
         }
         (self.id, self.without_leader) = (id.or(self.id), without_leader);
         (self.undescribed, self.was_refused, self.was_deleted) = (None, false, false);
@@ -210,12 +214,12 @@ impl FollowedTopic {
     }
 
     /// Lets the partitions that have no place yet start at their beginning.
-    pub(super) fn place_at_beginning(&mut self) {
+    pub(super) fn start_new_partitions_at_beginning(&mut self) {
         self.partitions.resize(self.count.get() as usize, Partition::default());
     }
 
     /// Sets where each partition starts. About `earlier` records before that are read too.
-    pub(super) fn place(&mut self, starts: impl Iterator<Item = i64>, earlier: u32) {
+    pub(super) fn set_start_offsets(&mut self, starts: impl Iterator<Item = i64>, earlier: u32) {
         let earlier = i64::from(earlier.div_ceil(self.count.get()));
         let partition = |first: i64| Partition {
             next: Some((first - earlier).max(0)),
@@ -226,7 +230,7 @@ impl FollowedTopic {
     }
 
     /// Takes the ends of the partitions; `None` if their leaders have not answered.
-    pub(super) fn set_ends(&mut self, ends: Option<&[Option<i64>]>) {
+    pub(super) fn set_end_offsets(&mut self, ends: Option<&[Option<i64>]>) {
         self.is_silent = ends.is_none();
         for (partition, end) in self.partitions.iter_mut().zip(ends.unwrap_or_default()) {
             partition.end = end.unwrap_or(0);
@@ -242,15 +246,16 @@ impl FollowedTopic {
     /// fetch without records tells that it works.
     pub(super) fn start(&mut self, client: &Rc<Client>) {
         let is_new = self.consumer.is_none();
-        if is_new && self.is_placed() && !self.was_deleted {
+        if is_new && self.has_start_offsets() && !self.was_deleted {
             let made = Consumer::new(client, &self.name);
             self.consumer = made.map_err(|why| self.undescribed = Some(why)).ok();
         }
         let Some(consumer) = &mut self.consumer else { return };
         for (at, partition) in (0..).zip(&mut self.partitions) {
             if is_new || partition.failed.is_some() {
-                consumer.stop(at);
-                let failed = consumer.start(at, partition.next.unwrap_or(START)).err();
+                consumer.stop_partition(at);
+                let failed =
+                    consumer.start_partition(at, partition.next.unwrap_or(EARLIEST_OFFSET)).err();
                 partition.failed = failed.or(partition.failed.take());
             }
         }

@@ -9,29 +9,29 @@ mod connection;
 mod consumer;
 mod coordinator;
 #[cfg(feature = "librdkafka")]
-mod describe;
-mod description;
+mod describe_topics;
 mod follow;
 mod followed_topic;
-mod many;
 #[cfg(feature = "librdkafka")]
-mod many_offsets;
-mod names;
-mod offsets;
+mod multi_topic_offsets;
+mod multi_topic_sampler;
+#[cfg(feature = "librdkafka")]
+mod name_suggestion;
+mod offset_range;
 mod reader;
 mod sample;
 mod sample_plan;
 #[cfg(feature = "librdkafka")]
-mod suggestion;
-#[cfg(feature = "librdkafka")]
 mod token;
+mod topic_description;
+mod topic_filter;
 mod transactions;
 mod value_field;
 
 pub use self::coordinator::find_coordinator;
-pub use self::follow::{FollowRequest, Followed};
+pub use self::follow::{FollowRequest, TopicFollower};
 pub use self::followed_topic::FollowedTopic;
-pub use self::many::{SampleRequest, TopicSamples, UnreadTopic};
-pub use self::offsets::Offsets;
-pub use self::reader::{Topic, TopicRequest};
+pub use self::multi_topic_sampler::{FailedTopic, MultiTopicSampler, SampleRequest};
+pub use self::offset_range::OffsetRange;
+pub use self::reader::{TopicReader, TopicRequest};
 pub use self::sample::TopicSample;

@@ -11,8 +11,8 @@ use std::time::{Duration, Instant};
 
 use copartition_login::ClientConfig;
 
-use super::connection::OFFSETS;
-use super::description::Description;
+use super::connection::CONSUMER_OFFSETS_TOPIC;
+use super::topic_description::TopicDescription;
 
 pub(super) struct Client {
     servers: String,
@@ -28,19 +28,19 @@ pub(super) struct Message<'a> {
     never: Infallible,
 }
 
-pub(super) enum Event<'a> {
+pub(super) enum ConsumerEvent<'a> {
     Message(Message<'a>),
-    End { partition: i32, offset: i64 },
-    Failed { partition: i32, why: String },
+    PartitionEnd { partition: i32, offset: i64 },
+    Failed { partition: i32, error: String },
 }
 
-pub(super) enum Unanswered {
-    InTime(String),
-    Ever(String),
+pub(super) enum RequestError {
+    Timeout(String),
+    Fatal(String),
 }
 
-pub(super) const START: i64 = -2;
-pub(super) const END: i64 = -1;
+pub(super) const EARLIEST_OFFSET: i64 = -2;
+pub(super) const LATEST_OFFSET: i64 = -1;
 
 const WHY: &str = "this build cannot connect to a broker: build it with `--features kafka`";
 
@@ -53,27 +53,30 @@ impl Client {
         Ok((Rc::new(Self { servers: servers.into() }), Vec::new()))
     }
 
-    pub(super) fn answered<T>(
+    pub(super) fn retry_until<T>(
         &self,
         _: Instant,
         _: impl Fn(Duration) -> Result<T, String>,
-    ) -> Result<T, Unanswered> {
-        Err(Unanswered::Ever(WHY.into()))
+    ) -> Result<T, RequestError> {
+        Err(RequestError::Fatal(WHY.into()))
     }
 
-    pub(super) fn describe(
+    pub(super) fn describe_topics(
         &self,
         _: &[&str],
         _: Duration,
-    ) -> Result<Vec<Result<Description, String>>, String> {
+    ) -> Result<Vec<Result<TopicDescription, String>>, String> {
         Err(WHY.into())
     }
 
-    pub(super) fn topics(&self, _: Instant) -> Result<Vec<(String, Option<i32>)>, Unanswered> {
-        Err(Unanswered::Ever(WHY.into()))
+    pub(super) fn list_topics(
+        &self,
+        _: Instant,
+    ) -> Result<Vec<(String, Option<i32>)>, RequestError> {
+        Err(RequestError::Fatal(WHY.into()))
     }
 
-    pub(super) fn written_ends(
+    pub(super) fn fetch_high_watermarks(
         &self,
         _: &[(&str, i32)],
         _: Duration,
@@ -81,11 +84,15 @@ impl Client {
         Err(WHY.into())
     }
 
-    pub(super) fn cleanup_policies(&self, _: &[&str], _: Duration) -> Option<Vec<Option<String>>> {
+    pub(super) fn fetch_cleanup_policies(
+        &self,
+        _: &[&str],
+        _: Duration,
+    ) -> Option<Vec<Option<String>>> {
         None
     }
 
-    pub(super) fn offsets_of(
+    pub(super) fn fetch_offsets(
         &self,
         _: &[(&str, i32)],
         _: i64,
@@ -97,7 +104,7 @@ impl Client {
 
 impl Consumer {
     pub(super) fn new(client: &Rc<Client>, topic: &str) -> Result<Self, String> {
-        if topic == OFFSETS {
+        if topic == CONSUMER_OFFSETS_TOPIC {
             return Err(WHY.into());
         }
         let servers = &client.servers;
@@ -106,27 +113,35 @@ impl Consumer {
         ))
     }
 
-    pub(super) fn partition_count(&self, _: Instant) -> Result<Result<i32, String>, Unanswered> {
+    pub(super) fn fetch_partition_count(
+        &self,
+        _: Instant,
+    ) -> Result<Result<i32, String>, RequestError> {
         match self.0 {}
     }
 
-    pub(super) fn told(&self, _: &str, _: &str, _: Instant) -> String {
+    pub(super) fn error_with_suggestion(&self, _: &str, _: &str, _: Instant) -> String {
         match self.0 {}
     }
 
-    pub(super) fn leaders(&self, _: Instant) -> Result<Vec<Option<i32>>, String> {
+    pub(super) fn fetch_leaders(&self, _: Instant) -> Result<Vec<Option<i32>>, String> {
         match self.0 {}
     }
 
-    pub(super) fn coordinator(&self, _: &str, _: Instant) -> Result<(i32, String), String> {
+    pub(super) fn fetch_coordinator(&self, _: &str, _: Instant) -> Result<(i32, String), String> {
         match self.0 {}
     }
 
-    pub(super) fn offsets(&self, _: i32, _: i64, _: Instant) -> Result<Vec<Option<i64>>, String> {
+    pub(super) fn fetch_offsets(
+        &self,
+        _: i32,
+        _: i64,
+        _: Instant,
+    ) -> Result<Vec<Option<i64>>, String> {
         match self.0 {}
     }
 
-    pub(super) fn committed(
+    pub(super) fn fetch_committed_offsets(
         &self,
         _: &str,
         _: i32,
@@ -135,27 +150,27 @@ impl Consumer {
         match self.0 {}
     }
 
-    pub(super) fn written_ends(&self, _: i32, _: Instant) -> Result<Vec<i64>, String> {
+    pub(super) fn fetch_high_watermarks(&self, _: i32, _: Instant) -> Result<Vec<i64>, String> {
         match self.0 {}
     }
 
-    pub(super) fn cleanup_policy(&self, _: Duration) -> Option<String> {
+    pub(super) fn fetch_cleanup_policy(&self, _: Duration) -> Option<String> {
         match self.0 {}
     }
 
-    pub(super) fn last_known_end(&self, _: i32) -> Option<i64> {
+    pub(super) fn cached_end_offset(&self, _: i32) -> Option<i64> {
         match self.0 {}
     }
 
-    pub(super) fn start(&mut self, _: i32, _: i64) -> Result<(), String> {
+    pub(super) fn start_partition(&mut self, _: i32, _: i64) -> Result<(), String> {
         match self.0 {}
     }
 
-    pub(super) fn stop(&mut self, _: i32) {
+    pub(super) fn stop_partition(&mut self, _: i32) {
         match self.0 {}
     }
 
-    pub(super) fn poll(&self, _: Duration, _: impl FnMut(Event<'_>) -> ControlFlow<()>) {
+    pub(super) fn poll(&self, _: Duration, _: impl FnMut(ConsumerEvent<'_>) -> ControlFlow<()>) {
         match self.0 {}
     }
 }

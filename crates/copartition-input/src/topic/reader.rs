@@ -14,11 +14,16 @@ use copartition_analysis::records::{
 };
 use copartition_login::Properties;
 
-use super::connection::{NO_SERVERS, OWN, fetching, properties_for, within};
-use super::consumer::{Client, Consumer, END, Event, Message, START, Unanswered};
-use super::offsets::{Offsets, length, shares};
-use super::transactions::{POLL_INTERVAL, WrittenEnds};
-use super::value_field::value_field;
+use super::connection::{
+    FORCED_PROPERTIES, NO_BROKER_MESSAGE, build_client_config, fetch_size_properties,
+    timeout_message,
+};
+use super::consumer::{
+    Client, Consumer, ConsumerEvent, EARLIEST_OFFSET, LATEST_OFFSET, Message, RequestError,
+};
+use super::offset_range::{OffsetRange, distribute_evenly, offset_count};
+use super::transactions::{HighWatermarks, POLL_INTERVAL};
+use super::value_field::extract_value_field;
 
 /// What to read of a topic, and how.
 #[derive(Clone)]
@@ -29,11 +34,11 @@ pub struct TopicRequest {
     /// `read_uncommitted`, records of aborted and open transactions are read too.
     pub properties: Properties,
     /// Which part of each partition.
-    pub offsets: Offsets,
+    pub offsets: OffsetRange,
     /// The most records to read, evenly from the partitions, each from its start.
-    pub sample: Option<u64>,
+    pub max_records: Option<u64>,
     /// What to group records by.
-    pub by: Option<LabelSource>,
+    pub group_by: Option<LabelSource>,
     /// How long a broker may take to answer.
     pub timeout: Duration,
 }
@@ -43,7 +48,7 @@ pub struct TopicRequest {
 /// Read-only: joins no consumer group, and commits, creates and writes nothing. Some offsets have
 /// no record (control records, compacted topics), so that a partition is finished when its end
 /// offset is reached. The end is the last stable offset, unless uncommitted records are read too.
-pub struct Topic {
+pub struct TopicReader {
     name: String,
     servers: String,
     count: PartitionCount,
@@ -56,7 +61,7 @@ pub struct Topic {
     /// The time since the last record.
     waited: Duration,
     ignored: Vec<String>,
-    /// The partitions that [`only`](Self::only) has chosen so far; `None` if all are read.
+    /// The partitions that [`select_partitions`](Self::select_partitions) has chosen so far; `None` if all are read.
     chosen: Option<BTreeSet<u32>>,
     /// The names of headers, and the number of records that were asked for theirs.
     headers: (Vec<String>, usize),
@@ -82,7 +87,7 @@ struct Partition {
     is_started: bool,
 }
 
-impl Topic {
+impl TopicReader {
     /// Connects, and reads the topic's partitions and their ends. Waits a few seconds for the
     /// transactions that are open now.
     ///
@@ -91,34 +96,39 @@ impl Topic {
     /// Invalid properties, no answer from a broker in time, refused credentials, and a topic that
     /// does not exist, each in one line.
     pub fn open(request: TopicRequest) -> Result<Self, Error> {
-        let TopicRequest { topic, properties, offsets, sample, by, timeout } = request;
+        let TopicRequest { topic, properties, offsets, max_records: sample, group_by: by, timeout } =
+            request;
         let servers = properties.get("bootstrap.servers").filter(|servers| !servers.is_empty());
         let Some(servers) = servers.map(str::to_string) else {
-            return Err(Error::asked(NO_SERVERS));
+            return Err(Error::new(NO_BROKER_MESSAGE));
         };
-        let own: Vec<_> = OWN.into_iter().chain(UP_TO_AN_END).collect();
+        let own: Vec<_> = FORCED_PROPERTIES.into_iter().chain(UP_TO_AN_END).collect();
         let (client, ignored) =
-            Client::new(&properties_for(&properties, &[])?, &own).map_err(Error::asked)?;
-        let consumer = Consumer::new(&client, &topic).map_err(Error::asked)?;
+            Client::new(&build_client_config(&properties, &[])?, &own).map_err(Error::new)?;
+        let consumer = Consumer::new(&client, &topic).map_err(Error::new)?;
         let deadline = Instant::now() + timeout;
-        let of_servers = |why: String| Error::of(&servers, why);
-        let of_topic = |why: String| Error::of(&topic, why);
-        let count = match consumer.partition_count(deadline) {
-            Ok(count) => count.map_err(|why| of_topic(consumer.told(&why, &servers, deadline)))?,
-            Err(Unanswered::Ever(why)) => return Err(of_servers(why)),
-            Err(Unanswered::InTime(why)) => {
-                return Err(of_servers(format!("{}: {why}", within(timeout))));
+        let of_servers = |why: String| Error::in_source(&servers, why);
+        let of_topic = |why: String| Error::in_source(&topic, why);
+        let count = match consumer.fetch_partition_count(deadline) {
+            Ok(count) => count.map_err(|why| {
+                of_topic(consumer.error_with_suggestion(&why, &servers, deadline))
+            })?,
+            Err(RequestError::Fatal(why)) => return Err(of_servers(why)),
+            Err(RequestError::Timeout(why)) => {
+                return Err(of_servers(format!("{}: {why}", timeout_message(timeout))));
             }
         };
         let partition_count =
             PartitionCount::try_from(count).map_err(|why| of_topic(why.to_string()))?;
         let is_committed = properties.get("isolation.level") != Some("read_uncommitted");
-        let written = WrittenEnds::new(match is_committed {
-            true => consumer.written_ends(count, deadline).map_err(of_topic)?,
+        let written = HighWatermarks::new(match is_committed {
+            true => consumer.fetch_high_watermarks(count, deadline).map_err(of_topic)?,
             false => Vec::new(),
         });
         let ends = loop {
-            let ends = consumer.offsets(count, END, Instant::now() + timeout).map_err(of_topic)?;
+            let ends = consumer
+                .fetch_offsets(count, LATEST_OFFSET, Instant::now() + timeout)
+                .map_err(of_topic)?;
             if !written.should_wait(ends.iter().map(|end| end.unwrap_or(0))) {
                 break ends;
             }
@@ -126,24 +136,27 @@ impl Topic {
         };
         // The times come after the ends, because a broker finds no time behind an open transaction.
         let deadline = Instant::now() + timeout;
-        let at = |time| consumer.offsets(count, time, deadline).map_err(of_topic);
-        let [start_times, end_times] = offsets.times().map(|time| time.map(at));
-        let committed = offsets.group().map(|group| consumer.committed(group, count, deadline));
+        let at = |time| consumer.fetch_offsets(count, time, deadline).map_err(of_topic);
+        let [start_times, end_times] = offsets.timestamps().map(|time| time.map(at));
+        let committed = offsets
+            .consumer_group()
+            .map(|group| consumer.fetch_committed_offsets(group, count, deadline));
         let committed = committed.transpose().map_err(of_topic)?;
         let times = [start_times.transpose()?.or(committed), end_times.transpose()?];
         let mut partitions = Vec::new();
-        for (number, (start, end)) in at(START)?.into_iter().zip(ends).enumerate() {
+        for (number, (start, end)) in at(EARLIEST_OFFSET)?.into_iter().zip(ends).enumerate() {
             let [start, end] = [start, end].map(|offset| offset.unwrap_or(0));
             let at_times = times.each_ref().map(|times| times.as_ref()?.get(number).copied()?);
-            let range = offsets.range(start..end, at_times);
+            let range = offsets.resolve(start..end, at_times);
             // The offsets after an end that the user gave are not missing.
-            let wanted = at_times[1].map_or(u64::MAX, |given| length(&(end..given)));
-            let (readable, hidden) = (length(&range), written.hidden(number, end).min(wanted));
+            let wanted = at_times[1].map_or(u64::MAX, |given| offset_count(&(end..given)));
+            let (readable, hidden) =
+                (offset_count(&range), written.hidden_offsets(number, end).min(wanted));
             partitions.push(Partition { range, readable, hidden, ..Partition::default() });
         }
         let held: Vec<u64> = partitions.iter().map(|partition| partition.readable).collect();
         let shares = match sample {
-            Some(most) => shares(most, &held),
+            Some(most) => distribute_evenly(most, &held),
             None => held,
         };
         for (partition, left) in partitions.iter_mut().zip(shares) {
@@ -151,9 +164,10 @@ impl Topic {
         }
         // Only now it is known among how many partitions the memory is divided.
         let open = partitions.iter().filter(|partition| partition.is_open).count();
-        let settings = properties_for(&properties, &fetching(open, BYTES_PER_FETCH))?;
-        let (client, _) = Client::new(&settings, &own).map_err(Error::asked)?;
-        let consumer = Consumer::new(&client, &topic).map_err(Error::asked)?;
+        let settings =
+            build_client_config(&properties, &fetch_size_properties(open, BYTES_PER_FETCH))?;
+        let (client, _) = Client::new(&settings, &own).map_err(Error::new)?;
+        let consumer = Consumer::new(&client, &topic).map_err(Error::new)?;
         Ok(Self {
             labels: LabelInterner::new(by.as_ref(), &topic, "a live topic", |by| {
                 matches!(by, LabelSource::Header(_) | LabelSource::Hour | LabelSource::Field(_))
@@ -179,7 +193,7 @@ impl Topic {
     }
 
     /// Reads only some of the partitions from now on, each from where it was.
-    pub fn only(&mut self, is_wanted: impl Fn(u32) -> bool) {
+    pub fn select_partitions(&mut self, is_wanted: impl Fn(u32) -> bool) {
         let wanted = (0..self.count.get()).filter(|number| is_wanted(*number));
         self.chosen.get_or_insert_default().extend(wanted);
         for (number, partition) in (0..).zip(&mut self.partitions) {
@@ -188,7 +202,7 @@ impl Topic {
             if let (false, true, Ok(number)) =
                 (partition.is_open, partition.is_started, i32::try_from(number))
             {
-                self.consumer.stop(number);
+                self.consumer.stop_partition(number);
                 partition.is_started = false;
             }
         }
@@ -199,17 +213,17 @@ impl Topic {
         let waiting = (0..).zip(&mut self.partitions);
         let waiting = waiting.filter(|(_, partition)| partition.is_open && !partition.is_started);
         for (number, partition) in waiting {
-            let started = self.consumer.start(number, partition.range.start);
-            started.map_err(|why| Error::of(&self.name, why))?;
+            let started = self.consumer.start_partition(number, partition.range.start);
+            started.map_err(|why| Error::in_source(&self.name, why))?;
             partition.is_started = true;
         }
         Ok(())
     }
 
     /// Returns the greatest number of offsets that are left to read.
-    pub fn left(&self) -> u64 {
+    pub fn remaining_offsets(&self) -> u64 {
         let open = self.partitions.iter().filter(|partition| partition.is_open);
-        open.map(|partition| length(&partition.range).min(partition.left)).sum()
+        open.map(|partition| offset_count(&partition.range).min(partition.left)).sum()
     }
 
     /// Returns the offsets that open transactions hide in the partitions that are read.
@@ -235,8 +249,8 @@ impl Topic {
         let (at, partition): (usize, _) = open?;
         let deadline = Instant::now() + self.timeout / 2;
         let count = i32::try_from(self.partitions.len()).unwrap_or(i32::MAX);
-        let why = match self.consumer.offsets(count, END, deadline) {
-            Err(why) => format!("{}: {why}", within(self.timeout)),
+        let why = match self.consumer.fetch_offsets(count, LATEST_OFFSET, deadline) {
+            Err(why) => format!("{}: {why}", timeout_message(self.timeout)),
             Ok(ends) => match ends.get(at).copied().flatten() {
                 Some(end) if end < partition.range.end => {
                     format!("the log now ends at {end}: it was truncated while it was read")
@@ -260,7 +274,7 @@ const UP_TO_AN_END: [(&str, &str); 2] = [
     ("auto.offset.reset", "error"),
 ];
 
-impl RecordSource for Topic {
+impl RecordSource for TopicReader {
     fn name(&self) -> &str {
         &self.name
     }
@@ -285,16 +299,16 @@ impl RecordSource for Topic {
         consumer.poll(Duration::from_millis(100), |event| {
             is_idle = false;
             let number = match &event {
-                Event::Message(Message { partition, .. })
-                | Event::End { partition, .. }
-                | Event::Failed { partition, .. } => *partition,
+                ConsumerEvent::Message(Message { partition, .. })
+                | ConsumerEvent::PartitionEnd { partition, .. }
+                | ConsumerEvent::Failed { partition, .. } => *partition,
             };
             let partition = usize::try_from(number).ok().and_then(|at| partitions.get_mut(at));
             let Some(partition) = partition.filter(|partition| partition.is_open) else {
                 return ControlFlow::Continue(());
             };
             match event {
-                Event::Message(message) if message.offset < partition.range.end => {
+                ConsumerEvent::Message(message) if message.offset < partition.range.end => {
                     partition.range.start = message.offset + 1;
                     partition.left -= 1;
                     if *asked < ASKED_FOR_HEADERS {
@@ -307,20 +321,24 @@ impl RecordSource for Topic {
                     let header = header.as_deref().and_then(|header| message.header(header));
                     let field = match labels.label_source() {
                         Some(LabelSource::Field(name)) => {
-                            message.value().and_then(|it| value_field(it, name))
+                            message.value().and_then(|it| extract_value_field(it, name))
                         }
                         _ => None,
                     };
-                    push(
+                    push_message(
                         &message,
                         labels.intern(message.timestamp(), header.or(field.as_deref())),
                         batch,
                     );
                     partition.is_open = partition.left > 0 && !partition.range.is_empty();
                 }
-                Event::Message(_) => partition.is_open = false,
-                Event::End { offset, .. } => partition.is_open = offset < partition.range.end,
-                Event::Failed { why, .. } => failed = failed.take().or(Some((number, why))),
+                ConsumerEvent::Message(_) => partition.is_open = false,
+                ConsumerEvent::PartitionEnd { offset, .. } => {
+                    partition.is_open = offset < partition.range.end
+                }
+                ConsumerEvent::Failed { error: why, .. } => {
+                    failed = failed.take().or(Some((number, why)))
+                }
             }
             if !partition.is_open {
                 partition.is_started = false;
@@ -332,23 +350,24 @@ impl RecordSource for Topic {
             }
         });
         if let Some((partition, why)) = failed {
-            return Err(Error::of(&self.name, format_args!("partition {partition}: {why}")));
+            return Err(Error::in_source(&self.name, format_args!("partition {partition}: {why}")));
         }
         for partition in done {
-            consumer.stop(partition);
+            consumer.stop_partition(partition);
         }
         self.waited = if is_idle { self.waited + started.elapsed() } else { Duration::ZERO };
         if self.waited >= self.timeout / 2
             && let Some(why) = self.stalled()
         {
-            return Err(Error::of(&self.name, why));
+            return Err(Error::in_source(&self.name, why));
         }
         Ok(true)
     }
 
     fn is_compacted(&self) -> Option<bool> {
         // The answer only improves the advice, and is not worth a long wait.
-        let policy = self.consumer.cleanup_policy(self.timeout.min(Duration::from_secs(3)))?;
+        let policy =
+            self.consumer.fetch_cleanup_policy(self.timeout.min(Duration::from_secs(3)))?;
         Some(policy.contains("compact"))
     }
 
@@ -363,7 +382,7 @@ impl RecordSource for Topic {
     }
 }
 
-pub(super) fn push(message: &Message<'_>, label: Option<u32>, batch: &mut Batch) {
+pub(super) fn push_message(message: &Message<'_>, label: Option<u32>, batch: &mut Batch) {
     let log = RecordMetadata {
         offset: Some(message.offset),
         timestamp: message.timestamp(),
@@ -385,5 +404,5 @@ fn header_name(by: Option<LabelSource>, topic: &str) -> Result<Option<CString>, 
         return Ok(None);
     };
     let name = CString::new(name);
-    name.map(Some).map_err(|_| Error::of(topic, "header's name must be text without a NUL"))
+    name.map(Some).map_err(|_| Error::in_source(topic, "header's name must be text without a NUL"))
 }

@@ -7,11 +7,11 @@ use copartition::PartitionCount;
 use copartition_analysis::records::{Batch, RecordSource, SourceInfo};
 use copartition_analysis::{Error, ReadExtent, SampledSource};
 
-use super::consumer::{Consumer, Event, Message};
-use super::offsets::{length, shares};
-use super::reader::push;
-use super::sample_plan::{Cost, SamplePlan};
-use super::transactions::WrittenEnds;
+use super::consumer::{Consumer, ConsumerEvent, Message};
+use super::offset_range::{distribute_evenly, offset_count};
+use super::reader::push_message;
+use super::sample_plan::{ReadCost, SamplePlan};
+use super::transactions::HighWatermarks;
 
 /// The mean size of a key, and of a whole record, above which fewer records are read. The first
 /// limits the memory, the second the traffic.
@@ -22,11 +22,11 @@ const RECORD_BYTES: u64 = 5_000;
 const ASKED_FOR_HEADERS: usize = 100;
 
 /// What is known of a topic before its records are read.
-pub(super) struct TopicLogs {
+pub(super) struct PendingTopic {
     pub(super) name: String,
     /// The offsets that can be read of each partition.
-    pub(super) logs: Vec<Range<i64>>,
-    pub(super) written: WrittenEnds,
+    pub(super) readable_ranges: Vec<Range<i64>>,
+    pub(super) high_watermarks: HighWatermarks,
     /// `None` if the broker does not tell it.
     pub(super) cleanup_policy: Option<String>,
 }
@@ -78,43 +78,44 @@ impl RecordSource for TopicSample {
 }
 
 /// A topic while it is read.
-pub(super) struct Sampling {
+pub(super) struct TopicSampler {
     /// When the last record arrived, or the last timeout ended.
-    pub(super) heard: Instant,
+    pub(super) last_activity: Instant,
     /// How many timeouts have ended since the last record.
     pub(super) silent_timeouts: u32,
     /// The most records that are read.
-    pub(super) planned: u64,
+    pub(super) planned_records: u64,
     consumer: Consumer,
     sample: TopicSample,
     plans: Vec<SamplePlan>,
 }
 
-impl Sampling {
+impl TopicSampler {
     /// Starts to fetch at most `most` records.
     pub(super) fn start(
         mut consumer: Consumer,
-        TopicLogs { name, logs, written, cleanup_policy }: TopicLogs,
+        PendingTopic { name, readable_ranges: logs, high_watermarks: written, cleanup_policy }: PendingTopic,
         most: u64,
         since: Option<i64>,
     ) -> Result<Self, String> {
         let count = PartitionCount::try_from(logs.len() as i64).map_err(|why| why.to_string())?;
-        let held: Vec<u64> = logs.iter().map(length).collect();
-        let shares = shares(most, &held);
+        let held: Vec<u64> = logs.iter().map(offset_count).collect();
+        let shares = distribute_evenly(most, &held);
         let planned: u64 = shares.iter().sum();
         // The bytes of a whole sample are also there for a topic with fewer records.
         let room = most / planned.max(1);
         let mut plans = Vec::new();
         for (partition, (log, records)) in (0_i32..).zip(logs.iter().zip(shares)) {
             let bytes = |each| records.saturating_mul(room).saturating_mul(each);
-            let budget = Cost { records, key_bytes: bytes(KEY_BYTES), bytes: bytes(RECORD_BYTES) };
+            let budget =
+                ReadCost { records, key_bytes: bytes(KEY_BYTES), bytes: bytes(RECORD_BYTES) };
             let plan = SamplePlan::new(log.clone(), budget, partition as u32, count.get());
-            if let Some(wanted) = plan.wanted() {
-                consumer.start(partition, wanted.start)?;
+            if let Some(wanted) = plan.next_range() {
+                consumer.start_partition(partition, wanted.start)?;
             }
             plans.push(plan);
         }
-        let hidden = logs.iter().enumerate().map(|(at, log)| written.hidden(at, log.end));
+        let hidden = logs.iter().enumerate().map(|(at, log)| written.hidden_offsets(at, log.end));
         let (offsets, behind_transaction) = (total(held.into_iter()), total(hidden));
         let sample = TopicSample {
             name,
@@ -125,7 +126,14 @@ impl Sampling {
             records: Some(Batch::new()),
             since,
         };
-        Ok(Self { heard: Instant::now(), silent_timeouts: 0, planned, consumer, sample, plans })
+        Ok(Self {
+            last_activity: Instant::now(),
+            silent_timeouts: 0,
+            planned_records: planned,
+            consumer,
+            sample,
+            plans,
+        })
     }
 
     pub(super) fn name(&self) -> &str {
@@ -137,21 +145,21 @@ impl Sampling {
     }
 
     pub(super) fn is_done(&self) -> bool {
-        self.plans.iter().all(|plan| plan.wanted().is_none())
+        self.plans.iter().all(|plan| plan.next_range().is_none())
     }
 
     /// Returns the records, with what is unread.
     pub(super) fn finish(self) -> TopicSample {
         let extent = ReadExtent {
-            skipped: total(self.plans.iter().map(SamplePlan::skipped)),
-            is_missing_newest: !self.plans.iter().all(SamplePlan::has_newest),
+            skipped: total(self.plans.iter().map(SamplePlan::skipped_offsets)),
+            is_missing_newest: !self.plans.iter().all(SamplePlan::has_newest_record),
             ..self.sample.extent
         };
         TopicSample { extent, ..self.sample }
     }
 
     /// Takes the records that have arrived, and returns whether anything has. Waits at most this long.
-    pub(super) fn take(&mut self, within: Duration) -> Result<bool, String> {
+    pub(super) fn poll(&mut self, within: Duration) -> Result<bool, String> {
         let Self { plans, consumer, sample, .. } = self;
         let TopicSample { records, headers, since, .. } = sample;
         let records = records.get_or_insert_default();
@@ -160,41 +168,43 @@ impl Sampling {
         let (mut failed, mut has_arrived) = (None, false);
         consumer.poll(within, |event| {
             has_arrived = true;
-            let (Event::Message(Message { partition, .. })
-            | Event::End { partition, .. }
-            | Event::Failed { partition, .. }) = event;
+            let (ConsumerEvent::Message(Message { partition, .. })
+            | ConsumerEvent::PartitionEnd { partition, .. }
+            | ConsumerEvent::Failed { partition, .. }) = event;
             let plan = usize::try_from(partition).ok().and_then(|at| plans.get_mut(at));
             let plan = plan.filter(|_| moved.iter().all(|(moved, _)| *moved != partition));
-            let Some((wanted, plan)) = plan.and_then(|plan| Some((plan.wanted()?, plan))) else {
+            let Some((wanted, plan)) = plan.and_then(|plan| Some((plan.next_range()?, plan)))
+            else {
                 // A busy partition would fill the queue for as long as it is not stopped.
                 return ControlFlow::Break(());
             };
             let fetched_up_to = match event {
-                Event::Message(message) if wanted.contains(&message.offset) => {
+                ConsumerEvent::Message(message) if wanted.contains(&message.offset) => {
                     // Older records can follow the first offset of a time: producers set the times of
                     // records, and the marker of a transaction has the broker's time.
                     if since.is_none_or(|since| message.timestamp() >= Some(since)) {
                         if records.len() < ASKED_FOR_HEADERS {
                             message.add_header_names(headers);
                         }
-                        push(&message, None, records);
+                        push_message(&message, None, records);
                     }
                     plan.count_record(message.offset, cost(&message));
                     Some(message.offset + 1)
                 }
-                Event::Message(Message { offset, .. }) | Event::End { offset, .. } => {
+                ConsumerEvent::Message(Message { offset, .. })
+                | ConsumerEvent::PartitionEnd { offset, .. } => {
                     if offset < wanted.end {
                         return ControlFlow::Continue(());
                     }
-                    plan.count_no_record();
+                    plan.skip_empty_range();
                     None
                 }
-                Event::Failed { why, .. } => {
+                ConsumerEvent::Failed { error: why, .. } => {
                     failed = Some(why);
                     return ControlFlow::Break(());
                 }
             };
-            let next = plan.wanted().map(|wanted| wanted.start);
+            let next = plan.next_range().map(|wanted| wanted.start);
             if next.is_none() || next != fetched_up_to {
                 moved.push((partition, next));
             }
@@ -204,21 +214,21 @@ impl Sampling {
             return Err(why);
         }
         for (partition, next) in moved {
-            consumer.stop(partition);
+            consumer.stop_partition(partition);
             if let Some(next) = next {
-                consumer.start(partition, next)?;
+                consumer.start_partition(partition, next)?;
             }
         }
         if has_arrived {
-            (self.heard, self.silent_timeouts) = (Instant::now(), 0);
+            (self.last_activity, self.silent_timeouts) = (Instant::now(), 0);
         }
         Ok(has_arrived)
     }
 }
 
-fn cost(message: &Message<'_>) -> Cost {
+fn cost(message: &Message<'_>) -> ReadCost {
     let key_bytes = message.key.map_or(0, <[u8]>::len) as u64;
-    Cost { records: 1, key_bytes, bytes: key_bytes + message.value_bytes.unwrap_or(0) as u64 }
+    ReadCost { records: 1, key_bytes, bytes: key_bytes + message.value_bytes.unwrap_or(0) as u64 }
 }
 
 fn total(counts: impl Iterator<Item = u64>) -> u64 {

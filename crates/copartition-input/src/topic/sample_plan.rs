@@ -8,7 +8,7 @@
 use std::collections::VecDeque;
 use std::ops::Range;
 
-use super::offsets::length;
+use super::offset_range::offset_count;
 
 /// So many stretches are read between the oldest and the newest records of a topic, but at least one
 /// per partition. Each costs a request, and most of what that fetches is dropped.
@@ -24,7 +24,7 @@ const FEWEST_NEWEST: u64 = 2;
 
 /// What reading costs, or may cost.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Cost {
+pub(super) struct ReadCost {
     pub(super) records: u64,
     pub(super) key_bytes: u64,
     /// The bytes of keys and values.
@@ -40,9 +40,9 @@ pub(super) struct SamplePlan {
     unread: VecDeque<Range<i64>>,
     /// How many offsets were passed over for good.
     passed: u64,
-    budget: Cost,
+    budget: ReadCost,
     /// What the last stretch with a record has cost, and how many offsets it had.
-    measured: (Cost, u64),
+    measured: (ReadCost, u64),
     /// How many stretches this partition has between its oldest and its newest records.
     middle_stretches: u64,
     /// From 0 to 1: how far these stretches are shifted. Each partition has another shift, so that
@@ -55,8 +55,8 @@ struct Stretch {
     offsets: Range<i64>,
     /// The first offset that is not read yet.
     next: i64,
-    allowance: Cost,
-    spent: Cost,
+    allowance: ReadCost,
+    spent: ReadCost,
 }
 
 #[derive(Clone, Copy)]
@@ -69,15 +69,15 @@ enum Stage {
 
 impl SamplePlan {
     /// Plans to read the offsets `log` of one of a topic's partitions.
-    pub(super) fn new(log: Range<i64>, budget: Cost, partition: u32, partitions: u32) -> Self {
-        let all = length(&log);
+    pub(super) fn new(log: Range<i64>, budget: ReadCost, partition: u32, partitions: u32) -> Self {
+        let all = offset_count(&log);
         let mut plan = Self {
             stretch: None,
             stage: Stage::Older { begun: 0 },
             unread: (all > 0).then_some(log).into_iter().collect(),
             passed: 0,
             budget,
-            measured: (Cost { records: 1, ..Cost::default() }, 1),
+            measured: (ReadCost { records: 1, ..ReadCost::default() }, 1),
             middle_stretches: (STRETCHES_PER_TOPIC / u64::from(partitions)).max(1),
             shift: (f64::from(partition) + 0.5) / f64::from(partitions),
         };
@@ -89,12 +89,12 @@ impl SamplePlan {
     }
 
     /// Returns the offsets that are wanted next; `None` when the partition is finished.
-    pub(super) fn wanted(&self) -> Option<Range<i64>> {
+    pub(super) fn next_range(&self) -> Option<Range<i64>> {
         self.stretch.as_ref().map(|stretch| stretch.next..stretch.offsets.end)
     }
 
     /// Counts the first record of the [wanted](Self::wanted) offsets.
-    pub(super) fn count_record(&mut self, offset: i64, cost: Cost) {
+    pub(super) fn count_record(&mut self, offset: i64, cost: ReadCost) {
         let Some(stretch) = &mut self.stretch else { return };
         stretch.next = offset + 1;
         stretch.spent = stretch.spent.combine(cost, u64::saturating_add);
@@ -106,7 +106,7 @@ impl SamplePlan {
     }
 
     /// Goes on after it turned out that the [wanted](Self::wanted) offsets have no record.
-    pub(super) fn count_no_record(&mut self) {
+    pub(super) fn skip_empty_range(&mut self) {
         if let Some(stretch) = &mut self.stretch {
             stretch.next = stretch.offsets.end;
         }
@@ -114,19 +114,19 @@ impl SamplePlan {
     }
 
     /// Returns how many offsets were not read, once the partition is finished.
-    pub(super) fn skipped(&self) -> u64 {
-        self.passed + self.unread.iter().map(length).sum::<u64>()
+    pub(super) fn skipped_offsets(&self) -> u64 {
+        self.passed + self.unread.iter().map(offset_count).sum::<u64>()
     }
 
     /// Returns whether the last record was read, or there is none.
-    pub(super) const fn has_newest(&self) -> bool {
+    pub(super) const fn has_newest_record(&self) -> bool {
         matches!(self.stage, Stage::Older { .. })
     }
 
     fn end_stretch(&mut self) {
         let Some(Stretch { offsets, next, spent, .. }) = self.stretch.take() else { return };
         if spent.records > 0 {
-            self.measured = (spent, length(&(offsets.start..next)));
+            self.measured = (spent, offset_count(&(offsets.start..next)));
         }
         let rest = next..offsets.end;
         match self.stage {
@@ -141,7 +141,7 @@ impl SamplePlan {
             }
             Stage::Newest { .. } => {
                 let (left, affordable) =
-                    (length(&rest), self.affordable().min(self.budget.records));
+                    (offset_count(&rest), self.affordable().min(self.budget.records));
                 let fewer = (affordable / 2).max(FEWEST_NEWEST).min(self.budget.records);
                 let width = if left <= affordable { left } else { fewer.min(left) };
                 self.unread.push_back(rest);
@@ -186,10 +186,11 @@ impl SamplePlan {
             1 => self.shift / stretches_left as f64,
             _ => 1.0 / (stretches_left as f64 + 1.0 - self.shift),
         };
-        let excess = self.unread.iter().map(length).sum::<u64>().saturating_sub(self.affordable());
+        let excess =
+            self.unread.iter().map(offset_count).sum::<u64>().saturating_sub(self.affordable());
         let mut gap = (excess as f64 * part_of_excess) as u64;
         while let Some(first) = self.unread.pop_front() {
-            let passed = gap.min(length(&first));
+            let passed = gap.min(offset_count(&first));
             self.passed += passed;
             gap -= passed;
             let offsets = first.start.saturating_add_unsigned(passed)..first.end;
@@ -203,7 +204,7 @@ impl SamplePlan {
     fn read(&mut self, offsets: Range<i64>, parts: u64) {
         let allowance = self.budget.map(|amount| amount.div_ceil(parts));
         self.stretch =
-            Some(Stretch { next: offsets.start, offsets, allowance, spent: Cost::default() });
+            Some(Stretch { next: offsets.start, offsets, allowance, spent: ReadCost::default() });
     }
 
     /// Estimates how many offsets the budget still covers.
@@ -217,7 +218,7 @@ impl SamplePlan {
     }
 }
 
-impl Cost {
+impl ReadCost {
     fn combine(self, other: Self, each: impl Fn(u64, u64) -> u64) -> Self {
         Self {
             records: each(self.records, other.records),
@@ -243,19 +244,19 @@ impl Cost {
 mod tests {
     use super::*;
 
-    const BUDGET: Cost = Cost { records: 1000, key_bytes: 500_000, bytes: 5_000_000 };
+    const BUDGET: ReadCost = ReadCost { records: 1000, key_bytes: 500_000, bytes: 5_000_000 };
 
     /// Returns the offsets of the records that are read of a log, in the order of reading. `size` gives
     /// the bytes of the record at an offset, if there is one.
     fn follow(plan: &mut SamplePlan, size: impl Fn(i64) -> Option<u64>) -> Vec<i64> {
         let mut read = Vec::new();
-        while let Some(mut wanted) = plan.wanted() {
+        while let Some(mut wanted) = plan.next_range() {
             match wanted.find_map(|offset| Some((offset, size(offset)?))) {
                 Some((offset, bytes)) => {
-                    plan.count_record(offset, Cost { records: 1, key_bytes: 10, bytes });
+                    plan.count_record(offset, ReadCost { records: 1, key_bytes: 10, bytes });
                     read.push(offset);
                 }
-                None => plan.count_no_record(),
+                None => plan.skip_empty_range(),
             }
         }
         read
@@ -265,7 +266,7 @@ mod tests {
     fn a_small_partition_is_read_in_one_pass() {
         let mut plan = SamplePlan::new(10..1010, BUDGET, 0, 6);
         assert_eq!(follow(&mut plan, |_| Some(100)), (10..1010).collect::<Vec<_>>());
-        assert_eq!((plan.skipped(), plan.has_newest()), (0, true));
+        assert_eq!((plan.skipped_offsets(), plan.has_newest_record()), (0, true));
     }
 
     #[test]
@@ -275,7 +276,7 @@ mod tests {
             let mut plan = SamplePlan::new(0..1_000_000, BUDGET, partition, 6);
             let read = follow(&mut plan, |_| Some(100));
             assert!(read.iter().copied().take(501).eq((999_500..1_000_000).chain([0])));
-            assert_eq!((read.len(), plan.skipped()), (1000, 999_000));
+            assert_eq!((read.len(), plan.skipped_offsets()), (1000, 999_000));
             all.extend(read);
         }
         all.sort_unstable();
@@ -287,14 +288,17 @@ mod tests {
     fn a_compacted_log_with_few_records_is_read_whole() {
         let mut plan = SamplePlan::new(0..100_000, BUDGET, 3, 6);
         let read = follow(&mut plan, |offset| (offset % 200 == 0).then_some(100));
-        assert_eq!((read.len(), plan.skipped()), (500, 0));
+        assert_eq!((read.len(), plan.skipped_offsets()), (500, 0));
     }
 
     #[test]
     fn a_partition_without_a_budget_lacks_its_newest_record() {
-        let plan = SamplePlan::new(0..5, Cost::default(), 0, 6);
-        assert_eq!((plan.wanted(), plan.skipped(), plan.has_newest()), (None, 5, false));
-        assert!(SamplePlan::new(5..5, Cost::default(), 0, 6).has_newest());
+        let plan = SamplePlan::new(0..5, ReadCost::default(), 0, 6);
+        assert_eq!(
+            (plan.next_range(), plan.skipped_offsets(), plan.has_newest_record()),
+            (None, 5, false)
+        );
+        assert!(SamplePlan::new(5..5, ReadCost::default(), 0, 6).has_newest_record());
     }
 
     #[test]
@@ -317,12 +321,12 @@ mod tests {
             read.sort_unstable();
             read.dedup();
             let newest = log.iter().rposition(Option::is_some).map(|at| at as i64);
-            assert_eq!((read.last().copied(), plan.has_newest()), (newest, true), "{case}");
+            assert_eq!((read.last().copied(), plan.has_newest_record()), (newest, true), "{case}");
             assert!(read.len() == records && records <= 1000, "{case}");
             let bytes: u64 = read.iter().filter_map(|offset| size(*offset)).sum();
             assert!(bytes <= BUDGET.bytes + 10 * LARGEST, "{case}: {bytes}");
             let missed = log.iter().flatten().count() - records;
-            assert!(missed as u64 <= plan.skipped(), "{case}");
+            assert!(missed as u64 <= plan.skipped_offsets(), "{case}");
         }
     }
 }

@@ -6,7 +6,7 @@
 
 use std::time::{Duration, Instant};
 
-use super::offsets::length;
+use super::offset_range::offset_count;
 
 /// Kafka Streams commits every 100 ms. A producer that commits once a minute is not worth the wait.
 const TIME_TO_COMMIT: Duration = Duration::from_secs(5);
@@ -15,12 +15,12 @@ const TIME_TO_COMMIT: Duration = Duration::from_secs(5);
 pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// How far each partition of a topic was written when reading began, open transactions included.
-pub(super) struct WrittenEnds {
+pub(super) struct HighWatermarks {
     offsets: Vec<i64>,
     deadline: Instant,
 }
 
-impl WrittenEnds {
+impl HighWatermarks {
     /// Starts the wait. Ask for `offsets` before the readable ends: otherwise the records that arrive
     /// between the two requests would look like an open transaction.
     pub(super) fn new(offsets: Vec<i64>) -> Self {
@@ -28,13 +28,13 @@ impl WrittenEnds {
     }
 
     /// Counts the hidden offsets of a partition that can be read up to `end`.
-    pub(super) fn hidden(&self, partition: usize, end: i64) -> u64 {
-        self.offsets.get(partition).map_or(0, |written| length(&(end..*written)))
+    pub(super) fn hidden_offsets(&self, partition: usize, end: i64) -> u64 {
+        self.offsets.get(partition).map_or(0, |written| offset_count(&(end..*written)))
     }
 
     /// Returns whether to keep waiting, given how far each partition can be read now.
     pub(super) fn should_wait(&self, ends: impl Iterator<Item = i64>) -> bool {
         Instant::now() < self.deadline
-            && ends.enumerate().any(|(partition, end)| self.hidden(partition, end) > 0)
+            && ends.enumerate().any(|(partition, end)| self.hidden_offsets(partition, end) > 0)
     }
 }

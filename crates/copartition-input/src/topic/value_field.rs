@@ -7,7 +7,7 @@ const MOST_BYTES: usize = 4 << 20;
 
 /// Returns the text of a field such as `service.name`, if the value is a JSON object that has it. The
 /// object may follow a schema id, or be the payload of Connect's envelope.
-pub(super) fn value_field(value: &[u8], name: &str) -> Option<Vec<u8>> {
+pub(super) fn extract_value_field(value: &[u8], name: &str) -> Option<Vec<u8>> {
     let json = match value {
         _ if value.len() > MOST_BYTES => return None,
         [0, _, _, _, _, json @ ..] | json => json,
@@ -35,7 +35,7 @@ mod tests {
             (r#"{"name":"shop"}"#, None),
             ("shop", None),
         ] {
-            let found = value_field(value.as_bytes(), "service.name");
+            let found = extract_value_field(value.as_bytes(), "service.name");
             assert_eq!(found.as_deref(), expected.map(str::as_bytes), "{value}");
         }
     }

@@ -8,7 +8,7 @@ use copartition_analysis::records::{Batch, RecordSource};
 use copartition_analysis::{
     Analysis, AnalysisResult, Error, SplitKeysOptions, Status, VerifyOptions,
 };
-use copartition_input::{Fields, Purpose, detect};
+use copartition_input::{ReadOptions, ReadPurpose, detect};
 use fastrand::Rng;
 
 use super::file::File;
@@ -38,19 +38,22 @@ pub(crate) fn hints(error: &str) -> Vec<&str> {
 }
 
 fn verdicts(file: &File, options: &str, pieces: Option<Rng>) -> Result<Verdicts, Error> {
-    let mut fields =
-        Fields { partitions: Some(file.count), purpose: Purpose::Partitions, ..Fields::default() };
+    let mut fields = ReadOptions {
+        partition_count: Some(file.count),
+        purpose: ReadPurpose::KeysAndPartitions,
+        ..ReadOptions::default()
+    };
     for option in shlex::split(options).unwrap().chunks(2) {
         let value = option[1].as_str();
         match option[0].as_str() {
             "--line-format" => fields.line_format = Some(value.into()),
-            "--key-field" => fields.key = Some(value.into()),
-            "--partition-field" => fields.partition = Some(value.into()),
+            "--key-field" => fields.key_field = Some(value.into()),
+            "--partition-field" => fields.partition_field = Some(value.into()),
             "--null-token" => fields.null_token = Some(value.into()),
             flag => {
                 assert_eq!(flag, "--key-format");
                 fields.key_format = KeyFormat::named(value).unwrap();
-                fields.is_key_format_given = true;
+                fields.is_key_format_explicit = true;
             }
         }
     }

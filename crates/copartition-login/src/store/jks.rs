@@ -7,7 +7,7 @@ use der::Decode;
 use der::asn1::AnyRef;
 use sha1::{Digest, Sha1};
 
-use super::{KeyEntry, PrivateKey, Store, StoreError};
+use super::{KeyEntry, KeyStore, KeyStoreError, PrivateKey};
 
 const DIGEST_BYTES: usize = 20;
 const PRIVATE_KEY: u32 = 1;
@@ -16,27 +16,33 @@ const TRUSTED_CERTIFICATE: u32 = 2;
 const CHECKSUM_SALT: &[u8] = b"Mighty Aphrodite";
 
 /// Parses a file. Like Java, it compares the checksum only if there is a password.
-pub(super) fn parse(bytes: &[u8], password: Option<&str>) -> Result<Store, StoreError> {
+pub(super) fn parse(bytes: &[u8], password: Option<&str>) -> Result<KeyStore, KeyStoreError> {
     let mut reader = Reader { rest: bytes, version: 0 };
-    let store = reader.store().ok_or(StoreError::Damaged)?;
+    let store = reader.store().ok_or(KeyStoreError::Damaged)?;
     let (content, _) = bytes.split_at(bytes.len() - reader.rest.len());
-    let checksum = reader.bytes(DIGEST_BYTES).ok_or(StoreError::Damaged)?;
+    let checksum = reader.bytes(DIGEST_BYTES).ok_or(KeyStoreError::Damaged)?;
     match password {
-        Some(it) if digest(it, &[CHECKSUM_SALT, content]) != checksum => Err(StoreError::Password),
+        Some(it) if digest(it, &[CHECKSUM_SALT, content]) != checksum => {
+            Err(KeyStoreError::WrongPassword)
+        }
         _ => Ok(store),
     }
 }
 
 /// Decrypts a private key, which is stored as a salt, the encrypted bytes and a checksum.
-pub(super) fn decrypt(protected: &[u8], password: &str) -> Result<Vec<u8>, StoreError> {
+pub(super) fn decrypt(protected: &[u8], password: &str) -> Result<Vec<u8>, KeyStoreError> {
     let fields = Vec::<AnyRef<'_>>::from_der(protected).unwrap_or_default();
-    let [_algorithm, data] = fields.as_slice() else { return Err(StoreError::Damaged) };
-    let (salt, rest) = data.value().split_first_chunk().ok_or(StoreError::Damaged)?;
-    let (encrypted, checksum) = rest.split_last_chunk().ok_or(StoreError::Damaged)?;
+    let [_algorithm, data] = fields.as_slice() else { return Err(KeyStoreError::Damaged) };
+    let (salt, rest) = data.value().split_first_chunk().ok_or(KeyStoreError::Damaged)?;
+    let (encrypted, checksum) = rest.split_last_chunk().ok_or(KeyStoreError::Damaged)?;
     let blocks = std::iter::successors(Some(*salt), |last| Some(digest(password, &[last])));
     let key_stream = blocks.skip(1).flatten();
     let key: Vec<u8> = encrypted.iter().zip(key_stream).map(|(byte, mask)| byte ^ mask).collect();
-    if digest(password, &[&key]) == *checksum { Ok(key) } else { Err(StoreError::KeyPassword) }
+    if digest(password, &[&key]) == *checksum {
+        Ok(key)
+    } else {
+        Err(KeyStoreError::WrongKeyPassword)
+    }
 }
 
 fn digest(password: &str, parts: &[&[u8]]) -> [u8; DIGEST_BYTES] {
@@ -53,10 +59,10 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    fn store(&mut self) -> Option<Store> {
+    fn store(&mut self) -> Option<KeyStore> {
         let _magic = self.number()?;
         self.version = self.number().filter(|version| [1, 2].contains(version))?;
-        let mut store = Store::default();
+        let mut store = KeyStore::default();
         for _ in 0..self.number()? {
             let (kind, alias, _created) = (self.number()?, self.text()?, self.bytes(8)?);
             match kind {

@@ -4,14 +4,14 @@ mod jks;
 #[cfg_attr(target_family = "wasm", path = "no_pkcs12.rs")]
 mod pkcs12;
 
-use copartition_message::quoted;
+use copartition_message::shell_quote;
 
 pub(crate) use self::pkcs12::subject_and_issuer;
-use crate::{text, tls};
+use crate::{text_file, tls};
 
 /// The content of a JKS, PKCS12 or PEM file.
 #[derive(Default)]
-pub struct Store {
+pub struct KeyStore {
     /// The text of a PEM file, which needs no conversion.
     pem: Option<String>,
     /// The certificates that are marked as trusted, in DER.
@@ -35,13 +35,13 @@ enum PrivateKey {
 }
 
 /// Why a store was not read.
-pub enum StoreError {
+pub enum KeyStoreError {
     /// The file cannot be opened, or is too large. The text names it.
     Unreadable(String),
     /// The password does not match the checksum.
-    Password,
+    WrongPassword,
     /// The password of the private key does not match its checksum.
-    KeyPassword,
+    WrongKeyPassword,
     /// A truststore has nothing to trust.
     NoCertificate,
     /// The file ends early, or is no store at all.
@@ -49,37 +49,37 @@ pub enum StoreError {
     /// The store has the type JCEKS.
     Jceks,
     /// A PKCS12 file has a rare cipher or encoding, or is damaged.
-    OtherPkcs12,
+    UnsupportedPkcs12,
 }
 
-impl Store {
+impl KeyStore {
     /// Reads a file. The content tells the type, because keytool writes
     /// PKCS12 into files named `.jks` too, and Java reads either type as the other.
     ///
     /// # Errors
     ///
-    /// [`StoreError::message`] has the way out of each.
-    pub fn read(path: &str, password: Option<&str>) -> Result<Self, StoreError> {
-        let bytes = text::read(path.as_ref());
-        Self::parse(&bytes.map_err(|why| StoreError::Unreadable(why.to_string()))?, password)
+    /// [`KeyStoreError::message`] has the way out of each.
+    pub fn read(path: &str, password: Option<&str>) -> Result<Self, KeyStoreError> {
+        let bytes = text_file::read_bytes(path.as_ref());
+        Self::parse(&bytes.map_err(|why| KeyStoreError::Unreadable(why.to_string()))?, password)
     }
 
     /// Parses the content of a file.
     ///
     /// # Errors
     ///
-    /// [`StoreError::message`] has the way out of each.
-    pub fn parse(bytes: &[u8], password: Option<&str>) -> Result<Self, StoreError> {
+    /// [`KeyStoreError::message`] has the way out of each.
+    pub fn parse(bytes: &[u8], password: Option<&str>) -> Result<Self, KeyStoreError> {
         const DER_SEQUENCE: u8 = 0x30;
         let text = String::from_utf8_lossy(bytes);
         match *bytes {
             [0xfe, 0xed, 0xfe, 0xed, ..] => jks::parse(bytes, password),
-            [0xce, 0xce, 0xce, 0xce, ..] => Err(StoreError::Jceks),
+            [0xce, 0xce, 0xce, 0xce, ..] => Err(KeyStoreError::Jceks),
             _ if text.contains("-----BEGIN ") => {
                 Ok(Self { pem: Some(text.into()), ..Self::default() })
             }
             [DER_SEQUENCE, ..] => pkcs12::parse(bytes, password.unwrap_or_default()),
-            _ => Err(StoreError::Damaged),
+            _ => Err(KeyStoreError::Damaged),
         }
     }
 
@@ -93,17 +93,17 @@ impl Store {
     /// # Errors
     ///
     /// There is none. A client would then trust the system's certificates instead.
-    pub fn trusted_pem(&self) -> Result<String, StoreError> {
+    pub fn trusted_certificates_pem(&self) -> Result<String, KeyStoreError> {
         let of_keys = self.keys.iter().filter_map(|key| key.chain.first());
         let pem = self
             .pem
             .clone()
             .unwrap_or_else(|| certificates_pem(self.trusted.iter().chain(of_keys)));
-        if pem.is_empty() { Err(StoreError::NoCertificate) } else { Ok(pem) }
+        if pem.is_empty() { Err(KeyStoreError::NoCertificate) } else { Ok(pem) }
     }
 
     /// Returns the private keys of a JKS or PKCS12 file, in its order.
-    pub fn keys(&self) -> &[KeyEntry] {
+    pub fn key_entries(&self) -> &[KeyEntry] {
         &self.keys
     }
 }
@@ -119,7 +119,7 @@ impl KeyEntry {
     /// # Errors
     ///
     /// The key has another password.
-    pub fn key_pem(&self, password: Option<&str>) -> Result<String, StoreError> {
+    pub fn private_key_pem(&self, password: Option<&str>) -> Result<String, KeyStoreError> {
         let der = match &self.key {
             PrivateKey::Pkcs8(der) => der,
             PrivateKey::Protected(bytes) => &jks::decrypt(bytes, password.unwrap_or_default())?,
@@ -132,18 +132,18 @@ fn certificates_pem<'a>(certificates: impl Iterator<Item = &'a Vec<u8>>) -> Stri
     certificates.map(|der| tls::to_pem("CERTIFICATE", der)).collect()
 }
 
-impl StoreError {
+impl KeyStoreError {
     /// Says what is wrong with the file `path`, and the way out. `store` is how the names of its
     /// properties start, such as `ssl.truststore`.
     pub fn message(&self, store: &str, path: &str) -> String {
         let wanted = format!("{path}: {store}.location must be JKS, PKCS12 or PEM");
         match self {
             Self::Unreadable(why) => format!("{store}.location: {why}"),
-            Self::Password => format!(
+            Self::WrongPassword => format!(
                 "{path}: {store}.password must be the password of this store, got another or none; \
                  if it is right, the file is damaged"
             ),
-            Self::KeyPassword => format!(
+            Self::WrongKeyPassword => format!(
                 "{path}: {}.password must be the password of this store's private key, got another \
                  or none",
                 store.trim_end_matches("store")
@@ -157,24 +157,27 @@ impl StoreError {
                  base64"
             ),
             Self::Jceks => {
-                format!("{wanted}, got JCEKS; {}", conversion(store, path, "-srcstoretype JCEKS"))
+                format!(
+                    "{wanted}, got JCEKS; {}",
+                    conversion_hint(store, path, "-srcstoretype JCEKS")
+                )
             }
-            Self::OtherPkcs12 => format!(
+            Self::UnsupportedPkcs12 => format!(
                 "{wanted}, got a damaged file, another kind, or PKCS12 with a rare cipher; if Java \
                  reads it, {}",
-                conversion(store, path, "-srcstoretype PKCS12")
+                conversion_hint(store, path, "-srcstoretype PKCS12")
             ),
         }
     }
 }
 
 /// Says how to write a new store from a file. keytool reads all that Java reads, which OpenSSL does not.
-pub(crate) fn conversion(store: &str, path: &str, options: &str) -> String {
+pub(crate) fn conversion_hint(store: &str, path: &str, options: &str) -> String {
     let new = format!("{}-new.jks", store.rsplit('.').next().unwrap_or_default());
     format!(
         "`keytool -importkeystore -srckeystore {} {options} -destkeystore {new} -deststoretype JKS` \
          writes a new store: give it the same password, and set {store}.location={new}",
-        quoted(path)
+        shell_quote(path)
     )
 }
 
@@ -183,6 +186,6 @@ pub(crate) fn conversion(store: &str, path: &str, options: &str) -> String {
 pub(crate) fn import_command(path: &str, certificates: usize) -> String {
     format!(
         "`keytool -importcert -alias added-{certificates} -file ca.pem -keystore {}`",
-        quoted(path)
+        shell_quote(path)
     )
 }

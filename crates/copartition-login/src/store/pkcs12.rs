@@ -5,7 +5,7 @@ use der::{Decode, TagNumber, Tagged};
 use p12_keystore::error::Error;
 use p12_keystore::{Certificate, CertificateBag, Pkcs12Archive, Pkcs12Limits, PrivateKeyBag};
 
-use super::{KeyEntry, PrivateKey, Store, StoreError};
+use super::{KeyEntry, KeyStore, KeyStoreError, PrivateKey};
 
 /// Java accepts no longer chain in a handshake.
 const MOST_IN_CHAIN: usize = 10;
@@ -14,17 +14,18 @@ const MOST_IN_CHAIN: usize = 10;
 const SUBJECT_KEY_ID: &[u8] = &[0x55, 29, 14];
 const AUTHORITY_KEY_ID: &[u8] = &[0x55, 29, 35];
 
-pub(super) fn parse(bytes: &[u8], password: &str) -> Result<Store, StoreError> {
+pub(super) fn parse(bytes: &[u8], password: &str) -> Result<KeyStore, KeyStoreError> {
     // Java has no scrypt, and a file could ask for a gigabyte of memory with it.
     let limits = Pkcs12Limits::default().allow_scrypt(false);
     let archive = Pkcs12Archive::from_pkcs12_with_limits(bytes, password, &limits);
     let Pkcs12Archive { keys, certs, .. } = archive.map_err(|why| match why {
-        Error::MacError(_) => StoreError::Password,
-        _ => StoreError::OtherPkcs12,
+        Error::MacError(_) => KeyStoreError::WrongPassword,
+        _ => KeyStoreError::UnsupportedPkcs12,
     })?;
-    let keys = keys.into_iter().map(|key| entry(key, &certs).ok_or(StoreError::OtherPkcs12));
+    let keys =
+        keys.into_iter().map(|key| entry(key, &certs).ok_or(KeyStoreError::UnsupportedPkcs12));
     let trusted = certs.iter().filter(|bag| bag.trusted).map(|bag| bag.cert.as_der().to_vec());
-    Ok(Store { pem: None, trusted: trusted.collect(), keys: keys.collect::<Result<_, _>>()? })
+    Ok(KeyStore { pem: None, trusted: trusted.collect(), keys: keys.collect::<Result<_, _>>()? })
 }
 
 /// Finds the certificates of a key, which the file has in any order.

@@ -1,17 +1,17 @@
 //! Tokens for OAUTHBEARER from a program of the user: `--token-command`.
 
-#[cfg(unix)]
-mod guard;
 pub(crate) mod output;
 mod program;
+#[cfg(unix)]
+mod watchdog;
 
 use std::path::Path;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use copartition_message::{Error, quoted, visible};
+use copartition_message::{Error, escape_invisible, shell_quote};
 
-use self::program::Run;
+use self::program::RunningProgram;
 
 /// What a suggested command has in the place of arguments that may be secret.
 const HIDDEN: &str = "...";
@@ -30,7 +30,7 @@ pub struct TokenCommand {
     program: String,
     arguments: Vec<String>,
     timeout: Duration,
-    running: Mutex<Option<Run>>,
+    running: Mutex<Option<RunningProgram>>,
     state: Mutex<State>,
 }
 
@@ -52,7 +52,7 @@ pub struct Token {
     pub value: String,
     /// The end of its life for librdkafka, in milliseconds since 1970. librdkafka uses it only to ask
     /// again after four fifths of that life, so it is set to make that happen when the program is due.
-    pub lifetime_ms: i64,
+    pub lifetime_end_ms: i64,
 }
 
 impl TokenCommand {
@@ -68,7 +68,7 @@ impl TokenCommand {
         )?;
         let arguments: Vec<_> = words.collect();
         if program == HIDDEN || arguments.iter().any(|it| it == HIDDEN) {
-            return Err(Error::asked(
+            return Err(Error::new(
                 "--token-command must have your own arguments, got ...: a report hides them, since \
                  they may be secret",
             ));
@@ -78,12 +78,13 @@ impl TokenCommand {
 
     /// Returns the text for a report. It ends before the first argument that is no file, since that may
     /// be a secret.
-    pub fn shown(text: &str) -> String {
+    pub fn redact(text: &str) -> String {
         let words = words(text);
         let is_public = |(at, word): &(usize, &String)| {
-            Path::new(word).is_file() || *at == 0 && program::is_plain_name(word)
+            Path::new(word).is_file() || *at == 0 && program::is_safe_to_display(word)
         };
-        let public = words.iter().enumerate().take_while(is_public).map(|(_, word)| quoted(word));
+        let public =
+            words.iter().enumerate().take_while(is_public).map(|(_, word)| shell_quote(word));
         let public: Vec<_> = public.collect();
         match public.len() {
             0 => HIDDEN.into(),
@@ -98,7 +99,10 @@ impl TokenCommand {
     /// # Errors
     ///
     /// There is no valid token. The text has nothing of the program's output.
-    pub fn token(&self, is_cancelled: impl FnMut() -> bool) -> Result<Token, String> {
+    pub fn wait_for_valid_token(
+        &self,
+        is_cancelled: impl FnMut() -> bool,
+    ) -> Result<Token, String> {
         self.wait_for_token(is_cancelled, || self.failure().is_some())
     }
 
@@ -108,7 +112,7 @@ impl TokenCommand {
     /// # Errors
     ///
     /// There is no valid token yet.
-    pub fn token_soon(&self, is_cancelled: impl FnMut() -> bool) -> Result<Token, String> {
+    pub fn try_get_token(&self, is_cancelled: impl FnMut() -> bool) -> Result<Token, String> {
         self.wait_for_token(is_cancelled, || false)
     }
 
@@ -132,7 +136,7 @@ impl TokenCommand {
         }
         let (state, now) = (locked(&self.state), now_ms());
         let life = (state.due_at - now).max(LEAST_PAUSE_MS / 2) * 5 / 4 + LEAST_PAUSE_MS / 2;
-        Ok(Token { value: state.token.clone(), lifetime_ms: now + life })
+        Ok(Token { value: state.token.clone(), lifetime_end_ms: now + life })
     }
 
     /// Stops the program if it is running.
@@ -152,12 +156,12 @@ impl TokenCommand {
             // This is the reason if the token expires during the run.
             state.failure.get_or_insert_with(|| self.told("has printed no new token in time"));
             drop(state);
-            let started = Run::start(&self.program, &self.arguments);
+            let started = RunningProgram::start(&self.program, &self.arguments);
             *running = started.map_err(|why| self.store(Err(why))).ok();
         }
         let run = running.as_mut()?;
         let Some(printed) = run.poll(self.timeout).transpose() else {
-            return Some(run.started.elapsed());
+            return Some(run.started_at.elapsed());
         };
         *running = None;
         self.store(printed.and_then(|printed| output::parse(&printed, now_ms())));
@@ -177,15 +181,15 @@ impl TokenCommand {
     }
 
     fn told(&self, why: &str) -> String {
-        let is_public = Self::shown(&quoted(&self.program)) != HIDDEN;
+        let is_public = Self::redact(&shell_quote(&self.program)) != HIDDEN;
         format!(
             "--token-command: {} {why}",
-            visible(if is_public { &self.program } else { "the program" })
+            escape_invisible(if is_public { &self.program } else { "the program" })
         )
     }
 
     /// Whether the token expires within some milliseconds, and its renewal has failed so far.
-    pub fn is_running_out(&self, within_ms: i64) -> bool {
+    pub fn is_about_to_expire(&self, within_ms: i64) -> bool {
         let state = locked(&self.state);
         state.failure.is_some() && state.expires_at - now_ms() < within_ms
     }
@@ -197,7 +201,7 @@ impl TokenCommand {
     }
 
     /// Removes the token from a message, also where librdkafka has cut it off.
-    pub(crate) fn without_token(&self, message: &str) -> String {
+    pub(crate) fn redact_token(&self, message: &str) -> String {
         const SHORTEST_PART: usize = 16;
         let state = locked(&self.state);
         let mut message = message.to_string();
@@ -240,7 +244,7 @@ mod tests {
     fn renew(command: &TokenCommand) {
         locked(&command.state).due_at = 0;
         while locked(&command.state).due_at == 0 {
-            assert!(command.token(|| false).is_ok());
+            assert!(command.wait_for_valid_token(|| false).is_ok());
         }
     }
 
@@ -248,27 +252,35 @@ mod tests {
     fn a_token_is_kept_for_half_of_its_life_and_outlives_a_failing_program() {
         let expiry = now_ms() + 1_000_000;
         let mut command = command(&format!("sh -c 'echo token-$$ {expiry}'"));
-        let first = command.token(|| false).expect("a token");
-        assert!((400_000..=501_000).contains(&((first.lifetime_ms - now_ms()) * 4 / 5)));
-        assert_eq!(command.token(|| false).expect("a token").value, first.value);
+        let first = command.wait_for_valid_token(|| false).expect("a token");
+        assert!((400_000..=501_000).contains(&((first.lifetime_end_ms - now_ms()) * 4 / 5)));
+        assert_eq!(command.wait_for_valid_token(|| false).expect("a token").value, first.value);
 
         renew(&command);
-        let second = command.token(|| false).expect("a token").value;
+        let second = command.wait_for_valid_token(|| false).expect("a token").value;
         assert_ne!(second, first.value);
 
         command.program = "false".into();
         renew(&command);
-        assert_eq!(command.token(|| false).expect("a token").value, second);
-        assert!(command.is_running_out(2_000_000) && !command.is_running_out(1000));
+        assert_eq!(command.wait_for_valid_token(|| false).expect("a token").value, second);
+        assert!(command.is_about_to_expire(2_000_000) && !command.is_about_to_expire(1000));
         locked(&command.state).expires_at = 0;
-        assert!(command.token(|| false).is_err_and(|why| why.contains("false must succeed")));
+        assert!(
+            command
+                .wait_for_valid_token(|| false)
+                .is_err_and(|why| why.contains("false must succeed"))
+        );
     }
 
     #[test]
     fn a_program_that_still_runs_is_the_reason_for_a_missing_token() {
         let command = command("sleep 600");
         let is_named = || command.failure().is_some_and(|it| it.contains("sleep has printed no"));
-        assert!(command.token(is_named).is_err_and(|why| why.ends_with("was interrupted")));
+        assert!(
+            command
+                .wait_for_valid_token(is_named)
+                .is_err_and(|why| why.ends_with("was interrupted"))
+        );
     }
 
     #[test]
@@ -276,7 +288,7 @@ mod tests {
         let command = command("sleep 600");
         command.store(Ok(("old".into(), now_ms() + 1_000_000)));
         locked(&command.state).due_at = 0;
-        assert_eq!(command.token(|| false).expect("a token").value, "old");
+        assert_eq!(command.wait_for_valid_token(|| false).expect("a token").value, "old");
         let failure = locked(&command.state).failure.clone();
         assert!(failure.is_some_and(|why| why.contains("has printed no new token")));
     }
@@ -285,7 +297,7 @@ mod tests {
     fn a_client_that_cannot_wait_leaves_a_slow_program_running() {
         let command = command("sleep 600");
         assert!(
-            command.token_soon(|| false).is_err_and(|why| why.contains("no new token in time"))
+            command.try_get_token(|| false).is_err_and(|why| why.contains("no new token in time"))
         );
         assert!(locked(&command.running).is_some());
     }
@@ -299,7 +311,7 @@ mod tests {
                 libc::sigfillset(all.as_mut_ptr());
                 libc::pthread_sigmask(libc::SIG_SETMASK, all.as_ptr(), std::ptr::null_mut());
             }
-            command("sh -c 'kill $$'").token(|| false)
+            command("sh -c 'kill $$'").wait_for_valid_token(|| false)
         });
         let ran = as_librdkafka.join().expect("the thread ends");
         assert!(ran.is_err_and(|why| why.contains("SIGTERM")));
@@ -308,15 +320,15 @@ mod tests {
     #[test]
     fn no_shell_reads_the_arguments() {
         let command = command("echo '$HOME;*' 99999999999");
-        assert_eq!(command.token(|| false).expect("a token").value, "$HOME;*");
+        assert_eq!(command.wait_for_valid_token(|| false).expect("a token").value, "$HOME;*");
     }
 
     #[test]
     fn a_token_that_a_broker_repeats_is_removed() {
         let command = command("echo 0123456789abcdefghijklmnop 99999999999");
-        assert!(command.token(|| false).is_ok());
-        assert_eq!(command.without_token("bad: 0123456789abcdefghi"), "bad: (the token)");
-        assert_eq!(command.without_token("refused"), "refused");
+        assert!(command.wait_for_valid_token(|| false).is_ok());
+        assert_eq!(command.redact_token("bad: 0123456789abcdefghi"), "bad: (the token)");
+        assert_eq!(command.redact_token("refused"), "refused");
     }
 
     #[test]
@@ -327,7 +339,7 @@ mod tests {
             ("SECRET=a ./token", "..."),
             ("echo 'a", "..."),
         ] {
-            assert_eq!(TokenCommand::shown(text), shown);
+            assert_eq!(TokenCommand::redact(text), shown);
             assert_eq!(TokenCommand::new(shown, Duration::MAX).is_ok(), shown == text);
         }
     }

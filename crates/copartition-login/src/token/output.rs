@@ -12,7 +12,7 @@ const MOST_SECONDS: f64 = 1e11;
 /// with the program's name.
 pub fn parse(printed: &[u8], now_ms: i64) -> Result<(String, i64), String> {
     let refused = |got: &str| format!("{WANTED}, got {got}");
-    let text = crate::text::decoded(printed);
+    let text = crate::text_file::decode(printed);
     let words: Vec<_> = text.split_ascii_whitespace().collect();
     let (token, expiry) = match *words {
         [] => return Err(refused("nothing")),

@@ -13,23 +13,23 @@ const TRY_IT: &str = "run it yourself to see its messages";
 /// A program that has been started. Dropping it stops the program.
 ///
 /// Each error continues a sentence that starts with the program's name.
-pub(super) struct Run {
+pub(super) struct RunningProgram {
     child: Child,
     has_ended: bool,
-    pub(super) started: Instant,
+    pub(super) started_at: Instant,
     receiver: mpsc::Receiver<Vec<u8>>,
     printed: Option<Vec<u8>>,
     #[cfg(unix)]
-    _guard: Option<super::guard::Guard>,
+    _guard: Option<super::watchdog::Watchdog>,
 }
 
-impl Run {
+impl RunningProgram {
     pub(super) fn start(program: &str, arguments: &[String]) -> Result<Self, String> {
         let mut command = Command::new(program);
         // Its own messages are not shown, since a trace or a log may have the token.
         command.args(arguments).stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null());
         #[cfg(unix)]
-        let _guard = super::guard::Guard::prepare(&mut command);
+        let _guard = super::watchdog::Watchdog::prepare(&mut command);
         let mut child = command.spawn().map_err(|why| {
             let way_out = match Path::new(program).is_file() {
                 true => "a script needs a path such as ./NAME, a first line with #!, and chmod +x",
@@ -48,7 +48,7 @@ impl Run {
         Ok(Self {
             child,
             has_ended: false,
-            started: Instant::now(),
+            started_at: Instant::now(),
             receiver,
             printed: None,
             #[cfg(unix)]
@@ -74,7 +74,7 @@ impl Run {
                 };
             }
         }
-        if self.started.elapsed() > timeout {
+        if self.started_at.elapsed() > timeout {
             let seconds = timeout.as_secs();
             return Err(format!(
                 "must end within {seconds} s, with all that it starts, and was stopped; {TRY_IT}, or raise --timeout"
@@ -84,7 +84,7 @@ impl Run {
     }
 }
 
-impl Drop for Run {
+impl Drop for RunningProgram {
     fn drop(&mut self) {
         if self.has_ended {
             return;
@@ -102,7 +102,7 @@ impl Drop for Run {
 }
 
 /// Whether a word can be shown as a program's name. By mistake, it may be `NAME=SECRET` or the token itself.
-pub(super) fn is_plain_name(word: &str) -> bool {
+pub(super) fn is_safe_to_display(word: &str) -> bool {
     const LONGEST_NAME: usize = 32;
     !word.contains('=') && word.split(['/', '\\']).all(|name| name.len() <= LONGEST_NAME)
 }

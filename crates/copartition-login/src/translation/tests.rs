@@ -7,7 +7,7 @@ fn file(text: &str) -> Properties {
 }
 
 fn told(properties: &Properties) -> Result<Vec<(String, String)>, String> {
-    let settings = properties.for_librdkafka().map_err(|why| why.to_string())?.settings;
+    let settings = properties.to_librdkafka_config().map_err(|why| why.to_string())?.settings;
     Ok(settings.into_iter().map(|setting| (setting.name, setting.value)).collect())
 }
 

@@ -352,6 +352,6 @@ fn read_key_set(
 
 impl From<copartition_analysis::Error> for Failure {
     fn from(error: copartition_analysis::Error) -> Self {
-        Self::Range(copartition_analysis::Error::ID, error.in_camel_case().to_string())
+        Self::Range(copartition_analysis::Error::ID, error.with_camel_case_options().to_string())
     }
 }

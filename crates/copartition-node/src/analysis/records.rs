@@ -194,7 +194,9 @@ impl Columns<'_> {
         ];
         let keys = self.keys.length;
         match others.into_iter().flatten().find(|other| other.length != keys) {
-            Some(other) => Err(analysis::Error::lengths(&other.name, keys, other.length).into()),
+            Some(other) => {
+                Err(analysis::Error::length_mismatch(&other.name, keys, other.length).into())
+            }
             None => Ok(()),
         }
     }

@@ -149,7 +149,10 @@ impl Open {
         for column in others.into_iter().flatten() {
             if column.next(py)?.is_some() {
                 let got = column.length_or_more_than(keys);
-                return Err(raise_input(py, &analysis::Error::lengths(&column.name, keys, got)));
+                return Err(raise_input(
+                    py,
+                    &analysis::Error::length_mismatch(&column.name, keys, got),
+                ));
             }
         }
         Ok(())
@@ -219,7 +222,10 @@ impl Row<'_> {
             Some(value) => Ok(Some(value).filter(|value| !value.is_none())),
             None => {
                 let keys = self.keys.length_or_more_than(self.index);
-                Err(raise_input(py, &analysis::Error::lengths(&column.name, keys, self.index)))
+                Err(raise_input(
+                    py,
+                    &analysis::Error::length_mismatch(&column.name, keys, self.index),
+                ))
             }
         }
     }

@@ -39,8 +39,8 @@ impl Login {
                 let command = TokenCommand::new(text, Duration::from_secs(timeout))?;
                 properties.set_token_command(Arc::new(command))?;
             }
-            let given_names = properties.given().iter().map(|it| it.name.clone()).collect();
-            let config = properties.for_librdkafka();
+            let given_names = properties.entries().iter().map(|it| it.name.clone()).collect();
+            let config = properties.to_librdkafka_config();
             config.map(|config| Self { config, given_names, is_closed: false.into() })
         };
         read().map_err(|why| raise_input(py, &why))
@@ -49,7 +49,7 @@ impl Login {
     /// Returns each name and value, whether it is from a file, and whether it is essential.
     fn settings(&self) -> Vec<(&str, &str, bool, bool)> {
         let settings = self.config.settings.iter();
-        settings.map(|it| (&*it.name, &*it.value, it.in_file, it.is_essential())).collect()
+        settings.map(|it| (&*it.name, &*it.value, it.is_from_file, it.is_essential())).collect()
     }
 
     /// Returns a valid token. This is the `oauth_cb` of confluent-kafka.
@@ -61,9 +61,14 @@ impl Login {
         let command = self.config.token_command.as_ref();
         let command = command.ok_or_else(|| raise_input(py, &"there is no --token-command"))?;
         // This runs on a thread that sees no Ctrl-C, and a client that closes waits for it.
-        let token = py.detach(|| command.token_soon(|| self.is_closed.load(Ordering::Relaxed)));
+        let token = py.detach(|| command.try_get_token(|| self.is_closed.load(Ordering::Relaxed)));
         let token = token.map_err(|why| raise_input(py, &why))?;
-        Ok((token.value, token.lifetime_ms as f64 / 1000.0, "", self.config.extensions().collect()))
+        Ok((
+            token.value,
+            token.lifetime_end_ms as f64 / 1000.0,
+            "",
+            self.config.sasl_extensions().collect(),
+        ))
     }
 
     /// Runs the token's program if it is due, and waits for a valid token or a signal.
@@ -74,7 +79,7 @@ impl Login {
             signals = Python::attach(|py| py.check_signals());
             signals.is_err()
         };
-        let token = py.detach(|| command.token(is_cancelled));
+        let token = py.detach(|| command.wait_for_valid_token(is_cancelled));
         signals?;
         token.map(drop).map_err(|why| raise_input(py, &why))
     }
@@ -86,12 +91,12 @@ impl Login {
 
     /// Returns whether the token expires so soon, and its renewal has failed so far.
     fn is_running_out(&self, within_ms: i64) -> bool {
-        self.config.token_command.as_ref().is_some_and(|it| it.is_running_out(within_ms))
+        self.config.token_command.as_ref().is_some_and(|it| it.is_about_to_expire(within_ms))
     }
 
     /// Returns a message of librdkafka with the way out, and without the token.
     fn explained(&self, why: &str) -> String {
-        self.config.explained(why)
+        self.config.explain_error(why)
     }
 
     /// Stops the token's program, for which a client would wait when it is destroyed.

@@ -311,7 +311,7 @@ fn count(number: &Bound<'_, PyAny>, what: &str) -> PyResult<usize> {
 
 /// Milliseconds since 1970, text, or Python's own `datetime`.
 fn time(time: &Bound<'_, PyAny>, what: &str) -> PyResult<i64> {
-    let refused = |why: String| raise_input(time.py(), &analysis::Error::asked(why));
+    let refused = |why: String| raise_input(time.py(), &analysis::Error::new(why));
     if let Ok(text) = time.cast::<PyString>() {
         return analysis::parse_timestamp_or_age(text.to_str()?)
             .map_err(|why| raise_input(time.py(), &why));

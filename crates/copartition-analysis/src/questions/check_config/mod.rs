@@ -33,7 +33,7 @@ use crate::answer::SCHEMA_VERSION;
 use crate::clients::find_matching_settings;
 use crate::defaults;
 use crate::deprecated;
-use crate::limits::MOST_SETTINGS;
+use crate::limits::MAX_SETTINGS;
 
 /// What a client's configuration does to the partitions of its records.
 #[derive(Clone, Debug, Serialize)]
@@ -214,7 +214,7 @@ impl CheckConfigOptions {
     /// # Errors
     ///
     /// `unknown_client`, a version that is not known, `unknown_partitioner`, and more than
-    /// [`MOST_SETTINGS`].
+    /// [`MAX_SETTINGS`].
     ///
     /// ```
     /// use copartition_analysis::{CheckConfigOptions, Effect};
@@ -242,8 +242,8 @@ impl CheckConfigOptions {
         file: &[FileSetting],
     ) -> Result<CheckedConfig, Error> {
         let count = file.len() + self.settings.len();
-        if count > MOST_SETTINGS {
-            return Err(Error::key_range("the number of settings", 0, MOST_SETTINGS, count));
+        if count > MAX_SETTINGS {
+            return Err(Error::key_range("the number of settings", 0, MAX_SETTINGS, count));
         }
         let (given, entries) = (ClientConfig::new(client)?, Entries::new(file, &self.settings));
         let scopes = Scopes::new(&given, &entries)?;

@@ -9,7 +9,7 @@ use crate::clients::{
     add_declarations, add_snippets, describe_policy, format_for_pasting, format_since_version,
     partition_key_condition,
 };
-use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, quoted};
+use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, shell_quote};
 use crate::status::Status;
 
 impl CheckedConfig {
@@ -91,7 +91,7 @@ impl CheckedConfig {
     fn suggest_plan(&self, report: &mut Report, other: &str) {
         let own = self.partitioner.and_then(Partitioner::find);
         if let Some(own) = own.filter(|own| own.rule().is_some()) {
-            let [own, other] = [own.name(), other].map(quoted);
+            let [own, other] = [own.name(), other].map(shell_quote);
             let command = format!("plan -n PARTITIONS -P {own} --to-partitioner {other}");
             report.add_next_step("old records do not move: what that means for a topic", command);
         }
@@ -186,7 +186,7 @@ impl AnalysisResult for CheckedConfig {
             // This partitioner hashes a part of the key, and the probe keys have no parts.
             Some(name) => report.add_next_step(
                 "to prove what really runs, check the service's new records",
-                format!("verify -P {} -b BROKERS -t TOPIC --since 1h", quoted(name)),
+                format!("verify -P {} -b BROKERS -t TOPIC --since 1h", shell_quote(name)),
             ),
             None => report.add_next_step(
                 "to prove what really runs, send these keys with the service, then run copartition \

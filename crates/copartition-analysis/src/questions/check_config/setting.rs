@@ -8,7 +8,7 @@ use copartition::Client;
 use super::file_setting::SettingValue;
 use super::quotes::Quotes;
 use super::suspicion::words;
-use crate::secret::may_be_base64;
+use crate::secret::may_be_base64_fragment;
 
 /// Stands for the name of a setting that may be a password.
 const NOT_SHOWN: &str = "(not shown)";
@@ -152,7 +152,9 @@ impl<'a> Setting<'a> {
         match self.file_names {
             Some([_, ""]) => NOT_SHOWN,
             Some([_, public]) => public,
-            None if self.value.is_some_and(|value| may_be_base64(self.name, value)) => NOT_SHOWN,
+            None if self.value.is_some_and(|value| may_be_base64_fragment(self.name, value)) => {
+                NOT_SHOWN
+            }
             None => self.shown(),
         }
     }

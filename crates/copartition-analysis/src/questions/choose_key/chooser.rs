@@ -23,11 +23,11 @@ use crate::records::{Batch, RecordSource};
 /// ```
 /// use copartition::PartitionCount;
 /// use copartition_analysis::{Analysis, ChooseKeyOptions, KeyVerdict};
-/// use copartition_input::{Fields, InputFormat, KeyField, open};
+/// use copartition_input::{ReadOptions, InputFormat, KeyField, open};
 ///
 /// let rows: String = (0..6000).map(|row| format!("user-{},{row}\n", row % 600)).collect();
 /// let events = Box::new(std::io::Cursor::new(format!("user,event\n{rows}")));
-/// let fields = Fields { key: Some(KeyField::Event), ..Fields::default() };
+/// let fields = ReadOptions { key_field: Some(KeyField::AllFields), ..ReadOptions::default() };
 /// let partitions = PartitionCount::new(6);
 /// let mut choose = ChooseKeyOptions { partitions, ..Default::default() }.start()?;
 /// choose.read_source(open(InputFormat::Csv, "events.csv", events, &fields)?.as_mut())?;
@@ -107,11 +107,11 @@ impl ChooseKeyOptions {
     pub fn start(self) -> Result<ChooseKeyAnalysis, Error> {
         let by = defaults::partitioner_or_default(None)?;
         let default = PartitionCount::try_from(i64::from(defaults::CHOOSE_KEY_PARTITIONS));
-        let count = self.partitions.map_or(default, Ok).map_err(Error::asked)?;
+        let count = self.partitions.map_or(default, Ok).map_err(Error::new)?;
         if count.get() > Self::MAX_PARTITIONS {
             let (most, got) = (Self::MAX_PARTITIONS, count.get());
             let why = format_args!("a key must be chosen for at most {most} partitions, got {got}");
-            return Err(Error::asked(why));
+            return Err(Error::new(why));
         }
         Ok(ChooseKeyAnalysis {
             options: self,
@@ -196,7 +196,10 @@ impl ChooseKeyAnalysis {
     fn field(&self, name: &str) -> Result<usize, Error> {
         self.names.column(name).ok_or_else(|| {
             let got = self.names.all().join(", ");
-            Error::of(&self.source, Error::got(format_args!("there must be a field {name}"), got))
+            Error::in_source(
+                &self.source,
+                Error::invalid_value(format_args!("there must be a field {name}"), got),
+            )
         })
     }
 

@@ -4,7 +4,7 @@ use super::redaction::is_hidden;
 use super::result::{KeyChoice, KeyVerdict, PossibleKey};
 use super::value_shapes::MadeFrom;
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
-use crate::report::{Report, Severity, TableColumn, TableRow, format_percent, quoted_option};
+use crate::report::{Report, Severity, TableColumn, TableRow, format_percent, shell_quote_option};
 use crate::status::Status;
 
 /// With fewer records a key cannot be judged.
@@ -161,7 +161,8 @@ impl KeyChoice {
         } else {
             let fields =
                 best.fields.iter().map(|field| if is_hidden(field) { "NAME" } else { field });
-            let fields = fields.map(|field| format!(" {}", quoted_option("--key-field", field)));
+            let fields =
+                fields.map(|field| format!(" {}", shell_quote_option("--key-field", field)));
             let command = format!("spread{}", fields.collect::<String>());
             report.add_next_step("the load of each partition with this key", command);
         }
@@ -170,7 +171,7 @@ impl KeyChoice {
             let what = format!("if {count} is the number of records that a row stands for");
             report.add_next_step(
                 what,
-                format!("choose-key {}", quoted_option("--weight-field", &count)),
+                format!("choose-key {}", shell_quote_option("--weight-field", &count)),
             );
         }
     }

@@ -15,7 +15,7 @@ use crate::forms::DAMAGED_KEYS_HINT;
 use crate::health::FindingKind::{self, *};
 use crate::inference::{Verdict, describe_possible_key_part, partitioner_name_for_rule};
 use crate::questions::identify::partition_count_hint;
-use crate::report::{format_time, quoted};
+use crate::report::{format_time, shell_quote};
 
 /// The findings that say that partitions were added.
 pub(super) const GROWN: &[FindingKind] =
@@ -249,7 +249,7 @@ impl Pair<'_> {
             Verdict::RoundRobin | Verdict::KeysIgnored | Verdict::Constant => format!(
                 "the producers of {name} ignore the key: set a partitioner that uses it \
                  (copartition settings CLIENT --like {}), and do not choose the partition in your code",
-                quoted(like)
+                shell_quote(like)
             ),
             Verdict::OtherBytes => format!(
                 "the producers of {name} must compute the partition from the key bytes that they \
@@ -262,7 +262,7 @@ impl Pair<'_> {
                 "the producers of {name} compute the partition in another way: {}. At the switch, make \
                  them match {like} (copartition settings CLIENT --like {})",
                 copy(name, like),
-                quoted(like)
+                shell_quote(like)
             ),
             Verdict::None => format!(
                 "find out how the producers of {name} choose the partition, perhaps in their own code. \

@@ -54,7 +54,7 @@ impl CompareOptions {
     /// Fewer than two topics.
     pub fn run(&self, topics: &[TopicToCompare]) -> Result<Compared, Error> {
         if let got @ ..2 = topics.len() {
-            return Err(Error::asked(format_args!("topics must be at least 2, got {got}")));
+            return Err(Error::new(format_args!("topics must be at least 2, got {got}")));
         }
         Ok(compare(topics, &self.key_display, self.top.unwrap_or(defaults::TOP)))
     }

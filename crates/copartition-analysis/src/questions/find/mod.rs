@@ -48,7 +48,7 @@ impl FindOptions {
         };
         let placed_on = match input {
             RuleInput::Missing if !self.all_partitions => {
-                return Err(Error::asked(format_args!(
+                return Err(Error::new(format_args!(
                     "cannot tell: {} hashes {}, not the record's key. Add --all-partitions",
                     by.name(),
                     describe_hashed_input(by)
@@ -56,10 +56,10 @@ impl FindOptions {
                 .with_kind(ErrorKind::CannotTell));
             }
             RuleInput::Missing | RuleInput::Unassigned => None,
-            input => by.partition(input.bytes(), n).map_err(Error::asked)?,
+            input => by.partition(input.bytes(), n).map_err(Error::new)?,
         };
         if placed_on.is_none() && !self.all_partitions {
-            return Err(Error::asked(format_args!(
+            return Err(Error::new(format_args!(
                 "with {} the client chooses a partition when it sends such a record: add \
                  --all-partitions",
                 resolved.partitioner.name()
@@ -140,7 +140,7 @@ impl Find {
                     continue;
                 }
                 let partition = record.partition.ok_or_else(|| {
-                    Error::no_partition().with_place(&source.location(record.line))
+                    Error::missing_partition().with_context(&source.location(record.line))
                 })?;
                 self.add_record(partition, &record, version);
             }

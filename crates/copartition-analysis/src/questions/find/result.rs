@@ -14,16 +14,16 @@ use crate::observed::KeyOccurrence;
 ///
 /// ```
 /// use copartition::PartitionCount;
-/// use copartition_input::{Fields, InputFormat, open};
+/// use copartition_input::{ReadOptions, InputFormat, open};
 /// use copartition_analysis::{Error, FindOptions};
 ///
 /// let n = PartitionCount::try_from(8)?;
 /// let mut find = FindOptions::default().start(Some(b"user-1"), n)?;
 /// assert_eq!(find.placed_on, Some(4));
-/// let fields = Fields {
-///     key: Some("key".into()),
-///     partition: Some("partition".into()),
-///     ..Fields::default()
+/// let fields = ReadOptions {
+///     key_field: Some("key".into()),
+///     partition_field: Some("partition".into()),
+///     ..ReadOptions::default()
 /// };
 /// let csv = Box::new(&b"key,partition\nuser-1,2\nuser-2,3\n"[..]);
 /// find.read_source(open(InputFormat::Csv, "orders.csv", csv, &fields)?.as_mut(), |_| Ok::<(), Error>(()))?;

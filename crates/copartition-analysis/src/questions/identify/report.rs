@@ -19,8 +19,8 @@ use crate::inference::{
 use crate::key::HashedForm;
 use crate::report::{
     MAX_SHOWN_PARTITIONS, Report, ReportBlock, Severity, StackedBarChart, Table, TableColumn,
-    TableRow, add_partition_chart, format_optional_number, format_percent, format_time, quoted,
-    truncate_for_display,
+    TableRow, add_partition_chart, format_optional_number, format_percent, format_time,
+    shell_quote, truncate_for_display,
 };
 use crate::status::Status;
 
@@ -96,7 +96,7 @@ impl AnalysisResult for Identified {
                               added, the next record of a key may go to another partition than those before";
                 report.add_facts(asked.into_iter().chain([("effect", effect.into())]));
                 if let Some(by) = self.partitioner.filter(|_| health.has_finding(FindingKind::GrownAndIdle)) {
-                    report.add_next_step("if partitions were added: the steps that move the old records", format!("verify -P {}", quoted(by)));
+                    report.add_next_step("if partitions were added: the steps that move the old records", format!("verify -P {}", shell_quote(by)));
                 }
             }
             _ => {}
@@ -396,7 +396,7 @@ impl Identified {
                 "to check records with each partition count that the topic had",
                 format!(
                     "verify -P {} --history {}",
-                    quoted(by),
+                    shell_quote(by),
                     format_history_argument(&counts, inference)
                 ),
             );
@@ -408,7 +408,7 @@ impl Identified {
         if let Some(header) = self.header_of_a_service().filter(|_| is_sought) {
             report.add_next_step(
                 "which service it is, by a header of its records",
-                format!("identify --by header:{}", quoted(header)),
+                format!("identify --by header:{}", shell_quote(header)),
             );
         }
         let is_advised = self.partitioner == Some(defaults::PARTITIONER)

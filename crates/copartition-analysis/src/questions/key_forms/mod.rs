@@ -79,7 +79,7 @@ impl KeyOptions {
             && end < start
         {
             let why = format_args!("window end must not be before the start {start}, got {end}");
-            return Err(Error::asked(why));
+            return Err(Error::new(why));
         }
         let resolved = defaults::partitioner_or_default(self.partitioner)?;
         Ok(KeyQuery {

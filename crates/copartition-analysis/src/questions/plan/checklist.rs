@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::Partitioning;
 use crate::advice::{TopicMigration, in_place_steps};
 use crate::deprecated::HasDeprecatedForm;
-use crate::report::{Instruction, SuggestedCommand, quoted};
+use crate::report::{Instruction, SuggestedCommand, shell_quote};
 
 /// What to do for one kind of topic.
 #[derive(Clone, Debug, Serialize)]
@@ -76,7 +76,7 @@ fn new_topic(from: Partitioning, to: Partitioning, is_compacted: Option<bool>) -
             ),
         ],
         producer_changes: vec![match_partitioner(from, to)],
-        final_check: format!("verify -P {}", quoted(partitioner)),
+        final_check: format!("verify -P {}", shell_quote(partitioner)),
         ..TopicMigration::default()
     };
     topic_move.steps()
@@ -110,7 +110,7 @@ fn match_partitioner(from: Partitioning, to: Partitioning) -> Instruction {
         Some(client) if !from.has_the_rule_of(to) => client.full_name(),
         _ => "CLIENT".into(),
     };
-    let like = quoted(to.partitioner().name());
+    let like = shell_quote(to.partitioner().name());
     Instruction::new(format!("Make all producers match {like}, also idle jobs."))
         .with_command(SuggestedCommand::WithoutInput(format!("settings {client} --like {like}")))
 }

@@ -127,10 +127,10 @@ impl MoveCounter {
                 for side in [self.from, self.to].into_iter().filter(Partitioning::has_another_input)
                 {
                     place_record(side.partitioner(), record.key, side.partition_count)
-                        .map_err(|why| why.with_place(&source.location(record.line)))?;
+                        .map_err(|why| why.with_context(&source.location(record.line)))?;
                 }
                 self.add_record(&record)
-                    .map_err(|why| Error::of(&source.location(record.line), why))?;
+                    .map_err(|why| Error::in_source(&source.location(record.line), why))?;
             }
         }
         Ok(())
@@ -219,7 +219,7 @@ impl MoveCounter {
             }
         }
         let why = evidence.inconclusive_reason(by);
-        why.map_or(Ok(()), |why| Err(Error::asked(why).with_kind(ErrorKind::CannotTell)))
+        why.map_or(Ok(()), |why| Err(Error::new(why).with_kind(ErrorKind::CannotTell)))
     }
 
     fn place(&self, side: Partitioning, key: &[u8]) -> Placement {

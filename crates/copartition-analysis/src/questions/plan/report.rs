@@ -10,7 +10,8 @@ use crate::inference::UNNAMED_FORMULA_HINT;
 use crate::order;
 use crate::report::{
     MAX_SHOWN_KEYS, MAX_SHOWN_PARTITIONS, PartitionFlow, Report, ReportBlock, Severity,
-    TableColumn, TableRow, format_optional_number, format_percent, quoted, truncate_for_display,
+    TableColumn, TableRow, format_optional_number, format_percent, shell_quote,
+    truncate_for_display,
 };
 use crate::status::Status;
 
@@ -42,13 +43,13 @@ impl AnalysisResult for Plan {
                 let mut change = String::new();
                 // A topic tells by itself who wrote it.
                 if from.partitioner != defaults::PARTITIONER {
-                    change += &format!(" -P {}", quoted(from.partitioner));
+                    change += &format!(" -P {}", shell_quote(from.partitioner));
                 }
                 if from.partitions != to.partitions {
                     change += &format!(" --to {}", to.partitions);
                 }
                 if from.partitioner != to.partitioner {
-                    change += &format!(" --to-partitioner {}", quoted(to.partitioner));
+                    change += &format!(" --to-partitioner {}", shell_quote(to.partitioner));
                 }
                 report.add_next_step(
                     "which keys of a topic move",

@@ -21,7 +21,7 @@ use crate::key::KeyDisplay;
 use crate::limits::SCAN_KEY_MEMORY;
 use crate::questions::identify::IdentifyOptions;
 use crate::records::RecordSource;
-use crate::report::quoted_option;
+use crate::report::shell_quote_option;
 
 /// Asks which topics of a cluster have a problem.
 #[derive(Clone, Debug, Default)]
@@ -51,7 +51,7 @@ impl ScanOptions {
 
     /// The command that asks about these topics.
     fn command(&self, question: &str, topics: &[&str]) -> String {
-        let topics = topics.iter().map(|topic| quoted_option("-t", topic));
+        let topics = topics.iter().map(|topic| shell_quote_option("-t", topic));
         let words = ["copartition", question, &self.cli_arguments].map(String::from);
         let words = words.into_iter().filter(|word| !word.is_empty()).chain(topics);
         words.collect::<Vec<_>>().join(" ")
@@ -77,7 +77,7 @@ impl ScanAnalysis {
 
     fn judge(&mut self, source: &mut impl SampledSource) -> Result<(), Error> {
         let count = source.info().partition_count;
-        let count = count.ok_or_else(|| Error::asked("the partition count is not known"))?;
+        let count = count.ok_or_else(|| Error::new("the partition count is not known"))?;
         let options =
             IdentifyOptions { key_display: self.options.key_display, ..IdentifyOptions::default() };
         let mut analysis = options.start(count)?;

@@ -16,13 +16,13 @@ use crate::records::{
 ///
 /// ```
 /// use copartition::{PartitionCount, resolve};
-/// use copartition_input::{Fields, InputFormat, open};
+/// use copartition_input::{ReadOptions, InputFormat, open};
 /// use copartition_analysis::{RecordCounter, SimulatedAssigner};
 ///
 /// let (java, n) = (resolve("java")?, PartitionCount::try_from(6)?);
 /// let mut counter = RecordCounter::new(&java, n, SimulatedAssigner::Apart, 0)?;
 /// let keys = Box::new(&b"user-1\nuser-2\nuser-3\nuser-1\n"[..]);
-/// let mut lines = open(InputFormat::Lines, "keys.txt", keys, &Fields::default())?;
+/// let mut lines = open(InputFormat::Lines, "keys.txt", keys, &ReadOptions::default())?;
 /// counter.read_source(lines.as_mut())?;
 ///
 /// let counts = counter.to_result();
@@ -61,7 +61,7 @@ impl RecordCounter {
         seed: u64,
     ) -> Result<Self, Error> {
         if count.get() > MAX_COUNTED_PARTITIONS {
-            return Err(Error::asked(format_args!(
+            return Err(Error::new(format_args!(
                 "a spread must be over at most {MAX_COUNTED_PARTITIONS} partitions, got {}",
                 count.get()
             )));

@@ -6,7 +6,7 @@ use super::SimulatedAssigner;
 use super::key_health::LEAST_RECORDS;
 use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 use crate::deprecated;
-use crate::report::{Report, Severity, add_partition_chart, format_percent, quoted};
+use crate::report::{Report, Severity, add_partition_chart, format_percent, shell_quote};
 use crate::status::Status;
 
 /// How many records each partition has, without data about keys. `spread --counts-only` prints this
@@ -244,7 +244,7 @@ impl AnalysisResult for SpreadCounts {
         let mut report = self.totals.report(name, &records, true);
         add_partition_chart(&mut report, &records, self.totals.partitions.into());
         if report.severity() == Severity::Notice {
-            let command = format!("spread -P {}", quoted(self.totals.partitioner));
+            let command = format!("spread -P {}", shell_quote(self.totals.partitioner));
             report.add_next_step("why, and which keys are hot", command);
         }
         report.start_details();

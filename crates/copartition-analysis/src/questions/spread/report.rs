@@ -10,7 +10,7 @@ use super::{skew_cause, statistics};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::report::{
     Bar, BarChart, CheckItem, MAX_SHOWN_KEYS, MAX_SHOWN_PARTITIONS, Report, ReportBlock, Severity,
-    TableColumn, TableRow, add_partition_chart, format_partitions, format_percent, quoted,
+    TableColumn, TableRow, add_partition_chart, format_partitions, format_percent, shell_quote,
     truncate_chars,
 };
 use crate::status::Status;
@@ -127,7 +127,7 @@ impl Spread {
         let is_on_one = totals.max == totals.placed_records;
         if totals.placed_records == 0 && totals.null_key_records > 0 {
             let command =
-                format!("spread -P {} --unassigned sticky:100", quoted(totals.partitioner));
+                format!("spread -P {} --unassigned sticky:100", shell_quote(totals.partitioner));
             report.add_next_step(
                 "how null keys spread if a client sends batches of 100 records",
                 command,

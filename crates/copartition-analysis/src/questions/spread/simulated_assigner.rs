@@ -63,7 +63,7 @@ impl SimulatedAssigner {
     ///
     /// A text that names no assigner, and a number that is out of range.
     pub fn parse_option(name: &str, text: &str) -> Result<Self, Error> {
-        text.parse().map_err(|why| Error::asked(format_args!("{name}: {why}, got {text:?}")))
+        text.parse().map_err(|why| Error::new(format_args!("{name}: {why}, got {text:?}")))
     }
 }
 

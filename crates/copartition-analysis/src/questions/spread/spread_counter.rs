@@ -38,13 +38,13 @@ const KEYS_PER_LOOKUP: usize = 64;
 ///
 /// ```
 /// use copartition::{PartitionCount, resolve};
-/// use copartition_input::{Fields, InputFormat, open};
+/// use copartition_input::{ReadOptions, InputFormat, open};
 /// use copartition_analysis::{KeyDisplay, SimulatedAssigner, SpreadCounter};
 ///
 /// let (java, n) = (resolve("java")?, PartitionCount::try_from(6)?);
 /// let mut counter = SpreadCounter::new(&java, n, SimulatedAssigner::Apart, 0)?;
 /// let keys = Box::new(&b"user-1\nuser-2\nuser-3\nuser-1\n"[..]);
-/// let mut lines = open(InputFormat::Lines, "keys.txt", keys, &Fields::default())?;
+/// let mut lines = open(InputFormat::Lines, "keys.txt", keys, &ReadOptions::default())?;
 /// counter.read_source(lines.as_mut())?;
 ///
 /// let spread = counter.to_result(1, &KeyDisplay::default());

@@ -35,14 +35,14 @@ use crate::records::{
 ///
 /// ```
 /// use copartition::PartitionCount;
-/// use copartition_input::{Fields, InputFormat, open};
+/// use copartition_input::{ReadOptions, InputFormat, open};
 /// use copartition_analysis::{Analysis, VerifyOptions};
 ///
 /// let mut verify = VerifyOptions::default().start(PartitionCount::try_from(6)?)?;
-/// let fields = Fields {
-///     key: Some("key".into()),
-///     partition: Some("partition".into()),
-///     ..Fields::default()
+/// let fields = ReadOptions {
+///     key_field: Some("key".into()),
+///     partition_field: Some("partition".into()),
+///     ..ReadOptions::default()
 /// };
 /// let csv = Box::new(&b"key,partition\nuser-1,2\nuser-3,0\n"[..]);
 /// let mut source = open(InputFormat::Csv, "orders.csv", csv, &fields)?;
@@ -187,13 +187,13 @@ impl VerifyAnalysis {
         if self.options.only_keys.as_ref().is_some_and(of_others) {
             return Ok(());
         }
-        let partition = record.partition.ok_or_else(Error::no_partition)?;
+        let partition = record.partition.ok_or_else(Error::missing_partition)?;
         let most = self.history.iter().map(|era| era.partition_count.get()).max().unwrap_or(0);
         if let Some(why) = partition_range_error(partition, most) {
-            return Err(Error::asked(why));
+            return Err(Error::new(why));
         }
         self.totals.records =
-            checked_add_records(self.totals.records, record.weight).map_err(Error::asked)?;
+            checked_add_records(self.totals.records, record.weight).map_err(Error::new)?;
         self.totals.null_key_records += if record.key.is_none() { record.weight } else { 0 };
         if let Some(key) = record.key.filter(|_| !self.votes.is_decided()) {
             let (by, eras) =
@@ -357,7 +357,7 @@ impl Analysis for VerifyAnalysis {
                     placed.get(row),
                     batch.is_on_source_partition(row),
                 )
-                .map_err(|why| why.with_place(&source.location(record.line)))?;
+                .map_err(|why| why.with_context(&source.location(record.line)))?;
             }
         }
         // Asking a broker for the cleanup policy takes time, and only the steps need it.

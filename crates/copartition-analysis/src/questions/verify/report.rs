@@ -8,7 +8,7 @@ use crate::key::HashedForm;
 use crate::questions::identify::Identification;
 use crate::report::{
     MAX_SHOWN_KEYS, Report, ReportBlock, Severity, Table, TableColumn, TableRow, format_key_count,
-    format_percent, format_time, quoted, truncate_for_display,
+    format_percent, format_time, shell_quote, truncate_for_display,
 };
 use crate::status::Status;
 
@@ -55,7 +55,7 @@ impl AnalysisResult for Verified {
             report.add_next_step("what is wrong with the keys", "split-keys");
         }
         report.add_facts(self.health.key_forms.notice_facts());
-        let command = format!("verify -P {}", quoted(self.totals.partitioner));
+        let command = format!("verify -P {}", shell_quote(self.totals.partitioner));
         self.advice.add_to_report(&self.health, &command, &mut report);
         report.start_details();
         self.wrong_records(&mut report, most);
@@ -190,13 +190,13 @@ impl Verified {
             };
             report.add_next_step(
                 what,
-                format!("verify -P {} --history {history}", quoted(self.totals.partitioner)),
+                format!("verify -P {} --history {history}", shell_quote(self.totals.partitioner)),
             );
         }
         match self.written_by {
             Some(by) => report.add_next_step(
                 "to check it by its own partitioner",
-                format!("verify -P {}", quoted(by)),
+                format!("verify -P {}", shell_quote(by)),
             ),
             None if self.elsewhere.is_none() => {}
             None => report.add_next_step("since when, and who else writes the topic", "identify"),

@@ -63,7 +63,7 @@ impl WhereOptions {
     ) -> Result<WhereKey, Error> {
         let resolved = defaults::partitioner_or_default(self.partitioner)?;
         if place_record(resolved.partitioner, key, n)? == Placement::Refused {
-            resolved.partitioner.partition(key, n).map_err(Error::asked)?;
+            resolved.partitioner.partition(key, n).map_err(Error::new)?;
         }
         let mut answer = locate_key(&resolved, n, key, &self.key_display);
         let placed = |version: &SchemaKey| {

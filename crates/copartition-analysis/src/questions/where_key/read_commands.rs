@@ -1,7 +1,7 @@
 use serde::Serialize;
 
 use crate::error::Error;
-use crate::report::quoted;
+use crate::report::shell_quote;
 
 /// Commands that print the records of a partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -43,14 +43,14 @@ pub fn build_read_commands(
     // The rule of Kafka's Topic.validate. None of these characters is special for the shell or
     // kcat.
     if !(1..=249).contains(&topic.len()) || !topic.chars().all(is_legal) || topic.starts_with('-') {
-        return Err(Error::asked(format_args!(
+        return Err(Error::new(format_args!(
             "topic must be 1 to 249 letters, digits, dots, underscores and hyphens, got {topic:?}"
         )));
     }
     if servers.is_empty() || servers.contains(char::is_control) {
-        return Err(Error::asked(format_args!("brokers must be HOST:PORT,..., got {servers:?}")));
+        return Err(Error::new(format_args!("brokers must be HOST:PORT,..., got {servers:?}")));
     }
-    let servers = quoted(servers);
+    let servers = shell_quote(servers);
     let kcat = format!(
         r"kcat -C -b {servers} -t {topic} -p {partition} -o beginning -e -q -f '%o\t%T\t%k\t%s\n'"
     );

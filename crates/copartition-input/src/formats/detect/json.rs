@@ -4,21 +4,21 @@ use std::collections::HashSet;
 
 use copartition_analysis::Error;
 
-use super::reading::{Otherwise, Reading, Readings};
-use super::sample::{self, Sample};
-use super::table::columns_of;
-use super::{key_list, named};
-use crate::formats::cell::{Cell, KEY, OFFSET, PARTITION};
-use crate::formats::encoding::Start;
-use crate::formats::fields::{Fields, Purpose};
-use crate::formats::format::InputFormat;
-use crate::formats::json::Json;
-use crate::formats::json_rows::{self, JsonRows};
-use crate::formats::json_scanner::Scanner;
-use crate::formats::json_shapes::{MOST_NAMES, each_name};
-use crate::formats::layout::{Holder, Layout};
-use crate::formats::names;
-use crate::formats::tools::{self, Tool};
+use super::candidate_format::{CandidateFormat, Candidates, Fallback};
+use super::delimited::slot_columns;
+use super::sample::{self, RecordSample};
+use super::{key_list, named_fields};
+use crate::formats::dump_tools::{self, DumpTool};
+use crate::formats::field_mapping::{FieldMapping, RowKind};
+use crate::formats::field_names;
+use crate::formats::input_format::InputFormat;
+use crate::formats::input_head::InputHead;
+use crate::formats::json::JsonParser;
+use crate::formats::json_rows::{self, ArrayRows};
+use crate::formats::json_scanner::JsonScanner;
+use crate::formats::json_shapes::{MAX_FIELD_NAMES, for_each_field_path};
+use crate::formats::read_options::{ReadOptions, ReadPurpose};
+use crate::formats::row::{Cell, KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT};
 
 /// The fields of the first records, in this member of a document or else at the top.
 #[derive(Default)]
@@ -35,7 +35,7 @@ const MOST_WRAPPERS: usize = 20;
 const MOST_COLUMNS: usize = 100;
 
 /// Whether a text starts with an object, perhaps in an array and after comments.
-pub(super) fn is_json(text: &[u8]) -> bool {
+pub(super) fn looks_like_json(text: &[u8]) -> bool {
     let rest = after_comments(text);
     let mut bytes = rest.iter().filter(|byte| !byte.is_ascii_whitespace());
     matches!(
@@ -54,20 +54,21 @@ fn after_comments(text: &[u8]) -> &[u8] {
 }
 
 /// Without `is_sure`, lines of JSON that are no records are left to the other formats: they may be keys.
-pub(super) fn readings(
-    start: &mut Start,
+pub(super) fn find_object_candidates(
+    start: &mut InputHead,
     skipped: usize,
-    fields: &Fields,
+    fields: &ReadOptions,
     is_sure: bool,
-) -> Result<Option<Readings>, Error> {
+) -> Result<Option<Candidates>, Error> {
     let mut found = Objects::default();
-    sample::grow(start, |start| {
-        found = objects(start.text().get(skipped..).unwrap_or_default(), start.is_whole, fields);
+    sample::grow_head(start, |start| {
+        found =
+            objects(start.text().get(skipped..).unwrap_or_default(), start.is_entire_input, fields);
         (!found.is_malformed).then_some(found.records)
     })?;
     let Objects { wrapper, mut names, records, is_malformed } = found;
-    let is_record = [KEY, PARTITION, OFFSET].iter().any(|slot| has(&names, *slot));
-    let is_needed = fields.key.is_some() || fields.purpose == Purpose::Partitions;
+    let is_record = [KEY_SLOT, PARTITION_SLOT, OFFSET_SLOT].iter().any(|slot| has(&names, *slot));
+    let is_needed = fields.key_field.is_some() || fields.purpose == ReadPurpose::KeysAndPartitions;
     let is_one_line =
         start.lines().next().is_some_and(|line| line.trim_ascii_end().ends_with(b"}"));
     // A line with several fields may start with a key that is JSON.
@@ -80,37 +81,50 @@ pub(super) fn readings(
         // There is no record to read, or its error comes first.
         names.push("key".into());
     }
-    let tool = Tool::of_json(&names, wrapper.as_deref());
+    let tool = DumpTool::from_json_fields(&names, wrapper.as_deref());
     let inside = wrapper.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
     let like =
         if tool.name.is_empty() { String::new() } else { format!(" like that of {}", tool.name) };
-    let is_kcat = tool.name == tools::KCAT.name;
+    let is_kcat = tool.name == dump_tools::KCAT.name;
     let format = if is_kcat { InputFormat::Kcat } else { InputFormat::Ndjson };
-    let is_known = wrapper.is_none() && (is_kcat || is_sure || fields.key.is_some());
-    Ok(Some(named::readings(&names, fields, |choice| {
-        let layout = Layout::of_choice(&start.name, (Holder::Json, &names), tool, fields, choice)?;
-        let json = Json::new(layout.names.clone(), wrapper.clone()).following(fields);
+    let is_known = wrapper.is_none() && (is_kcat || is_sure || fields.key_field.is_some());
+    Ok(Some(named_fields::build_candidates(&names, fields, |choice| {
+        let layout = FieldMapping::from_field_choice(
+            &start.name,
+            (RowKind::JsonObject, &names),
+            tool,
+            fields,
+            choice,
+        )?;
+        let json =
+            JsonParser::new(layout.slot_names.clone(), wrapper.clone()).with_shape_tracking(fields);
         let container = move || json.clone();
-        let reading = Reading::new(format, format!("JSON{like}{inside}"), layout, container);
-        Ok(Reading { is_known, skipped, ..reading })
+        let reading =
+            CandidateFormat::new(format, format!("JSON{like}{inside}"), layout, container);
+        Ok(CandidateFormat { is_expected: is_known, preamble_bytes: skipped, ..reading })
     })))
 }
 
 /// Whether the first line goes on after its first object with something that is no further object.
-fn starts_with_key(start: &Start) -> bool {
-    let mut scanner = Scanner::new(sample::record_lines(start).next().unwrap_or_default());
-    let is_whole = scanner.value(0).is_ok();
+fn starts_with_key(start: &InputHead) -> bool {
+    let mut scanner = JsonScanner::new(sample::record_lines(start).next().unwrap_or_default());
+    let is_whole = scanner.scan_value(0).is_ok();
     is_whole && scanner.rest().iter().find(|it| !b", ".contains(it)).is_some_and(|it| *it != b'{')
 }
 
 /// Returns the readings of rows that are arrays; `None` if the input does not start with one.
-pub(super) fn of_rows(start: &Start, fields: &Fields, is_sure: bool) -> Option<Readings> {
-    let mut scanner = Scanner::new(after_comments(start.text()));
+pub(super) fn find_array_candidates(
+    start: &InputHead,
+    fields: &ReadOptions,
+    is_sure: bool,
+) -> Option<Candidates> {
+    let mut scanner = JsonScanner::new(after_comments(start.text()));
     while !(scanner.peek().ok()? == b'[').then(|| json_rows::is_row(scanner.rest()))?.ok()? {
-        scanner.at += 1;
+        scanner.position += 1;
     }
-    let first =
-        json_rows::cells(&mut scanner).ok().filter(|it| (2..=MOST_COLUMNS).contains(&it.len()))?;
+    let first = json_rows::parse_cells(&mut scanner)
+        .ok()
+        .filter(|it| (2..=MOST_COLUMNS).contains(&it.len()))?;
     // An array may also be the key in a line with several fields.
     let next = scanner.rest().iter().find(|it| **it != b',' && !it.is_ascii_whitespace());
     next.is_none_or(|it| b"[]".contains(it)).then_some(())?;
@@ -119,43 +133,61 @@ pub(super) fn of_rows(start: &Start, fields: &Fields, is_sure: bool) -> Option<R
         _ => None,
     };
     let header = first.iter().map(name).collect::<Option<Vec<_>>>();
-    let header = header.filter(|names| has(names, KEY) && has(names, PARTITION));
+    let header = header.filter(|names| has(names, KEY_SLOT) && has(names, PARTITION_SLOT));
     let has_header = header.is_some();
     let names = header.unwrap_or_else(|| (1..=first.len()).map(|at| at.to_string()).collect());
     // Only the partitions can show which element is the key, even if the command does not need them.
-    let is_guessed = fields.key.is_none() && !has_header;
-    let purpose = if is_guessed { Purpose::Partitions } else { fields.purpose };
-    let mut readings = named::readings(&names, &Fields { purpose, ..fields.clone() }, |choice| {
-        let has = (Holder::JsonRows, names.as_slice());
-        let layout = Layout::of_choice(&start.name, has, &tools::UNKNOWN, fields, choice)?;
-        let slots = columns_of(&layout, &names).map_err(|why| Error::of(&start.name, why))?;
-        let json = Json::of_rows(JsonRows { names: names.clone(), has_header, slots });
-        Ok(Reading::new(InputFormat::Ndjson, "JSON arrays".into(), layout, move || json.clone()))
-    });
+    let is_guessed = fields.key_field.is_none() && !has_header;
+    let purpose = if is_guessed { ReadPurpose::KeysAndPartitions } else { fields.purpose };
+    let mut readings = named_fields::build_candidates(
+        &names,
+        &ReadOptions { purpose, ..fields.clone() },
+        |choice| {
+            let has = (RowKind::JsonArray, names.as_slice());
+            let layout = FieldMapping::from_field_choice(
+                &start.name,
+                has,
+                &dump_tools::UNKNOWN,
+                fields,
+                choice,
+            )?;
+            let slots =
+                slot_columns(&layout, &names).map_err(|why| Error::in_source(&start.name, why))?;
+            let json = JsonParser::for_array_rows(ArrayRows {
+                column_names: names.clone(),
+                has_header,
+                slot_columns: slots,
+            });
+            Ok(CandidateFormat::new(InputFormat::Ndjson, "JSON arrays".into(), layout, move || {
+                json.clone()
+            }))
+        },
+    );
     if is_guessed {
         let has_records = next.is_some()
             && (is_sure
-                || fields.purpose == Purpose::Partitions
-                || key_list::refuse_documents(start, fields).is_err());
-        readings.otherwise = if has_records { Otherwise::UNPROVED } else { Otherwise::KeyList };
+                || fields.purpose == ReadPurpose::KeysAndPartitions
+                || key_list::reject_documents(start, fields).is_err());
+        readings.fallback = if has_records { Fallback::UNCONFIRMED } else { Fallback::KeyList };
     }
     Some(readings)
 }
 
 /// Finds the objects that are the records. Headers have a `key` too, but no partition.
-fn objects(text: &[u8], is_whole: bool, fields: &Fields) -> Objects {
-    let has_key = |names: &[String]| match fields.key.as_ref().and_then(|key| key.names().first()) {
-        Some(name) => names.contains(&names::given(names, name)),
-        None => has(names, KEY),
-    };
+fn objects(text: &[u8], is_whole: bool, fields: &ReadOptions) -> Objects {
+    let has_key =
+        |names: &[String]| match fields.key_field.as_ref().and_then(|key| key.names().first()) {
+            Some(name) => names.contains(&field_names::resolve_explicit(names, name)),
+            None => has(names, KEY_SLOT),
+        };
     let top = Objects::new(text, is_whole, None);
-    if has_key(&top.names) || has(&top.names, PARTITION) {
+    if has_key(&top.names) || has(&top.names, PARTITION_SLOT) {
         return top;
     }
     let is_records = |inner: &Objects| {
-        let has_events = fields.is_of_events() && top.records == 1 && inner.records > 1;
-        let is_top_read = top.records > 0 || !fields.is_of_events() && inner.records > 100;
-        has(&inner.names, PARTITION) || has_events || is_top_read && has_key(&inner.names)
+        let has_events = fields.reads_all_fields() && top.records == 1 && inner.records > 1;
+        let is_top_read = top.records > 0 || !fields.reads_all_fields() && inner.records > 100;
+        has(&inner.names, PARTITION_SLOT) || has_events || is_top_read && has_key(&inner.names)
     };
     let wrappers = wrappers(text).into_iter().filter(|name| !name.eq_ignore_ascii_case("headers"));
     let mut inner = wrappers.map(|name| Objects::new(text, is_whole, Some(name)));
@@ -164,16 +196,16 @@ fn objects(text: &[u8], is_whole: bool, fields: &Fields) -> Objects {
 
 /// Returns the members of the first object that are arrays or objects. It may be incomplete.
 fn wrappers(text: &[u8]) -> Vec<String> {
-    let (mut scanner, mut found) = (Scanner::new(text), Vec::new());
+    let (mut scanner, mut found) = (JsonScanner::new(text), Vec::new());
     while let Ok(b'[') = scanner.peek() {
-        scanner.at += 1;
+        scanner.position += 1;
     }
     if let Ok(b'{') = scanner.peek() {
-        let _ = scanner.members(|scanner, name| {
+        let _ = scanner.scan_object(|scanner, name| {
             if matches!(scanner.peek()?, b'{' | b'[') && found.len() < MOST_WRAPPERS {
                 found.push(String::from_utf8_lossy(name).into());
             }
-            scanner.value(1).map(drop)
+            scanner.scan_value(1).map(drop)
         });
     }
     found
@@ -181,11 +213,12 @@ fn wrappers(text: &[u8]) -> Vec<String> {
 
 impl Objects {
     fn new(text: &[u8], is_whole: bool, wrapper: Option<String>) -> Self {
-        let sample = Sample::new(&mut Json::new(Vec::new(), wrapper.clone()), text, is_whole);
+        let sample =
+            RecordSample::parse(&mut JsonParser::new(Vec::new(), wrapper.clone()), text, is_whole);
         let (mut names, mut known) = (Vec::new(), HashSet::new());
         for record in sample.key_cells() {
-            each_name(record, "", &mut |name| {
-                if names.len() < MOST_NAMES && !known.contains(name) {
+            for_each_field_path(record, "", &mut |name| {
+                if names.len() < MAX_FIELD_NAMES && !known.contains(name) {
                     known.insert(name.to_string());
                     names.push(name.to_string());
                 }
@@ -196,5 +229,5 @@ impl Objects {
 }
 
 fn has(names: &[String], slot: usize) -> bool {
-    names::usual(names, slot) != Ok(None)
+    field_names::find_conventional(names, slot) != Ok(None)
 }

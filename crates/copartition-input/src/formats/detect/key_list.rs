@@ -7,14 +7,14 @@ use memchr::memmem;
 use regex_lite::Regex;
 
 use super::sample;
-use crate::formats::cell::KEY;
-use crate::formats::container::shown;
-use crate::formats::encoding::Start;
-use crate::formats::fields::{Fields, Purpose};
+use crate::formats::dump_tools::{DUMP_HINT, is_tool_message};
+use crate::formats::input_head::InputHead;
+use crate::formats::line_format::has_key_label;
+use crate::formats::parser::excerpt;
 use crate::formats::printed_table::is_border;
-use crate::formats::template::names_key;
-use crate::formats::tools::{HOW_TO_DUMP, is_notice};
-use crate::formats::{console_consumer, names};
+use crate::formats::read_options::{ReadOptions, ReadPurpose};
+use crate::formats::row::KEY_SLOT;
+use crate::formats::{console_consumer, field_names};
 
 const MOST_LINES: usize = 100;
 const LONGEST_LINE: usize = 500;
@@ -26,9 +26,9 @@ const EXPORT: &str = "export it as CSV, JSON or Parquet";
 const IF_KEYS: &str = "--input lines says that this is right";
 const NO_PARTITION: &str = "no field was found that has the partition of each record";
 const UNPACK: &str = "unpack it";
-pub(in crate::formats) const LINE_FORMAT: &str =
+pub(in crate::formats) const LINE_FORMAT_HINT: &str =
     "If each line has a key and its partition, --line-format says where, with %k and %p";
-pub(super) const OR_LINES: &str = "; or use --input lines if each line is a key";
+pub(super) const INPUT_LINES_HINT: &str = "; or use --input lines if each line is a key";
 
 /// Where a file has these bytes, what it is then, and the way out.
 const BINARY_FORMATS: [(usize, &[u8], &str, &str); 11] = [
@@ -46,7 +46,7 @@ const BINARY_FORMATS: [(usize, &[u8], &str, &str); 11] = [
 ];
 
 /// Refuses a binary file of a known format, whatever its name says.
-pub(super) fn refuse_binary_formats(start: &Start) -> Result<(), Error> {
+pub(super) fn reject_binary_formats(start: &InputHead) -> Result<(), Error> {
     let text = start.text();
     let has = |at: usize, bytes: &[u8]| text.get(at..).is_some_and(|it| it.starts_with(bytes));
     let known = BINARY_FORMATS.iter().find(|(at, bytes, ..)| has(*at, bytes) && is_binary(text));
@@ -57,40 +57,40 @@ pub(super) fn refuse_binary_formats(start: &Start) -> Result<(), Error> {
     let segment = ("a log segment of Kafka", "print it with kafka-dump-log.sh --print-data-log");
     match known.map(|(.., what, way_out)| (*what, *way_out)).or(is_segment.then_some(segment)) {
         Some((what, way_out)) => {
-            Err(Error::of(&start.name, format_args!("{what} cannot be read: {way_out}")))
+            Err(Error::in_source(&start.name, format_args!("{what} cannot be read: {way_out}")))
         }
         None => Ok(()),
     }
 }
 
 /// Refuses binary data and documents, whose lines are neither keys nor records.
-pub(super) fn refuse_documents(start: &Start, fields: &Fields) -> Result<(), Error> {
+pub(super) fn reject_documents(start: &InputHead, fields: &ReadOptions) -> Result<(), Error> {
     // Numbers and UUIDs may be listed as bytes, but these are short.
     let has_long_line = || start.text().split(|it| *it == b'\n').any(|it| it.len() > LONGEST_LINE);
     let is_data = is_binary(start.text()) && has_long_line() && !fields.exact_bytes;
     let other = is_data.then_some(("binary data", EXPORT)).or_else(|| document(start));
     let Some((what, way_out)) = other else { return Ok(()) };
-    let got = shown(start.lines().next().unwrap_or(start.text()));
+    let got = excerpt(start.lines().next().unwrap_or(start.text()));
     let why = match fields.purpose {
-        Purpose::Partitions => {
+        ReadPurpose::KeysAndPartitions => {
             let why = format_args!("{what} cannot be read as keys with their partitions");
-            Error::got(why, got).with_hint(&format!(". {HOW_TO_DUMP}"))
+            Error::invalid_value(why, got).with_hint(&format!(". {DUMP_HINT}"))
         }
-        _ => Error::got(
-            format_args!("{what} cannot be read as one key per line ({way_out}{OR_LINES})"),
+        _ => Error::invalid_value(
+            format_args!("{what} cannot be read as one key per line ({way_out}{INPUT_LINES_HINT})"),
             got,
         ),
     };
-    Err(Error::at(&start.name, 1, why))
+    Err(Error::at_line(&start.name, 1, why))
 }
 
 /// Makes the one error for records that no option can read: what they lack, and how to dump them again.
-pub(super) fn lack(start: &Start, fields: &Fields) -> Error {
+pub(super) fn missing_field_error(start: &InputHead, fields: &ReadOptions) -> Error {
     let text = start.text().to_ascii_lowercase();
     let has_partitions = memmem::find(&text, b"partition").is_some();
-    let is_for_verdict = fields.purpose == Purpose::Partitions;
-    let why = match fields.partitions {
-        _ if has_partitions && names_key(&text) => {
+    let is_for_verdict = fields.purpose == ReadPurpose::KeysAndPartitions;
+    let why = match fields.partition_count {
+        _ if has_partitions && has_key_label(&text) => {
             "each record must be one line or one JSON object, with \
              its key and its partition in the same places"
                 .into()
@@ -107,12 +107,12 @@ pub(super) fn lack(start: &Start, fields: &Fields) -> Error {
         && has_partitions == memmem::find(&first.to_ascii_lowercase(), b"partition").is_some();
     let hint = match is_for_verdict {
         true if is_one_line && fields.line_format.is_none() => {
-            format!(". {LINE_FORMAT}. {HOW_TO_DUMP}")
+            format!(". {LINE_FORMAT_HINT}. {DUMP_HINT}")
         }
-        true => format!(". {HOW_TO_DUMP}"),
-        false => format!(". {HOW_TO_DUMP}{OR_LINES}"),
+        true => format!(". {DUMP_HINT}"),
+        false => format!(". {DUMP_HINT}{INPUT_LINES_HINT}"),
     };
-    Error::got(why, shown(first)).with_hint(&hint)
+    Error::invalid_value(why, excerpt(first)).with_hint(&hint)
 }
 
 /// Text in any encoding has no zeros, and control characters only if it is valid UTF-8.
@@ -123,7 +123,7 @@ fn is_binary(text: &[u8]) -> bool {
 }
 
 /// Names a text that is one document, and the way out.
-fn document(start: &Start) -> Option<(&'static str, &'static str)> {
+fn document(start: &InputHead) -> Option<(&'static str, &'static str)> {
     let mut lines = records(start).map(<[u8]>::trim_ascii);
     let first = lines.clone().next().unwrap_or(start.text());
     let has_elements = |text: &[u8]| {
@@ -160,7 +160,7 @@ fn is_drawn_border(line: &[u8]) -> bool {
 }
 
 /// Whether each field of a printed table has a line of its own, as after psql's `\x` or MySQL's `\G`.
-pub(super) fn is_vertical_table(start: &Start) -> bool {
+pub(super) fn is_vertical_table(start: &InputHead) -> bool {
     records(start).take(3).any(starts_vertical_row)
 }
 
@@ -170,26 +170,29 @@ fn starts_vertical_row(line: &[u8]) -> bool {
 }
 
 /// Why lines are probably records with several fields, and not keys.
-pub(super) struct Sign {
-    pub(super) what: &'static str,
+pub(super) struct RecordEvidence {
+    pub(super) description: &'static str,
     /// The line format of such records, if no tabs or labels show their fields.
-    pub(super) format: Option<String>,
+    pub(super) line_format: Option<String>,
     is_sure: bool,
 }
 
 /// Returns a sign that keeps lines from being read as keys. Keys may have tabs too, and a command that
 /// prints each key shows what it has read.
-pub(super) fn refused_sign(start: &Start, fields: &Fields) -> Option<Sign> {
-    sign_of_records(start)
-        .filter(|it| fields.purpose != Purpose::EachKey || it.is_sure && start.may_wait())
+pub(super) fn disqualifying_record_evidence(
+    start: &InputHead,
+    fields: &ReadOptions,
+) -> Option<RecordEvidence> {
+    find_record_evidence(start)
+        .filter(|it| fields.purpose != ReadPurpose::EachKey || it.is_sure && start.may_block())
 }
 
 /// Whether lines have white space, as records do. A key such as `orders/partition=3` has none.
-pub(super) fn has_spaces(start: &Start) -> bool {
+pub(super) fn has_whitespace(start: &InputHead) -> bool {
     records(start).flatten().any(u8::is_ascii_whitespace)
 }
 
-pub(super) fn sign_of_records(start: &Start) -> Option<Sign> {
+pub(super) fn find_record_evidence(start: &InputHead) -> Option<RecordEvidence> {
     let share = |has: &dyn Fn(&[u8]) -> bool| {
         records(start).filter(|line| has(line)).count() as f64
             / records(start).count().max(1) as f64
@@ -207,26 +210,30 @@ pub(super) fn sign_of_records(start: &Start) -> Option<Sign> {
     };
     // A record may take several lines, of which one has its position.
     if share(&has_position) > 0.125 {
-        Some(Sign {
-            what: "partitions, offsets or times",
-            format: None,
-            is_sure: has_spaces(start),
+        Some(RecordEvidence {
+            description: "partitions, offsets or times",
+            line_format: None,
+            is_sure: has_whitespace(start),
         })
     } else if share(&|line| line.contains(&b'\t')) > 0.5 {
-        Some(Sign { what: "tabs", format: None, is_sure: false })
+        Some(RecordEvidence { description: "tabs", line_format: None, is_sure: false })
     } else {
         let format = records(start).find_map(before_value).map(|it| format!("%k{it}{{%s"));
-        let sign = Sign { what: "JSON after other text", format, is_sure: false };
+        let sign = RecordEvidence {
+            description: "JSON after other text",
+            line_format: format,
+            is_sure: false,
+        };
         (share(&|line| before_value(line).is_some()) > 0.5).then_some(sign)
     }
 }
 
-fn records(start: &Start) -> impl Iterator<Item = &[u8]> + Clone {
+fn records(start: &InputHead) -> impl Iterator<Item = &[u8]> + Clone {
     sample::record_lines(start).take(MOST_LINES)
 }
 
 /// Returns a warning about an input whose lines are read as keys, although no option says so.
-pub(in crate::formats) fn doubt(start: &Start) -> Option<String> {
+pub(in crate::formats) fn format_warning(start: &InputHead) -> Option<String> {
     let is_table = |separator: &u8| {
         let mut counts = records(start).map(|line| memchr::memchr_iter(*separator, line).count());
         counts.next().is_some_and(|first| first > 0 && counts.all(|count| count == first))
@@ -240,13 +247,13 @@ pub(in crate::formats) fn doubt(start: &Start) -> Option<String> {
     };
     let (looks_like, way_out) = match records(start).next()? {
         _ if is_binary(start.text()) => ("binary data", IF_KEYS),
-        _ if records(start).all(is_notice) => ("a log", IF_KEYS),
+        _ if records(start).all(is_tool_message) => ("a log", IF_KEYS),
         [b'{'] | [b'{', .., b'}' | b','] => {
             ("JSON", "if the key is one of their fields, name it with --key-field")
         }
         first
             if first.starts_with(b"{")
-                || sign_of_records(start).is_some()
+                || find_record_evidence(start).is_some()
                 || SPACED_SEPARATORS.iter().any(is_in_all) =>
         {
             ("records", "--line-format names their fields")
@@ -270,19 +277,19 @@ pub(super) fn is_plain_key(line: &[u8]) -> bool {
 }
 
 /// Reads a pipe whose first lines were answered as keys, and stops where they turn out to be a title.
-pub(super) struct AfterFirstKey {
+pub(super) struct KeyListGuard {
     input: BufReader<Box<dyn Read>>,
     line: Cursor<Vec<u8>>,
     lines: usize,
 }
 
-impl AfterFirstKey {
+impl KeyListGuard {
     pub(super) fn new(input: Box<dyn Read>) -> Self {
         Self { input: BufReader::new(input), line: Cursor::default(), lines: 1 }
     }
 }
 
-impl Read for AfterFirstKey {
+impl Read for KeyListGuard {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         if self.line.fill_buf()?.is_empty() {
             if self.lines >= MOST_LINES {
@@ -307,9 +314,9 @@ impl Read for AfterFirstKey {
 fn starts_records(line: &[u8]) -> bool {
     let text = String::from_utf8_lossy(line);
     let separators = [',', ';', '\t', '|'];
-    let is_header =
-        text.contains(separators) && text.split(separators).any(|it| names::is_usual(it, KEY));
+    let is_header = text.contains(separators)
+        && text.split(separators).any(|it| field_names::is_conventional(it, KEY_SLOT));
     is_header && !line.iter().any(u8::is_ascii_digit)
         || is_drawn_border(line)
-        || console_consumer::is_record(line)
+        || console_consumer::is_record_line(line)
 }

@@ -1,0 +1,119 @@
+use copartition::PartitionCount;
+use copartition::key::KeyFormat;
+
+use copartition_analysis::records::LabelSource;
+
+use super::row::{OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, VALUE_SLOT, WEIGHT_SLOT};
+use super::timestamp::DateOrder;
+
+/// The options for reading an input. What they leave open is detected.
+///
+/// Columns are named by the header, or by their numbers from 1 if there is none. JSON fields are named
+/// by their dotted path; a field with dots in its own name is found too. Parquet columns are named by
+/// their dotted path. The other formats have fixed fields.
+#[derive(Clone, Debug, Default)]
+pub struct ReadOptions {
+    /// The key. If it is named, no other field is looked for, except a partition that the purpose needs.
+    pub key_field: Option<KeyField>,
+    /// The record's partition, if the input has it.
+    pub partition_field: Option<String>,
+    /// How many records a row stands for; 1 by default.
+    pub weight_field: Option<String>,
+    /// The record's offset in its partition.
+    pub offset_field: Option<String>,
+    /// Its timestamp: a number since 1970, or a date.
+    pub timestamp_field: Option<String>,
+    /// Its value. Only its length is used, and whether it exists.
+    pub value_field: Option<String>,
+    /// What records are grouped by.
+    pub group_by: Option<LabelSource>,
+    /// The text that stands for a null key.
+    pub null_token: Option<Vec<u8>>,
+    /// How to convert a key's text to bytes.
+    pub key_format: KeyFormat,
+    /// Whether the key format was chosen, even if it is the default.
+    pub is_key_format_explicit: bool,
+    /// Whether keys are the bytes of the input, even if these look like a Windows line end or a loss.
+    pub exact_bytes: bool,
+    /// The format of each line, as for `kcat -f`.
+    pub line_format: Option<String>,
+    /// The order of day and month in dates.
+    pub date_order: Option<DateOrder>,
+    /// The topic's partition count, which helps to find the columns and the format of the keys.
+    pub partition_count: Option<PartitionCount>,
+    /// What the records are read for.
+    pub purpose: ReadPurpose,
+    /// Whether all of the input is there, so that looking at its first lines cannot block.
+    pub is_file: bool,
+    /// Whether the user was asked for lines of a key and its partition, so that these are no guess.
+    pub expects_key_partition_pairs: bool,
+}
+
+/// What records are read for. This decides about ambiguous lines, and about keys whose bytes are lost.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum ReadPurpose {
+    /// Their keys. Records whose key is lost are left out.
+    #[default]
+    Keys,
+    /// Their keys and partitions, so that a line cannot be a key alone.
+    KeysAndPartitions,
+    /// The load of partitions. Records whose key is lost are counted too.
+    PartitionLoad,
+    /// An answer for each key, as soon as it has come. A lost key is an error.
+    EachKey,
+}
+
+/// Which fields of a record are its key.
+#[derive(Clone, Debug)]
+pub enum KeyField {
+    /// One field, unchanged.
+    Single(String),
+    /// Several fields: their text with a separator between them. If one of them is missing, the key
+    /// is null.
+    Joined(Vec<String>, String),
+    /// Every field with its name, to choose a key from.
+    AllFields,
+}
+
+impl KeyField {
+    /// The fields' names; none for an event.
+    pub(crate) fn names(&self) -> &[String] {
+        match self {
+            Self::Single(name) => std::slice::from_ref(name),
+            Self::Joined(names, _) => names,
+            Self::AllFields => &[],
+        }
+    }
+}
+
+impl From<&str> for KeyField {
+    fn from(name: &str) -> Self {
+        Self::Single(name.into())
+    }
+}
+
+impl ReadOptions {
+    /// Returns the field that an option names for a slot other than the key's.
+    pub(super) fn explicit_field(&self, slot: usize) -> Option<&String> {
+        match slot {
+            PARTITION_SLOT => self.partition_field.as_ref(),
+            WEIGHT_SLOT => self.weight_field.as_ref(),
+            OFFSET_SLOT => self.offset_field.as_ref(),
+            TIMESTAMP_SLOT => self.timestamp_field.as_ref(),
+            VALUE_SLOT => self.value_field.as_ref(),
+            _ => None,
+        }
+    }
+
+    pub(super) fn explicit_fields(&self) -> impl Iterator<Item = &String> {
+        (PARTITION_SLOT..=VALUE_SLOT).filter_map(|slot| self.explicit_field(slot))
+    }
+
+    pub(super) fn has_key_format(&self) -> bool {
+        self.is_key_format_explicit || self.key_format != KeyFormat::default()
+    }
+
+    pub(super) fn reads_all_fields(&self) -> bool {
+        matches!(self.key_field, Some(KeyField::AllFields))
+    }
+}

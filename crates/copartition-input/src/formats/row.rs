@@ -1,0 +1,226 @@
+//! The fields of one record, as a container found them.
+
+use std::borrow::Cow;
+use std::fmt;
+
+use super::json_string;
+
+// The places of a record's fields in a row.
+pub(super) const KEY_SLOT: usize = 0;
+pub(super) const PARTITION_SLOT: usize = 1;
+pub(super) const WEIGHT_SLOT: usize = 2;
+pub(super) const OFFSET_SLOT: usize = 3;
+pub(super) const TIMESTAMP_SLOT: usize = 4;
+pub(super) const VALUE_SLOT: usize = 5;
+pub(super) const LABEL_SLOT: usize = 6;
+pub(super) const TOPIC_SLOT: usize = 7;
+/// The id of the schema that decoded the key.
+pub(super) const KEY_SCHEMA_SLOT: usize = 8;
+/// The length of the key that was sent.
+pub(super) const KEY_SIZE_SLOT: usize = 9;
+/// The key that was sent, in base64.
+pub(super) const RAW_KEY_SLOT: usize = 10;
+/// How the tool made text of the key.
+pub(super) const KEY_ENCODING_SLOT: usize = 11;
+/// The record's headers, as JSON.
+pub(super) const HEADERS_SLOT: usize = 12;
+/// The places from here on are those of the parts of a key.
+pub(super) const FIXED_SLOT_COUNT: usize = 13;
+
+/// The wanted fields of a record.
+#[derive(Default)]
+pub(super) struct Row<'a> {
+    cells: [Cell<'a>; FIXED_SLOT_COUNT],
+    pub(super) key_fields: Vec<Cell<'a>>,
+    /// The line where the record starts.
+    pub(super) line: u64,
+    /// Differs between records that may have their key in different places or spellings, as far as
+    /// the container can see that.
+    pub(super) shape: u8,
+    /// The slot whose field is ended by the end of the input, and so may be cut.
+    pub(super) unterminated_slot: Option<u8>,
+}
+
+/// The value of a field.
+#[derive(Clone, Copy, Default)]
+pub(super) enum Cell<'a> {
+    #[default]
+    Absent,
+    Null,
+    Text(&'a [u8]),
+    /// A JSON string with escapes, without its quotes, and the length of its text.
+    EscapedText(&'a [u8], u32),
+    /// Bytes that were never text.
+    Bytes(&'a [u8]),
+    /// A number as JSON writes it.
+    Number(&'a [u8]),
+    /// Milliseconds since 1970.
+    Timestamp(i64),
+    Boolean(bool),
+    /// A JSON object or array.
+    NestedJson(&'a [u8]),
+    /// A value of which only the length is known.
+    LengthOnly(u64),
+    /// The text of a key that a schema decoded.
+    SchemaDecoded(&'a [u8]),
+}
+
+/// A cell that outlives its record.
+pub(super) struct OwnedCell(Cell<'static>, Vec<u8>);
+
+impl<'a> Row<'a> {
+    #[inline]
+    pub(super) fn new(line: u64, parts: usize) -> Self {
+        let parts = if parts == 0 { Vec::new() } else { vec![Cell::Absent; parts] };
+        Self {
+            cells: [Cell::Absent; FIXED_SLOT_COUNT],
+            key_fields: parts,
+            line,
+            shape: 0,
+            unterminated_slot: None,
+        }
+    }
+
+    #[inline]
+    pub(super) fn get(&self, slot: usize) -> Cell<'a> {
+        self.cells
+            .get(slot)
+            .or_else(|| self.key_fields.get(slot - FIXED_SLOT_COUNT))
+            .copied()
+            .unwrap_or_default()
+    }
+
+    #[inline]
+    pub(super) fn set(&mut self, slot: usize, cell: Cell<'a>) {
+        if let Some(place) =
+            self.cells.get_mut(slot).or_else(|| self.key_fields.get_mut(slot - FIXED_SLOT_COUNT))
+        {
+            *place = cell;
+        }
+    }
+}
+
+impl<'a> Cell<'a> {
+    #[inline]
+    pub(super) const fn is_absent(self) -> bool {
+        matches!(self, Self::Absent)
+    }
+
+    /// Returns the text of the value; `None` if there is no value.
+    pub(super) fn text(self) -> Option<Cow<'a, [u8]>> {
+        Some(match self {
+            Self::Absent | Self::Null | Self::LengthOnly(_) => return None,
+            Self::EscapedText(escaped, _) => {
+                let mut text = Vec::new();
+                json_string::decode(escaped, &mut text);
+                text.into()
+            }
+            Self::Timestamp(time) => time.to_string().into_bytes().into(),
+            Self::Boolean(flag) => flag.to_string().into_bytes().into(),
+            other => other.bytes().into(),
+        })
+    }
+
+    /// Reads a whole number of 0 or more. Spreadsheets and data frames write 7 as `7.0` or `"7"` too.
+    /// An empty field has no number.
+    #[inline(always)]
+    pub(super) fn parse_integer(self) -> Result<Option<u64>, ()> {
+        match self {
+            Self::Absent | Self::Null => Ok(None),
+            Self::Text(text) | Self::Number(text) | Self::Bytes(text) => match parse_digits(text) {
+                Some(number) => Ok(Some(number)),
+                None => loosely_written(text),
+            },
+            _ => Err(()),
+        }
+    }
+
+    pub(super) fn to_owned_cell(self) -> OwnedCell {
+        OwnedCell(self.with(b""), self.bytes().to_vec())
+    }
+
+    fn bytes(self) -> &'a [u8] {
+        match self {
+            Self::Text(bytes)
+            | Self::EscapedText(bytes, _)
+            | Self::Bytes(bytes)
+            | Self::Number(bytes)
+            | Self::NestedJson(bytes)
+            | Self::SchemaDecoded(bytes) => bytes,
+            _ => b"",
+        }
+    }
+
+    /// Returns the same kind of cell with other bytes.
+    fn with<'b>(self, bytes: &'b [u8]) -> Cell<'b> {
+        match self {
+            Self::Absent => Cell::Absent,
+            Self::Null => Cell::Null,
+            Self::Text(_) => Cell::Text(bytes),
+            Self::EscapedText(_, length) => Cell::EscapedText(bytes, length),
+            Self::Bytes(_) => Cell::Bytes(bytes),
+            Self::Number(_) => Cell::Number(bytes),
+            Self::Timestamp(time) => Cell::Timestamp(time),
+            Self::Boolean(flag) => Cell::Boolean(flag),
+            Self::NestedJson(_) => Cell::NestedJson(bytes),
+            Self::LengthOnly(length) => Cell::LengthOnly(length),
+            Self::SchemaDecoded(_) => Cell::SchemaDecoded(bytes),
+        }
+    }
+}
+
+impl OwnedCell {
+    pub(super) fn as_cell(&self) -> Cell<'_> {
+        self.0.with(&self.1)
+    }
+}
+
+/// Shows the value in an error.
+impl fmt::Display for Cell<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let text = self.text().unwrap_or_default();
+        let text = String::from_utf8_lossy(&text);
+        match self {
+            Self::Absent => f.write_str("no such field"),
+            Self::Null => f.write_str("null"),
+            Self::NestedJson([b'[', ..]) => f.write_str("an array"),
+            Self::NestedJson(_) => f.write_str("an object"),
+            Self::Timestamp(_) => f.write_str("a time"),
+            Self::Number(_) | Self::Boolean(_) => f.write_str(&text),
+            _ => write!(f, "{text:?}"),
+        }
+    }
+}
+
+/// Reads a number that has only digits.
+#[inline]
+pub(super) fn parse_digits(text: &[u8]) -> Option<u64> {
+    // Up to 19 digits cannot overflow.
+    if text.is_empty() || text.len() > 19 {
+        return copartition_analysis::parse_unsigned(text);
+    }
+    text.iter().try_fold(0, |number: u64, byte| {
+        let digit = byte.wrapping_sub(b'0');
+        (digit < 10).then(|| number * 10 + u64::from(digit))
+    })
+}
+
+#[cold]
+fn loosely_written(text: &[u8]) -> Result<Option<u64>, ()> {
+    let text = text.trim_ascii();
+    if text.is_empty() {
+        return Ok(None);
+    }
+    if text.iter().any(|byte| b"eE".contains(byte)) {
+        // A large number such as `1.23E+05` has probably been rounded.
+        let number = std::str::from_utf8(text).ok().and_then(|text| text.parse::<f64>().ok());
+        let number = number.filter(|it| (0.0..1000.0).contains(it) && it.fract() == 0.0);
+        return number.map(|number| Some(number as u64)).ok_or(());
+    }
+    let point = text.iter().position(|byte| b".,".contains(byte)).unwrap_or(text.len());
+    let (whole, fraction) = text.split_at(point);
+    let zeros = fraction.get(1..).unwrap_or_default();
+    // `1.000` is one in some countries, and a thousand in others.
+    let is_whole = zeros.iter().all(|byte| *byte == b'0') && (zeros.len() != 3 || whole == b"0");
+    parse_digits(whole).filter(|_| is_whole).map(Some).ok_or(())
+}

@@ -1,9 +1,0 @@
-//! Names the schemas with which a value is encoded.
-
-/// The schemas with which a value is encoded.
-pub enum Wanted {
-    /// The one with this id.
-    Id(u32),
-    /// Every version of this subject.
-    Subject(String),
-}
