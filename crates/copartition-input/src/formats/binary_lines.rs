@@ -8,11 +8,9 @@ use copartition_analysis::records::SkippedKind;
 use super::binary_keys::{BinaryKeyProfile, MAX_SAMPLED_LINES};
 use super::dump_tools::is_tool_message;
 use super::line_format::LineFormatParser;
-use super::parser::{
-    LineError, RecordParser, RowSink, Span, SpanKind, parse_next_line, peek_line,
-    strip_carriage_return,
-};
+use super::parser::{LineError, RecordParser, RowSink, Span, SpanKind, parse_next_line, peek_line};
 use super::row::{Cell, KEY_SLOT, PARTITION_SLOT, Row, VALUE_SLOT};
+use super::text_bytes::strip_carriage_return;
 
 /// A line format that skips the records whose binary key is cut.
 #[derive(Clone)]

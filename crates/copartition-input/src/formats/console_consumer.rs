@@ -5,15 +5,13 @@ use copartition_analysis::records::{LabelSource, SkippedKind};
 
 use super::binary_keys::{BinaryKeyProfile, MAX_SAMPLED_LINES};
 use super::dump_tools::{DUMP_HINT, is_tool_message};
-use super::parser::{
-    LineError, RecordParser, RowSink, Span, SpanKind, excerpt, parse_next_line,
-    strip_carriage_return,
-};
+use super::parser::{LineError, RecordParser, RowSink, Span, SpanKind, excerpt, parse_next_line};
 use super::read_options::ReadOptions;
 use super::record_headers::SeenHeaders;
 use super::row::{
     Cell, KEY_SLOT, LABEL_SLOT, OFFSET_SLOT, PARTITION_SLOT, Row, TIMESTAMP_SLOT, VALUE_SLOT,
 };
+use super::text_bytes::strip_carriage_return;
 
 /// The output of kafka-console-consumer with `print.key=true`, and optionally with
 /// `print.timestamp`, `print.partition`, `print.offset` and `print.headers`.

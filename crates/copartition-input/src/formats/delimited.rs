@@ -8,7 +8,6 @@ use copartition_analysis::records::SkippedKind;
 
 use super::byte_search;
 use super::dump_tools::is_tool_message;
-use super::input_head::BYTE_ORDER_MARK;
 use super::parser::{
     LineError, RecordParser, RowSink, Span, SpanKind, excerpt, inconsistent_records_message,
     peek_line,
@@ -16,6 +15,7 @@ use super::parser::{
 use super::printed_table::is_row_count;
 use super::row::{Cell, FIXED_SLOT_COUNT, KEY_SLOT, PARTITION_SLOT, Row};
 use super::special_rows::{self, is_separator_directive};
+use super::text_bytes::{BYTE_ORDER_MARK, swap_line_endings};
 
 /// How a table is written.
 #[derive(Clone, Copy)]
@@ -460,13 +460,6 @@ impl RowSplitter {
             swap_line_endings(unquoted);
         }
         csv.line() - before
-    }
-}
-
-/// Makes line feeds of carriage returns, and the other way round.
-pub(super) fn swap_line_endings(text: &mut [u8]) {
-    for byte in text.iter_mut().filter(|byte| matches!(byte, b'\r' | b'\n')) {
-        *byte ^= b'\r' ^ b'\n';
     }
 }
 

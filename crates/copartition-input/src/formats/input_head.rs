@@ -7,11 +7,9 @@ use copartition_analysis::Error;
 use copartition_analysis::limits::MAX_LINE_BYTES;
 
 use super::compression::{self, Compression};
-use super::delimited::swap_line_endings;
 use super::dump_tools::is_tool_message;
 use super::pipe::is_pause;
-
-pub(super) const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
+use super::text_bytes::{BYTE_ORDER_MARK, strip_carriage_return, swap_line_endings};
 
 /// This much is looked at, unless the first record is longer.
 const SAMPLE: usize = 64 * 1024;
@@ -64,7 +62,7 @@ impl InputHead {
         let lines = self.bytes.split_inclusive(|byte| *byte == b'\n');
         let lines = lines
             .filter_map(|line| line.strip_suffix(b"\n").or(self.is_entire_input.then_some(line)));
-        lines.map(super::parser::strip_carriage_return)
+        lines.map(strip_carriage_return)
     }
 
     /// Doubles the start; `false` if there is no more, or the limit of a record is reached.

@@ -10,10 +10,10 @@ use copartition_analysis::records::{
 };
 
 use super::field_mapping::format_has_no_fields_error;
-use super::input_head::{BYTE_ORDER_MARK, InputHead};
-use super::parser::strip_carriage_return;
+use super::input_head::InputHead;
 use super::read_options::{KeyField, ReadOptions};
 use super::skip_tracker::SkipTracker;
+use super::text_bytes::{BYTE_ORDER_MARK, strip_carriage_return};
 
 /// The first byte of a byte order mark.
 const MARK_START: u8 = 0xef;
@@ -44,7 +44,11 @@ impl KeyLineSource {
             fields.key_field.iter().flat_map(KeyField::names).chain(fields.explicit_fields());
         match named.next() {
             Some(field) => {
-                return Err(format_has_no_fields_error(&name, &format!("a field {field}"), "lines"));
+                return Err(format_has_no_fields_error(
+                    &name,
+                    &format!("a field {field}"),
+                    "lines",
+                ));
             }
             None if fields.reads_all_fields() => {
                 return Err(format_has_no_fields_error(&name, "fields", "lines"));

@@ -11,12 +11,13 @@ use super::ksql::KsqlKeyDecoder;
 use super::null_words::may_be_null;
 use super::parser::{
     LineError, RecordParser, RowSink, Span, SpanKind, classify_filler_line, excerpt,
-    parse_next_line, strip_carriage_return,
+    parse_next_line,
 };
 use super::row::{
     Cell, KEY_SIZE_SLOT, KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, Row, TIMESTAMP_SLOT, TOPIC_SLOT,
     VALUE_SLOT,
 };
+use super::text_bytes::strip_carriage_return;
 
 /// The fields of a line, and the texts between them.
 #[derive(Clone)]

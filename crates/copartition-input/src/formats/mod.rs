@@ -51,6 +51,7 @@ mod record_headers;
 mod row;
 mod skip_tracker;
 mod special_rows;
+mod text_bytes;
 mod timestamp;
 mod worker_pool;
 

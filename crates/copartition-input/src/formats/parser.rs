@@ -7,8 +7,8 @@ use copartition_analysis::records::SkippedKind;
 use copartition_analysis::{Error, Secret};
 
 use super::dump_tools::is_tool_message;
-use super::input_head::BYTE_ORDER_MARK;
 use super::row::Row;
+use super::text_bytes::{BYTE_ORDER_MARK, strip_carriage_return};
 
 /// An error, and its line.
 pub(super) type LineError = (u64, Error);
@@ -181,11 +181,6 @@ pub(super) fn classify_filler_line(line: &[u8]) -> Option<SkippedKind> {
 /// Words the error for the place where a file changes its shape.
 pub(super) fn inconsistent_records_message(wanted: &str) -> String {
     format!("each record of a file must have {wanted} (if files were joined, give each on its own)")
-}
-
-/// Removes the carriage return that Windows writes before a line feed.
-pub(super) fn strip_carriage_return(line: &[u8]) -> &[u8] {
-    line.strip_suffix(b"\r").unwrap_or(line)
 }
 
 /// Shows the start of a line in an error.

@@ -8,9 +8,9 @@ use super::column_alignment::{ColumnAlignment, split_words};
 use super::dump_tools::is_tool_message;
 use super::parser::{
     LineError, RecordParser, RowSink, Span, SpanKind, classify_filler_line, parse_next_line,
-    strip_carriage_return,
 };
 use super::row::{Cell, FIXED_SLOT_COUNT, PARTITION_SLOT, Row};
+use super::text_bytes::strip_carriage_return;
 
 /// The rows after the header. The spaces around a field are padding.
 #[derive(Clone)]

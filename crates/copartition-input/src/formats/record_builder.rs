@@ -18,7 +18,6 @@ use super::key_encoding::KeyEncoding;
 use super::key_writer::{self, KeyOutcome};
 use super::parser::{
     LineError, RecordParser, RowSink, classify_filler_line, excerpt, inconsistent_records_message,
-    strip_carriage_return,
 };
 use super::read_options::ReadPurpose;
 use super::record_headers::{self, SeenHeaders};
@@ -27,6 +26,7 @@ use super::row::{
     TIMESTAMP_SLOT, TOPIC_SLOT, VALUE_SLOT, WEIGHT_SLOT,
 };
 use super::skip_tracker::SkipTracker;
+use super::text_bytes::strip_carriage_return;
 use super::{json_string, row, timestamp};
 
 /// Checks the fields of rows, and keeps what is suspicious about them.

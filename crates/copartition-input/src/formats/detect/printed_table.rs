@@ -11,10 +11,10 @@ use crate::formats::field_mapping::{FieldChoice, FieldMapping, RowKind};
 use crate::formats::field_names::{self, is_conventional};
 use crate::formats::input_format::InputFormat;
 use crate::formats::input_head::InputHead;
-use crate::formats::parser::strip_carriage_return;
 use crate::formats::printed_table::{PrintedTableParser, TableFrame, is_aligned_row, is_border};
 use crate::formats::read_options::ReadOptions;
 use crate::formats::row::{KEY_SLOT, PARTITION_SLOT};
+use crate::formats::text_bytes::strip_carriage_return;
 
 /// A prompt, a query and log lines may come before the table.
 const MOST_LINES: usize = 100;
