@@ -5,7 +5,8 @@ use copartition_analysis::Error;
 use super::candidate_format::{CandidateBasis, CandidateFormat, Candidates, Fallback};
 use super::delimited::{self, HeaderRow};
 use super::{
-    columns, headerless, json, key_list, labelled_lines, printed_table, sample, tool_output,
+    columns, headerless, json, key_list, labelled_lines, line_format, printed_table, sample,
+    tool_output,
 };
 use crate::formats::dump_tools::is_tool_message;
 use crate::formats::input_format::InputFormat;
@@ -55,7 +56,7 @@ pub(super) fn list_candidates(
     })?;
     match (&fields.line_format, given) {
         (Some(format), _) => {
-            return tool_output::candidate_from_line_format(start, fields, format).map(Into::into);
+            return line_format::candidate_from_line_format(start, fields, format).map(Into::into);
         }
         (_, Some(ConsoleConsumer)) => {
             let reading = tool_output::console_consumer_candidate(start, fields)?;

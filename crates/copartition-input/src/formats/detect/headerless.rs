@@ -9,8 +9,8 @@ use super::columns::{
     ColumnSplit, MAX_PLAUSIBLE_PARTITIONS, find_splits, has_leading_zero, is_integer_or_time,
     looks_like_time, numbered_splits, parse_integer_cell,
 };
+use super::line_format;
 use super::suggested_flags::SuggestedFlags;
-use super::tool_output;
 use crate::formats::binary_keys::has_control_byte;
 use crate::formats::delimited::{DelimitedParser, Dialect, TableColumns, separator_name};
 use crate::formats::dump_tools;
@@ -70,7 +70,7 @@ pub(super) fn guess_candidates(
             readings.push(CandidateFormat { is_only_column_pair: only == Some(pair), ..guess });
         }
         for (format, is_likely) in columns.formats_of_long_keys(fields) {
-            let guess = tool_output::guess_from_line_format(start, fields, &format);
+            let guess = line_format::guess_from_line_format(start, fields, &format);
             let needs_whole_fit = format.ends_with("%h") && columns.is_ragged();
             let marked = |it: CandidateFormat| CandidateFormat {
                 flags: it.flags.filter(|_| is_likely),
@@ -190,7 +190,7 @@ impl ColumnSplit {
                 || self.column_count > 2 && !has_labels && !has_binary_keys
         };
         if self.alignment.is_none() && self.dialect.filter(is_table).is_none() {
-            return tool_output::guess_from_line_format(start, fields, &format);
+            return line_format::guess_from_line_format(start, fields, &format);
         }
         let [key, partition] = [key, partition].map(|at| (at + 1).to_string());
         let options = match is_first {

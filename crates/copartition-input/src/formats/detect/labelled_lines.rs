@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use regex_lite::{Captures, Regex};
 
 use super::candidate_format::CandidateFormat;
-use super::{sample, tool_output};
+use super::{line_format, sample};
 use crate::formats::field_names;
 use crate::formats::input_head::InputHead;
 use crate::formats::line_format::{escape_literal, has_key_label};
@@ -68,7 +68,7 @@ pub(super) fn guess_candidates(start: &InputHead, fields: &ReadOptions) -> Vec<C
         offered = if offered == 0 { formats.len() } else { offered };
     }
     let guess = |(at, format): (usize, &String)| {
-        let guess = tool_output::guess_from_line_format(start, fields, format)?;
+        let guess = line_format::guess_from_line_format(start, fields, format)?;
         let with_quotes = ["\"%k\"", "'%k'", "b'%k'"].map(|key| format.replace("%k", key));
         let is_offered = at < offered && !with_quotes.iter().any(|it| formats.contains(it));
         Some(CandidateFormat { flags: guess.flags.filter(|_| is_offered), ..guess })

@@ -14,6 +14,7 @@ mod json;
 mod key_encodings;
 pub(super) mod key_list;
 mod labelled_lines;
+mod line_format;
 mod mixed_encodings;
 mod named_fields;
 mod printed_table;
@@ -193,7 +194,7 @@ fn check_key_list(mut hints: HintFinder<'_>) -> Result<(), Error> {
     }
     let formats = headerless::key_only_line_formats(start).into_iter().chain(sign.line_format);
     let guesses =
-        formats.filter_map(|format| tool_output::guess_from_line_format(start, fields, &format));
+        formats.filter_map(|format| line_format::guess_from_line_format(start, fields, &format));
     let guesses: Vec<_> = guesses.flat_map(|it| selection::sample_candidate(&it, start)).collect();
     let why = Error::new(format_args!(
         "lines with {} cannot be read as one key per line",

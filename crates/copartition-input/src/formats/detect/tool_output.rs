@@ -6,21 +6,18 @@ use copartition_analysis::Error;
 use copartition_analysis::records::LabelSource;
 
 use super::candidate_format::{CandidateBasis, CandidateFormat, Candidates, Fallback};
+use super::line_format::candidate_from_parser;
 use super::sample::RecordSample;
-use super::suggested_flags::SuggestedFlags;
 use super::{columns, headerless, selection};
-use crate::formats::binary_lines::BinaryLineParser;
 use crate::formats::console_consumer::{self, ConsoleConsumerParser};
 use crate::formats::dump_log::DumpLogParser;
-use crate::formats::dump_tools::{self, DumpTool, KNOWN_TOOLS, OutputShape, is_tool_message};
+use crate::formats::dump_tools::{self, KNOWN_TOOLS, OutputShape, is_tool_message};
 use crate::formats::field_mapping::FieldMapping;
 use crate::formats::input_format::InputFormat;
 use crate::formats::input_head::InputHead;
 use crate::formats::line_format::LineFormatParser;
 use crate::formats::read_options::ReadOptions;
-use crate::formats::row::{
-    KEY_SIZE_SLOT, KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, TOPIC_SLOT, VALUE_SLOT,
-};
+use crate::formats::row::{KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, VALUE_SLOT};
 
 /// The first record is looked for in this many lines, since programs log before it.
 const MOST_LINES: usize = 100;
@@ -55,8 +52,12 @@ pub(super) fn find_candidates(
                     _ => template,
                 };
                 let what = format!("the output of {}", tool.name);
-                let reading =
-                    of_template(start, fields, (tool, what), template.with_marker(marker))?;
+                let reading = candidate_from_parser(
+                    start,
+                    fields,
+                    (tool, what),
+                    template.with_marker(marker),
+                )?;
                 return Ok(Some(reading.into()));
             }
         }
@@ -164,63 +165,4 @@ pub(super) fn dump_log_candidate(
     let layout = FieldMapping::for_fixed_format(&start.name, format.name(), tool, fields, has)?;
     let what = "the output of kafka-dump-log".into();
     Ok(CandidateFormat::new(format, what, layout, move || DumpLogParser::new(key_format)))
-}
-
-/// Reads lines of a format of `kcat -f`.
-pub(super) fn candidate_from_line_format(
-    start: &InputHead,
-    fields: &ReadOptions,
-    format: &str,
-) -> Result<CandidateFormat, Error> {
-    let template =
-        LineFormatParser::new(format).map_err(Error::new)?.with_log_detection(start.lines());
-    let has_null = template.has_slot(KEY_SIZE_SLOT);
-    let what = format!("lines like those of kcat -f '{format}'");
-    let tool = if format.contains("b'%k'") {
-        &dump_tools::PYTHON_FORMAT
-    } else {
-        &dump_tools::KCAT_FORMAT
-    };
-    let mut found = of_template(start, fields, (tool, what), template)?;
-    if !has_null {
-        found.mapping.use_default_null_tokens();
-    }
-    Ok(found)
-}
-
-/// The same for a guessed format; `None` if the options do not fit it.
-pub(super) fn guess_from_line_format(
-    start: &InputHead,
-    fields: &ReadOptions,
-    format: &str,
-) -> Option<CandidateFormat> {
-    let mut reading = candidate_from_line_format(start, fields, format).ok()?;
-    reading.mapping.is_topic_guessed = true;
-    Some(reading.into_guess(SuggestedFlags::from_line_format(format)))
-}
-
-fn of_template(
-    start: &InputHead,
-    fields: &ReadOptions,
-    (tool, what): (&'static DumpTool, String),
-    template: LineFormatParser,
-) -> Result<CandidateFormat, Error> {
-    let slots = [
-        KEY_SLOT,
-        KEY_SIZE_SLOT,
-        PARTITION_SLOT,
-        OFFSET_SLOT,
-        TIMESTAMP_SLOT,
-        VALUE_SLOT,
-        TOPIC_SLOT,
-    ]
-    .into_iter();
-    let slots: Vec<_> = slots.filter(|slot| template.has_slot(*slot)).collect();
-    let has = |by: &LabelSource| *by == LabelSource::Hour && template.has_slot(TIMESTAMP_SLOT);
-    let layout =
-        FieldMapping::for_fixed_format(&start.name, tool.name, (tool, &slots), fields, has)?;
-    if let Some(lines) = BinaryLineParser::detect(&template, start.text()) {
-        return Ok(CandidateFormat::new(InputFormat::Lines, what, layout, move || lines.clone()));
-    }
-    Ok(CandidateFormat::new(InputFormat::Lines, what, layout, move || template.clone()))
 }
