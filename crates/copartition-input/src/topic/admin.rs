@@ -9,11 +9,12 @@ use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_resp_err_t::*;
 
 use super::client::{
-    Client, ErrorBuffer, RequestError, error_message, read_error_code, simplify_message,
-    string_from_ptr, time_until, to_timeout_ms,
+    Client, RequestError, error_message, read_error_code, simplify_message, string_from_ptr,
+    time_until, to_timeout_ms,
 };
 use super::connection::{CONSUMER_OFFSETS_TOPIC, UNKNOWN_TOPIC_MESSAGE};
 use super::consumer::Consumer;
+use super::error_buffer::ErrorBuffer;
 
 impl Consumer {
     /// Returns the topic's partition count. The outer error means that no broker answers, the inner

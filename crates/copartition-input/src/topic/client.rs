@@ -13,6 +13,7 @@ use rdkafka_sys::rd_kafka_conf_res_t::{RD_KAFKA_CONF_OK, RD_KAFKA_CONF_UNKNOWN};
 use rdkafka_sys::rd_kafka_resp_err_t::{self as ErrorCode, *};
 
 use super::connection::UNKNOWN_TOPIC_MESSAGE;
+use super::error_buffer::ErrorBuffer;
 use super::token::set_token;
 
 /// A connection to a cluster, which several topics may share.
@@ -375,26 +376,6 @@ impl Drop for Conf {
     fn drop(&mut self) {
         // SAFETY: no client owns it: `Consumer::new` forgets it then.
         unsafe { librdkafka::rd_kafka_conf_destroy(self.0) };
-    }
-}
-
-/// Where librdkafka writes why something failed.
-pub(super) struct ErrorBuffer([u8; Self::SIZE]);
-
-impl ErrorBuffer {
-    pub(super) const SIZE: usize = 512;
-
-    pub(super) fn new() -> Self {
-        Self([0; Self::SIZE])
-    }
-
-    pub(super) fn as_mut_ptr(&mut self) -> *mut c_char {
-        self.0.as_mut_ptr().cast()
-    }
-
-    pub(super) fn to_message(&self) -> String {
-        let text = CStr::from_bytes_until_nul(&self.0).unwrap_or_default();
-        text.to_string_lossy().into_owned()
     }
 }
 

@@ -10,6 +10,8 @@ mod consumer;
 mod coordinator;
 #[cfg(feature = "librdkafka")]
 mod describe_topics;
+#[cfg(feature = "librdkafka")]
+mod error_buffer;
 mod follow;
 mod followed_topic;
 #[cfg(feature = "librdkafka")]

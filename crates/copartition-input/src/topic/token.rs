@@ -6,7 +6,7 @@ use copartition_login::{ClientConfig, Token};
 use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_resp_err_t::RD_KAFKA_RESP_ERR_NO_ERROR;
 
-use super::client::ErrorBuffer;
+use super::error_buffer::ErrorBuffer;
 
 /// Sets a client's token, or the reason why there is none. librdkafka asks again in both cases.
 ///
