@@ -15,6 +15,7 @@ mod store;
 mod store_translation;
 pub mod text_file;
 mod tls;
+mod tls_server;
 mod token;
 mod token_endpoint;
 mod translation;

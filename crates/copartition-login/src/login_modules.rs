@@ -4,7 +4,7 @@ use copartition_message::Error;
 
 use crate::jaas::parse_login_module;
 use crate::properties::Properties;
-use crate::store_translation::{BROKER, CLIENT_CERTIFICATE_REJECTED, TOKEN_ENDPOINT};
+use crate::tls_server::{BROKER, CLIENT_CERTIFICATE_REJECTED, TOKEN_ENDPOINT};
 
 /// Kafka's own tools have every login.
 const DUMP: &str = "dump the topic with `kafka-console-consumer.sh --consumer.config FILE \

@@ -8,32 +8,8 @@ use copartition_message::{Error, escape_invisible, shell_quote};
 use crate::client_config::{ClientConfig, FailureHint};
 use crate::properties::{Properties, Property};
 use crate::store::{KeyStore, KeyStoreError, conversion_hint, import_command, subject_and_issuer};
+use crate::tls_server::{CLIENT_CERTIFICATE_REJECTED, TlsServer};
 use crate::{text_file, tls};
-
-/// A server whose certificate the client checks.
-pub(crate) struct TlsServer {
-    name: &'static str,
-    /// librdkafka's settings for a file of trusted certificates, and for their text.
-    pub(crate) settings: [&'static str; 2],
-    /// What librdkafka says if the check fails.
-    pub(crate) symptoms: &'static [&'static str],
-}
-
-pub(crate) const BROKER: TlsServer = TlsServer {
-    name: "broker",
-    settings: ["ssl.ca.location", "ssl.ca.pem"],
-    symptoms: &["certificate verify failed"],
-};
-
-pub(crate) const TOKEN_ENDPOINT: TlsServer = TlsServer {
-    name: "token endpoint",
-    settings: ["https.ca.location", "https.ca.pem"],
-    symptoms: &["SSL certificate "],
-};
-
-/// What librdkafka says if a broker does not accept the client's certificate.
-pub(crate) const CLIENT_CERTIFICATE_REJECTED: &[&str] =
-    &["alert bad certificate", "alert certificate "];
 
 impl ClientConfig {
     /// Adds the truststore that `java` names, if there is one.

@@ -5,7 +5,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use crate::client_config::{ClientConfig, FailureHint};
 use crate::properties::{Properties, Property};
-use crate::store_translation::TOKEN_ENDPOINT;
+use crate::tls_server::TOKEN_ENDPOINT;
 use crate::translation::{JAAS_CONFIG, TOKEN_ENDPOINT_URL};
 use crate::{login_modules, tls};
 

@@ -6,7 +6,7 @@ use copartition_message::Error;
 
 use crate::client_config::ClientConfig;
 use crate::properties::{Properties, Property};
-use crate::store_translation::BROKER;
+use crate::tls_server::BROKER;
 use crate::token::TokenCommand;
 use crate::{login_modules, tls};
 
