@@ -1,6 +1,24 @@
-//! What the analysis and the login share: their error type, and how a message shows a user's text.
+//! The error type and text helpers that copartition's tools share.
 //!
-//! Such text may be a password, may have characters that a terminal executes, and may be pasted into a shell.
+//! The topic analysis functions (`copartition-analysis`) and the client configuration reader
+//! (`copartition-login`) both put text from the user into their messages. Such text needs care in
+//! three ways, and each has a module:
+//!
+//! - It may be a record key or a password. [`Error`] and [`secret`] keep it apart from the rest of
+//!   a message.
+//! - It may contain characters that a terminal executes or does not show. [`invisible`] escapes
+//!   them.
+//! - It may be part of a suggested command that the user pastes into a shell. [`shell_quoting`]
+//!   quotes it.
+//!
+//! # Glossary
+//!
+//! - **Source**: the name of the file, topic or broker that an error is about.
+//! - **Redacted text**: an error's message without any data from the records. The CLI prints it
+//!   when it runs with `--redact`.
+//! - **Hint**: a suggested fix that is appended to an error's message.
+//! - **Invisible character**: a control character, or a character that looks like nothing or like
+//!   a space.
 
 pub mod error;
 pub mod invisible;
