@@ -20,14 +20,14 @@ use copartition::{Kernel, Keys, PartitionCount, Partitioner};
 use crate::library::{Library, RdkafkaPartitioner, librdkafka_version};
 
 /// The core's partitioners, and librdkafka's functions.
-const SAME: [(&str, &std::ffi::CStr); 3] = [
+const EQUIVALENT_PARTITIONERS: [(&str, &std::ffi::CStr); 3] = [
     ("java", c"rd_kafka_msg_partitioner_murmur2"),
     ("librdkafka:consistent", c"rd_kafka_msg_partitioner_consistent"),
     ("librdkafka:fnv1a", c"rd_kafka_msg_partitioner_fnv1a"),
 ];
 
 /// How many keys are in a batch.
-const BATCH: usize = 4096;
+const BATCH_SIZE: usize = 4096;
 
 fn main() -> Result<ExitCode, String> {
     let mut arguments = std::env::args().skip(1);
@@ -36,19 +36,19 @@ fn main() -> Result<ExitCode, String> {
     let keys = number("KEYS must be a number").ok_or("wanted a number of keys")??;
     let seed = number("SEED must be a number").transpose()?.unwrap_or(1);
     let mut pairs = Vec::new();
-    for (name, function) in SAME {
+    for (name, function) in EQUIVALENT_PARTITIONERS {
         let partitioner = Partitioner::named(name).map_err(|why| why.to_string())?;
         // SAFETY: the exported functions of this name have this type (librdkafka's rdkafka.h).
         let function: RdkafkaPartitioner = unsafe { library.function(function)? };
         pairs.push((partitioner, function));
     }
     let started = Instant::now();
-    let mut random = Random(seed);
-    let (mut bytes, mut offsets, mut partitions) = (Vec::new(), Vec::new(), vec![0; BATCH]);
+    let mut random = Rng(seed);
+    let (mut bytes, mut offsets, mut partitions) = (Vec::new(), Vec::new(), vec![0; BATCH_SIZE]);
     let (mut compared, mut different) = (0, 0_u64);
     while compared < keys {
-        random.keys(&mut bytes, &mut offsets);
-        let n = PartitionCount::new((random.next() >> 33) as u32 >> (random.next() % 31))
+        random.fill_batch(&mut bytes, &mut offsets);
+        let n = PartitionCount::new((random.next_u64() >> 33) as u32 >> (random.next_u64() % 31))
             .or(PartitionCount::new(1));
         let n = n.ok_or("not a partition count")?;
         let column = Keys::with_offsets(&bytes, &offsets).map_err(|why| why.to_string())?;
@@ -70,7 +70,7 @@ fn main() -> Result<ExitCode, String> {
                 }
             }
         }
-        compared += BATCH as u64;
+        compared += BATCH_SIZE as u64;
     }
     let kernel = Kernel::available().next().map_or("none", |kernel| kernel.name());
     println!(
@@ -83,10 +83,10 @@ fn main() -> Result<ExitCode, String> {
 }
 
 /// SplitMix64.
-struct Random(u64);
+struct Rng(u64);
 
-impl Random {
-    fn next(&mut self) -> u64 {
+impl Rng {
+    fn next_u64(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
@@ -94,11 +94,11 @@ impl Random {
     }
 
     /// Makes the keys of a batch.
-    fn keys(&mut self, bytes: &mut Vec<u8>, offsets: &mut Vec<i32>) {
+    fn fill_batch(&mut self, bytes: &mut Vec<u8>, offsets: &mut Vec<i32>) {
         offsets.clear();
         offsets.push(0);
         let (mut end, mut length) = (0, 0);
-        for at in 0..BATCH {
+        for at in 0..BATCH_SIZE {
             // Neighbors have the same length: otherwise the processor would mostly wait for branches
             // that it could not foresee.
             if at % 8 != 0 {
@@ -106,20 +106,21 @@ impl Random {
                 offsets.push(end);
                 continue;
             }
-            let random = self.next();
-            let most = if random.is_multiple_of(1024) { 300 } else { 1 + below(25, random >> 32) };
-            length = below(most, random & 0xffff_ffff) as i32;
+            let random = self.next_u64();
+            let most =
+                if random.is_multiple_of(1024) { 300 } else { 1 + scale_below(25, random >> 32) };
+            length = scale_below(most, random & 0xffff_ffff) as i32;
             end += length;
             offsets.push(end);
         }
         bytes.clear();
         while bytes.len() < end as usize {
-            bytes.extend_from_slice(&self.next().to_le_bytes());
+            bytes.extend_from_slice(&self.next_u64().to_le_bytes());
         }
     }
 }
 
 /// Maps 32 random bits to a number below `n`.
-fn below(n: u64, random: u64) -> u64 {
+fn scale_below(n: u64, random: u64) -> u64 {
     (n * random) >> 32
 }

@@ -24,7 +24,7 @@ const PARTITIONS: u32 = 12;
 /// Rounds a cell; in each every candidate runs once, on keys that it has not seen for long.
 const ROUNDS: usize = 120;
 /// Bytes of keys that a sample reads at most, so that they stay in the cache that warmed them.
-const SAMPLE_BYTES: usize = 256 << 10;
+const MAX_SAMPLE_BYTES: usize = 256 << 10;
 
 fn main() -> Result<(), String> {
     let mut arguments = std::env::args().skip(1);
@@ -32,10 +32,13 @@ fn main() -> Result<(), String> {
     let copartition = arguments.next().map(|path| Library::open(&path)).transpose()?;
     println!("version\tlibrdkafka\t{}", librdkafka_version(&librdkafka)?);
     let libraries = (&librdkafka, copartition.as_ref());
-    measure("murmur2", &candidates(libraries, "murmur2", &MURMUR2, |hash| hash & 0x7fff_ffff)?)?;
-    measure("crc32", &candidates(libraries, "crc32", &CRC32, |hash| hash)?)?;
+    measure(
+        "murmur2",
+        &create_candidates(libraries, "murmur2", &MURMUR2, |hash| hash & 0x7fff_ffff)?,
+    )?;
+    measure("crc32", &create_candidates(libraries, "crc32", &CRC32, |hash| hash)?)?;
     let absolute = |hash: u32| hash.cast_signed().unsigned_abs();
-    measure("fnv1a", &candidates(libraries, "fnv1a-abs", &FNV1A, absolute)?)?;
+    measure("fnv1a", &create_candidates(libraries, "fnv1a-abs", &FNV1A, absolute)?)?;
     copartition.as_ref().map_or(Ok(()), measure_key_parts)
 }
 
@@ -43,12 +46,12 @@ fn main() -> Result<(), String> {
 fn measure_key_parts(library: &Library) -> Result<(), String> {
     let named = |name: &'static CStr| {
         let text = name.to_str().map_err(|why| why.to_string())?;
-        Ok::<_, String>(Candidate { name: text, ..cop_partition(library, name)? })
+        Ok::<_, String>(Candidate { name: text, ..c_partition_candidate(library, name)? })
     };
     let candidates = [named(c"java")?, named(c"java+before=:")?, named(c"java+after-last=:")?];
     let [java, before, after] = candidates.each_ref().map(|it| &it.call);
-    for size in Size::ALL {
-        let mut keys = size.keys();
+    for size in KeySize::ALL {
+        let mut keys = size.generate_keys();
         for key in &mut keys {
             key.iter_mut().filter(|byte| **byte == b':').for_each(|byte| *byte = b'x');
             key.pop();
@@ -59,57 +62,57 @@ fn measure_key_parts(library: &Library) -> Result<(), String> {
                 return Err(format!("a part of {key:?} is placed wrongly"));
             }
         }
-        time("key part", size, &keys, &candidates);
+        time_candidates("key part", size, &keys, &candidates);
     }
     Ok(())
 }
 
 /// The names that the libraries have for a hash with librdkafka's own reduction.
-struct Names {
+struct HashNames {
     librdkafka: &'static CStr,
     hash: &'static CStr,
     partitioner: &'static CStr,
 }
 
-const MURMUR2: Names = Names {
+const MURMUR2: HashNames = HashNames {
     librdkafka: c"rd_kafka_msg_partitioner_murmur2",
     hash: c"cop_murmur2",
     partitioner: c"java",
 };
-const CRC32: Names = Names {
+const CRC32: HashNames = HashNames {
     librdkafka: c"rd_kafka_msg_partitioner_consistent",
     hash: c"cop_crc32",
     partitioner: c"librdkafka:consistent",
 };
-const FNV1A: Names = Names {
+const FNV1A: HashNames = HashNames {
     librdkafka: c"rd_kafka_msg_partitioner_fnv1a",
     hash: c"cop_fnv1a",
     partitioner: c"librdkafka:fnv1a",
 };
 
-fn candidates(
+fn create_candidates(
     (librdkafka, copartition): (&Library, Option<&Library>),
     rule_name: &str,
-    names: &Names,
+    names: &HashNames,
     positive: impl Fn(u32) -> u32 + Copy + 'static,
 ) -> Result<Vec<Candidate>, String> {
     let mut candidates =
-        vec![librdkafka_partitioner(librdkafka, names.librdkafka)?, rule(rule_name)?];
+        vec![librdkafka_candidate(librdkafka, names.librdkafka)?, rule_candidate(rule_name)?];
     if let Some(library) = copartition {
-        candidates.push(cop_hash(library, names.hash, positive)?);
-        candidates.push(cop_partition(library, names.partitioner)?);
+        candidates.push(c_hash_candidate(library, names.hash, positive)?);
+        candidates.push(c_partition_candidate(library, names.partitioner)?);
     }
     Ok(candidates)
 }
 
-fn rule(name: &str) -> Result<Candidate, String> {
+fn rule_candidate(name: &str) -> Result<Candidate, String> {
     // Hidden from the compiler, like the others: otherwise it would be inlined into the loop.
     let rule = black_box(Rule::named(name).ok_or_else(|| format!("no rule {name}"))?);
     let n = PartitionCount::new(black_box(PARTITIONS)).ok_or("not a partition count")?;
     Ok(Candidate::new("Rule::partition", move |key| rule.partition(key, n)))
 }
 
-fn librdkafka_partitioner(library: &Library, name: &CStr) -> Result<Candidate, String> {
+fn librdkafka_candidate(library: &Library, name: &CStr) -> Result<Candidate, String> {
     // SAFETY: the exported functions of this name have this type (librdkafka's rdkafka.h).
     let call: RdkafkaPartitioner = unsafe { library.function(name)? };
     Ok(Candidate::new("librdkafka", move |key| {
@@ -124,7 +127,7 @@ fn librdkafka_partitioner(library: &Library, name: &CStr) -> Result<Candidate, S
 }
 
 /// A hash function of ours, reduced here: librdkafka exports no bare hash to compare with.
-fn cop_hash(
+fn c_hash_candidate(
     library: &Library,
     name: &'static CStr,
     positive: impl Fn(u32) -> u32 + Copy + 'static,
@@ -140,7 +143,7 @@ fn cop_hash(
     }))
 }
 
-fn cop_partition(library: &Library, partitioner: &CStr) -> Result<Candidate, String> {
+fn c_partition_candidate(library: &Library, partitioner: &CStr) -> Result<Candidate, String> {
     type Find = unsafe extern "C" fn(*const c_char) -> *const c_void;
     type Partition =
         unsafe extern "C" fn(*const c_void, *const c_void, usize, i32, *mut i32) -> c_int;
@@ -170,7 +173,7 @@ fn cop_partition(library: &Library, partitioner: &CStr) -> Result<Candidate, Str
 /// A function that returns a key's partition, with its own compiled loop.
 struct Candidate {
     name: &'static str,
-    call: Box<dyn Call>,
+    call: Box<dyn TimedCall>,
 }
 
 impl Candidate {
@@ -179,37 +182,37 @@ impl Candidate {
     }
 }
 
-trait Call {
+trait TimedCall {
     fn partition(&self, key: &[u8]) -> u32;
     fn nanoseconds_a_key(&self, keys: &[Vec<u8>]) -> f64;
 }
 
-impl<F: Fn(&[u8]) -> u32> Call for F {
+impl<F: Fn(&[u8]) -> u32> TimedCall for F {
     fn partition(&self, key: &[u8]) -> u32 {
         self(key)
     }
 
     fn nanoseconds_a_key(&self, keys: &[Vec<u8>]) -> f64 {
-        let started = thread_nanoseconds();
+        let started = thread_cpu_nanoseconds();
         let mut sum = 0_u32;
         for key in keys {
             sum = sum.wrapping_add(self(key));
         }
         black_box(sum);
-        (thread_nanoseconds() - started) / keys.len() as f64
+        (thread_cpu_nanoseconds() - started) / keys.len() as f64
     }
 }
 
 /// Checks that all candidates agree on every key, then times them in turn.
 fn measure(hash: &str, candidates: &[Candidate]) -> Result<(), String> {
-    for size in Size::ALL {
+    for size in KeySize::ALL {
         measure_size(hash, size, candidates)?;
     }
     Ok(())
 }
 
-fn measure_size(hash: &str, size: Size, candidates: &[Candidate]) -> Result<(), String> {
-    let keys = size.keys();
+fn measure_size(hash: &str, size: KeySize, candidates: &[Candidate]) -> Result<(), String> {
+    let keys = size.generate_keys();
     let Some(reference) = candidates.first() else { return Ok(()) };
     for candidate in candidates {
         let differs =
@@ -218,12 +221,12 @@ fn measure_size(hash: &str, size: Size, candidates: &[Candidate]) -> Result<(), 
             return Err(format!("{hash}: {} is wrong about {key:?}", candidate.name));
         }
     }
-    time(hash, size, &keys, candidates);
+    time_candidates(hash, size, &keys, candidates);
     Ok(())
 }
 
-fn time(hash: &str, size: Size, keys: &[Vec<u8>], candidates: &[Candidate]) {
-    let stretch = (SAMPLE_BYTES / (size.longest() + size_of::<Vec<u8>>())).min(keys.len());
+fn time_candidates(hash: &str, size: KeySize, keys: &[Vec<u8>], candidates: &[Candidate]) {
+    let stretch = (MAX_SAMPLE_BYTES / (size.max_length() + size_of::<Vec<u8>>())).min(keys.len());
     let mut stretches = keys.chunks_exact(stretch).cycle();
     let mut samples = vec![Vec::with_capacity(ROUNDS); candidates.len()];
     for round in 0..ROUNDS {
@@ -246,13 +249,13 @@ fn time(hash: &str, size: Size, keys: &[Vec<u8>], candidates: &[Candidate]) {
 }
 
 #[derive(Clone, Copy)]
-enum Size {
+enum KeySize {
     Bytes(usize),
     /// 4 ..= 40 bytes, at random.
     Mixed,
 }
 
-impl Size {
+impl KeySize {
     const ALL: [Self; 7] = [
         Self::Bytes(4),
         Self::Bytes(8),
@@ -270,7 +273,7 @@ impl Size {
         }
     }
 
-    fn longest(self) -> usize {
+    fn max_length(self) -> usize {
         match self {
             Self::Bytes(size) => size,
             Self::Mixed => 40,
@@ -278,9 +281,9 @@ impl Size {
     }
 
     /// Makes the same keys in each run: more of them than a branch predictor can remember.
-    fn keys(self) -> Vec<Vec<u8>> {
-        let mut random = Random(0x2545_f491_4f6c_dd1d);
-        let count = if self.longest() > 100 { 8_192 } else { 131_072 };
+    fn generate_keys(self) -> Vec<Vec<u8>> {
+        let mut random = Rng(0x2545_f491_4f6c_dd1d);
+        let count = if self.max_length() > 100 { 8_192 } else { 131_072 };
         let mut key = || {
             let size = match self {
                 Self::Bytes(size) => size,
@@ -293,9 +296,9 @@ impl Size {
 }
 
 /// Marsaglia's xorshift64, the upper half of it.
-struct Random(u64);
+struct Rng(u64);
 
-impl Random {
+impl Rng {
     fn next(&mut self) -> usize {
         self.0 ^= self.0 << 13;
         self.0 ^= self.0 >> 7;
@@ -305,7 +308,7 @@ impl Random {
 }
 
 /// CPU time of this thread, so that other processes do not count.
-fn thread_nanoseconds() -> f64 {
+fn thread_cpu_nanoseconds() -> f64 {
     let mut time = libc::timespec { tv_sec: 0, tv_nsec: 0 };
     // SAFETY: `time` is valid for a write.
     unsafe { libc::clock_gettime(libc::CLOCK_THREAD_CPUTIME_ID, &raw mut time) };

@@ -6,7 +6,7 @@ use copartition::{Error, Keys, Validity};
 
 /// What the keys of a column look like.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Shape {
+pub(crate) enum KeyShape {
     /// `user-` and a number below a million: 6 to 11 bytes.
     User,
     /// The 36 characters of a UUID.
@@ -27,9 +27,9 @@ pub(crate) enum Shape {
     Long,
 }
 
-impl Shape {
+impl KeyShape {
     /// The kinds of keys for comparisons with other implementations.
-    pub(crate) const USUAL: [Self; 6] = [
+    pub(crate) const TYPICAL: [Self; 6] = [
         Self::User,
         Self::Uuid,
         Self::Bytes(8),
@@ -39,7 +39,7 @@ impl Shape {
     ];
 
     /// The kinds of keys for which a kernel must not be slower.
-    pub(crate) const TRICKY: [Self; 7] = [
+    pub(crate) const EDGE_CASES: [Self; 7] = [
         Self::User,
         Self::Uuid,
         Self::Mixed(1, 32),
@@ -65,7 +65,7 @@ impl Shape {
     }
 
     /// The mean length in bytes.
-    pub(crate) fn mean(self) -> usize {
+    pub(crate) fn mean_length(self) -> usize {
         match self {
             Self::User | Self::Equal => 11,
             Self::Uuid => 36,
@@ -80,29 +80,29 @@ impl Shape {
 
 /// Contiguous keys, and where each one ends; or numbers.
 pub(crate) struct Column {
-    pub(crate) shape: Shape,
+    pub(crate) shape: KeyShape,
     pub(crate) bytes: Vec<u8>,
     pub(crate) offsets: Vec<i32>,
     ints: Vec<i32>,
     longs: Vec<i64>,
     /// A bit for each row, when none has a key.
-    null: Option<Vec<u8>>,
+    null_bitmap: Option<Vec<u8>>,
 }
 
 impl Column {
-    pub(crate) fn new(shape: Shape, len: usize) -> Self {
-        let mut random = Random(0x2545_f491_4f6c_dd1d);
+    pub(crate) fn new(shape: KeyShape, len: usize) -> Self {
+        let mut random = Rng(0x2545_f491_4f6c_dd1d);
         let mut column = Self {
             shape,
-            bytes: Vec::with_capacity(len * shape.mean()),
+            bytes: Vec::with_capacity(len * shape.mean_length()),
             offsets: Vec::new(),
             ints: Vec::new(),
             longs: Vec::new(),
-            null: (shape == Shape::Null).then(|| vec![0; len.div_ceil(8)]),
+            null_bitmap: (shape == KeyShape::Null).then(|| vec![0; len.div_ceil(8)]),
         };
         match shape {
-            Shape::Int => column.ints = (0..len).map(|_| random.next() as i32).collect(),
-            Shape::Long => column.longs = (0..len).map(|_| random.next() as i64).collect(),
+            KeyShape::Int => column.ints = (0..len).map(|_| random.next_u64() as i32).collect(),
+            KeyShape::Long => column.longs = (0..len).map(|_| random.next_u64() as i64).collect(),
             _ => {
                 column.offsets = Vec::with_capacity(len + 1);
                 column.offsets.push(0);
@@ -118,30 +118,30 @@ impl Column {
 
     pub(crate) fn len(&self) -> usize {
         match self.shape {
-            Shape::Int => self.ints.len(),
-            Shape::Long => self.longs.len(),
+            KeyShape::Int => self.ints.len(),
+            KeyShape::Long => self.longs.len(),
             _ => self.offsets.len() - 1,
         }
     }
 
     /// Returns the rows from `first` on, `len` of them or as many as there are.
-    pub(crate) fn window(&self, first: usize, len: usize) -> Result<Window<'_>, String> {
+    pub(crate) fn slice(&self, first: usize, len: usize) -> Result<ColumnSlice<'_>, String> {
         let end = (first + len).min(self.len());
         let ints = self.ints.get(first..end).unwrap_or_default();
         let longs = self.longs.get(first..end).unwrap_or_default();
         let offsets = self.offsets.get(first..=end).unwrap_or_default();
         let keys = match self.shape {
-            Shape::Int => Ok(Keys::ints(ints)),
-            Shape::Long => Ok(Keys::longs(longs)),
-            _ => self.keys(offsets, first),
+            KeyShape::Int => Ok(Keys::ints(ints)),
+            KeyShape::Long => Ok(Keys::longs(longs)),
+            _ => self.to_keys(offsets, first),
         };
         let keys = keys.map_err(|why| why.to_string())?;
-        Ok(Window { bytes: &self.bytes, offsets, ints, longs, keys })
+        Ok(ColumnSlice { bytes: &self.bytes, offsets, ints, longs, keys })
     }
 
-    fn keys<'a>(&'a self, offsets: &'a [i32], first: usize) -> Result<Keys<'a>, Error> {
+    fn to_keys<'a>(&'a self, offsets: &'a [i32], first: usize) -> Result<Keys<'a>, Error> {
         let keys = Keys::with_offsets(&self.bytes, offsets)?;
-        match &self.null {
+        match &self.null_bitmap {
             Some(bits) => keys.with_validity(Validity::new(bits, first, keys.len())?),
             None => Ok(keys),
         }
@@ -150,7 +150,7 @@ impl Column {
 
 /// Some rows of a column.
 #[derive(Clone, Copy)]
-pub(crate) struct Window<'a> {
+pub(crate) struct ColumnSlice<'a> {
     pub(crate) bytes: &'a [u8],
     pub(crate) offsets: &'a [i32],
     pub(crate) ints: &'a [i32],
@@ -159,7 +159,7 @@ pub(crate) struct Window<'a> {
     pub(crate) keys: Keys<'a>,
 }
 
-impl Window<'_> {
+impl ColumnSlice<'_> {
     pub(crate) fn len(&self) -> usize {
         self.keys.len()
     }
@@ -173,11 +173,11 @@ impl Window<'_> {
     }
 }
 
-fn push_key(shape: Shape, random: &mut Random, bytes: &mut Vec<u8>) {
+fn push_key(shape: KeyShape, random: &mut Rng, bytes: &mut Vec<u8>) {
     match shape {
-        Shape::User => push_user(random.below(1_000_000), bytes),
-        Shape::Uuid => {
-            let (a, b) = (random.next(), random.next());
+        KeyShape::User => push_user_key(random.below(1_000_000), bytes),
+        KeyShape::Uuid => {
+            let (a, b) = (random.next_u64(), random.next_u64());
             let (time, version, variant) = (a >> 32, a >> 16 & 0xffff, b >> 48);
             // A Vec takes all that is written.
             let _ = write!(
@@ -187,18 +187,18 @@ fn push_key(shape: Shape, random: &mut Random, bytes: &mut Vec<u8>) {
                 b & 0xffff_ffff_ffff
             );
         }
-        Shape::Bytes(len) => push_random(len, random, bytes),
-        Shape::Mixed(shortest, longest) => {
+        KeyShape::Bytes(len) => push_random_bytes(len, random, bytes),
+        KeyShape::Mixed(shortest, longest) => {
             let len = shortest + random.below(longest - shortest + 1);
-            push_random(len, random, bytes);
+            push_random_bytes(len, random, bytes);
         }
-        Shape::Equal => bytes.extend_from_slice(b"user-123456"),
-        Shape::Empty | Shape::Null | Shape::Int | Shape::Long => {}
+        KeyShape::Equal => bytes.extend_from_slice(b"user-123456"),
+        KeyShape::Empty | KeyShape::Null | KeyShape::Int | KeyShape::Long => {}
     }
 }
 
 /// Writes digits by hand: a hundred million of them in seconds.
-fn push_user(mut number: usize, bytes: &mut Vec<u8>) {
+fn push_user_key(mut number: usize, bytes: &mut Vec<u8>) {
     let mut digits = [b'0'; 6];
     let mut used = 0;
     for digit in digits.iter_mut().rev() {
@@ -213,19 +213,19 @@ fn push_user(mut number: usize, bytes: &mut Vec<u8>) {
     bytes.extend_from_slice(digits.get(6 - used..).unwrap_or_default());
 }
 
-fn push_random(len: usize, random: &mut Random, bytes: &mut Vec<u8>) {
+fn push_random_bytes(len: usize, random: &mut Rng, bytes: &mut Vec<u8>) {
     let end = bytes.len() + len;
     while bytes.len() < end {
-        bytes.extend_from_slice(&random.next().to_le_bytes());
+        bytes.extend_from_slice(&random.next_u64().to_le_bytes());
     }
     bytes.truncate(end);
 }
 
 /// Marsaglia's xorshift64*.
-pub(crate) struct Random(pub(crate) u64);
+pub(crate) struct Rng(pub(crate) u64);
 
-impl Random {
-    pub(crate) fn next(&mut self) -> u64 {
+impl Rng {
+    pub(crate) fn next_u64(&mut self) -> u64 {
         self.0 ^= self.0 >> 12;
         self.0 ^= self.0 << 25;
         self.0 ^= self.0 >> 27;
@@ -233,6 +233,6 @@ impl Random {
     }
 
     pub(crate) fn below(&mut self, end: usize) -> usize {
-        ((u128::from(self.next()) * end as u128) >> 64) as usize
+        ((u128::from(self.next_u64()) * end as u128) >> 64) as usize
     }
 }

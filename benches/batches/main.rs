@@ -4,24 +4,24 @@
 //! measured, the keys, the candidate, and its nanoseconds per key in each round. Kernels that this
 //! machine does not have get a line too.
 
-mod against;
+mod baselines;
 mod columns;
+mod comparisons;
 mod kernels;
-mod peers;
 mod rounds;
 mod sizes;
 
 type Section = (&'static str, fn() -> Result<(), String>);
 
 const SECTIONS: [Section; 8] = [
-    ("loops", against::loops),
-    ("memory", against::memory),
-    ("numbers", against::numbers),
-    ("counts", against::counts),
-    ("shapes", against::shapes),
-    ("small", sizes::small),
-    ("growth", sizes::growth),
-    ("bytes", sizes::growth_in_bytes),
+    ("loops", comparisons::measure_in_cache),
+    ("memory", comparisons::measure_from_memory),
+    ("numbers", comparisons::measure_integer_keys),
+    ("counts", comparisons::measure_counting),
+    ("shapes", comparisons::measure_edge_case_shapes),
+    ("small", sizes::measure_small_batches),
+    ("growth", sizes::measure_scaling_with_batch_size),
+    ("bytes", sizes::measure_scaling_with_key_length),
 ];
 
 fn main() -> Result<(), String> {
@@ -31,6 +31,6 @@ fn main() -> Result<(), String> {
         return Err(format!("no section {unknown}"));
     }
     let picked = |name: &str| wanted.is_empty() || wanted.iter().any(|wanted| wanted == name);
-    kernels::print_absent();
+    kernels::print_unavailable_kernels();
     SECTIONS.iter().filter(|(name, _)| picked(name)).try_for_each(|(_, run)| run())
 }

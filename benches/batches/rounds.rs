@@ -3,32 +3,35 @@
 use std::hint::black_box;
 use std::time::Instant;
 
-use crate::columns::{Column, Window};
+use crate::columns::{Column, ColumnSlice};
 
 /// How many keys are timed at once if they are in the cache.
-pub(crate) const CHUNK: usize = 4096;
+pub(crate) const CHUNK_ROWS: usize = 4096;
 /// Rounds per cell.
 const ROUNDS: usize = 60;
 /// Bytes that a round reads from memory, for each candidate.
-const WINDOW_BYTES: usize = 24 << 20;
+const BYTES_PER_ROUND: usize = 24 << 20;
 
 /// A function that fills the numbers from the rows of a column.
 pub(crate) struct Candidate {
     name: &'static str,
-    run: Run,
+    run: CandidateFn,
 }
 
-type Run = Box<dyn Fn(Window<'_>, &mut [i32])>;
+type CandidateFn = Box<dyn Fn(ColumnSlice<'_>, &mut [i32])>;
 
 impl Candidate {
-    pub(crate) fn new(name: &'static str, run: impl Fn(Window<'_>, &mut [i32]) + 'static) -> Self {
+    pub(crate) fn new(
+        name: &'static str,
+        run: impl Fn(ColumnSlice<'_>, &mut [i32]) + 'static,
+    ) -> Self {
         Self { name, run: Box::new(run) }
     }
 }
 
 /// Where the keys are when they are read.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Place {
+pub(crate) enum KeyLocation {
     /// 4096 fresh keys at a time, whose cache lines were touched just before.
     Cache,
     /// In a column that is many times as large as the caches.
@@ -36,15 +39,15 @@ pub(crate) enum Place {
 }
 
 /// How many rows a column needs for this place, and how many a round uses.
-pub(crate) fn rows(place: Place, bytes_a_row: usize) -> (usize, usize) {
+pub(crate) fn row_counts(place: KeyLocation, bytes_a_row: usize) -> (usize, usize) {
     match place {
         // Enough that a branch predictor does not remember them.
-        Place::Cache => {
-            let rows = if bytes_a_row > 200 { 16 * CHUNK } else { 64 * CHUNK };
+        KeyLocation::Cache => {
+            let rows = if bytes_a_row > 200 { 16 * CHUNK_ROWS } else { 64 * CHUNK_ROWS };
             (rows, rows)
         }
-        Place::Memory => {
-            let rows = (WINDOW_BYTES / (bytes_a_row + 8)).next_multiple_of(CHUNK);
+        KeyLocation::Memory => {
+            let rows = (BYTES_PER_ROUND / (bytes_a_row + 8)).next_multiple_of(CHUNK_ROWS);
             (12 * rows, rows)
         }
     }
@@ -58,12 +61,12 @@ pub(crate) fn rows(place: Place, bytes_a_row: usize) -> (usize, usize) {
 pub(crate) fn measure(
     group: &str,
     column: &Column,
-    place: Place,
+    place: KeyLocation,
     candidates: &[Candidate],
 ) -> Result<(), String> {
     let size = column.shape.name();
-    agree(group, column, candidates)?;
-    let (_, rows) = rows(place, column.shape.mean());
+    check_candidates_agree(group, column, candidates)?;
+    let (_, rows) = row_counts(place, column.shape.mean_length());
     let mut out = vec![0; rows];
     let mut samples = Samples::new(candidates.iter().map(|candidate| candidate.name));
     let mut first = 0;
@@ -75,11 +78,11 @@ pub(crate) fn measure(
                 first = 0;
             }
             let nanoseconds = match place {
-                Place::Memory => {
-                    let keys = column.window(first, rows)?;
-                    thread_time(|| (candidate.run)(keys, &mut out)) / rows as f64
+                KeyLocation::Memory => {
+                    let keys = column.slice(first, rows)?;
+                    measure_cpu_time(|| (candidate.run)(keys, &mut out)) / rows as f64
                 }
-                Place::Cache => in_cache(column, first, rows, candidate, &mut out)?,
+                KeyLocation::Cache => time_in_cache(column, first, rows, candidate, &mut out)?,
             };
             samples.push(index, nanoseconds);
             first += rows;
@@ -90,18 +93,18 @@ pub(crate) fn measure(
 }
 
 /// The median of the chunks of a round, since other processes may disturb a few.
-fn in_cache(
+fn time_in_cache(
     column: &Column,
     first: usize,
     rows: usize,
     candidate: &Candidate,
     out: &mut [i32],
 ) -> Result<f64, String> {
-    let mut chunks = Vec::with_capacity(rows / CHUNK);
-    for first in (first..first + rows).step_by(CHUNK) {
-        let keys = column.window(first, CHUNK)?;
+    let mut chunks = Vec::with_capacity(rows / CHUNK_ROWS);
+    for first in (first..first + rows).step_by(CHUNK_ROWS) {
+        let keys = column.slice(first, CHUNK_ROWS)?;
         let out = out.get_mut(..keys.len()).ok_or("a column of too few rows")?;
-        touch(keys, out);
+        warm_cache(keys, out);
         let started = Instant::now();
         (candidate.run)(keys, out);
         chunks.push(started.elapsed().as_nanos() as f64 / keys.len() as f64);
@@ -110,7 +113,7 @@ fn in_cache(
 }
 
 /// Loads the keys into the cache, without training the branch predictor.
-pub(crate) fn touch(keys: Window<'_>, out: &mut [i32]) {
+pub(crate) fn warm_cache(keys: ColumnSlice<'_>, out: &mut [i32]) {
     let bytes = keys.key_bytes().iter().step_by(64).fold(0, |sum, byte| sum ^ byte);
     let offsets = keys.offsets.iter().step_by(16).fold(0, |sum, offset| sum ^ offset);
     let ints = keys.ints.iter().fold(0, |sum, int| sum ^ int);
@@ -119,8 +122,12 @@ pub(crate) fn touch(keys: Window<'_>, out: &mut [i32]) {
     black_box(out).fill(0);
 }
 
-fn agree(group: &str, column: &Column, candidates: &[Candidate]) -> Result<(), String> {
-    let keys = column.window(0, 4 * CHUNK)?;
+fn check_candidates_agree(
+    group: &str,
+    column: &Column,
+    candidates: &[Candidate],
+) -> Result<(), String> {
+    let keys = column.slice(0, 4 * CHUNK_ROWS)?;
     let mut wanted: Option<Vec<i32>> = None;
     for candidate in candidates.iter().filter(|candidate| !candidate.name.starts_with("floor")) {
         let mut out = vec![0; keys.len()];
@@ -136,16 +143,16 @@ fn agree(group: &str, column: &Column, candidates: &[Candidate]) -> Result<(), S
 
 /// The nanoseconds per key of each candidate in each round.
 pub(crate) struct Samples {
-    of: Vec<(&'static str, Vec<f64>)>,
+    by_candidate: Vec<(&'static str, Vec<f64>)>,
 }
 
 impl Samples {
     pub(crate) fn new(names: impl Iterator<Item = &'static str>) -> Self {
-        Self { of: names.map(|name| (name, Vec::new())).collect() }
+        Self { by_candidate: names.map(|name| (name, Vec::new())).collect() }
     }
 
     pub(crate) fn push(&mut self, index: usize, nanoseconds: f64) {
-        if let Some((_, samples)) = self.of.get_mut(index) {
+        if let Some((_, samples)) = self.by_candidate.get_mut(index) {
             samples.push(nanoseconds);
         }
     }
@@ -153,7 +160,7 @@ impl Samples {
     /// Prints the group, the size, the candidate and its samples, tabs between.
     #[expect(clippy::print_stdout, reason = "the rows are what this program is for")]
     pub(crate) fn print(&self, group: &str, size: &str) {
-        for (name, samples) in &self.of {
+        for (name, samples) in &self.by_candidate {
             let samples: Vec<String> = samples.iter().map(|ns| format!("{ns:.4}")).collect();
             println!("{group}\t{size}\t{name}\t{}", samples.join(","));
         }
@@ -166,13 +173,13 @@ pub(crate) fn median(mut values: Vec<f64>) -> f64 {
 }
 
 /// The CPU time of this thread in nanoseconds, so that other processes do not count.
-pub(crate) fn thread_time(run: impl FnOnce()) -> f64 {
-    let started = thread_nanoseconds();
+pub(crate) fn measure_cpu_time(run: impl FnOnce()) -> f64 {
+    let started = thread_cpu_nanoseconds();
     run();
-    thread_nanoseconds() - started
+    thread_cpu_nanoseconds() - started
 }
 
-fn thread_nanoseconds() -> f64 {
+fn thread_cpu_nanoseconds() -> f64 {
     let mut time = libc::timespec { tv_sec: 0, tv_nsec: 0 };
     // SAFETY: `time` is valid for a write.
     unsafe { libc::clock_gettime(libc::CLOCK_THREAD_CPUTIME_ID, &raw mut time) };

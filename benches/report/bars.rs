@@ -11,7 +11,7 @@ use crate::{Map, Processor, Result};
 /// # Errors
 ///
 /// When there is no such benchmark, or `bars.toml` cannot be read.
-pub fn bars(benchmark: &str) -> Result<Map<Vec<Bar>>> {
+pub fn load_bars(benchmark: &str) -> Result<Map<Vec<Bar>>> {
     let mut all: Map<Map<Vec<Bar>>> =
         toml::from_str(include_str!("../bars.toml")).map_err(|why| format!("bars.toml: {why}"))?;
     let known: Vec<String> = all.keys().cloned().collect();
@@ -43,7 +43,7 @@ pub struct Bar {
 impl Bar {
     /// Returns the limit for a processor, by its name in a recorded run.
     pub fn limit_on(&self, cpu: &str) -> &Limit {
-        Processor::of(cpu).and_then(|kind| self.on.get(&kind)).unwrap_or(&self.bar)
+        Processor::from_cpu_name(cpu).and_then(|kind| self.on.get(&kind)).unwrap_or(&self.bar)
     }
 }
 
@@ -53,21 +53,21 @@ impl Bar {
 pub struct Limit {
     text: String,
     /// Whether the ratio is how many times faster the call is, not how many times as long it takes.
-    pub faster: bool,
-    pub(crate) is_of_memory: bool,
+    pub is_speedup: bool,
+    pub(crate) is_memory_limit: bool,
     /// The most or the least that the ratio may be; `None` when it is only shown.
     pub ratio: Option<f64>,
 }
 
 impl Limit {
     /// Turns the two times of one round into the ratio that the bar is about.
-    pub(crate) fn ratio_of(&self, call: f64, against: f64) -> f64 {
-        if self.faster { against / call } else { call / against }
+    pub(crate) fn compute_ratio(&self, call: f64, against: f64) -> f64 {
+        if self.is_speedup { against / call } else { call / against }
     }
 
     /// Whether a ratio meets the bar. Without a limit it always does.
     pub(crate) fn is_met(&self, ratio: f64) -> bool {
-        self.ratio.is_none_or(|bar| if self.faster { ratio >= bar } else { ratio <= bar })
+        self.ratio.is_none_or(|bar| if self.is_speedup { ratio >= bar } else { ratio <= bar })
     }
 }
 
@@ -85,7 +85,7 @@ impl TryFrom<String> for Limit {
         };
         let ratio = ratio.map(|ratio| ratio.trim_end_matches('x').parse()).transpose();
         let ratio = ratio.map_err(|why| format!("{text}: {why}"))?;
-        Ok(Self { is_of_memory: text.ends_with("size"), text, faster, ratio })
+        Ok(Self { is_memory_limit: text.ends_with("size"), text, is_speedup: faster, ratio })
     }
 }
 

@@ -11,9 +11,9 @@ const GROUP_X: f64 = 12.0;
 const LABEL_X: f64 = 232.0;
 const BARS_X: f64 = 240.0;
 const BARS_WIDTH: f64 = 400.0;
-const ROW: f64 = 18.0;
-const GAP: f64 = 10.0;
-const TOP: f64 = 52.0;
+const ROW_HEIGHT: f64 = 18.0;
+const GROUP_GAP: f64 = 10.0;
+const BARS_Y: f64 = 52.0;
 
 const STYLE: &str = "\
   text { font: 12px system-ui, sans-serif; fill: #24292f; }
@@ -34,7 +34,7 @@ const STYLE: &str = "\
 
 /// Draws how calls compare with another one: a line for each size and call, the sizes in their
 /// order. Missed bars have another color and a note.
-pub fn svg(title: &str, run: &Run, keys: &str, against: &str) -> String {
+pub fn render_svg(title: &str, run: &Run, keys: &str, against: &str) -> String {
     let is_drawn =
         |row: &&Row| row.keys == keys && row.against == against && !row.ratios.is_empty();
     let rows: Vec<&Row> = run.rows().filter(is_drawn).collect();
@@ -42,32 +42,32 @@ pub fn svg(title: &str, run: &Run, keys: &str, against: &str) -> String {
     let scale = BARS_WIDTH / lengths.copied().fold(1.0, f64::max);
     let sizes: IndexSet<&String> = rows.iter().flat_map(|row| row.ratios.keys()).collect();
     let mut body = String::new();
-    let mut y = TOP;
+    let mut y = BARS_Y;
     for size in sizes {
         push_text(&mut body, "", GROUP_X, y + 13.0, "start", size);
         for (row, ratio) in rows.iter().filter_map(|row| Some((row, row.ratios.get(size)?))) {
-            push_line(&mut body, row, *ratio, scale, y);
-            y += ROW;
+            push_bar(&mut body, row, *ratio, scale, y);
+            y += ROW_HEIGHT;
         }
-        y += GAP;
+        y += GROUP_GAP;
     }
-    let height = y - GAP + 34.0;
+    let height = y - GROUP_GAP + 34.0;
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {height}\" \
          width=\"{WIDTH}\" height=\"{height}\" role=\"img\" aria-label=\"{}\">\n\
          <style>\n{STYLE}</style>\n",
-        escaped(title)
+        escape_xml(title)
     );
     push_text(&mut svg, "title", GROUP_X, 22.0, "start", title);
     let key = "A vertical line is the bar; a thin one is the spread, from the tenth to the ninetieth \
                percentile.";
     push_text(&mut svg, "quiet", GROUP_X, 40.0, "start", key);
     svg += &body;
-    push_text(&mut svg, "quiet", GROUP_X, height - 12.0, "start", &run.machine());
+    push_text(&mut svg, "quiet", GROUP_X, height - 12.0, "start", &run.machine_description());
     svg + "</svg>\n"
 }
 
-fn push_line(svg: &mut String, row: &Row, [median, p10, p90]: [f64; 3], scale: f64, y: f64) {
+fn push_bar(svg: &mut String, row: &Row, [median, p10, p90]: [f64; 3], scale: f64, y: f64) {
     let is_met = row.bar.is_met(median);
     let class = if is_met { "value" } else { "missed" };
     let width = median * scale;
@@ -91,13 +91,13 @@ fn push_line(svg: &mut String, row: &Row, [median, p10, p90]: [f64; 3], scale: f
 }
 
 fn push_text(svg: &mut String, class: &str, x: f64, y: f64, anchor: &str, text: &str) {
-    let text = escaped(text);
+    let text = escape_xml(text);
     let _ = writeln!(
         svg,
         "<text class=\"{class}\" x=\"{x:.1}\" y=\"{y:.1}\" text-anchor=\"{anchor}\">{text}</text>"
     );
 }
 
-fn escaped(text: &str) -> String {
+fn escape_xml(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }

@@ -7,10 +7,10 @@ mod run;
 mod tables;
 mod timings;
 
-pub use bars::{Bar, Limit, bars};
+pub use bars::{Bar, Limit, load_bars};
 pub use machine::Processor;
 pub use run::{Host, NotMeasured, Row, Run};
-pub use tables::tables;
+pub use tables::format_tables;
 
 /// A map that keeps the order of its names.
 pub type Map<T> = indexmap::IndexMap<String, T>;

@@ -16,13 +16,13 @@ pub(crate) struct Machine {
 }
 
 impl Machine {
-    pub(crate) fn this() -> Self {
+    pub(crate) fn current() -> Self {
         Self {
-            cpu: cpu(),
+            cpu: cpu_description(),
             cores: std::thread::available_parallelism().map_or(0, usize::from),
-            system: said("uname", &["-srm"]),
+            system: command_output("uname", &["-srm"]),
             load: String::new(),
-            date: said("date", &["-u", "+%F"]),
+            date: command_output("date", &["-u", "+%F"]),
         }
     }
 }
@@ -45,7 +45,7 @@ pub enum Processor {
 }
 
 impl Processor {
-    pub(crate) fn of(cpu: &str) -> Option<Self> {
+    pub(crate) fn from_cpu_name(cpu: &str) -> Option<Self> {
         let cpu = cpu.to_lowercase();
         if cpu.starts_with("amd") && cpu.contains(", family 26,") {
             return Some(Self::Zen5);
@@ -55,24 +55,24 @@ impl Processor {
 }
 
 /// The first line that a program prints.
-pub(crate) fn said(program: &str, arguments: &[&str]) -> String {
+pub(crate) fn command_output(program: &str, arguments: &[&str]) -> String {
     let output = Command::new(program).args(arguments).output();
     let text = output.map(|output| String::from_utf8_lossy(&output.stdout).trim().to_owned());
     text.unwrap_or_else(|_| "unknown".into())
 }
 
 /// The load averages of the last 1, 5 and 15 minutes.
-pub(crate) fn load_now() -> String {
-    load(&std::fs::read_to_string("/proc/loadavg").unwrap_or_default())
+pub(crate) fn current_load_averages() -> String {
+    parse_load_averages(&std::fs::read_to_string("/proc/loadavg").unwrap_or_default())
 }
 
 /// The same, out of what `/proc/loadavg` said.
-pub(crate) fn load(said: &str) -> String {
+pub(crate) fn parse_load_averages(said: &str) -> String {
     said.split_whitespace().take(3).collect::<Vec<_>>().join(" ")
 }
 
 /// The processor's name and, as a name such as `AMD EPYC` says little, its family and model.
-fn cpu() -> String {
+fn cpu_description() -> String {
     let info = std::fs::read_to_string("/proc/cpuinfo").unwrap_or_default();
     let field = |name: &str| {
         let mut fields = info.lines().filter_map(|line| line.split_once(':'));

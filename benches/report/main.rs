@@ -8,7 +8,7 @@
 use std::path::Path;
 use std::process::ExitCode;
 
-use benches::{Result, Run, bars, tables};
+use benches::{Result, Run, format_tables, load_bars};
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -27,17 +27,17 @@ fn main() -> ExitCode {
 }
 
 fn report(name: &str, check: bool) -> Result {
-    let bars = bars(name)?;
+    let bars = load_bars(name)?;
     let printed = std::io::read_to_string(std::io::stdin()).map_err(|why| why.to_string())?;
     let run = Run::new(&bars, &printed)?;
-    println!("{}\n{}", tables(&run), run.summary());
+    println!("{}\n{}", format_tables(&run), run.summary());
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../target/bench");
     let json = serde_json::to_string_pretty(&run).map_err(|why| why.to_string())?;
     std::fs::create_dir_all(&folder)
         .and_then(|()| std::fs::write(folder.join(format!("{name}.json")), json + "\n"))
         .map_err(|why| format!("{}: {why}", folder.display()))?;
     let ci = std::env::var("CI").is_ok_and(|value| value == "true");
-    if check && run.is_missed() {
+    if check && run.has_missed_bar() {
         return Err("a bar was missed".into());
     }
     if check && ci && run.is_partial() {

@@ -70,11 +70,14 @@ impl Run {
     pub fn new(bars: &Map<Vec<Bar>>, printed: &str) -> Result<Self> {
         let mut run = Self {
             format: 1,
-            machine: Machine::this(),
-            load_after: machine::load_now(),
+            machine: Machine::current(),
+            load_after: machine::current_load_averages(),
             versions: Map::from([
-                ("commit".to_owned(), machine::said("git", &["describe", "--always", "--dirty"])),
-                ("rustc".to_owned(), machine::said("rustc", &["--version"])),
+                (
+                    "commit".to_owned(),
+                    machine::command_output("git", &["describe", "--always", "--dirty"]),
+                ),
+                ("rustc".to_owned(), machine::command_output("rustc", &["--version"])),
             ]),
             hosts: Vec::new(),
             not_measured: Vec::new(),
@@ -82,9 +85,9 @@ impl Run {
         let mut hosts: Vec<(&str, Timings)> = Vec::new();
         for line in printed.lines() {
             match (line.split_once('\t'), hosts.last_mut()) {
-                (Some(("load", load)), _) => run.machine.load = machine::load(load),
+                (Some(("load", load)), _) => run.machine.load = machine::parse_load_averages(load),
                 (Some(("host", name)), _) => hosts.push((name, Timings::default())),
-                (_, Some((_, timings))) => timings.read(line)?,
+                (_, Some((_, timings))) => timings.parse_line(line)?,
                 (_, None) => return Err(format!("no host before: {line}")),
             }
         }
@@ -98,8 +101,8 @@ impl Run {
             }
             run.hosts.push(Host {
                 host,
-                bars: judged(bars, &run.machine.cpu, &timings)?,
-                medians: medians(&timings),
+                bars: evaluate_bars(bars, &run.machine.cpu, &timings)?,
+                medians: compute_medians(&timings),
             });
             run.versions.extend(timings.versions);
         }
@@ -108,12 +111,12 @@ impl Run {
     }
 
     /// The processor, the system and the day.
-    pub(crate) fn machine(&self) -> String {
+    pub(crate) fn machine_description(&self) -> String {
         self.machine.to_string()
     }
 
     /// The machine, the day, how busy the machine was, and the version of all that was timed.
-    pub fn conditions(&self) -> String {
+    pub fn describe_conditions(&self) -> String {
         let load = self.load_after.split(' ').next().unwrap_or_default();
         let versions =
             self.versions.iter().map(|(name, version)| match version.starts_with(name) {
@@ -130,7 +133,7 @@ impl Run {
     }
 
     /// Whether a bar was missed.
-    pub fn is_missed(&self) -> bool {
+    pub fn has_missed_bar(&self) -> bool {
         self.rows().any(|row| row.verdict.starts_with("missed"))
     }
 
@@ -150,14 +153,15 @@ impl Run {
 }
 
 /// Checks the times of a host with its bars.
-fn judged(bars: &[Bar], cpu: &str, timings: &Timings) -> Result<Vec<Row>> {
+fn evaluate_bars(bars: &[Bar], cpu: &str, timings: &Timings) -> Result<Vec<Row>> {
     let mut rows: Vec<Row> = Vec::new();
     for bar in bars {
         let bar = &Bar { bar: bar.limit_on(cpu).clone(), ..bar.clone() };
         let all = || timings.cells.keys().cloned().collect();
         for keys in if bar.keys.is_empty() { all() } else { bar.keys.clone() } {
             let Bar { call, against, bar: limit, .. } = bar.clone();
-            if limit.is_of_memory != timings.units.get(&keys).is_some_and(|it| it == "megabytes") {
+            if limit.is_memory_limit != timings.units.get(&keys).is_some_and(|it| it == "megabytes")
+            {
                 return Err(format!(
                     "{keys}: a bar for memory, and no other, must say \"its size\", got {limit}"
                 ));
@@ -169,8 +173,8 @@ fn judged(bars: &[Bar], cpu: &str, timings: &Timings) -> Result<Vec<Row>> {
                 let same =
                     |row: &&Row| (&row.keys, &row.call, &row.against) == (&keys, &call, &against);
                 let taken = rows.iter().filter(same).flat_map(|row| row.ratios.keys()).collect();
-                let ratios = ratios(bar, &keys, &taken, timings)?;
-                let verdict = verdict(&limit, &ratios);
+                let ratios = compute_ratios(bar, &keys, &taken, timings)?;
+                let verdict = format_verdict(&limit, &ratios);
                 (ratios, verdict)
             };
             rows.push(Row { keys, call, against, bar: limit, ratios, verdict });
@@ -180,7 +184,7 @@ fn judged(bars: &[Bar], cpu: &str, timings: &Timings) -> Result<Vec<Row>> {
 }
 
 /// The ratios at the sizes of the bar, or at those that are not taken.
-fn ratios(
+fn compute_ratios(
     bar: &Bar,
     keys: &str,
     taken: &IndexSet<&String>,
@@ -196,13 +200,13 @@ fn ratios(
         };
         // Ratios are computed within one round, since the machine may be slower in the next.
         let rounds = times(&bar.call)?.iter().zip(times(&bar.against)?);
-        let ratios = rounds.map(|(call, against)| bar.bar.ratio_of(*call, *against)).collect();
-        Ok((size, spread(ratios)))
+        let ratios = rounds.map(|(call, against)| bar.bar.compute_ratio(*call, *against)).collect();
+        Ok((size, median_and_percentiles(ratios)))
     });
     ratios.collect()
 }
 
-fn verdict(bar: &Limit, ratios: &Map<[f64; 3]>) -> String {
+fn format_verdict(bar: &Limit, ratios: &Map<[f64; 3]>) -> String {
     let missed = ratios.iter().filter(|(_, [median, ..])| !bar.is_met(*median));
     let missed: Vec<&str> = missed.map(|(size, _)| size.as_str()).collect();
     match missed.as_slice() {
@@ -213,14 +217,14 @@ fn verdict(bar: &Limit, ratios: &Map<[f64; 3]>) -> String {
     }
 }
 
-fn medians(timings: &Timings) -> Map<Map<Map<Map<f64>>>> {
+fn compute_medians(timings: &Timings) -> Map<Map<Map<Map<f64>>>> {
     let mut medians: Map<Map<Map<Map<f64>>>> = Map::new();
     for (keys, sizes) in &timings.cells {
         let unit = timings.units.get(keys).map_or("nanoseconds_a_key", String::as_str);
         let calls = medians.entry(unit.into()).or_default().entry(keys.clone()).or_default();
         for (size, times) in sizes {
             for (call, times) in times {
-                let [median, ..] = spread(times.clone());
+                let [median, ..] = median_and_percentiles(times.clone());
                 calls.entry(call.clone()).or_default().insert(size.clone(), median);
             }
         }
@@ -229,7 +233,7 @@ fn medians(timings: &Timings) -> Map<Map<Map<Map<f64>>>> {
 }
 
 /// The median, the tenth and the ninetieth percentile, to a thousandth.
-fn spread(mut values: Vec<f64>) -> [f64; 3] {
+fn median_and_percentiles(mut values: Vec<f64>) -> [f64; 3] {
     values.sort_by(f64::total_cmp);
     [0.5, 0.1, 0.9].map(|share| {
         let index = (share * values.len().saturating_sub(1) as f64).round() as usize;

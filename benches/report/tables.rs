@@ -5,7 +5,7 @@ use indexmap::{IndexMap, IndexSet};
 use crate::run::{Host, NotMeasured, Row, Run};
 
 /// Returns the tables of each host. Keys that have the same sizes share a table.
-pub fn tables(run: &Run) -> String {
+pub fn format_tables(run: &Run) -> String {
     let mut text = String::new();
     for Host { host, bars, .. } in &run.hosts {
         text += &format!("\n### {host}\n");
@@ -15,7 +15,7 @@ pub fn tables(run: &Run) -> String {
             let sizes: IndexSet<_> = rows.flat_map(|row| row.ratios.keys()).collect();
             tables.entry(sizes.into_iter().collect()).or_default().push(row);
         }
-        text.extend(tables.iter().map(|(sizes, rows)| table(sizes, rows)));
+        text.extend(tables.iter().map(|(sizes, rows)| format_table(sizes, rows)));
     }
     for NotMeasured { host, why, .. } in &run.not_measured {
         text += &format!("\n### {host}\n\nnot measured: {why}\n");
@@ -23,7 +23,7 @@ pub fn tables(run: &Run) -> String {
     text
 }
 
-fn table(sizes: &[&String], rows: &[&Row]) -> String {
+fn format_table(sizes: &[&String], rows: &[&Row]) -> String {
     let mut text = "\n| keys | call | against | bar |".to_owned();
     text.extend(sizes.iter().map(|size| format!(" {size} |")));
     text += " verdict |\n|---|---|---|---|";
@@ -31,7 +31,7 @@ fn table(sizes: &[&String], rows: &[&Row]) -> String {
     text += "---|\n";
     for Row { keys, call, against, bar, ratios, verdict } in rows {
         text += &format!("| {keys} | {call} | {against} | {bar} |");
-        let cells = sizes.iter().map(|size| ratios.get(*size).map_or(" |".into(), cell));
+        let cells = sizes.iter().map(|size| ratios.get(*size).map_or(" |".into(), format_cell));
         text.extend(cells);
         text += &format!(" {verdict} |\n");
     }
@@ -39,7 +39,7 @@ fn table(sizes: &[&String], rows: &[&Row]) -> String {
 }
 
 /// ` 0.82 (0.75-0.86) |`, with fewer digits for what is many times faster.
-fn cell([median, p10, p90]: &[f64; 3]) -> String {
+fn format_cell([median, p10, p90]: &[f64; 3]) -> String {
     let digits = match median {
         ..3.0 => 2,
         ..30.0 => 1,

@@ -19,7 +19,7 @@ pub(crate) struct Timings {
 impl Timings {
     /// Reads a line: `KEYS, SIZE, CALL, TIME,TIME,...`, `version, NAME, VERSION`, `absent, CALL, WHY`,
     /// `unit, KEYS, UNIT` or `not measured, WHY`, with tabs between.
-    pub(crate) fn read(&mut self, line: &str) -> Result {
+    pub(crate) fn parse_line(&mut self, line: &str) -> Result {
         match *line.split('\t').collect::<Vec<_>>().as_slice() {
             ["not measured", why] => self.not_measured = Some(why.into()),
             ["version", name, version] => _ = self.versions.insert(name.into(), version.into()),

@@ -100,31 +100,42 @@ fn main() {
         [("../../docs/benchmarks.md", SUMMARY.len()), ("../../README.md", README_ROWS)]
     {
         trials.push(Trial::test(file, move || {
-            is_current(file, page(file, "speed", &(producer_summary()? + &summary(rows)?)))
+            assert_up_to_date(
+                file,
+                replace_section(
+                    file,
+                    "speed",
+                    &(format_producer_summary()? + &format_summary(rows)?),
+                ),
+            )
         }));
     }
     trials.extend(SECTIONS.map(|(section, runs)| {
         let file = format!("{section}.md");
         Trial::test(file.clone(), move || {
-            let tables = runs.iter().map(|run| shown(run)).collect::<Result<String>>()?;
-            is_current(&file, page(&file, section, &tables.replace("\n### ", "\n## ")))
+            let tables = runs.iter().map(|run| format_run(run)).collect::<Result<String>>()?;
+            assert_up_to_date(
+                &file,
+                replace_section(&file, section, &tables.replace("\n### ", "\n## ")),
+            )
         })
     }));
     trials.extend(CHARTS.iter().map(|Chart { file, title, run, keys, against }| {
-        let svg = || recorded(run).map(|run| chart::svg(title, &run, keys, against));
-        Trial::test(*file, move || is_current(file, svg()))
+        let svg =
+            || read_recorded_run(run).map(|run| chart::render_svg(title, &run, keys, against));
+        Trial::test(*file, move || assert_up_to_date(file, svg()))
     }));
     libtest_mimic::run(&Arguments::from_args(), trials).exit();
 }
 
-fn is_current(file: &str, contents: Result<String>) -> std::result::Result<(), Failed> {
-    snapbox::assert_data_eq!(contents?, Data::read_from(&path(file), None).raw());
+fn assert_up_to_date(file: &str, contents: Result<String>) -> std::result::Result<(), Failed> {
+    snapbox::assert_data_eq!(contents?, Data::read_from(&results_path(file), None).raw());
     Ok(())
 }
 
 /// A page, with `text` between the marks of a section.
-fn page(file: &str, section: &str, text: &str) -> Result<String> {
-    let page = read(file)?;
+fn replace_section(file: &str, section: &str, text: &str) -> Result<String> {
+    let page = read_results_file(file)?;
     let start = format!("<!-- {section}: written by `cargo xtask generate` -->\n");
     let end = format!("<!-- end of {section} -->\n");
     let (before, rest) = page.split_once(&start).ok_or_else(|| format!("no line {start}"))?;
@@ -133,8 +144,8 @@ fn page(file: &str, section: &str, text: &str) -> Result<String> {
 }
 
 /// Returns the table of the CPU time that whole producers take with a drop-in.
-fn producer_summary() -> Result<String> {
-    let run = recorded("hooks")?;
+fn format_producer_summary() -> Result<String> {
+    let run = read_recorded_run("hooks")?;
     let producers = run.hosts.iter().find(|host| host.host == "Whole producers");
     let mut table = String::from(
         "\n| whole producer | CPU time per record with our partitioner, compared with the built-in one |\n\
@@ -156,16 +167,16 @@ fn producer_summary() -> Result<String> {
 }
 
 /// The first rows of the summary, as a table.
-fn summary(rows: usize) -> Result<String> {
+fn format_summary(rows: usize) -> Result<String> {
     let mut table = String::from("\n| task | compared with | copartition |\n|---|---|---|\n");
     for (task, peer, [run, keys, call, against, size]) in SUMMARY.into_iter().take(rows) {
-        let run = recorded(run)?;
+        let run = read_recorded_run(run)?;
         let (row, [median, ..]) = run
             .rows()
             .filter(|row| row.keys == keys && row.call == call && row.against == against)
             .find_map(|row| Some((row, *row.ratios.get(size)?)))
             .ok_or_else(|| format!("not recorded: {task}"))?;
-        let result = match row.bar.faster {
+        let result = match row.bar.is_speedup {
             true => format!("is {median:.*} times as fast", usize::from(median < 10.0)),
             false => format!("takes {median:.*} times as long", 1 + usize::from(median < 1.25)),
         };
@@ -175,22 +186,24 @@ fn summary(rows: usize) -> Result<String> {
 }
 
 /// Where a run was measured, its charts and its tables.
-fn shown(name: &str) -> Result<String> {
-    let run = recorded(name)?;
+fn format_run(name: &str) -> Result<String> {
+    let run = read_recorded_run(name)?;
     let charts = CHARTS.iter().filter(|chart| chart.run == name);
     let charts: String = charts.map(|it| format!("![{}]({})\n", it.title, it.file)).collect();
     let gap = if charts.is_empty() { "" } else { "\n" };
-    Ok(format!("\n{}\n{gap}{charts}{}\n", run.conditions(), benches::tables(&run)))
+    Ok(format!("\n{}\n{gap}{charts}{}\n", run.describe_conditions(), benches::format_tables(&run)))
 }
 
-fn recorded(run: &str) -> Result<Run> {
-    serde_json::from_str(&read(&format!("{run}.json"))?).map_err(|why| format!("{run}.json: {why}"))
+fn read_recorded_run(run: &str) -> Result<Run> {
+    serde_json::from_str(&read_results_file(&format!("{run}.json"))?)
+        .map_err(|why| format!("{run}.json: {why}"))
 }
 
-fn read(file: &str) -> Result<String> {
-    std::fs::read_to_string(path(file)).map_err(|why| format!("benches/results/{file}: {why}"))
+fn read_results_file(file: &str) -> Result<String> {
+    std::fs::read_to_string(results_path(file))
+        .map_err(|why| format!("benches/results/{file}: {why}"))
 }
 
-fn path(file: &str) -> PathBuf {
+fn results_path(file: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("results").join(file)
 }

@@ -2,7 +2,7 @@
 
 #![expect(clippy::indexing_slicing, reason = "JSON that lacks a member gives null")]
 
-use benches::{Bar, Map, Result, Run, bars, tables};
+use benches::{Bar, Map, Result, Run, format_tables, load_bars};
 use serde_json::Value;
 
 #[test]
@@ -10,7 +10,8 @@ fn a_bar_is_missed_at_the_sizes_where_the_median_is_past_it() -> Result {
     let verdict = |bar: &str, medians: [f64; 2]| -> Result<String> {
         let [small, large] = medians;
         let printed = format!("any\t4\tours\t{small}\nany\t8\tours\t{large}\n");
-        let run = run(bar, &format!("{printed}any\t4\ttheirs\t1\nany\t8\ttheirs\t1\n"))?;
+        let run =
+            evaluate_one_bar(bar, &format!("{printed}any\t4\ttheirs\t1\nany\t8\ttheirs\t1\n"))?;
         Ok(run.rows().map(|row| row.verdict.clone()).collect())
     };
     assert_eq!(verdict("<= 1.05x its time", [0.9, 1.05])?, "met");
@@ -38,7 +39,7 @@ fn a_kind_of_processor_can_have_its_own_bar() -> Result {
 
 #[test]
 fn a_row_without_a_size_names_none_in_its_verdict() -> Result {
-    let run = run("faster", "any\t-\tours\t2\nany\t-\ttheirs\t1\n")?;
+    let run = evaluate_one_bar("faster", "any\t-\tours\t2\nany\t-\ttheirs\t1\n")?;
     assert_eq!(run.rows().map(|row| row.verdict.as_str()).collect::<Vec<_>>(), ["missed"]);
     Ok(())
 }
@@ -46,7 +47,7 @@ fn a_row_without_a_size_names_none_in_its_verdict() -> Result {
 #[test]
 fn the_ratio_is_of_the_same_round() -> Result {
     // The second call is twice as slow in each round, while the machine slows down tenfold.
-    let run = run("<= 1x its time", "any\t4\ttheirs\t1,3,10\nany\t4\tours\t2,6,20\n")?;
+    let run = evaluate_one_bar("<= 1x its time", "any\t4\ttheirs\t1,3,10\nany\t4\tours\t2,6,20\n")?;
     let ratios: Vec<[f64; 3]> = run.rows().flat_map(|row| row.ratios.values().copied()).collect();
     assert_eq!(ratios, [[2.0, 2.0, 2.0]]);
     Ok(())
@@ -55,7 +56,8 @@ fn the_ratio_is_of_the_same_round() -> Result {
 #[test]
 fn a_bar_without_sizes_is_for_those_that_the_bars_before_it_leave() -> Result {
     let cells = ["4", "8", "16"].map(|size| format!("a\t{size}\tours\t1\na\t{size}\ttheirs\t2\n"));
-    let run = run_of(&["faster\", sizes = [\"8\"]", "times faster, no bar\""], &cells.concat())?;
+    let run =
+        evaluate_bars(&["faster\", sizes = [\"8\"]", "times faster, no bar\""], &cells.concat())?;
     let sizes: Vec<Vec<&String>> = run.rows().map(|row| row.ratios.keys().collect()).collect();
     assert_eq!(sizes, [vec!["8"], vec!["4", "16"]]);
     Ok(())
@@ -63,7 +65,7 @@ fn a_bar_without_sizes_is_for_those_that_the_bars_before_it_leave() -> Result {
 
 #[test]
 fn a_bar_without_its_timings_is_an_error() {
-    let why = |printed| run("faster", printed).err().unwrap_or_default();
+    let why = |printed| evaluate_one_bar("faster", printed).err().unwrap_or_default();
     assert_eq!(why("murmur2\t4\tours\t1.0,2.0\n"), "theirs was not timed: murmur2, 4");
     assert_eq!(why("version\tx\t1\n"), "nothing was timed");
     assert_eq!(why("Traceback\n"), "not a line of timings: Traceback");
@@ -73,26 +75,29 @@ fn a_bar_without_its_timings_is_an_error() {
 fn a_bar_for_memory_must_say_size_and_no_other_may() {
     let cells = "peak\t4\tours\t1\npeak\t4\ttheirs\t2\n";
     let memory = format!("unit\tpeak\tmegabytes\n{cells}");
-    assert!(run("<= 1x its size", &memory).is_ok());
-    assert!(run("<= 1x its time", &memory).is_err());
-    assert!(run("<= 1x its size", cells).is_err());
+    assert!(evaluate_one_bar("<= 1x its size", &memory).is_ok());
+    assert!(evaluate_one_bar("<= 1x its time", &memory).is_err());
+    assert!(evaluate_one_bar("<= 1x its size", cells).is_err());
 }
 
 #[test]
 fn a_kernel_that_the_machine_lacks_is_not_measured_rather_than_missed() -> Result {
-    let run = run(">= 8x faster", "absent\tours\tno such processor\nany\tUUID\ttheirs\t9.0\n")?;
+    let run = evaluate_one_bar(
+        ">= 8x faster",
+        "absent\tours\tno such processor\nany\tUUID\ttheirs\t9.0\n",
+    )?;
     assert_eq!(run.summary(), "0 bars met, 0 missed, 1 not measured");
-    assert!(tables(&run).contains("not measured: no such processor"));
+    assert!(format_tables(&run).contains("not measured: no such processor"));
     assert!(!run.is_partial());
     Ok(())
 }
 
 #[test]
 fn a_host_that_was_not_measured_counts_as_neither_met_nor_missed() -> Result {
-    let run = Run::new(&bars("single")?, "host\tNode.js\nnot measured\tmissing: Node.js\n")?;
+    let run = Run::new(&load_bars("single")?, "host\tNode.js\nnot measured\tmissing: Node.js\n")?;
     assert_eq!(run.summary(), "0 bars met, 0 missed, 5 not measured");
-    assert!(tables(&run).contains("not measured: missing: Node.js"));
-    assert!(run.is_partial() && !run.is_missed());
+    assert!(format_tables(&run).contains("not measured: missing: Node.js"));
+    assert!(run.is_partial() && !run.has_missed_bar());
     Ok(())
 }
 
@@ -102,7 +107,7 @@ fn every_bar_is_about_something_that_the_recorded_run_timed() -> Result {
         let path = format!("{}/results/{name}.json", env!("CARGO_MANIFEST_DIR"));
         let json = std::fs::read_to_string(path).map_err(|why| why.to_string())?;
         let recorded: Value = serde_json::from_str(&json).map_err(|why| why.to_string())?;
-        let run = Run::new(&bars(name)?, &printed(&recorded));
+        let run = Run::new(&load_bars(name)?, &to_program_output(&recorded));
         let run = run.map_err(|why| format!("{name}: {why}"))?;
         assert_eq!(run.hosts.len(), recorded["hosts"].as_array().map_or(0, Vec::len), "{name}");
     }
@@ -110,7 +115,7 @@ fn every_bar_is_about_something_that_the_recorded_run_timed() -> Result {
 }
 
 /// The median times of a recorded run, as its programs would print them.
-fn printed(recorded: &Value) -> String {
+fn to_program_output(recorded: &Value) -> String {
     let mut lines = String::new();
     for host in recorded["hosts"].as_array().into_iter().flatten() {
         lines += &format!("host\t{}\n", host["host"].as_str().unwrap_or_default());
@@ -130,11 +135,11 @@ fn printed(recorded: &Value) -> String {
 }
 
 /// The run in which one call, `ours`, is held against another, `theirs`.
-fn run(bar: &str, printed: &str) -> Result<Run> {
-    run_of(&[&format!("{bar}\"")], printed)
+fn evaluate_one_bar(bar: &str, printed: &str) -> Result<Run> {
+    evaluate_bars(&[&format!("{bar}\"")], printed)
 }
 
-fn run_of(bars: &[&str], printed: &str) -> Result<Run> {
+fn evaluate_bars(bars: &[&str], printed: &str) -> Result<Run> {
     let bar = |bar: &&str| format!("{{ call = \"ours\", against = \"theirs\", bar = \"{bar} }}");
     let bars: Vec<String> = bars.iter().map(bar).collect();
     let bars: Map<Vec<Bar>> =

@@ -60,7 +60,7 @@ pub unsafe extern "C" fn cop_round_robin_partition(
         return cop_status::NullPointer;
     }
     // SAFETY: the caller passes NULL or `len` readable ids.
-    let Some(partitions) = (unsafe { topic(available, len, partitions) }) else {
+    let Some(partitions) = (unsafe { read_partitions(available, len, partitions) }) else {
         return cop_status::PartitionCount;
     };
     // SAFETY: `assigner` is not NULL, and the caller passes a cop_round_robin.
@@ -103,7 +103,7 @@ pub unsafe extern "C" fn cop_sticky_cache_partition(
         return cop_status::NullPointer;
     };
     // SAFETY: the caller passes NULL or `len` readable ids.
-    let Some(partitions) = (unsafe { topic(available, len, partitions) }) else {
+    let Some(partitions) = (unsafe { read_partitions(available, len, partitions) }) else {
         return cop_status::PartitionCount;
     };
     // SAFETY: `assigner` is not NULL, and the caller passes a cop_sticky_cache.
@@ -112,7 +112,7 @@ pub unsafe extern "C" fn cop_sticky_cache_partition(
     let partition = state.partition(partitions, || unsafe { draw(opaque) });
     // SAFETY: both are not NULL, and the caller passes a cop_sticky_cache and a writable int32_t.
     unsafe {
-        (*assigner).keep(&state);
+        (*assigner).store_partition(&state);
         out.write(partition.cast_signed());
     }
     cop_status::Ok
@@ -145,7 +145,7 @@ pub unsafe extern "C" fn cop_sticky_cache_on_new_batch(
         return cop_status::NullPointer;
     };
     // SAFETY: the caller passes NULL or `len` readable ids.
-    let Some(partitions) = (unsafe { topic(available, len, partitions) }) else {
+    let Some(partitions) = (unsafe { read_partitions(available, len, partitions) }) else {
         return cop_status::PartitionCount;
     };
     // SAFETY: `assigner` is not NULL, and the caller passes a cop_sticky_cache.
@@ -155,7 +155,7 @@ pub unsafe extern "C" fn cop_sticky_cache_on_new_batch(
     let partition = state.on_new_batch(prev, partitions, || unsafe { draw(opaque) });
     // SAFETY: both are not NULL, and the caller passes a cop_sticky_cache and a writable int32_t.
     unsafe {
-        (*assigner).keep(&state);
+        (*assigner).store_partition(&state);
         out.write(partition.map_or(COP_UNASSIGNED, u32::cast_signed));
     }
     cop_status::Ok
@@ -166,7 +166,11 @@ pub unsafe extern "C" fn cop_sticky_cache_on_new_batch(
 /// # Safety
 ///
 /// `available` is NULL or points to `len` ids that nothing writes to during the call.
-unsafe fn topic<'a>(available: *const i32, len: usize, count: i32) -> Option<Partitions<'a>> {
+unsafe fn read_partitions<'a>(
+    available: *const i32,
+    len: usize,
+    count: i32,
+) -> Option<Partitions<'a>> {
     let count = PartitionCount::new(count.cast_unsigned())?;
     if available.is_null() {
         return Some(Partitions::all(count));
@@ -185,7 +189,7 @@ impl From<cop_sticky_cache> for StickyCache {
 }
 
 impl cop_sticky_cache {
-    fn keep(&mut self, state: &StickyCache) {
+    fn store_partition(&mut self, state: &StickyCache) {
         if let Some(partition) = state.current() {
             self.partition = partition.cast_signed();
             self.chosen = 1;

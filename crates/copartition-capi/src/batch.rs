@@ -41,13 +41,13 @@ pub unsafe extern "C" fn cop_partition_batch(
         return cop_status::PartitionCount;
     };
     // SAFETY: the caller passes NULL or `out_len` writable int32_t.
-    let out = unsafe { output(out, out_len, keys.len()) };
-    status(out.and_then(|out| {
+    let out = unsafe { borrow_output(out, out_len, keys.len()) };
+    to_status(out.and_then(|out| {
         // SAFETY: the caller passes a valid column.
-        unsafe { check_refused(partitioner, keys, n) }?;
+        unsafe { check_no_key_is_refused(partitioner, keys, n) }?;
         // SAFETY: as above.
         unsafe {
-            keys.each(|row, keys| {
+            keys.for_each_block(|row, keys| {
                 let out = out.get_mut(row..).unwrap_or_default();
                 Ok(partitioner.place_batch(keys, n, out)?)
             })
@@ -76,12 +76,12 @@ pub unsafe extern "C" fn cop_hash_batch(
         return cop_status::NullPointer;
     };
     // SAFETY: the caller passes NULL or `out_len` writable uint32_t.
-    let out = unsafe { output(out, out_len, keys.len()) };
-    status(out.and_then(|out| {
+    let out = unsafe { borrow_output(out, out_len, keys.len()) };
+    to_status(out.and_then(|out| {
         partitioner.hash_batch(&Keys::slices(&[]), &mut [])?;
         // SAFETY: the caller passes a valid column.
         unsafe {
-            keys.each(|row, keys| {
+            keys.for_each_block(|row, keys| {
                 let out = out.get_mut(row..).unwrap_or_default();
                 Ok(partitioner.hash_batch(keys, out)?)
             })
@@ -122,13 +122,13 @@ pub unsafe extern "C" fn cop_count_batch(
         return cop_status::NullPointer;
     };
     // SAFETY: the caller passes NULL or `counts_len` writable uint64_t.
-    let counts = unsafe { output(counts, counts_len, n.get() as usize) };
-    status(counts.and_then(|counts| {
+    let counts = unsafe { borrow_output(counts, counts_len, n.get() as usize) };
+    to_status(counts.and_then(|counts| {
         // SAFETY: the caller passes a valid column.
-        unsafe { check_refused(partitioner, keys, n) }?;
+        unsafe { check_no_key_is_refused(partitioner, keys, n) }?;
         // SAFETY: as above.
         unsafe {
-            keys.each(|_, keys| {
+            keys.for_each_block(|_, keys| {
                 *unassigned += partitioner.count_batch(keys, n, counts)?;
                 Ok(())
             })
@@ -141,8 +141,8 @@ pub unsafe extern "C" fn cop_count_batch(
 ///
 /// # Safety
 ///
-/// As [`cop_keys::each`].
-unsafe fn check_refused(
+/// As [`cop_keys::for_each_block`].
+unsafe fn check_no_key_is_refused(
     by: &Partitioner,
     keys: &cop_keys,
     n: PartitionCount,
@@ -152,7 +152,7 @@ unsafe fn check_refused(
     }
     // SAFETY: the caller guarantees it.
     unsafe {
-        keys.each(|_, keys| {
+        keys.for_each_block(|_, keys| {
             let refuses = |row| by.place(keys.get(row).as_deref(), n) == Placement::Refused;
             if (0..keys.len()).any(refuses) { Err(cop_status::Refused) } else { Ok(()) }
         })
@@ -164,7 +164,7 @@ unsafe fn check_refused(
 /// # Safety
 ///
 /// `start` is NULL or points to `len` writable elements that nothing else uses during the call.
-unsafe fn output<'a, T>(
+unsafe fn borrow_output<'a, T>(
     start: *mut T,
     len: usize,
     wanted: usize,
@@ -181,6 +181,6 @@ unsafe fn output<'a, T>(
     Ok(unsafe { core::slice::from_raw_parts_mut(start, wanted) })
 }
 
-fn status(done: Result<(), cop_status>) -> cop_status {
+fn to_status(done: Result<(), cop_status>) -> cop_status {
     done.err().unwrap_or(cop_status::Ok)
 }

@@ -2,8 +2,8 @@ use core::ffi::c_char;
 
 use copartition::{PartitionCount, group_partition};
 
+use crate::c_string::borrow_str;
 use crate::cop_status;
-use crate::text::text;
 
 /// Finds the partition of __consumer_offsets that holds a consumer group.
 ///
@@ -27,7 +27,7 @@ pub unsafe extern "C" fn cop_group_partition(
         return cop_status::PartitionCount;
     };
     // SAFETY: the caller passes NUL-terminated text.
-    let Some(group) = (unsafe { text(group) }) else {
+    let Some(group) = (unsafe { borrow_str(group) }) else {
         return cop_status::Refused;
     };
     // SAFETY: `out` is not NULL, and the caller passes a writable int32_t.

@@ -4,7 +4,7 @@ use core::ffi::c_void;
 
 use copartition::hash;
 
-use crate::partition::bytes;
+use crate::partition::borrow_bytes;
 
 /// Hashes `len` bytes with Kafka's murmur2: the Java client's hash.
 ///
@@ -13,7 +13,7 @@ use crate::partition::bytes;
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_murmur2(data: *const c_void, len: usize) -> u32 {
     // SAFETY: the caller passes `len` readable bytes.
-    hash::murmur2(unsafe { bytes(data, len) }.unwrap_or_default())
+    hash::murmur2(unsafe { borrow_bytes(data, len) }.unwrap_or_default())
 }
 
 /// Hashes `len` bytes with CRC-32 (IEEE, zlib's): librdkafka's default.
@@ -22,7 +22,7 @@ pub unsafe extern "C" fn cop_murmur2(data: *const c_void, len: usize) -> u32 {
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_crc32(data: *const c_void, len: usize) -> u32 {
     // SAFETY: the caller passes `len` readable bytes.
-    hash::crc32(unsafe { bytes(data, len) }.unwrap_or_default())
+    hash::crc32(unsafe { borrow_bytes(data, len) }.unwrap_or_default())
 }
 
 /// Hashes `len` bytes with FNV-1a, 32 bit: Sarama's default.
@@ -32,7 +32,7 @@ pub unsafe extern "C" fn cop_crc32(data: *const c_void, len: usize) -> u32 {
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_fnv1a(data: *const c_void, len: usize) -> u32 {
     // SAFETY: the caller passes `len` readable bytes.
-    hash::fnv1a(unsafe { bytes(data, len) }.unwrap_or_default())
+    hash::fnv1a(unsafe { borrow_bytes(data, len) }.unwrap_or_default())
 }
 
 /// Hashes `len` bytes like kafkajs before 2.0.0: murmur2 with two bugs, reproduced exactly.
@@ -42,5 +42,5 @@ pub unsafe extern "C" fn cop_fnv1a(data: *const c_void, len: usize) -> u32 {
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_kafkajs_legacy(data: *const c_void, len: usize) -> u32 {
     // SAFETY: the caller passes `len` readable bytes.
-    hash::kafkajs_legacy(unsafe { bytes(data, len) }.unwrap_or_default())
+    hash::kafkajs_legacy(unsafe { borrow_bytes(data, len) }.unwrap_or_default())
 }

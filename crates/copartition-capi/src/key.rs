@@ -11,7 +11,7 @@ use crate::cop_status;
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_key_i16(value: i16, out: *mut u8) -> cop_status {
     // SAFETY: the caller passes NULL or two writable bytes.
-    unsafe { write(key::short(value), out) }
+    unsafe { write_key(key::short(value), out) }
 }
 
 /// Writes what Java's and confluent_kafka's `IntegerSerializer` do: four bytes, big-endian.
@@ -21,7 +21,7 @@ pub unsafe extern "C" fn cop_key_i16(value: i16, out: *mut u8) -> cop_status {
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_key_i32(value: i32, out: *mut u8) -> cop_status {
     // SAFETY: the caller passes NULL or four writable bytes.
-    unsafe { write(key::int(value), out) }
+    unsafe { write_key(key::int(value), out) }
 }
 
 /// Writes what Java's `LongSerializer` does: eight bytes, big-endian.
@@ -34,7 +34,7 @@ pub unsafe extern "C" fn cop_key_i32(value: i32, out: *mut u8) -> cop_status {
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_key_i64(value: i64, out: *mut u8) -> cop_status {
     // SAFETY: the caller passes NULL or eight writable bytes.
-    unsafe { write(key::long(value), out) }
+    unsafe { write_key(key::long(value), out) }
 }
 
 /// Writes what Java's `FloatSerializer` does: the four bytes of the number, big-endian.
@@ -46,7 +46,7 @@ pub unsafe extern "C" fn cop_key_i64(value: i64, out: *mut u8) -> cop_status {
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_key_f32(value: f32, out: *mut u8) -> cop_status {
     // SAFETY: the caller passes NULL or four writable bytes.
-    unsafe { write(key::float(value), out) }
+    unsafe { write_key(key::float(value), out) }
 }
 
 /// Writes what Java's `DoubleSerializer` does: the eight bytes of the number, big-endian.
@@ -58,7 +58,7 @@ pub unsafe extern "C" fn cop_key_f32(value: f32, out: *mut u8) -> cop_status {
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_key_f64(value: f64, out: *mut u8) -> cop_status {
     // SAFETY: the caller passes NULL or eight writable bytes.
-    unsafe { write(key::double(value), out) }
+    unsafe { write_key(key::double(value), out) }
 }
 
 /// Writes what confluent_kafka's `DoubleSerializer` does: like cop_key_f64, but a NaN keeps its
@@ -69,7 +69,7 @@ pub unsafe extern "C" fn cop_key_f64(value: f64, out: *mut u8) -> cop_status {
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_key_raw_f64(value: f64, out: *mut u8) -> cop_status {
     // SAFETY: the caller passes NULL or eight writable bytes.
-    unsafe { write(key::raw_double(value), out) }
+    unsafe { write_key(key::raw_double(value), out) }
 }
 
 /// Writes what Java's `BooleanSerializer` does: one byte, 1 or 0.
@@ -79,7 +79,7 @@ pub unsafe extern "C" fn cop_key_raw_f64(value: f64, out: *mut u8) -> cop_status
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_key_bool(value: bool, out: *mut u8) -> cop_status {
     // SAFETY: the caller passes NULL or a writable byte.
-    unsafe { write(key::boolean(value), out) }
+    unsafe { write_key(key::boolean(value), out) }
 }
 
 /// Writes what Java's `UUIDSerializer` does for the 16 bytes of a UUID: 36 lower-case characters.
@@ -95,7 +95,7 @@ pub unsafe extern "C" fn cop_key_uuid(uuid: *const u8, out: *mut c_char) -> cop_
         return cop_status::NullPointer;
     };
     // SAFETY: the caller passes NULL or 36 writable bytes.
-    unsafe { write(key::uuid(uuid), out.cast()) }
+    unsafe { write_key(key::uuid(uuid), out.cast()) }
 }
 
 /// Writes the prefix that schema-registry serializers put before a payload: a zero byte, then the
@@ -109,13 +109,13 @@ pub unsafe extern "C" fn cop_key_uuid(uuid: *const u8, out: *mut c_char) -> cop_
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_key_schema_id_prefix(schema_id: u32, out: *mut u8) -> cop_status {
     // SAFETY: the caller passes NULL or five writable bytes.
-    unsafe { write(key::schema_id_prefix_bytes(schema_id), out) }
+    unsafe { write_key(key::schema_id_prefix_bytes(schema_id), out) }
 }
 
 /// # Safety
 ///
 /// `out` is NULL or points to `N` writable bytes.
-unsafe fn write<const N: usize>(bytes: [u8; N], out: *mut u8) -> cop_status {
+unsafe fn write_key<const N: usize>(bytes: [u8; N], out: *mut u8) -> cop_status {
     if out.is_null() {
         return cop_status::NullPointer;
     }

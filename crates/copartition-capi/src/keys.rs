@@ -6,7 +6,7 @@ use core::ptr;
 use copartition::{Keys, Validity};
 
 use crate::cop_status;
-use crate::partition::bytes;
+use crate::partition::borrow_bytes;
 
 /// A column of keys in the caller's memory, for the batch functions.
 ///
@@ -51,13 +51,13 @@ pub extern "C" fn cop_keys_offsets32(
     offsets_len: usize,
 ) -> cop_keys {
     cop_keys {
-        layout: OFFSETS32,
+        layout: LAYOUT_OFFSETS32,
         len: offsets_len.saturating_sub(1),
         data,
         data_len,
         places: offsets.cast(),
         places_len: offsets_len,
-        ..EMPTY
+        ..EMPTY_COLUMN
     }
 }
 
@@ -71,7 +71,7 @@ pub extern "C" fn cop_keys_offsets64(
     offsets_len: usize,
 ) -> cop_keys {
     cop_keys {
-        layout: OFFSETS64,
+        layout: LAYOUT_OFFSETS64,
         places: offsets.cast(),
         ..cop_keys_offsets32(data, data_len, ptr::null(), offsets_len)
     }
@@ -88,7 +88,7 @@ pub extern "C" fn cop_keys_fixed(
     width: usize,
     len: usize,
 ) -> cop_keys {
-    cop_keys { layout: FIXED, len, data, data_len, width, ..EMPTY }
+    cop_keys { layout: LAYOUT_FIXED, len, data, data_len, width, ..EMPTY_COLUMN }
 }
 
 /// Takes `len` keys from anywhere in memory: key `i` is the `lens[i]` bytes at `keys[i]`.
@@ -111,13 +111,13 @@ pub extern "C" fn cop_keys_pointers(
     len: usize,
 ) -> cop_keys {
     cop_keys {
-        layout: POINTERS,
+        layout: LAYOUT_POINTERS,
         len,
         data: keys.cast(),
         data_len: len,
         places: lens.cast(),
         places_len: len,
-        ..EMPTY
+        ..EMPTY_COLUMN
     }
 }
 
@@ -126,7 +126,7 @@ pub extern "C" fn cop_keys_pointers(
 /// `values` may be NULL when `len` is 0.
 #[unsafe(no_mangle)]
 pub extern "C" fn cop_keys_i32(values: *const i32, len: usize) -> cop_keys {
-    cop_keys { layout: INTS, len, data: values.cast(), data_len: len, ..EMPTY }
+    cop_keys { layout: LAYOUT_I32, len, data: values.cast(), data_len: len, ..EMPTY_COLUMN }
 }
 
 /// Takes `len` numbers as keys, with the bytes that cop_key_i64 writes for them.
@@ -134,7 +134,7 @@ pub extern "C" fn cop_keys_i32(values: *const i32, len: usize) -> cop_keys {
 /// `values` may be NULL when `len` is 0.
 #[unsafe(no_mangle)]
 pub extern "C" fn cop_keys_i64(values: *const i64, len: usize) -> cop_keys {
-    cop_keys { layout: LONGS, len, data: values.cast(), data_len: len, ..EMPTY }
+    cop_keys { layout: LAYOUT_I64, len, data: values.cast(), data_len: len, ..EMPTY_COLUMN }
 }
 
 /// Sets which keys of `keys` are null, with a bitmap like Arrow's: bit `first + i` of the
@@ -157,18 +157,18 @@ pub unsafe extern "C" fn cop_keys_set_validity(
     }
 }
 
-const OFFSETS32: u32 = 0;
-const OFFSETS64: u32 = 1;
-const FIXED: u32 = 2;
-const POINTERS: u32 = 3;
-const INTS: u32 = 4;
-const LONGS: u32 = 5;
+const LAYOUT_OFFSETS32: u32 = 0;
+const LAYOUT_OFFSETS64: u32 = 1;
+const LAYOUT_FIXED: u32 = 2;
+const LAYOUT_POINTERS: u32 = 3;
+const LAYOUT_I32: u32 = 4;
+const LAYOUT_I64: u32 = 5;
 
 /// Keys from pointers are passed in blocks on the stack, since the core needs a slice for each.
-const BLOCK: usize = 256;
+const BLOCK_SIZE: usize = 256;
 
-const EMPTY: cop_keys = cop_keys {
-    layout: OFFSETS32,
+const EMPTY_COLUMN: cop_keys = cop_keys {
+    layout: LAYOUT_OFFSETS32,
     len: 0,
     data: ptr::null(),
     data_len: 0,
@@ -193,34 +193,34 @@ impl cop_keys {
     ///
     /// Its pointers are NULL or point to data of the given lengths, which does not change during
     /// the call.
-    pub(crate) unsafe fn each(
+    pub(crate) unsafe fn for_each_block(
         &self,
         mut take: impl FnMut(usize, &Keys<'_>) -> Result<(), cop_status>,
     ) -> Result<(), cop_status> {
         // SAFETY: the caller guarantees it, here and below.
-        let data = || unsafe { array::<u8>(self.data, self.data_len) };
+        let data = || unsafe { borrow_array::<u8>(self.data, self.data_len) };
         let keys = match self.layout {
-            OFFSETS32 => {
+            LAYOUT_OFFSETS32 => {
                 // SAFETY: as above.
-                let offsets = unsafe { array(self.places, self.places_len) }?;
+                let offsets = unsafe { borrow_array(self.places, self.places_len) }?;
                 Keys::with_offsets(data()?, offsets)?
             }
-            OFFSETS64 => {
+            LAYOUT_OFFSETS64 => {
                 // SAFETY: as above.
-                let offsets = unsafe { array(self.places, self.places_len) }?;
+                let offsets = unsafe { borrow_array(self.places, self.places_len) }?;
                 Keys::with_large_offsets(data()?, offsets)?
             }
-            FIXED => Keys::fixed(data()?, self.width, self.len)?,
+            LAYOUT_FIXED => Keys::fixed(data()?, self.width, self.len)?,
             // SAFETY: as above.
-            INTS => Keys::ints(unsafe { array(self.data, self.data_len) }?),
+            LAYOUT_I32 => Keys::ints(unsafe { borrow_array(self.data, self.data_len) }?),
             // SAFETY: as above.
-            LONGS => Keys::longs(unsafe { array(self.data, self.data_len) }?),
+            LAYOUT_I64 => Keys::longs(unsafe { borrow_array(self.data, self.data_len) }?),
             // SAFETY: as above.
-            POINTERS => return unsafe { self.each_block(take) },
+            LAYOUT_POINTERS => return unsafe { self.for_each_pointer_block(take) },
             _ => return Err(cop_status::Offsets),
         };
         // SAFETY: the caller guarantees all pointers of the column, including its bitmap.
-        let keys = match unsafe { self.validity(0, self.len) }? {
+        let keys = match unsafe { self.borrow_validity(0, self.len) }? {
             Some(validity) => keys.with_validity(validity)?,
             None => keys,
         };
@@ -229,29 +229,29 @@ impl cop_keys {
 
     /// # Safety
     ///
-    /// As [`each`](Self::each).
-    unsafe fn each_block(
+    /// As [`for_each_block`](Self::for_each_block).
+    unsafe fn for_each_pointer_block(
         &self,
         mut take: impl FnMut(usize, &Keys<'_>) -> Result<(), cop_status>,
     ) -> Result<(), cop_status> {
         // SAFETY: the caller guarantees it.
-        let keys = unsafe { array::<*const c_void>(self.data, self.data_len) }?;
+        let keys = unsafe { borrow_array::<*const c_void>(self.data, self.data_len) }?;
         // SAFETY: the caller guarantees it.
-        let lens = unsafe { array::<usize>(self.places, self.places_len) }?;
+        let lens = unsafe { borrow_array::<usize>(self.places, self.places_len) }?;
         // SAFETY: the caller guarantees all pointers of the column, including its bitmap.
-        unsafe { self.validity(0, self.len) }?;
+        unsafe { self.borrow_validity(0, self.len) }?;
         let mut first = 0;
-        for (keys, lens) in keys.chunks(BLOCK).zip(lens.chunks(BLOCK)) {
+        for (keys, lens) in keys.chunks(BLOCK_SIZE).zip(lens.chunks(BLOCK_SIZE)) {
             // SAFETY: the caller guarantees all pointers of the column, including its bitmap.
-            let validity = unsafe { self.validity(first, keys.len()) }?;
-            let mut slices = [None; BLOCK];
+            let validity = unsafe { self.borrow_validity(first, keys.len()) }?;
+            let mut slices = [None; BLOCK_SIZE];
             for (row, (slice, (key, len))) in
                 slices.iter_mut().zip(keys.iter().zip(lens)).enumerate()
             {
                 // The pointer of a null key may have any value, as in Arrow.
                 if validity.is_none_or(|validity| validity.has(row)) {
                     // SAFETY: the caller guarantees it.
-                    *slice = unsafe { bytes(*key, *len) };
+                    *slice = unsafe { borrow_bytes(*key, *len) };
                 }
             }
             let block = Keys::slices(slices.get(..keys.len()).unwrap_or_default());
@@ -271,12 +271,16 @@ impl cop_keys {
     ///
     /// `self.validity` is NULL or points to `self.validity_len` bytes that do not change while the
     /// result is used.
-    unsafe fn validity(&self, row: usize, len: usize) -> Result<Option<Validity<'_>>, cop_status> {
+    unsafe fn borrow_validity(
+        &self,
+        row: usize,
+        len: usize,
+    ) -> Result<Option<Validity<'_>>, cop_status> {
         if self.validity.is_null() && self.validity_len == 0 {
             return Ok(None);
         }
         // SAFETY: the caller guarantees that the bitmap is readable and does not change.
-        let bits = unsafe { array(self.validity.cast(), self.validity_len) }?;
+        let bits = unsafe { borrow_array(self.validity.cast(), self.validity_len) }?;
         let first = self.validity_first.checked_add(row).ok_or(cop_status::Offsets)?;
         Ok(Some(Validity::new(bits, first, len)?))
     }
@@ -291,7 +295,7 @@ impl cop_keys {
 /// # Safety
 ///
 /// `start` is NULL or points to `len` elements that nothing writes to during the call.
-unsafe fn array<'a, T>(start: *const c_void, len: usize) -> Result<&'a [T], cop_status> {
+unsafe fn borrow_array<'a, T>(start: *const c_void, len: usize) -> Result<&'a [T], cop_status> {
     let start = start.cast::<T>();
     if start.is_null() {
         return if len == 0 { Ok(&[]) } else { Err(cop_status::NullPointer) };

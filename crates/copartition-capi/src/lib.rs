@@ -9,9 +9,9 @@
     reason = "these comments are for C programmers, without Rust's headings"
 )]
 
+mod c_string;
 mod partition;
 mod status;
-mod text;
 
 // The order of the header's second part; a blank line keeps rustfmt from sorting.
 mod version;

@@ -4,8 +4,8 @@ use core::ffi::{c_char, c_void};
 
 use copartition::{PartitionCount, Partitioner, Placement};
 
+use crate::c_string::borrow_str;
 use crate::status::cop_status;
-use crate::text::text;
 
 /// What cop_partition writes if the key does not decide the partition: the client or its caller
 /// chooses one when the record is sent. It is never a valid partition.
@@ -23,7 +23,7 @@ pub const COP_UNASSIGNED: i32 = -1;
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_partitioner_find(name: *const c_char) -> Option<&'static Partitioner> {
     // SAFETY: the caller passes NULL or NUL-terminated text.
-    unsafe { text(name) }.and_then(Partitioner::find)
+    unsafe { borrow_str(name) }.and_then(Partitioner::find)
 }
 
 /// Finds the partition to which the client sends a key. For "java" it is
@@ -47,7 +47,7 @@ pub unsafe extern "C" fn cop_partition(
     // SAFETY: the caller passes NULL or `len` readable bytes, and NULL or a writable int32_t.
     unsafe {
         if let Some(partitioner) = partitioner
-            && let Some(key) = bytes(key, len)
+            && let Some(key) = borrow_bytes(key, len)
             && let Some(n) = PartitionCount::new(partitions.cast_unsigned())
             && !out.is_null()
             && let Some(partition) = partitioner.place_inline(key, n)
@@ -55,7 +55,7 @@ pub unsafe extern "C" fn cop_partition(
             out.write(partition.cast_signed());
             return cop_status::Ok;
         }
-        partition_by_any_rule(partitioner, key, len, partitions, out)
+        partition_slow_path(partitioner, key, len, partitions, out)
     }
 }
 
@@ -65,7 +65,7 @@ pub unsafe extern "C" fn cop_partition(
 ///
 /// `key` is NULL or points to `len` readable bytes, and `out` is NULL or writable.
 #[inline(never)]
-unsafe extern "C" fn partition_by_any_rule(
+unsafe extern "C" fn partition_slow_path(
     partitioner: Option<&Partitioner>,
     key: *const c_void,
     len: usize,
@@ -82,9 +82,9 @@ unsafe extern "C" fn partition_by_any_rule(
         return cop_status::PartitionCount;
     };
     // SAFETY: the caller passes NULL or `len` readable bytes.
-    let partition = match partitioner.place(unsafe { bytes(key, len) }, partitions) {
+    let partition = match partitioner.place(unsafe { borrow_bytes(key, len) }, partitions) {
         Placement::Partition(partition) => partition.cast_signed(),
-        Placement::Unassigned => unassigned(),
+        Placement::Unassigned => unassigned_value(),
         Placement::Refused => return cop_status::Refused,
     };
     // SAFETY: `out` is not NULL, and the caller passes a writable int32_t.
@@ -96,7 +96,7 @@ unsafe extern "C" fn partition_by_any_rule(
 /// a tenth of the time for a short key.
 #[cold]
 #[inline(never)]
-fn unassigned() -> i32 {
+fn unassigned_value() -> i32 {
     COP_UNASSIGNED
 }
 
@@ -106,7 +106,7 @@ fn unassigned() -> i32 {
 ///
 /// `data` is NULL or points to `len` bytes that nothing writes to during the call.
 #[inline]
-pub(crate) unsafe fn bytes<'a>(data: *const c_void, len: usize) -> Option<&'a [u8]> {
+pub(crate) unsafe fn borrow_bytes<'a>(data: *const c_void, len: usize) -> Option<&'a [u8]> {
     if data.is_null() {
         return None;
     }

@@ -3,9 +3,9 @@ use core::ptr;
 
 use copartition::{PARTITIONER_ROWS, PARTITIONERS, Partitioner};
 
+use crate::c_string::{borrow_str, nul_terminated};
 use crate::cop_status;
-use crate::partition::bytes;
-use crate::text::{nul_terminated, text};
+use crate::partition::borrow_bytes;
 
 /// Says why there is no partitioner of this name, and which names are near.
 ///
@@ -25,13 +25,13 @@ pub unsafe extern "C" fn cop_partitioner_why(
     size: usize,
 ) -> usize {
     // SAFETY: the caller passes NULL or NUL-terminated text.
-    let why = match unsafe { text(name) }.map(Partitioner::named) {
+    let why = match unsafe { borrow_str(name) }.map(Partitioner::named) {
         Some(Ok(_)) => String::new(),
         Some(Err(why)) => why.to_string(),
         None => "partitioner must be UTF-8 text, got NULL or other bytes".into(),
     };
     // SAFETY: the caller passes NULL or `size` writable bytes.
-    unsafe { write_cut(&why, out, size) }
+    unsafe { write_truncated(&why, out, size) }
 }
 
 /// Says why the partitioner of a name may be wrong: its version was not checked, and which were, or the
@@ -46,10 +46,11 @@ pub unsafe extern "C" fn cop_partitioner_version_note(
     size: usize,
 ) -> usize {
     // SAFETY: the caller passes NULL or NUL-terminated text.
-    let note = unsafe { text(name) }.and_then(|name| copartition::resolve(name).ok()?.version_note);
+    let note =
+        unsafe { borrow_str(name) }.and_then(|name| copartition::resolve(name).ok()?.version_note);
     let note = note.map(|note| note.to_string()).unwrap_or_default();
     // SAFETY: the caller passes NULL or `size` writable bytes.
-    unsafe { write_cut(&note, out, size) }
+    unsafe { write_truncated(&note, out, size) }
 }
 
 /// Writes like snprintf, and returns the whole length.
@@ -57,7 +58,7 @@ pub unsafe extern "C" fn cop_partitioner_version_note(
 /// # Safety
 ///
 /// `out` is NULL or has `size` writable bytes.
-unsafe fn write_cut(sentence: &str, out: *mut c_char, size: usize) -> usize {
+unsafe fn write_truncated(sentence: &str, out: *mut c_char, size: usize) -> usize {
     if let Some(room) = size.checked_sub(1).filter(|_| !out.is_null()) {
         let mut end = room.min(sentence.len());
         while !sentence.is_char_boundary(end) {
@@ -78,7 +79,7 @@ unsafe fn write_cut(sentence: &str, out: *mut c_char, size: usize) -> usize {
 /// The text is valid until the program ends. Returns NULL for NULL.
 #[unsafe(no_mangle)]
 pub extern "C" fn cop_partitioner_name(partitioner: Option<&Partitioner>) -> *const c_char {
-    texts_of(partitioner).map_or(ptr::null(), |texts| texts.name.as_ptr().cast())
+    find_strings(partitioner).map_or(ptr::null(), |texts| texts.name.as_ptr().cast())
 }
 
 /// Returns what the client hashes: "key", or another input such as "database" or "partition_key".
@@ -87,7 +88,7 @@ pub extern "C" fn cop_partitioner_name(partitioner: Option<&Partitioner>) -> *co
 /// The text is valid until the program ends. Returns NULL for NULL.
 #[unsafe(no_mangle)]
 pub extern "C" fn cop_partitioner_hashed_input(partitioner: Option<&Partitioner>) -> *const c_char {
-    texts_of(partitioner).map_or(ptr::null(), |texts| texts.hashed_input.as_ptr().cast())
+    find_strings(partitioner).map_or(ptr::null(), |texts| texts.hashed_input.as_ptr().cast())
 }
 
 /// Returns the client's setting that chooses the hashed input, such as "producer_partition_by".
@@ -97,7 +98,7 @@ pub extern "C" fn cop_partitioner_hashed_input(partitioner: Option<&Partitioner>
 pub extern "C" fn cop_partitioner_input_setting(
     partitioner: Option<&Partitioner>,
 ) -> *const c_char {
-    let setting = texts_of(partitioner).and_then(|texts| texts.input_setting.as_ref());
+    let setting = find_strings(partitioner).and_then(|texts| texts.input_setting.as_ref());
     setting.map_or(ptr::null(), |setting| setting.as_ptr().cast())
 }
 
@@ -133,7 +134,7 @@ pub unsafe extern "C" fn cop_hash(
     out: *mut u32,
 ) -> cop_status {
     // SAFETY: the caller passes NULL or `len` readable bytes.
-    let key = unsafe { bytes(key, len) };
+    let key = unsafe { borrow_bytes(key, len) };
     let Some(partitioner) = partitioner else {
         return cop_status::UnknownPartitioner;
     };
@@ -150,31 +151,31 @@ pub unsafe extern "C" fn cop_hash(
 
 /// A partitioner's words as C's text. Longer ones would not compile.
 #[derive(Clone, Copy)]
-struct Texts {
+struct PartitionerStrings {
     name: [u8; 48],
     hashed_input: [u8; 24],
     input_setting: Option<[u8; 32]>,
 }
 
-fn texts_of(partitioner: Option<&Partitioner>) -> Option<&'static Texts> {
+fn find_strings(partitioner: Option<&Partitioner>) -> Option<&'static PartitionerStrings> {
     let given = partitioner?;
-    TEXTS.get(PARTITIONER_ROWS.iter().position(|row| ptr::eq(row, given))?)
+    PARTITIONER_STRINGS.get(PARTITIONER_ROWS.iter().position(|row| ptr::eq(row, given))?)
 }
 
 /// In the order of PARTITIONER_ROWS.
 #[expect(clippy::indexing_slicing, reason = "runs at compile time, where a bad index is an error")]
-static TEXTS: [Texts; PARTITIONER_ROWS.len()] = {
-    let mut texts = [Texts::of(&PARTITIONER_ROWS[0]); PARTITIONER_ROWS.len()];
+static PARTITIONER_STRINGS: [PartitionerStrings; PARTITIONER_ROWS.len()] = {
+    let mut texts = [PartitionerStrings::new(&PARTITIONER_ROWS[0]); PARTITIONER_ROWS.len()];
     let mut at = 0;
     while at < PARTITIONER_ROWS.len() {
-        texts[at] = Texts::of(&PARTITIONER_ROWS[at]);
+        texts[at] = PartitionerStrings::new(&PARTITIONER_ROWS[at]);
         at += 1;
     }
     texts
 };
 
-impl Texts {
-    const fn of(partitioner: &Partitioner) -> Self {
+impl PartitionerStrings {
+    const fn new(partitioner: &Partitioner) -> Self {
         Self {
             name: nul_terminated(partitioner.name()),
             hashed_input: nul_terminated(partitioner.hashed_input().name()),

@@ -9,7 +9,7 @@ use copartition::librdkafka::{self, NO_PARTITION};
 use copartition::{DropIn, Partitioner, Unassigned};
 
 use crate::cop_status;
-use crate::partition::bytes;
+use crate::partition::borrow_bytes;
 
 /// What to do with unassigned records when a partitioner is used in librdkafka.
 ///
@@ -114,7 +114,7 @@ pub unsafe extern "C" fn cop_rdkafka_state_init(
     if state.is_null() {
         return cop_status::NullPointer;
     }
-    if let Err(status) = Settings::new(partitioner, unassigned, random, available) {
+    if let Err(status) = CallbackSettings::new(partitioner, unassigned, random, available) {
         return status;
     }
     let started = cop_rdkafka_state {
@@ -122,7 +122,7 @@ pub unsafe extern "C" fn cop_rdkafka_state_init(
         unassigned,
         random,
         available,
-        counter: first_turn(),
+        counter: initial_counter(),
         sticky: 0,
         sticky_until: 0,
     };
@@ -162,7 +162,7 @@ pub unsafe extern "C" fn cop_rdkafka_partitioner(
     let (partitioner, unassigned, random, available) = unsafe {
         ((*state).partitioner.as_ref(), (*state).unassigned, (*state).random, (*state).available)
     };
-    let settings = partitioner.map(|by| Settings::new(by, unassigned, random, available));
+    let settings = partitioner.map(|by| CallbackSettings::new(by, unassigned, random, available));
     let Some(Ok(settings)) = settings else {
         return NO_PARTITION;
     };
@@ -175,27 +175,29 @@ pub unsafe extern "C" fn cop_rdkafka_partitioner(
         ]
     };
     // SAFETY: these are librdkafka's arguments, and `call` does not outlive this callback.
-    let call = unsafe { Call::new(&settings, rkt, partitions, rkt_opaque, msg_opaque, turns) };
+    let call = unsafe {
+        CallbackInvocation::new(&settings, rkt, partitions, rkt_opaque, msg_opaque, turns)
+    };
     // SAFETY: the caller passes NULL or `len` readable bytes.
-    call.partition(unsafe { bytes(key, len) })
+    call.partition(unsafe { borrow_bytes(key, len) })
 }
 
 /// What a callback needs besides its arguments.
 #[derive(Clone, Copy)]
-pub(crate) struct Settings {
+pub(crate) struct CallbackSettings {
     pub(crate) drop_in: DropIn,
     pub(crate) random: cop_rdkafka_random,
     pub(crate) available: cop_rdkafka_available,
 }
 
-impl Settings {
+impl CallbackSettings {
     pub(crate) fn new(
         partitioner: &'static Partitioner,
         unassigned: u32,
         random: cop_rdkafka_random,
         available: cop_rdkafka_available,
     ) -> Result<Self, cop_status> {
-        let choice = choice(unassigned).ok_or(cop_status::UnknownUnassigned)?;
+        let choice = unassigned_from_c(unassigned).ok_or(cop_status::UnknownUnassigned)?;
         if matches!(choice, Unassigned::Client | Unassigned::Sticky) && random.is_none() {
             return Err(cop_status::NullPointer);
         }
@@ -204,8 +206,8 @@ impl Settings {
 }
 
 /// A call from librdkafka that is still running.
-pub(crate) struct Call<'a, F> {
-    settings: &'a Settings,
+pub(crate) struct CallbackInvocation<'a, F> {
+    settings: &'a CallbackSettings,
     rkt: *const rd_kafka_topic_s,
     partitions: i32,
     rkt_opaque: *mut c_void,
@@ -214,7 +216,7 @@ pub(crate) struct Call<'a, F> {
     turns: F,
 }
 
-impl<'a, F: Fn() -> [&'a AtomicU32; 3]> Call<'a, F> {
+impl<'a, F: Fn() -> [&'a AtomicU32; 3]> CallbackInvocation<'a, F> {
     /// Wraps the arguments of a partitioner callback.
     ///
     /// # Safety
@@ -222,7 +224,7 @@ impl<'a, F: Fn() -> [&'a AtomicU32; 3]> Call<'a, F> {
     /// As long as the result lives, it must be safe to call the functions of `settings` with these
     /// arguments. That is the case until the callback that got them from librdkafka returns.
     pub(crate) unsafe fn new(
-        settings: &'a Settings,
+        settings: &'a CallbackSettings,
         rkt: *const rd_kafka_topic_s,
         partitions: i32,
         rkt_opaque: *mut c_void,
@@ -237,7 +239,7 @@ impl<'a, F: Fn() -> [&'a AtomicU32; 3]> Call<'a, F> {
     }
 }
 
-impl<'a, F: Fn() -> [&'a AtomicU32; 3]> librdkafka::Topic for Call<'a, F> {
+impl<'a, F: Fn() -> [&'a AtomicU32; 3]> librdkafka::Topic for CallbackInvocation<'a, F> {
     fn is_available(&self, partition: u32) -> bool {
         self.settings.available.is_none_or(|available| {
             // SAFETY: a partitioner may call it for the topic of its own call.
@@ -256,7 +258,7 @@ impl<'a, F: Fn() -> [&'a AtomicU32; 3]> librdkafka::Topic for Call<'a, F> {
     /// The state has 32 bits for a time. They overflow every 49 days, and a sticky partition then ends
     /// early.
     fn now_ms(&self) -> u64 {
-        u64::from(now().as_millis() as u32)
+        u64::from(time_since_epoch().as_millis() as u32)
     }
 
     fn update(&self, advance: impl Fn(&mut UnassignedTopic) -> Option<u32>) -> Option<u32> {
@@ -284,12 +286,12 @@ impl<'a, F: Fn() -> [&'a AtomicU32; 3]> librdkafka::Topic for Call<'a, F> {
 
 /// Returns where a round robin starts. The time is hashed, because many clocks advance in steps that
 /// are multiples of 2, 4 or 8.
-pub(crate) fn first_turn() -> u32 {
-    murmur2(&now().as_nanos().to_le_bytes())
+pub(crate) fn initial_counter() -> u32 {
+    murmur2(&time_since_epoch().as_nanos().to_le_bytes())
 }
 
 /// Finds a choice by its number in C.
-const fn choice(unassigned: u32) -> Option<Unassigned> {
+const fn unassigned_from_c(unassigned: u32) -> Option<Unassigned> {
     Some(match unassigned {
         0 => Unassigned::Client,
         1 => Unassigned::RoundRobin,
@@ -299,6 +301,6 @@ const fn choice(unassigned: u32) -> Option<Unassigned> {
     })
 }
 
-fn now() -> Duration {
+fn time_since_epoch() -> Duration {
     SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default()
 }

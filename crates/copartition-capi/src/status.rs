@@ -2,7 +2,7 @@ use core::ffi::{CStr, c_char};
 
 use copartition::{Error, ErrorId};
 
-use crate::text::nul_terminated;
+use crate::c_string::nul_terminated;
 
 /// The result of a call. The numbers are stable: new ones are added at the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -13,13 +13,13 @@ use cbindgen::{Builder, Config};
 use snapbox::Data;
 
 /// What a producer needs. The header declares these first.
-const FIRST_NAMES: [&str; 5] =
+const FIRST_PART_NAMES: [&str; 5] =
     ["COP_UNASSIGNED", "cop_status", "cop_partitioner_find", "cop_partition", "cop_status_message"];
 
-const MEMBER: &str = "  uint32_t unassigned;\n";
+const UNASSIGNED_FIELD: &str = "  uint32_t unassigned;\n";
 
 /// cbindgen cannot give a member a second name. A macro would also rename a program's variables.
-const MEMBER_WITH_OLD_NAME: &str = "\
+const UNASSIGNED_FIELD_WITH_ALIAS: &str = "\
 #ifdef __GNUC__
   __extension__ /* C99 has no union without a name. */
 #endif
@@ -37,16 +37,16 @@ fn the_header_matches_the_library() {
     let mut bare = config.clone();
     (bare.header, bare.trailer, bare.after_includes) = (None, None, None);
     (bare.include_guard, bare.autogen_warning, bare.sys_includes) = (None, None, Vec::new());
-    let first_part = declarations(bare, &["src/partition.rs", "src/status.rs"]);
-    config.export.exclude.extend(FIRST_NAMES.map(String::from));
-    let header = declarations(config, &["src/lib.rs"]).replace("@FIRST_PART@", &first_part);
+    let first_part = run_cbindgen(bare, &["src/partition.rs", "src/status.rs"]);
+    config.export.exclude.extend(FIRST_PART_NAMES.map(String::from));
+    let header = run_cbindgen(config, &["src/lib.rs"]).replace("@FIRST_PART@", &first_part);
     let header = templates::with_version(&header) + "\n";
-    let header = header.replace(MEMBER, MEMBER_WITH_OLD_NAME);
+    let header = header.replace(UNASSIGNED_FIELD, UNASSIGNED_FIELD_WITH_ALIAS);
     let committed = Data::read_from(&here.join("../../include/copartition.h"), None).raw();
     snapbox::assert_data_eq!(header, committed);
 }
 
-fn declarations(config: Config, files: &[&str]) -> String {
+fn run_cbindgen(config: Config, files: &[&str]) -> String {
     let mut header = Vec::new();
     // Only the source: for a whole crate, cbindgen would ask cargo for all dependencies.
     let builder = files.iter().fold(Builder::new().with_config(config), Builder::with_src);

@@ -22,11 +22,11 @@ fn main() -> Result<(), Box<dyn Error>> {
     let mut ask = |name: &str, choice: Unassigned, n: i64, key: Option<&[u8]>| {
         let hex = |key: &[u8]| key.iter().map(|byte| format!("{byte:02x}")).collect();
         let shown: String = key.map_or("null".into(), hex);
-        let answer = answer(name, choice, n, key)
+        let answer = compute_result(name, choice, n, key)
             .unwrap_or_else(|error| format!("{} {error}", error.id().as_str()));
         writeln!(out, "{name}\t{}\t{n}\t{shown}\t{answer}", choice.name())
     };
-    for name in names()? {
+    for name in collect_names()? {
         ask(&name, Unassigned::Client, 1000, Some(b"user-3"))?;
     }
     let mut random = fastrand::Rng::with_seed(1);
@@ -53,7 +53,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(out.flush()?)
 }
 
-fn answer(
+fn compute_result(
     name: &str,
     choice: Unassigned,
     n: i64,
@@ -65,7 +65,7 @@ fn answer(
 }
 
 /// Lists every way to name a row of the catalogue, also at the ends of its versions.
-fn names() -> std::io::Result<BTreeSet<String>> {
+fn collect_names() -> std::io::Result<BTreeSet<String>> {
     let mut names = BTreeSet::new();
     for row in CLIENTS {
         let setting = row.setting_name().map(|it| format!(":{it}")).unwrap_or_default();

@@ -6,13 +6,13 @@
 use copartition::assign::{BuiltIn, UnassignedTopic};
 use copartition::{PartitionCount, Unassigned};
 
-use crate::memory::fail;
-use crate::partitioner::drop_in;
+use crate::memory::report_error;
+use crate::partitioner::drop_in_from_handle;
 
 /// It has no pointers: a `BuiltIn` only allocates for load statistics, and never gets any here.
 enum Assigner {
-    ByBytes(BuiltIn),
-    ByChoice(Unassigned, UnassignedTopic),
+    StickyByBytes(BuiltIn),
+    Configured(Unassigned, UnassignedTopic),
 }
 
 /// Returns the size of an assigner in bytes.
@@ -29,9 +29,9 @@ pub extern "C" fn assigner_size() -> usize {
 /// `state` points to [`assigner_size`] bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn start_assigner(state: *mut u8, handle: usize, batch_size: i32, draw: i32) {
-    let assigner = match drop_in(handle).unassigned() {
-        Unassigned::Client | Unassigned::Error => Assigner::ByBytes(BuiltIn::new(batch_size)),
-        choice => Assigner::ByChoice(choice, UnassignedTopic::starting_at(choice, draw)),
+    let assigner = match drop_in_from_handle(handle).unassigned() {
+        Unassigned::Client | Unassigned::Error => Assigner::StickyByBytes(BuiltIn::new(batch_size)),
+        choice => Assigner::Configured(choice, UnassignedTopic::starting_at(choice, draw)),
     };
     // SAFETY: the caller guarantees the size.
     unsafe { state.cast::<Assigner>().write_unaligned(assigner) };
@@ -53,7 +53,7 @@ pub unsafe extern "C" fn assign(
 ) -> i32 {
     let n = match PartitionCount::try_from(candidates) {
         Ok(n) => n,
-        Err(error) => return fail(&error),
+        Err(error) => return report_error(&error),
     };
     // One record takes two draws at most.
     let mut draw = || {
@@ -63,13 +63,13 @@ pub unsafe extern "C" fn assign(
     // SAFETY: the caller guarantees that these bytes are an assigner.
     let mut assigner = unsafe { state.cast::<Assigner>().read_unaligned() };
     let index = match &mut assigner {
-        Assigner::ByBytes(built_in) => {
+        Assigner::StickyByBytes(built_in) => {
             let sticky = built_in.peek(n, &mut draw);
             built_in.update(sticky, bytes, true, n, draw);
             // There may be fewer candidates now than when it chose.
             sticky.partition() % n.get()
         }
-        Assigner::ByChoice(choice, topic) => {
+        Assigner::Configured(choice, topic) => {
             topic.partition(*choice, n, now_ms, draw).unwrap_or_default()
         }
     };

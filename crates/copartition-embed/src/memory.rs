@@ -9,7 +9,7 @@ use copartition::Error;
 pub(crate) const FAILED: i32 = -2;
 
 /// The memory of an instance ends at 2 GiB in Java, and a buffer needs room to move.
-const LONGEST: i64 = 1 << 30;
+const MAX_INPUT_LENGTH: i64 = 1 << 30;
 
 thread_local! {
     static INPUT: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
@@ -22,10 +22,12 @@ thread_local! {
 pub extern "C" fn reserve(length: i64) -> *mut u8 {
     INPUT.with_borrow_mut(|input| {
         *input = Vec::new();
-        if (0..=LONGEST).contains(&length) && input.try_reserve_exact(length as usize).is_ok() {
+        if (0..=MAX_INPUT_LENGTH).contains(&length)
+            && input.try_reserve_exact(length as usize).is_ok()
+        {
             return input.as_mut_ptr();
         }
-        fail(&Error::key_range("the length of a key", 0, LONGEST, length));
+        report_error(&Error::key_range("the length of a key", 0, MAX_INPUT_LENGTH, length));
         ptr::null_mut()
     })
 }
@@ -42,12 +44,12 @@ pub extern "C" fn reply_length() -> usize {
     REPLY.with_borrow(String::len)
 }
 
-pub(crate) fn reply(text: String) {
+pub(crate) fn set_reply(text: String) {
     REPLY.set(text);
 }
 
 #[cold]
-pub(crate) fn fail(error: &Error) -> i32 {
-    reply(format!("{}\n{error}", error.id().as_str()));
+pub(crate) fn report_error(error: &Error) -> i32 {
+    set_reply(format!("{}\n{error}", error.id().as_str()));
     FAILED
 }

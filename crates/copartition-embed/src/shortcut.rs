@@ -9,22 +9,22 @@ use std::slice;
 use copartition::hash::{fnv1a, murmur2};
 use copartition::{PartitionCount, Reduction, Rule};
 
-use crate::partitioner::drop_in;
+use crate::partitioner::drop_in_from_handle;
 
-const NONE: u32 = 0;
+const NO_SHORTCUT: u32 = 0;
 const MURMUR2: u32 = 1;
 const FNV1A_ABS: u32 = 2;
 
 /// The result for a call that only [`place`](crate::place) can answer.
-const ASK_PLACE: i32 = -1;
+const FALL_BACK_TO_PLACE: i32 = -1;
 
 /// Returns the partitioner's number for [`place_by_shortcut`], or 0 if it has none.
 #[unsafe(no_mangle)]
 pub extern "C" fn shortcut(handle: usize) -> u32 {
-    match drop_in(handle).partitioner().rule().map(Rule::name) {
+    match drop_in_from_handle(handle).partitioner().rule().map(Rule::name) {
         Some("murmur2") => MURMUR2,
         Some("fnv1a-abs") => FNV1A_ABS,
-        _ => NONE,
+        _ => NO_SHORTCUT,
     }
 }
 
@@ -44,26 +44,26 @@ pub unsafe extern "C" fn place_by_shortcut(
     partitions: i64,
 ) -> i32 {
     let Some(n) = u32::try_from(partitions).ok().and_then(PartitionCount::new) else {
-        return ASK_PLACE;
+        return FALL_BACK_TO_PLACE;
     };
     // SAFETY: the caller guarantees the address and the length.
     let key = unsafe { slice::from_raw_parts(key, length) };
     match shortcut {
-        _ if key.is_empty() => ASK_PLACE,
-        MURMUR2 => by_murmur2(key, n),
-        FNV1A_ABS => by_fnv1a_abs(key, n),
-        _ => ASK_PLACE,
+        _ if key.is_empty() => FALL_BACK_TO_PLACE,
+        MURMUR2 => place_by_murmur2(key, n),
+        FNV1A_ABS => place_by_fnv1a_abs(key, n),
+        _ => FALL_BACK_TO_PLACE,
     }
 }
 
 // Each rule has a function of its own, so that it is short enough for HotSpot to inline.
 
 #[inline(never)]
-fn by_murmur2(key: &[u8], n: PartitionCount) -> i32 {
+fn place_by_murmur2(key: &[u8], n: PartitionCount) -> i32 {
     Reduction::Mask.partition(murmur2(key), n).cast_signed()
 }
 
 #[inline(never)]
-fn by_fnv1a_abs(key: &[u8], n: PartitionCount) -> i32 {
+fn place_by_fnv1a_abs(key: &[u8], n: PartitionCount) -> i32 {
     Reduction::Abs.partition(fnv1a(key), n).cast_signed()
 }

@@ -25,20 +25,20 @@ use serde_json::{Value, json};
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Prints a line for each record that was delivered or failed.
-struct Reports;
+struct DeliveryPrinter;
 
-impl ClientContext for Reports {}
+impl ClientContext for DeliveryPrinter {}
 
-impl ProducerContext for Reports {
+impl ProducerContext for DeliveryPrinter {
     type DeliveryOpaque = ();
 
     fn delivery(&self, result: &DeliveryResult<'_>, (): ()) {
         match result {
             Ok(record) => {
                 let (partition, offset) = (record.partition(), record.offset());
-                report(record.payload(), json!({"partition": partition, "offset": offset}));
+                print_report(record.payload(), json!({"partition": partition, "offset": offset}));
             }
-            Err((why, record)) => report(record.payload(), json!({"error": why.to_string()})),
+            Err((why, record)) => print_report(record.payload(), json!({"error": why.to_string()})),
         }
     }
 }
@@ -64,16 +64,16 @@ fn main() -> Result<(), Box<dyn Error>> {
     }
     writeln!(std::io::stderr(), "started")?;
     if partitioner == "-" {
-        let producer = ThreadedProducer::from_config_and_context(&config, Reports)?;
-        return send(&producer, topic, threads);
+        let producer = ThreadedProducer::from_config_and_context(&config, DeliveryPrinter)?;
+        return send_all_lines(&producer, topic, threads);
     }
     let partitioner = Partitioner::named(partitioner, unassigned)?;
-    let producer = copartition_rdkafka::threaded_producer(&config, Reports, partitioner)?;
-    send(&producer, topic, threads)
+    let producer = copartition_rdkafka::threaded_producer(&config, DeliveryPrinter, partitioner)?;
+    send_all_lines(&producer, topic, threads)
 }
 
 /// Each thread sends the next line, until the end of stdin.
-fn send<C, P>(
+fn send_all_lines<C, P>(
     producer: &ThreadedProducer<C, P>,
     topic: &str,
     threads: usize,
@@ -94,7 +94,7 @@ where
         for _ in 0..threads {
             scope.spawn(|| {
                 while let Some(line) = next() {
-                    send_line(producer, topic, &line);
+                    handle_line(producer, topic, &line);
                 }
             });
         }
@@ -106,13 +106,13 @@ where
 }
 
 /// Sends the record of a line, or does what the line says.
-fn send_line<C, P>(producer: &ThreadedProducer<C, P>, topic: &str, line: &str)
+fn handle_line<C, P>(producer: &ThreadedProducer<C, P>, topic: &str, line: &str)
 where
     C: ProducerContext<P, DeliveryOpaque = ()>,
     P: AnyPartitioner + Send + Sync,
 {
     let line: Value = serde_json::from_str(line).unwrap_or_default();
-    let key = line["key"].as_str().map(bytes);
+    let key = line["key"].as_str().map(decode_hex);
     let value = line["value"].as_str().unwrap_or_default();
     if let Some(what) = line["do"].as_str() {
         let done = match what {
@@ -122,7 +122,7 @@ where
             _ => Ok(()),
         };
         let fate = done.map_or_else(|why| json!({"error": why.to_string()}), |()| json!({}));
-        return report(Some(value.as_bytes()), fate);
+        return print_report(Some(value.as_bytes()), fate);
     }
     let topic = line["topic"].as_str().unwrap_or(topic);
     let mut record = BaseRecord::<[u8], str>::to(topic).payload(value);
@@ -136,21 +136,21 @@ where
                 record = again;
             }
             Err((why, _)) => {
-                return report(Some(value.as_bytes()), json!({"error": why.to_string()}));
+                return print_report(Some(value.as_bytes()), json!({"error": why.to_string()}));
             }
         }
     }
 }
 
 /// Reads hex.
-fn bytes(hex: &str) -> Vec<u8> {
+fn decode_hex(hex: &str) -> Vec<u8> {
     hex.as_bytes()
         .chunks(2)
         .filter_map(|pair| u8::from_str_radix(std::str::from_utf8(pair).ok()?, 16).ok())
         .collect()
 }
 
-fn report(value: Option<&[u8]>, mut line: Value) {
+fn print_report(value: Option<&[u8]>, mut line: Value) {
     line["value"] = String::from_utf8_lossy(value.unwrap_or_default()).into();
     let mut stdout = std::io::stdout().lock();
     // If the reader is gone, no more lines are needed.

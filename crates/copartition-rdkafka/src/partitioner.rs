@@ -30,7 +30,7 @@ use copartition::{DropIn, Error, librdkafka};
 #[derive(Debug)]
 pub struct Partitioner {
     drop_in: DropIn,
-    unassigned: Mutex<UnassignedTopics>,
+    topic_states: Mutex<UnassignedTopics>,
 }
 
 impl Partitioner {
@@ -58,7 +58,7 @@ impl Partitioner {
 
 impl From<DropIn> for Partitioner {
     fn from(drop_in: DropIn) -> Self {
-        Self { drop_in, unassigned: Mutex::new(UnassignedTopics::new(drop_in.unassigned())) }
+        Self { drop_in, topic_states: Mutex::new(UnassignedTopics::new(drop_in.unassigned())) }
     }
 }
 
@@ -70,18 +70,22 @@ impl rdkafka::producer::Partitioner for Partitioner {
         partition_cnt: i32,
         is_partition_available: impl Fn(i32) -> bool,
     ) -> i32 {
-        let topic = Topic { name: topic_name, is_partition_available, all: &self.unassigned };
+        let topic = CallbackTopic {
+            name: topic_name,
+            is_partition_available,
+            topic_states: &self.topic_states,
+        };
         librdkafka::partition(self.drop_in, key, partition_cnt, &topic)
     }
 }
 
-struct Topic<'a, F> {
+struct CallbackTopic<'a, F> {
     name: &'a str,
     is_partition_available: F,
-    all: &'a Mutex<UnassignedTopics>,
+    topic_states: &'a Mutex<UnassignedTopics>,
 }
 
-impl<F: Fn(i32) -> bool> librdkafka::Topic for Topic<'_, F> {
+impl<F: Fn(i32) -> bool> librdkafka::Topic for CallbackTopic<'_, F> {
     fn is_available(&self, partition: u32) -> bool {
         (self.is_partition_available)(partition.cast_signed())
     }
@@ -97,7 +101,7 @@ impl<F: Fn(i32) -> bool> librdkafka::Topic for Topic<'_, F> {
     }
 
     fn update(&self, advance: impl Fn(&mut UnassignedTopic) -> Option<u32>) -> Option<u32> {
-        let mut all = self.all.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut all = self.topic_states.lock().unwrap_or_else(PoisonError::into_inner);
         advance(all.topic(self.name, || self.draw())?)
     }
 }

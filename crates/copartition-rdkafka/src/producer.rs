@@ -42,7 +42,7 @@ pub fn base_producer<C: ProducerContext>(
     context: C,
     partitioner: Partitioner,
 ) -> KafkaResult<BaseProducer<Context<C>, Partitioner>> {
-    let config = settings(config, &partitioner)?;
+    let config = prepare_config(config, &partitioner)?;
     BaseProducer::from_config_and_context(&config, Context::new(context, partitioner))
 }
 
@@ -58,11 +58,11 @@ pub fn threaded_producer<C: ProducerContext + 'static>(
     context: C,
     partitioner: Partitioner,
 ) -> KafkaResult<ThreadedProducer<Context<C>, Partitioner>> {
-    let config = settings(config, &partitioner)?;
+    let config = prepare_config(config, &partitioner)?;
     ThreadedProducer::from_config_and_context(&config, Context::new(context, partitioner))
 }
 
-fn settings(config: &ClientConfig, partitioner: &Partitioner) -> KafkaResult<ClientConfig> {
+fn prepare_config(config: &ClientConfig, partitioner: &Partitioner) -> KafkaResult<ClientConfig> {
     if let Some(other) = config.get("partitioner") {
         return Err(KafkaError::ClientCreation(format!(
             "config must be without partitioner, got {other:?}: pass it to Partitioner::named, \
@@ -90,7 +90,7 @@ mod tests {
             let java = Partitioner::named("java", "client").expect("a known name");
             let mut config = ClientConfig::new();
             config.set(name, "3");
-            let config = settings(&config, &java).expect("no partitioner is set");
+            let config = prepare_config(&config, &java).expect("no partitioner is set");
             assert_eq!(Vec::from_iter(config.config_map()), [(name, "3")]);
         }
     }

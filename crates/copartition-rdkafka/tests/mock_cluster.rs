@@ -39,15 +39,15 @@ fn keys_lie_where_the_partitioners_own_client_puts_them() {
         ("kafkajs", "kafkajs@1"),
         ("platformatic", "platformatic"),
     ] {
-        let rows = vectors(file, name, 12);
-        let producer = cluster.producer(Partitioner::named(name, "client").unwrap());
-        let topic = &cluster.topic(12);
+        let rows = read_vectors(file, name, 12);
+        let producer = cluster.create_producer(Partitioner::named(name, "client").unwrap());
+        let topic = &cluster.create_topic(12);
         for (number, (key, _)) in rows.iter().enumerate() {
             let mut record = BaseRecord::with_opaque_to(topic, number).payload("");
             record.key = key.as_deref();
             producer.send(record).map_err(|(why, _)| why).unwrap();
         }
-        let placed = fates(&producer);
+        let placed = flush_and_get_results(&producer);
         assert_eq!(placed.len(), rows.len(), "{name}");
         for (number, (key, wanted)) in rows.into_iter().enumerate() {
             match (placed.get(&number), wanted) {
@@ -66,15 +66,19 @@ fn refused_records_fail_at_once_or_in_their_delivery_report() {
     for (name, unassigned) in [("java", "error"), ("pykafka:hashing", "client")] {
         // Otherwise the topic's metadata could arrive during the first `send`, which then fails at once.
         cluster.mock.broker_down(1).unwrap();
-        let producer = cluster.producer(Partitioner::named(name, unassigned).unwrap());
-        let topic = &cluster.topic(6);
+        let producer = cluster.create_producer(Partitioner::named(name, unassigned).unwrap());
+        let topic = &cluster.create_topic(6);
         let no_key = |number| BaseRecord::<[u8], str, _>::with_opaque_to(topic, number).payload("");
         producer.send(no_key(0)).map_err(|(why, _)| why).unwrap();
         cluster.mock.broker_up(1).unwrap();
-        assert_eq!(fates(&producer), BTreeMap::from([(0, Err(NO_PARTITION))]), "{name}");
+        assert_eq!(
+            flush_and_get_results(&producer),
+            BTreeMap::from([(0, Err(NO_PARTITION))]),
+            "{name}"
+        );
         let late = producer.send(no_key(1)).map_err(|(why, _)| why);
         assert_eq!(late, Err(NO_PARTITION), "{name}");
-        assert_eq!(fates(&producer).len(), 1, "{name}");
+        assert_eq!(flush_and_get_results(&producer).len(), 1, "{name}");
     }
 }
 
@@ -93,16 +97,16 @@ fn unassigned_records_follow_the_choice() {
         // partitioner for it.
         ("librdkafka:murmur2", "client", None, 1..=1),
     ] {
-        let producer = cluster.producer(Partitioner::named(name, unassigned).unwrap());
-        let topic = &cluster.topic(6);
-        cluster.meet(&producer, topic);
+        let producer = cluster.create_producer(Partitioner::named(name, unassigned).unwrap());
+        let topic = &cluster.create_topic(6);
+        cluster.wait_for_leaders(&producer, topic);
         for number in 0..600 {
             let mut record = BaseRecord::with_opaque_to(topic, number).payload("");
             record.key = key;
             producer.send(record).map_err(|(why, _)| why).unwrap();
         }
         let mut counts = BTreeMap::<_, usize>::new();
-        for placed in fates(&producer).into_values() {
+        for placed in flush_and_get_results(&producer).into_values() {
             *counts.entry(placed.unwrap()).or_default() += 1;
         }
         assert_eq!(counts.values().sum::<usize>(), 600);
@@ -118,8 +122,8 @@ fn unassigned_records_follow_the_choice() {
 #[test]
 fn records_that_waited_for_their_topic_are_spread_too() {
     let cluster = Cluster::start();
-    let producer = cluster.producer(Partitioner::named("java", "round_robin").unwrap());
-    let topic = &cluster.topic(6);
+    let producer = cluster.create_producer(Partitioner::named("java", "round_robin").unwrap());
+    let topic = &cluster.create_topic(6);
     let set_leaders = |broker| {
         (0..6)
             .for_each(|partition| cluster.mock.partition_leader(topic, partition, broker).unwrap());
@@ -134,36 +138,37 @@ fn records_that_waited_for_their_topic_are_spread_too() {
     // The records are placed when this metadata arrives, at the latest.
     set_leaders(None);
     set_leaders(Some(1));
-    let used = BTreeSet::from_iter(fates(&producer).into_values().map(Result::unwrap));
+    let used =
+        BTreeSet::from_iter(flush_and_get_results(&producer).into_values().map(Result::unwrap));
     assert_eq!(used, BTreeSet::from_iter(0..6));
 }
 
 #[test]
 fn an_explicit_partition_is_kept() {
     let cluster = Cluster::start();
-    let producer = cluster.producer(Partitioner::named("java", "error").unwrap());
-    let topic = &cluster.topic(6);
+    let producer = cluster.create_producer(Partitioner::named("java", "error").unwrap());
+    let topic = &cluster.create_topic(6);
     for number in 0..6 {
         let record = BaseRecord::with_opaque_to(topic, number).key("user-3").payload("");
         let record = record.partition(i32::try_from(number).unwrap());
         producer.send(record).map_err(|(why, _)| why).unwrap();
     }
     let wanted = BTreeMap::from_iter((0..6).zip((0..6).map(Ok)));
-    assert_eq!(fates(&producer), wanted);
+    assert_eq!(flush_and_get_results(&producer), wanted);
 }
 
 #[test]
 fn a_future_producer_sends_to_computed_partitions() -> Result<(), Box<dyn std::error::Error>> {
     let cluster = Cluster::start();
     let producer: FutureProducer<DefaultClientContext, NoRuntime> = cluster.config().create()?;
-    let topic = &cluster.topic(12);
+    let topic = &cluster.create_topic(12);
 
     let metadata = producer.client().fetch_metadata(Some(topic), Duration::from_secs(10))?;
     let [orders] = metadata.topics() else { return Err("no such topic".into()) };
     let n = PartitionCount::try_from(i32::try_from(orders.partitions().len())?)?;
     let java = copartition::Partitioner::named("java")?;
 
-    let rows = vectors("java", "java", 12);
+    let rows = read_vectors("java", "java", 12);
     let mut deliveries = Vec::new();
     for key in rows.iter().map(|(key, _)| key.as_deref()) {
         let mut record = FutureRecord::to(topic).payload("hello");
@@ -184,9 +189,9 @@ fn a_future_producer_sends_to_computed_partitions() -> Result<(), Box<dyn std::e
 #[test]
 fn many_threads_share_a_producer() {
     let cluster = Cluster::start();
-    let producer = cluster.producer(Partitioner::named("java", "round_robin").unwrap());
-    let topic = &cluster.topic(6);
-    cluster.meet(&producer, topic);
+    let producer = cluster.create_producer(Partitioner::named("java", "round_robin").unwrap());
+    let topic = &cluster.create_topic(6);
+    cluster.wait_for_leaders(&producer, topic);
     thread::scope(|scope| {
         for thread in 0..8 {
             let producer = &producer;
@@ -201,7 +206,7 @@ fn many_threads_share_a_producer() {
         }
     });
     let mut unassigned = BTreeMap::<_, usize>::new();
-    for (number, placed) in fates(&producer) {
+    for (number, placed) in flush_and_get_results(&producer) {
         match number % 2 {
             1 => assert_eq!(placed, Ok(5)),
             _ => *unassigned.entry(placed.unwrap()).or_default() += 1,
@@ -213,7 +218,7 @@ fn many_threads_share_a_producer() {
 #[test]
 fn no_setting_of_topics_is_needed_and_those_of_the_user_stay() {
     let cluster = Cluster::start();
-    let topic = &cluster.topic(6);
+    let topic = &cluster.create_topic(6);
     // The other spelling of `partitioner` must not replace the callback.
     let spelling = ("topic.partitioner", "fnv1a");
     let settings = [("client.id", "x"), ("compression.level", "3"), ("acks", "1"), spelling];
@@ -221,7 +226,7 @@ fn no_setting_of_topics_is_needed_and_those_of_the_user_stay() {
         let java = Partitioner::named("java", "client").unwrap();
         let mut config = cluster.config();
         config.set(setting, value);
-        let producer = base_producer(&config, Reports::default(), java).unwrap();
+        let producer = base_producer(&config, DeliveryRecorder::default(), java).unwrap();
         let record = BaseRecord::with_opaque_to(topic, 0).key("user-3").payload("");
         producer.send(record).map_err(|(why, _)| why).unwrap();
         producer.flush(Duration::from_secs(20)).unwrap();
@@ -263,14 +268,14 @@ fn block_on<F: Future>(future: F) -> F::Output {
 }
 
 /// The result for each record, by its number.
-type Fates = BTreeMap<usize, Result<i32, KafkaError>>;
+type DeliveryResults = BTreeMap<usize, Result<i32, KafkaError>>;
 
 #[derive(Default)]
-struct Reports(Mutex<Fates>);
+struct DeliveryRecorder(Mutex<DeliveryResults>);
 
-impl ClientContext for Reports {}
+impl ClientContext for DeliveryRecorder {}
 
-impl ProducerContext for Reports {
+impl ProducerContext for DeliveryRecorder {
     type DeliveryOpaque = usize;
 
     fn delivery(&self, result: &DeliveryResult<'_>, number: usize) {
@@ -283,9 +288,9 @@ impl ProducerContext for Reports {
     }
 }
 
-type Producing = ThreadedProducer<Context<Reports>, Partitioner>;
+type RecordingProducer = ThreadedProducer<Context<DeliveryRecorder>, Partitioner>;
 
-fn fates(producer: &Producing) -> Fates {
+fn flush_and_get_results(producer: &RecordingProducer) -> DeliveryResults {
     producer.flush(Duration::from_secs(20)).unwrap();
     producer.context().inner().0.lock().unwrap().clone()
 }
@@ -293,16 +298,16 @@ fn fates(producer: &Producing) -> Fates {
 /// A mock cluster. Each of its topics has a different name.
 struct Cluster {
     mock: MockCluster<'static, DefaultProducerContext>,
-    topics: AtomicUsize,
+    topic_count: AtomicUsize,
 }
 
 impl Cluster {
     fn start() -> Self {
-        Self { mock: MockCluster::new(1).unwrap(), topics: AtomicUsize::new(0) }
+        Self { mock: MockCluster::new(1).unwrap(), topic_count: AtomicUsize::new(0) }
     }
 
-    fn topic(&self, partitions: i32) -> String {
-        let topic = format!("topic-{}", self.topics.fetch_add(1, Ordering::Relaxed));
+    fn create_topic(&self, partitions: i32) -> String {
+        let topic = format!("topic-{}", self.topic_count.fetch_add(1, Ordering::Relaxed));
         self.mock.create_topic(&topic, partitions, 1).unwrap();
         topic
     }
@@ -314,7 +319,7 @@ impl Cluster {
     }
 
     /// Waits until the producer has the topic's metadata with all leaders.
-    fn meet(&self, producer: &Producing, topic: &str) {
+    fn wait_for_leaders(&self, producer: &RecordingProducer, topic: &str) {
         for partition in 0..6 {
             let record = BaseRecord::<[u8], str, _>::with_opaque_to(topic, 0).payload("");
             producer.send(record.partition(partition)).map_err(|(why, _)| why).unwrap();
@@ -323,13 +328,13 @@ impl Cluster {
         }
     }
 
-    fn producer(&self, partitioner: Partitioner) -> Producing {
-        threaded_producer(&self.config(), Reports::default(), partitioner).unwrap()
+    fn create_producer(&self, partitioner: Partitioner) -> RecordingProducer {
+        threaded_producer(&self.config(), DeliveryRecorder::default(), partitioner).unwrap()
     }
 }
 
 /// What the real client answered for each key over `n` partitions.
-fn vectors(file: &str, name: &str, n: u64) -> Vec<(Option<Vec<u8>>, Option<i32>)> {
+fn read_vectors(file: &str, name: &str, n: u64) -> Vec<(Option<Vec<u8>>, Option<i32>)> {
     let path = format!("{}/../../tests/vectors/{file}.json", env!("CARGO_MANIFEST_DIR"));
     let file: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
     let counts = file.get("partitions").and_then(Value::as_array).unwrap();
@@ -337,13 +342,13 @@ fn vectors(file: &str, name: &str, n: u64) -> Vec<(Option<Vec<u8>>, Option<i32>)
     let rows = file.get("rows").and_then(Value::as_array).unwrap().iter();
     rows.map(|row| {
         let answer = row.get(name).and_then(|answers| answers.get(at)).unwrap();
-        let key = row.get("key").and_then(Value::as_str).map(bytes);
+        let key = row.get("key").and_then(Value::as_str).map(decode_hex);
         (key, answer.as_i64().map(|partition| i32::try_from(partition).unwrap()))
     })
     .collect()
 }
 
-fn bytes(hex: &str) -> Vec<u8> {
+fn decode_hex(hex: &str) -> Vec<u8> {
     let digits = hex.as_bytes().chunks(2).map(|pair| std::str::from_utf8(pair).unwrap());
     digits.map(|pair| u8::from_str_radix(pair, 16).unwrap()).collect()
 }

@@ -9,17 +9,17 @@ use copartition_capi::{
 use serde_json::{Value, json};
 
 use super::steps::{Topic, follow, number};
-use super::vectors::{file, list};
-use super::{UNTOUCHED, written};
+use super::vectors::{as_array, read_test_file};
+use super::{UNTOUCHED, call_with_output};
 
 #[test]
 fn every_assigner_does_the_same_as_the_real_class() {
     let (mut traces, mut steps, mut wrong) = (0, 0, Vec::new());
-    for trace in list(&file("vectors/assigner_traces.json")["traces"]) {
-        let Some(mut assigner) = Assigner::of(trace) else { continue };
+    for trace in as_array(&read_test_file("vectors/assigner_traces.json")["traces"]) {
+        let Some(mut assigner) = Assigner::from_trace(trace) else { continue };
         traces += 1;
         match follow(trace, |operation, words, topic, draw| {
-            assigner.step(operation, words, topic, draw)
+            assigner.run_step(operation, words, topic, draw)
         }) {
             Ok(equal) => steps += equal,
             Err(why) => wrong.push(format!("{} {}: {why}", trace["client"], trace["version"])),
@@ -37,7 +37,7 @@ enum Assigner {
 
 impl Assigner {
     /// `None` where C has none.
-    fn of(trace: &Value) -> Option<Self> {
+    fn from_trace(trace: &Value) -> Option<Self> {
         let round_robin = |counter, resets| {
             Self::RoundRobin(cop_round_robin { counter, resets }, BTreeMap::new())
         };
@@ -53,7 +53,7 @@ impl Assigner {
         })
     }
 
-    fn step(
+    fn run_step(
         &mut self,
         operation: &str,
         words: &[Value],
@@ -71,14 +71,14 @@ impl Assigner {
         let (ids, len) = if all { (null(), 0) } else { (ids.as_ptr(), ids.len()) };
         let opaque = (&raw mut draw).cast();
         // SAFETY: the ids, the draws and the result live through the call.
-        let got = written(UNTOUCHED, |out| unsafe {
+        let got = call_with_output(UNTOUCHED, |out| unsafe {
             match (self, operation, words) {
                 (Self::RoundRobin(start, topics), "partition", _) => {
                     let topic = topics.entry(name.to_owned()).or_insert(*start);
                     cop_round_robin_partition(topic, ids, len, n, out)
                 }
                 (Self::Sticky(sticky), "partition", []) => {
-                    cop_sticky_cache_partition(sticky, ids, len, n, Some(next), opaque, out)
+                    cop_sticky_cache_partition(sticky, ids, len, n, Some(next_draw), opaque, out)
                 }
                 (Self::Sticky(sticky), "on_new_batch", [prev]) => {
                     let prev = number(prev).unwrap();
@@ -88,7 +88,7 @@ impl Assigner {
                         ids,
                         len,
                         n,
-                        Some(next),
+                        Some(next_draw),
                         opaque,
                         out,
                     )
@@ -104,7 +104,7 @@ impl Assigner {
 }
 
 /// Takes the next draw; `opaque` points to a `&mut dyn FnMut() -> i32`.
-unsafe extern "C" fn next(opaque: *mut c_void) -> i32 {
+unsafe extern "C" fn next_draw(opaque: *mut c_void) -> i32 {
     // SAFETY: all callers pass such a pointer, and nothing else uses it at the same time.
     unsafe { (*opaque.cast::<&mut dyn FnMut() -> i32>())() }
 }
@@ -119,8 +119,8 @@ fn no_partition_available_is_not_all_of_them() {
     for (available, wanted) in [([0].as_ptr(), 1), (null(), 2)] {
         let (opaque, sticky) = ((&raw mut draw).cast(), &raw mut sticky);
         // SAFETY: all of them are valid during the call.
-        let got = written(UNTOUCHED, |out| unsafe {
-            cop_sticky_cache_on_new_batch(sticky, 1, available, 0, 3, Some(next), opaque, out)
+        let got = call_with_output(UNTOUCHED, |out| unsafe {
+            cop_sticky_cache_on_new_batch(sticky, 1, available, 0, 3, Some(next_draw), opaque, out)
         });
         assert_eq!(got, Ok(wanted));
     }
@@ -131,8 +131,17 @@ fn no_partition_available_is_not_all_of_them() {
 fn a_first_batch_chooses_no_partition_for_kafka_python() {
     let mut sticky = cop_sticky_cache { partition: 0, chosen: 0, kafka_python: 1 };
     // SAFETY: nothing is drawn, and the others are valid during the call.
-    let got = written(UNTOUCHED, |out| unsafe {
-        cop_sticky_cache_on_new_batch(&raw mut sticky, 0, null(), 0, 3, Some(next), null_mut(), out)
+    let got = call_with_output(UNTOUCHED, |out| unsafe {
+        cop_sticky_cache_on_new_batch(
+            &raw mut sticky,
+            0,
+            null(),
+            0,
+            3,
+            Some(next_draw),
+            null_mut(),
+            out,
+        )
     });
     assert_eq!((got, sticky.chosen), (Ok(COP_UNASSIGNED), 0));
 }
@@ -143,7 +152,7 @@ fn a_call_that_fails_changes_nothing() {
     let mut sticky = cop_sticky_cache { partition: 2, chosen: 1, kafka_python: 0 };
     let mut partition = UNTOUCHED;
     let (turn, stuck, out) = (&raw mut round_robin, &raw mut sticky, &raw mut partition);
-    let (none, no_out, draw) = (null_mut(), null_mut(), Some(next as _));
+    let (none, no_out, draw) = (null_mut(), null_mut(), Some(next_draw as _));
     // SAFETY: NULL and such counts are refused before anything is read, written or drawn.
     let (missing, count) = unsafe {
         (

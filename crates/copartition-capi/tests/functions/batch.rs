@@ -9,51 +9,68 @@ use copartition_capi::{
     cop_partition_batch, cop_status,
 };
 
-use super::column::Column;
+use super::column::GuardedColumn;
 use super::guarded::{Edge, Guarded};
 use super::partitioner::HASHES;
-use super::vectors::{Comparison, LEAST_PLACEMENTS, bytes, file, list, number, placements};
-use super::{UNTOUCHED, find};
+use super::vectors::{
+    Comparison, MIN_PARTITION_CASES, as_array, decode_hex, read_partition_vectors, read_test_file,
+    to_integer,
+};
+use super::{UNTOUCHED, find_partitioner};
 
 #[test]
 fn every_column_is_placed_as_its_clients_do() {
     let (mut compared, mut cases) = (Comparison::default(), 0);
-    let placements = placements();
+    let placements = read_partition_vectors();
     let mut columns = BTreeMap::<_, (Vec<_>, Vec<_>)>::new();
     for placement in &placements {
         let key = placement.key.as_deref();
-        for &(n, answer) in &placement.answers {
+        for &(n, answer) in &placement.results {
             cases += 1;
             if let Ok(partition) = answer {
-                let (keys, wanted) = columns.entry((placement.by.name(), n)).or_default();
+                let (keys, wanted) = columns.entry((placement.partitioner.name(), n)).or_default();
                 keys.push(key);
                 wanted.push(partition);
             } else {
                 // One refused key makes the whole column fail, also if it is far after the first
                 // block.
                 let keys = [&[Some(&b"a"[..]); 599][..], &[key]].concat();
-                check(&mut compared, placement.by, &keys, n, &Err(cop_status::Refused), Edge::End);
+                check_partitions_and_counts(
+                    &mut compared,
+                    placement.partitioner,
+                    &keys,
+                    n,
+                    &Err(cop_status::Refused),
+                    Edge::End,
+                );
             }
         }
     }
     for ((by, n), (keys, wanted)) in columns {
-        check(&mut compared, find(by), &keys, n, &Ok(wanted), Edge::End);
+        check_partitions_and_counts(
+            &mut compared,
+            find_partitioner(by),
+            &keys,
+            n,
+            &Ok(wanted),
+            Edge::End,
+        );
     }
     compared.finish(0);
-    assert!(cases >= LEAST_PLACEMENTS, "only {cases} placements");
+    assert!(cases >= MIN_PARTITION_CASES, "only {cases} placements");
 }
 
 #[test]
 fn every_column_is_hashed_as_its_clients_do() {
     let mut compared = Comparison::default();
-    let file = file("vectors/hashes.json");
-    let rows = list(&file["rows"]);
-    let keys: Vec<_> = rows.iter().map(|row| bytes(&row["key"])).chain([None]).collect();
+    let file = read_test_file("vectors/hashes.json");
+    let rows = as_array(&file["rows"]);
+    let keys: Vec<_> = rows.iter().map(|row| decode_hex(&row["key"])).chain([None]).collect();
     let keys: Vec<_> = keys.iter().map(Option::as_deref).collect();
     assert!(keys.len() > 165, "only {}", keys.len());
     for (function, _, by) in HASHES {
-        let wanted = rows.iter().map(|row| number(&row[function])).chain([0]).collect();
-        check_hashes(&mut compared, find(by), &keys, &wanted);
+        let wanted = rows.iter().map(|row| to_integer(&row[function])).chain([0]).collect();
+        check_hashes(&mut compared, find_partitioner(by), &keys, &wanted);
     }
     compared.finish(4 * 3);
 }
@@ -62,20 +79,27 @@ fn every_column_is_hashed_as_its_clients_do() {
 fn every_batch_is_the_same_in_every_language() {
     let mut compared = Comparison::default();
     let (mut batches, mut refused, mut hashed) = (0, 0, 0);
-    for case in list(&file("batches/cases.json")["cases"]) {
-        let by = find(case["partitioner"].as_str().unwrap());
-        let keys: Vec<_> = list(&case["keys"]).iter().map(bytes).collect();
+    for case in as_array(&read_test_file("batches/cases.json")["cases"]) {
+        let by = find_partitioner(case["partitioner"].as_str().unwrap());
+        let keys: Vec<_> = as_array(&case["keys"]).iter().map(decode_hex).collect();
         let keys: Vec<_> = keys.iter().map(Option::as_deref).collect();
         let wanted = match case["expected"].as_array() {
-            Some(wanted) => Ok(wanted.iter().map(|it| or(it, COP_UNASSIGNED)).collect()),
+            Some(wanted) => Ok(wanted.iter().map(|it| integer_or(it, COP_UNASSIGNED)).collect()),
             None => Err(cop_status::Refused),
         };
         refused += usize::from(wanted.is_err());
         for edge in Edge::BOTH {
-            check(&mut compared, by, &keys, number(&case["partitions"]), &wanted, edge);
+            check_partitions_and_counts(
+                &mut compared,
+                by,
+                &keys,
+                to_integer(&case["partitions"]),
+                &wanted,
+                edge,
+            );
         }
         if let Some(hashes) = case["hashes"].as_array() {
-            let wanted = hashes.iter().map(|hash| or(hash, 0)).collect();
+            let wanted = hashes.iter().map(|hash| integer_or(hash, 0)).collect();
             check_hashes(&mut compared, by, &keys, &wanted);
             hashed += 1;
         }
@@ -86,12 +110,12 @@ fn every_batch_is_the_same_in_every_language() {
     assert!(batches >= 26 && refused >= 1 && hashed >= 15, "{batches} {refused} {hashed}");
 }
 
-fn or<T: TryFrom<i64, Error: Debug>>(value: &serde_json::Value, missing: T) -> T {
-    if value.is_null() { missing } else { number(value) }
+fn integer_or<T: TryFrom<i64, Error: Debug>>(value: &serde_json::Value, missing: T) -> T {
+    if value.is_null() { missing } else { to_integer(value) }
 }
 
 /// Places and counts a column in every layout.
-fn check(
+fn check_partitions_and_counts(
     compared: &mut Comparison,
     by: &Partitioner,
     keys: &[Option<&[u8]>],
@@ -104,12 +128,13 @@ fn check(
         let counts = (0..n.min(1000)).map(count).collect::<Vec<_>>();
         (counts, count(COP_UNASSIGNED))
     });
-    let column = Column::new(keys, edge);
+    let column = GuardedColumn::new(keys, edge);
     for (layout, column) in column.layouts() {
         let what = |call| format!("{call} of {n}, {layout}, {} keys, {}", keys.len(), by.name());
-        compared.equal(&place(by, &column, n, keys.len()), wanted, || what("place"));
+        compared
+            .check_equal(&partition_batch(by, &column, n, keys.len()), wanted, || what("place"));
         if n <= 1000 {
-            compared.equal(&count(by, &column, n, n), &wanted_counts, || what("count"));
+            compared.check_equal(&count_batch(by, &column, n, n), &wanted_counts, || what("count"));
         }
     }
 }
@@ -120,35 +145,43 @@ fn check_hashes(
     keys: &[Option<&[u8]>],
     wanted: &Vec<u32>,
 ) {
-    let column = Column::new(keys, Edge::End);
+    let column = GuardedColumn::new(keys, Edge::End);
     for (layout, column) in column.layouts() {
-        let got = hash(by, &column, keys.len());
-        compared.equal(&got.as_ref(), &Ok(wanted), || format!("hash, {layout}, {}", by.name()));
+        let got = hash_batch(by, &column, keys.len());
+        compared
+            .check_equal(&got.as_ref(), &Ok(wanted), || format!("hash, {layout}, {}", by.name()));
     }
 }
 
-fn place(by: &Partitioner, keys: &cop_keys, n: i32, room: usize) -> Result<Vec<i32>, cop_status> {
+fn partition_batch(
+    by: &Partitioner,
+    keys: &cop_keys,
+    n: i32,
+    room: usize,
+) -> Result<Vec<i32>, cop_status> {
     // SAFETY: the column is valid, or refused before it is read; the output has this size.
-    filled(UNTOUCHED, room, |out| unsafe {
+    call_with_output_array(UNTOUCHED, room, |out| unsafe {
         cop_partition_batch(Some(by), Some(keys), n, out, room)
     })
 }
 
-fn hash(by: &Partitioner, keys: &cop_keys, room: usize) -> Result<Vec<u32>, cop_status> {
+fn hash_batch(by: &Partitioner, keys: &cop_keys, room: usize) -> Result<Vec<u32>, cop_status> {
     let before = UNTOUCHED.cast_unsigned();
     // SAFETY: as above.
-    filled(before, room, |out| unsafe { cop_hash_batch(Some(by), Some(keys), out, room) })
+    call_with_output_array(before, room, |out| unsafe {
+        cop_hash_batch(Some(by), Some(keys), out, room)
+    })
 }
 
 /// Returns the counts, and how many keys do not decide their partition.
-fn count(
+fn count_batch(
     by: &Partitioner,
     keys: &cop_keys,
     n: i32,
     room: i32,
 ) -> Result<(Vec<u64>, u64), cop_status> {
     let (room, mut unassigned) = (usize::try_from(room).unwrap(), 0);
-    let counts = filled(0, room, |out| {
+    let counts = call_with_output_array(0, room, |out| {
         // SAFETY: as above.
         unsafe { cop_count_batch(Some(by), Some(keys), n, out, room, &raw mut unassigned) }
     });
@@ -158,7 +191,7 @@ fn count(
 
 /// What a call wrote to an output of exactly this size, or its status: then nothing must be
 /// written.
-fn filled<T: Copy + Debug + PartialEq>(
+fn call_with_output_array<T: Copy + Debug + PartialEq>(
     before: T,
     room: usize,
     call: impl FnOnce(*mut T) -> cop_status,
@@ -175,11 +208,11 @@ fn filled<T: Copy + Debug + PartialEq>(
 #[test]
 fn numbers_are_the_keys_that_kafka_clients_writes() {
     let (ints, longs) = ([42, -1, 0], [42, -1, 0]);
-    let java = find("java");
+    let java = find_partitioner("java");
     let [ints, longs] = [cop_keys_i32(ints.as_ptr(), 3), cop_keys_i64(longs.as_ptr(), 3)];
-    assert_eq!([&ints, &longs].map(|keys| place(java, keys, 16, 3).unwrap()[0]), [8, 0]);
+    assert_eq!([&ints, &longs].map(|keys| partition_batch(java, keys, 16, 3).unwrap()[0]), [8, 0]);
     let empty = cop_keys_fixed(null(), 0, 0, 5);
-    assert_eq!(place(java, &empty, 12, 5), Ok(vec![9; 5]));
+    assert_eq!(partition_batch(java, &empty, 12, 5), Ok(vec![9; 5]));
 }
 
 #[test]
@@ -192,7 +225,14 @@ fn counts_go_on_over_many_columns() {
         // SAFETY: the column is valid, and so are the counts during the call.
         let status = unsafe {
             let out = counts.as_mut_ptr();
-            cop_count_batch(Some(find("java")), Some(users), 6, out, 7, &raw mut unassigned)
+            cop_count_batch(
+                Some(find_partitioner("java")),
+                Some(users),
+                6,
+                out,
+                7,
+                &raw mut unassigned,
+            )
         };
         assert_eq!(status, cop_status::Ok);
         (counts, unassigned)
@@ -207,15 +247,18 @@ fn counts_go_on_over_many_columns() {
 }
 
 /// Calls all three functions with a large output; they must return the same status.
-fn answer(keys: &cop_keys) -> cop_status {
-    let java = find("java");
-    let placed = place(java, keys, 6, 16).err();
-    assert_eq!([hash(java, keys, 16).err(), count(java, keys, 6, 16).err()], [placed; 2]);
+fn batch_status(keys: &cop_keys) -> cop_status {
+    let java = find_partitioner("java");
+    let placed = partition_batch(java, keys, 6, 16).err();
+    assert_eq!(
+        [hash_batch(java, keys, 16).err(), count_batch(java, keys, 6, 16).err()],
+        [placed; 2]
+    );
     placed.unwrap_or(cop_status::Ok)
 }
 
 /// Keys of `abcdef` by offsets of 32 bits.
-fn abcdef(offsets: &[i32]) -> cop_keys {
+fn abcdef_column(offsets: &[i32]) -> cop_keys {
     cop_keys_offsets32(b"abcdef".as_ptr().cast(), 6, offsets.as_ptr(), offsets.len())
 }
 
@@ -231,27 +274,27 @@ fn offsets_outside_the_bytes_are_refused() {
         ([0, i32::MAX, 6], Offsets),
         ([i32::MIN, i32::MIN, 0], Offsets),
     ] {
-        assert_eq!(answer(&abcdef(&offsets)), wanted, "{offsets:?}");
+        assert_eq!(batch_status(&abcdef_column(&offsets)), wanted, "{offsets:?}");
         let wide = offsets.map(i64::from);
         let keys = cop_keys_offsets64(b"abcdef".as_ptr().cast(), 6, wide.as_ptr(), 3);
-        assert_eq!(answer(&keys), wanted, "{wide:?}");
+        assert_eq!(batch_status(&keys), wanted, "{wide:?}");
     }
     let keys = cop_keys_offsets64(b"abcdef".as_ptr().cast(), 6, [0, i64::MAX, 6].as_ptr(), 3);
-    assert_eq!(answer(&keys), Offsets);
+    assert_eq!(batch_status(&keys), Offsets);
     for (width, len) in [(4, 2), (usize::MAX / 2, 4)] {
         let keys = cop_keys_fixed(b"abcdef".as_ptr().cast(), 6, width, len);
-        assert_eq!(answer(&keys), Offsets, "{len} keys of {width}");
+        assert_eq!(batch_status(&keys), Offsets, "{len} keys of {width}");
     }
 }
 
 #[test]
 fn a_bitmap_that_is_too_short_is_refused() {
     let offsets = [0, 3, 6];
-    let (mut column, valid) = (abcdef(&offsets), 0xff);
+    let (mut column, valid) = (abcdef_column(&offsets), 0xff);
     let mut answer_from = |len, first| {
         // SAFETY: the bitmap has one byte, and outlives the call below.
         unsafe { cop_keys_set_validity(&raw mut column, &raw const valid, len, first) };
-        answer(&column)
+        batch_status(&column)
     };
     assert_eq!(answer_from(1, 6), cop_status::Ok);
     assert_eq!(answer_from(1, 7), cop_status::Offsets);
@@ -260,21 +303,21 @@ fn a_bitmap_that_is_too_short_is_refused() {
     column = cop_keys_pointers(&raw const key, &raw const len, 1);
     // SAFETY: as above.
     unsafe { cop_keys_set_validity(&raw mut column, &raw const valid, 0, 0) };
-    assert_eq!(answer(&column), cop_status::Offsets);
+    assert_eq!(batch_status(&column), cop_status::Offsets);
 }
 
 #[test]
 fn unaligned_memory_is_refused() {
-    let (java, numbers) = (find("java"), [0_i64; 3]);
+    let (java, numbers) = (find_partitioner("java"), [0_i64; 3]);
     let askew = (&raw const numbers).cast::<u8>().wrapping_add(1);
-    assert_eq!(answer(&cop_keys_i32(askew.cast(), 1)), cop_status::Offsets);
-    assert_eq!(answer(&cop_keys_i64(askew.cast(), 1)), cop_status::Offsets);
-    assert_eq!(answer(&cop_keys_offsets32(null(), 0, askew.cast(), 2)), cop_status::Offsets);
+    assert_eq!(batch_status(&cop_keys_i32(askew.cast(), 1)), cop_status::Offsets);
+    assert_eq!(batch_status(&cop_keys_i64(askew.cast(), 1)), cop_status::Offsets);
+    assert_eq!(batch_status(&cop_keys_offsets32(null(), 0, askew.cast(), 2)), cop_status::Offsets);
     let (offsets, mut out, mut unassigned) = ([0, 3, 6], [0_u64; 4], 0);
     let out = (&raw mut out).cast::<u8>().wrapping_add(1);
     // SAFETY: an output that is not aligned is refused before it is written.
     let statuses = unsafe {
-        let keys = Some(&abcdef(&offsets));
+        let keys = Some(&abcdef_column(&offsets));
         [
             cop_partition_batch(Some(java), keys, 6, out.cast(), 2),
             cop_hash_batch(Some(java), keys, out.cast(), 2),
@@ -287,16 +330,16 @@ fn unaligned_memory_is_refused() {
 #[test]
 fn a_layout_that_is_unknown_is_refused() {
     let offsets = [0, 3, 6];
-    let mut keys = abcdef(&offsets);
+    let mut keys = abcdef_column(&offsets);
     // SAFETY: the first field is the layout, a uint32_t.
     unsafe { (&raw mut keys).cast::<u32>().write(u32::MAX) };
-    assert_eq!(answer(&keys), cop_status::Offsets);
+    assert_eq!(batch_status(&keys), cop_status::Offsets);
 }
 
 #[test]
 fn a_missing_pointer_is_named() {
-    let (java, offsets) = (Some(find("java")), [0, 3, 6]);
-    let good = abcdef(&offsets);
+    let (java, offsets) = (Some(find_partitioner("java")), [0, 3, 6]);
+    let good = abcdef_column(&offsets);
     let keys = Some(&good);
     let (mut out, mut hashes, mut counts, mut unassigned) = ([UNTOUCHED; 2], [7; 2], [0; 6], 0);
     let (placed, hashed, counted) = (out.as_mut_ptr(), hashes.as_mut_ptr(), counts.as_mut_ptr());
@@ -338,7 +381,7 @@ fn a_missing_pointer_is_named() {
         cop_keys_pointers(&raw const key, null(), 1),
         without_bits,
     ] {
-        assert_eq!(answer(&keys), cop_status::NullPointer);
+        assert_eq!(batch_status(&keys), cop_status::NullPointer);
     }
 }
 
@@ -347,10 +390,10 @@ fn a_column_without_keys_needs_no_pointer() {
     // SAFETY: a struct of zeros is promised to be a column without keys.
     let zeroed: cop_keys = unsafe { std::mem::zeroed() };
     for keys in [zeroed, cop_keys_pointers(null(), null(), 0)] {
-        assert_eq!(answer(&keys), cop_status::Ok);
+        assert_eq!(batch_status(&keys), cop_status::Ok);
         // SAFETY: there is nothing to write.
         let statuses = unsafe {
-            let (java, keys) = (Some(find("java")), Some(&keys));
+            let (java, keys) = (Some(find_partitioner("java")), Some(&keys));
             [
                 cop_partition_batch(java, keys, 6, null_mut(), 0),
                 cop_hash_batch(java, keys, null_mut(), 0),
@@ -375,20 +418,23 @@ fn the_pointer_of_a_null_key_may_be_any() {
         // SAFETY: the bitmap outlives the call below.
         unsafe { cop_keys_set_validity(&raw mut keys, valid.as_ptr(), valid.len(), 0) };
         let wanted = (0..len).map(|row| if is_missing(row) { COP_UNASSIGNED } else { 2 });
-        assert_eq!(place(find("java"), &keys, 6, len), Ok(wanted.collect()));
+        assert_eq!(partition_batch(find_partitioner("java"), &keys, 6, len), Ok(wanted.collect()));
     }
 }
 
 #[test]
 fn a_bad_count_a_short_output_and_a_missing_hash_are_named() {
-    let (java, random) = (find("java"), find("librdkafka:random"));
+    let (java, random) = (find_partitioner("java"), find_partitioner("librdkafka:random"));
     let offsets = [0, 3, 6];
-    let keys = abcdef(&offsets);
-    assert_eq!(place(java, &keys, 0, 2), Err(cop_status::PartitionCount));
-    assert_eq!(count(java, &keys, -1, 6), Err(cop_status::PartitionCount));
-    assert_eq!(place(java, &keys, 6, 1), Err(cop_status::OutputLength));
-    assert_eq!(hash(java, &keys, 1), Err(cop_status::OutputLength));
-    assert_eq!(count(java, &keys, 7, 6), Err(cop_status::OutputLength));
-    assert_eq!(hash(random, &keys, 2), Err(cop_status::NoHash));
-    assert_eq!(hash(random, &cop_keys_pointers(null(), null(), 0), 2), Err(cop_status::NoHash));
+    let keys = abcdef_column(&offsets);
+    assert_eq!(partition_batch(java, &keys, 0, 2), Err(cop_status::PartitionCount));
+    assert_eq!(count_batch(java, &keys, -1, 6), Err(cop_status::PartitionCount));
+    assert_eq!(partition_batch(java, &keys, 6, 1), Err(cop_status::OutputLength));
+    assert_eq!(hash_batch(java, &keys, 1), Err(cop_status::OutputLength));
+    assert_eq!(count_batch(java, &keys, 7, 6), Err(cop_status::OutputLength));
+    assert_eq!(hash_batch(random, &keys, 2), Err(cop_status::NoHash));
+    assert_eq!(
+        hash_batch(random, &cop_keys_pointers(null(), null(), 0), 2),
+        Err(cop_status::NoHash)
+    );
 }

@@ -8,16 +8,16 @@ use copartition_capi::{
 };
 
 use super::guarded::{Edge, Guarded};
-use super::pointer;
+use super::to_raw_key;
 
 /// Memory of exactly the size of the keys: any read outside ends the test.
-pub(crate) struct Column {
+pub(crate) struct GuardedColumn {
     data: Guarded<u8>,
     offsets32: Guarded<i32>,
     offsets64: Guarded<i64>,
-    keys: Guarded<*const c_void>,
+    pointers: Guarded<*const c_void>,
     lens: Guarded<usize>,
-    bits: Guarded<u8>,
+    validity: Guarded<u8>,
     /// If all keys have one width: the width, and the keys, with zeros for null keys.
     fixed: Option<(usize, Guarded<u8>)>,
     ints: Guarded<i32>,
@@ -25,19 +25,19 @@ pub(crate) struct Column {
 }
 
 /// The bitmap starts in the middle of a byte.
-const FIRST: usize = 3;
+const FIRST_BIT: usize = 3;
 
-impl Column {
+impl GuardedColumn {
     pub(crate) fn new(keys: &[Option<&[u8]>], edge: Edge) -> Self {
         let data = Guarded::new(&keys.iter().flatten().copied().collect::<Vec<_>>().concat(), edge);
         let (mut ends, mut pointers, mut end) = (vec![0], Vec::new(), 0);
-        let mut bits = vec![0; (FIRST + keys.len()).div_ceil(8)];
+        let mut bits = vec![0; (FIRST_BIT + keys.len()).div_ceil(8)];
         for (row, key) in keys.iter().enumerate() {
             let start = end;
             end += key.map_or(0, <[u8]>::len);
             ends.push(end);
-            pointers.push(pointer(key.map(|_| &data[start..end])));
-            bits[(FIRST + row) / 8] |= u8::from(key.is_some()) << ((FIRST + row) % 8);
+            pointers.push(to_raw_key(key.map(|_| &data[start..end])));
+            bits[(FIRST_BIT + row) / 8] |= u8::from(key.is_some()) << ((FIRST_BIT + row) % 8);
         }
         let (pointers, lens): (Vec<_>, Vec<_>) = pointers.into_iter().unzip();
         let offsets64: Vec<i64> = ends.into_iter().map(|end| end.try_into().unwrap()).collect();
@@ -52,9 +52,9 @@ impl Column {
         Self {
             offsets32: Guarded::new(&offsets32, edge),
             offsets64: Guarded::new(&offsets64, edge),
-            keys: Guarded::new(&pointers, edge),
+            pointers: Guarded::new(&pointers, edge),
             lens: Guarded::new(&lens, edge),
-            bits: Guarded::new(&bits, edge),
+            validity: Guarded::new(&bits, edge),
             fixed: is_fixed.then(|| (width, Guarded::new(&fixed, edge))),
             ints: Guarded::new(&ints, edge),
             longs: Guarded::new(&longs, edge),
@@ -64,15 +64,15 @@ impl Column {
 
     /// The column in each layout that can hold it, with the layout's name.
     pub(crate) fn layouts(&self) -> Vec<(&'static str, cop_keys)> {
-        let (data, data_len) = pointer(Some(&self.data));
+        let (data, data_len) = to_raw_key(Some(&self.data));
         let (ends32, ends64) = (self.offsets32.as_ptr(), self.offsets64.as_ptr());
-        let len = self.keys.len();
+        let len = self.pointers.len();
         let mut layouts = vec![
             ("offsets32", cop_keys_offsets32(data, data_len, ends32, len + 1)),
             ("offsets64", cop_keys_offsets64(data, data_len, ends64, len + 1)),
         ];
         if let Some((width, fixed)) = &self.fixed {
-            let (data, data_len) = pointer(Some(fixed));
+            let (data, data_len) = to_raw_key(Some(fixed));
             layouts.push(("fixed", cop_keys_fixed(data, data_len, *width, len)));
         }
         if !self.ints.is_empty() {
@@ -83,10 +83,13 @@ impl Column {
         }
         for (_, keys) in &mut layouts {
             // SAFETY: `keys` is borrowed, and the bitmap is only stored.
-            unsafe { cop_keys_set_validity(keys, self.bits.as_ptr(), self.bits.len(), FIRST) };
+            unsafe {
+                cop_keys_set_validity(keys, self.validity.as_ptr(), self.validity.len(), FIRST_BIT)
+            };
         }
         // Here a NULL is a null key.
-        layouts.push(("pointers", cop_keys_pointers(self.keys.as_ptr(), self.lens.as_ptr(), len)));
+        layouts
+            .push(("pointers", cop_keys_pointers(self.pointers.as_ptr(), self.lens.as_ptr(), len)));
         layouts
     }
 }

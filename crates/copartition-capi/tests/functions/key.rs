@@ -8,10 +8,10 @@ use copartition_capi::{
 use serde_json::Value;
 
 use super::guarded::{Edge, Guarded};
-use super::vectors::{Comparison, bytes, file, list, number};
+use super::vectors::{Comparison, as_array, decode_hex, read_test_file, to_integer};
 
 /// How many values each form has that C can write.
-const ROWS: [(&str, usize); 9] = [
+const ROWS_PER_FORMAT: [(&str, usize); 9] = [
     ("boolean", 2),
     ("double", 19),
     ("float", 17),
@@ -26,26 +26,26 @@ const ROWS: [(&str, usize); 9] = [
 #[test]
 fn every_value_is_written_as_its_serializer_does() {
     let (mut compared, mut ran) = (Comparison::default(), BTreeMap::new());
-    for row in list(&file("vectors/key_bytes.json")["rows"]) {
+    for row in as_array(&read_test_file("vectors/key_bytes.json")["rows"]) {
         let (form, value) = (row["form"].as_str().unwrap(), &row["value"]);
-        let mut wanted = bytes(&row["bytes"]).unwrap();
+        let mut wanted = decode_hex(&row["bytes"]).unwrap();
         if form == "schema_id_prefix" {
             // C only writes the prefix of the payload.
-            wanted.truncate(wanted.len() - bytes(&value["payload"]).unwrap().len());
+            wanted.truncate(wanted.len() - decode_hex(&value["payload"]).unwrap().len());
         }
         // Exactly as large, so that any write outside ends the test.
         let mut out = Guarded::new(&vec![0; wanted.len()], Edge::End);
-        let Some(status) = write(form, value, out.as_mut_ptr()) else { continue };
+        let Some(status) = serialize_key(form, value, out.as_mut_ptr()) else { continue };
         assert_eq!(status, cop_status::Ok);
-        compared.equal(&out.to_vec(), &wanted, || format!("{form} {value}"));
+        compared.check_equal(&out.to_vec(), &wanted, || format!("{form} {value}"));
         *ran.entry(form.to_owned()).or_insert(0) += 1;
     }
     compared.finish(119);
-    assert_eq!(ran, ROWS.map(|(form, rows)| (form.to_owned(), rows)).into());
+    assert_eq!(ran, ROWS_PER_FORMAT.map(|(form, rows)| (form.to_owned(), rows)).into());
 }
 
 /// Writes a value by the function of its form; `None` for a form that C does not have.
-fn write(form: &str, value: &Value, out: *mut u8) -> Option<cop_status> {
+fn serialize_key(form: &str, value: &Value, out: *mut u8) -> Option<cop_status> {
     let decimal = || value.as_str().unwrap().parse::<i64>().unwrap();
     let bits = || u64::from_str_radix(value.as_str().unwrap(), 16).unwrap();
     // SAFETY: `out` has room for what the real serializer wrote, and a UUID has 16 bytes.
@@ -58,8 +58,10 @@ fn write(form: &str, value: &Value, out: *mut u8) -> Option<cop_status> {
             "double" => cop_key_f64(f64::from_bits(bits()), out),
             "raw_double" => cop_key_raw_f64(f64::from_bits(bits()), out),
             "boolean" => cop_key_bool(value == "true", out),
-            "uuid" => cop_key_uuid(Guarded::new(&bytes(value)?, Edge::End).as_ptr(), out.cast()),
-            "schema_id_prefix" => cop_key_schema_id_prefix(number(&value["schema_id"]), out),
+            "uuid" => {
+                cop_key_uuid(Guarded::new(&decode_hex(value)?, Edge::End).as_ptr(), out.cast())
+            }
+            "schema_id_prefix" => cop_key_schema_id_prefix(to_integer(&value["schema_id"]), out),
             _ => return None,
         }
     })

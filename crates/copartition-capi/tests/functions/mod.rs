@@ -32,11 +32,11 @@ use copartition_capi::{cop_partition, cop_partitioner_find, cop_status};
 const UNTOUCHED: i32 = 123_456_789;
 
 /// Finds a partitioner that must be there.
-fn find(name: &str) -> &'static Partitioner {
-    look_up(name).unwrap_or_else(|| unreachable!("no partitioner {name:?}"))
+fn find_partitioner(name: &str) -> &'static Partitioner {
+    try_find_partitioner(name).unwrap_or_else(|| unreachable!("no partitioner {name:?}"))
 }
 
-fn look_up(name: &str) -> Option<&'static Partitioner> {
+fn try_find_partitioner(name: &str) -> Option<&'static Partitioner> {
     let name = CString::new(name).unwrap();
     // SAFETY: the text ends with a NUL, and lives through the call.
     unsafe { cop_partitioner_find(name.as_ptr()) }
@@ -44,18 +44,18 @@ fn look_up(name: &str) -> Option<&'static Partitioner> {
 
 /// Calls `cop_partition` for a key.
 fn partition(by: &Partitioner, key: Option<&[u8]>, n: i32) -> Result<i32, cop_status> {
-    let (key, len) = pointer(key);
+    let (key, len) = to_raw_key(key);
     // SAFETY: the key and the result live through the call.
-    written(UNTOUCHED, |out| unsafe { cop_partition(Some(by), key, len, n, out) })
+    call_with_output(UNTOUCHED, |out| unsafe { cop_partition(Some(by), key, len, n, out) })
 }
 
 /// A key as C has it: NULL is no key.
-fn pointer(key: Option<&[u8]>) -> (*const c_void, usize) {
+fn to_raw_key(key: Option<&[u8]>) -> (*const c_void, usize) {
     key.map_or((std::ptr::null(), 0), |key| (key.as_ptr().cast(), key.len()))
 }
 
 /// What a call wrote over `before`, or its status: then `before` must still be there.
-fn written<T: Copy + Debug + PartialEq>(
+fn call_with_output<T: Copy + Debug + PartialEq>(
     before: T,
     call: impl FnOnce(*mut T) -> cop_status,
 ) -> Result<T, cop_status> {

@@ -6,8 +6,10 @@ use copartition_capi::{
     cop_partitioner_why, cop_status, cop_status_message, cop_unassigned,
 };
 
-use super::vectors::{Comparison, bytes, file, list};
-use super::{UNTOUCHED, find, look_up, partition, pointer, written};
+use super::vectors::{Comparison, as_array, decode_hex, read_test_file};
+use super::{
+    UNTOUCHED, call_with_output, find_partitioner, partition, to_raw_key, try_find_partitioner,
+};
 
 /// The numbers must stay as they are, since compiled programs use them.
 const STATUSES: [(cop_status, u32, &str, &str); 10] = [
@@ -46,9 +48,9 @@ const STATUSES: [(cop_status, u32, &str, &str); 10] = [
 #[test]
 fn every_status_keeps_its_number_and_text() {
     for (status, number, _, text) in STATUSES {
-        assert_eq!((status as u32, message(number)), (number, text));
+        assert_eq!((status as u32, status_message(number)), (number, text));
     }
-    assert_eq!([message(10), message(u32::MAX)], ["unknown status"; 2]);
+    assert_eq!([status_message(10), status_message(u32::MAX)], ["unknown status"; 2]);
     let choices = [
         cop_unassigned::Client,
         cop_unassigned::RoundRobin,
@@ -58,7 +60,7 @@ fn every_status_keeps_its_number_and_text() {
     assert_eq!(choices.map(|choice| choice as u32), [0, 1, 2, 3]);
 }
 
-fn message(status: u32) -> &'static str {
+fn status_message(status: u32) -> &'static str {
     // SAFETY: a message is text that lives as long as the program.
     unsafe { CStr::from_ptr(cop_status_message(status)) }.to_str().unwrap()
 }
@@ -66,42 +68,45 @@ fn message(status: u32) -> &'static str {
 #[test]
 fn every_error_of_the_vectors_is_returned() {
     let mut compared = Comparison::default();
-    for row in list(&file("vectors/errors.json")["rows"]) {
-        let key = bytes(&row["key"]);
+    for row in as_array(&read_test_file("vectors/errors.json")["rows"]) {
+        let key = decode_hex(&row["key"]);
         let by = row["partitioner"].as_str().unwrap_or("java");
         let status = match row["call"].as_str().unwrap() {
             "unknown_partitioner" => {
-                let found = look_up(row["name"].as_str().unwrap());
-                compared.equal(&found.is_none(), &true, || row.to_string());
+                let found = try_find_partitioner(row["name"].as_str().unwrap());
+                compared.check_equal(&found.is_none(), &true, || row.to_string());
                 continue;
             }
             "no_hash" => {
-                let (key, len) = pointer(key.as_deref());
+                let (key, len) = to_raw_key(key.as_deref());
                 // SAFETY: the key and the result live through the call.
-                written(0, |out| unsafe { cop_hash(Some(find(by)), key, len, out) }).err()
+                call_with_output(0, |out| unsafe {
+                    cop_hash(Some(find_partitioner(by)), key, len, out)
+                })
+                .err()
             }
             "partition_count" | "refused" => {
                 // C cannot pass a number that does not fit in an int32_t.
                 let Ok(n) = i32::try_from(row["partitions"].as_i64().unwrap()) else { continue };
-                partition(find(by), key.as_deref(), n).err()
+                partition(find_partitioner(by), key.as_deref(), n).err()
             }
             // C has none of these.
             "unknown_client" | "key_range" | "unknown_unassigned" | "unassigned" => continue,
             call => unreachable!("{call} is no call"),
         };
         let wanted = STATUSES.iter().find(|(_, _, id, _)| row["id"] == *id);
-        compared.equal(&status, &wanted.map(|(status, ..)| *status), || row.to_string());
+        compared.check_equal(&status, &wanted.map(|(status, ..)| *status), || row.to_string());
     }
     compared.finish(46);
 }
 
 #[test]
 fn a_count_below_one_is_refused_even_when_no_key_is_hashed() {
-    let ignores_keys = find("librdkafka:random");
+    let ignores_keys = find_partitioner("librdkafka:random");
     for n in [0, -1, i32::MIN] {
         assert_eq!(partition(ignores_keys, None, n), Err(cop_status::PartitionCount));
         assert_eq!(partition(ignores_keys, Some(b"a"), n), Err(cop_status::PartitionCount));
-        assert_eq!(group(c"my-group".as_ptr(), n), Err(cop_status::PartitionCount));
+        assert_eq!(group_partition(c"my-group".as_ptr(), n), Err(cop_status::PartitionCount));
     }
     assert_eq!(partition(ignores_keys, Some(b"a"), i32::MAX), Ok(COP_UNASSIGNED));
 }
@@ -110,27 +115,33 @@ fn a_count_below_one_is_refused_even_when_no_key_is_hashed() {
 fn text_that_is_not_utf8_is_refused() {
     // SAFETY: the text ends with a NUL.
     assert!(unsafe { cop_partitioner_find(c"java\xff".as_ptr()) }.is_none());
-    assert_eq!(group(c"group\xff".as_ptr(), 50), Err(cop_status::Refused));
-    assert_eq!(group(c"\xed\xa0\x80".as_ptr(), 50), Err(cop_status::Refused));
+    assert_eq!(group_partition(c"group\xff".as_ptr(), 50), Err(cop_status::Refused));
+    assert_eq!(group_partition(c"\xed\xa0\x80".as_ptr(), 50), Err(cop_status::Refused));
 }
 
 #[test]
 fn a_missing_pointer_is_named() {
-    let java = Some(find("java"));
-    let (key, len) = pointer(Some(b"a"));
+    let java = Some(find_partitioner("java"));
+    let (key, len) = to_raw_key(Some(b"a"));
     let (missing, unknown) = (Err(cop_status::NullPointer), cop_status::UnknownPartitioner);
     // SAFETY: NULL is refused before anything is read or written.
     unsafe {
-        assert_eq!(written(UNTOUCHED, |out| cop_partition(None, key, len, 6, out)), Err(unknown));
+        assert_eq!(
+            call_with_output(UNTOUCHED, |out| cop_partition(None, key, len, 6, out)),
+            Err(unknown)
+        );
         assert_eq!(cop_partition(java, key, len, 6, null_mut()), cop_status::NullPointer);
-        assert_eq!(written(0, |out| cop_hash(None, key, len, out)), Err(unknown));
-        assert_eq!(written(0, |out| cop_hash(java, null(), 0, out)), Err(cop_status::NullPointer));
+        assert_eq!(call_with_output(0, |out| cop_hash(None, key, len, out)), Err(unknown));
+        assert_eq!(
+            call_with_output(0, |out| cop_hash(java, null(), 0, out)),
+            Err(cop_status::NullPointer)
+        );
         assert_eq!(cop_hash(java, key, len, null_mut()), cop_status::NullPointer);
         let status = cop_group_partition(c"my-group".as_ptr(), 50, null_mut());
         assert_eq!(status, cop_status::NullPointer);
         assert!(cop_partitioner_find(null()).is_none());
     }
-    assert_eq!(group(null(), 50), missing);
+    assert_eq!(group_partition(null(), 50), missing);
 }
 
 #[test]
@@ -154,7 +165,7 @@ fn an_unknown_name_is_told_with_the_nearest_names() {
 }
 
 /// Returns the partition of a group, whose id is NULL or ends with a NUL.
-fn group(id: *const c_char, n: i32) -> Result<i32, cop_status> {
+fn group_partition(id: *const c_char, n: i32) -> Result<i32, cop_status> {
     // SAFETY: all callers pass literals, which end with a NUL, or NULL.
-    written(UNTOUCHED, |out| unsafe { cop_group_partition(id, n, out) })
+    call_with_output(UNTOUCHED, |out| unsafe { cop_group_partition(id, n, out) })
 }

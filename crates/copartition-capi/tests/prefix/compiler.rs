@@ -1,7 +1,7 @@
 use std::fs::File;
 use std::process::Command;
 
-use crate::{Linkage, compile, run, scratch};
+use crate::{Linkage, compile, run, scratch_directory};
 
 /// The programs of `tests/c/` that need nothing but the library.
 pub(crate) const PROGRAMS: [&str; 4] =
@@ -11,7 +11,7 @@ pub(crate) const PROGRAMS: [&str; 4] =
 #[ignore = "needs the staged C library"]
 fn the_header_is_valid_in_every_standard_of_c() {
     for standard in ["-std=c99", "-std=c11", "-std=c17"] {
-        let folder = scratch(standard);
+        let folder = scratch_directory(standard);
         run(&mut Command::new(compile("c/test_header.c", Linkage::Static, &[standard], &folder)));
     }
 }
@@ -19,7 +19,7 @@ fn the_header_is_valid_in_every_standard_of_c() {
 #[test]
 #[ignore = "needs the staged C library and a C++ compiler"]
 fn the_header_is_valid_cpp() {
-    let (folder, options) = (scratch("-std=c++17"), ["-std=c++17", "-x", "c++"]);
+    let (folder, options) = (scratch_directory("-std=c++17"), ["-std=c++17", "-x", "c++"]);
     run(&mut Command::new(compile("c/test_header.c", Linkage::Static, &options, &folder)));
 }
 
@@ -28,7 +28,12 @@ fn the_header_is_valid_cpp() {
 fn the_cpp_header_keeps_empty_keys_and_has_exceptions() {
     let options = ["-std=c++17", "-x", "c++", "-fsanitize=address,undefined"];
     for linkage in Linkage::BOTH {
-        run(&mut Command::new(compile("c/test_cpp.cpp", linkage, &options, &scratch("cpp"))));
+        run(&mut Command::new(compile(
+            "c/test_cpp.cpp",
+            linkage,
+            &options,
+            &scratch_directory("cpp"),
+        )));
     }
 }
 
@@ -39,10 +44,10 @@ fn programs_pass_linked_both_ways_and_with_sanitizers() {
     for program in PROGRAMS {
         let source = format!("c/{program}.c");
         for linkage in Linkage::BOTH {
-            let folder = scratch(program);
+            let folder = scratch_directory(program);
             run(&mut Command::new(compile(&source, linkage, &["-std=c99", "-O1"], &folder)));
         }
-        let folder = scratch(&format!("{program}-sanitized"));
+        let folder = scratch_directory(&format!("{program}-sanitized"));
         run(&mut Command::new(compile(&source, Linkage::Static, &sanitized, &folder)));
     }
 }
@@ -50,7 +55,7 @@ fn programs_pass_linked_both_ways_and_with_sanitizers() {
 #[test]
 #[ignore = "needs the staged C library"]
 fn the_place_program_keeps_its_protocol() {
-    let folder = scratch("place");
+    let folder = scratch_directory("place");
     let lines = [
         ("java\t6\t757365722d33\n", "5\n"),
         ("java\t12\t\n", "9\n"),

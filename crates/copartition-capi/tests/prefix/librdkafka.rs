@@ -1,34 +1,34 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::{Linkage, compile, run, scratch, valgrind};
+use crate::{Linkage, compile, run, scratch_directory, valgrind};
 
 #[test]
 #[ignore = "needs the staged C library and librdkafka's headers"]
 fn the_callback_places_inside_the_librdkafka_of_this_machine() {
-    places_inside("librdkafka", &["-lrdkafka".into()]);
+    run_in_all_builds("librdkafka", &["-lrdkafka".into()]);
 }
 
 #[test]
 #[ignore = "needs the staged C library, librdkafka's headers and COPARTITION_LIBRDKAFKA"]
 fn the_callback_places_inside_a_current_librdkafka_on_linux() {
-    places_inside("librdkafka-current", &current());
+    run_in_all_builds("librdkafka-current", &current_librdkafka_flags());
 }
 
 #[test]
 #[ignore = "needs the staged C library, librdkafka's headers and valgrind"]
 fn valgrind_finds_no_fault_with_the_librdkafka_of_this_machine() {
-    passes_valgrind("librdkafka-valgrind", &["-lrdkafka".into()]);
+    run_under_valgrind("librdkafka-valgrind", &["-lrdkafka".into()]);
 }
 
 #[test]
 #[ignore = "needs the staged C library, librdkafka's headers, valgrind and COPARTITION_LIBRDKAFKA"]
 fn valgrind_finds_no_fault_with_a_current_librdkafka_on_linux() {
-    passes_valgrind("librdkafka-current-valgrind", &current());
+    run_under_valgrind("librdkafka-current-valgrind", &current_librdkafka_flags());
 }
 
 /// Returns the options that link a current librdkafka.
-fn current() -> [String; 2] {
+fn current_librdkafka_flags() -> [String; 2] {
     let library = std::env::var_os("COPARTITION_LIBRDKAFKA").map(PathBuf::from);
     let library = library.expect(
         "COPARTITION_LIBRDKAFKA must name a shared librdkafka, such as the one that the Python \
@@ -38,27 +38,31 @@ fn current() -> [String; 2] {
 }
 
 /// Linked statically and dynamically, and once more with the sanitizers.
-fn places_inside(name: &str, librdkafka: &[String]) {
+fn run_in_all_builds(name: &str, librdkafka: &[String]) {
     for linkage in Linkage::BOTH {
-        run(&mut Command::new(program(name, linkage, librdkafka)));
+        run(&mut Command::new(compile_test_program(name, linkage, librdkafka)));
     }
     let sanitize = ["-fsanitize=address,undefined".into(), "-fno-sanitize-recover=all".into()];
     let options = [librdkafka, &sanitize].concat();
-    run(&mut Command::new(program(&format!("{name}-sanitized"), Linkage::Static, &options)));
+    run(&mut Command::new(compile_test_program(
+        &format!("{name}-sanitized"),
+        Linkage::Static,
+        &options,
+    )));
 }
 
-fn passes_valgrind(name: &str, librdkafka: &[String]) {
+fn run_under_valgrind(name: &str, librdkafka: &[String]) {
     for linkage in Linkage::BOTH {
-        valgrind::check(&program(name, linkage, librdkafka));
+        valgrind::check_memory(&compile_test_program(name, linkage, librdkafka));
     }
 }
 
-fn program(name: &str, linkage: Linkage, more: &[String]) -> PathBuf {
+fn compile_test_program(name: &str, linkage: Linkage, more: &[String]) -> PathBuf {
     let mut options = vec!["-std=c99", "-O1"];
     if cfg!(target_os = "linux") {
         // GNU's linker may drop a library that is named before the program that needs it.
         options.push("-Wl,--no-as-needed");
     }
     options.extend(more.iter().map(String::as_str));
-    compile("c/test_rdkafka.c", linkage, &options, &scratch(name))
+    compile("c/test_rdkafka.c", linkage, &options, &scratch_directory(name))
 }

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use crate::{checkout, prefix, run, scratch, tool};
+use crate::{installed_path, repository_path, require_tool, run, scratch_directory};
 
 #[test]
 #[ignore = "needs the staged C library and pkg-config"]
@@ -22,15 +22,17 @@ fn pkg_config_links_the_static_library_into_a_dynamic_program() {
 /// Links the example without a warning, with options before and after those of pkg-config. Runs the
 /// program, and returns its dynamic section.
 fn link_and_run(name: &str, before: &[&str], after: &[&str]) -> String {
-    let mut pkg_config = tool("pkg-config", "pkg-config");
+    let mut pkg_config = require_tool("pkg-config", "pkg-config");
     pkg_config.args(["--static", "--cflags", "--libs", "copartition"]);
-    let flags = run(pkg_config.env("PKG_CONFIG_PATH", prefix("lib/pkgconfig")));
+    let flags = run(pkg_config.env("PKG_CONFIG_PATH", installed_path("lib/pkgconfig")));
 
-    let program = scratch(name).join("place_key");
-    let mut cc = tool("cc", "gcc");
-    cc.args(["-Wl,--fatal-warnings", "-o"]).arg(&program).arg(checkout("examples/c/place_key.c"));
+    let program = scratch_directory(name).join("place_key");
+    let mut cc = require_tool("cc", "gcc");
+    cc.args(["-Wl,--fatal-warnings", "-o"])
+        .arg(&program)
+        .arg(repository_path("examples/c/place_key.c"));
     run(cc.args(before).args(flags.split_whitespace()).args(after));
 
     assert_eq!(run(Command::new(&program).args(["user-3", "6"])), "5\n");
-    run(tool("readelf", "binutils").arg("-d").arg(program))
+    run(require_tool("readelf", "binutils").arg("-d").arg(program))
 }

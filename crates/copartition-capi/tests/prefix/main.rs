@@ -30,20 +30,20 @@ impl Linkage {
 }
 
 /// A folder or file of the installed library.
-fn prefix(inside: &str) -> PathBuf {
+fn installed_path(inside: &str) -> PathBuf {
     let named = std::env::var_os("COPARTITION_PREFIX").map(PathBuf::from);
-    let path = named.unwrap_or_else(|| checkout("target/stage/c")).join(inside);
+    let path = named.unwrap_or_else(|| repository_path("target/stage/c")).join(inside);
     assert!(path.exists(), "no {}: `cargo xtask stage` installs it", path.display());
     path
 }
 
-fn checkout(inside: &str) -> PathBuf {
+fn repository_path(inside: &str) -> PathBuf {
     let here = Path::new(env!("CARGO_MANIFEST_DIR"));
     here.ancestors().nth(2).unwrap().join(inside)
 }
 
 /// A folder for the files of the test `name`.
-fn scratch(name: &str) -> PathBuf {
+fn scratch_directory(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("prefix").join(name);
     std::fs::create_dir_all(&folder).unwrap();
     folder
@@ -53,13 +53,13 @@ fn scratch(name: &str) -> PathBuf {
 fn compile(source: &str, linkage: Linkage, options: &[&str], scratch: &Path) -> PathBuf {
     let program = scratch.join(format!("{linkage:?}"));
     let mut compiler = match options.contains(&"c++") {
-        true => tool(&std::env::var("CXX").unwrap_or_else(|_| "c++".into()), "g++"),
-        false => tool(&std::env::var("CC").unwrap_or_else(|_| "cc".into()), "gcc"),
+        true => require_tool(&std::env::var("CXX").unwrap_or_else(|_| "c++".into()), "g++"),
+        false => require_tool(&std::env::var("CC").unwrap_or_else(|_| "cc".into()), "gcc"),
     };
     compiler.args(["-Wall", "-Wextra", "-Wpedantic", "-Werror", "-g"]).args(options);
-    compiler.arg("-I").arg(prefix("include")).arg(checkout("tests").join(source));
+    compiler.arg("-I").arg(installed_path("include")).arg(repository_path("tests").join(source));
     compiler.args(["-x", "none", "-pthread", "-o"]).arg(&program);
-    let lib = prefix("lib");
+    let lib = installed_path("lib");
     match linkage {
         Linkage::Static => {
             let package = std::fs::read_to_string(lib.join("pkgconfig/copartition.pc")).unwrap();
@@ -76,7 +76,7 @@ fn compile(source: &str, linkage: Linkage, options: &[&str], scratch: &Path) -> 
 }
 
 /// Finds a program, or fails with the name of its Debian package.
-fn tool(program: &str, package: &str) -> Command {
+fn require_tool(program: &str, package: &str) -> Command {
     let asked = Command::new(program).arg("--version").stdin(Stdio::null()).output();
     assert!(asked.is_ok(), "{program} is missing (Debian: {package})");
     Command::new(program)

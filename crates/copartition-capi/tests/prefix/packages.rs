@@ -1,13 +1,13 @@
 use std::path::Path;
 use std::process::Command;
 
-use crate::{checkout, prefix, run, scratch, tool};
+use crate::{installed_path, repository_path, require_tool, run, scratch_directory};
 
 #[test]
 #[ignore = "needs the staged C library, make and pkg-config"]
 fn the_makefile_finds_the_library_by_pkg_config() {
-    let (packages, out) = (prefix("lib/pkgconfig"), scratch("make"));
-    run(make(&out).arg("all"));
+    let (packages, out) = (installed_path("lib/pkgconfig"), scratch_directory("make"));
+    run(make_command(&out).arg("all"));
     let prints = |program: &str, arguments: &[&str], wanted: &str| {
         let mut command = Command::new(out.join(program));
         command.args(arguments);
@@ -18,7 +18,7 @@ fn the_makefile_finds_the_library_by_pkg_config() {
     let size = std::fs::metadata(out.join("place_key_static")).unwrap().len();
     assert!(size < 1_500_000, "a static program has {size} bytes");
     prints("place_column", &[], "2\n2\n5\n");
-    let mut asked = tool("pkg-config", "pkg-config");
+    let mut asked = require_tool("pkg-config", "pkg-config");
     asked.args(["--modversion", "copartition"]).env("PKG_CONFIG_PATH", &packages);
     assert_eq!(run(&mut asked).trim_end(), env!("CARGO_PKG_VERSION"));
 }
@@ -26,23 +26,23 @@ fn the_makefile_finds_the_library_by_pkg_config() {
 #[test]
 #[ignore = "needs the staged C library, make, pkg-config and librdkafka's headers"]
 fn the_makefile_finds_librdkafka_by_pkg_config() {
-    let out = scratch("make-librdkafka");
-    run(make(&out).arg(out.join("rdkafka_producer")));
+    let out = scratch_directory("make-librdkafka");
+    run(make_command(&out).arg(out.join("rdkafka_producer")));
 }
 
 #[test]
 #[ignore = "needs the staged C library and CMake"]
 fn cmake_finds_the_package() {
-    let out = scratch("cmake");
+    let out = scratch_directory("cmake");
     // CMake caches what it found in another prefix.
     std::fs::remove_dir_all(&out).unwrap();
-    run(tool("cmake", "cmake")
+    run(require_tool("cmake", "cmake")
         .arg("-S")
-        .arg(checkout("tests/c/cmake"))
+        .arg(repository_path("tests/c/cmake"))
         .arg("-B")
         .arg(&out)
-        .arg(format!("-DCMAKE_PREFIX_PATH={}", prefix("").display())));
-    run(tool("cmake", "cmake").arg("--build").arg(&out));
+        .arg(format!("-DCMAKE_PREFIX_PATH={}", installed_path("").display())));
+    run(require_tool("cmake", "cmake").arg("--build").arg(&out));
     for program in ["place_key_shared", "place_key_static"] {
         let mut program = Command::new(out.join(program));
         assert_eq!(run(program.args(["user-3", "6", "librdkafka"])), "0\n", "{program:?}");
@@ -50,10 +50,10 @@ fn cmake_finds_the_package() {
 }
 
 /// Returns `make` for the examples, which writes the programs into `out`.
-fn make(out: &Path) -> Command {
-    let mut make = tool("make", "make");
-    make.args(["--no-print-directory", "--always-make", "-C"]).arg(checkout("examples/c"));
-    make.arg(format!("PKG_CONFIG_PATH={}", prefix("lib/pkgconfig").display()));
+fn make_command(out: &Path) -> Command {
+    let mut make = require_tool("make", "make");
+    make.args(["--no-print-directory", "--always-make", "-C"]).arg(repository_path("examples/c"));
+    make.arg(format!("PKG_CONFIG_PATH={}", installed_path("lib/pkgconfig").display()));
     make.arg(format!("OUT={}", out.display()));
     make
 }

@@ -1,15 +1,20 @@
 use std::path::Path;
 
 use crate::compiler::PROGRAMS;
-use crate::{Linkage, compile, run, scratch, tool};
+use crate::{Linkage, compile, require_tool, run, scratch_directory};
 
 #[test]
 #[ignore = "needs the staged C library and valgrind"]
 fn programs_read_and_write_only_their_own_memory() {
     for program in PROGRAMS {
-        let folder = scratch(&format!("{program}-valgrind"));
+        let folder = scratch_directory(&format!("{program}-valgrind"));
         for linkage in Linkage::BOTH {
-            check(&compile(&format!("c/{program}.c"), linkage, &["-std=c99", "-O1"], &folder));
+            check_memory(&compile(
+                &format!("c/{program}.c"),
+                linkage,
+                &["-std=c99", "-O1"],
+                &folder,
+            ));
         }
     }
 }
@@ -17,19 +22,19 @@ fn programs_read_and_write_only_their_own_memory() {
 #[test]
 #[ignore = "needs the staged C library and valgrind"]
 fn the_library_allocates_nothing() {
-    let folder = scratch("test_allocations");
+    let folder = scratch_directory("test_allocations");
     for linkage in Linkage::BOTH {
         let program = compile("c/test_allocations.c", linkage, &["-std=gnu99"], &folder);
         let log = folder.join("valgrind.log");
         let log_file = format!("--log-file={}", log.display());
-        run(tool("valgrind", "valgrind").arg(log_file).arg(program));
+        run(require_tool("valgrind", "valgrind").arg(log_file).arg(program));
         let log = std::fs::read_to_string(log).unwrap();
         assert!(log.contains("total heap usage: 0 allocs"), "{linkage:?}: allocates\n{log}");
     }
 }
 
 /// Runs a program under valgrind, which fails for invalid memory accesses and for leaks.
-pub(crate) fn check(program: &Path) {
+pub(crate) fn check_memory(program: &Path) {
     let options = ["--quiet", "--leak-check=full", "--error-exitcode=1"];
-    run(tool("valgrind", "valgrind").args(options).arg(program));
+    run(require_tool("valgrind", "valgrind").args(options).arg(program));
 }

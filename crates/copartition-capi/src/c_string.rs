@@ -5,7 +5,7 @@ use core::ffi::{CStr, c_char};
 /// # Safety
 ///
 /// `text` is NULL or ends with a NUL, and does not change during the call.
-pub(crate) unsafe fn text<'a>(text: *const c_char) -> Option<&'a str> {
+pub(crate) unsafe fn borrow_str<'a>(text: *const c_char) -> Option<&'a str> {
     if text.is_null() {
         return None;
     }

@@ -5,7 +5,7 @@
 
 use std::hint::black_box;
 
-use crate::columns::Window;
+use crate::columns::ColumnSlice;
 
 /// Apache Kafka's `Utils.murmur2` line by line: bytes put together by hand, every index checked.
 #[inline]
@@ -43,7 +43,7 @@ pub(crate) fn murmur2(data: &[u8]) -> u32 {
 /// CRC-32 with one table, one byte per step.
 #[inline]
 pub(crate) fn crc32(data: &[u8]) -> u32 {
-    static TABLE: [u32; 256] = table();
+    static TABLE: [u32; 256] = crc32_table();
     let mut crc = !0_u32;
     for &byte in data {
         crc = (crc >> 8) ^ TABLE[usize::from(crc as u8 ^ byte)];
@@ -51,7 +51,7 @@ pub(crate) fn crc32(data: &[u8]) -> u32 {
     !crc
 }
 
-const fn table() -> [u32; 256] {
+const fn crc32_table() -> [u32; 256] {
     let mut table = [0; 256];
     let mut byte = 0;
     while byte < 256 {
@@ -75,26 +75,26 @@ pub(crate) fn fnv1a(data: &[u8]) -> u32 {
 
 /// The Java client's partition of a hash.
 #[inline]
-pub(crate) fn masked(hash: u32, n: u32) -> i32 {
+pub(crate) fn reduce_masked(hash: u32, n: u32) -> i32 {
     ((hash & 0x7fff_ffff) % n).cast_signed()
 }
 
 /// librdkafka's `consistent`.
 #[inline]
-pub(crate) fn unsigned(hash: u32, n: u32) -> i32 {
+pub(crate) fn reduce_unsigned(hash: u32, n: u32) -> i32 {
     (hash % n).cast_signed()
 }
 
 /// Sarama's: the remainder of the signed hash, without its sign.
 #[inline]
-pub(crate) fn absolute(hash: u32, n: u32) -> i32 {
+pub(crate) fn reduce_absolute(hash: u32, n: u32) -> i32 {
     (hash.cast_signed() % n.cast_signed()).abs()
 }
 
 /// The simplest loop over a column: slice, hash, `%`.
 #[inline]
 pub(crate) fn place(
-    keys: Window<'_>,
+    keys: ColumnSlice<'_>,
     n: u32,
     out: &mut [i32],
     hash: impl Fn(&[u8]) -> u32,
@@ -108,27 +108,27 @@ pub(crate) fn place(
 }
 
 /// The same into a histogram.
-pub(crate) fn count(keys: Window<'_>, n: u32, counts: &mut [u64]) {
+pub(crate) fn count(keys: ColumnSlice<'_>, n: u32, counts: &mut [u64]) {
     let n = black_box(n);
     for i in 0..keys.len() {
         let key = &keys.bytes[keys.offsets[i] as usize..keys.offsets[i + 1] as usize];
-        counts[masked(murmur2(key), n) as usize] += 1;
+        counts[reduce_masked(murmur2(key), n) as usize] += 1;
     }
 }
 
 /// Each number is serialized like in Kafka, and then hashed like any key.
-pub(crate) fn place_numbers(keys: Window<'_>, n: u32, out: &mut [i32]) {
+pub(crate) fn place_integers(keys: ColumnSlice<'_>, n: u32, out: &mut [i32]) {
     let n = black_box(n);
     for i in 0..keys.ints.len() {
-        out[i] = masked(murmur2(&keys.ints[i].to_be_bytes()), n);
+        out[i] = reduce_masked(murmur2(&keys.ints[i].to_be_bytes()), n);
     }
     for i in 0..keys.longs.len() {
-        out[i] = masked(murmur2(&keys.longs[i].to_be_bytes()), n);
+        out[i] = reduce_masked(murmur2(&keys.longs[i].to_be_bytes()), n);
     }
 }
 
 /// Only reads the keys and the offsets, and writes four bytes per key.
-pub(crate) fn floor(keys: Window<'_>, out: &mut [i32]) {
+pub(crate) fn floor(keys: ColumnSlice<'_>, out: &mut [i32]) {
     #[cfg(target_arch = "x86_64")]
     {
         if is_x86_feature_detected!("avx512f") {
@@ -145,19 +145,19 @@ pub(crate) fn floor(keys: Window<'_>, out: &mut [i32]) {
 
 #[cfg(target_arch = "x86_64")]
 #[target_feature(enable = "avx512f")]
-fn floor_avx512(keys: Window<'_>, out: &mut [i32]) {
+fn floor_avx512(keys: ColumnSlice<'_>, out: &mut [i32]) {
     read_and_write(keys, out);
 }
 
 #[cfg(target_arch = "x86_64")]
 #[target_feature(enable = "avx2")]
-fn floor_avx2(keys: Window<'_>, out: &mut [i32]) {
+fn floor_avx2(keys: ColumnSlice<'_>, out: &mut [i32]) {
     read_and_write(keys, out);
 }
 
 /// 256 keys at a time, so that reading and writing overlap.
 #[inline(always)]
-fn read_and_write(keys: Window<'_>, out: &mut [i32]) {
+fn read_and_write(keys: ColumnSlice<'_>, out: &mut [i32]) {
     const ROWS: usize = 256;
     let mut sum = 0_u64;
     for (ends, out) in keys.offsets.chunks(ROWS).zip(out.chunks_mut(ROWS)) {
