@@ -1,9 +1,9 @@
 /*
- * copartition 0.1.0: the partition that each Kafka client gives a key, bit for bit.
+ * copartition 0.1.0: computes the partition that a Kafka client chooses for a key, bit for bit.
  *
  *     const char *key = "user-3";
  *     const cop_partitioner *java = cop_partitioner_find("java");
- *     int32_t partition; // of 6
+ *     int32_t partition; // The topic has 6 partitions.
  *     cop_status status = cop_partition(java, key, strlen(key), 6, &partition);
  *     if (status != COP_STATUS_OK) {
  *         fprintf(stderr, "%s\n", cop_status_message(status));
@@ -13,63 +13,68 @@
  *         printf("%d\n", (int)partition); // 5
  *     }
  *
- * Keys      A key is the serialized key: a pointer and a length. A NULL key is a null key; a
- *           pointer with length 0 is an empty key. The two differ. UTF-8 text is its own key bytes;
- *           for numbers and UUIDs use the cop_key_ functions.
- * Text      Names, group ids and messages are UTF-8 and end with a NUL.
- * NULL      Only allowed where the comment of a function says so. Otherwise the call returns
- *           COP_STATUS_NULL_POINTER. The partitioner for an unknown name is NULL: the next call then
- *           returns COP_STATUS_UNKNOWN_PARTITIONER, and cop_partitioner_why has the nearest names.
+ * Keys      Pass the serialized key as a pointer and a length. A NULL pointer is a null key, and a
+ *           non-NULL pointer with length 0 is an empty key. Clients can treat the two differently.
+ *           Pass UTF-8 strings as they are. Serialize numbers and UUIDs with the cop_key_
+ *           functions. A record is "unassigned" if its key does not determine the partition.
+ * Strings   Names, group ids and messages are NUL-terminated UTF-8.
+ * NULL      A pointer may be NULL only where the function's comment allows it. Otherwise the call
+ *           returns COP_STATUS_NULL_POINTER. cop_partitioner_find returns NULL for an unknown name.
+ *           A call with that NULL partitioner returns COP_STATUS_UNKNOWN_PARTITIONER, and
+ *           cop_partitioner_why suggests similar names.
  * Errors    A function that can fail returns a cop_status. It writes its result through the last
- *           argument only if the status is COP_STATUS_OK. There is no errno and no last error.
- *           A bug in the library (a Rust panic) or a failed allocation aborts the program.
- * Memory    There is nothing to free. Only a batch that fails, cop_partitioner_why and
- *           cop_partitioner_version_note allocate memory,
- *           and they free it at once. Partitioners and texts are static data: they are valid until the program ends
- *           (or unloads the library). An assigner, a cop_rdkafka_state and a cop_keys are plain
- *           structs that the caller owns. Only a cop_keys keeps pointers to its arguments.
- * Threads   All functions are thread-safe, and none takes a lock to place a key. Only one thread at a
- *           time may use an assigner; many may use a cop_rdkafka_state. There are no signals, and
- *           only cop_rdkafka_callback_find and its callbacks have global state. The library only
- *           calls back an assigner's draw, and the functions of librdkafka that it is given.
- * C++       copartition.hpp has the same with std::string_view, std::optional and exceptions.
+ *           argument, and only if the status is COP_STATUS_OK. The library does not use errno or a
+ *           "last error". A bug in the library (a Rust panic) or a failed allocation aborts the
+ *           program.
+ * Memory    The caller never has to free anything. Only a failing batch call, cop_partitioner_why
+ *           and cop_partitioner_version_note allocate memory, and they free it before they return.
+ *           Partitioners and returned strings are static data, valid until the program exits or
+ *           unloads the library. The assigners (cop_round_robin and cop_sticky_cache),
+ *           cop_rdkafka_state and cop_keys are plain structs that the caller owns. Only cop_keys
+ *           keeps pointers to the caller's data.
+ * Threads   All functions are thread-safe, and none takes a lock to compute a partition. Only one
+ *           thread at a time may use an assigner, but many threads may share a cop_rdkafka_state.
+ *           The library uses no signals. Only cop_rdkafka_callback_find and the callbacks that it
+ *           returns have global state. The library calls back only an assigner's `draw` function
+ *           and the librdkafka functions that you pass to it.
+ * C++       copartition.hpp is a wrapper with std::string_view, std::optional and exceptions.
  * Producers copartition_rdkafka.h and copartition_rdkafka.hpp set a partitioner in librdkafka.
- * Numbers   Hashes are unsigned 32 bits; Java prints the same bits signed. Partitions and their
- *           counts are int32_t, as in Kafka's protocol.
+ * Integers  Hashes are uint32_t; Java prints the same bits as a signed integer. Partitions and
+ *           partition counts are int32_t, as in the Kafka protocol.
  */
 
 #ifndef COPARTITION_H
 #define COPARTITION_H
 
-/* Made by `cargo xtask generate` from crates/copartition-capi. Edit that. */
+/* Generated by `cargo xtask generate` from crates/copartition-capi. Do not edit this file. */
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-/** A client's partitioner: static data of the library, only used through pointers. */
+/** A client's partitioner. The type is opaque, and pointers to it refer to static data. */
 typedef struct cop_partitioner cop_partitioner;
 
 /**
- * What cop_partition writes if the key does not decide the partition: the client or its caller
- * chooses one when the record is sent. It is never a valid partition.
+ * The result of cop_partition if the key does not determine the partition. The client or its
+ * caller then chooses a partition when the record is sent. This value is never a valid partition.
  */
 #define COP_UNASSIGNED -1
 
 /**
- * The result of a call. The numbers are stable: new ones are added at the end.
+ * The result of a call. The numeric values are stable. New values are added at the end.
  */
 typedef enum {
   /**
-   * Success: the result is written.
+   * The call succeeded and wrote its result.
    */
   COP_STATUS_OK = 0,
   /**
-   * The partition count is not in 1 ..= 2147483647.
+   * The partition count is not between 1 and 2147483647.
    */
   COP_STATUS_PARTITION_COUNT = 1,
   /**
-   * The client itself refuses such a key.
+   * The client itself rejects such a key.
    */
   COP_STATUS_REFUSED = 2,
   /**
@@ -77,11 +82,11 @@ typedef enum {
    */
   COP_STATUS_NO_HASH = 3,
   /**
-   * The offsets of a column do not ascend, or are outside its bytes or its bitmap.
+   * A column's offsets are not in ascending order, or exceed its data or its validity bitmap.
    */
   COP_STATUS_OFFSETS = 4,
   /**
-   * The output of a batch is too short.
+   * The output array of a batch function is too short.
    */
   COP_STATUS_OUTPUT_LENGTH = 5,
   /**
@@ -89,12 +94,12 @@ typedef enum {
    */
   COP_STATUS_NULL_POINTER = 6,
   /**
-   * The choice for unassigned records is not a cop_unassigned.
+   * The `unassigned` argument is not a cop_unassigned value.
    */
   COP_STATUS_UNKNOWN_UNASSIGNED = 7,
   /**
-   * The partitioner is NULL: cop_partitioner_find did not find its name, and cop_partitioner_why
-   * says which names are near.
+   * The partitioner is NULL, because cop_partitioner_find did not find the name.
+   * cop_partitioner_why suggests similar names.
    */
   COP_STATUS_UNKNOWN_PARTITIONER = 8,
   /**
@@ -108,29 +113,32 @@ extern "C" {
 #endif // __cplusplus
 
 /**
- * Finds a partitioner by the name of a client, a setting or a rule.
+ * Looks up a partitioner by the name of a client, a setting or a hash rule.
  *
- * `name` is `client[@version][:setting]` in the client's own words ("java", "librdkafka:murmur2",
- * "kafkajs@1.16.0"), or another name of the partitioner ("murmur2_random"). Without a version it
- * is the current one, and without a setting the client's default. An ending as in "java+before=:"
- * places only that part of each key.
+ * `name` has the form `client[@version][:setting]`, with the names that the client itself uses:
+ * "java", "librdkafka:murmur2", "kafkajs@1.16.0". It can also be an alias, such as
+ * "murmur2_random". The version defaults to the current one, and the setting to the client's
+ * default. A suffix, as in "java+before=:", selects the part of each key that is hashed.
  *
- * Returns NULL when there is no such name, and when `name` is NULL or not UTF-8. Functions that get
- * this NULL return COP_STATUS_UNKNOWN_PARTITIONER.
+ * Returns NULL if `name` is unknown, NULL or not valid UTF-8. Functions that are passed this NULL
+ * result return COP_STATUS_UNKNOWN_PARTITIONER.
  */
 const cop_partitioner *cop_partitioner_find(const char *name);
 
 /**
- * Finds the partition to which the client sends a key. For "java" it is
+ * Computes the partition to which the client sends a key. For "java", the formula is
  * `(murmur2(key) & 0x7fffffff) % partitions`.
  *
- * `key` is the serialized key of `len` bytes. NULL is a null key; `len` is then ignored. A pointer
- * with `len` 0 is an empty key, which is a key. `partitions` is the topic's partition count.
+ * `key` points to the `len` bytes of the serialized key. NULL is a null key, and `len` is then
+ * ignored. A non-NULL pointer with `len` 0 is an empty key. `partitions` is the topic's partition
+ * count.
  *
- * Returns COP_STATUS_OK and writes the partition to `*out`, or COP_UNASSIGNED when the key does not
- * decide it. Otherwise `*out` stays as it was: COP_STATUS_UNKNOWN_PARTITIONER when `partitioner` is
- * NULL, COP_STATUS_NULL_POINTER when `out` is, COP_STATUS_PARTITION_COUNT, or COP_STATUS_REFUSED
- * when the client itself refuses such a key.
+ * Returns COP_STATUS_OK and writes the partition to `*out`, or COP_UNASSIGNED if the key does not
+ * determine one. On failure, leaves `*out` unchanged and returns:
+ * - COP_STATUS_UNKNOWN_PARTITIONER if `partitioner` is NULL;
+ * - COP_STATUS_NULL_POINTER if `out` is NULL;
+ * - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1;
+ * - COP_STATUS_REFUSED if the client itself rejects such a key.
  */
 cop_status cop_partition(const cop_partitioner *partitioner,
                          const void *key,
@@ -139,10 +147,10 @@ cop_status cop_partition(const cop_partitioner *partitioner,
                          int32_t *out);
 
 /**
- * Returns a status as an English text: lower case, without a period.
+ * Returns an English message for a status. The message is lowercase and has no final period.
  *
- * For a number that is not a cop_status the text is "unknown status". The text is valid until the
- * program ends. It is never NULL.
+ * For a value that is not a cop_status, the message is "unknown status". The result is never NULL,
+ * and is valid until the program exits.
  */
 const char *cop_status_message(uint32_t status);
 
@@ -150,64 +158,66 @@ const char *cop_status_message(uint32_t status);
 }  // extern "C"
 #endif  // __cplusplus
 
-/* The rest: versions, the catalogue, batches, hashes, key bytes, assigners and librdkafka. */
+/* Below: versions, partitioner details, batches, hashes, key serializers, assigners, librdkafka. */
 
-/** The version of this header. The library's is cop_version(). */
+/** The version of this header. cop_version() returns the version of the linked library. */
 #define COP_VERSION "0.1.0"
 #define COP_VERSION_MAJOR 0
 #define COP_VERSION_MINOR 1
 #define COP_VERSION_PATCH 0
 
-/** A cop_round_robin at its start, as in `cop_round_robin assigner = COP_ROUND_ROBIN_INIT;`. */
+/** Initializes a cop_round_robin: `cop_round_robin assigner = COP_ROUND_ROBIN_INIT;`. */
 #define COP_ROUND_ROBIN_INIT {0, 0}
-/** The same, of Sarama and franz-go. */
+/** Initializes a cop_round_robin that behaves like those of Sarama and franz-go. */
 #define COP_ROUND_ROBIN_RESETTING_INIT {0, 1}
 
-/** A cop_sticky_cache at its start, of kafka-clients. */
+/** Initializes a cop_sticky_cache that behaves like that of kafka-clients. */
 #define COP_STICKY_CACHE_INIT {0, 0, 0}
-/** The same, of kafka-python 3. */
+/** Initializes a cop_sticky_cache that behaves like that of kafka-python 3. */
 #define COP_STICKY_CACHE_KAFKA_PYTHON_INIT {0, 0, 1}
 
 /**
- * What to do with unassigned records when a partitioner is used in librdkafka.
+ * How a partitioner in librdkafka handles unassigned records, whose key does not determine the
+ * partition.
  *
- * The numbers are stable: new ones are added at the end.
+ * The numeric values are stable. New values are added at the end.
  */
 typedef enum {
   /**
-   * librdkafka chooses: a random partition that has a leader. A partitioner that is itself a round
-   * robin or sticky, such as "java:round_robin", keeps that order.
+   * Use librdkafka's choice: a random partition that has a leader. A partitioner that is itself
+   * round-robin or sticky, such as "java:round_robin", keeps that behavior.
    */
   COP_UNASSIGNED_CLIENT = 0,
   /**
-   * One partition after the other.
+   * Use the partitions in turn.
    */
   COP_UNASSIGNED_ROUND_ROBIN = 1,
   /**
-   * One partition for 10 milliseconds, then another one.
+   * Use one partition for 10 milliseconds, and then switch to another.
    */
   COP_UNASSIGNED_STICKY = 2,
   /**
-   * No partition: the record fails with RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION.
+   * Fail the record with RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION.
    */
   COP_UNASSIGNED_ERROR = 3,
 } cop_unassigned;
 
 /**
- * A topic of librdkafka, `rd_kafka_topic_t` in rdkafka.h, which need not be included.
+ * A librdkafka topic handle, `rd_kafka_topic_t`. It is declared here so that this header does not
+ * depend on rdkafka.h.
  */
 typedef struct rd_kafka_topic_s rd_kafka_topic_s;
 
 /**
- * A column of keys in the caller's memory, for the batch functions.
+ * Describes a column of keys in the caller's memory. This is the input of the batch functions.
  *
- * Make it with one of the cop_keys_ functions. They only store their arguments; each batch
- * function checks the column when it is called. The data that it points to must not change during
- * that call. Do not use its fields. A struct of zeros is a column without keys.
+ * Create it with one of the cop_keys_ functions. They only store their arguments, and each batch
+ * function validates the column when it is called. The keys must not change during that call. The
+ * fields are private. A zero-initialized struct is an empty column.
  */
 typedef struct {
   /**
-   * The layout.
+   * Identifies the constructor that was used, and with it the meaning of the other fields.
    */
   uint32_t layout;
   /**
@@ -215,85 +225,87 @@ typedef struct {
    */
   size_t len;
   /**
-   * The keys, or pointers to them.
+   * The key bytes, the integer keys, or the pointers to the keys.
    */
   const void *data;
   /**
-   * The number of these bytes, numbers or pointers.
+   * The number of elements in `data`.
    */
   size_t data_len;
   /**
-   * The offsets, or the lengths.
+   * The offsets of the keys, or their lengths if `data` contains pointers.
    */
   const void *places;
   /**
-   * The number of these.
+   * The number of elements in `places`.
    */
   size_t places_len;
   /**
-   * The size of a key of fixed width.
+   * The size of each key in bytes, if the keys have a fixed width.
    */
   size_t width;
   /**
-   * The bitmap.
+   * The validity bitmap, in which 0 marks a null key.
    */
   const uint8_t *validity;
   /**
-   * How many bytes it has.
+   * The size of the bitmap in bytes.
    */
   size_t validity_len;
   /**
-   * The index of the first key's bit.
+   * The index of the first key's bit in the bitmap.
    */
   size_t validity_first;
 } cop_keys;
 
 /**
- * Round robin: the counter of one topic.
+ * The state of a round-robin assigner for one topic.
  *
- * Start it with COP_ROUND_ROBIN_INIT, or all zeros, which is the same, for kafka-clients 4's
- * RoundRobinPartitioner, platformatic and kafka-node; with COP_ROUND_ROBIN_RESETTING_INIT for
+ * Initialize it with COP_ROUND_ROBIN_INIT (all zeros) to match kafka-clients 4's
+ * RoundRobinPartitioner, platformatic and kafka-node. Use COP_ROUND_ROBIN_RESETTING_INIT to match
  * Sarama and franz-go.
  */
 typedef struct {
   /**
-   * The number of the next record. It starts at 0, or at a random number for these clients:
-   * kafka-clients up to 2.3 without a key, and kafkajs, which adds 1 first.
+   * The sequence number of the next record. It starts at 0, except in two clients that start at
+   * a random value: kafka-clients up to 2.3 for records without a key, and kafkajs, which adds 1
+   * before it uses the value.
    */
   uint32_t counter;
   /**
-   * 0: the counter uses all 32 bits, and its sign bit is dropped. Otherwise it starts again at 0
-   * when it reaches the number of partitions.
+   * If 0, the counter uses all 32 bits and its sign bit is ignored. Otherwise the counter resets
+   * to 0 when it reaches the number of partitions.
    */
   uint32_t resets;
 } cop_round_robin;
 
 /**
- * The sticky partition of one topic, kept until a record opens a batch (KIP-480).
+ * The state of a sticky assigner for one topic, which keeps its partition until a record starts a
+ * new batch (KIP-480).
  *
- * Start it with COP_STICKY_CACHE_INIT, or all zeros, which is the same, for kafka-clients 2.4 to
- * 3.2 without a key and UniformStickyPartitioner; with COP_STICKY_CACHE_KAFKA_PYTHON_INIT for the
- * StickyPartitioner of kafka-python 3.
+ * Initialize it with COP_STICKY_CACHE_INIT (all zeros) to match UniformStickyPartitioner, and
+ * kafka-clients 2.4 to 3.2 for records without a key. Use COP_STICKY_CACHE_KAFKA_PYTHON_INIT to
+ * match the StickyPartitioner of kafka-python 3.
  */
 typedef struct {
   /**
-   * The sticky partition, when `chosen` is not 0.
+   * The sticky partition. It is valid only if `chosen` is not 0.
    */
   int32_t partition;
   /**
-   * 0: no partition is chosen yet.
+   * 0 until a partition has been chosen.
    */
   uint32_t chosen;
   /**
-   * 0: a chosen partition is not checked again. Otherwise, as in kafka-python, it changes if it
-   * is no longer available.
+   * If 0, the availability of a chosen partition is not checked again. Otherwise, as in
+   * kafka-python, a partition that is no longer available is replaced.
    */
   uint32_t kafka_python;
 } cop_sticky_cache;
 
 /**
- * Chooses a random partition: librdkafka's rd_kafka_msg_partitioner_random, or a function of the
- * same type.
+ * A function that chooses a random partition: librdkafka's rd_kafka_msg_partitioner_random, or
+ * another function of the same type.
  */
 typedef int32_t (*cop_rdkafka_random)(const rd_kafka_topic_s *rkt,
                                       const void *key,
@@ -303,17 +315,17 @@ typedef int32_t (*cop_rdkafka_random)(const rd_kafka_topic_s *rkt,
                                       void *msg_opaque);
 
 /**
- * Returns whether a partition has a leader: librdkafka's rd_kafka_topic_partition_available, or a
- * function of the same type.
+ * A function that returns whether a partition has a leader: librdkafka's
+ * rd_kafka_topic_partition_available, or another function of the same type.
  */
 typedef int (*cop_rdkafka_available)(const rd_kafka_topic_s *rkt, int32_t partition);
 
 /**
- * The state of cop_rdkafka_partitioner for one topic. Make it with cop_rdkafka_state_init.
+ * The state of cop_rdkafka_partitioner for one topic. Initialize it with cop_rdkafka_state_init.
  *
- * The caller owns it, and must keep it until the topic's last record is sent. Do not change its
- * fields after the first record: any number of threads may then be in cop_rdkafka_partitioner, and
- * the library writes to the last three fields.
+ * The caller owns the struct, and must keep it alive until the topic's last record is sent. Do not
+ * change its fields after the first record: from then on, any number of threads may be running
+ * cop_rdkafka_partitioner, which writes to the last three fields.
  */
 typedef struct {
   /**
@@ -321,10 +333,10 @@ typedef struct {
    */
   const cop_partitioner *partitioner;
   /**
-   * A cop_unassigned.
+   * How to handle unassigned records: a cop_unassigned value.
    */
 #ifdef __GNUC__
-  __extension__ /* C99 has no union without a name. */
+  __extension__ /* C99 has no anonymous unions. */
 #endif
   union {
     uint32_t unassigned;
@@ -335,36 +347,38 @@ typedef struct {
    */
   cop_rdkafka_random random;
   /**
-   * Returns which partitions round robin and sticky must skip; NULL: none. If less than half
-   * have a leader, none is skipped, since librdkafka may still be loading the topic's metadata.
+   * Tells the round-robin and sticky modes which partitions to skip. If NULL, none is skipped.
+   * None is skipped either while fewer than half of the partitions have a leader, because
+   * librdkafka may still be loading the topic's metadata.
    */
   cop_rdkafka_available available;
   /**
-   * The counter of round robin. It starts at a number from the clock: otherwise many producers
-   * with few records each would all start at partition 0.
+   * The round-robin counter. Its initial value is derived from the clock. Otherwise, many
+   * producers that send few records each would all start at partition 0.
    */
   uint32_t counter;
   /**
-   * The sticky partition.
+   * The current sticky partition.
    */
   uint32_t sticky;
   /**
-   * When the next sticky partition is chosen.
+   * The time at which the next sticky partition is chosen, in milliseconds.
    */
   uint32_t sticky_until;
 } cop_rdkafka_state;
 
 /**
- * A partitioner callback for librdkafka that needs no state from its caller.
+ * A partitioner callback for librdkafka that needs no state from the caller.
  */
 typedef struct {
   /**
-   * The function for rd_kafka_topic_conf_set_partitioner_cb. It is valid until the program ends.
+   * The function to pass to rd_kafka_topic_conf_set_partitioner_cb. It is valid until the
+   * program exits.
    */
   cop_rdkafka_random function;
   /**
-   * Whether it must also be called for records without a key. librdkafka only does that if
-   * `sticky.partitioning.linger.ms` is 0.
+   * Whether the function must also be called for records without a key. librdkafka does that
+   * only if `sticky.partitioning.linger.ms` is 0.
    */
   bool places_null_keys;
 } cop_rdkafka_callback;
@@ -374,98 +388,99 @@ extern "C" {
 #endif // __cplusplus
 
 /**
- * Returns the library's version, such as "0.1.0". COP_VERSION is the header's.
+ * Returns the version of the linked library, such as "0.1.0". COP_VERSION is the version of the
+ * header.
  *
- * The text is valid until the program ends. It is never NULL.
+ * The result is never NULL, and is valid until the program exits.
  */
 const char *cop_version(void);
 
 /**
- * Says why there is no partitioner of this name, and which names are near.
+ * Writes an error message that explains why `name` was not found, and suggests similar names.
  *
  * ```c
- * char why[200];
- * cop_partitioner_why("jaba", why, sizeof why);
- * puts(why); // unknown partitioner "jaba", did you mean java?
+ * char message[200];
+ * cop_partitioner_why("jaba", message, sizeof message);
+ * puts(message); // unknown partitioner "jaba", did you mean java?
  * ```
  *
- * Writes at most `size` bytes to `out`, always with a NUL at the end, like snprintf; `out` may be NULL
- * if `size` is 0. Returns the length of the whole text without the NUL; 0 if the name is known. It
- * allocates memory, and frees it at once.
+ * Like snprintf, writes at most `size` bytes to `out`, including a terminating NUL. `out` may be
+ * NULL if `size` is 0. Returns the length of the complete message without the NUL, or 0 if the
+ * name is known. The function allocates memory and frees it before it returns.
  */
-size_t cop_partitioner_why(const char *name,
-                           char *out,
-                           size_t size);
+size_t cop_partitioner_why(const char *name, char *out, size_t size);
 
 /**
- * Says why the partitioner of a name may be wrong: its version was not checked, and which were, or the
- * name stands for only one of the tool's back ends.
+ * Writes a warning if the partitioner that `name` resolves to may be the wrong one.
  *
- * Writes to `out` and allocates as cop_partitioner_why does. Returns the length of the whole text
- * without the NUL; 0 if there is no such doubt, and if the name is not known.
+ * There are two such cases. Either the named version of the client has not been tested, and the
+ * warning lists the tested versions, or the name covers only one of the tool's back ends.
+ *
+ * Writes to `out` and allocates memory like cop_partitioner_why. Returns the length of the
+ * complete warning without the NUL, or 0 if there is no warning or the name is unknown.
  */
-size_t cop_partitioner_version_note(const char *name,
-                                    char *out,
-                                    size_t size);
+size_t cop_partitioner_version_note(const char *name, char *out, size_t size);
 
 /**
- * Returns the partitioner's full name, such as "librdkafka:consistent_random" if it was found as
- * "librdkafka". It always means this partitioner.
+ * Returns the partitioner's canonical name, which always resolves to this partitioner. For
+ * example, "librdkafka" has the canonical name "librdkafka:consistent_random".
  *
- * The text is valid until the program ends. Returns NULL for NULL.
+ * The string is valid until the program exits. Returns NULL if `partitioner` is NULL.
  */
 const char *cop_partitioner_name(const cop_partitioner *partitioner);
 
 /**
- * Returns what the client hashes: "key", or another input such as "database" or "partition_key".
- * cop_partition hashes the bytes that it gets, so pass it this input.
+ * Returns the name of the input that the client hashes: "key", or another input such as "database"
+ * or "partition_key". cop_partition hashes whatever bytes it is given, so pass this input as its
+ * key.
  *
- * The text is valid until the program ends. Returns NULL for NULL.
+ * The string is valid until the program exits. Returns NULL if `partitioner` is NULL.
  */
 const char *cop_partitioner_hashed_input(const cop_partitioner *partitioner);
 
 /**
- * Returns the client's setting that chooses the hashed input, such as "producer_partition_by".
+ * Returns the name of the client setting that selects the hashed input, such as
+ * "producer_partition_by".
  *
- * The text is valid until the program ends. Returns NULL if the key is hashed, and for NULL.
+ * The string is valid until the program exits. Returns NULL if the client hashes the key, or if
+ * `partitioner` is NULL.
  */
 const char *cop_partitioner_input_setting(const cop_partitioner *partitioner);
 
 /**
- * Returns how many partitioners there are.
+ * Returns the number of partitioners that cop_partitioner_at lists.
  */
 size_t cop_partitioner_count(void);
 
 /**
- * Returns the partitioner at `index`, from 0; NULL when `index` is not below
+ * Returns the partitioner at a zero-based index, or NULL if `index` is not less than
  * cop_partitioner_count().
  *
- * The order may change between versions: store names, not indexes.
+ * The order may change between versions of the library, so store names instead of indexes.
  */
 const cop_partitioner *cop_partitioner_at(size_t index);
 
 /**
- * Hashes a key with the partitioner's own 32-bit hash.
+ * Hashes a key with the partitioner's 32-bit hash function.
  *
- * `key` is the serialized key of `len` bytes; a pointer with `len` 0 is an empty key. NULL is a
- * null key, which has no hash.
+ * `key` points to the `len` bytes of the serialized key. A non-NULL pointer with `len` 0 is an
+ * empty key. NULL is a null key, which has no hash.
  *
- * Returns COP_STATUS_OK and writes the hash, unsigned, to `*out`. Otherwise `*out` stays as it
- * was: COP_STATUS_UNKNOWN_PARTITIONER when `partitioner` is NULL, COP_STATUS_NULL_POINTER when `key`
- * or `out` is, or COP_STATUS_NO_HASH when the partitioner ignores keys or its hash is wider than 32
- * bits.
+ * Returns COP_STATUS_OK and writes the unsigned hash to `*out`. On failure, leaves `*out`
+ * unchanged and returns:
+ * - COP_STATUS_UNKNOWN_PARTITIONER if `partitioner` is NULL;
+ * - COP_STATUS_NULL_POINTER if `key` or `out` is NULL;
+ * - COP_STATUS_NO_HASH if the partitioner ignores keys, or its hash is wider than 32 bits.
  */
-cop_status cop_hash(const cop_partitioner *partitioner,
-                    const void *key,
-                    size_t len,
-                    uint32_t *out);
+cop_status cop_hash(const cop_partitioner *partitioner, const void *key, size_t len, uint32_t *out);
 
 /**
- * Takes contiguous keys: key `i` is the bytes from `offsets[i]` to before `offsets[i + 1]` of the
- * `data_len` bytes at `data`.
+ * Describes keys that are stored back to back in the `data_len` bytes at `data`. Key `i` starts at
+ * `offsets[i]` and ends before `offsets[i + 1]`.
  *
- * There is one offset more than there are keys, or none; the first need not be 0. This is Arrow's
- * Utf8 and Binary. `data` may be NULL when `data_len` is 0, and `offsets` when `offsets_len` is.
+ * This is the layout of Arrow's Utf8 and Binary. `offsets_len` is the number of keys plus one, or
+ * 0 for an empty column. The first offset need not be 0. `data` may be NULL if `data_len` is 0,
+ * and `offsets` may be NULL if `offsets_len` is 0.
  */
 cop_keys cop_keys_offsets32(const void *data,
                             size_t data_len,
@@ -473,8 +488,8 @@ cop_keys cop_keys_offsets32(const void *data,
                             size_t offsets_len);
 
 /**
- * Takes contiguous keys with 64-bit offsets, like cop_keys_offsets32: Arrow's LargeUtf8 and
- * LargeBinary.
+ * Describes keys like cop_keys_offsets32, but with 64-bit offsets. This is the layout of Arrow's
+ * LargeUtf8 and LargeBinary.
  */
 cop_keys cop_keys_offsets64(const void *data,
                             size_t data_len,
@@ -482,19 +497,20 @@ cop_keys cop_keys_offsets64(const void *data,
                             size_t offsets_len);
 
 /**
- * Takes `len` contiguous keys of `width` bytes each, from the `data_len` bytes at `data`: Arrow's
- * FixedSizeBinary.
+ * Describes `len` keys of `width` bytes each that are stored back to back in the `data_len` bytes
+ * at `data`. This is the layout of Arrow's FixedSizeBinary.
  *
- * `data` may be NULL when `data_len` is 0.
+ * `data` may be NULL if `data_len` is 0.
  */
 cop_keys cop_keys_fixed(const void *data, size_t data_len, size_t width, size_t len);
 
 /**
- * Takes `len` keys from anywhere in memory: key `i` is the `lens[i]` bytes at `keys[i]`.
+ * Describes `len` keys that can be anywhere in memory. Key `i` is the `lens[i]` bytes at
+ * `keys[i]`.
  *
- * A NULL in `keys` is a null key; its length is ignored. A pointer with length 0 is an empty key.
- * If cop_keys_set_validity makes a key null, its pointer is not read. Both arrays have `len`
- * elements, and may be NULL when that is 0.
+ * A NULL element of `keys` is a null key, and its length is ignored. A non-NULL element with
+ * length 0 is an empty key. If cop_keys_set_validity marks a key as null, its pointer is not
+ * dereferenced. Both arrays have `len` elements, and may be NULL if `len` is 0.
  *
  * An array of strings, or a `const char **`, needs a cast:
  *
@@ -507,48 +523,54 @@ cop_keys cop_keys_fixed(const void *data, size_t data_len, size_t width, size_t 
 cop_keys cop_keys_pointers(const void *const *keys, const size_t *lens, size_t len);
 
 /**
- * Takes `len` numbers as keys, with the bytes that cop_key_i32 writes for them.
+ * Describes `len` 32-bit integer keys. Each is treated as the bytes that cop_key_i32 writes for
+ * it.
  *
- * `values` may be NULL when `len` is 0.
+ * `values` may be NULL if `len` is 0.
  */
 cop_keys cop_keys_i32(const int32_t *values, size_t len);
 
 /**
- * Takes `len` numbers as keys, with the bytes that cop_key_i64 writes for them.
+ * Describes `len` 64-bit integer keys. Each is treated as the bytes that cop_key_i64 writes for
+ * it.
  *
- * `values` may be NULL when `len` is 0.
+ * `values` may be NULL if `len` is 0.
  */
 cop_keys cop_keys_i64(const int64_t *values, size_t len);
 
 /**
- * Sets which keys of `keys` are null, with a bitmap like Arrow's: bit `first + i` of the
- * `bits_len` bytes at `bits`, the least significant bit of a byte first, is 0 if key `i` is null.
+ * Marks keys of a column as null, with a validity bitmap in Arrow's format.
  *
- * Does nothing if `keys` is NULL. NULL as `bits`, with length 0, removes the bitmap: then only the
- * NULLs in cop_keys_pointers are null keys.
+ * The bitmap is the `bits_len` bytes at `bits`. Key `i` is null if bit `first + i` is 0, where the
+ * bits of each byte are counted from the least significant one.
+ *
+ * To remove the bitmap, pass NULL for `bits` and 0 for `bits_len`. The only null keys are then the
+ * NULL elements passed to cop_keys_pointers. The function does nothing if `keys` is NULL.
  */
 void cop_keys_set_validity(cop_keys *keys, const uint8_t *bits, size_t bits_len, size_t first);
 
 /**
- * Finds the partition of each key of a column, like cop_partition.
+ * Computes the partition of each key in a column. This is the batch form of cop_partition.
  *
- * `partitions` is the topic's partition count. `out` has room for `out_len` partitions, at least
- * one per key; further elements stay as they are. It may be NULL if there are no keys, and must
- * not overlap them.
+ * `partitions` is the topic's partition count. `out` is an array of `out_len` elements, at least
+ * one per key. Extra elements are left unchanged. `out` must not overlap the keys, and may be NULL
+ * if there are no keys.
  *
  * ```c
  * const int32_t offsets[] = {0, 6, 12, 18};
  * cop_keys keys = cop_keys_offsets32("user-1user-2user-3", 18, offsets, 4);
- * int32_t partitions[3]; // of 6: 2, 2, 5
+ * int32_t partitions[3]; // With 6 partitions, the result is 2, 2, 5.
  * cop_status status = cop_partition_batch(cop_partitioner_find("java"), &keys, 6, partitions, 3);
  * ```
  *
- * Returns COP_STATUS_OK and writes the partition of each key, or COP_UNASSIGNED where the key does
- * not decide it. Otherwise `out` stays as it was: COP_STATUS_UNKNOWN_PARTITIONER when `partitioner`
- * is NULL; COP_STATUS_NULL_POINTER when `keys`, `out` or a pointer that the column needs is;
- * COP_STATUS_PARTITION_COUNT; COP_STATUS_OUTPUT_LENGTH when `out_len` is less than the keys, or
- * `out` is not aligned; COP_STATUS_OFFSETS if an offset is outside the bytes, or the bitmap is too
- * short; COP_STATUS_REFUSED when the client itself refuses one of the keys.
+ * Returns COP_STATUS_OK and writes the partition of each key, or COP_UNASSIGNED for a key that
+ * does not determine one. On failure, leaves `out` unchanged and returns:
+ * - COP_STATUS_UNKNOWN_PARTITIONER if `partitioner` is NULL;
+ * - COP_STATUS_NULL_POINTER if `keys`, `out` or a pointer that the column needs is NULL;
+ * - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1;
+ * - COP_STATUS_OUTPUT_LENGTH if `out_len` is less than the number of keys, or `out` is misaligned;
+ * - COP_STATUS_OFFSETS if an offset is out of bounds, or the validity bitmap is too short;
+ * - COP_STATUS_REFUSED if the client itself rejects one of the keys.
  */
 cop_status cop_partition_batch(const cop_partitioner *partitioner,
                                const cop_keys *keys,
@@ -557,13 +579,15 @@ cop_status cop_partition_batch(const cop_partitioner *partitioner,
                                size_t out_len);
 
 /**
- * Hashes each key of a column with the partitioner's own 32-bit hash, like cop_hash.
+ * Hashes each key in a column with the partitioner's 32-bit hash function. This is the batch form
+ * of cop_hash.
  *
- * `out` has room for `out_len` hashes, at least one per key; further elements stay as they are. It
- * may be NULL if there are no keys, and must not overlap them.
+ * `out` is an array of `out_len` elements, at least one per key. Extra elements are left
+ * unchanged. `out` must not overlap the keys, and may be NULL if there are no keys.
  *
- * Returns COP_STATUS_OK and writes the hash of each key, unsigned, and 0 for null keys. Otherwise
- * `out` stays as it was: COP_STATUS_NO_HASH as for cop_hash, or a status of cop_partition_batch.
+ * Returns COP_STATUS_OK and writes the unsigned hash of each key, or 0 for a null key. On failure,
+ * leaves `out` unchanged and returns COP_STATUS_NO_HASH (see cop_hash) or one of the statuses of
+ * cop_partition_batch.
  */
 cop_status cop_hash_batch(const cop_partitioner *partitioner,
                           const cop_keys *keys,
@@ -571,16 +595,19 @@ cop_status cop_hash_batch(const cop_partitioner *partitioner,
                           size_t out_len);
 
 /**
- * Counts the keys of a column on each partition, without an output per key.
+ * Counts how many keys of a column go to each partition, without storing a result for each key.
  *
- * `partitions` is the topic's partition count. `counts` has `counts_len` elements, at least one
- * per partition; further ones stay as they are. The keys, the counts and `unassigned` must not overlap.
+ * `partitions` is the topic's partition count. `counts` is an array of `counts_len` elements, at
+ * least one per partition. Extra elements are left unchanged. The keys, `counts` and `unassigned`
+ * must not overlap.
  *
- * Returns COP_STATUS_OK, adds the number of keys on partition `p` to `counts[p]`, and the number
- * of keys that do not decide their partition to `*unassigned`; so set all to 0 before the first
- * column, and call this for as many columns as you like. Otherwise all of them stay as they were:
- * COP_STATUS_OUTPUT_LENGTH when `counts_len` is less than `partitions`; COP_STATUS_NULL_POINTER,
- * also if `counts` or `unassigned` is NULL; and the others as for cop_partition_batch.
+ * Returns COP_STATUS_OK, adds the number of keys on partition `p` to `counts[p]`, and adds the
+ * number of keys that do not determine a partition to `*unassigned`. Set the counters to 0 first,
+ * and then call this function for any number of columns. On failure, leaves all counters unchanged
+ * and returns:
+ * - COP_STATUS_OUTPUT_LENGTH if `counts_len` is less than `partitions`;
+ * - COP_STATUS_NULL_POINTER if `counts` or `unassigned` is NULL;
+ * - one of the statuses of cop_partition_batch in the other cases.
  */
 cop_status cop_count_batch(const cop_partitioner *partitioner,
                            const cop_keys *keys,
@@ -590,137 +617,145 @@ cop_status cop_count_batch(const cop_partitioner *partitioner,
                            uint64_t *unassigned);
 
 /**
- * Finds the partition of __consumer_offsets that holds a consumer group.
+ * Computes the partition of __consumer_offsets that stores a consumer group's data.
  *
- * `group` is the group's id, and `partitions` the partition count of __consumer_offsets: 50 unless
- * the brokers have another setting. The same formula gives the partition of a transactional id in
- * __transaction_state. It is Apache Kafka's; other brokers may differ.
+ * `group` is the group id. `partitions` is the partition count of __consumer_offsets, which is 50
+ * unless the brokers are configured otherwise. The same formula gives the partition of a
+ * transactional id in __transaction_state. The formula is Apache Kafka's, and other brokers may
+ * use a different one.
  *
- * Returns COP_STATUS_OK and writes the partition to `*out`, or leaves `*out` as it was and returns
- * COP_STATUS_NULL_POINTER when `group` or `out` is NULL, COP_STATUS_PARTITION_COUNT, or
- * COP_STATUS_REFUSED when `group` is not UTF-8: it is not known how a broker reads such bytes.
+ * Returns COP_STATUS_OK and writes the partition to `*out`. On failure, leaves `*out` unchanged
+ * and returns:
+ * - COP_STATUS_NULL_POINTER if `group` or `out` is NULL;
+ * - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1;
+ * - COP_STATUS_REFUSED if `group` is not valid UTF-8, because it is not known how a broker decodes
+ *   such an id.
  */
 cop_status cop_group_partition(const char *group, int32_t partitions, int32_t *out);
 
 /**
- * Hashes `len` bytes with Kafka's murmur2: the Java client's hash.
+ * Hashes `len` bytes with Kafka's murmur2, the hash function of the Java client.
  *
- * Returns the 32 bits unsigned; Java prints the same bits signed. `data` may be NULL only when
- * `len` is 0. Zero bytes have a hash too: 275646681.
+ * Returns the hash as an unsigned integer; Java prints the same bits as a signed one. `data` may
+ * be NULL only if `len` is 0. The hash of an empty input is 275646681.
  */
 uint32_t cop_murmur2(const void *data, size_t len);
 
 /**
- * Hashes `len` bytes with CRC-32 (IEEE, zlib's): librdkafka's default.
+ * Hashes `len` bytes with CRC-32 (IEEE, as in zlib), the default hash function of librdkafka.
  *
- * Returns the 32 bits. `data` may be NULL only when `len` is 0; the hash is then 0.
+ * `data` may be NULL only if `len` is 0. The hash of an empty input is 0.
  */
 uint32_t cop_crc32(const void *data, size_t len);
 
 /**
- * Hashes `len` bytes with FNV-1a, 32 bit: Sarama's default.
+ * Hashes `len` bytes with 32-bit FNV-1a, the default hash function of Sarama.
  *
- * Returns the 32 bits unsigned; Sarama reads the same bits signed. `data` may be NULL only when
- * `len` is 0; the hash is then 2166136261.
+ * Returns the hash as an unsigned integer; Sarama interprets the same bits as a signed one. `data`
+ * may be NULL only if `len` is 0. The hash of an empty input is 2166136261.
  */
 uint32_t cop_fnv1a(const void *data, size_t len);
 
 /**
- * Hashes `len` bytes like kafkajs before 2.0.0: murmur2 with two bugs, reproduced exactly.
+ * Hashes `len` bytes like kafkajs before 2.0.0, whose murmur2 has two bugs. Both are reproduced
+ * exactly.
  *
- * Returns the 32 bits unsigned. `data` may be NULL only when `len` is 0; the hash is then
- * 275646684.
+ * Returns the hash as an unsigned integer. `data` may be NULL only if `len` is 0. The hash of an
+ * empty input is 275646684.
  */
 uint32_t cop_kafkajs_legacy(const void *data, size_t len);
 
 /**
- * Writes what Java's `ShortSerializer` does: two bytes, big-endian.
+ * Serializes a 16-bit integer like Java's `ShortSerializer`: two bytes, big-endian.
  *
- * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER when `out` is NULL.
+ * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER if `out` is NULL.
  */
 cop_status cop_key_i16(int16_t value, uint8_t out[2]);
 
 /**
- * Writes what Java's and confluent_kafka's `IntegerSerializer` do: four bytes, big-endian.
+ * Serializes a 32-bit integer like the `IntegerSerializer` of Java and confluent_kafka: four
+ * bytes, big-endian.
  *
- * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER when `out` is NULL.
+ * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER if `out` is NULL.
  */
 cop_status cop_key_i32(int32_t value, uint8_t out[4]);
 
 /**
- * Writes what Java's `LongSerializer` does: eight bytes, big-endian.
+ * Serializes a 64-bit integer like Java's `LongSerializer`: eight bytes, big-endian.
  *
- * Kafka Streams' windowed keys have such numbers after the inner key, in milliseconds since 1970:
- * the start of a time window, or the end and then the start of a session.
+ * A windowed key in Kafka Streams appends such integers to the inner key, as milliseconds since
+ * 1970: the start of a time window, or the end and then the start of a session.
  *
- * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER when `out` is NULL.
+ * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER if `out` is NULL.
  */
 cop_status cop_key_i64(int64_t value, uint8_t out[8]);
 
 /**
- * Writes what Java's `FloatSerializer` does: the four bytes of the number, big-endian.
+ * Serializes a float like Java's `FloatSerializer`: four bytes, big-endian.
  *
  * A NaN keeps its payload, and -0.0 differs from 0.0.
  *
- * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER when `out` is NULL.
+ * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER if `out` is NULL.
  */
 cop_status cop_key_f32(float value, uint8_t out[4]);
 
 /**
- * Writes what Java's `DoubleSerializer` does: the eight bytes of the number, big-endian.
+ * Serializes a double like Java's `DoubleSerializer`: eight bytes, big-endian.
  *
  * Every NaN becomes 7ff8000000000000, and -0.0 differs from 0.0.
  *
- * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER when `out` is NULL.
+ * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER if `out` is NULL.
  */
 cop_status cop_key_f64(double value, uint8_t out[8]);
 
 /**
- * Writes what confluent_kafka's `DoubleSerializer` does: like cop_key_f64, but a NaN keeps its
- * sign and payload.
+ * Serializes a double like confluent_kafka's `DoubleSerializer`. Unlike in cop_key_f64, a NaN
+ * keeps its sign and payload.
  *
- * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER when `out` is NULL.
+ * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER if `out` is NULL.
  */
 cop_status cop_key_raw_f64(double value, uint8_t out[8]);
 
 /**
- * Writes what Java's `BooleanSerializer` does: one byte, 1 or 0.
+ * Serializes a boolean like Java's `BooleanSerializer`: one byte, 1 or 0.
  *
- * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER when `out` is NULL.
+ * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER if `out` is NULL.
  */
 cop_status cop_key_bool(bool value, uint8_t out[1]);
 
 /**
- * Writes what Java's `UUIDSerializer` does for the 16 bytes of a UUID: 36 lower-case characters.
+ * Serializes the 16 bytes of a UUID like Java's `UUIDSerializer`: 36 lowercase characters.
  *
- * No NUL follows them. Other clients may send the 16 bytes themselves.
+ * The output is not NUL-terminated. Other clients may send the 16 raw bytes instead.
  *
- * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER when `uuid` or `out` is NULL.
+ * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER if `uuid` or `out` is NULL.
  */
 cop_status cop_key_uuid(const uint8_t uuid[16], char out[36]);
 
 /**
  * Writes the prefix that schema-registry serializers put before a payload: a zero byte, then the
- * schema's id in four bytes, big-endian.
+ * schema id in four bytes, big-endian.
  *
- * The key is these five bytes, followed by the payload. A Protobuf key has its message indexes
- * between the two: a single 0 for the first message of the file.
+ * The key consists of these five bytes followed by the payload. A Protobuf key has its message
+ * indexes between the two, which are a single 0 for the first message in the schema file.
  *
- * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER when `out` is NULL.
+ * Returns COP_STATUS_OK, or COP_STATUS_NULL_POINTER if `out` is NULL.
  */
 cop_status cop_key_schema_id_prefix(uint32_t schema_id, uint8_t out[5]);
 
 /**
- * Places the next record.
+ * Chooses the partition of the next record by round robin.
  *
- * `available` holds the ids of the `len` partitions that have a leader, in the client's own order:
- * distinct, in 0 .. `partitions`, which is not checked. NULL means all of them in ascending order;
- * `len` is then ignored. A pointer with `len` 0 means none, and the record is placed as if all
- * were available. `partitions` is the topic's partition count.
+ * `partitions` is the topic's partition count. `available` points to the ids of the `len`
+ * partitions that have a leader, in the client's own order. The ids must be distinct and between 0
+ * and `partitions` - 1, which is not checked. NULL means all partitions in ascending order, and
+ * `len` is then ignored. A non-NULL pointer with `len` 0 means that none is available, and the
+ * record is then placed as if all were.
  *
- * Returns COP_STATUS_OK and writes the partition to `*out`. Otherwise `*out` and `*assigner` stay
- * as they were: COP_STATUS_NULL_POINTER when `assigner` or `out` is NULL, or
- * COP_STATUS_PARTITION_COUNT.
+ * Returns COP_STATUS_OK and writes the partition to `*out`. On failure, leaves `*out` and
+ * `*assigner` unchanged and returns:
+ * - COP_STATUS_NULL_POINTER if `assigner` or `out` is NULL;
+ * - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1.
  */
 cop_status cop_round_robin_partition(cop_round_robin *assigner,
                                      const int32_t *available,
@@ -729,17 +764,20 @@ cop_status cop_round_robin_partition(cop_round_robin *assigner,
                                      int32_t *out);
 
 /**
- * Finds the sticky partition, and chooses it first if there is none.
+ * Gets the sticky partition, and chooses one first if necessary.
  *
- * `available`, `len` and `partitions` are as in cop_round_robin_partition. `draw` is called with
- * `opaque` where the client draws a random number, and returns all 32 bits, signed, as Java's
- * nextInt(): the same draws give the same partitions. If it always returns the same number, a
- * change to another partition never ends, as in Java. It must return normally, without an
- * exception or longjmp, and it must not use `assigner`.
+ * `available`, `len` and `partitions` are as in cop_round_robin_partition.
  *
- * Returns COP_STATUS_OK and writes the partition to `*out`. Otherwise `*out` and `*assigner` stay
- * as they were: COP_STATUS_NULL_POINTER when `assigner`, `draw` or `out` is NULL, or
- * COP_STATUS_PARTITION_COUNT.
+ * `draw` is the random number generator. It is called with `opaque` wherever the client draws a
+ * random number, and must return 32 random bits as a signed integer, like Java's nextInt(). The
+ * same sequence of numbers gives the same partitions as in the client. If `draw` always returns
+ * the same number, an attempt to switch partitions loops forever, as it does in Java. `draw` must
+ * return normally, without an exception or longjmp, and must not use `assigner`.
+ *
+ * Returns COP_STATUS_OK and writes the partition to `*out`. On failure, leaves `*out` and
+ * `*assigner` unchanged and returns:
+ * - COP_STATUS_NULL_POINTER if `assigner`, `draw` or `out` is NULL;
+ * - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1.
  */
 cop_status cop_sticky_cache_partition(cop_sticky_cache *assigner,
                                       const int32_t *available,
@@ -750,18 +788,22 @@ cop_status cop_sticky_cache_partition(cop_sticky_cache *assigner,
                                       int32_t *out);
 
 /**
- * Changes the sticky partition, because a record for partition `prev` opens a batch.
+ * Switches the sticky partition. Call this when a record for partition `prev` starts a new batch.
  *
- * The producer then asks again for the record's partition. Java's producer also calls this for
- * records with a key or an explicit partition. If the sticky partition is no longer `prev`, it
- * stays. With two or more available partitions the new one is a different one; with one, it is
- * that one, without a draw; with none, it is drawn from all and may be the same again.
+ * The producer then requests the record's partition again. The Java producer also makes this call
+ * for records that have a key or an explicit partition. If the sticky partition is no longer
+ * `prev`, it does not change. Otherwise the result depends on how many partitions are available:
+ * - two or more: a different available partition;
+ * - one: that partition, without a call to `draw`;
+ * - none: a random choice among all partitions, which may be `prev` again.
  *
  * `available`, `len`, `partitions`, `draw` and `opaque` are as in cop_sticky_cache_partition.
  *
- * Returns COP_STATUS_OK and writes the sticky partition to `*out`; COP_UNASSIGNED if kafka-python
- * has not chosen one yet. Otherwise `*out` and `*assigner` stay as they were:
- * COP_STATUS_NULL_POINTER when `assigner`, `draw` or `out` is NULL, or COP_STATUS_PARTITION_COUNT.
+ * Returns COP_STATUS_OK and writes the sticky partition to `*out`, or COP_UNASSIGNED if a
+ * kafka-python assigner has not chosen one yet. On failure, leaves `*out` and `*assigner`
+ * unchanged and returns:
+ * - COP_STATUS_NULL_POINTER if `assigner`, `draw` or `out` is NULL;
+ * - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1.
  */
 cop_status cop_sticky_cache_on_new_batch(cop_sticky_cache *assigner,
                                          int32_t prev,
@@ -773,15 +815,15 @@ cop_status cop_sticky_cache_on_new_batch(cop_sticky_cache *assigner,
                                          int32_t *out);
 
 /**
- * Prepares a state for cop_rdkafka_partitioner.
+ * Initializes the state for cop_rdkafka_partitioner.
  *
- * Prefer copartition_rdkafka.h. This state must be the topic's opaque pointer, which librdkafka's C++
- * classes replace with their own.
+ * Prefer copartition_rdkafka.h where possible. This state must be the topic's opaque pointer, and
+ * librdkafka's C++ classes overwrite that pointer with their own.
  *
- * `partitioner` is a result of cop_partitioner_find; `unassigned` a cop_unassigned. `random` is
- * librdkafka's rd_kafka_msg_partitioner_random, and may be NULL with COP_UNASSIGNED_ROUND_ROBIN
- * and COP_UNASSIGNED_ERROR. `available` is rd_kafka_topic_partition_available, or NULL to skip no
- * partition.
+ * `partitioner` is a result of cop_partitioner_find, and `unassigned` is a cop_unassigned value.
+ * `random` is librdkafka's rd_kafka_msg_partitioner_random; it may be NULL with
+ * COP_UNASSIGNED_ROUND_ROBIN and COP_UNASSIGNED_ERROR. `available` is
+ * rd_kafka_topic_partition_available, or NULL to never skip a partition.
  *
  * ```c
  * static cop_rdkafka_state orders;
@@ -794,9 +836,10 @@ cop_status cop_sticky_cache_on_new_batch(cop_sticky_cache *assigner,
  * }
  * ```
  *
- * Returns COP_STATUS_OK and writes `*state`. Otherwise `*state` stays as it was:
- * COP_STATUS_UNKNOWN_PARTITIONER when `partitioner` is NULL, COP_STATUS_NULL_POINTER when `state` or
- * a `random` that is needed is, or COP_STATUS_UNKNOWN_UNASSIGNED.
+ * Returns COP_STATUS_OK and writes `*state`. On failure, leaves `*state` unchanged and returns:
+ * - COP_STATUS_UNKNOWN_PARTITIONER if `partitioner` is NULL;
+ * - COP_STATUS_NULL_POINTER if `state` is NULL, or `random` is NULL although it is needed;
+ * - COP_STATUS_UNKNOWN_UNASSIGNED if `unassigned` is not a cop_unassigned value.
  */
 cop_status cop_rdkafka_state_init(cop_rdkafka_state *state,
                                   const cop_partitioner *partitioner,
@@ -805,19 +848,21 @@ cop_status cop_rdkafka_state_init(cop_rdkafka_state *state,
                                   cop_rdkafka_available available);
 
 /**
- * Places a record: librdkafka's partitioner callback, for
- * rd_kafka_topic_conf_set_partitioner_cb.
+ * A partitioner callback for librdkafka. Register it with rd_kafka_topic_conf_set_partitioner_cb.
  *
- * `rkt_opaque` is the topic's cop_rdkafka_state, set by rd_kafka_topic_conf_set_opaque. `key` is
- * the serialized key of `len` bytes: NULL is no key, a pointer with `len` 0 is an empty key.
- * librdkafka only calls it for records without a key if `sticky.partitioning.linger.ms` is 0, and
- * may call it twice for one record.
+ * `rkt_opaque` is the topic's cop_rdkafka_state, set with rd_kafka_topic_conf_set_opaque. `key`
+ * points to the `len` bytes of the serialized key. NULL is a null key, and a non-NULL pointer with
+ * `len` 0 is an empty key. librdkafka runs the callback for records without a key only if
+ * `sticky.partitioning.linger.ms` is 0, and may run it twice for one record.
  *
- * Returns a partition, in 0 .. `partitions`. Otherwise INT32_MAX, which is not a partition for
- * librdkafka: the record fails with RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION, at once or, when the
- * topic was not known yet, in its delivery report. This happens if the partitioner refuses the
- * key, for an unassigned record with COP_UNASSIGNED_ERROR, and if the state is NULL or was not
- * initialized.
+ * Returns a partition between 0 and `partitions` - 1. Returns INT32_MAX instead if:
+ * - the partitioner rejects the key;
+ * - the record is unassigned, and the state has COP_UNASSIGNED_ERROR;
+ * - the state is NULL or has not been initialized.
+ *
+ * INT32_MAX is not a valid partition, so librdkafka fails the record with
+ * RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION. It reports the error immediately, or in the delivery
+ * report if it did not have the topic's metadata yet.
  */
 int32_t cop_rdkafka_partitioner(const rd_kafka_topic_s *rkt,
                                 const void *key,
@@ -827,11 +872,12 @@ int32_t cop_rdkafka_partitioner(const rd_kafka_topic_s *rkt,
                                 void *msg_opaque);
 
 /**
- * Finds the callback for a partitioner. Programs call it through copartition_rdkafka.h.
+ * Gets a librdkafka callback for a partitioner. Programs normally call this function through
+ * copartition_rdkafka.h.
  *
- * The arguments and statuses are those of cop_rdkafka_state_init, and the callback returns what
- * cop_rdkafka_partitioner does. The same arguments give the same callback. A program can have 256
- * different ones; after that, the status is COP_STATUS_TOO_MANY_CALLBACKS.
+ * The arguments and statuses are those of cop_rdkafka_state_init, and the callback returns the
+ * same values as cop_rdkafka_partitioner. Equal arguments give the same callback. A program can
+ * have 256 different callbacks; a request for another one returns COP_STATUS_TOO_MANY_CALLBACKS.
  */
 cop_status cop_rdkafka_callback_find(const cop_partitioner *partitioner,
                                      uint32_t unassigned,
@@ -846,7 +892,7 @@ cop_status cop_rdkafka_callback_find(const cop_partitioner *partitioner,
 #endif  /* COPARTITION_H */
 
 
-/* Deprecated names, which programs still use. */
+/* Deprecated names, kept so that existing programs still compile. */
 #define cop_unkeyed cop_unassigned
 #define COP_UNKEYED COP_UNASSIGNED
 #define COP_UNKEYED_CLIENT COP_UNASSIGNED_CLIENT

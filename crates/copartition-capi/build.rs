@@ -1,7 +1,8 @@
-//! Writes into the shared library by which name programs load it.
+//! Records in the shared library the name under which programs load it: the soname on Linux, and
+//! the install name on macOS.
 
 #[path = "package/system.rs"]
-#[expect(dead_code, reason = "the rest is for the installed library")]
+#[expect(dead_code, reason = "the other fields are only used to install the library")]
 mod system;
 
 fn main() {

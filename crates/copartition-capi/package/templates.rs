@@ -1,6 +1,8 @@
-//! Fills in the templates of the package. The crate's tests and `cargo xtask` include this file.
+//! Fills in the version placeholders of the header and the packaging templates.
+//!
+//! The crate's tests and `cargo xtask` include this file with `#[path]`.
 
-/// Fills in the version.
+/// Returns `template` with `@VERSION@`, `@MAJOR@`, `@MINOR@` and `@PATCH@` filled in.
 pub(crate) fn with_version(template: &str) -> String {
     template
         .replace("@VERSION@", env!("CARGO_PKG_VERSION"))

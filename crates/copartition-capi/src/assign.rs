@@ -1,3 +1,9 @@
+//! Assigners for C. An assigner chooses partitions for records whose key does not determine one,
+//! either by round robin or by sticking to one partition.
+//!
+//! The caller owns each assigner's state as a plain struct. Every call converts that struct to the
+//! core's type, runs one step and writes the new state back.
+
 use core::ffi::c_void;
 
 use copartition::PartitionCount;
@@ -5,49 +11,53 @@ use copartition::assign::{Partitions, RoundRobin, StickyCache};
 
 use crate::{COP_UNASSIGNED, cop_status};
 
-/// Round robin: the counter of one topic.
+/// The state of a round-robin assigner for one topic.
 ///
-/// Start it with COP_ROUND_ROBIN_INIT, or all zeros, which is the same, for kafka-clients 4's
-/// RoundRobinPartitioner, platformatic and kafka-node; with COP_ROUND_ROBIN_RESETTING_INIT for
+/// Initialize it with COP_ROUND_ROBIN_INIT (all zeros) to match kafka-clients 4's
+/// RoundRobinPartitioner, platformatic and kafka-node. Use COP_ROUND_ROBIN_RESETTING_INIT to match
 /// Sarama and franz-go.
 #[derive(Clone, Copy)]
 #[repr(C)]
 pub struct cop_round_robin {
-    /// The number of the next record. It starts at 0, or at a random number for these clients:
-    /// kafka-clients up to 2.3 without a key, and kafkajs, which adds 1 first.
+    /// The sequence number of the next record. It starts at 0, except in two clients that start at
+    /// a random value: kafka-clients up to 2.3 for records without a key, and kafkajs, which adds 1
+    /// before it uses the value.
     pub counter: u32,
-    /// 0: the counter uses all 32 bits, and its sign bit is dropped. Otherwise it starts again at 0
-    /// when it reaches the number of partitions.
+    /// If 0, the counter uses all 32 bits and its sign bit is ignored. Otherwise the counter resets
+    /// to 0 when it reaches the number of partitions.
     pub resets: u32,
 }
 
-/// The sticky partition of one topic, kept until a record opens a batch (KIP-480).
+/// The state of a sticky assigner for one topic, which keeps its partition until a record starts a
+/// new batch (KIP-480).
 ///
-/// Start it with COP_STICKY_CACHE_INIT, or all zeros, which is the same, for kafka-clients 2.4 to
-/// 3.2 without a key and UniformStickyPartitioner; with COP_STICKY_CACHE_KAFKA_PYTHON_INIT for the
-/// StickyPartitioner of kafka-python 3.
+/// Initialize it with COP_STICKY_CACHE_INIT (all zeros) to match UniformStickyPartitioner, and
+/// kafka-clients 2.4 to 3.2 for records without a key. Use COP_STICKY_CACHE_KAFKA_PYTHON_INIT to
+/// match the StickyPartitioner of kafka-python 3.
 #[derive(Clone, Copy)]
 #[repr(C)]
 pub struct cop_sticky_cache {
-    /// The sticky partition, when `chosen` is not 0.
+    /// The sticky partition. It is valid only if `chosen` is not 0.
     pub partition: i32,
-    /// 0: no partition is chosen yet.
+    /// 0 until a partition has been chosen.
     pub chosen: u32,
-    /// 0: a chosen partition is not checked again. Otherwise, as in kafka-python, it changes if it
-    /// is no longer available.
+    /// If 0, the availability of a chosen partition is not checked again. Otherwise, as in
+    /// kafka-python, a partition that is no longer available is replaced.
     pub kafka_python: u32,
 }
 
-/// Places the next record.
+/// Chooses the partition of the next record by round robin.
 ///
-/// `available` holds the ids of the `len` partitions that have a leader, in the client's own order:
-/// distinct, in 0 .. `partitions`, which is not checked. NULL means all of them in ascending order;
-/// `len` is then ignored. A pointer with `len` 0 means none, and the record is placed as if all
-/// were available. `partitions` is the topic's partition count.
+/// `partitions` is the topic's partition count. `available` points to the ids of the `len`
+/// partitions that have a leader, in the client's own order. The ids must be distinct and between 0
+/// and `partitions` - 1, which is not checked. NULL means all partitions in ascending order, and
+/// `len` is then ignored. A non-NULL pointer with `len` 0 means that none is available, and the
+/// record is then placed as if all were.
 ///
-/// Returns COP_STATUS_OK and writes the partition to `*out`. Otherwise `*out` and `*assigner` stay
-/// as they were: COP_STATUS_NULL_POINTER when `assigner` or `out` is NULL, or
-/// COP_STATUS_PARTITION_COUNT.
+/// Returns COP_STATUS_OK and writes the partition to `*out`. On failure, leaves `*out` and
+/// `*assigner` unchanged and returns:
+/// - COP_STATUS_NULL_POINTER if `assigner` or `out` is NULL;
+/// - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_round_robin_partition(
     assigner: *mut cop_round_robin,
@@ -59,18 +69,23 @@ pub unsafe extern "C" fn cop_round_robin_partition(
     if assigner.is_null() || out.is_null() {
         return cop_status::NullPointer;
     }
-    // SAFETY: the caller passes NULL or `len` readable ids.
+    // SAFETY: the C caller guarantees that `available` is NULL or points to `len` readable ids.
     let Some(partitions) = (unsafe { read_partitions(available, len, partitions) }) else {
         return cop_status::PartitionCount;
     };
-    // SAFETY: `assigner` is not NULL, and the caller passes a cop_round_robin.
+
+    // SAFETY: `assigner` was checked for NULL, and the C caller guarantees that it points to an
+    // initialized `cop_round_robin`.
     let cop_round_robin { counter, resets } = unsafe { assigner.read() };
-    let mut state = match resets {
-        0 => RoundRobin::starting_at(counter),
-        _ => RoundRobin::resetting_at(counter),
+    let mut state = if resets == 0 {
+        RoundRobin::starting_at(counter)
+    } else {
+        RoundRobin::resetting_at(counter)
     };
     let partition = state.partition(partitions).cast_signed();
-    // SAFETY: both are not NULL, and the caller passes a cop_round_robin and a writable int32_t.
+
+    // SAFETY: both pointers were checked for NULL, and the C caller guarantees that they are
+    // writable.
     unsafe {
         assigner.write(cop_round_robin { counter: state.counter(), resets });
         out.write(partition);
@@ -78,17 +93,20 @@ pub unsafe extern "C" fn cop_round_robin_partition(
     cop_status::Ok
 }
 
-/// Finds the sticky partition, and chooses it first if there is none.
+/// Gets the sticky partition, and chooses one first if necessary.
 ///
-/// `available`, `len` and `partitions` are as in cop_round_robin_partition. `draw` is called with
-/// `opaque` where the client draws a random number, and returns all 32 bits, signed, as Java's
-/// nextInt(): the same draws give the same partitions. If it always returns the same number, a
-/// change to another partition never ends, as in Java. It must return normally, without an
-/// exception or longjmp, and it must not use `assigner`.
+/// `available`, `len` and `partitions` are as in cop_round_robin_partition.
 ///
-/// Returns COP_STATUS_OK and writes the partition to `*out`. Otherwise `*out` and `*assigner` stay
-/// as they were: COP_STATUS_NULL_POINTER when `assigner`, `draw` or `out` is NULL, or
-/// COP_STATUS_PARTITION_COUNT.
+/// `draw` is the random number generator. It is called with `opaque` wherever the client draws a
+/// random number, and must return 32 random bits as a signed integer, like Java's nextInt(). The
+/// same sequence of numbers gives the same partitions as in the client. If `draw` always returns
+/// the same number, an attempt to switch partitions loops forever, as it does in Java. `draw` must
+/// return normally, without an exception or longjmp, and must not use `assigner`.
+///
+/// Returns COP_STATUS_OK and writes the partition to `*out`. On failure, leaves `*out` and
+/// `*assigner` unchanged and returns:
+/// - COP_STATUS_NULL_POINTER if `assigner`, `draw` or `out` is NULL;
+/// - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_sticky_cache_partition(
     assigner: *mut cop_sticky_cache,
@@ -99,18 +117,25 @@ pub unsafe extern "C" fn cop_sticky_cache_partition(
     opaque: *mut c_void,
     out: *mut i32,
 ) -> cop_status {
-    let (Some(draw), false) = (draw, assigner.is_null() || out.is_null()) else {
+    let Some(draw) = draw else {
         return cop_status::NullPointer;
     };
-    // SAFETY: the caller passes NULL or `len` readable ids.
+    if assigner.is_null() || out.is_null() {
+        return cop_status::NullPointer;
+    }
+    // SAFETY: the C caller guarantees that `available` is NULL or points to `len` readable ids.
     let Some(partitions) = (unsafe { read_partitions(available, len, partitions) }) else {
         return cop_status::PartitionCount;
     };
-    // SAFETY: `assigner` is not NULL, and the caller passes a cop_sticky_cache.
+
+    // SAFETY: `assigner` was checked for NULL, and the C caller guarantees that it points to an
+    // initialized `cop_sticky_cache`.
     let mut state = StickyCache::from(unsafe { assigner.read() });
-    // SAFETY: `opaque` is the caller's argument for its own function.
+    // SAFETY: the C caller guarantees that `draw` can be called with `opaque` and returns normally.
     let partition = state.partition(partitions, || unsafe { draw(opaque) });
-    // SAFETY: both are not NULL, and the caller passes a cop_sticky_cache and a writable int32_t.
+
+    // SAFETY: both pointers were checked for NULL, and the C caller guarantees that they are
+    // writable and that no other thread uses `assigner`.
     unsafe {
         (*assigner).store_partition(&state);
         out.write(partition.cast_signed());
@@ -118,18 +143,22 @@ pub unsafe extern "C" fn cop_sticky_cache_partition(
     cop_status::Ok
 }
 
-/// Changes the sticky partition, because a record for partition `prev` opens a batch.
+/// Switches the sticky partition. Call this when a record for partition `prev` starts a new batch.
 ///
-/// The producer then asks again for the record's partition. Java's producer also calls this for
-/// records with a key or an explicit partition. If the sticky partition is no longer `prev`, it
-/// stays. With two or more available partitions the new one is a different one; with one, it is
-/// that one, without a draw; with none, it is drawn from all and may be the same again.
+/// The producer then requests the record's partition again. The Java producer also makes this call
+/// for records that have a key or an explicit partition. If the sticky partition is no longer
+/// `prev`, it does not change. Otherwise the result depends on how many partitions are available:
+/// - two or more: a different available partition;
+/// - one: that partition, without a call to `draw`;
+/// - none: a random choice among all partitions, which may be `prev` again.
 ///
 /// `available`, `len`, `partitions`, `draw` and `opaque` are as in cop_sticky_cache_partition.
 ///
-/// Returns COP_STATUS_OK and writes the sticky partition to `*out`; COP_UNASSIGNED if kafka-python
-/// has not chosen one yet. Otherwise `*out` and `*assigner` stay as they were:
-/// COP_STATUS_NULL_POINTER when `assigner`, `draw` or `out` is NULL, or COP_STATUS_PARTITION_COUNT.
+/// Returns COP_STATUS_OK and writes the sticky partition to `*out`, or COP_UNASSIGNED if a
+/// kafka-python assigner has not chosen one yet. On failure, leaves `*out` and `*assigner`
+/// unchanged and returns:
+/// - COP_STATUS_NULL_POINTER if `assigner`, `draw` or `out` is NULL;
+/// - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_sticky_cache_on_new_batch(
     assigner: *mut cop_sticky_cache,
@@ -141,19 +170,26 @@ pub unsafe extern "C" fn cop_sticky_cache_on_new_batch(
     opaque: *mut c_void,
     out: *mut i32,
 ) -> cop_status {
-    let (Some(draw), false) = (draw, assigner.is_null() || out.is_null()) else {
+    let Some(draw) = draw else {
         return cop_status::NullPointer;
     };
-    // SAFETY: the caller passes NULL or `len` readable ids.
+    if assigner.is_null() || out.is_null() {
+        return cop_status::NullPointer;
+    }
+    // SAFETY: the C caller guarantees that `available` is NULL or points to `len` readable ids.
     let Some(partitions) = (unsafe { read_partitions(available, len, partitions) }) else {
         return cop_status::PartitionCount;
     };
-    // SAFETY: `assigner` is not NULL, and the caller passes a cop_sticky_cache.
+
+    // SAFETY: `assigner` was checked for NULL, and the C caller guarantees that it points to an
+    // initialized `cop_sticky_cache`.
     let mut state = StickyCache::from(unsafe { assigner.read() });
     let prev = prev.cast_unsigned();
-    // SAFETY: `opaque` is the caller's argument for its own function.
+    // SAFETY: the C caller guarantees that `draw` can be called with `opaque` and returns normally.
     let partition = state.on_new_batch(prev, partitions, || unsafe { draw(opaque) });
-    // SAFETY: both are not NULL, and the caller passes a cop_sticky_cache and a writable int32_t.
+
+    // SAFETY: both pointers were checked for NULL, and the C caller guarantees that they are
+    // writable and that no other thread uses `assigner`.
     unsafe {
         (*assigner).store_partition(&state);
         out.write(partition.map_or(COP_UNASSIGNED, u32::cast_signed));
@@ -161,11 +197,12 @@ pub unsafe extern "C" fn cop_sticky_cache_on_new_batch(
     cop_status::Ok
 }
 
-/// Reads a topic's partitions from C; `None` for an invalid count.
+/// Converts a partition count and the ids of the available partitions to the core's type. Returns
+/// `None` if `count` is less than 1.
 ///
 /// # Safety
 ///
-/// `available` is NULL or points to `len` ids that nothing writes to during the call.
+/// `available` must be NULL or point to `len` ids that do not change while the result is used.
 unsafe fn read_partitions<'a>(
     available: *const i32,
     len: usize,
@@ -175,7 +212,8 @@ unsafe fn read_partitions<'a>(
     if available.is_null() {
         return Some(Partitions::all(count));
     }
-    // SAFETY: `available` is not NULL, the caller guarantees `len` ids, and u32 is laid out as i32.
+    // SAFETY: `available` was checked for NULL, and the caller guarantees `len` readable ids. `u32`
+    // has the size and alignment of `i32`.
     let ids = unsafe { core::slice::from_raw_parts(available.cast::<u32>(), len) };
     Some(Partitions::available(count, ids))
 }
@@ -183,12 +221,14 @@ unsafe fn read_partitions<'a>(
 impl From<cop_sticky_cache> for StickyCache {
     fn from(assigner: cop_sticky_cache) -> Self {
         let cop_sticky_cache { partition, chosen, kafka_python } = assigner;
-        let client = if kafka_python == 0 { Self::new() } else { Self::kafka_python() };
-        client.at((chosen != 0).then_some(partition.cast_unsigned()))
+        let initial = if kafka_python == 0 { Self::new() } else { Self::kafka_python() };
+        let current = (chosen != 0).then_some(partition.cast_unsigned());
+        initial.at(current)
     }
 }
 
 impl cop_sticky_cache {
+    /// Copies the sticky partition from `state`, if one has been chosen.
     fn store_partition(&mut self, state: &StickyCache) {
         if let Some(partition) = state.current() {
             self.partition = partition.cast_signed();

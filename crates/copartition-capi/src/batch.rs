@@ -1,28 +1,32 @@
-//! Many keys in one call.
+//! The batch functions, which partition, hash or count a whole column of keys in one call.
+//!
+//! A [`cop_keys`] describes the column. A call that fails must not write any output.
 
 use copartition::{EmptyKey, Keys, NullKey, PartitionCount, Partitioner, Placement};
 
 use crate::{cop_keys, cop_status};
 
-/// Finds the partition of each key of a column, like cop_partition.
+/// Computes the partition of each key in a column. This is the batch form of cop_partition.
 ///
-/// `partitions` is the topic's partition count. `out` has room for `out_len` partitions, at least
-/// one per key; further elements stay as they are. It may be NULL if there are no keys, and must
-/// not overlap them.
+/// `partitions` is the topic's partition count. `out` is an array of `out_len` elements, at least
+/// one per key. Extra elements are left unchanged. `out` must not overlap the keys, and may be NULL
+/// if there are no keys.
 ///
 /// ```c
 /// const int32_t offsets[] = {0, 6, 12, 18};
 /// cop_keys keys = cop_keys_offsets32("user-1user-2user-3", 18, offsets, 4);
-/// int32_t partitions[3]; // of 6: 2, 2, 5
+/// int32_t partitions[3]; // With 6 partitions, the result is 2, 2, 5.
 /// cop_status status = cop_partition_batch(cop_partitioner_find("java"), &keys, 6, partitions, 3);
 /// ```
 ///
-/// Returns COP_STATUS_OK and writes the partition of each key, or COP_UNASSIGNED where the key does
-/// not decide it. Otherwise `out` stays as it was: COP_STATUS_UNKNOWN_PARTITIONER when `partitioner`
-/// is NULL; COP_STATUS_NULL_POINTER when `keys`, `out` or a pointer that the column needs is;
-/// COP_STATUS_PARTITION_COUNT; COP_STATUS_OUTPUT_LENGTH when `out_len` is less than the keys, or
-/// `out` is not aligned; COP_STATUS_OFFSETS if an offset is outside the bytes, or the bitmap is too
-/// short; COP_STATUS_REFUSED when the client itself refuses one of the keys.
+/// Returns COP_STATUS_OK and writes the partition of each key, or COP_UNASSIGNED for a key that
+/// does not determine one. On failure, leaves `out` unchanged and returns:
+/// - COP_STATUS_UNKNOWN_PARTITIONER if `partitioner` is NULL;
+/// - COP_STATUS_NULL_POINTER if `keys`, `out` or a pointer that the column needs is NULL;
+/// - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1;
+/// - COP_STATUS_OUTPUT_LENGTH if `out_len` is less than the number of keys, or `out` is misaligned;
+/// - COP_STATUS_OFFSETS if an offset is out of bounds, or the validity bitmap is too short;
+/// - COP_STATUS_REFUSED if the client itself rejects one of the keys.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_partition_batch(
     partitioner: Option<&Partitioner>,
@@ -37,31 +41,37 @@ pub unsafe extern "C" fn cop_partition_batch(
     let Some(keys) = keys else {
         return cop_status::NullPointer;
     };
-    let Some(n) = PartitionCount::new(partitions.cast_unsigned()) else {
+    let Some(count) = PartitionCount::new(partitions.cast_unsigned()) else {
         return cop_status::PartitionCount;
     };
-    // SAFETY: the caller passes NULL or `out_len` writable int32_t.
+
+    // SAFETY: the C caller guarantees that `out` is NULL or has `out_len` writable elements that do
+    // not overlap the keys.
     let out = unsafe { borrow_output(out, out_len, keys.len()) };
     to_status(out.and_then(|out| {
-        // SAFETY: the caller passes a valid column.
-        unsafe { check_no_key_is_refused(partitioner, keys, n) }?;
-        // SAFETY: as above.
+        // SAFETY: the C caller guarantees that the column's pointers are valid for their lengths
+        // and that the data does not change during this call.
+        unsafe { check_no_key_is_refused(partitioner, keys, count) }?;
+        // SAFETY: the C caller guarantees that the column's pointers are valid for their lengths
+        // and that the data does not change during this call.
         unsafe {
-            keys.for_each_block(|row, keys| {
-                let out = out.get_mut(row..).unwrap_or_default();
-                Ok(partitioner.place_batch(keys, n, out)?)
+            keys.for_each_block(|first_row, block| {
+                let out = out.get_mut(first_row..).unwrap_or_default();
+                Ok(partitioner.place_batch(block, count, out)?)
             })
         }
     }))
 }
 
-/// Hashes each key of a column with the partitioner's own 32-bit hash, like cop_hash.
+/// Hashes each key in a column with the partitioner's 32-bit hash function. This is the batch form
+/// of cop_hash.
 ///
-/// `out` has room for `out_len` hashes, at least one per key; further elements stay as they are. It
-/// may be NULL if there are no keys, and must not overlap them.
+/// `out` is an array of `out_len` elements, at least one per key. Extra elements are left
+/// unchanged. `out` must not overlap the keys, and may be NULL if there are no keys.
 ///
-/// Returns COP_STATUS_OK and writes the hash of each key, unsigned, and 0 for null keys. Otherwise
-/// `out` stays as it was: COP_STATUS_NO_HASH as for cop_hash, or a status of cop_partition_batch.
+/// Returns COP_STATUS_OK and writes the unsigned hash of each key, or 0 for a null key. On failure,
+/// leaves `out` unchanged and returns COP_STATUS_NO_HASH (see cop_hash) or one of the statuses of
+/// cop_partition_batch.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_hash_batch(
     partitioner: Option<&Partitioner>,
@@ -75,30 +85,37 @@ pub unsafe extern "C" fn cop_hash_batch(
     let Some(keys) = keys else {
         return cop_status::NullPointer;
     };
-    // SAFETY: the caller passes NULL or `out_len` writable uint32_t.
+
+    // SAFETY: the C caller guarantees that `out` is NULL or has `out_len` writable elements that do
+    // not overlap the keys.
     let out = unsafe { borrow_output(out, out_len, keys.len()) };
     to_status(out.and_then(|out| {
+        // An empty batch reports `NoHash` even if the column has no block to hash.
         partitioner.hash_batch(&Keys::slices(&[]), &mut [])?;
-        // SAFETY: the caller passes a valid column.
+        // SAFETY: the C caller guarantees that the column's pointers are valid for their lengths
+        // and that the data does not change during this call.
         unsafe {
-            keys.for_each_block(|row, keys| {
-                let out = out.get_mut(row..).unwrap_or_default();
-                Ok(partitioner.hash_batch(keys, out)?)
+            keys.for_each_block(|first_row, block| {
+                let out = out.get_mut(first_row..).unwrap_or_default();
+                Ok(partitioner.hash_batch(block, out)?)
             })
         }
     }))
 }
 
-/// Counts the keys of a column on each partition, without an output per key.
+/// Counts how many keys of a column go to each partition, without storing a result for each key.
 ///
-/// `partitions` is the topic's partition count. `counts` has `counts_len` elements, at least one
-/// per partition; further ones stay as they are. The keys, the counts and `unassigned` must not overlap.
+/// `partitions` is the topic's partition count. `counts` is an array of `counts_len` elements, at
+/// least one per partition. Extra elements are left unchanged. The keys, `counts` and `unassigned`
+/// must not overlap.
 ///
-/// Returns COP_STATUS_OK, adds the number of keys on partition `p` to `counts[p]`, and the number
-/// of keys that do not decide their partition to `*unassigned`; so set all to 0 before the first
-/// column, and call this for as many columns as you like. Otherwise all of them stay as they were:
-/// COP_STATUS_OUTPUT_LENGTH when `counts_len` is less than `partitions`; COP_STATUS_NULL_POINTER,
-/// also if `counts` or `unassigned` is NULL; and the others as for cop_partition_batch.
+/// Returns COP_STATUS_OK, adds the number of keys on partition `p` to `counts[p]`, and adds the
+/// number of keys that do not determine a partition to `*unassigned`. Set the counters to 0 first,
+/// and then call this function for any number of columns. On failure, leaves all counters unchanged
+/// and returns:
+/// - COP_STATUS_OUTPUT_LENGTH if `counts_len` is less than `partitions`;
+/// - COP_STATUS_NULL_POINTER if `counts` or `unassigned` is NULL;
+/// - one of the statuses of cop_partition_batch in the other cases.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_count_batch(
     partitioner: Option<&Partitioner>,
@@ -114,73 +131,92 @@ pub unsafe extern "C" fn cop_count_batch(
     let Some(keys) = keys else {
         return cop_status::NullPointer;
     };
-    let Some(n) = PartitionCount::new(partitions.cast_unsigned()) else {
+    let Some(count) = PartitionCount::new(partitions.cast_unsigned()) else {
         return cop_status::PartitionCount;
     };
-    // SAFETY: the caller passes NULL or a writable uint64_t.
+    // SAFETY: the C caller guarantees that `unassigned` is NULL or writable, and that it overlaps
+    // no other argument.
     let Some(unassigned) = (unsafe { unassigned.as_mut() }) else {
         return cop_status::NullPointer;
     };
-    // SAFETY: the caller passes NULL or `counts_len` writable uint64_t.
-    let counts = unsafe { borrow_output(counts, counts_len, n.get() as usize) };
+
+    // SAFETY: the C caller guarantees that `counts` is NULL or has `counts_len` writable elements
+    // that overlap no other argument.
+    let counts = unsafe { borrow_output(counts, counts_len, count.get() as usize) };
     to_status(counts.and_then(|counts| {
-        // SAFETY: the caller passes a valid column.
-        unsafe { check_no_key_is_refused(partitioner, keys, n) }?;
-        // SAFETY: as above.
+        // SAFETY: the C caller guarantees that the column's pointers are valid for their lengths
+        // and that the data does not change during this call.
+        unsafe { check_no_key_is_refused(partitioner, keys, count) }?;
+        // SAFETY: the C caller guarantees that the column's pointers are valid for their lengths
+        // and that the data does not change during this call.
         unsafe {
-            keys.for_each_block(|_, keys| {
-                *unassigned += partitioner.count_batch(keys, n, counts)?;
+            keys.for_each_block(|_first_row, block| {
+                *unassigned += partitioner.count_batch(block, count, counts)?;
                 Ok(())
             })
         }
     }))
 }
 
-/// Fails if the client refuses one of the keys. The core only checks one block at a time, when the
-/// results before it are written already.
+/// Fails with `Refused` if the partitioner rejects any key in the column.
+///
+/// The core checks one block of keys at a time, so it would find such a key only after the results
+/// of earlier blocks have been written.
 ///
 /// # Safety
 ///
-/// As [`cop_keys::for_each_block`].
+/// `keys` must meet the requirements of [`cop_keys::for_each_block`].
 unsafe fn check_no_key_is_refused(
-    by: &Partitioner,
+    partitioner: &Partitioner,
     keys: &cop_keys,
-    n: PartitionCount,
+    count: PartitionCount,
 ) -> Result<(), cop_status> {
-    if by.null_key() != NullKey::Refused && by.empty_key() != EmptyKey::Refused {
+    if partitioner.null_key() != NullKey::Refused && partitioner.empty_key() != EmptyKey::Refused {
         return Ok(());
     }
-    // SAFETY: the caller guarantees it.
-    unsafe {
-        keys.for_each_block(|_, keys| {
-            let refuses = |row| by.place(keys.get(row).as_deref(), n) == Placement::Refused;
-            if (0..keys.len()).any(refuses) { Err(cop_status::Refused) } else { Ok(()) }
-        })
-    }
+
+    let check_block = |_first_row, block: &Keys<'_>| {
+        let is_refused =
+            |row| partitioner.place(block.get(row).as_deref(), count) == Placement::Refused;
+        if (0..block.len()).any(is_refused) { Err(cop_status::Refused) } else { Ok(()) }
+    };
+    // SAFETY: the caller guarantees that the column's pointers are valid and its data is unchanged.
+    unsafe { keys.for_each_block(check_block) }
 }
 
-/// Borrows the first `wanted` of the caller's `len` results for the length of one call.
+/// Borrows the first `required_len` elements of a C output array that has `len` elements.
+///
+/// # Errors
+///
+/// `NullPointer` if `start` is NULL and `required_len` is not 0. `OutputLength` if the array is too
+/// short or misaligned, or if the slice would exceed `isize::MAX` bytes.
 ///
 /// # Safety
 ///
-/// `start` is NULL or points to `len` writable elements that nothing else uses during the call.
+/// `start` must be NULL or point to `len` writable elements that nothing else accesses while the
+/// result is used.
 unsafe fn borrow_output<'a, T>(
     start: *mut T,
     len: usize,
-    wanted: usize,
+    required_len: usize,
 ) -> Result<&'a mut [T], cop_status> {
     if start.is_null() {
-        return if wanted == 0 { Ok(&mut []) } else { Err(cop_status::NullPointer) };
+        return if required_len == 0 { Ok(&mut []) } else { Err(cop_status::NullPointer) };
     }
-    let size = wanted.checked_mul(size_of::<T>()).and_then(|size| isize::try_from(size).ok());
-    if len < wanted || size.is_none() || !start.is_aligned() {
+    let size = required_len.checked_mul(size_of::<T>()).and_then(|size| isize::try_from(size).ok());
+    if len < required_len || size.is_none() || !start.is_aligned() {
         return Err(cop_status::OutputLength);
     }
-    // SAFETY: `start` is neither NULL nor unaligned, `wanted` is not too large, and the caller guarantees `len`
-    // elements.
-    Ok(unsafe { core::slice::from_raw_parts_mut(start, wanted) })
+    // SAFETY: the checks above show that `start` is non-NULL and aligned, and that the slice is at
+    // most `isize::MAX` bytes. The caller guarantees exclusive access to `len` elements, which is
+    // at least `required_len`.
+    Ok(unsafe { core::slice::from_raw_parts_mut(start, required_len) })
 }
 
-fn to_status(done: Result<(), cop_status>) -> cop_status {
-    done.err().unwrap_or(cop_status::Ok)
+/// Converts the result of a batch operation to the status that C gets.
+fn to_status(result: Result<(), cop_status>) -> cop_status {
+    match result {
+        Ok(()) => cop_status::Ok,
+        Err(status) => status,
+    }
 }

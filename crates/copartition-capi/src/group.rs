@@ -1,3 +1,5 @@
+//! Maps a consumer group to its partition of `__consumer_offsets`, for C.
+
 use core::ffi::c_char;
 
 use copartition::{PartitionCount, group_partition};
@@ -5,15 +7,19 @@ use copartition::{PartitionCount, group_partition};
 use crate::c_string::borrow_str;
 use crate::cop_status;
 
-/// Finds the partition of __consumer_offsets that holds a consumer group.
+/// Computes the partition of __consumer_offsets that stores a consumer group's data.
 ///
-/// `group` is the group's id, and `partitions` the partition count of __consumer_offsets: 50 unless
-/// the brokers have another setting. The same formula gives the partition of a transactional id in
-/// __transaction_state. It is Apache Kafka's; other brokers may differ.
+/// `group` is the group id. `partitions` is the partition count of __consumer_offsets, which is 50
+/// unless the brokers are configured otherwise. The same formula gives the partition of a
+/// transactional id in __transaction_state. The formula is Apache Kafka's, and other brokers may
+/// use a different one.
 ///
-/// Returns COP_STATUS_OK and writes the partition to `*out`, or leaves `*out` as it was and returns
-/// COP_STATUS_NULL_POINTER when `group` or `out` is NULL, COP_STATUS_PARTITION_COUNT, or
-/// COP_STATUS_REFUSED when `group` is not UTF-8: it is not known how a broker reads such bytes.
+/// Returns COP_STATUS_OK and writes the partition to `*out`. On failure, leaves `*out` unchanged
+/// and returns:
+/// - COP_STATUS_NULL_POINTER if `group` or `out` is NULL;
+/// - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1;
+/// - COP_STATUS_REFUSED if `group` is not valid UTF-8, because it is not known how a broker decodes
+///   such an id.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_group_partition(
     group: *const c_char,
@@ -26,11 +32,11 @@ pub unsafe extern "C" fn cop_group_partition(
     let Some(partitions) = PartitionCount::new(partitions.cast_unsigned()) else {
         return cop_status::PartitionCount;
     };
-    // SAFETY: the caller passes NUL-terminated text.
+    // SAFETY: the C caller guarantees that `group` is a NUL-terminated string.
     let Some(group) = (unsafe { borrow_str(group) }) else {
         return cop_status::Refused;
     };
-    // SAFETY: `out` is not NULL, and the caller passes a writable int32_t.
+    // SAFETY: `out` was checked for NULL, and the C caller guarantees that it is writable.
     unsafe { out.write(group_partition(group, partitions).cast_signed()) };
     cop_status::Ok
 }

@@ -1,4 +1,4 @@
-//! The hash functions.
+//! The hash functions of Kafka clients, exported to C without the reduction to a partition.
 
 use core::ffi::c_void;
 
@@ -6,41 +6,42 @@ use copartition::hash;
 
 use crate::partition::borrow_bytes;
 
-/// Hashes `len` bytes with Kafka's murmur2: the Java client's hash.
+/// Hashes `len` bytes with Kafka's murmur2, the hash function of the Java client.
 ///
-/// Returns the 32 bits unsigned; Java prints the same bits signed. `data` may be NULL only when
-/// `len` is 0. Zero bytes have a hash too: 275646681.
+/// Returns the hash as an unsigned integer; Java prints the same bits as a signed one. `data` may
+/// be NULL only if `len` is 0. The hash of an empty input is 275646681.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_murmur2(data: *const c_void, len: usize) -> u32 {
-    // SAFETY: the caller passes `len` readable bytes.
+    // SAFETY: the C caller guarantees that `data` is NULL or points to `len` readable bytes.
     hash::murmur2(unsafe { borrow_bytes(data, len) }.unwrap_or_default())
 }
 
-/// Hashes `len` bytes with CRC-32 (IEEE, zlib's): librdkafka's default.
+/// Hashes `len` bytes with CRC-32 (IEEE, as in zlib), the default hash function of librdkafka.
 ///
-/// Returns the 32 bits. `data` may be NULL only when `len` is 0; the hash is then 0.
+/// `data` may be NULL only if `len` is 0. The hash of an empty input is 0.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_crc32(data: *const c_void, len: usize) -> u32 {
-    // SAFETY: the caller passes `len` readable bytes.
+    // SAFETY: the C caller guarantees that `data` is NULL or points to `len` readable bytes.
     hash::crc32(unsafe { borrow_bytes(data, len) }.unwrap_or_default())
 }
 
-/// Hashes `len` bytes with FNV-1a, 32 bit: Sarama's default.
+/// Hashes `len` bytes with 32-bit FNV-1a, the default hash function of Sarama.
 ///
-/// Returns the 32 bits unsigned; Sarama reads the same bits signed. `data` may be NULL only when
-/// `len` is 0; the hash is then 2166136261.
+/// Returns the hash as an unsigned integer; Sarama interprets the same bits as a signed one. `data`
+/// may be NULL only if `len` is 0. The hash of an empty input is 2166136261.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_fnv1a(data: *const c_void, len: usize) -> u32 {
-    // SAFETY: the caller passes `len` readable bytes.
+    // SAFETY: the C caller guarantees that `data` is NULL or points to `len` readable bytes.
     hash::fnv1a(unsafe { borrow_bytes(data, len) }.unwrap_or_default())
 }
 
-/// Hashes `len` bytes like kafkajs before 2.0.0: murmur2 with two bugs, reproduced exactly.
+/// Hashes `len` bytes like kafkajs before 2.0.0, whose murmur2 has two bugs. Both are reproduced
+/// exactly.
 ///
-/// Returns the 32 bits unsigned. `data` may be NULL only when `len` is 0; the hash is then
-/// 275646684.
+/// Returns the hash as an unsigned integer. `data` may be NULL only if `len` is 0. The hash of an
+/// empty input is 275646684.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_kafkajs_legacy(data: *const c_void, len: usize) -> u32 {
-    // SAFETY: the caller passes `len` readable bytes.
+    // SAFETY: the C caller guarantees that `data` is NULL or points to `len` readable bytes.
     hash::kafkajs_legacy(unsafe { borrow_bytes(data, len) }.unwrap_or_default())
 }

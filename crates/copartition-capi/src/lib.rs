@@ -1,8 +1,12 @@
-//! copartition for C: types in, types out. Start with `cop_partition` in `partition.rs`.
+//! The C library, `libcopartition`. Its functions convert between C and Rust types and call the
+//! `copartition` crate. Start reading at `cop_partition` in `partition.rs`.
 //!
-//! cbindgen copies the comments on exported items into `include/copartition.h`, so write them for C
-//! programmers. The conventions are at the top of that file (`cbindgen.toml`). A panic is not
-//! caught: it cannot unwind into C, so `extern "C"` aborts the program.
+//! cbindgen copies the doc comments of exported items into `include/copartition.h`, so write them
+//! for C programmers. The conventions that all functions follow are at the top of that header, and
+//! their source is `cbindgen.toml`.
+//!
+//! Panics are not caught. A panic cannot unwind out of an `extern "C"` function, so it aborts the
+//! program.
 
 #![expect(
     clippy::missing_safety_doc,
@@ -13,7 +17,8 @@ mod c_string;
 mod partition;
 mod status;
 
-// The order of the header's second part; a blank line keeps rustfmt from sorting.
+// The header declares the remaining functions in the order of these modules. The blank lines keep
+// rustfmt from sorting them.
 mod version;
 
 mod partitioner;

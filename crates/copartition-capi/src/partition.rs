@@ -1,4 +1,5 @@
-//! What a producer calls: it finds a partitioner once, and then the partition of each key.
+//! The two functions that a C producer needs: it looks up a partitioner once with
+//! [`cop_partitioner_find`], and then calls [`cop_partition`] for each key.
 
 use core::ffi::{c_char, c_void};
 
@@ -7,35 +8,38 @@ use copartition::{PartitionCount, Partitioner, Placement};
 use crate::c_string::borrow_str;
 use crate::status::cop_status;
 
-/// What cop_partition writes if the key does not decide the partition: the client or its caller
-/// chooses one when the record is sent. It is never a valid partition.
+/// The result of cop_partition if the key does not determine the partition. The client or its
+/// caller then chooses a partition when the record is sent. This value is never a valid partition.
 pub const COP_UNASSIGNED: i32 = -1;
 
-/// Finds a partitioner by the name of a client, a setting or a rule.
+/// Looks up a partitioner by the name of a client, a setting or a hash rule.
 ///
-/// `name` is `client[@version][:setting]` in the client's own words ("java", "librdkafka:murmur2",
-/// "kafkajs@1.16.0"), or another name of the partitioner ("murmur2_random"). Without a version it
-/// is the current one, and without a setting the client's default. An ending as in "java+before=:"
-/// places only that part of each key.
+/// `name` has the form `client[@version][:setting]`, with the names that the client itself uses:
+/// "java", "librdkafka:murmur2", "kafkajs@1.16.0". It can also be an alias, such as
+/// "murmur2_random". The version defaults to the current one, and the setting to the client's
+/// default. A suffix, as in "java+before=:", selects the part of each key that is hashed.
 ///
-/// Returns NULL when there is no such name, and when `name` is NULL or not UTF-8. Functions that get
-/// this NULL return COP_STATUS_UNKNOWN_PARTITIONER.
+/// Returns NULL if `name` is unknown, NULL or not valid UTF-8. Functions that are passed this NULL
+/// result return COP_STATUS_UNKNOWN_PARTITIONER.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_partitioner_find(name: *const c_char) -> Option<&'static Partitioner> {
-    // SAFETY: the caller passes NULL or NUL-terminated text.
+    // SAFETY: the C caller guarantees that `name` is NULL or a NUL-terminated string.
     unsafe { borrow_str(name) }.and_then(Partitioner::find)
 }
 
-/// Finds the partition to which the client sends a key. For "java" it is
+/// Computes the partition to which the client sends a key. For "java", the formula is
 /// `(murmur2(key) & 0x7fffffff) % partitions`.
 ///
-/// `key` is the serialized key of `len` bytes. NULL is a null key; `len` is then ignored. A pointer
-/// with `len` 0 is an empty key, which is a key. `partitions` is the topic's partition count.
+/// `key` points to the `len` bytes of the serialized key. NULL is a null key, and `len` is then
+/// ignored. A non-NULL pointer with `len` 0 is an empty key. `partitions` is the topic's partition
+/// count.
 ///
-/// Returns COP_STATUS_OK and writes the partition to `*out`, or COP_UNASSIGNED when the key does not
-/// decide it. Otherwise `*out` stays as it was: COP_STATUS_UNKNOWN_PARTITIONER when `partitioner` is
-/// NULL, COP_STATUS_NULL_POINTER when `out` is, COP_STATUS_PARTITION_COUNT, or COP_STATUS_REFUSED
-/// when the client itself refuses such a key.
+/// Returns COP_STATUS_OK and writes the partition to `*out`, or COP_UNASSIGNED if the key does not
+/// determine one. On failure, leaves `*out` unchanged and returns:
+/// - COP_STATUS_UNKNOWN_PARTITIONER if `partitioner` is NULL;
+/// - COP_STATUS_NULL_POINTER if `out` is NULL;
+/// - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1;
+/// - COP_STATUS_REFUSED if the client itself rejects such a key.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_partition(
     partitioner: Option<&Partitioner>,
@@ -44,13 +48,15 @@ pub unsafe extern "C" fn cop_partition(
     partitions: i32,
     out: *mut i32,
 ) -> cop_status {
-    // SAFETY: the caller passes NULL or `len` readable bytes, and NULL or a writable int32_t.
+    // SAFETY: the C caller guarantees that `key` is NULL or points to `len` readable bytes, and
+    // that `out` is NULL or writable. `out` is checked for NULL before it is written.
     unsafe {
+        // The fast path: valid arguments, a non-empty key, and the hash rule of Java or Sarama.
         if let Some(partitioner) = partitioner
             && let Some(key) = borrow_bytes(key, len)
-            && let Some(n) = PartitionCount::new(partitions.cast_unsigned())
+            && let Some(count) = PartitionCount::new(partitions.cast_unsigned())
             && !out.is_null()
-            && let Some(partition) = partitioner.place_inline(key, n)
+            && let Some(partition) = partitioner.place_inline(key, count)
         {
             out.write(partition.cast_signed());
             return cop_status::Ok;
@@ -59,11 +65,14 @@ pub unsafe extern "C" fn cop_partition(
     }
 }
 
-/// It has the signature of [`cop_partition`], so that the call from there is a jump.
+/// Implements [`cop_partition`] for every partitioner and key, and reports invalid arguments.
+///
+/// The signature and the calling convention are those of [`cop_partition`], so that its call to
+/// this function compiles to a jump.
 ///
 /// # Safety
 ///
-/// `key` is NULL or points to `len` readable bytes, and `out` is NULL or writable.
+/// `key` must be NULL or point to `len` readable bytes, and `out` must be NULL or writable.
 #[inline(never)]
 unsafe extern "C" fn partition_slow_path(
     partitioner: Option<&Partitioner>,
@@ -81,36 +90,38 @@ unsafe extern "C" fn partition_slow_path(
     let Some(partitions) = PartitionCount::new(partitions.cast_unsigned()) else {
         return cop_status::PartitionCount;
     };
-    // SAFETY: the caller passes NULL or `len` readable bytes.
+    // SAFETY: the caller guarantees that `key` is NULL or points to `len` readable bytes.
     let partition = match partitioner.place(unsafe { borrow_bytes(key, len) }, partitions) {
         Placement::Partition(partition) => partition.cast_signed(),
         Placement::Unassigned => unassigned_value(),
         Placement::Refused => return cop_status::Refused,
     };
-    // SAFETY: `out` is not NULL, and the caller passes a writable int32_t.
+    // SAFETY: `out` was checked for NULL, and the caller guarantees that it is writable.
     unsafe { out.write(partition) };
     cop_status::Ok
 }
 
-/// Not inlined: as a constant it would use a register that every call saves and restores, which is
-/// a tenth of the time for a short key.
+/// Returns [`COP_UNASSIGNED`].
+///
+/// If this were inlined, the constant would occupy a register that every call must save and
+/// restore, which costs a tenth of the time for a short key.
 #[cold]
 #[inline(never)]
 fn unassigned_value() -> i32 {
     COP_UNASSIGNED
 }
 
-/// Borrows C's bytes for the length of one call; `None` for NULL.
+/// Borrows a C byte buffer as a slice. Returns `None` if `data` is NULL.
 ///
 /// # Safety
 ///
-/// `data` is NULL or points to `len` bytes that nothing writes to during the call.
+/// `data` must be NULL or point to `len` bytes that do not change while the result is used.
 #[inline]
 pub(crate) unsafe fn borrow_bytes<'a>(data: *const c_void, len: usize) -> Option<&'a [u8]> {
     if data.is_null() {
         return None;
     }
-    // SAFETY: `data` is not NULL, and the caller guarantees `len` bytes; an object in C is never
-    // larger than isize::MAX.
+    // SAFETY: `data` was checked for NULL, and the caller guarantees `len` readable bytes. A C
+    // object is never larger than `isize::MAX` bytes.
     Some(unsafe { core::slice::from_raw_parts(data.cast::<u8>(), len) })
 }

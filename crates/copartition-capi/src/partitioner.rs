@@ -1,3 +1,6 @@
+//! C functions that list and describe partitioners, explain lookup failures, and hash a key with a
+//! partitioner's hash function. The lookup itself is in `partition.rs`.
+
 use core::ffi::{c_char, c_void};
 use core::ptr;
 
@@ -7,125 +10,133 @@ use crate::c_string::{borrow_str, nul_terminated};
 use crate::cop_status;
 use crate::partition::borrow_bytes;
 
-/// Says why there is no partitioner of this name, and which names are near.
+/// Writes an error message that explains why `name` was not found, and suggests similar names.
 ///
 /// ```c
-/// char why[200];
-/// cop_partitioner_why("jaba", why, sizeof why);
-/// puts(why); // unknown partitioner "jaba", did you mean java?
+/// char message[200];
+/// cop_partitioner_why("jaba", message, sizeof message);
+/// puts(message); // unknown partitioner "jaba", did you mean java?
 /// ```
 ///
-/// Writes at most `size` bytes to `out`, always with a NUL at the end, like snprintf; `out` may be NULL
-/// if `size` is 0. Returns the length of the whole text without the NUL; 0 if the name is known. It
-/// allocates memory, and frees it at once.
+/// Like snprintf, writes at most `size` bytes to `out`, including a terminating NUL. `out` may be
+/// NULL if `size` is 0. Returns the length of the complete message without the NUL, or 0 if the
+/// name is known. The function allocates memory and frees it before it returns.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_partitioner_why(
     name: *const c_char,
     out: *mut c_char,
     size: usize,
 ) -> usize {
-    // SAFETY: the caller passes NULL or NUL-terminated text.
-    let why = match unsafe { borrow_str(name) }.map(Partitioner::named) {
+    // SAFETY: the C caller guarantees that `name` is NULL or a NUL-terminated string.
+    let message = match unsafe { borrow_str(name) }.map(Partitioner::named) {
         Some(Ok(_)) => String::new(),
-        Some(Err(why)) => why.to_string(),
+        Some(Err(error)) => error.to_string(),
         None => "partitioner must be UTF-8 text, got NULL or other bytes".into(),
     };
-    // SAFETY: the caller passes NULL or `size` writable bytes.
-    unsafe { write_truncated(&why, out, size) }
+    // SAFETY: the C caller guarantees that `out` is NULL or points to `size` writable bytes.
+    unsafe { write_truncated(&message, out, size) }
 }
 
-/// Says why the partitioner of a name may be wrong: its version was not checked, and which were, or the
-/// name stands for only one of the tool's back ends.
+/// Writes a warning if the partitioner that `name` resolves to may be the wrong one.
 ///
-/// Writes to `out` and allocates as cop_partitioner_why does. Returns the length of the whole text
-/// without the NUL; 0 if there is no such doubt, and if the name is not known.
+/// There are two such cases. Either the named version of the client has not been tested, and the
+/// warning lists the tested versions, or the name covers only one of the tool's back ends.
+///
+/// Writes to `out` and allocates memory like cop_partitioner_why. Returns the length of the
+/// complete warning without the NUL, or 0 if there is no warning or the name is unknown.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_partitioner_version_note(
     name: *const c_char,
     out: *mut c_char,
     size: usize,
 ) -> usize {
-    // SAFETY: the caller passes NULL or NUL-terminated text.
+    // SAFETY: the C caller guarantees that `name` is NULL or a NUL-terminated string.
     let note =
         unsafe { borrow_str(name) }.and_then(|name| copartition::resolve(name).ok()?.version_note);
     let note = note.map(|note| note.to_string()).unwrap_or_default();
-    // SAFETY: the caller passes NULL or `size` writable bytes.
+    // SAFETY: the C caller guarantees that `out` is NULL or points to `size` writable bytes.
     unsafe { write_truncated(&note, out, size) }
 }
 
-/// Writes like snprintf, and returns the whole length.
+/// Writes `message` to `out` like `snprintf`: truncated to fit `size` bytes, and NUL-terminated. A
+/// UTF-8 character is never split. Returns the length of the complete message.
 ///
 /// # Safety
 ///
-/// `out` is NULL or has `size` writable bytes.
-unsafe fn write_truncated(sentence: &str, out: *mut c_char, size: usize) -> usize {
-    if let Some(room) = size.checked_sub(1).filter(|_| !out.is_null()) {
-        let mut end = room.min(sentence.len());
-        while !sentence.is_char_boundary(end) {
+/// `out` must be NULL or point to `size` writable bytes.
+unsafe fn write_truncated(message: &str, out: *mut c_char, size: usize) -> usize {
+    if size > 0 && !out.is_null() {
+        let mut end = message.len().min(size - 1);
+        while !message.is_char_boundary(end) {
             end -= 1;
         }
-        // SAFETY: the caller passes `size` writable bytes, and `end` is less than that.
+        // SAFETY: `out` is not NULL, the caller guarantees `size` writable bytes, and this writes
+        // `end + 1` bytes, which is at most `size`.
         unsafe {
-            ptr::copy_nonoverlapping(sentence.as_ptr().cast(), out, end);
+            ptr::copy_nonoverlapping(message.as_ptr().cast(), out, end);
             out.add(end).write(0);
         }
     }
-    sentence.len()
+    message.len()
 }
 
-/// Returns the partitioner's full name, such as "librdkafka:consistent_random" if it was found as
-/// "librdkafka". It always means this partitioner.
+/// Returns the partitioner's canonical name, which always resolves to this partitioner. For
+/// example, "librdkafka" has the canonical name "librdkafka:consistent_random".
 ///
-/// The text is valid until the program ends. Returns NULL for NULL.
+/// The string is valid until the program exits. Returns NULL if `partitioner` is NULL.
 #[unsafe(no_mangle)]
 pub extern "C" fn cop_partitioner_name(partitioner: Option<&Partitioner>) -> *const c_char {
-    find_strings(partitioner).map_or(ptr::null(), |texts| texts.name.as_ptr().cast())
+    find_strings(partitioner).map_or(ptr::null(), |strings| strings.name.as_ptr().cast())
 }
 
-/// Returns what the client hashes: "key", or another input such as "database" or "partition_key".
-/// cop_partition hashes the bytes that it gets, so pass it this input.
+/// Returns the name of the input that the client hashes: "key", or another input such as "database"
+/// or "partition_key". cop_partition hashes whatever bytes it is given, so pass this input as its
+/// key.
 ///
-/// The text is valid until the program ends. Returns NULL for NULL.
+/// The string is valid until the program exits. Returns NULL if `partitioner` is NULL.
 #[unsafe(no_mangle)]
 pub extern "C" fn cop_partitioner_hashed_input(partitioner: Option<&Partitioner>) -> *const c_char {
-    find_strings(partitioner).map_or(ptr::null(), |texts| texts.hashed_input.as_ptr().cast())
+    find_strings(partitioner).map_or(ptr::null(), |strings| strings.hashed_input.as_ptr().cast())
 }
 
-/// Returns the client's setting that chooses the hashed input, such as "producer_partition_by".
+/// Returns the name of the client setting that selects the hashed input, such as
+/// "producer_partition_by".
 ///
-/// The text is valid until the program ends. Returns NULL if the key is hashed, and for NULL.
+/// The string is valid until the program exits. Returns NULL if the client hashes the key, or if
+/// `partitioner` is NULL.
 #[unsafe(no_mangle)]
 pub extern "C" fn cop_partitioner_input_setting(
     partitioner: Option<&Partitioner>,
 ) -> *const c_char {
-    let setting = find_strings(partitioner).and_then(|texts| texts.input_setting.as_ref());
+    let setting = find_strings(partitioner).and_then(|strings| strings.input_setting.as_ref());
     setting.map_or(ptr::null(), |setting| setting.as_ptr().cast())
 }
 
-/// Returns how many partitioners there are.
+/// Returns the number of partitioners that cop_partitioner_at lists.
 #[unsafe(no_mangle)]
 pub extern "C" fn cop_partitioner_count() -> usize {
     PARTITIONERS.len()
 }
 
-/// Returns the partitioner at `index`, from 0; NULL when `index` is not below
+/// Returns the partitioner at a zero-based index, or NULL if `index` is not less than
 /// cop_partitioner_count().
 ///
-/// The order may change between versions: store names, not indexes.
+/// The order may change between versions of the library, so store names instead of indexes.
 #[unsafe(no_mangle)]
 pub extern "C" fn cop_partitioner_at(index: usize) -> Option<&'static Partitioner> {
     PARTITIONERS.get(index)
 }
 
-/// Hashes a key with the partitioner's own 32-bit hash.
+/// Hashes a key with the partitioner's 32-bit hash function.
 ///
-/// `key` is the serialized key of `len` bytes; a pointer with `len` 0 is an empty key. NULL is a
-/// null key, which has no hash.
+/// `key` points to the `len` bytes of the serialized key. A non-NULL pointer with `len` 0 is an
+/// empty key. NULL is a null key, which has no hash.
 ///
-/// Returns COP_STATUS_OK and writes the hash, unsigned, to `*out`. Otherwise `*out` stays as it
-/// was: COP_STATUS_UNKNOWN_PARTITIONER when `partitioner` is NULL, COP_STATUS_NULL_POINTER when `key`
-/// or `out` is, or COP_STATUS_NO_HASH when the partitioner ignores keys or its hash is wider than 32
-/// bits.
+/// Returns COP_STATUS_OK and writes the unsigned hash to `*out`. On failure, leaves `*out`
+/// unchanged and returns:
+/// - COP_STATUS_UNKNOWN_PARTITIONER if `partitioner` is NULL;
+/// - COP_STATUS_NULL_POINTER if `key` or `out` is NULL;
+/// - COP_STATUS_NO_HASH if the partitioner ignores keys, or its hash is wider than 32 bits.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_hash(
     partitioner: Option<&Partitioner>,
@@ -133,23 +144,28 @@ pub unsafe extern "C" fn cop_hash(
     len: usize,
     out: *mut u32,
 ) -> cop_status {
-    // SAFETY: the caller passes NULL or `len` readable bytes.
+    // SAFETY: the C caller guarantees that `key` is NULL or points to `len` readable bytes.
     let key = unsafe { borrow_bytes(key, len) };
     let Some(partitioner) = partitioner else {
         return cop_status::UnknownPartitioner;
     };
-    let (Some(key), false) = (key, out.is_null()) else {
+    let Some(key) = key else {
         return cop_status::NullPointer;
     };
+    if out.is_null() {
+        return cop_status::NullPointer;
+    }
+
     let Some(hash) = partitioner.rule().and_then(|rule| rule.hash(key)) else {
         return cop_status::NoHash;
     };
-    // SAFETY: `out` is not NULL, and the caller passes a writable uint32_t.
+    // SAFETY: `out` was checked for NULL, and the C caller guarantees that it is writable.
     unsafe { out.write(hash) };
     cop_status::Ok
 }
 
-/// A partitioner's words as C's text. Longer ones would not compile.
+/// NUL-terminated copies of a partitioner's strings. A string that does not fit its array causes a
+/// compile error.
 #[derive(Clone, Copy)]
 struct PartitionerStrings {
     name: [u8; 48],
@@ -157,21 +173,23 @@ struct PartitionerStrings {
     input_setting: Option<[u8; 32]>,
 }
 
+/// Returns the C strings of a partitioner, or `None` for a NULL partitioner.
 fn find_strings(partitioner: Option<&Partitioner>) -> Option<&'static PartitionerStrings> {
-    let given = partitioner?;
-    PARTITIONER_STRINGS.get(PARTITIONER_ROWS.iter().position(|row| ptr::eq(row, given))?)
+    let partitioner = partitioner?;
+    let index = PARTITIONER_ROWS.iter().position(|row| ptr::eq(row, partitioner))?;
+    PARTITIONER_STRINGS.get(index)
 }
 
-/// In the order of PARTITIONER_ROWS.
+/// The C strings of every partitioner, in the order of [`PARTITIONER_ROWS`].
 #[expect(clippy::indexing_slicing, reason = "runs at compile time, where a bad index is an error")]
 static PARTITIONER_STRINGS: [PartitionerStrings; PARTITIONER_ROWS.len()] = {
-    let mut texts = [PartitionerStrings::new(&PARTITIONER_ROWS[0]); PARTITIONER_ROWS.len()];
-    let mut at = 0;
-    while at < PARTITIONER_ROWS.len() {
-        texts[at] = PartitionerStrings::new(&PARTITIONER_ROWS[at]);
-        at += 1;
+    let mut strings = [PartitionerStrings::new(&PARTITIONER_ROWS[0]); PARTITIONER_ROWS.len()];
+    let mut index = 0;
+    while index < PARTITIONER_ROWS.len() {
+        strings[index] = PartitionerStrings::new(&PARTITIONER_ROWS[index]);
+        index += 1;
     }
-    texts
+    strings
 };
 
 impl PartitionerStrings {

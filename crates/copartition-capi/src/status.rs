@@ -1,37 +1,40 @@
+//! The status codes that the C functions return, and their messages.
+
 use core::ffi::{CStr, c_char};
 
 use copartition::{Error, ErrorId};
 
 use crate::c_string::nul_terminated;
 
-/// The result of a call. The numbers are stable: new ones are added at the end.
+/// The result of a call. The numeric values are stable. New values are added at the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(C)]
 pub enum cop_status {
-    /// Success: the result is written.
+    /// The call succeeded and wrote its result.
     Ok = 0,
-    /// The partition count is not in 1 ..= 2147483647.
+    /// The partition count is not between 1 and 2147483647.
     PartitionCount = 1,
-    /// The client itself refuses such a key.
+    /// The client itself rejects such a key.
     Refused = 2,
     /// The partitioner ignores keys, or its hash is wider than 32 bits.
     NoHash = 3,
-    /// The offsets of a column do not ascend, or are outside its bytes or its bitmap.
+    /// A column's offsets are not in ascending order, or exceed its data or its validity bitmap.
     Offsets = 4,
-    /// The output of a batch is too short.
+    /// The output array of a batch function is too short.
     OutputLength = 5,
     /// A required pointer is NULL.
     NullPointer = 6,
-    /// The choice for unassigned records is not a cop_unassigned.
+    /// The `unassigned` argument is not a cop_unassigned value.
     UnknownUnassigned = 7,
-    /// The partitioner is NULL: cop_partitioner_find did not find its name, and cop_partitioner_why
-    /// says which names are near.
+    /// The partitioner is NULL, because cop_partitioner_find did not find the name.
+    /// cop_partitioner_why suggests similar names.
     UnknownPartitioner = 8,
     /// The program already has 256 different callbacks for librdkafka.
     TooManyCallbacks = 9,
 }
 
-/// Maps the errors that a column can have.
+/// Converts the errors of the core's batch functions. All other errors of these functions mean that
+/// the column is malformed, and become `Offsets`.
 impl From<Error> for cop_status {
     fn from(error: Error) -> Self {
         match error.id() {
@@ -43,39 +46,39 @@ impl From<Error> for cop_status {
     }
 }
 
-/// Returns a status as an English text: lower case, without a period.
+/// Returns an English message for a status. The message is lowercase and has no final period.
 ///
-/// For a number that is not a cop_status the text is "unknown status". The text is valid until the
-/// program ends. It is never NULL.
+/// For a value that is not a cop_status, the message is "unknown status". The result is never NULL,
+/// and is valid until the program exits.
 #[unsafe(no_mangle)]
 pub extern "C" fn cop_status_message(status: u32) -> *const c_char {
     let message = usize::try_from(status).ok().and_then(|status| MESSAGES.get(status));
     message.copied().unwrap_or(c"unknown status").as_ptr()
 }
 
-/// In the order of the numbers.
+/// The message of each [`cop_status`], indexed by its numeric value.
 static MESSAGES: [&CStr; 10] = [
     c"ok",
-    wanted!(ErrorId::PartitionCount),
-    wanted!(ErrorId::Refused),
-    wanted!(ErrorId::NoHash),
-    wanted!(ErrorId::Offsets),
-    wanted!(ErrorId::OutputLength),
-    wanted!(ErrorId::NullPointer),
-    wanted!(ErrorId::UnknownUnassigned),
-    wanted!(ErrorId::UnknownPartitioner),
+    error_message!(ErrorId::PartitionCount),
+    error_message!(ErrorId::Refused),
+    error_message!(ErrorId::NoHash),
+    error_message!(ErrorId::Offsets),
+    error_message!(ErrorId::OutputLength),
+    error_message!(ErrorId::NullPointer),
+    error_message!(ErrorId::UnknownUnassigned),
+    error_message!(ErrorId::UnknownPartitioner),
     c"a program can have 256 different callbacks: for more, pass each record its cop_partition",
 ];
 
-/// The core's text as C's, made at compile time.
-macro_rules! wanted {
+/// Converts the core's message for an [`ErrorId`] to a `&'static CStr` at compile time.
+macro_rules! error_message {
     ($id:expr) => {{
         const TEXT: &str = $id.wanted();
-        static COPY: [u8; TEXT.len() + 1] = nul_terminated(TEXT);
-        match CStr::from_bytes_with_nul(&COPY) {
+        static TERMINATED: [u8; TEXT.len() + 1] = nul_terminated(TEXT);
+        match CStr::from_bytes_with_nul(&TERMINATED) {
             Ok(text) => text,
             Err(_) => unreachable!(),
         }
     }};
 }
-use wanted;
+use error_message;

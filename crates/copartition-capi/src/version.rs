@@ -1,8 +1,11 @@
+//! Reports the version of the C library at run time.
+
 use core::ffi::{CStr, c_char};
 
-/// Returns the library's version, such as "0.1.0". COP_VERSION is the header's.
+/// Returns the version of the linked library, such as "0.1.0". COP_VERSION is the version of the
+/// header.
 ///
-/// The text is valid until the program ends. It is never NULL.
+/// The result is never NULL, and is valid until the program exits.
 #[unsafe(no_mangle)]
 pub extern "C" fn cop_version() -> *const c_char {
     const VERSION: &CStr =
