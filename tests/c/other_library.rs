@@ -1,6 +1,7 @@
-//! Another static library in Rust, with its own copy of Rust's runtime, for `test_beside_rust.c`.
+//! A second Rust static library with its own copy of the Rust runtime. `test_beside_rust.c` links
+//! it together with libcopartition.
 
-/// Returns whether a panic was caught, which only works if the runtime is whole.
+/// Raises a panic and returns whether it was caught, which works only if unwinding is intact.
 #[unsafe(no_mangle)]
 pub extern "C" fn cop_test_catches_a_panic() -> bool {
     std::panic::catch_unwind(|| std::panic::resume_unwind(Box::new(()))).is_err()

@@ -1,6 +1,6 @@
 /*
- * Calls every function without allocating memory itself: no stdio, no malloc. Valgrind then counts
- * the library's allocations.
+ * Checks that the library does not allocate. This program calls the library's functions and uses
+ * neither stdio nor malloc itself, so any allocation that valgrind counts comes from the library.
  */
 
 #include <copartition.h>
@@ -12,7 +12,7 @@ static const char *const keys[] = {
     "abc", "abcd", "a key of more than sixty-four bytes, which is a block of SHA-1 ...",
 };
 static const size_t lens[] = {0, 1, 2, 3, 4, 66};
-static const char *const unknown[] = {
+static const char *const unknown_names[] = {
     "jaba", "", "kafkajs@", "kafkajs@new", "kafkajs:nope", "\xff",
 };
 
@@ -20,7 +20,7 @@ static int32_t draw(void *opaque) {
     return (*(int32_t *)opaque)++;
 }
 
-static void assign(cop_round_robin *round_robin, cop_sticky_cache *sticky) {
+static void call_assigners(cop_round_robin *round_robin, cop_sticky_cache *sticky) {
     static const int32_t available[] = {0, 2, 5};
     int32_t next = 0;
     int32_t partition = 0;
@@ -36,8 +36,9 @@ static void assign(cop_round_robin *round_robin, cop_sticky_cache *sticky) {
     }
 }
 
-static int32_t last(const rd_kafka_topic_s *rkt, const void *key, size_t len, int32_t partitions,
-                    void *rkt_opaque, void *msg_opaque) {
+/* A deterministic replacement for librdkafka's random partitioner. */
+static int32_t choose_last_partition(const rd_kafka_topic_s *rkt, const void *key, size_t len,
+                                     int32_t partitions, void *rkt_opaque, void *msg_opaque) {
     (void)rkt;
     (void)key;
     (void)len;
@@ -51,12 +52,13 @@ static int is_available(const rd_kafka_topic_s *rkt, int32_t partition) {
     return partition % 2;
 }
 
-static void call_back(const cop_partitioner *partitioner) {
+static void call_rdkafka_partitioner(const cop_partitioner *partitioner) {
     uint32_t unassigned;
     for (unassigned = COP_UNASSIGNED_CLIENT; unassigned <= COP_UNASSIGNED_ERROR; unassigned++) {
         cop_rdkafka_state state;
         size_t k;
-        (void)cop_rdkafka_state_init(&state, partitioner, unassigned, last, is_available);
+        (void)cop_rdkafka_state_init(&state, partitioner, unassigned, choose_last_partition,
+                                     is_available);
         for (k = 0; k < sizeof keys / sizeof *keys; k++) {
             (void)cop_rdkafka_partitioner(NULL, keys[k], lens[k], 12, &state, NULL);
         }
@@ -66,7 +68,7 @@ static void call_back(const cop_partitioner *partitioner) {
     }
 }
 
-static void write_keys(void) {
+static void call_key_serializers(void) {
     static const uint8_t uuid[16] = {0};
     uint8_t bytes[8];
     char text[36];
@@ -82,9 +84,9 @@ static void write_keys(void) {
     (void)cop_key_schema_id_prefix(1, bytes);
 }
 
-static void place_columns(const cop_partitioner *partitioner) {
+static void call_batch_functions(const cop_partitioner *partitioner) {
     static const int32_t offsets[] = {0, 3, 6};
-    static const int64_t wide[] = {0, 3, 6};
+    static const int64_t offsets64[] = {0, 3, 6};
     static const void *const pointers[] = {"a", NULL, ""};
     static const size_t pointer_lens[] = {1, 0, 0};
     static const uint8_t bits = 0xfd;
@@ -95,14 +97,14 @@ static void place_columns(const cop_partitioner *partitioner) {
     uint64_t unassigned = 0;
     size_t column;
     columns[0] = cop_keys_offsets32("abcdef", 6, offsets, 3);
-    columns[1] = cop_keys_offsets64("abcdef", 6, wide, 3);
+    columns[1] = cop_keys_offsets64("abcdef", 6, offsets64, 3);
     columns[2] = cop_keys_fixed("abcdef", 6, 2, 3);
     columns[3] = cop_keys_pointers(pointers, pointer_lens, 3);
     columns[4] = cop_keys_i32(offsets, 3);
-    columns[5] = cop_keys_i64(wide, 3);
+    columns[5] = cop_keys_i64(offsets64, 3);
     cop_keys_set_validity(&columns[2], &bits, 1, 0);
     for (column = 0; column < sizeof columns / sizeof *columns; column++) {
-        /* If a key is refused, the error allocates memory. */
+        /* Skip columns with a key that the partitioner rejects, because that error allocates. */
         int may_fail = column == 2 || column == 3;
         int32_t partition = 0;
         if (may_fail && (cop_partition(partitioner, NULL, 0, 12, &partition) != COP_STATUS_OK ||
@@ -141,8 +143,8 @@ int main(void) {
         (void)cop_partition(partitioner, NULL, 0, 12, NULL);
         (void)cop_partitioner_hashed_input(partitioner);
         (void)cop_partitioner_input_setting(partitioner);
-        call_back(partitioner);
-        place_columns(partitioner);
+        call_rdkafka_partitioner(partitioner);
+        call_batch_functions(partitioner);
     }
     for (k = 0; k < sizeof keys / sizeof *keys; k++) {
         hash ^= cop_murmur2(keys[k], lens[k]) ^ cop_crc32(keys[k], lens[k]);
@@ -151,14 +153,14 @@ int main(void) {
         (void)cop_group_partition(keys[k], 0, &partition);
     }
     for (k = 0; k < 2; k++) {
-        assign(&round_robins[k], &sticky_caches[k]);
+        call_assigners(&round_robins[k], &sticky_caches[k]);
     }
-    write_keys();
-    for (k = 0; k < sizeof unknown / sizeof *unknown; k++) {
-        if (cop_partitioner_find(unknown[k]) != NULL) {
+    call_key_serializers();
+    for (k = 0; k < sizeof unknown_names / sizeof *unknown_names; k++) {
+        if (cop_partitioner_find(unknown_names[k]) != NULL) {
             return 1;
         }
-        (void)cop_group_partition(unknown[k], 50, &partition);
+        (void)cop_group_partition(unknown_names[k], 50, &partition);
     }
     (void)cop_partitioner_find("kafkajs@1.16.0");
     (void)cop_partitioner_find("kafkajs@9.x");

@@ -1,4 +1,5 @@
-/* A program with two static libraries in Rust: ours, and that of other_library.rs. */
+/* Checks that libcopartition.a links and works together with another Rust static library, which is
+ * built from other_library.rs. */
 
 #include <copartition.h>
 #include <stdbool.h>
@@ -12,5 +13,5 @@ int main(void) {
     CHECK(cop_partition(cop_partitioner_find("java"), "user-3", 6, 6, &partition) == COP_STATUS_OK);
     CHECK(partition == 5);
     CHECK(cop_test_catches_a_panic());
-    return checked("beside another Rust library", 3);
+    return finish_checks("beside another Rust library", 3);
 }

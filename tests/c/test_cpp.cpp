@@ -1,4 +1,5 @@
-// The C++ header: empty keys are keys, and errors have the nearest names.
+// Tests the C++ wrapper, copartition.hpp: the accepted key types, the difference between empty and
+// null keys, and exceptions.
 
 #include <copartition.hpp>
 
@@ -15,7 +16,8 @@
         }                                                                                         \
     } while (0)
 
-template <class Call> copartition::error refused(Call call) {
+// Returns the error that `call` throws, and fails the test if it throws none.
+template <class Call> copartition::error catch_error(Call call) {
     try {
         call();
     } catch (const copartition::error &error) {
@@ -36,7 +38,7 @@ int main() {
     cop_key_i64(42, number);
     CHECK(java.partition(copartition::bytes(number), 12) == 4);
 
-    // In C, the pointers of these would mean no key.
+    // These are empty keys, even where the view holds a null pointer, which is a null key in C.
     CHECK(java.partition(std::string_view(), 12) == 9);
     CHECK(java.partition(copartition::bytes(std::vector<std::uint8_t>()), 12) == 9);
     CHECK(java.partition("", 12) == 9);
@@ -45,14 +47,14 @@ int main() {
     CHECK(!java.partition(std::nullopt, 12));
     const copartition::partitioner murmur2("librdkafka:murmur2");
     CHECK(murmur2.partition(std::nullopt, 6) == 3);
-    // Such as what getenv returns.
+    // A null C string, such as getenv may return, is a null key.
     CHECK(murmur2.partition(nullptr, 6) == 3);
     CHECK(murmur2.name() == "librdkafka:murmur2" && murmur2.get() != java.get());
 
-    const auto unknown = refused([] { copartition::partitioner("jaba"); });
+    const auto unknown = catch_error([] { copartition::partitioner("jaba"); });
     CHECK(unknown.status() == COP_STATUS_UNKNOWN_PARTITIONER);
     CHECK(unknown.what() == std::string("unknown partitioner \"jaba\", did you mean java?"));
-    const auto count = refused([&] { (void)java.partition("a", 0); });
-    CHECK(count.status() == COP_STATUS_PARTITION_COUNT);
+    const auto bad_count = catch_error([&] { (void)java.partition("a", 0); });
+    CHECK(bad_count.status() == COP_STATUS_PARTITION_COUNT);
     return 0;
 }

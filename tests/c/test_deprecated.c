@@ -1,11 +1,11 @@
-/* A program in the deprecated spelling. It must keep working as it is. */
+/* Checks that a program that uses the deprecated "unkeyed" names still compiles and works. */
 
 #include <copartition.h>
 
 #include "check.h"
 
-static int32_t first(const rd_kafka_topic_s *topic, const void *key, size_t len, int32_t partitions,
-                     void *topic_opaque, void *message_opaque) {
+static int32_t choose_first(const rd_kafka_topic_s *topic, const void *key, size_t len,
+                            int32_t partitions, void *topic_opaque, void *message_opaque) {
     (void)topic, (void)key, (void)len, (void)partitions, (void)topic_opaque, (void)message_opaque;
     return 0;
 }
@@ -17,13 +17,14 @@ int main(void) {
     CHECK(cop_partition(java, NULL, 0, 6, &unkeyed) == COP_STATUS_OK);
     CHECK(unkeyed == COP_UNKEYED && unkeyed != unassigned);
 
-    const cop_unkeyed choices[] = {COP_UNKEYED_CLIENT, COP_UNKEYED_ROUND_ROBIN, COP_UNKEYED_STICKY,
+    const cop_unkeyed modes[] = {COP_UNKEYED_CLIENT, COP_UNKEYED_ROUND_ROBIN, COP_UNKEYED_STICKY,
                                    COP_UNKEYED_ERROR};
     cop_rdkafka_state state;
-    for (uint32_t at = 0; at < 4; at++) {
-        CHECK(cop_rdkafka_state_init(&state, java, choices[at], first, NULL) == COP_STATUS_OK);
-        CHECK(state.unkeyed == at);
+    for (uint32_t i = 0; i < 4; i++) {
+        CHECK(cop_rdkafka_state_init(&state, java, modes[i], choose_first, NULL) == COP_STATUS_OK);
+        CHECK(state.unkeyed == i);
     }
-    CHECK(cop_rdkafka_state_init(&state, java, 4, first, NULL) == COP_STATUS_UNKNOWN_UNKEYED);
-    return checked("deprecated names", 11);
+    CHECK(cop_rdkafka_state_init(&state, java, 4, choose_first, NULL) ==
+          COP_STATUS_UNKNOWN_UNKEYED);
+    return finish_checks("deprecated names", 11);
 }

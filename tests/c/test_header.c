@@ -1,4 +1,7 @@
-/* Tests only the header: included first and twice, as C and as C++, with every name used. */
+/*
+ * Tests copartition.h by using its declarations. The header is included first and twice, to show
+ * that it is self-contained and has an include guard. This file is compiled both as C and as C++.
+ */
 
 #include <copartition.h>
 
@@ -17,6 +20,7 @@ static int32_t draw(void *opaque) {
     return (*next)++;
 }
 
+/* Replaces librdkafka's random partitioner, and checks the arguments that the library passes. */
 static int32_t random_partition(const rd_kafka_topic_s *rkt, const void *key, size_t len,
                                 int32_t partitions, void *rkt_opaque, void *msg_opaque) {
     return rkt == NULL && key == NULL && len == 0 && msg_opaque == NULL && rkt_opaque != NULL
@@ -48,15 +52,15 @@ int main(void) {
     cop_rdkafka_available has_leader = is_available;
     cop_unassigned unassigned = COP_UNASSIGNED_CLIENT;
     static const int32_t offsets[] = {0, 6, 12};
-    static const int64_t wide[] = {0, 6, 12};
+    static const int64_t offsets64[] = {0, 6, 12};
     static const void *const users[] = {"user-1", "user-3"};
     static const size_t lens[] = {6, 6};
-    static const uint8_t valid = 1;
+    static const uint8_t validity = 1;
     cop_keys columns[6];
     int32_t partitions[2];
     uint32_t hashes[2];
     uint64_t counts[6] = {0};
-    uint64_t no_key = 0;
+    uint64_t null_keys = 0;
 
     CHECK(cop_murmur2("ab", 2) == 316155434u);
     CHECK(cop_crc32("kafka", 5) == 0x5bbc7517u);
@@ -85,21 +89,21 @@ int main(void) {
           memcmp(bytes, "\0\0\0\0\x07", 5) == 0);
 
     columns[0] = cop_keys_offsets32("user-1user-3", 12, offsets, 3);
-    columns[1] = cop_keys_offsets64("user-1user-3", 12, wide, 3);
+    columns[1] = cop_keys_offsets64("user-1user-3", 12, offsets64, 3);
     columns[2] = cop_keys_fixed("user-1user-3", 12, 6, 2);
     columns[3] = cop_keys_pointers(users, lens, 2);
     columns[4] = cop_keys_i32(offsets, 2);
-    columns[5] = cop_keys_i64(wide, 2);
+    columns[5] = cop_keys_i64(offsets64, 2);
     for (next = 0; next < 6; next++) {
         CHECK(cop_partition_batch(java, &columns[next], 6, partitions, 2) == COP_STATUS_OK);
         CHECK(next >= 4 || (partitions[0] == 2 && partitions[1] == 5));
     }
     next = 1;
-    cop_keys_set_validity(&columns[0], &valid, 1, 0);
+    cop_keys_set_validity(&columns[0], &validity, 1, 0);
     CHECK(cop_hash_batch(java, &columns[0], hashes, 2) == COP_STATUS_OK);
     CHECK(hashes[0] == cop_murmur2("user-1", 6) && hashes[1] == 0);
-    CHECK(cop_count_batch(java, &columns[0], 6, counts, 6, &no_key) == COP_STATUS_OK);
-    CHECK(counts[2] == 1 && no_key == 1);
+    CHECK(cop_count_batch(java, &columns[0], 6, counts, 6, &null_keys) == COP_STATUS_OK);
+    CHECK(counts[2] == 1 && null_keys == 1);
 
     CHECK(round_robin.counter == 0 && round_robin.resets == 0);
     CHECK(resetting.counter == 0 && resetting.resets == 1);
@@ -131,7 +135,7 @@ int main(void) {
     CHECK(cop_rdkafka_partitioner(NULL, NULL, 0, 6, &state, NULL) == 4 && state.sticky == 4 &&
           state.sticky_until != 0);
 
-    /* A switch over a status warns when one is forgotten. */
+    /* The compiler warns if the header gains a status that this switch does not list. */
     status = cop_partition(NULL, NULL, 0, 1, &partition);
     switch (status) {
     case COP_STATUS_OK:
@@ -154,12 +158,12 @@ int main(void) {
           COP_STATUS_NO_HASH == 3 && COP_STATUS_OFFSETS == 4 && COP_STATUS_OUTPUT_LENGTH == 5 &&
           COP_STATUS_NULL_POINTER == 6 && COP_STATUS_UNKNOWN_UNASSIGNED == 7 &&
           COP_STATUS_UNKNOWN_PARTITIONER == 8 && COP_STATUS_TOO_MANY_CALLBACKS == 9);
-    CHECK(COP_UNASSIGNED_CLIENT == 0 && COP_UNASSIGNED_ROUND_ROBIN == 1 && COP_UNASSIGNED_STICKY == 2 &&
-          COP_UNASSIGNED_ERROR == 3);
+    CHECK(COP_UNASSIGNED_CLIENT == 0 && COP_UNASSIGNED_ROUND_ROBIN == 1 &&
+          COP_UNASSIGNED_STICKY == 2 && COP_UNASSIGNED_ERROR == 3);
 
     CHECK(strcmp(cop_version(), COP_VERSION) == 0);
     snprintf(version, sizeof version, "%d.%d.%d", COP_VERSION_MAJOR, COP_VERSION_MINOR,
              COP_VERSION_PATCH);
     CHECK(strcmp(cop_version(), version) == 0);
-    return checked("header", 15 + 10 + 16 + 14 + 9);
+    return finish_checks("header", 15 + 10 + 16 + 14 + 9);
 }

@@ -1,4 +1,5 @@
-# A user's project: it gets the library in one of three ways, and links both kinds.
+# A test project that uses copartition the way a user would. It gets the library with
+# add_subdirectory, FetchContent or find_package, and links both the shared and the static library.
 
 cmake_minimum_required(VERSION 3.16)
 project(place_key C)

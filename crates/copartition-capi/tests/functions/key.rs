@@ -1,3 +1,6 @@
+//! Tests the `cop_key_*` serializers against `tests/vectors/key_bytes.json`, which has the output
+//! of the real Kafka serializers.
+
 use std::collections::BTreeMap;
 use std::ptr::{null, null_mut};
 
@@ -10,7 +13,7 @@ use serde_json::Value;
 use super::guarded::{Edge, Guarded};
 use super::vectors::{Comparison, as_array, decode_hex, read_test_file, to_integer};
 
-/// How many values each form has that C can write.
+/// The number of rows in the vectors for each format that the C library supports.
 const ROWS_PER_FORMAT: [(&str, usize); 9] = [
     ("boolean", 2),
     ("double", 19),
@@ -24,33 +27,38 @@ const ROWS_PER_FORMAT: [(&str, usize); 9] = [
 ];
 
 #[test]
-fn every_value_is_written_as_its_serializer_does() {
-    let (mut compared, mut ran) = (Comparison::default(), BTreeMap::new());
+fn serialized_keys_match_the_real_serializers() {
+    let (mut comparison, mut rows_per_format) = (Comparison::default(), BTreeMap::new());
     for row in as_array(&read_test_file("vectors/key_bytes.json")["rows"]) {
-        let (form, value) = (row["form"].as_str().unwrap(), &row["value"]);
-        let mut wanted = decode_hex(&row["bytes"]).unwrap();
-        if form == "schema_id_prefix" {
-            // C only writes the prefix of the payload.
-            wanted.truncate(wanted.len() - decode_hex(&value["payload"]).unwrap().len());
+        let (format_name, value) = (row["form"].as_str().unwrap(), &row["value"]);
+        let mut expected = decode_hex(&row["bytes"]).unwrap();
+        if format_name == "schema_id_prefix" {
+            // The C function writes only the prefix, without the payload.
+            expected.truncate(expected.len() - decode_hex(&value["payload"]).unwrap().len());
         }
-        // Exactly as large, so that any write outside ends the test.
-        let mut out = Guarded::new(&vec![0; wanted.len()], Edge::End);
-        let Some(status) = serialize_key(form, value, out.as_mut_ptr()) else { continue };
+        // The buffer ends at a guard page, so writing too many bytes crashes the test.
+        let mut out = Guarded::new(&vec![0; expected.len()], Edge::End);
+        let Some(status) = serialize_key(format_name, value, out.as_mut_ptr()) else { continue };
         assert_eq!(status, cop_status::Ok);
-        compared.check_equal(&out.to_vec(), &wanted, || format!("{form} {value}"));
-        *ran.entry(form.to_owned()).or_insert(0) += 1;
+        comparison.check_equal(&out.to_vec(), &expected, || format!("{format_name} {value}"));
+        *rows_per_format.entry(format_name.to_owned()).or_insert(0) += 1;
     }
-    compared.finish(119);
-    assert_eq!(ran, ROWS_PER_FORMAT.map(|(form, rows)| (form.to_owned(), rows)).into());
+    comparison.finish(119);
+    assert_eq!(
+        rows_per_format,
+        ROWS_PER_FORMAT.map(|(format_name, rows)| (format_name.to_owned(), rows)).into()
+    );
 }
 
-/// Writes a value by the function of its form; `None` for a form that C does not have.
-fn serialize_key(form: &str, value: &Value, out: *mut u8) -> Option<cop_status> {
+/// Serializes `value` to `out` with the C function for a format. Returns `None` if the C library
+/// does not support the format.
+fn serialize_key(format_name: &str, value: &Value, out: *mut u8) -> Option<cop_status> {
     let decimal = || value.as_str().unwrap().parse::<i64>().unwrap();
     let bits = || u64::from_str_radix(value.as_str().unwrap(), 16).unwrap();
-    // SAFETY: `out` has room for what the real serializer wrote, and a UUID has 16 bytes.
+    // SAFETY: the caller sizes `out` for the real serializer's output, which is the size that each
+    // function documents. The UUIDs in the vectors have 16 bytes.
     Some(unsafe {
-        match form {
+        match format_name {
             "short" => cop_key_i16(decimal().try_into().unwrap(), out),
             "int" => cop_key_i32(decimal().try_into().unwrap(), out),
             "long" => cop_key_i64(decimal(), out),
@@ -68,9 +76,9 @@ fn serialize_key(form: &str, value: &Value, out: *mut u8) -> Option<cop_status> 
 }
 
 #[test]
-fn nothing_is_written_through_null() {
+fn a_null_pointer_is_refused_and_nothing_is_written() {
     let mut text = [7; 36];
-    // SAFETY: NULL is refused before anything is read or written.
+    // SAFETY: each call has a NULL argument, which is rejected before anything is read or written.
     let statuses = unsafe {
         [
             cop_key_i16(1, null_mut()),

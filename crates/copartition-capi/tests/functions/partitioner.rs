@@ -1,3 +1,6 @@
+//! Tests the C functions for single keys: partitioner lookup, partitions, hashes and consumer
+//! groups. Most expected values come from the real clients, through `tests/vectors/`.
+
 use std::ffi::{CStr, CString, c_char, c_void};
 use std::ptr::null;
 
@@ -18,7 +21,7 @@ use super::{
     UNTOUCHED, call_with_output, find_partitioner, partition, to_raw_key, try_find_partitioner,
 };
 
-/// The hash functions, each with a partitioner that has it.
+/// For each hash: its name in the vectors, its C function, and a partitioner that uses it.
 pub(crate) const HASHES: [(&str, HashFunction, &str); 4] = [
     ("murmur2", cop_murmur2, "java"),
     ("crc32", cop_crc32, "librdkafka:consistent"),
@@ -29,39 +32,48 @@ pub(crate) const HASHES: [(&str, HashFunction, &str); 4] = [
 type HashFunction = unsafe extern "C" fn(*const c_void, usize) -> u32;
 
 #[test]
-fn every_key_is_placed_as_its_client_does() {
-    let mut compared = Comparison::default();
-    for placement in read_partition_vectors() {
-        let key = placement.key.map(|key| Guarded::new(&key, Edge::End));
-        for (n, wanted) in placement.results {
-            let got = partition(placement.partitioner, key.as_deref(), n);
-            compared.check_equal(&got, &wanted, || {
-                format!("{}, {:02x?} of {n}", placement.partitioner.name(), key.as_deref())
+fn partitions_match_the_vectors() {
+    let mut comparison = Comparison::default();
+    for vector in read_partition_vectors() {
+        let key = vector.key.map(|key| Guarded::new(&key, Edge::End));
+        for (partitions, expected) in vector.results {
+            let actual = partition(vector.partitioner, key.as_deref(), partitions);
+            comparison.check_equal(&actual, &expected, || {
+                format!("{}, {:02x?} of {partitions}", vector.partitioner.name(), key.as_deref())
             });
         }
     }
-    compared.finish(MIN_PARTITION_CASES);
+    comparison.finish(MIN_PARTITION_CASES);
 }
 
 #[test]
-fn every_partitioner_says_what_it_hashes() {
-    let text = |at: *const c_char| {
-        // SAFETY: the library's texts end with a NUL, and live until the program ends.
-        (!at.is_null()).then(|| unsafe { CStr::from_ptr(at) }.to_str().unwrap())
+fn hashed_input_and_input_setting_match_the_core() {
+    let to_str = |pointer: *const c_char| {
+        if pointer.is_null() {
+            return None;
+        }
+        // SAFETY: `pointer` is not NULL, and the library returns static NUL-terminated strings.
+        Some(unsafe { CStr::from_ptr(pointer) }.to_str().unwrap())
     };
-    for by in copartition::PARTITIONERS {
-        assert_eq!(text(cop_partitioner_hashed_input(Some(by))), Some(by.hashed_input().name()));
-        assert_eq!(text(cop_partitioner_input_setting(Some(by))), by.input_setting());
+    for partitioner in copartition::PARTITIONERS {
+        assert_eq!(
+            to_str(cop_partitioner_hashed_input(Some(partitioner))),
+            Some(partitioner.hashed_input().name())
+        );
+        assert_eq!(
+            to_str(cop_partitioner_input_setting(Some(partitioner))),
+            partitioner.input_setting()
+        );
     }
-    assert_eq!(text(cop_partitioner_hashed_input(None)), None);
-    assert_eq!(text(cop_partitioner_input_setting(None)), None);
+    assert_eq!(to_str(cop_partitioner_hashed_input(None)), None);
+    assert_eq!(to_str(cop_partitioner_input_setting(None)), None);
 }
 
 #[test]
 fn a_version_that_was_not_checked_has_a_note() {
     let note = |name: &CStr| {
         let mut out = [b'x'; 200];
-        // SAFETY: the name ends with a NUL, and `out` has that many bytes.
+        // SAFETY: `name` is NUL-terminated, and the size is the length of `out`.
         let length = unsafe {
             cop_partitioner_version_note(name.as_ptr(), out.as_mut_ptr().cast(), out.len())
         };
@@ -74,36 +86,37 @@ fn a_version_that_was_not_checked_has_a_note() {
 }
 
 #[test]
-fn every_hash_is_its_clients() {
-    let mut compared = Comparison::default();
+fn hashes_match_the_vectors() {
+    let mut comparison = Comparison::default();
     for row in as_array(&read_test_file("vectors/hashes.json")["rows"]) {
         let key = Guarded::new(&decode_hex(&row["key"]).unwrap(), Edge::End);
-        let (start, len) = to_raw_key(Some(&key));
+        let (data, len) = to_raw_key(Some(&key));
         for (name, function, partitioner) in HASHES {
-            let wanted = to_integer(&row[name]);
-            // SAFETY: the key lives through the call.
-            let got = unsafe { function(start, len) };
-            compared.check_equal(&got, &wanted, || format!("{name} of {}", row["key"]));
-            let got = hash_key(find_partitioner(partitioner), &key);
-            compared.check_equal(&got, &Ok(wanted), || format!("{partitioner} of {}", row["key"]));
+            let expected = to_integer(&row[name]);
+            // SAFETY: `data` points to the `len` bytes of `key`, which outlives the call.
+            let actual = unsafe { function(data, len) };
+            comparison.check_equal(&actual, &expected, || format!("{name} of {}", row["key"]));
+            let actual = hash_key(find_partitioner(partitioner), &key);
+            comparison
+                .check_equal(&actual, &Ok(expected), || format!("{partitioner} of {}", row["key"]));
         }
     }
-    compared.finish(2 * 660);
+    comparison.finish(2 * 660);
 }
 
 #[test]
-fn every_group_is_where_the_broker_puts_it() {
-    let mut compared = Comparison::default();
+fn group_partitions_match_the_vectors() {
+    let mut comparison = Comparison::default();
     for row in as_array(&read_test_file("vectors/groups.json")["rows"]) {
         let group = CString::new(row["group"].as_str().unwrap()).unwrap();
-        let n = to_integer(&row["partitions"]);
-        let got = call_with_output(UNTOUCHED, |out| {
-            // SAFETY: the group and the result live through the call.
-            unsafe { cop_group_partition(group.as_ptr(), n, out) }
+        let partitions = to_integer(&row["partitions"]);
+        let actual = call_with_output(UNTOUCHED, |out| {
+            // SAFETY: `group` is NUL-terminated, and `out` points to a live local variable.
+            unsafe { cop_group_partition(group.as_ptr(), partitions, out) }
         });
-        compared.check_equal(&got, &Ok(to_integer(&row["partition"])), || row.to_string());
+        comparison.check_equal(&actual, &Ok(to_integer(&row["partition"])), || row.to_string());
     }
-    compared.finish(49);
+    comparison.finish(49);
 }
 
 #[test]
@@ -111,7 +124,7 @@ fn every_partitioner_is_found_by_its_name() {
     let count = cop_partitioner_count();
     for index in 0..count {
         let partitioner = cop_partitioner_at(index).unwrap();
-        // SAFETY: the name of a partitioner is text that lives as long as the program.
+        // SAFETY: for a non-NULL partitioner, the name is a static NUL-terminated string.
         let name = unsafe { CStr::from_ptr(cop_partitioner_name(Some(partitioner))) };
         assert!(std::ptr::eq(find_partitioner(name.to_str().unwrap()), partitioner), "{name:?}");
     }
@@ -121,14 +134,14 @@ fn every_partitioner_is_found_by_its_name() {
 }
 
 #[test]
-fn a_bare_name_is_the_clients_default() {
-    for (name, full) in [
+fn short_names_and_aliases_resolve_to_the_canonical_partitioner() {
+    for (name, canonical_name) in [
         ("librdkafka", "librdkafka:consistent_random"),
         ("kafkajs@1.16.0", "kafkajs@1"),
         ("murmur2_random", "librdkafka:murmur2_random"),
     ] {
-        assert_eq!(find_partitioner(name).name(), full);
-        assert!(std::ptr::eq(find_partitioner(name), find_partitioner(full)));
+        assert_eq!(find_partitioner(name).name(), canonical_name);
+        assert!(std::ptr::eq(find_partitioner(name), find_partitioner(canonical_name)));
     }
     assert!(
         try_find_partitioner("").is_none()
@@ -138,16 +151,18 @@ fn a_bare_name_is_the_clients_default() {
 }
 
 #[test]
-fn the_seeds_of_the_project_hold() {
-    let java = |key: &str, n| partition(find_partitioner("java"), Some(key.as_bytes()), n).unwrap();
+fn well_known_example_keys_get_their_java_partitions() {
+    let java = |key: &str, partitions| {
+        partition(find_partitioner("java"), Some(key.as_bytes()), partitions).unwrap()
+    };
     assert_eq!([1, 2, 3, 4, 5, 6].map(|i| java(&format!("user-{i}"), 6)), [2, 2, 5, 1, 4, 5]);
     assert_eq!([1, 2, 3].map(|i| java(&format!("kunci-{i}"), 3)), [1, 2, 0]);
-    assert_eq!([6, 8].map(|n| java("sku-1042", n)), [5, 1]);
+    assert_eq!([6, 8].map(|partitions| java("sku-1042", partitions)), [5, 1]);
 }
 
 #[test]
 fn an_empty_key_is_not_a_null_key() {
-    for (name, key, wanted) in [
+    for (name, key, expected) in [
         ("java", Some(""), 9),
         ("java", None, COP_UNASSIGNED),
         ("librdkafka:murmur2", None, 9),
@@ -156,36 +171,41 @@ fn an_empty_key_is_not_a_null_key() {
     ] {
         assert_eq!(
             partition(find_partitioner(name), key.map(str::as_bytes), 12),
-            Ok(wanted),
+            Ok(expected),
             "{name} {key:?}"
         );
     }
 }
 
 #[test]
-fn the_length_of_no_key_is_not_read() {
-    for (name, len, wanted) in [("java", 7, COP_UNASSIGNED), ("librdkafka:murmur2", usize::MAX, 9)]
+fn the_length_of_a_null_key_is_ignored() {
+    for (name, len, expected) in
+        [("java", 7, COP_UNASSIGNED), ("librdkafka:murmur2", usize::MAX, 9)]
     {
-        let got = call_with_output(UNTOUCHED, |out| {
-            // SAFETY: NULL is a null key; the length is ignored.
+        let actual = call_with_output(UNTOUCHED, |out| {
+            // SAFETY: the length of a NULL key is ignored, and `out` points to a live local
+            // variable.
             unsafe { cop_partition(Some(find_partitioner(name)), null(), len, 12, out) }
         });
-        assert_eq!(got, Ok(wanted), "{name}");
+        assert_eq!(actual, Ok(expected), "{name}");
     }
 }
 
 #[test]
-fn no_bytes_are_hashed_with_or_without_a_pointer() {
-    let wanted = [275_646_681, 0, 2_166_136_261, 275_646_684];
-    for ((name, function, _), wanted) in HASHES.into_iter().zip(wanted) {
-        // SAFETY: there is nothing to read.
-        let got = unsafe { [function(null(), 0), function(to_raw_key(Some(b"")).0, 0)] };
-        assert_eq!(got, [wanted; 2], "{name}");
+fn empty_input_has_the_same_hash_with_a_null_or_a_non_null_pointer() {
+    let expected = [275_646_681, 0, 2_166_136_261, 275_646_684];
+    for ((name, function, _), expected) in HASHES.into_iter().zip(expected) {
+        // SAFETY: the length is 0, so no byte is read.
+        let actual = unsafe { [function(null(), 0), function(to_raw_key(Some(b"")).0, 0)] };
+        assert_eq!(actual, [expected; 2], "{name}");
     }
 }
 
-fn hash_key(by: &Partitioner, key: &[u8]) -> Result<u32, cop_status> {
+/// Calls `cop_hash` for a key.
+fn hash_key(partitioner: &Partitioner, key: &[u8]) -> Result<u32, cop_status> {
     let (key, len) = to_raw_key(Some(key));
-    // SAFETY: the key and the result live through the call.
-    call_with_output(UNTOUCHED.cast_unsigned(), |out| unsafe { cop_hash(Some(by), key, len, out) })
+    // SAFETY: `key` borrows `len` bytes, and `out` points to a live local variable.
+    call_with_output(UNTOUCHED.cast_unsigned(), |out| unsafe {
+        cop_hash(Some(partitioner), key, len, out)
+    })
 }

@@ -1,3 +1,6 @@
+//! Tests error reporting: the values and messages of `cop_status`, the status for each kind of
+//! invalid argument, and the messages of `cop_partitioner_why`.
+
 use std::ffi::{CStr, c_char};
 use std::ptr::{null, null_mut};
 
@@ -11,7 +14,8 @@ use super::{
     UNTOUCHED, call_with_output, find_partitioner, partition, to_raw_key, try_find_partitioner,
 };
 
-/// The numbers must stay as they are, since compiled programs use them.
+/// Each status with its numeric value, its error id in the vectors, and its message. The values
+/// must never change, because compiled programs depend on them.
 const STATUSES: [(cop_status, u32, &str, &str); 10] = [
     (cop_status::Ok, 0, "", "ok"),
     (
@@ -51,80 +55,90 @@ fn every_status_keeps_its_number_and_text() {
         assert_eq!((status as u32, status_message(number)), (number, text));
     }
     assert_eq!([status_message(10), status_message(u32::MAX)], ["unknown status"; 2]);
-    let choices = [
+    let modes = [
         cop_unassigned::Client,
         cop_unassigned::RoundRobin,
         cop_unassigned::Sticky,
         cop_unassigned::Error,
     ];
-    assert_eq!(choices.map(|choice| choice as u32), [0, 1, 2, 3]);
+    assert_eq!(modes.map(|mode| mode as u32), [0, 1, 2, 3]);
 }
 
 fn status_message(status: u32) -> &'static str {
-    // SAFETY: a message is text that lives as long as the program.
+    // SAFETY: `cop_status_message` returns a static NUL-terminated string, and never NULL.
     unsafe { CStr::from_ptr(cop_status_message(status)) }.to_str().unwrap()
 }
 
 #[test]
 fn every_error_of_the_vectors_is_returned() {
-    let mut compared = Comparison::default();
+    let mut comparison = Comparison::default();
     for row in as_array(&read_test_file("vectors/errors.json")["rows"]) {
         let key = decode_hex(&row["key"]);
-        let by = row["partitioner"].as_str().unwrap_or("java");
+        let partitioner = row["partitioner"].as_str().unwrap_or("java");
         let status = match row["call"].as_str().unwrap() {
             "unknown_partitioner" => {
                 let found = try_find_partitioner(row["name"].as_str().unwrap());
-                compared.check_equal(&found.is_none(), &true, || row.to_string());
+                comparison.check_equal(&found.is_none(), &true, || row.to_string());
                 continue;
             }
             "no_hash" => {
                 let (key, len) = to_raw_key(key.as_deref());
-                // SAFETY: the key and the result live through the call.
+                // SAFETY: `key` is NULL or borrows `len` bytes, and `out` points to a live local
+                // variable.
                 call_with_output(0, |out| unsafe {
-                    cop_hash(Some(find_partitioner(by)), key, len, out)
+                    cop_hash(Some(find_partitioner(partitioner)), key, len, out)
                 })
                 .err()
             }
             "partition_count" | "refused" => {
                 // C cannot pass a number that does not fit in an int32_t.
-                let Ok(n) = i32::try_from(row["partitions"].as_i64().unwrap()) else { continue };
-                partition(find_partitioner(by), key.as_deref(), n).err()
+                let Ok(partitions) = i32::try_from(row["partitions"].as_i64().unwrap()) else {
+                    continue;
+                };
+                partition(find_partitioner(partitioner), key.as_deref(), partitions).err()
             }
-            // C has none of these.
+            // The C library has no function for these cases.
             "unknown_client" | "key_range" | "unknown_unassigned" | "unassigned" => continue,
             call => unreachable!("{call} is no call"),
         };
-        let wanted = STATUSES.iter().find(|(_, _, id, _)| row["id"] == *id);
-        compared.check_equal(&status, &wanted.map(|(status, ..)| *status), || row.to_string());
+        let expected = STATUSES.iter().find(|(_, _, id, _)| row["id"] == *id);
+        comparison.check_equal(&status, &expected.map(|(status, ..)| *status), || row.to_string());
     }
-    compared.finish(46);
+    comparison.finish(46);
 }
 
 #[test]
 fn a_count_below_one_is_refused_even_when_no_key_is_hashed() {
     let ignores_keys = find_partitioner("librdkafka:random");
-    for n in [0, -1, i32::MIN] {
-        assert_eq!(partition(ignores_keys, None, n), Err(cop_status::PartitionCount));
-        assert_eq!(partition(ignores_keys, Some(b"a"), n), Err(cop_status::PartitionCount));
-        assert_eq!(group_partition(c"my-group".as_ptr(), n), Err(cop_status::PartitionCount));
+    for partitions in [0, -1, i32::MIN] {
+        assert_eq!(partition(ignores_keys, None, partitions), Err(cop_status::PartitionCount));
+        assert_eq!(
+            partition(ignores_keys, Some(b"a"), partitions),
+            Err(cop_status::PartitionCount)
+        );
+        assert_eq!(
+            group_partition(c"my-group".as_ptr(), partitions),
+            Err(cop_status::PartitionCount)
+        );
     }
     assert_eq!(partition(ignores_keys, Some(b"a"), i32::MAX), Ok(COP_UNASSIGNED));
 }
 
 #[test]
 fn text_that_is_not_utf8_is_refused() {
-    // SAFETY: the text ends with a NUL.
+    // SAFETY: a C string literal is NUL-terminated.
     assert!(unsafe { cop_partitioner_find(c"java\xff".as_ptr()) }.is_none());
     assert_eq!(group_partition(c"group\xff".as_ptr(), 50), Err(cop_status::Refused));
     assert_eq!(group_partition(c"\xed\xa0\x80".as_ptr(), 50), Err(cop_status::Refused));
 }
 
 #[test]
-fn a_missing_pointer_is_named() {
+fn a_null_argument_returns_its_status() {
     let java = Some(find_partitioner("java"));
     let (key, len) = to_raw_key(Some(b"a"));
-    let (missing, unknown) = (Err(cop_status::NullPointer), cop_status::UnknownPartitioner);
-    // SAFETY: NULL is refused before anything is read or written.
+    let (null_pointer_error, unknown) =
+        (Err(cop_status::NullPointer), cop_status::UnknownPartitioner);
+    // SAFETY: each call has a NULL argument, which is rejected before anything is read or written.
     unsafe {
         assert_eq!(
             call_with_output(UNTOUCHED, |out| cop_partition(None, key, len, 6, out)),
@@ -141,31 +155,32 @@ fn a_missing_pointer_is_named() {
         assert_eq!(status, cop_status::NullPointer);
         assert!(cop_partitioner_find(null()).is_none());
     }
-    assert_eq!(group_partition(null(), 50), missing);
+    assert_eq!(group_partition(null(), 50), null_pointer_error);
 }
 
 #[test]
-fn an_unknown_name_is_told_with_the_nearest_names() {
-    let why = |name: *const c_char, size: usize| {
+fn the_message_for_an_unknown_name_has_a_suggestion_and_is_truncated_to_fit() {
+    let explain = |name: *const c_char, size: usize| {
         let mut out = [b'x'; 100];
-        // SAFETY: the name is NULL or ends with a NUL, and `out` has room for `size` bytes.
+        // SAFETY: `name` is NULL or a C string literal, and `size` is at most the length of `out`.
         let len = unsafe { cop_partitioner_why(name, out.as_mut_ptr().cast(), size) };
         assert!(out[size..].iter().all(|byte| *byte == b'x'));
         (len, CStr::from_bytes_until_nul(&out).unwrap().to_str().unwrap().to_owned())
     };
-    let whole = "unknown partitioner \"jaba\", did you mean java?";
-    assert_eq!(why(c"jaba".as_ptr(), 100), (whole.len(), whole.into()));
-    assert_eq!(why(c"jaba".as_ptr(), 8), (whole.len(), "unknown".into()));
-    assert_eq!(why(c"java".as_ptr(), 1), (0, String::new()));
-    // No half of a letter is written.
-    assert_eq!(why(c"jabä".as_ptr(), 26).1, "unknown partitioner \"jab");
-    assert!(why(null(), 100).1.starts_with("partitioner must be"));
-    // SAFETY: a size of 0 writes nothing.
-    assert_eq!(unsafe { cop_partitioner_why(c"jaba".as_ptr(), null_mut(), 0) }, whole.len());
+    let full_message = "unknown partitioner \"jaba\", did you mean java?";
+    assert_eq!(explain(c"jaba".as_ptr(), 100), (full_message.len(), full_message.into()));
+    assert_eq!(explain(c"jaba".as_ptr(), 8), (full_message.len(), "unknown".into()));
+    assert_eq!(explain(c"java".as_ptr(), 1), (0, String::new()));
+    // Truncation does not split a UTF-8 character.
+    assert_eq!(explain(c"jabä".as_ptr(), 26).1, "unknown partitioner \"jab");
+    assert!(explain(null(), 100).1.starts_with("partitioner must be"));
+    // SAFETY: the name is a C string literal, and nothing is written with a size of 0.
+    assert_eq!(unsafe { cop_partitioner_why(c"jaba".as_ptr(), null_mut(), 0) }, full_message.len());
 }
 
-/// Returns the partition of a group, whose id is NULL or ends with a NUL.
-fn group_partition(id: *const c_char, n: i32) -> Result<i32, cop_status> {
-    // SAFETY: all callers pass literals, which end with a NUL, or NULL.
-    call_with_output(UNTOUCHED, |out| unsafe { cop_group_partition(id, n, out) })
+/// Calls `cop_group_partition`. `id` must be NULL or NUL-terminated.
+fn group_partition(id: *const c_char, partitions: i32) -> Result<i32, cop_status> {
+    // SAFETY: all callers pass NULL or a C string literal, and `out` points to a live local
+    // variable.
+    call_with_output(UNTOUCHED, |out| unsafe { cop_group_partition(id, partitions, out) })
 }

@@ -1,4 +1,5 @@
-//! Reads `tests/vectors/` and the other shared test files, and counts the comparisons.
+//! Test helpers that read the JSON files in the repository's `tests/` directory, and collect
+//! mismatches. The files in `tests/vectors/` contain results recorded from the real Kafka clients.
 
 use std::fmt::Debug;
 use std::path::{Path, PathBuf};
@@ -9,48 +10,54 @@ use serde_json::Value;
 
 use super::find_partitioner;
 
-/// The partition of a key for each partition count, or that the client refuses it.
+/// The results that a real client gave for one key.
 pub(crate) struct PartitionVector {
     pub(crate) partitioner: &'static Partitioner,
     pub(crate) key: Option<Vec<u8>>,
+    /// Pairs of a partition count and the expected result of `cop_partition` for that count.
     pub(crate) results: Vec<(i32, Result<i32, cop_status>)>,
 }
 
-/// How many answers there are at least, over all placements.
+/// The minimum total number of results in [`read_partition_vectors`]. Tests check it to detect
+/// vectors that were skipped by accident.
 pub(crate) const MIN_PARTITION_CASES: usize = 196_597;
 
-/// Every placement of every client, and the cases from the field.
+/// Reads the recorded partitions of every client, and the cases in `field_cases.json`.
 pub(crate) fn read_partition_vectors() -> Vec<PartitionVector> {
-    let mut placements = Vec::new();
-    let mut add = |by: &Value, key: &Value, answers: Vec<_>| {
-        placements.push(PartitionVector {
-            partitioner: find_partitioner(by.as_str().unwrap()),
-            key: decode_hex(key),
-            results: answers,
-        });
+    let mut vectors = Vec::new();
+    let mut add = |name: &str, key: &Value, results: Vec<_>| {
+        let partitioner = find_partitioner(name);
+        vectors.push(PartitionVector { partitioner, key: decode_hex(key), results });
     };
-    for path in std::fs::read_dir(tests_directory().join("vectors")).unwrap() {
-        let file = read_json(&path.unwrap().path());
+
+    for entry in std::fs::read_dir(tests_directory().join("vectors")).unwrap() {
+        let file = read_json(&entry.unwrap().path());
+        // Only the files with partitions have a list of partition counts.
         let Some(counts) = file["partitions"].as_array() else { continue };
         for row in as_array(&file["rows"]) {
-            for (by, answers) in row.as_object().unwrap().iter().filter(|(by, _)| *by != "key") {
-                assert_eq!(as_array(answers).len(), counts.len(), "{by}: {row}");
-                let answers = counts.iter().zip(as_array(answers));
-                let answers = answers.map(|(n, answer)| (to_integer(n), parse_result(answer)));
-                add(&by.as_str().into(), &row["key"], answers.collect());
+            // Each field other than `key` is a partitioner's name, with one result for each count.
+            let fields = row.as_object().unwrap().iter();
+            for (name, results) in fields.filter(|(name, _)| *name != "key") {
+                assert_eq!(as_array(results).len(), counts.len(), "{name}: {row}");
+                let results = counts
+                    .iter()
+                    .zip(as_array(results))
+                    .map(|(count, result)| (to_integer(count), parse_result(result)));
+                add(name, &row["key"], results.collect());
             }
         }
     }
+
     for row in as_array(&read_test_file("vectors/field_cases.json")["rows"]) {
-        let answer = (to_integer(&row["partitions"]), parse_result(&row["partition"]));
-        add(&row["partitioner"], &row["key"], vec![answer]);
+        let result = (to_integer(&row["partitions"]), parse_result(&row["partition"]));
+        add(row["partitioner"].as_str().unwrap(), &row["key"], vec![result]);
     }
-    placements
+    vectors
 }
 
-/// A file of `tests/`.
-pub(crate) fn read_test_file(inside: &str) -> Value {
-    read_json(&tests_directory().join(inside))
+/// Reads a JSON file by its path relative to the repository's `tests/` directory.
+pub(crate) fn read_test_file(relative_path: &str) -> Value {
+    read_json(&tests_directory().join(relative_path))
 }
 
 pub(crate) fn as_array(value: &Value) -> &[Value] {
@@ -61,13 +68,13 @@ pub(crate) fn to_integer<T: TryFrom<i64, Error: Debug>>(value: &Value) -> T {
     T::try_from(value.as_i64().unwrap()).unwrap()
 }
 
-/// The bytes of lower-case hex; `None` for a null key.
+/// Decodes a JSON string of hex digits. Returns `None` for JSON null, which is a null key.
 pub(crate) fn decode_hex(hex: &Value) -> Option<Vec<u8>> {
-    let digits = hex.as_str()?.as_bytes().chunks(2).map(|two| std::str::from_utf8(two).unwrap());
-    Some(digits.map(|two| u8::from_str_radix(two, 16).unwrap()).collect())
+    let digits = hex.as_str()?.as_bytes().chunks(2).map(|pair| std::str::from_utf8(pair).unwrap());
+    Some(digits.map(|pair| u8::from_str_radix(pair, 16).unwrap()).collect())
 }
 
-/// Compares, and fails at its end with everything that differs.
+/// Collects the mismatches of many comparisons, so that a failing test reports all of them.
 #[derive(Default)]
 pub(crate) struct Comparison {
     cases: usize,
@@ -75,34 +82,42 @@ pub(crate) struct Comparison {
 }
 
 impl Comparison {
+    /// Counts one case. If the values differ, records a mismatch that `describe` labels.
     pub(crate) fn check_equal<T: Debug + PartialEq>(
         &mut self,
-        got: &T,
-        wanted: &T,
-        what: impl FnOnce() -> String,
+        actual: &T,
+        expected: &T,
+        describe: impl FnOnce() -> String,
     ) {
         self.cases += 1;
-        if got != wanted {
-            self.mismatches.push(format!("{}: wanted {wanted:?}, got {got:?}", what()));
+        if actual != expected {
+            self.mismatches.push(format!("{}: wanted {expected:?}, got {actual:?}", describe()));
         }
     }
 
-    /// Also fails if there were fewer cases than `least`: then some are missing.
-    pub(crate) fn finish(self, least: usize) {
-        let Self { cases, mismatches: wrong } = self;
-        assert!(wrong.is_empty(), "{} of {cases} differ:\n{}", wrong.len(), wrong.join("\n"));
-        assert!(cases >= least, "{cases} cases ran, wanted at least {least}");
+    /// Fails the test if there was a mismatch, or if fewer than `min_cases` cases ran.
+    pub(crate) fn finish(self, min_cases: usize) {
+        let Self { cases, mismatches } = self;
+        assert!(
+            mismatches.is_empty(),
+            "{} of {cases} differ:\n{}",
+            mismatches.len(),
+            mismatches.join("\n")
+        );
+        assert!(cases >= min_cases, "{cases} cases ran, wanted at least {min_cases}");
     }
 }
 
-fn parse_result(answer: &Value) -> Result<i32, cop_status> {
-    match answer {
+/// Converts a result in the vectors to the expected result of `cop_partition`.
+fn parse_result(result: &Value) -> Result<i32, cop_status> {
+    match result {
         Value::Null => Ok(COP_UNASSIGNED),
         Value::String(refused) if refused == "refused" => Err(cop_status::Refused),
         partition => Ok(to_integer(partition)),
     }
 }
 
+/// Reads a JSON file, and checks its format version.
 fn read_json(path: &Path) -> Value {
     let file: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
     assert_eq!(file["format"], 1, "{}", path.display());

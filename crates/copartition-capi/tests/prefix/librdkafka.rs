@@ -1,3 +1,8 @@
+//! Runs `tests/c/test_rdkafka.c`, which tests the partitioner callback inside a real librdkafka.
+//!
+//! Each test exists for the system's librdkafka, and for the recent version that
+//! `COPARTITION_LIBRDKAFKA` names.
+
 use std::path::PathBuf;
 use std::process::Command;
 
@@ -5,29 +10,29 @@ use crate::{Linkage, compile, run, scratch_directory, valgrind};
 
 #[test]
 #[ignore = "needs the staged C library and librdkafka's headers"]
-fn the_callback_places_inside_the_librdkafka_of_this_machine() {
+fn the_callback_works_with_the_system_librdkafka() {
     run_in_all_builds("librdkafka", &["-lrdkafka".into()]);
 }
 
 #[test]
 #[ignore = "needs the staged C library, librdkafka's headers and COPARTITION_LIBRDKAFKA"]
-fn the_callback_places_inside_a_current_librdkafka_on_linux() {
+fn the_callback_works_with_a_current_librdkafka_on_linux() {
     run_in_all_builds("librdkafka-current", &current_librdkafka_flags());
 }
 
 #[test]
 #[ignore = "needs the staged C library, librdkafka's headers and valgrind"]
-fn valgrind_finds_no_fault_with_the_librdkafka_of_this_machine() {
+fn valgrind_finds_no_error_with_the_system_librdkafka() {
     run_under_valgrind("librdkafka-valgrind", &["-lrdkafka".into()]);
 }
 
 #[test]
 #[ignore = "needs the staged C library, librdkafka's headers, valgrind and COPARTITION_LIBRDKAFKA"]
-fn valgrind_finds_no_fault_with_a_current_librdkafka_on_linux() {
+fn valgrind_finds_no_error_with_a_current_librdkafka_on_linux() {
     run_under_valgrind("librdkafka-current-valgrind", &current_librdkafka_flags());
 }
 
-/// Returns the options that link a current librdkafka.
+/// Returns the linker flags for the shared librdkafka that `COPARTITION_LIBRDKAFKA` names.
 fn current_librdkafka_flags() -> [String; 2] {
     let library = std::env::var_os("COPARTITION_LIBRDKAFKA").map(PathBuf::from);
     let library = library.expect(
@@ -37,13 +42,13 @@ fn current_librdkafka_flags() -> [String; 2] {
     [library.display().to_string(), format!("-Wl,-rpath,{}", library.parent().unwrap().display())]
 }
 
-/// Linked statically and dynamically, and once more with the sanitizers.
-fn run_in_all_builds(name: &str, librdkafka: &[String]) {
+/// Runs the test program with static linkage, with shared linkage, and with sanitizers.
+fn run_in_all_builds(name: &str, librdkafka_flags: &[String]) {
     for linkage in Linkage::BOTH {
-        run(&mut Command::new(compile_test_program(name, linkage, librdkafka)));
+        run(&mut Command::new(compile_test_program(name, linkage, librdkafka_flags)));
     }
     let sanitize = ["-fsanitize=address,undefined".into(), "-fno-sanitize-recover=all".into()];
-    let options = [librdkafka, &sanitize].concat();
+    let options = [librdkafka_flags, &sanitize].concat();
     run(&mut Command::new(compile_test_program(
         &format!("{name}-sanitized"),
         Linkage::Static,
@@ -51,18 +56,18 @@ fn run_in_all_builds(name: &str, librdkafka: &[String]) {
     )));
 }
 
-fn run_under_valgrind(name: &str, librdkafka: &[String]) {
+fn run_under_valgrind(name: &str, librdkafka_flags: &[String]) {
     for linkage in Linkage::BOTH {
-        valgrind::check_memory(&compile_test_program(name, linkage, librdkafka));
+        valgrind::check_memory(&compile_test_program(name, linkage, librdkafka_flags));
     }
 }
 
-fn compile_test_program(name: &str, linkage: Linkage, more: &[String]) -> PathBuf {
+fn compile_test_program(name: &str, linkage: Linkage, extra_options: &[String]) -> PathBuf {
     let mut options = vec!["-std=c99", "-O1"];
     if cfg!(target_os = "linux") {
         // GNU's linker may drop a library that is named before the program that needs it.
         options.push("-Wl,--no-as-needed");
     }
-    options.extend(more.iter().map(String::as_str));
+    options.extend(extra_options.iter().map(String::as_str));
     compile("c/test_rdkafka.c", linkage, &options, &scratch_directory(name))
 }

@@ -1,4 +1,5 @@
-//! The ways to link the static library with the flags from pkg-config.
+//! Tests that the flags from pkg-config link the static library, both into a fully static program
+//! and into a dynamically linked one.
 
 use std::process::Command;
 
@@ -19,8 +20,9 @@ fn pkg_config_links_the_static_library_into_a_dynamic_program() {
     assert!(!dynamic_section.contains("libcopartition"), "{dynamic_section}");
 }
 
-/// Links the example without a warning, with options before and after those of pkg-config. Runs the
-/// program, and returns its dynamic section.
+/// Links the example `place_key.c` with linker warnings as errors, and runs it. `before` and
+/// `after` are options that surround the flags from pkg-config. Returns the program's ELF dynamic
+/// section.
 fn link_and_run(name: &str, before: &[&str], after: &[&str]) -> String {
     let mut pkg_config = require_tool("pkg-config", "pkg-config");
     pkg_config.args(["--static", "--cflags", "--libs", "copartition"]);

@@ -1,10 +1,12 @@
-//! Tests the installed C library like a program that uses it. Of the checkout, only `tests/c/`,
-//! `tests/place/` and `examples/c/` are used.
+//! Tests the installed C library the way its users do: by compiling and running C programs against
+//! an installation prefix. The programs are in `tests/c/`, `tests/place/` and `examples/c/`.
 //!
-//! `cargo xtask stage` installs it into `target/stage/c`; `COPARTITION_PREFIX` names another
-//! folder. A test that needs more than a C compiler has each tool in its name, so that
-//! `-- --ignored --skip valgrind` runs all that need no valgrind. Tests that need ELF files or
-//! GNU's linker have `linux` in their names.
+//! `cargo xtask stage` installs the library into `target/stage/c`. Set `COPARTITION_PREFIX` to test
+//! another directory.
+//!
+//! A test that needs more than a C compiler has the name of each tool in its own name, so `--
+//! --ignored --skip valgrind` runs all tests that do not need valgrind. Tests that need ELF files
+//! or the GNU linker have `linux` in their names.
 
 #![cfg(unix)]
 #![expect(clippy::unwrap_used, reason = "a test must stop if it cannot start its program")]
@@ -19,6 +21,7 @@ mod valgrind;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
+/// Whether a program links the static or the shared library.
 #[derive(Clone, Copy, Debug)]
 enum Linkage {
     Static,
@@ -29,64 +32,71 @@ impl Linkage {
     const BOTH: [Self; 2] = [Self::Static, Self::Shared];
 }
 
-/// A folder or file of the installed library.
-fn installed_path(inside: &str) -> PathBuf {
-    let named = std::env::var_os("COPARTITION_PREFIX").map(PathBuf::from);
-    let path = named.unwrap_or_else(|| repository_path("target/stage/c")).join(inside);
+/// Returns a path inside the installation prefix, and asserts that it exists.
+fn installed_path(relative_path: &str) -> PathBuf {
+    let configured_prefix = std::env::var_os("COPARTITION_PREFIX").map(PathBuf::from);
+    let path =
+        configured_prefix.unwrap_or_else(|| repository_path("target/stage/c")).join(relative_path);
     assert!(path.exists(), "no {}: `cargo xtask stage` installs it", path.display());
     path
 }
 
-fn repository_path(inside: &str) -> PathBuf {
-    let here = Path::new(env!("CARGO_MANIFEST_DIR"));
-    here.ancestors().nth(2).unwrap().join(inside)
+/// Returns a path inside the repository.
+fn repository_path(relative_path: &str) -> PathBuf {
+    let crate_directory = Path::new(env!("CARGO_MANIFEST_DIR"));
+    crate_directory.ancestors().nth(2).unwrap().join(relative_path)
 }
 
-/// A folder for the files of the test `name`.
+/// Creates and returns a directory for the temporary files of the test `name`.
 fn scratch_directory(name: &str) -> PathBuf {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("prefix").join(name);
-    std::fs::create_dir_all(&folder).unwrap();
-    folder
+    let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join("prefix").join(name);
+    std::fs::create_dir_all(&directory).unwrap();
+    directory
 }
 
-/// Compiles a C program of `tests/` into a scratch folder, without a warning.
+/// Compiles and links `source`, a path relative to `tests/`, with warnings as errors. Writes the
+/// executable to the directory `scratch` and returns its path.
 fn compile(source: &str, linkage: Linkage, options: &[&str], scratch: &Path) -> PathBuf {
     let program = scratch.join(format!("{linkage:?}"));
-    let mut compiler = match options.contains(&"c++") {
-        true => require_tool(&std::env::var("CXX").unwrap_or_else(|_| "c++".into()), "g++"),
-        false => require_tool(&std::env::var("CC").unwrap_or_else(|_| "cc".into()), "gcc"),
+    let mut compiler = if options.contains(&"c++") {
+        require_tool(&std::env::var("CXX").unwrap_or_else(|_| "c++".into()), "g++")
+    } else {
+        require_tool(&std::env::var("CC").unwrap_or_else(|_| "cc".into()), "gcc")
     };
     compiler.args(["-Wall", "-Wextra", "-Wpedantic", "-Werror", "-g"]).args(options);
     compiler.arg("-I").arg(installed_path("include")).arg(repository_path("tests").join(source));
     compiler.args(["-x", "none", "-pthread", "-o"]).arg(&program);
+
     let lib = installed_path("lib");
     match linkage {
         Linkage::Static => {
             let package = std::fs::read_to_string(lib.join("pkgconfig/copartition.pc")).unwrap();
-            let needed = package.lines().find_map(|line| line.strip_prefix("Libs.private: "));
-            compiler.arg(lib.join("libcopartition.a")).args(needed.unwrap().split(' '));
+            let link_flags = package.lines().find_map(|line| line.strip_prefix("Libs.private: "));
+            compiler.arg(lib.join("libcopartition.a")).args(link_flags.unwrap().split(' '));
         }
         Linkage::Shared => {
             compiler.arg("-L").arg(&lib).arg("-lcopartition");
             compiler.arg(format!("-Wl,-rpath,{}", lib.display()));
         }
     }
+
     run(&mut compiler);
     program
 }
 
-/// Finds a program, or fails with the name of its Debian package.
+/// Returns a command that runs `program`. If the program is not installed, fails with the name of
+/// its Debian package.
 fn require_tool(program: &str, package: &str) -> Command {
-    let asked = Command::new(program).arg("--version").stdin(Stdio::null()).output();
-    assert!(asked.is_ok(), "{program} is missing (Debian: {package})");
+    let version_check = Command::new(program).arg("--version").stdin(Stdio::null()).output();
+    assert!(version_check.is_ok(), "{program} is missing (Debian: {package})");
     Command::new(program)
 }
 
-/// Runs a program that has to succeed; returns what it printed.
+/// Runs a command, asserts that it succeeds, and returns its standard output.
 fn run(command: &mut Command) -> String {
     let output = command.output().unwrap();
-    let printed = String::from_utf8(output.stdout).unwrap();
-    let errors = String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.success(), "{}: {command:?}\n{printed}{errors}", output.status);
-    printed
+    let stdout = String::from_utf8(output.stdout).unwrap();
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.success(), "{}: {command:?}\n{stdout}{stderr}", output.status);
+    stdout
 }

@@ -1,3 +1,6 @@
+//! Tests that build systems find the installed library: make through pkg-config, and CMake through
+//! `find_package`.
+
 use std::path::Path;
 use std::process::Command;
 
@@ -6,21 +9,22 @@ use crate::{installed_path, repository_path, require_tool, run, scratch_director
 #[test]
 #[ignore = "needs the staged C library, make and pkg-config"]
 fn the_makefile_finds_the_library_by_pkg_config() {
-    let (packages, out) = (installed_path("lib/pkgconfig"), scratch_directory("make"));
+    let (pkg_config_path, out) = (installed_path("lib/pkgconfig"), scratch_directory("make"));
     run(make_command(&out).arg("all"));
-    let prints = |program: &str, arguments: &[&str], wanted: &str| {
+    let assert_prints = |program: &str, arguments: &[&str], expected: &str| {
         let mut command = Command::new(out.join(program));
         command.args(arguments);
-        assert_eq!(run(&mut command), wanted, "{program}");
+        assert_eq!(run(&mut command), expected, "{program}");
     };
-    prints("place_key", &["user-3", "6"], "5\n");
-    prints("place_key_static", &["user-3", "6"], "5\n");
+    assert_prints("place_key", &["user-3", "6"], "5\n");
+    assert_prints("place_key_static", &["user-3", "6"], "5\n");
     let size = std::fs::metadata(out.join("place_key_static")).unwrap().len();
     assert!(size < 1_500_000, "a static program has {size} bytes");
-    prints("place_column", &[], "2\n2\n5\n");
-    let mut asked = require_tool("pkg-config", "pkg-config");
-    asked.args(["--modversion", "copartition"]).env("PKG_CONFIG_PATH", &packages);
-    assert_eq!(run(&mut asked).trim_end(), env!("CARGO_PKG_VERSION"));
+    assert_prints("place_column", &[], "2\n2\n5\n");
+
+    let mut pkg_config = require_tool("pkg-config", "pkg-config");
+    pkg_config.args(["--modversion", "copartition"]).env("PKG_CONFIG_PATH", &pkg_config_path);
+    assert_eq!(run(&mut pkg_config).trim_end(), env!("CARGO_PKG_VERSION"));
 }
 
 #[test]
@@ -34,7 +38,7 @@ fn the_makefile_finds_librdkafka_by_pkg_config() {
 #[ignore = "needs the staged C library and CMake"]
 fn cmake_finds_the_package() {
     let out = scratch_directory("cmake");
-    // CMake caches what it found in another prefix.
+    // Start with an empty directory, because CMake may have cached the paths of another prefix.
     std::fs::remove_dir_all(&out).unwrap();
     run(require_tool("cmake", "cmake")
         .arg("-S")
@@ -49,7 +53,7 @@ fn cmake_finds_the_package() {
     }
 }
 
-/// Returns `make` for the examples, which writes the programs into `out`.
+/// Returns a `make` command for `examples/c` that writes its programs to `out`.
 fn make_command(out: &Path) -> Command {
     let mut make = require_tool("make", "make");
     make.args(["--no-print-directory", "--always-make", "-C"]).arg(repository_path("examples/c"));

@@ -1,3 +1,6 @@
+//! Runs the C test programs under valgrind, to detect invalid memory accesses, leaks and heap
+//! allocations.
+
 use std::path::Path;
 
 use crate::compiler::PROGRAMS;
@@ -7,13 +10,13 @@ use crate::{Linkage, compile, require_tool, run, scratch_directory};
 #[ignore = "needs the staged C library and valgrind"]
 fn programs_read_and_write_only_their_own_memory() {
     for program in PROGRAMS {
-        let folder = scratch_directory(&format!("{program}-valgrind"));
+        let directory = scratch_directory(&format!("{program}-valgrind"));
         for linkage in Linkage::BOTH {
             check_memory(&compile(
                 &format!("c/{program}.c"),
                 linkage,
                 &["-std=c99", "-O1"],
-                &folder,
+                &directory,
             ));
         }
     }
@@ -22,10 +25,10 @@ fn programs_read_and_write_only_their_own_memory() {
 #[test]
 #[ignore = "needs the staged C library and valgrind"]
 fn the_library_allocates_nothing() {
-    let folder = scratch_directory("test_allocations");
+    let directory = scratch_directory("test_allocations");
     for linkage in Linkage::BOTH {
-        let program = compile("c/test_allocations.c", linkage, &["-std=gnu99"], &folder);
-        let log = folder.join("valgrind.log");
+        let program = compile("c/test_allocations.c", linkage, &["-std=gnu99"], &directory);
+        let log = directory.join("valgrind.log");
         let log_file = format!("--log-file={}", log.display());
         run(require_tool("valgrind", "valgrind").arg(log_file).arg(program));
         let log = std::fs::read_to_string(log).unwrap();
