@@ -1,7 +1,9 @@
-//! Chooses partitions for the unassigned records of one topic.
+//! Exports that choose partitions for one topic's unassigned records, whose key does not determine
+//! the partition.
 //!
-//! The host keeps an assigner as bytes, and copies them in and out for each record. So a topic
-//! needs no instance of its own.
+//! The host (Java or Go) stores each topic's [`Assigner`] as opaque bytes, and copies them into and
+//! out of the module's memory for each record. A topic therefore needs no module instance of its
+//! own.
 
 use copartition::assign::{BuiltIn, UnassignedTopic};
 use copartition::{PartitionCount, Unassigned};
@@ -9,9 +11,14 @@ use copartition::{PartitionCount, Unassigned};
 use crate::memory::report_error;
 use crate::partitioner::drop_in_from_handle;
 
-/// It has no pointers: a `BuiltIn` only allocates for load statistics, and never gets any here.
+/// The state of one topic's assigner.
+///
+/// It can be copied between instances as bytes because it contains no pointers: a [`BuiltIn`]
+/// allocates only for load statistics, and is never given any here.
 enum Assigner {
+    /// The Java client's default, which switches partitions after a number of bytes.
     StickyByBytes(BuiltIn),
+    /// The round-robin or sticky mode that the user configured, and its state.
     Configured(Unassigned, UnassignedTopic),
 }
 
@@ -21,28 +28,34 @@ pub extern "C" fn assigner_size() -> usize {
     size_of::<Assigner>()
 }
 
-/// Writes a new assigner to `state`. Without a choice of its own for unassigned records, it is
-/// sticky for `batch_size` bytes, like Java's client. `draw` is a random number.
+/// Initializes an assigner at `state` for the partitioner `handle`. `draw` is a random number.
+///
+/// If the handle's mode is round robin or sticky, the assigner follows that mode. Otherwise it
+/// switches partitions after `batch_size` bytes, like the Java client.
 ///
 /// # Safety
 ///
-/// `state` points to [`assigner_size`] bytes.
+/// `state` must point to [`assigner_size`] writable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn start_assigner(state: *mut u8, handle: usize, batch_size: i32, draw: i32) {
     let assigner = match drop_in_from_handle(handle).unassigned() {
         Unassigned::Client | Unassigned::Error => Assigner::StickyByBytes(BuiltIn::new(batch_size)),
-        choice => Assigner::Configured(choice, UnassignedTopic::starting_at(choice, draw)),
+        mode => Assigner::Configured(mode, UnassignedTopic::starting_at(mode, draw)),
     };
-    // SAFETY: the caller guarantees the size.
+    // SAFETY: the host guarantees that `state` has `assigner_size()` writable bytes, and the write
+    // needs no alignment.
     unsafe { state.cast::<Assigner>().write_unaligned(assigner) };
 }
 
-/// Returns the index of the next record's partition among `candidates` partitions, and updates
-/// `state`. The record has `bytes` bytes, `now_ms` is from any clock, and `draws` is random.
+/// Chooses one of `candidates` partitions for the next record, and updates `state`. Returns the
+/// index of the chosen candidate, or -2 if `candidates` is not a valid partition count.
+///
+/// `bytes` is the size of the record, `now_ms` is the time on any clock, and `draws` contains 64
+/// random bits.
 ///
 /// # Safety
 ///
-/// `state` points to the bytes that [`start_assigner`] or this function has written.
+/// `state` must point to writable bytes that [`start_assigner`] or this function has written.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn assign(
     state: *mut u8,
@@ -51,29 +64,33 @@ pub unsafe extern "C" fn assign(
     now_ms: u64,
     mut draws: u64,
 ) -> i32 {
-    let n = match PartitionCount::try_from(candidates) {
-        Ok(n) => n,
+    let count = match PartitionCount::try_from(candidates) {
+        Ok(count) => count,
         Err(error) => return report_error(&error),
     };
-    // One record takes two draws at most.
+
+    // A record needs at most two random numbers, which are the two halves of `draws`.
     let mut draw = || {
         draws = draws.rotate_left(32);
         draws as i32
     };
-    // SAFETY: the caller guarantees that these bytes are an assigner.
+    // SAFETY: the host guarantees that this module wrote these bytes, so they are a valid
+    // `Assigner`.
     let mut assigner = unsafe { state.cast::<Assigner>().read_unaligned() };
     let index = match &mut assigner {
         Assigner::StickyByBytes(built_in) => {
-            let sticky = built_in.peek(n, &mut draw);
-            built_in.update(sticky, bytes, true, n, draw);
-            // There may be fewer candidates now than when it chose.
-            sticky.partition() % n.get()
+            let sticky = built_in.peek(count, &mut draw);
+            built_in.update(sticky, bytes, true, count, draw);
+            // The number of candidates may have shrunk since the sticky partition was chosen.
+            sticky.partition() % count.get()
         }
-        Assigner::Configured(choice, topic) => {
-            topic.partition(*choice, n, now_ms, draw).unwrap_or_default()
+        Assigner::Configured(mode, topic) => {
+            topic.partition(*mode, count, now_ms, draw).unwrap_or_default()
         }
     };
-    // SAFETY: the same bytes were just read.
+
+    // SAFETY: the host guarantees that `state` has `assigner_size()` writable bytes, and the write
+    // needs no alignment.
     unsafe { state.cast::<Assigner>().write_unaligned(assigner) };
     index.cast_signed()
 }

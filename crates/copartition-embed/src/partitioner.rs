@@ -1,4 +1,9 @@
-//! Finds a partitioner by its name, and places keys with it.
+//! Exports that look up a partitioner by name and compute partitions with it.
+//!
+//! A lookup returns a *handle*, which identifies a partitioner together with a mode for unassigned
+//! records. The handle is `index * HANDLES_PER_PARTITIONER + mode`, where `index` is a position in
+//! [`PARTITIONER_ROWS`] and `mode` a position in [`Unassigned::ALL`]. String results go to the
+//! reply buffer in `memory.rs`.
 
 use std::{ptr, slice};
 
@@ -9,48 +14,52 @@ use copartition::{
 
 use crate::memory::{report_error, set_reply};
 
+/// Each partitioner has one handle for each mode for unassigned records.
 const HANDLES_PER_PARTITIONER: usize = Unassigned::ALL.len();
 
-/// Puts the name of every partitioner into the reply, with line feeds between them.
+/// Writes the names of all partitioners to the reply buffer, separated by line feeds.
 #[unsafe(no_mangle)]
 pub extern "C" fn names() {
     set_reply(PARTITIONERS.iter().map(Partitioner::name).collect::<Vec<_>>().join("\n"));
 }
 
-/// Returns the handle for a partitioner and a choice for unassigned records, and puts the
-/// partitioner's own name into the reply. `text` is the name, and directly after it the choice.
+/// Looks up a partitioner and a mode for unassigned records. Returns their handle and writes the
+/// partitioner's canonical name to the reply buffer, or returns -2 for an error.
+///
+/// `text` contains the partitioner's name, directly followed by the name of the mode.
 ///
 /// # Safety
 ///
-/// `text` points to `name_length + choice_length` bytes.
+/// `text` must point to `name_length + mode_length` readable bytes.
 #[unsafe(no_mangle)]
-pub unsafe extern "C" fn named(text: *const u8, name_length: usize, choice_length: usize) -> i32 {
-    // SAFETY: the caller guarantees the length.
-    let text = unsafe { slice::from_raw_parts(text, name_length + choice_length) };
-    let (name, choice) = text.split_at(name_length);
-    match DropIn::named(&String::from_utf8_lossy(name), &String::from_utf8_lossy(choice)) {
+pub unsafe extern "C" fn named(text: *const u8, name_length: usize, mode_length: usize) -> i32 {
+    // SAFETY: the host guarantees that `text` points to this many readable bytes.
+    let text = unsafe { slice::from_raw_parts(text, name_length + mode_length) };
+    let (name, mode) = text.split_at(name_length);
+    match DropIn::named(&String::from_utf8_lossy(name), &String::from_utf8_lossy(mode)) {
         Ok(found) => {
             set_reply(found.partitioner().name().into());
-            let is_found = |handle: &usize| {
+            let is_match = |handle: &usize| {
                 let other = drop_in_from_handle(*handle);
                 ptr::eq(other.partitioner(), found.partitioner())
                     && other.unassigned() == found.unassigned()
             };
-            // Past the last handle `drop_in_from_handle` traps, so this cannot return a wrong one.
-            (0..).find(is_found).unwrap_or_default() as i32
+            // `drop_in_from_handle` traps after the last handle, so the default is never used.
+            (0..).find(is_match).unwrap_or_default() as i32
         }
         Err(error) => report_error(&error),
     }
 }
 
-/// Puts the note about a name into the reply, which is empty if there is none. Returns 0.
+/// Writes the [`VersionNote`] for a partitioner name to the reply buffer, or an empty string if
+/// there is none. Returns 0, or -2 for an error.
 ///
 /// # Safety
 ///
-/// `name` points to `length` bytes.
+/// `name` must point to `length` readable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn version_note(name: *const u8, length: usize) -> i32 {
-    // SAFETY: the caller guarantees the length.
+    // SAFETY: the host guarantees that `name` points to `length` readable bytes.
     let name = unsafe { slice::from_raw_parts(name, length) };
     match find_version_note(&String::from_utf8_lossy(name)) {
         Ok(note) => {
@@ -61,31 +70,37 @@ pub unsafe extern "C" fn version_note(name: *const u8, length: usize) -> i32 {
     }
 }
 
-/// Inlined, it would make its caller too long for HotSpot to compile.
+/// Resolves a name and returns its version note. If this were inlined, the caller would be too
+/// large for HotSpot to compile.
 #[inline(never)]
 fn find_version_note(name: &str) -> Result<Option<VersionNote>, Error> {
     Ok(copartition::resolve(name)?.version_note)
 }
 
-/// Puts what the partitioner hashes into the reply, then a line feed and the setting that chooses it.
-/// The setting is empty if the key is hashed.
+/// Writes two lines to the reply buffer: the input that the partitioner hashes, and the client
+/// setting that selects this input. The second line is empty if the key is hashed.
 #[unsafe(no_mangle)]
 pub extern "C" fn hashed_input(handle: usize) {
-    let by = drop_in_from_handle(handle).partitioner();
-    set_reply([by.hashed_input().name(), by.input_setting().unwrap_or_default()].join("\n"));
+    let partitioner = drop_in_from_handle(handle).partitioner();
+    set_reply(
+        [partitioner.hashed_input().name(), partitioner.input_setting().unwrap_or_default()]
+            .join("\n"),
+    );
 }
 
-/// Returns 1 if the host's own client chooses the partition of an unassigned record, else 0.
+/// Returns 1 if the handle leaves unassigned records to the host's own Kafka client, and 0
+/// otherwise.
 #[unsafe(no_mangle)]
 pub extern "C" fn leaves_to_client(handle: usize) -> i32 {
     (drop_in_from_handle(handle).unassigned() == Unassigned::Client).into()
 }
 
-/// Returns the partition of a key, or -1 if it is unassigned. A null `key` is no key.
+/// Returns the partition of a key, -1 if the record is unassigned, or -2 for an error. A null
+/// pointer is a null key.
 ///
 /// # Safety
 ///
-/// `key` is null or points to `length` bytes.
+/// `key` must be null or point to `length` readable bytes.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn place(
     handle: usize,
@@ -93,33 +108,41 @@ pub unsafe extern "C" fn place(
     length: usize,
     partitions: i64,
 ) -> i32 {
-    // The usual case needs no frame on the module's stack, whose pointer is slow to reach in Java.
-    // The rows for a part of the key are not in this table, which is right: their part may be empty.
+    // This fast path needs no frame on the module's stack, whose pointer is slow to access in Java.
+    // Partitioners that hash a part of the key are not in `PARTITIONERS`. They must take the slow
+    // path, because that part can be empty even if the key is not.
     if let Some(rule) =
         PARTITIONERS.get(handle / HANDLES_PER_PARTITIONER).and_then(Partitioner::rule)
-        && let Some(n) = u32::try_from(partitions).ok().and_then(PartitionCount::new)
+        && let Some(count) = u32::try_from(partitions).ok().and_then(PartitionCount::new)
         && length > 0
         && !key.is_null()
     {
-        // SAFETY: the caller guarantees the length.
-        return rule.partition(unsafe { slice::from_raw_parts(key, length) }, n).cast_signed();
+        // SAFETY: `key` is not null, so the host guarantees that it has `length` readable bytes.
+        return rule.partition(unsafe { slice::from_raw_parts(key, length) }, count).cast_signed();
     }
-    // SAFETY: the caller guarantees the length of a key that is not null.
-    let key = (!key.is_null()).then(|| unsafe { slice::from_raw_parts(key, length) });
+
+    let key = if key.is_null() {
+        None
+    } else {
+        // SAFETY: `key` is not null, so the host guarantees that it has `length` readable bytes.
+        Some(unsafe { slice::from_raw_parts(key, length) })
+    };
     place_slow_path(handle, key, partitions)
 }
 
+/// Implements [`place`] for every partitioner and key, and reports errors.
 #[inline(never)]
 fn place_slow_path(handle: usize, key: Option<&[u8]>, partitions: i64) -> i32 {
     match PartitionCount::try_from(partitions)
-        .and_then(|n| drop_in_from_handle(handle).partition(key, n))
+        .and_then(|count| drop_in_from_handle(handle).partition(key, count))
     {
         Ok(partition) => partition.map_or(UNASSIGNED, u32::cast_signed),
         Err(error) => report_error(&error),
     }
 }
 
-#[expect(clippy::indexing_slicing, reason = "a handle that `named` did not return is to trap")]
+/// Returns the partitioner and the mode that a handle identifies. Traps if the handle is invalid.
+#[expect(clippy::indexing_slicing, reason = "a handle that `named` did not return must trap")]
 pub(crate) fn drop_in_from_handle(handle: usize) -> DropIn {
     DropIn::new(
         &PARTITIONER_ROWS[handle / HANDLES_PER_PARTITIONER],
