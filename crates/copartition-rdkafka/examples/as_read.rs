@@ -1,9 +1,12 @@
-//! Sends records as they are read: `as_read BOOTSTRAP TOPIC PARTITIONER UNASSIGNED [THREADS] < records`.
+//! A producer for the broker test suite. It reads one JSON record per line from stdin, sends each
+//! as soon as it is read, and prints one JSON line with each result.
 //!
-//! The broker suite's program for this crate; `tests/README.md` has its protocol. With `-` for both
-//! names, rdkafka's own partitioner is used.
+//! Usage: `as_read BOOTSTRAP TOPIC PARTITIONER UNASSIGNED [THREADS] < records`
+//!
+//! With `-` for PARTITIONER and UNASSIGNED, it uses rdkafka's own partitioner. `tests/README.md`
+//! describes the protocol.
 
-#![expect(clippy::indexing_slicing, reason = "of JSON: an absent member is null")]
+#![expect(clippy::indexing_slicing, reason = "indexing JSON gives null for a missing field")]
 
 use std::error::Error;
 use std::io::Write;
@@ -24,7 +27,7 @@ use serde_json::{Value, json};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// Prints a line for each record that was delivered or failed.
+/// A producer context that prints a line for each record that was delivered or failed.
 struct DeliveryPrinter;
 
 impl ClientContext for DeliveryPrinter {}
@@ -38,7 +41,9 @@ impl ProducerContext for DeliveryPrinter {
                 let (partition, offset) = (record.partition(), record.offset());
                 print_report(record.payload(), json!({"partition": partition, "offset": offset}));
             }
-            Err((why, record)) => print_report(record.payload(), json!({"error": why.to_string()})),
+            Err((error, record)) => {
+                print_report(record.payload(), json!({"error": error.to_string()}))
+            }
         }
     }
 }
@@ -49,12 +54,13 @@ fn main() -> Result<(), Box<dyn Error>> {
         return Err("wanted BOOTSTRAP TOPIC PARTITIONER UNASSIGNED [THREADS]".into());
     };
     let threads = threads.first().map_or(Ok(1), |threads| threads.parse())?;
-    let give_up: u32 = env::var("GIVE_UP_MS").map_or(Ok(120_000), |ms| ms.parse())?;
+    let give_up_ms: u32 = env::var("GIVE_UP_MS").map_or(Ok(120_000), |ms| ms.parse())?;
+
     let mut config = ClientConfig::new();
     config
         .set("bootstrap.servers", bootstrap)
         .set("topic.metadata.refresh.interval.ms", "1000")
-        .set("topic.metadata.propagation.max.ms", (give_up / 4).to_string())
+        .set("topic.metadata.propagation.max.ms", (give_up_ms / 4).to_string())
         // Otherwise all records without a key within 10 ms go to one partition.
         .set("sticky.partitioning.linger.ms", "0")
         .set("reconnect.backoff.max.ms", "1000")
@@ -62,6 +68,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     if let Ok(id) = env::var("TRANSACTIONAL_ID") {
         config.set("transactional.id", id);
     }
+
     writeln!(std::io::stderr(), "started")?;
     if partitioner == "-" {
         let producer = ThreadedProducer::from_config_and_context(&config, DeliveryPrinter)?;
@@ -72,7 +79,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     send_all_lines(&producer, topic, threads)
 }
 
-/// Each thread sends the next line, until the end of stdin.
+/// Handles the lines of stdin on `threads` threads. At the end of the input, flushes the producer
+/// unless `NO_CLOSE` is set.
 fn send_all_lines<C, P>(
     producer: &ThreadedProducer<C, P>,
     topic: &str,
@@ -85,15 +93,16 @@ where
     if env::var_os("TRANSACTIONAL_ID").is_some() {
         producer.init_transactions(TIMEOUT)?;
     }
-    let next = || {
+
+    let read_line = || {
         let mut line = String::new();
-        let read = std::io::stdin().read_line(&mut line).ok()?;
-        (read > 0).then_some(line)
+        let bytes_read = std::io::stdin().read_line(&mut line).ok()?;
+        (bytes_read > 0).then_some(line)
     };
     thread::scope(|scope| {
         for _ in 0..threads {
             scope.spawn(|| {
-                while let Some(line) = next() {
+                while let Some(line) = read_line() {
                     handle_line(producer, topic, &line);
                 }
             });
@@ -105,7 +114,7 @@ where
     Ok(())
 }
 
-/// Sends the record of a line, or does what the line says.
+/// Sends the record in a line of input, or runs the transaction command in its `do` field.
 fn handle_line<C, P>(producer: &ThreadedProducer<C, P>, topic: &str, line: &str)
 where
     C: ProducerContext<P, DeliveryOpaque = ()>,
@@ -114,16 +123,20 @@ where
     let line: Value = serde_json::from_str(line).unwrap_or_default();
     let key = line["key"].as_str().map(decode_hex);
     let value = line["value"].as_str().unwrap_or_default();
-    if let Some(what) = line["do"].as_str() {
-        let done = match what {
+    if let Some(command) = line["do"].as_str() {
+        let result = match command {
             "begin" => producer.begin_transaction(),
             "commit" => producer.commit_transaction(TIMEOUT),
             "abort" => producer.abort_transaction(TIMEOUT),
             _ => Ok(()),
         };
-        let fate = done.map_or_else(|why| json!({"error": why.to_string()}), |()| json!({}));
-        return print_report(Some(value.as_bytes()), fate);
+        let report = match result {
+            Ok(()) => json!({}),
+            Err(error) => json!({"error": error.to_string()}),
+        };
+        return print_report(Some(value.as_bytes()), report);
     }
+
     let topic = line["topic"].as_str().unwrap_or(topic);
     let mut record = BaseRecord::<[u8], str>::to(topic).payload(value);
     record.key = key.as_deref();
@@ -131,18 +144,18 @@ where
     loop {
         match producer.send(record) {
             Ok(()) => return,
-            Err((KafkaError::MessageProduction(RDKafkaErrorCode::QueueFull), again)) => {
+            Err((KafkaError::MessageProduction(RDKafkaErrorCode::QueueFull), returned_record)) => {
                 thread::sleep(Duration::from_millis(10));
-                record = again;
+                record = returned_record;
             }
-            Err((why, _)) => {
-                return print_report(Some(value.as_bytes()), json!({"error": why.to_string()}));
+            Err((error, _)) => {
+                return print_report(Some(value.as_bytes()), json!({"error": error.to_string()}));
             }
         }
     }
 }
 
-/// Reads hex.
+/// Decodes a hex string, and skips invalid pairs of digits.
 fn decode_hex(hex: &str) -> Vec<u8> {
     hex.as_bytes()
         .chunks(2)
@@ -150,9 +163,11 @@ fn decode_hex(hex: &str) -> Vec<u8> {
         .collect()
 }
 
+/// Prints a result as a line of JSON. The record's value is added so that the test can identify the
+/// record.
 fn print_report(value: Option<&[u8]>, mut line: Value) {
     line["value"] = String::from_utf8_lossy(value.unwrap_or_default()).into();
     let mut stdout = std::io::stdout().lock();
-    // If the reader is gone, no more lines are needed.
+    // A write error means that the test has stopped reading, so it is ignored.
     let _ = writeln!(stdout, "{line}").and_then(|()| stdout.flush());
 }

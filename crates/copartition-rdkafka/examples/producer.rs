@@ -1,4 +1,6 @@
-//! Sends a few records to the same partitions as Java: `producer BOOTSTRAP TOPIC`.
+//! Sends a few records to the partitions that the Java client would choose.
+//!
+//! Usage: `producer BOOTSTRAP TOPIC`
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
@@ -7,7 +9,7 @@ use rdkafka::message::Message;
 use rdkafka::producer::{BaseRecord, DeliveryResult, Producer, ProducerContext};
 use rdkafka::{ClientConfig, ClientContext};
 
-/// Prints each delivery report, and counts those that failed.
+/// A producer context that prints each delivery report and counts the failures.
 #[derive(Default)]
 struct Reports {
     failed: AtomicUsize,
@@ -18,12 +20,12 @@ impl ClientContext for Reports {}
 impl ProducerContext for Reports {
     type DeliveryOpaque = ();
 
-    #[expect(clippy::print_stdout, reason = "what the example is for")]
+    #[expect(clippy::print_stdout, reason = "the example prints its results")]
     fn delivery(&self, result: &DeliveryResult<'_>, (): ()) {
         let record = match result {
             Ok(record) => record,
-            Err((why, record)) => {
-                eprintln!("{why}");
+            Err((error, record)) => {
+                eprintln!("{error}");
                 self.failed.fetch_add(1, Ordering::Relaxed);
                 record
             }
@@ -49,10 +51,12 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
 
     for number in 1..=6 {
         let key = format!("user-{number}");
-        producer.send(BaseRecord::to(&topic).key(&key).payload("hello")).map_err(|(why, _)| why)?;
+        producer
+            .send(BaseRecord::to(&topic).key(&key).payload("hello"))
+            .map_err(|(error, _)| error)?;
     }
-    producer.send(BaseRecord::<str, _>::to(&topic).payload("hello")).map_err(|(why, _)| why)?;
-    producer.send(BaseRecord::to(&topic).key("").payload("hello")).map_err(|(why, _)| why)?;
+    producer.send(BaseRecord::<str, _>::to(&topic).payload("hello")).map_err(|(error, _)| error)?;
+    producer.send(BaseRecord::to(&topic).key("").payload("hello")).map_err(|(error, _)| error)?;
 
     producer.flush(Duration::from_secs(30))?;
     match producer.context().inner().failed.load(Ordering::Relaxed) {

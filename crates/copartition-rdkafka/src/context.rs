@@ -1,3 +1,5 @@
+//! The producer context through which the `rdkafka` crate gets the [`Partitioner`].
+
 use std::error::Error;
 
 use rdkafka::client::{ClientContext, OAuthToken};
@@ -8,10 +10,10 @@ use rdkafka::statistics::Statistics;
 
 use crate::Partitioner;
 
-/// A producer's context with a partitioner added to it.
+/// Wraps a producer context and adds a [`Partitioner`] to it.
 ///
-/// The inner context handles everything else: delivery reports, logs, statistics, errors and
-/// tokens.
+/// All other callbacks are forwarded to the inner context: delivery reports, logs, statistics,
+/// errors and OAuth tokens.
 #[derive(Debug)]
 pub struct Context<C = DefaultProducerContext> {
     inner: C,
@@ -19,15 +21,15 @@ pub struct Context<C = DefaultProducerContext> {
 }
 
 impl<C> Context<C> {
-    /// Adds a partitioner to a context.
+    /// Wraps `inner` and adds `partitioner`.
     ///
-    /// A producer with this context needs the settings that [`base_producer`](crate::base_producer)
-    /// adds.
+    /// A producer with this context needs the configuration properties that
+    /// [`base_producer`](crate::base_producer) adds.
     pub const fn new(inner: C, partitioner: Partitioner) -> Self {
         Self { inner, partitioner }
     }
 
-    /// Returns the context that the partitioner was added to.
+    /// Returns the wrapped context.
     pub const fn inner(&self) -> &C {
         &self.inner
     }

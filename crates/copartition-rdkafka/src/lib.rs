@@ -1,7 +1,8 @@
 //! Any Kafka client's partitioner for producers of the [`rdkafka`] crate.
 //!
-//! The producers of this crate match Java, Sarama, kafkajs or any other client that [`copartition`]
-//! supports, so that programs in many languages agree.
+//! A producer created by this crate chooses the same partitions as the Java client, Sarama, kafkajs
+//! or any other client that [`copartition`] supports. Programs in different languages then send
+//! equal keys to the same partition.
 //!
 //! ```no_run
 //! use copartition_rdkafka::Partitioner;
@@ -14,15 +15,16 @@
 //! let producer = copartition_rdkafka::threaded_producer(&config, DefaultProducerContext, java)?;
 //!
 //! let record = BaseRecord::to("orders").key("user-3").payload("...");
-//! producer.send(record).map_err(|(why, _)| why)?;
+//! producer.send(record).map_err(|(error, _)| error)?;
 //! producer.flush(std::time::Duration::from_secs(10))?;
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! `FutureProducer` has no constructor with a partitioner: set the partition of each `FutureRecord`
-//! to the result of [`copartition::Partitioner`].
+//! `FutureProducer` does not accept a partitioner. Instead, compute the partition of each
+//! `FutureRecord` with [`copartition::Partitioner`] and set it on the record.
 //!
-//! `rdkafka` is used without its default features: choose them in your own dependency on it.
+//! This crate disables the default features of `rdkafka`. Enable the features that you need in your
+//! own dependency on `rdkafka`.
 
 #![forbid(unsafe_code)]
 

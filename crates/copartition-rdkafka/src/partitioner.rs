@@ -1,3 +1,5 @@
+//! Implements the `rdkafka` crate's `Partitioner` trait with the partitioners of [`copartition`].
+
 use std::collections::hash_map::RandomState;
 use std::hash::BuildHasher;
 use std::sync::{Mutex, PoisonError};
@@ -8,13 +10,19 @@ use copartition::{DropIn, Error, librdkafka};
 
 /// Any client's partitioner, for a producer of the `rdkafka` crate.
 ///
-/// [`Unassigned`](copartition::Unassigned) is where unassigned records go: `client` is librdkafka's own way, a random
-/// partition that has a leader; `round_robin` and `sticky` work separately for each topic. A key
-/// that the partitioner refuses, or an unassigned record with `error`, fails with
-/// [`UnknownPartition`](rdkafka::types::RDKafkaErrorCode::UnknownPartition): from `send`, or in the
-/// delivery report if the topic was not known yet.
+/// A record is *unassigned* if its key does not determine the partition. An
+/// [`Unassigned`](copartition::Unassigned) mode selects what happens to such records:
 ///
-/// Any number of threads may use it; keyed records need no lock.
+/// - `client` chooses a random partition that has a leader, as librdkafka does.
+/// - `round_robin` and `sticky` keep a separate state for each topic.
+/// - `error` fails the record.
+///
+/// A record also fails if the partitioner rejects its key. In both cases the error is
+/// [`UnknownPartition`](rdkafka::types::RDKafkaErrorCode::UnknownPartition). It is returned by
+/// `send`, or in the delivery report if the producer did not have the topic's metadata yet.
+///
+/// Any number of threads may share a partitioner. It takes no lock for a record whose key
+/// determines the partition.
 ///
 /// ```
 /// use copartition_rdkafka::Partitioner;
@@ -30,15 +38,16 @@ use copartition::{DropIn, Error, librdkafka};
 #[derive(Debug)]
 pub struct Partitioner {
     drop_in: DropIn,
+    /// The round-robin or sticky state of each topic.
     topic_states: Mutex<UnassignedTopics>,
 }
 
 impl Partitioner {
-    /// Makes one from a partitioner's name and a choice for unassigned records.
+    /// Creates a partitioner from its name and the name of a mode for unassigned records.
     ///
     /// # Errors
     ///
-    /// `unknown_partitioner` and `unknown_unassigned`.
+    /// Fails with `unknown_partitioner` or `unknown_unassigned` if either name is unknown.
     ///
     /// ```
     /// use copartition_rdkafka::Partitioner;
@@ -50,7 +59,8 @@ impl Partitioner {
         DropIn::named(partitioner, unassigned).map(Self::from)
     }
 
-    /// Returns whether it places records without a key. Otherwise librdkafka does.
+    /// Returns whether this partitioner must be called for records without a key. If not, they can
+    /// be left to librdkafka.
     pub(crate) fn places_null_keys(&self) -> bool {
         !self.drop_in.leaves_null_key()
     }
@@ -79,6 +89,7 @@ impl rdkafka::producer::Partitioner for Partitioner {
     }
 }
 
+/// The topic of one `partition` call, which the core queries to place an unassigned record.
 struct CallbackTopic<'a, F> {
     name: &'a str,
     is_partition_available: F,
@@ -91,7 +102,7 @@ impl<F: Fn(i32) -> bool> librdkafka::Topic for CallbackTopic<'_, F> {
     }
 
     fn draw(&self) -> i32 {
-        // Each `RandomState` has new keys.
+        // Each `RandomState` has different hash keys, so this gives a new random number.
         RandomState::new().hash_one(()) as i32
     }
 
@@ -101,7 +112,8 @@ impl<F: Fn(i32) -> bool> librdkafka::Topic for CallbackTopic<'_, F> {
     }
 
     fn update(&self, advance: impl Fn(&mut UnassignedTopic) -> Option<u32>) -> Option<u32> {
-        let mut all = self.topic_states.lock().unwrap_or_else(PoisonError::into_inner);
-        advance(all.topic(self.name, || self.draw())?)
+        let mut topic_states = self.topic_states.lock().unwrap_or_else(PoisonError::into_inner);
+        let state = topic_states.topic(self.name, || self.draw())?;
+        advance(state)
     }
 }

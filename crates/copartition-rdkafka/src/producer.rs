@@ -1,3 +1,5 @@
+//! Constructors for `rdkafka` producers that use a [`Partitioner`].
+
 use rdkafka::ClientConfig;
 use rdkafka::config::FromClientConfigAndContext;
 use rdkafka::error::{KafkaError, KafkaResult};
@@ -5,20 +7,21 @@ use rdkafka::producer::{BaseProducer, ProducerContext, ThreadedProducer};
 
 use crate::{Context, Partitioner};
 
-/// Makes a producer that its caller polls, and that uses `partitioner`.
+/// Creates a [`BaseProducer`], which the caller must poll, that uses `partitioner`.
 ///
-/// `context` is the caller's own;
-/// [`DefaultProducerContext`](rdkafka::producer::DefaultProducerContext) does nothing. Two settings
-/// are added to those of `config`:
+/// `context` receives the producer's callbacks. If you need none, pass
+/// [`DefaultProducerContext`](rdkafka::producer::DefaultProducerContext). The producer's
+/// configuration is `config` with two additions:
 ///
 /// - `compression.level` is set to its default, -1, unless it is set already. With a custom
-///   partitioner, the rdkafka crate 0.39 needs any topic property; otherwise the program crashes.
-/// - `sticky.partitioning.linger.ms` is set to 0 if `partitioner` places records without a key:
-///   librdkafka only calls it for them with this value.
+///   partitioner, the rdkafka crate 0.39 crashes unless at least one topic property is set.
+/// - `sticky.partitioning.linger.ms` is set to 0 if `partitioner` must handle records without a
+///   key. With any other value, librdkafka does not call the partitioner for such records.
 ///
 /// # Errors
 ///
-/// Those of the rdkafka crate, and `ClientCreation` when `config` has a `partitioner` of its own.
+/// Returns `ClientCreation` if `config` sets the `partitioner` property, and any error that the
+/// rdkafka crate reports when it creates the producer.
 ///
 /// ```
 /// use copartition_rdkafka::{Partitioner, base_producer};
@@ -46,13 +49,13 @@ pub fn base_producer<C: ProducerContext>(
     BaseProducer::from_config_and_context(&config, Context::new(context, partitioner))
 }
 
-/// Makes a producer that has its own thread for polling, and that uses `partitioner`.
+/// Creates a [`ThreadedProducer`], which polls on its own thread, that uses `partitioner`.
 ///
-/// Otherwise it is the same as [`base_producer`].
+/// The arguments and the added configuration properties are those of [`base_producer`].
 ///
 /// # Errors
 ///
-/// As [`base_producer`].
+/// Fails in the same cases as [`base_producer`].
 pub fn threaded_producer<C: ProducerContext + 'static>(
     config: &ClientConfig,
     context: C,
@@ -62,6 +65,7 @@ pub fn threaded_producer<C: ProducerContext + 'static>(
     ThreadedProducer::from_config_and_context(&config, Context::new(context, partitioner))
 }
 
+/// Returns a copy of `config` with the properties that [`base_producer`] describes.
 fn prepare_config(config: &ClientConfig, partitioner: &Partitioner) -> KafkaResult<ClientConfig> {
     if let Some(other) = config.get("partitioner") {
         return Err(KafkaError::ClientCreation(format!(
@@ -69,9 +73,12 @@ fn prepare_config(config: &ClientConfig, partitioner: &Partitioner) -> KafkaResu
              such as \"librdkafka:{other}\""
         )));
     }
+
     let mut config = config.clone();
-    // librdkafka accepts a topic property under both names, and the crate sets them in any order.
-    if ["compression.level", "topic.compression.level"].iter().all(|it| config.get(it).is_none()) {
+    // librdkafka accepts a topic property under both names, and the rdkafka crate applies the
+    // properties in arbitrary order. So the default could override the user's value.
+    let level_names = ["compression.level", "topic.compression.level"];
+    if level_names.iter().all(|name| config.get(name).is_none()) {
         config.set("compression.level", "-1");
     }
     if partitioner.places_null_keys() {
@@ -85,7 +92,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_users_compression_level_is_the_only_one_under_either_name() {
+    fn no_default_compression_level_is_added_if_it_is_set_under_either_name() {
         for name in ["compression.level", "topic.compression.level"] {
             let java = Partitioner::named("java", "client").expect("a known name");
             let mut config = ClientConfig::new();

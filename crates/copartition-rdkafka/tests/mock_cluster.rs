@@ -1,6 +1,9 @@
-//! Producers of the rdkafka crate, which send to librdkafka's own mock cluster.
+//! End-to-end tests in which producers from this crate send records to librdkafka's mock cluster.
+//!
+//! Each record has a number as its delivery opaque, so that a test can look up its partition or
+//! error in the delivery reports.
 
-#![expect(clippy::unwrap_used, reason = "what goes wrong here fails the test")]
+#![expect(clippy::unwrap_used, reason = "a failure in a helper should fail the test")]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::future::{self, Ready};
@@ -26,10 +29,11 @@ use rdkafka::util::AsyncRuntime;
 use rdkafka::{ClientConfig, ClientContext};
 use serde_json::Value;
 
-const NO_PARTITION: KafkaError = KafkaError::MessageProduction(RDKafkaErrorCode::UnknownPartition);
+const UNKNOWN_PARTITION: KafkaError =
+    KafkaError::MessageProduction(RDKafkaErrorCode::UnknownPartition);
 
 #[test]
-fn keys_lie_where_the_partitioners_own_client_puts_them() {
+fn keys_are_delivered_to_the_partitions_that_the_real_clients_choose() {
     let cluster = Cluster::start();
     let mut cases = 0;
     for (file, name) in [
@@ -45,14 +49,17 @@ fn keys_lie_where_the_partitioners_own_client_puts_them() {
         for (number, (key, _)) in rows.iter().enumerate() {
             let mut record = BaseRecord::with_opaque_to(topic, number).payload("");
             record.key = key.as_deref();
-            producer.send(record).map_err(|(why, _)| why).unwrap();
+            producer.send(record).map_err(|(error, _)| error).unwrap();
         }
-        let placed = flush_and_get_results(&producer);
-        assert_eq!(placed.len(), rows.len(), "{name}");
-        for (number, (key, wanted)) in rows.into_iter().enumerate() {
-            match (placed.get(&number), wanted) {
+        let delivered = flush_and_get_results(&producer);
+        assert_eq!(delivered.len(), rows.len(), "{name}");
+        for (number, (key, expected)) in rows.into_iter().enumerate() {
+            match (delivered.get(&number), expected) {
+                // An unassigned record may go to any partition.
                 (Some(Ok(0..12)), None) => {}
-                (placed, wanted) => assert_eq!(placed, wanted.map(Ok).as_ref(), "{name} {key:?}"),
+                (delivered, expected) => {
+                    assert_eq!(delivered, expected.map(Ok).as_ref(), "{name} {key:?}")
+                }
             }
             cases += 1;
         }
@@ -64,29 +71,31 @@ fn keys_lie_where_the_partitioners_own_client_puts_them() {
 fn refused_records_fail_at_once_or_in_their_delivery_report() {
     let cluster = Cluster::start();
     for (name, unassigned) in [("java", "error"), ("pykafka:hashing", "client")] {
-        // Otherwise the topic's metadata could arrive during the first `send`, which then fails at once.
+        // While the broker is down, the producer gets no metadata. The first record is therefore
+        // queued, and fails only in its delivery report.
         cluster.mock.broker_down(1).unwrap();
         let producer = cluster.create_producer(Partitioner::named(name, unassigned).unwrap());
         let topic = &cluster.create_topic(6);
-        let no_key = |number| BaseRecord::<[u8], str, _>::with_opaque_to(topic, number).payload("");
-        producer.send(no_key(0)).map_err(|(why, _)| why).unwrap();
+        let keyless_record =
+            |number| BaseRecord::<[u8], str, _>::with_opaque_to(topic, number).payload("");
+        producer.send(keyless_record(0)).map_err(|(error, _)| error).unwrap();
         cluster.mock.broker_up(1).unwrap();
         assert_eq!(
             flush_and_get_results(&producer),
-            BTreeMap::from([(0, Err(NO_PARTITION))]),
+            BTreeMap::from([(0, Err(UNKNOWN_PARTITION))]),
             "{name}"
         );
-        let late = producer.send(no_key(1)).map_err(|(why, _)| why);
-        assert_eq!(late, Err(NO_PARTITION), "{name}");
+        let second_send = producer.send(keyless_record(1)).map_err(|(error, _)| error);
+        assert_eq!(second_send, Err(UNKNOWN_PARTITION), "{name}");
         assert_eq!(flush_and_get_results(&producer).len(), 1, "{name}");
     }
 }
 
 #[test]
-fn unassigned_records_follow_the_choice() {
+fn unassigned_records_are_spread_according_to_the_mode() {
     let cluster = Cluster::start();
     let mut cases = 0;
-    for (name, unassigned, key, used) in [
+    for (name, unassigned, key, partitions_used) in [
         ("java", "round_robin", None, 6..=6),
         ("java:round_robin", "round_robin", Some("user-3"), 6..=6),
         ("librdkafka:consistent_random", "round_robin", Some(""), 6..=6),
@@ -103,14 +112,14 @@ fn unassigned_records_follow_the_choice() {
         for number in 0..600 {
             let mut record = BaseRecord::with_opaque_to(topic, number).payload("");
             record.key = key;
-            producer.send(record).map_err(|(why, _)| why).unwrap();
+            producer.send(record).map_err(|(error, _)| error).unwrap();
         }
         let mut counts = BTreeMap::<_, usize>::new();
-        for placed in flush_and_get_results(&producer).into_values() {
-            *counts.entry(placed.unwrap()).or_default() += 1;
+        for delivered in flush_and_get_results(&producer).into_values() {
+            *counts.entry(delivered.unwrap()).or_default() += 1;
         }
         assert_eq!(counts.values().sum::<usize>(), 600);
-        assert!(used.contains(&counts.len()), "{name} {unassigned} {counts:?}");
+        assert!(partitions_used.contains(&counts.len()), "{name} {unassigned} {counts:?}");
         if unassigned == "round_robin" {
             assert!(counts.values().all(|count| *count == 100), "{name} {counts:?}");
         }
@@ -120,27 +129,29 @@ fn unassigned_records_follow_the_choice() {
 }
 
 #[test]
-fn records_that_waited_for_their_topic_are_spread_too() {
+fn round_robin_spreads_records_that_are_sent_while_no_partition_has_a_leader() {
     let cluster = Cluster::start();
     let producer = cluster.create_producer(Partitioner::named("java", "round_robin").unwrap());
     let topic = &cluster.create_topic(6);
     let set_leaders = |broker| {
-        (0..6)
-            .for_each(|partition| cluster.mock.partition_leader(topic, partition, broker).unwrap());
+        for partition in 0..6 {
+            cluster.mock.partition_leader(topic, partition, broker).unwrap();
+        }
         producer.client().fetch_metadata(Some(topic), Duration::from_secs(20)).unwrap();
     };
-    // With leaders, chance would decide how many of them librdkafka knows at the first record.
+
+    // With leaders, timing would decide how many of them librdkafka knows at the first record.
     set_leaders(None);
     for number in 0..600 {
         let record = BaseRecord::<[u8], str, _>::with_opaque_to(topic, number).payload("");
-        producer.send(record).map_err(|(why, _)| why).unwrap();
+        producer.send(record).map_err(|(error, _)| error).unwrap();
     }
     // The records are placed when this metadata arrives, at the latest.
     set_leaders(None);
     set_leaders(Some(1));
-    let used =
+    let partitions_used =
         BTreeSet::from_iter(flush_and_get_results(&producer).into_values().map(Result::unwrap));
-    assert_eq!(used, BTreeSet::from_iter(0..6));
+    assert_eq!(partitions_used, BTreeSet::from_iter(0..6));
 }
 
 #[test]
@@ -151,10 +162,10 @@ fn an_explicit_partition_is_kept() {
     for number in 0..6 {
         let record = BaseRecord::with_opaque_to(topic, number).key("user-3").payload("");
         let record = record.partition(i32::try_from(number).unwrap());
-        producer.send(record).map_err(|(why, _)| why).unwrap();
+        producer.send(record).map_err(|(error, _)| error).unwrap();
     }
-    let wanted = BTreeMap::from_iter((0..6).zip((0..6).map(Ok)));
-    assert_eq!(flush_and_get_results(&producer), wanted);
+    let expected = BTreeMap::from_iter((0..6).zip((0..6).map(Ok)));
+    assert_eq!(flush_and_get_results(&producer), expected);
 }
 
 #[test]
@@ -174,20 +185,25 @@ fn a_future_producer_sends_to_computed_partitions() -> Result<(), Box<dyn std::e
         let mut record = FutureRecord::to(topic).payload("hello");
         record.key = key;
         record.partition = java.partition(key, n)?.map(u32::cast_signed);
-        deliveries.push(producer.send_result(record).map_err(|(why, _)| why)?);
+        deliveries.push(producer.send_result(record).map_err(|(error, _)| error)?);
     }
     producer.flush(Duration::from_secs(20))?;
 
-    assert!([None, Some(Vec::new())].iter().all(|key| rows.iter().any(|row| row.0 == *key)));
-    for ((key, wanted), delivery) in rows.into_iter().zip(deliveries) {
-        let partition = block_on(delivery)?.map_err(|(why, _)| why)?.partition;
-        assert!(wanted.map_or((0..12).contains(&partition), |it| it == partition), "{key:?}");
+    // The vectors must include a null key and an empty key.
+    assert!(rows.iter().any(|(key, _)| key.is_none()));
+    assert!(rows.iter().any(|(key, _)| key.as_ref().is_some_and(Vec::is_empty)));
+    for ((key, expected), delivery) in rows.into_iter().zip(deliveries) {
+        let partition = block_on(delivery)?.map_err(|(error, _)| error)?.partition;
+        assert!(
+            expected.map_or((0..12).contains(&partition), |expected| expected == partition),
+            "{key:?}"
+        );
     }
     Ok(())
 }
 
 #[test]
-fn many_threads_share_a_producer() {
+fn round_robin_stays_even_when_threads_share_a_producer() {
     let cluster = Cluster::start();
     let producer = cluster.create_producer(Partitioner::named("java", "round_robin").unwrap());
     let topic = &cluster.create_topic(6);
@@ -200,44 +216,48 @@ fn many_threads_share_a_producer() {
                     let number = 300 * thread + number;
                     let mut record = BaseRecord::with_opaque_to(topic, number).payload("");
                     record.key = (number % 2 == 1).then_some("user-3");
-                    producer.send(record).map_err(|(why, _)| why).unwrap();
+                    producer.send(record).map_err(|(error, _)| error).unwrap();
                 }
             });
         }
     });
     let mut unassigned = BTreeMap::<_, usize>::new();
-    for (number, placed) in flush_and_get_results(&producer) {
-        match number % 2 {
-            1 => assert_eq!(placed, Ok(5)),
-            _ => *unassigned.entry(placed.unwrap()).or_default() += 1,
+    for (number, delivered) in flush_and_get_results(&producer) {
+        if number % 2 == 1 {
+            assert_eq!(delivered, Ok(5));
+        } else {
+            *unassigned.entry(delivered.unwrap()).or_default() += 1;
         }
     }
     assert_eq!(unassigned, BTreeMap::from_iter((0..6).map(|partition| (partition, 200))));
 }
 
 #[test]
-fn no_setting_of_topics_is_needed_and_those_of_the_user_stay() {
+fn the_partitioner_works_with_or_without_topic_properties_and_keeps_them() {
     let cluster = Cluster::start();
     let topic = &cluster.create_topic(6);
     // The other spelling of `partitioner` must not replace the callback.
-    let spelling = ("topic.partitioner", "fnv1a");
-    let settings = [("client.id", "x"), ("compression.level", "3"), ("acks", "1"), spelling];
+    let prefixed_partitioner = ("topic.partitioner", "fnv1a");
+    let settings =
+        [("client.id", "x"), ("compression.level", "3"), ("acks", "1"), prefixed_partitioner];
     for (setting, value) in settings {
         let java = Partitioner::named("java", "client").unwrap();
         let mut config = cluster.config();
         config.set(setting, value);
         let producer = base_producer(&config, DeliveryRecorder::default(), java).unwrap();
         let record = BaseRecord::with_opaque_to(topic, 0).key("user-3").payload("");
-        producer.send(record).map_err(|(why, _)| why).unwrap();
+        producer.send(record).map_err(|(error, _)| error).unwrap();
         producer.flush(Duration::from_secs(20)).unwrap();
-        let fates = producer.context().inner().0.lock().unwrap().clone();
-        assert_eq!(fates, BTreeMap::from([(0, Ok(5))]), "{setting}");
+        let results = producer.context().inner().0.lock().unwrap().clone();
+        assert_eq!(results, BTreeMap::from([(0, Ok(5))]), "{setting}");
     }
+
+    // These two properties conflict, which shows that the user's `acks` reaches librdkafka.
     let java = Partitioner::named("java", "client").unwrap();
     let mut config = cluster.config();
     config.set("acks", "1").set("enable.idempotence", "true");
-    let refused = threaded_producer(&config, DefaultProducerContext, java).err();
-    assert!(refused.unwrap().to_string().contains("acks"), "the user's own mistake is reported");
+    let error = threaded_producer(&config, DefaultProducerContext, java).err();
+    assert!(error.unwrap().to_string().contains("acks"), "the user's own mistake is reported");
 }
 
 /// `FutureProducer` needs a runtime, but `send_result` does not use it.
@@ -267,9 +287,10 @@ fn block_on<F: Future>(future: F) -> F::Output {
     }
 }
 
-/// The result for each record, by its number.
+/// The partition or the error of each record, by the record's number.
 type DeliveryResults = BTreeMap<usize, Result<i32, KafkaError>>;
 
+/// A producer context that stores the delivery reports.
 #[derive(Default)]
 struct DeliveryRecorder(Mutex<DeliveryResults>);
 
@@ -279,23 +300,24 @@ impl ProducerContext for DeliveryRecorder {
     type DeliveryOpaque = usize;
 
     fn delivery(&self, result: &DeliveryResult<'_>, number: usize) {
-        let fate = match result {
+        let outcome = match result {
             Ok(record) => Ok(record.partition()),
-            Err((why, _)) => Err(why.clone()),
+            Err((error, _)) => Err(error.clone()),
         };
-        let before = self.0.lock().unwrap().insert(number, fate);
-        assert_eq!(before, None, "one report per record");
+        let previous = self.0.lock().unwrap().insert(number, outcome);
+        assert_eq!(previous, None, "one report per record");
     }
 }
 
 type RecordingProducer = ThreadedProducer<Context<DeliveryRecorder>, Partitioner>;
 
+/// Waits until all records are delivered or have failed, and returns their results.
 fn flush_and_get_results(producer: &RecordingProducer) -> DeliveryResults {
     producer.flush(Duration::from_secs(20)).unwrap();
     producer.context().inner().0.lock().unwrap().clone()
 }
 
-/// A mock cluster. Each of its topics has a different name.
+/// A mock cluster with one broker.
 struct Cluster {
     mock: MockCluster<'static, DefaultProducerContext>,
     topic_count: AtomicUsize,
@@ -306,6 +328,7 @@ impl Cluster {
         Self { mock: MockCluster::new(1).unwrap(), topic_count: AtomicUsize::new(0) }
     }
 
+    /// Creates a topic with a unique name, and returns the name.
     fn create_topic(&self, partitions: i32) -> String {
         let topic = format!("topic-{}", self.topic_count.fetch_add(1, Ordering::Relaxed));
         self.mock.create_topic(&topic, partitions, 1).unwrap();
@@ -318,11 +341,12 @@ impl Cluster {
         config
     }
 
-    /// Waits until the producer has the topic's metadata with all leaders.
+    /// Waits until the producer knows the leaders of a six-partition topic, by sending a record to
+    /// each partition. Discards the delivery reports of these records.
     fn wait_for_leaders(&self, producer: &RecordingProducer, topic: &str) {
         for partition in 0..6 {
             let record = BaseRecord::<[u8], str, _>::with_opaque_to(topic, 0).payload("");
-            producer.send(record.partition(partition)).map_err(|(why, _)| why).unwrap();
+            producer.send(record.partition(partition)).map_err(|(error, _)| error).unwrap();
             producer.flush(Duration::from_secs(20)).unwrap();
             producer.context().inner().0.lock().unwrap().clear();
         }
@@ -333,17 +357,25 @@ impl Cluster {
     }
 }
 
-/// What the real client answered for each key over `n` partitions.
-fn read_vectors(file: &str, name: &str, n: u64) -> Vec<(Option<Vec<u8>>, Option<i32>)> {
-    let path = format!("{}/../../tests/vectors/{file}.json", env!("CARGO_MANIFEST_DIR"));
+/// Reads `tests/vectors/{file_name}.json`. Returns each key together with the partition that the
+/// real client chose for it, or with `None` if the key does not determine one.
+fn read_vectors(
+    file_name: &str,
+    partitioner: &str,
+    partition_count: u64,
+) -> Vec<(Option<Vec<u8>>, Option<i32>)> {
+    let path = format!("{}/../../tests/vectors/{file_name}.json", env!("CARGO_MANIFEST_DIR"));
     let file: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
+
+    // Each row has one result for each of the file's partition counts.
     let counts = file.get("partitions").and_then(Value::as_array).unwrap();
-    let at = counts.iter().position(|count| count.as_u64() == Some(n)).unwrap();
+    let column = counts.iter().position(|count| count.as_u64() == Some(partition_count)).unwrap();
+
     let rows = file.get("rows").and_then(Value::as_array).unwrap().iter();
     rows.map(|row| {
-        let answer = row.get(name).and_then(|answers| answers.get(at)).unwrap();
+        let result = row.get(partitioner).and_then(|results| results.get(column)).unwrap();
         let key = row.get("key").and_then(Value::as_str).map(decode_hex);
-        (key, answer.as_i64().map(|partition| i32::try_from(partition).unwrap()))
+        (key, result.as_i64().map(|partition| i32::try_from(partition).unwrap()))
     })
     .collect()
 }
