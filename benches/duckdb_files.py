@@ -1,8 +1,12 @@
-"""Times `split-keys`, `verify` and `identify` beside DuckDB's query for split keys.
+"""Times the CLI's `split-keys`, `verify` and `identify` against a DuckDB query for split keys.
 
-`python duckdb_files.py COPARTITION FOLDER`: the staged command, and where the files are written and
-removed again. Prints lines as `files.py` does. Both programs read the same files on all cores.
-DuckDB's time is that of its query alone.
+A split key is a key that occurs on more than one partition.
+
+Usage: `python duckdb_files.py COPARTITION DIRECTORY`. COPARTITION is the path of the staged CLI.
+The input files are written to DIRECTORY and removed afterwards. The output has the same format as
+that of `files.py`.
+
+Both programs read the same files and use all cores. DuckDB's time covers only its query.
 """
 
 import subprocess
@@ -13,7 +17,7 @@ from pathlib import Path
 import duckdb
 
 RECORDS = 10_000_000
-# So many draws from this many ids give 3.3 million distinct keys.
+# Drawing RECORDS keys from this many ids gives 3.3 million distinct keys.
 IDS = 3_500_000
 PARTITIONS = "12"
 ROUNDS = 5
@@ -22,17 +26,17 @@ SPLIT_KEYS = "SELECT key FROM '{}' GROUP BY key HAVING min(partition) <> max(par
 
 
 def main() -> None:
-    command, folder = sys.argv[1], Path(sys.argv[2])
-    folder.mkdir(parents=True, exist_ok=True)
+    cli, directory = sys.argv[1], Path(sys.argv[2])
+    directory.mkdir(parents=True, exist_ok=True)
     print("version", "DuckDB", duckdb.__version__, sep="\t")
-    files = {"CSV": folder / "topic.csv", "NDJSON": folder / "topic.ndjson"}
+    files = {"CSV": directory / "topic.csv", "NDJSON": directory / "topic.ndjson"}
     try:
-        write(command, files["CSV"], files["NDJSON"])
+        write_topic(cli, files["CSV"], files["NDJSON"])
         for kind, path in files.items():
             times: dict[str, list[float]] = {name: [] for name in ["DuckDB", *COMMANDS]}
             for _ in range(ROUNDS):
                 for name, values in times.items():
-                    values.append(nanoseconds(command, name, path) / RECORDS)
+                    values.append(time_candidate(cli, name, path) / RECORDS)
             for name, values in times.items():
                 print(
                     "a healthy topic",
@@ -46,16 +50,18 @@ def main() -> None:
             path.unlink(missing_ok=True)
 
 
-def write(command: str, csv: Path, ndjson: Path) -> None:
-    """Writes a topic as a table of keys and partitions, and in the form of `kcat -J`."""
+def write_topic(cli: str, csv: Path, ndjson: Path) -> None:
+    """Writes the same topic twice: as CSV with keys and partitions, and as `kcat -J` output."""
     with duckdb.connect() as database:
         database.execute("SET enable_progress_bar = false")
         keys = f"SELECT 'customer-' || hash(range) % {IDS} FROM range({RECORDS})"
         database.execute(f"COPY ({keys}) TO '{csv}' (HEADER false)")
-        with ndjson.open("w") as placed:
+
+        # The NDJSON file temporarily holds each key's partition, one per line.
+        with ndjson.open("w") as partitions:
             subprocess.run(
-                [command, "place", csv, "--input", "lines", "-n", PARTITIONS],
-                stdout=placed,
+                [cli, "place", csv, "--input", "lines", "-n", PARTITIONS],
+                stdout=partitions,
                 check=True,
             )
         database.execute(
@@ -63,6 +69,7 @@ def write(command: str, csv: Path, ndjson: Path) -> None:
             f"POSITIONAL JOIN read_csv('{ndjson}', header = false, names = ['partition'])"
         )
         database.execute(f"COPY topic TO '{csv}'")
+
         envelope = (
             "'orders' AS topic, partition, rowid AS \"offset\", 'create' AS tstype, "
             "1790000000000 + rowid AS ts, 1 AS broker, key, '{\"n\":' || rowid || '}' AS payload"
@@ -70,13 +77,13 @@ def write(command: str, csv: Path, ndjson: Path) -> None:
         database.execute(f"COPY (SELECT {envelope} FROM topic) TO '{ndjson}' (FORMAT json)")
 
 
-def nanoseconds(command: str, name: str, path: Path) -> int:
-    """Times one candidate, which must find the topic healthy."""
+def time_candidate(cli: str, name: str, path: Path) -> int:
+    """Returns the nanoseconds that DuckDB or a CLI subcommand takes. The topic must be healthy."""
     with duckdb.connect() as database:
         database.execute("SET enable_progress_bar = false")
         started = time.perf_counter_ns()
         if name != "DuckDB":
-            subprocess.run([command, name, path, "-n", PARTITIONS], capture_output=True, check=True)
+            subprocess.run([cli, name, path, "-n", PARTITIONS], capture_output=True, check=True)
         elif database.execute(SPLIT_KEYS.format(path)).fetchall():
             sys.exit(f"{path}: DuckDB found split keys")
         return time.perf_counter_ns() - started

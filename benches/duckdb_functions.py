@@ -1,8 +1,10 @@
-"""Times `kafka_partition` in DuckDB beside DuckDB's own `hash`, and beside the floor: an Arrow
-function in Python that does nothing.
+"""Times our DuckDB function `kafka_partition` against two baselines.
 
-Prints lines as `batches.py` does. The times are elapsed times, so they include what DuckDB's
-threads wait for Python's lock.
+The baselines are DuckDB's built-in `hash`, and a Python Arrow function that does no work, which is
+the lower bound for any such function.
+
+The output has the same format as that of `batches.py`. The times are wall-clock times, so they
+include the time that DuckDB's threads spend waiting for Python's global interpreter lock.
 """
 
 import sys
@@ -19,14 +21,14 @@ KEYS = 4_000_000
 PARTITIONS = 12
 ROUNDS = 15
 # DuckDB passes at most this many rows to a function in one call.
-CHUNK = 2048
-ZEROS = pyarrow.array([0] * CHUNK, pyarrow.int32())
+MAX_CHUNK_ROWS = 2048
+ZEROS = pyarrow.array([0] * MAX_CHUNK_ROWS, pyarrow.int32())
 
-SIZES = {
+KEY_EXPRESSIONS = {
     "user-N": "'user-' || hash(range) % 10_000_000",
     "uuid": "md5(range::VARCHAR)::UUID::VARCHAR",
 }
-THREADS = {"text, one thread": "SET threads = 1", "text, all threads": "RESET threads"}
+THREAD_SETTINGS = {"text, one thread": "SET threads = 1", "text, all threads": "RESET threads"}
 # All are INTEGER, because DuckDB takes longer to add up the UBIGINT that `hash` returns.
 CANDIDATES = {
     "hash": f"(hash(key) % {PARTITIONS})::INTEGER",
@@ -45,25 +47,26 @@ def main() -> None:
         database.create_function(
             "zeros", zeros, None, "INTEGER", type="arrow", null_handling="special"
         )
-        for size, key in SIZES.items():
+        for size, key in KEY_EXPRESSIONS.items():
             database.execute(f"CREATE OR REPLACE TABLE keys AS SELECT {key} key FROM range({KEYS})")
-            check(database, size)
-            for kind, setting in THREADS.items():
+            check_partitions(database, size)
+            for kind, setting in THREAD_SETTINGS.items():
                 database.execute(setting)
                 measure(database, kind, size)
 
 
 def zeros(*columns: pyarrow.ChunkedArray) -> pyarrow.Array:
+    """The Arrow function that does no work: returns a preallocated zero for each row."""
     rows = len(columns[0])
-    return ZEROS if rows == CHUNK else ZEROS[:rows]
+    return ZEROS if rows == MAX_CHUNK_ROWS else ZEROS[:rows]
 
 
-def check(database: duckdb.DuckDBPyConnection, size: str) -> None:
+def check_partitions(database: duckdb.DuckDBPyConnection, size: str) -> None:
     """Exits unless the SQL function returns the same partitions as a batch of all keys."""
     java = copartition.Partitioner("java", PARTITIONS)
     for name in ("kafka_partition", "kafka_partition with a name"):
-        placed = pyarrow.table(database.sql(f"SELECT key, {CANDIDATES[name]} placed FROM keys"))
-        if not placed["placed"].equals(java.partition_batch(placed["key"])):
+        table = pyarrow.table(database.sql(f"SELECT key, {CANDIDATES[name]} placed FROM keys"))
+        if not table["placed"].equals(java.partition_batch(table["key"])):
             sys.exit(f"{size}: {name} is wrong")
 
 

@@ -1,4 +1,5 @@
-/* Kafka's partition of a key in plain C, for the floors of the host calls. */
+/* The Java client's partition of a key, in plain C. floor_node.c and floor_python.c use it to
+ * measure the "floor": the lower bound for a native call from Node.js or Python. */
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>
@@ -11,7 +12,7 @@ static inline uint32_t floor_partition(const void *key, size_t len, uint32_t n)
     uint32_t h = 0x9747b28c ^ (uint32_t)len;
     for (; data < tail; data += 4) {
         uint32_t k;
-        memcpy(&k, data, 4); /* little-endian machines only, which is where this is timed */
+        memcpy(&k, data, 4); /* Assumes little-endian, like all benchmark machines. */
         k *= m;
         h = h * m ^ (k ^ k >> 24) * m;
     }

@@ -1,31 +1,33 @@
-/* The lower limit for a Node.js call: copartition's Partitioner#partition, written by hand in C.
+/* A minimal Node.js addon that does what copartition's Partitioner#partition does. Its time is the
+ * lower bound ("floor") for any native call. It exports:
  *
- * bound(n) makes a function of the key alone, a Buffer or a string: the barest form there is (a
- * method that unwraps a native object to find n takes twice as long). noop reads no argument.
- * threadTime() is the CPU time of the thread in nanoseconds, which Node.js 20 cannot tell. */
+ * - bound(n), which returns a function from a key (a Buffer or a string) to one of n partitions.
+ *   This is the cheapest form: a method that unwraps a native object to get n takes twice as long.
+ * - noop(), which reads no argument.
+ * - threadTime(), the thread's CPU time in nanoseconds, for which Node.js 20 has no API. */
 #include <node_api.h>
 #include <stdlib.h>
 #include <time.h>
 
 #include "floor_murmur2.h"
 
-#define STACK 1024
+#define STACK_BUFFER_SIZE 1024
 
-static napi_value partition_of(napi_env env, napi_value key, uint32_t n)
+static napi_value partition_key(napi_env env, napi_value key, uint32_t n)
 {
     napi_valuetype type;
     napi_value result;
     void *data;
     size_t len;
-    char text[STACK];
+    char text[STACK_BUFFER_SIZE];
     napi_typeof(env, key, &type);
     if (type == napi_string) {
-        napi_get_value_string_utf8(env, key, text, STACK, &len);
-        if (len < STACK - 4) {
+        napi_get_value_string_utf8(env, key, text, STACK_BUFFER_SIZE, &len);
+        if (len < STACK_BUFFER_SIZE - 4) {
             napi_create_uint32(env, floor_partition(text, len, n), &result);
             return result;
         }
-        /* It may have been cut: read it whole. */
+        /* The string may have been truncated, so read it again into a buffer of its size. */
         napi_get_value_string_utf8(env, key, NULL, 0, &len);
         data = malloc(len + 1);
         napi_get_value_string_utf8(env, key, data, len + 1, &len);
@@ -47,7 +49,7 @@ static napi_value bound_partition(napi_env env, napi_callback_info info)
     napi_value key;
     void *n;
     napi_get_cb_info(env, info, &count, &key, NULL, &n);
-    return partition_of(env, key, *(uint32_t *)n);
+    return partition_key(env, key, *(uint32_t *)n);
 }
 
 static napi_value noop(napi_env env, napi_callback_info info)
@@ -70,7 +72,7 @@ static napi_value bound(napi_env env, napi_callback_info info)
 {
     size_t count = 1;
     napi_value argument, function;
-    uint32_t *n = malloc(sizeof *n); /* lives as long as the process */
+    uint32_t *n = malloc(sizeof *n); /* Never freed: it lives as long as the process. */
     napi_get_cb_info(env, info, &count, &argument, NULL, NULL);
     napi_get_value_uint32(env, argument, n);
     napi_create_function(env, NULL, 0, bound_partition, n, &function);
@@ -79,11 +81,11 @@ static napi_value bound(napi_env env, napi_callback_info info)
 
 NAPI_MODULE_INIT()
 {
-    napi_property_descriptor members[] = {
+    napi_property_descriptor properties[] = {
         {"bound", NULL, bound, NULL, NULL, NULL, napi_enumerable, NULL},
         {"noop", NULL, noop, NULL, NULL, NULL, napi_enumerable, NULL},
         {"threadTime", NULL, thread_time, NULL, NULL, NULL, napi_enumerable, NULL},
     };
-    napi_define_properties(env, exports, sizeof members / sizeof *members, members);
+    napi_define_properties(env, exports, sizeof properties / sizeof *properties, properties);
     return exports;
 }

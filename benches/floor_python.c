@@ -1,7 +1,9 @@
-/* The lower limit for a Python call: copartition.Partitioner.partition, written by hand in C.
+/* A minimal Python extension that does what copartition.Partitioner.partition does. Its time is the
+ * lower bound ("floor") for any native call.
  *
- * Partitioner(n).partition(key) takes bytes or str and is as bare as CPython allows: one argument
- * without a tuple (METH_O), n in the object, no limited API. noop(key, n) does nothing at all. */
+ * Partitioner(n).partition(key) takes bytes or str, and has the least overhead that CPython allows:
+ * it takes one argument without a tuple (METH_O), stores n in the object, and does not use the
+ * limited API. noop(key, n) does nothing. */
 #define PY_SSIZE_T_CLEAN
 #include <Python.h>
 
@@ -66,7 +68,7 @@ static PyMethodDef functions[] = {
     {NULL, NULL, 0, NULL},
 };
 
-static PyModuleDef module = {
+static PyModuleDef module_definition = {
     PyModuleDef_HEAD_INIT,
     .m_name = "floor_python",
     .m_size = -1,
@@ -75,9 +77,9 @@ static PyModuleDef module = {
 
 PyMODINIT_FUNC PyInit_floor_python(void)
 {
-    PyObject *made = PyModule_Create(&module);
-    if (made == NULL || PyModule_AddType(made, &partitioner_type) < 0) {
+    PyObject *module = PyModule_Create(&module_definition);
+    if (module == NULL || PyModule_AddType(module, &partitioner_type) < 0) {
         return NULL;
     }
-    return made;
+    return module;
 }

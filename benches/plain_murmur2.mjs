@@ -19,6 +19,8 @@ export function partition(key, partitions) {
 }
 
 /**
+ * Returns Kafka's murmur2 hash of the bytes, as a signed 32-bit integer.
+ *
  * @param {Uint8Array} bytes
  * @returns {number}
  */
@@ -26,16 +28,16 @@ function murmur2(bytes) {
   const length = bytes.length
   const tail = length & ~3
   let hash = SEED ^ length
-  for (let at = 0; at < tail; at += 4) {
-    let word = bytes[at] | (bytes[at + 1] << 8) | (bytes[at + 2] << 16) | (bytes[at + 3] << 24)
+  for (let i = 0; i < tail; i += 4) {
+    let word = bytes[i] | (bytes[i + 1] << 8) | (bytes[i + 2] << 16) | (bytes[i + 3] << 24)
     word = Math.imul(word, MULTIPLIER)
     word = Math.imul(word ^ (word >>> 24), MULTIPLIER)
     hash = Math.imul(hash, MULTIPLIER) ^ word
   }
-  const left = length - tail
-  if (left > 2) hash ^= bytes[tail + 2] << 16
-  if (left > 1) hash ^= bytes[tail + 1] << 8
-  if (left > 0) hash = Math.imul(hash ^ bytes[tail], MULTIPLIER)
+  const remaining = length - tail
+  if (remaining > 2) hash ^= bytes[tail + 2] << 16
+  if (remaining > 1) hash ^= bytes[tail + 1] << 8
+  if (remaining > 0) hash = Math.imul(hash ^ bytes[tail], MULTIPLIER)
   hash = Math.imul(hash ^ (hash >>> 13), MULTIPLIER)
   return hash ^ (hash >>> 15)
 }

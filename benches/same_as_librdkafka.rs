@@ -1,11 +1,15 @@
-//! Compares partitions of random keys with those of librdkafka's own exported functions.
+//! A differential test that compares the core's partitions for random keys with those of
+//! librdkafka's exported partitioner functions.
 //!
-//! `same-as-librdkafka LIBRDKAFKA KEYS [SEED]`: the library is loaded by its path. Each batch has keys of
-//! up to 24 bytes, a few of them longer, and a random partition count. Prints each difference, and at
-//! the end what was compared; the exit status is 1 if there was one.
+//! Usage: `same-as-librdkafka LIBRDKAFKA KEYS [SEED]`, where LIBRDKAFKA is the path of the shared
+//! library and KEYS is the number of keys to compare.
 //!
-//! Recorded on 2026-12-25: 10,000,003,072 keys, seed 20261225, 0 differences from librdkafka 2.16.0. It took
-//! 2804 s with a quarter of one core of an AMD EPYC, with AVX2.
+//! Each batch has a random partition count. Most keys have up to 24 bytes, and a few are longer.
+//! The program prints each difference and then a summary, and exits with status 1 if there was a
+//! difference.
+//!
+//! Recorded on 2026-12-25: 10,000,003,072 keys, seed 20261225, 0 differences from librdkafka
+//! 2.16.0. It took 2804 s with a quarter of one core of an AMD EPYC, with AVX2.
 
 #![expect(clippy::print_stdout, reason = "the result is what this program is for")]
 
@@ -19,70 +23,80 @@ use copartition::{Kernel, Keys, PartitionCount, Partitioner};
 
 use crate::library::{Library, RdkafkaPartitioner, librdkafka_version};
 
-/// The core's partitioners, and librdkafka's functions.
+/// The names of the core's partitioners, each with the librdkafka function that must agree with it.
 const EQUIVALENT_PARTITIONERS: [(&str, &std::ffi::CStr); 3] = [
     ("java", c"rd_kafka_msg_partitioner_murmur2"),
     ("librdkafka:consistent", c"rd_kafka_msg_partitioner_consistent"),
     ("librdkafka:fnv1a", c"rd_kafka_msg_partitioner_fnv1a"),
 ];
 
-/// How many keys are in a batch.
+/// The number of keys in a batch.
 const BATCH_SIZE: usize = 4096;
 
 fn main() -> Result<ExitCode, String> {
     let mut arguments = std::env::args().skip(1);
     let library = Library::open(&arguments.next().ok_or("wanted the path of librdkafka")?)?;
-    let mut number = |what| arguments.next().map(|it| it.parse::<u64>().map_err(|_| what));
-    let keys = number("KEYS must be a number").ok_or("wanted a number of keys")??;
-    let seed = number("SEED must be a number").transpose()?.unwrap_or(1);
+    let key_count = arguments.next().ok_or("wanted a number of keys")?;
+    let key_count: u64 = key_count.parse().map_err(|_| "KEYS must be a number")?;
+    let seed: u64 = match arguments.next() {
+        Some(seed) => seed.parse().map_err(|_| "SEED must be a number")?,
+        None => 1,
+    };
+
     let mut pairs = Vec::new();
-    for (name, function) in EQUIVALENT_PARTITIONERS {
-        let partitioner = Partitioner::named(name).map_err(|why| why.to_string())?;
-        // SAFETY: the exported functions of this name have this type (librdkafka's rdkafka.h).
-        let function: RdkafkaPartitioner = unsafe { library.function(function)? };
+    for (name, symbol) in EQUIVALENT_PARTITIONERS {
+        let partitioner = Partitioner::named(name).map_err(|error| error.to_string())?;
+        // SAFETY: rdkafka.h declares each of these functions with the type `RdkafkaPartitioner`.
+        let function: RdkafkaPartitioner = unsafe { library.function(symbol)? };
         pairs.push((partitioner, function));
     }
+
     let started = Instant::now();
-    let mut random = Rng(seed);
-    let (mut bytes, mut offsets, mut partitions) = (Vec::new(), Vec::new(), vec![0; BATCH_SIZE]);
-    let (mut compared, mut different) = (0, 0_u64);
-    while compared < keys {
-        random.fill_batch(&mut bytes, &mut offsets);
-        let n = PartitionCount::new((random.next_u64() >> 33) as u32 >> (random.next_u64() % 31))
-            .or(PartitionCount::new(1));
-        let n = n.ok_or("not a partition count")?;
-        let column = Keys::with_offsets(&bytes, &offsets).map_err(|why| why.to_string())?;
-        for (partitioner, function) in &pairs {
-            let placed = partitioner.place_batch(&column, n, &mut partitions);
-            placed.map_err(|why| why.to_string())?;
-            let ends = offsets.iter().zip(offsets.iter().skip(1));
-            for ((&start, &end), &partition) in ends.zip(&partitions) {
+    let mut rng = Rng(seed);
+    let mut bytes = Vec::new();
+    let mut offsets = Vec::new();
+    let mut partitions = vec![0; BATCH_SIZE];
+    let mut compared = 0;
+    let mut differences = 0;
+    while compared < key_count {
+        rng.fill_batch(&mut bytes, &mut offsets);
+        let count = rng.partition_count().ok_or("not a partition count")?;
+        let column = Keys::with_offsets(&bytes, &offsets).map_err(|error| error.to_string())?;
+        for &(partitioner, function) in &pairs {
+            partitioner
+                .place_batch(&column, count, &mut partitions)
+                .map_err(|error| error.to_string())?;
+            let bounds = offsets.iter().zip(offsets.iter().skip(1));
+            for ((&start, &end), &partition) in bounds.zip(&partitions) {
                 let key = bytes.get(start as usize..end as usize).unwrap_or_default();
-                let (key_start, count) = (key.as_ptr().cast(), n.get().cast_signed());
-                // SAFETY: the key is readable for its length, and these three functions use neither
-                // the topic nor the opaque pointers.
-                let wanted = unsafe {
-                    function(null(), key_start, key.len(), count, null_mut(), null_mut())
-                };
-                if wanted != partition {
-                    different += 1;
-                    println!("{} n={count} {key:02x?}: {partition}, {wanted}", partitioner.name());
+                let (data, count) = (key.as_ptr().cast(), count.get().cast_signed());
+                // SAFETY: `data` points to `key.len()` readable bytes. These three functions use
+                // neither the topic nor the opaque pointers, so those may be NULL.
+                let expected =
+                    unsafe { function(null(), data, key.len(), count, null_mut(), null_mut()) };
+                if expected != partition {
+                    differences += 1_u64;
+                    println!(
+                        "{} n={count} {key:02x?}: {partition}, {expected}",
+                        partitioner.name()
+                    );
                 }
             }
         }
         compared += BATCH_SIZE as u64;
     }
+
     let kernel = Kernel::available().next().map_or("none", |kernel| kernel.name());
     println!(
-        "{compared} keys, each with murmur2, crc32 and fnv1a: {different} differences from librdkafka {}; \
-         seed {seed}, kernel {kernel}, {} s",
+        "{compared} keys, each with murmur2, crc32 and fnv1a: {differences} differences from \
+         librdkafka {}; seed {seed}, kernel {kernel}, {} s",
         librdkafka_version(&library)?,
         started.elapsed().as_secs()
     );
-    Ok(ExitCode::from(u8::from(different > 0)))
+    Ok(if differences == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// SplitMix64.
+/// The SplitMix64 pseudorandom number generator.
 struct Rng(u64);
 
 impl Rng {
@@ -93,26 +107,37 @@ impl Rng {
         mixed ^ (mixed >> 31)
     }
 
-    /// Makes the keys of a batch.
+    /// Returns a random partition count. A random shift makes all orders of magnitude about equally
+    /// likely, and 0 is replaced by 1.
+    fn partition_count(&mut self) -> Option<PartitionCount> {
+        let random_31_bits = (self.next_u64() >> 33) as u32;
+        let shift = self.next_u64() % 31;
+        PartitionCount::new((random_31_bits >> shift).max(1))
+    }
+
+    /// Returns a random key length, which is usually at most 24 and rarely up to 299.
+    fn key_length(&mut self) -> i32 {
+        let random = self.next_u64();
+        let bound =
+            if random.is_multiple_of(1024) { 300 } else { 1 + scale_below(25, random >> 32) };
+        scale_below(bound, random & 0xffff_ffff) as i32
+    }
+
+    /// Replaces the contents of `bytes` and `offsets` with [`BATCH_SIZE`] random keys.
     fn fill_batch(&mut self, bytes: &mut Vec<u8>, offsets: &mut Vec<i32>) {
         offsets.clear();
         offsets.push(0);
         let (mut end, mut length) = (0, 0);
-        for at in 0..BATCH_SIZE {
-            // Neighbors have the same length: otherwise the processor would mostly wait for branches
-            // that it could not foresee.
-            if at % 8 != 0 {
-                end += length;
-                offsets.push(end);
-                continue;
+        for row in 0..BATCH_SIZE {
+            // Eight consecutive keys share a length. Otherwise branch mispredictions would take
+            // most of the time.
+            if row % 8 == 0 {
+                length = self.key_length();
             }
-            let random = self.next_u64();
-            let most =
-                if random.is_multiple_of(1024) { 300 } else { 1 + scale_below(25, random >> 32) };
-            length = scale_below(most, random & 0xffff_ffff) as i32;
             end += length;
             offsets.push(end);
         }
+
         bytes.clear();
         while bytes.len() < end as usize {
             bytes.extend_from_slice(&self.next_u64().to_le_bytes());
@@ -120,7 +145,7 @@ impl Rng {
     }
 }
 
-/// Maps 32 random bits to a number below `n`.
-fn scale_below(n: u64, random: u64) -> u64 {
-    (n * random) >> 32
+/// Maps 32 random bits to an integer in `0..bound`.
+fn scale_below(bound: u64, random: u64) -> u64 {
+    (bound * random) >> 32
 }

@@ -1,6 +1,10 @@
-"""Times `python -m copartition.copy` beside a bare loop that consumes and produces.
+"""Times the topic copier, `python -m copartition.copy`, against a plain consume-and-produce loop.
 
-`python topic_copy.py`, with a broker in KAFKA_BOOTSTRAP_SERVERS. It prints lines like `live.py`.
+Usage: `python topic_copy.py`, with a broker in KAFKA_BOOTSTRAP_SERVERS. The output has the same
+format as that of `live.py`.
+
+The script also runs itself in child processes: with `TOPIC` to fill the source topic, and with
+`CODEC SOURCE TARGET` to run the plain loop.
 """
 
 import os
@@ -21,15 +25,18 @@ CLIENT: dict[str, Any] = {"bootstrap.servers": SERVERS, "log_level": 0}
 PARTITIONS = 12
 RECORDS = 1_000_000
 ROUNDS = 3
-MOST_MEGABYTES = 300
+MAX_MEGABYTES = 300
 
 
 def main() -> None:
     print("version", "confluent-kafka", confluent_kafka.__version__, sep="\t")
-    admin, old = AdminClient(CLIENT), uuid.uuid4().hex
+    admin = AdminClient(CLIENT)
+    old = uuid.uuid4().hex
     admin.create_topics([NewTopic(old, PARTITIONS, 1)])[old].result()
-    # A child's peak memory starts at its parent's, so this process must stay small.
+    # Fill the topic in a child process. This process must stay small, because the peak memory of
+    # each child starts at that of its parent.
     measure([__file__, old])
+
     copy = ["-m", "copartition.copy", SERVERS]
     commands = {
         "bare loop": [__file__, "none"],
@@ -47,20 +54,23 @@ def main() -> None:
                 # This also fails if the copy was fast because it left records out.
                 measured["check"].append(measure([*copy, old, new, "--check"]))
             admin.delete_topics([new])[new].result()
+
     print("unit", "peak memory", "megabytes", sep="\t")
     for name, rounds in measured.items():
-        for what in rounds[0]:
-            show(what, name, [it[what] for it in rounds])
-    show("peak memory", f"{MOST_MEGABYTES} MB", [MOST_MEGABYTES] * ROUNDS)
+        for metric in rounds[0]:
+            print_row(metric, name, [result[metric] for result in rounds])
+    print_row("peak memory", f"{MAX_MEGABYTES} MB", [MAX_MEGABYTES] * ROUNDS)
 
 
-def fill(topic: str) -> None:
-    producer, draw = Producer(CLIENT | {"enable.idempotence": True}), random.Random(1)
+def fill_topic(topic: str) -> None:
+    """Produces RECORDS records to the source topic, the same ones in every run."""
+    producer = Producer(CLIENT | {"enable.idempotence": True})
+    rng = random.Random(1)
     for number in range(RECORDS):
-        key = b"customer-%d" % draw.randrange(RECORDS // 4)
+        key = b"customer-%d" % rng.randrange(RECORDS // 4)
         value = b'{"order":%9d,"status":"shipped","currency":"EUR","id":"%032x"}'
         producer.produce(
-            topic, value % (number, draw.getrandbits(128)), key, headers=[("service", b"shop")]
+            topic, value % (number, rng.getrandbits(128)), key, headers=[("service", b"shop")]
         )
         if number % 50_000 == 0:
             producer.flush()
@@ -75,13 +85,18 @@ def bare_loop(codec: str, old: str, new: str) -> None:
     producer = Producer(CLIENT | compression | {"partitioner": "murmur2_random", "linger.ms": 100})
     producer.list_topics(new)
     consumer.assign([TopicPartition(old, number, 0) for number in range(PARTITIONS)])
-    left = RECORDS
-    while left:
-        for it in consumer.consume(min(left, 1000)):
+
+    remaining = RECORDS
+    while remaining:
+        for message in consumer.consume(min(remaining, 1000)):
             producer.produce(
-                new, it.value(), it.key(), timestamp=it.timestamp()[1], headers=it.headers()
+                new,
+                message.value(),
+                message.key(),
+                timestamp=message.timestamp()[1],
+                headers=message.headers(),
             )
-            left -= 1
+            remaining -= 1
         producer.poll(0)
         while len(producer) > 90_000:
             producer.poll(0.01)
@@ -90,10 +105,12 @@ def bare_loop(codec: str, old: str, new: str) -> None:
 
 
 def measure(arguments: list[str]) -> dict[str, float]:
-    silent = [(os.POSIX_SPAWN_OPEN, 1, os.devnull, os.O_WRONLY, 0)]
-    command, started = [sys.executable, "-P", *arguments], time.perf_counter()
+    """Runs Python with these arguments. Returns its times in nanoseconds and its memory in MB."""
+    to_null = [(os.POSIX_SPAWN_OPEN, 1, os.devnull, os.O_WRONLY, 0)]
+    command = [sys.executable, "-P", *arguments]
+    started = time.perf_counter()
     _, status, usage = os.wait4(
-        os.posix_spawn(command[0], command, os.environ, file_actions=silent), 0
+        os.posix_spawn(command[0], command, os.environ, file_actions=to_null), 0
     )
     assert status == 0, command
     return {
@@ -103,8 +120,9 @@ def measure(arguments: list[str]) -> dict[str, float]:
     }
 
 
-def show(what: str, candidate: str, values: list[float]) -> None:
-    print(what, "1 million records", candidate, ",".join(f"{it:.2f}" for it in values), sep="\t")
+def print_row(metric: str, candidate: str, values: list[float]) -> None:
+    samples = ",".join(f"{value:.2f}" for value in values)
+    print(metric, "1 million records", candidate, samples, sep="\t")
 
 
 if __name__ == "__main__":
@@ -112,6 +130,6 @@ if __name__ == "__main__":
         case [codec, old, new]:
             bare_loop(codec, old, new)
         case [topic]:
-            fill(topic)
+            fill_topic(topic)
         case _:
             main()

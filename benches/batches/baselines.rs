@@ -1,4 +1,5 @@
-//! The comparisons for kernels: simple loops, and only reading memory.
+//! The baselines for the batch kernels: naive loops as a user would write them, and [`floor`],
+//! which only accesses the memory.
 
 #![expect(clippy::indexing_slicing, reason = "the bounds checks are a part of what is timed")]
 #![expect(clippy::needless_range_loop, reason = "the usual port from Java")]
@@ -7,40 +8,41 @@ use std::hint::black_box;
 
 use crate::columns::ColumnSlice;
 
-/// Apache Kafka's `Utils.murmur2` line by line: bytes put together by hand, every index checked.
+/// A line-by-line port of Apache Kafka's `Utils.murmur2`. It assembles each word from single bytes,
+/// with a bounds check for each.
 #[inline]
 pub(crate) fn murmur2(data: &[u8]) -> u32 {
     const M: u32 = 0x5bd1_e995;
     let length = data.len();
     let mut h = 0x9747_b28c ^ length as u32;
     for i in 0..length / 4 {
-        let at = 4 * i;
-        let mut k = u32::from(data[at])
-            | u32::from(data[at + 1]) << 8
-            | u32::from(data[at + 2]) << 16
-            | u32::from(data[at + 3]) << 24;
+        let offset = 4 * i;
+        let mut k = u32::from(data[offset])
+            | u32::from(data[offset + 1]) << 8
+            | u32::from(data[offset + 2]) << 16
+            | u32::from(data[offset + 3]) << 24;
         k = k.wrapping_mul(M);
         k ^= k >> 24;
         k = k.wrapping_mul(M);
         h = h.wrapping_mul(M) ^ k;
     }
-    let whole = length & !3;
-    let rest = length % 4;
-    if rest == 3 {
-        h ^= u32::from(data[whole + 2]) << 16;
+    let tail_start = length & !3;
+    let tail_length = length % 4;
+    if tail_length == 3 {
+        h ^= u32::from(data[tail_start + 2]) << 16;
     }
-    if rest >= 2 {
-        h ^= u32::from(data[whole + 1]) << 8;
+    if tail_length >= 2 {
+        h ^= u32::from(data[tail_start + 1]) << 8;
     }
-    if rest >= 1 {
-        h = (h ^ u32::from(data[whole])).wrapping_mul(M);
+    if tail_length >= 1 {
+        h = (h ^ u32::from(data[tail_start])).wrapping_mul(M);
     }
     h ^= h >> 13;
     h = h.wrapping_mul(M);
     h ^ (h >> 15)
 }
 
-/// CRC-32 with one table, one byte per step.
+/// Computes CRC-32 one byte at a time, with a single lookup table.
 #[inline]
 pub(crate) fn crc32(data: &[u8]) -> u32 {
     static TABLE: [u32; 256] = crc32_table();
@@ -67,76 +69,80 @@ const fn crc32_table() -> [u32; 256] {
     table
 }
 
-/// FNV-1a, one byte per step.
+/// Computes 32-bit FNV-1a one byte at a time.
 #[inline]
 pub(crate) fn fnv1a(data: &[u8]) -> u32 {
     data.iter().fold(0x811c_9dc5, |hash, &byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
 }
 
-/// The Java client's partition of a hash.
+/// Maps a hash to a partition like the Java client, which clears the sign bit.
 #[inline]
-pub(crate) fn reduce_masked(hash: u32, n: u32) -> i32 {
-    ((hash & 0x7fff_ffff) % n).cast_signed()
+pub(crate) fn reduce_masked(hash: u32, partitions: u32) -> i32 {
+    ((hash & 0x7fff_ffff) % partitions).cast_signed()
 }
 
-/// librdkafka's `consistent`.
+/// Maps a hash to a partition like librdkafka's `consistent` partitioner, which treats it as
+/// unsigned.
 #[inline]
-pub(crate) fn reduce_unsigned(hash: u32, n: u32) -> i32 {
-    (hash % n).cast_signed()
+pub(crate) fn reduce_unsigned(hash: u32, partitions: u32) -> i32 {
+    (hash % partitions).cast_signed()
 }
 
-/// Sarama's: the remainder of the signed hash, without its sign.
+/// Maps a hash to a partition like Sarama, which takes the absolute value of the signed remainder.
 #[inline]
-pub(crate) fn reduce_absolute(hash: u32, n: u32) -> i32 {
-    (hash.cast_signed() % n.cast_signed()).abs()
+pub(crate) fn reduce_absolute(hash: u32, partitions: u32) -> i32 {
+    (hash.cast_signed() % partitions.cast_signed()).abs()
 }
 
-/// The simplest loop over a column: slice, hash, `%`.
+/// Computes the partition of each key with the simplest loop: slice the key, hash it and reduce the
+/// hash.
 #[inline]
 pub(crate) fn place(
     keys: ColumnSlice<'_>,
-    n: u32,
+    partitions: u32,
     out: &mut [i32],
     hash: impl Fn(&[u8]) -> u32,
     reduce: impl Fn(u32, u32) -> i32,
 ) {
-    let n = black_box(n);
+    let partitions = black_box(partitions);
     for i in 0..keys.len() {
         let key = &keys.bytes[keys.offsets[i] as usize..keys.offsets[i + 1] as usize];
-        out[i] = reduce(hash(key), n);
+        out[i] = reduce(hash(key), partitions);
     }
 }
 
-/// The same into a histogram.
-pub(crate) fn count(keys: ColumnSlice<'_>, n: u32, counts: &mut [u64]) {
-    let n = black_box(n);
+/// Counts the keys per partition with the simplest loop, using the Java client's rule.
+pub(crate) fn count(keys: ColumnSlice<'_>, partitions: u32, counts: &mut [u64]) {
+    let partitions = black_box(partitions);
     for i in 0..keys.len() {
         let key = &keys.bytes[keys.offsets[i] as usize..keys.offsets[i + 1] as usize];
-        counts[reduce_masked(murmur2(key), n) as usize] += 1;
+        counts[reduce_masked(murmur2(key), partitions) as usize] += 1;
     }
 }
 
-/// Each number is serialized like in Kafka, and then hashed like any key.
-pub(crate) fn place_integers(keys: ColumnSlice<'_>, n: u32, out: &mut [i32]) {
-    let n = black_box(n);
+/// Computes the partition of each integer key by serializing it as Kafka does and hashing the
+/// bytes.
+pub(crate) fn place_integers(keys: ColumnSlice<'_>, partitions: u32, out: &mut [i32]) {
+    let partitions = black_box(partitions);
     for i in 0..keys.ints.len() {
-        out[i] = reduce_masked(murmur2(&keys.ints[i].to_be_bytes()), n);
+        out[i] = reduce_masked(murmur2(&keys.ints[i].to_be_bytes()), partitions);
     }
     for i in 0..keys.longs.len() {
-        out[i] = reduce_masked(murmur2(&keys.longs[i].to_be_bytes()), n);
+        out[i] = reduce_masked(murmur2(&keys.longs[i].to_be_bytes()), partitions);
     }
 }
 
-/// Only reads the keys and the offsets, and writes four bytes per key.
+/// Reads the keys and offsets and writes four bytes per key, without hashing. Its time is a lower
+/// bound for any kernel.
 pub(crate) fn floor(keys: ColumnSlice<'_>, out: &mut [i32]) {
     #[cfg(target_arch = "x86_64")]
     {
         if is_x86_feature_detected!("avx512f") {
-            // SAFETY: the processor has AVX-512F.
+            // SAFETY: `floor_avx512` requires AVX-512F, which the check above detected.
             return unsafe { floor_avx512(keys, out) };
         }
         if is_x86_feature_detected!("avx2") {
-            // SAFETY: the processor has AVX2.
+            // SAFETY: `floor_avx2` requires AVX2, which the check above detected.
             return unsafe { floor_avx2(keys, out) };
         }
     }
@@ -155,7 +161,8 @@ fn floor_avx2(keys: ColumnSlice<'_>, out: &mut [i32]) {
     read_and_write(keys, out);
 }
 
-/// 256 keys at a time, so that reading and writing overlap.
+/// Implements [`floor`]. It handles 256 keys at a time so that reads and writes overlap, and is
+/// inlined so that each caller compiles it for its own instruction set.
 #[inline(always)]
 fn read_and_write(keys: ColumnSlice<'_>, out: &mut [i32]) {
     const ROWS: usize = 256;

@@ -1,34 +1,35 @@
-//! New columns of keys, the same ones in each run.
+//! Generates the columns of keys that `bench-batches` measures. The random seed is fixed, so every
+//! run uses the same keys.
 
 use std::io::Write as _;
 
 use copartition::{Error, Keys, Validity};
 
-/// What the keys of a column look like.
+/// The length and content of the keys in a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum KeyShape {
     /// `user-` and a number below a million: 6 to 11 bytes.
     User,
     /// The 36 characters of a UUID.
     Uuid,
-    /// Keys of this many bytes.
+    /// Random keys of this many bytes.
     Bytes(usize),
-    /// Keys of these lengths, each length equally often.
+    /// Random keys whose lengths are uniformly distributed between these inclusive bounds.
     Mixed(usize, usize),
-    /// One key again and again.
+    /// The same key in every row.
     Equal,
-    /// Zero bytes.
+    /// An empty key in every row.
     Empty,
-    /// No key in any row.
+    /// A null key in every row.
     Null,
-    /// Random 32-bit numbers in native byte order.
+    /// Random 32-bit integers in native byte order.
     Int,
-    /// Any 64-bit number.
+    /// Random 64-bit integers in native byte order.
     Long,
 }
 
 impl KeyShape {
-    /// The kinds of keys for comparisons with other implementations.
+    /// The shapes that are used for comparisons with other implementations.
     pub(crate) const TYPICAL: [Self; 6] = [
         Self::User,
         Self::Uuid,
@@ -38,7 +39,7 @@ impl KeyShape {
         Self::Mixed(1, 100),
     ];
 
-    /// The kinds of keys for which a kernel must not be slower.
+    /// The shapes on which no SIMD kernel may be slower than the portable kernel.
     pub(crate) const EDGE_CASES: [Self; 7] = [
         Self::User,
         Self::Uuid,
@@ -49,13 +50,14 @@ impl KeyShape {
         Self::Null,
     ];
 
+    /// Returns the label of the shape in the output.
     pub(crate) fn name(self) -> String {
         match self {
             Self::User => "user-N".into(),
             Self::Uuid => "UUID".into(),
             Self::Bytes(1000) => "1 KB".into(),
             Self::Bytes(bytes) => format!("{bytes} B"),
-            Self::Mixed(shortest, longest) => format!("{shortest}-{longest} B"),
+            Self::Mixed(min_length, max_length) => format!("{min_length}-{max_length} B"),
             Self::Equal => "all equal".into(),
             Self::Empty => "all empty".into(),
             Self::Null => "all null".into(),
@@ -64,13 +66,13 @@ impl KeyShape {
         }
     }
 
-    /// The mean length in bytes.
+    /// Returns the approximate mean length of a key in bytes.
     pub(crate) fn mean_length(self) -> usize {
         match self {
             Self::User | Self::Equal => 11,
             Self::Uuid => 36,
             Self::Bytes(bytes) => bytes,
-            Self::Mixed(shortest, longest) => (shortest + longest) / 2,
+            Self::Mixed(min_length, max_length) => (min_length + max_length) / 2,
             Self::Empty | Self::Null => 0,
             Self::Int => 4,
             Self::Long => 8,
@@ -78,20 +80,22 @@ impl KeyShape {
     }
 }
 
-/// Contiguous keys, and where each one ends; or numbers.
+/// A column of keys. Integer shapes use `ints` or `longs`, and all other shapes use `bytes` and
+/// `offsets`.
 pub(crate) struct Column {
     pub(crate) shape: KeyShape,
     pub(crate) bytes: Vec<u8>,
+    /// Key `i` is `bytes[offsets[i]..offsets[i + 1]]`.
     pub(crate) offsets: Vec<i32>,
     ints: Vec<i32>,
     longs: Vec<i64>,
-    /// A bit for each row, when none has a key.
+    /// A validity bitmap of zeros. It is present only for [`KeyShape::Null`].
     null_bitmap: Option<Vec<u8>>,
 }
 
 impl Column {
     pub(crate) fn new(shape: KeyShape, len: usize) -> Self {
-        let mut random = Rng(0x2545_f491_4f6c_dd1d);
+        let mut rng = Rng(0x2545_f491_4f6c_dd1d);
         let mut column = Self {
             shape,
             bytes: Vec::with_capacity(len * shape.mean_length()),
@@ -101,13 +105,13 @@ impl Column {
             null_bitmap: (shape == KeyShape::Null).then(|| vec![0; len.div_ceil(8)]),
         };
         match shape {
-            KeyShape::Int => column.ints = (0..len).map(|_| random.next_u64() as i32).collect(),
-            KeyShape::Long => column.longs = (0..len).map(|_| random.next_u64() as i64).collect(),
+            KeyShape::Int => column.ints = (0..len).map(|_| rng.next_u64() as i32).collect(),
+            KeyShape::Long => column.longs = (0..len).map(|_| rng.next_u64() as i64).collect(),
             _ => {
                 column.offsets = Vec::with_capacity(len + 1);
                 column.offsets.push(0);
                 for _ in 0..len {
-                    push_key(shape, &mut random, &mut column.bytes);
+                    push_key(shape, &mut rng, &mut column.bytes);
                     let end = i32::try_from(column.bytes.len()).unwrap_or(i32::MAX);
                     column.offsets.push(end);
                 }
@@ -124,7 +128,7 @@ impl Column {
         }
     }
 
-    /// Returns the rows from `first` on, `len` of them or as many as there are.
+    /// Returns up to `len` rows, starting at row `first`.
     pub(crate) fn slice(&self, first: usize, len: usize) -> Result<ColumnSlice<'_>, String> {
         let end = (first + len).min(self.len());
         let ints = self.ints.get(first..end).unwrap_or_default();
@@ -135,7 +139,7 @@ impl Column {
             KeyShape::Long => Ok(Keys::longs(longs)),
             _ => self.to_keys(offsets, first),
         };
-        let keys = keys.map_err(|why| why.to_string())?;
+        let keys = keys.map_err(|error| error.to_string())?;
         Ok(ColumnSlice { bytes: &self.bytes, offsets, ints, longs, keys })
     }
 
@@ -148,14 +152,14 @@ impl Column {
     }
 }
 
-/// Some rows of a column.
+/// A range of rows of a [`Column`]. The baselines read the raw buffers, and the core reads `keys`.
 #[derive(Clone, Copy)]
 pub(crate) struct ColumnSlice<'a> {
     pub(crate) bytes: &'a [u8],
     pub(crate) offsets: &'a [i32],
     pub(crate) ints: &'a [i32],
     pub(crate) longs: &'a [i64],
-    /// The same, checked.
+    /// The rows as the core's validated column type.
     pub(crate) keys: Keys<'a>,
 }
 
@@ -164,7 +168,7 @@ impl ColumnSlice<'_> {
         self.keys.len()
     }
 
-    /// The bytes of its keys.
+    /// Returns the part of `bytes` that these rows cover.
     pub(crate) fn key_bytes(&self) -> &[u8] {
         let (Some(&first), Some(&last)) = (self.offsets.first(), self.offsets.last()) else {
             return &[];
@@ -173,55 +177,58 @@ impl ColumnSlice<'_> {
     }
 }
 
-fn push_key(shape: KeyShape, random: &mut Rng, bytes: &mut Vec<u8>) {
+/// Appends the bytes of one new key.
+fn push_key(shape: KeyShape, rng: &mut Rng, bytes: &mut Vec<u8>) {
     match shape {
-        KeyShape::User => push_user_key(random.below(1_000_000), bytes),
+        KeyShape::User => push_user_key(rng.below(1_000_000), bytes),
         KeyShape::Uuid => {
-            let (a, b) = (random.next_u64(), random.next_u64());
-            let (time, version, variant) = (a >> 32, a >> 16 & 0xffff, b >> 48);
-            // A Vec takes all that is written.
+            let high = rng.next_u64();
+            let low = rng.next_u64();
+            let (time, version, variant) = (high >> 32, high >> 16 & 0xffff, low >> 48);
+            // Writing to a `Vec` cannot fail.
             let _ = write!(
                 bytes,
                 "{time:08x}-{version:04x}-4{:03x}-{variant:04x}-{:012x}",
-                a & 0xfff,
-                b & 0xffff_ffff_ffff
+                high & 0xfff,
+                low & 0xffff_ffff_ffff
             );
         }
-        KeyShape::Bytes(len) => push_random_bytes(len, random, bytes),
-        KeyShape::Mixed(shortest, longest) => {
-            let len = shortest + random.below(longest - shortest + 1);
-            push_random_bytes(len, random, bytes);
+        KeyShape::Bytes(len) => push_random_bytes(len, rng, bytes),
+        KeyShape::Mixed(min_length, max_length) => {
+            let len = min_length + rng.below(max_length - min_length + 1);
+            push_random_bytes(len, rng, bytes);
         }
         KeyShape::Equal => bytes.extend_from_slice(b"user-123456"),
         KeyShape::Empty | KeyShape::Null | KeyShape::Int | KeyShape::Long => {}
     }
 }
 
-/// Writes digits by hand: a hundred million of them in seconds.
+/// Appends `user-` and the digits of `number`, which must be below a million. It avoids `write!` so
+/// that a hundred million keys take only seconds.
 fn push_user_key(mut number: usize, bytes: &mut Vec<u8>) {
     let mut digits = [b'0'; 6];
-    let mut used = 0;
+    let mut digit_count = 0;
     for digit in digits.iter_mut().rev() {
         *digit += (number % 10) as u8;
         number /= 10;
-        used += 1;
+        digit_count += 1;
         if number == 0 {
             break;
         }
     }
     bytes.extend_from_slice(b"user-");
-    bytes.extend_from_slice(digits.get(6 - used..).unwrap_or_default());
+    bytes.extend_from_slice(digits.get(6 - digit_count..).unwrap_or_default());
 }
 
-fn push_random_bytes(len: usize, random: &mut Rng, bytes: &mut Vec<u8>) {
+fn push_random_bytes(len: usize, rng: &mut Rng, bytes: &mut Vec<u8>) {
     let end = bytes.len() + len;
     while bytes.len() < end {
-        bytes.extend_from_slice(&random.next_u64().to_le_bytes());
+        bytes.extend_from_slice(&rng.next_u64().to_le_bytes());
     }
     bytes.truncate(end);
 }
 
-/// Marsaglia's xorshift64*.
+/// The xorshift64* pseudorandom number generator.
 pub(crate) struct Rng(pub(crate) u64);
 
 impl Rng {
@@ -232,6 +239,7 @@ impl Rng {
         self.0.wrapping_mul(0x2545_f491_4f6c_dd1d)
     }
 
+    /// Returns a random integer in `0..end`.
     pub(crate) fn below(&mut self, end: usize) -> usize {
         ((u128::from(self.next_u64()) * end as u128) >> 64) as usize
     }

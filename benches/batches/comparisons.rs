@@ -1,11 +1,12 @@
-//! Kernels against the loops that people write, against memory, and against the portable kernel.
+//! The sections of `bench-batches` that compare the core's batch kernels with baselines: a naive
+//! loop, the cost of the memory accesses alone ("floor"), and the portable kernel.
 
 use crate::baselines;
 use crate::columns::{Column, ColumnSlice, KeyShape};
 use crate::kernels::{self, PARTITIONS};
 use crate::rounds::{Candidate, KeyLocation, measure, row_counts};
 
-/// A hash, its partitioner, and the usual code for both.
+/// A hash function, a partitioner that uses it, and a naive loop that gives the same partitions.
 struct HashBenchmark {
     hash: &'static str,
     partitioner: &'static str,
@@ -36,53 +37,60 @@ const HASH_BENCHMARKS: [HashBenchmark; 3] = [
     },
 ];
 
-/// Every hash against its loop, with the keys in the cache.
+/// Times every hash function against its naive loop, with the keys in the CPU cache.
 pub(crate) fn measure_in_cache() -> Result<(), String> {
-    HASH_BENCHMARKS.iter().try_for_each(|peer| measure_hash(peer, "in cache", KeyLocation::Cache))
-}
-
-/// murmur2 against its loop, and against only reading and writing, with the keys in memory.
-pub(crate) fn measure_from_memory() -> Result<(), String> {
     HASH_BENCHMARKS
         .iter()
-        .take(1)
-        .try_for_each(|peer| measure_hash(peer, "from memory", KeyLocation::Memory))
+        .try_for_each(|benchmark| measure_hash(benchmark, "in cache", KeyLocation::Cache))
 }
 
-fn measure_hash(peer: &HashBenchmark, suffix: &str, place: KeyLocation) -> Result<(), String> {
-    let group = format!("{}, {suffix}", peer.hash);
+/// Times murmur2 against its naive loop and against the memory accesses alone, with the keys in
+/// main memory.
+pub(crate) fn measure_from_memory() -> Result<(), String> {
+    let [murmur2, ..] = &HASH_BENCHMARKS;
+    measure_hash(murmur2, "from memory", KeyLocation::Memory)
+}
+
+/// Times all implementations of one hash function on each typical key shape.
+fn measure_hash(
+    benchmark: &HashBenchmark,
+    suffix: &str,
+    location: KeyLocation,
+) -> Result<(), String> {
+    let group = format!("{}, {suffix}", benchmark.hash);
     for shape in KeyShape::TYPICAL {
-        let column = Column::new(shape, row_counts(place, shape.mean_length()).0);
-        let mut candidates = vec![Candidate::new("naive", peer.naive)];
-        candidates.extend(kernels::partition_candidates(peer.partitioner)?);
-        candidates.push(kernels::validating_candidate(peer.partitioner)?);
+        let column = Column::new(shape, row_counts(location, shape.mean_length()).column);
+        let mut candidates = vec![Candidate::new("naive", benchmark.naive)];
+        candidates.extend(kernels::partition_candidates(benchmark.partitioner)?);
+        candidates.push(kernels::validating_candidate(benchmark.partitioner)?);
         candidates.push(Candidate::new("floor", baselines::floor));
-        measure(&group, &column, place, &candidates)?;
+        measure(&group, &column, location, &candidates)?;
     }
     Ok(())
 }
 
-/// Every kernel on shapes that may be bad for it.
+/// Times every kernel on key shapes that could make it slower than the portable kernel.
 pub(crate) fn measure_edge_case_shapes() -> Result<(), String> {
-    for peer in &HASH_BENCHMARKS {
-        let group = format!("{}, any shape", peer.hash);
+    for benchmark in &HASH_BENCHMARKS {
+        let group = format!("{}, any shape", benchmark.hash);
         for shape in KeyShape::EDGE_CASES {
-            let column = Column::new(shape, row_counts(KeyLocation::Cache, shape.mean_length()).0);
+            let column =
+                Column::new(shape, row_counts(KeyLocation::Cache, shape.mean_length()).column);
             measure(
                 &group,
                 &column,
                 KeyLocation::Cache,
-                &kernels::partition_candidates(peer.partitioner)?,
+                &kernels::partition_candidates(benchmark.partitioner)?,
             )?;
         }
     }
     Ok(())
 }
 
-/// Columns of numbers against serializing each.
+/// Times columns of integers against a loop that serializes and hashes each integer.
 pub(crate) fn measure_integer_keys() -> Result<(), String> {
     for shape in [KeyShape::Int, KeyShape::Long] {
-        let column = Column::new(shape, row_counts(KeyLocation::Cache, shape.mean_length()).0);
+        let column = Column::new(shape, row_counts(KeyLocation::Cache, shape.mean_length()).column);
         let naive = |keys: ColumnSlice<'_>, out: &mut [i32]| {
             baselines::place_integers(keys, PARTITIONS, out)
         };
@@ -93,10 +101,10 @@ pub(crate) fn measure_integer_keys() -> Result<(), String> {
     Ok(())
 }
 
-/// Histograms against a loop that counts.
+/// Times counting the keys per partition against a naive loop.
 pub(crate) fn measure_counting() -> Result<(), String> {
     for shape in KeyShape::TYPICAL {
-        let column = Column::new(shape, row_counts(KeyLocation::Cache, shape.mean_length()).0);
+        let column = Column::new(shape, row_counts(KeyLocation::Cache, shape.mean_length()).column);
         let naive = |keys: ColumnSlice<'_>, out: &mut [i32]| {
             let mut counts = [0; PARTITIONS as usize];
             baselines::count(keys, PARTITIONS, &mut counts);

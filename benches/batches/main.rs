@@ -1,8 +1,11 @@
-//! Times columns of keys: every kernel of this machine against a simple loop.
+//! Benchmarks the core's batch functions, which compute partitions for a whole column of keys. Each
+//! kernel (a SIMD or portable implementation) that this CPU can run is compared with a simple loop.
 //!
-//! `bench-batches [SECTION...]`, all sections when none is named. Prints one line per cell: what is
-//! measured, the keys, the candidate, and its nanoseconds per key in each round. Kernels that this
-//! machine does not have get a line too.
+//! Usage: `bench-batches [SECTION...]`. Without arguments, all sections run.
+//!
+//! The output is the input of `bench-report`. Each tab-separated line has a benchmark, a key shape
+//! or size, an implementation, and its nanoseconds per key in each round. An `absent` line is
+//! printed for each kernel that this CPU cannot run.
 
 mod baselines;
 mod columns;
@@ -11,6 +14,7 @@ mod kernels;
 mod rounds;
 mod sizes;
 
+/// The name of a section on the command line, and the function that runs it.
 type Section = (&'static str, fn() -> Result<(), String>);
 
 const SECTIONS: [Section; 8] = [
@@ -25,12 +29,18 @@ const SECTIONS: [Section; 8] = [
 ];
 
 fn main() -> Result<(), String> {
-    let wanted: Vec<String> = std::env::args().skip(1).collect();
-    let known = |name: &String| SECTIONS.iter().any(|(section, _)| section == name);
-    if let Some(unknown) = wanted.iter().find(|name| !known(name)) {
-        return Err(format!("no section {unknown}"));
+    let requested: Vec<String> = std::env::args().skip(1).collect();
+    for name in &requested {
+        if !SECTIONS.iter().any(|(section, _)| section == name) {
+            return Err(format!("no section {name}"));
+        }
     }
-    let picked = |name: &str| wanted.is_empty() || wanted.iter().any(|wanted| wanted == name);
+
     kernels::print_unavailable_kernels();
-    SECTIONS.iter().filter(|(name, _)| picked(name)).try_for_each(|(_, run)| run())
+    for (section, run) in SECTIONS {
+        if requested.is_empty() || requested.iter().any(|name| name == section) {
+            run()?;
+        }
+    }
+    Ok(())
 }

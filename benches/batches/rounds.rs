@@ -1,18 +1,23 @@
-//! Rounds in which the candidates take turns, each with keys that are no longer in its caches.
+//! The timing loop of `bench-batches`.
+//!
+//! A measurement consists of many rounds. In each round, every [`Candidate`] runs once, and the
+//! order rotates from round to round. Each run continues at the next rows of the column, so that it
+//! does not benefit from what the previous run left in the caches and the branch predictor.
 
 use std::hint::black_box;
 use std::time::Instant;
 
 use crate::columns::{Column, ColumnSlice};
 
-/// How many keys are timed at once if they are in the cache.
+/// The number of keys that are timed in one call for [`KeyLocation::Cache`].
 pub(crate) const CHUNK_ROWS: usize = 4096;
-/// Rounds per cell.
+/// The number of rounds per measurement.
 const ROUNDS: usize = 60;
-/// Bytes that a round reads from memory, for each candidate.
+/// The number of bytes that each candidate accesses per round for [`KeyLocation::Memory`].
 const BYTES_PER_ROUND: usize = 24 << 20;
 
-/// A function that fills the numbers from the rows of a column.
+/// A named implementation to time. It reads rows of a column and writes its results, usually one
+/// partition per row.
 pub(crate) struct Candidate {
     name: &'static str,
     run: CandidateFn,
@@ -29,87 +34,100 @@ impl Candidate {
     }
 }
 
-/// Where the keys are when they are read.
+/// Where the keys are when a candidate reads them.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum KeyLocation {
-    /// 4096 fresh keys at a time, whose cache lines were touched just before.
+    /// In the CPU cache: each chunk of [`CHUNK_ROWS`] keys is loaded just before it is timed.
     Cache,
-    /// In a column that is many times as large as the caches.
+    /// In main memory: the column is many times larger than the caches.
     Memory,
 }
 
-/// How many rows a column needs for this place, and how many a round uses.
-pub(crate) fn row_counts(place: KeyLocation, bytes_a_row: usize) -> (usize, usize) {
-    match place {
-        // Enough that a branch predictor does not remember them.
+/// The amount of input for one measurement.
+pub(crate) struct RowCounts {
+    /// The number of rows that the column must have.
+    pub(crate) column: usize,
+    /// The number of rows that each candidate processes per round.
+    per_round: usize,
+}
+
+/// Returns the amount of input for keys with a mean length of `key_length` bytes.
+pub(crate) fn row_counts(location: KeyLocation, key_length: usize) -> RowCounts {
+    match location {
         KeyLocation::Cache => {
-            let rows = if bytes_a_row > 200 { 16 * CHUNK_ROWS } else { 64 * CHUNK_ROWS };
-            (rows, rows)
+            // These are more keys than a branch predictor can memorize.
+            let rows = if key_length > 200 { 16 * CHUNK_ROWS } else { 64 * CHUNK_ROWS };
+            RowCounts { column: rows, per_round: rows }
         }
         KeyLocation::Memory => {
-            let rows = (BYTES_PER_ROUND / (bytes_a_row + 8)).next_multiple_of(CHUNK_ROWS);
-            (12 * rows, rows)
+            // Each row also has a 4-byte offset and a 4-byte result.
+            let rows = (BYTES_PER_ROUND / (key_length + 8)).next_multiple_of(CHUNK_ROWS);
+            RowCounts { column: 12 * rows, per_round: rows }
         }
     }
 }
 
-/// Times the candidates on one column, and prints one line for each.
+/// Times the candidates on one column, and prints one line for each. `group` names the benchmark in
+/// the output.
 ///
 /// # Errors
 ///
-/// If the answers of two candidates differ.
+/// If two candidates give different results.
 pub(crate) fn measure(
     group: &str,
     column: &Column,
-    place: KeyLocation,
+    location: KeyLocation,
     candidates: &[Candidate],
 ) -> Result<(), String> {
     let size = column.shape.name();
     check_candidates_agree(group, column, candidates)?;
-    let (_, rows) = row_counts(place, column.shape.mean_length());
+
+    let rows = row_counts(location, column.shape.mean_length()).per_round;
     let mut out = vec![0; rows];
     let mut samples = Samples::new(candidates.iter().map(|candidate| candidate.name));
-    let mut first = 0;
+    let mut first_row = 0;
     for round in 0..ROUNDS {
         for turn in 0..candidates.len() {
             let index = (round + turn) % candidates.len();
             let Some(candidate) = candidates.get(index) else { continue };
-            if first + rows > column.len() {
-                first = 0;
+            if first_row + rows > column.len() {
+                first_row = 0;
             }
-            let nanoseconds = match place {
+            let nanoseconds = match location {
                 KeyLocation::Memory => {
-                    let keys = column.slice(first, rows)?;
+                    let keys = column.slice(first_row, rows)?;
                     measure_cpu_time(|| (candidate.run)(keys, &mut out)) / rows as f64
                 }
-                KeyLocation::Cache => time_in_cache(column, first, rows, candidate, &mut out)?,
+                KeyLocation::Cache => time_in_cache(column, first_row, rows, candidate, &mut out)?,
             };
             samples.push(index, nanoseconds);
-            first += rows;
+            first_row += rows;
         }
     }
+
     samples.print(group, &size);
     Ok(())
 }
 
-/// The median of the chunks of a round, since other processes may disturb a few.
+/// Times one candidate on `rows` rows in chunks. Returns the median of the chunks' nanoseconds per
+/// key, because other processes may disturb a few chunks.
 fn time_in_cache(
     column: &Column,
-    first: usize,
+    first_row: usize,
     rows: usize,
     candidate: &Candidate,
     out: &mut [i32],
 ) -> Result<f64, String> {
-    let mut chunks = Vec::with_capacity(rows / CHUNK_ROWS);
-    for first in (first..first + rows).step_by(CHUNK_ROWS) {
-        let keys = column.slice(first, CHUNK_ROWS)?;
+    let mut chunk_times = Vec::with_capacity(rows / CHUNK_ROWS);
+    for first_row in (first_row..first_row + rows).step_by(CHUNK_ROWS) {
+        let keys = column.slice(first_row, CHUNK_ROWS)?;
         let out = out.get_mut(..keys.len()).ok_or("a column of too few rows")?;
         warm_cache(keys, out);
         let started = Instant::now();
         (candidate.run)(keys, out);
-        chunks.push(started.elapsed().as_nanos() as f64 / keys.len() as f64);
+        chunk_times.push(started.elapsed().as_nanos() as f64 / keys.len() as f64);
     }
-    Ok(median(chunks))
+    Ok(median(chunk_times))
 }
 
 /// Loads the keys into the cache, without training the branch predictor.
@@ -122,18 +140,20 @@ pub(crate) fn warm_cache(keys: ColumnSlice<'_>, out: &mut [i32]) {
     black_box(out).fill(0);
 }
 
+/// Checks that all candidates give the same results for the first rows. The "floor" baseline is
+/// skipped, because it computes no partitions.
 fn check_candidates_agree(
     group: &str,
     column: &Column,
     candidates: &[Candidate],
 ) -> Result<(), String> {
     let keys = column.slice(0, 4 * CHUNK_ROWS)?;
-    let mut wanted: Option<Vec<i32>> = None;
+    let mut expected: Option<Vec<i32>> = None;
     for candidate in candidates.iter().filter(|candidate| !candidate.name.starts_with("floor")) {
         let mut out = vec![0; keys.len()];
         (candidate.run)(keys, &mut out);
-        let wanted = wanted.get_or_insert_with(|| out.clone());
-        if *wanted != out {
+        let expected = expected.get_or_insert_with(|| out.clone());
+        if *expected != out {
             let size = column.shape.name();
             return Err(format!("{group}, {size}: {} is wrong", candidate.name));
         }
@@ -151,13 +171,14 @@ impl Samples {
         Self { by_candidate: names.map(|name| (name, Vec::new())).collect() }
     }
 
+    /// Records the time of one round for the candidate at `index`.
     pub(crate) fn push(&mut self, index: usize, nanoseconds: f64) {
         if let Some((_, samples)) = self.by_candidate.get_mut(index) {
             samples.push(nanoseconds);
         }
     }
 
-    /// Prints the group, the size, the candidate and its samples, tabs between.
+    /// Prints one tab-separated line per candidate: the group, the size, the name and the samples.
     #[expect(clippy::print_stdout, reason = "the rows are what this program is for")]
     pub(crate) fn print(&self, group: &str, size: &str) {
         for (name, samples) in &self.by_candidate {
@@ -172,7 +193,8 @@ pub(crate) fn median(mut values: Vec<f64>) -> f64 {
     values.get(values.len() / 2).copied().unwrap_or(f64::NAN)
 }
 
-/// The CPU time of this thread in nanoseconds, so that other processes do not count.
+/// Calls `run` and returns the CPU time that this thread spent on it, in nanoseconds. Unlike
+/// elapsed time, this excludes other processes.
 pub(crate) fn measure_cpu_time(run: impl FnOnce()) -> f64 {
     let started = thread_cpu_nanoseconds();
     run();
@@ -181,7 +203,7 @@ pub(crate) fn measure_cpu_time(run: impl FnOnce()) -> f64 {
 
 fn thread_cpu_nanoseconds() -> f64 {
     let mut time = libc::timespec { tv_sec: 0, tv_nsec: 0 };
-    // SAFETY: `time` is valid for a write.
+    // SAFETY: `clock_gettime` needs a writable `timespec`, and `time` is a live local variable.
     unsafe { libc::clock_gettime(libc::CLOCK_THREAD_CPUTIME_ID, &raw mut time) };
     time.tv_sec as f64 * 1e9 + time.tv_nsec as f64
 }

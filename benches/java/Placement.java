@@ -28,8 +28,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Times the jar beside kafka-clients with JMH, and prints the lines that {@code bench-report}
- * reads. It needs a broker in {@code KAFKA_BOOTSTRAP_SERVERS}.
+ * Times copartition's Java binding against kafka-clients with JMH, both for single keys and in a
+ * producer. Prints the lines that {@code bench-report} reads. It needs a broker in {@code
+ * KAFKA_BOOTSTRAP_SERVERS}.
  */
 public class Placement {
     private static final int KEYS = 2048;
@@ -38,15 +39,15 @@ public class Placement {
     private static final int ROUNDS = 21;
     private static final String TOPIC = "benchmark-java";
 
-    // These are not final, so that the compiler cannot take them for constants.
+    // These are not final, so that the compiler cannot treat them as constants.
     private static int partitions = 12;
     private static byte[][] keys = new byte[KEYS][36];
     private static Partitioner java = Partitioner.named("java");
     private static Partitioner librdkafka = Partitioner.named("librdkafka");
-    private static KafkaProducer<byte[], byte[]> plain;
-    private static KafkaProducer<byte[], byte[]> droppedIn;
+    private static KafkaProducer<byte[], byte[]> withDefaultPartitioner;
+    private static KafkaProducer<byte[], byte[]> withCopartition;
 
-    /** A method of this class, and its place in the report. */
+    /** One measurement: a benchmark method of this class, and its labels in the report. */
     private record Cell(String method, String keys, int threads, String call) {}
 
     public static void main(String[] args) throws Exception {
@@ -61,7 +62,7 @@ public class Placement {
             calls.add(new Cell("murmur2", "one key", threads, "Partitioner, murmur2"));
             calls.add(new Cell("crc32", "one key", threads, "Partitioner, CRC-32"));
         }
-        takeTurns(calls);
+        measureInRounds(calls);
 
         Map<String, Object> settings = new HashMap<>();
         settings.put("bootstrap.servers", System.getenv("KAFKA_BOOTSTRAP_SERVERS"));
@@ -69,16 +70,16 @@ public class Placement {
             admin.createTopics(List.of(new NewTopic(TOPIC, partitions, (short) 1))).all().get();
         }
         ByteArraySerializer bytes = new ByteArraySerializer();
-        plain = new KafkaProducer<>(settings, bytes, bytes);
+        withDefaultPartitioner = new KafkaProducer<>(settings, bytes, bytes);
         settings.put("partitioner.class", "io.github.copartition.ProducerPartitioner");
         settings.put("copartition.partitioner", "librdkafka");
-        droppedIn = new KafkaProducer<>(settings, bytes, bytes);
-        takeTurns(
+        withCopartition = new KafkaProducer<>(settings, bytes, bytes);
+        measureInRounds(
                 List.of(
                         new Cell("plainProducer", "producer", 1, "kafka-clients"),
                         new Cell("droppedInProducer", "producer", 1, "ProducerPartitioner")));
-        plain.close();
-        droppedIn.close();
+        withDefaultPartitioner.close();
+        withCopartition.close();
     }
 
     @Benchmark
@@ -106,13 +107,13 @@ public class Placement {
     @Benchmark
     @OperationsPerInvocation(RECORDS)
     public Object plainProducer() throws Exception {
-        return sendAll(plain);
+        return sendAll(withDefaultPartitioner);
     }
 
     @Benchmark
     @OperationsPerInvocation(RECORDS)
     public Object droppedInProducer() throws Exception {
-        return sendAll(droppedIn);
+        return sendAll(withCopartition);
     }
 
     private static int placeAll(Partitioner partitioner) {
@@ -133,26 +134,32 @@ public class Placement {
         return last.get();
     }
 
-    /** Runs each once per round, so that the times of one round can be compared. */
-    private static void takeTurns(List<Cell> cells) throws RunnerException {
+    /** Runs each measurement once per round, so that their times are comparable. Prints them. */
+    private static void measureInRounds(List<Cell> cells) throws RunnerException {
         Map<Cell, List<String>> times = new LinkedHashMap<>();
         for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
             for (Cell cell : cells) {
-                String time = String.valueOf(nanoseconds(cell));
+                String time = String.valueOf(measureNanoseconds(cell));
                 if (round >= 0) {
-                    times.computeIfAbsent(cell, it -> new ArrayList<>()).add(time);
+                    times.computeIfAbsent(cell, unused -> new ArrayList<>()).add(time);
                 }
             }
         }
         times.forEach(
-                (cell, all) ->
+                (cell, samples) ->
                         System.out.printf(
                                 "%s\t%d\t%s\t%s%n",
-                                cell.keys(), cell.threads(), cell.call(), String.join(",", all)));
+                                cell.keys(),
+                                cell.threads(),
+                                cell.call(),
+                                String.join(",", samples)));
     }
 
-    /** It does not fork, because a new JVM would have to warm up again in each round. */
-    private static double nanoseconds(Cell cell) throws RunnerException {
+    /**
+     * Runs one benchmark method and returns its nanoseconds per operation. JMH does not fork here,
+     * because a new JVM would have to warm up again in each round.
+     */
+    private static double measureNanoseconds(Cell cell) throws RunnerException {
         Options options =
                 new OptionsBuilder()
                         .include("\\." + cell.method() + "$")

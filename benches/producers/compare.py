@@ -1,7 +1,8 @@
-"""Compares a producer's CPU time per record with a drop-in and with its built-in partitioner.
+"""Compares producers' CPU time per record with our partitioner and with their built-in one.
 
-`python compare.py C_PRODUCER NODE STAGE PEERS`, with a broker in KAFKA_BOOTSTRAP_SERVERS. STAGE and
-PEERS are the npm projects with copartition and with kafkajs.
+Usage: `python compare.py C_PRODUCER NODE STAGE PEERS`, with a broker in KAFKA_BOOTSTRAP_SERVERS.
+C_PRODUCER is the compiled producer.c, and NODE the Node.js executable. STAGE is the npm project in
+which copartition is installed, and PEERS the one with kafkajs.
 
 Each producer is a process whose last arguments are `BOOTSTRAP TOPIC RECORDS built-in|drop-in`. For
 each line of its input, it sends RECORDS records, waits for their delivery, and prints the CPU time
@@ -23,16 +24,17 @@ BOOTSTRAP = os.environ["KAFKA_BOOTSTRAP_SERVERS"]
 # With a power of two, `murmur2-unsigned` in producer.py chooses the same partitions as Java.
 PARTITIONS = 16
 VARIANTS = ("built-in", "drop-in")
-# One process can be slower than the next for its whole life, so several pairs are measured.
+# A process can be consistently slower than an identical one, so several pairs are measured.
 PROCESS_PAIRS = 3
 WARMUP_ROUNDS = 3
 ROUNDS = 10
 
 
 def main(c_producer: str, node: str, stage: str, peers: str) -> None:
-    folder = Path(__file__).parent
-    python = [sys.executable, "-P", str(folder / "producer.py")]
-    kafkajs = [node, str(folder / "producer.mjs"), stage, peers]
+    directory = Path(__file__).parent
+    python = [sys.executable, "-P", str(directory / "producer.py")]
+    kafkajs = [node, str(directory / "producer.mjs"), stage, peers]
+    # Each entry has a label, the producer's command and the number of records per round.
     clients = [
         ("kafka-python 3", [*python, "kafka-python"], 2_000),
         ("kafkajs, 1,000 records per send", [*kafkajs, "1000"], 10_000),
@@ -77,6 +79,7 @@ def measure_pair(admin: AdminClient, command: list[str], records: int) -> dict[s
 
 
 def run_round(producer: subprocess.Popen[bytes]) -> float:
+    """Makes a producer send one round of records, and returns its CPU time in nanoseconds."""
     assert producer.stdin is not None
     assert producer.stdout is not None
     producer.stdin.write(b"\n")

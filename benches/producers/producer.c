@@ -1,4 +1,7 @@
-/* A librdkafka producer for compare.py: `producer BOOTSTRAP TOPIC RECORDS VARIANT`. */
+/*
+ * A librdkafka producer that compare.py times: `producer BOOTSTRAP TOPIC RECORDS built-in|drop-in`.
+ * For each line on stdin, it sends RECORDS records and prints its CPU time in nanoseconds.
+ */
 
 #include <copartition_rdkafka.h>
 #include <stdbool.h>

@@ -1,6 +1,9 @@
 // @ts-check
-// A kafkajs producer for compare.py:
-// `producer.mjs STAGE PEERS BATCH_SIZE BOOTSTRAP TOPIC RECORDS VARIANT`.
+// A kafkajs producer that compare.py times. For each line on stdin, it sends RECORDS records and
+// prints its CPU time in nanoseconds.
+//
+// Usage: `producer.mjs STAGE PEERS BATCH_SIZE BOOTSTRAP TOPIC RECORDS built-in|drop-in`. STAGE is
+// the npm project in which copartition is installed, and PEERS the one with kafkajs.
 
 import { createRequire } from 'node:module'
 import { resolve } from 'node:path'

@@ -1,4 +1,8 @@
-"""A Python producer for compare.py: `producer.py CLIENT BOOTSTRAP TOPIC RECORDS VARIANT`."""
+"""A kafka-python or confluent-kafka producer that compare.py times.
+
+Usage: `producer.py CLIENT BOOTSTRAP TOPIC RECORDS built-in|drop-in`. For each line on stdin, it
+sends RECORDS records and prints its CPU time in nanoseconds.
+"""
 
 import sys
 import time

@@ -1,4 +1,5 @@
-//! The bars of `bars.toml`: which calls are compared, and how fast they must be.
+//! Reads `bars.toml`, which has the performance targets of the benchmarks. Each target, called a
+//! bar, compares one of our calls with a baseline and limits the ratio of their times.
 
 use std::collections::BTreeMap;
 
@@ -6,68 +7,75 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Map, Processor, Result};
 
-/// Returns the bars of a benchmark, by language.
+/// Returns the bars of a benchmark, grouped by the language or environment that they apply to.
 ///
 /// # Errors
 ///
-/// When there is no such benchmark, or `bars.toml` cannot be read.
+/// If there is no such benchmark, or `bars.toml` cannot be parsed.
 pub fn load_bars(benchmark: &str) -> Result<Map<Vec<Bar>>> {
-    let mut all: Map<Map<Vec<Bar>>> =
-        toml::from_str(include_str!("../bars.toml")).map_err(|why| format!("bars.toml: {why}"))?;
-    let known: Vec<String> = all.keys().cloned().collect();
-    all.swap_remove(benchmark)
-        .ok_or_else(|| format!("no benchmark {benchmark}, only {}", known.join(", ")))
+    let mut by_benchmark: Map<Map<Vec<Bar>>> = toml::from_str(include_str!("../bars.toml"))
+        .map_err(|error| format!("bars.toml: {error}"))?;
+    let known_names: Vec<String> = by_benchmark.keys().cloned().collect();
+    by_benchmark
+        .swap_remove(benchmark)
+        .ok_or_else(|| format!("no benchmark {benchmark}, only {}", known_names.join(", ")))
 }
 
-/// Two calls, and the limit for the ratio of their times.
+/// A performance target: two calls, and a limit on the ratio of their times.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Bar {
-    /// What is timed: a hash, a type of keys or a command. All that a host times when empty.
+    /// The workloads that the bar applies to, such as a hash function, a key type or a CLI command.
+    /// If empty, it applies to all workloads that were measured.
     #[serde(default)]
     pub keys: Vec<String>,
-    /// The call that the bar is about.
+    /// The call that is being evaluated.
     pub call: String,
-    /// The call that it is compared with.
+    /// The baseline that `call` is compared with.
     pub against: String,
     /// The limit for the ratio.
     pub bar: Limit,
-    /// The limits that replace `bar` on some kinds of processors.
+    /// Limits that replace `bar` on particular CPU families.
     #[serde(default)]
     pub on: BTreeMap<Processor, Limit>,
-    /// The columns of the table that it is for. Those that the bars before it leave when empty.
+    /// The input sizes that the bar applies to. If empty, it applies to all sizes that earlier bars
+    /// for the same calls and workload do not cover.
     #[serde(default)]
     pub sizes: Vec<String>,
 }
 
 impl Bar {
-    /// Returns the limit for a processor, by its name in a recorded run.
+    /// Returns the limit that applies to a CPU, given its description in a recorded run.
     pub fn limit_on(&self, cpu: &str) -> &Limit {
         Processor::from_cpu_name(cpu).and_then(|kind| self.on.get(&kind)).unwrap_or(&self.bar)
     }
 }
 
-/// The limit for a ratio, written as in the tables: `>= 4x faster`.
+/// A limit on a ratio, parsed from text such as `>= 4x faster` or `<= 1.1x its time`.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Limit {
+    /// The original text, which the tables show.
     text: String,
-    /// Whether the ratio is how many times faster the call is, not how many times as long it takes.
+    /// If true, the ratio is the baseline's time divided by ours, so higher is better. If false, it
+    /// is our time divided by the baseline's.
     pub is_speedup: bool,
+    /// Whether the limit is on memory use (`its size`) instead of time.
     pub(crate) is_memory_limit: bool,
-    /// The most or the least that the ratio may be; `None` when it is only shown.
+    /// The minimum speedup or the maximum slowdown, or `None` if the ratio is only reported.
     pub ratio: Option<f64>,
 }
 
 impl Limit {
-    /// Turns the two times of one round into the ratio that the bar is about.
+    /// Computes the ratio that this limit constrains, from the two times of one round.
     pub(crate) fn compute_ratio(&self, call: f64, against: f64) -> f64 {
         if self.is_speedup { against / call } else { call / against }
     }
 
-    /// Whether a ratio meets the bar. Without a limit it always does.
+    /// Returns whether `ratio` satisfies the limit. This is always true if there is no threshold.
     pub(crate) fn is_met(&self, ratio: f64) -> bool {
-        self.ratio.is_none_or(|bar| if self.is_speedup { ratio >= bar } else { ratio <= bar })
+        let Some(threshold) = self.ratio else { return true };
+        if self.is_speedup { ratio >= threshold } else { ratio <= threshold }
     }
 }
 
@@ -75,7 +83,7 @@ impl TryFrom<String> for Limit {
     type Error = String;
 
     fn try_from(text: String) -> Result<Self> {
-        let (faster, ratio) = match *text.split(' ').collect::<Vec<_>>().as_slice() {
+        let (is_speedup, ratio) = match *text.split(' ').collect::<Vec<_>>().as_slice() {
             ["faster"] => (true, Some("1")),
             [">=", ratio, "faster"] => (true, Some(ratio)),
             ["<=", ratio, "its", "time" | "size"] => (false, Some(ratio)),
@@ -84,8 +92,8 @@ impl TryFrom<String> for Limit {
             _ => return Err(format!("not a bar: {text}")),
         };
         let ratio = ratio.map(|ratio| ratio.trim_end_matches('x').parse()).transpose();
-        let ratio = ratio.map_err(|why| format!("{text}: {why}"))?;
-        Ok(Self { is_memory_limit: text.ends_with("size"), text, is_speedup: faster, ratio })
+        let ratio = ratio.map_err(|error| format!("{text}: {error}"))?;
+        Ok(Self { is_memory_limit: text.ends_with("size"), text, is_speedup, ratio })
     }
 }
 

@@ -1,4 +1,7 @@
-//! A chart of horizontal bars, as SVG for light and dark mode.
+//! Renders benchmark ratios as a horizontal bar chart in SVG, with colors for light and dark mode.
+//!
+//! In this file, "bar" means a bar of the chart. The field `Row::bar` and the CSS class `bar` are
+//! the performance target, which is drawn as a vertical line.
 
 use std::fmt::Write as _;
 
@@ -6,6 +9,7 @@ use indexmap::IndexSet;
 
 use crate::{Row, Run};
 
+// The layout, in pixels.
 const WIDTH: f64 = 760.0;
 const GROUP_X: f64 = 12.0;
 const LABEL_X: f64 = 232.0;
@@ -32,8 +36,11 @@ const STYLE: &str = "\
   }
 ";
 
-/// Draws how calls compare with another one: a line for each size and call, the sizes in their
-/// order. Missed bars have another color and a note.
+/// Returns a chart of all calls on the workload `keys` that are compared with the baseline
+/// `against`.
+///
+/// The chart has a group for each input size, with one bar for each call. A bar that misses its
+/// target gets a different color and a note.
 pub fn render_svg(title: &str, run: &Run, keys: &str, against: &str) -> String {
     let is_drawn =
         |row: &&Row| row.keys == keys && row.against == against && !row.ratios.is_empty();
@@ -41,6 +48,7 @@ pub fn render_svg(title: &str, run: &Run, keys: &str, against: &str) -> String {
     let lengths = rows.iter().flat_map(|row| row.ratios.values().flatten().chain(&row.bar.ratio));
     let scale = BARS_WIDTH / lengths.copied().fold(1.0, f64::max);
     let sizes: IndexSet<&String> = rows.iter().flat_map(|row| row.ratios.keys()).collect();
+
     let mut body = String::new();
     let mut y = BARS_Y;
     for size in sizes {
@@ -51,6 +59,7 @@ pub fn render_svg(title: &str, run: &Run, keys: &str, against: &str) -> String {
         }
         y += GROUP_GAP;
     }
+
     let height = y - GROUP_GAP + 34.0;
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {height}\" \
@@ -59,14 +68,16 @@ pub fn render_svg(title: &str, run: &Run, keys: &str, against: &str) -> String {
         escape_xml(title)
     );
     push_text(&mut svg, "title", GROUP_X, 22.0, "start", title);
-    let key = "A vertical line is the bar; a thin one is the spread, from the tenth to the ninetieth \
+    let legend = "A vertical line is the bar; a thin one is the spread, from the tenth to the ninetieth \
                percentile.";
-    push_text(&mut svg, "quiet", GROUP_X, 40.0, "start", key);
+    push_text(&mut svg, "quiet", GROUP_X, 40.0, "start", legend);
     svg += &body;
     push_text(&mut svg, "quiet", GROUP_X, height - 12.0, "start", &run.machine_description());
     svg + "</svg>\n"
 }
 
+/// Appends one bar with its label, its percentile range, its target and its value. `scale` is the
+/// number of pixels for a ratio of 1.
 fn push_bar(svg: &mut String, row: &Row, [median, p10, p90]: [f64; 3], scale: f64, y: f64) {
     let is_met = row.bar.is_met(median);
     let class = if is_met { "value" } else { "missed" };
@@ -77,19 +88,25 @@ fn push_bar(svg: &mut String, row: &Row, [median, p10, p90]: [f64; 3], scale: f6
         "<rect class=\"{class}\" x=\"{BARS_X}\" y=\"{:.1}\" width=\"{width:.1}\" height=\"12\"/>",
         y + 3.0
     );
-    let (from, to, middle) = (BARS_X + p10 * scale, BARS_X + p90 * scale, y + 9.0);
-    let _ = writeln!(svg, "<path class=\"spread\" d=\"M{from:.1} {middle:.1}H{to:.1}\"/>");
-    let mut end = BARS_X + width.max(p90 * scale);
-    if let Some(bar) = row.bar.ratio {
-        let x = BARS_X + bar * scale;
+
+    let p10_x = BARS_X + p10 * scale;
+    let p90_x = BARS_X + p90 * scale;
+    let middle = y + 9.0;
+    let _ = writeln!(svg, "<path class=\"spread\" d=\"M{p10_x:.1} {middle:.1}H{p90_x:.1}\"/>");
+
+    let mut right_edge = BARS_X + width.max(p90 * scale);
+    if let Some(target) = row.bar.ratio {
+        let x = BARS_X + target * scale;
         let _ = writeln!(svg, "<path class=\"bar\" d=\"M{x:.1} {:.1}v16\"/>", y + 1.0);
-        end = end.max(x);
+        right_edge = right_edge.max(x);
     }
+
     let digits = if median < 3.0 { 2 } else { 1 };
     let value = format!("{median:.digits$}{}", if is_met { "" } else { ", missed" });
-    push_text(svg, "", end + 6.0, y + 13.0, "start", &value);
+    push_text(svg, "", right_edge + 6.0, y + 13.0, "start", &value);
 }
 
+/// Appends a `<text>` element.
 fn push_text(svg: &mut String, class: &str, x: f64, y: f64, anchor: &str, text: &str) {
     let text = escape_xml(text);
     let _ = writeln!(

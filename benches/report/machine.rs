@@ -1,10 +1,11 @@
-//! The machine that a benchmark ran on.
+//! Describes the machine that a benchmark ran on, so that the description can be stored with the
+//! results.
 
 use std::process::Command;
 
 use serde::{Deserialize, Serialize};
 
-/// The processor, the system and the day.
+/// The CPU, the operating system and the date of a run.
 #[derive(Debug, Deserialize, Serialize)]
 pub(crate) struct Machine {
     pub(crate) cpu: String,
@@ -16,6 +17,8 @@ pub(crate) struct Machine {
 }
 
 impl Machine {
+    /// Describes this machine. `load` is left empty, because it was measured before the run and
+    /// comes from the benchmark's output.
     pub(crate) fn current() -> Self {
         Self {
             cpu: cpu_description(),
@@ -34,7 +37,7 @@ impl std::fmt::Display for Machine {
     }
 }
 
-/// A kind of processor that can have its own bars.
+/// A CPU family that can have its own performance targets in `bars.toml`.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq, Eq, PartialOrd, Ord)]
 #[serde(rename_all = "lowercase")]
 pub enum Processor {
@@ -45,6 +48,7 @@ pub enum Processor {
 }
 
 impl Processor {
+    /// Recognizes the family in a description such as `AMD EPYC, family 26, model 2`.
     pub(crate) fn from_cpu_name(cpu: &str) -> Option<Self> {
         let cpu = cpu.to_lowercase();
         if cpu.starts_with("amd") && cpu.contains(", family 26,") {
@@ -54,24 +58,25 @@ impl Processor {
     }
 }
 
-/// The first line that a program prints.
+/// Runs a program and returns its trimmed standard output, or `unknown` if it cannot be started.
 pub(crate) fn command_output(program: &str, arguments: &[&str]) -> String {
     let output = Command::new(program).args(arguments).output();
     let text = output.map(|output| String::from_utf8_lossy(&output.stdout).trim().to_owned());
     text.unwrap_or_else(|_| "unknown".into())
 }
 
-/// The load averages of the last 1, 5 and 15 minutes.
+/// Returns the load averages of the last 1, 5 and 15 minutes.
 pub(crate) fn current_load_averages() -> String {
     parse_load_averages(&std::fs::read_to_string("/proc/loadavg").unwrap_or_default())
 }
 
-/// The same, out of what `/proc/loadavg` said.
-pub(crate) fn parse_load_averages(said: &str) -> String {
-    said.split_whitespace().take(3).collect::<Vec<_>>().join(" ")
+/// Extracts the three load averages from the contents of `/proc/loadavg`.
+pub(crate) fn parse_load_averages(loadavg: &str) -> String {
+    loadavg.split_whitespace().take(3).collect::<Vec<_>>().join(" ")
 }
 
-/// The processor's name and, as a name such as `AMD EPYC` says little, its family and model.
+/// Returns the CPU's name, family and model. A name such as `AMD EPYC` alone does not identify the
+/// generation.
 fn cpu_description() -> String {
     let info = std::fs::read_to_string("/proc/cpuinfo").unwrap_or_default();
     let field = |name: &str| {

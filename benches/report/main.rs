@@ -1,7 +1,11 @@
-//! Prints the results of a benchmark: `bench-report NAME [--check] < target/bench/NAME.tsv`.
+//! Prints a benchmark's results as tables, and checks them against the performance targets ("bars")
+//! in `bars.toml`.
 //!
-//! Writes `target/bench/NAME.json`, which can be recorded in `benches/results/`. With `--check` a
-//! missed bar is an error; with `CI=true` as well, so is a host that could not be measured.
+//! Usage: `bench-report NAME [--check] < target/bench/NAME.tsv`
+//!
+//! It also writes `target/bench/NAME.json`, which can be copied to `benches/results/` to record the
+//! run. With `--check`, a missed target is an error. If `CI=true` is set as well, it is also an
+//! error if a language or environment could not be measured.
 
 #![expect(clippy::print_stdout, reason = "the tables are what this program is for")]
 
@@ -12,15 +16,15 @@ use benches::{Result, Run, format_tables, load_bars};
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
-    let done = match arguments.as_slice() {
+    let result = match arguments.as_slice() {
         [name] => report(name, false),
         [name, flag] if flag == "--check" => report(name, true),
         _ => Err("usage: bench-report NAME [--check] < target/bench/NAME.tsv".into()),
     };
-    match done {
+    match result {
         Ok(()) => ExitCode::SUCCESS,
-        Err(why) => {
-            eprintln!("bench-report: {why}");
+        Err(error) => {
+            eprintln!("bench-report: {error}");
             ExitCode::FAILURE
         }
     }
@@ -28,19 +32,21 @@ fn main() -> ExitCode {
 
 fn report(name: &str, check: bool) -> Result {
     let bars = load_bars(name)?;
-    let printed = std::io::read_to_string(std::io::stdin()).map_err(|why| why.to_string())?;
-    let run = Run::new(&bars, &printed)?;
+    let timings = std::io::read_to_string(std::io::stdin()).map_err(|error| error.to_string())?;
+    let run = Run::new(&bars, &timings)?;
     println!("{}\n{}", format_tables(&run), run.summary());
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../target/bench");
-    let json = serde_json::to_string_pretty(&run).map_err(|why| why.to_string())?;
-    std::fs::create_dir_all(&folder)
-        .and_then(|()| std::fs::write(folder.join(format!("{name}.json")), json + "\n"))
-        .map_err(|why| format!("{}: {why}", folder.display()))?;
-    let ci = std::env::var("CI").is_ok_and(|value| value == "true");
+
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../target/bench");
+    let json = serde_json::to_string_pretty(&run).map_err(|error| error.to_string())?;
+    std::fs::create_dir_all(&directory)
+        .and_then(|()| std::fs::write(directory.join(format!("{name}.json")), json + "\n"))
+        .map_err(|error| format!("{}: {error}", directory.display()))?;
+
+    let is_ci = std::env::var("CI").is_ok_and(|value| value == "true");
     if check && run.has_missed_bar() {
         return Err("a bar was missed".into());
     }
-    if check && ci && run.is_partial() {
+    if check && is_ci && run.is_partial() {
         return Err("not everything was measured".into());
     }
     Ok(())

@@ -1,4 +1,7 @@
-//! One run of a benchmark: from times to ratios, their spread, and whether each bar is met.
+//! Evaluates one run of a benchmark. It converts the measured times to ratios, summarizes them as
+//! percentiles, and decides whether each performance target (a [`Bar`]) is met.
+//!
+//! The types in this file define the format of `benches/results/*.json`.
 
 use indexmap::IndexSet;
 use serde::{Deserialize, Serialize};
@@ -7,67 +10,72 @@ use crate::machine::{self, Machine};
 use crate::timings::Timings;
 use crate::{Bar, Limit, Map, Result};
 
-/// One run of a benchmark, as `benches/results/*.json` records it.
+/// The results of one run of a benchmark.
 #[derive(Debug, Deserialize, Serialize)]
 pub struct Run {
     format: u32,
     machine: Machine,
+    /// The load averages at the end of the run.
     load_after: String,
     versions: Map<String>,
-    /// What was measured.
+    /// The results of each environment that was measured.
     pub hosts: Vec<Host>,
-    /// What could not be measured here.
+    /// The environments that could not be measured on this machine.
     pub not_measured: Vec<NotMeasured>,
 }
 
-/// What was measured in one language, or from the shell.
+/// The results of one environment, such as a language or the shell.
 #[derive(Debug, Deserialize, Serialize)]
 pub struct Host {
-    /// Its name.
+    /// The name of the environment, as in `bars.toml`.
     pub host: String,
-    /// The rows of its tables.
+    /// The result of each bar, for each workload.
     pub bars: Vec<Row>,
-    /// The median times by unit, keys, call and size.
+    /// The median measurements, by unit, workload, call and input size.
     #[serde(flatten)]
     medians: Map<Map<Map<Map<f64>>>>,
 }
 
-/// A bar for one type of keys, and what was measured.
+/// The result of one bar for one workload, which is a row in the tables.
 #[derive(Debug, Deserialize, Serialize)]
 pub struct Row {
-    /// What is timed.
+    /// The workload, such as a hash function, a key type or a CLI command.
     pub keys: String,
-    /// The call that the bar is about.
+    /// The call that is being evaluated.
     pub call: String,
-    /// The call that it is compared with.
+    /// The baseline that `call` is compared with.
     pub against: String,
     /// The limit for the ratio.
     pub bar: Limit,
-    /// By size: the median of the ratios within one round, the tenth and the ninetieth percentile.
+    /// For each input size: the median, the 10th and the 90th percentile of the rounds' ratios.
     pub ratios: Map<[f64; 3]>,
-    /// `met`, `missed`, `missed at SIZES`, `not measured: WHY`, or `-` where there is no bar.
+    /// One of `met`, `missed`, `missed at SIZES` and `not measured: REASON`, or `-` if the bar has
+    /// no threshold.
     pub verdict: String,
 }
 
-/// What was not measured.
+/// An environment that could not be measured.
 #[derive(Debug, Deserialize, Serialize)]
 pub struct NotMeasured {
-    /// Its name.
+    /// The name of the environment, as in `bars.toml`.
     pub host: String,
-    /// The tool that is missing, or the program that failed.
+    /// The reason: a tool that is missing, or a program that failed.
     pub why: String,
-    /// How many bars that leaves open.
+    /// The number of bars that could not be checked as a result.
     bars: usize,
 }
 
 impl Run {
-    /// Reads the output of the timed programs and checks it. A line `host, NAME` comes before what
-    /// was printed there, and a line `load, AVERAGES` says how busy the machine was before.
+    /// Parses the output of the benchmark programs, and evaluates `bars` on it.
+    ///
+    /// A tab-separated line `host, NAME` starts the output of an environment. A line `load,
+    /// AVERAGES` gives the load averages before the run. `Timings::parse_line` describes all other
+    /// lines.
     ///
     /// # Errors
     ///
-    /// When a bar is about something that was not timed.
-    pub fn new(bars: &Map<Vec<Bar>>, printed: &str) -> Result<Self> {
+    /// If the output is malformed, or a bar refers to something that was not timed.
+    pub fn new(bars: &Map<Vec<Bar>>, output: &str) -> Result<Self> {
         let mut run = Self {
             format: 1,
             machine: Machine::current(),
@@ -82,8 +90,9 @@ impl Run {
             hosts: Vec::new(),
             not_measured: Vec::new(),
         };
+
         let mut hosts: Vec<(&str, Timings)> = Vec::new();
-        for line in printed.lines() {
+        for line in output.lines() {
             match (line.split_once('\t'), hosts.last_mut()) {
                 (Some(("load", load)), _) => run.machine.load = machine::parse_load_averages(load),
                 (Some(("host", name)), _) => hosts.push((name, Timings::default())),
@@ -91,12 +100,13 @@ impl Run {
                 (_, None) => return Err(format!("no host before: {line}")),
             }
         }
+
         for (name, timings) in hosts {
             let host = name.to_owned();
             let bars = bars.get(name).ok_or_else(|| format!("bars.toml has no bars for {name}"))?;
-            if let Some(why) = timings.not_measured {
+            if let Some(reason) = timings.not_measured {
                 let bars = bars.iter().filter(|bar| bar.bar.ratio.is_some()).count();
-                run.not_measured.push(NotMeasured { host, why, bars });
+                run.not_measured.push(NotMeasured { host, why: reason, bars });
                 continue;
             }
             run.hosts.push(Host {
@@ -110,120 +120,150 @@ impl Run {
         Ok(run)
     }
 
-    /// The processor, the system and the day.
+    /// Returns the CPU, the operating system and the date of the run.
     pub(crate) fn machine_description(&self) -> String {
         self.machine.to_string()
     }
 
-    /// The machine, the day, how busy the machine was, and the version of all that was timed.
+    /// Describes the machine, the date, the load and the versions of all measured software.
     pub fn describe_conditions(&self) -> String {
         let load = self.load_after.split(' ').next().unwrap_or_default();
-        let versions =
-            self.versions.iter().map(|(name, version)| match version.starts_with(name) {
-                true => version.clone(),
-                false => format!("{name} {version}"),
-            });
+        let versions = self.versions.iter().map(|(name, version)| {
+            // Some tools print their name as part of their version.
+            if version.starts_with(name) { version.clone() } else { format!("{name} {version}") }
+        });
         let versions = versions.collect::<Vec<_>>().join(", ");
         format!("{}; load average {load} at the end.\n\nVersions: {versions}.", self.machine)
     }
 
-    /// Every row of every host.
+    /// Returns the rows of all environments.
     pub fn rows(&self) -> impl Iterator<Item = &Row> {
         self.hosts.iter().flat_map(|host| &host.bars)
     }
 
-    /// Whether a bar was missed.
+    /// Returns whether any bar was missed.
     pub fn has_missed_bar(&self) -> bool {
         self.rows().any(|row| row.verdict.starts_with("missed"))
     }
 
-    /// Whether a host could not be measured.
+    /// Returns whether any environment could not be measured.
     pub fn is_partial(&self) -> bool {
         !self.not_measured.is_empty()
     }
 
-    /// One line: how many bars were met, were missed and were not measured.
+    /// Returns a line with the numbers of bars that were met, missed and not measured.
     pub fn summary(&self) -> String {
-        let judged = || self.rows().filter(|row| row.bar.ratio.is_some());
-        let count = |verdict| judged().filter(|row| row.verdict.starts_with(verdict)).count();
-        let (met, missed, absent) = (count("met"), count("missed"), count("not measured"));
-        let not_measured = absent + self.not_measured.iter().map(|host| host.bars).sum::<usize>();
+        let count = |verdict: &str| {
+            let rows_with_threshold = self.rows().filter(|row| row.bar.ratio.is_some());
+            rows_with_threshold.filter(|row| row.verdict.starts_with(verdict)).count()
+        };
+        let met = count("met");
+        let missed = count("missed");
+        let in_skipped_hosts: usize = self.not_measured.iter().map(|host| host.bars).sum();
+        let not_measured = count("not measured") + in_skipped_hosts;
         format!("{met} bars met, {missed} missed, {not_measured} not measured")
     }
 }
 
-/// Checks the times of a host with its bars.
+/// Evaluates the bars of one environment, with the limits for `cpu`. Returns a row for each bar and
+/// each of its workloads.
 fn evaluate_bars(bars: &[Bar], cpu: &str, timings: &Timings) -> Result<Vec<Row>> {
     let mut rows: Vec<Row> = Vec::new();
     for bar in bars {
-        let bar = &Bar { bar: bar.limit_on(cpu).clone(), ..bar.clone() };
-        let all = || timings.cells.keys().cloned().collect();
-        for keys in if bar.keys.is_empty() { all() } else { bar.keys.clone() } {
-            let Bar { call, against, bar: limit, .. } = bar.clone();
-            if limit.is_memory_limit != timings.units.get(&keys).is_some_and(|it| it == "megabytes")
-            {
-                return Err(format!(
-                    "{keys}: a bar for memory, and no other, must say \"its size\", got {limit}"
-                ));
-            }
-            let absent = timings.absent.get(&call).or(timings.absent.get(&against));
-            let (ratios, verdict) = if let Some(why) = absent {
-                (Map::new(), format!("not measured: {why}"))
-            } else {
-                let same =
-                    |row: &&Row| (&row.keys, &row.call, &row.against) == (&keys, &call, &against);
-                let taken = rows.iter().filter(same).flat_map(|row| row.ratios.keys()).collect();
-                let ratios = compute_ratios(bar, &keys, &taken, timings)?;
-                let verdict = format_verdict(&limit, &ratios);
-                (ratios, verdict)
-            };
-            rows.push(Row { keys, call, against, bar: limit, ratios, verdict });
+        let bar_for_cpu = Bar { bar: bar.limit_on(cpu).clone(), ..bar.clone() };
+        let workloads: Vec<&String> = if bar.keys.is_empty() {
+            timings.cells.keys().collect()
+        } else {
+            bar.keys.iter().collect()
+        };
+        for workload in workloads {
+            let row = evaluate_bar(&bar_for_cpu, workload, &rows, timings)?;
+            rows.push(row);
         }
     }
     if rows.is_empty() { Err("nothing was timed".into()) } else { Ok(rows) }
 }
 
-/// The ratios at the sizes of the bar, or at those that are not taken.
-fn compute_ratios(
-    bar: &Bar,
-    keys: &str,
-    taken: &IndexSet<&String>,
-    timings: &Timings,
-) -> Result<Map<[f64; 3]>> {
-    let timed = timings.cells.get(keys).ok_or_else(|| format!("not timed: {keys}"))?;
-    let left = || timed.keys().filter(|size| !taken.contains(size)).cloned().collect();
-    let sizes: Vec<String> = if bar.sizes.is_empty() { left() } else { bar.sizes.clone() };
-    let ratios = sizes.into_iter().map(|size| {
-        let times = |call: &String| {
-            let times = timed.get(&size).and_then(|calls| calls.get(call));
-            times.ok_or_else(|| format!("{call} was not timed: {keys}, {size}"))
-        };
-        // Ratios are computed within one round, since the machine may be slower in the next.
-        let rounds = times(&bar.call)?.iter().zip(times(&bar.against)?);
-        let ratios = rounds.map(|(call, against)| bar.bar.compute_ratio(*call, *against)).collect();
-        Ok((size, median_and_percentiles(ratios)))
-    });
-    ratios.collect()
+/// Evaluates one bar for one workload. `earlier_rows` show which input sizes are already covered.
+fn evaluate_bar(bar: &Bar, workload: &str, earlier_rows: &[Row], timings: &Timings) -> Result<Row> {
+    let Bar { call, against, bar: limit, .. } = bar.clone();
+    let measures_memory = timings.units.get(workload).is_some_and(|unit| unit == "megabytes");
+    if limit.is_memory_limit != measures_memory {
+        return Err(format!(
+            "{workload}: a bar for memory, and no other, must say \"its size\", got {limit}"
+        ));
+    }
+
+    let absence_reason = timings.absent.get(&call).or(timings.absent.get(&against));
+    let (ratios, verdict) = if let Some(reason) = absence_reason {
+        (Map::new(), format!("not measured: {reason}"))
+    } else {
+        let covered_sizes = earlier_rows
+            .iter()
+            .filter(|row| row.keys == workload && row.call == call && row.against == against)
+            .flat_map(|row| row.ratios.keys())
+            .collect();
+        let ratios = compute_ratios(bar, workload, &covered_sizes, timings)?;
+        let verdict = format_verdict(&limit, &ratios);
+        (ratios, verdict)
+    };
+    Ok(Row { keys: workload.to_owned(), call, against, bar: limit, ratios, verdict })
 }
 
-fn format_verdict(bar: &Limit, ratios: &Map<[f64; 3]>) -> String {
-    let missed = ratios.iter().filter(|(_, [median, ..])| !bar.is_met(*median));
-    let missed: Vec<&str> = missed.map(|(size, _)| size.as_str()).collect();
-    match missed.as_slice() {
-        [] if bar.ratio.is_none() => "-".into(),
+/// Computes [`Row::ratios`] for the input sizes of `bar`. If the bar lists no sizes, uses all
+/// measured sizes that are not in `covered_sizes`.
+fn compute_ratios(
+    bar: &Bar,
+    workload: &str,
+    covered_sizes: &IndexSet<&String>,
+    timings: &Timings,
+) -> Result<Map<[f64; 3]>> {
+    let by_size = timings.cells.get(workload).ok_or_else(|| format!("not timed: {workload}"))?;
+    let sizes: Vec<&String> = if bar.sizes.is_empty() {
+        by_size.keys().filter(|size| !covered_sizes.contains(size)).collect()
+    } else {
+        bar.sizes.iter().collect()
+    };
+
+    let mut summaries = Map::new();
+    for size in sizes {
+        let find_times = |call: &String| {
+            let times = by_size.get(size).and_then(|by_call| by_call.get(call));
+            times.ok_or_else(|| format!("{call} was not timed: {workload}, {size}"))
+        };
+        // Each ratio compares times from the same round, because the machine's speed can change
+        // between rounds.
+        let rounds = find_times(&bar.call)?.iter().zip(find_times(&bar.against)?);
+        let ratios = rounds.map(|(call, against)| bar.bar.compute_ratio(*call, *against)).collect();
+        summaries.insert(size.clone(), median_and_percentiles(ratios));
+    }
+    Ok(summaries)
+}
+
+/// Returns [`Row::verdict`], which depends on the median ratio at each input size.
+fn format_verdict(limit: &Limit, ratios: &Map<[f64; 3]>) -> String {
+    let missed_sizes: Vec<&str> = ratios
+        .iter()
+        .filter(|(_, [median, ..])| !limit.is_met(*median))
+        .map(|(size, _)| size.as_str())
+        .collect();
+    match missed_sizes.as_slice() {
+        [] if limit.ratio.is_none() => "-".into(),
         [] => "met".into(),
+        // A workload without input sizes has `-` as its only size.
         ["-"] => "missed".into(),
-        missed => format!("missed at {}", missed.join(", ")),
+        sizes => format!("missed at {}", sizes.join(", ")),
     }
 }
 
+/// Returns the median of each measurement, by unit, workload, call and input size.
 fn compute_medians(timings: &Timings) -> Map<Map<Map<Map<f64>>>> {
     let mut medians: Map<Map<Map<Map<f64>>>> = Map::new();
     for (keys, sizes) in &timings.cells {
         let unit = timings.units.get(keys).map_or("nanoseconds_a_key", String::as_str);
         let calls = medians.entry(unit.into()).or_default().entry(keys.clone()).or_default();
-        for (size, times) in sizes {
-            for (call, times) in times {
+        for (size, by_call) in sizes {
+            for (call, times) in by_call {
                 let [median, ..] = median_and_percentiles(times.clone());
                 calls.entry(call.clone()).or_default().insert(size.clone(), median);
             }
@@ -232,11 +272,11 @@ fn compute_medians(timings: &Timings) -> Map<Map<Map<Map<f64>>>> {
     medians
 }
 
-/// The median, the tenth and the ninetieth percentile, to a thousandth.
+/// Returns the median, the 10th and the 90th percentile, each rounded to three decimal places.
 fn median_and_percentiles(mut values: Vec<f64>) -> [f64; 3] {
     values.sort_by(f64::total_cmp);
-    [0.5, 0.1, 0.9].map(|share| {
-        let index = (share * values.len().saturating_sub(1) as f64).round() as usize;
+    [0.5, 0.1, 0.9].map(|quantile| {
+        let index = (quantile * values.len().saturating_sub(1) as f64).round() as usize;
         let value = values.get(index).copied().unwrap_or(f64::NAN);
         (value * 1000.0).round() / 1000.0
     })

@@ -1,28 +1,31 @@
-//! A run as Markdown: a table with a row per bar and a column per size.
+//! Formats the results of a benchmark run as Markdown tables, with a row for each performance
+//! target and a column for each input size.
 
 use indexmap::{IndexMap, IndexSet};
 
 use crate::run::{Host, NotMeasured, Row, Run};
 
-/// Returns the tables of each host. Keys that have the same sizes share a table.
+/// Returns a section of tables for each measured environment. Workloads that have the same input
+/// sizes share a table.
 pub fn format_tables(run: &Run) -> String {
     let mut text = String::new();
     for Host { host, bars, .. } in &run.hosts {
         text += &format!("\n### {host}\n");
         let mut tables: IndexMap<Vec<&String>, Vec<&Row>> = IndexMap::new();
         for row in bars {
-            let rows = bars.iter().filter(|of| of.keys == row.keys);
-            let sizes: IndexSet<_> = rows.flat_map(|row| row.ratios.keys()).collect();
+            let same_workload = bars.iter().filter(|other| other.keys == row.keys);
+            let sizes: IndexSet<_> = same_workload.flat_map(|other| other.ratios.keys()).collect();
             tables.entry(sizes.into_iter().collect()).or_default().push(row);
         }
         text.extend(tables.iter().map(|(sizes, rows)| format_table(sizes, rows)));
     }
-    for NotMeasured { host, why, .. } in &run.not_measured {
-        text += &format!("\n### {host}\n\nnot measured: {why}\n");
+    for NotMeasured { host, why: reason, .. } in &run.not_measured {
+        text += &format!("\n### {host}\n\nnot measured: {reason}\n");
     }
     text
 }
 
+/// Formats one table. A cell is empty if its row has no ratio for that size.
 fn format_table(sizes: &[&String], rows: &[&Row]) -> String {
     let mut text = "\n| keys | call | against | bar |".to_owned();
     text.extend(sizes.iter().map(|size| format!(" {size} |")));
@@ -38,7 +41,8 @@ fn format_table(sizes: &[&String], rows: &[&Row]) -> String {
     text
 }
 
-/// ` 0.82 (0.75-0.86) |`, with fewer digits for what is many times faster.
+/// Formats a median and its percentile range as a table cell, such as ` 0.82 (0.75-0.86) |`. Larger
+/// ratios get fewer decimal places.
 fn format_cell([median, p10, p90]: &[f64; 3]) -> String {
     let digits = match median {
         ..3.0 => 2,

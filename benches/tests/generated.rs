@@ -1,6 +1,7 @@
-//! Tests that the tables and charts of `benches/results/`, and the summaries in the docs, match the recorded runs.
+//! Checks that the tables and charts in `benches/results/`, and the speed summaries in the README
+//! and the manual, match the recorded runs in `benches/results/*.json`.
 //!
-//! `SNAPSHOTS=overwrite cargo test -p benches --test generated` writes them.
+//! To update them, run `SNAPSHOTS=overwrite cargo test -p benches --test generated`.
 
 use std::path::{Path, PathBuf};
 
@@ -8,7 +9,7 @@ use benches::{Result, Run, chart};
 use libtest_mimic::{Arguments, Failed, Trial};
 use snapbox::Data;
 
-/// The pages with full tables, and the runs that each shows.
+/// The name of each Markdown page with full tables, and the recorded runs that it shows.
 const SECTIONS: [(&str, &[&str]); 10] = [
     ("single", &["single"]),
     ("columns", &["batches", "columns"]),
@@ -22,7 +23,8 @@ const SECTIONS: [(&str, &[&str]); 10] = [
     ("embedded", &["embedded"]),
 ];
 
-/// The rows of the summary: the task, the peer, and the ratio's run, keys, call, peer and size.
+/// The rows of the summary table. Each has the text of the columns "task" and "compared with", and
+/// then selects a ratio by its run, workload, call, baseline and input size.
 #[rustfmt::skip]
 const SUMMARY: [(&str, &str, [&str; 5]); 13] = [
     ("one key in Python, with a `Partitioner`", "`confluent_kafka.murmur2`",
@@ -53,10 +55,11 @@ const SUMMARY: [(&str, &str, [&str; 5]); 13] = [
         ["files", "identify", "identify", "kafka-python", "all distinct, 36 bytes"]),
 ];
 
-/// The README has the first rows: one key in each language.
+/// The number of rows of [`SUMMARY`] that the README shows. They cover a single key in each
+/// language.
 const README_ROWS: usize = 6;
 
-/// A chart of one run: the keys, and what they are measured against.
+/// An SVG chart of the ratios in `run` for the workload `keys` and the baseline `against`.
 struct Chart {
     file: &'static str,
     title: &'static str,
@@ -100,14 +103,8 @@ fn main() {
         [("../../docs/benchmarks.md", SUMMARY.len()), ("../../README.md", README_ROWS)]
     {
         trials.push(Trial::test(file, move || {
-            assert_up_to_date(
-                file,
-                replace_section(
-                    file,
-                    "speed",
-                    &(format_producer_summary()? + &format_summary(rows)?),
-                ),
-            )
+            let tables = format_producer_summary()? + &format_summary(rows)?;
+            assert_up_to_date(file, replace_section(file, "speed", &tables))
         }));
     }
     trials.extend(SECTIONS.map(|(section, runs)| {
@@ -128,12 +125,13 @@ fn main() {
     libtest_mimic::run(&Arguments::from_args(), trials).exit();
 }
 
+/// Asserts that `file` has the given contents, or overwrites it if `SNAPSHOTS=overwrite` is set.
 fn assert_up_to_date(file: &str, contents: Result<String>) -> std::result::Result<(), Failed> {
     snapbox::assert_data_eq!(contents?, Data::read_from(&results_path(file), None).raw());
     Ok(())
 }
 
-/// A page, with `text` between the marks of a section.
+/// Returns the contents of `file`, with `text` between the marker comments of `section`.
 fn replace_section(file: &str, section: &str, text: &str) -> Result<String> {
     let page = read_results_file(file)?;
     let start = format!("<!-- {section}: written by `cargo xtask generate` -->\n");
@@ -143,7 +141,8 @@ fn replace_section(file: &str, section: &str, text: &str) -> Result<String> {
     Ok(format!("{before}{start}{text}{end}{after}"))
 }
 
-/// Returns the table of the CPU time that whole producers take with a drop-in.
+/// Returns the table that compares a producer's total CPU time with our partitioner and with its
+/// built-in one.
 fn format_producer_summary() -> Result<String> {
     let run = read_recorded_run("hooks")?;
     let producers = run.hosts.iter().find(|host| host.host == "Whole producers");
@@ -166,44 +165,49 @@ fn format_producer_summary() -> Result<String> {
     Ok(table)
 }
 
-/// The first rows of the summary, as a table.
+/// Returns the first `rows` rows of [`SUMMARY`] as a table.
 fn format_summary(rows: usize) -> Result<String> {
     let mut table = String::from("\n| task | compared with | copartition |\n|---|---|---|\n");
-    for (task, peer, [run, keys, call, against, size]) in SUMMARY.into_iter().take(rows) {
+    for (task, baseline, [run, keys, call, against, size]) in SUMMARY.into_iter().take(rows) {
         let run = read_recorded_run(run)?;
         let (row, [median, ..]) = run
             .rows()
             .filter(|row| row.keys == keys && row.call == call && row.against == against)
             .find_map(|row| Some((row, *row.ratios.get(size)?)))
             .ok_or_else(|| format!("not recorded: {task}"))?;
-        let result = match row.bar.is_speedup {
-            true => format!("is {median:.*} times as fast", usize::from(median < 10.0)),
-            false => format!("takes {median:.*} times as long", 1 + usize::from(median < 1.25)),
+        let result = if row.bar.is_speedup {
+            let decimals = if median < 10.0 { 1 } else { 0 };
+            format!("is {median:.decimals$} times as fast")
+        } else {
+            let decimals = if median < 1.25 { 2 } else { 1 };
+            format!("takes {median:.decimals$} times as long")
         };
-        table += &format!("| {task} | {peer} | {result} |\n");
+        table += &format!("| {task} | {baseline} | {result} |\n");
     }
     Ok(table + "\n")
 }
 
-/// Where a run was measured, its charts and its tables.
+/// Returns the Markdown for one recorded run: its conditions, its charts and its tables.
 fn format_run(name: &str) -> Result<String> {
     let run = read_recorded_run(name)?;
     let charts = CHARTS.iter().filter(|chart| chart.run == name);
-    let charts: String = charts.map(|it| format!("![{}]({})\n", it.title, it.file)).collect();
+    let charts: String =
+        charts.map(|chart| format!("![{}]({})\n", chart.title, chart.file)).collect();
     let gap = if charts.is_empty() { "" } else { "\n" };
     Ok(format!("\n{}\n{gap}{charts}{}\n", run.describe_conditions(), benches::format_tables(&run)))
 }
 
 fn read_recorded_run(run: &str) -> Result<Run> {
     serde_json::from_str(&read_results_file(&format!("{run}.json"))?)
-        .map_err(|why| format!("{run}.json: {why}"))
+        .map_err(|error| format!("{run}.json: {error}"))
 }
 
 fn read_results_file(file: &str) -> Result<String> {
     std::fs::read_to_string(results_path(file))
-        .map_err(|why| format!("benches/results/{file}: {why}"))
+        .map_err(|error| format!("benches/results/{file}: {error}"))
 }
 
+/// Resolves a path relative to `benches/results/`.
 fn results_path(file: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("results").join(file)
 }

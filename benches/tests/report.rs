@@ -1,6 +1,9 @@
-//! Tests the way from printed lines to ratios and results.
+//! Tests how the report turns the output of benchmark programs into ratios and verdicts.
+//!
+//! A "bar" is a performance target, as in `bars.toml`. Each line of the test input has a workload,
+//! an input size, a call and its times. The call `ours` is compared with the baseline `theirs`.
 
-#![expect(clippy::indexing_slicing, reason = "JSON that lacks a member gives null")]
+#![expect(clippy::indexing_slicing, reason = "indexing JSON gives null for a missing field")]
 
 use benches::{Bar, Map, Result, Run, format_tables, load_bars};
 use serde_json::Value;
@@ -9,9 +12,9 @@ use serde_json::Value;
 fn a_bar_is_missed_at_the_sizes_where_the_median_is_past_it() -> Result {
     let verdict = |bar: &str, medians: [f64; 2]| -> Result<String> {
         let [small, large] = medians;
-        let printed = format!("any\t4\tours\t{small}\nany\t8\tours\t{large}\n");
+        let output = format!("any\t4\tours\t{small}\nany\t8\tours\t{large}\n");
         let run =
-            evaluate_one_bar(bar, &format!("{printed}any\t4\ttheirs\t1\nany\t8\ttheirs\t1\n"))?;
+            evaluate_one_bar(bar, &format!("{output}any\t4\ttheirs\t1\nany\t8\ttheirs\t1\n"))?;
         Ok(run.rows().map(|row| row.verdict.clone()).collect())
     };
     assert_eq!(verdict("<= 1.05x its time", [0.9, 1.05])?, "met");
@@ -25,28 +28,28 @@ fn a_bar_is_missed_at_the_sizes_where_the_median_is_past_it() -> Result {
 
 #[test]
 fn a_kind_of_processor_can_have_its_own_bar() -> Result {
-    let read = |on: &str| {
+    let parse_bar = |on: &str| {
         toml::from_str::<Bar>(&format!("call = 'a'\nagainst = 'b'\nbar = 'faster'\n{on}"))
     };
-    let bar = read("on.zen5 = '>= 9x faster'\non.xeon = '>= 5x faster'")
-        .map_err(|why| why.to_string())?;
+    let bar = parse_bar("on.zen5 = '>= 9x faster'\non.xeon = '>= 5x faster'")
+        .map_err(|error| error.to_string())?;
     assert_eq!(bar.limit_on("AMD EPYC, family 26, model 2").ratio, Some(9.0));
     assert_eq!(bar.limit_on("Intel(R) Xeon(R) Processor, family 6, model 207").ratio, Some(5.0));
     assert_eq!(bar.limit_on("AMD EPYC, family 25, model 1").ratio, Some(1.0));
-    assert!(read("on.zen = 'faster'").is_err());
+    assert!(parse_bar("on.zen = 'faster'").is_err());
     Ok(())
 }
 
 #[test]
-fn a_row_without_a_size_names_none_in_its_verdict() -> Result {
+fn the_verdict_of_a_workload_without_sizes_lists_no_size() -> Result {
     let run = evaluate_one_bar("faster", "any\t-\tours\t2\nany\t-\ttheirs\t1\n")?;
     assert_eq!(run.rows().map(|row| row.verdict.as_str()).collect::<Vec<_>>(), ["missed"]);
     Ok(())
 }
 
 #[test]
-fn the_ratio_is_of_the_same_round() -> Result {
-    // The second call is twice as slow in each round, while the machine slows down tenfold.
+fn ratios_compare_times_from_the_same_round() -> Result {
+    // `ours` takes twice as long in each round, while the machine slows down tenfold.
     let run = evaluate_one_bar("<= 1x its time", "any\t4\ttheirs\t1,3,10\nany\t4\tours\t2,6,20\n")?;
     let ratios: Vec<[f64; 3]> = run.rows().flat_map(|row| row.ratios.values().copied()).collect();
     assert_eq!(ratios, [[2.0, 2.0, 2.0]]);
@@ -54,10 +57,12 @@ fn the_ratio_is_of_the_same_round() -> Result {
 }
 
 #[test]
-fn a_bar_without_sizes_is_for_those_that_the_bars_before_it_leave() -> Result {
+fn a_bar_without_sizes_covers_the_sizes_that_earlier_bars_do_not() -> Result {
     let cells = ["4", "8", "16"].map(|size| format!("a\t{size}\tours\t1\na\t{size}\ttheirs\t2\n"));
-    let run =
-        evaluate_bars(&["faster\", sizes = [\"8\"]", "times faster, no bar\""], &cells.concat())?;
+    let run = evaluate_bars(
+        &["bar = 'faster', sizes = ['8']", "bar = 'times faster, no bar'"],
+        &cells.concat(),
+    )?;
     let sizes: Vec<Vec<&String>> = run.rows().map(|row| row.ratios.keys().collect()).collect();
     assert_eq!(sizes, [vec!["8"], vec!["4", "16"]]);
     Ok(())
@@ -65,14 +70,14 @@ fn a_bar_without_sizes_is_for_those_that_the_bars_before_it_leave() -> Result {
 
 #[test]
 fn a_bar_without_its_timings_is_an_error() {
-    let why = |printed| evaluate_one_bar("faster", printed).err().unwrap_or_default();
-    assert_eq!(why("murmur2\t4\tours\t1.0,2.0\n"), "theirs was not timed: murmur2, 4");
-    assert_eq!(why("version\tx\t1\n"), "nothing was timed");
-    assert_eq!(why("Traceback\n"), "not a line of timings: Traceback");
+    let error = |output| evaluate_one_bar("faster", output).err().unwrap_or_default();
+    assert_eq!(error("murmur2\t4\tours\t1.0,2.0\n"), "theirs was not timed: murmur2, 4");
+    assert_eq!(error("version\tx\t1\n"), "nothing was timed");
+    assert_eq!(error("Traceback\n"), "not a line of timings: Traceback");
 }
 
 #[test]
-fn a_bar_for_memory_must_say_size_and_no_other_may() {
+fn a_size_limit_is_required_for_memory_and_refused_for_time() {
     let cells = "peak\t4\tours\t1\npeak\t4\ttheirs\t2\n";
     let memory = format!("unit\tpeak\tmegabytes\n{cells}");
     assert!(evaluate_one_bar("<= 1x its size", &memory).is_ok());
@@ -102,24 +107,25 @@ fn a_host_that_was_not_measured_counts_as_neither_met_nor_missed() -> Result {
 }
 
 #[test]
-fn every_bar_is_about_something_that_the_recorded_run_timed() -> Result {
+fn every_bar_has_timings_in_the_recorded_run() -> Result {
     for name in ["single", "batches", "columns", "hooks", "files", "live"] {
         let path = format!("{}/results/{name}.json", env!("CARGO_MANIFEST_DIR"));
-        let json = std::fs::read_to_string(path).map_err(|why| why.to_string())?;
-        let recorded: Value = serde_json::from_str(&json).map_err(|why| why.to_string())?;
+        let json = std::fs::read_to_string(path).map_err(|error| error.to_string())?;
+        let recorded: Value = serde_json::from_str(&json).map_err(|error| error.to_string())?;
         let run = Run::new(&load_bars(name)?, &to_program_output(&recorded));
-        let run = run.map_err(|why| format!("{name}: {why}"))?;
+        let run = run.map_err(|error| format!("{name}: {error}"))?;
         assert_eq!(run.hosts.len(), recorded["hosts"].as_array().map_or(0, Vec::len), "{name}");
     }
     Ok(())
 }
 
-/// The median times of a recorded run, as its programs would print them.
+/// Converts the median times of a recorded run back to the output of its benchmark programs.
 fn to_program_output(recorded: &Value) -> String {
     let mut lines = String::new();
     for host in recorded["hosts"].as_array().into_iter().flatten() {
         lines += &format!("host\t{}\n", host["host"].as_str().unwrap_or_default());
-        for keys in host["megabytes"].as_object().into_iter().flat_map(|it| it.keys()) {
+        for keys in host["megabytes"].as_object().into_iter().flat_map(|workloads| workloads.keys())
+        {
             lines += &format!("unit\t{keys}\tmegabytes\n");
         }
         let units = ["nanoseconds_a_key", "megabytes"].map(|unit| host[unit].as_object());
@@ -134,15 +140,19 @@ fn to_program_output(recorded: &Value) -> String {
     lines
 }
 
-/// The run in which one call, `ours`, is held against another, `theirs`.
-fn evaluate_one_bar(bar: &str, printed: &str) -> Result<Run> {
-    evaluate_bars(&[&format!("{bar}\"")], printed)
+/// Evaluates a single bar with the given limit, such as `>= 4x faster`.
+fn evaluate_one_bar(limit: &str, output: &str) -> Result<Run> {
+    evaluate_bars(&[&format!("bar = '{limit}'")], output)
 }
 
-fn evaluate_bars(bars: &[&str], printed: &str) -> Result<Run> {
-    let bar = |bar: &&str| format!("{{ call = \"ours\", against = \"theirs\", bar = \"{bar} }}");
-    let bars: Vec<String> = bars.iter().map(bar).collect();
-    let bars: Map<Vec<Bar>> =
-        toml::from_str(&format!("Shell = [{}]", bars.join(", "))).map_err(|why| why.to_string())?;
-    Run::new(&bars, &format!("host\tShell\n{printed}"))
+/// Evaluates bars that compare `ours` with `theirs`. Each element of `bar_fields` has the remaining
+/// TOML fields of one bar.
+fn evaluate_bars(bar_fields: &[&str], output: &str) -> Result<Run> {
+    let tables: Vec<String> = bar_fields
+        .iter()
+        .map(|fields| format!("{{ call = 'ours', against = 'theirs', {fields} }}"))
+        .collect();
+    let bars: Map<Vec<Bar>> = toml::from_str(&format!("Shell = [{}]", tables.join(", ")))
+        .map_err(|error| error.to_string())?;
+    Run::new(&bars, &format!("host\tShell\n{output}"))
 }
