@@ -1,9 +1,9 @@
 //! The sections of `bench-batches` that compare the core's batch kernels with baselines: a naive
 //! loop, the cost of the memory accesses alone ("floor"), and the portable kernel.
 
-use crate::baselines;
 use crate::columns::{Column, ColumnSlice, KeyShape};
 use crate::kernels::{self, PARTITIONS};
+use crate::peers;
 use crate::rounds::{Candidate, KeyLocation, measure, row_counts};
 
 /// A hash function, a partitioner that uses it, and a naive loop that gives the same partitions.
@@ -18,21 +18,21 @@ const HASH_BENCHMARKS: [HashBenchmark; 3] = [
         hash: "murmur2",
         partitioner: "java",
         naive: |keys, out| {
-            baselines::place(keys, PARTITIONS, out, baselines::murmur2, baselines::reduce_masked)
+            peers::place(keys, PARTITIONS, out, peers::murmur2, peers::reduce_masked)
         },
     },
     HashBenchmark {
         hash: "crc32",
         partitioner: "librdkafka:consistent",
         naive: |keys, out| {
-            baselines::place(keys, PARTITIONS, out, baselines::crc32, baselines::reduce_unsigned)
+            peers::place(keys, PARTITIONS, out, peers::crc32, peers::reduce_unsigned)
         },
     },
     HashBenchmark {
         hash: "fnv1a",
         partitioner: "sarama:hash",
         naive: |keys, out| {
-            baselines::place(keys, PARTITIONS, out, baselines::fnv1a, baselines::reduce_absolute)
+            peers::place(keys, PARTITIONS, out, peers::fnv1a, peers::reduce_absolute)
         },
     },
 ];
@@ -63,7 +63,7 @@ fn measure_hash(
         let mut candidates = vec![Candidate::new("naive", benchmark.naive)];
         candidates.extend(kernels::partition_candidates(benchmark.partitioner)?);
         candidates.push(kernels::validating_candidate(benchmark.partitioner)?);
-        candidates.push(Candidate::new("floor", baselines::floor));
+        candidates.push(Candidate::new("floor", peers::floor));
         measure(&group, &column, location, &candidates)?;
     }
     Ok(())
@@ -91,9 +91,8 @@ pub(crate) fn measure_edge_case_shapes() -> Result<(), String> {
 pub(crate) fn measure_integer_keys() -> Result<(), String> {
     for shape in [KeyShape::Int, KeyShape::Long] {
         let column = Column::new(shape, row_counts(KeyLocation::Cache, shape.mean_length()).column);
-        let naive = |keys: ColumnSlice<'_>, out: &mut [i32]| {
-            baselines::place_integers(keys, PARTITIONS, out)
-        };
+        let naive =
+            |keys: ColumnSlice<'_>, out: &mut [i32]| peers::place_integers(keys, PARTITIONS, out);
         let mut candidates = vec![Candidate::new("naive", naive)];
         candidates.extend(kernels::partition_candidates("java")?);
         measure("murmur2 of numbers", &column, KeyLocation::Cache, &candidates)?;
@@ -107,7 +106,7 @@ pub(crate) fn measure_counting() -> Result<(), String> {
         let column = Column::new(shape, row_counts(KeyLocation::Cache, shape.mean_length()).column);
         let naive = |keys: ColumnSlice<'_>, out: &mut [i32]| {
             let mut counts = [0; PARTITIONS as usize];
-            baselines::count(keys, PARTITIONS, &mut counts);
+            peers::count(keys, PARTITIONS, &mut counts);
             kernels::copy_counts(&counts, out);
         };
         let mut candidates = vec![Candidate::new("naive", naive)];

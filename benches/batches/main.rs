@@ -7,10 +7,10 @@
 //! or size, an implementation, and its nanoseconds per key in each round. An `absent` line is
 //! printed for each kernel that this CPU cannot run.
 
-mod baselines;
 mod columns;
 mod comparisons;
 mod kernels;
+mod peers;
 mod rounds;
 mod sizes;
 
