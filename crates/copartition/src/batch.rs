@@ -1,8 +1,15 @@
-//! Batches: a column of keys at once.
+//! The batch methods of [`Partitioner`], which place, hash or count a whole column of [`Keys`].
+//!
+//! A [`Kernel`] is a set of SIMD functions that hash many keys at once. If there is a kernel for
+//! the rule's hash, keys are hashed in fixed-size [`Chunk`]s, and the results for empty and null
+//! keys are corrected afterwards. Otherwise each key takes the scalar path, which is the same code
+//! as [`Partitioner::place`].
 
 use alloc::vec;
 use alloc::vec::Vec;
 
+#[cfg(doc)]
+use crate::ErrorId;
 use crate::keys::KeyLayout;
 use crate::simd::{Chunk, Divisor, Kernel, RuleKernel};
 use crate::{
@@ -12,29 +19,38 @@ use crate::{
 /// The value for [`Placement::Unassigned`] in columns of `i32` partitions.
 pub const UNASSIGNED: i32 = -1;
 
-/// With fewer keys, starting a kernel takes longer than placing the keys.
+/// The smallest batch that uses a kernel. For fewer keys, the setup costs more than it saves.
 const MIN_KERNEL_KEYS: usize = 16;
 
-/// Up to this many keys use the small chunk, which is faster to create.
+/// The capacity of a [`SmallChunk`], in keys.
 const SMALL_CHUNK_KEYS: usize = 64;
 
-/// How many keys a large chunk has.
+/// The capacity of a [`LargeChunk`], in keys.
 const LARGE_CHUNK_KEYS: usize = 512;
 
-/// How many keys are placed before they are counted: their partitions stay in the first-level
-/// cache.
+/// The number of keys that are placed before their partitions are counted. It is small enough for
+/// the partitions to stay in the L1 cache.
 const BLOCK_KEYS: usize = 2048;
 
+/// The scratch space that a chunk has per key, in bytes, for keys that must be copied.
+const SCRATCH_BYTES_PER_KEY: usize = 32;
+
+/// The chunk for batches of up to [`SMALL_CHUNK_KEYS`] keys, which is faster to initialize.
+type SmallChunk = Chunk<SMALL_CHUNK_KEYS, { SCRATCH_BYTES_PER_KEY * SMALL_CHUNK_KEYS }>;
+
+/// The chunk for batches that do not fit into a [`SmallChunk`].
+type LargeChunk = Chunk<LARGE_CHUNK_KEYS, { SCRATCH_BYTES_PER_KEY * LARGE_CHUNK_KEYS }>;
+
 impl Partitioner {
-    /// Writes the partition of each key; [`UNASSIGNED`], which is -1, where the record is unassigned.
+    /// Writes the partition of each key to `out`, or [`UNASSIGNED`] (-1) for an unassigned record.
     ///
-    /// The same as [`partition`](Self::partition) for each key. Further elements of `out` stay as
-    /// they are.
+    /// The results equal those of calling [`partition`](Self::partition) for each key. If `out` is
+    /// longer than `keys`, its remaining elements are left unchanged.
     ///
     /// # Errors
     ///
-    /// `output_length` when `out` is shorter than the keys, and `refused` for the first key that
-    /// the client refuses; nothing is written then.
+    /// Fails with [`ErrorId::OutputLength`] if `out` is shorter than `keys`, and
+    /// [`ErrorId::Refused`] for the first key that the client refuses. Nothing is written on error.
     ///
     /// ```
     /// use copartition::{Keys, PartitionCount, Partitioner};
@@ -56,18 +72,20 @@ impl Partitioner {
         if keys.len() >= MIN_KERNEL_KEYS {
             return self.place_batch_with(Kernel::best(), keys, n, out);
         }
-        // Inlined, so that few keys are as fast as single calls.
+
+        // This path is inlined, so that a small batch is as fast as one call per key.
         let out = output_prefix(out, keys.len())?;
         self.check_refused(keys, n)?;
-        PartitionOperation { partitioner: self, n, by_kernel: None }.compute_scalar(keys, 0, out);
+        PartitionOperation { partitioner: self, n, kernel_plan: None }.compute_scalar(keys, 0, out);
         Ok(())
     }
 
-    /// Writes the rule's hash of each key; 0 for a null key.
+    /// Writes the rule's hash of each key to `out`, or 0 for a null key.
     ///
     /// # Errors
     ///
-    /// `output_length`, and `no_hash` as [`hash`](Self::hash).
+    /// Fails with [`ErrorId::OutputLength`] if `out` is shorter than `keys`, and
+    /// [`ErrorId::NoHash`] in the same cases as [`hash`](Self::hash).
     ///
     /// ```
     /// use copartition::{Keys, Partitioner};
@@ -86,8 +104,8 @@ impl Partitioner {
     ///
     /// # Errors
     ///
-    /// `output_length` when `counts` is shorter than the partitions, and `refused`; nothing is
-    /// counted then.
+    /// Fails with [`ErrorId::OutputLength`] if `counts` has fewer than `n` elements, and
+    /// [`ErrorId::Refused`] for the first key that the client refuses. Nothing is counted on error.
     ///
     /// ```
     /// use copartition::{Keys, PartitionCount, Partitioner};
@@ -108,7 +126,8 @@ impl Partitioner {
         self.count_batch_with(choose_kernel(keys), keys, n, counts)
     }
 
-    /// Like [`place_batch`](Self::place_batch), with this kernel, or with single calls.
+    /// Like [`place_batch`](Self::place_batch), but uses `kernel`, or scalar code if `kernel` is
+    /// `None`.
     #[doc(hidden)]
     pub fn place_batch_with(
         &self,
@@ -123,7 +142,8 @@ impl Partitioner {
         Ok(())
     }
 
-    /// Like [`hash_batch`](Self::hash_batch), with this kernel, or with single calls.
+    /// Like [`hash_batch`](Self::hash_batch), but uses `kernel`, or scalar code if `kernel` is
+    /// `None`.
     #[doc(hidden)]
     pub fn hash_batch_with(
         &self,
@@ -134,12 +154,13 @@ impl Partitioner {
         let out = output_prefix(out, keys.len())?;
         let rule = self.rule().filter(|rule| rule.reduction().is_some());
         let rule = rule.ok_or_else(|| Error::no_hash(self.name()))?;
-        let hashes = kernel.and_then(|kernel| kernel.for_rule(rule));
-        Batch::new(HashOperation { rule, hashes }, keys).fill(out);
+        let functions = kernel.and_then(|kernel| kernel.for_rule(rule));
+        Batch::new(HashOperation { rule, functions }, keys).fill(out);
         Ok(())
     }
 
-    /// Like [`count_batch`](Self::count_batch), with this kernel, or with single calls.
+    /// Like [`count_batch`](Self::count_batch), but uses `kernel`, or scalar code if `kernel` is
+    /// `None`.
     #[doc(hidden)]
     pub fn count_batch_with(
         &self,
@@ -150,10 +171,11 @@ impl Partitioner {
     ) -> Result<u64, Error> {
         let counts = output_prefix(counts, n.get() as usize)?;
         self.check_refused(keys, n)?;
+        // `UNASSIGNED` is negative, so it is not a valid index into `counts`.
         let mut unassigned = 0;
-        Batch::new(self.partition_operation(kernel, n), keys).for_each_block(|placed| {
-            for &partition in placed {
-                match usize::try_from(partition).ok().and_then(|at| counts.get_mut(at)) {
+        Batch::new(self.partition_operation(kernel, n), keys).for_each_block(|partitions| {
+            for &partition in partitions {
+                match usize::try_from(partition).ok().and_then(|index| counts.get_mut(index)) {
                     Some(count) => *count += 1,
                     None => unassigned += 1,
                 }
@@ -162,13 +184,14 @@ impl Partitioner {
         Ok(unassigned)
     }
 
-    /// Fails when there is a key that the client refuses.
+    /// Returns a `refused` error for the first null or empty key that the client refuses.
     #[inline]
     fn check_refused(&self, keys: &Keys<'_>, n: PartitionCount) -> Result<(), Error> {
-        let missing = self.null_key() == NullKey::Refused && keys.may_be_missing();
-        if !missing && self.empty_key() != EmptyKey::Refused {
+        let may_refuse_null = self.null_key() == NullKey::Refused && keys.may_be_missing();
+        if !may_refuse_null && self.empty_key() != EmptyKey::Refused {
             return Ok(());
         }
+
         for row in 0..keys.len() {
             let key = keys.get(row);
             if key.is_none_or(|key| key.is_empty()) {
@@ -178,51 +201,70 @@ impl Partitioner {
         Ok(())
     }
 
+    /// Returns the operation that computes partitions, with `kernel` if that supports the rule.
     #[inline]
     fn partition_operation(
         &self,
         kernel: Option<Kernel>,
         n: PartitionCount,
     ) -> PartitionOperation<'_> {
-        let by_kernel = match self.keyed() {
-            Keyed::Rule(rule) => kernel.and_then(|kernel| {
-                Some((kernel.for_rule(rule)?, rule.reduction()?, Divisor::new(n)))
-            }),
+        let kernel_plan = match self.keyed() {
+            Keyed::Rule(rule) => kernel.and_then(|kernel| KernelPlan::new(kernel, rule, n)),
             _ => None,
         };
-        PartitionOperation { partitioner: self, n, by_kernel }
+        PartitionOperation { partitioner: self, n, kernel_plan }
     }
 }
 
-/// What is computed for each key of a column: its partition or its hash.
+/// The value that a batch method computes for each key: a partition or a hash.
 trait BatchOperation: Copy {
+    /// The result for one key.
     type Output: Copy + Default;
 
-    /// Computes it for one key.
+    /// Computes the result for one key with scalar code. `None` is a null key.
     fn compute(&self, key: Option<&[u8]>) -> Self::Output;
 
-    /// Returns how a kernel hashes the keys, if it has this hash.
+    /// Returns the kernel functions for the rule's hash, or `None` if scalar code must be used.
     fn kernel_functions(&self) -> Option<RuleKernel>;
 
-    /// Returns whether it is computed from the hash for an empty key too.
+    /// Returns whether an empty key's result is derived from its hash, like that of any other key.
     fn is_empty_key_hashed(&self) -> bool;
 
-    /// Computes it from hashes.
-    fn compute_from_hashes(&self, hashes: &[u32], made: &mut [Self::Output]);
+    /// Converts each hash that a kernel has computed to a result in `out`.
+    fn compute_from_hashes(&self, hashes: &[u32], out: &mut [Self::Output]);
 
-    /// Computes it for the keys from `row` on, one by one, until `out` is full.
+    /// Fills `out` with the results for the keys starting at `row`, one key at a time.
     #[inline]
-    fn compute_scalar(&self, keys: &Keys<'_>, row: usize, made: &mut [Self::Output]) {
-        keys.map_into(row, made, |key| self.compute(key));
+    fn compute_scalar(&self, keys: &Keys<'_>, row: usize, out: &mut [Self::Output]) {
+        keys.map_into(row, out, |key| self.compute(key));
     }
 }
 
-/// Partitions.
+/// Computes each key's partition, or [`UNASSIGNED`].
 #[derive(Clone, Copy)]
 struct PartitionOperation<'a> {
     partitioner: &'a Partitioner,
     n: PartitionCount,
-    by_kernel: Option<(RuleKernel, Reduction, Divisor)>,
+    /// `None` if scalar code must be used.
+    kernel_plan: Option<KernelPlan>,
+}
+
+/// Everything that a kernel needs to compute partitions for one rule and partition count.
+#[derive(Clone, Copy)]
+struct KernelPlan {
+    functions: RuleKernel,
+    reduction: Reduction,
+    divisor: Divisor,
+}
+
+impl KernelPlan {
+    /// Returns `None` if `kernel` does not support `rule`.
+    #[inline]
+    fn new(kernel: Kernel, rule: &Rule, n: PartitionCount) -> Option<Self> {
+        let functions = kernel.for_rule(rule)?;
+        let reduction = rule.reduction()?;
+        Some(Self { functions, reduction, divisor: Divisor::new(n) })
+    }
 }
 
 impl BatchOperation for PartitionOperation<'_> {
@@ -238,7 +280,7 @@ impl BatchOperation for PartitionOperation<'_> {
 
     #[inline]
     fn kernel_functions(&self) -> Option<RuleKernel> {
-        self.by_kernel.map(|(hashes, ..)| hashes)
+        self.kernel_plan.map(|plan| plan.functions)
     }
 
     #[inline]
@@ -247,18 +289,19 @@ impl BatchOperation for PartitionOperation<'_> {
     }
 
     #[inline]
-    fn compute_from_hashes(&self, hashes: &[u32], made: &mut [i32]) {
-        if let Some((by, reduction, divisor)) = self.by_kernel {
-            (by.reduce)(reduction, divisor, hashes, made);
+    fn compute_from_hashes(&self, hashes: &[u32], out: &mut [i32]) {
+        if let Some(KernelPlan { functions, reduction, divisor }) = self.kernel_plan {
+            (functions.reduce)(reduction, divisor, hashes, out);
         }
     }
 }
 
-/// The rule's hashes.
+/// Computes each key's 32-bit hash, or 0 for a null key.
 #[derive(Clone, Copy)]
 struct HashOperation<'a> {
     rule: &'a Rule,
-    hashes: Option<RuleKernel>,
+    /// `None` if scalar code must be used.
+    functions: Option<RuleKernel>,
 }
 
 impl BatchOperation for HashOperation<'_> {
@@ -270,150 +313,160 @@ impl BatchOperation for HashOperation<'_> {
     }
 
     fn kernel_functions(&self) -> Option<RuleKernel> {
-        self.hashes
+        self.functions
     }
 
     fn is_empty_key_hashed(&self) -> bool {
         true
     }
 
-    fn compute_from_hashes(&self, hashes: &[u32], made: &mut [u32]) {
-        made.copy_from_slice(hashes);
+    fn compute_from_hashes(&self, hashes: &[u32], out: &mut [u32]) {
+        out.copy_from_slice(hashes);
     }
 }
 
-/// A column of keys, and what to compute for them.
-struct Batch<'a, M: BatchOperation> {
-    making: M,
+/// A column of keys together with the operation to apply to each key.
+struct Batch<'a, Op: BatchOperation> {
+    operation: Op,
     keys: &'a Keys<'a>,
-    /// The results for the keys of a dictionary.
-    made: Option<Vec<M::Output>>,
+    /// For a dictionary-encoded column, the precomputed result for each value of the dictionary.
+    dictionary_results: Option<Vec<Op::Output>>,
 }
 
-impl<'a, M: BatchOperation> Batch<'a, M> {
-    fn new(making: M, keys: &'a Keys<'a>) -> Self {
-        let made = match keys.layout() {
+impl<'a, Op: BatchOperation> Batch<'a, Op> {
+    /// Prepares the batch. A dictionary's values are computed once here, unless there are more
+    /// values than rows.
+    fn new(operation: Op, keys: &'a Keys<'a>) -> Self {
+        let dictionary_results = match keys.layout() {
             KeyLayout::Dictionary(_, values) if values.len() <= keys.len() => {
-                let mut made = vec![M::Output::default(); values.len()];
-                Batch::new(making, values).fill(&mut made);
-                Some(made)
+                let mut results = vec![Op::Output::default(); values.len()];
+                Batch::new(operation, values).fill(&mut results);
+                Some(results)
             }
             _ => None,
         };
-        Self { making, keys, made }
+        Self { operation, keys, dictionary_results }
     }
 
-    /// Writes the result for all keys.
+    /// Writes the result for each key to `out`, which must have one element per key.
     #[inline]
-    fn fill(&self, out: &mut [M::Output]) {
+    fn fill(&self, out: &mut [Op::Output]) {
         if out.len() <= SMALL_CHUNK_KEYS {
-            self.fill_rows(
-                &mut Chunk::<SMALL_CHUNK_KEYS, { 32 * SMALL_CHUNK_KEYS }>::new(),
-                0,
-                out,
-            );
+            self.fill_rows(&mut SmallChunk::new(), 0, out);
         } else {
-            self.fill_rows(
-                &mut Chunk::<LARGE_CHUNK_KEYS, { 32 * LARGE_CHUNK_KEYS }>::new(),
-                0,
-                out,
-            );
+            self.fill_rows(&mut LargeChunk::new(), 0, out);
         }
     }
 
-    /// Calls `sink` with the results, some keys at a time.
-    fn for_each_block(&self, mut sink: impl FnMut(&[M::Output])) {
+    /// Calls `consume` with the results in row order, at most [`BLOCK_KEYS`] at a time.
+    fn for_each_block(&self, mut consume: impl FnMut(&[Op::Output])) {
         let len = self.keys.len();
         if len <= SMALL_CHUNK_KEYS {
-            let mut made = [M::Output::default(); SMALL_CHUNK_KEYS];
-            let made = made.get_mut(..len).unwrap_or_default();
-            self.fill(made);
-            return sink(made);
+            let mut buffer = [Op::Output::default(); SMALL_CHUNK_KEYS];
+            let results = buffer.get_mut(..len).unwrap_or_default();
+            self.fill(results);
+            consume(results);
+            return;
         }
-        let mut chunk = Chunk::<LARGE_CHUNK_KEYS, { 32 * LARGE_CHUNK_KEYS }>::new();
-        let mut made = [M::Output::default(); BLOCK_KEYS];
+
+        let mut chunk = LargeChunk::new();
+        let mut buffer = [Op::Output::default(); BLOCK_KEYS];
         for row in (0..len).step_by(BLOCK_KEYS) {
-            let made = made.get_mut(..(len - row).min(BLOCK_KEYS)).unwrap_or_default();
-            self.fill_rows(&mut chunk, row, made);
-            sink(made);
+            let block_len = (len - row).min(BLOCK_KEYS);
+            let results = buffer.get_mut(..block_len).unwrap_or_default();
+            self.fill_rows(&mut chunk, row, results);
+            consume(results);
         }
     }
 
-    /// Writes the results for the keys from `row` on, until `out` is full.
-    fn fill_rows<const KEYS: usize, const ROOM: usize>(
+    /// Fills `out` with the results for the keys starting at `row`.
+    fn fill_rows<const KEYS: usize, const SCRATCH_BYTES: usize>(
         &self,
-        chunk: &mut Chunk<KEYS, ROOM>,
+        chunk: &mut Chunk<KEYS, SCRATCH_BYTES>,
         mut row: usize,
-        mut out: &mut [M::Output],
+        mut out: &mut [Op::Output],
     ) {
-        if let (KeyLayout::Dictionary(indices, _), Some(made)) = (self.keys.layout(), &self.made) {
-            for (out, index) in out.iter_mut().zip(indices.iter().skip(row)) {
-                *out = made.get(*index as usize).copied().unwrap_or_default();
+        if let KeyLayout::Dictionary(indices, _) = self.keys.layout()
+            && let Some(results) = &self.dictionary_results
+        {
+            for (slot, index) in out.iter_mut().zip(indices.iter().skip(row)) {
+                *slot = results.get(*index as usize).copied().unwrap_or_default();
             }
-            return self.overwrite_null_keys(row, out);
+            self.overwrite_null_keys(row, out);
+            return;
         }
-        let Some(hashes) = self.making.kernel_functions() else {
-            return self.making.compute_scalar(self.keys, row, out);
+
+        let Some(functions) = self.operation.kernel_functions() else {
+            self.operation.compute_scalar(self.keys, row, out);
+            return;
         };
+
+        // Each iteration hashes as many of the remaining keys as fit into the chunk.
         while !out.is_empty() {
-            let hashed = chunk.hash(self.keys, row, out.len(), hashes);
-            let (front, rest) = out.split_at_mut(hashed.key_count);
+            let hashed = chunk.hash(self.keys, row, out.len(), functions);
+            let (chunk_out, rest) = out.split_at_mut(hashed.key_count);
             if let Some(hashes) = hashed.hashes {
-                self.making.compute_from_hashes(hashes, front);
-                if !self.making.is_empty_key_hashed() {
-                    self.overwrite_empty_keys(hashed.lengths, front);
+                self.operation.compute_from_hashes(hashes, chunk_out);
+                if !self.operation.is_empty_key_hashed() {
+                    self.overwrite_empty_keys(hashed.lengths, chunk_out);
                 }
-                self.overwrite_null_keys(row, front);
+                self.overwrite_null_keys(row, chunk_out);
             } else {
-                self.making.compute_scalar(self.keys, row, front);
+                // The kernel cannot read these keys, for example because one is too long to copy.
+                self.operation.compute_scalar(self.keys, row, chunk_out);
             }
             row += hashed.key_count;
             out = rest;
         }
     }
 
-    /// Replaces the results of empty keys.
-    fn overwrite_empty_keys(&self, lengths: &[u32], out: &mut [M::Output]) {
-        // Reads all lengths, even after a 0, so that the compiler can vectorize the loop.
-        if lengths.iter().fold(false, |any, &length| any | (length == 0)) {
-            let empty = self.making.compute(Some(b""));
-            for (out, &length) in out.iter_mut().zip(lengths) {
-                *out = if length == 0 { empty } else { *out };
+    /// Overwrites the kernel's result for each key of length 0 with the result for an empty key.
+    fn overwrite_empty_keys(&self, lengths: &[u32], out: &mut [Op::Output]) {
+        // Unlike `any`, this fold does not short-circuit, so the compiler can vectorize it.
+        let has_empty_key = lengths.iter().fold(false, |found, &length| found | (length == 0));
+        if has_empty_key {
+            let empty_result = self.operation.compute(Some(b""));
+            for (slot, &length) in out.iter_mut().zip(lengths) {
+                *slot = if length == 0 { empty_result } else { *slot };
             }
         }
     }
 
-    /// Replaces the results of null keys.
-    fn overwrite_null_keys(&self, row: usize, out: &mut [M::Output]) {
+    /// Overwrites the result for each null key, whose hash is undefined. The first element of `out`
+    /// belongs to row `first_row`.
+    fn overwrite_null_keys(&self, first_row: usize, out: &mut [Op::Output]) {
         if !self.keys.may_be_missing() {
             return;
         }
-        let missing = self.making.compute(None);
-        for (out, row) in out.chunks_mut(64).zip((row..).step_by(64)) {
-            let mut left = !self.keys.non_null_mask(row);
-            if left == u64::MAX {
-                out.fill(missing);
+
+        // Handle 64 rows at a time, with one bit of a mask for each row.
+        let null_result = self.operation.compute(None);
+        for (slots, row) in out.chunks_mut(64).zip((first_row..).step_by(64)) {
+            let mut null_mask = !self.keys.non_null_mask(row);
+            if null_mask == u64::MAX {
+                slots.fill(null_result);
                 continue;
             }
-            while left != 0 {
-                if let Some(out) = out.get_mut(left.trailing_zeros() as usize) {
-                    *out = missing;
+            while null_mask != 0 {
+                if let Some(slot) = slots.get_mut(null_mask.trailing_zeros() as usize) {
+                    *slot = null_result;
                 }
-                left &= left - 1;
+                // Clear the lowest set bit.
+                null_mask &= null_mask - 1;
             }
         }
     }
 }
 
-/// Returns the fastest kernel, if it is faster than single calls for this number of keys.
+/// Returns the fastest kernel, or `None` if scalar code is as fast for this CPU or batch size.
 #[inline]
 fn choose_kernel(keys: &Keys<'_>) -> Option<Kernel> {
     if keys.len() < MIN_KERNEL_KEYS { None } else { Kernel::best() }
 }
 
-/// Returns the first `wanted` of the output.
+/// Returns the first `len` elements of `out`, or an `output_length` error if `out` is shorter.
 #[inline]
-fn output_prefix<T>(out: &mut [T], wanted: usize) -> Result<&mut [T], Error> {
-    let got = out.len();
-    out.get_mut(..wanted).ok_or_else(|| Error::output_length(wanted, got))
+fn output_prefix<T>(out: &mut [T], len: usize) -> Result<&mut [T], Error> {
+    let actual_len = out.len();
+    out.get_mut(..len).ok_or_else(|| Error::output_length(len, actual_len))
 }

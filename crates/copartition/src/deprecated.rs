@@ -1,6 +1,9 @@
-//! The deprecated names, which programs still use. Those of `assign` are in that module.
+//! Deprecated aliases that keep existing programs compiling.
+//!
+//! "Unkeyed" is now called "unassigned", and a "missing key" is now a "null key". The aliases for
+//! [`assign`](crate::assign) are in that module.
 
-#![expect(non_upper_case_globals, non_snake_case, reason = "they stand for variants")]
+#![expect(non_upper_case_globals, non_snake_case, reason = "these items replace enum variants")]
 
 use alloc::format;
 use alloc::string::String;
@@ -76,11 +79,10 @@ impl DropIn {
     }
 }
 
-/// Returns what happens to a null key as `missing_key` has it: `unkeyed:sticky` for `sticky`.
+/// Converts the name of a null-key policy to the spelling that the deprecated `missing_key` field
+/// uses. An assigner gets a prefix, so `sticky` becomes `unkeyed:sticky`.
 #[doc(hidden)]
 pub fn deprecated_policy(policy: &str) -> String {
-    match Assigner::ALL.iter().any(|it| it.name() == policy) {
-        true => format!("unkeyed:{policy}"),
-        false => policy.into(),
-    }
+    let is_assigner = Assigner::ALL.iter().any(|assigner| assigner.name() == policy);
+    if is_assigner { format!("unkeyed:{policy}") } else { policy.into() }
 }

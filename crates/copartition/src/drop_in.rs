@@ -1,24 +1,31 @@
-//! Drop-in partitioners: one client's partitioner inside another client.
+//! Drop-in partitioners, which run one client's partitioner inside another client.
+//!
+//! For example, a librdkafka producer can install the drop-in for `java` to send each key to the
+//! same partition as a Java producer. This module has the client-independent part. The bindings
+//! connect it to each client's partitioner callback.
 
+#[cfg(doc)]
+use crate::ErrorId;
 use crate::{
     Assigner, Error, Keyed, NullKey, PARTITIONERS, PartitionCount, Partitioner, Placement, Rule,
 };
 
-/// What a drop-in partitioner does with records to which its partitioner assigns no partition.
+/// What a drop-in partitioner does with unassigned records, whose key does not determine a
+/// partition (see [`Placement::Unassigned`]).
 ///
-/// The user can choose freely: the partitions of these records do not affect those of keyed
-/// records.
+/// Any choice is safe, because it does not affect the partitions of other records.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Unassigned {
     /// The client chooses the partition in its own way.
     #[default]
     Client,
-    /// One partition after the other, separately for each topic.
+    /// Records go to one partition after another, separately for each topic.
     RoundRobin,
-    /// One partition for [`STICKY_LINGER_MS`](crate::assign::STICKY_LINGER_MS), separately for each
-    /// topic. If the client reports when a batch is full, the partition changes then instead.
+    /// Records stay on one partition for [`STICKY_LINGER_MS`](crate::assign::STICKY_LINGER_MS),
+    /// separately for each topic. If the client reports full batches, the partition changes with
+    /// each full batch instead.
     Sticky,
-    /// They get no partition: the error `unassigned` is returned.
+    /// The record is rejected with the error `unassigned`.
     Error,
 }
 
@@ -30,7 +37,7 @@ impl Unassigned {
     ///
     /// # Errors
     ///
-    /// `unknown_unassigned`.
+    /// Fails with [`ErrorId::UnknownUnassigned`] if no choice has this name.
     ///
     /// ```
     /// use copartition::Unassigned;
@@ -57,9 +64,10 @@ impl Unassigned {
     }
 }
 
-/// A partitioner for use in a client that calls it for each record.
+/// A partitioner, plus a choice for unassigned records, for use in a client's per-record
+/// partitioner callback.
 ///
-/// It has no state: unassigned records get their partition from the client, or from
+/// A `DropIn` is stateless. Unassigned records get their partition from the client or from
 /// [`UnassignedTopics`](crate::assign::UnassignedTopics).
 ///
 /// ```
@@ -73,7 +81,7 @@ impl Unassigned {
 /// let strict = DropIn::named("java", "error")?;
 /// assert_eq!(
 ///     strict.partition(None, n).unwrap_err().to_string(),
-/// "java assigns no partition to a record without a key, and unassigned=error forbids that"
+///     "java assigns no partition to a record without a key, and unassigned=error forbids that"
 /// );
 /// # Ok::<(), copartition::Error>(())
 /// ```
@@ -84,16 +92,18 @@ pub struct DropIn {
 }
 
 impl DropIn {
-    /// Combines a partitioner and a choice.
+    /// Creates a drop-in from a partitioner and a choice for unassigned records.
     ///
-    /// A partitioner that ignores keys and is a round robin or sticky keeps that order, unless the
-    /// choice is another one than [`Unassigned::Client`].
+    /// If the partitioner ignores keys and is itself round-robin or sticky, [`Unassigned::Client`]
+    /// is replaced by the matching choice, so that the partitioner keeps its behaviour.
     ///
     /// ```
     /// use copartition::{DropIn, Unassigned};
     ///
-    /// assert_eq!(DropIn::named("java:round_robin", "client")?.unassigned(), Unassigned::RoundRobin);
-    /// assert_eq!(DropIn::named("java:uniform_sticky", "client")?.unassigned(), Unassigned::Sticky);
+    /// let round_robin = DropIn::named("java:round_robin", "client")?;
+    /// assert_eq!(round_robin.unassigned(), Unassigned::RoundRobin);
+    /// let sticky = DropIn::named("java:uniform_sticky", "client")?;
+    /// assert_eq!(sticky.unassigned(), Unassigned::Sticky);
     /// assert_eq!(DropIn::named("kafkajs", "client")?.unassigned(), Unassigned::Client);
     /// # Ok::<(), copartition::Error>(())
     /// ```
@@ -107,11 +117,12 @@ impl DropIn {
         Self { partitioner, unassigned }
     }
 
-    /// Finds both by their names.
+    /// Creates a drop-in from the names of a partitioner and of an [`Unassigned`] choice.
     ///
     /// # Errors
     ///
-    /// `unknown_partitioner` and `unknown_unassigned`.
+    /// Fails with [`ErrorId::UnknownPartitioner`] or [`ErrorId::UnknownUnassigned`] if a name is
+    /// not known.
     pub fn named(partitioner: &str, unassigned: &str) -> Result<Self, Error> {
         Ok(Self::new(Partitioner::named(partitioner)?, Unassigned::named(unassigned)?))
     }
@@ -121,13 +132,13 @@ impl DropIn {
         self.partitioner
     }
 
-    /// Returns what it does with unassigned records.
+    /// Returns what the drop-in does with unassigned records.
     pub const fn unassigned(&self) -> Unassigned {
         self.unassigned
     }
 
-    /// Returns whether the client itself places every record without a key: then the partitioner
-    /// need not be called for it.
+    /// Returns whether every record with a null key is left to the client, in which case the client
+    /// does not need to call the drop-in for such records.
     ///
     /// ```
     /// use copartition::DropIn;
@@ -138,12 +149,13 @@ impl DropIn {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub const fn leaves_null_key(&self) -> bool {
-        let unassigned = matches!(self.partitioner.null_key(), NullKey::Unassigned(_));
-        unassigned && matches!(self.unassigned, Unassigned::Client)
+        let is_unassigned = matches!(self.partitioner.null_key(), NullKey::Unassigned(_));
+        is_unassigned && matches!(self.unassigned, Unassigned::Client)
     }
 
-    /// Returns the value of librdkafka's setting `partitioner` that does the same for every key,
-    /// also for an empty and a null key. A client on librdkafka then needs no callback.
+    /// Returns the value of librdkafka's `partitioner` setting that behaves like this drop-in for
+    /// every key, including empty and null keys. If there is such a value, a client based on
+    /// librdkafka needs no callback.
     ///
     /// ```
     /// use copartition::DropIn;
@@ -154,40 +166,53 @@ impl DropIn {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub fn librdkafka_setting(&self) -> Option<&'static str> {
+        // Two partitioners are equivalent if they have the same rule and agree on a null, an empty
+        // and a non-empty key.
         let n = PartitionCount::new(PartitionCount::MAX)?;
-        let behaviour = |of: &Partitioner| {
-            let keys: [Option<&[u8]>; 3] = [None, Some(b""), Some(b"key")];
-            (of.rule().map(Rule::name), keys.map(|key| of.place(key, n)))
-        };
-        let wanted = behaviour(self.partitioner);
-        if self.unassigned != Unassigned::Client && wanted.1.contains(&Placement::Unassigned) {
+        let probe_keys: [Option<&[u8]>; 3] = [None, Some(b""), Some(b"key")];
+        let place_probes =
+            |partitioner: &Partitioner| probe_keys.map(|key| partitioner.place(key, n));
+        let rule_name = self.partitioner.rule().map(Rule::name);
+        let placements = place_probes(self.partitioner);
+
+        // With a built-in partitioner, librdkafka always places unassigned records itself.
+        if self.unassigned != Unassigned::Client && placements.contains(&Placement::Unassigned) {
             return None;
         }
-        PARTITIONERS.iter().find_map(|own| {
-            own.name().strip_prefix("librdkafka:").filter(|_| behaviour(own) == wanted)
-        })
+
+        for candidate in PARTITIONERS {
+            if let Some(setting) = candidate.name().strip_prefix("librdkafka:")
+                && candidate.rule().map(Rule::name) == rule_name
+                && place_probes(candidate) == placements
+            {
+                return Some(setting);
+            }
+        }
+        None
     }
 
     /// Returns the record's partition, or `None` when it is unassigned.
     ///
     /// # Errors
     ///
-    /// `refused`, where the partitioner's own client refuses the key, and `unassigned`.
+    /// Fails with [`ErrorId::Refused`] if the partitioner's original client refuses the key, and
+    /// [`ErrorId::Unassigned`] if the record is unassigned and the choice is [`Unassigned::Error`].
     #[inline]
     pub fn partition(&self, key: Option<&[u8]>, n: PartitionCount) -> Result<Option<u32>, Error> {
         match self.partitioner.partition(key, n) {
             Ok(None) => self.handle_unassigned(key),
-            placed => placed,
+            result => result,
         }
     }
 
-    /// Returns a number whose remainder by any partition count is the record's partition, for
-    /// clients that compute the remainder themselves; `None` if the record is unassigned.
+    /// Returns a number `d` such that the record's partition is `d % n` for every partition count
+    /// `n`, or `None` if the record is unassigned. This is for clients that compute the remainder
+    /// themselves.
     ///
     /// # Errors
     ///
-    /// As [`partition`](Self::partition), and `no_hash` if the rule uses a digest of more than 32
-    /// bits.
+    /// Fails like [`partition`](Self::partition), and with [`ErrorId::NoHash`] if the rule has no
+    /// 32-bit hash.
     ///
     /// ```
     /// use copartition::{DropIn, PartitionCount};
@@ -204,21 +229,23 @@ impl DropIn {
     pub fn dividend(&self, key: Option<&[u8]>) -> Result<Option<u32>, Error> {
         match self.partitioner.dividend(key) {
             Ok(None) => self.handle_unassigned(key),
-            placed => placed,
+            result => result,
         }
     }
 
+    /// Returns the result for an unassigned record: an error if the choice is
+    /// [`Unassigned::Error`], and otherwise `Ok(None)`.
     #[cold]
     fn handle_unassigned(&self, key: Option<&[u8]>) -> Result<Option<u32>, Error> {
         if self.unassigned != Unassigned::Error {
             return Ok(None);
         }
-        let what = match key {
+        let key_description = match key {
             None => "a record without a key",
             Some([]) => "an empty key",
             Some(_) if self.partitioner.rule().is_some() => "a key whose part is empty",
             Some(_) => "any key",
         };
-        Err(Error::unassigned(self.partitioner.name(), what))
+        Err(Error::unassigned(self.partitioner.name(), key_description))
     }
 }

@@ -1,16 +1,19 @@
-//! Every error, with its id and its text. Each language maps the id to its own error types and
-//! keeps the text.
+//! The crate's [`Error`] type, its stable ids and its messages.
+//!
+//! Each language binding maps the [`ErrorId`] to its own error type and keeps the message. The
+//! bindings also create errors with the public constructors here, so that the wording is the same
+//! in every language.
 
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;
 use core::fmt;
 
-/// What went wrong, as a stable id. Ids are never removed.
+/// The kind of an [`Error`]. Ids are stable and are never removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum ErrorId {
-    /// A partition count that is not a whole number in 1 ..= 2^31-1.
+    /// A partition count is not an integer in `1 ..= 2^31-1`.
     PartitionCount,
     /// No partitioner has this name.
     UnknownPartitioner,
@@ -18,13 +21,13 @@ pub enum ErrorId {
     Refused,
     /// The rule has no 32-bit hash.
     NoHash,
-    /// Offsets that are not monotonic, out of range or overflow.
+    /// A key column is malformed, for example because its offsets decrease or are out of range.
     Offsets,
-    /// An output shorter than the keys.
+    /// An output buffer is too short.
     OutputLength,
-    /// A key of a type that has no single form as bytes.
+    /// A key has a type without an unambiguous byte representation, or is invalid in its format.
     KeyType,
-    /// A NULL pointer that C code must not pass.
+    /// A caller of the C API passed NULL for a required pointer.
     NullPointer,
     /// No client has this name.
     UnknownClient,
@@ -75,8 +78,8 @@ impl ErrorId {
         }
     }
 
-    /// Returns the text without the given value. In C this is the whole text, since a status has no
-    /// room for more.
+    /// Returns the generic message for this id, without the offending value. The C API uses it as
+    /// the whole message, because a status code carries no details.
     pub const fn wanted(self) -> &'static str {
         match self {
             Self::PartitionCount => "partition count must be a whole number from 1 to 2147483647",
@@ -96,7 +99,7 @@ impl ErrorId {
     }
 }
 
-/// An error: a stable [`ErrorId`], and a text with what was expected and what was given.
+/// An error with a stable [`ErrorId`] and a message that says what was expected and received.
 ///
 /// ```
 /// let error = copartition::PartitionCount::try_from(0_i32).unwrap_err();
@@ -109,8 +112,8 @@ impl ErrorId {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Error {
     id: ErrorId,
-    text: Box<str>,
-    /// The index of the key in its batch.
+    message: Box<str>,
+    /// The index of the offending key, if the error comes from a batch.
     row: Option<usize>,
 }
 
@@ -120,7 +123,8 @@ impl Error {
         self.id
     }
 
-    /// Makes the error for a partition count; `got` is its text in the calling language.
+    /// Creates the error for an invalid partition count. `got` is the value as the calling language
+    /// displays it.
     #[cold]
     pub fn partition_count(got: impl fmt::Display) -> Self {
         Self::new(
@@ -129,7 +133,7 @@ impl Error {
         )
     }
 
-    /// Makes the error for a key of the wrong type; `wanted` and `got` are types of the calling
+    /// Creates the error for a key of the wrong type. `wanted` and `got` name types of the calling
     /// language.
     ///
     /// ```
@@ -141,7 +145,8 @@ impl Error {
         Self::argument_type("key", wanted, got)
     }
 
-    /// Makes the same error for another argument, such as a schema id; `what` is its name.
+    /// Creates a `key_type` error for an argument of the wrong type, such as a schema id.
+    /// `argument` is the argument's name.
     ///
     /// ```
     /// let error = copartition::Error::argument_type("schema id", "a number", "string");
@@ -149,12 +154,12 @@ impl Error {
     /// assert_eq!(error.to_string(), "schema id must be a number, got string");
     /// ```
     #[cold]
-    pub fn argument_type(what: &str, wanted: &str, got: impl fmt::Display) -> Self {
-        Self::new(ErrorId::KeyType, format!("{what} must be {wanted}, got {got}"))
+    pub fn argument_type(argument: &str, wanted: &str, got: impl fmt::Display) -> Self {
+        Self::new(ErrorId::KeyType, format!("{argument} must be {wanted}, got {got}"))
     }
 
-    /// Makes the error for a number that is out of its range; `what` is its name, and `got` its
-    /// text in the calling language.
+    /// Creates the error for an integer outside `min ..= max`. `argument` is the argument's name,
+    /// and `got` is its value as the calling language displays it.
     ///
     /// ```
     /// let error = copartition::Error::key_range("int", i32::MIN, i32::MAX, 2_147_483_648_u32);
@@ -165,17 +170,17 @@ impl Error {
     /// ```
     #[cold]
     pub fn key_range(
-        what: &str,
-        lowest: impl fmt::Display,
-        highest: impl fmt::Display,
+        argument: &str,
+        min: impl fmt::Display,
+        max: impl fmt::Display,
         got: impl fmt::Display,
     ) -> Self {
-        let text = format!("{what} must be a whole number from {lowest} to {highest}, got {got}");
-        Self::new(ErrorId::KeyRange, text)
+        let message = format!("{argument} must be a whole number from {min} to {max}, got {got}");
+        Self::new(ErrorId::KeyRange, message)
     }
 
-    /// Makes the error for a number that is too large for a float of this size; `got` is its text
-    /// in the calling language.
+    /// Creates the error for a number that is too large for a float of `bits` bits. `got` is the
+    /// value as the calling language displays it.
     ///
     /// ```
     /// let error = copartition::Error::key_float_range("float", 32, 1e39);
@@ -183,12 +188,13 @@ impl Error {
     /// assert!(error.to_string().starts_with("float must be a 32-bit number, got 1"));
     /// ```
     #[cold]
-    pub fn key_float_range(what: &str, bits: u32, got: impl fmt::Display) -> Self {
-        Self::new(ErrorId::KeyRange, format!("{what} must be a {bits}-bit number, got {got}"))
+    pub fn key_float_range(argument: &str, bits: u32, got: impl fmt::Display) -> Self {
+        Self::new(ErrorId::KeyRange, format!("{argument} must be a {bits}-bit number, got {got}"))
     }
 
-    /// Makes the error for a name that is not text. `id` is the error for an unknown name of this
-    /// kind; `wanted` and `got` are types of the calling language.
+    /// Creates the error for a name argument that is not a string. `id` is the error that an
+    /// unknown name would cause, and selects the argument's name. `wanted` and `got` name types of
+    /// the calling language.
     ///
     /// ```
     /// use copartition::{Error, ErrorId};
@@ -198,45 +204,49 @@ impl Error {
     /// ```
     #[cold]
     pub fn not_text(id: ErrorId, wanted: &str, got: impl fmt::Display) -> Self {
-        let what = match id {
+        let argument = match id {
             ErrorId::UnknownClient => "client",
             ErrorId::UnknownUnassigned => "unassigned",
             _ => "partitioner",
         };
-        Self::new(id, format!("{what} must be {wanted}, got {got}"))
+        Self::new(id, format!("{argument} must be {wanted}, got {got}"))
     }
 
-    /// Makes the error for an unknown name; `remedy` is what to try instead.
+    /// Creates the error for an unknown client or partitioner. `hint` suggests what to try instead.
     #[cold]
-    pub(crate) fn unknown_name(id: ErrorId, name: &str, remedy: &str) -> Self {
-        Self::new(id, format!("{} {:?}, {remedy}", id.wanted(), truncate_name(name)))
+    pub(crate) fn unknown_name(id: ErrorId, name: &str, hint: &str) -> Self {
+        Self::new(id, format!("{} {:?}, {hint}", id.wanted(), truncate_name(name)))
     }
 
+    /// Creates the error for a key that a client refuses, described as in "an empty key".
     #[cold]
-    pub(crate) fn refused(name: &str, what: &str) -> Self {
-        Self::new(ErrorId::Refused, format!("{name} refuses {what}"))
+    pub(crate) fn refused(partitioner: &str, key_description: &str) -> Self {
+        Self::new(ErrorId::Refused, format!("{partitioner} refuses {key_description}"))
     }
 
+    /// Creates the error for a name that is not an [`Unassigned`](crate::Unassigned) choice.
     #[cold]
     pub(crate) fn unknown_unassigned(name: &str) -> Self {
         let id = ErrorId::UnknownUnassigned;
         Self::new(id, format!("{}, got {:?}", id.wanted(), truncate_name(name)))
     }
 
+    /// Creates the error for an unassigned record under the setting `unassigned=error`.
     #[cold]
-    pub(crate) fn unassigned(name: &str, what: &str) -> Self {
-        Self::new(
-            ErrorId::Unassigned,
-            format!("{name} assigns no partition to {what}, and unassigned=error forbids that"),
-        )
+    pub(crate) fn unassigned(partitioner: &str, key_description: &str) -> Self {
+        let message = format!(
+            "{partitioner} assigns no partition to {key_description}, and unassigned=error \
+             forbids that"
+        );
+        Self::new(ErrorId::Unassigned, message)
     }
 
-    /// Makes the error for a topic whose partition count the client does not know yet; `remedy` is
-    /// what to do, in the client's own words.
+    /// Creates the error for a topic whose partition count the client does not know yet. `hint`
+    /// says how to fetch the count with that client's API.
     ///
     /// ```
-    /// let remedy = "await producer.metadata({ topics: ['orders'] }) first";
-    /// let error = copartition::Error::count_unknown("orders", remedy);
+    /// let hint = "await producer.metadata({ topics: ['orders'] }) first";
+    /// let error = copartition::Error::count_unknown("orders", hint);
     /// assert_eq!(error.id().as_str(), "count_unknown");
     /// assert_eq!(
     ///     error.to_string(),
@@ -245,40 +255,37 @@ impl Error {
     /// );
     /// ```
     #[cold]
-    pub fn count_unknown(topic: &str, remedy: &str) -> Self {
+    pub fn count_unknown(topic: &str, hint: &str) -> Self {
         let topic = truncate_name(topic);
-        let text = format!("the partition count of topic {topic:?} is not known yet: {remedy}");
-        Self::new(ErrorId::CountUnknown, text)
+        let message = format!("the partition count of topic {topic:?} is not known yet: {hint}");
+        Self::new(ErrorId::CountUnknown, message)
     }
 
+    /// Creates the error for the offset at `index`, which is outside `min ..= max`.
     #[cold]
-    pub(crate) fn invalid_offset(index: usize, before: i64, bytes: usize, got: i64) -> Self {
-        let wanted = ErrorId::Offsets.wanted();
-        let text = format!("{wanted}: offset {index} must be from {before} to {bytes}, got {got}");
-        Self::new(ErrorId::Offsets, text)
+    pub(crate) fn invalid_offset(index: usize, min: i64, max: usize, got: i64) -> Self {
+        Self::offsets(format_args!("offset {index} must be from {min} to {max}, got {got}"))
     }
 
+    /// Creates the error for a buffer that is too short for `len` fixed-width keys.
     #[cold]
     pub(crate) fn short_column(len: usize, width: usize, bytes: usize) -> Self {
-        let wanted = ErrorId::Offsets.wanted();
-        let text = format!("{wanted}: {len} keys of {width} bytes do not fit into {bytes}");
-        Self::new(ErrorId::Offsets, text)
+        Self::offsets(format_args!("{len} keys of {width} bytes do not fit into {bytes}"))
     }
 
+    /// Creates the error for a validity bitmap that has fewer than `bits` bits.
     #[cold]
     pub(crate) fn short_validity(bits: usize, bytes: usize) -> Self {
-        let wanted = ErrorId::Offsets.wanted();
-        let text = format!("{wanted}: {bits} bits of validity do not fit into {bytes} bytes");
-        Self::new(ErrorId::Offsets, text)
+        Self::offsets(format_args!("{bits} bits of validity do not fit into {bytes} bytes"))
     }
 
+    /// Creates the error for an Arrow view that points outside the column's buffers.
     #[cold]
     pub(crate) fn invalid_view(row: usize) -> Self {
-        let wanted = ErrorId::Offsets.wanted();
-        Self::new(ErrorId::Offsets, format!("{wanted}: view {row} points outside its buffers"))
+        Self::offsets(format_args!("view {row} points outside its buffers"))
     }
 
-    /// Makes the error for an invalid column.
+    /// Creates the error for a malformed key column.
     ///
     /// ```
     /// let error = copartition::Error::column("buffer 1 of the Arrow array is NULL");
@@ -287,28 +294,33 @@ impl Error {
     /// assert_eq!(error.to_string(), text);
     /// ```
     #[cold]
-    pub fn column(why: impl fmt::Display) -> Self {
-        Self::new(ErrorId::Offsets, format!("invalid key column: {why}"))
+    pub fn column(reason: impl fmt::Display) -> Self {
+        Self::new(ErrorId::Offsets, format!("invalid key column: {reason}"))
     }
 
+    /// Creates the error for an index that is out of bounds for a dictionary of `len` values.
     #[cold]
-    pub(crate) fn invalid_dictionary_index(row: usize, values: usize, got: Option<u32>) -> Self {
-        let (wanted, got) = (ErrorId::Offsets.wanted(), got.unwrap_or_default());
-        let text = format!("{wanted}: index {row} must be below {values}, got {got}");
-        Self::new(ErrorId::Offsets, text)
+    pub(crate) fn invalid_dictionary_index(row: usize, len: usize, got: Option<u32>) -> Self {
+        let got = got.unwrap_or_default();
+        Self::offsets(format_args!("index {row} must be below {len}, got {got}"))
     }
 
+    /// Creates the error for a validity bitmap whose length differs from its column's.
     #[cold]
     pub(crate) fn validity_length(wanted: usize, got: usize) -> Self {
-        let begin = ErrorId::Offsets.wanted();
-        let text = format!("{begin}: validity must be for {wanted} keys, got {got}");
-        Self::new(ErrorId::Offsets, text)
+        Self::offsets(format_args!("validity must be for {wanted} keys, got {got}"))
     }
 
+    /// Creates an `offsets` error from the id's generic message, followed by `detail`.
+    fn offsets(detail: fmt::Arguments<'_>) -> Self {
+        Self::new(ErrorId::Offsets, format!("{}: {detail}", ErrorId::Offsets.wanted()))
+    }
+
+    /// Creates the error for an output buffer with fewer than `wanted` elements.
     #[cold]
     pub(crate) fn output_length(wanted: usize, got: usize) -> Self {
-        let text = format!("{}: {wanted} needed, got {got}", ErrorId::OutputLength.wanted());
-        Self::new(ErrorId::OutputLength, text)
+        let message = format!("{}: {wanted} needed, got {got}", ErrorId::OutputLength.wanted());
+        Self::new(ErrorId::OutputLength, message)
     }
 
     /// Adds the index of the key that caused the error.
@@ -317,8 +329,8 @@ impl Error {
         Self { row: Some(row), ..self }
     }
 
-    /// Adds `keys` to the index of the key, for a batch that is a part of a larger one. An error
-    /// without an index stays as it is.
+    /// Increases the index of the offending key by `keys`, for a batch that starts at row `keys` of
+    /// a larger batch. An error without an index is returned unchanged.
     ///
     /// ```
     /// use copartition::{Keys, PartitionCount, Partitioner};
@@ -335,30 +347,34 @@ impl Error {
         Self { row: self.row.map(|row| row + keys), ..self }
     }
 
+    /// Creates the error for requesting the 32-bit hash of a partitioner that has none.
     #[cold]
     pub(crate) fn no_hash(name: &str) -> Self {
         Self::new(ErrorId::NoHash, format!("{name} has no 32-bit hash"))
     }
 
-    fn new(id: ErrorId, text: String) -> Self {
-        Self { id, text: text.into_boxed_str(), row: None }
+    fn new(id: ErrorId, message: String) -> Self {
+        Self { id, message: message.into_boxed_str(), row: None }
     }
 }
 
-/// The first 80 characters, so that errors stay readable.
+/// Truncates a user-supplied name to 80 characters and an ellipsis, to keep messages readable.
 fn truncate_name(name: &str) -> String {
     let mut characters = name.chars();
-    let mut short: String = characters.by_ref().take(80).collect();
+    let mut truncated: String = characters.by_ref().take(80).collect();
     if characters.next().is_some() {
-        short.push_str("...");
+        truncated.push_str("...");
     }
-    short
+    truncated
 }
 
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.text)?;
-        self.row.map_or(Ok(()), |row| write!(f, ", key {row} of the batch"))
+        f.write_str(&self.message)?;
+        if let Some(row) = self.row {
+            write!(f, ", key {row} of the batch")?;
+        }
+        Ok(())
     }
 }
 

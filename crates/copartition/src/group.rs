@@ -12,9 +12,10 @@ pub const COORDINATOR_PARTITIONS: PartitionCount = match PartitionCount::new(50)
 
 /// Returns the partition of `__consumer_offsets` that holds `group`.
 ///
-/// The same formula places a transactional id in `__transaction_state`. It is Apache Kafka's
-/// (`GroupCoordinatorService.partitionFor`, the same from 0.8.2 to 4.2): `String.hashCode` over
-/// UTF-16, then Java's `abs`. Brokers that are not Apache Kafka may differ.
+/// The same formula places a transactional id in `__transaction_state`. Apache Kafka computes
+/// `Utils.abs(group.hashCode()) % n`, where the hash is over UTF-16 code units
+/// (`GroupCoordinatorService.partitionFor`, unchanged from 0.8.2 to 4.2). Other broker
+/// implementations may differ.
 ///
 /// ```
 /// use copartition::{COORDINATOR_PARTITIONS, group_partition};

@@ -1,6 +1,9 @@
-//! The part of a key that decides the partition, such as the tenant in `shop7:order19`.
+//! Partitioning by a part of the key, such as the tenant `shop7` in `shop7:order19`.
+//!
+//! A suffix on a partitioner's name selects the part: `java+before=:` hashes only the bytes before
+//! the first colon.
 
-/// Which side of which separator is kept.
+/// Which side of a key to keep, and whether to split it at the first or the last separator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cut {
     /// The bytes before the first separator.
@@ -28,7 +31,7 @@ impl Cut {
     }
 }
 
-/// The part of a key that a name such as `java+before=:` places instead of the whole key.
+/// The part of a key that a partitioner such as `java+before=:` hashes instead of the whole key.
 ///
 /// ```
 /// use copartition::{PartitionCount, Partitioner};
@@ -51,30 +54,34 @@ impl KeyPart {
     /// The bytes at which a key can be cut.
     pub const SEPARATORS: &[u8] = b":/-_.|@,;# ";
 
-    /// A name spells a space like this, because configuration files drop one at the end of a value.
+    /// The spelling of the space separator in a partitioner's name. A literal space would not work,
+    /// because configuration files trim trailing whitespace.
     pub(crate) const SPACE: &str = "space";
 
+    /// The number of combinations of a cut and a separator.
     pub(crate) const COUNT: usize = Self::SEPARATORS.len() * Cut::ALL.len();
 
-    /// Returns each cut with each separator.
+    /// Returns every combination of a cut and a separator.
     pub fn all() -> impl Iterator<Item = Self> {
         (0..Self::COUNT).map(Self::from_index)
     }
 
-    /// Returns the part of a key, which can be empty. A key without the separator stays whole.
+    /// Returns this part of `key`, which may be empty. If `key` does not contain the separator,
+    /// returns the whole key.
     #[inline(never)]
     pub fn of(self, key: &[u8]) -> &[u8] {
-        let (first, last) = (|| find_first(key, self.separator), || find_last(key, self.separator));
+        let first = || find_first(key, self.separator);
+        let last = || find_last(key, self.separator);
         let part = match self.cut {
-            Cut::Before => first().and_then(|at| key.get(..at)),
-            Cut::BeforeLast => last().and_then(|at| key.get(..at)),
-            Cut::After => first().and_then(|at| key.get(at + 1..)),
-            Cut::AfterLast => last().and_then(|at| key.get(at + 1..)),
+            Cut::Before => first().and_then(|index| key.get(..index)),
+            Cut::BeforeLast => last().and_then(|index| key.get(..index)),
+            Cut::After => first().and_then(|index| key.get(index + 1..)),
+            Cut::AfterLast => last().and_then(|index| key.get(index + 1..)),
         };
         part.unwrap_or(key)
     }
 
-    /// Returns which side of which separator is kept.
+    /// Returns which side of the key is kept, and at which occurrence of the separator.
     pub const fn cut(self) -> Cut {
         self.cut
     }
@@ -84,13 +91,15 @@ impl KeyPart {
         self.separator
     }
 
-    /// Reads the end of a name, such as `before=:`.
+    /// Parses the text after the `+` in a partitioner's name, such as `before=:`.
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let (cut, separator) = text.split_once('=')?;
         let separator = if separator == Self::SPACE { " " } else { separator };
         Self::all().find(|part| part.cut.name() == cut && [part.separator] == separator.as_bytes())
     }
 
+    /// Returns the combination at position `index` of [`all`](Self::all), wrapping around after
+    /// [`COUNT`](Self::COUNT).
     #[expect(clippy::indexing_slicing, reason = "a remainder is less than the length")]
     pub(crate) const fn from_index(index: usize) -> Self {
         let separator = Self::SEPARATORS[index / Cut::ALL.len() % Self::SEPARATORS.len()];
@@ -98,34 +107,43 @@ impl KeyPart {
     }
 }
 
-// Both searches read eight bytes at a time. Byte by byte, a search takes longer than the hash.
-
+/// Returns the index of the first occurrence of `byte` in `key`.
+///
+/// It compares eight bytes at a time, because a bytewise search takes longer than the hash.
 #[inline]
 fn find_first(key: &[u8], byte: u8) -> Option<usize> {
-    let (words, rest) = key.as_chunks();
-    for (at, word) in words.iter().enumerate() {
-        if let found @ 1.. = match_mask(*word, byte) {
-            return Some(8 * at + found.trailing_zeros() as usize / 8);
+    let (words, tail) = key.as_chunks();
+    for (word_index, word) in words.iter().enumerate() {
+        let mask = match_mask(*word, byte);
+        if mask != 0 {
+            return Some(8 * word_index + mask.trailing_zeros() as usize / 8);
         }
     }
-    Some(8 * words.len() + rest.iter().position(|it| *it == byte)?)
+    let tail_index = tail.iter().position(|&candidate| candidate == byte)?;
+    Some(8 * words.len() + tail_index)
 }
 
+/// Returns the index of the last occurrence of `byte` in `key`, comparing eight bytes at a time.
 #[inline]
 fn find_last(key: &[u8], byte: u8) -> Option<usize> {
-    let (rest, words) = key.as_rchunks();
-    for (at, word) in words.iter().enumerate().rev() {
-        if let found @ 1.. = match_mask(*word, byte) {
-            return Some(rest.len() + 8 * at + found.ilog2() as usize / 8);
+    let (head, words) = key.as_rchunks();
+    for (word_index, word) in words.iter().enumerate().rev() {
+        let mask = match_mask(*word, byte);
+        if mask != 0 {
+            return Some(head.len() + 8 * word_index + mask.ilog2() as usize / 8);
         }
     }
-    rest.iter().rposition(|it| *it == byte)
+    head.iter().rposition(|&candidate| candidate == byte)
 }
 
-/// Sets the highest bit of each byte that equals `byte`, and no other bit.
+/// Returns a little-endian mask with 0x80 in each position where `word` equals `byte`, and 0 in the
+/// other positions.
 #[inline]
 fn match_mask(word: [u8; 8], byte: u8) -> u64 {
     const LOW_BITS: u64 = u64::from_le_bytes([0x7f; 8]);
     let differences = u64::from_le_bytes(word) ^ u64::from_le_bytes([byte; 8]);
-    !(((differences & LOW_BITS) + LOW_BITS) | differences | LOW_BITS)
+    // Adding 0x7f to a byte's low seven bits carries into its high bit unless they are all 0. So
+    // the high bit of each byte of `nonzero` is set exactly if that byte differs.
+    let nonzero = ((differences & LOW_BITS) + LOW_BITS) | differences;
+    !(nonzero | LOW_BITS)
 }

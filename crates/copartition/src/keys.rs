@@ -1,14 +1,19 @@
-//! Columns of keys, checked once.
+//! [`Keys`], the borrowed column of keys that the batch methods take as input.
+//!
+//! The layouts follow Apache Arrow, so that a binding can pass an array without copying it. A
+//! column is validated once, when it is constructed.
 
 use core::fmt;
 use core::ops::Deref;
 
 use crate::Error;
+#[cfg(doc)]
+use crate::ErrorId;
 
 /// A borrowed column of keys, in one of Arrow's layouts.
 ///
-/// Its constructors check that offsets ascend and stay inside the bytes, so that nothing after them
-/// can fail. A key may be null; zero bytes are an empty key.
+/// The constructors check that offsets ascend and are in bounds, so reading a key cannot fail. A
+/// key may be null, which is different from an empty key of length 0.
 ///
 /// ```
 /// use copartition::{Keys, Validity};
@@ -30,24 +35,24 @@ pub struct Keys<'a> {
     validity: Option<Validity<'a>>,
 }
 
-/// Where the bytes of a column are.
+/// How the keys of a column are stored in memory.
 #[derive(Clone, Copy)]
 pub(crate) enum KeyLayout<'a> {
     /// Key `i` is `bytes[offsets[i] .. offsets[i + 1]]`.
     Offsets32(&'a [u8], &'a [i32]),
-    /// The same with 64-bit offsets.
+    /// Key `i` is `bytes[offsets[i] .. offsets[i + 1]]`, with 64-bit offsets.
     Offsets64(&'a [u8], &'a [i64]),
     /// Key `i` is `bytes[separators[i] + 1 .. separators[i + 1]]`.
     Separated(&'a [u8], &'a [i32]),
     /// Key `i` is `bytes[i * width ..][.. width]`.
     Fixed(&'a [u8], usize),
-    /// Key `i` is in view `i`, or where the view points to.
+    /// Key `i` is stored inline in view `i`, or in the buffer that the view points to.
     Views(&'a [[u8; 16]], &'a [&'a [u8]]),
     /// Each key is a slice, or null.
     Slices(&'a [Option<&'a [u8]>]),
-    /// Key `i` is number `i`, big-endian.
+    /// Key `i` is the four big-endian bytes of integer `i`.
     Ints(&'a [i32]),
-    /// The same of eight bytes.
+    /// Key `i` is the eight big-endian bytes of integer `i`.
     Longs(&'a [i64]),
     /// Key `i` is key `indices[i]` of another column.
     Dictionary(&'a [u32], &'a Keys<'a>),
@@ -57,48 +62,60 @@ pub(crate) enum KeyLayout<'a> {
 #[derive(Clone, Copy)]
 pub struct Validity<'a> {
     bits: &'a [u8],
+    /// The position in `bits` of the bit for row 0.
     first: usize,
+    /// The number of rows.
     len: usize,
 }
 
 impl<'a> Validity<'a> {
-    /// Takes the bitmap of `len` keys: bit `first + i` of `bits`, the least significant of a byte
-    /// first, is 0 if key `i` is null.
+    /// Borrows the bitmap for `len` keys. Key `i` is null if bit `first + i` of `bits` is 0,
+    /// counting from the least significant bit of each byte.
     ///
     /// # Errors
     ///
-    /// `offsets` when there are fewer bits.
+    /// Fails with [`ErrorId::Offsets`] if `bits` has fewer than `first + len` bits.
     pub fn new(bits: &'a [u8], first: usize, len: usize) -> Result<Self, Error> {
-        let wanted = first.checked_add(len);
-        match wanted {
-            Some(wanted) if wanted.div_ceil(8) <= bits.len() => Ok(Self { bits, first, len }),
-            _ => Err(Error::short_validity(wanted.unwrap_or(usize::MAX), bits.len())),
+        let required_bits = first.checked_add(len);
+        match required_bits {
+            Some(required_bits) if required_bits.div_ceil(8) <= bits.len() => {
+                Ok(Self { bits, first, len })
+            }
+            _ => Err(Error::short_validity(required_bits.unwrap_or(usize::MAX), bits.len())),
         }
     }
 
-    /// Returns whether key `row` is there.
+    /// Returns whether the key in `row` is not null.
     #[inline]
     pub fn has(&self, row: usize) -> bool {
         let bit = self.first + row;
-        self.bits.get(bit / 8).is_none_or(|byte| byte >> (bit % 8) & 1 == 1)
+        self.bits.get(bit / 8).is_none_or(|byte| (byte >> (bit % 8)) & 1 == 1)
     }
 
-    /// Returns the bits of up to 64 keys from `row` on, the first in the lowest bit; 1 after the
-    /// last.
+    /// Returns the validity bits of the 64 rows starting at `row`, with `row` in the lowest bit.
+    /// Bits past the end of the column are 1.
     pub(crate) fn mask_at(&self, row: usize) -> u64 {
-        let bit = self.first + row;
-        let left = self.len.saturating_sub(row).min(64);
-        let byte = |at: usize| u128::from(self.bits.get(bit / 8 + at).copied().unwrap_or_default());
-        let bits = (0..9).fold(0, |bits, at| bits | byte(at) << (8 * at));
-        (bits >> (bit % 8)) as u64 | u64::MAX.checked_shl(left as u32).unwrap_or_default()
+        let first_bit = self.first + row;
+        let row_count = self.len.saturating_sub(row).min(64);
+
+        // 64 bits that do not start on a byte boundary span nine bytes.
+        let mut window = 0_u128;
+        for index in 0..9 {
+            let byte = self.bits.get(first_bit / 8 + index).copied().unwrap_or_default();
+            window |= u128::from(byte) << (8 * index);
+        }
+
+        let past_end = u64::MAX.checked_shl(row_count as u32).unwrap_or_default();
+        (window >> (first_bit % 8)) as u64 | past_end
     }
 }
 
-/// One key of a column: its bytes.
+/// One non-null key of a [`Keys`] column. It dereferences to the key's bytes.
 #[derive(Clone, Copy)]
 pub struct Key<'a>(KeyBytes<'a>);
 
-/// A number in native byte order in the column: its key bytes are not stored anywhere.
+/// The storage of a [`Key`]. An integer column is in native byte order, so the big-endian key bytes
+/// cannot be borrowed from it and are stored inline.
 #[derive(Clone, Copy)]
 enum KeyBytes<'a> {
     Borrowed(&'a [u8]),
@@ -134,40 +151,43 @@ impl fmt::Debug for Key<'_> {
 }
 
 impl<'a> Keys<'a> {
-    /// Takes contiguous keys: key `i` is `bytes[offsets[i] .. offsets[i + 1]]`.
+    /// Borrows contiguous keys, where key `i` is `bytes[offsets[i] .. offsets[i + 1]]`.
     ///
-    /// `offsets` has one entry more than there are keys, or none; the first need not be 0. This is
-    /// Arrow's Utf8 and Binary.
+    /// `offsets` has one entry more than there are keys, or is empty. The first offset may be
+    /// greater than 0. This is the layout of Arrow's Utf8 and Binary types.
     ///
     /// # Errors
     ///
-    /// `offsets` when one is negative, less than the one before it, or past the end of `bytes`.
+    /// Fails with [`ErrorId::Offsets`] if an offset is negative, less than the previous one, or
+    /// past the end of `bytes`.
     pub fn with_offsets(bytes: &'a [u8], offsets: &'a [i32]) -> Result<Self, Error> {
         check_offsets(bytes, offsets, 0)?;
         let len = offsets.len().saturating_sub(1);
         Ok(Self::from_layout(KeyLayout::Offsets32(bytes, offsets), len))
     }
 
-    /// Takes contiguous keys with 64-bit offsets: Arrow's LargeUtf8 and LargeBinary.
+    /// Borrows contiguous keys with 64-bit offsets, as in Arrow's LargeUtf8 and LargeBinary types.
     ///
     /// # Errors
     ///
-    /// As [`with_offsets`](Self::with_offsets).
+    /// Fails with [`ErrorId::Offsets`] in the same cases as [`with_offsets`](Self::with_offsets).
     pub fn with_large_offsets(bytes: &'a [u8], offsets: &'a [i64]) -> Result<Self, Error> {
         check_offsets(bytes, offsets, 0)?;
         let len = offsets.len().saturating_sub(1);
         Ok(Self::from_layout(KeyLayout::Offsets64(bytes, offsets), len))
     }
 
-    /// Takes keys with one byte between them, such as lines: key `i` is between the bytes at
-    /// `separators[i]` and `separators[i + 1]`.
+    /// Borrows keys that are separated by one byte, such as lines. Key `i` lies between the
+    /// positions `separators[i]` and `separators[i + 1]`, excluding both.
     ///
-    /// There is one separator more than there are keys, or none: the first one is before the first
-    /// key, and the last one may be the end of `bytes`. The bytes at these places are not checked.
+    /// `separators` has one entry more than there are keys, or is empty. The first separator
+    /// precedes the first key, and the last one may be `bytes.len()`. The values of the separator
+    /// bytes are not checked.
     ///
     /// # Errors
     ///
-    /// `offsets` when one is negative, not more than the one before it, or past the end of `bytes`.
+    /// Fails with [`ErrorId::Offsets`] if a position is negative, not greater than the previous
+    /// one, or past the end of `bytes`.
     ///
     /// ```
     /// use copartition::Keys;
@@ -184,12 +204,12 @@ impl<'a> Keys<'a> {
         Ok(Self::from_layout(KeyLayout::Separated(bytes, separators), len))
     }
 
-    /// Takes `len` keys of `width` bytes each: Arrow's FixedSizeBinary, and numbers as Kafka's
-    /// serializers write them.
+    /// Borrows `len` keys of `width` bytes each, such as Arrow's FixedSizeBinary type or numbers
+    /// that Kafka's serializers have written.
     ///
     /// # Errors
     ///
-    /// `offsets` when `bytes` is shorter than that.
+    /// Fails with [`ErrorId::Offsets`] if `bytes` is shorter than `width * len`.
     ///
     /// ```
     /// use copartition::Keys;
@@ -208,7 +228,7 @@ impl<'a> Keys<'a> {
         }
     }
 
-    /// Takes keys as views of 16 bytes: Arrow's Utf8View and BinaryView.
+    /// Borrows keys stored as 16-byte views, as in Arrow's Utf8View and BinaryView types.
     ///
     /// A view starts with the key's length, an int32. A key of up to 12 bytes follows it. For
     /// longer keys, the key's first four bytes follow, then the index of a buffer and the offset in
@@ -216,7 +236,8 @@ impl<'a> Keys<'a> {
     ///
     /// # Errors
     ///
-    /// `offsets` when a view points outside `buffers`, or `validity` is for another number of keys.
+    /// Fails with [`ErrorId::Offsets`] if a view points outside `buffers`, or if `validity` has a
+    /// different length than `views`.
     ///
     /// ```
     /// use copartition::Keys;
@@ -235,14 +256,15 @@ impl<'a> Keys<'a> {
     ) -> Result<Self, Error> {
         let keys = Self::from_layout(KeyLayout::Views(views, buffers), views.len())
             .with_optional_validity(validity)?;
-        let outside = |(row, view)| resolve_view(view, buffers).is_none() && keys.is_valid(row);
-        match views.iter().enumerate().position(outside) {
+        let is_out_of_bounds =
+            |(row, view)| resolve_view(view, buffers).is_none() && keys.is_valid(row);
+        match views.iter().enumerate().position(is_out_of_bounds) {
             None => Ok(keys),
             Some(row) => Err(Error::invalid_view(row)),
         }
     }
 
-    /// Takes keys from anywhere in memory; `None` is a null key.
+    /// Borrows keys that are separate slices. `None` is a null key.
     ///
     /// ```
     /// use copartition::Keys;
@@ -254,8 +276,8 @@ impl<'a> Keys<'a> {
         Self::from_layout(KeyLayout::Slices(keys), keys.len())
     }
 
-    /// Takes 32-bit numbers as keys: the four bytes of each, the highest first, as Kafka's
-    /// IntegerSerializer writes them.
+    /// Borrows 32-bit integers as keys of four big-endian bytes, as Kafka's `IntegerSerializer`
+    /// writes them.
     ///
     /// ```
     /// use copartition::Keys;
@@ -266,19 +288,20 @@ impl<'a> Keys<'a> {
         Self::from_layout(KeyLayout::Ints(keys), keys.len())
     }
 
-    /// Takes 64-bit numbers as keys: the eight bytes of each, the highest first, as Kafka's
-    /// LongSerializer writes them.
+    /// Borrows 64-bit integers as keys of eight big-endian bytes, as Kafka's `LongSerializer`
+    /// writes them.
     pub const fn longs(keys: &'a [i64]) -> Self {
         Self::from_layout(KeyLayout::Longs(keys), keys.len())
     }
 
-    /// Takes keys as indexes into another column, which is hashed only once: Arrow's Dictionary, a
-    /// categorical. The index of a null key is not read.
+    /// Borrows keys stored as indices into the column `values`, as in Arrow's Dictionary type or a
+    /// categorical column. A repeated value is hashed only once, unless `values` is longer than
+    /// `indices`. The index of a null key is ignored.
     ///
     /// # Errors
     ///
-    /// `offsets` when an index is past the last of `values`, or `validity` is for another number of
-    /// keys.
+    /// Fails with [`ErrorId::Offsets`] if an index is out of bounds for `values`, or if `validity`
+    /// has a different length than `indices`.
     ///
     /// ```
     /// use copartition::Keys;
@@ -296,8 +319,8 @@ impl<'a> Keys<'a> {
     ) -> Result<Self, Error> {
         let keys = Self::from_layout(KeyLayout::Dictionary(indices, values), indices.len())
             .with_optional_validity(validity)?;
-        let outside = |(row, &index)| index as usize >= values.len() && keys.is_valid(row);
-        match indices.iter().enumerate().position(outside) {
+        let is_out_of_bounds = |(row, &index)| index as usize >= values.len() && keys.is_valid(row);
+        match indices.iter().enumerate().position(is_out_of_bounds) {
             None => Ok(keys),
             Some(row) => {
                 Err(Error::invalid_dictionary_index(row, values.len(), indices.get(row).copied()))
@@ -305,11 +328,11 @@ impl<'a> Keys<'a> {
         }
     }
 
-    /// Sets which keys are null.
+    /// Attaches a bitmap that marks which keys are null.
     ///
     /// # Errors
     ///
-    /// `offsets` if the bitmap is for another number of keys.
+    /// Fails with [`ErrorId::Offsets`] if the bitmap has a different length than the column.
     pub fn with_validity(self, validity: Validity<'a>) -> Result<Self, Error> {
         if validity.len == self.len {
             return Ok(Self { validity: Some(validity), ..self });
@@ -327,7 +350,7 @@ impl<'a> Keys<'a> {
         self.len == 0
     }
 
-    /// Returns key `row`; `None` if it is null, or if there are fewer keys.
+    /// Returns the key in `row`, or `None` if it is null or `row` is out of bounds.
     #[inline]
     pub fn get(&self, row: usize) -> Option<Key<'a>> {
         if row >= self.len || !self.is_valid(row) {
@@ -354,66 +377,84 @@ impl<'a> Keys<'a> {
         Some(Key(KeyBytes::Borrowed(bytes?)))
     }
 
-    /// Calls `make` for the keys from `row` on, and writes the results until `out` is full.
+    /// Fills `out` with the results of `compute` for the keys starting at `row`.
     #[inline]
-    pub(crate) fn map_into<T>(&self, row: usize, out: &mut [T], make: impl Fn(Option<&[u8]>) -> T) {
+    pub(crate) fn map_into<T>(
+        &self,
+        row: usize,
+        out: &mut [T],
+        compute: impl Fn(Option<&[u8]>) -> T,
+    ) {
         match self.layout {
-            // Decided once, not for each key: for small batches this matters.
+            // Two common layouts have their own loops, which avoid the per-key dispatch in `get`.
+            // That matters for small batches.
             KeyLayout::Offsets32(bytes, offsets) if self.validity.is_none() => {
                 let offsets = offsets.get(row..).unwrap_or_default();
                 let pairs = offsets.iter().zip(offsets.iter().skip(1));
-                for (out, (&start, &end)) in out.iter_mut().zip(pairs) {
-                    *out = make(bytes.get(start as usize..end as usize));
+                for (slot, (&start, &end)) in out.iter_mut().zip(pairs) {
+                    *slot = compute(bytes.get(start as usize..end as usize));
                 }
             }
             KeyLayout::Slices(keys) if self.validity.is_none() => {
-                for (out, &key) in out.iter_mut().zip(keys.get(row..).unwrap_or_default()) {
-                    *out = make(key);
+                for (slot, &key) in out.iter_mut().zip(keys.get(row..).unwrap_or_default()) {
+                    *slot = compute(key);
                 }
             }
             _ => {
-                for (out, row) in out.iter_mut().zip(row..) {
-                    *out = make(self.get(row).as_deref());
+                for (slot, row) in out.iter_mut().zip(row..) {
+                    *slot = compute(self.get(row).as_deref());
                 }
             }
         }
     }
 
-    /// Returns whether key `row` is there according to the bitmap.
+    /// Returns whether the validity bitmap, if any, marks `row` as not null.
     #[inline]
     fn is_valid(&self, row: usize) -> bool {
         self.validity.is_none_or(|validity| validity.has(row))
     }
 
-    /// Returns whether a key may be null. If not, the bitmap need not be read.
+    /// Returns whether the column may contain null keys. If not, callers can skip null checks.
     pub const fn may_be_missing(&self) -> bool {
-        let missing_below = match self.layout {
+        let layout_can_hold_nulls = match self.layout {
             KeyLayout::Slices(_) => true,
             KeyLayout::Dictionary(_, values) => values.may_be_missing(),
             _ => false,
         };
-        self.validity.is_some() || missing_below
+        self.validity.is_some() || layout_can_hold_nulls
     }
 
     pub(crate) const fn layout(&self) -> KeyLayout<'a> {
         self.layout
     }
 
-    /// Returns which of up to 64 keys from `row` on are there, the first in the lowest bit; 1 after
-    /// the last.
+    /// Returns a mask for the 64 rows starting at `row`, with `row` in the lowest bit. A bit is 0
+    /// if the validity bitmap marks the row as null or its slice is `None`. Bits past the end of
+    /// the column are 1.
     pub(crate) fn non_null_mask(&self, row: usize) -> u64 {
-        let bits = self.validity.map_or(u64::MAX, |validity| validity.mask_at(row));
-        let KeyLayout::Slices(slices) = self.layout else { return bits };
-        let slices = slices.get(row..).unwrap_or_default().iter().take(64).enumerate();
-        slices.fold(bits, |bits, (bit, slice)| bits & !(u64::from(slice.is_none()) << bit))
+        let mut mask = self.validity.map_or(u64::MAX, |validity| validity.mask_at(row));
+        if let KeyLayout::Slices(slices) = self.layout {
+            let slices = slices.get(row..).unwrap_or_default();
+            for (bit, slice) in slices.iter().take(64).enumerate() {
+                mask &= !(u64::from(slice.is_none()) << bit);
+            }
+        }
+        mask
     }
 
     const fn from_layout(layout: KeyLayout<'a>, len: usize) -> Self {
         Self { layout, len, validity: None }
     }
 
-    fn with_optional_validity(self, validity: Option<Validity<'a>>) -> Result<Self, Error> {
-        validity.map_or(Ok(self), |validity| self.with_validity(validity))
+    /// Calls [`with_validity`](Self::with_validity) if there is a bitmap.
+    pub(crate) fn with_optional_validity(
+        self,
+        validity: Option<Validity<'a>>,
+    ) -> Result<Self, Error> {
+        match validity {
+            Some(validity) => self.with_validity(validity),
+            None => Ok(self),
+        }
     }
 }
 
@@ -423,7 +464,8 @@ impl fmt::Debug for Keys<'_> {
     }
 }
 
-/// Fails unless every offset is at least `gap` more than the one before it, and inside the bytes.
+/// Checks that every offset is in `0 ..= bytes.len()` and at least `gap` greater than the previous
+/// one. `gap` is the length of the separator between keys, which is 0 or 1.
 fn check_offsets<O: Copy + Ord + Into<i64>>(
     bytes: &[u8],
     offsets: &[O],
@@ -432,25 +474,30 @@ fn check_offsets<O: Copy + Ord + Into<i64>>(
     let (Some(&first), Some(&last)) = (offsets.first(), offsets.last()) else {
         return Ok(());
     };
-    // Continues after an error, so that the compiler can vectorize the loop.
+
+    // Fast path for valid offsets. It does not short-circuit, so the compiler can vectorize it.
     let pairs = offsets.iter().zip(offsets.iter().skip(1));
-    let falls = |before, after| (after < before) | ((gap > 0) & (after == before));
-    let ascend = !pairs.fold(false, |any, (before, after)| any | falls(before, after));
-    let inside = usize::try_from(last.into()).is_ok_and(|last| last <= bytes.len());
-    if ascend && first.into() >= 0 && inside {
+    let is_out_of_order = |previous, next| (next < previous) | ((gap > 0) & (next == previous));
+    let is_ascending =
+        !pairs.fold(false, |found, (previous, next)| found | is_out_of_order(previous, next));
+    let is_last_in_bounds = usize::try_from(last.into()).is_ok_and(|last| last <= bytes.len());
+    if is_ascending && first.into() >= 0 && is_last_in_bounds {
         return Ok(());
     }
-    let mut least = 0;
+
+    // Some offset is invalid. Find the first one for the error message.
+    let mut min_offset = 0;
     for (index, &offset) in offsets.iter().enumerate() {
         let offset = offset.into();
-        if offset < least || !usize::try_from(offset).is_ok_and(|end| end <= bytes.len()) {
-            return Err(Error::invalid_offset(index, least, bytes.len(), offset));
+        if offset < min_offset || !usize::try_from(offset).is_ok_and(|end| end <= bytes.len()) {
+            return Err(Error::invalid_offset(index, min_offset, bytes.len(), offset));
         }
-        least = offset.saturating_add(gap);
+        min_offset = offset.saturating_add(gap);
     }
     Ok(())
 }
 
+/// Returns the bytes between offsets `row` and `row + 1`, skipping `gap` separator bytes.
 #[inline]
 fn slice_at_offsets<'a, O: Copy + Into<i64>>(
     bytes: &'a [u8],
@@ -458,20 +505,29 @@ fn slice_at_offsets<'a, O: Copy + Into<i64>>(
     row: usize,
     gap: usize,
 ) -> Option<&'a [u8]> {
-    let (start, end) = (offsets.get(row)?, offsets.get(row + 1)?);
-    bytes.get((*start).into() as usize + gap..(*end).into() as usize)
+    let start: i64 = (*offsets.get(row)?).into();
+    let end: i64 = (*offsets.get(row + 1)?).into();
+    bytes.get(start as usize + gap..end as usize)
 }
 
-/// Returns the key of a view; `None` when it points outside the buffers.
+/// Returns the key that an Arrow view describes, or `None` if the view points outside `buffers`.
+/// See [`Keys::views`] for the format.
 #[inline]
 pub(crate) fn resolve_view<'a>(view: &'a [u8; 16], buffers: &[&'a [u8]]) -> Option<&'a [u8]> {
-    let [a, b, c, d, inside @ ..] = view;
-    let len = usize::try_from(i32::from_le_bytes([*a, *b, *c, *d])).ok()?;
-    if let Some(key) = inside.get(..len) {
+    let (len, inline_bytes) = view.split_first_chunk::<4>()?;
+    let len = read_view_field(len)?;
+    if let Some(key) = inline_bytes.get(..len) {
         return Some(key);
     }
-    let [_, _, _, _, e, f, g, h, i, j, k, l] = inside;
-    let buffer = usize::try_from(i32::from_le_bytes([*e, *f, *g, *h])).ok()?;
-    let start = usize::try_from(i32::from_le_bytes([*i, *j, *k, *l])).ok()?;
-    buffers.get(buffer)?.get(start..)?.get(..len)
+
+    let ([_prefix, buffer_index, start], _) = inline_bytes.as_chunks::<4>() else { return None };
+    let buffer_index = read_view_field(buffer_index)?;
+    let start = read_view_field(start)?;
+    buffers.get(buffer_index)?.get(start..)?.get(..len)
+}
+
+/// Reads a little-endian `i32` field of an Arrow view. Returns `None` if it is negative.
+#[inline]
+fn read_view_field(bytes: &[u8; 4]) -> Option<usize> {
+    usize::try_from(i32::from_le_bytes(*bytes)).ok()
 }

@@ -1,7 +1,11 @@
 //! The partition that each Kafka client gives a key, bit for bit.
 //!
-//! The client chooses a Kafka record's partition, and clients differ. This crate computes it for
-//! all of them: [`hash`] -> [`Rule`] -> [`Partitioner`]. Java's is `(murmur2(key) & 0x7fffffff) % n`.
+//! In Kafka, the client chooses a record's partition, and different clients choose differently.
+//! This crate reproduces their choices in three layers:
+//!
+//! - A [`hash`] function turns the key's bytes into a number.
+//! - A [`Rule`] reduces that number to a partition. Java's is `(murmur2(key) & 0x7fffffff) % n`.
+//! - A [`Partitioner`] adds the client's handling of empty and null keys.
 //!
 //! ```
 //! use copartition::{PartitionCount, Partitioner, Placement};
@@ -18,22 +22,24 @@
 //! # Ok::<(), copartition::Error>(())
 //! ```
 //!
-//! A key is the serialized key **bytes**. `None` is no key; zero bytes are an *empty* key, which is
-//! a key. A placement is a partition, [`Placement::Unassigned`] (the client or its caller chooses
-//! when it sends) or [`Placement::Refused`] (the client itself fails).
+//! A key is always the serialized key **bytes**. `None` is a *null* key, which is different from an
+//! *empty* key of length 0. The result is a [`Placement`]: a partition, [`Placement::Unassigned`]
+//! if the client or its caller chooses the partition at send time, or [`Placement::Refused`] if the
+//! client would fail.
 //!
 //! Everything here is a pure function of its arguments or a plain state machine: no I/O, no clock,
 //! no randomness, no global state. All of it can be called from any thread.
 //!
 //! # Features
 //!
-//! `digests` (default) adds the rules with digests of more than 32 bits, and the `sha1` crate.
-//! Without it the crate has no dependency. `std` (default) detects the processor's vector
-//! instructions and uses them for batches; without it the crate is `no_std`, and needs `alloc`.
-//! `small-tables` saves 7 kB, and makes CRC-32 slower.
+//! - `digests` (default) adds the rules based on MD5, SHA-1 and xxHash. Without it, the crate has
+//!   no dependencies.
+//! - `std` (default) detects the CPU's SIMD instructions and uses them for batches. Without it, the
+//!   crate is `no_std` and needs only `alloc`.
+//! - `small-tables` saves 7 kB and makes CRC-32 slower.
 
 #![no_std]
-// Only `simd` has unsafe code, and allows it there.
+// Only submodules of `simd` opt out of this lint.
 #![deny(unsafe_code)]
 
 extern crate alloc;
@@ -86,7 +92,7 @@ pub use rule::{RULES, Reduction, Rule};
 #[doc(hidden)]
 pub use simd::Kernel;
 
-/// The pages with Rust, whose blocks run as doctests.
+/// Runs the Rust code blocks of the manual as doctests.
 #[cfg(doctest)]
 #[doc = include_str!("../../../docs/rust.md")]
 #[doc = include_str!("../../../docs/README.md")]

@@ -1,15 +1,21 @@
-//! What librdkafka's partitioner callback returns. The drop-ins for C, Python and Rust all ask here.
+//! The logic of a librdkafka partitioner callback, shared by the [`DropIn`]s for C, Python and
+//! Rust.
+//!
+//! Each binding implements [`Topic`] on top of librdkafka's topic handle and calls [`partition`]
+//! from its callback. The callback must return a partition even for an unassigned record, whose key
+//! does not determine one.
 
 use core::cell::Cell;
 
 use crate::assign::UnassignedTopic;
 use crate::{DropIn, PartitionCount, Placement, Unassigned};
 
-/// This is greater than any partition, so librdkafka fails the record. With -1, the record would wait
-/// until it times out.
+/// The callback result that makes librdkafka fail the record at once, because it is greater than
+/// any partition. With -1, the record would wait until it times out.
 pub const NO_PARTITION: i32 = i32::MAX;
 
-/// The topic for which librdkafka has called back. It is only asked about unassigned records.
+/// The topic for which librdkafka has invoked the callback. Its methods are only called for
+/// unassigned records.
 pub trait Topic {
     /// Returns whether a partition has a leader.
     fn is_available(&self, partition: u32) -> bool;
@@ -17,11 +23,14 @@ pub trait Topic {
     /// Returns a random number, or a random partition.
     fn draw(&self) -> i32;
 
-    /// Returns the milliseconds of any clock.
+    /// Returns the current time in milliseconds, on any clock.
     fn now_ms(&self) -> u64;
 
-    /// Calls `advance` with the topic's round robin or sticky partition, and stores the change. No two
-    /// threads may get the same turn, so this either holds a lock or calls `advance` again.
+    /// Calls `advance` on the topic's round-robin or sticky state, stores the modified state, and
+    /// returns the result of `advance`.
+    ///
+    /// Two threads must never get the same round-robin position, so an implementation either holds
+    /// a lock or retries `advance` in a compare-and-swap loop.
     fn update(&self, advance: impl Fn(&mut UnassignedTopic) -> Option<u32>) -> Option<u32>;
 }
 
@@ -37,6 +46,7 @@ pub fn partition(drop_in: DropIn, key: Option<&[u8]>, partitions: i32, topic: &i
     partition.map_or(NO_PARTITION, u32::cast_signed)
 }
 
+/// Chooses the partition of an unassigned record, or returns `None` if the record must fail.
 fn choose_for_unassigned(
     unassigned: Unassigned,
     n: PartitionCount,
@@ -45,7 +55,8 @@ fn choose_for_unassigned(
     match unassigned {
         Unassigned::Error => None,
         Unassigned::Client => {
-            // librdkafka's own rd_kafka_msg_partitioner_random also draws twice at most.
+            // Like librdkafka's `rd_kafka_msg_partitioner_random`, retry once if the partition is
+            // unavailable.
             let random = || topic.draw().unsigned_abs() % n.get();
             let first = random();
             Some(if topic.is_available(first) { first } else { random() })
@@ -58,31 +69,45 @@ fn choose_for_unassigned(
     }
 }
 
-/// When a topic's metadata arrives, its partitions become available one after the other, while
-/// librdkafka already places the waiting records. Skipping the last partitions would make a round robin
-/// uneven. So it skips none for this long after most of them were unavailable.
+/// How long a round robin keeps using unavailable partitions after most partitions were
+/// unavailable, in milliseconds.
+///
+/// When a topic's metadata arrives, its partitions become available one by one while librdkafka is
+/// already placing the waiting records. Skipping the last partitions to become available would
+/// spread those records unevenly.
 const METADATA_GRACE_MS: u64 = 100;
 
-/// A round robin has no sticky partition, so `sticky_until` holds the end of [`METADATA_GRACE_MS`].
+/// Returns the next round-robin partition, skipping unavailable partitions except during the grace
+/// period of [`METADATA_GRACE_MS`].
+///
+/// A round robin has no sticky partition, so `state.sticky_until` is reused for the end of the
+/// grace period.
 fn advance_round_robin(
     state: &mut UnassignedTopic,
     n: PartitionCount,
     topic: &impl Topic,
 ) -> Option<u32> {
-    let (before, now_ms, has_gaps) = (*state, topic.now_ms(), Cell::new(false));
+    let previous_state = *state;
+    let now_ms = topic.now_ms();
+    let saw_unavailable = Cell::new(false);
     let is_available = |partition| {
         let is_available = topic.is_available(partition);
-        has_gaps.set(has_gaps.get() || !is_available);
+        saw_unavailable.set(saw_unavailable.get() || !is_available);
         is_available
     };
     let partition = state.partition_where(Unassigned::RoundRobin, n, is_available, now_ms, || 0);
-    let has_skipped = state.counter != before.counter.wrapping_add(1);
-    if has_skipped && (1..=METADATA_GRACE_MS).contains(&before.sticky_until.saturating_sub(now_ms))
-    {
-        *state = before;
+    let has_skipped = state.counter != previous_state.counter.wrapping_add(1);
+
+    // During the grace period, undo a skip and use the next partition even if it is unavailable.
+    let grace_remaining_ms = previous_state.sticky_until.saturating_sub(now_ms);
+    if has_skipped && (1..=METADATA_GRACE_MS).contains(&grace_remaining_ms) {
+        *state = previous_state;
         return state.partition(Unassigned::RoundRobin, n, now_ms, || 0);
     }
-    if has_gaps.get() && !has_skipped {
+
+    // `partition_where` keeps an unavailable partition only if most partitions are unavailable,
+    // which starts the grace period.
+    if saw_unavailable.get() && !has_skipped {
         state.sticky_until = now_ms.saturating_add(METADATA_GRACE_MS);
     }
     partition

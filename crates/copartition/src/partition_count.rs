@@ -1,10 +1,10 @@
-//! A topic's partition count. It is checked once, so that nothing after it can fail.
+//! [`PartitionCount`], which is validated once so that computing a partition cannot fail.
 
 use core::num::NonZeroU32;
 
 use crate::Error;
 
-/// A topic's number of partitions: 1 ..= 2^31-1, as Kafka's int32 holds it.
+/// A topic's number of partitions, in `1 ..= 2^31-1`, the positive range of Kafka's int32.
 ///
 /// ```
 /// use copartition::PartitionCount;
@@ -18,7 +18,7 @@ use crate::Error;
 pub struct PartitionCount(NonZeroU32);
 
 impl PartitionCount {
-    /// Kafka's int32 maximum, 2^31-1.
+    /// The largest valid count, 2^31-1.
     pub const MAX: u32 = i32::MAX as u32;
 
     pub(crate) const ONE: Self = Self(NonZeroU32::MIN);

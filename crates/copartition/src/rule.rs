@@ -1,9 +1,14 @@
-//! Rules: a hash and its reduction to a partition.
+//! Rules, the functions that map a key's bytes and a partition count to a partition.
+//!
+//! Most rules are a 32-bit [hash](crate::hash) followed by a [`Reduction`], which handles the sign
+//! and takes the remainder. A rule knows nothing about null keys: a
+//! [`Partitioner`](crate::Partitioner) adds that.
 
 use crate::hash::*;
 use crate::{KeyPart, PartitionCount};
 
-/// How a 32-bit hash becomes a partition. `i32(h)` is the same 32 bits read as signed.
+/// How a 32-bit hash `h` is reduced to one of `n` partitions. In the formulas, `i32(h)` is the same
+/// 32 bits read as a signed integer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Reduction {
@@ -25,7 +30,7 @@ impl Reduction {
     /// use copartition::{PartitionCount, Reduction};
     ///
     /// let n = PartitionCount::try_from(12)?;
-    /// let min = 0x8000_0000; // i32::MIN, for which the four differ
+    /// let min = 0x8000_0000; // i32::MIN, the edge case of the absolute value
     /// assert_eq!(Reduction::Mask.partition(min, n), 0);
     /// assert_eq!(Reduction::Unsigned.partition(min, n), 8);
     /// assert_eq!(Reduction::Abs.partition(min, n), 8);
@@ -37,7 +42,7 @@ impl Reduction {
         self.dividend(hash) % n.get()
     }
 
-    /// Returns the number whose remainder by the partition count is the partition of `hash`.
+    /// Returns the number `d` such that the partition of `hash` is `d % n`.
     #[inline]
     pub const fn dividend(self, hash: u32) -> u32 {
         match self {
@@ -48,10 +53,12 @@ impl Reduction {
         }
     }
 
-    /// Returns whether the two give the same partition for every hash with `n` partitions.
+    /// Returns whether the two reductions give the same partition for every hash with `n`
+    /// partitions.
     ///
-    /// Unsigned and signed values differ by 2^31, and a changed sign only keeps whether a hash is
-    /// even.
+    /// The dividends of `Mask` and `Unsigned` differ by 0 or 2^31, as do those of `Abs` and
+    /// `JavaAbs`, so these pairs agree if `n` is a power of two. The other pairs differ by a
+    /// negation, which preserves only parity, so they agree only if `n` is at most 2.
     pub const fn agrees_with(self, other: Self, n: PartitionCount) -> bool {
         use Reduction::{Abs, JavaAbs, Mask, Unsigned};
         match (self, other) {
@@ -74,21 +81,29 @@ impl Reduction {
     }
 }
 
-/// A pure function (key bytes, n) -> partition, with a name that describes it.
+/// A named pure function from a key's bytes and a partition count to a partition.
 #[derive(Debug)]
 pub struct Rule {
     name: &'static str,
+    /// The whole rule as one function, not including `key_part`.
     partition: fn(&[u8], PartitionCount) -> u32,
-    /// The 32-bit hash by its name, the hash and its reduction; `None` for a digest of more than 32
-    /// bits.
-    reduced: Option<(&'static str, HashFn, Reduction)>,
+    /// The rule's two steps, or `None` if it is not a 32-bit hash followed by a [`Reduction`].
+    steps: Option<RuleSteps>,
+    /// The part of the key to hash, or `None` for the whole key.
     key_part: Option<KeyPart>,
 }
 
-type HashFn = fn(&[u8]) -> u32;
+/// The 32-bit hash and the reduction that make up a [`Rule`].
+#[derive(Clone, Copy, Debug)]
+struct RuleSteps {
+    /// The name of the function `hash`, which identifies it in comparisons and to SIMD kernels.
+    hash_name: &'static str,
+    hash: fn(&[u8]) -> u32,
+    reduction: Reduction,
+}
 
 impl Rule {
-    /// Returns the partition of `key`, in `0 .. n`. Zero bytes are a key like any other.
+    /// Returns the partition of `key`, in `0 .. n`. An empty key is hashed like any other.
     ///
     /// ```
     /// use copartition::{PartitionCount, Rule};
@@ -106,7 +121,8 @@ impl Rule {
         (self.partition)(key, n)
     }
 
-    /// This is a function of its own, so that a call with any other rule stays one test and one jump.
+    /// Returns the partition for a rule with a key part. It is never inlined, so that
+    /// [`partition`](Self::partition) stays one test and one jump for all other rules.
     #[inline(never)]
     fn partition_of_part(&self, key: &[u8], n: PartitionCount) -> u32 {
         (self.partition)(self.hashed_bytes(key), n)
@@ -117,26 +133,32 @@ impl Rule {
         self.key_part
     }
 
+    /// Returns the bytes of `key` that the rule hashes: its key part, or else the whole key.
     #[inline]
     pub(crate) fn hashed_bytes<'a>(&self, key: &'a [u8]) -> &'a [u8] {
         self.key_part.map_or(key, |part| part.of(key))
     }
 
+    /// Returns a copy of this rule, named `name`, that hashes only `part` of each key.
     pub(crate) const fn with_key_part(&self, name: &'static str, part: KeyPart) -> Self {
         Self { name, key_part: Some(part), ..*self }
     }
 
-    /// Returns the 32-bit hash of `key`, or `None` if the rule uses a digest of more than 32 bits.
+    /// Returns the 32-bit hash of `key`, or `None` if the rule is not a 32-bit hash followed by a
+    /// [`Reduction`], for example because it uses a wider digest.
     #[inline]
     pub fn hash(&self, key: &[u8]) -> Option<u32> {
-        self.reduced.map(|(_, hash, _)| hash(self.hashed_bytes(key)))
+        let steps = self.steps?;
+        Some((steps.hash)(self.hashed_bytes(key)))
     }
 
-    /// Returns the number whose remainder by the partition count is the partition of `key`, or
-    /// `None` if the rule uses a digest of more than 32 bits.
+    /// Returns the number `d` such that the partition of `key` is `d % n`, or `None` if the rule
+    /// has no 32-bit [`hash`](Self::hash).
     #[inline]
     pub fn dividend(&self, key: &[u8]) -> Option<u32> {
-        self.reduced.map(|(_, hash, reduction)| reduction.dividend(hash(self.hashed_bytes(key))))
+        let steps = self.steps?;
+        let hash = (steps.hash)(self.hashed_bytes(key));
+        Some(steps.reduction.dividend(hash))
     }
 
     /// Returns the rule's name, such as `murmur2-unsigned`.
@@ -144,11 +166,11 @@ impl Rule {
         self.name
     }
 
-    /// Returns how the hash becomes a partition, or `None` if the rule uses a digest of more than
-    /// 32 bits.
+    /// Returns how the hash is reduced to a partition, or `None` if the rule has no 32-bit
+    /// [`hash`](Self::hash).
     pub const fn reduction(&self) -> Option<Reduction> {
-        match self.reduced {
-            Some((_, _, reduction)) => Some(reduction),
+        match self.steps {
+            Some(steps) => Some(steps.reduction),
             None => None,
         }
     }
@@ -159,7 +181,8 @@ impl Rule {
     /// ```
     /// use copartition::{PartitionCount, Rule};
     ///
-    /// let [java, platformatic] = ["murmur2", "murmur2-unsigned"].map(|name| Rule::named(name).unwrap());
+    /// let java = Rule::named("murmur2").unwrap();
+    /// let platformatic = Rule::named("murmur2-unsigned").unwrap();
     /// assert!(java.agrees_with(platformatic, PartitionCount::try_from(16)?));
     /// assert!(!java.agrees_with(platformatic, PartitionCount::try_from(24)?));
     /// # Ok::<(), copartition::Error>(())
@@ -168,16 +191,14 @@ impl Rule {
         if self.name == other.name || n.get() == 1 {
             return true;
         }
-        match (self.reduced, other.reduced) {
-            (Some((hash, _, one)), Some((its_hash, _, two))) => {
-                hash == its_hash && self.key_part == other.key_part && one.agrees_with(two, n)
-            }
-            _ => false,
-        }
+        let (Some(steps), Some(other_steps)) = (self.steps, other.steps) else { return false };
+        steps.hash_name == other_steps.hash_name
+            && self.key_part == other.key_part
+            && steps.reduction.agrees_with(other_steps.reduction, n)
     }
 
-    /// Returns the byte between the values, a tab, if the rule hashes several values and not a key.
-    /// Other rules get several values with nothing between them.
+    /// Returns the byte that must separate the values, a tab, if the rule hashes several values
+    /// individually. Returns `None` for all other rules, which take several values concatenated.
     ///
     /// ```
     /// use copartition::Rule;
@@ -189,11 +210,11 @@ impl Rule {
         [JAVA_STRING_XOR.name, CRC32_XOR.name].contains(&self.name).then_some(PART_SEPARATOR)
     }
 
-    /// Returns the name of the function in `hash`, or `None` if the rule uses a digest of more than
-    /// 32 bits.
+    /// Returns the name of the hash function in [`crate::hash`], or `None` if the rule has no
+    /// 32-bit hash.
     pub(crate) const fn hash_name(&self) -> Option<&'static str> {
-        match self.reduced {
-            Some((name, _, _)) => Some(name),
+        match self.steps {
+            Some(steps) => Some(steps.hash_name),
             None => None,
         }
     }
@@ -204,104 +225,114 @@ impl Rule {
     }
 }
 
-/// Makes a rule from a hash and a reduction. Each pair is compiled to one function, so that a call
-/// is one jump. Matching on two enums for each key would take as long as hashing a short key.
-macro_rules! reduced {
+/// Builds a [`Rule`] from a name, a 32-bit hash function and a [`Reduction`] variant.
+///
+/// Each pair is compiled into one function, so that a call is a single jump. Matching on two enums
+/// for each key would take as long as hashing a short key.
+macro_rules! hash_rule {
     ($name:literal, $hash:ident, $reduction:ident) => {
         Rule {
             name: $name,
             partition: |key, n| Reduction::$reduction.partition($hash(key), n),
-            reduced: Some((stringify!($hash), $hash, Reduction::$reduction)),
+            steps: Some(RuleSteps {
+                hash_name: stringify!($hash),
+                hash: $hash,
+                reduction: Reduction::$reduction,
+            }),
             key_part: None,
         }
     };
 }
 
+// Each rule's comment names the clients that use it. A "port" is a hand-written reimplementation.
+
 /// Java, and every client that is compatible with Java.
-pub(crate) static MURMUR2: Rule = reduced!("murmur2", murmur2, Mask);
+pub(crate) static MURMUR2: Rule = hash_rule!("murmur2", murmur2, Mask);
 /// Platformatic's default: differs from Java for hashes above 2^31 unless n is a power of two.
-pub(crate) static MURMUR2_UNSIGNED: Rule = reduced!("murmur2-unsigned", murmur2, Unsigned);
+pub(crate) static MURMUR2_UNSIGNED: Rule = hash_rule!("murmur2-unsigned", murmur2, Unsigned);
 /// A port with the absolute value instead of the mask.
-pub(crate) static MURMUR2_ABS: Rule = reduced!("murmur2-abs", murmur2, Abs);
+pub(crate) static MURMUR2_ABS: Rule = hash_rule!("murmur2-abs", murmur2, Abs);
 /// A port without Kafka's seed.
-pub(crate) static MURMUR2_SEED0: Rule = reduced!("murmur2-seed0", murmur2_seed0, Mask);
+pub(crate) static MURMUR2_SEED0: Rule = hash_rule!("murmur2-seed0", murmur2_seed0, Mask);
 /// A port without the seed and without the mask.
 pub(crate) static MURMUR2_SEED0_UNSIGNED: Rule =
-    reduced!("murmur2-seed0-unsigned", murmur2_seed0, Unsigned);
+    hash_rule!("murmur2-seed0-unsigned", murmur2_seed0, Unsigned);
 /// ruby-kafka's murmur2.
 pub(crate) static MURMUR2_SIGNED_TAIL: Rule =
-    reduced!("murmur2-signed-tail", murmur2_signed_tail, Mask);
+    hash_rule!("murmur2-signed-tail", murmur2_signed_tail, Mask);
 /// rdkafka-ruby's `partition_key` with murmur2, and ports that count characters.
 pub(crate) static MURMUR2_CHARACTERS: Rule =
-    reduced!("murmur2-characters", murmur2_of_characters, Mask);
+    hash_rule!("murmur2-characters", murmur2_of_characters, Mask);
 /// Kafka Streams, for time-windowed keys.
-pub(crate) static MURMUR2_WINDOWED: Rule = reduced!("murmur2-windowed", murmur2_windowed, Mask);
+pub(crate) static MURMUR2_WINDOWED: Rule = hash_rule!("murmur2-windowed", murmur2_windowed, Mask);
 /// Kafka Streams, for session-windowed keys.
 pub(crate) static MURMUR2_SESSION_WINDOWED: Rule =
-    reduced!("murmur2-session-windowed", murmur2_session_windowed, Mask);
+    hash_rule!("murmur2-session-windowed", murmur2_session_windowed, Mask);
 /// librdkafka's default.
-pub(crate) static CRC32: Rule = reduced!("crc32", crc32, Unsigned);
+pub(crate) static CRC32: Rule = hash_rule!("crc32", crc32, Unsigned);
 /// Sarama's `NewCustomHashPartitioner` over CRC-32.
-pub(crate) static CRC32_ABS: Rule = reduced!("crc32-abs", crc32, Abs);
+pub(crate) static CRC32_ABS: Rule = hash_rule!("crc32-abs", crc32, Abs);
 /// Sarama's `WithAbsFirst` over CRC-32.
-pub(crate) static CRC32_MASK: Rule = reduced!("crc32-mask", crc32, Mask);
+pub(crate) static CRC32_MASK: Rule = hash_rule!("crc32-mask", crc32, Mask);
 /// rdkafka-ruby's `partition_key`.
 pub(crate) static CRC32_CHARACTERS: Rule =
-    reduced!("crc32-characters", crc32_of_characters, Unsigned);
+    hash_rule!("crc32-characters", crc32_of_characters, Unsigned);
 /// no-kafka's HashCRC32Partitioner.
-pub(crate) static CRC32_NO_KAFKA: Rule = reduced!("crc32-low-bytes-abs", no_kafka_crc32, Abs);
+pub(crate) static CRC32_NO_KAFKA: Rule = hash_rule!("crc32-low-bytes-abs", no_kafka_crc32, Abs);
 /// Sarama's default.
-pub(crate) static FNV1A_ABS: Rule = reduced!("fnv1a-abs", fnv1a, Abs);
+pub(crate) static FNV1A_ABS: Rule = hash_rule!("fnv1a-abs", fnv1a, Abs);
 /// Sarama's "reference" partitioner.
-pub(crate) static FNV1A_MASK: Rule = reduced!("fnv1a-mask", fnv1a, Mask);
+pub(crate) static FNV1A_MASK: Rule = hash_rule!("fnv1a-mask", fnv1a, Mask);
 /// franz-go's SaramaHasher, and kafka-go before 0.3.1.
-pub(crate) static FNV1A_UNSIGNED: Rule = reduced!("fnv1a-unsigned", fnv1a, Unsigned);
+pub(crate) static FNV1A_UNSIGNED: Rule = hash_rule!("fnv1a-unsigned", fnv1a, Unsigned);
 /// kafkajs before 2.0.0.
-pub(crate) static KAFKAJS_LEGACY: Rule = reduced!("kafkajs-legacy", kafkajs_legacy, Mask);
-/// Maxwell and Spring Cloud Stream: `String.hashCode`.
-pub(crate) static JAVA_STRING_ABS: Rule = reduced!("java-string-abs", java_string_of_bytes, Abs);
+pub(crate) static KAFKAJS_LEGACY: Rule = hash_rule!("kafkajs-legacy", kafkajs_legacy, Mask);
+/// Maxwell, and Canal by table: `String.hashCode`.
+pub(crate) static JAVA_STRING_ABS: Rule = hash_rule!("java-string-abs", java_string_of_bytes, Abs);
 /// Debezium's PartitionRouting over one text field.
 pub(crate) static DEBEZIUM_STRING: Rule =
-    reduced!("java-string-debezium", debezium_string, Unsigned);
-/// The same with `partition.hash.function=murmur`.
-pub(crate) static DEBEZIUM_MURMUR: Rule = reduced!("murmur3-debezium", debezium_murmur, Unsigned);
-/// The old Scala producer, for text keys; the coordinators' formula.
+    hash_rule!("java-string-debezium", debezium_string, Unsigned);
+/// Debezium's PartitionRouting with `partition.hash.function=murmur`.
+pub(crate) static DEBEZIUM_MURMUR: Rule = hash_rule!("murmur3-debezium", debezium_murmur, Unsigned);
+/// The old Scala producer for text keys, Spring Cloud Stream, and the choice of a group
+/// coordinator.
 pub(crate) static JAVA_STRING_JAVA_ABS: Rule =
-    reduced!("java-string-java-abs", java_string_of_bytes, JavaAbs);
+    hash_rule!("java-string-java-abs", java_string_of_bytes, JavaAbs);
 /// The old Scala producer's ByteArrayPartitioner.
-pub(crate) static JAVA_BYTES_JAVA_ABS: Rule = reduced!("java-bytes-java-abs", java_bytes, JavaAbs);
+pub(crate) static JAVA_BYTES_JAVA_ABS: Rule =
+    hash_rule!("java-bytes-java-abs", java_bytes, JavaAbs);
 /// kafka-node's keyed partitioner.
-pub(crate) static KAFKA_NODE: Rule = reduced!("kafka-node-string", kafka_node, Unsigned);
+pub(crate) static KAFKA_NODE: Rule = hash_rule!("kafka-node-string", kafka_node, Unsigned);
 /// Maxwell with murmur3.
-pub(crate) static MURMUR3_ABS: Rule = reduced!("murmur3-maxwell-abs", murmur3_maxwell, Abs);
+pub(crate) static MURMUR3_ABS: Rule = hash_rule!("murmur3-maxwell-abs", murmur3_maxwell, Abs);
 /// A port with murmur3 instead of murmur2.
-pub(crate) static MURMUR3_MASK: Rule = reduced!("murmur3-mask", murmur3_seed0, Mask);
+pub(crate) static MURMUR3_MASK: Rule = hash_rule!("murmur3-mask", murmur3_seed0, Mask);
 /// brod: `erlang:phash2` of a binary.
-pub(crate) static PHASH2: Rule = reduced!("phash2", phash2, Unsigned);
+pub(crate) static PHASH2: Rule = hash_rule!("phash2", phash2, Unsigned);
 /// kafka-rust before 0.6.0.
-pub(crate) static SIPHASH: Rule = reduced!("siphash", siphash, Unsigned);
+pub(crate) static SIPHASH: Rule = hash_rule!("siphash", siphash, Unsigned);
 /// Azure Event Hubs, for the partition key of its own clients.
-pub(crate) static LOOKUP3: Rule = reduced!("lookup3-16-abs", lookup3_16, Abs);
-/// The buffered mode of Event Hubs' client for Python. No reduction has Python's remainder.
+pub(crate) static LOOKUP3: Rule = hash_rule!("lookup3-16-abs", lookup3_16, Abs);
+/// The buffered mode of Event Hubs' Python client. No [`Reduction`] matches Python's `%`.
 pub(crate) static LOOKUP3_PYTHON: Rule = custom_rule("lookup3-16-python", lookup3_python_modulo);
 /// Materialize's sinks.
 pub(crate) static SEAHASH: Rule = custom_rule("seahash", seahash_modulo);
 /// Canal, over a database and the values of columns.
-pub(crate) static JAVA_STRING_XOR: Rule = reduced!("java-string-xor-abs", java_string_xor, Abs);
+pub(crate) static JAVA_STRING_XOR: Rule = hash_rule!("java-string-xor-abs", java_string_xor, Abs);
 /// TiCDC, over a table and perhaps its columns.
-pub(crate) static CRC32_XOR: Rule = reduced!("crc32-xor", crc32_xor, Unsigned);
+pub(crate) static CRC32_XOR: Rule = hash_rule!("crc32-xor", crc32_xor, Unsigned);
 /// kafka-rust.
 #[cfg(feature = "digests")]
-pub(crate) static XXHASH32: Rule = reduced!("xxhash32", xxhash32, Unsigned);
+pub(crate) static XXHASH32: Rule = hash_rule!("xxhash32", xxhash32, Unsigned);
 /// kaffe.
 #[cfg(feature = "digests")]
-pub(crate) static MD5_SUM: Rule = reduced!("md5-sum", md5_sum, Unsigned);
+pub(crate) static MD5_SUM: Rule = hash_rule!("md5-sum", md5_sum, Unsigned);
 /// Written by hand: the first eight hexadecimal digits of MD5.
 #[cfg(feature = "digests")]
-pub(crate) static MD5_PREFIX: Rule = reduced!("md5-prefix", md5_prefix, Unsigned);
+pub(crate) static MD5_PREFIX: Rule = hash_rule!("md5-prefix", md5_prefix, Unsigned);
 /// Written by hand: the first eight hexadecimal digits of SHA-1.
 #[cfg(feature = "digests")]
-pub(crate) static SHA1_PREFIX: Rule = reduced!("sha1-prefix", sha1_prefix, Unsigned);
+pub(crate) static SHA1_PREFIX: Rule = hash_rule!("sha1-prefix", sha1_prefix, Unsigned);
 /// Python 2's `hash`, 64 bits wide: kafka-python before 1.0.0.
 pub(crate) static PYTHON2: Rule = custom_rule("python2", python2_modulo);
 /// Written by hand: MD5 as one number.
@@ -311,12 +342,13 @@ pub(crate) static MD5: Rule = custom_rule("md5", md5_modulo);
 #[cfg(feature = "digests")]
 pub(crate) static SHA1: Rule = custom_rule("sha1", sha1_modulo);
 
-/// A rule with a digest of more than 32 bits.
+/// Builds a rule that is not a 32-bit hash followed by a [`Reduction`], usually because its digest
+/// is wider than 32 bits.
 const fn custom_rule(name: &'static str, partition: fn(&[u8], PartitionCount) -> u32) -> Rule {
-    Rule { name, partition, reduced: None, key_part: None }
+    Rule { name, partition, steps: None, key_part: None }
 }
 
-/// Every rule. A new rule is one static above and one line here.
+/// All rules. To add one, define a static above and list it here.
 pub static RULES: &[&Rule] = &[
     &MURMUR2,
     &MURMUR2_UNSIGNED,

@@ -1,17 +1,23 @@
+//! [`BuiltIn`], the assigner that kafka-clients 3.3 and later use for records without a key.
+
 use super::Partitions;
 use super::load_stats::LoadStats;
 use super::partitions::to_positive;
 
-/// Java's built-in partitioner of one topic: sticky by bytes, adaptive, rack-aware (KIP-794,
-/// KIP-1123).
+/// Java's `BuiltInPartitioner` for one topic (KIP-794, KIP-1123). It is sticky by bytes, prefers
+/// less busy partitions, and can prefer the producer's rack.
 ///
-/// A partition is kept until it got about `batch.size` bytes. The record that reaches the threshold
-/// still goes there; the *next* one goes to the new partition, which may be the same again. `draw`
-/// returns raw signed 32-bit numbers, like Java's `nextInt()`: one for each choice.
+/// The assigner stays on one partition until that partition has received about `batch.size` bytes.
+/// The record that reaches the threshold still goes to the old partition. The *next* record goes to
+/// the newly chosen partition, which may be the same one. `draw` returns random signed 32-bit
+/// integers, like Java's `nextInt()`, and is called once for each choice.
 ///
-/// For each record the producer takes a [`Sticky`] from [`BuiltIn::peek`], appends the record to
-/// that partition's batch unless [`BuiltIn::is_changed`] is true by then, and adds the bytes with
-/// [`BuiltIn::update`].
+/// For each record, the producer does the following:
+///
+/// - It gets the current [`Sticky`] choice from [`BuiltIn::peek`].
+/// - It appends the record to that partition's batch, unless [`BuiltIn::is_changed`] has become
+///   true in the meantime.
+/// - It reports the record's size with [`BuiltIn::update`].
 ///
 /// Behaviour: apache/kafka 4.4.0 `BuiltInPartitioner.java`, `RecordAccumulator.append`; the same
 /// since 3.3.2, except for racks.
@@ -35,17 +41,24 @@ use super::partitions::to_positive;
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BuiltIn {
-    threshold: i32,
+    /// The producer's `batch.size` in bytes, at least 1.
+    batch_size: i32,
+    /// The current choice, or `None` before the first record.
     sticky: Option<Sticky>,
-    produced: i32,
-    choices: u64,
-    load: Option<LoadStats>,
+    /// The bytes appended since the current partition was chosen.
+    produced_bytes: i32,
+    /// The number of choices made so far.
+    choice_count: u64,
+    /// The weights for the next choice, or `None` for a uniform choice.
+    load_stats: Option<LoadStats>,
 }
 
-/// One choice of a sticky partition by a [`BuiltIn`]: two choices of the same partition differ.
+/// A partition that a [`BuiltIn`] has chosen. Two separate choices compare unequal even if they
+/// have the same partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sticky {
     partition: u32,
+    /// The sequence number of this choice.
     choice: u64,
 }
 
@@ -57,17 +70,17 @@ impl Sticky {
 }
 
 impl BuiltIn {
-    /// Starts without a partition; `batch_size` is the producer's `batch.size` in bytes, and one
-    /// below 1 counts as 1.
+    /// Creates an assigner that has not chosen a partition yet. `batch_size` is the producer's
+    /// `batch.size` in bytes. Values below 1 are treated as 1.
     ///
-    /// kafka-clients 3.3.0 and 3.3.1 did not have this minimum: with 0 they never sent
-    /// (KAFKA-14303).
+    /// kafka-clients 3.3.0 and 3.3.1 lack this minimum, and never send anything if `batch.size` is
+    /// 0 (KAFKA-14303).
     pub const fn new(batch_size: i32) -> Self {
-        let threshold = if batch_size < 1 { 1 } else { batch_size };
-        Self { threshold, sticky: None, produced: 0, choices: 0, load: None }
+        let batch_size = if batch_size < 1 { 1 } else { batch_size };
+        Self { batch_size, sticky: None, produced_bytes: 0, choice_count: 0, load_stats: None }
     }
 
-    /// Returns the sticky partition, and chooses it first if there is none.
+    /// Returns the current sticky partition, choosing one if none has been chosen yet.
     pub fn peek<'a>(
         &mut self,
         partitions: impl Into<Partitions<'a>>,
@@ -79,21 +92,23 @@ impl BuiltIn {
         }
     }
 
-    /// Returns whether another choice was made since `sticky` was returned, even if it is the same
-    /// partition.
+    /// Returns whether the assigner has made another choice since it returned `sticky`, even if it
+    /// chose the same partition again.
     pub fn is_changed(&self, sticky: Sticky) -> bool {
         self.sticky != Some(sticky)
     }
 
-    /// Adds the size of a record, and chooses again when the threshold is reached.
+    /// Records that `appended_bytes` were sent to the sticky partition, and chooses a new partition
+    /// once the threshold is reached.
     ///
-    /// The threshold is `batch.size` with `enable_switch`, which means that the batch is full;
-    /// otherwise it is twice that. The double has 32 bits, as in Java: from a `batch.size` of 2^30
-    /// on it overflows, and each record makes a choice. A `sticky` that is no longer current
-    /// changes nothing; Java asserts that this never happens.
+    /// `enable_switch` means that the partition's batch is full. The threshold is then
+    /// `batch.size`, and otherwise twice `batch.size`. As in Java, the doubling uses 32 bits: it
+    /// overflows for a `batch.size` of 2^30 or more, and every record then causes a new choice. The
+    /// call does nothing if `sticky` is no longer current, which Java asserts never happens.
     ///
-    /// The producer also calls it with 0 bytes and `enable_switch` before a record, when the
-    /// partition's last batch is full or gone, and peeks again if that made a choice.
+    /// If the partition's last batch is full or gone, the producer also calls this method before a
+    /// record, with 0 bytes and `enable_switch` set. It calls [`peek`](Self::peek) again if that
+    /// caused a new choice.
     pub fn update<'a>(
         &mut self,
         sticky: Sticky,
@@ -105,27 +120,32 @@ impl BuiltIn {
         if self.is_changed(sticky) {
             return;
         }
-        self.produced = self.produced.wrapping_add(appended_bytes);
-        let enough = if enable_switch {
-            self.threshold.min(self.double_batch_size())
+
+        self.produced_bytes = self.produced_bytes.wrapping_add(appended_bytes);
+        let threshold = if enable_switch {
+            self.batch_size.min(self.double_batch_size())
         } else {
             self.double_batch_size()
         };
-        if self.produced >= enough {
+        if self.produced_bytes >= threshold {
             self.choose(partitions.into(), draw);
         }
     }
 
-    /// Sets the lengths of the partitions' queues, which are the weights of the next choices.
+    /// Sets the queue length of each partition. Later choices prefer partitions with shorter
+    /// queues.
     ///
-    /// `queue_sizes` are the numbers of waiting batches, one for each partition of the topic; the
-    /// first `length` belong to the partitions in `ids`, later ones to partitions left out (no
-    /// leader, or slower than `partitioner.availability.timeout.ms`). `in_rack` are the partitions
-    /// whose leader is in the producer's own rack at that moment, none without
-    /// `partitioner.rack.aware`. If there are any, one of them is chosen. `None`, fewer than two
-    /// partitions, or all of them equally busy: the next choices are uniform.
+    /// - `queue_sizes` has the number of waiting batches for each partition of the topic.
+    /// - The first `length` entries of `queue_sizes` belong to the partitions in `ids`. The rest
+    ///   belong to excluded partitions, which have no leader or are slower than
+    ///   `partitioner.availability.timeout.ms`.
+    /// - `in_rack` lists the partitions whose leader is currently in the producer's rack, and is
+    ///   empty without `partitioner.rack.aware`. If any of them are in `ids`, only those are
+    ///   chosen.
     ///
-    /// A choice by weights ignores the [`Partitions`] that are available then.
+    /// Later choices are uniform if `queue_sizes` is `None`, if there are fewer than two
+    /// partitions, or if all partitions are equally busy. A weighted choice ignores the
+    /// [`Partitions`] argument of [`peek`](Self::peek) and [`update`](Self::update).
     ///
     /// ```
     /// use copartition::{PartitionCount, assign::BuiltIn};
@@ -137,8 +157,8 @@ impl BuiltIn {
     ///     assigner.peek(n, || draw).partition()
     /// };
     /// // Weights 4, 1 and 3.
-    /// let eight: Vec<u32> = (0..8).map(choice).collect();
-    /// assert_eq!(eight, [0, 0, 0, 0, 1, 2, 2, 2]);
+    /// let partitions: Vec<u32> = (0..8).map(choice).collect();
+    /// assert_eq!(partitions, [0, 0, 0, 0, 1, 2, 2, 2]);
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub fn update_load_stats(
@@ -148,22 +168,27 @@ impl BuiltIn {
         length: usize,
         in_rack: &[u32],
     ) {
-        self.load = queue_sizes.and_then(|sizes| LoadStats::new(sizes, ids, length, in_rack));
+        self.load_stats = queue_sizes.and_then(|sizes| LoadStats::new(sizes, ids, length, in_rack));
     }
 
+    /// Chooses a new sticky partition: by queue length if load statistics are set, otherwise within
+    /// the producer's rack, and otherwise among all available partitions.
     fn choose(&mut self, partitions: Partitions<'_>, mut draw: impl FnMut() -> i32) -> Sticky {
-        let number = to_positive(draw());
-        let weighted = self.load.as_ref().and_then(|load| load.choose(number));
-        let in_rack = || partitions.choose_in_rack(number);
-        let partition = weighted.or_else(in_rack).unwrap_or_else(|| partitions.choose(number));
-        self.choices += 1;
-        let sticky = Sticky { partition, choice: self.choices };
+        let random = to_positive(draw());
+        let weighted = self.load_stats.as_ref().and_then(|load_stats| load_stats.choose(random));
+        let partition = weighted
+            .or_else(|| partitions.choose_in_rack(random))
+            .unwrap_or_else(|| partitions.choose(random));
+
+        self.choice_count += 1;
+        let sticky = Sticky { partition, choice: self.choice_count };
         self.sticky = Some(sticky);
-        self.produced = 0;
+        self.produced_bytes = 0;
         sticky
     }
 
+    /// Returns twice `batch.size`, wrapping on overflow like Java's `int`.
     const fn double_batch_size(&self) -> i32 {
-        self.threshold.wrapping_mul(2)
+        self.batch_size.wrapping_mul(2)
     }
 }

@@ -1,24 +1,32 @@
+//! Reproduces the order in which a Java producer lists a topic's partitions.
+//!
+//! Java's assigners index into this list, and the list is not sorted.
+
 use alloc::vec::Vec;
 
+#[cfg(doc)]
+use crate::ErrorId;
 use crate::hash::java_string;
 use crate::{Error, PartitionCount};
 
-/// The most partitions that are listed: more than a cluster can have, and few enough for memory.
+/// The largest partition count that [`java_partition_order`] accepts. It is more than a cluster can
+/// have, and small enough for the list to fit in memory.
 const MAX_PARTITIONS: u32 = 1 << 20;
 
-/// Returns a topic's partitions in the order of a Java producer's list.
+/// Returns a topic's partitions in the order in which a Java producer lists them.
 ///
-/// Since kafka-clients 2.2 the list comes out of a `HashMap` of all partitions that the producer
-/// knows, so it depends on the topic's name and on `total`, the partitions of all its topics, this
-/// one's included (a `total` below `n` counts as `n`). If some have no leader, the list of the
-/// available ones is this one without them. Before 2.2 the order was the broker's.
+/// Since kafka-clients 2.2, the list is the iteration order of a `HashMap` of all partitions that
+/// the producer knows. The order therefore depends on the topic's name and on `total`, the number
+/// of partitions in all of the producer's topics, including this one. A `total` below `n` is
+/// treated as `n`. Java's list of available partitions has the same order, without the partitions
+/// that have no leader. Before 2.2, the producer kept the broker's order.
 ///
 /// Behaviour: apache/kafka 4.4.0 `MetadataSnapshot.java` and `TopicPartition.java`, with
 /// java.util.HashMap. Two partitions in one bucket are in ascending order, as a broker lists them.
 ///
 /// # Errors
 ///
-/// `key_range` for a topic of more than 2^20 partitions, which would be a list of gigabytes.
+/// Fails with [`ErrorId::KeyRange`] if `n` is above 2^20, because the list could take gigabytes.
 ///
 /// ```
 /// use copartition::{PartitionCount, assign::java_partition_order};
@@ -32,10 +40,11 @@ pub fn java_partition_order(topic: &str, n: PartitionCount, total: u32) -> Resul
     if n.get() > MAX_PARTITIONS {
         return Err(Error::key_range("partitions", 1, MAX_PARTITIONS, n.get()));
     }
-    let topic = java_string(topic);
+    // This is `TopicPartition.hashCode`, followed by `HashMap`'s bit spreading.
+    let topic_hash = java_string(topic);
     let mask = hash_map_capacity(total.max(n.get())) - 1;
     let bucket = |partition: u32| {
-        let hash = partition.wrapping_add(31).wrapping_mul(31).wrapping_add(topic);
+        let hash = partition.wrapping_add(31).wrapping_mul(31).wrapping_add(topic_hash);
         (hash ^ (hash >> 16)) & mask
     };
     let mut order: Vec<u32> = (0..n.get()).collect();
@@ -43,9 +52,12 @@ pub fn java_partition_order(topic: &str, n: PartitionCount, total: u32) -> Resul
     Ok(order)
 }
 
-/// The number of buckets of a `HashMap` with this many entries: the least power of two that is at
-/// most three quarters full, and never above 2^30.
+/// Returns the number of buckets in a Java `HashMap` with `entries` entries: the smallest power of
+/// two that is at most three quarters full, capped at 2^30.
 fn hash_map_capacity(entries: u32) -> u32 {
-    let full = (entries.min(1 << 30)).next_power_of_two();
-    if u64::from(entries) * 4 > u64::from(full) * 3 { (full * 2).min(1 << 30) } else { full }
+    const MAX_CAPACITY: u32 = 1 << 30;
+
+    let capacity = entries.min(MAX_CAPACITY).next_power_of_two();
+    let exceeds_load_factor = u64::from(entries) * 4 > u64::from(capacity) * 3;
+    if exceeds_load_factor { (capacity * 2).min(MAX_CAPACITY) } else { capacity }
 }

@@ -1,9 +1,13 @@
-//! Assigners: how each client spreads records whose key does not decide the partition.
+//! Assigners: how each client spreads *unassigned* records over a topic's partitions.
 //!
-//! Each is a plain state machine for one topic of one producer, except [`RoundRobinPartitioner`],
-//! which handles all topics. Its arguments are the topic's [`Partitions`] as the client sees them
-//! at that moment, and random draws as raw signed 32-bit numbers (Java's `nextInt()`). The same
-//! draws give the same partitions, so that a trace of the real class can be replayed exactly.
+//! A record is unassigned if its key does not determine its partition, usually because the key is
+//! null or because the partitioner ignores keys.
+//!
+//! Each assigner is a state machine for one topic of one producer, except
+//! [`RoundRobinPartitioner`], which handles all topics. The caller passes in the topic's
+//! [`Partitions`], as the client currently sees them, and a `draw` function that returns random
+//! signed 32-bit integers, like Java's `nextInt()`. The same random numbers give the same
+//! partitions, so a trace of the real client can be replayed exactly.
 //!
 //! | client | assigner |
 //! |---|---|
@@ -18,7 +22,8 @@
 //! | kafka-go, its round robin and its hash without a key | [`RoundRobin::chunks`] |
 //! | pykafka `RandomPartitioner` | [`RoundRobin::stepping`] |
 //!
-//! A [`DropIn`](crate::DropIn) may be told to spread them by [`UnassignedTopics`] instead.
+//! A [`DropIn`](crate::DropIn) can be configured to spread unassigned records with
+//! [`UnassignedTopics`] instead of leaving them to the client.
 
 mod built_in;
 mod java_partition_order;

@@ -1,8 +1,10 @@
+//! [`RoundRobin`], with the variations in how clients start, advance and wrap their counter.
+
 use core::num::NonZeroU32;
 
 use super::Partitions;
 
-/// Round robin: one partition after the other, with the counter of one topic.
+/// A round-robin assigner for one topic, which returns one partition after another.
 ///
 /// The counter has 32 bits, like Java's and Go's, and wraps. Pass `n` if all partitions are
 /// available, otherwise [`Partitions::available`].
@@ -12,42 +14,43 @@ use super::Partitions;
 ///
 /// let n = PartitionCount::try_from(3)?;
 /// let mut assigner = RoundRobin::new();
-/// let four: Vec<u32> = (0..4).map(|_| assigner.partition(n)).collect();
-/// assert_eq!(four, [0, 1, 2, 0]);
+/// let partitions: Vec<u32> = (0..4).map(|_| assigner.partition(n)).collect();
+/// assert_eq!(partitions, [0, 1, 2, 0]);
 /// # Ok::<(), copartition::Error>(())
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RoundRobin {
     counter: u32,
-    turn: CounterMode,
+    mode: CounterMode,
 }
 
-/// How the counter is used, and how it continues.
+/// How a [`RoundRobin`] turns its counter into an index in the partition list.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum CounterMode {
-    /// Its sign bit is dropped.
+    /// The index is the counter without its sign bit.
     #[default]
     Masked,
-    /// It starts again at 0 when it reaches the list's length.
+    /// The index is the counter, which restarts at 0 when it reaches the length of the list.
     Resetting,
-    /// This many records share a value.
+    /// The index is the counter divided by this chunk size, so consecutive records share an index.
     Chunks(NonZeroU32),
-    /// It is the last used index.
+    /// The counter holds the previous index, and the next index is one higher.
     Stepping,
 }
 
 impl RoundRobin {
-    /// Starts at the list's first partition and drops the counter's sign bit.
+    /// Creates a round robin that starts at the first partition in the list and ignores the
+    /// counter's sign bit.
     ///
     /// Behaviour: apache/kafka 4.4.0 `RoundRobinPartitioner.java`: after 2^31-1 the sequence starts
-    /// again at 0. @platformatic/kafka 2.12.1 and kafka-node 5.0.0 continue to count instead: the
-    /// first 2^31 records are the same.
+    /// again at 0. @platformatic/kafka 2.12.1 and kafka-node 5.0.0 keep counting instead, so they
+    /// match for the first 2^31 records.
     pub const fn new() -> Self {
         Self::starting_at(0)
     }
 
-    /// Starts as if `counter` records had been placed, for a client that does not start at the
-    /// first partition.
+    /// Creates a round robin that behaves as if it had already placed `counter` records, for
+    /// clients that do not start at the first partition.
     ///
     /// Behaviour: apache/kafka 2.3.1 `DefaultPartitioner.java` starts at a random number. So does
     /// tulios/kafkajs 2.2.4 (`src/producer/partitioners/legacy/partitioner.js`, used by both
@@ -58,16 +61,16 @@ impl RoundRobin {
     ///
     /// let n = PartitionCount::try_from(3)?;
     /// let mut assigner = RoundRobin::starting_at(2_147_483_646);
-    /// let six: Vec<u32> = (0..6).map(|_| assigner.partition(n)).collect();
-    /// assert_eq!(six, [0, 1, 0, 1, 2, 0]);
+    /// let partitions: Vec<u32> = (0..6).map(|_| assigner.partition(n)).collect();
+    /// assert_eq!(partitions, [0, 1, 0, 1, 2, 0]);
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub const fn starting_at(counter: u32) -> Self {
-        Self { counter, turn: CounterMode::Masked }
+        Self { counter, mode: CounterMode::Masked }
     }
 
-    /// Starts at the list's first partition, and starts again there if the list became shorter than
-    /// the counter.
+    /// Creates a round robin that starts at the first partition in the list, and restarts there
+    /// whenever the counter reaches or exceeds the length of the list.
     ///
     /// Behaviour: IBM/sarama 1.61.1 `partitioner.go` (`NewRoundRobinPartitioner`) and
     /// twmb/franz-go 1.22.3 `pkg/kgo/partitioner.go` (`RoundRobinPartitioner`).
@@ -87,13 +90,13 @@ impl RoundRobin {
         Self::resetting_at(0)
     }
 
-    /// Continues a [`Self::resetting`] round robin whose counter is `counter`.
+    /// Restores a [`Self::resetting`] round robin from a saved [`counter`](Self::counter).
     pub const fn resetting_at(counter: u32) -> Self {
-        Self { counter, turn: CounterMode::Resetting }
+        Self { counter, mode: CounterMode::Resetting }
     }
 
-    /// Starts at the list's first partition, and returns each partition for `size` records in a
-    /// row; a size of 0 counts as 1.
+    /// Creates a round robin that starts at the first partition in the list and returns each
+    /// partition for `size` consecutive records. A size of 0 is treated as 1.
     ///
     /// Behaviour: segmentio/kafka-go 0.4.51 `balancer.go` (`RoundRobin`, its `ChunkSize`; `Hash`
     /// without a key, in chunks of 1). The sign bit is kept; the counter wraps at 2^32.
@@ -103,8 +106,8 @@ impl RoundRobin {
     ///
     /// let n = PartitionCount::try_from(3)?;
     /// let mut assigner = RoundRobin::chunks(2);
-    /// let nine: Vec<u32> = (0..9).map(|_| assigner.partition(n)).collect();
-    /// assert_eq!(nine, [0, 0, 1, 1, 2, 2, 0, 0, 1]);
+    /// let partitions: Vec<u32> = (0..9).map(|_| assigner.partition(n)).collect();
+    /// assert_eq!(partitions, [0, 0, 1, 1, 2, 2, 0, 0, 1]);
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub const fn chunks(size: u32) -> Self {
@@ -112,10 +115,11 @@ impl RoundRobin {
             Some(size) => size,
             None => NonZeroU32::MIN,
         };
-        Self { counter: 0, turn: CounterMode::Chunks(size) }
+        Self { counter: 0, mode: CounterMode::Chunks(size) }
     }
 
-    /// Starts at the list's second partition, and continues from the last used index.
+    /// Creates a round robin that starts at the second partition in the list and always advances by
+    /// one from the previous index.
     ///
     /// Behaviour: Parsely/pykafka 2.8.0 `partitioners.py` (`RandomPartitioner`, which is not
     /// random): it keeps the last used index, not a count.
@@ -125,15 +129,15 @@ impl RoundRobin {
     ///
     /// let n = PartitionCount::try_from(3)?;
     /// let mut assigner = RoundRobin::stepping();
-    /// let four: Vec<u32> = (0..4).map(|_| assigner.partition(n)).collect();
-    /// assert_eq!(four, [1, 2, 0, 1]);
+    /// let partitions: Vec<u32> = (0..4).map(|_| assigner.partition(n)).collect();
+    /// assert_eq!(partitions, [1, 2, 0, 1]);
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub const fn stepping() -> Self {
-        Self { counter: 0, turn: CounterMode::Stepping }
+        Self { counter: 0, mode: CounterMode::Stepping }
     }
 
-    /// Returns the counter before the next record, for a caller that stores it.
+    /// Returns the current counter, so that a caller can save the state and restore it later.
     ///
     /// ```
     /// use copartition::{PartitionCount, assign::RoundRobin};
@@ -151,18 +155,18 @@ impl RoundRobin {
     /// Returns the next record's partition, in `0 .. n`, and advances the counter.
     pub fn partition<'a>(&mut self, partitions: impl Into<Partitions<'a>>) -> u32 {
         let partitions = partitions.into();
-        let number = match self.turn {
+        let index = match self.mode {
             CounterMode::Masked => self.counter & 0x7fff_ffff,
             CounterMode::Resetting if self.counter >= partitions.candidate_count() => 0,
             CounterMode::Resetting => self.counter,
             CounterMode::Chunks(size) => self.counter / size,
             CounterMode::Stepping => (self.counter + 1) % partitions.candidate_count(),
         };
-        self.counter = match self.turn {
+        self.counter = match self.mode {
             CounterMode::Masked | CounterMode::Chunks(_) => self.counter.wrapping_add(1),
-            CounterMode::Resetting => number + 1,
-            CounterMode::Stepping => number,
+            CounterMode::Resetting => index + 1,
+            CounterMode::Stepping => index,
         };
-        partitions.choose(number)
+        partitions.choose(index)
     }
 }

@@ -1,14 +1,16 @@
+//! A model of Java's `RoundRobinPartitioner` class, including its version-specific bugs.
+
 use alloc::borrow::ToOwned;
 use alloc::collections::BTreeMap;
 use alloc::string::String;
 
 use super::{Partitions, RoundRobin};
 
-/// Java's `RoundRobinPartitioner`: one counter per topic, from 0, and the effect of new batches on
-/// it.
+/// Java's `RoundRobinPartitioner`, which keeps one counter per topic, starting at 0.
 ///
-/// Older producers call it twice for a record that opens a batch, so that the class skips
-/// partitions (KAFKA-9965). The details depend on the version. Pass Java's list:
+/// Producers before 4.0.0 call the partitioner twice for a record that opens a new batch, which can
+/// make it skip partitions (KAFKA-9965). Each constructor models one range of versions. To get
+/// Java's exact sequence, pass the partitions in
 /// [`java_partition_order`](super::java_partition_order).
 ///
 /// ```
@@ -17,12 +19,12 @@ use super::{Partitions, RoundRobin};
 /// // Every record opens a batch.
 /// let n = PartitionCount::try_from(4)?;
 /// let mut assigner = RoundRobinPartitioner::since_2_4();
-/// let four: Vec<u32> = (0..4).map(|_| assigner.place("t", n, |_| false)).collect();
-/// assert_eq!(four, [1, 3, 1, 3]);
+/// let partitions: Vec<u32> = (0..4).map(|_| assigner.place("t", n, |_| false)).collect();
+/// assert_eq!(partitions, [1, 3, 1, 3]);
 ///
 /// let mut assigner = RoundRobinPartitioner::since_4_0();
-/// let four: Vec<u32> = (0..4).map(|_| assigner.place("t", n, |_| false)).collect();
-/// assert_eq!(four, [0, 1, 2, 3]);
+/// let partitions: Vec<u32> = (0..4).map(|_| assigner.place("t", n, |_| false)).collect();
+/// assert_eq!(partitions, [0, 1, 2, 3]);
 /// # Ok::<(), copartition::Error>(())
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,32 +33,33 @@ pub struct RoundRobinPartitioner {
     new_batch: NewBatchBehaviour,
 }
 
-/// What happens to a record that opens a batch.
+/// What a version of the producer does with a record that opens a new batch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum NewBatchBehaviour {
-    /// It is placed twice.
+    /// The partitioner is called twice, and the counter advances both times.
     PlacedTwice,
-    /// It is placed twice, but the second time on the partition (and topic) of the first call.
+    /// The partitioner is called twice, and the second call repeats the first result. Between the
+    /// calls, this holds the topic and the partition to repeat.
     Repeated(Option<(String, u32)>),
-    /// It is placed once.
+    /// The partitioner is called once.
     PlacedOnce,
 }
 
 impl RoundRobinPartitioner {
-    /// The class of kafka-clients 2.4.0 to 3.9.1: a record that opens a batch uses two turns and
-    /// goes to the second partition.
+    /// Creates the partitioner of kafka-clients 2.4.0 to 3.9.1. A record that opens a batch
+    /// advances the counter twice, and goes to the second of the two partitions.
     ///
     /// Behaviour: apache/kafka 3.9.1 `RoundRobinPartitioner.java`, `KafkaProducer.doSend`.
     pub const fn since_2_4() -> Self {
         Self::with_behaviour(NewBatchBehaviour::PlacedTwice)
     }
 
-    /// The class of kafka-clients 3.9.2: the partition of a new batch is stored and returned a
-    /// second time (KAFKA-17632).
+    /// Creates the partitioner of kafka-clients 3.9.2, which saves the partition of a new batch and
+    /// returns it again on the next call (KAFKA-17632).
     ///
-    /// It is stored in a `ThreadLocal`: use one of these per sending thread. A record with an
-    /// explicit partition that opens a batch stores its partition too, and the next record follows
-    /// it.
+    /// Java saves the partition in a `ThreadLocal`, so use one instance per sending thread. If a
+    /// record with an explicit partition opens a batch, that partition is saved too, and the next
+    /// record goes there.
     ///
     /// Behaviour: apache/kafka 3.9.2 `RoundRobinPartitioner.java`.
     ///
@@ -75,45 +78,50 @@ impl RoundRobinPartitioner {
         Self::with_behaviour(NewBatchBehaviour::Repeated(None))
     }
 
-    /// The class of kafka-clients 4.0.0 and later: each record uses one turn (KAFKA-18295).
+    /// Creates the partitioner of kafka-clients 4.0.0 and later, in which each record advances the
+    /// counter once (KAFKA-18295).
     ///
     /// Behaviour: apache/kafka 4.4.0 `RoundRobinPartitioner.java`.
     pub const fn since_4_0() -> Self {
         Self::with_behaviour(NewBatchBehaviour::PlacedOnce)
     }
 
-    /// Returns the partition of the topic's next turn, in `0 .. n`.
+    /// Returns the topic's next partition, in `0 .. n`, like one call of Java's `partition` method.
     pub fn partition<'a>(&mut self, topic: &str, partitions: impl Into<Partitions<'a>>) -> u32 {
-        if let NewBatchBehaviour::Repeated(repeated) = &mut self.new_batch
-            && let Some((of, partition)) = repeated.take()
-            && of == topic
+        if let NewBatchBehaviour::Repeated(saved) = &mut self.new_batch
+            && let Some((saved_topic, partition)) = saved.take()
+            && saved_topic == topic
         {
             return partition;
         }
+
+        // The `entry` API would allocate the topic's name on every call.
         match self.topics.get_mut(topic) {
-            Some(counter) => counter.partition(partitions),
+            Some(round_robin) => round_robin.partition(partitions),
             None => {
-                let mut counter = RoundRobin::new();
-                let partition = counter.partition(partitions);
-                self.topics.insert(topic.to_owned(), counter);
+                let mut round_robin = RoundRobin::new();
+                let partition = round_robin.partition(partitions);
+                self.topics.insert(topic.to_owned(), round_robin);
                 partition
             }
         }
     }
 
-    /// Must be called when a record for partition `prev` finds no room and opens a batch.
+    /// Reports that a record for partition `prev` did not fit into an open batch and opens a new
+    /// one. Callers of [`partition`](Self::partition) must call this for every such record.
     ///
-    /// Only 3.9.2 stores it; 4.0.0 and later do not have this method.
+    /// Only the 3.9.2 partitioner saves `prev`. Java 4.0.0 and later do not have this method.
     pub fn on_new_batch(&mut self, topic: &str, prev: u32) {
-        if let NewBatchBehaviour::Repeated(repeated) = &mut self.new_batch {
-            *repeated = Some((topic.to_owned(), prev));
+        if let NewBatchBehaviour::Repeated(saved) = &mut self.new_batch {
+            *saved = Some((topic.to_owned(), prev));
         }
     }
 
     /// Returns the partition to which the producer sends the next record.
     ///
-    /// `has_room` returns whether a partition has an open batch with room for the record. If not,
-    /// producers before 4.0.0 call [`Self::on_new_batch`] and ask again; later ones do not call it.
+    /// `has_room` returns whether a partition has an open batch with room for the record. If it
+    /// does not, producers before 4.0.0 call [`Self::on_new_batch`] and then [`Self::partition`]
+    /// again. For 4.0.0 and later, `has_room` is never called.
     pub fn place<'a>(
         &mut self,
         topic: &str,

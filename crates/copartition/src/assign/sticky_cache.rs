@@ -1,15 +1,18 @@
+//! [`StickyCache`], the sticky assigner of kafka-clients 2.4 to 3.2 and of kafka-python 3.
+
 use super::Partitions;
 use super::partitions::to_positive;
 
-/// The sticky partition of one topic: kept until a record opens a batch (KIP-480).
+/// A sticky assigner for one topic, which stays on one partition until a record opens a new batch
+/// (KIP-480).
 ///
-/// `draw` returns raw signed 32-bit numbers, like Java's `nextInt()`. It is called exactly when the
-/// real class draws. If it always returns the same number, a change to another partition never
-/// ends, as in Java.
+/// `draw` returns random signed 32-bit integers, like Java's `nextInt()`. It is called exactly when
+/// the real client draws a random number. As in Java, changing the partition can loop forever if
+/// `draw` always returns the same number.
 ///
-/// The record that opens a batch goes to the *new* partition: [`StickyCache::place`] runs the
-/// producer's loop. Records with a key or an explicit partition call [`StickyCache::on_new_batch`]
-/// too when they open a batch (Java only).
+/// The record that opens a batch goes to the *new* partition. [`StickyCache::place`] performs the
+/// producer's sequence of calls for one record. In Java only, records with a key or an explicit
+/// partition also call [`StickyCache::on_new_batch`] when they open a batch.
 ///
 /// ```
 /// use copartition::{PartitionCount, assign::StickyCache};
@@ -19,36 +22,40 @@ use super::partitions::to_positive;
 /// let mut draw = || draws.next().unwrap_or_default();
 /// let mut assigner = StickyCache::new();
 ///
-/// // The first record: 4 draws partition 1, which has no batch. -1 is 2^31-1 without its sign and
-/// // draws 1 again, so once more: 2.
+/// // The draw 4 selects partition 1, which has no open batch, so the partition must change.
+/// // The draw -1 (2^31-1 without its sign bit) selects 1 again. The draw 2 selects partition 2.
 /// assert_eq!(assigner.place(n, |_| false, &mut draw), 2);
-/// // The next ones find room there, and no draw is taken.
+/// // The next record fits into the open batch, so `draw` is not called.
 /// assert_eq!(assigner.place(n, |_| true, &mut draw), 2);
 /// # Ok::<(), copartition::Error>(())
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StickyCache {
+    /// The sticky partition, or `None` before the first choice.
     partition: Option<u32>,
-    kafka_python: bool,
+    /// Whether to behave like kafka-python instead of Java.
+    is_kafka_python: bool,
 }
 
 impl StickyCache {
-    /// Starts without a partition. Matches kafka-clients 2.4 to 3.2 for records without a key, and
-    /// up to 3.9 with `DefaultPartitioner` or `UniformStickyPartitioner` set.
+    /// Creates Java's sticky assigner, with no partition chosen yet. It matches kafka-clients 2.4
+    /// to 3.2 for records without a key, and versions up to 3.9 if `DefaultPartitioner` or
+    /// `UniformStickyPartitioner` is configured.
     ///
-    /// A chosen partition is not checked again, even if it has no leader any more or the count
-    /// changed.
+    /// The chosen partition is never revalidated, even if it loses its leader or the partition
+    /// count changes.
     ///
     /// Behaviour: apache/kafka 3.9.1 `StickyPartitionCache.java`, `KafkaProducer.doSend`.
     pub const fn new() -> Self {
-        Self { partition: None, kafka_python: false }
+        Self { partition: None, is_kafka_python: false }
     }
 
-    /// Starts without a partition. Matches kafka-python 3.
+    /// Creates the sticky assigner of kafka-python 3, with no partition chosen yet.
     ///
-    /// If the partition is no longer available, another one is chosen among the others, so that one
-    /// draw is always enough (`random.choice`: a draw is the index). A new batch does not choose a
-    /// partition if there was none before.
+    /// Unlike Java, it changes the partition when that becomes unavailable. It chooses among the
+    /// other partitions only, so one draw is always enough: the draw is the index that
+    /// `random.choice` would use. A new batch does not choose a partition if none was chosen
+    /// before.
     ///
     /// Behaviour: dpkp/kafka-python 3.0.12 `kafka/partitioner/sticky.py`, `KafkaProducer.send`.
     ///
@@ -62,15 +69,15 @@ impl StickyCache {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub const fn kafka_python() -> Self {
-        Self { partition: None, kafka_python: true }
+        Self { partition: None, is_kafka_python: true }
     }
 
-    /// Returns the sticky partition, if there is one, for a caller that stores it.
+    /// Returns the sticky partition, if one has been chosen, so that a caller can save the state.
     pub const fn current(&self) -> Option<u32> {
         self.partition
     }
 
-    /// Continues with this sticky partition, or with none.
+    /// Replaces the sticky partition, to restore a state saved with [`current`](Self::current).
     ///
     /// ```
     /// use copartition::assign::StickyCache;
@@ -82,7 +89,7 @@ impl StickyCache {
         Self { partition, ..self }
     }
 
-    /// Returns the sticky partition, in `0 .. n`, and chooses it first if there is none.
+    /// Returns the sticky partition, in `0 .. n`, choosing one if none has been chosen yet.
     pub fn partition<'a>(
         &mut self,
         partitions: impl Into<Partitions<'a>>,
@@ -90,20 +97,25 @@ impl StickyCache {
     ) -> u32 {
         let partitions = partitions.into();
         match self.partition {
-            Some(partition) if !self.kafka_python || partitions.has_candidate(partition) => {
+            Some(partition) if !self.is_kafka_python || partitions.has_candidate(partition) => {
                 partition
             }
             _ => self.choose_new_partition(None, partitions, draw),
         }
     }
 
-    /// Changes the sticky partition, because a record for partition `prev` opens a batch, and
-    /// returns it.
+    /// Reports that a record for partition `prev` opens a new batch, and returns the sticky
+    /// partition after the change.
     ///
-    /// If it is no longer `prev`, another thread has changed it already, and it stays. With two or
-    /// more available partitions, the new one is a different one; with one, it is that one, without
-    /// a draw; with none, it is drawn from all and may be the same again. Only
-    /// [`StickyCache::kafka_python`] returns `None`, if no partition was chosen before.
+    /// If the sticky partition is no longer `prev`, another thread has already changed it, and it
+    /// is kept. Otherwise the result depends on the number of available partitions:
+    ///
+    /// - With two or more, a different partition is drawn.
+    /// - With one, that partition is used without a draw.
+    /// - With none, a partition is drawn from all `n`, and may be `prev` again.
+    ///
+    /// Only a [`StickyCache::kafka_python`] assigner returns `None`, if it has not chosen a
+    /// partition yet.
     pub fn on_new_batch<'a>(
         &mut self,
         prev: u32,
@@ -112,15 +124,15 @@ impl StickyCache {
     ) -> Option<u32> {
         match self.partition {
             Some(partition) if partition != prev => Some(partition),
-            None if self.kafka_python => None,
+            None if self.is_kafka_python => None,
             _ => Some(self.choose_new_partition(self.partition, partitions.into(), draw)),
         }
     }
 
     /// Returns the partition to which the producer sends the next record without a key.
     ///
-    /// `has_room` returns whether a partition has an open batch with room for the record. If not,
-    /// the producer calls [`Self::on_new_batch`] and asks again.
+    /// `has_room` returns whether a partition has an open batch with room for the record. If it
+    /// does not, the producer calls [`Self::on_new_batch`] and then [`Self::partition`] again.
     pub fn place<'a>(
         &mut self,
         partitions: impl Into<Partitions<'a>>,
@@ -136,32 +148,35 @@ impl StickyCache {
         self.partition(partitions, draw)
     }
 
+    /// Chooses and stores a sticky partition, avoiding `previous` if two or more are available.
     fn choose_new_partition(
         &mut self,
-        old: Option<u32>,
+        previous: Option<u32>,
         partitions: Partitions<'_>,
         mut draw: impl FnMut() -> i32,
     ) -> u32 {
-        let mut number = || to_positive(draw());
-        let new = match partitions.available_count() {
-            0 => partitions.choose(number()),
+        let mut next_random = || to_positive(draw());
+        let partition = match partitions.available_count() {
+            0 => partitions.choose(next_random()),
             1 => partitions.choose(0),
-            _ if self.kafka_python => {
-                let number = number();
+            _ if self.is_kafka_python => {
+                let random = next_random();
                 partitions
-                    .choose_other_than(number, old)
-                    .unwrap_or_else(|| partitions.choose(number))
+                    .choose_other_than(random, previous)
+                    .unwrap_or_else(|| partitions.choose(random))
             }
             _ => loop {
-                let new = partitions.choose(number());
-                // Java's lists have each partition once. In a list with duplicates there might be
-                // no other one.
-                if Some(new) != old || partitions.choose_other_than(0, old).is_none() {
-                    break new;
+                // Java draws until it gets a different partition. Its lists have no duplicates, but
+                // a caller's list might, so also stop if no different partition exists.
+                let candidate = partitions.choose(next_random());
+                if Some(candidate) != previous
+                    || partitions.choose_other_than(0, previous).is_none()
+                {
+                    break candidate;
                 }
             },
         };
-        self.partition = Some(new);
-        new
+        self.partition = Some(partition);
+        partition
     }
 }

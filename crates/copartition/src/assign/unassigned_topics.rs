@@ -1,3 +1,9 @@
+//! The round-robin and sticky state that drop-in partitioners keep for unassigned records.
+//!
+//! A record is unassigned if its key does not determine its partition. The user's [`Unassigned`]
+//! setting selects how a [`DropIn`](crate::DropIn) spreads such records. [`UnassignedTopic`] holds
+//! the state for one topic, and [`UnassignedTopics`] for all topics of a producer.
+
 use alloc::borrow::ToOwned;
 use alloc::collections::BTreeMap;
 use alloc::string::String;
@@ -10,9 +16,13 @@ use crate::{PartitionCount, Unassigned};
 /// `sticky.partitioning.linger.ms`.
 pub const STICKY_LINGER_MS: u64 = 10;
 
-/// Places the unassigned records of one topic, in the way that [`Unassigned`] sets.
+/// The maximum number of partitions whose availability is checked for one record. librdkafka allows
+/// no more in a topic, and checking billions would take seconds.
+const MAX_CHECKED_PARTITIONS: u32 = 100_000;
+
+/// The state for spreading one topic's unassigned records, as selected by [`Unassigned`].
 ///
-/// Its fields are public for callers that store them; all zeros is a valid start.
+/// The fields are public so that callers can save the state. All zeros is a valid initial state.
 ///
 /// ```
 /// use copartition::{PartitionCount, Unassigned, assign::UnassignedTopic};
@@ -32,14 +42,15 @@ pub struct UnassignedTopic {
     pub counter: u32,
     /// The sticky partition, valid until `sticky_until`.
     pub sticky: u32,
-    /// When the next sticky partition is chosen, in milliseconds of the caller's clock; 0 means at
-    /// once.
+    /// The time at which the sticky partition expires, in milliseconds on the caller's clock. With
+    /// 0, the next record chooses a partition.
     pub sticky_until: u64,
 }
 
 impl UnassignedTopic {
-    /// Starts a topic. A round robin starts at `draw`, a random signed 32-bit number: otherwise
-    /// many producers with few records each would all send to partition 0.
+    /// Creates the state for a new topic. A round robin starts at `draw`, a random signed 32-bit
+    /// integer, because many producers with few records each would otherwise all send to partition
+    /// 0.
     ///
     /// ```
     /// use copartition::{PartitionCount, Unassigned, assign::UnassignedTopic};
@@ -55,14 +66,14 @@ impl UnassignedTopic {
         Self { counter, ..Self::default() }
     }
 
-    /// Returns the next unassigned record's partition, in `0 .. n`; `None` for `client` and
-    /// `error`, which do not choose one.
+    /// Returns the partition for the next unassigned record, in `0 .. n`. Returns `None` for
+    /// [`Unassigned::Client`] and [`Unassigned::Error`], which do not choose a partition.
     ///
-    /// `now_ms` can be from any clock, and `draw` returns random signed 32-bit numbers; only
-    /// [`Unassigned::Sticky`] uses them. A sticky partition changes early if it is no longer
-    /// available, or if the clock was set back.
+    /// `now_ms` can come from any clock, and `draw` returns random signed 32-bit integers. Only
+    /// [`Unassigned::Sticky`] uses these two. The sticky partition changes early if it becomes
+    /// unavailable or if the clock is set back.
     ///
-    /// Behaviour of sticky: confluentinc/librdkafka 2.16.0 `rd_kafka_msg_sticky_partition`.
+    /// Sticky behaviour: confluentinc/librdkafka 2.16.0 `rd_kafka_msg_sticky_partition`.
     pub fn partition<'a>(
         &mut self,
         unassigned: Unassigned,
@@ -74,15 +85,15 @@ impl UnassignedTopic {
         match unassigned {
             Unassigned::Client | Unassigned::Error => None,
             Unassigned::RoundRobin => {
-                let mut turn = RoundRobin::starting_at(self.counter);
-                let partition = turn.partition(partitions);
-                self.counter = turn.counter();
+                let mut round_robin = RoundRobin::starting_at(self.counter);
+                let partition = round_robin.partition(partitions);
+                self.counter = round_robin.counter();
                 Some(partition)
             }
             Unassigned::Sticky => {
-                let left = self.sticky_until.saturating_sub(now_ms);
-                let kept = (1..=STICKY_LINGER_MS).contains(&left);
-                if !kept || !partitions.has_candidate(self.sticky) {
+                let remaining_ms = self.sticky_until.saturating_sub(now_ms);
+                let is_current = (1..=STICKY_LINGER_MS).contains(&remaining_ms);
+                if !is_current || !partitions.has_candidate(self.sticky) {
                     self.sticky = partitions.choose(to_positive(draw()));
                     self.sticky_until = now_ms.saturating_add(STICKY_LINGER_MS);
                 }
@@ -91,11 +102,12 @@ impl UnassignedTopic {
         }
     }
 
-    /// The same for a client that can only check one partition at a time for availability.
+    /// Like [`partition`](Self::partition), for a client that has no list of available partitions
+    /// and can only test one partition at a time with `is_available`.
     ///
-    /// Unavailable partitions are skipped. If less than half are available, none is skipped:
-    /// librdkafka finds the leaders of a new topic one after the other, and all waiting records
-    /// would go to the first one.
+    /// Unavailable partitions are skipped, unless fewer than half of the partitions are available.
+    /// The exception exists because librdkafka learns the leaders of a new topic one by one, so all
+    /// waiting records would go to the first partition with a known leader.
     ///
     /// ```
     /// use copartition::{PartitionCount, Unassigned, assign::UnassignedTopic};
@@ -120,25 +132,30 @@ impl UnassignedTopic {
         if is_available(first) {
             return Some(first);
         }
-        // librdkafka allows no more partitions. With billions, one record would take seconds.
-        let asked = n.get().min(100_000);
-        let in_turn = (first..n.get()).chain(0..first).zip(0..asked);
-        let mut available = in_turn.filter(|(partition, _)| is_available(*partition));
-        let next: Option<(u32, u32)> = available.next();
-        let half = asked.div_ceil(2) as usize;
-        let Some((partition, passed)) = next.filter(|_| available.count() + 1 >= half) else {
+
+        // Search from `first`, wrapping around, and count the partitions that are skipped.
+        let checked_count = n.get().min(MAX_CHECKED_PARTITIONS);
+        let candidates = (first..n.get()).chain(0..first).zip(0..checked_count);
+        let mut available = candidates.filter(|(partition, _)| is_available(*partition));
+        let Some((partition, skipped)) = available.next() else {
             return Some(first);
         };
+
+        let available_count = 1 + available.count();
+        if available_count < checked_count.div_ceil(2) as usize {
+            return Some(first);
+        }
+
         match unassigned {
-            // Each skipped turn is used up; otherwise the partition after it would get two.
-            Unassigned::RoundRobin => self.counter = self.counter.wrapping_add(passed),
+            // Advance past the skipped partitions, or `partition` would be chosen again next.
+            Unassigned::RoundRobin => self.counter = self.counter.wrapping_add(skipped),
             _ => self.sticky = partition,
         }
         Some(partition)
     }
 }
 
-/// Places the unassigned records of all topics of one producer, each topic separately.
+/// The [`UnassignedTopic`] state for each topic of one producer.
 ///
 /// ```
 /// use copartition::{PartitionCount, Unassigned, assign::UnassignedTopics};
@@ -146,7 +163,7 @@ impl UnassignedTopic {
 /// let n = PartitionCount::try_from(6)?;
 /// let mut topics = UnassignedTopics::new(Unassigned::RoundRobin);
 /// let mut next = |topic| topics.partition(topic, n, 0, || 4);
-/// // The first draw is where a topic starts.
+/// // Each topic starts at the partition that its first draw selects.
 /// let turns = [next("a"), next("b"), next("a"), next("a")];
 /// assert_eq!(turns, [Some(4), Some(4), Some(5), Some(0)]);
 /// # Ok::<(), copartition::Error>(())
@@ -158,14 +175,13 @@ pub struct UnassignedTopics {
 }
 
 impl UnassignedTopics {
-    /// Starts without any topic.
+    /// Creates an empty set of topics whose records are spread as `unassigned` selects.
     pub const fn new(unassigned: Unassigned) -> Self {
         Self { unassigned, topics: BTreeMap::new() }
     }
 
-    /// Returns the partition of the topic's next unassigned record, like
-    /// [`UnassignedTopic::partition`]. A new topic starts with [`UnassignedTopic::starting_at`] and
-    /// a draw.
+    /// Calls [`UnassignedTopic::partition`] on the state of `topic`. A new topic is first
+    /// initialized with [`UnassignedTopic::starting_at`].
     pub fn partition<'a>(
         &mut self,
         topic: &str,
@@ -177,7 +193,8 @@ impl UnassignedTopics {
         self.topic(topic, &mut draw)?.partition(unassigned, partitions, now_ms, draw)
     }
 
-    /// The same, like [`UnassignedTopic::partition_where`].
+    /// Calls [`UnassignedTopic::partition_where`] on the state of `topic`. A new topic is first
+    /// initialized with [`UnassignedTopic::starting_at`].
     pub fn partition_where(
         &mut self,
         topic: &str,
@@ -190,7 +207,8 @@ impl UnassignedTopics {
         self.topic(topic, &mut draw)?.partition_where(unassigned, n, is_available, now_ms, draw)
     }
 
-    /// Finds the topic, or starts it; `None` for `client` and `error`, which place nothing.
+    /// Returns the state of a topic, creating it on first use. Returns `None` for
+    /// [`Unassigned::Client`] and [`Unassigned::Error`], which need no state.
     #[doc(hidden)]
     pub fn topic(
         &mut self,
@@ -200,11 +218,11 @@ impl UnassignedTopics {
         if matches!(self.unassigned, Unassigned::Client | Unassigned::Error) {
             return None;
         }
-        // No `entry` here: it would allocate the name for known topics too.
+        // The `entry` API would allocate the name even for known topics.
         if !self.topics.contains_key(name) {
             let start = if self.unassigned == Unassigned::RoundRobin { draw() } else { 0 };
-            let started = UnassignedTopic::starting_at(self.unassigned, start);
-            self.topics.insert(name.to_owned(), started);
+            let state = UnassignedTopic::starting_at(self.unassigned, start);
+            self.topics.insert(name.to_owned(), state);
         }
         self.topics.get_mut(name)
     }

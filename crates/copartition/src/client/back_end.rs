@@ -1,4 +1,8 @@
-//! Tools that have several back ends or modes with different partitioners.
+//! Messages about tools that have several back ends or modes, each with its own partitioner.
+//!
+//! Such a tool's name alone does not determine the partitioner. Either the name implies one back
+//! end, and the user gets a note about that assumption, or the user must choose a back end, as in
+//! `faststream.kafka`.
 
 use alloc::format;
 use alloc::string::String;
@@ -6,8 +10,10 @@ use alloc::vec::Vec;
 
 use super::{CLIENTS, parts};
 
-/// Tools whose name stands for one of their back ends, and what to tell who uses the name. Programs
-/// rely on these names. A new tool gets a name for each back end instead, as `faststream.kafka` has.
+/// The tools whose plain name implies one back end, each with the note that tells the user so.
+///
+/// These names stay because programs rely on them. For a new tool, add one name per back end
+/// instead, like `faststream.kafka`.
 const ASSUMPTIONS: &[(&str, &str)] = &[
     (
         "canal",
@@ -31,25 +37,33 @@ const ASSUMPTIONS: &[(&str, &str)] = &[
     ),
     ("strimzi-kafka-bridge", KEY_AS_JSON),
 ];
+/// The note for HTTP proxies, whose JSON format changes the key's bytes.
 const KEY_AS_JSON: &str = "this assumes the key's bytes as they are in the topic. With the format \
     json, a text gets quotes, and these are part of the key";
 
-/// Says which back end a name stands for, if its tool has others that put keys on other partitions;
-/// `None` also if the name has a setting.
+/// Returns the note about which back end `name` implies. Returns `None` if the tool is not in
+/// [`ASSUMPTIONS`], or if `name` selects a setting explicitly.
 pub(super) fn assumption(name: &str) -> Option<&'static str> {
-    let (client, _, None) = parts(name) else { return None };
-    ASSUMPTIONS.iter().find(|(tool, _)| *tool == client).map(|&(_, text)| text)
+    let (client, _, setting) = parts(name);
+    if setting.is_some() {
+        return None;
+    }
+    ASSUMPTIONS.iter().find(|(tool, _)| *tool == client).map(|&(_, note)| note)
 }
 
-/// Asks for the back end, if the name is that of a tool whose clients are named `TOOL.BACK_END`.
+/// Returns an error hint that lists a tool's back ends, if the client table has them under names of
+/// the form `TOOL.BACK_END`. For example, the hint for `faststream` includes `faststream.kafka`.
 pub(super) fn hint_for_ambiguous_tool(name: &str) -> Option<String> {
     let (tool, ..) = parts(name);
     let defaults = CLIENTS.iter().filter(|row| row.default && row.is_current());
     let is_back_end = |client: &&str| {
-        client.split_once('.').is_some_and(|(head, _)| head.eq_ignore_ascii_case(tool))
+        client.split_once('.').is_some_and(|(prefix, _)| prefix.eq_ignore_ascii_case(tool))
     };
     let back_ends: Vec<&str> = defaults.map(|row| row.name).filter(is_back_end).collect();
-    (!back_ends.is_empty()).then(|| {
-        format!("its back ends put keys on different partitions: name {}", back_ends.join(" or "))
-    })
+    if back_ends.is_empty() {
+        return None;
+    }
+
+    let choices = back_ends.join(" or ");
+    Some(format!("its back ends put keys on different partitions: name {choices}"))
 }

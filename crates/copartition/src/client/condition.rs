@@ -1,10 +1,17 @@
-//! What must be true besides a setting or a drop-in line, or else the client silently uses other partitions.
+//! Caveats that are printed next to a recommended setting or drop-in partitioner.
+//!
+//! A *condition* is something else that must be true for the recommendation to work. If it is not
+//! true, the client silently uses different partitions. Each text is a clause that is printed after
+//! the words "only if".
 
 use super::Client;
 use super::package::look_up;
 
-/// librdkafka has the partitioner in the topic configuration, and does not merge a handle's own one with
-/// the producer's (`rd_kafka_topic_new0`). These clients let a program pass such a configuration.
+/// The conditions for non-default settings, by client name.
+///
+/// librdkafka keeps the partitioner in the topic configuration, and does not merge a topic handle's
+/// own configuration with the producer's (`rd_kafka_topic_new0`). These clients let a program pass
+/// such a configuration.
 const SETTING_CONDITIONS: &[(&str, &str)] = &[
     (
         "librdkafka",
@@ -18,14 +25,17 @@ const SETTING_CONDITIONS: &[(&str, &str)] = &[
     ("php-rdkafka", "each TopicConf has this setting too: it inherits nothing from the producer"),
 ];
 
-/// aiokafka takes the hash as an index into a list that it makes from a set (its issue 1127).
+/// The condition for aiokafka, which uses the hash as an index into a list that it builds from a
+/// set (aiokafka issue 1127).
 const AIOKAFKA_CONDITION: &str = "it runs on CPython: on PyPy, aiokafka does not sort the partitions, so keys \
     can go to other ones";
 
-/// FastStream gives a whole batch to aiokafka's `send_batch`, which asks for only one partition.
+/// The condition for FastStream, which passes a whole batch to aiokafka's `send_batch` and so
+/// chooses only one partition for it.
 const FASTSTREAM_CONDITION: &str = "it runs on CPython, and sends each record with publish: publish_batch and \
     publishers with batch=True ignore keys, and put a whole batch on one partition";
 
+/// The conditions for drop-in partitioners, by client name.
 const DROP_IN_CONDITIONS: &[(&str, &str)] = &[
     ("confluent-kafka-javascript", WRAPPED_PRODUCER_CONDITION),
     ("debezium", CONNECT_CONDITION),
@@ -34,15 +44,18 @@ const DROP_IN_CONDITIONS: &[(&str, &str)] = &[
     ("node-rdkafka", WRAPPED_PRODUCER_CONDITION),
     ("platformatic", "the client has version 1.33.0 or later: older ones do not pass it the key"),
 ];
+/// The condition for Kafka Connect, whose drop-in settings contain a placeholder.
 const CONNECT_CONDITION: &str = "you replace TOPIC with the name of the topic";
+/// The condition for Node.js drop-ins that return a new producer object.
 const WRAPPED_PRODUCER_CONDITION: &str = "producer is declared with let, and all your code sends with its new value: \
     the original object keeps its old partitioner";
 
-/// Returns what else must be true for a client's drop-in line to work.
+/// Returns the condition for a client's drop-in partitioner, if it has one.
 pub(super) fn for_drop_in(client: &str) -> Option<&'static str> {
     DROP_IN_CONDITIONS.iter().find(|(name, _)| *name == client).map(|&(_, condition)| condition)
 }
 
+/// The conditions for frameworks that wrap a client, by package name.
 const FRAMEWORK_CONDITIONS: &[(&str, &str)] =
     &[("@nestjs/microservices", NESTJS_CONDITION), ("nestjs", NESTJS_CONDITION)];
 const NESTJS_CONDITION: &str =
@@ -54,8 +67,8 @@ pub(super) fn for_framework(package: &str) -> Option<&'static str> {
 }
 
 impl Client {
-    /// Returns what else must be true for the client to use this row's partitioner, as the words after
-    /// "only if"; `None` if the setting is enough.
+    /// Returns what else must be true for the client to use this row's partitioner, as a clause to
+    /// print after "only if". Returns `None` if the setting alone is enough.
     ///
     /// ```
     /// let row = copartition::resolve("librdkafka:murmur2_random")?.client.unwrap();
@@ -71,8 +84,11 @@ impl Client {
                 AIOKAFKA_CONDITION
             });
         }
-        let found =
-            SETTING_CONDITIONS.iter().find(|(client, _)| *client == self.name && !self.default);
-        found.map(|&(_, condition)| condition)
+        if self.default {
+            return None;
+        }
+
+        let (_, condition) = SETTING_CONDITIONS.iter().find(|(client, _)| *client == self.name)?;
+        Some(condition)
     }
 }

@@ -1,10 +1,17 @@
+//! How to plug a custom partitioner into each client.
+//!
+//! A *hook* is a client's extension point for choosing partitions, such as Java's
+//! `partitioner.class`. [`HOOKS`] describes each one in prose. For some clients this project also
+//! ships a ready-made *drop-in* partitioner, and [`DROP_INS`] has the code that installs it.
+//! Reports print both when no built-in setting gives the required partitions.
+
 use alloc::string::String;
 
 use super::package::canonical_client_name;
 use crate::{HashedInput, Keyed, Partitioner};
 
-/// How a client can use a partitioner for which it has no setting: the client, and its hook in its
-/// own words.
+/// Pairs of a client's name and a description of its hook, the extension point through which it can
+/// use a partitioner for which it has no setting.
 pub static HOOKS: &[(&str, &str)] = &[
     (
         "java",
@@ -81,18 +88,21 @@ pub static HOOKS: &[(&str, &str)] = &[
     ("lua-resty-kafka", "a function of key, count and request number, in partitioner"),
 ];
 
+/// The hook of connectors that run in Kafka Connect.
 const CONNECT_HOOK: &str =
     "a Partitioner class on the worker's class path, in producer.override.partitioner.class";
 
-/// Returns a client's hook; `None` if other code cannot choose its partitions.
+/// Returns the description of a client's hook from [`HOOKS`], or `None` if the client has no known
+/// way to use a custom partitioner.
 pub fn hook(client: &str) -> Option<&'static str> {
     let client = canonical_client_name(client);
     HOOKS.iter().find(|(name, _)| *name == client).map(|&(_, hook)| hook)
 }
 
-/// How to use a partitioner of this project in one client. In code, `NAME` stands for the
-/// partitioner's name.
+/// The code that installs this project's drop-in partitioner in one client. `NAME` in the code is a
+/// placeholder for the partitioner's name.
 pub(super) struct DropInTemplate {
+    /// The client's name in [`CLIENTS`](super::CLIENTS).
     client: &'static str,
     /// The short form that [`drop_in`] returns. For JavaScript, it uses `require`.
     pub(super) line: &'static str,
@@ -102,11 +112,13 @@ pub(super) struct DropInTemplate {
     pub(super) full_code: Option<&'static str>,
     /// Where the code goes, and which of the user's variables it refers to.
     pub(super) location: &'static str,
+    /// Whether the code is JavaScript, which needs an ES module and a CommonJS variant.
     pub(super) is_javascript: bool,
     /// Whether the drop-in can be a round robin or sticky partitioner.
     pub(super) can_ignore_keys: bool,
 }
 
+/// The values of the fields that an entry of [`DROP_INS`] leaves out.
 const TEMPLATE_DEFAULTS: DropInTemplate = DropInTemplate {
     client: "",
     line: "",
@@ -280,7 +292,8 @@ static DROP_INS: &[DropInTemplate] = &[
     },
 ];
 
-/// It exits on an error, because the return type of the user's function is not known.
+/// The complete C code for librdkafka. It exits on an error, because the return type of the user's
+/// function is not known.
 const LIBRDKAFKA_CODE: &str = r#"char cop_error[512];
 if (cop_rdkafka_conf_set_partitioner(conf, "NAME", COP_UNASSIGNED_CLIENT,
                                      cop_error, sizeof cop_error) != COP_STATUS_OK) {
@@ -289,13 +302,16 @@ if (cop_rdkafka_conf_set_partitioner(conf, "NAME", COP_UNASSIGNED_CLIENT,
 }
 /* Make each topic configuration with rd_kafka_default_topic_conf_dup(producer). */"#;
 
-/// It names the topic, because the setting also reaches the connector's own topics.
+/// The settings for Kafka Connect. They name the topic, because the partitioner class also applies
+/// to the connector's own topics.
 const CONNECT_SETTINGS: &str = "producer.override.partitioner.class=io.github.copartition.ProducerPartitioner\n\
     producer.override.copartition.partitioner.TOPIC=NAME";
 
-/// Returns the line that installs a partitioner in a client, or two lines; `None` if this project does not
-/// support the client, and if the bytes of the key do not decide the partition.
-/// [`drop_in_snippets`](crate::drop_in_snippets) has the complete code, with its imports.
+/// Returns the one or two lines of code that install `partitioner` as a drop-in in `client`.
+///
+/// Returns `None` if this project has no drop-in for the client, or if the key's bytes do not
+/// determine the partition. [`drop_in_snippets`](crate::drop_in_snippets) returns the complete
+/// code, with imports.
 ///
 /// ```
 /// use copartition::{Partitioner, drop_in};
@@ -307,15 +323,20 @@ const CONNECT_SETTINGS: &str = "producer.override.partitioner.class=io.github.co
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn drop_in(client: &str, partitioner: &Partitioner) -> Option<String> {
-    let places = matches!(partitioner.keyed(), Keyed::Rule(_) | Keyed::Partition0)
-        && partitioner.hashed_input().can_be_the_key()
-        // A drop-in hashes the whole key, because bytes do not show whether they start with a schema id.
-        && partitioner.hashed_input() != HashedInput::KeyWithoutSchemaId;
+    let is_deterministic = matches!(partitioner.keyed(), Keyed::Rule(_) | Keyed::Partition0);
+    // A drop-in always hashes the whole key, because it cannot tell from the bytes whether they
+    // start with a schema id.
+    let input = partitioner.hashed_input();
+    let can_hash_whole_key = input.can_be_the_key() && input != HashedInput::KeyWithoutSchemaId;
+    if !is_deterministic || !can_hash_whole_key {
+        return None;
+    }
+
     let template = drop_in_template(canonical_client_name(client))?;
-    places.then(|| template.line.replace("NAME", partitioner.name()))
+    Some(template.line.replace("NAME", partitioner.name()))
 }
 
-/// Finds the template for a client, by its name in the table of clients.
+/// Finds the template for `client`, which must be spelled as in [`CLIENTS`](super::CLIENTS).
 pub(super) fn drop_in_template(client: &str) -> Option<&'static DropInTemplate> {
     DROP_INS.iter().find(|template| template.client == client)
 }

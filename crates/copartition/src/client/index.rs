@@ -1,34 +1,51 @@
-//! Finds a client's rows without a search through the whole table, so that a new row does not make
-//! other names slower.
+//! A compile-time hash index from a client's name to its rows in [`CLIENTS`].
+//!
+//! It avoids scanning the whole table, so adding rows does not slow down lookups of other names.
 
 use super::{CLIENTS, Client};
 
-/// For each [`bucket`], the start and the end of the part of the table that has all its names.
-static BUCKET_RANGES: [(u16, u16); 256] = build_bucket_ranges();
+const BUCKET_COUNT: usize = 256;
+
+/// The rows `start .. end` of [`CLIENTS`].
+#[derive(Clone, Copy, Default)]
+struct RowRange {
+    start: u16,
+    end: u16,
+}
+
+/// For each [`bucket`], the smallest range that contains all rows whose name hashes to it. The
+/// range may also contain rows of other clients.
+static BUCKET_RANGES: [RowRange; BUCKET_COUNT] = build_bucket_ranges();
 
 /// Returns the rows of a client, in the table's order.
 pub(super) fn rows(client: &str) -> impl Iterator<Item = &'static Client> {
-    let (start, end) = BUCKET_RANGES.get(bucket(client)).copied().unwrap_or_default();
-    let part = CLIENTS.get(start.into()..end.into()).unwrap_or_default();
-    part.iter().filter(move |row| row.name == client)
+    let RowRange { start, end } = BUCKET_RANGES.get(bucket(client)).copied().unwrap_or_default();
+    let candidates = CLIENTS.get(start.into()..end.into()).unwrap_or_default();
+    candidates.iter().filter(move |row| row.name == client)
 }
 
-/// A hash of a name that needs no loop.
+/// Hashes a name by its first byte, last byte and length, which needs no loop.
 const fn bucket(name: &str) -> usize {
     match name.as_bytes() {
-        [first, .., last] => (*first as usize * 31 + *last as usize * 7 + name.len()) % 256,
+        [first, .., last] => {
+            (*first as usize * 31 + *last as usize * 7 + name.len()) % BUCKET_COUNT
+        }
         _ => 0,
     }
 }
 
-#[expect(clippy::indexing_slicing, reason = "it runs in the compiler, where a panic is an error")]
-const fn build_bucket_ranges() -> [(u16, u16); 256] {
-    let mut parts = [(0, 0); 256];
+#[expect(clippy::indexing_slicing, reason = "a panic in const evaluation is a compile error")]
+const fn build_bucket_ranges() -> [RowRange; BUCKET_COUNT] {
+    let mut ranges = [RowRange { start: 0, end: 0 }; BUCKET_COUNT];
     let mut row = 0;
     while (row as usize) < CLIENTS.len() {
-        let part = &mut parts[bucket(CLIENTS[row as usize].name)];
-        *part = (if part.1 == 0 { row } else { part.0 }, row + 1);
+        let range = &mut ranges[bucket(CLIENTS[row as usize].name)];
+        let is_first_in_bucket = range.end == 0;
+        if is_first_in_bucket {
+            range.start = row;
+        }
+        range.end = row + 1;
         row += 1;
     }
-    parts
+    ranges
 }

@@ -1,34 +1,57 @@
-//! The setting that makes one client match another.
+//! Finds the setting that makes one client partition keys like another.
+//!
+//! For example, librdkafka matches Java with `partitioner=murmur2_random`. The search goes through
+//! the client's rows in [`CLIENTS`](super::CLIENTS), each of which describes one setting over a
+//! range of versions.
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use super::version::{self, is_within};
-use super::{Client, VersionNote, client_rows, condition, drop_in, parts, resolve, split_name};
+use super::{
+    Client, Usage, VersionNote, client_rows, condition, drop_in, parts, resolve, split_name,
+    version,
+};
+#[cfg(doc)]
+use crate::ErrorId;
 use crate::{EmptyKey, Error, Keyed, NullKey, Partitioner};
+
+/// The [`distance`] for an empty or null key that both partitioners leave unassigned, but spread
+/// with different assigners.
+const DIFFERENT_ASSIGNER_PENALTY: u32 = 1;
+
+/// The [`distance`] for any other difference in the handling of an empty or null key.
+const DIFFERENT_POLICY_PENALTY: u32 = 4;
+
+/// The [`distance`] for hashing a different input, such as a separate partition key. Such a setting
+/// matches only if the program passes the record's key as that input, so this outweighs both policy
+/// penalties together.
+const DIFFERENT_INPUT_PENALTY: u32 = 9;
 
 /// The setting that makes a client put every key where another partitioner does.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct MatchingSetting<'a> {
-    /// The name of the client to be set.
+    /// The name of the client to configure.
     pub client: &'static str,
     /// The client's version, if one was given.
     pub version: Option<&'a str>,
     /// The partitioner to match.
     pub like: &'static Partitioner,
-    /// The client's row with that setting; `None` if no version of the client has one.
+    /// The client's row with the matching setting, or `None` if neither this version nor a newer
+    /// one has such a setting.
     pub row: Option<&'static Client>,
-    /// Whether this version has the setting. If only `row` is there, the client must be updated first.
+    /// Whether this version of the client has the setting. If this is false and `row` is `Some`,
+    /// the client must be upgraded first.
     pub possible: bool,
-    /// The first version of the client with which this setting matches; `None` if all known ones do.
+    /// The first version of the client with which this setting matches; `None` if all known ones
+    /// do.
     pub since: Option<&'static str>,
-    /// Why the answer may be wrong for the client's name; `None` if there is no doubt.
+    /// A warning that the result may not apply to the client's version or back end.
     pub version_note: Option<VersionNote>,
-    /// The same for a version in the name of the partitioner to match.
+    /// A warning that `like` may be wrong for the version or back end in the name to match.
     pub like_version_note: Option<VersionNote>,
-    /// What must be true for the other client to use the partitioner `like`, as the words after
-    /// "only if"; `None` if nothing else is needed.
+    /// What must be true for the other client to use the partitioner `like`, as a clause to print
+    /// after "only if". `None` if nothing else is needed.
     pub like_condition: Option<&'static str>,
     /// What must be true for a setting or a drop-in to reach the client, if the name is that of a
     /// framework around it, such as `nestjs`.
@@ -36,16 +59,17 @@ pub struct MatchingSetting<'a> {
 }
 
 impl<'a> MatchingSetting<'a> {
-    /// Finds the setting that makes `client` match the partitioner named `like`. `client` is its name,
-    /// perhaps with a version: `kafkajs@1`. If only a newer version has such a setting, that one is
-    /// returned.
+    /// Finds the setting that makes `client` match the partitioner named `like`. `client` is a name
+    /// with an optional version, such as `kafkajs@1`. If only a newer version has a matching
+    /// setting, that setting is returned.
     ///
-    /// Of several settings that put every key of one byte or more on the same partition, the one with the
-    /// nearest policies for empty and null keys is taken, the client's default first.
+    /// If several settings put all non-empty keys on the right partitions, the one whose handling
+    /// of empty and null keys is closest wins. Ties go to the client's default.
     ///
     /// # Errors
     ///
-    /// `unknown_client`, a version that is not known, and `unknown_partitioner`.
+    /// Fails with [`ErrorId::UnknownClient`] if `client` is not known, and
+    /// [`ErrorId::UnknownPartitioner`] if its version or `like` is not known.
     ///
     /// ```
     /// let found = copartition::MatchingSetting::find("librdkafka", "java")?;
@@ -56,34 +80,31 @@ impl<'a> MatchingSetting<'a> {
     /// ```
     pub fn find(client: &'a str, like: &str) -> Result<Self, Error> {
         let (name, version, _) = parts(client);
-        // An error has the whole name.
+        let (package, ..) = split_name(client);
+        // On failure, repeat the lookup so that the error quotes the name with its version.
         let mut rows = client_rows(name).or_else(|_| client_rows(client))?.peekable();
+        // Reject a version or a setting that the client does not have.
         resolve(client)?;
-        let asked = client;
-        let (package, ..) = split_name(asked);
-        let other = resolve(like)?;
-        let like = other.partitioner;
-        let client = rows.peek().map_or("", |row| row.name);
-        let row = find_best_row(rows, version, like);
-        let possible = row.is_some_and(|row| is_within(version, row.since, row.until));
-        let since = row.and_then(|row| first_matching_version(row, like));
-        let version_note = VersionNote::with_setting(asked, row)?;
+        let target = resolve(like)?;
+
+        let canonical_name = rows.peek().map_or("", |row| row.name);
+        let row = find_best_row(rows, version, target.partitioner);
         Ok(Self {
-            client,
+            client: canonical_name,
             version,
-            like,
+            like: target.partitioner,
             row,
-            possible,
-            since,
-            version_note,
-            like_version_note: other.version_note,
-            like_condition: other.client.and_then(Client::condition),
+            possible: row.is_some_and(|row| row.covers_version(version)),
+            since: row.and_then(|row| first_matching_version(row, target.partitioner)),
+            version_note: VersionNote::with_setting(client, row)?,
+            like_version_note: target.version_note,
+            like_condition: target.client.and_then(Client::condition),
             framework_condition: condition::for_framework(package),
         })
     }
 
-    /// Returns what else must be true for the client to match, as the words after "only if". Without a
-    /// setting, it is the condition of the [`drop_in`] line.
+    /// Returns what else must be true for the client to match, as a clause to print after
+    /// "only if". If no setting matches, returns the condition of the [`drop_in`] code.
     pub fn condition(&self) -> Option<&'static str> {
         match self.row {
             Some(row) if row.default => row.condition(),
@@ -92,8 +113,9 @@ impl<'a> MatchingSetting<'a> {
         }
     }
 
-    /// Returns what else must be true for the [`drop_in`] line to work, also if there is a setting.
+    /// Returns what else must be true for the [`drop_in`] code to work, even if a setting matches.
     pub fn drop_in_condition(&self) -> Option<&'static str> {
+        // There is no condition if there is no drop-in.
         drop_in(self.client, self.like)?;
         condition::for_drop_in(self.client).or(self.framework_condition)
     }
@@ -103,79 +125,98 @@ impl<'a> MatchingSetting<'a> {
         self.row.and_then(Client::partitioner)
     }
 
-    /// Returns what happens to an empty key with the setting, and with the other partitioner; `None` if
-    /// that is the same, or if there is no such setting.
+    /// Returns the empty-key policies of the setting and of `like`, in that order, if they differ.
+    /// Returns `None` if they are equal or no setting matches.
     pub fn empty_key_differs(&self) -> Option<(String, String)> {
-        self.difference(Partitioner::empty_key)
+        self.policy_difference(Partitioner::empty_key)
     }
 
-    /// Returns the same for a null key.
+    /// Returns the null-key policies of the setting and of `like`, in that order, if they differ.
+    /// Returns `None` if they are equal or no setting matches.
     pub fn null_key_differs(&self) -> Option<(String, String)> {
-        self.difference(Partitioner::null_key)
+        self.policy_difference(Partitioner::null_key)
     }
 
-    fn difference<P: PartialEq + ToString>(
+    fn policy_difference<P: PartialEq + ToString>(
         &self,
         policy: fn(&Partitioner) -> P,
     ) -> Option<(String, String)> {
-        let (set, like) = (policy(self.partitioner()?), policy(self.like));
-        (set != like).then(|| (set.to_string(), like.to_string()))
+        let setting_policy = policy(self.partitioner()?);
+        let target_policy = policy(self.like);
+        if setting_policy == target_policy {
+            return None;
+        }
+        Some((setting_policy.to_string(), target_policy.to_string()))
     }
 }
 
-/// Finds the row of a client that matches best; if this version has none, the oldest newer one.
+/// Returns the row closest to `target` among those that apply to `version`. If none of them
+/// matches, returns the current matching row that needs the smallest upgrade.
 fn find_best_row(
     rows: impl Iterator<Item = &'static Client>,
     version: Option<&str>,
-    like: &Partitioner,
+    target: &Partitioner,
 ) -> Option<&'static Client> {
-    let alike = rows.filter_map(|row| Some((row, distance(row.partitioner()?, like)?)));
-    let (here, others): (Vec<_>, Vec<_>) =
-        alike.partition(|(row, _)| is_within(version, row.since, row.until));
-    // A setting that its makers have deprecated is advised only if there is no other.
-    let is_deprecated = |row: &Client| row.is_current() && row.usage == super::Usage::Retired;
-    let rank = |&(row, distance): &(&Client, u32)| (is_deprecated(row), distance, !row.default);
-    let here = here.into_iter().min_by_key(rank);
-    let newer = others.into_iter().filter(|(row, _)| row.is_current()).min_by(|one, other| {
-        let [since, bound] = [one, other].map(|(row, _)| row.since.unwrap_or_default());
-        version::order(since, bound).then(one.1.cmp(&other.1))
+    let matching_rows = rows.filter_map(|row| Some((row, distance(row.partitioner()?, target)?)));
+    let (in_version, in_other_versions): (Vec<_>, Vec<_>) =
+        matching_rows.partition(|(row, _)| row.covers_version(version));
+
+    let best = in_version.into_iter().min_by_key(|&(row, distance)| {
+        // `false` sorts first, so a deprecated setting is recommended only if there is no other.
+        let is_deprecated = row.is_current() && row.usage == Usage::Retired;
+        (is_deprecated, distance, !row.default)
     });
-    here.or(newer).map(|(row, _)| row)
+    if let Some((row, _)) = best {
+        return Some(row);
+    }
+
+    let upgrades = in_other_versions.into_iter().filter(|(row, _)| row.is_current());
+    let (row, _) = upgrades.min_by(|(left, left_distance), (right, right_distance)| {
+        let by_version =
+            version::order(left.since.unwrap_or_default(), right.since.unwrap_or_default());
+        by_version.then(left_distance.cmp(right_distance))
+    })?;
+    Some(row)
 }
 
-/// The first version with which a row matches. A default matches for longer if the one before it put
-/// keys on the same partitions.
-fn first_matching_version(row: &'static Client, like: &Partitioner) -> Option<&'static str> {
-    let before = row.earlier_default().filter(|_| row.default);
-    let differs =
-        |before: &Client| before.partitioner().is_some_and(|it| distance(it, like).is_none());
-    row.since.filter(|_| !row.default || row.accepts_older || before.is_some_and(differs))
+/// Returns the first version in which `row` matches `target`, or `None` if all known versions do.
+fn first_matching_version(row: &'static Client, target: &Partitioner) -> Option<&'static str> {
+    if !row.default || row.accepts_older {
+        return row.since;
+    }
+
+    // For a default, the version only matters if the previous default did not match.
+    let previous_default = row.earlier_default()?.partitioner()?;
+    if distance(previous_default, target).is_none() { row.since } else { None }
 }
 
-/// Counts the differences between two partitioners for empty and null keys; `None` if they differ
-/// for other keys.
-fn distance(one: &Partitioner, other: &Partitioner) -> Option<u32> {
-    let is_same = match (one.keyed(), other.keyed()) {
-        (Keyed::Rule(one), Keyed::Rule(other)) => one.name() == other.name(),
-        (Keyed::Ignored(one), Keyed::Ignored(other)) => one == other,
+/// Scores how much two partitioners differ in their hashed input and their handling of empty and
+/// null keys, where 0 means not at all. Returns `None` if they can differ for non-empty keys.
+fn distance(left: &Partitioner, right: &Partitioner) -> Option<u32> {
+    let agree_on_keys = match (left.keyed(), right.keyed()) {
+        (Keyed::Rule(left), Keyed::Rule(right)) => left.name() == right.name(),
+        (Keyed::Ignored(left), Keyed::Ignored(right)) => left == right,
         (Keyed::Partition0, Keyed::Partition0) | (Keyed::Caller, Keyed::Caller) => true,
         _ => false,
     };
-    let empty = match (one.empty_key(), other.empty_key()) {
-        (one, other) if one == other => 0,
-        (EmptyKey::Unassigned(_), EmptyKey::Unassigned(_)) => 1,
-        _ => 4,
+    if !agree_on_keys {
+        return None;
+    }
+
+    let empty_key_penalty = match (left.empty_key(), right.empty_key()) {
+        (left, right) if left == right => 0,
+        (EmptyKey::Unassigned(_), EmptyKey::Unassigned(_)) => DIFFERENT_ASSIGNER_PENALTY,
+        _ => DIFFERENT_POLICY_PENALTY,
     };
-    let missing = match (one.null_key(), other.null_key()) {
-        (one, other) if one == other => 0,
-        (NullKey::Unassigned(_), NullKey::Unassigned(_)) => 1,
-        _ => 4,
+    let null_key_penalty = match (left.null_key(), right.null_key()) {
+        (left, right) if left == right => 0,
+        (NullKey::Unassigned(_), NullKey::Unassigned(_)) => DIFFERENT_ASSIGNER_PENALTY,
+        _ => DIFFERENT_POLICY_PENALTY,
     };
-    let input = match [one.hashed_input(), other.hashed_input()] {
-        [one, other] if one == other => 0,
-        // Such a setting matches only if the program passes the key to it, so any other is better.
-        [one, other] if one.can_equal(other) => 9,
+    let input_penalty = match (left.hashed_input(), right.hashed_input()) {
+        (left, right) if left == right => 0,
+        (left, right) if left.can_equal(right) => DIFFERENT_INPUT_PENALTY,
         _ => return None,
     };
-    is_same.then_some(empty + missing + input)
+    Some(empty_key_penalty + null_key_penalty + input_penalty)
 }

@@ -1,4 +1,9 @@
-//! Clients: which partitioner a client uses with which setting, and since when.
+//! The catalogue of Kafka clients, and the resolution of names to partitioners.
+//!
+//! [`CLIENTS`] has one *row*, a [`Client`], for each combination of a client, a range of its
+//! versions and one of its settings. Each row names the [`Partitioner`] that this combination uses.
+//! [`resolve`] maps a name of the form `client[@version][:setting]`, such as `kafkajs@1` or
+//! `sarama:murmur2`, to its row.
 
 use alloc::format;
 use alloc::string::String;
@@ -28,49 +33,54 @@ pub use snippet::{ModuleSystem, Snippet, drop_in_snippets, setting_declarations}
 pub use table::CLIENTS;
 pub use version_note::VersionNote;
 
-/// A client, a range of its versions and one of its settings.
+/// One row of [`CLIENTS`]: the partitioner that a client uses with one setting, over a range of its
+/// versions.
 #[derive(Debug)]
 #[non_exhaustive]
-#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own about the row")]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct Client {
     /// The client's name, such as `kafka-python`.
     pub name: &'static str,
-    /// The first version that behaves like this; `None` if all known earlier versions do too.
+    /// The first version that this row describes, or `None` if it describes all known earlier
+    /// versions.
     pub since: Option<&'static str>,
-    /// The first version that no longer does; `None` if the current one still does.
+    /// The first version that this row no longer describes, or `None` if it describes the current
+    /// version.
     pub until: Option<&'static str>,
-    /// The setting's short name, after the `:`; empty when the client has no other.
+    /// The setting's short name, as in `client:setting`. It is empty if the row has no such name.
     pub setting: &'static str,
-    /// What the user of this client writes, or sees named in its code.
+    /// The setting in the client's own syntax, such as `partitioner=murmur2_random`, or a
+    /// description if there is nothing to write.
     pub written: &'static str,
-    /// Whether the client does this when nothing is set.
+    /// Whether the client behaves like this when no partitioner is configured.
     pub default: bool,
     /// The partitioner's name.
     pub partitioner: &'static str,
-    /// How common this is today.
+    /// How common this combination of client and setting is today.
     pub usage: Usage,
-    /// How this is known: run or read.
+    /// How the row was verified: by running the client or by reading its source.
     pub known: Known,
     /// The oldest and the newest version that was run or read; `None` if no versions are known.
     pub checked: Option<(&'static str, &'static str)>,
-    /// Whether a name with a version before `since` finds this row, if no other has that version.
+    /// Whether versions before `since` also resolve to this row, if no other row covers them.
     accepts_older: bool,
     /// Whether `checked` is `None` on purpose.
     #[doc(hidden)]
     pub is_without_versions: bool,
-    /// Whether the row's versions are too old to warn of them unasked.
+    /// Whether the row's versions are so old that the CLI does not warn about them for a name
+    /// without a version.
     #[doc(hidden)]
     pub is_long_ago: bool,
 }
 
-/// How a row is known.
+/// How a row of [`CLIENTS`] was verified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Known {
-    /// The unmodified client was run, at this version; `tests/oracle/` has the program.
+    /// The unmodified client was run at these versions, by a program in `tests/oracle/`.
     Run(&'static str),
     /// The client's source was read.
     Read {
-        /// What was read: project, version, file. Empty for ports that people write by hand.
+        /// The project, version and file that were read. It is empty for hand-written ports.
         source: &'static str,
         /// Why the client is not run.
         why: &'static str,
@@ -112,7 +122,7 @@ impl Known {
     }
 }
 
-/// How common a row is today, the most common first.
+/// How common a row of [`CLIENTS`] is today. The variants sort from most to least common.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Usage {
@@ -122,7 +132,7 @@ pub enum Usage {
     Setting,
     /// A client, a version or a setting that is no longer current.
     Retired,
-    /// What people write by hand, mostly by mistake.
+    /// A hand-written reimplementation of a partitioner, usually with a mistake.
     Port,
 }
 
@@ -144,9 +154,9 @@ impl Client {
         PARTITIONERS.iter().find(|partitioner| partitioner.name() == self.partitioner)
     }
 
-    /// Returns the setting's short name; `None` when the client has no other.
+    /// Returns the setting's short name, or `None` if the row has no such name.
     pub fn setting_name(&self) -> Option<&'static str> {
-        Some(self.setting).filter(|setting| !setting.is_empty())
+        if self.setting.is_empty() { None } else { Some(self.setting) }
     }
 
     /// Returns the range of versions in words, such as `2.4.0 to before 3.3.0`.
@@ -162,49 +172,61 @@ impl Client {
     /// Returns the versions that were run or read in words, such as `5.0.0 to 7.12.0`; `None` if no
     /// versions are known.
     pub fn checked_versions(&self) -> Option<String> {
-        self.checked.map(|(oldest, newest)| match oldest == newest {
-            true => oldest.into(),
-            false => format!("{oldest} to {newest}"),
-        })
+        let (oldest, newest) = self.checked?;
+        if oldest == newest { Some(oldest.into()) } else { Some(format!("{oldest} to {newest}")) }
     }
 
-    /// Says whose version numbers the row has, for a client that people know by two numberings.
+    /// Returns which version numbering the row uses, for a client that has two, such as Apache
+    /// Kafka's and Confluent Platform's.
     pub fn numbering(&self) -> Option<&'static str> {
         package::numbering(self.name)
     }
 
-    /// Returns whether the current version of the client still does this.
+    /// Returns whether this row describes the current version of the client.
     pub const fn is_current(&self) -> bool {
         self.until.is_none()
     }
 
     /// Returns the name by which [`resolve`] finds this row: `kafkajs@1`, `sarama:murmur2`.
     pub fn full_name(&self) -> String {
-        let version = self.until.map(|until| format!("@{}", version::newest_before(until)));
-        let setting = self.setting_name().filter(|_| !self.default);
-        let setting = setting.map(|setting| format!(":{setting}"));
-        format!("{}{}{}", self.name, version.unwrap_or_default(), setting.unwrap_or_default())
+        let mut name = String::from(self.name);
+        if let Some(until) = self.until {
+            name.push('@');
+            name.push_str(&version::newest_before(until));
+        }
+        if !self.default
+            && let Some(setting) = self.setting_name()
+        {
+            name.push(':');
+            name.push_str(setting);
+        }
+        name
     }
 
-    /// Returns the default that the client had before this row.
+    /// Returns the client's default row whose versions end where this row's versions begin.
     #[doc(hidden)]
     pub fn earlier_default(&self) -> Option<&'static Self> {
         let mut rows = client_rows(self.name).ok()?;
         rows.find(|other| other.default && other.until.is_some() && other.until == self.since)
     }
 
-    /// Whether a name with this setting, or without any, means this row.
+    /// Returns whether `setting` selects this row. `None` selects the client's default.
     fn matches_setting(&self, setting: Option<&str>) -> bool {
-        setting.map_or(self.default, |setting| self.setting == setting && !setting.is_empty())
+        match setting {
+            Some(setting) => self.setting_name() == Some(setting),
+            None => self.default,
+        }
     }
 
+    /// Returns whether `version` is in this row's range. `None` means the current version.
     fn covers_version(&self, version: Option<&str>) -> bool {
         is_within(version, self.since, self.until)
     }
 }
 
 impl fmt::Display for Client {
-    /// Writes the row in words: `librdkafka 0.9.1 and later, partitioner=consistent_random (default)`.
+    /// Formats the row for people, as in
+    /// `librdkafka 0.9.1 and later, partitioner=consistent_random (default)`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.name)?;
         if self.since.is_some() || self.until.is_some() {
@@ -220,30 +242,34 @@ impl fmt::Display for Client {
     }
 }
 
-/// A name's partitioner, and the client row that the name stands for.
+/// The result of [`resolve`]: a name's partitioner and its row in [`CLIENTS`].
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Resolved {
     /// The partitioner.
     pub partitioner: &'static Partitioner,
-    /// The client, version range and setting that the name was resolved to; `None` for a rule's
-    /// name, and for a part of the key.
+    /// The row that the name resolved to. It is `None` for a rule's name, and for a name with a
+    /// [`KeyPart`] suffix.
     pub client: Option<&'static Client>,
-    /// Why the row may be wrong for the name: its version was not checked, or it leaves the tool's
-    /// back end open. `None` if there is no such doubt.
+    /// A warning that the row may be wrong for this name, because the version was not checked or
+    /// the name does not say which back end the tool uses.
     pub version_note: Option<VersionNote>,
 }
 
-/// Finds what a name stands for: exact `client[@version][:setting]`, then aliases and rule names.
+/// Resolves a name to its partitioner and client row. It tries `client[@version][:setting]` first,
+/// and then partitioner names, aliases and rule names.
 ///
-/// A version is looked up in the client's ranges, so `kafkajs@1.16.0` is `kafkajs@1`; `java@3` is the
-/// newest 3.x, and a `v` before the numbers or a label after them is left out. A version that was not
-/// checked gets the nearest row, and a [`VersionNote`]. A client can also be named by its package: `confluent-kafka-python`,
-/// `@platformatic/kafka`, `IBM/sarama`. In the client's name, letter case is ignored and `_` equals `-`.
+/// The version is looked up in the client's version ranges, so `kafkajs@1.16.0` resolves like
+/// `kafkajs@1`. A partial version means its newest release, so `java@3` is the newest 3.x. A
+/// leading `v` and a trailing label are ignored. A version that was not checked gets the nearest
+/// row and a [`VersionNote`].
+///
+/// A client can also be named by its package, such as `confluent-kafka-python`,
+/// `@platformatic/kafka` or `IBM/sarama`. Client names are case-insensitive, and `_` equals `-`.
 ///
 /// # Errors
 ///
-/// `unknown_partitioner`, with the names that may have been meant.
+/// Fails with [`ErrorId::UnknownPartitioner`], with suggestions of similar names.
 ///
 /// ```
 /// let resolved = copartition::resolve("librdkafka")?;
@@ -272,55 +298,70 @@ pub fn resolve(name: &str) -> Result<Resolved, Error> {
     Ok(Resolved { partitioner, client: Some(row), version_note: VersionNote::for_name(name, row) })
 }
 
-/// Finds only the partitioner that [`resolve`] finds, which is quicker and allocates nothing.
+/// Returns the same partitioner as [`resolve`], but faster and without allocating.
 pub(crate) fn find(name: &str) -> Option<&'static Partitioner> {
     if let Some((base, part)) = split_key_part(name) {
         return find(base)?.by_part(KeyPart::parse(part)?);
     }
-    find_client_row(name).map_or_else(|| find_by_name_or_alias(name), Client::partitioner)
+    match find_client_row(name) {
+        Some(row) => row.partitioner(),
+        None => find_by_name_or_alias(name),
+    }
 }
 
-/// Splits `java+before=:` at its plus sign. A version can have such a sign too, as in `java@3.9.0+build7`.
+/// Splits a name into its base and its [`KeyPart`] suffix, or returns `None` if it has no suffix.
+///
+/// `java+before=:` splits into `java` and `before=:`. `java@3.9.0+build7` does not split, because
+/// its plus sign belongs to the version.
 fn split_key_part(name: &str) -> Option<(&str, &str)> {
-    let mut signs = name.bytes().enumerate().filter(|(_, byte)| *byte == b'+');
-    signs.find_map(|(at, _)| {
-        let (base, part) = (name.get(..at)?, name.get(at + 1..)?);
-        let word = part.split('+').next()?;
-        let is_part = word.contains('=') || word.starts_with("before") || word.starts_with("after");
-        (is_part || !base.contains('@')).then_some((base, part))
+    let mut plus_signs = name.bytes().enumerate().filter(|(_, byte)| *byte == b'+');
+    plus_signs.find_map(|(index, _)| {
+        let base = name.get(..index)?;
+        let suffix = name.get(index + 1..)?;
+        let word = suffix.split('+').next()?;
+        let looks_like_key_part =
+            word.contains('=') || word.starts_with("before") || word.starts_with("after");
+        if looks_like_key_part || !base.contains('@') { Some((base, suffix)) } else { None }
     })
 }
 
+/// Creates the error for a name that does not resolve, with a hint about what to try instead.
 #[cold]
 pub(crate) fn unknown_partitioner(name: &str) -> Error {
-    let remedy = match split_key_part(name) {
+    let hint = match split_key_part(name) {
         Some((base, part)) if find(base).is_some() || part.contains('=') => {
             suggestion::for_key_part()
         }
         _ => suggestion::for_partitioner(name),
     };
-    Error::unknown_name(ErrorId::UnknownPartitioner, name, &remedy)
+    Error::unknown_name(ErrorId::UnknownPartitioner, name, &hint)
 }
 
+/// Finds a partitioner by its exact name or an alias, or else by another spelling of its name, such
+/// as one with a package name in place of the client.
 fn find_by_name_or_alias(name: &str) -> Option<&'static Partitioner> {
-    let mut all = PARTITIONERS.iter();
-    let exact = all.clone().find(|it| it.name() == name || it.aliases().contains(&name));
-    exact.or_else(|| all.find(|it| parts(it.name()) == parts(name)))
+    let exact_match = PARTITIONERS
+        .iter()
+        .find(|partitioner| partitioner.name() == name || partitioner.aliases().contains(&name));
+    exact_match.or_else(|| {
+        PARTITIONERS.iter().find(|partitioner| parts(partitioner.name()) == parts(name))
+    })
 }
 
-/// Among the clients with this partitioner: the one that uses the alias itself, or else the one in
-/// the partitioner's name.
+/// Picks the row to report for a partitioner that was found by `alias`. Among the rows that use the
+/// partitioner, it prefers one whose setting mentions the alias, and then one of the client that
+/// the partitioner is named after.
 fn find_row_for_alias(partitioner: &Partitioner, alias: &str) -> Option<&'static Client> {
     let mut rows = CLIENTS.iter().filter(|row| row.partitioner == partitioner.name());
-    let own = rows.clone().find(|row| row.written.contains(alias));
-    own.or_else(|| rows.find(|row| partitioner.name().starts_with(row.name)))
+    let mentioning_alias = rows.clone().find(|row| row.written.contains(alias));
+    mentioning_alias.or_else(|| rows.find(|row| partitioner.name().starts_with(row.name)))
 }
 
-/// Returns the rows of one client, today's and earlier ones.
+/// Returns all rows of one client, for current and earlier versions.
 ///
 /// # Errors
 ///
-/// `unknown_client`, with the names that may have been meant.
+/// Fails with [`ErrorId::UnknownClient`], with suggestions of similar names.
 ///
 /// ```
 /// assert_eq!(copartition::client_rows("kafkajs")?.count(), 4);
@@ -337,42 +378,51 @@ pub fn client_rows(name: &str) -> Result<impl Iterator<Item = &'static Client>, 
     }
 }
 
+/// Finds the row for a name of the form `client[@version][:setting]`.
 fn find_client_row(name: &str) -> Option<&'static Client> {
-    // Most names are only a client's, and need not be split.
+    // Fast path: most names are just a client's name, and need no parsing.
     if let Some(row) = index::rows(name).find(|row| row.default && row.is_current()) {
         return Some(row);
     }
+
     let (client, version, setting) = parts(name);
     if version.is_some_and(|version| version::numeric_part(version).is_none()) {
         return None;
     }
-    let chosen = || index::rows(client).filter(|row| row.matches_setting(setting));
-    let nearest = || chosen().find(|row| row.accepts_older && is_within(version, None, row.until));
-    chosen().find(|row| row.covers_version(version)).or_else(nearest)
+    // Prefer a row that covers the version, and fall back to one that accepts older versions.
+    let candidates = || index::rows(client).filter(|row| row.matches_setting(setting));
+    candidates().find(|row| row.covers_version(version)).or_else(|| {
+        candidates().find(|row| row.accepts_older && is_within(version, None, row.until))
+    })
 }
 
-/// Splits `client[@version][:setting]`. A package's name stands for its client, and a version is cut
-/// to its numbers. The version of a package that counts its own releases says nothing about the
-/// client's, so it is left out.
+/// Splits `client[@version][:setting]` into a normalized client, version and setting.
+///
+/// A package name is replaced by its client's name, and a version is reduced to its numeric part.
+/// The version of a framework with its own release numbers is dropped, because it says nothing
+/// about the client's version. An invalid version is returned as written.
 #[doc(hidden)]
 pub fn parts(name: &str) -> (&str, Option<&str>, Option<&str>) {
     let (package, version, setting) = split_name(name);
     let version = version.and_then(|written| match version::numeric_part(written) {
         Some(_) if has_own_versions(package) => None,
-        numbers => numbers.or(Some(written)),
+        Some(numbers) => Some(numbers),
+        None => Some(written),
     });
     let is_client = index::rows(package).next().is_some();
-    (if is_client { package } else { canonical_client_name(package) }, version, setting)
+    let client = if is_client { package } else { canonical_client_name(package) };
+    (client, version, setting)
 }
 
+/// Splits `client[@version][:setting]` into its three parts, exactly as they are written.
 fn split_name(name: &str) -> (&str, Option<&str>, Option<&str>) {
-    let (head, setting) = match name.split_once(':') {
-        Some((head, setting)) => (head, Some(setting)),
+    let (client_and_version, setting) = match name.split_once(':') {
+        Some((client_and_version, setting)) => (client_and_version, Some(setting)),
         None => (name, None),
     };
     // The name of a scoped npm package starts with `@`, like a version.
-    match head.rsplit_once('@') {
+    match client_and_version.rsplit_once('@') {
         Some((client, version)) if !client.is_empty() => (client, Some(version), setting),
-        _ => (head, None, setting),
+        _ => (client_and_version, None, setting),
     }
 }

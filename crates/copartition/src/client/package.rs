@@ -1,6 +1,9 @@
+//! Maps the names under which users know a client, such as its package name, to the name in
+//! [`CLIENTS`]. It also records which version numbers apply to each.
+
 use super::CLIENTS;
 
-/// Names of packages and projects that differ from the client's name here.
+/// Pairs of a package or project name and the client's name in [`CLIENTS`].
 pub(super) const PACKAGE_ALIASES: &[(&str, &str)] = &[
     ("@azure/event-hubs", "event-hubs"),
     ("@confluentinc/kafka-javascript", "confluent-kafka-javascript"),
@@ -67,7 +70,8 @@ pub(super) const PACKAGE_ALIASES: &[(&str, &str)] = &[
     ("zendesk/maxwell", "maxwell"),
 ];
 
-/// Packages that are built on a client and count their own releases.
+/// Pairs of a package and the client that it is built on. Unlike [`PACKAGE_ALIASES`], these
+/// packages have their own version numbers.
 pub(super) const FRAMEWORK_PACKAGES: &[(&str, &str)] = &[
     ("@nestjs/microservices", "kafkajs"),
     ("karafka", "rdkafka-ruby"),
@@ -76,7 +80,8 @@ pub(super) const FRAMEWORK_PACKAGES: &[(&str, &str)] = &[
     ("waterdrop", "rdkafka-ruby"),
 ];
 
-/// Whose version numbers the rows of a client have, where people know two numberings.
+/// Pairs of a client that has two version numberings and a text that says which one its rows use.
+/// The text is printed after "the versions are".
 const NUMBERINGS: &[(&str, &str)] = &[
     ("java", APACHE_KAFKA_NUMBERING),
     ("kafka-streams", APACHE_KAFKA_NUMBERING),
@@ -92,31 +97,32 @@ const NUMBERINGS: &[(&str, &str)] = &[
 const APACHE_KAFKA_NUMBERING: &str =
     "Apache Kafka's, not Confluent Platform's: Confluent's 7.6 is Kafka 3.6";
 
-/// Returns the table's name for a client or its package; the name itself if it is unknown.
+/// Returns the name in [`CLIENTS`] for a client or package name, or `name` itself if it is unknown.
 pub(super) fn canonical_client_name(name: &str) -> &str {
-    let client = || CLIENTS.iter().map(|row| row.name).find(|known| is_same_name(known, name));
     look_up(PACKAGE_ALIASES, name)
         .or_else(|| look_up(FRAMEWORK_PACKAGES, name))
-        .or_else(client)
+        .or_else(|| CLIENTS.iter().map(|row| row.name).find(|known| is_same_name(known, name)))
         .unwrap_or(name)
 }
 
-/// Returns whether a package's versions are not those of its client.
+/// Returns whether `package` is a framework whose version numbers are unrelated to its client's.
 pub(super) fn has_own_versions(package: &str) -> bool {
     look_up(FRAMEWORK_PACKAGES, package).is_some()
 }
 
-/// Says whose version numbers a client's rows have; `None` if there is only one numbering.
+/// Returns which version numbering a client's rows use, or `None` if the client has only one.
 pub(super) fn numbering(client: &str) -> Option<&'static str> {
     look_up(NUMBERINGS, client)
 }
 
+/// Returns the value for `name` in a table of pairs, comparing names with [`is_same_name`].
 pub(super) fn look_up(table: &[(&str, &'static str)], name: &str) -> Option<&'static str> {
     table.iter().find(|(key, _)| is_same_name(key, name)).map(|(_, value)| *value)
 }
 
-/// People write `KafkaJS` and `kafka_python`, so letter case is ignored, and `_` equals `-`.
-fn is_same_name(one: &str, other: &str) -> bool {
-    let plain = |byte: u8| if byte == b'_' { b'-' } else { byte.to_ascii_lowercase() };
-    one.len() == other.len() && one.bytes().map(plain).eq(other.bytes().map(plain))
+/// Compares two names, ignoring ASCII case and treating `_` as `-`, because people write `KafkaJS`
+/// and `kafka_python`.
+fn is_same_name(left: &str, right: &str) -> bool {
+    let normalize = |byte: u8| if byte == b'_' { b'-' } else { byte.to_ascii_lowercase() };
+    left.len() == right.len() && left.bytes().map(normalize).eq(right.bytes().map(normalize))
 }

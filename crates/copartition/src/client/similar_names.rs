@@ -1,45 +1,52 @@
-//! Finds the names that somebody may have misspelled or shortened.
+//! Fuzzy matching for the "did you mean" hints: finds the known names that a user may have
+//! misspelled or shortened.
 //!
-//! The names of Kafka's tools are close to each other, and a wrong tool gives wrong partitions. So a
-//! name that shares a word or a beginning with a known one, and then goes on differently, is not similar.
+//! The matching is deliberately strict. Many Kafka tools have similar names, and suggesting the
+//! wrong tool leads to wrong partitions. So `kafkajz` is matched with `kafkajs`, but a name that
+//! only shares a word or a prefix with a known name is not matched.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The most names in a suggestion.
+/// The maximum number of names in one hint.
 const MAX_SUGGESTIONS: usize = 4;
-/// No name is longer, so that further letters do not matter.
+/// The number of characters of a name that are compared. No known name is longer.
 const MAX_NAME_LENGTH: usize = 80;
-/// The letter keys of an English keyboard. Each row starts a little further right than the one above.
+/// The letter keys of an English keyboard. Each row starts a little further right than the one
+/// above.
 const KEYBOARD: [&str; 3] = ["qwertyuiop", "asdfghjkl", "zxcvbnm"];
-/// Real tools and languages that no rule can tell from a misspelled or shortened name of a client.
+/// Names of real tools and languages that look like a misspelled or shortened client name, and must
+/// not be corrected to one.
 const OTHER_TOOLS: &[&str] =
     &["franz", "kafe", "node", "python", "python3", "rskafka", "ruby", "scala", "strimzi"];
-/// The fewest letters that count as the beginning of a name.
+/// The minimum length of a prefix that [`find_completions`] completes.
 const MIN_PREFIX_LENGTH: usize = 4;
 
-/// Returns what the closest names stand for, in the given order; empty if no name is close.
+/// Takes pairs of a name and a value, and returns the values whose names need the fewest
+/// corrections to match `typed`. The result keeps the input order, has no duplicates, and is empty
+/// if no name is close.
 pub(super) fn find_closest<T: PartialEq>(
     typed: &str,
     names: impl Iterator<Item = (&'static str, T)>,
 ) -> Vec<T> {
     let typed = normalize(typed);
-    let (mut fewest, mut found) = (usize::MAX, Vec::new());
-    for (name, meant) in names {
+    let mut min_typos = usize::MAX;
+    let mut found = Vec::new();
+    for (name, value) in names {
         let Some(typos) = count_typos(&typed, &normalize(name)) else { continue };
-        if typos < fewest {
-            fewest = typos;
+        if typos < min_typos {
+            min_typos = typos;
             found.clear();
         }
-        if typos == fewest && found.len() < MAX_SUGGESTIONS && !found.contains(&meant) {
-            found.push(meant);
+        if typos == min_typos && found.len() < MAX_SUGGESTIONS && !found.contains(&value) {
+            found.push(value);
         }
     }
     found
 }
 
-/// Returns the names that start with `typed`, if they all fit into one suggestion. So `confluent` is
-/// completed, and `kafka` is not.
+/// Returns the names that start with `typed`, unless there are more than [`MAX_SUGGESTIONS`]. So
+/// `confluent` is completed, and `kafka` is not.
 pub(super) fn find_completions(
     typed: &str,
     names: impl Iterator<Item = &'static str>,
@@ -61,13 +68,14 @@ pub(super) fn find_completions(
     found
 }
 
-/// The letters and digits of a name, in lower case.
+/// Returns only the ASCII letters and digits of a name, in lowercase.
 fn normalize(name: &str) -> String {
     let letters = name.chars().filter(char::is_ascii_alphanumeric).take(MAX_NAME_LENGTH);
     letters.map(|letter| letter.to_ascii_lowercase()).collect()
 }
 
-/// Counts the typing mistakes; `None` if `typed` is more probably another name.
+/// Returns the edit distance between two normalized names, or `None` if `typed` is more likely a
+/// different name than a misspelling of `name`.
 fn count_typos(typed: &str, name: &str) -> Option<usize> {
     if typed == name {
         return Some(0);
@@ -75,57 +83,84 @@ fn count_typos(typed: &str, name: &str) -> Option<usize> {
     if OTHER_TOOLS.contains(&typed) {
         return None;
     }
-    // So many names contain "kafka" that only the rest tells them apart.
-    let is_crowded = typed.contains("kafka") && name.contains("kafka");
-    if is_crowded && typed.starts_with("kafka") != name.starts_with("kafka") {
+
+    // So many names contain `kafka` that only the rest of the name distinguishes them.
+    let both_contain_kafka = typed.contains("kafka") && name.contains("kafka");
+    if both_contain_kafka && typed.starts_with("kafka") != name.starts_with("kafka") {
         return None;
     }
-    let [typed, name] = [typed, name].map(|text| match is_crowded {
-        true => text.replacen("kafka", "", 1).into_bytes(),
-        false => text.into(),
-    });
-    let most = match name.len() {
-        // A short name with another first letter is another name.
+    let distinguishing_part = |text: &str| -> Vec<u8> {
+        if both_contain_kafka { text.replacen("kafka", "", 1).into_bytes() } else { text.into() }
+    };
+    let typed = distinguishing_part(typed);
+    let name = distinguishing_part(name);
+
+    // The shorter the name, the fewer edits it takes to reach an unrelated name.
+    let max_edits = match name.len() {
         0..=5 if typed.first() != name.first() => 0,
-        0..=3 if !is_crowded => 0,
-        0..=4 if is_crowded => usize::from(is_keyboard_typo(&typed, &name)),
+        0..=3 if !both_contain_kafka => 0,
+        0..=4 if both_contain_kafka => usize::from(is_keyboard_typo(&typed, &name)),
         0..=11 => 1,
         _ => 2,
     };
-    (1..=most).find(|&edits| is_within_edit_distance(&typed, &name, edits))
+    (1..=max_edits).find(|&edits| is_within_edit_distance(&typed, &name, edits))
 }
 
-/// Whether a letter is missing or doubled, two are swapped, or one is replaced by its neighbor on the
-/// keyboard.
+/// Returns whether a single edit between `typed` and `name` looks like a slip on the keyboard: a
+/// missing or doubled letter, two swapped letters, or a neighbouring key.
+///
+/// For the name `js`, it accepts `jz`, because Z is next to S, and rejects `jl`. The caller checks
+/// that the names are only one edit apart.
 fn is_keyboard_typo(typed: &[u8], name: &[u8]) -> bool {
     if typed.len() != name.len() {
+        // A missing or doubled letter introduces no new letter.
         return typed.iter().all(|letter| name.contains(letter));
     }
-    let place = |letter: u8| {
-        let mut rows = KEYBOARD.iter().enumerate();
-        rows.find_map(|(row, keys)| Some((row, 2 * keys.find(char::from(letter))? + row)))
-    };
-    let mut differences = typed.iter().zip(name).filter(|(one, other)| one != other);
+
+    let mut differences = typed.iter().zip(name).filter(|(left, right)| left != right);
     match (differences.next(), differences.next()) {
-        (Some((&one, &other)), None) => place(one)
-            .zip(place(other))
-            .is_some_and(|(one, other)| one.0.abs_diff(other.0) + one.1.abs_diff(other.1) == 2),
-        (_, second) => second.is_some(),
+        (Some((&left, &right)), None) => are_adjacent_keys(left, right),
+        // Two differences can only be one edit if they are a swap.
+        (Some(_), Some(_)) => true,
+        (None, _) => false,
     }
 }
 
-/// Whether so many edits make one text the other. An edit adds, removes or replaces a letter, or swaps
-/// two that are next to each other.
-fn is_within_edit_distance(one: &[u8], other: &[u8], edits: usize) -> bool {
-    let ([first, rest @ ..], [other_first, other_rest @ ..]) = (one, other) else {
-        return one.len().max(other.len()) <= edits;
+/// Returns whether two letters are neighbours on the [`KEYBOARD`].
+fn are_adjacent_keys(left: u8, right: u8) -> bool {
+    let Some((left_row, left_column)) = key_position(left) else { return false };
+    let Some((right_row, right_column)) = key_position(right) else { return false };
+    left_row.abs_diff(right_row) + left_column.abs_diff(right_column) == 2
+}
+
+/// Returns the row and column of a letter on the [`KEYBOARD`]. Columns count half keys, because
+/// each row starts half a key further right than the row above.
+fn key_position(letter: u8) -> Option<(usize, usize)> {
+    KEYBOARD.iter().enumerate().find_map(|(row, keys)| {
+        let index = keys.find(char::from(letter))?;
+        Some((row, 2 * index + row))
+    })
+}
+
+/// Returns whether at most `max_edits` edits turn `left` into `right`. An edit inserts, deletes or
+/// replaces a letter, or swaps two adjacent letters.
+fn is_within_edit_distance(left: &[u8], right: &[u8], max_edits: usize) -> bool {
+    let ([left_first, left_rest @ ..], [right_first, right_rest @ ..]) = (left, right) else {
+        return left.len().max(right.len()) <= max_edits;
     };
-    if first == other_first {
-        return is_within_edit_distance(rest, other_rest, edits);
+    if left_first == right_first {
+        return is_within_edit_distance(left_rest, right_rest, max_edits);
     }
-    let Some(edits) = edits.checked_sub(1) else { return false };
-    let after_swap = rest.strip_prefix(&[*other_first]).zip(other_rest.strip_prefix(&[*first]));
-    let mut ways =
-        [(rest, other), (one, other_rest), (rest, other_rest)].into_iter().chain(after_swap);
-    ways.any(|(one, other)| is_within_edit_distance(one, other, edits))
+
+    // The first letters differ, so try each kind of edit and compare what remains.
+    let Some(remaining_edits) = max_edits.checked_sub(1) else { return false };
+    let after_deletion = (left_rest, right);
+    let after_insertion = (left, right_rest);
+    let after_replacement = (left_rest, right_rest);
+    let after_swap =
+        left_rest.strip_prefix(&[*right_first]).zip(right_rest.strip_prefix(&[*left_first]));
+    [after_deletion, after_insertion, after_replacement]
+        .into_iter()
+        .chain(after_swap)
+        .any(|(left, right)| is_within_edit_distance(left, right, remaining_edits))
 }

@@ -1,4 +1,7 @@
-//! The code that selects a client's partitioner, with everything that a user's file needs for it.
+//! Complete code snippets that users can paste to select a partitioner, including the imports.
+//!
+//! [`drop_in_snippets`] covers this project's [`DropIn`] partitioners, and [`setting_declarations`]
+//! covers the clients' built-in settings.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -11,7 +14,7 @@ use crate::{DropIn, Partitioner, Unassigned};
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Snippet {
-    /// The kind of JavaScript file that it is for; `None` in other languages.
+    /// The module system that a JavaScript snippet is for, or `None` in other languages.
     pub module_system: Option<ModuleSystem>,
     /// The lines for the top of the file; empty if none are needed.
     pub imports: &'static str,
@@ -19,7 +22,7 @@ pub struct Snippet {
     pub code: String,
     /// Where the code goes, and which of the user's variables it refers to.
     pub location: &'static str,
-    /// What else must be true for the code to work, as the words after "only if".
+    /// What else must be true for the code to work, as a clause to print after "only if".
     pub condition: Option<&'static str>,
 }
 
@@ -33,7 +36,7 @@ pub enum ModuleSystem {
 }
 
 /// Returns the code that installs a partitioner in a client: one snippet, or for JavaScript one per
-/// module system. The list is empty if no drop-in does this.
+/// module system. The list is empty if no drop-in supports this client and partitioner.
 ///
 /// Unlike [`drop_in`], it also covers round robin and sticky partitioners, which ignore keys.
 ///
@@ -48,6 +51,7 @@ pub enum ModuleSystem {
 pub fn drop_in_snippets(client: &str, partitioner: &'static Partitioner) -> Vec<Snippet> {
     let client = canonical_client_name(client);
     let Some(template) = drop_in_template(client) else { return Vec::new() };
+    // `DropIn::new` replaces `Client` if the partitioner ignores keys and is round-robin or sticky.
     let unassigned = DropIn::new(partitioner, Unassigned::Client).unassigned();
     let is_supported = match unassigned {
         Unassigned::RoundRobin | Unassigned::Sticky => template.can_ignore_keys,
@@ -75,7 +79,8 @@ pub fn drop_in_snippets(client: &str, partitioner: &'static Partitioner) -> Vec<
     }
 }
 
-/// What a client's own setting needs at the top of the file, by a part of that setting.
+/// Pairs of a substring of a built-in setting, and the imports and helper functions that a setting
+/// with that substring needs at the top of the file.
 const DECLARATIONS: &[(&str, &str)] = &[
     (
         "Hasher(fnv1a)",
@@ -96,8 +101,10 @@ const DECLARATIONS: &[(&str, &str)] = &[
     ("partitioner=HashingPartitioner()", "from pykafka.partitioners import HashingPartitioner"),
 ];
 
-/// Returns the imports and functions that a client's own setting refers to; `None` if it needs none.
+/// Returns the imports and functions that a client's own setting refers to; `None` if it needs
+/// none.
 pub fn setting_declarations(setting: &str) -> Option<&'static str> {
-    let (_, declarations) = DECLARATIONS.iter().find(|(part, _)| setting.contains(part))?;
+    let (_, declarations) =
+        DECLARATIONS.iter().find(|(substring, _)| setting.contains(substring))?;
     Some(declarations)
 }

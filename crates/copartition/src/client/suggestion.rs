@@ -1,4 +1,8 @@
-//! The suggestions in an error for an unknown client or partitioner.
+//! Builds the hint at the end of an error about an unknown client or partitioner, such as
+//! "did you mean java?".
+//!
+//! Names have the form `client[@version][:setting]`, and the hint depends on which part is wrong.
+//! The fuzzy matching is in [`similar_names`](super::similar_names).
 
 use alloc::format;
 use alloc::string::String;
@@ -7,77 +11,110 @@ use alloc::vec::Vec;
 use super::package::{FRAMEWORK_PACKAGES, PACKAGE_ALIASES};
 use super::similar_names::{find_closest, find_completions};
 use super::{CLIENTS, Client, index, parts, split_name, version};
-use crate::{Cut, KeyPart, PARTITIONERS, Partitioner, Rule};
+use crate::{Cut, KeyPart, PARTITIONERS, Partitioner};
 
-/// What to do if no known name is close.
+/// The hint when no known name is similar.
 const FALLBACK_HINT: &str = "name the Kafka client library that your tool uses, such as java, \
     librdkafka or sarama, or find its partitioner with `copartition probe-keys`";
 
-/// Returns what to try instead of an unknown partitioner.
+/// Returns the hint for a partitioner name that does not resolve.
 pub(super) fn for_partitioner(name: &str) -> String {
-    if let Some(question) = super::back_end::hint_for_ambiguous_tool(name) {
-        return question;
+    if let Some(hint) = super::back_end::hint_for_ambiguous_tool(name) {
+        return hint;
     }
+
     let (client, version, setting) = parts(name);
     let Some(client) = index::rows(client).next().map(|row| row.name) else {
-        let found = correct_client_name(name);
-        return match (found.as_slice(), setting) {
-            ([], _) => did_you_mean(&find_closest_partitioners(name)),
-            ([other], Some(_)) if super::find(other).is_none() => for_partitioner(other),
-            _ => did_you_mean(&found),
-        };
+        return hint_for_unknown_client(name, setting);
     };
     if let Some(version) = version {
         if version::numeric_part(version).is_none() {
             return did_you_mean(&[client]);
         }
-        let chosen: Vec<&Client> =
-            index::rows(client).filter(|row| row.matches_setting(setting)).collect();
-        if let Some(row) = chosen.first() {
-            let versions: Vec<String> = chosen.iter().map(|row| row.versions()).collect();
-            let setting = setting.map(|setting| format!(":{setting}")).unwrap_or_default();
-            let whose = row.numbering().map(|whose| format!(" (the versions are {whose})"));
-            let (versions, whose) = (versions.join("; "), whose.unwrap_or_default());
-            return format!("{client}{setting} is known at: {versions}{whose}");
+        if let Some(hint) = hint_for_unknown_version(client, setting) {
+            return hint;
         }
     }
-    let found = find_closest(setting.unwrap_or_default(), setting_spellings(client).into_iter());
-    let found = found.into_iter().map(|(owner, setting)| {
-        let version = version.filter(|_| owner == client);
-        format_name(owner, version, Some(setting).filter(|setting| !setting.is_empty()))
-    });
-    let found: Vec<String> = found.collect();
-    let settings: Vec<&str> = current_rows(client).filter_map(Client::setting_name).collect();
-    match (found.is_empty(), settings.is_empty()) {
-        (false, _) => did_you_mean(&found),
-        (true, false) => format!("settings of {client}: {}", settings.join(", ")),
-        (true, true) => format!("no settings of {client} are known, only its default"),
+    hint_for_unknown_setting(client, version, setting)
+}
+
+/// Returns the hint for a partitioner name whose client part is unknown.
+fn hint_for_unknown_client(name: &str, setting: Option<&str>) -> String {
+    let corrections = correct_client_name(name);
+    match corrections.as_slice() {
+        [] => did_you_mean(&find_closest_partitioners(name)),
+        // The corrected name does not resolve either, so correct its remaining parts too.
+        [corrected] if setting.is_some() && super::find(corrected).is_none() => {
+            for_partitioner(corrected)
+        }
+        _ => did_you_mean(&corrections),
     }
 }
 
-/// Lists the names for a part of the key.
+/// Returns a hint that lists the versions in which `client` has `setting`, or `None` if no version
+/// has it.
+fn hint_for_unknown_version(client: &str, setting: Option<&str>) -> Option<String> {
+    let rows: Vec<&Client> =
+        index::rows(client).filter(|row| row.matches_setting(setting)).collect();
+    let numbering = match rows.first()?.numbering() {
+        Some(numbering) => format!(" (the versions are {numbering})"),
+        None => String::new(),
+    };
+    let versions: Vec<String> = rows.iter().map(|row| row.versions()).collect();
+    let versions = versions.join("; ");
+    let setting = setting.map(|setting| format!(":{setting}")).unwrap_or_default();
+    Some(format!("{client}{setting} is known at: {versions}{numbering}"))
+}
+
+/// Returns a hint with the settings that are similar to `setting`, or else with all of the client's
+/// settings.
+fn hint_for_unknown_setting(
+    client: &'static str,
+    version: Option<&str>,
+    setting: Option<&str>,
+) -> String {
+    let mut suggestions = Vec::new();
+    for similar in find_closest(setting.unwrap_or_default(), setting_spellings(client).into_iter())
+    {
+        // The user's version does not apply to the library that the client is built on.
+        let version = if similar.client == client { version } else { None };
+        suggestions.push(format_name(similar.client, version, similar.setting));
+    }
+    if !suggestions.is_empty() {
+        return did_you_mean(&suggestions);
+    }
+
+    let settings: Vec<&str> = current_rows(client).filter_map(Client::setting_name).collect();
+    if settings.is_empty() {
+        format!("no settings of {client} are known, only its default")
+    } else {
+        format!("settings of {client}: {}", settings.join(", "))
+    }
+}
+
+/// Returns the hint for an invalid [`KeyPart`] suffix, which explains the syntax.
 pub(super) fn for_key_part() -> String {
-    let signs = KeyPart::SEPARATORS.iter().filter(|byte| **byte != b' ');
-    let signs: String = signs.flat_map(|byte| [char::from(*byte), ' ']).collect();
+    let separators = KeyPart::SEPARATORS.iter().filter(|byte| **byte != b' ');
+    let separators: String = separators.flat_map(|byte| [char::from(*byte), ' ']).collect();
     format!(
         "write CLIENT+CUT=SEPARATOR, as in \"java+before=:\". CLIENT is java, librdkafka, sarama or a name \
-         with the same partitions; CUT is one of {}; SEPARATOR is one of {signs}or the word {}",
+         with the same partitions; CUT is one of {}; SEPARATOR is one of {separators}or the word {}",
         Cut::ALL.map(Cut::name).join(", "),
         KeyPart::SPACE
     )
 }
 
-/// Returns what to try instead of an unknown client.
+/// Returns the hint for an unknown client name.
 pub(super) fn for_client(name: &str) -> String {
-    if let Some(question) = super::back_end::hint_for_ambiguous_tool(name) {
-        return question;
+    if let Some(hint) = super::back_end::hint_for_ambiguous_tool(name) {
+        return hint;
     }
     let without_setting = name.split_once(':').map_or(name, |(client, _)| client);
     did_you_mean(&correct_client_name(without_setting))
 }
 
-/// Corrects or completes the client in a name, and keeps its version and its setting. Of several
-/// names for one client it takes the first.
+/// Returns the names that result from correcting or completing the client part of `name`. The
+/// version and the setting are kept.
 fn correct_client_name(name: &str) -> Vec<String> {
     let (typed, version, setting) = split_name(name);
     let mut found = find_closest(typed, client_and_package_names().map(|client| (client, client)));
@@ -85,20 +122,39 @@ fn correct_client_name(name: &str) -> Vec<String> {
         // Packages are left out, because many start with a vendor or a language, such as `apache`.
         found = find_completions(typed, client_names());
     }
-    let all = found.clone();
-    found.retain(|name| all.iter().find(|it| parts(it).0 == parts(name).0) == Some(name));
-    found.into_iter().map(|client| format_name(client, version, setting)).collect()
+
+    // Several package names can refer to one client. Suggest only the first of them.
+    let mut seen_clients = Vec::new();
+    let mut corrections = Vec::new();
+    for candidate in found {
+        let (client, ..) = parts(candidate);
+        if !seen_clients.contains(&client) {
+            seen_clients.push(client);
+            corrections.push(format_name(candidate, version, setting));
+        }
+    }
+    corrections
 }
 
+/// Formats `client[@version][:setting]`. The version and the setting may be user input that ends up
+/// in logs, so each is included only if it is short, printable ASCII.
 fn format_name(client: &str, version: Option<&str>, setting: Option<&str>) -> String {
-    // What was typed is repeated only if it is short and plain, since it goes into logs.
-    let is_plain = |text: &&str| text.len() <= 40 && text.bytes().all(|it| it.is_ascii_graphic());
-    let part = |mark: char, text: Option<&str>| {
-        text.filter(is_plain).map(|text| format!("{mark}{text}")).unwrap_or_default()
-    };
-    format!("{client}{}{}", part('@', version), part(':', setting))
+    let is_safe_to_log =
+        |text: &str| text.len() <= 40 && text.bytes().all(|byte| byte.is_ascii_graphic());
+
+    let mut name = String::from(client);
+    for (separator, part) in [('@', version), (':', setting)] {
+        if let Some(part) = part
+            && is_safe_to_log(part)
+        {
+            name.push(separator);
+            name.push_str(part);
+        }
+    }
+    name
 }
 
+/// Formats `names` as a question, or returns [`FALLBACK_HINT`] if there are none.
 fn did_you_mean(names: &[impl AsRef<str>]) -> String {
     let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
     match &*names {
@@ -108,49 +164,85 @@ fn did_you_mean(names: &[impl AsRef<str>]) -> String {
     }
 }
 
-/// The names of the clients, and then those of their packages.
+/// Returns the names of all clients, followed by the names of their packages.
 fn client_and_package_names() -> impl Iterator<Item = &'static str> {
     let packages = PACKAGE_ALIASES.iter().chain(FRAMEWORK_PACKAGES).map(|(package, _)| *package);
     client_names().chain(packages)
 }
 
+/// Returns the name of each client that has a current default.
 fn client_names() -> impl Iterator<Item = &'static str> {
     CLIENTS.iter().filter(|row| row.default && row.is_current()).map(|row| row.name)
 }
 
-/// Corrects the name or an alias of a partitioner, or else a setting that was given without its client.
+/// Returns the partitioners whose name or alias is similar to `typed`. If there are none, treats
+/// `typed` as a setting without its client, such as `reference_hash`.
 fn find_closest_partitioners(typed: &str) -> Vec<&'static str> {
-    // A digit more or less in a version is not a typing mistake.
-    let all = || PARTITIONERS.iter().filter(|partitioner| !partitioner.name().contains('@'));
-    let names = all().flat_map(|partitioner| {
-        let names = partitioner.aliases().iter().copied().chain([partitioner.name()]);
-        names.map(|spelled| (spelled, partitioner.name()))
+    // Names with a version are left out, because a different digit is not a typo.
+    let unversioned =
+        || PARTITIONERS.iter().filter(|partitioner| !partitioner.name().contains('@'));
+
+    let names = unversioned().flat_map(|partitioner| {
+        let spellings = partitioner.aliases().iter().copied().chain([partitioner.name()]);
+        spellings.map(|spelling| (spelling, partitioner.name()))
     });
-    let settings = all().filter_map(|it| Some((it.name().split_once(':')?.1, it.name())));
     let found = find_closest(typed, names);
-    if found.is_empty() { find_closest(typed, settings) } else { found }
-}
+    if !found.is_empty() {
+        return found;
+    }
 
-/// What people write after a client's name, and the client and setting that it means.
-fn setting_spellings(client: &'static str) -> Vec<(&'static str, Name)> {
-    let default = current_rows(client).find(|row| row.default).and_then(Client::partitioner);
-    let rule = default.and_then(Partitioner::rule).map(Rule::name);
-    let own: Vec<&str> = current_rows(client).filter_map(Client::setting_name).collect();
-    // A binding has every partitioner of its library, and rows for the common ones.
-    let library = default.and_then(|partitioner| partitioner.name().split_once(':'));
-    let of_library = PARTITIONERS.iter().filter_map(|partitioner| {
-        let name = partitioner.name().split_once(':')?;
-        let is_missing = name.0 == library?.0 && !own.contains(&name.1);
-        is_missing.then_some((name.1, name))
+    let settings = unversioned().filter_map(|partitioner| {
+        let (_, setting) = partitioner.name().split_once(':')?;
+        Some((setting, partitioner.name()))
     });
-    let of_default = [Some("default"), rule].into_iter().flatten();
-    let own = own.iter().map(|setting| (*setting, (client, *setting)));
-    own.chain(of_library).chain(of_default.map(|spelled| (spelled, (client, "")))).collect()
+    find_closest(typed, settings)
 }
 
-/// A client and one of its settings; an empty text stands for its default.
-type Name = (&'static str, &'static str);
+/// Returns the words that a user might write after `client:`, each with the name to suggest for it.
+fn setting_spellings(client: &'static str) -> Vec<(&'static str, SuggestedName)> {
+    let default_partitioner =
+        current_rows(client).find(|row| row.default).and_then(Client::partitioner);
+    let own_settings: Vec<&str> = current_rows(client).filter_map(Client::setting_name).collect();
 
+    let mut spellings = Vec::new();
+    for &setting in &own_settings {
+        spellings.push((setting, SuggestedName { client, setting: Some(setting) }));
+    }
+
+    // A binding supports every partitioner of its library, such as librdkafka, but has rows only
+    // for the common ones. Suggest the others under the library's name.
+    if let Some(default_partitioner) = default_partitioner
+        && let Some((library, _)) = default_partitioner.name().split_once(':')
+    {
+        for partitioner in PARTITIONERS {
+            if let Some((owner, setting)) = partitioner.name().split_once(':')
+                && owner == library
+                && !own_settings.contains(&setting)
+            {
+                spellings
+                    .push((setting, SuggestedName { client: library, setting: Some(setting) }));
+            }
+        }
+    }
+
+    // The word `default` and the name of the default's rule both mean the plain client name.
+    let plain_name = SuggestedName { client, setting: None };
+    spellings.push(("default", plain_name));
+    if let Some(rule) = default_partitioner.and_then(Partitioner::rule) {
+        spellings.push((rule.name(), plain_name));
+    }
+    spellings
+}
+
+/// A name to suggest in place of one with an unknown setting.
+#[derive(Clone, Copy, PartialEq)]
+struct SuggestedName {
+    client: &'static str,
+    /// `None` for the client's default.
+    setting: Option<&'static str>,
+}
+
+/// Returns the rows that describe the current version of `client`.
 fn current_rows(client: &str) -> impl Iterator<Item = &'static Client> {
     index::rows(client).filter(|row| row.is_current())
 }

@@ -1,18 +1,32 @@
+//! The table of all known clients, with one [`Client`] row per client, version range and setting.
+//!
+//! A row starts with `Client::new(client_name, partitioner_name)`, followed by the builder methods
+//! at the end of this file. It ends with its evidence: `run` if the real client was run, or `read`
+//! if its source was read. The strings are printed in reports and in the manual. `tests/README.md`
+//! explains how to add a client.
+
 use super::{Client, Known, Usage};
 
-/// Why a client is not run: it has a partitioner of its own, whose source was read.
+// The reasons that `Client::read` can give for not running a client.
+
+/// The client has its own implementation of a rule that another client's test vectors cover.
 const RULE_TESTED_ELSEWHERE: &str = "its source has a rule that other vectors prove";
-/// Why a client is not run: it passes the record to one that is.
+/// The tool leaves partitioning to the Java producer.
 const DELEGATES_TO_JAVA: &str = "it passes the record to the Java producer, which is run";
+/// The tool leaves partitioning to another client that was run.
 const DELEGATES_TO_TESTED_CLIENT: &str = "it passes the record to a client that is run";
+/// The same behaviour was run in a later version of the client.
 const LATER_VERSION_TESTED: &str = "its round robin is run, at a later version";
+/// The tool sets each record's partition explicitly, so no client's partitioner is involved.
 const SETS_PARTITION_ITSELF: &str = "it sets the partition of each record itself";
+/// A cloud service computes the partition, not the client.
 const DELEGATES_TO_SERVICE: &str = "it passes the partition key to the service, which hashes it";
-/// There is no client to run.
+/// The row describes code that people write by hand, so there is no client to run.
 const HAND_WRITTEN: &str =
     "written by hand: each hash and each reduction is proven by a client that is run";
 
-/// Every client row. A new client is one row here, its vectors and its oracle.
+/// All known clients, with one row for each version range and setting. A new client needs rows
+/// here, test vectors, and a program in `tests/oracle/` that records them.
 pub static CLIENTS: &[Client] = &[
     // The Java client, and what is built on it.
     Client::new("java", "java")
@@ -1454,7 +1468,8 @@ pub static CLIENTS: &[Client] = &[
         .setting("fnv1a_random", "WithPartitioner(PartitionerType.Fnv1ARandom)")
         .checked("1.13.0", "1.13.0")
         .read("thomhurst/Dekaf 1.13.0 src/Dekaf/Producer/Partitioner.cs", RULE_TESTED_ELSEWHERE),
-    // Azure Event Hubs. The service hashes the partition key, and a buffered producer does so itself.
+    // Azure Event Hubs. The service hashes the partition key, and a buffered producer does so
+    // itself.
     Client::new("event-hubs", "event-hubs")
         .setting("", "a partition key, in Azure's own clients")
         .default()
@@ -1470,7 +1485,7 @@ pub static CLIENTS: &[Client] = &[
         .since("5.10.0")
         .checked("5.10.0", "5.15.1")
         .run("azure-eventhub 5.15.1"),
-    // What people write by hand.
+    // Hand-written ports of partitioners, listed under the pseudo-client `port`.
     Client::new("port", "murmur2-unsigned")
         .setting("murmur2_unsigned", "murmur2 without the sign mask")
         .port()
@@ -1531,6 +1546,7 @@ pub static CLIENTS: &[Client] = &[
 ];
 
 impl Client {
+    /// Starts a row in which the client `name` uses the partitioner named `partitioner`.
     const fn new(name: &'static str, partitioner: &'static str) -> Self {
         Self {
             name,
@@ -1549,39 +1565,44 @@ impl Client {
         }
     }
 
+    /// Sets the short name used in `client:setting`, and the setting in the client's own syntax.
     const fn setting(self, setting: &'static str, written: &'static str) -> Self {
         Self { setting, written, ..self }
     }
 
+    /// Sets the first version that the row describes.
     const fn since(self, version: &'static str) -> Self {
         Self { since: Some(version), ..self }
     }
 
-    /// Like `since`, where no row describes the older versions and a release of this project accepted
-    /// them. Such names still find this row, and get a note.
+    /// Like [`since`](Self::since), but older versions still resolve to this row, with a warning.
+    /// Use it if no row describes them and a release of this project already accepted them.
     const fn since_accepting_older(self, version: &'static str) -> Self {
         Self { accepts_older: true, ..self.since(version) }
     }
 
+    /// Sets the first version that the row no longer describes, which also retires the row.
     const fn until(self, version: &'static str) -> Self {
         Self { until: Some(version), usage: Usage::Retired, ..self }
     }
 
+    /// Sets the oldest and the newest version that were run or read.
     const fn checked(self, oldest: &'static str, newest: &'static str) -> Self {
         Self { checked: Some((oldest, newest)), ..self }
     }
 
-    /// For code that has no releases, and for a source whose release is not known. Every version in a
-    /// name then gets a note.
+    /// Replaces [`checked`](Self::checked) for code that has no releases, or whose release is not
+    /// known. Every name with a version then gets a warning.
     const fn without_versions(self) -> Self {
         Self { is_without_versions: true, ..self }
     }
 
-    /// For versions so old that only a name with such a version needs to hear of them.
+    /// Marks versions so old that the CLI does not warn about them for a name without a version.
     const fn long_ago(self) -> Self {
         Self { is_long_ago: true, ..self }
     }
 
+    /// Marks the row as the client's behaviour when no partitioner is configured.
     const fn default(self) -> Self {
         let usage = match self.usage {
             Usage::Setting => Usage::Default,
@@ -1590,19 +1611,23 @@ impl Client {
         Self { default: true, usage, ..self }
     }
 
+    /// Marks a client or a setting that is no longer maintained or is deprecated.
     const fn retired(self) -> Self {
         Self { usage: Usage::Retired, ..self }
     }
 
+    /// Marks a hand-written reimplementation, which has no versions.
     const fn port(self) -> Self {
         Self { usage: Usage::Port, ..self.without_versions() }
     }
 
+    /// Records that the real client was run, with the package and versions that were used.
     const fn run(self, version: &'static str) -> Self {
         Self { known: Known::Run(version), ..self }
     }
 
-    const fn read(self, source: &'static str, why: &'static str) -> Self {
-        Self { known: Known::Read { source, why }, ..self }
+    /// Records which source was read, and the reason why the client was not run.
+    const fn read(self, source: &'static str, reason: &'static str) -> Self {
+        Self { known: Known::Read { source, why: reason }, ..self }
     }
 }

@@ -1,4 +1,7 @@
-//! Says why a client's row may be wrong for a name.
+//! [`VersionNote`], the warning that a resolved client row may not apply to the user's client.
+//!
+//! For example, `kafkajs@9.0` resolves to the newest kafkajs row, with a note that this version was
+//! not checked.
 
 use alloc::string::ToString;
 use core::fmt;
@@ -6,9 +9,12 @@ use core::fmt;
 use super::package::has_own_versions;
 use super::{Client, back_end, index, parts, resolve, split_name, version};
 use crate::Error;
+#[cfg(doc)]
+use crate::ErrorId;
 
-/// Says why a client's row may be wrong for the version in a name, and which versions were checked.
-/// For a tool whose name stands for one of its back ends, it also says for which.
+/// A warning that a [`Client`] row may be wrong for the version in a name. Its `Display` text
+/// includes the versions that were checked. If the name of a tool implies one of several back ends,
+/// the text also says which one.
 ///
 /// ```
 /// assert!(copartition::resolve("kafkajs@2.2.4")?.version_note.is_none());
@@ -20,75 +26,106 @@ use crate::Error;
 /// ```
 #[derive(Clone, Copy, Debug)]
 pub struct VersionNote {
+    /// The row that the name resolved to.
     row: &'static Client,
-    doubt: Option<VersionWarning>,
+    /// The problem with the version, if there is one.
+    warning: Option<VersionWarning>,
+    /// The note about which back end the name implies, if the tool has several.
     assumption: Option<&'static str>,
 }
 
+/// The reason why a row may not apply to a version.
 #[derive(Clone, Copy, Debug)]
 enum VersionWarning {
     /// The version is outside the range that was run or read.
     NotChecked,
     /// The version is older than the row, and no row describes it.
     TooOld,
-    /// The version is so short that it also stands for releases of this earlier row.
-    TooShort(&'static Client),
-    /// The version is that of a package which is built on the client.
+    /// The version is partial, and also includes releases that this earlier row describes.
+    Ambiguous(&'static Client),
+    /// The version belongs to a framework that is built on the client, not to the client itself.
     FrameworkVersion,
 }
 
 impl VersionNote {
-    /// Returns the note for a client's name, or else for the row of a setting at that version: a
-    /// setting can have a smaller range than the default.
+    /// Returns the note for using the setting in `row` with the client `name`.
+    ///
+    /// A warning about the client's version takes priority. Otherwise the version is checked
+    /// against `row`, because a setting may have been checked for fewer versions than the default.
     ///
     /// # Errors
     ///
-    /// `unknown_partitioner`.
+    /// Fails with [`ErrorId::UnknownPartitioner`] if `name` does not resolve.
     #[doc(hidden)]
     pub fn with_setting(name: &str, row: Option<&'static Client>) -> Result<Option<Self>, Error> {
+        let client_note = resolve(name)?.version_note;
+        if client_note.is_some_and(|note| note.warning.is_some()) {
+            return Ok(client_note);
+        }
+
         let (client, version, _) = parts(name);
-        let row = row.filter(|row| row.name == client && row.covers_version(version));
-        let of_name = resolve(name)?.version_note;
-        let about_version = of_name.filter(|note| note.doubt.is_some());
-        Ok(about_version.or_else(|| Self::for_name(name, row?)).or(of_name))
+        if let Some(row) = row
+            && row.name == client
+            && row.covers_version(version)
+            && let Some(setting_note) = Self::for_name(name, row)
+        {
+            return Ok(Some(setting_note));
+        }
+        Ok(client_note)
     }
 
-    /// Returns what is left of the note if settings say which back end the tool uses.
+    /// Removes the back-end assumption, for callers that know the back end from the tool's
+    /// configuration. Returns `None` if nothing else remains to warn about.
     #[doc(hidden)]
     pub fn with_known_back_end(self) -> Option<Self> {
-        self.doubt.map(|_| Self { assumption: None, ..self })
+        if self.warning.is_some() { Some(Self { assumption: None, ..self }) } else { None }
     }
 
-    /// Returns the note for a name that has found this row; `None` if there is no doubt.
+    /// Returns the note for a name that resolved to `row`, or `None` if there is nothing to warn
+    /// about.
     pub(super) fn for_name(name: &str, row: &'static Client) -> Option<Self> {
-        let (doubt, assumption) = (VersionWarning::for_name(name, row), back_end::assumption(name));
-        (doubt.is_some() || assumption.is_some()).then_some(Self { row, doubt, assumption })
+        let warning = VersionWarning::for_name(name, row);
+        let assumption = back_end::assumption(name);
+        if warning.is_none() && assumption.is_none() {
+            return None;
+        }
+        Some(Self { row, warning, assumption })
     }
 }
 
 impl VersionWarning {
+    /// Returns the warning for the version in `name`, or `None` if `name` has no version or `row`
+    /// was checked for it.
     fn for_name(name: &str, row: &'static Client) -> Option<Self> {
         let (package, version, setting) = split_name(name);
         let version = version::numeric_part(version?)?;
+        if has_own_versions(package) {
+            return Some(Self::FrameworkVersion);
+        }
+        if !version::is_within(Some(version), row.since, None) {
+            return Some(Self::TooOld);
+        }
+
+        // A partial version is ambiguous if the placement of keys changed within its releases.
+        let key_policy =
+            |row: &Client| row.partitioner().map(|partitioner| partitioner.keyed().to_string());
+        let earlier_row = index::rows(row.name).find(|other| {
+            other.matches_setting(setting)
+                && other.until.is_some_and(|until| version::spans_bound(version, until))
+                && key_policy(other) != key_policy(row)
+        });
+        if let Some(earlier_row) = earlier_row {
+            return Some(Self::Ambiguous(earlier_row));
+        }
+
         let is_checked = row.checked.is_some_and(|(oldest, newest)| {
             version::compare_common_prefix(version, oldest).is_ge()
                 && version::compare_common_prefix(version, newest).is_le()
         });
-        let keyed = |row: &Client| row.partitioner().map(|it| it.keyed().to_string());
-        let earlier = index::rows(row.name).find(|other| {
-            other.matches_setting(setting)
-                && other.until.is_some_and(|until| version::spans_bound(version, until))
-                && keyed(other) != keyed(row)
-        });
-        Some(match earlier {
-            _ if has_own_versions(package) => Self::FrameworkVersion,
-            _ if !version::is_within(Some(version), row.since, None) => Self::TooOld,
-            Some(earlier) => Self::TooShort(earlier),
-            None if is_checked => return None,
-            None => Self::NotChecked,
-        })
+        if is_checked { None } else { Some(Self::NotChecked) }
     }
 
+    /// Writes the warning, followed by the versions for which `row` was checked.
     fn write(self, row: &Client, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let name = row.name;
         let Some(checked) = row.checked_versions() else {
@@ -101,7 +138,7 @@ impl VersionWarning {
                 "{name} does this only from {} on, and this version may put keys on other partitions",
                 row.since.unwrap_or_default()
             )?,
-            Self::TooShort(earlier) => write!(
+            Self::Ambiguous(earlier) => write!(
                 f,
                 "this version stands for its newest release, but {name} before {} puts keys on other \
                  partitions: give the whole version",
@@ -112,16 +149,22 @@ impl VersionWarning {
             }
         }
         write!(f, "; the result is that of {name} {checked}")?;
-        row.numbering().map_or(Ok(()), |whose| write!(f, " (the versions are {whose})"))
+        if let Some(numbering) = row.numbering() {
+            write!(f, " (the versions are {numbering})")?;
+        }
+        Ok(())
     }
 }
 
 impl fmt::Display for VersionNote {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(doubt) = self.doubt {
-            doubt.write(self.row, f)?;
+        if let Some(warning) = self.warning {
+            warning.write(self.row, f)?;
         }
-        let separator = if self.doubt.is_some() { "; " } else { "" };
-        self.assumption.map_or(Ok(()), |assumption| write!(f, "{separator}{assumption}"))
+        if let Some(assumption) = self.assumption {
+            let separator = if self.warning.is_some() { "; " } else { "" };
+            write!(f, "{separator}{assumption}")?;
+        }
+        Ok(())
     }
 }

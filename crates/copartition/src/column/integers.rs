@@ -1,4 +1,7 @@
-//! Columns of whole numbers, which a key format converts to key bytes.
+//! [`Integers`], a column of integers of any width.
+//!
+//! The bindings use it for numeric keys, which a [`KeyFormat`](crate::key::KeyFormat) converts to
+//! key bytes, and for the indices of dictionary-encoded columns.
 
 use alloc::borrow::Cow;
 use alloc::vec::Vec;
@@ -6,7 +9,7 @@ use alloc::vec::Vec;
 use super::is_valid;
 use crate::{Error, Validity};
 
-/// Whole numbers in memory, in their owner's type.
+/// A column of integers, in the element type that the caller's array has.
 pub enum Integers<'a> {
     Int8(Cow<'a, [i8]>),
     UInt8(Cow<'a, [u8]>),
@@ -18,8 +21,14 @@ pub enum Integers<'a> {
     UInt64(Cow<'a, [u64]>),
 }
 
-/// Calls a function with the values of any type.
-macro_rules! each_type {
+/// A value that does not fit in the target type of [`Integers::convert`].
+pub(super) struct OutOfRange {
+    pub(super) row: usize,
+    pub(super) value: i128,
+}
+
+/// Evaluates `$result` with `$values` bound to the column's elements, whatever their type.
+macro_rules! with_values {
     ($integers:expr, $values:ident => $result:expr) => {
         match $integers {
             Integers::Int8($values) => $result,
@@ -35,50 +44,52 @@ macro_rules! each_type {
 }
 
 impl<'a> Integers<'a> {
-    /// Returns how many there are.
-    #[expect(clippy::len_without_is_empty, reason = "no wrapper needs it")]
+    /// Returns the number of rows.
+    #[expect(clippy::len_without_is_empty, reason = "no binding needs `is_empty`")]
     pub fn len(&self) -> usize {
-        each_type!(self, values => values.len())
+        with_values!(self, values => values.len())
     }
 
-    /// Returns one of them; `None` if there are fewer.
+    /// Returns the value in `row`, or `None` if `row` is out of bounds.
     #[inline]
     pub fn get(&self, row: usize) -> Option<i128> {
-        each_type!(self, values => values.get(row).copied().map(i128::from))
+        with_values!(self, values => values.get(row).copied().map(i128::from))
     }
 
-    /// Returns the number at each index; 0 for an index that is too large.
+    /// Returns a column with the value at each of `indices`. An out-of-bounds index gives 0.
     pub fn take(mut self, indices: &[u32]) -> Self {
-        each_type!(&mut self, values => {
-            let number = |&index: &u32| values.get(index as usize).copied().unwrap_or_default();
-            *values = indices.iter().map(number).collect();
+        with_values!(&mut self, values => {
+            let value_at = |&index: &u32| values.get(index as usize).copied().unwrap_or_default();
+            *values = indices.iter().map(value_at).collect();
         });
         self
     }
 
-    /// Returns the numbers as the indices of a dictionary. Fails for one that cannot be an index.
+    /// Converts the values to dictionary indices. Fails if a non-null value does not fit in a
+    /// `u32`.
     pub fn into_indices(self, validity: Option<Validity<'_>>) -> Result<Cow<'a, [u32]>, Error> {
         if let Self::UInt32(indices) = self {
             return Ok(indices);
         }
-        self.convert(validity).map(Cow::Owned).map_err(|(row, got)| {
-            Error::column(format_args!("row {row} has value {got} of the dictionary"))
+        self.convert(validity).map(Cow::Owned).map_err(|OutOfRange { row, value }| {
+            Error::column(format_args!("row {row} has value {value} of the dictionary"))
         })
     }
 
-    /// Converts each number to another type, or returns the first row and number that do not fit. A null
-    /// row may hold any number, so it never fails.
+    /// Converts each value to `N`, or returns the first one that does not fit. A null row may hold
+    /// any value, so it never fails, and becomes 0 if its value does not fit.
     pub(super) fn convert<N: TryFrom<i128> + Default>(
         &self,
         validity: Option<Validity<'_>>,
-    ) -> Result<Vec<N>, (usize, i128)> {
-        let convert = |row| {
-            let number = self.get(row).unwrap_or_default();
-            match N::try_from(number) {
-                Err(_) if is_valid(validity, row) => Err((row, number)),
-                converted => Ok(converted.unwrap_or_default()),
+    ) -> Result<Vec<N>, OutOfRange> {
+        let convert_row = |row| {
+            let value = self.get(row).unwrap_or_default();
+            match N::try_from(value) {
+                Ok(converted) => Ok(converted),
+                Err(_) if is_valid(validity, row) => Err(OutOfRange { row, value }),
+                Err(_) => Ok(N::default()),
             }
         };
-        (0..self.len()).map(convert).collect()
+        (0..self.len()).map(convert_row).collect()
     }
 }

@@ -1,7 +1,8 @@
-//! Turns a column's values into [`Keys`], for the wrappers.
+//! Converts the values of a column to [`Keys`], for the language bindings.
 //!
-//! A wrapper finds a column's memory in its own language. Values that already are key bytes stay there.
-//! Others, such as numbers or hexadecimal text, are converted into a [`KeyStore`].
+//! A binding locates the column's buffers, such as those of an Arrow array. Values that already are
+//! key bytes are borrowed without copying. Other values, such as integers or hexadecimal text, are
+//! converted according to a [`KeyFormat`] and kept in a [`KeyStore`].
 
 mod integers;
 
@@ -12,41 +13,52 @@ use crate::key::{KeyFormat, uuid};
 use crate::{Error, Keys, Validity};
 
 pub use integers::Integers;
+use integers::OutOfRange;
 
-/// Owns the converted keys of one column. Its methods fail with `key_type` for a value that is invalid
-/// in the key format.
+/// Owns the converted keys of one column. Its methods fail with `key_type` for a value that is
+/// invalid in the key format.
 #[derive(Default)]
 pub struct KeyStore {
+    /// The bytes of all keys, concatenated.
     bytes: Vec<u8>,
-    /// A 0, and then where each key ends.
+    /// Arrow-style offsets into `bytes`: a leading 0, then the end of each key. The vector is empty
+    /// until the first key is pushed.
     offsets: Vec<i64>,
     /// A bitmap of the keys that are not null.
     validity: Vec<u8>,
+    /// The values converted for [`KeyFormat::Int`].
     ints: Vec<i32>,
+    /// The values converted for [`KeyFormat::Long`].
     longs: Vec<i64>,
+    /// The row number that errors report for the first key, or `None` to report no rows.
     first_row: Option<usize>,
 }
 
 impl KeyStore {
-    /// Makes a store whose errors name the key's row, counted from `first_row`.
+    /// Creates a store whose errors include the key's row number, counted from `first_row`.
     pub fn starting_at(first_row: usize) -> Self {
         Self { first_row: Some(first_row), ..Self::default() }
     }
 
-    /// Returns the keys that a format makes of texts. Without a format, the texts are the keys.
+    /// Converts a column of text to keys according to `format`. If `format` is `None` or `utf8`,
+    /// the text is returned unchanged.
     pub fn of_texts<'a>(
         &'a mut self,
         texts: Keys<'a>,
         format: Option<KeyFormat>,
     ) -> Result<Keys<'a>, Error> {
-        let Some(format) = format.filter(|format| *format != KeyFormat::Utf8) else {
+        let format = format.unwrap_or(KeyFormat::Utf8);
+        if format == KeyFormat::Utf8 {
             return Ok(texts);
-        };
-        (0..texts.len()).try_for_each(|row| self.push(texts.get(row).as_deref(), format))?;
+        }
+
+        for row in 0..texts.len() {
+            self.push(texts.get(row).as_deref(), format)?;
+        }
         self.keys()
     }
 
-    /// Returns the keys that a format makes of whole numbers.
+    /// Converts a column of integers to keys according to `format`.
     pub fn of_integers<'a>(
         &'a mut self,
         numbers: &'a Integers<'_>,
@@ -54,24 +66,26 @@ impl KeyStore {
         format: KeyFormat,
     ) -> Result<Keys<'a>, Error> {
         let first_row = self.first_row;
-        let too_large = |(row, number): (usize, i128)| {
-            at_row(format.invalid_text_error(number.to_string().as_bytes()), first_row, row)
+        let out_of_range_error = |OutOfRange { row, value }| {
+            add_row_number(format.invalid_text_error(value.to_string().as_bytes()), first_row, row)
         };
         let keys = match (format, numbers) {
             (KeyFormat::Int, Integers::Int32(numbers)) => Keys::ints(numbers),
             (KeyFormat::Long, Integers::Int64(numbers)) => Keys::longs(numbers),
             (KeyFormat::Int, _) => {
-                self.ints = numbers.convert(validity).map_err(too_large)?;
+                self.ints = numbers.convert(validity).map_err(out_of_range_error)?;
                 Keys::ints(&self.ints)
             }
             (KeyFormat::Long, _) => {
-                self.longs = numbers.convert(validity).map_err(too_large)?;
+                self.longs = numbers.convert(validity).map_err(out_of_range_error)?;
                 Keys::longs(&self.longs)
             }
             _ => {
+                // All other formats parse the number's decimal text.
                 for row in 0..numbers.len() {
-                    let number = numbers.get(row).filter(|_| is_valid(validity, row));
-                    self.push(number.map(|it| it.to_string().into_bytes()).as_deref(), format)?;
+                    let number = if is_valid(validity, row) { numbers.get(row) } else { None };
+                    let text = number.map(|number| number.to_string().into_bytes());
+                    self.push(text.as_deref(), format)?;
                 }
                 return self.keys();
             }
@@ -79,7 +93,7 @@ impl KeyStore {
         with_nulls(keys, validity)
     }
 
-    /// Returns the text of each UUID, which is what Java's serializer sends.
+    /// Converts binary UUIDs to their 36-character text, which Java's `UUIDSerializer` sends.
     pub fn of_uuids(&mut self, uuids: &[[u8; 16]]) -> Result<Keys<'_>, Error> {
         let mut texts = reserve(uuids.len())?;
         texts.extend(uuids.iter().copied().map(uuid));
@@ -87,13 +101,13 @@ impl KeyStore {
         Keys::fixed(&self.bytes, 36, uuids.len())
     }
 
-    /// Returns so many null keys.
+    /// Returns a column of `len` null keys.
     pub fn of_nulls(&mut self, len: usize) -> Result<Keys<'_>, Error> {
         self.validity = bitmap(len, [])?;
         Keys::fixed(&[], 0, len)?.with_validity(Validity::new(&self.validity, 0, len)?)
     }
 
-    /// Appends the key that a format makes of a text; `None` is a null key.
+    /// Converts `text` according to `format` and appends the key. `None` appends a null key.
     #[inline]
     pub fn push(&mut self, text: Option<&[u8]>, format: KeyFormat) -> Result<(), Error> {
         let row = self.rows();
@@ -101,12 +115,15 @@ impl KeyStore {
             Some(text) if format == KeyFormat::Utf8 => self.bytes.extend_from_slice(text),
             Some(text) => format
                 .encode(text, &mut self.bytes)
-                .map_err(|why| at_row(why, self.first_row, row))?,
+                .map_err(|error| add_row_number(error, self.first_row, row))?,
             None => {}
         }
+
         if row == 0 {
             self.offsets.push(0);
         }
+
+        // Append one bit to the validity bitmap, starting a new byte every eight rows.
         if row.is_multiple_of(8) {
             self.validity.push(0);
         }
@@ -117,16 +134,17 @@ impl KeyStore {
         Ok(())
     }
 
-    /// Returns how many keys were appended, null keys too.
+    /// Returns the number of appended keys, including null keys.
     pub fn rows(&self) -> usize {
         self.offsets.len().saturating_sub(1)
     }
 
-    /// Returns an appended key; `None` if it is null.
+    /// Returns the appended key in `row`, or `None` if it is null or `row` is out of bounds.
     pub fn get(&self, row: usize) -> Option<&[u8]> {
-        let (start, end) = (*self.offsets.get(row)? as usize, *self.offsets.get(row + 1)? as usize);
-        let is_valid = self.validity.get(row / 8)? >> (row % 8) & 1 == 1;
-        self.bytes.get(start..end).filter(|_| is_valid)
+        let start = *self.offsets.get(row)? as usize;
+        let end = *self.offsets.get(row + 1)? as usize;
+        let is_valid = (self.validity.get(row / 8)? >> (row % 8)) & 1 == 1;
+        if is_valid { self.bytes.get(start..end) } else { None }
     }
 
     /// Returns all appended keys.
@@ -136,9 +154,9 @@ impl KeyStore {
     }
 }
 
-/// Marks the null keys, if the column has a bitmap.
+/// Attaches the validity bitmap to `keys`, if the column has one.
 pub fn with_nulls<'a>(keys: Keys<'a>, validity: Option<Validity<'a>>) -> Result<Keys<'a>, Error> {
-    validity.map_or(Ok(keys), |validity| keys.with_validity(validity))
+    keys.with_optional_validity(validity)
 }
 
 /// Returns whether a row is not null. A column without a bitmap has no nulls.
@@ -159,15 +177,17 @@ pub fn bitmap(len: usize, valid_rows: impl IntoIterator<Item = usize>) -> Result
     Ok(bits)
 }
 
-/// Makes room for `len` values. A column may claim any length, so this fails instead of aborting.
+/// Returns an empty vector with capacity for `len` values. A column can claim any length, so a
+/// failed allocation returns an error instead of aborting the process.
 pub fn reserve<T>(len: usize) -> Result<Vec<T>, Error> {
-    let mut room = Vec::new();
-    let reserved = room.try_reserve_exact(len);
+    let mut values = Vec::new();
+    let reserved = values.try_reserve_exact(len);
     reserved.map_err(|_| Error::column(format_args!("{len} rows do not fit into memory")))?;
-    Ok(room)
+    Ok(values)
 }
 
-fn at_row(error: Error, first_row: Option<usize>, row: usize) -> Error {
+/// Adds the row number `first_row + row` to `error`, unless `first_row` is `None`.
+fn add_row_number(error: Error, first_row: Option<usize>, row: usize) -> Error {
     match first_row {
         Some(first_row) => error.at_row(first_row + row),
         None => error,

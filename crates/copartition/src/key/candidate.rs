@@ -1,3 +1,8 @@
+//! Guesses which value and serializer could have produced a key's bytes.
+//!
+//! Kafka does not record how a key was serialized, so [`candidates`] returns every plausible
+//! interpretation, such as text, a Java `long`, or a payload with a schema id.
+
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -6,32 +11,32 @@ use core::fmt;
 use super::schema_id::{VarintEncoding, split_indexes, split_prefix};
 use super::{json_string, uuid};
 
-/// What a key's bytes could have been before they were serialized.
+/// One possible interpretation of a key's bytes, as the value before serialization.
 ///
 /// Displayed as its form and its value: `long 42`, `schema-id-prefix id 7, 3 bytes`.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Candidate<'a> {
-    /// Text: UTF-8 without characters below U+0020, except tabs and line ends. Numbers contain such
-    /// bytes more often than text. The empty key is empty text.
+    /// UTF-8 text without characters below U+0020, except tabs and line ends. Keys with such
+    /// characters are more often numbers than text. An empty key is empty text.
     Utf8(&'a str),
-    /// Text in JSON's quotes; here without them.
+    /// A JSON string. The value is the text after unquoting and unescaping.
     Json(String),
-    /// A UUID as 36 lower-case characters: its 16 bytes.
+    /// A UUID written as 36 lowercase characters. The value is its 16 bytes.
     Uuid([u8; 16]),
-    /// One byte, 0 or 1.
+    /// A boolean, stored as one byte that is 0 or 1.
     Boolean(bool),
-    /// Two bytes.
+    /// A big-endian 16-bit integer.
     Short(i16),
-    /// Four bytes.
+    /// A big-endian 32-bit integer.
     Int(i32),
-    /// Four bytes.
+    /// A big-endian 32-bit float.
     Float(f32),
-    /// Eight bytes.
+    /// A big-endian 64-bit integer.
     Long(i64),
-    /// Eight bytes.
+    /// A big-endian 64-bit float.
     Double(f64),
-    /// 16 bytes: a UUID as Go and Python send it.
+    /// A UUID stored as 16 bytes, as Go and Python send it.
     UuidBytes([u8; 16]),
     /// A zero byte, a schema id and a payload: Avro, JSON Schema, or Protobuf without its indexes.
     SchemaIdPrefix {
@@ -40,7 +45,7 @@ pub enum Candidate<'a> {
         /// The bytes after the id.
         payload: &'a [u8],
     },
-    /// The same with Protobuf's message indexes.
+    /// A zero byte, a schema id, Protobuf message indexes as zig-zag varints, and a payload.
     SchemaIdPrefixProtobuf {
         /// The schema's id in its registry.
         schema_id: u32,
@@ -49,8 +54,8 @@ pub enum Candidate<'a> {
         /// The bytes after the indexes.
         payload: &'a [u8],
     },
-    /// The same with the plain varints of confluent_kafka's `use.deprecated.format`; if both would
-    /// be the same bytes, only the form above is returned.
+    /// Like [`Self::SchemaIdPrefixProtobuf`], but with the plain varints of confluent_kafka's
+    /// `use.deprecated.format`. It is omitted if both encodings give the same result.
     SchemaIdPrefixProtobufDeprecated {
         /// The schema's id in its registry.
         schema_id: u32,
@@ -77,16 +82,17 @@ pub enum Candidate<'a> {
     },
 }
 
-/// The latest time that counts as that of a window: the year 2248.
+/// The exclusive upper limit for a plausible window timestamp, in milliseconds since 1970. It falls
+/// in the year 2248.
 const WINDOW_TIME_LIMIT_MS: i64 = 1 << 43;
 
-/// Returns all possible readings of a key's bytes: several if they are ambiguous, and none if they
-/// match no form.
+/// Returns all plausible interpretations of a key's bytes. There can be several, or none.
 ///
-/// Eight bytes are always ambiguous: a number below 2^56 begins with a zero byte, like a schema id.
-/// For the candidates of a payload or an inner key, call this again. Left out are text with other
-/// control characters, and windows with an empty key or outside the years 1970 to 2248: nearly any
-/// bytes could be those.
+/// An eight-byte key is always ambiguous. For example, a `long` below 2^56 begins with a zero byte,
+/// like a schema id prefix. To interpret a payload or an inner key, call this function again on it.
+///
+/// Some interpretations are omitted because almost any bytes would qualify: text with control
+/// characters, and windows with an empty inner key or a time outside the years 1970 to 2248.
 ///
 /// ```
 /// use copartition::key::{self, Candidate};
@@ -100,41 +106,60 @@ const WINDOW_TIME_LIMIT_MS: i64 = 1 << 43;
 /// ```
 pub fn candidates(key: &[u8]) -> Vec<Candidate<'_>> {
     let mut candidates = Vec::new();
-    if let Some(text) = as_printable_text(key) {
-        candidates.push(Candidate::Utf8(text));
-        candidates.extend(parse_json_string(text).map(Candidate::Json));
-        candidates.extend(parse_lowercase_uuid(key).map(Candidate::Uuid));
-    }
+    add_text_candidates(key, &mut candidates);
     candidates.extend(fixed_width_candidates(key).into_iter().flatten());
-    if let Some((schema_id, payload)) = split_prefix(key) {
-        candidates.push(Candidate::SchemaIdPrefix { schema_id, payload });
-        let zigzag = split_indexes(payload, VarintEncoding::ZigZag);
-        let plain = split_indexes(payload, VarintEncoding::Plain)
-            .filter(|plain| Some(plain) != zigzag.as_ref());
-        candidates.extend(zigzag.map(|(message_indexes, payload)| {
-            Candidate::SchemaIdPrefixProtobuf { schema_id, message_indexes, payload }
-        }));
-        candidates.extend(plain.map(|(message_indexes, payload)| {
-            Candidate::SchemaIdPrefixProtobufDeprecated { schema_id, message_indexes, payload }
-        }));
-    }
-    if let Some((inner, start)) = split_timestamp(key) {
-        if !inner.is_empty() {
-            candidates.push(Candidate::TimeWindowed { inner, start });
-        }
-        // The session's end is stored before its start.
-        if let Some((inner, end)) = split_timestamp(inner)
-            && !inner.is_empty()
-            && start <= end
-        {
-            candidates.push(Candidate::SessionWindowed { inner, start, end });
-        }
-    }
+    add_schema_id_candidates(key, &mut candidates);
+    add_windowed_candidates(key, &mut candidates);
     candidates
 }
 
+/// Adds the interpretations as plain text, a JSON string and a UUID's text.
+fn add_text_candidates<'a>(key: &'a [u8], candidates: &mut Vec<Candidate<'a>>) {
+    let Some(text) = as_printable_text(key) else { return };
+    candidates.push(Candidate::Utf8(text));
+    candidates.extend(parse_json_string(text).map(Candidate::Json));
+    candidates.extend(parse_lowercase_uuid(key).map(Candidate::Uuid));
+}
+
+/// Adds the interpretations as a schema registry's framing around a payload.
+fn add_schema_id_candidates<'a>(key: &'a [u8], candidates: &mut Vec<Candidate<'a>>) {
+    let Some((schema_id, payload)) = split_prefix(key) else { return };
+    candidates.push(Candidate::SchemaIdPrefix { schema_id, payload });
+
+    let zigzag = split_indexes(payload, VarintEncoding::ZigZag);
+    let plain = split_indexes(payload, VarintEncoding::Plain);
+    let encodings_differ = plain != zigzag;
+    if let Some((message_indexes, payload)) = zigzag {
+        candidates.push(Candidate::SchemaIdPrefixProtobuf { schema_id, message_indexes, payload });
+    }
+    if encodings_differ && let Some((message_indexes, payload)) = plain {
+        candidates.push(Candidate::SchemaIdPrefixProtobufDeprecated {
+            schema_id,
+            message_indexes,
+            payload,
+        });
+    }
+}
+
+/// Adds the interpretations as a windowed key of Kafka Streams, which ends with timestamps.
+fn add_windowed_candidates<'a>(key: &'a [u8], candidates: &mut Vec<Candidate<'a>>) {
+    let Some((inner, start)) = split_timestamp(key) else { return };
+    if !inner.is_empty() {
+        candidates.push(Candidate::TimeWindowed { inner, start });
+    }
+
+    // A session's end is stored before its start.
+    if let Some((inner, end)) = split_timestamp(inner)
+        && !inner.is_empty()
+        && start <= end
+    {
+        candidates.push(Candidate::SessionWindowed { inner, start, end });
+    }
+}
+
 impl Candidate<'_> {
-    /// Returns the form's name: that of its [`KeyFormat`](super::KeyFormat) if it has one.
+    /// Returns the name of this interpretation, such as `long`. If there is a corresponding
+    /// [`KeyFormat`](super::KeyFormat), the names are equal.
     pub const fn form(&self) -> &'static str {
         match self {
             Self::Utf8(_) => "utf8",
@@ -200,35 +225,40 @@ impl fmt::Display for Candidate<'_> {
     }
 }
 
+/// Returns the key as text, if it is UTF-8 with no characters below U+0020 except tabs and line
+/// ends.
 fn as_printable_text(key: &[u8]) -> Option<&str> {
     let text = core::str::from_utf8(key).ok()?;
-    let control = |c: char| c < ' ' && !matches!(c, '\t' | '\n' | '\r');
-    (!text.contains(control)).then_some(text)
+    let is_control = |character: char| character < ' ' && !matches!(character, '\t' | '\n' | '\r');
+    if text.contains(is_control) { None } else { Some(text) }
 }
 
-/// The text inside JSON's quotes.
+/// Unquotes and unescapes a JSON string, or returns `None` if `json` is not a valid one.
 fn parse_json_string(json: &str) -> Option<String> {
     let inside = json.strip_prefix('"')?.strip_suffix('"')?;
     let mut text = String::with_capacity(inside.len());
-    let mut units = Vec::new();
+    // Consecutive `\u` escapes are collected, because two of them may form a surrogate pair.
+    let mut utf16_units = Vec::new();
     let mut characters = inside.chars();
     while let Some(character) = characters.next() {
         let escaped = match character {
             '"' | '\t' | '\n' | '\r' => return None,
             '\\' => characters.next()?,
             _ => {
-                flush_utf16(&mut units, &mut text)?;
+                flush_utf16(&mut utf16_units, &mut text)?;
                 text.push(character);
                 continue;
             }
         };
         if escaped == 'u' {
             let digits: String = characters.by_ref().take(4).collect();
-            let hex = digits.len() == 4 && digits.bytes().all(|digit| digit.is_ascii_hexdigit());
-            units.push(u16::from_str_radix(&digits, 16).ok().filter(|_| hex)?);
+            if digits.len() != 4 || !digits.bytes().all(|digit| digit.is_ascii_hexdigit()) {
+                return None;
+            }
+            utf16_units.push(u16::from_str_radix(&digits, 16).ok()?);
             continue;
         }
-        flush_utf16(&mut units, &mut text)?;
+        flush_utf16(&mut utf16_units, &mut text)?;
         text.push(match escaped {
             '"' | '\\' | '/' => escaped,
             'b' => '\u{8}',
@@ -239,24 +269,26 @@ fn parse_json_string(json: &str) -> Option<String> {
             _ => return None,
         });
     }
-    flush_utf16(&mut units, &mut text)?;
+    flush_utf16(&mut utf16_units, &mut text)?;
     Some(text)
 }
 
-/// Appends the units of adjoining `\u` escapes, which may be pairs; a lone surrogate is invalid.
-fn flush_utf16(units: &mut Vec<u16>, text: &mut String) -> Option<()> {
-    text.push_str(&String::from_utf16(units).ok()?);
-    units.clear();
+/// Decodes the collected UTF-16 code units, appends them to `text` and clears them. Returns `None`
+/// if they contain an unpaired surrogate.
+fn flush_utf16(utf16_units: &mut Vec<u16>, text: &mut String) -> Option<()> {
+    text.push_str(&String::from_utf16(utf16_units).ok()?);
+    utf16_units.clear();
     Some(())
 }
 
+/// Parses a UUID, but only in the lowercase form that Java's `UUIDSerializer` writes.
 fn parse_lowercase_uuid(key: &[u8]) -> Option<[u8; 16]> {
     let text: [u8; 36] = key.try_into().ok()?;
     let bytes = super::format::parse_uuid(&text)?;
     (uuid(bytes) == text).then_some(bytes)
 }
 
-/// The numbers with the size of the key.
+/// Returns the interpretations as a fixed-width value whose size equals the key's length.
 fn fixed_width_candidates(key: &[u8]) -> [Option<Candidate<'_>>; 2] {
     match *key {
         [flag @ (0 | 1)] => [Some(Candidate::Boolean(flag == 1)), None],
@@ -276,9 +308,10 @@ fn fixed_width_candidates(key: &[u8]) -> [Option<Candidate<'_>>; 2] {
     }
 }
 
-/// The last eight bytes as a time, and the bytes before them.
+/// Splits a key into its leading bytes and a trailing big-endian timestamp. Returns `None` if the
+/// key is shorter than eight bytes or the timestamp is not plausible.
 fn split_timestamp(key: &[u8]) -> Option<(&[u8], i64)> {
-    let (before, time) = key.split_last_chunk::<8>()?;
+    let (leading_bytes, time) = key.split_last_chunk::<8>()?;
     let time = i64::from_be_bytes(*time);
-    (0..WINDOW_TIME_LIMIT_MS).contains(&time).then_some((before, time))
+    (0..WINDOW_TIME_LIMIT_MS).contains(&time).then_some((leading_bytes, time))
 }

@@ -1,3 +1,8 @@
+//! [`KeyFormat`], which converts a key that a user supplies as text to the bytes that a producer
+//! sends.
+//!
+//! For example, the text `42` is two bytes in the format `utf8`, and eight bytes in `long`.
+
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -6,6 +11,8 @@ use super::{
     boolean, double, float, float_of, int, json_string, kafkajs_number, long, short, uuid,
 };
 use crate::Error;
+#[cfg(doc)]
+use crate::ErrorId;
 
 /// How to convert a key that is given as text to bytes. The user chooses it; it is never guessed
 /// from the text.
@@ -23,7 +30,7 @@ pub enum KeyFormat {
     Int,
     /// A signed 64-bit number as eight big-endian bytes: Java's `LongSerializer`.
     Long,
-    /// A UUID as its 36 lower-case characters: Java's `UUIDSerializer`, not the 16 bytes.
+    /// A UUID as its 36 lowercase characters, not its 16 bytes: Java's `UUIDSerializer`.
     Uuid,
     /// A UUID's 16 bytes, given as its 36 characters.
     UuidBytes,
@@ -90,8 +97,8 @@ impl KeyFormat {
         Self::ALL.into_iter().find(|format| format.name() == name)
     }
 
-    /// Returns whether whole numbers are valid in this format and have one meaning. In `utf8` that is
-    /// their text.
+    /// Returns whether an integer is a valid and unambiguous key in this format. In `utf8`, an
+    /// integer means its decimal text.
     ///
     /// ```
     /// use copartition::key::KeyFormat;
@@ -112,8 +119,9 @@ impl KeyFormat {
         )
     }
 
-    /// Returns the text for [`encode`](Self::encode) that stands for exactly this floating-point number;
-    /// `None` if the format is not for such numbers. For `float` it is rounded like in Java.
+    /// Returns text that [`encode`](Self::encode) parses back to exactly `number`, or `None` if
+    /// this is not a floating-point format. For `float`, the number is first rounded to 32 bits, as
+    /// in Java.
     ///
     /// ```
     /// use copartition::key::KeyFormat;
@@ -129,13 +137,14 @@ impl KeyFormat {
         }
     }
 
-    /// Appends the key bytes that `text` stands for to `key`.
+    /// Converts `text` according to this format, and appends the resulting bytes to `key`.
     ///
     /// Empty text is an empty key for `utf8`, `hex` and `base64`.
     ///
     /// # Errors
     ///
-    /// `key_type` if `text` is invalid in this format; `key` may then have a part of it.
+    /// Fails with [`ErrorId::KeyType`] if `text` is invalid in this format. Some bytes may already
+    /// have been appended to `key`.
     ///
     /// ```
     /// use copartition::key::KeyFormat;
@@ -176,6 +185,7 @@ impl KeyFormat {
         encoded.ok_or_else(|| self.invalid_text_error(text))
     }
 
+    /// Creates the error for `text` that is invalid in this format.
     #[cold]
     pub(crate) fn invalid_text_error(self, text: &[u8]) -> Error {
         let wanted = match self {
@@ -200,24 +210,28 @@ impl KeyFormat {
     }
 }
 
-/// Refuses a `+`, which Rust's own parser accepts: no language writes one.
+/// Parses a number or a boolean. Unlike [`str::parse`], it rejects a leading `+`, because no
+/// language prints one.
 fn parse_value<N: core::str::FromStr>(text: &[u8]) -> Option<N> {
     let text = core::str::from_utf8(text).ok()?;
     if text.starts_with('+') { None } else { text.parse().ok() }
 }
 
-/// Refuses a number that is too large for its type. Rust's own parser returns infinity for it, but
-/// only a text without digits means infinity. A 32-bit number is parsed directly: through 64 bits
-/// it would be rounded twice.
+/// Parses a float, and rejects a number that overflows `N`, for which [`str::parse`] returns
+/// infinity. So `inf` is accepted, and `1e999` is not.
+///
+/// An `f32` is parsed directly, because parsing it as `f64` first would round twice.
 fn parse_float<N: core::str::FromStr + Into<f64> + Copy>(text: &[u8]) -> Option<N> {
-    let is_written_out = text.iter().any(u8::is_ascii_digit);
-    parse_value::<N>(text)
-        .filter(|number| !(is_written_out && Into::<f64>::into(*number).is_infinite()))
+    let has_digits = text.iter().any(u8::is_ascii_digit);
+    let number: N = parse_value(text)?;
+    let widened: f64 = number.into();
+    if has_digits && widened.is_infinite() { None } else { Some(number) }
 }
 
+/// Appends the bytes that the hexadecimal `text` encodes to `key`. Returns `None` if it is invalid.
 fn decode_hex(text: &[u8], key: &mut Vec<u8>) -> Option<()> {
-    let (pairs, odd) = text.as_chunks::<2>();
-    if !odd.is_empty() {
+    let (pairs, remainder) = text.as_chunks::<2>();
+    if !remainder.is_empty() {
         return None;
     }
     for &[high, low] in pairs {
@@ -235,22 +249,26 @@ fn hex_digit(digit: u8) -> Option<u8> {
     }
 }
 
-/// Refuses unused bits that are not 0, so that each key has one spelling.
+/// Appends the bytes that the padded base64 `text` encodes to `key`. Returns `None` if it is
+/// invalid.
+///
+/// The unused bits before the padding must be 0, so that each key has only one spelling.
 fn decode_base64(text: &[u8], key: &mut Vec<u8>) -> Option<()> {
-    let (quads, odd) = text.as_chunks::<4>();
-    if !odd.is_empty() {
+    let (groups, remainder) = text.as_chunks::<4>();
+    if !remainder.is_empty() {
         return None;
     }
-    for (i, &[a, b, c, d]) in quads.iter().enumerate() {
-        let last = i + 1 == quads.len();
+    // Four 6-bit digits make three bytes. Only the last group may end with padding.
+    for (index, &[a, b, c, d]) in groups.iter().enumerate() {
+        let is_last = index + 1 == groups.len();
         let (a, b) = (base64_digit(a)?, base64_digit(b)?);
         key.push(a << 2 | b >> 4);
-        if last && c == b'=' && d == b'=' {
+        if is_last && c == b'=' && d == b'=' {
             return (b & 0x0f == 0).then_some(());
         }
         let c = base64_digit(c)?;
         key.push(b << 4 | c >> 2);
-        if last && d == b'=' {
+        if is_last && d == b'=' {
             return (c & 0x03 == 0).then_some(());
         }
         key.push(c << 6 | base64_digit(d)?);
@@ -269,12 +287,19 @@ fn base64_digit(digit: u8) -> Option<u8> {
     }
 }
 
-/// The 16 bytes of a UUID's 36 characters, of either case.
+/// Parses the 36-character form of a UUID, in upper or lower case, to its 16 bytes.
 pub(super) fn parse_uuid(text: &[u8]) -> Option<[u8; 16]> {
     let mut bytes = Vec::with_capacity(16);
     let mut groups = text.split(|byte| *byte == b'-');
-    for digits in [8, 4, 4, 4, 12] {
-        decode_hex(groups.next().filter(|group| group.len() == digits)?, &mut bytes)?;
+    for expected_len in [8, 4, 4, 4, 12] {
+        let group = groups.next()?;
+        if group.len() != expected_len {
+            return None;
+        }
+        decode_hex(group, &mut bytes)?;
     }
-    bytes.try_into().ok().filter(|_| groups.next().is_none())
+    if groups.next().is_some() {
+        return None;
+    }
+    bytes.try_into().ok()
 }

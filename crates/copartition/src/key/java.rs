@@ -1,13 +1,17 @@
-//! What the serializers of `org.apache.kafka.common.serialization` write, and their equivalents.
+//! The key bytes that Java's serializers in `org.apache.kafka.common.serialization` write, and
+//! those of their equivalents in other clients.
+//!
+//! Each function's `Behaviour:` line names the source that it reproduces.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// Returns what Java's `StringSerializer` writes for UTF-16 units: UTF-8, and one `?` for each
-/// surrogate without its pair.
+/// Returns what Java's `StringSerializer` writes for a string of UTF-16 code units: UTF-8, with `?`
+/// for each unpaired surrogate.
 ///
-/// Python raises for such a surrogate, and JavaScript writes U+FFFD ([`kafkajs_string`]): the same
-/// text can go to different partitions. Without units the key is empty.
+/// Python raises an exception for an unpaired surrogate, and JavaScript writes U+FFFD
+/// ([`kafkajs_string`]), so the same text can go to different partitions. An empty string gives an
+/// empty key.
 ///
 /// Behaviour: apache/kafka `StringSerializer`.
 ///
@@ -23,7 +27,7 @@ pub fn string(units: impl IntoIterator<Item = u16>) -> Vec<u8> {
     utf16_to_utf8(units, '?')
 }
 
-/// Encodes UTF-16 units, with `replacement` for each surrogate without its pair.
+/// Converts UTF-16 code units to UTF-8, with `replacement` for each unpaired surrogate.
 pub(super) fn utf16_to_utf8(units: impl IntoIterator<Item = u16>, replacement: char) -> Vec<u8> {
     char::decode_utf16(units)
         .map(|character| character.unwrap_or(replacement))
@@ -33,8 +37,8 @@ pub(super) fn utf16_to_utf8(units: impl IntoIterator<Item = u16>, replacement: c
 
 /// Returns what `IntegerSerializer` writes: four bytes, big-endian, two's complement.
 ///
-/// The same as confluent_kafka's `IntegerSerializer`, and as .NET's `Serializers.Int32` (read, not
-/// run).
+/// confluent_kafka's `IntegerSerializer` writes the same bytes. So does .NET's `Serializers.Int32`,
+/// according to its source, which was read but not run.
 ///
 /// Behaviour: apache/kafka `IntegerSerializer`.
 ///
@@ -80,8 +84,8 @@ pub const fn float(value: f32) -> [u8; 4] {
     value.to_be_bytes()
 }
 
-/// Rounds a 64-bit number to the 32 bits of [`float`], like Java's `(float)`, for languages without
-/// such a type; returns `None` for a finite number that would become infinite.
+/// Rounds an `f64` to the `f32` that [`float`] takes, like Java's `(float)` cast, for languages
+/// without a 32-bit float. Returns `None` if a finite number would become infinite.
 ///
 /// A NaN keeps its sign and the upper 23 bits of its payload. If these bits are 0, it becomes
 /// 7fc00000 or ffc00000.
@@ -95,12 +99,14 @@ pub const fn float(value: f32) -> [u8; 4] {
 /// ```
 pub const fn float_of(value: f64) -> Option<f32> {
     if value.is_nan() {
-        // `as` may change a NaN.
+        // Convert the bits by hand, because an `as` cast may change a NaN's sign and payload.
         let bits = value.to_bits();
         let payload = (bits >> 29) as u32 & 0x007f_ffff;
         // A NaN without a payload would be infinity.
         let payload = if payload == 0 { 0x0040_0000 } else { payload };
-        return Some(f32::from_bits((bits >> 32) as u32 & 0x8000_0000 | 0x7f80_0000 | payload));
+        let sign = (bits >> 32) as u32 & 0x8000_0000;
+        let exponent = 0x7f80_0000;
+        return Some(f32::from_bits(sign | exponent | payload));
     }
     let rounded = value as f32;
     if rounded.is_infinite() && value.is_finite() { None } else { Some(rounded) }
@@ -161,24 +167,25 @@ pub fn uuid(uuid: [u8; 16]) -> [u8; 36] {
             0..10 => b'0' + digit,
             _ => b'a' + digit - 10,
         });
-    core::array::from_fn(|at| match at {
+    core::array::from_fn(|index| match index {
         8 | 13 | 18 | 23 => b'-',
         _ => digits.next().unwrap_or_default(),
     })
 }
 
-/// Which part of a buffer `ByteBufferSerializer` sends: it changed with kafka-clients 3.4.0, and
-/// back.
+/// The two behaviours of Java's `ByteBufferSerializer`, which send different parts of a buffer. The
+/// behaviour changed in kafka-clients 3.4.0, and the change was later reverted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum ByteBufferSerializer {
-    /// `rewind()`: from 0 to the limit; the position is ignored. A buffer that was filled and not
-    /// flipped sends its whole capacity. All versions except those below.
+    /// Calls `rewind()` and sends the bytes from 0 to the limit, ignoring the position. A buffer
+    /// that was filled but not flipped sends its whole capacity. This applies to all versions
+    /// except those of [`Self::Flips`].
     #[default]
     Rewinds,
-    /// `flip()`: from 0 to the position; the whole array if the buffer's position is 0 and its
-    /// limit is the capacity. kafka-clients 3.4.0 to 3.5.1, and 3.6.0 (KAFKA-4852, undone by
-    /// KAFKA-15602).
+    /// Calls `flip()` and sends the bytes from 0 to the position, or the whole array if the
+    /// position is 0 and the limit is the capacity. This applies to kafka-clients 3.4.0 to 3.5.1,
+    /// and 3.6.0 (KAFKA-4852, reverted by KAFKA-15602).
     Flips,
 }
 
@@ -187,10 +194,10 @@ pub enum ByteBufferSerializer {
 /// `array` is the buffer's whole capacity. Returns `None` unless
 /// `position <= limit <= array.len()`, as `java.nio.ByteBuffer` demands.
 ///
-/// A serializer that flips does not flip a heap buffer that starts at offset 0 of its array and has
-/// as many remaining bytes as the array: it sends the whole array each time. It flips all other
-/// buffers, also every direct or read-only one. A buffer at position 0 is then an empty key, and so
-/// is a buffer that is sent a second time, since its limit has changed.
+/// [`ByteBufferSerializer::Flips`] has one exception: if a heap buffer starts at offset 0 of its
+/// array and all of the array remains to be read, it sends the whole array each time. It flips all
+/// other buffers, including every direct or read-only buffer. A buffer at position 0 then gives an
+/// empty key. So does a buffer that is sent a second time, because its limit has changed.
 ///
 /// Behaviour: apache/kafka `ByteBufferSerializer` of the versions that [`ByteBufferSerializer`]
 /// names.
@@ -201,7 +208,7 @@ pub enum ByteBufferSerializer {
 /// // Two of four bytes were put, and the buffer was not flipped.
 /// assert_eq!(key::byte_buffer(b"ab\0\0", 2, 4, Rewinds), Some(&b"ab\0\0"[..]));
 /// assert_eq!(key::byte_buffer(b"ab\0\0", 2, 4, Flips), Some(&b"ab"[..]));
-/// // Then it was.
+/// // The same buffer after the caller has flipped it.
 /// assert_eq!(key::byte_buffer(b"ab\0\0", 0, 2, Rewinds), Some(&b"ab"[..]));
 /// assert_eq!(key::byte_buffer(b"ab\0\0", 0, 2, Flips), Some(&b""[..]));
 /// ```
@@ -211,11 +218,11 @@ pub fn byte_buffer(
     limit: usize,
     serializer: ByteBufferSerializer,
 ) -> Option<&[u8]> {
-    let whole = limit.checked_sub(position)? == array.len();
+    let covers_whole_array = limit.checked_sub(position)? == array.len();
     // If the limit is outside the array, the arguments are invalid for both serializers.
-    let sent = array.get(..limit)?;
+    let up_to_limit = array.get(..limit)?;
     match serializer {
-        ByteBufferSerializer::Flips if !whole => sent.get(..position),
-        _ => Some(sent),
+        ByteBufferSerializer::Flips if !covers_whole_array => up_to_limit.get(..position),
+        _ => Some(up_to_limit),
     }
 }

@@ -1,5 +1,5 @@
-//! Key bytes: what each client's serializer writes for a value, and the possible values of given
-//! bytes.
+//! Key serialization: the bytes that each client's serializer writes for a value, and the values
+//! that given bytes could represent.
 //!
 //! Two producers with the same partitioner still disagree if their key bytes differ: 42 is text in
 //! one language, four bytes in another and eight in a third.
@@ -15,8 +15,8 @@
 //! # Ok::<(), copartition::Error>(())
 //! ```
 //!
-//! Every serializer turns null into a null key. If a serializer returns bytes, even zero bytes,
-//! there is a key.
+//! Every serializer turns null into a null key. If a serializer returns bytes, the record has a
+//! key, even if its length is 0.
 
 mod arrow_extension;
 mod candidate;

@@ -1,8 +1,12 @@
-//! The prefix that schema-registry serializers write before a payload.
+//! Encodes and decodes the framing that schema-registry serializers add to a key.
+//!
+//! The framing is a zero byte, a big-endian schema id and, for Protobuf, a list of message indexes.
+//! It is hashed with the rest of the key, so it affects the partition.
 
 use alloc::vec::Vec;
 
-/// Returns a payload with its schema id: a zero byte, the id in four bytes, the payload.
+/// Returns a key that consists of a zero byte, the four big-endian bytes of `schema_id`, and
+/// `payload`.
 ///
 /// Every client writes Avro and JSON Schema keys like this. For Protobuf keys only
 /// `@kafkajs/confluent-schema-registry` does, since it leaves the message indexes out. With another
@@ -30,11 +34,12 @@ pub const fn schema_id_prefix_bytes(schema_id: u32) -> [u8; 5] {
     [0, a, b, c, d]
 }
 
-/// Returns a Protobuf payload with its schema id and message indexes. These are zig-zag varints:
-/// first their number, then each index. `[0]`, the first message of the file, is the single byte 0.
+/// Returns a Protobuf key: the schema id prefix, the message indexes, and `payload`.
 ///
-/// `message_indexes` is the path to the message in its file: each from 0 to 2^31-1. No serializer
-/// writes an empty path; here it is written like `[0]`.
+/// `message_indexes` is the path to the message in its `.proto` file, with each index from 0 to
+/// 2^31-1. The path is written as zig-zag varints: its length, then each index. The path `[0]`, the
+/// file's first message, is abbreviated to the single byte 0. No serializer writes an empty path,
+/// and this function writes it like `[0]`.
 ///
 /// Behaviour: confluentinc/confluent-kafka-python `schema_registry/protobuf.py`.
 ///
@@ -49,10 +54,11 @@ pub fn schema_id_prefix_protobuf(
     message_indexes: &[u32],
     payload: &[u8],
 ) -> Vec<u8> {
-    build_key(schema_id, &encode_indexes(message_indexes, zigzag), payload)
+    build_key(schema_id, &encode_indexes(message_indexes, VarintEncoding::ZigZag), payload)
 }
 
-/// Returns the same with the plain varints of confluent_kafka's `use.deprecated.format`.
+/// Like [`schema_id_prefix_protobuf`], but writes the message indexes as plain varints, as
+/// confluent_kafka does with `use.deprecated.format`.
 ///
 /// ```
 /// use copartition::key::schema_id_prefix_protobuf_deprecated as deprecated;
@@ -64,7 +70,7 @@ pub fn schema_id_prefix_protobuf_deprecated(
     message_indexes: &[u32],
     payload: &[u8],
 ) -> Vec<u8> {
-    build_key(schema_id, &encode_indexes(message_indexes, u64::from), payload)
+    build_key(schema_id, &encode_indexes(message_indexes, VarintEncoding::Plain), payload)
 }
 
 /// Returns the value of the header `__key_schema_id` that a serializer in header mode sends: the
@@ -80,78 +86,83 @@ pub fn schema_id_prefix_protobuf_deprecated(
 /// ```
 pub fn schema_id_header(guid: [u8; 16]) -> [u8; 17] {
     let mut header = [1; 17];
-    for (to, from) in header.iter_mut().skip(1).zip(guid) {
-        *to = from;
+    for (slot, byte) in header.iter_mut().skip(1).zip(guid) {
+        *slot = byte;
     }
     header
 }
 
-/// Returns the same for a Protobuf payload, whose message indexes follow the GUID.
+/// Like [`schema_id_header`], but for a Protobuf key, whose message indexes follow the GUID.
 ///
 /// ```
 /// assert_eq!(copartition::key::schema_id_header_protobuf([7; 16], &[0]).len(), 18);
 /// ```
 pub fn schema_id_header_protobuf(guid: [u8; 16], message_indexes: &[u32]) -> Vec<u8> {
     let mut header = schema_id_header(guid).to_vec();
-    header.extend(encode_indexes(message_indexes, zigzag));
+    header.extend(encode_indexes(message_indexes, VarintEncoding::ZigZag));
     header
 }
 
-/// Reads a prefix: the schema id, and the bytes after it.
+/// Splits a key into its schema id and the remaining bytes, or returns `None` if it does not start
+/// with a schema id prefix.
 pub(super) fn split_prefix(key: &[u8]) -> Option<(u32, &[u8])> {
     let (head, rest) = key.split_first_chunk::<5>()?;
     let [0, a, b, c, d] = *head else { return None };
     Some((u32::from_be_bytes([a, b, c, d]), rest))
 }
 
-/// How a non-negative number is encoded.
+/// How a non-negative integer is mapped to the value of a varint.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum VarintEncoding {
-    /// Twice the number, as if it were signed.
+    /// Protobuf's zig-zag encoding for signed integers, which doubles a non-negative value.
     ZigZag,
-    /// The number itself.
+    /// The integer is written unchanged.
     Plain,
 }
 
-/// Reads message indexes, and the bytes after them.
-pub(super) fn split_indexes(bytes: &[u8], spelled: VarintEncoding) -> Option<(Vec<u32>, &[u8])> {
-    let (count, mut rest) = split_varint(bytes, spelled)?;
+/// Splits `bytes` into the leading Protobuf message indexes and the payload after them, or returns
+/// `None` if the indexes are malformed.
+pub(super) fn split_indexes(bytes: &[u8], encoding: VarintEncoding) -> Option<(Vec<u32>, &[u8])> {
+    let (count, mut rest) = split_varint(bytes, encoding)?;
     if count == 0 {
         return Some((Vec::from([0]), rest));
     }
     let mut indexes = Vec::new();
     for _ in 0..count {
-        let (index, after) = split_varint(rest, spelled)?;
+        let (index, after) = split_varint(rest, encoding)?;
         indexes.push(index);
         rest = after;
     }
-    // [0] is only valid as the single byte.
-    (indexes != [0]).then_some((indexes, rest))
+    // Serializers always abbreviate `[0]` to a single byte, so its long form is not accepted.
+    if indexes == [0] { None } else { Some((indexes, rest)) }
 }
 
+/// Concatenates the schema id prefix, the encoded message indexes and the payload.
 fn build_key(schema_id: u32, indexes: &[u8], payload: &[u8]) -> Vec<u8> {
     [&schema_id_prefix_bytes(schema_id), indexes, payload].concat()
 }
 
-fn encode_indexes(indexes: &[u32], number: fn(u32) -> u64) -> Vec<u8> {
+/// Encodes Protobuf message indexes as a count followed by each index, or `[0]` as a single 0.
+fn encode_indexes(indexes: &[u32], encoding: VarintEncoding) -> Vec<u8> {
     let mut bytes = Vec::new();
     if indexes == [0] {
-        write_varint(0, &mut bytes);
+        write_varint(0, encoding, &mut bytes);
         return bytes;
     }
-    write_varint(number(indexes.len() as u32), &mut bytes);
+
+    write_varint(indexes.len() as u32, encoding, &mut bytes);
     for &index in indexes {
-        write_varint(number(index), &mut bytes);
+        write_varint(index, encoding, &mut bytes);
     }
     bytes
 }
 
-/// The zig-zag form of a non-negative number.
-fn zigzag(number: u32) -> u64 {
-    2 * u64::from(number)
-}
-
-fn write_varint(mut number: u64, bytes: &mut Vec<u8>) {
+/// Appends a varint: seven bits per byte, lowest first, with the high bit set if more follow.
+fn write_varint(value: u32, encoding: VarintEncoding, bytes: &mut Vec<u8>) {
+    let mut number = match encoding {
+        VarintEncoding::ZigZag => 2 * u64::from(value),
+        VarintEncoding::Plain => u64::from(value),
+    };
     while number >= 0x80 {
         bytes.push(number as u8 | 0x80);
         number >>= 7;
@@ -159,23 +170,27 @@ fn write_varint(mut number: u64, bytes: &mut Vec<u8>) {
     bytes.push(number as u8);
 }
 
-/// Reads a non-negative varint, and the bytes after it.
-fn split_varint(bytes: &[u8], spelled: VarintEncoding) -> Option<(u32, &[u8])> {
-    let mut number = 0_u64;
+/// Splits `bytes` into a leading varint and the remaining bytes. Returns `None` if the varint is
+/// incomplete or its value is outside `0 ..= i32::MAX`.
+fn split_varint(bytes: &[u8], encoding: VarintEncoding) -> Option<(u32, &[u8])> {
+    let mut encoded = 0_u64;
     let mut rest = bytes;
-    // Five groups of seven bits hold 32.
-    for i in 0..5 {
+    // A 32-bit value takes at most five groups of seven bits.
+    for group in 0..5 {
         let (&byte, after) = rest.split_first()?;
-        number |= u64::from(byte & 0x7f) << (7 * i);
+        encoded |= u64::from(byte & 0x7f) << (7 * group);
         rest = after;
-        if byte < 0x80 {
-            return match spelled {
-                VarintEncoding::ZigZag if !number.is_multiple_of(2) => None,
-                VarintEncoding::ZigZag => u32::try_from(number / 2).ok(),
-                VarintEncoding::Plain => u32::try_from(number).ok(),
-            }
-            .filter(|number| *number < 1 << 31)
-            .map(|number| (number, rest));
+
+        let is_last_byte = byte < 0x80;
+        if is_last_byte {
+            let value = match encoding {
+                // Odd zig-zag values are negative.
+                VarintEncoding::ZigZag if !encoded.is_multiple_of(2) => return None,
+                VarintEncoding::ZigZag => encoded / 2,
+                VarintEncoding::Plain => encoded,
+            };
+            let value = i32::try_from(value).ok()?;
+            return Some((value.cast_unsigned(), rest));
         }
     }
     None

@@ -1,11 +1,13 @@
-//! The keys of Kafka Streams' windowed tables.
+//! The key bytes of Kafka Streams' windowed tables: the serialized *inner* key, followed by the
+//! window's timestamps.
 
 use alloc::vec::Vec;
 
 /// Returns what `TimeWindowedSerializer` writes: the inner key, then the window's start.
 ///
-/// `start` is in milliseconds since 1970, eight bytes, big-endian; Kafka Streams refuses one below
-/// 0, but here it is written. Streams hashes only the inner key (`kafka-streams:windowed`).
+/// `start` is in milliseconds since 1970, and is written as eight big-endian bytes. Kafka Streams
+/// rejects a negative start, but this function does not. Streams hashes only the inner key
+/// (`kafka-streams:windowed`).
 ///
 /// Behaviour: apache/kafka `WindowKeySchema.toBinary` as `TimeWindowedSerializer` calls it.
 ///
@@ -18,9 +20,9 @@ pub fn time_windowed(inner: &[u8], start: i64) -> Vec<u8> {
 
 /// Returns what `SessionWindowedSerializer` writes: the inner key, the window's end, its start.
 ///
-/// Both are in milliseconds since 1970, eight bytes, big-endian; Kafka Streams refuses an end
-/// before its start, but here it is written. Streams hashes only the inner key
-/// (`kafka-streams:session_windowed`).
+/// `start` and `end` are in milliseconds since 1970, and are written as eight big-endian bytes
+/// each. Kafka Streams rejects an end before the start, but this function does not. Streams hashes
+/// only the inner key (`kafka-streams:session_windowed`).
 ///
 /// Behaviour: apache/kafka `SessionKeySchema.toBinary`.
 ///

@@ -1,6 +1,7 @@
-//! The default partitioners of the three most common clients. `table.rs` has all others.
+//! The default partitioners of the three most common clients. All others are in `table.rs`.
 //!
-//! Each has its name, its aliases, its rule, and what happens to an empty key and to a null key.
+//! The arguments of [`Partitioner::new`] are the name, the aliases, the rule, the policy for empty
+//! keys and the policy for null keys.
 
 use super::Assigner::{BuiltIn, Random, Sticky};
 use super::EmptyKey::{self, Hashed};
@@ -8,7 +9,7 @@ use super::NullKey::Unassigned;
 use super::Partitioner;
 use crate::rule;
 
-/// The default of every function here too: `toPositive(murmur2(key)) % n`.
+/// Java's default, `toPositive(murmur2(key)) % n`. It is also this library's default.
 pub(super) const JAVA: Partitioner = Partitioner::new(
     "java",
     &["BuiltInPartitioner", "org.apache.kafka.clients.producer.internals.BuiltInPartitioner"],
@@ -17,6 +18,7 @@ pub(super) const JAVA: Partitioner = Partitioner::new(
     Unassigned(BuiltIn),
 );
 
+/// librdkafka's default, `crc32(key) % n`. It treats an empty key like a null key.
 pub(super) const LIBRDKAFKA: Partitioner = Partitioner::new(
     "librdkafka:consistent_random",
     &["consistent_random"],
@@ -25,6 +27,7 @@ pub(super) const LIBRDKAFKA: Partitioner = Partitioner::new(
     Unassigned(Sticky),
 );
 
+/// Sarama's default, `abs(fnv1a(key) % n)` with the hash read as a signed integer.
 pub(super) const SARAMA: Partitioner = Partitioner::new(
     "sarama:hash",
     &["NewHashPartitioner"],

@@ -1,9 +1,12 @@
-//! What a client hashes: the record's key, or something else.
+//! [`HashedInput`], which records what a client hashes to choose a partition.
+//!
+//! Most clients hash the record's key, but some tools hash other data, such as a table's name.
 
-/// What a client gives to its partitioner's rule.
+/// The data that a client hashes to choose a partition.
 ///
-/// [`Partitioner::place`](crate::Partitioner::place) always hashes the bytes that it gets. So pass it
-/// this input, as UTF-8 text. The policies for empty and null keys are about this input too.
+/// [`Partitioner::place`](crate::Partitioner::place) always hashes the bytes that it is given. If
+/// the input is not the key, pass that input instead, as UTF-8 text. The policies for empty and
+/// null keys then apply to that input.
 ///
 /// ```
 /// use copartition::{HashedInput, PartitionCount, Partitioner};
@@ -21,7 +24,7 @@ pub enum HashedInput {
     Key,
     /// The record's key, without the five bytes of a schema id if it has one.
     KeyWithoutSchemaId,
-    /// A partition key, which the program passes beside the record's key.
+    /// A separate partition key, which the program passes in addition to the record's key.
     PartitionKey,
     /// The database's name.
     Database,
@@ -35,11 +38,12 @@ pub enum HashedInput {
     Columns,
     /// The database's name, then the values of chosen columns.
     DatabaseAndColumns,
-    /// The names of the database and of the table, then the name and the value of each chosen column.
+    /// The names of the database and of the table, then the name and the value of each chosen
+    /// column.
     TableAndColumns,
     /// The values of chosen fields of the event.
     Fields,
-    /// A number of the row's transaction, such as its id.
+    /// A number that identifies the row's transaction, such as its id.
     Transaction,
     /// The result of the user's own expression.
     Expression,
@@ -67,9 +71,9 @@ impl HashedInput {
 
     /// Returns whether two clients with these inputs can hash the same bytes of a record.
     pub fn can_equal(self, other: Self) -> bool {
-        // Who names fields does so to hash something else than the key.
+        // `Fields` does not count as the key, because users select fields to hash something else.
         let is_key = |input: Self| input != Self::Fields && input.can_be_the_key();
-        self == other || is_key(self) && is_key(other)
+        self == other || (is_key(self) && is_key(other))
     }
 
     /// Returns whether a program can use the record's key as this input.

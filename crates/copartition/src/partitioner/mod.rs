@@ -1,7 +1,12 @@
-//! Partitioners: a rule, and what the client does with an empty and with a null key.
+//! [`Partitioner`], the complete description of how one client maps keys to partitions.
+//!
+//! A partitioner combines a [`Rule`], which hashes non-empty keys, with the client's policies for
+//! empty and null keys. Partitioners are static data, listed in [`PARTITIONERS`].
 
 use core::ptr;
 
+#[cfg(doc)]
+use crate::ErrorId;
 use crate::hash::{fnv1a, murmur2};
 use crate::rule::{FNV1A_ABS, MURMUR2};
 use crate::{Error, KeyPart, PartitionCount, Reduction, Rule, client};
@@ -16,12 +21,13 @@ pub use hashed_input::HashedInput;
 pub use policy::{Assigner, EmptyKey, Keyed, NullKey};
 pub use table::{PARTITIONER_ROWS, PARTITIONERS};
 
-/// The partition of a record, if its key decides it.
+/// The result of placing a record by its key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Placement {
     /// A partition, in `0 .. n`.
     Partition(u32),
-    /// The client or its caller chooses when it sends; the [`Assigner`] is how.
+    /// The key does not determine the partition. The client or its caller chooses one at send time,
+    /// with an [`Assigner`].
     Unassigned,
     /// The client itself fails for such a key.
     Refused,
@@ -56,7 +62,8 @@ impl Partitioner {
     /// The name of the partitioner that every function uses if the caller names none.
     pub const DEFAULT_NAME: &str = "java";
 
-    /// Places one record by its key; `None` is no key, zero bytes are an empty key.
+    /// Returns where a record with `key` goes among `n` partitions. `None` is a null key, and an
+    /// empty slice is an empty key.
     #[inline]
     pub fn place(&self, key: Option<&[u8]>, n: PartitionCount) -> Placement {
         match (self.keyed, key) {
@@ -65,6 +72,7 @@ impl Partitioner {
             {
                 Placement::Partition(rule.partition(key, n))
             }
+            // The key is empty, or the part of it that the rule hashes is empty.
             (Keyed::Rule(_), Some(_)) | (_, Some([])) => self.place_empty(),
             (_, None) => self.place_null(n),
             (Keyed::Partition0, _) => Placement::Partition(0),
@@ -72,6 +80,7 @@ impl Partitioner {
         }
     }
 
+    /// Creates a partitioner that hashes the record's key with `rule`.
     const fn new(
         name: &'static str,
         aliases: &'static [&'static str],
@@ -79,20 +88,27 @@ impl Partitioner {
         empty_key: EmptyKey,
         null_key: NullKey,
     ) -> Self {
-        let (keyed, hashed_input) = (Keyed::Rule(rule), HashedInput::Key);
-        Self { name, aliases, keyed, empty_key, null_key, hashed_input, input_setting: None }
+        Self {
+            name,
+            aliases,
+            keyed: Keyed::Rule(rule),
+            empty_key,
+            null_key,
+            hashed_input: HashedInput::Key,
+            input_setting: None,
+        }
     }
 
     /// Finds a partitioner by `client[@version][:setting]`, by an alias or by a rule's name.
     ///
-    /// Without a version it is the current one, and without a setting the client's default;
-    /// [`resolve`](crate::resolve) also returns which ones these are. A rule's name stands for a partitioner that
-    /// hashes keys and empty keys by this rule and leaves null keys unassigned. An ending such as
-    /// `+before=:` places only a [`KeyPart`].
+    /// The version defaults to the current one, and the setting to the client's default. Use
+    /// [`resolve`](crate::resolve) to also learn which client row was selected. A rule's name gives
+    /// a partitioner that hashes all keys with that rule, including empty keys, and leaves null
+    /// keys unassigned. A suffix such as `+before=:` hashes only a [`KeyPart`].
     ///
     /// # Errors
     ///
-    /// `unknown_partitioner`, with the names that may have been meant.
+    /// Fails with [`ErrorId::UnknownPartitioner`], with suggestions of similar names.
     ///
     /// ```
     /// use copartition::Partitioner;
@@ -106,7 +122,8 @@ impl Partitioner {
         client::find(name).ok_or_else(|| client::unknown_partitioner(name))
     }
 
-    /// Like [`named`](Self::named), but allocates nothing if there is no such partitioner.
+    /// Like [`named`](Self::named), but returns `None` for an unknown name instead of allocating an
+    /// error.
     ///
     /// ```
     /// use copartition::Partitioner;
@@ -118,26 +135,37 @@ impl Partitioner {
         client::find(name)
     }
 
-    /// Returns the partitioner that places a part of the key as this one places a key; `None` unless this
-    /// one gives the partitions of Java's, librdkafka's or Sarama's default.
+    /// Returns the variant of this partitioner that hashes only `part` of each key. Returns `None`
+    /// unless this partitioner gives the same partitions as the default of Java, librdkafka or
+    /// Sarama.
     pub fn by_part(&self, part: KeyPart) -> Option<&'static Self> {
         PARTITIONER_ROWS.get(PARTITIONERS.len() + by_part::find_row_index(self, part)?)
     }
 
-    /// Returns the partition if the rule is Java's or Sarama's and the key is not empty, and otherwise `None`.
+    /// A fast path for the bindings. Returns the partition if the rule is Java's or Sarama's and
+    /// the key is not empty. On `None`, the caller must fall back to [`place`](Self::place).
     ///
-    /// Unlike [`place`](Self::place) it calls no function, so the caller saves no registers. For a
-    /// short key, that would be a large part of the time.
+    /// Unlike `place`, it calls no function, so the caller need not save registers. For a short
+    /// key, saving them would be a large part of the time.
     #[doc(hidden)]
     #[inline(always)]
     pub fn place_inline(&self, key: &[u8], n: PartitionCount) -> Option<u32> {
-        match self.rule().filter(|_| !key.is_empty())? {
-            rule if ptr::eq(rule, &MURMUR2) => Some(Reduction::Mask.partition(murmur2(key), n)),
-            rule if ptr::eq(rule, &FNV1A_ABS) => Some(Reduction::Abs.partition(fnv1a(key), n)),
-            _ => None,
+        let rule = self.rule()?;
+        if key.is_empty() {
+            return None;
+        }
+
+        if ptr::eq(rule, &MURMUR2) {
+            Some(Reduction::Mask.partition(murmur2(key), n))
+        } else if ptr::eq(rule, &FNV1A_ABS) {
+            Some(Reduction::Abs.partition(fnv1a(key), n))
+        } else {
+            None
         }
     }
 
+    /// Applies the empty-key policy. [`place`](Self::place) handles [`EmptyKey::Hashed`] itself
+    /// whenever there is a rule.
     #[cold]
     fn place_empty(&self) -> Placement {
         match self.empty_key {
@@ -147,6 +175,7 @@ impl Partitioner {
         }
     }
 
+    /// Applies the null-key policy.
     #[cold]
     fn place_null(&self, n: PartitionCount) -> Placement {
         match (self.null_key, self.rule()) {
@@ -165,7 +194,7 @@ impl Partitioner {
     ///
     /// # Errors
     ///
-    /// `refused`, if [`place`](Self::place) returns [`Placement::Refused`].
+    /// Fails with [`ErrorId::Refused`] if [`place`](Self::place) returns [`Placement::Refused`].
     ///
     /// ```
     /// use copartition::{PartitionCount, Partitioner};
@@ -189,13 +218,13 @@ impl Partitioner {
         }
     }
 
-    /// Returns a number whose remainder by any partition count is the record's partition; `None`
-    /// when the record is unassigned.
+    /// Returns a number `d` such that the record's partition is `d % n` for every partition count
+    /// `n`, or `None` if the record is unassigned.
     ///
     /// # Errors
     ///
-    /// `refused`, as [`partition`](Self::partition); `no_hash` if the rule uses a digest of more
-    /// than 32 bits.
+    /// Fails with [`ErrorId::Refused`] in the same cases as [`partition`](Self::partition), and
+    /// with [`ErrorId::NoHash`] if the rule has no 32-bit hash.
     ///
     /// ```
     /// use copartition::{PartitionCount, Partitioner};
@@ -210,7 +239,7 @@ impl Partitioner {
     /// ```
     #[inline]
     pub fn dividend(&self, key: Option<&[u8]>) -> Result<Option<u32>, Error> {
-        let hashed = match (self.keyed, key) {
+        let dividend = match (self.keyed, key) {
             (Keyed::Rule(rule), Some(key))
                 if self.empty_key == EmptyKey::Hashed || !rule.hashed_bytes(key).is_empty() =>
             {
@@ -218,20 +247,23 @@ impl Partitioner {
             }
             (Keyed::Rule(rule), None) => match self.null_key {
                 NullKey::HashedAsEmpty => rule.dividend(b""),
-                NullKey::HashedAs(hash) => rule.reduction().map(|by| by.dividend(hash)),
+                NullKey::HashedAs(hash) => {
+                    rule.reduction().map(|reduction| reduction.dividend(hash))
+                }
                 _ => return self.partition(key, PartitionCount::ONE),
             },
             // The other results do not depend on the count: partition 0, unassigned or refused.
             _ => return self.partition(key, PartitionCount::ONE),
         };
-        hashed.map(Some).ok_or_else(|| Error::no_hash(self.name))
+        dividend.map(Some).ok_or_else(|| Error::no_hash(self.name))
     }
 
     /// Returns the rule's 32-bit hash of `key`, unsigned.
     ///
     /// # Errors
     ///
-    /// `no_hash` if the rule uses a digest of more than 32 bits, or if keys are ignored.
+    /// Fails with [`ErrorId::NoHash`] if the rule has no 32-bit hash, or if the partitioner ignores
+    /// keys.
     ///
     /// ```
     /// use copartition::Partitioner;
@@ -244,12 +276,12 @@ impl Partitioner {
         self.rule().and_then(|rule| rule.hash(key)).ok_or_else(|| Error::no_hash(self.name))
     }
 
-    /// Returns the name that always means this partitioner.
+    /// Returns the canonical name, which always refers to this partitioner.
     pub const fn name(&self) -> &'static str {
         self.name
     }
 
-    /// Returns the other names under which it is found, such as settings and class names.
+    /// Returns the partitioner's other names, such as setting values and class names.
     pub const fn aliases(&self) -> &'static [&'static str] {
         self.aliases
     }
@@ -262,7 +294,7 @@ impl Partitioner {
         }
     }
 
-    /// Returns the policy for keys of one byte or more.
+    /// Returns the policy for non-empty keys.
     pub const fn keyed(&self) -> Keyed {
         self.keyed
     }

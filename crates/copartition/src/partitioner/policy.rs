@@ -1,14 +1,17 @@
-//! What a partitioner does with each kind of key: one with bytes, an empty one and a null one.
+//! The policies of a [`Partitioner`](super::Partitioner) for non-empty, empty and null keys.
+//!
+//! A record whose key does not determine its partition is *unassigned*. The client then chooses the
+//! partition with an [`Assigner`], such as a round robin.
 
 use core::fmt;
 
 use crate::Rule;
 
-/// What a partitioner does with a key of one byte or more.
+/// What a partitioner does with a non-empty key.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub enum Keyed {
-    /// The rule decides.
+    /// The rule computes the partition from the key.
     Rule(&'static Rule),
     /// Keys are ignored; each record is placed by the assigner.
     Ignored(Assigner),
@@ -32,7 +35,7 @@ pub enum EmptyKey {
     Refused,
 }
 
-/// What a partitioner does without a key.
+/// What a partitioner does with a record whose key is null.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum NullKey {
@@ -57,16 +60,16 @@ pub enum NullKey {
 pub enum Assigner {
     /// A random partition for each record.
     Random,
-    /// One partition after the other: [`RoundRobin`](crate::assign::RoundRobin), Java's class
-    /// [`RoundRobinPartitioner`](crate::assign::RoundRobinPartitioner).
+    /// One partition after another. See [`RoundRobin`](crate::assign::RoundRobin), and
+    /// [`RoundRobinPartitioner`](crate::assign::RoundRobinPartitioner) for Java's class.
     RoundRobin,
-    /// One partition for a batch, a number of bytes or a time (KIP-480 and similar): for Java and
-    /// kafka-python this is [`StickyCache`](crate::assign::StickyCache).
+    /// The same partition for a batch, a number of bytes or a period (KIP-480 and similar).
+    /// [`StickyCache`](crate::assign::StickyCache) models Java's and kafka-python's.
     Sticky,
     /// The least busy partition, by sent bytes or waiting records.
     Balanced,
-    /// Java's built-in one since 3.3: sticky by bytes, adaptive (KIP-794):
-    /// [`BuiltIn`](crate::assign::BuiltIn).
+    /// Java's built-in assigner since 3.3, which is sticky by bytes and prefers less busy
+    /// partitions (KIP-794). See [`BuiltIn`](crate::assign::BuiltIn).
     BuiltIn,
     /// The caller chooses; the client has no strategy.
     Caller,
@@ -97,8 +100,8 @@ impl Assigner {
 }
 
 impl fmt::Display for Keyed {
-    /// Writes the policy, the same in every language: a rule's name; `ignored:` and the assigner or
-    /// `partition_0`; or `caller`.
+    /// Writes the policy's name, which every language binding shares: a rule's name; `ignored:` and
+    /// the assigner or `partition_0`; or `caller`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Rule(rule) => f.write_str(rule.name()),
@@ -110,8 +113,8 @@ impl fmt::Display for Keyed {
 }
 
 impl fmt::Display for EmptyKey {
-    /// Writes the policy, the same in every language: `hashed`, the name of the assigner,
-    /// `partition_0` or `refused`.
+    /// Writes the policy's name, which every language binding shares: `hashed`, the name of the
+    /// assigner, `partition_0` or `refused`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Hashed => f.write_str("hashed"),
@@ -123,8 +126,8 @@ impl fmt::Display for EmptyKey {
 }
 
 impl fmt::Display for NullKey {
-    /// Writes the policy, the same in every language: the name of the assigner, `hashed_as_empty`,
-    /// `hashed_as:` and a hash, `partition_0` or `refused`.
+    /// Writes the policy's name, which every language binding shares: the name of the assigner,
+    /// `hashed_as_empty`, `hashed_as:` and a hash, `partition_0` or `refused`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unassigned(assigner) => f.write_str(assigner.name()),

@@ -1,3 +1,9 @@
+//! The table of all partitioners, built at compile time.
+//!
+//! It has three sections: the clients' partitioners, one partitioner for each [`Rule`] under the
+//! rule's own name, and the generated partitioners that hash a part of the key. The constructors
+//! that the rows use are at the end of this file.
+
 use super::Assigner::{Balanced, BuiltIn, Caller, Random, RoundRobin, Sticky};
 use super::EmptyKey::{self, Hashed};
 use super::HashedInput::{self, Columns, Database, Fields, PartitionKey, PrimaryKey, Table};
@@ -6,25 +12,27 @@ use super::defaults::{JAVA, LIBRDKAFKA, SARAMA};
 use super::{Assigner, Keyed, Partitioner, by_part};
 use crate::rule::{self, RULES, Rule};
 
-/// Every partitioner: those of the clients, then each rule under its own name.
+/// All listed partitioners: those of the clients, then one for each rule under the rule's name.
 ///
 /// A row's partitions never change. The clients that use it, and since when, are in
 /// [`CLIENTS`](crate::CLIENTS).
 pub static PARTITIONERS: &[Partitioner] = ALL_ROWS.split_at(LISTED_COUNT).0;
 
-/// [`PARTITIONERS`], and after them those for a part of the key, which no list shows. Wrappers use an
-/// index into this as a handle.
+/// [`PARTITIONERS`], followed by the unlisted partitioners that hash a part of the key. The
+/// bindings use an index into this slice as a handle.
 pub static PARTITIONER_ROWS: &[Partitioner] = &ALL_ROWS;
 
+/// The length of [`PARTITIONERS`].
 const LISTED_COUNT: usize = CLIENT_PARTITIONERS.len() + RULES.len();
 
-/// The settings that choose what a tool hashes, where several of its partitioners have the same one.
+// The names of settings that select what a tool hashes, each shared by several rows.
 const BEATS_HASH: &str = "partition.hash.hash";
 const CANAL_HASH: &str = "canal.mq.partitionHash";
 const DEBEZIUM_FIELDS: &str = "partition.payload.fields";
 const TICDC_PARTITION: &str = "partition in sink.dispatchers";
 
-/// The clients' partitioners: name, aliases, rule, empty key, null key.
+/// The clients' partitioners. The arguments of [`Partitioner::new`] are the name, the aliases, the
+/// rule, the policy for empty keys and the policy for null keys.
 const CLIENT_PARTITIONERS: &[Partitioner] = &[
     // Apache Kafka's Java producer: `BuiltInPartitioner`, `DefaultPartitioner` and their siblings.
     JAVA,
@@ -92,7 +100,7 @@ const CLIENT_PARTITIONERS: &[Partitioner] = &[
         Hashed,
         Unassigned(Sticky),
     ),
-    // The sign mask came one release after murmur2.
+    // librdkafka 0.11.4 introduced murmur2 without the sign mask, which 0.11.5 added.
     Partitioner::new(
         "librdkafka@0.11.4:murmur2",
         &[],
@@ -258,7 +266,7 @@ const CLIENT_PARTITIONERS: &[Partitioner] = &[
         Balanced,
     ),
     Partitioner::manual("franz-go:manual", &["ManualPartitioner"]),
-    // tulios/kafkajs: DefaultPartitioner, and the one of 1.x, today's LegacyPartitioner.
+    // tulios/kafkajs: DefaultPartitioner, and the 1.x default, now called LegacyPartitioner.
     Partitioner::new(
         "kafkajs",
         &["JavaCompatiblePartitioner"],
@@ -511,23 +519,24 @@ const CLIENT_PARTITIONERS: &[Partitioner] = &[
 ];
 
 impl Partitioner {
-    /// Says what the client hashes instead of the record's key, and which setting chooses that.
+    /// Sets what the client hashes instead of the record's key, and the setting that selects it.
     const fn with_hashed_input(self, hashed_input: HashedInput, setting: &'static str) -> Self {
         Self { hashed_input, input_setting: Some(setting), ..self }
     }
 
-    /// Maxwell combines each hash with each input.
+    /// Creates one of Maxwell's partitioners, which combine each of its hashes with each input.
     const fn maxwell(name: &'static str, rule: &'static Rule, input: HashedInput) -> Self {
         Self::new(name, &[], rule, Hashed, Refused)
             .with_hashed_input(input, "producer_partition_by")
     }
 
-    /// The partitioner that a rule's own name stands for.
+    /// Creates the partitioner that a rule's own name resolves to.
     const fn from_rule(rule: &'static Rule) -> Self {
         Self::new(rule.name(), &[], rule, Hashed, Unassigned(Caller))
     }
 
-    /// A partitioner that never looks at keys.
+    /// Creates a partitioner that never hashes keys. `keyed` is the assigner for records with a
+    /// key, including an empty key, and `null_key` is the assigner for the others.
     const fn ignoring_keys(
         name: &'static str,
         aliases: &'static [&'static str],
@@ -545,35 +554,42 @@ impl Partitioner {
         }
     }
 
-    /// A client or a setting without a partitioner: the caller chooses each record's partition.
+    /// Creates the entry for a client or setting where the caller chooses each record's partition.
     const fn manual(name: &'static str, aliases: &'static [&'static str]) -> Self {
         Self { keyed: Keyed::Caller, ..Self::ignoring_keys(name, aliases, Caller, Caller) }
     }
 
+    /// Creates a partitioner that sends every record to partition 0.
     const fn always_partition_0(name: &'static str, aliases: &'static [&'static str]) -> Self {
-        let (keyed, empty_key) = (Keyed::Partition0, EmptyKey::Partition0);
-        Self { keyed, empty_key, null_key: Partition0, ..Self::manual(name, aliases) }
+        Self {
+            keyed: Keyed::Partition0,
+            empty_key: EmptyKey::Partition0,
+            null_key: Partition0,
+            ..Self::manual(name, aliases)
+        }
     }
 }
 
+/// The three sections of the table, concatenated. The array starts with placeholders, because const
+/// code cannot collect.
 static ALL_ROWS: [Partitioner; LISTED_COUNT + by_part::ROW_COUNT] = {
-    let mut all =
+    let mut rows =
         [const { Partitioner::from_rule(&rule::MURMUR2) }; LISTED_COUNT + by_part::ROW_COUNT];
-    let mut i = 0;
-    while i < all.len() {
+    let mut index = 0;
+    while index < rows.len() {
         #[expect(clippy::indexing_slicing, reason = "runs at compile time")]
-        let row = if i < CLIENT_PARTITIONERS.len() {
-            CLIENT_PARTITIONERS[i]
-        } else if i < LISTED_COUNT {
-            Partitioner::from_rule(RULES[i - CLIENT_PARTITIONERS.len()])
+        let row = if index < CLIENT_PARTITIONERS.len() {
+            CLIENT_PARTITIONERS[index]
+        } else if index < LISTED_COUNT {
+            Partitioner::from_rule(RULES[index - CLIENT_PARTITIONERS.len()])
         } else {
-            by_part::build_row(i - LISTED_COUNT)
+            by_part::build_row(index - LISTED_COUNT)
         };
         #[expect(clippy::indexing_slicing, reason = "runs at compile time")]
         {
-            all[i] = row;
+            rows[index] = row;
         }
-        i += 1;
+        index += 1;
     }
-    all
+    rows
 };
