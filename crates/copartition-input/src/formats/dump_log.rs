@@ -549,7 +549,7 @@ fn behind_headers(text: &[u8]) -> Option<&[u8]> {
     .map(|rest| rest.strip_prefix(b" ").unwrap_or(rest))
 }
 
-/// Reads a partition's folder: `TOPIC_SLOT-N`, with an ending such as `.ID-future` while it is moved or
+/// Reads a partition's folder: `TOPIC-N`, with an ending such as `.ID-future` while it is moved or
 /// deleted.
 fn topic_partition(folder: &[u8]) -> Option<(&[u8], u32)> {
     let read = |folder: &[u8]| {

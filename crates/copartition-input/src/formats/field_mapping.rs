@@ -336,7 +336,7 @@ impl FieldMapping {
         self.tool.key_handling == KeyHandling::MaybeTruncated && has_ellipsis()
     }
 
-    /// Names the fields that no option named, such as `key in KeySource`.
+    /// Names the fields that no option named, such as `key in Key`.
     pub(super) fn describe_detected_fields(&self) -> Vec<String> {
         let is_found = |slot: &usize| match *slot {
             KEY_SLOT | TOPIC_SLOT => self.options.key_field.is_none(),

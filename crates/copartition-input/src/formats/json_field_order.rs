@@ -12,7 +12,7 @@ use super::row::Row;
 pub(super) struct FieldOrder {
     /// The text before each value, such as `,"key":`, and the slot that gets the value.
     members: Vec<(Lead, Option<usize>)>,
-    /// The hash of the names, as [`JsonScanner::names`] has it.
+    /// The hash of the names, as [`JsonScanner::names_hash`] has it.
     names: u64,
     misses: u32,
 }

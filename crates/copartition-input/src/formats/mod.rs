@@ -1,8 +1,8 @@
 //! Reads records from files and streams.
 //!
-//! `encoding` makes text of the bytes, and `detect` finds its container and its fields, with the help
-//! of the table in `tools`. The container splits the text into rows, and `recorder` makes records of these.
-//! `ledger` counts all other text.
+//! `input_head` makes text of the bytes, and `detect` finds its container and its fields, with the help
+//! of the table in `dump_tools`. The container splits the text into rows, and `record_builder` makes records of these.
+//! `skip_tracker` counts all other text.
 
 mod binary_keys;
 mod binary_lines;

@@ -1,7 +1,7 @@
 //! What every container of records does: a table, JSON, or the lines that a tool prints.
 //!
 //! A container does not move through its text. It names the role of the next piece, and
-//! [`RecordParser::read`] moves on and counts what is skipped. So no text is dropped without a trace.
+//! [`RecordParser::parse_chunk`] moves on and counts what is skipped. So no text is dropped without a trace.
 
 use copartition_analysis::records::SkippedKind;
 use copartition_analysis::{Error, Secret};

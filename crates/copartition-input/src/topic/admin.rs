@@ -129,7 +129,7 @@ impl Consumer {
     }
 
     /// Returns for each of the partitions `0 .. count` the offset of the first record at `time` or
-    /// later, in milliseconds since 1970, or its [`START`] or [`END`]; `None` if there is none.
+    /// later, in milliseconds since 1970, or its [`EARLIEST_OFFSET`] or [`LATEST_OFFSET`]; `None` if there is none.
     pub(super) fn fetch_offsets(
         &self,
         count: i32,

@@ -11,7 +11,7 @@ use super::client::{Client, read_error_code, to_timeout_ms};
 use super::consumer::LATEST_OFFSET;
 
 impl Client {
-    /// Returns for each topic, given with its partition count, what `Consumer::for_each_listed_offset` returns.
+    /// Returns for each topic, given with its partition count, what `Consumer::fetch_offsets` returns.
     /// `None` if any partition has no answer: then each topic must be asked for its own reason.
     pub(super) fn fetch_offsets(
         &self,

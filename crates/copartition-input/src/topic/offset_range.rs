@@ -100,7 +100,7 @@ impl OffsetRange {
         check_period(start.max(since), end.into_iter().chain(until).min())
     }
 
-    /// Returns the consumer group whose committed offsets [`range`](Self::range) needs as those of the
+    /// Returns the consumer group whose committed offsets [`resolve`](Self::resolve) needs as those of the
     /// start.
     pub(super) fn consumer_group(&self) -> Option<&str> {
         match &self.start {
@@ -109,7 +109,7 @@ impl OffsetRange {
         }
     }
 
-    /// Returns the times whose offsets [`range`](Self::range) needs: the start's and the end's.
+    /// Returns the times whose offsets [`resolve`](Self::resolve) needs: the start's and the end's.
     pub(super) fn timestamps(&self) -> [Option<i64>; 2] {
         let start = match self.start {
             Start::Time(time) => Some(time),

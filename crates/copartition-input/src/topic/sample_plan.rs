@@ -93,7 +93,7 @@ impl SamplePlan {
         self.stretch.as_ref().map(|stretch| stretch.next..stretch.offsets.end)
     }
 
-    /// Counts the first record of the [wanted](Self::wanted) offsets.
+    /// Counts the first record of the [wanted](Self::next_range) offsets.
     pub(super) fn count_record(&mut self, offset: i64, cost: ReadCost) {
         let Some(stretch) = &mut self.stretch else { return };
         stretch.next = offset + 1;
@@ -105,7 +105,7 @@ impl SamplePlan {
         }
     }
 
-    /// Goes on after it turned out that the [wanted](Self::wanted) offsets have no record.
+    /// Goes on after it turned out that the [wanted](Self::next_range) offsets have no record.
     pub(super) fn skip_empty_range(&mut self) {
         if let Some(stretch) = &mut self.stretch {
             stretch.next = stretch.offsets.end;

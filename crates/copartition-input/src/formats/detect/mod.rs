@@ -1,7 +1,7 @@
 //! The one step that finds how to read an input, from a sample at its start.
 //!
 //! It lists the possible readings. One may be given: by the options, by the names of fields, or by the
-//! format of a known tool. The others are guesses, and `proof` decides among them all. If it cannot,
+//! format of a known tool. The others are guesses, and `selection` decides among them all. If it cannot,
 //! `hints` finds the options that would.
 
 mod candidate_format;
