@@ -1,4 +1,9 @@
-/// Hashes `data` with CRC-32 (IEEE, reflected polynomial 0xEDB88320): zlib's and librdkafka's.
+//! CRC-32, the hash of librdkafka's default partitioner.
+//!
+//! This is the table-driven "slicing-by-8" algorithm, which processes eight bytes per step. With
+//! the `small-tables` feature, it uses one table and processes one byte per step.
+
+/// Hashes `data` with CRC-32 (IEEE, reflected polynomial 0xEDB88320), like zlib and librdkafka.
 ///
 /// Behaviour: librdkafka `src/rdcrc32.c`; the same values as zlib's `crc32`.
 ///
@@ -11,51 +16,67 @@
 #[inline]
 pub fn crc32(data: &[u8]) -> u32 {
     if TABLE_COUNT == 1 {
-        return crc32_of(data.iter().copied());
+        return crc32_of_iter(data.iter().copied());
     }
-    let (blocks, rest) = data.as_chunks::<8>();
+
+    let (blocks, tail) = data.as_chunks::<8>();
     let mut crc = !0_u32;
     for block in blocks {
-        // Eight tables process eight bytes per step: each byte has a table that already includes
-        // the shift past the bytes after it.
-        let [a, b, c, d, e, f, g, h] = (u64::from_le_bytes(*block) ^ u64::from(crc)).to_le_bytes();
-        crc = at(7, a) ^ at(6, b) ^ at(5, c) ^ at(4, d) ^ at(3, e) ^ at(2, f) ^ at(1, g) ^ at(0, h);
+        // Each byte is looked up in the table that accounts for the bytes after it in the block.
+        let [b0, b1, b2, b3, b4, b5, b6, b7] =
+            (u64::from_le_bytes(*block) ^ u64::from(crc)).to_le_bytes();
+        crc = lookup(7, b0)
+            ^ lookup(6, b1)
+            ^ lookup(5, b2)
+            ^ lookup(4, b3)
+            ^ lookup(3, b4)
+            ^ lookup(2, b5)
+            ^ lookup(1, b6)
+            ^ lookup(0, b7);
     }
-    for &byte in rest {
-        crc = (crc >> 8) ^ at(0, crc as u8 ^ byte);
+    for &byte in tail {
+        crc = (crc >> 8) ^ lookup(0, crc as u8 ^ byte);
     }
     !crc
 }
 
-/// CRC-32 of bytes that are not contiguous.
-pub(super) fn crc32_of(bytes: impl Iterator<Item = u8>) -> u32 {
-    !bytes.fold(!0, |crc: u32, byte| (crc >> 8) ^ at(0, crc as u8 ^ byte))
+/// Returns the CRC-32 of bytes that are not contiguous in memory.
+pub(super) fn crc32_of_iter(bytes: impl Iterator<Item = u8>) -> u32 {
+    !bytes.fold(!0, |crc: u32, byte| (crc >> 8) ^ lookup(0, crc as u8 ^ byte))
 }
 
 #[inline]
-fn at(table: usize, byte: u8) -> u32 {
-    #[expect(clippy::indexing_slicing, reason = "constant table < 8 and a byte < 256: in range")]
+fn lookup(table: usize, byte: u8) -> u32 {
+    #[expect(clippy::indexing_slicing, reason = "callers pass a constant, valid table index")]
     TABLES[table][byte as usize]
 }
 
+/// The CRC-32 polynomial, with its bits reversed.
+const POLYNOMIAL: u32 = 0xedb8_8320;
+
 const TABLE_COUNT: usize = if cfg!(feature = "small-tables") { 1 } else { 8 };
 
-static TABLES: [[u32; 256]; TABLE_COUNT] = tables();
+/// `TABLES[k][byte]` is what `byte` contributes to the CRC when `k` more bytes follow it.
+static TABLES: [[u32; 256]; TABLE_COUNT] = build_tables();
 
 #[expect(clippy::indexing_slicing, reason = "runs at compile time, where a bad index is an error")]
-const fn tables() -> [[u32; 256]; TABLE_COUNT] {
+const fn build_tables() -> [[u32; 256]; TABLE_COUNT] {
     let mut tables = [[0; 256]; TABLE_COUNT];
+
+    // The first table is computed bit by bit.
     let mut byte = 0;
     while byte < 256 {
         let mut crc = byte as u32;
         let mut bit = 0;
         while bit < 8 {
-            crc = (crc >> 1) ^ (0xedb8_8320 * (crc & 1));
+            crc = (crc >> 1) ^ (POLYNOMIAL * (crc & 1));
             bit += 1;
         }
         tables[0][byte] = crc;
         byte += 1;
     }
+
+    // Each further table appends one zero byte to the entries of the previous table.
     let mut table = 1;
     while table < TABLE_COUNT {
         let mut byte = 0;

@@ -1,8 +1,10 @@
-use super::utf16::java_utf16;
+//! Java's `String.hashCode`: starting from 0, `31 * hash + unit` for each UTF-16 code unit.
 
-/// Hashes text like Java's `String.hashCode`, over its UTF-16 units.
+use super::utf16::decode_like_java;
+
+/// Hashes text like Java's `String.hashCode`, over its UTF-16 code units.
 ///
-/// Behaviour: java.lang.String; Kafka uses it for coordinator partitions.
+/// Behaviour: java.lang.String; Kafka uses this hash to find a group's coordinator.
 ///
 /// ```
 /// use copartition::hash::java_string;
@@ -11,14 +13,15 @@ use super::utf16::java_utf16;
 /// assert_eq!(java_string(""), 0);
 /// ```
 pub fn java_string(text: &str) -> u32 {
-    hash(text.encode_utf16())
+    hash_code_units(text.encode_utf16())
 }
 
-/// The same for a key's bytes, decoded as Java decodes UTF-8.
+/// Returns the `String.hashCode` of a key, after decoding it from UTF-8 as Java does.
 pub(crate) fn java_string_of_bytes(key: &[u8]) -> u32 {
-    hash(java_utf16(key))
+    hash_code_units(decode_like_java(key))
 }
 
-pub(super) fn hash(units: impl Iterator<Item = u16>) -> u32 {
-    units.fold(0, |h: u32, unit| h.wrapping_mul(31).wrapping_add(u32::from(unit)))
+/// Returns the `String.hashCode` of the text with these UTF-16 code units.
+pub(super) fn hash_code_units(units: impl Iterator<Item = u16>) -> u32 {
+    units.fold(0, |hash: u32, unit| hash.wrapping_mul(31).wrapping_add(u32::from(unit)))
 }

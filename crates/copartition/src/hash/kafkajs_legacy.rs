@@ -1,10 +1,14 @@
+//! The hash of kafkajs's `LegacyPartitioner`, which was its default before 2.0.0.
+
+use super::murmur2::{MULTIPLIER, SEED};
+
 /// Hashes `data` like kafkajs before 2.0.0: murmur2 with two bugs, reproduced exactly.
 ///
 /// Behaviour: tulios/kafkajs 2.2.4 `src/producer/partitioners/legacy/murmur2.js`.
 ///
-/// 1. Products are JavaScript doubles: rounded to 53 bits, and only then cut to 32.
-/// 2. The block count is not floored, so that a partial last group is hashed twice: as a whole word
-///    (missing bytes are 0), and as the tail.
+/// 1. Products are JavaScript doubles. They are rounded to 53 bits before they are truncated to 32.
+/// 2. The number of four-byte words is not rounded down. The last one to three bytes are therefore
+///    hashed twice: first as a whole word that is padded with zeros, and then as the tail.
 ///
 /// ```
 /// use copartition::hash::kafkajs_legacy;
@@ -13,33 +17,40 @@
 /// assert_eq!(kafkajs_legacy(b""), 0x106e_08dc);
 /// ```
 pub fn kafkajs_legacy(data: &[u8]) -> u32 {
-    let mut h = 0x9747_b28c ^ data.len() as u32;
+    let mut hash = SEED ^ data.len() as u32;
     let (words, tail) = data.as_chunks::<4>();
     for word in words {
-        h = times_m(h) ^ mix(u32::from_le_bytes(*word));
+        hash = multiply_as_double(hash) ^ scramble(u32::from_le_bytes(*word));
     }
+
     let tail = match *tail {
-        [] => return finish(h),
+        [] => return finalize(hash),
         [a] => u32::from_le_bytes([a, 0, 0, 0]),
         [a, b] => u32::from_le_bytes([a, b, 0, 0]),
         [a, b, c, ..] => u32::from_le_bytes([a, b, c, 0]),
     };
-    h = times_m(h) ^ mix(tail);
-    finish(times_m(h ^ tail))
+    // The second bug: the tail is first mixed in as a whole word, which murmur2 does not do.
+    hash = multiply_as_double(hash) ^ scramble(tail);
+    finalize(multiply_as_double(hash ^ tail))
 }
 
-fn mix(word: u32) -> u32 {
-    let k = times_m(word);
-    times_m(k ^ (k >> 24))
+/// Scrambles a word of the key before it is XORed into the hash.
+fn scramble(word: u32) -> u32 {
+    let product = multiply_as_double(word);
+    multiply_as_double(product ^ (product >> 24))
 }
 
-fn finish(h: u32) -> u32 {
-    let h = times_m(h ^ (h >> 13));
-    h ^ (h >> 15)
+/// Applies murmur2's final mix.
+fn finalize(hash: u32) -> u32 {
+    let hash = multiply_as_double(hash ^ (hash >> 13));
+    hash ^ (hash >> 15)
 }
 
-/// `(x | 0) * m` in doubles, then ToInt32. The product is below 2^62, so `as i64` is exact, and
-/// the cut to 32 bits is ToInt32's modulo.
-fn times_m(x: u32) -> u32 {
-    (f64::from(x.cast_signed()) * 1_540_483_477.0) as i64 as u32
+/// Multiplies by murmur2's constant as JavaScript's `((value | 0) * m) | 0` does, in floating
+/// point.
+///
+/// The rounded product is below 2^62, so `as i64` is exact. `as u32` then keeps the low 32 bits,
+/// like JavaScript's ToInt32.
+fn multiply_as_double(value: u32) -> u32 {
+    (f64::from(value.cast_signed()) * f64::from(MULTIPLIER)) as i64 as u32
 }

@@ -1,25 +1,37 @@
+//! The hash that Azure Event Hubs clients apply to a partition key: Bob Jenkins' lookup3, folded to
+//! 16 bits.
+//!
+//! lookup3 keeps three 32-bit words of state. It adds the key to them in blocks of twelve bytes,
+//! and mixes them after each block.
+
 use crate::PartitionCount;
 
-/// Event Hubs' hash: the XOR of both results of Jenkins' lookup3, cut to a signed number of 16 bits.
+/// Returns Event Hubs' signed 16-bit hash of the key's bytes, sign-extended to 32 bits.
 ///
-/// Behaviour: `PartitionResolver` of Azure's clients for Java and .NET; run in @azure/event-hubs 6.0.4.
+/// Behaviour: `PartitionResolver` of Azure's clients for Java and .NET; run in
+/// @azure/event-hubs 6.0.4.
 pub(crate) fn lookup3_16(key: &[u8]) -> u32 {
-    i32::from(hash(key.iter().map(|byte| u32::from(*byte)))).cast_unsigned()
+    i32::from(hash_units(key.iter().map(|byte| u32::from(*byte)))).cast_unsigned()
 }
 
-/// The same as Azure's client for Python computes it. It hashes characters instead of bytes, and
-/// Python's remainder of a negative number is not that of its absolute value.
+/// Returns the partition that Azure's Python client computes.
+///
+/// Unlike the other clients, it hashes characters instead of bytes. It also applies Python's `%` to
+/// a negative hash, which differs from taking the absolute value first.
 ///
 /// Behaviour: azure-eventhub 5.15.1 `_partition_resolver.py`.
 pub(crate) fn lookup3_python_modulo(key: &[u8], n: PartitionCount) -> u32 {
     let characters = key.utf8_chunks().flat_map(|chunk| {
-        let replaced = (!chunk.invalid().is_empty()).then_some(char::REPLACEMENT_CHARACTER);
-        chunk.valid().chars().chain(replaced)
+        let replacement =
+            if chunk.invalid().is_empty() { None } else { Some(char::REPLACEMENT_CHARACTER) };
+        chunk.valid().chars().chain(replacement)
     });
-    i64::from(hash(characters.map(u32::from))).rem_euclid(n.get().into()) as u32
+    i64::from(hash_units(characters.map(u32::from))).rem_euclid(n.get().into()) as u32
 }
 
-fn hash(mut units: impl Iterator<Item = u32> + Clone) -> i16 {
+/// Runs lookup3 over `units` (bytes or characters), and returns the XOR of its two results,
+/// truncated to 16 bits.
+fn hash_units(mut units: impl Iterator<Item = u32> + Clone) -> i16 {
     let length = units.clone().count();
     let mut state = [0xdead_beef_u32.wrapping_add(length as u32); 3];
     for blocks_left in (0..length.div_ceil(12)).rev() {
@@ -28,25 +40,36 @@ fn hash(mut units: impl Iterator<Item = u32> + Clone) -> i16 {
                 *word = word.wrapping_add(unit << shift);
             }
         }
-        state = if blocks_left > 0 { mix(state) } else { finish(state) };
+        state = if blocks_left > 0 { mix(state) } else { finalize(state) };
     }
+
     let [_, b, c] = state;
     (b ^ c) as i16
 }
 
-/// Each step changes the first word, and then the words move on by one place.
+/// Applies lookup3's `mix`, which follows each block but the last.
+///
+/// Each step updates two words, and then rotates the array so that the next step can use the same
+/// code.
 fn mix(state: [u32; 3]) -> [u32; 3] {
-    [4, 6, 8, 16, 19, 4].into_iter().fold(state, |[first, second, third], bits| {
-        [second, third.wrapping_add(second), first.wrapping_sub(third) ^ third.rotate_left(bits)]
+    [4, 6, 8, 16, 19, 4].into_iter().fold(state, |[first, second, third], rotation| {
+        [
+            second,
+            third.wrapping_add(second),
+            first.wrapping_sub(third) ^ third.rotate_left(rotation),
+        ]
     })
 }
 
-/// Each step changes the last word, and then the words move on by one place.
-fn finish(state: [u32; 3]) -> [u32; 3] {
-    let step = |[first, second, third]: [u32; 3], bits| {
-        [second, (third ^ second).wrapping_sub(second.rotate_left(bits)), first]
+/// Applies lookup3's `final`, which follows the last block.
+///
+/// Each step updates the third word, and then rotates the array so that the next step can use the
+/// same code.
+fn finalize(state: [u32; 3]) -> [u32; 3] {
+    let step = |[first, second, third]: [u32; 3], rotation| {
+        [second, (third ^ second).wrapping_sub(second.rotate_left(rotation)), first]
     };
-    // Seven steps leave the words one place further than they began.
+    // After seven steps, the words are rotated by one position, which the pattern undoes.
     let [b, c, a] = [14, 11, 25, 16, 4, 14, 24].into_iter().fold(state, step);
     [a, b, c]
 }

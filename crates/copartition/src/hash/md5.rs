@@ -1,33 +1,25 @@
+//! Hashes that are derived from a key's MD5 digest.
+
 use md5::{Digest, Md5};
 
+use super::digest_to_integer::{digest_modulo, digest_prefix};
 use crate::PartitionCount;
 
-/// MD5 of `key` as a 128-bit big-endian number, modulo n, as in partitioners that people write by
-/// hand.
+/// Returns the MD5 digest, read as a 128-bit big-endian integer, modulo `n`. Hand-written
+/// partitioners do this.
 pub(crate) fn md5_modulo(key: &[u8], n: PartitionCount) -> u32 {
-    modulo(&Md5::digest(key), n)
+    digest_modulo(&Md5::digest(key), n)
 }
 
-/// The first four bytes of MD5, big-endian, as in partitioners that people write by hand.
+/// Returns the first four bytes of the MD5 digest as a big-endian integer. Hand-written
+/// partitioners do this.
 pub(crate) fn md5_prefix(key: &[u8]) -> u32 {
-    prefix(&Md5::digest(key))
+    digest_prefix(&Md5::digest(key))
 }
 
-/// The sum of the sixteen bytes of MD5.
+/// Returns the sum of the MD5 digest's sixteen bytes, like the Elixir client kaffe.
 ///
 /// Behaviour: spreedly/kaffe 2.2.0 `lib/kaffe/partition_selector.ex`.
 pub(crate) fn md5_sum(key: &[u8]) -> u32 {
     Md5::digest(key).iter().map(|&byte| u32::from(byte)).sum()
-}
-
-/// A digest as one big-endian number, modulo n.
-pub(super) fn modulo(digest: &[u8], n: PartitionCount) -> u32 {
-    let n = u64::from(n.get());
-    // The remainder is below n < 2^31, so that one more byte fits.
-    digest.iter().fold(0, |rest, &byte| (rest << 8 | u64::from(byte)) % n) as u32
-}
-
-/// A digest's first four bytes, big-endian.
-pub(super) fn prefix(digest: &[u8]) -> u32 {
-    digest.iter().take(4).fold(0, |prefix, &byte| prefix << 8 | u32::from(byte))
 }

@@ -1,10 +1,13 @@
-//! The hash functions, one per file: bytes in, 32 unsigned bits out.
+//! The hash functions that Kafka clients use to choose a partition.
 //!
-//! Java prints the same 32 bits signed: `h as i32` gives Java's number. No function here can fail,
-//! and each accepts zero bytes. A hash of text decodes bytes like its client.
+//! Each public function takes a key and returns 32 unsigned bits. Java shows the same bits as a
+//! signed integer, so `hash as i32` gives Java's value. No function here can fail, and each accepts
+//! an empty key. A function that hashes text decodes the key's bytes in the same way as its client.
 
 mod crc32;
 mod debezium;
+#[cfg(feature = "digests")]
+mod digest_to_integer;
 pub(crate) mod fnv1a;
 mod java_bytes;
 mod java_string;
@@ -13,11 +16,11 @@ mod kafkajs_legacy;
 mod lookup3;
 #[cfg(feature = "digests")]
 mod md5;
+mod multi_value;
 pub(crate) mod murmur2;
 mod murmur2_variants;
 mod murmur3;
 mod no_kafka;
-mod parts;
 mod phash2;
 mod python2;
 mod ruby_characters;
@@ -42,12 +45,12 @@ pub(crate) use kafka_node::kafka_node;
 pub(crate) use lookup3::{lookup3_16, lookup3_python_modulo};
 #[cfg(feature = "digests")]
 pub(crate) use md5::{md5_modulo, md5_prefix, md5_sum};
+pub(crate) use multi_value::{PART_SEPARATOR, crc32_xor, java_string_xor};
 pub(crate) use murmur2_variants::{
     murmur2_seed0, murmur2_session_windowed, murmur2_signed_tail, murmur2_windowed,
 };
 pub(crate) use murmur3::{murmur3_maxwell, murmur3_seed0};
 pub(crate) use no_kafka::no_kafka_crc32;
-pub(crate) use parts::{PART_SEPARATOR, crc32_xor, java_string_xor};
 pub(crate) use phash2::phash2;
 pub(crate) use python2::python2_modulo;
 pub(crate) use ruby_characters::{crc32_of_characters, murmur2_of_characters};

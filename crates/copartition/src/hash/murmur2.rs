@@ -1,12 +1,19 @@
-//! The hash of Java's client. Its partition is `(murmur2(key) & 0x7fffffff) % partitions`.
+//! murmur2, the hash of Kafka's Java client. Its partition is `(murmur2(key) & 0x7fffffff) %
+//! partitions`.
+//!
+//! The hash starts from a seed and the key's length. It mixes in each little-endian *word* of four
+//! bytes, then the *tail* of up to three remaining bytes, and ends with a final mix. The SIMD
+//! kernels and the variants of murmur2 reuse these steps.
 
+/// The seed that Kafka uses.
 pub(crate) const SEED: u32 = 0x9747_b28c;
-pub(crate) const M: u32 = 0x5bd1_e995;
+/// The multiplier of every mixing step, called `m` in the reference implementation.
+pub(crate) const MULTIPLIER: u32 = 0x5bd1_e995;
 
 /// Hashes `data` with Kafka's murmur2 (32 bit, seed 0x9747b28c).
 ///
-/// Behaviour: apache/kafka `Utils.murmur2`, unchanged from 0.8.2 to 4.2. Java prints the result
-/// signed.
+/// Behaviour: apache/kafka `Utils.murmur2`, unchanged from 0.8.2 to 4.2. Java shows the result as
+/// a signed integer.
 ///
 /// ```
 /// use copartition::hash::murmur2;
@@ -17,51 +24,59 @@ pub(crate) const M: u32 = 0x5bd1_e995;
 /// ```
 #[inline]
 pub fn murmur2(data: &[u8]) -> u32 {
-    // Lengths are cut to 32 bits, as Java's int is; a Kafka key cannot be longer.
-    rest(data, SEED ^ data.len() as u32)
+    // The length is truncated to 32 bits, the size of Java's `int`. A Kafka key cannot be longer.
+    resume(data, SEED ^ data.len() as u32)
 }
 
-/// Mixes each word of four bytes into `h`, then the last one to three bytes, and finishes the hash.
-/// A batch calls this for the rest of a key whose first words it has mixed itself.
+/// Continues the partial `hash` of a key with the key's remaining bytes, `data`, and returns the
+/// final hash.
+///
+/// A SIMD kernel calls this after it has mixed in the key's first words itself.
 #[inline]
-pub(crate) fn rest(data: &[u8], h: u32) -> u32 {
+pub(crate) fn resume(data: &[u8], hash: u32) -> u32 {
     let (words, tail) = data.as_chunks::<4>();
-    let h = blocks(words, h);
+    let hash = mix_words(words, hash);
+
     let tail = match (tail, data.last_chunk()) {
-        ([], _) => return finish(h),
-        // One load and a shift. A match on the number of bytes would be mispredicted: with mixed
-        // lengths this is 20 % faster.
-        (_, Some(last)) => u32::from_le_bytes(*last) >> (32 - 8 * tail.len()),
+        ([], _) => return finalize(hash),
+        // Load the last four bytes, and shift out those before the tail. The CPU would mispredict a
+        // match on the tail's length: with keys of mixed lengths, this is 20% faster.
+        (_, Some(last_four)) => u32::from_le_bytes(*last_four) >> (32 - 8 * tail.len()),
         (&[a], None) => u32::from_le_bytes([a, 0, 0, 0]),
         (&[a, b], None) => u32::from_le_bytes([a, b, 0, 0]),
         (&[a, b, c, ..], None) => u32::from_le_bytes([a, b, c, 0]),
     };
-    finish((h ^ tail).wrapping_mul(M))
+    finalize((hash ^ tail).wrapping_mul(MULTIPLIER))
 }
 
+/// Mixes whole words into `hash`.
 #[inline]
-pub(crate) fn blocks(words: &[[u8; 4]], mut h: u32) -> u32 {
+pub(crate) fn mix_words(words: &[[u8; 4]], mut hash: u32) -> u32 {
     for word in words {
-        h = h.wrapping_mul(M) ^ mix(u32::from_le_bytes(*word));
+        hash = hash.wrapping_mul(MULTIPLIER) ^ scramble(u32::from_le_bytes(*word));
     }
-    h
+    hash
 }
 
+/// Scrambles a word of the key before it is XORed into the hash.
 #[inline]
-pub(crate) fn mix(word: u32) -> u32 {
-    let k = word.wrapping_mul(M);
-    (k ^ (k >> 24)).wrapping_mul(M)
+pub(crate) fn scramble(word: u32) -> u32 {
+    let product = word.wrapping_mul(MULTIPLIER);
+    (product ^ (product >> 24)).wrapping_mul(MULTIPLIER)
 }
 
+/// Applies the final mix, which lets the last bytes of the key affect all bits of the hash.
 #[inline]
-pub(crate) fn finish(h: u32) -> u32 {
-    let h = (h ^ (h >> 13)).wrapping_mul(M);
-    h ^ (h >> 15)
+pub(crate) fn finalize(hash: u32) -> u32 {
+    let hash = (hash ^ (hash >> 13)).wrapping_mul(MULTIPLIER);
+    hash ^ (hash >> 15)
 }
 
-/// The murmur2 of a key of whole words.
+/// Returns the murmur2 hash of a key that consists of exactly these little-endian words.
 #[inline]
-pub(crate) fn of_words<const WORDS: usize>(words: [u32; WORDS]) -> u32 {
+pub(crate) fn hash_words<const WORDS: usize>(words: [u32; WORDS]) -> u32 {
     let seed = SEED ^ (4 * WORDS as u32);
-    finish(words.into_iter().fold(seed, |h, word| h.wrapping_mul(M) ^ mix(word)))
+    finalize(
+        words.into_iter().fold(seed, |hash, word| hash.wrapping_mul(MULTIPLIER) ^ scramble(word)),
+    )
 }

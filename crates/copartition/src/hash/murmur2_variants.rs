@@ -1,39 +1,44 @@
-//! Hashes that differ from Java's murmur2 in one detail.
+//! Hashes that differ from Java's murmur2 in one detail: the seed, the treatment of the last bytes,
+//! or the part of the key that is hashed.
 
-use super::murmur2::{M, SEED, blocks, finish, murmur2, rest};
+use super::murmur2::{MULTIPLIER, SEED, finalize, mix_words, murmur2, resume};
 
-/// Hashes with seed 0, as in ports that people write by hand.
+/// Returns murmur2 with seed 0 instead of Kafka's seed, as some hand-written ports compute it.
 pub(crate) fn murmur2_seed0(data: &[u8]) -> u32 {
-    rest(data, data.len() as u32)
+    resume(data, data.len() as u32)
 }
 
-/// Hashes with the last one to three bytes read as C's signed `char`.
+/// Returns murmur2 with the last one to three bytes sign-extended, like C's signed `char`.
 ///
 /// Behaviour: the Ruby gem digest-murmurhash 1.1.1 (`ext/digest/murmurhash/2.c`) where `char` is
 /// signed, as on x86; ruby-kafka's murmur2.
 pub(crate) fn murmur2_signed_tail(data: &[u8]) -> u32 {
     let (words, tail) = data.as_chunks::<4>();
-    let h = blocks(words, SEED ^ data.len() as u32);
+    let hash = mix_words(words, SEED ^ data.len() as u32);
     if tail.is_empty() {
-        return finish(h);
+        return finalize(hash);
     }
-    let shifted = tail.iter().enumerate();
-    let tail = shifted.fold(0, |tail, (i, &byte)| {
-        tail ^ i32::from(byte.cast_signed()).cast_unsigned() << (8 * i)
-    });
-    finish((h ^ tail).wrapping_mul(M))
+
+    let mut tail_word = 0;
+    for (index, byte) in tail.iter().enumerate() {
+        let sign_extended = i32::from(byte.cast_signed()).cast_unsigned();
+        tail_word ^= sign_extended << (8 * index);
+    }
+    finalize((hash ^ tail_word).wrapping_mul(MULTIPLIER))
 }
 
-/// Hashes all but the last eight bytes.
+/// Returns the murmur2 hash of a Kafka Streams time-windowed key, without its last eight bytes.
 ///
-/// Behaviour: apache/kafka `WindowedStreamPartitioner`, run at kafka-streams 3.9.2 and 4.4.0: a
-/// time-windowed key is the inner key and the window's start, and Streams hashes only the inner
-/// key. Streams refuses shorter keys; here they are hashed whole.
+/// Such a key is the inner key followed by the window's start time, and Streams hashes only the
+/// inner key. Streams rejects keys shorter than eight bytes, but this function hashes them whole.
+///
+/// Behaviour: apache/kafka `WindowedStreamPartitioner`, run at kafka-streams 3.9.2 and 4.4.0.
 pub(crate) fn murmur2_windowed(key: &[u8]) -> u32 {
     murmur2(key.split_last_chunk::<8>().map_or(key, |(inner, _)| inner))
 }
 
-/// Hashes all but the last sixteen bytes: a session's end and start.
+/// Returns the murmur2 hash of a Kafka Streams session-windowed key, without its last sixteen
+/// bytes, which are the session's end and start times. A shorter key is hashed whole.
 pub(crate) fn murmur2_session_windowed(key: &[u8]) -> u32 {
     murmur2(key.split_last_chunk::<16>().map_or(key, |(inner, _)| inner))
 }

@@ -1,34 +1,43 @@
-/// Hashes a key like `erlang:phash2/1` hashes a binary: 27 bits.
-///
-/// Behaviour: erlang/otp `erts/emulator/beam/erl_term_hashing.c`, run on OTP 25: Bob Jenkins' hash
-/// of 1996 over groups of twelve bytes. The empty binary is not mixed at all.
-pub(crate) fn phash2(key: &[u8]) -> u32 {
-    const GOLDEN: u32 = 0x9e37_79b9;
-    const START: u32 = 0x08d1_2e65;
-    const BITS: u32 = 0x07ff_ffff;
+//! Erlang's `phash2`, the hash of the Erlang client brod.
+//!
+//! For a binary, this is Bob Jenkins' hash of 1996. It keeps three 32-bit words of state, adds the
+//! key to them in blocks of twelve bytes, and mixes them after each block.
 
+/// Returns the 27-bit hash that `erlang:phash2/1` computes for a binary.
+///
+/// Behaviour: erlang/otp `erts/emulator/beam/erl_term_hashing.c`, run on OTP 25.
+pub(crate) fn phash2(key: &[u8]) -> u32 {
+    const GOLDEN_RATIO: u32 = 0x9e37_79b9;
+    const SEED: u32 = 0x08d1_2e65;
+    const RESULT_MASK: u32 = 0x07ff_ffff;
+
+    // Erlang does not mix the empty binary at all.
     if key.is_empty() {
-        return START & BITS;
+        return SEED & RESULT_MASK;
     }
-    let (groups, rest) = key.as_chunks::<12>();
-    let mut state = [GOLDEN, GOLDEN, START];
-    for group in groups {
-        state = mix(add(state, *group));
+
+    let (blocks, tail) = key.as_chunks::<12>();
+    let mut state = [GOLDEN_RATIO, GOLDEN_RATIO, SEED];
+    for block in blocks {
+        state = mix(add_block(state, *block));
     }
-    // The low byte of the last word is the length, so that the key's bytes there are shifted by
-    // one.
-    let mut group = [0; 12];
-    let (ab, c) = rest.split_at_checked(8).unwrap_or((rest, &[]));
-    group.iter_mut().zip(ab).for_each(|(to, from)| *to = *from);
-    group.iter_mut().skip(9).zip(c).for_each(|(to, from)| *to = *from);
-    let [a, b, c] = add(state, group);
-    let [_, _, h] = mix([a, b, c.wrapping_add(key.len() as u32)]);
-    h & BITS
+
+    // Pad the remaining bytes to a last block. Byte 8, the low byte of the third word, is reserved
+    // for the key's length, so the bytes from there on move up by one.
+    let mut last_block = [0; 12];
+    let (first_eight, after_eight) = tail.split_at_checked(8).unwrap_or((tail, &[]));
+    last_block.iter_mut().zip(first_eight).for_each(|(target, byte)| *target = *byte);
+    last_block.iter_mut().skip(9).zip(after_eight).for_each(|(target, byte)| *target = *byte);
+
+    let [a, b, c] = add_block(state, last_block);
+    let [_, _, hash] = mix([a, b, c.wrapping_add(key.len() as u32)]);
+    hash & RESULT_MASK
 }
 
-fn add(state: [u32; 3], group: [u8; 12]) -> [u32; 3] {
+/// Adds the three little-endian words of `block` to the three words of the state.
+fn add_block(state: [u32; 3], block: [u8; 12]) -> [u32; 3] {
     let [a, b, c] = state;
-    let [a0, a1, a2, a3, b0, b1, b2, b3, c0, c1, c2, c3] = group;
+    let [a0, a1, a2, a3, b0, b1, b2, b3, c0, c1, c2, c3] = block;
     [
         a.wrapping_add(u32::from_le_bytes([a0, a1, a2, a3])),
         b.wrapping_add(u32::from_le_bytes([b0, b1, b2, b3])),
@@ -36,11 +45,12 @@ fn add(state: [u32; 3], group: [u8; 12]) -> [u32; 3] {
     ]
 }
 
+/// Mixes the state with Jenkins' three rounds of subtractions and shifts.
 fn mix([mut a, mut b, mut c]: [u32; 3]) -> [u32; 3] {
-    for (right, left, last) in [(13, 8, 13), (12, 16, 5), (3, 10, 15)] {
-        a = a.wrapping_sub(b).wrapping_sub(c) ^ (c >> right);
-        b = b.wrapping_sub(c).wrapping_sub(a) ^ (a << left);
-        c = c.wrapping_sub(a).wrapping_sub(b) ^ (b >> last);
+    for (a_shift, b_shift, c_shift) in [(13, 8, 13), (12, 16, 5), (3, 10, 15)] {
+        a = a.wrapping_sub(b).wrapping_sub(c) ^ (c >> a_shift);
+        b = b.wrapping_sub(c).wrapping_sub(a) ^ (a << b_shift);
+        c = c.wrapping_sub(a).wrapping_sub(b) ^ (b >> c_shift);
     }
     [a, b, c]
 }

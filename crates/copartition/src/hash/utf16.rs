@@ -1,39 +1,49 @@
-/// The UTF-16 units of a key, decoded from UTF-8 like in Node.js (WHATWG's rule): each maximal
-/// invalid part becomes U+FFFD.
-pub(super) fn utf16(key: &[u8]) -> impl Iterator<Item = u16> {
+//! Decodes a key from UTF-8 to UTF-16, for the clients that hash a key as text.
+//!
+//! Node.js and Java both replace invalid UTF-8 with U+FFFD, but they do not always insert the same
+//! number of replacements, which changes the hash.
+
+/// The replacement character U+FFFD, as a UTF-16 code unit.
+const REPLACEMENT: u16 = 0xfffd;
+
+/// Returns the UTF-16 code units of a key as Node.js decodes it. Following the WHATWG standard,
+/// each maximal invalid sequence becomes one U+FFFD.
+pub(super) fn decode_like_node(key: &[u8]) -> impl Iterator<Item = u16> {
     key.utf8_chunks().flat_map(|chunk| {
-        let replaced = if chunk.invalid().is_empty() { None } else { Some(REPLACEMENT) };
-        chunk.valid().encode_utf16().chain(replaced)
+        let replacement = if chunk.invalid().is_empty() { None } else { Some(REPLACEMENT) };
+        chunk.valid().encode_utf16().chain(replacement)
     })
 }
 
-/// The same, decoded like Java's `new String(key, UTF_8)`: three bytes that would be a surrogate
-/// (ED, A0 to BF, 80 to BF), or the first two of them, become one U+FFFD. Node.js returns one for
-/// each byte.
-pub(super) fn java_utf16(key: &[u8]) -> impl Iterator<Item = u16> {
-    // How much of a surrogate has been seen: 0, 1 (ED) or 2 bytes.
-    let mut seen = 0;
+/// Returns the UTF-16 code units of a key as Java's `new String(key, UTF_8)` decodes it.
+///
+/// This differs from [`decode_like_node`] only for an encoded surrogate (the bytes ED, A0 to BF,
+/// and 80 to BF) and for its first two bytes. Java gives one U+FFFD for those, and Node.js one per
+/// byte.
+pub(super) fn decode_like_java(key: &[u8]) -> impl Iterator<Item = u16> {
+    // `utf8_chunks` reports each byte of an encoded surrogate as a separate invalid sequence. This
+    // counts how many of those bytes came directly before: 0, 1 (ED) or 2.
+    let mut surrogate_bytes = 0;
     key.utf8_chunks().flat_map(move |chunk| {
         if !chunk.valid().is_empty() {
-            seen = 0;
+            surrogate_bytes = 0;
         }
-        let replaced = match (chunk.invalid(), seen) {
+        let replacement = match (chunk.invalid(), surrogate_bytes) {
             ([], _) => None,
+            // The second and third byte of a surrogate share the replacement of its first byte.
             ([0xa0..=0xbf], 1) => {
-                seen = 2;
+                surrogate_bytes = 2;
                 None
             }
             ([0x80..=0xbf], 2) => {
-                seen = 0;
+                surrogate_bytes = 0;
                 None
             }
             (invalid, _) => {
-                seen = usize::from(invalid == [0xed]);
+                surrogate_bytes = usize::from(invalid == [0xed]);
                 Some(REPLACEMENT)
             }
         };
-        chunk.valid().encode_utf16().chain(replaced)
+        chunk.valid().encode_utf16().chain(replacement)
     })
 }
-
-const REPLACEMENT: u16 = 0xfffd;

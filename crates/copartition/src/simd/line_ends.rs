@@ -1,45 +1,56 @@
+//! Finds the newlines in a byte buffer, so that a file with one key per line can be hashed as a
+//! column. This is the portable version of [`Kernel::line_ends`](super::Kernel::line_ends).
+//!
+//! Each block of 64 bytes is turned into a 64-bit mask with a set bit for each newline. The
+//! positions of the set bits are then appended to the result.
+
 use alloc::vec::Vec;
 
-/// How many bytes are searched at once: one bit of a word for each.
-pub(super) const AT_ONCE: usize = 64;
+/// The number of bytes that are searched at once: one for each bit of a `u64`.
+pub(super) const BLOCK_LEN: usize = 64;
 
-/// Appends the position of each `\n`.
+/// For each byte of a block, the value of its bit within its group of eight bytes.
+const BIT_VALUES: [[u8; 8]; BLOCK_LEN / 8] = [[1, 2, 4, 8, 16, 32, 64, 128]; BLOCK_LEN / 8];
+
+/// Appends the position of each `\n` to `positions`. `bytes[0]` is at `first_position`.
 #[inline(always)]
-pub(super) fn line_ends(bytes: &[u8], first: i32, found: &mut Vec<i32>) {
-    let (chunks, rest) = bytes.as_chunks();
-    let last = [padded(rest)];
-    let mut at = first;
-    for chunk in chunks.iter().chain(&last) {
-        let mut mask = mask(chunk);
+pub(super) fn find_line_ends(bytes: &[u8], first_position: i32, positions: &mut Vec<i32>) {
+    let (blocks, remainder) = bytes.as_chunks();
+    let last_block = [pad_to_block(remainder)];
+
+    let mut block_position = first_position;
+    for block in blocks.iter().chain(&last_block) {
+        let mut mask = newline_mask(block);
         while mask != 0 {
-            found.push(at + mask.trailing_zeros() as i32);
+            positions.push(block_position + mask.trailing_zeros() as i32);
+            // Clear the lowest set bit.
             mask &= mask - 1;
         }
-        at = at.wrapping_add(AT_ONCE as i32);
+        block_position = block_position.wrapping_add(BLOCK_LEN as i32);
     }
 }
 
-/// Returns the bytes after the last chunk, filled up with zeros.
+/// Returns a block that starts with `remainder` and is filled up with zeros.
 #[inline(always)]
-pub(super) fn padded(rest: &[u8]) -> [u8; AT_ONCE] {
-    let mut last = [0; AT_ONCE];
-    last.iter_mut().zip(rest).for_each(|(to, byte)| *to = *byte);
-    last
+pub(super) fn pad_to_block(remainder: &[u8]) -> [u8; BLOCK_LEN] {
+    let mut block = [0; BLOCK_LEN];
+    block.iter_mut().zip(remainder).for_each(|(target, byte)| *target = *byte);
+    block
 }
 
-/// Returns a bit for each byte, the first one in the lowest bit: whether it is a `\n`.
+/// Returns a mask in which bit `i` is set if `block[i]` is a `\n`.
 #[inline(always)]
-fn mask(bytes: &[u8; AT_ONCE]) -> u64 {
-    // Each byte sets its own bit of eight. The compiler vectorizes this loop.
-    let mut bits = [0_u8; AT_ONCE];
-    for ((bit, byte), of_eight) in bits.iter_mut().zip(bytes).zip(OF_EIGHT.as_flattened()) {
-        *bit = if *byte == b'\n' { *of_eight } else { 0 };
+fn newline_mask(block: &[u8; BLOCK_LEN]) -> u64 {
+    // Replace each newline by its bit value, and any other byte by 0. The compiler vectorizes this.
+    let mut bits = [0_u8; BLOCK_LEN];
+    for ((bit, byte), bit_value) in bits.iter_mut().zip(block).zip(BIT_VALUES.as_flattened()) {
+        *bit = if *byte == b'\n' { *bit_value } else { 0 };
     }
-    let (eights, _) = bits.as_chunks::<8>();
-    // The product's highest byte is the sum of all eight.
-    let sum =
-        |eight: &[u8; 8]| u64::from_le_bytes(*eight).wrapping_mul(0x0101_0101_0101_0101) >> 56;
-    eights.iter().rev().fold(0, |mask, eight| mask << 8 | sum(eight))
-}
 
-const OF_EIGHT: [[u8; 8]; AT_ONCE / 8] = [[1, 2, 4, 8, 16, 32, 64, 128]; AT_ONCE / 8];
+    // The sum of a group of eight bytes is one byte of the mask. Multiplying by 0x0101...01 puts
+    // that sum into the product's highest byte.
+    let (groups, _) = bits.as_chunks::<8>();
+    let sum_bytes =
+        |group: &[u8; 8]| u64::from_le_bytes(*group).wrapping_mul(0x0101_0101_0101_0101) >> 56;
+    groups.iter().rev().fold(0, |mask, group| mask << 8 | sum_bytes(group))
+}

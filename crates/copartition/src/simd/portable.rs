@@ -1,46 +1,65 @@
-//! Safe code with plain arrays, in loops that compilers can vectorize.
+//! The portable kernel: batch hashing in safe code, without intrinsics.
+//!
+//! The murmur2 code keeps the state of [`LANES`] keys in plain arrays, one key per index (*lane*),
+//! and applies each step to all lanes in a loop without branches. The compiler turns such loops
+//! into the target's SIMD instructions. CRC-32 and FNV-1a are computed one key at a time.
+//!
+//! murmur2 consumes a key in *words* of four bytes. The 0 to 3 bytes after the last whole word are
+//! the key's *tail*.
 
-#![expect(clippy::indexing_slicing, reason = "lanes are below LANES")]
+#![expect(clippy::indexing_slicing, reason = "lane indexes are below LANES")]
 
 use super::{Divisor, KeySpans};
 use crate::Reduction;
-use crate::hash::{self, murmur2 as murmur};
+use crate::hash::{self, murmur2 as scalar};
 
-/// How many keys are hashed side by side: shorter loops are unrolled before the compiler can
-/// vectorize them.
+/// The number of keys that are hashed together. The compiler would unroll shorter loops before it
+/// could vectorize them.
 const LANES: usize = 64;
 
-/// When only this many keys are unfinished, they are finished one by one.
-const FEW: u32 = LANES as u32 / 8;
+/// When at most this many keys of a group are unfinished, scalar code finishes them.
+const MAX_SCALAR_KEYS: u32 = LANES as u32 / 8;
 
+/// One value for each key of a group.
 type Lanes = [u32; LANES];
 
-/// The murmur2 of each key.
+/// A mode of [`mix_block`]: every key has at least four whole words left.
+const ALL_KEYS_LONG: u8 = 0;
+/// A mode of [`mix_block`]: every key has at most two whole words and a tail left.
+const ALL_KEYS_SHORT: u8 = 1;
+/// A mode of [`mix_block`]: the keys can have any length.
+const MIXED_LENGTHS: u8 = 2;
+
+/// Writes the murmur2 hash of each key.
 #[inline(always)]
-pub(super) fn murmur2(rows: KeySpans<'_>, out: &mut [u32]) {
-    let readable = rows.readable() as u32;
-    let (starts, last_starts) = rows.starts.as_chunks();
-    let (lengths, last_lengths) = rows.lengths.as_chunks();
+pub(super) fn murmur2(keys: KeySpans<'_>, out: &mut [u32]) {
+    let readable_len = keys.readable_len() as u32;
+    let (starts, last_starts) = keys.starts.as_chunks();
+    let (lengths, last_lengths) = keys.lengths.as_chunks();
     let (hashes, last_hashes) = out.as_chunks_mut();
-    let mut first = 0;
+
+    let mut first_row = 0;
     for ((starts, lengths), out) in starts.iter().zip(lengths).zip(hashes) {
-        murmur2_block(rows, readable, first, starts, lengths, out);
-        first += LANES;
+        murmur2_group(keys, readable_len, first_row, starts, lengths, out);
+        first_row += LANES;
     }
+
+    // Pad an incomplete last group with empty keys.
     if !last_starts.is_empty() {
         let (mut starts, mut lengths, mut hashes) = ([0; LANES], [0; LANES], [0; LANES]);
         starts[..last_starts.len()].copy_from_slice(last_starts);
         lengths[..last_lengths.len()].copy_from_slice(last_lengths);
-        murmur2_block(rows, readable, first, &starts, &lengths, &mut hashes);
+        murmur2_group(keys, readable_len, first_row, &starts, &lengths, &mut hashes);
         last_hashes.copy_from_slice(&hashes[..last_hashes.len()]);
     }
 }
 
+/// Writes the murmur2 hashes of the [`LANES`] keys that start at `first_row`.
 #[inline(always)]
-fn murmur2_block(
-    rows: KeySpans<'_>,
-    readable: u32,
-    first: usize,
+fn murmur2_group(
+    keys: KeySpans<'_>,
+    readable_len: u32,
+    first_row: usize,
     starts: &Lanes,
     lengths: &Lanes,
     out: &mut Lanes,
@@ -48,148 +67,159 @@ fn murmur2_block(
     let mut words = [[0; 4]; LANES];
     let mut tails = [0; LANES];
     for lane in 0..LANES {
-        out[lane] = murmur::SEED ^ lengths[lane];
+        out[lane] = scalar::SEED ^ lengths[lane];
     }
-    // The compiler vectorizes sums, but not minima and maxima.
-    let how_many = |at_least: u32| {
-        lengths.iter().fold(0, |many, &length| many + u32::from(length >= at_least))
+
+    // Keys are counted because the compiler vectorizes sums, but not minimums and maximums.
+    let count_at_least = |min_length: u32| {
+        lengths.iter().fold(0, |count, &length| count + u32::from(length >= min_length))
     };
-    let mut done = 0;
-    while done < readable {
+
+    // Hash 16 bytes of every key per iteration, until few keys are unfinished.
+    let mut offset = 0;
+    while offset < readable_len {
         for lane in 0..LANES {
-            words[lane] = four_words(rows.bytes, (starts[lane] + done) as usize);
+            words[lane] = load_words(keys.bytes, (starts[lane] + offset) as usize);
         }
-        if how_many(done + 16) == LANES as u32 {
-            step::<ALL_WHOLE>(&words, lengths, done, out, &mut tails);
-        } else if how_many(done + 12) == 0 {
-            step::<TWO_WHOLE>(&words, lengths, done, out, &mut tails);
+        if count_at_least(offset + 16) == LANES as u32 {
+            mix_block::<ALL_KEYS_LONG>(&words, lengths, offset, out, &mut tails);
+        } else if count_at_least(offset + 12) == 0 {
+            mix_block::<ALL_KEYS_SHORT>(&words, lengths, offset, out, &mut tails);
         } else {
-            step::<SOME_WHOLE>(&words, lengths, done, out, &mut tails);
+            mix_block::<MIXED_LENGTHS>(&words, lengths, offset, out, &mut tails);
         }
-        done += 16;
-        if how_many(done + 1) <= FEW {
+        offset += 16;
+        if count_at_least(offset + 1) <= MAX_SCALAR_KEYS {
             break;
         }
     }
-    let hashes = *out;
+
+    // Mix in the tails and finalize all lanes. The results of unfinished keys are replaced below.
+    let partial_hashes = *out;
     for lane in 0..LANES {
-        let odd = lengths[lane] % 4;
-        let tail = tails[lane] & ((1 << (8 * odd)) - 1);
-        let mixed = (out[lane] ^ tail).wrapping_mul(murmur::M);
-        out[lane] = murmur::finish(if odd > 0 { mixed } else { out[lane] });
+        let tail_len = lengths[lane] % 4;
+        let tail = tails[lane] & ((1 << (8 * tail_len)) - 1);
+        let with_tail = (out[lane] ^ tail).wrapping_mul(scalar::MULTIPLIER);
+        out[lane] = scalar::finalize(if tail_len > 0 { with_tail } else { out[lane] });
     }
+
+    // Finish the longer keys one at a time.
     for lane in 0..LANES {
-        if lengths[lane] > done {
-            // It is no key if another thread has changed the offsets after they were checked.
-            let rest = rows.key(first + lane).get(done as usize..).unwrap_or_default();
-            out[lane] = murmur::rest(rest, hashes[lane]);
+        if lengths[lane] > offset {
+            // The key can be out of bounds if another thread has changed the column's offsets
+            // after their validation.
+            let remaining = keys.key(first_row + lane).get(offset as usize..).unwrap_or_default();
+            out[lane] = scalar::resume(remaining, partial_hashes[lane]);
         }
     }
 }
 
-/// The CRC-32 of each key.
-pub(super) fn crc32(rows: KeySpans<'_>, out: &mut [u32]) {
+/// Writes the CRC-32 of each key.
+pub(super) fn crc32(keys: KeySpans<'_>, out: &mut [u32]) {
     for (row, out) in out.iter_mut().enumerate() {
-        *out = hash::crc32(rows.key(row));
+        *out = hash::crc32(keys.key(row));
     }
 }
 
-/// The FNV-1a of each key.
-pub(super) fn fnv1a(rows: KeySpans<'_>, out: &mut [u32]) {
+/// Writes the FNV-1a hash of each key.
+pub(super) fn fnv1a(keys: KeySpans<'_>, out: &mut [u32]) {
     for (row, out) in out.iter_mut().enumerate() {
-        *out = hash::fnv1a(rows.key(row));
+        *out = hash::fnv1a(keys.key(row));
     }
 }
 
-/// Converts offsets to the starts of keys, relative to the first one, and to their lengths.
+/// Converts a column's offsets to the starts of its keys, relative to the first key, and to their
+/// lengths. For example, the offsets `[4, 6, 9]` give the starts `[0, 2]` and the lengths `[2, 3]`.
 #[inline(always)]
-pub(super) fn spread(offsets: &[i32], starts: &mut [u32], lengths: &mut [u32]) {
+pub(super) fn split_offsets(offsets: &[i32], starts: &mut [u32], lengths: &mut [u32]) {
     let (Some(&first), Some(ends)) = (offsets.first(), offsets.get(1..)) else { return };
-    let lanes = starts.iter_mut().zip(lengths);
-    for ((start, length), (&begin, &end)) in lanes.zip(offsets.iter().zip(ends)) {
+    let spans = starts.iter_mut().zip(lengths);
+    for ((start, length), (&begin, &end)) in spans.zip(offsets.iter().zip(ends)) {
         *start = begin.wrapping_sub(first).cast_unsigned();
         *length = end.wrapping_sub(begin).cast_unsigned();
     }
 }
 
-/// The murmur2 of the four bytes of each number, the highest first.
+/// Writes the murmur2 hash of the four big-endian bytes of each integer.
 #[inline(always)]
 pub(super) fn murmur2_of_ints(ints: &[i32], out: &mut [u32]) {
     for (int, out) in ints.iter().zip(out) {
-        *out = murmur::of_words([int.swap_bytes().cast_unsigned()]);
+        *out = scalar::hash_words([int.swap_bytes().cast_unsigned()]);
     }
 }
 
-/// The murmur2 of the eight bytes of each number, the highest first.
+/// Writes the murmur2 hash of the eight big-endian bytes of each integer.
 #[inline(always)]
 pub(super) fn murmur2_of_longs(longs: &[i64], out: &mut [u32]) {
     for (long, out) in longs.iter().zip(out) {
-        let bytes = long.swap_bytes().cast_unsigned();
-        *out = murmur::of_words([bytes as u32, (bytes >> 32) as u32]);
+        let swapped = long.swap_bytes().cast_unsigned();
+        *out = scalar::hash_words([swapped as u32, (swapped >> 32) as u32]);
     }
 }
 
-/// The partition of each hash.
+/// Writes the partition of each hash.
 #[inline(always)]
 pub(super) fn reduce(reduction: Reduction, n: Divisor, hashes: &[u32], out: &mut [i32]) {
-    // One loop for each: with a decision in each turn the compiler would not vectorize it.
+    // Each reduction gets its own loop. The compiler would not vectorize a loop with this `match`.
     match reduction {
-        Reduction::Mask => remainders(n, hashes, out, |hash| Reduction::Mask.dividend(hash)),
-        Reduction::Unsigned => remainders(n, hashes, out, |hash| hash),
-        Reduction::Abs => remainders(n, hashes, out, |hash| Reduction::Abs.dividend(hash)),
-        Reduction::JavaAbs => remainders(n, hashes, out, |hash| Reduction::JavaAbs.dividend(hash)),
+        Reduction::Mask => write_remainders(n, hashes, out, |hash| Reduction::Mask.dividend(hash)),
+        Reduction::Unsigned => write_remainders(n, hashes, out, |hash| hash),
+        Reduction::Abs => write_remainders(n, hashes, out, |hash| Reduction::Abs.dividend(hash)),
+        Reduction::JavaAbs => {
+            write_remainders(n, hashes, out, |hash| Reduction::JavaAbs.dividend(hash));
+        }
     }
 }
 
+/// Writes `dividend(hash) % n` for each hash.
 #[inline(always)]
-fn remainders(n: Divisor, hashes: &[u32], out: &mut [i32], dividend: impl Fn(u32) -> u32) {
+fn write_remainders(n: Divisor, hashes: &[u32], out: &mut [i32], dividend: impl Fn(u32) -> u32) {
     for (&hash, out) in hashes.iter().zip(out) {
         *out = n.remainder(dividend(hash)).cast_signed();
     }
 }
 
-/// Every key has four more whole words.
-const ALL_WHOLE: u8 = 0;
-/// No key has more than two words left, and the incomplete one after them.
-const TWO_WHOLE: u8 = 1;
-const SOME_WHOLE: u8 = 2;
-
-/// Mixes 16 bytes into the hash of each key that has this many left, and keeps the incomplete word.
+/// Mixes the 16 bytes at `offset` of each key, given as `words`, into that key's hash.
+///
+/// Only words that are entirely inside their key are mixed in. The word in which a key ends is
+/// stored in `tails`. `MODE` says what is known about the lengths, so that the compiler can drop
+/// the checks that are not needed.
 #[inline(always)]
-fn step<const HOW: u8>(
+fn mix_block<const MODE: u8>(
     words: &[[u32; 4]; LANES],
     lengths: &Lanes,
-    done: u32,
+    offset: u32,
     hashes: &mut Lanes,
     tails: &mut Lanes,
 ) {
     for lane in 0..LANES {
         let length = lengths[lane];
-        let [a, b, c, d] = words[lane];
+        let [first, second, third, fourth] = words[lane];
         let (mut hash, mut tail) = (hashes[lane], tails[lane]);
-        let mut mix = |word: u32, at: u32| {
-            let mixed = hash.wrapping_mul(murmur::M) ^ murmur::mix(word);
-            // The last word that is read of a key is the incomplete one.
-            tail = if HOW != ALL_WHOLE && at <= length { word } else { tail };
-            hash = if HOW == ALL_WHOLE || at + 4 <= length { mixed } else { hash };
+        let mut mix = |word: u32, word_offset: u32| {
+            let mixed = hash.wrapping_mul(scalar::MULTIPLIER) ^ scalar::scramble(word);
+            // The last word that starts at or before the key's end holds the tail.
+            tail = if MODE != ALL_KEYS_LONG && word_offset <= length { word } else { tail };
+            hash = if MODE == ALL_KEYS_LONG || word_offset + 4 <= length { mixed } else { hash };
         };
-        mix(a, done);
-        mix(b, done + 4);
-        if HOW == TWO_WHOLE {
-            tail = if done + 8 <= length { c } else { tail };
+
+        mix(first, offset);
+        mix(second, offset + 4);
+        if MODE == ALL_KEYS_SHORT {
+            tail = if offset + 8 <= length { third } else { tail };
         } else {
-            mix(c, done + 8);
-            mix(d, done + 12);
+            mix(third, offset + 8);
+            mix(fourth, offset + 12);
         }
         hashes[lane] = hash;
         tails[lane] = tail;
     }
 }
 
-/// The 16 bytes from `at` on.
+/// Returns the 16 bytes at `offset` as four little-endian words.
 #[inline(always)]
-fn four_words(bytes: &[u8], at: usize) -> [u32; 4] {
-    let (words, _) = bytes[at..at + 16].as_chunks();
+fn load_words(bytes: &[u8], offset: usize) -> [u32; 4] {
+    let (words, _) = bytes[offset..offset + 16].as_chunks();
     let word = |index: usize| u32::from_le_bytes(words[index]);
     [word(0), word(1), word(2), word(3)]
 }

@@ -1,21 +1,25 @@
-//! Kernels for x86-64: one algorithm over vectors of 8 lanes (AVX2) or 16 (AVX-512).
+//! The kernels for x86-64, and the detection of the CPU features that they need.
 //!
-//! Functions with `#[inline(always)]` have no `target_feature` here. They are only called from the
-//! entries below, which do, and become part of them.
+//! Each algorithm is written once, generic over [`vector::Vector`], and compiled for vectors of 8
+//! lanes (AVX2) and of 16 lanes (AVX-512).
+//!
+//! The generic functions have no `#[target_feature]` attribute. Instead they are
+//! `#[inline(always)]`, and are only called from the entry points in this file, which have that
+//! attribute. They are thus compiled as part of an entry point, with its features.
 
 mod avx2;
 mod avx512;
 mod crc32;
 mod fnv1a;
 mod lanes;
-mod lines;
+mod line_ends;
 mod murmur2;
 mod reduce;
 mod vector;
 
 use alloc::vec::Vec;
 
-use super::line_ends as safe_lines;
+use super::line_ends as portable_line_ends;
 use super::{Divisor, Kernel, KeySpans, portable};
 use crate::Reduction;
 use avx2::Avx2;
@@ -23,33 +27,41 @@ use avx512::Avx512;
 use fnv1a::Fnv1a;
 use murmur2::Murmur2;
 
-/// Defines a module of entries that are compiled for some features, and their kernel.
+/// Defines a module of entry points that are compiled with the CPU features `$features`, and a
+/// function `kernel` that returns them as a [`Kernel`].
 ///
-/// The given functions may be unsafe, but must require nothing except `$features`.
-macro_rules! kernel {
+/// The given functions may be unsafe, but must require nothing except `$features`. CRC-32 needs one
+/// more feature, so the kernel has the portable version, which its caller may replace.
+macro_rules! define_kernel {
     (
-        $module:ident, $name:literal, $features:literal,
-        $murmur2:expr, $fnv1a:expr, $of_longs:expr, $reduce:expr, $line_ends:expr
+        module: $module:ident,
+        name: $name:literal,
+        features: $features:literal,
+        murmur2: $murmur2:expr,
+        fnv1a: $fnv1a:expr,
+        murmur2_of_longs: $murmur2_of_longs:expr,
+        reduce: $reduce:expr,
+        line_ends: $line_ends:expr,
     ) => {
         #[allow(unused_unsafe, reason = "the portable functions are safe")]
         mod $module {
             use super::*;
 
             #[target_feature(enable = $features)]
-            fn spread(offsets: &[i32], starts: &mut [u32], lengths: &mut [u32]) {
-                portable::spread(offsets, starts, lengths);
+            fn split_offsets(offsets: &[i32], starts: &mut [u32], lengths: &mut [u32]) {
+                portable::split_offsets(offsets, starts, lengths);
             }
 
             #[target_feature(enable = $features)]
-            fn murmur2(rows: KeySpans<'_>, out: &mut [u32]) {
+            fn murmur2(keys: KeySpans<'_>, out: &mut [u32]) {
                 // SAFETY: this function is compiled with the features that the callee needs.
-                unsafe { $murmur2(rows, out) };
+                unsafe { $murmur2(keys, out) };
             }
 
             #[target_feature(enable = $features)]
-            fn fnv1a(rows: KeySpans<'_>, out: &mut [u32]) {
+            fn fnv1a(keys: KeySpans<'_>, out: &mut [u32]) {
                 // SAFETY: this function is compiled with the features that the callee needs.
-                unsafe { $fnv1a(rows, out) };
+                unsafe { $fnv1a(keys, out) };
             }
 
             #[target_feature(enable = $features)]
@@ -60,18 +72,18 @@ macro_rules! kernel {
             #[target_feature(enable = $features)]
             fn murmur2_of_longs(longs: &[i64], out: &mut [u32]) {
                 // SAFETY: this function is compiled with the features that the callee needs.
-                unsafe { $of_longs(longs, out) };
+                unsafe { $murmur2_of_longs(longs, out) };
             }
 
             #[target_feature(enable = $features)]
-            fn reduce(by: Reduction, n: Divisor, hashes: &[u32], out: &mut [i32]) {
+            fn reduce(reduction: Reduction, n: Divisor, hashes: &[u32], out: &mut [i32]) {
                 // SAFETY: this function is compiled with the features that the callee needs.
-                unsafe { $reduce(by, n, hashes, out) };
+                unsafe { $reduce(reduction, n, hashes, out) };
             }
 
             #[target_feature(enable = $features)]
-            fn line_ends(bytes: &[u8], first: i32, found: &mut Vec<i32>) {
-                $line_ends(bytes, first, found);
+            fn line_ends(bytes: &[u8], first_position: i32, positions: &mut Vec<i32>) {
+                $line_ends(bytes, first_position, positions);
             }
 
             /// Returns the kernel, whose functions can then be called from safe code.
@@ -83,92 +95,111 @@ macro_rules! kernel {
             pub(super) const unsafe fn kernel() -> Kernel {
                 Kernel {
                     name: $name,
-                    // SAFETY: the caller of `kernel` has checked the features.
-                    spread: |offsets, starts, lengths| unsafe { spread(offsets, starts, lengths) },
-                    // SAFETY: the caller of `kernel` has checked the features.
-                    murmur2: |rows, out| unsafe { murmur2(rows, out) },
+                    // SAFETY: the caller of `kernel` guarantees the entry point's CPU features.
+                    split_offsets: |offsets, starts, lengths| unsafe {
+                        split_offsets(offsets, starts, lengths)
+                    },
+                    // SAFETY: the caller of `kernel` guarantees the entry point's CPU features.
+                    murmur2: |keys, out| unsafe { murmur2(keys, out) },
                     crc32: portable::crc32,
-                    // SAFETY: the caller of `kernel` has checked the features.
-                    fnv1a: |rows, out| unsafe { fnv1a(rows, out) },
-                    // SAFETY: the caller of `kernel` has checked the features.
+                    // SAFETY: the caller of `kernel` guarantees the entry point's CPU features.
+                    fnv1a: |keys, out| unsafe { fnv1a(keys, out) },
+                    // SAFETY: the caller of `kernel` guarantees the entry point's CPU features.
                     murmur2_of_ints: |ints, out| unsafe { murmur2_of_ints(ints, out) },
-                    // SAFETY: the caller of `kernel` has checked the features.
+                    // SAFETY: the caller of `kernel` guarantees the entry point's CPU features.
                     murmur2_of_longs: |longs, out| unsafe { murmur2_of_longs(longs, out) },
-                    // SAFETY: the caller of `kernel` has checked the features.
-                    reduce: |by, n, hashes, out| unsafe { reduce(by, n, hashes, out) },
-                    // SAFETY: the caller of `kernel` has checked the features.
-                    line_ends: |bytes, first, found| unsafe { line_ends(bytes, first, found) },
+                    // SAFETY: the caller of `kernel` guarantees the entry point's CPU features.
+                    reduce: |reduction, n, hashes, out| unsafe {
+                        reduce(reduction, n, hashes, out)
+                    },
+                    // SAFETY: the caller of `kernel` guarantees the entry point's CPU features.
+                    line_ends: |bytes, first_position, positions| unsafe {
+                        line_ends(bytes, first_position, positions)
+                    },
                 }
             }
         }
     };
 }
 
-kernel!(
-    for_avx2,
-    "avx2",
-    "avx2,bmi1,bmi2,popcnt,lzcnt",
-    |rows, out| lanes::hash::<Murmur2, Avx2, 2>(rows, out),
-    |rows, out| lanes::hash::<Fnv1a, Avx2, 2>(rows, out),
-    murmur2::of_longs::<Avx2>,
-    reduce::reduce::<Avx2>,
-    lines::line_ends
-);
-kernel!(
-    for_avx512,
-    "avx512",
-    "avx512f,avx512bw,avx512dq,avx512vl,avx2,bmi1,bmi2,popcnt,lzcnt",
-    |rows, out| lanes::hash::<Murmur2, Avx512, 2>(rows, out),
-    |rows, out| lanes::hash::<Fnv1a, Avx512, 2>(rows, out),
-    murmur2::of_longs::<Avx512>,
-    reduce::reduce::<Avx512>,
-    lines::line_ends
-);
-kernel!(
-    safe_for_avx2,
-    "portable-avx2",
-    "avx2,bmi1,bmi2,popcnt,lzcnt",
-    portable::murmur2,
-    portable::fnv1a,
-    portable::murmur2_of_longs,
-    portable::reduce,
-    safe_lines::line_ends
-);
-
-/// Returns the kernel for AVX2, if the machine has it.
-#[inline]
-pub(super) fn avx2() -> Option<Kernel> {
-    has_avx2().then(|| {
-        // SAFETY: the machine has the features.
-        let crc32 = |rows: KeySpans<'_>, out: &mut [u32]| unsafe { crc32_avx2(rows, out) };
-        // SAFETY: the kernel's features were detected above.
-        let kernel = unsafe { for_avx2::kernel() };
-        Kernel { crc32: if has_products() { crc32 } else { portable::crc32 }, ..kernel }
-    })
+define_kernel! {
+    module: avx2_entry_points,
+    name: "avx2",
+    features: "avx2,bmi1,bmi2,popcnt,lzcnt",
+    murmur2: |keys, out| lanes::hash_keys::<Murmur2, Avx2, 2>(keys, out),
+    fnv1a: |keys, out| lanes::hash_keys::<Fnv1a, Avx2, 2>(keys, out),
+    murmur2_of_longs: murmur2::hash_longs::<Avx2>,
+    reduce: reduce::reduce::<Avx2>,
+    line_ends: line_ends::find_line_ends,
 }
 
-/// Returns the kernel for AVX-512, if the machine has it.
+define_kernel! {
+    module: avx512_entry_points,
+    name: "avx512",
+    features: "avx512f,avx512bw,avx512dq,avx512vl,avx2,bmi1,bmi2,popcnt,lzcnt",
+    murmur2: |keys, out| lanes::hash_keys::<Murmur2, Avx512, 2>(keys, out),
+    fnv1a: |keys, out| lanes::hash_keys::<Fnv1a, Avx512, 2>(keys, out),
+    murmur2_of_longs: murmur2::hash_longs::<Avx512>,
+    reduce: reduce::reduce::<Avx512>,
+    line_ends: line_ends::find_line_ends,
+}
+
+define_kernel! {
+    module: portable_avx2_entry_points,
+    name: "portable-avx2",
+    features: "avx2,bmi1,bmi2,popcnt,lzcnt",
+    murmur2: portable::murmur2,
+    fnv1a: portable::fnv1a,
+    murmur2_of_longs: portable::murmur2_of_longs,
+    reduce: portable::reduce,
+    line_ends: portable_line_ends::find_line_ends,
+}
+
+/// Returns the AVX2 kernel, or `None` if the CPU cannot run it.
+#[inline]
+pub(super) fn avx2() -> Option<Kernel> {
+    if !has_avx2() {
+        return None;
+    }
+
+    // SAFETY: `crc32_avx2` needs AVX2, which was detected above, and VPCLMULQDQ. The closure is
+    // only put into the kernel if that is detected too.
+    let crc32 = |keys: KeySpans<'_>, out: &mut [u32]| unsafe { crc32_avx2(keys, out) };
+    // SAFETY: `has_avx2` detected all features that these entry points need.
+    let kernel = unsafe { avx2_entry_points::kernel() };
+    Some(Kernel { crc32: if has_vpclmulqdq() { crc32 } else { portable::crc32 }, ..kernel })
+}
+
+/// Returns the AVX-512 kernel, or `None` if the CPU cannot run it.
 #[inline]
 pub(super) fn avx512() -> Option<Kernel> {
-    let has = std::is_x86_feature_detected!("avx512f")
+    let has_avx512 = std::is_x86_feature_detected!("avx512f")
         && std::is_x86_feature_detected!("avx512bw")
         && std::is_x86_feature_detected!("avx512dq")
         && std::is_x86_feature_detected!("avx512vl");
-    (has && has_avx2()).then(|| {
-        // SAFETY: the machine has the features.
-        let crc32 = |rows: KeySpans<'_>, out: &mut [u32]| unsafe { crc32_avx512(rows, out) };
-        // SAFETY: the kernel's features were detected above.
-        let kernel = unsafe { for_avx512::kernel() };
-        Kernel { crc32: if has_products() { crc32 } else { portable::crc32 }, ..kernel }
-    })
+    if !has_avx512 || !has_avx2() {
+        return None;
+    }
+
+    // SAFETY: `crc32_avx512` needs AVX-512, which was detected above, and VPCLMULQDQ. The closure
+    // is only put into the kernel if that is detected too.
+    let crc32 = |keys: KeySpans<'_>, out: &mut [u32]| unsafe { crc32_avx512(keys, out) };
+    // SAFETY: the checks above detected all features that these entry points need.
+    let kernel = unsafe { avx512_entry_points::kernel() };
+    Some(Kernel { crc32: if has_vpclmulqdq() { crc32 } else { portable::crc32 }, ..kernel })
 }
 
-/// Returns the safe code compiled for AVX2, if the machine has it. For comparisons.
+/// Returns the portable kernel compiled for AVX2, or `None` if the CPU cannot run it. It exists for
+/// comparisons with the hand-written kernels.
 pub(super) fn portable_avx2() -> Option<Kernel> {
-    // SAFETY: `has_avx2` detects all features of this kernel.
-    has_avx2().then(|| unsafe { safe_for_avx2::kernel() })
+    if !has_avx2() {
+        return None;
+    }
+    // SAFETY: `has_avx2` detected all features that these entry points need.
+    Some(unsafe { portable_avx2_entry_points::kernel() })
 }
 
+/// Returns whether the CPU has AVX2 and the bit manipulation instructions that the kernels use.
 #[inline]
 fn has_avx2() -> bool {
     std::is_x86_feature_detected!("avx2")
@@ -178,20 +209,22 @@ fn has_avx2() -> bool {
         && std::is_x86_feature_detected!("lzcnt")
 }
 
-/// Returns whether the machine has carry-less multiplication of whole vectors.
+/// Returns whether the CPU has carry-less multiplication of whole vectors, which CRC-32 needs.
 #[inline]
-fn has_products() -> bool {
+fn has_vpclmulqdq() -> bool {
     std::is_x86_feature_detected!("vpclmulqdq")
 }
 
+/// The CRC-32 entry point for AVX2.
 #[target_feature(enable = "avx2,vpclmulqdq")]
-fn crc32_avx2(rows: KeySpans<'_>, out: &mut [u32]) {
+fn crc32_avx2(keys: KeySpans<'_>, out: &mut [u32]) {
     // SAFETY: this function is compiled with the features that the callee needs.
-    unsafe { crc32::crc32::<Avx2>(rows, out) };
+    unsafe { crc32::crc32::<Avx2>(keys, out) };
 }
 
+/// The CRC-32 entry point for AVX-512.
 #[target_feature(enable = "avx512f,avx512bw,avx512dq,avx512vl,vpclmulqdq")]
-fn crc32_avx512(rows: KeySpans<'_>, out: &mut [u32]) {
+fn crc32_avx512(keys: KeySpans<'_>, out: &mut [u32]) {
     // SAFETY: this function is compiled with the features that the callee needs.
-    unsafe { crc32::crc32::<Avx512>(rows, out) };
+    unsafe { crc32::crc32::<Avx512>(keys, out) };
 }
