@@ -1,5 +1,7 @@
-//! Replays `tests/vectors/assigner_traces.json` with our assigners: what the real classes did, step
-//! by step, with their random draws.
+//! Replays `tests/vectors/assigner_traces.json` with our assigners.
+//!
+//! An assigner chooses the partition of a record that its key does not place. A trace records the
+//! calls made to a real client's assigner, their results, and the random numbers that it drew.
 
 #![expect(
     clippy::unwrap_used,
@@ -14,8 +16,8 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-/// The clients with recorded assigners, and the least number of traces for each.
-const RECORDED: [(&str, &str, usize); 11] = [
+/// Each recorded assigner and its client, with the minimum number of traces that must exist.
+const MIN_TRACE_COUNTS: [(&str, &str, usize); 11] = [
     ("built_in", "kafka-clients", 100),
     ("java_partition_order", "kafka-clients", 100),
     ("round_robin", "@platformatic/kafka", 10),
@@ -30,27 +32,39 @@ const RECORDED: [(&str, &str, usize); 11] = [
 ];
 
 #[test]
-fn every_assigner_does_the_same_as_the_real_class() {
+fn every_assigner_reproduces_the_traces_of_the_real_client() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/vectors/assigner_traces.json");
     let file: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
     assert_eq!(file["format"], 1);
-    let (mut traces, mut steps, mut wrong) = (BTreeMap::new(), 0, Vec::new());
-    for (i, trace) in file["traces"].as_array().unwrap().iter().enumerate() {
-        let text = |member: &str| trace[member].as_str().unwrap().to_owned();
-        *traces.entry((text("assigner"), text("client"))).or_insert(0) += 1;
+
+    let mut trace_counts = BTreeMap::new();
+    let mut step_count = 0;
+    let mut mismatches = Vec::new();
+    for (index, trace) in file["traces"].as_array().unwrap().iter().enumerate() {
+        let string_field = |field: &str| trace[field].as_str().unwrap().to_owned();
+        *trace_counts.entry((string_field("assigner"), string_field("client"))).or_insert(0) += 1;
         match replay::replay(trace) {
-            Ok(equal) => steps += equal,
-            Err(why) => {
-                let (client, version) = (text("client"), text("version"));
-                wrong.push(format!("trace {i}, {} of {client} {version}: {why}", text("assigner")));
+            Ok(matched_steps) => step_count += matched_steps,
+            Err(error) => {
+                let (client, version) = (string_field("client"), string_field("version"));
+                mismatches.push(format!(
+                    "trace {index}, {} of {client} {version}: {error}",
+                    string_field("assigner")
+                ));
             }
         }
     }
-    assert!(wrong.is_empty(), "{} traces differ:\n{}", wrong.len(), wrong.join("\n"));
-    for (assigner, client, least) in RECORDED {
-        let recorded = traces.remove(&(assigner.into(), client.into())).unwrap_or(0);
-        assert!(recorded >= least, "only {recorded} traces of {client}'s {assigner}");
+
+    assert!(
+        mismatches.is_empty(),
+        "{} traces differ:\n{}",
+        mismatches.len(),
+        mismatches.join("\n")
+    );
+    for (assigner, client, min_count) in MIN_TRACE_COUNTS {
+        let recorded = trace_counts.remove(&(assigner.into(), client.into())).unwrap_or(0);
+        assert!(recorded >= min_count, "only {recorded} traces of {client}'s {assigner}");
     }
-    assert!(traces.is_empty(), "no least number of traces: {traces:?}");
-    assert!(steps >= 10_000, "only {steps} steps ran");
+    assert!(trace_counts.is_empty(), "MIN_TRACE_COUNTS has no entry for: {trace_counts:?}");
+    assert!(step_count >= 10_000, "only {step_count} steps ran");
 }

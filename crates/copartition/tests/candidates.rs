@@ -1,14 +1,15 @@
-//! Tests the possible readings of key bytes: all of them, and no others.
+//! Tests `key::candidates`, which lists every way in which a key's bytes could have been
+//! serialized. For example, the bytes `42` could be a string or a 16-bit integer.
 
 use copartition::key::{self, Candidate, KeyFormat};
 
-/// The candidates as text, in their order.
-fn of(key: &[u8]) -> Vec<String> {
+/// Returns the text of each candidate for `key`, in order.
+fn candidate_texts(key: &[u8]) -> Vec<String> {
     key::candidates(key).iter().map(Candidate::to_string).collect()
 }
 
 #[test]
-fn each_serializers_bytes_can_be_read_back() {
+fn a_serialized_value_is_among_the_candidates_of_its_bytes() {
     let uuid = [0x12, 0x3e, 0x45, 0x67, 0xe8, 0x9b, 0x12, 0xd3, 0xa4, 0x56, 0, 1, 2, 3, 4, 5];
     let start = 1_700_000_000_000;
     let cases: [(Vec<u8>, Candidate<'_>); 15] = [
@@ -48,13 +49,13 @@ fn each_serializers_bytes_can_be_read_back() {
 }
 
 #[test]
-fn ambiguous_bytes_have_every_candidate_and_no_other() {
+fn ambiguous_bytes_have_exactly_the_expected_candidates() {
     let cases: [(&[u8], &[&str]); 16] = [
         (b"", &["utf8 "]),
         (b"user-1", &["utf8 user-1"]),
         (b"42", &["utf8 42", "short 13362"]),
         (b"\"a\"", &["utf8 \"a\"", "json \"a\""]),
-        // Invalid JSON strings: a quote inside, an unknown escape, half a pair.
+        // Invalid JSON strings: a quote inside, an unknown escape, half a surrogate pair.
         (b"\"a\"b\"", &["utf8 \"a\"b\""]),
         (b"\"\\x\"", &["utf8 \"\\x\"", "int 576485410", "float"]),
         (b"\"\\ud83dA\"", &["utf8 \"\\ud83dA\""]),
@@ -62,7 +63,8 @@ fn ambiguous_bytes_have_every_candidate_and_no_other() {
         (&[0], &["boolean false"]),
         (&[2], &[]),
         (&[0, 0, 0, 42], &["int 42", "float"]),
-        // A number below 2^56 starts like a schema id, and its message indexes may be [0].
+        // A long below 2^56 starts with a zero byte, like a schema ID prefix. The zero after the
+        // prefix can also be read as the message indexes [0].
         (
             &[0, 0, 0, 0, 0, 0, 0, 42],
             &[
@@ -72,33 +74,36 @@ fn ambiguous_bytes_have_every_candidate_and_no_other() {
                 "schema-id-prefix-protobuf id 0, message indexes [0], 2 bytes",
             ],
         ),
-        // Times before 1970 or after 2248 do not count.
+        // A window that starts before 1970 or after 2248 is not a candidate.
         (&[b'a', 0xff, 0, 0, 0, 0, 0, 0, 0], &[]),
         (&[b'a', 0, 0, 8, 0, 0, 0, 0, 0], &[]),
         // A session that ends before its start is read as a time window, whose inner key has eight
         // more bytes.
         (b"a\0\0\0\0\0\0\0\x01\0\0\0\0\0\0\0\x02", &["time-windowed start 2, 9 bytes"]),
-        // An upper-case UUID is only text: no serializer writes one.
+        // An upper-case UUID is only text, because no serializer writes upper case.
         (b"123E4567-E89B-12D3-A456-426614174000", &["utf8 123E4567-E89B-12D3-A456-426614174000"]),
     ];
     for (bytes, expected) in cases {
         let mut expected: Vec<String> = expected.iter().map(|&text| text.to_owned()).collect();
-        let mut came = of(bytes);
-        // Only checks that there is a float: its text depends on the formatter.
-        for shown in came.iter_mut().chain(&mut expected) {
+        let mut actual = candidate_texts(bytes);
+        // Compare only the form of a floating-point candidate, because its digits depend on the
+        // formatter.
+        for text in actual.iter_mut().chain(&mut expected) {
             for form in ["float", "double"] {
-                if shown.starts_with(form) {
-                    form.clone_into(shown);
+                if text.starts_with(form) {
+                    form.clone_into(text);
                 }
             }
         }
-        assert_eq!(came, expected, "{bytes:?}");
+        assert_eq!(actual, expected, "{bytes:?}");
     }
 }
 
 #[test]
 fn incomplete_or_invalid_message_indexes_are_not_read() {
-    let framed = |rest: &[u8]| [&[0, 0, 0, 0, 7], rest].concat();
+    let with_schema_id = |suffix: &[u8]| [&[0, 0, 0, 0, 7], suffix].concat();
+    // The bytes after the schema ID, and the expected number of schema ID candidates. The plain
+    // prefix always counts, so 2 means that message indexes were read too.
     let cases: [(&[u8], usize); 9] = [
         (b"", 1),
         (b"\x00", 2),
@@ -107,33 +112,33 @@ fn incomplete_or_invalid_message_indexes_are_not_read() {
         // An odd zig-zag number is negative. As a plain varint it is an index.
         (b"\x01\x02", 2),
         (b"\x03\x01", 1),
-        // [0] is the single byte 0.
+        // Serializers write the indexes [0] as the single byte 0, never in these longer forms.
         (b"\x02\x00", 1),
         (b"\x01\x00", 1),
-        // A varint without an end, and one beyond 32 bits.
+        // A varint without an end, and one that exceeds 32 bits.
         (b"\xff\xff", 1),
         (b"\xff\xff\xff\xff\x7f\x00", 1),
     ];
-    for (rest, expected) in cases {
-        let key = framed(rest);
-        let framings = key::candidates(&key)
+    for (suffix, expected) in cases {
+        let key = with_schema_id(suffix);
+        let schema_id_candidates = key::candidates(&key)
             .iter()
             .filter(|candidate| candidate.form().starts_with("schema-id"))
             .count();
-        assert_eq!(framings, expected, "{rest:?}");
+        assert_eq!(schema_id_candidates, expected, "{suffix:?}");
     }
 }
 
 #[test]
-fn a_form_with_a_key_format_bears_its_name() {
+fn a_candidate_form_has_the_name_of_its_key_format() {
     let keys: [&[u8]; 6] =
         [b"\"a\"", &[1], &[0; 2], &[0; 4], &[0; 8], b"123e4567-e89b-12d3-a456-426614174000"];
-    let mut named = 0;
+    let mut checked_count = 0;
     for candidate in keys.iter().flat_map(|key| key::candidates(key)) {
         if !candidate.form().starts_with("schema-id") {
             assert!(KeyFormat::named(candidate.form()).is_some(), "{candidate}");
-            named += 1;
+            checked_count += 1;
         }
     }
-    assert_eq!(named, 10);
+    assert_eq!(checked_count, 10);
 }

@@ -1,16 +1,18 @@
-//! Tests key formats: the bytes for each text, and the errors.
+//! Tests `KeyFormat`, which converts a key written as text, such as `42` in the format `int`, to
+//! the bytes that a producer would send.
 
 use copartition::key::KeyFormat;
 
+/// Returns the key bytes for `text` in the named format, or the error message.
 fn encode(format: &str, text: &str) -> Result<Vec<u8>, String> {
     let format = KeyFormat::named(format).ok_or("no such format")?;
     let mut key = Vec::new();
-    format.encode(text.as_bytes(), &mut key).map_err(|why| why.to_string())?;
+    format.encode(text.as_bytes(), &mut key).map_err(|error| error.to_string())?;
     Ok(key)
 }
 
 #[test]
-fn each_format_gives_the_bytes_that_its_text_stands_for() {
+fn each_format_encodes_valid_text_to_the_expected_bytes() {
     let uuid = "123e4567-e89b-12d3-a456-426614174000";
     let cases: [(&str, &str, &[u8]); 41] = [
         ("utf8", "", b""),
@@ -38,7 +40,8 @@ fn each_format_gives_the_bytes_that_its_text_stands_for() {
         ("short", "-2", b"\xff\xfe"),
         ("short", "32767", b"\x7f\xff"),
         ("float", "1.5", b"\x3f\xc0\0\0"),
-        // Slightly more than half a bit, which would be rounded to half a bit in 64 bits.
+        // This is just above the midpoint of two floats, so it must round up. Parsing it as a
+        // double first would give the midpoint, which rounds down.
         ("float", "1.00000005960464477539062500001", b"\x3f\x80\0\x01"),
         ("float", "-0", b"\x80\0\0\0"),
         ("float", "NaN", b"\x7f\xc0\0\0"),
@@ -63,7 +66,7 @@ fn each_format_gives_the_bytes_that_its_text_stands_for() {
 }
 
 #[test]
-fn the_error_for_invalid_text_has_the_expected_form() {
+fn the_error_for_invalid_text_states_what_the_format_requires() {
     let cases = [
         ("hex", "0", "an even number of hexadecimal digits"),
         ("hex", "0x", "an even number of hexadecimal digits"),
@@ -106,8 +109,8 @@ fn the_error_for_invalid_text_has_the_expected_form() {
         ("boolean", "1", "true or false"),
         ("kafkajs-number", "0x10", "a 64-bit number"),
     ];
-    for (format, text, wanted) in cases {
-        let expected = format!("key must be {wanted} for key format {format}, got {text:?}");
+    for (format, text, requirement) in cases {
+        let expected = format!("key must be {requirement} for key format {format}, got {text:?}");
         assert_eq!(encode(format, text), Err(expected));
     }
 }

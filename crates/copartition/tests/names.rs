@@ -1,10 +1,13 @@
-//! Names as people write them: with a version, and of tools that the table does not have.
+//! Tests how `resolve` finds a partitioner from a name that a user types, such as `filebeat@7.6`.
+//!
+//! The tests cover versions, alternative spellings, suggestions for unknown names, and the notes
+//! that warn about a version that was not checked.
 
 #![expect(clippy::unwrap_used, reason = "a test must stop if a name is not found")]
 
 use copartition::{MatchingSetting, PartitionCount, Partitioner, client_rows, resolve, version};
 
-/// Real tools around Kafka. None may be taken for a misspelling of another tool.
+/// Real tools of the Kafka ecosystem. None of them may be treated as a misspelling of another tool.
 const REAL_TOOLS: &str = "
     afkak airbyte akhq alloy alpakka apisix arroyo beam benthos-lambda bento broadway bruce burrow
     bytewax camel canal conduit conduktor confluent-kafka-js cppkafka cribl dapr delivery_boy
@@ -19,8 +22,8 @@ const REAL_TOOLS: &str = "
     swift-kafka-client syslog-ng ticdc trino vertx-kafka-client watermill wolff zilla zio-kafka";
 
 #[test]
-fn no_real_tool_gets_another_one_suggested() {
-    // A tool that gets a row is no longer unknown.
+fn an_unknown_real_tool_gets_no_spelling_suggestion() {
+    // Tools that have since been added to the client table are skipped.
     let errors: Vec<_> = REAL_TOOLS
         .split_whitespace()
         .flat_map(|tool| [tool.into(), format!("{tool}@1.2"), format!("{tool}:default")])
@@ -28,14 +31,17 @@ fn no_real_tool_gets_another_one_suggested() {
         .flat_map(|name| [resolve(&name).err(), client_rows(&name).err()])
         .map(|error| error.unwrap().to_string())
         .collect();
-    let wrong: Vec<_> = errors.iter().filter(|text| !text.contains("probe-keys")).collect();
-    assert!(wrong.is_empty(), "{wrong:#?}");
+
+    // An error without a suggestion points to `probe-keys` instead.
+    let with_suggestion: Vec<_> =
+        errors.iter().filter(|text| !text.contains("probe-keys")).collect();
+    assert!(with_suggestion.is_empty(), "{with_suggestion:#?}");
     assert!(errors.len() >= 6 * 90, "only {} errors", errors.len());
 }
 
 #[test]
-fn the_beginning_of_a_few_names_is_completed() {
-    for (typed, meant) in [
+fn a_specific_prefix_gets_suggestions_but_a_vague_one_does_not() {
+    for (typed, expected) in [
         ("confluent", "confluent-kafka"),
         ("Confluent", "confluent-kafka-go"),
         ("librd", "librdkafka"),
@@ -47,10 +53,11 @@ fn the_beginning_of_a_few_names_is_completed() {
             let message = error.unwrap().to_string();
             let (_, names) = message.split_once("did you mean ").unwrap();
             let names = names.trim_end_matches('?').replace(" or ", ", ");
-            assert!(names.split(", ").any(|name| name == meant), "{message}");
+            assert!(names.split(", ").any(|name| name == expected), "{message}");
             assert!(names.split(", ").all(|name| resolve(name).is_ok()), "{message}");
         }
     }
+
     for vague in ["kafka", "lib", "apache", "node", "ruby", "rust", "scala"] {
         let message = resolve(vague).err().unwrap().to_string();
         assert!(!message.contains("did you mean"), "{message}");
@@ -59,47 +66,59 @@ fn the_beginning_of_a_few_names_is_completed() {
 
 #[test]
 fn every_name_of_an_earlier_release_is_still_found() {
-    let (mut names, mut lost) = (0, Vec::new());
+    let mut name_count = 0;
+    let mut unresolved = Vec::new();
     for line in include_str!("released_rows.txt").lines().filter(|line| !line.starts_with('#')) {
-        let mut words = line.split(' ');
-        let (client, range) = (words.next().unwrap(), words.next().unwrap());
-        let [since, until] = <[&str; 2]>::from(range.split_once("..").unwrap())
-            .map(|bound| Some(bound).filter(|bound| !bound.is_empty()));
-        // A change of a row begins or ends at a version that the table names.
+        let mut fields = line.split(' ');
+        let (client, range) = (fields.next().unwrap(), fields.next().unwrap());
+        let (since, until) = range.split_once("..").unwrap();
+        let [since, until] =
+            [since, until].map(|bound| if bound.is_empty() { None } else { Some(bound) });
+
+        // The result can only change at a version where one of the client's rows begins or ends,
+        // so those versions and the extremes cover the whole range.
         let bounds = client_rows(client).unwrap().flat_map(|row| [row.since, row.until]);
         let versions = bounds.chain([since, Some("0.0.0"), Some("999")]).flatten().map(Some);
-        let versions: Vec<_> =
-            versions.chain([None]).filter(|&at| version::is_within(at, since, until)).collect();
-        for setting in words {
+        let versions: Vec<_> = versions
+            .chain([None])
+            .filter(|&bound| version::is_within(bound, since, until))
+            .collect();
+
+        for setting in fields {
             for version in &versions {
                 let version = version.map(|version| format!("@{version}")).unwrap_or_default();
                 let name = format!("{client}{version}:{setting}");
+                // The setting `-` stands for the default.
                 let name = name.trim_end_matches(":-");
-                names += 1;
-                lost.extend(resolve(name).err().map(|error| error.to_string()));
+                name_count += 1;
+                unresolved.extend(resolve(name).err().map(|error| error.to_string()));
             }
         }
     }
-    assert!(lost.is_empty(), "use `.since_accepting_older` for `.since`, or add a row: {lost:#?}");
-    assert!(names >= 600, "only {names} names");
+    assert!(
+        unresolved.is_empty(),
+        "use `.since_accepting_older` for `.since`, or add a row: {unresolved:#?}"
+    );
+    assert!(name_count >= 600, "only {name_count} names");
 }
 
 #[test]
 fn a_client_is_found_in_any_letter_case_and_with_underscores() {
     let rows = copartition::CLIENTS.iter().map(copartition::Client::full_name);
-    let partitioners = copartition::PARTITIONERS.iter().map(|it| it.name().to_owned());
+    let partitioners =
+        copartition::PARTITIONERS.iter().map(|partitioner| partitioner.name().to_owned());
     let others = ["IBM/sarama", "nestjs@10", "kafka-python+before=_", "java+after-last=-"];
-    let mut tried = 0;
+    let mut checked_count = 0;
     for name in rows.chain(partitioners).chain(others.map(Into::into)) {
-        let (client, rest) = name.split_at(name.find(['@', ':', '+']).unwrap_or(name.len()));
+        let (client, suffix) = name.split_at(name.find(['@', ':', '+']).unwrap_or(name.len()));
         if client_rows(client).is_ok() && resolve(&name).is_ok() {
-            let written = client.to_uppercase().replace('-', "_");
-            assert_eq!(found(&format!("{written}{rest}")), found(&name));
-            tried += 1;
+            let respelled = client.to_uppercase().replace('-', "_");
+            assert_eq!(lookup(&format!("{respelled}{suffix}")), lookup(&name));
+            checked_count += 1;
         }
     }
-    assert!(tried >= 300, "only {tried} names");
-    assert_eq!(found("Kafka_Python+before=_").0, "java+before=_");
+    assert!(checked_count >= 300, "only {checked_count} names");
+    assert_eq!(lookup("Kafka_Python+before=_").0, "java+before=_");
     assert_eq!(MatchingSetting::find("KafkaJS", "Java").unwrap().client, "kafkajs");
 }
 
@@ -108,8 +127,9 @@ fn a_matching_setting_has_the_conditions_of_both_clients() {
     let find = |client, like| MatchingSetting::find(client, like).unwrap();
     let note = find("kafkajs", "@confluentinc/kafka-javascript").like_version_note.unwrap();
     let note = note.to_string();
-    let with_block = find("kafkajs", note.rsplit(' ').next().unwrap());
-    assert!(with_block.row.unwrap().default && with_block.like_version_note.is_none());
+    // The note ends with a name that resolves without a note.
+    let suggested = find("kafkajs", note.rsplit(' ').next().unwrap());
+    assert!(suggested.row.unwrap().default && suggested.like_version_note.is_none());
 
     assert!(find("kafkajs", "faststream.kafka").like_condition.unwrap().contains("publish_batch"));
     for like in ["java", "librdkafka"] {
@@ -118,15 +138,15 @@ fn a_matching_setting_has_the_conditions_of_both_clients() {
 }
 
 #[test]
-fn a_version_is_read_as_people_write_it() {
+fn common_version_formats_are_accepted_and_malformed_ones_rejected() {
     for version in
         ["7.6.2", "v7.6.2", "V7.6", "7.6", "6", "6.x", "7.6.*", "7.6.2-SNAPSHOT", "7.0.0rc1"]
     {
-        assert_eq!(found(&format!("filebeat@{version}")), ("beats@7.12.0", None), "{version}");
+        assert_eq!(lookup(&format!("filebeat@{version}")), ("beats@7.12.0", None), "{version}");
     }
-    assert_eq!(found("flink@3.4.0-1.20"), ("java", None));
-    assert_eq!(found("debezium@2.7.4.Final"), ("java", None));
-    assert_eq!(found("IBM/sarama@v1.38.1+incompatible"), ("sarama:hash", None));
+    assert_eq!(lookup("flink@3.4.0-1.20"), ("java", None));
+    assert_eq!(lookup("debezium@2.7.4.Final"), ("java", None));
+    assert_eq!(lookup("IBM/sarama@v1.38.1+incompatible"), ("sarama:hash", None));
     for not_a_version in
         ["", "v", "x", "+7", "7.", "7..6", ".7", "41f1d0d", "7.6 2", "7.4294967296"]
     {
@@ -134,20 +154,20 @@ fn a_version_is_read_as_people_write_it() {
     }
 }
 
-/// The key and its partition with 7.6.2 are from a report to Beats' maintainers.
+/// The key and its partition in version 7.6.2 come from a bug report to the Beats maintainers.
 #[test]
-fn every_beat_negates_the_hash_up_to_7_12_0() {
+fn every_beat_uses_the_old_partitioner_up_to_7_12_0() {
     let n = PartitionCount::try_from(3).unwrap();
     for beat in ["beats", "filebeat", "metricbeat", "winlogbeat", "auditbeat", "packetbeat"] {
         let old = Partitioner::named(&format!("{beat}@7.6.2")).unwrap();
         assert_eq!(old.partition(Some(b"2304669686"), n).unwrap(), Some(0));
-        assert_eq!(found(&format!("{beat}@7.12.0:hash")), ("beats@7.12.0", None));
-        assert_eq!(found(&format!("{beat}@7.12.1")), ("beats", None));
+        assert_eq!(lookup(&format!("{beat}@7.12.0:hash")), ("beats@7.12.0", None));
+        assert_eq!(lookup(&format!("{beat}@7.12.1")), ("beats", None));
     }
 }
 
 #[test]
-fn an_old_version_gets_the_rule_that_it_had() {
+fn an_old_version_resolves_to_the_partitioner_that_it_used() {
     for (name, partitioner) in [
         ("flink@1.5", "flink:fixed"),
         ("flink@1.13.6:by_key", "java"),
@@ -158,7 +178,7 @@ fn an_old_version_gets_the_rule_that_it_had() {
         ("rpk@21.9.6", "librdkafka:fnv1a"),
         ("quixstreams@0.5", "librdkafka:consistent_random"),
     ] {
-        assert_eq!(found(name), (partitioner, None), "{name}");
+        assert_eq!(lookup(name), (partitioner, None), "{name}");
     }
 }
 
@@ -169,15 +189,15 @@ fn a_version_that_was_not_checked_gets_the_nearest_row_and_a_note() {
         let note = format!(
             "this version of beats was not checked; the result is that of beats {oldest} to {newest}"
         );
-        assert_eq!(found(name), (partitioner, Some(note)));
+        assert_eq!(lookup(name), (partitioner, Some(note)));
     }
-    assert_eq!(found("beats"), ("beats", None));
-    assert_eq!(found("java@4"), ("java", None));
+    assert_eq!(lookup("beats"), ("beats", None));
+    assert_eq!(lookup("java@4"), ("java", None));
 }
 
 #[test]
-fn each_other_doubt_about_a_version_has_its_note() {
-    for (name, partitioner, words) in [
+fn an_ambiguous_or_doubtful_version_gets_a_note() {
+    for (name, partitioner, expected_text) in [
         ("filebeat@7.12", "beats", "beats before 7.12.1 puts keys on other partitions"),
         ("filebeat@7", "beats", "give the whole version"),
         ("sarama@1.20:custom_hash_unsigned", "sarama:custom_hash_unsigned", "only from 1.41.0"),
@@ -186,24 +206,25 @@ fn each_other_doubt_about_a_version_has_its_note() {
         ("kafka-clients@7.6.0-ccs", "java", "not Confluent Platform's"),
         ("port@1:crc32_abs", "crc32-abs", "no version of port"),
     ] {
-        let (found, note) = found(name);
-        assert_eq!(found, partitioner);
-        assert!(note.as_ref().is_some_and(|note| note.contains(words)), "{name}: {note:?}");
+        let (actual, note) = lookup(name);
+        assert_eq!(actual, partitioner);
+        assert!(note.as_ref().is_some_and(|note| note.contains(expected_text)), "{name}: {note:?}");
     }
-    // All of Java's 2.x put a key on the same partition.
-    assert_eq!(found("java@2"), ("java@2.4", None));
+    // All 2.x versions of Java's client put a key on the same partition, so no note is needed.
+    assert_eq!(lookup("java@2"), ("java@2.4", None));
 }
 
 #[test]
 fn a_setting_has_a_note_where_only_the_default_was_checked() {
     let note = |client| MatchingSetting::find(client, "java").unwrap().version_note;
-    assert_eq!(found("confluent-kafka@0.11.5").1, None);
+    assert_eq!(lookup("confluent-kafka@0.11.5").1, None);
     assert!(note("confluent-kafka@0.11.5").unwrap().to_string().contains("0.11.6 to"));
     assert!(note("confluent-kafka@0.11.6").is_none());
 }
 
-/// The partitioner of a name, which both ways to look it up must agree on, and the version's note.
-fn found(name: &str) -> (&'static str, Option<String>) {
+/// Returns the name of the partitioner that `name` resolves to, and the note about its version.
+/// Also asserts that `resolve` and `Partitioner::named` agree.
+fn lookup(name: &str) -> (&'static str, Option<String>) {
     let resolved = resolve(name).unwrap();
     assert_eq!(Partitioner::named(name).unwrap().name(), resolved.partitioner.name());
     (resolved.partitioner.name(), resolved.version_note.map(|note| note.to_string()))

@@ -1,4 +1,8 @@
-//! Compares the core with `tests/vectors/`: every answer of a real client.
+//! Compares the core with the *vectors* in `tests/vectors/`, which are results recorded from real
+//! Kafka clients.
+//!
+//! Most of the files are *placement files*. They list partition counts, and have one row per key
+//! with each partitioner's result for every count. `tests/README.md` describes all the formats.
 
 #![expect(
     clippy::unwrap_used,
@@ -16,79 +20,100 @@ use copartition::{
 };
 use serde_json::{Map, Value};
 
-type Row = Map<String, Value>;
-type Function = fn(&[u8]) -> u32;
+type JsonObject = Map<String, Value>;
+type HashFn = fn(&[u8]) -> u32;
 
-/// Files with another format than placements.
-const OTHER_SHAPES: [&str; 6] =
+/// The vector files that are not placement files.
+const NON_PLACEMENT_FILES: [&str; 6] =
     ["assigner_traces", "errors", "field_cases", "groups", "hashes", "key_bytes"];
 
-/// The members of a file with placements.
-const PLACEMENTS: [&str; 5] = ["_comment", "format", "partitions", "rows", "sources"];
+/// The top-level fields of a placement file.
+const PLACEMENT_FILE_FIELDS: [&str; 5] = ["_comment", "format", "partitions", "rows", "sources"];
 
 #[test]
-fn every_placement_is_the_clients() {
-    let (mut cases, mut wrong) = (0, Vec::new());
+fn every_placement_matches_the_real_client() {
+    let mut case_count = 0;
+    let mut mismatches = Vec::new();
     for path in placement_files() {
-        let file = file_of(&path, &PLACEMENTS);
-        let id = path.file_stem().unwrap().to_str().unwrap().to_owned();
+        let file = read_vector_file(&path, &PLACEMENT_FILE_FIELDS);
+        let file_name = path.file_stem().unwrap().to_str().unwrap().to_owned();
         let names: BTreeSet<&str> = sources(&file).collect();
-        let counts: Vec<PartitionCount> = array(&file["partitions"]).map(count).collect();
-        let mut answered = BTreeSet::new();
+        let counts: Vec<PartitionCount> = elements(&file["partitions"]).map(parse_count).collect();
+
+        let mut seen_names = BTreeSet::new();
         for row in rows(&file) {
-            let key = key(&row["key"]);
-            let shown = row["key"].as_str().unwrap_or("null");
-            for (name, answers) in row.iter().filter(|(name, _)| *name != "key") {
-                assert!(names.contains(name.as_str()), "{id}/{shown}: {name} has no source");
+            let key = parse_key(&row["key"]);
+            let key_hex = row["key"].as_str().unwrap_or("null");
+            for (name, results) in row.iter().filter(|(name, _)| *name != "key") {
+                assert!(
+                    names.contains(name.as_str()),
+                    "{file_name}/{key_hex}: {name} has no source"
+                );
                 let partitioner = Partitioner::named(name).unwrap();
-                assert_eq!(partitioner.name(), name, "{id}: not a name of its own");
-                let answers: Vec<_> = array(answers).collect();
-                assert_eq!(answers.len(), counts.len(), "{id}/{shown}/{name}: one answer a count");
-                for (&n, answer) in counts.iter().zip(answers) {
-                    let got = partitioner.place(key.as_deref(), n);
-                    cases += 1;
-                    if got != placement(answer) {
+                assert_eq!(
+                    partitioner.name(),
+                    name,
+                    "{file_name}: not a canonical partitioner name"
+                );
+
+                let results: Vec<_> = elements(results).collect();
+                assert_eq!(
+                    results.len(),
+                    counts.len(),
+                    "{file_name}/{key_hex}/{name}: expected one result per count"
+                );
+                for (&n, expected) in counts.iter().zip(results) {
+                    let actual = partitioner.place(key.as_deref(), n);
+                    case_count += 1;
+                    if actual != parse_placement(expected) {
                         let n = n.get();
-                        wrong.push(format!("{id}/{shown}/{name}/{n}: {answer}, got {got:?}"));
+                        mismatches.push(format!(
+                            "{file_name}/{key_hex}/{name}/{n}: {expected}, got {actual:?}"
+                        ));
                     }
                 }
-                answered.insert(name.as_str());
+                seen_names.insert(name.as_str());
             }
         }
-        assert_eq!(answered, names, "{id}: a source without answers");
+        assert_eq!(seen_names, names, "{file_name}: a source has no results");
     }
-    assert!(wrong.is_empty(), "{} of {cases} differ:\n{}", wrong.len(), wrong.join("\n"));
-    assert!(cases >= 50_000, "only {cases} placements ran");
+    assert!(
+        mismatches.is_empty(),
+        "{} of {case_count} differ:\n{}",
+        mismatches.len(),
+        mismatches.join("\n")
+    );
+    assert!(case_count >= 50_000, "only {case_count} placements ran");
 }
 
 #[test]
-fn every_client_that_is_said_to_be_run_has_answers() {
-    let answered = answered();
-    let broken: Vec<String> = CLIENTS
+fn every_client_marked_as_run_has_vectors() {
+    let recorded = recorded_partitioners();
+    let violations: Vec<String> = CLIENTS
         .iter()
         .filter(|row| matches!(row.known, Known::Run(_)))
-        .filter(|row| !answered.contains(row.partitioner) && Rule::named(row.partitioner).is_none())
+        .filter(|row| !recorded.contains(row.partitioner) && Rule::named(row.partitioner).is_none())
         .map(|row| {
             let name = row.partitioner;
             format!(
-                "{row}: is said to be run, but tests/vectors/ has no answer of {name}: run the \
+                "{row}: is marked as run, but tests/vectors/ has no result of {name}: run the \
                  client by `cargo xtask oracle --write`, or end its row with `.read(SOURCE, WHY)`"
             )
         })
         .collect();
-    assert!(broken.is_empty(), "\n\n{}\n", broken.join("\n"));
+    assert!(violations.is_empty(), "\n\n{}\n", violations.join("\n"));
 }
 
 #[test]
-fn every_rule_of_a_client_is_proven_by_one_that_was_run() {
-    let answered = answered();
+fn every_rule_that_a_client_uses_is_covered_by_vectors() {
+    let recorded = recorded_partitioners();
     let rule = |partitioner: &Partitioner| partitioner.rule().map(Rule::name);
     let proven: BTreeSet<&str> = PARTITIONERS
         .iter()
-        .filter(|partitioner| answered.contains(partitioner.name()))
+        .filter(|partitioner| recorded.contains(partitioner.name()))
         .filter_map(rule)
         .collect();
-    let broken: Vec<String> = CLIENTS
+    let violations: Vec<String> = CLIENTS
         .iter()
         .filter(|row| row.usage != Usage::Port)
         .filter_map(|row| Some((row, row.partitioner().and_then(rule)?)))
@@ -100,116 +125,124 @@ fn every_rule_of_a_client_is_proven_by_one_that_was_run() {
             )
         })
         .collect();
-    assert!(broken.is_empty(), "\n\n{}\n", broken.join("\n"));
+    assert!(violations.is_empty(), "\n\n{}\n", violations.join("\n"));
 }
 
-/// The partitioners that a client of `tests/vectors/` answered for.
-fn answered() -> BTreeSet<String> {
-    let files = placement_files().into_iter().map(|path| file_of(&path, &PLACEMENTS));
+/// Returns the names of the partitioners for which a placement file has a real client's results.
+fn recorded_partitioners() -> BTreeSet<String> {
+    let files =
+        placement_files().into_iter().map(|path| read_vector_file(&path, &PLACEMENT_FILE_FIELDS));
     files.flat_map(|file| sources(&file).map(str::to_owned).collect::<Vec<_>>()).collect()
 }
 
+/// A field case is a key and its partition that a Kafka user has published.
 #[test]
 fn every_field_case_has_the_partition_that_was_reported() {
-    let file = vectors("field_cases", &["_comment", "format", "rows"]);
-    let mut cases = 0;
+    let file = read_vectors("field_cases", &["_comment", "format", "rows"]);
+    let mut case_count = 0;
     for row in rows(&file) {
-        only(row, &["id", "key", "partition", "partitioner", "partitions", "source"]);
+        assert_fields(row, &["id", "key", "partition", "partitioner", "partitions", "source"]);
         let partitioner = Partitioner::named(row["partitioner"].as_str().unwrap()).unwrap();
-        let got = partitioner.place(key(&row["key"]).as_deref(), count(&row["partitions"]));
-        assert_eq!(got, placement(&row["partition"]), "{}: {}", row["id"], row["source"]);
-        cases += 1;
+        let actual =
+            partitioner.place(parse_key(&row["key"]).as_deref(), parse_count(&row["partitions"]));
+        assert_eq!(actual, parse_placement(&row["partition"]), "{}: {}", row["id"], row["source"]);
+        case_count += 1;
     }
-    assert!(cases >= 68, "only {cases} field cases ran");
+    assert!(case_count >= 68, "only {case_count} field cases ran");
 }
 
 #[test]
-fn every_hash_is_the_clients() {
-    let file = vectors("hashes", &["_comment", "format", "rows", "sources"]);
-    let functions: [(&str, Function); 4] = [
+fn every_hash_matches_the_real_client() {
+    let file = read_vectors("hashes", &["_comment", "format", "rows", "sources"]);
+    let functions: [(&str, HashFn); 4] = [
         ("murmur2", hash::murmur2),
         ("crc32", hash::crc32),
         ("fnv1a", hash::fnv1a),
         ("kafkajs_legacy", hash::kafkajs_legacy),
     ];
-    let mut cases = 0;
+    let mut case_count = 0;
     for row in rows(&file) {
-        only(row, &["crc32", "fnv1a", "kafkajs_legacy", "key", "murmur2"]);
-        let key = key(&row["key"]).unwrap();
+        assert_fields(row, &["crc32", "fnv1a", "kafkajs_legacy", "key", "murmur2"]);
+        let key = parse_key(&row["key"]).unwrap();
         for (name, function) in functions {
-            let got = u64::from(function(&key));
-            assert_eq!(Some(got), row[name].as_u64(), "hashes/{}/{name}", row["key"]);
-            cases += 1;
+            let actual = u64::from(function(&key));
+            assert_eq!(Some(actual), row[name].as_u64(), "hashes/{}/{name}", row["key"]);
+            case_count += 1;
         }
     }
-    assert!(cases >= 600, "only {cases} hashes ran");
+    assert!(case_count >= 600, "only {case_count} hashes ran");
 }
 
 #[test]
-fn every_group_is_where_its_coordinator_is() {
-    let file = vectors("groups", &["_comment", "format", "rows", "sources"]);
-    let mut cases = 0;
+fn every_group_maps_to_its_recorded_coordinator_partition() {
+    let file = read_vectors("groups", &["_comment", "format", "rows", "sources"]);
+    let mut case_count = 0;
     for row in rows(&file) {
-        only(row, &["group", "partition", "partitions"]);
+        assert_fields(row, &["group", "partition", "partitions"]);
         let group = row["group"].as_str().unwrap();
-        let got = u64::from(group_partition(group, count(&row["partitions"])));
-        assert_eq!(Some(got), row["partition"].as_u64(), "groups/{group}/{}", row["partitions"]);
-        cases += 1;
+        let actual = u64::from(group_partition(group, parse_count(&row["partitions"])));
+        assert_eq!(Some(actual), row["partition"].as_u64(), "groups/{group}/{}", row["partitions"]);
+        case_count += 1;
     }
-    assert!(cases >= 40, "only {cases} groups ran");
+    assert!(case_count >= 40, "only {case_count} groups ran");
 }
 
 #[test]
 fn every_error_has_its_id_and_text() {
-    let file = vectors("errors", &["_comment", "format", "rows"]);
+    let file = read_vectors("errors", &["_comment", "format", "rows"]);
     let mut ids = BTreeSet::new();
     for row in rows(&file) {
         let text = row["text"].as_str().unwrap();
-        let named = |member: &str| Partitioner::named(row[member].as_str().unwrap());
+        let partitioner_in = |field: &str| Partitioner::named(row[field].as_str().unwrap());
         let error = match row["call"].as_str().unwrap() {
             "partition_count" => {
-                only(row, &["call", "id", "partitions", "text"]);
+                assert_fields(row, &["call", "id", "partitions", "text"]);
                 PartitionCount::try_from(row["partitions"].as_i64().unwrap()).unwrap_err()
             }
             "unknown_partitioner" => {
-                only(row, &["call", "id", "name", "text"]);
-                named("name").unwrap_err()
+                assert_fields(row, &["call", "id", "name", "text"]);
+                partitioner_in("name").unwrap_err()
             }
             "unknown_client" => {
-                only(row, &["call", "id", "name", "text"]);
+                assert_fields(row, &["call", "id", "name", "text"]);
                 let rows = client_rows(row["name"].as_str().unwrap());
                 rows.map(|_| ()).unwrap_err()
             }
             "refused" => {
-                only(row, &["call", "id", "key", "partitioner", "partitions", "text"]);
-                let (key, n) = (key(&row["key"]), count(&row["partitions"]));
-                named("partitioner").unwrap().partition(key.as_deref(), n).unwrap_err()
+                assert_fields(row, &["call", "id", "key", "partitioner", "partitions", "text"]);
+                let (key, n) = (parse_key(&row["key"]), parse_count(&row["partitions"]));
+                partitioner_in("partitioner").unwrap().partition(key.as_deref(), n).unwrap_err()
             }
             "no_hash" => {
-                only(row, &["call", "id", "key", "partitioner", "text"]);
-                named("partitioner").unwrap().hash(&key(&row["key"]).unwrap()).unwrap_err()
+                assert_fields(row, &["call", "id", "key", "partitioner", "text"]);
+                partitioner_in("partitioner")
+                    .unwrap()
+                    .hash(&parse_key(&row["key"]).unwrap())
+                    .unwrap_err()
             }
             "key_range" => {
-                only(row, &["call", "id", "serializer", "text", "value"]);
-                key_range(row["serializer"].as_str().unwrap(), row["value"].as_str().unwrap())
+                assert_fields(row, &["call", "id", "serializer", "text", "value"]);
+                key_range_error(row["serializer"].as_str().unwrap(), row["value"].as_str().unwrap())
             }
             "unknown_unassigned" => {
-                only(row, &["call", "id", "name", "text"]);
+                assert_fields(row, &["call", "id", "name", "text"]);
                 DropIn::named("java", row["name"].as_str().unwrap()).unwrap_err()
             }
             "unassigned" => {
-                only(row, &["call", "id", "key", "partitioner", "text"]);
+                assert_fields(row, &["call", "id", "key", "partitioner", "text"]);
                 let strict = DropIn::named(row["partitioner"].as_str().unwrap(), "error").unwrap();
                 let n = PartitionCount::try_from(6).unwrap();
-                strict.partition(key(&row["key"]).as_deref(), n).unwrap_err()
+                strict.partition(parse_key(&row["key"]).as_deref(), n).unwrap_err()
             }
-            call => panic!("errors/{text}: {call} is no call"),
+            call => panic!("errors/{text}: {call} is not a known call"),
         };
         assert_eq!(error.id().as_str(), row["id"], "errors/{text}");
         assert_eq!(error.to_string(), text);
         ids.insert(error.id().as_str());
     }
-    let core_alone = [
+
+    // The vectors must cover each of these errors, which need no language binding.
+    let core_errors = [
         ErrorId::PartitionCount,
         ErrorId::UnknownPartitioner,
         ErrorId::UnknownClient,
@@ -219,12 +252,12 @@ fn every_error_has_its_id_and_text() {
         ErrorId::UnknownUnassigned,
         ErrorId::Unassigned,
     ];
-    assert!(core_alone.iter().all(|id| ids.contains(id.as_str())), "only {ids:?} ran");
+    assert!(core_errors.iter().all(|id| ids.contains(id.as_str())), "only {ids:?} ran");
 }
 
 #[test]
 fn every_suggested_name_is_found() {
-    let file = vectors("errors", &["_comment", "format", "rows"]);
+    let file = read_vectors("errors", &["_comment", "format", "rows"]);
     let texts = rows(&file).filter(|row| row["call"] == "unknown_partitioner");
     let suggested: BTreeSet<&str> = texts
         .filter_map(|row| row["text"].as_str().unwrap().split_once("did you mean "))
@@ -237,8 +270,9 @@ fn every_suggested_name_is_found() {
     assert!(suggested.len() >= 30, "only {suggested:?}");
 }
 
-/// Rust's types do not allow such a number: only other languages use this text.
-fn key_range(serializer: &str, value: &str) -> Error {
+/// Returns the error for a `value` that is out of range for `serializer`. Rust's types rule such
+/// values out, so only the language bindings raise this error.
+fn key_range_error(serializer: &str, value: &str) -> Error {
     match serializer {
         "int" => Error::key_range("int", i32::MIN, i32::MAX, value),
         "long" => Error::key_range("long", i64::MIN, i64::MAX, value),
@@ -247,76 +281,82 @@ fn key_range(serializer: &str, value: &str) -> Error {
         "schema_id_prefix_protobuf" => Error::key_range("message index", 0, i32::MAX, value),
         "time_windowed" => Error::key_range("start", i64::MIN, i64::MAX, value),
         "java_partition_order" => Error::key_range("total", 0, i32::MAX, value),
-        other => panic!("errors: {other} is no serializer"),
+        other => panic!("errors: {other} is not a known serializer"),
     }
 }
 
 fn placement_files() -> Vec<PathBuf> {
-    let mut files: Vec<PathBuf> = std::fs::read_dir(folder())
+    let mut files: Vec<PathBuf> = std::fs::read_dir(vectors_directory())
         .unwrap()
         .map(|entry| entry.unwrap().path())
-        .filter(|path| !OTHER_SHAPES.iter().any(|name| path.file_stem().unwrap() == *name))
+        .filter(|path| !NON_PLACEMENT_FILES.iter().any(|name| path.file_stem().unwrap() == *name))
         .collect();
     files.sort();
     assert!(files.len() >= 8, "only {files:?}");
     files
 }
 
-fn folder() -> PathBuf {
+fn vectors_directory() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/vectors")
 }
 
-fn vectors(name: &str, members: &[&str]) -> Row {
-    file_of(&folder().join(name).with_extension("json"), members)
+/// Reads `tests/vectors/{name}.json`, which must have exactly the top-level `fields`.
+fn read_vectors(name: &str, fields: &[&str]) -> JsonObject {
+    read_vector_file(&vectors_directory().join(name).with_extension("json"), fields)
 }
 
-fn file_of(path: &Path, members: &[&str]) -> Row {
+/// Reads a vector file, and checks its format version and its top-level `fields`.
+fn read_vector_file(path: &Path, fields: &[&str]) -> JsonObject {
     let text = std::fs::read_to_string(path).unwrap();
     let Ok(Value::Object(file)) = serde_json::from_str(&text) else {
-        panic!("{} is no JSON object", path.display());
+        panic!("{} is not a JSON object", path.display());
     };
-    only(&file, members);
+    assert_fields(&file, fields);
     assert_eq!(file["format"], 1, "{}", path.display());
     file
 }
 
-/// Fails for members that this test would ignore.
-fn only(object: &Row, members: &[&str]) {
-    let mut got: Vec<&str> = object.keys().map(String::as_str).collect();
-    got.sort_unstable();
-    assert_eq!(got, members, "unknown or missing members");
+/// Asserts that `object` has exactly these `fields`, which must be sorted. A test would otherwise
+/// silently ignore a new field.
+fn assert_fields(object: &JsonObject, fields: &[&str]) {
+    let mut actual: Vec<&str> = object.keys().map(String::as_str).collect();
+    actual.sort_unstable();
+    assert_eq!(actual, fields, "unknown or missing fields");
 }
 
-fn sources(file: &Row) -> impl Iterator<Item = &str> {
+/// Returns the partitioner names that the file has a source for, and checks each source's fields.
+fn sources(file: &JsonObject) -> impl Iterator<Item = &str> {
     file["sources"].as_object().unwrap().iter().map(|(name, source)| {
-        only(source.as_object().unwrap(), &["client", "how", "setting", "version"]);
+        assert_fields(source.as_object().unwrap(), &["client", "how", "setting", "version"]);
         name.as_str()
     })
 }
 
-fn rows(file: &Row) -> impl Iterator<Item = &Row> {
-    array(&file["rows"]).map(|row| row.as_object().unwrap())
+fn rows(file: &JsonObject) -> impl Iterator<Item = &JsonObject> {
+    elements(&file["rows"]).map(|row| row.as_object().unwrap())
 }
 
-fn array(value: &Value) -> impl Iterator<Item = &Value> {
+fn elements(value: &Value) -> impl Iterator<Item = &Value> {
     value.as_array().unwrap().iter()
 }
 
-fn count(value: &Value) -> PartitionCount {
+fn parse_count(value: &Value) -> PartitionCount {
     PartitionCount::try_from(value.as_i64().unwrap()).unwrap()
 }
 
-fn key(value: &Value) -> Option<Vec<u8>> {
+/// Decodes a key from hex. JSON `null` is a null key.
+fn parse_key(value: &Value) -> Option<Vec<u8>> {
     let hex = match value {
         Value::Null => return None,
         other => other.as_str().unwrap(),
     };
-    let digits = hex.as_bytes().chunks(2).map(|two| std::str::from_utf8(two).unwrap());
-    Some(digits.map(|two| u8::from_str_radix(two, 16).unwrap()).collect())
+    let digits = hex.as_bytes().chunks(2).map(|pair| std::str::from_utf8(pair).unwrap());
+    Some(digits.map(|pair| u8::from_str_radix(pair, 16).unwrap()).collect())
 }
 
-fn placement(answer: &Value) -> Placement {
-    match answer {
+/// Converts a recorded result: a partition, `null` for unassigned, or `"refused"`.
+fn parse_placement(expected: &Value) -> Placement {
+    match expected {
         Value::Null => Placement::Unassigned,
         Value::String(refused) if refused == "refused" => Placement::Refused,
         other => Placement::Partition(u32::try_from(other.as_u64().unwrap()).unwrap()),

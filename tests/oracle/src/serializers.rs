@@ -60,7 +60,7 @@ fn compare_one(
         }
     }
     for ((form, value), got) in questions.iter().zip(&answers) {
-        let core = hex_of(key_form::bytes(form, value).as_deref());
+        let core = hex_of(key_form::serialize(form, value).as_deref());
         if core != **got {
             differences
                 .push(format!("{form} {value}: the client writes {got}, copartition {core}"));
@@ -187,13 +187,13 @@ impl Takes {
         match self {
             Self::WholeCharacters => {
                 form != "string"
-                    || key_form::units(value)
+                    || key_form::decode_code_units(value)
                         .is_some_and(|units| String::from_utf16(&units).is_ok())
             }
             Self::PositiveIds => value
                 .get("schema_id")
                 .is_none_or(|id| id.as_u64().is_some_and(|id| (1..1 << 31).contains(&id))),
-            Self::Messages => match key_form::hex(&value["payload"]).as_deref() {
+            Self::Messages => match key_form::decode_hex(&value["payload"]).as_deref() {
                 Some([]) => true,
                 Some([0x0a, length, bytes @ ..]) => {
                     *length > 0 && usize::from(*length) == bytes.len()

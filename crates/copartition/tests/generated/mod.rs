@@ -1,12 +1,14 @@
-//! The committed files that are made from the tables of the core and from `tests/vectors/`.
+//! Checks that the committed files which are generated from the core's tables and from
+//! `tests/vectors/` are up to date.
 //!
-//! `SNAPSHOTS=overwrite cargo test -p copartition --test integration generated::` writes them.
+//! To regenerate them, run `SNAPSHOTS=overwrite cargo test -p copartition --test integration
+//! generated::`.
 
 #![expect(
     clippy::unwrap_used,
     clippy::panic,
     clippy::indexing_slicing,
-    reason = "a test must stop if its file cannot be made"
+    reason = "a test must stop if its file cannot be generated"
 )]
 
 mod batches;
@@ -16,11 +18,11 @@ mod page;
 use page::{assert_file, assert_part};
 
 #[test]
-fn the_page_of_key_bytes_matches_the_vectors() {
-    assert_part("docs/key-bytes.md", "key bytes", &key_bytes::table());
+fn the_key_bytes_page_matches_the_vectors() {
+    assert_part("docs/key-bytes.md", "key bytes", &key_bytes::render_table());
 }
 
 #[test]
-fn the_batches_are_made_from_the_vectors() {
-    assert_file("tests/batches/cases.json", &batches::cases());
+fn the_batch_cases_match_the_vectors() {
+    assert_file("tests/batches/cases.json", &batches::render_cases());
 }

@@ -1,15 +1,16 @@
-//! The same rows as every kind of column, in guarded memory.
+//! Builds a `Keys` column of any layout from the same list of keys. All its buffers are in guarded
+//! memory, so a kernel that reads out of bounds crashes the test.
 
 use copartition::{Keys, Validity};
 
 use super::guarded::{Edge, Guarded};
 
-/// A key or null for each row.
-pub(crate) type Rows = Vec<Option<Vec<u8>>>;
+/// The keys of a column, with `None` for a null key.
+pub(crate) type KeyRows = Vec<Option<Vec<u8>>>;
 
-/// The kinds of columns that can have any keys.
+/// The column layouts that can hold arbitrary keys, unlike fixed-width and integer columns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub(crate) enum ColumnKind {
     Offsets32,
     Offsets64,
     Separated,
@@ -18,7 +19,7 @@ pub(crate) enum Kind {
     Dictionary,
 }
 
-impl Kind {
+impl ColumnKind {
     pub(crate) const ALL: [Self; 6] = [
         Self::Offsets32,
         Self::Offsets64,
@@ -29,70 +30,86 @@ impl Kind {
     ];
 }
 
-/// How the rows are stored in memory.
+/// Where a column's data lies within its buffers and their pages.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Cut {
+pub(crate) struct MemoryLayout {
+    /// Which guard page each buffer touches.
     pub(crate) edge: Edge,
-    /// Bytes of other keys before the first one.
+    /// The number of unrelated bytes before the first key, as in a slice of a larger column.
     pub(crate) bytes_before: usize,
-    /// Bits of other keys before the first one.
+    /// The number of unrelated bits before the first key's bit in the validity bitmap.
     pub(crate) bits_before: usize,
-    /// A bitmap even when every row has a key.
-    pub(crate) bitmap: bool,
+    /// Whether the column has a validity bitmap even if no key is null.
+    pub(crate) force_bitmap: bool,
 }
 
-impl Cut {
+impl MemoryLayout {
+    /// Returns the layout in which the buffers touch `edge` and contain only the column.
     pub(crate) const fn at(edge: Edge) -> Self {
-        Self { edge, bytes_before: 0, bits_before: 0, bitmap: false }
+        Self { edge, bytes_before: 0, bits_before: 0, force_bitmap: false }
     }
 }
 
-/// Builds the column, and passes it to `use_it`. Null rows have random data, as Arrow allows.
-pub(crate) fn with_column(kind: Kind, rows: &Rows, cut: Cut, use_it: impl FnOnce(Keys<'_>)) {
-    let missing = rows.iter().any(Option::is_none);
-    let bits = Guarded::new(&bitmap(rows, cut.bits_before), cut.edge);
-    let validity =
-        (missing || cut.bitmap).then(|| Validity::new(&bits, cut.bits_before, rows.len()).unwrap());
+/// Builds a column of `rows`, and passes it to `check`. Null rows get junk data, as Arrow allows.
+pub(crate) fn with_column(
+    kind: ColumnKind,
+    rows: &KeyRows,
+    layout: MemoryLayout,
+    check: impl FnOnce(Keys<'_>),
+) {
+    let has_nulls = rows.iter().any(Option::is_none);
+    let bits = Guarded::new(&validity_bitmap(rows, layout.bits_before), layout.edge);
+    let validity = if has_nulls || layout.force_bitmap {
+        Some(Validity::new(&bits, layout.bits_before, rows.len()).unwrap())
+    } else {
+        None
+    };
+
     match kind {
-        Kind::Offsets32 => {
-            let (bytes, ends) = packed(rows, cut, &[]);
-            let ends: Vec<i32> = ends.iter().map(|&end| end as i32).collect();
-            let (bytes, ends) = (Guarded::new(&bytes, cut.edge), Guarded::new(&ends, cut.edge));
-            use_it(with_validity(Keys::with_offsets(&bytes, &ends).unwrap(), validity));
+        ColumnKind::Offsets32 => {
+            let (bytes, offsets) = concatenate(rows, layout, &[]);
+            let offsets: Vec<i32> = offsets.iter().map(|&offset| offset as i32).collect();
+            let (bytes, offsets) =
+                (Guarded::new(&bytes, layout.edge), Guarded::new(&offsets, layout.edge));
+            check(with_validity(Keys::with_offsets(&bytes, &offsets).unwrap(), validity));
         }
-        Kind::Offsets64 => {
-            let (bytes, ends) = packed(rows, cut, &[]);
-            let (bytes, ends) = (Guarded::new(&bytes, cut.edge), Guarded::new(&ends, cut.edge));
-            use_it(with_validity(Keys::with_large_offsets(&bytes, &ends).unwrap(), validity));
+        ColumnKind::Offsets64 => {
+            let (bytes, offsets) = concatenate(rows, layout, &[]);
+            let (bytes, offsets) =
+                (Guarded::new(&bytes, layout.edge), Guarded::new(&offsets, layout.edge));
+            check(with_validity(Keys::with_large_offsets(&bytes, &offsets).unwrap(), validity));
         }
-        Kind::Separated => {
-            let (bytes, ends) = packed(rows, cut, b"\n");
-            // There is no separator after the last row: it ends with the bytes.
-            let ends: Vec<i32> = ends.iter().map(|&end| end as i32).collect();
-            let (bytes, ends) = (Guarded::new(&bytes, cut.edge), Guarded::new(&ends, cut.edge));
-            use_it(with_validity(Keys::separated(&bytes, &ends).unwrap(), validity));
+        ColumnKind::Separated => {
+            let (bytes, offsets) = concatenate(rows, layout, b"\n");
+            // No separator follows the last key, which ends at the end of the buffer.
+            let offsets: Vec<i32> = offsets.iter().map(|&offset| offset as i32).collect();
+            let (bytes, offsets) =
+                (Guarded::new(&bytes, layout.edge), Guarded::new(&offsets, layout.edge));
+            check(with_validity(Keys::separated(&bytes, &offsets).unwrap(), validity));
         }
-        Kind::Views => {
-            let (bytes, ends) = packed(rows, cut, &[]);
-            let views: Vec<[u8; 16]> = rows.iter().zip(&ends).map(view).collect();
-            let (bytes, views) = (Guarded::new(&bytes, cut.edge), Guarded::new(&views, cut.edge));
+        ColumnKind::Views => {
+            let (bytes, offsets) = concatenate(rows, layout, &[]);
+            let views: Vec<[u8; 16]> = rows.iter().zip(&offsets).map(make_view).collect();
+            let (bytes, views) =
+                (Guarded::new(&bytes, layout.edge), Guarded::new(&views, layout.edge));
             let buffers = [&b"no key is here"[..], &bytes];
-            use_it(Keys::views(&views, &buffers, validity).unwrap());
+            check(Keys::views(&views, &buffers, validity).unwrap());
         }
-        Kind::Slices => {
+        ColumnKind::Slices => {
             let keys: Vec<Option<Guarded<u8>>> =
-                rows.iter().map(|key| Some(Guarded::new(key.as_deref()?, cut.edge))).collect();
+                rows.iter().map(|key| Some(Guarded::new(key.as_deref()?, layout.edge))).collect();
             let slices: Vec<Option<&[u8]>> =
                 keys.iter().map(|key| Some(&**key.as_ref()?)).collect();
-            use_it(Keys::slices(&Guarded::new(&slices, cut.edge)));
+            check(Keys::slices(&Guarded::new(&slices, layout.edge)));
         }
-        Kind::Dictionary => {
-            let (values, indices) = dictionary(rows);
-            let (bytes, ends) = packed(&values, cut, &[]);
-            let (bytes, ends) = (Guarded::new(&bytes, cut.edge), Guarded::new(&ends, cut.edge));
-            let values = Keys::with_large_offsets(&bytes, &ends).unwrap();
-            let indices = Guarded::new(&indices, cut.edge);
-            use_it(Keys::dictionary(&indices, &values, validity).unwrap());
+        ColumnKind::Dictionary => {
+            let (values, indices) = dictionary_encode(rows);
+            let (bytes, offsets) = concatenate(&values, layout, &[]);
+            let (bytes, offsets) =
+                (Guarded::new(&bytes, layout.edge), Guarded::new(&offsets, layout.edge));
+            let values = Keys::with_large_offsets(&bytes, &offsets).unwrap();
+            let indices = Guarded::new(&indices, layout.edge);
+            check(Keys::dictionary(&indices, &values, validity).unwrap());
         }
     }
 }
@@ -101,32 +118,35 @@ fn with_validity<'a>(keys: Keys<'a>, validity: Option<Validity<'a>>) -> Keys<'a>
     validity.map_or(keys, |validity| keys.with_validity(validity).unwrap())
 }
 
-/// The contiguous keys with a separator before each, and where each one ends. A null row may have
-/// bytes too.
-fn packed(rows: &Rows, cut: Cut, separator: &[u8]) -> (Vec<u8>, Vec<i64>) {
-    let mut bytes = vec![0xaa; cut.bytes_before];
-    let mut ends = vec![cut.bytes_before as i64];
+/// Concatenates the keys, with `separator` before each and junk bytes for null rows. Returns the
+/// bytes, and the offsets at which the first row starts and at which every row ends.
+fn concatenate(rows: &KeyRows, layout: MemoryLayout, separator: &[u8]) -> (Vec<u8>, Vec<i64>) {
+    let mut bytes = vec![0xaa; layout.bytes_before];
+    let mut offsets = vec![layout.bytes_before as i64];
     for (row, key) in rows.iter().enumerate() {
         bytes.extend_from_slice(separator);
         match key {
             Some(key) => bytes.extend_from_slice(key),
             None => bytes.extend_from_slice(&b"random data of a null row"[..row % 22]),
         }
-        ends.push(bytes.len() as i64);
+        offsets.push(bytes.len() as i64);
     }
-    (bytes, ends)
+    (bytes, offsets)
 }
 
-pub(crate) fn bitmap(rows: &Rows, before: usize) -> Vec<u8> {
-    let mut bits = vec![0x55; (before + rows.len()).div_ceil(8)];
+/// Returns an Arrow validity bitmap for `rows`, which starts after `bits_before` junk bits.
+pub(crate) fn validity_bitmap(rows: &KeyRows, bits_before: usize) -> Vec<u8> {
+    let mut bits = vec![0x55; (bits_before + rows.len()).div_ceil(8)];
     for (row, key) in rows.iter().enumerate() {
-        let (byte, bit) = ((before + row) / 8, (before + row) % 8);
+        let (byte, bit) = ((bits_before + row) / 8, (bits_before + row) % 8);
         bits[byte] = bits[byte] & !(1 << bit) | u8::from(key.is_some()) << bit;
     }
     bits
 }
 
-fn view((key, start): (&Option<Vec<u8>>, &i64)) -> [u8; 16] {
+/// Returns the Arrow view of a key, or junk for a null key. A key that is too long to be stored
+/// inline is at offset `start` of buffer 1.
+fn make_view((key, start): (&Option<Vec<u8>>, &i64)) -> [u8; 16] {
     let Some(key) = key else { return [0xff; 16] };
     let mut view = [0; 16];
     view[..4].copy_from_slice(&(key.len() as u32).to_le_bytes());
@@ -140,13 +160,14 @@ fn view((key, start): (&Option<Vec<u8>>, &i64)) -> [u8; 16] {
     view
 }
 
-/// Each distinct key in the order of the rows, and the index for each row.
-fn dictionary(rows: &Rows) -> (Rows, Vec<u32>) {
-    let mut known = std::collections::HashMap::new();
+/// Returns the distinct keys in order of first appearance, and each row's index into them. A null
+/// row gets an invalid index.
+fn dictionary_encode(rows: &KeyRows) -> (KeyRows, Vec<u32>) {
+    let mut index_by_key = std::collections::HashMap::new();
     let mut values = Vec::new();
     let indices = rows.iter().map(|key| {
         let Some(key) = key else { return u32::MAX };
-        *known.entry(key.clone()).or_insert_with(|| {
+        *index_by_key.entry(key.clone()).or_insert_with(|| {
             values.push(Some(key.clone()));
             values.len() as u32 - 1
         })

@@ -1,16 +1,20 @@
-//! Memory between two pages that cannot be read.
+//! Test buffers that make out-of-bounds accesses crash the test. The tests of the C library also
+//! use this module.
+//!
+//! [`Guarded`] copies a slice to memory between two inaccessible *guard pages*, so that the slice
+//! touches one of them. Reading or writing even one byte beyond that end is a segmentation fault.
 
 #[cfg(all(unix, not(miri)))]
 pub(crate) use pages::Guarded;
 #[cfg(not(all(unix, not(miri))))]
 pub(crate) use plain::Guarded;
 
-/// Where a slice is in its pages.
+/// Which of the two guard pages a slice touches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Edge {
-    /// At their start.
+    /// The slice starts directly after the first guard page.
     Start,
-    /// At their end.
+    /// The slice ends directly before the second guard page.
     End,
 }
 
@@ -25,51 +29,53 @@ mod pages {
 
     use super::Edge;
 
-    /// A copy of a slice of numbers between two pages that end the program when they are touched.
+    /// A copy of a slice that touches an inaccessible guard page at one end.
     pub(crate) struct Guarded<T> {
-        pages: NonNull<u8>,
-        mapped: usize,
-        first: NonNull<T>,
+        /// The start of the mapping, which is the first guard page.
+        mapping: NonNull<u8>,
+        /// The size of the mapping in bytes, including both guard pages.
+        mapping_size: usize,
+        /// The slice's first element.
+        data: NonNull<T>,
         len: usize,
     }
 
     impl<T: Copy> Guarded<T> {
         pub(crate) fn new(values: &[T], edge: Edge) -> Self {
-            Self::moved(values, edge, 0)
-        }
+            // SAFETY: `sysconf` has no preconditions.
+            let page_size = unsafe { libc::sysconf(libc::_SC_PAGESIZE) };
+            let page_size = usize::try_from(page_size).expect("a page has a size");
+            let data_size = size_of_val(values);
+            let accessible_size = data_size.max(1).next_multiple_of(page_size);
+            let mapping_size = accessible_size + 2 * page_size;
 
-        /// The same, with this many values between the slice and the edge.
-        pub(crate) fn moved(values: &[T], edge: Edge, gap: usize) -> Self {
-            // SAFETY: returns a number.
-            let page = unsafe { libc::sysconf(libc::_SC_PAGESIZE) };
-            let page = usize::try_from(page).expect("a page has a size");
-            let bytes = size_of_val(values);
-            let gap = gap * size_of::<T>();
-            let room = (bytes + gap).max(1).next_multiple_of(page);
-            let mapped = room + 2 * page;
-            // SAFETY: new pages, at an address that the system chooses.
-            let pages = unsafe {
-                let kind = libc::MAP_PRIVATE | libc::MAP_ANONYMOUS;
-                libc::mmap(ptr::null_mut(), mapped, libc::PROT_NONE, kind, -1, 0)
+            // SAFETY: the mapping must not replace existing memory. It is anonymous, and the
+            // system chooses its address.
+            let mapping = unsafe {
+                let flags = libc::MAP_PRIVATE | libc::MAP_ANONYMOUS;
+                libc::mmap(ptr::null_mut(), mapping_size, libc::PROT_NONE, flags, -1, 0)
             };
-            assert_ne!(pages, libc::MAP_FAILED, "no memory");
-            let pages = NonNull::new(pages.cast::<u8>()).expect("pages do not start at 0");
-            let at = match edge {
-                Edge::Start => page + gap,
-                Edge::End => page + room - gap - bytes,
+            assert_ne!(mapping, libc::MAP_FAILED, "mmap failed");
+            let mapping = NonNull::new(mapping.cast::<u8>()).expect("mmap does not return null");
+
+            let offset = match edge {
+                Edge::Start => page_size,
+                Edge::End => page_size + accessible_size - data_size,
             };
-            // SAFETY: the pages between the outer two are ours and become readable and writable;
-            // `at` and all copied values are in them. Pages are aligned for all number types, and
-            // so is every place that is a whole number of values away from their start or end.
-            let first = unsafe {
-                let inner = pages.add(page).as_ptr().cast();
-                let opened = libc::mprotect(inner, room, libc::PROT_READ | libc::PROT_WRITE);
-                assert_eq!(opened, 0, "the pages stay closed");
-                let first = pages.add(at).cast::<T>();
-                first.copy_from_nonoverlapping(NonNull::from_ref(values).cast(), values.len());
-                first
+            // SAFETY: the copy needs writable, aligned memory. `mprotect` makes the pages between
+            // the guards, which belong to this mapping, writable, and `offset` leaves room for all
+            // values in them. Page boundaries are aligned for `T`, and so is an address that is a
+            // multiple of `T`'s size away from one.
+            let data = unsafe {
+                let inner = mapping.add(page_size).as_ptr().cast();
+                let status =
+                    libc::mprotect(inner, accessible_size, libc::PROT_READ | libc::PROT_WRITE);
+                assert_eq!(status, 0, "mprotect failed");
+                let data = mapping.add(offset).cast::<T>();
+                data.copy_from_nonoverlapping(NonNull::from_ref(values).cast(), values.len());
+                data
             };
-            Self { pages, mapped, first, len: values.len() }
+            Self { mapping, mapping_size, data, len: values.len() }
         }
     }
 
@@ -77,28 +83,31 @@ mod pages {
         type Target = [T];
 
         fn deref(&self) -> &[T] {
-            // SAFETY: `len` values were written there, and live as long as `self`.
-            unsafe { NonNull::slice_from_raw_parts(self.first, self.len).as_ref() }
+            // SAFETY: the slice must be initialized and outlive the borrow. `new` wrote `len`
+            // values at `data`, and they stay mapped until `self` is dropped.
+            unsafe { NonNull::slice_from_raw_parts(self.data, self.len).as_ref() }
         }
     }
 
     impl<T> DerefMut for Guarded<T> {
         fn deref_mut(&mut self) -> &mut [T] {
-            // SAFETY: as above, and there is no other reference to them.
-            unsafe { NonNull::slice_from_raw_parts(self.first, self.len).as_mut() }
+            // SAFETY: the slice must be initialized and not aliased. `new` wrote `len` values at
+            // `data`, and `&mut self` excludes any other reference to them.
+            unsafe { NonNull::slice_from_raw_parts(self.data, self.len).as_mut() }
         }
     }
 
     impl<T> Drop for Guarded<T> {
         fn drop(&mut self) {
-            // SAFETY: these pages were mapped only for `self`.
-            unsafe { libc::munmap(self.pages.as_ptr().cast(), self.mapped) };
+            // SAFETY: nothing may use the pages afterwards. They were mapped only for `self`, and
+            // no borrow of `self` outlives it.
+            unsafe { libc::munmap(self.mapping.as_ptr().cast(), self.mapping_size) };
         }
     }
 }
 
-/// Without protected pages: the allocation has the exact size, so that Miri detects reads outside
-/// it.
+/// The fallback for Miri and for systems without `mmap`. The allocation has exactly the slice's
+/// size, so Miri detects any access outside it.
 #[cfg(not(all(unix, not(miri))))]
 mod plain {
     use std::ops::{Deref, DerefMut};

@@ -1,7 +1,8 @@
-//! Every kernel of this machine returns the same as single calls, and stays inside its buffers.
+//! Checks that every SIMD kernel that this CPU can run gives the same results as one call per key,
+//! and stays inside its buffers.
 //!
-//! Keys, offsets, bitmaps and results are between protected pages: any access there ends the
-//! program.
+//! Keys, offsets, bitmaps and results are placed next to inaccessible guard pages (see
+//! [`guarded`]), so an out-of-bounds access crashes the test.
 
 #![expect(
     clippy::unwrap_used,
@@ -9,22 +10,22 @@
     reason = "a test must stop if a case cannot be built"
 )]
 
-mod cases;
+mod checker;
 mod column;
 mod guarded;
 mod lines;
 
 use copartition::{Kernel, Keys, PARTITIONERS, PartitionCount, Validity};
 
-use self::cases::{Cases, Draws, few};
-use self::column::{Cut, Kind, Rows, bitmap, with_column};
+use self::checker::{BatchChecker, TestRng, thin_for_miri};
+use self::column::{ColumnKind, KeyRows, MemoryLayout, validity_bitmap, with_column};
 use self::guarded::{Edge, Guarded};
 
-/// A partitioner of each hash that has kernels.
-const HASHES: [&str; 3] = ["java", "librdkafka:consistent", "sarama:hash"];
+/// One partitioner for each hash that the kernels implement: murmur2, CRC-32 and FNV-1a.
+const KERNEL_PARTITIONERS: [&str; 3] = ["java", "librdkafka:consistent", "sarama:hash"];
 
 #[test]
-fn the_portable_kernel_is_the_last_of_those_that_the_processor_can_run() {
+fn available_kernels_match_the_cpu_features_and_end_with_the_portable_one() {
     let names: Vec<&str> = Kernel::available().map(|kernel| kernel.name()).collect();
     assert_eq!(names.last(), Some(&"portable"));
     #[cfg(target_arch = "x86_64")]
@@ -38,154 +39,185 @@ fn the_portable_kernel_is_the_last_of_those_that_the_processor_can_run() {
 }
 
 #[test]
-fn every_length_has_the_same_hash_at_every_alignment() {
-    let mut cases = Cases::new();
-    let ascending: Rows = few(0..=300, 20).map(|length| Some(key(length, length))).collect();
+fn every_key_length_matches_single_calls_at_every_alignment() {
+    let mut checker = BatchChecker::new();
+    let ascending: KeyRows =
+        thin_for_miri(0..=300, 20).map(|length| Some(random_key(length, length))).collect();
     let mut shuffled = ascending.clone();
-    Draws(3).shuffle(&mut shuffled);
+    TestRng(3).shuffle(&mut shuffled);
     for rows in [&ascending, &shuffled] {
-        for bytes_before in few(0..64, 40) {
-            let cut = Cut { bytes_before, ..Cut::at(Edge::Start) };
-            with_column(Kind::Offsets32, rows, cut, |keys| cases.hashes(&keys, rows));
+        for bytes_before in thin_for_miri(0..64, 40) {
+            let layout = MemoryLayout { bytes_before, ..MemoryLayout::at(Edge::Start) };
+            with_column(ColumnKind::Offsets32, rows, layout, |keys| {
+                checker.check_all_hashes(&keys, rows)
+            });
         }
     }
-    cases.were(2 * few(0..64, 40).count() * HASHES.len());
+    checker.assert_check_count(2 * thin_for_miri(0..64, 40).count() * KERNEL_PARTITIONERS.len());
 }
 
 #[test]
-fn no_kernel_looks_beyond_the_first_or_the_last_key() {
-    let mut cases = Cases::new();
-    let kinds = [Kind::Offsets32, Kind::Separated, Kind::Views, Kind::Slices];
-    for length in few(0..=300, 150) {
-        for (kind, edge) in pairs(&kinds, &Edge::BOTH) {
-            let mut rows: Rows = [length, 5, length, 11].map(|len| Some(key(len, len + 7))).into();
+fn no_kernel_reads_before_the_first_key_or_after_the_last() {
+    let mut checker = BatchChecker::new();
+    let kinds =
+        [ColumnKind::Offsets32, ColumnKind::Separated, ColumnKind::Views, ColumnKind::Slices];
+    for length in thin_for_miri(0..=300, 150) {
+        for (kind, edge) in combinations(&kinds, &Edge::BOTH) {
+            let mut rows: KeyRows =
+                [length, 5, length, 11].map(|len| Some(random_key(len, len + 7))).into();
             if edge == Edge::End {
                 rows.reverse();
             }
-            with_column(kind, &rows, Cut::at(edge), |keys| cases.hashes(&keys, &rows));
+            with_column(kind, &rows, MemoryLayout::at(edge), |keys| {
+                checker.check_all_hashes(&keys, &rows)
+            });
         }
     }
-    cases.were(few(0..=300, 150).count() * kinds.len() * 2 * HASHES.len());
+    checker.assert_check_count(
+        thin_for_miri(0..=300, 150).count() * kinds.len() * 2 * KERNEL_PARTITIONERS.len(),
+    );
 }
 
-/// The last few keys are hashed in another way.
+/// Keys near the end of the buffer take a different code path, because a kernel cannot read past
+/// them.
 #[test]
-fn no_kernel_looks_beyond_the_last_key_when_all_are_as_long() {
-    let mut cases = Cases::new();
-    let kinds = [Kind::Offsets32, Kind::Separated];
-    for length in few(0..=300, 150) {
-        let rows: Rows = (0..40).map(|row| Some(key(length, row))).collect();
+fn no_kernel_reads_after_the_last_key_when_all_keys_have_the_same_length() {
+    let mut checker = BatchChecker::new();
+    let kinds = [ColumnKind::Offsets32, ColumnKind::Separated];
+    for length in thin_for_miri(0..=300, 150) {
+        let rows: KeyRows = (0..40).map(|row| Some(random_key(length, row))).collect();
         for kind in kinds {
-            with_column(kind, &rows, Cut::at(Edge::End), |keys| cases.hashes(&keys, &rows));
+            with_column(kind, &rows, MemoryLayout::at(Edge::End), |keys| {
+                checker.check_all_hashes(&keys, &rows)
+            });
         }
     }
-    cases.were(few(0..=300, 150).count() * kinds.len() * HASHES.len());
+    checker.assert_check_count(
+        thin_for_miri(0..=300, 150).count() * kinds.len() * KERNEL_PARTITIONERS.len(),
+    );
 }
 
 #[test]
-fn every_size_of_a_batch_equals_the_single_calls() {
-    let mut cases = Cases::new();
-    let all = Draws(5).rows(1000, |draws| draws.below(25), 0);
-    for size in few(0..=1000, 490) {
+fn every_batch_size_matches_single_calls() {
+    let mut checker = BatchChecker::new();
+    let all = TestRng(5).rows(1000, |rng| rng.below(25), 0);
+    for size in thin_for_miri(0..=1000, 490) {
         let rows = all[1000 - size..].to_vec();
         let edge = Edge::BOTH[size % 2];
-        with_column(Kind::Offsets32, &rows, Cut::at(edge), |keys| {
-            cases.check("java", 12, &keys, &rows);
+        with_column(ColumnKind::Offsets32, &rows, MemoryLayout::at(edge), |keys| {
+            checker.check("java", 12, &keys, &rows);
             if size < 200 {
-                cases.check("librdkafka:consistent", 12, &keys, &rows);
-                cases.check("sarama:hash", 12, &keys, &rows);
+                checker.check("librdkafka:consistent", 12, &keys, &rows);
+                checker.check("sarama:hash", 12, &keys, &rows);
             }
         });
     }
-    let small = few(0..=1000, 490).filter(|&size| size < 200).count();
-    cases.were(few(0..=1000, 490).count() + 2 * small);
+    let small_count = thin_for_miri(0..=1000, 490).filter(|&size| size < 200).count();
+    checker.assert_check_count(thin_for_miri(0..=1000, 490).count() + 2 * small_count);
 }
 
 #[test]
-fn every_kind_of_column_and_slice_equals_single_calls() {
-    let mut cases = Cases::new();
+fn every_column_layout_matches_single_calls_with_nulls_and_offsets() {
+    let mut checker = BatchChecker::new();
     let sizes: &[usize] =
         if cfg!(miri) { &[40] } else { &[0, 1, 8, 15, 16, 17, 63, 64, 65, 130, 200] };
-    let nulls: Vec<(usize, bool)> =
-        few([(0, false), (0, true), (7, true), (60, true), (100, true)].into_iter(), 2).collect();
-    let cuts: Vec<(usize, Edge)> =
-        few([(0, Edge::Start), (1, Edge::End), (7, Edge::End), (13, Edge::Start)].into_iter(), 4)
+    // The percentage of null keys, and whether to use a validity bitmap even without any.
+    let null_cases: Vec<(usize, bool)> =
+        thin_for_miri([(0, false), (0, true), (7, true), (60, true), (100, true)].into_iter(), 2)
             .collect();
-    let mut columns = 0;
+    // The number of unrelated bytes and bits before the column, and the guard page it touches.
+    let placements: Vec<(usize, Edge)> = thin_for_miri(
+        [(0, Edge::Start), (1, Edge::End), (7, Edge::End), (13, Edge::Start)].into_iter(),
+        4,
+    )
+    .collect();
+
+    let mut column_count = 0;
     for &size in sizes {
-        for (missing_of_100, bitmap) in nulls.iter().copied() {
-            let rows = Draws(size as u64 + 9).rows(size, |draws| draws.below(40), missing_of_100);
-            for (kind, (before, edge)) in pairs(&Kind::ALL, &cuts) {
-                let cut = Cut { edge, bytes_before: before, bits_before: before, bitmap };
-                with_column(kind, &rows, cut, |keys| cases.hashes(&keys, &rows));
-                columns += 1;
+        for (null_percent, force_bitmap) in null_cases.iter().copied() {
+            let rows = TestRng(size as u64 + 9).rows(size, |rng| rng.below(40), null_percent);
+            for (kind, (before, edge)) in combinations(&ColumnKind::ALL, &placements) {
+                let layout =
+                    MemoryLayout { edge, bytes_before: before, bits_before: before, force_bitmap };
+                with_column(kind, &rows, layout, |keys| checker.check_all_hashes(&keys, &rows));
+                column_count += 1;
             }
         }
     }
-    cases.were(columns * HASHES.len());
-    assert_eq!(columns, sizes.len() * nulls.len() * Kind::ALL.len() * cuts.len());
+    checker.assert_check_count(column_count * KERNEL_PARTITIONERS.len());
+    assert_eq!(
+        column_count,
+        sizes.len() * null_cases.len() * ColumnKind::ALL.len() * placements.len()
+    );
 }
 
 #[test]
-fn every_fixed_width_equals_the_single_calls() {
-    let mut cases = Cases::new();
-    let sizes: Vec<usize> = few([0, 1, 16, 63, 65, 200].into_iter(), 4).collect();
-    for width in few((0..=40).chain([100, 256, 1000]), 20) {
-        for (size, edge) in pairs(&sizes, &Edge::BOTH) {
-            let bytes = Draws(width as u64).bytes(width * size);
-            let rows: Rows =
+fn every_fixed_width_matches_single_calls() {
+    let mut checker = BatchChecker::new();
+    let sizes: Vec<usize> = thin_for_miri([0, 1, 16, 63, 65, 200].into_iter(), 4).collect();
+    for width in thin_for_miri((0..=40).chain([100, 256, 1000]), 20) {
+        for (size, edge) in combinations(&sizes, &Edge::BOTH) {
+            let bytes = TestRng(width as u64).bytes(width * size);
+            let rows: KeyRows =
                 (0..size).map(|row| Some(bytes[row * width..][..width].to_vec())).collect();
             let guarded = Guarded::new(&bytes, edge);
             let keys = Keys::fixed(&guarded, width, size).unwrap();
-            cases.hashes(&keys, &rows);
-            with_nulls(keys, &rows, edge, |keys, rows| cases.hashes(&keys, rows));
+            checker.check_all_hashes(&keys, &rows);
+            with_nulls(keys, &rows, edge, |keys, rows| checker.check_all_hashes(&keys, rows));
         }
     }
-    let widths = few((0..=40).chain([100, 256, 1000]), 20).count();
-    cases.were(widths * sizes.len() * 2 * 2 * HASHES.len());
+    let widths = thin_for_miri((0..=40).chain([100, 256, 1000]), 20).count();
+    checker.assert_check_count(widths * sizes.len() * 2 * 2 * KERNEL_PARTITIONERS.len());
 }
 
 #[test]
-fn numbers_are_hashed_as_kafka_writes_them() {
-    let mut cases = Cases::new();
-    let sizes: Vec<usize> = few((0..=70).chain([127, 128, 129, 500]), 40).collect();
-    for (size, edge) in pairs(&sizes, &Edge::BOTH) {
-        let mut draws = Draws(size as u64);
+fn integer_columns_are_hashed_as_big_endian_bytes() {
+    let mut checker = BatchChecker::new();
+    let sizes: Vec<usize> = thin_for_miri((0..=70).chain([127, 128, 129, 500]), 40).collect();
+    for (size, edge) in combinations(&sizes, &Edge::BOTH) {
+        let mut rng = TestRng(size as u64);
         let mut longs: Vec<i64> =
-            (0..size).map(|_| (draws.next() << 40 ^ draws.next() << 11) as i64).collect();
-        for (long, edge) in longs.iter_mut().zip([0, 1, -1, i64::MIN, i64::MAX]) {
-            *long = edge;
+            (0..size).map(|_| (rng.next() << 40 ^ rng.next() << 11) as i64).collect();
+        for (long, boundary) in longs.iter_mut().zip([0, 1, -1, i64::MIN, i64::MAX]) {
+            *long = boundary;
         }
         let ints: Vec<i32> = longs.iter().map(|&long| (long ^ long >> 32) as i32).collect();
-        let rows: Rows = ints.iter().map(|int| Some(int.to_be_bytes().to_vec())).collect();
+
+        let rows: KeyRows = ints.iter().map(|int| Some(int.to_be_bytes().to_vec())).collect();
         let guarded = Guarded::new(&ints, edge);
-        cases.hashes(&Keys::ints(&guarded), &rows);
-        with_nulls(Keys::ints(&guarded), &rows, edge, |keys, rows| cases.hashes(&keys, rows));
-        let rows: Rows = longs.iter().map(|long| Some(long.to_be_bytes().to_vec())).collect();
+        checker.check_all_hashes(&Keys::ints(&guarded), &rows);
+        with_nulls(Keys::ints(&guarded), &rows, edge, |keys, rows| {
+            checker.check_all_hashes(&keys, rows)
+        });
+
+        let rows: KeyRows = longs.iter().map(|long| Some(long.to_be_bytes().to_vec())).collect();
         let guarded = Guarded::new(&longs, edge);
-        cases.hashes(&Keys::longs(&guarded), &rows);
-        with_nulls(Keys::longs(&guarded), &rows, edge, |keys, rows| cases.hashes(&keys, rows));
+        checker.check_all_hashes(&Keys::longs(&guarded), &rows);
+        with_nulls(Keys::longs(&guarded), &rows, edge, |keys, rows| {
+            checker.check_all_hashes(&keys, rows)
+        });
     }
-    cases.were(sizes.len() * 2 * 4 * HASHES.len());
+    checker.assert_check_count(sizes.len() * 2 * 4 * KERNEL_PARTITIONERS.len());
 }
 
 #[test]
-#[cfg_attr(miri, ignore = "tests/batches.rs has every partitioner, and is interpreted too")]
-fn every_partitioner_places_a_batch_like_single_keys_for_every_count() {
-    let mut cases = Cases::new();
+#[cfg_attr(miri, ignore = "tests/batches.rs covers every partitioner under Miri")]
+fn every_partitioner_matches_single_calls_for_every_partition_count() {
+    let mut checker = BatchChecker::new();
     let powers = (0..31).map(|power| 1 << power);
     let counts: Vec<u32> = powers
         .chain([3, 6, 7, 12, 100, 1000, 0x4000_0001, PartitionCount::MAX - 1, PartitionCount::MAX])
         .collect();
     let size = 150;
-    let keyed = Draws(17).rows(size, |draws| 1 + draws.below(30), 0);
+    let keyed = TestRng(17).rows(size, |rng| 1 + rng.below(30), 0);
     let mut with_empty = keyed.clone();
     with_empty[size / 2] = Some(Vec::new());
-    let mut with_missing = keyed.clone();
-    with_missing[size / 3] = None;
+    let mut with_null = keyed.clone();
+    with_null[size / 3] = None;
+
     let mut check = |partitioner: &str, n, rows| {
-        with_column(Kind::Offsets32, rows, Cut::at(Edge::End), |keys| {
-            cases.check(partitioner, n, &keys, rows);
+        with_column(ColumnKind::Offsets32, rows, MemoryLayout::at(Edge::End), |keys| {
+            checker.check(partitioner, n, &keys, rows);
         });
     };
     for partitioner in PARTITIONERS {
@@ -193,79 +225,89 @@ fn every_partitioner_places_a_batch_like_single_keys_for_every_count() {
             check(partitioner.name(), n, &keyed);
         }
         check(partitioner.name(), 12, &with_empty);
-        check(partitioner.name(), 12, &with_missing);
+        check(partitioner.name(), 12, &with_null);
     }
-    cases.were(PARTITIONERS.len() * (counts.len() + 2));
+    checker.assert_check_count(PARTITIONERS.len() * (counts.len() + 2));
 }
 
 #[test]
-fn mixtures_of_short_and_long_keys_equal_the_single_calls() {
-    let mut cases = Cases::new();
+fn mixed_short_and_long_keys_match_single_calls() {
+    let mut checker = BatchChecker::new();
     let seeds = if cfg!(miri) { 1 } else { 15 };
     let size = if cfg!(miri) { 100 } else { 1000 };
-    // Half of the keys of one or two bytes, a few of kilobytes.
-    let length = |draws: &mut Draws| match draws.below(400) {
-        0 => 1_000 + draws.below(9_000),
-        _ => 256 / (1 + draws.below(256)),
+    // About half of the keys have one or two bytes, and a few have several kilobytes.
+    let length = |rng: &mut TestRng| match rng.below(400) {
+        0 => 1_000 + rng.below(9_000),
+        _ => 256 / (1 + rng.below(256)),
     };
     for seed in 0..seeds {
-        let rows = Draws(seed).rows(size, length, [0, 5][seed as usize % 2]);
-        let kind = Kind::ALL[seed as usize % Kind::ALL.len()];
-        with_column(kind, &rows, Cut::at(Edge::End), |keys| cases.hashes(&keys, &rows));
+        let rows = TestRng(seed).rows(size, length, [0, 5][seed as usize % 2]);
+        let kind = ColumnKind::ALL[seed as usize % ColumnKind::ALL.len()];
+        with_column(kind, &rows, MemoryLayout::at(Edge::End), |keys| {
+            checker.check_all_hashes(&keys, &rows)
+        });
     }
-    cases.were(seeds as usize * HASHES.len());
+    checker.assert_check_count(seeds as usize * KERNEL_PARTITIONERS.len());
 }
 
 #[test]
 fn a_long_key_in_any_row_does_not_affect_others() {
-    let mut cases = Cases::new();
-    for row in few(0..130, 50) {
-        for long in few([17, 40, 300, 2_000].into_iter(), 2) {
-            for (short, missing) in [(0, 0), (6, 0), (15, 20)] {
-                let mut rows = Draws(9).rows(130, |_| short, missing);
-                rows[row] = Some(key(long, row));
-                rows[(row * 7 + 3) % 130] = Some(key(long + 1, row));
-                with_column(Kind::Offsets32, &rows, Cut::at(Edge::Start), |keys| {
-                    cases.check(HASHES[row % 3], 12, &keys, &rows);
+    let mut checker = BatchChecker::new();
+    for row in thin_for_miri(0..130, 50) {
+        for long in thin_for_miri([17, 40, 300, 2_000].into_iter(), 2) {
+            for (short, null_percent) in [(0, 0), (6, 0), (15, 20)] {
+                let mut rows = TestRng(9).rows(130, |_| short, null_percent);
+                rows[row] = Some(random_key(long, row));
+                rows[(row * 7 + 3) % 130] = Some(random_key(long + 1, row));
+                with_column(ColumnKind::Offsets32, &rows, MemoryLayout::at(Edge::Start), |keys| {
+                    checker.check(KERNEL_PARTITIONERS[row % 3], 12, &keys, &rows);
                 });
             }
         }
     }
-    cases.were(few(0..130, 50).count() * few(0..4, 2).count() * 3);
+    checker
+        .assert_check_count(thin_for_miri(0..130, 50).count() * thin_for_miri(0..4, 2).count() * 3);
 }
 
 #[test]
-fn a_null_key_is_missing_in_any_row() {
-    let mut cases = Cases::new();
+fn a_single_null_or_non_null_key_matches_single_calls_in_any_row() {
+    let mut checker = BatchChecker::new();
     let size = if cfg!(miri) { 70 } else { 200 };
-    for row in few(0..size, 60) {
-        let keyed = Draws(9).rows(size, |draws| draws.below(20), 0);
-        let mut one_missing = keyed.clone();
-        one_missing[row] = None;
-        let mut one_there = vec![None; size];
-        one_there[row].clone_from(&keyed[row]);
-        for (rows, kind) in pairs(&[one_missing, one_there], &[Kind::Offsets32, Kind::Slices]) {
-            let cut = Cut { bits_before: row % 9, ..Cut::at(Edge::End) };
-            with_column(kind, &rows, cut, |keys| cases.hashes(&keys, &rows));
+    for row in thin_for_miri(0..size, 60) {
+        let keyed = TestRng(9).rows(size, |rng| rng.below(20), 0);
+        let mut one_null = keyed.clone();
+        one_null[row] = None;
+        let mut one_non_null = vec![None; size];
+        one_non_null[row].clone_from(&keyed[row]);
+        for (rows, kind) in
+            combinations(&[one_null, one_non_null], &[ColumnKind::Offsets32, ColumnKind::Slices])
+        {
+            let layout = MemoryLayout { bits_before: row % 9, ..MemoryLayout::at(Edge::End) };
+            with_column(kind, &rows, layout, |keys| checker.check_all_hashes(&keys, &rows));
         }
     }
-    cases.were(few(0..size, 60).count() * 4 * HASHES.len());
+    checker.assert_check_count(thin_for_miri(0..size, 60).count() * 4 * KERNEL_PARTITIONERS.len());
 }
 
-/// The same column, with every fifth key null.
-fn with_nulls(keys: Keys<'_>, rows: &Rows, edge: Edge, use_it: impl FnOnce(Keys<'_>, &Rows)) {
-    let missing = |(row, key): (usize, &Option<Vec<u8>>)| key.clone().filter(|_| row % 5 != 2);
-    let rows: Rows = rows.iter().enumerate().map(missing).collect();
-    let bits = Guarded::new(&bitmap(&rows, 3), edge);
+/// Makes every fifth key of the column null, and passes the column and its rows to `check`.
+fn with_nulls(keys: Keys<'_>, rows: &KeyRows, edge: Edge, check: impl FnOnce(Keys<'_>, &KeyRows)) {
+    let mut rows = rows.clone();
+    for key in rows.iter_mut().skip(2).step_by(5) {
+        *key = None;
+    }
+
+    let bits = Guarded::new(&validity_bitmap(&rows, 3), edge);
     let validity = Validity::new(&bits, 3, rows.len()).unwrap();
-    use_it(keys.with_validity(validity).unwrap(), &rows);
+    check(keys.with_validity(validity).unwrap(), &rows);
 }
 
-/// A key of this length. Neighboring bytes differ, and some are negative as signed bytes.
-fn key(length: usize, seed: usize) -> Vec<u8> {
-    Draws(seed as u64 ^ 0xabcd).bytes(length)
+/// Returns a pseudo-random key, so that neighboring bytes differ and some are negative as signed
+/// bytes.
+fn random_key(length: usize, seed: usize) -> Vec<u8> {
+    TestRng(seed as u64 ^ 0xabcd).bytes(length)
 }
 
-fn pairs<A: Clone, B: Clone>(a: &[A], b: &[B]) -> impl Iterator<Item = (A, B)> {
-    a.iter().flat_map(move |a| b.iter().map(move |b| (a.clone(), b.clone())))
+/// Returns every combination of an element of `left` with an element of `right`.
+fn combinations<A: Clone, B: Clone>(left: &[A], right: &[B]) -> impl Iterator<Item = (A, B)> {
+    left.iter().flat_map(move |a| right.iter().map(move |b| (a.clone(), b.clone())))
 }

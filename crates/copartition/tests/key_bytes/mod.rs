@@ -1,4 +1,8 @@
-//! Compares the core with `tests/vectors/key_bytes.json`: every key that a real serializer wrote.
+//! Compares the core's key serializers with `tests/vectors/key_bytes.json`, a recording of real
+//! serializers.
+//!
+//! Each row has a `form` that names the serializer, a `value`, the `bytes` that were written for
+//! it, and the clients that wrote them (`by`).
 
 #![expect(
     clippy::unwrap_used,
@@ -13,8 +17,8 @@ use std::path::Path;
 
 use serde_json::Value;
 
-/// How many values each form has.
-const ROWS: [(&str, usize); 23] = [
+/// The number of rows that the file has for each form.
+const ROWS_PER_FORM: [(&str, usize); 23] = [
     ("boolean", 2),
     ("byte_array", 9),
     ("byte_buffer", 22),
@@ -41,24 +45,27 @@ const ROWS: [(&str, usize); 23] = [
 ];
 
 #[test]
-fn every_key_is_the_serializers() {
-    let (mut ran, mut wrong) = (BTreeMap::<String, usize>::new(), Vec::new());
-    for row in rows() {
+fn every_form_serializes_to_the_recorded_bytes() {
+    let mut row_counts = BTreeMap::<String, usize>::new();
+    let mut mismatches = Vec::new();
+    for row in read_rows() {
         let (form, value) = (row["form"].as_str().unwrap(), &row["value"]);
-        let written = form::hex(&row["bytes"]).unwrap();
-        match form::bytes(form, value) {
-            Some(bytes) if bytes == written => {}
-            got => wrong.push(format!("{form} {value}: {written:02x?}, got {got:02x?}")),
+        let expected_bytes = form::decode_hex(&row["bytes"]).unwrap();
+        match form::serialize(form, value) {
+            Some(bytes) if bytes == expected_bytes => {}
+            actual => {
+                mismatches.push(format!("{form} {value}: {expected_bytes:02x?}, got {actual:02x?}"))
+            }
         }
-        *ran.entry(form.to_owned()).or_default() += 1;
+        *row_counts.entry(form.to_owned()).or_default() += 1;
     }
-    assert!(wrong.is_empty(), "{} differ:\n{}", wrong.len(), wrong.join("\n"));
-    assert_eq!(ran, ROWS.map(|(form, rows)| (form.to_owned(), rows)).into());
+    assert!(mismatches.is_empty(), "{} differ:\n{}", mismatches.len(), mismatches.join("\n"));
+    assert_eq!(row_counts, ROWS_PER_FORM.map(|(form, count)| (form.to_owned(), count)).into());
 }
 
-/// The names of the forms as candidates. The value of a header is not a key, and raw bytes have no
-/// form.
-const READ_BACK: [(&str, &str); 17] = [
+/// Maps a form in the file to the name that `key::candidates` uses for it. Header values are left
+/// out because they are not keys, and raw bytes because they have no candidate form.
+const CANDIDATE_FORMS: [(&str, &str); 17] = [
     ("string", "utf8"),
     ("kafkajs_string", "utf8"),
     ("kafkajs_number", "utf8"),
@@ -79,49 +86,54 @@ const READ_BACK: [(&str, &str); 17] = [
 ];
 
 #[test]
-fn every_documented_form_is_among_the_candidates() {
-    let mut left_out = BTreeMap::<String, usize>::new();
-    let mut asked = 0;
-    for row in rows() {
+fn the_form_of_a_recorded_key_is_among_its_candidates() {
+    let mut unrecognized = BTreeMap::<String, usize>::new();
+    let mut checked_count = 0;
+    for row in read_rows() {
         let form = row["form"].as_str().unwrap();
-        let key = form::hex(&row["bytes"]).unwrap();
-        let is_deprecated = form == "schema_id_prefix_protobuf_deprecated";
-        let named = READ_BACK.iter().find(|(of, _)| *of == form).map(|(_, name)| *name);
-        // If both encodings of the indexes are the same bytes, the other form is returned.
-        let names: &[&str] = match (named, is_deprecated) {
-            (Some(name), _) => &[name],
-            (None, true) => &["schema-id-prefix-protobuf-deprecated", "schema-id-prefix-protobuf"],
-            (None, false) => continue,
+        let key = form::decode_hex(&row["bytes"]).unwrap();
+        let entry = CANDIDATE_FORMS.iter().find(|(vector_form, _)| *vector_form == form);
+        let names: &[&str] = match entry {
+            Some((_, name)) => &[name],
+            // If both encodings of the message indexes give the same bytes, only the current form
+            // is a candidate.
+            None if form == "schema_id_prefix_protobuf_deprecated" => {
+                &["schema-id-prefix-protobuf-deprecated", "schema-id-prefix-protobuf"]
+            }
+            None => continue,
         };
-        asked += 1;
+
+        checked_count += 1;
         let candidates = copartition::key::candidates(&key);
         if !candidates.iter().any(|candidate| names.contains(&candidate.form())) {
-            *left_out.entry(form.to_owned()).or_default() += 1;
+            *unrecognized.entry(form.to_owned()).or_default() += 1;
         }
     }
-    // Text with NUL; windows with an empty key, before 1970 or after 2248.
+
+    // Candidates deliberately leave out text that contains NUL, and windows that have an empty key
+    // or lie before 1970 or after 2248.
     let expected =
         [("kafkajs_string", 1), ("session_windowed", 4), ("string", 1), ("time_windowed", 3)];
-    assert_eq!(left_out, expected.map(|(form, rows)| (form.to_owned(), rows)).into());
-    assert_eq!(asked, 298);
+    assert_eq!(unrecognized, expected.map(|(form, count)| (form.to_owned(), count)).into());
+    assert_eq!(checked_count, 298);
 }
 
 #[test]
-fn every_key_was_written_by_a_client_that_is_a_source() {
-    let file = file();
+fn every_row_names_writers_that_are_listed_as_sources() {
+    let file = read_file();
     let sources = file["sources"].as_object().unwrap();
-    for row in rows() {
-        let by = row["by"].as_array().unwrap();
-        assert!(!by.is_empty(), "{row} has no writer");
-        assert!(by.iter().all(|name| sources.contains_key(name.as_str().unwrap())), "{row}");
+    for row in read_rows() {
+        let writers = row["by"].as_array().unwrap();
+        assert!(!writers.is_empty(), "{row} has no writer");
+        assert!(writers.iter().all(|name| sources.contains_key(name.as_str().unwrap())), "{row}");
     }
 }
 
-fn rows() -> Vec<Value> {
-    file()["rows"].as_array().unwrap().clone()
+fn read_rows() -> Vec<Value> {
+    read_file()["rows"].as_array().unwrap().clone()
 }
 
-fn file() -> Value {
+fn read_file() -> Value {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/vectors/key_bytes.json");
     let file: Value = serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
     assert_eq!(file["format"], 1);

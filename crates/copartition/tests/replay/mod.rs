@@ -1,4 +1,8 @@
-//! Replays a trace of `tests/vectors/assigner_traces.json` on copartition's own assigners.
+//! Replays one trace of `tests/vectors/assigner_traces.json` with copartition's assigners.
+//!
+//! A trace records the calls made to a real client's assigner, which chooses the partition of a
+//! record that its key does not place. [`steps`] reads those calls, and this module maps each to
+//! the matching Rust method. `cargo xtask oracle` also uses this module.
 
 mod steps;
 
@@ -9,41 +13,45 @@ use serde_json::{Value, json};
 
 use steps::{Topic, number, numbers, text};
 
-/// Repeats a trace's steps with its recorded draws; returns how many results were equal.
+/// Repeats a trace's steps with its recorded random draws, and returns the number of steps.
 ///
 /// # Errors
 ///
-/// The first result that differs, the number of unused or missing draws, or an invalid trace.
+/// If a result differs, if a different number of random draws is used, or if the trace is invalid.
 pub(crate) fn replay(trace: &Value) -> Result<usize, String> {
     if trace["assigner"] == "java_partition_order" {
-        return order(trace);
+        return check_partition_order(trace);
     }
-    let mut machine = Machine::of(trace)?;
-    steps::follow(trace, |operation, words, topic, draw| {
-        machine.step(operation, words, topic, draw)
+    let mut assigner = TracedAssigner::from_trace(trace)?;
+    steps::follow(trace, |operation, arguments, topic, draw| {
+        assigner.perform(operation, arguments, topic, draw)
     })
 }
 
-fn order(trace: &Value) -> Result<usize, String> {
-    let topic = Topic::of(trace)?;
-    let got = topic.available(&topic.name);
-    if json!(got) == trace["order"] {
+/// Checks a trace that records the order in which Java lists a topic's partitions. It counts as one
+/// step.
+fn check_partition_order(trace: &Value) -> Result<usize, String> {
+    let topic = Topic::from_trace(trace)?;
+    let actual = topic.available(&topic.name);
+    if json!(actual) == trace["order"] {
         Ok(1)
     } else {
-        Err(format!("the order is {}, copartition gives {got:?}", trace["order"]))
+        Err(format!("the order is {}, copartition gives {actual:?}", trace["order"]))
     }
 }
 
-/// An assigner of copartition, as a trace names it.
-enum Machine {
+/// The copartition assigner that corresponds to a trace.
+enum TracedAssigner {
     RoundRobin(RoundRobin),
     RoundRobinPartitioner(RoundRobinPartitioner),
     StickyCache(StickyCache),
+    /// The assigner, and the result of the last `peek` step.
     BuiltIn(BuiltIn, Option<Sticky>),
 }
 
-impl Machine {
-    fn of(trace: &Value) -> Result<Self, String> {
+impl TracedAssigner {
+    /// Creates the assigner that the trace names, in its initial state.
+    fn from_trace(trace: &Value) -> Result<Self, String> {
         let kind = trace["kind"].as_str().unwrap_or_default();
         Ok(match (text(&trace["assigner"])?, kind) {
             ("round_robin", "new") => Self::RoundRobin(RoundRobin::new()),
@@ -67,55 +75,61 @@ impl Machine {
             ("sticky_cache", "java") => Self::StickyCache(StickyCache::new()),
             ("sticky_cache", "kafka_python") => Self::StickyCache(StickyCache::kafka_python()),
             ("built_in", _) => Self::BuiltIn(BuiltIn::new(number(&trace["batch_size"])?), None),
-            (assigner, kind) => return Err(format!("no assigner {assigner} {kind:?}")),
+            (assigner, kind) => return Err(format!("unknown assigner {assigner} {kind:?}")),
         })
     }
 
-    fn step(
+    /// Performs one operation of a trace, and returns its result in the trace's JSON form.
+    fn perform(
         &mut self,
         operation: &str,
-        words: &[Value],
+        arguments: &[Value],
         topic: &Topic,
         draw: &mut dyn FnMut() -> i32,
     ) -> Result<Value, String> {
-        let name = words.first().and_then(Value::as_str).unwrap_or(&topic.name);
-        let ids = topic.available(name);
-        let partitions = Partitions::available(topic.n, &ids).in_rack(&topic.in_rack);
-        Ok(match (self, operation, words) {
-            (Self::RoundRobin(machine), "partition", []) => machine.partition(partitions).into(),
-            (Self::RoundRobinPartitioner(machine), "partition", [_]) => {
-                machine.partition(name, partitions).into()
+        let topic_name = arguments.first().and_then(Value::as_str).unwrap_or(&topic.name);
+        let partition_ids = topic.available(topic_name);
+        let partitions = Partitions::available(topic.n, &partition_ids).in_rack(&topic.in_rack);
+        Ok(match (self, operation, arguments) {
+            (Self::RoundRobin(assigner), "partition", []) => assigner.partition(partitions).into(),
+            (Self::RoundRobinPartitioner(assigner), "partition", [_]) => {
+                assigner.partition(topic_name, partitions).into()
             }
-            (Self::RoundRobinPartitioner(machine), "on_new_batch", [_, prev]) => {
-                machine.on_new_batch(name, number(prev)?);
+            (Self::RoundRobinPartitioner(assigner), "on_new_batch", [_, previous]) => {
+                assigner.on_new_batch(topic_name, number(previous)?);
                 Value::Null
             }
-            (Self::StickyCache(machine), "partition", []) => {
-                machine.partition(partitions, draw).into()
+            (Self::StickyCache(assigner), "partition", []) => {
+                assigner.partition(partitions, draw).into()
             }
-            (Self::StickyCache(machine), "on_new_batch", [prev]) => {
-                let now = machine.on_new_batch(number(prev)?, partitions, draw);
+            (Self::StickyCache(assigner), "on_new_batch", [previous]) => {
+                let current = assigner.on_new_batch(number(previous)?, partitions, draw);
                 // kafka-python's method returns nothing.
-                if topic.is_java { json!(now) } else { Value::Null }
+                if topic.is_java { json!(current) } else { Value::Null }
             }
-            (Self::BuiltIn(machine, peeked), "peek", []) => {
-                peeked.insert(machine.peek(partitions, draw)).partition().into()
+            (Self::BuiltIn(assigner, peeked), "peek", []) => {
+                peeked.insert(assigner.peek(partitions, draw)).partition().into()
             }
-            (Self::BuiltIn(machine, Some(peeked)), "is_changed", []) => {
-                machine.is_changed(*peeked).into()
+            (Self::BuiltIn(assigner, Some(peeked)), "is_changed", []) => {
+                assigner.is_changed(*peeked).into()
             }
-            (Self::BuiltIn(machine, Some(peeked)), "update", [bytes, enable_switch]) => {
+            (Self::BuiltIn(assigner, Some(peeked)), "update", [bytes, enable_switch]) => {
                 let enable_switch = enable_switch == true;
-                machine.update(*peeked, number(bytes)?, enable_switch, partitions, &mut *draw);
-                machine.peek(partitions, draw).partition().into()
+                assigner.update(*peeked, number(bytes)?, enable_switch, partitions, &mut *draw);
+                assigner.peek(partitions, draw).partition().into()
             }
-            (Self::BuiltIn(machine, _), "load", [sizes, ids, length]) => {
+            (Self::BuiltIn(assigner, _), "load", [sizes, partition_ids, length]) => {
                 let sizes = if sizes.is_null() { None } else { Some(numbers(sizes)?) };
-                let (ids, length) = (numbers(ids)?, number(length)?);
-                machine.update_load_stats(sizes.as_deref(), &ids, length, &topic.in_rack);
+                let (partition_ids, length) = (numbers(partition_ids)?, number(length)?);
+                assigner.update_load_stats(
+                    sizes.as_deref(),
+                    &partition_ids,
+                    length,
+                    &topic.in_rack,
+                );
                 Value::Null
             }
-            _ => return Err(format!("no {operation} of {words:?}")),
+            _ => return Err(format!("unknown operation {operation} with arguments {arguments:?}")),
         })
     }
 }

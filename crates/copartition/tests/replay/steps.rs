@@ -1,128 +1,155 @@
-//! Repeats the steps of a trace of `tests/vectors/assigner_traces.json` with an assigner in any
-//! language.
+//! Reads the steps of a trace in `tests/vectors/assigner_traces.json`, and compares their recorded
+//! results with those of an assigner. The tests of the C library also use this module.
+//!
+//! Each step is an array `[operation, arguments..., result]`. The operation `cluster` changes the
+//! topic's metadata, and every other operation is a call to the assigner.
 
 use copartition::PartitionCount;
 use copartition::assign::java_partition_order;
 use serde_json::{Value, json};
 
-/// Repeats a trace's steps: `step` gets an operation, its arguments, the topic at that time, and
-/// the recorded draws. Returns how many results were equal.
+/// Repeats a trace's steps, and returns their number.
+///
+/// `step` performs one operation and returns its result. It receives the operation's name, its
+/// arguments, the topic's current metadata, and a function that returns the next recorded draw.
 ///
 /// # Errors
 ///
-/// The first result that differs, the number of unused or missing draws, or an invalid trace.
+/// If a result differs, if a different number of random draws is used, or if the trace is invalid.
 pub(crate) fn follow(
     trace: &Value,
     mut step: impl FnMut(&str, &[Value], &Topic, &mut dyn FnMut() -> i32) -> Result<Value, String>,
 ) -> Result<usize, String> {
-    let mut topic = Topic::of(trace)?;
-    let mut draws = Draws { recorded: numbers(&trace["draws"])?, taken: 0 };
-    let steps = list(&trace["steps"])?;
-    for (i, words) in steps.iter().enumerate() {
-        let words = list(words)?;
-        let Some((result, [operation, words @ ..])) = words.split_last() else {
-            return Err(format!("step {i}: an operation and a result wanted, got {words:?}"));
+    let mut topic = Topic::from_trace(trace)?;
+    let mut draws = RecordedDraws { recorded: numbers(&trace["draws"])?, used: 0 };
+    let steps = parse_array(&trace["steps"])?;
+
+    for (index, fields) in steps.iter().enumerate() {
+        let fields = parse_array(fields)?;
+        let Some((expected, [operation, arguments @ ..])) = fields.split_last() else {
+            return Err(format!(
+                "step {index}: expected an operation and a result, got {fields:?}"
+            ));
         };
-        let got = match operation.as_str() {
-            Some("cluster") => topic.replace(words).map(|()| Value::Null),
-            Some(operation) => step(operation, words, &topic, &mut || draws.next()),
-            None => Err("an operation wanted".to_owned()),
+        let actual = match operation.as_str() {
+            Some("cluster") => topic.update_metadata(arguments).map(|()| Value::Null),
+            Some(operation) => step(operation, arguments, &topic, &mut || draws.next()),
+            None => Err("expected an operation".to_owned()),
         };
-        let got = got.map_err(|why| format!("step {i}: {why}"))?;
-        if got != *result {
-            return Err(format!("step {i}: {operation} gave {result}, copartition gives {got}"));
+        let actual = actual.map_err(|error| format!("step {index}: {error}"))?;
+        if actual != *expected {
+            return Err(format!(
+                "step {index}: {operation} gave {expected}, copartition gives {actual}"
+            ));
         }
     }
-    match (draws.taken, draws.recorded.len()) {
-        (taken, recorded) if taken == recorded => Ok(steps.len()),
-        (taken, recorded) => Err(format!("{recorded} draws, copartition used {taken}")),
+
+    let (used, recorded) = (draws.used, draws.recorded.len());
+    if used != recorded {
+        return Err(format!("{recorded} draws, copartition used {used}"));
     }
+    Ok(steps.len())
 }
 
-/// The traced topic as its client sees it at that time. There is a second topic with the same
-/// partition count.
+/// The traced topic's metadata, as the client sees it at the current step. If the trace has a
+/// second topic, it has the same partition count.
 pub(crate) struct Topic {
     pub(crate) name: String,
     pub(crate) n: PartitionCount,
-    traced: u32,
-    others: u32,
+    /// The number of topics in the trace. They all have `n` partitions.
+    topic_count: u32,
+    /// The number of partitions in all other topics that the client knows.
+    other_partition_count: u32,
+    /// Whether the client is Java's, which lists partitions in an order of its own.
     pub(crate) is_java: bool,
+    /// The partitions without a leader.
     unavailable: Vec<u32>,
+    /// The partitions whose leader is in the producer's rack.
     pub(crate) in_rack: Vec<u32>,
 }
 
 impl Topic {
-    pub(crate) fn of(trace: &Value) -> Result<Self, String> {
-        let n = count(&trace["n"])?;
-        let traced = trace["topics"].as_array().map_or(1, Vec::len).try_into().unwrap_or(1);
+    pub(crate) fn from_trace(trace: &Value) -> Result<Self, String> {
+        let n = parse_partition_count(&trace["n"])?;
+        let topic_count = trace["topics"].as_array().map_or(1, Vec::len).try_into().unwrap_or(1);
         let total: u32 = number(&trace["total"])?;
         Ok(Self {
             name: text(&trace["topic"])?.to_owned(),
             n,
-            traced,
-            others: total - traced * n.get(),
+            topic_count,
+            other_partition_count: total - topic_count * n.get(),
             is_java: trace["client"] == "kafka-clients",
             unavailable: numbers(&trace["unavailable"])?,
             in_rack: numbers(trace.get("rack").unwrap_or(&json!([])))?,
         })
     }
 
-    fn replace(&mut self, words: &[Value]) -> Result<(), String> {
-        let (Some(n), Some(unavailable)) = (words.first(), words.get(1)) else {
-            return Err("a count and ids wanted".to_owned());
+    /// Applies a `cluster` step. Its arguments are the partition count, the partitions without a
+    /// leader and, optionally, the partitions in the producer's rack.
+    fn update_metadata(&mut self, arguments: &[Value]) -> Result<(), String> {
+        let (Some(n), Some(unavailable)) = (arguments.first(), arguments.get(1)) else {
+            return Err("expected a partition count and the unavailable partitions".to_owned());
         };
-        self.n = count(n)?;
+        self.n = parse_partition_count(n)?;
         self.unavailable = numbers(unavailable)?;
-        if let Some(ids) = words.get(2) {
+        if let Some(ids) = arguments.get(2) {
             self.in_rack = numbers(ids)?;
         }
         Ok(())
     }
 
-    /// The partitions with a leader, in the client's order.
+    /// Returns the partitions that have a leader, in the order in which the client lists them.
     pub(crate) fn available(&self, topic: &str) -> Vec<u32> {
-        let total = self.traced * self.n.get() + self.others;
-        let mut ids = match self.is_java {
-            true => java_partition_order(topic, self.n, total).unwrap_or_default(),
-            false => (0..self.n.get()).collect(),
+        let total = self.topic_count * self.n.get() + self.other_partition_count;
+        let mut ids = if self.is_java {
+            java_partition_order(topic, self.n, total).unwrap_or_default()
+        } else {
+            (0..self.n.get()).collect()
         };
         ids.retain(|id| !self.unavailable.contains(id));
         ids
     }
 }
 
-struct Draws {
+/// The random numbers that the real client drew, and how many our assigner has used.
+struct RecordedDraws {
     recorded: Vec<i32>,
-    taken: usize,
+    used: usize,
 }
 
-impl Draws {
-    /// Further draws are counted. They all differ, since some assigners draw until they get another
-    /// value.
+impl RecordedDraws {
+    /// Returns the next recorded draw.
+    ///
+    /// Draws beyond the recorded ones are counted too. They all differ, because some assigners draw
+    /// until they get a different value.
     fn next(&mut self) -> i32 {
-        let draw = self.recorded.get(self.taken).copied();
-        self.taken += 1;
-        draw.unwrap_or_else(|| self.taken.try_into().unwrap_or(0))
+        let draw = self.recorded.get(self.used).copied();
+        self.used += 1;
+        draw.unwrap_or_else(|| self.used.try_into().unwrap_or(0))
     }
 }
 
-fn list(value: &Value) -> Result<&Vec<Value>, String> {
-    value.as_array().ok_or_else(|| format!("a list wanted, got {value}"))
+fn parse_array(value: &Value) -> Result<&Vec<Value>, String> {
+    value.as_array().ok_or_else(|| format!("expected an array, got {value}"))
 }
 
+/// Reads a JSON string.
 pub(crate) fn text(value: &Value) -> Result<&str, String> {
-    value.as_str().ok_or_else(|| format!("text wanted, got {value}"))
+    value.as_str().ok_or_else(|| format!("expected a string, got {value}"))
 }
 
+/// Reads a JSON integer that fits into `T`.
 pub(crate) fn number<T: TryFrom<i64>>(value: &Value) -> Result<T, String> {
     let number = value.as_i64().and_then(|number| T::try_from(number).ok());
-    number.ok_or_else(|| format!("a number wanted, got {value}"))
+    number.ok_or_else(|| format!("expected an integer, got {value}"))
 }
 
+/// Reads a JSON array of integers that fit into `T`.
 pub(crate) fn numbers<T: TryFrom<i64>>(value: &Value) -> Result<Vec<T>, String> {
-    list(value)?.iter().map(number).collect()
+    parse_array(value)?.iter().map(number).collect()
 }
 
-fn count(value: &Value) -> Result<PartitionCount, String> {
-    PartitionCount::new(number(value)?).ok_or_else(|| format!("a count wanted, got {value}"))
+fn parse_partition_count(value: &Value) -> Result<PartitionCount, String> {
+    PartitionCount::new(number(value)?)
+        .ok_or_else(|| format!("expected a partition count, got {value}"))
 }
