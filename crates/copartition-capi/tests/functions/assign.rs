@@ -13,7 +13,7 @@ use copartition_capi::{
 };
 use serde_json::{Value, json};
 
-use super::steps::{Topic, follow, number};
+use super::steps::{Topic, parse_integer, replay_steps};
 use super::vectors::{as_array, read_test_file};
 use super::{UNTOUCHED, call_with_output};
 
@@ -23,7 +23,7 @@ fn assigners_reproduce_the_traces_of_the_real_clients() {
     for trace in as_array(&read_test_file("vectors/assigner_traces.json")["traces"]) {
         let Some(mut assigner) = Assigner::from_trace(trace) else { continue };
         traces += 1;
-        match follow(trace, |operation, arguments, topic, draw| {
+        match replay_steps(trace, |operation, arguments, topic, draw| {
             assigner.run_step(operation, arguments, topic, draw)
         }) {
             Ok(matching_steps) => steps += matching_steps,
@@ -63,7 +63,9 @@ impl Assigner {
             |kafka_python| Self::Sticky(cop_sticky_cache { partition: 0, chosen: 0, kafka_python });
         Some(match (trace["assigner"].as_str()?, trace["kind"].as_str().unwrap_or_default()) {
             ("round_robin", "new" | "java_2_4" | "java_4_0") => round_robin(0, 0),
-            ("round_robin", "starting_at") => round_robin(number(&trace["counter"]).ok()?, 0),
+            ("round_robin", "starting_at") => {
+                round_robin(parse_integer(&trace["counter"]).ok()?, 0)
+            }
             ("round_robin", "resetting") => round_robin(0, 1),
             ("sticky_cache", "java") => sticky(0),
             ("sticky_cache", "kafka_python") => sticky(1),
@@ -109,7 +111,7 @@ impl Assigner {
                     out,
                 ),
                 (Self::Sticky(sticky), "on_new_batch", [prev]) => {
-                    let prev = number(prev).unwrap();
+                    let prev = parse_integer(prev).unwrap();
                     cop_sticky_cache_on_new_batch(
                         sticky,
                         prev,

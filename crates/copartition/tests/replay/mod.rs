@@ -11,7 +11,7 @@ use copartition::assign::{
 };
 use serde_json::{Value, json};
 
-use steps::{Topic, number, numbers, text};
+use steps::{Topic, parse_integer, parse_integers, parse_string};
 
 /// Repeats a trace's steps with its recorded random draws, and returns the number of steps.
 ///
@@ -23,7 +23,7 @@ pub(crate) fn replay(trace: &Value) -> Result<usize, String> {
         return check_partition_order(trace);
     }
     let mut assigner = TracedAssigner::from_trace(trace)?;
-    steps::follow(trace, |operation, arguments, topic, draw| {
+    steps::replay_steps(trace, |operation, arguments, topic, draw| {
         assigner.perform(operation, arguments, topic, draw)
     })
 }
@@ -53,14 +53,14 @@ impl TracedAssigner {
     /// Creates the assigner that the trace names, in its initial state.
     fn from_trace(trace: &Value) -> Result<Self, String> {
         let kind = trace["kind"].as_str().unwrap_or_default();
-        Ok(match (text(&trace["assigner"])?, kind) {
+        Ok(match (parse_string(&trace["assigner"])?, kind) {
             ("round_robin", "new") => Self::RoundRobin(RoundRobin::new()),
             ("round_robin", "starting_at") => {
-                Self::RoundRobin(RoundRobin::starting_at(number(&trace["counter"])?))
+                Self::RoundRobin(RoundRobin::starting_at(parse_integer(&trace["counter"])?))
             }
             ("round_robin", "resetting") => Self::RoundRobin(RoundRobin::resetting()),
             ("round_robin", "chunks") => {
-                Self::RoundRobin(RoundRobin::chunks(number(&trace["chunk"])?))
+                Self::RoundRobin(RoundRobin::chunks(parse_integer(&trace["chunk"])?))
             }
             ("round_robin", "stepping") => Self::RoundRobin(RoundRobin::stepping()),
             ("round_robin", "java_2_4") => {
@@ -74,7 +74,9 @@ impl TracedAssigner {
             }
             ("sticky_cache", "java") => Self::StickyCache(StickyCache::new()),
             ("sticky_cache", "kafka_python") => Self::StickyCache(StickyCache::kafka_python()),
-            ("built_in", _) => Self::BuiltIn(BuiltIn::new(number(&trace["batch_size"])?), None),
+            ("built_in", _) => {
+                Self::BuiltIn(BuiltIn::new(parse_integer(&trace["batch_size"])?), None)
+            }
             (assigner, kind) => return Err(format!("unknown assigner {assigner} {kind:?}")),
         })
     }
@@ -96,14 +98,14 @@ impl TracedAssigner {
                 assigner.partition(topic_name, partitions).into()
             }
             (Self::RoundRobinPartitioner(assigner), "on_new_batch", [_, previous]) => {
-                assigner.on_new_batch(topic_name, number(previous)?);
+                assigner.on_new_batch(topic_name, parse_integer(previous)?);
                 Value::Null
             }
             (Self::StickyCache(assigner), "partition", []) => {
                 assigner.partition(partitions, draw).into()
             }
             (Self::StickyCache(assigner), "on_new_batch", [previous]) => {
-                let current = assigner.on_new_batch(number(previous)?, partitions, draw);
+                let current = assigner.on_new_batch(parse_integer(previous)?, partitions, draw);
                 // kafka-python's method returns nothing.
                 if topic.is_java { json!(current) } else { Value::Null }
             }
@@ -115,12 +117,19 @@ impl TracedAssigner {
             }
             (Self::BuiltIn(assigner, Some(peeked)), "update", [bytes, enable_switch]) => {
                 let enable_switch = enable_switch == true;
-                assigner.update(*peeked, number(bytes)?, enable_switch, partitions, &mut *draw);
+                assigner.update(
+                    *peeked,
+                    parse_integer(bytes)?,
+                    enable_switch,
+                    partitions,
+                    &mut *draw,
+                );
                 assigner.peek(partitions, draw).partition().into()
             }
             (Self::BuiltIn(assigner, _), "load", [sizes, partition_ids, length]) => {
-                let sizes = if sizes.is_null() { None } else { Some(numbers(sizes)?) };
-                let (partition_ids, length) = (numbers(partition_ids)?, number(length)?);
+                let sizes = if sizes.is_null() { None } else { Some(parse_integers(sizes)?) };
+                let (partition_ids, length) =
+                    (parse_integers(partition_ids)?, parse_integer(length)?);
                 assigner.update_load_stats(
                     sizes.as_deref(),
                     &partition_ids,

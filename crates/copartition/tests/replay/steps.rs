@@ -16,12 +16,12 @@ use serde_json::{Value, json};
 /// # Errors
 ///
 /// If a result differs, if a different number of random draws is used, or if the trace is invalid.
-pub(crate) fn follow(
+pub(crate) fn replay_steps(
     trace: &Value,
     mut step: impl FnMut(&str, &[Value], &Topic, &mut dyn FnMut() -> i32) -> Result<Value, String>,
 ) -> Result<usize, String> {
     let mut topic = Topic::from_trace(trace)?;
-    let mut draws = RecordedDraws { recorded: numbers(&trace["draws"])?, used: 0 };
+    let mut draws = RecordedDraws { recorded: parse_integers(&trace["draws"])?, used: 0 };
     let steps = parse_array(&trace["steps"])?;
 
     for (index, fields) in steps.iter().enumerate() {
@@ -72,15 +72,15 @@ impl Topic {
     pub(crate) fn from_trace(trace: &Value) -> Result<Self, String> {
         let n = parse_partition_count(&trace["n"])?;
         let topic_count = trace["topics"].as_array().map_or(1, Vec::len).try_into().unwrap_or(1);
-        let total: u32 = number(&trace["total"])?;
+        let total: u32 = parse_integer(&trace["total"])?;
         Ok(Self {
-            name: text(&trace["topic"])?.to_owned(),
+            name: parse_string(&trace["topic"])?.to_owned(),
             n,
             topic_count,
             other_partition_count: total - topic_count * n.get(),
             is_java: trace["client"] == "kafka-clients",
-            unavailable: numbers(&trace["unavailable"])?,
-            in_rack: numbers(trace.get("rack").unwrap_or(&json!([])))?,
+            unavailable: parse_integers(&trace["unavailable"])?,
+            in_rack: parse_integers(trace.get("rack").unwrap_or(&json!([])))?,
         })
     }
 
@@ -91,9 +91,9 @@ impl Topic {
             return Err("expected a partition count and the unavailable partitions".to_owned());
         };
         self.n = parse_partition_count(n)?;
-        self.unavailable = numbers(unavailable)?;
+        self.unavailable = parse_integers(unavailable)?;
         if let Some(ids) = arguments.get(2) {
-            self.in_rack = numbers(ids)?;
+            self.in_rack = parse_integers(ids)?;
         }
         Ok(())
     }
@@ -134,22 +134,22 @@ fn parse_array(value: &Value) -> Result<&Vec<Value>, String> {
 }
 
 /// Reads a JSON string.
-pub(crate) fn text(value: &Value) -> Result<&str, String> {
+pub(crate) fn parse_string(value: &Value) -> Result<&str, String> {
     value.as_str().ok_or_else(|| format!("expected a string, got {value}"))
 }
 
 /// Reads a JSON integer that fits into `T`.
-pub(crate) fn number<T: TryFrom<i64>>(value: &Value) -> Result<T, String> {
-    let number = value.as_i64().and_then(|number| T::try_from(number).ok());
-    number.ok_or_else(|| format!("expected an integer, got {value}"))
+pub(crate) fn parse_integer<T: TryFrom<i64>>(value: &Value) -> Result<T, String> {
+    let integer = value.as_i64().and_then(|integer| T::try_from(integer).ok());
+    integer.ok_or_else(|| format!("expected an integer, got {value}"))
 }
 
 /// Reads a JSON array of integers that fit into `T`.
-pub(crate) fn numbers<T: TryFrom<i64>>(value: &Value) -> Result<Vec<T>, String> {
-    parse_array(value)?.iter().map(number).collect()
+pub(crate) fn parse_integers<T: TryFrom<i64>>(value: &Value) -> Result<Vec<T>, String> {
+    parse_array(value)?.iter().map(parse_integer).collect()
 }
 
 fn parse_partition_count(value: &Value) -> Result<PartitionCount, String> {
-    PartitionCount::new(number(value)?)
+    PartitionCount::new(parse_integer(value)?)
         .ok_or_else(|| format!("expected a partition count, got {value}"))
 }
