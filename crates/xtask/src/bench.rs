@@ -10,18 +10,18 @@ use std::time::Instant;
 use clap::ValueEnum;
 
 use crate::broker::BROKER;
-use crate::clients::Clients;
+use crate::clients::ClientList;
 use crate::node::stage_wasm;
 use crate::npm;
 use crate::python::install_wheel;
-use crate::suites::Host;
+use crate::suites::StagedPackage;
 use crate::tools::{self, MISSING};
 use crate::virtualenv::{self, Requirements};
-use crate::workspace::{self, Result, Workspace, output, read, write};
+use crate::workspace::{self, Result, Workspace, capture_stdout, read, write};
 
 /// A benchmark that can be chosen. Its limits are in `benches/bars.toml`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum Name {
+pub enum Benchmark {
     /// One key per call: Rust and C, Python, Node.js.
     Single,
     /// Columns of keys in Rust: every kernel of this machine.
@@ -49,29 +49,29 @@ pub enum Name {
 
 /// The benchmark, its language (as in `benches/bars.toml`), what must be staged for it, and the
 /// function that runs it.
-type Program = (Name, &'static str, Option<Host>, fn(&Workspace) -> Result<String>);
+type Program = (Benchmark, &'static str, Option<StagedPackage>, fn(&Workspace) -> Result<String>);
 
 #[rustfmt::skip]
 const PROGRAMS: [Program; 19] = [
-    (Name::Single,  "Rust and C", Some(Host::C),    single),
-    (Name::Single,  "Python",     Some(Host::Venv), |it| python(it, &peers(it)?, "benches/single.py")),
-    (Name::Single,  "Node.js",    Some(Host::Node), |it| node(it, "benches/single.mjs")),
-    (Name::Batches, "Rust and C", None,             |it| rust(it, "bench-batches", &[])),
-    (Name::Columns, "Python",     Some(Host::Venv), |it| python(it, &peers(it)?, "benches/batches.py")),
-    (Name::Columns, "Node.js",    Some(Host::Node), |it| node(it, "benches/batches.mjs")),
-    (Name::Columns, "DuckDB",     Some(Host::Venv), |it| python(it, &peers(it)?, "benches/duckdb_functions.py")),
-    (Name::Hooks,   "Python",     Some(Host::Venv), hooks),
-    (Name::Hooks,   "Node.js",    Some(Host::Node), |it| node(it, "benches/hooks.mjs")),
-    (Name::Hooks,   "Whole producers", Some(Host::C), producers),
-    (Name::Overhead, "Python",    Some(Host::Venv), |it| python(it, &peers(it)?, "benches/overhead.py")),
-    (Name::Overhead, "Node.js",   Some(Host::Node), |it| node(it, "benches/overhead.mjs")),
-    (Name::Wasm,    "Node.js",    Some(Host::Node), |it| stage_wasm(it).and_then(|_| node(it, "benches/wasm.mjs"))),
-    (Name::Embedded, "Java",      None,             embedded::java),
-    (Name::Embedded, "Go",        None,             embedded::go),
-    (Name::Files,   "Shell",      Some(Host::Bin),  files),
-    (Name::Live,    "Shell",      Some(Host::BinWithTopics), live),
-    (Name::Scan,    "Shell",      Some(Host::BinWithTopics), |it| with_broker(it, "benches/scan.py")),
-    (Name::Copy,    "Python",     Some(Host::Venv), copy),
+    (Benchmark::Single,  "Rust and C", Some(StagedPackage::C),    single),
+    (Benchmark::Single,  "Python",     Some(StagedPackage::Venv), |it| python(it, &peers(it)?, "benches/single.py")),
+    (Benchmark::Single,  "Node.js",    Some(StagedPackage::Node), |it| node(it, "benches/single.mjs")),
+    (Benchmark::Batches, "Rust and C", None,             |it| rust(it, "bench-batches", &[])),
+    (Benchmark::Columns, "Python",     Some(StagedPackage::Venv), |it| python(it, &peers(it)?, "benches/batches.py")),
+    (Benchmark::Columns, "Node.js",    Some(StagedPackage::Node), |it| node(it, "benches/batches.mjs")),
+    (Benchmark::Columns, "DuckDB",     Some(StagedPackage::Venv), |it| python(it, &peers(it)?, "benches/duckdb_functions.py")),
+    (Benchmark::Hooks,   "Python",     Some(StagedPackage::Venv), hooks),
+    (Benchmark::Hooks,   "Node.js",    Some(StagedPackage::Node), |it| node(it, "benches/hooks.mjs")),
+    (Benchmark::Hooks,   "Whole producers", Some(StagedPackage::C), producers),
+    (Benchmark::Overhead, "Python",    Some(StagedPackage::Venv), |it| python(it, &peers(it)?, "benches/overhead.py")),
+    (Benchmark::Overhead, "Node.js",   Some(StagedPackage::Node), |it| node(it, "benches/overhead.mjs")),
+    (Benchmark::Wasm,    "Node.js",    Some(StagedPackage::Node), |it| stage_wasm(it).and_then(|_| node(it, "benches/wasm.mjs"))),
+    (Benchmark::Embedded, "Java",      None,             embedded::java),
+    (Benchmark::Embedded, "Go",        None,             embedded::go),
+    (Benchmark::Files,   "Shell",      Some(StagedPackage::Bin),  files),
+    (Benchmark::Live,    "Shell",      Some(StagedPackage::BinWithTopics), live),
+    (Benchmark::Scan,    "Shell",      Some(StagedPackage::BinWithTopics), |it| with_broker(it, "benches/scan.py")),
+    (Benchmark::Copy,    "Python",     Some(StagedPackage::Venv), copy),
 ];
 
 /// Stages and times a benchmark, or all, and prints the results. With `check`, a missed limit is an
@@ -79,20 +79,24 @@ const PROGRAMS: [Program; 19] = [
 ///
 /// If tools are missing, the result is "not measured", which with `check` and `CI=true` is an error
 /// too. A program that fails is always an error, after the others have run.
-pub fn run(workspace: &Workspace, name: Option<Name>, check: bool) -> Result {
+pub fn run(workspace: &Workspace, name: Option<Benchmark>, check: bool) -> Result {
     // The compiler's settings are those of a user's install, since they change the times.
-    let workspace = &workspace.as_installed();
+    let workspace = &workspace.with_published_profile();
     let mut failed = Vec::new();
-    let picked = |of: &&Name| name.is_none_or(|name| name == **of);
-    for name in Name::value_variants().iter().filter(picked) {
+    let picked = |of: &&Benchmark| name.is_none_or(|name| name == **of);
+    for name in Benchmark::value_variants().iter().filter(picked) {
         let started = Instant::now();
         let load = read("/proc/loadavg".as_ref()).unwrap_or_default();
         let mut timings = format!("load\t{}\n", load.trim());
         for (_, host, staged, time) in PROGRAMS.iter().filter(|(of, ..)| of == name) {
             timings += &format!("host\t{host}\n");
             let staged = staged.map_or(Ok(()), |host| match host {
-                Host::Bin | Host::BinWithTopics => host.stage(&workspace.as_cargo_installs()),
-                Host::C | Host::Venv | Host::Node => host.stage(workspace),
+                StagedPackage::Bin | StagedPackage::BinWithTopics => {
+                    host.stage(&workspace.with_release_profile())
+                }
+                StagedPackage::C | StagedPackage::Venv | StagedPackage::Node => {
+                    host.stage(workspace)
+                }
             });
             match staged.and_then(|()| time(workspace)) {
                 Ok(printed) => timings += &printed,
@@ -104,35 +108,37 @@ pub fn run(workspace: &Workspace, name: Option<Name>, check: bool) -> Result {
                 }
             }
         }
-        failed.extend(judge(workspace, &format!("{name:?}").to_lowercase(), &timings, check).err());
+        failed.extend(
+            report_timings(workspace, &format!("{name:?}").to_lowercase(), &timings, check).err(),
+        );
         eprintln!("{} s", started.elapsed().as_secs());
     }
     if failed.is_empty() { Ok(()) } else { Err(failed.join("\n")) }
 }
 
 /// Writes the timings to `target/bench/NAME.tsv`, and passes them to the program that checks them.
-fn judge(workspace: &Workspace, name: &str, timings: &str, check: bool) -> Result {
-    let path = workspace.target("bench").join(name).with_extension("tsv");
+fn report_timings(workspace: &Workspace, name: &str, timings: &str, check: bool) -> Result {
+    let path = workspace.target_path("bench").join(name).with_extension("tsv");
     write(&path, timings)?;
     let timings = File::open(&path).map_err(|why| format!("{}: {why}", path.display()))?;
     let mut report = workspace.cargo();
     report.args(["run", "--quiet", "--package", "benches", "--bin", "bench-report", "--", name]);
-    workspace::show(report.args(check.then_some("--check")).stdin(timings))
+    workspace::run_visibly(report.args(check.then_some("--check")).stdin(timings))
 }
 
 fn single(workspace: &Workspace) -> Result<String> {
-    let librdkafka = Clients::read(workspace)?.librdkafka(workspace)?;
-    rust(workspace, "bench-single", &[librdkafka, workspace.stage("c/lib/libcopartition.so")])
+    let librdkafka = ClientList::read(workspace)?.librdkafka(workspace)?;
+    rust(workspace, "bench-single", &[librdkafka, workspace.staged_path("c/lib/libcopartition.so")])
 }
 
 /// Once for each major release of kafka-python.
 fn hooks(workspace: &Workspace) -> Result<String> {
-    let requirements =
-        Requirements::default().with([Clients::read(workspace)?.pinned("kafka-python@2")?]);
+    let requirements = Requirements::default()
+        .with([ClientList::read(workspace)?.pip_requirement("kafka-python@2")?]);
     let old = virtualenv::create(
         workspace,
         "tools/bench-python-2",
-        &tools::any_python()?,
+        &tools::find_oldest_python()?,
         &requirements,
     )?;
     let time = |peers| python(workspace, peers, "benches/hooks.py");
@@ -142,52 +148,54 @@ fn hooks(workspace: &Workspace) -> Result<String> {
 /// Times whole producers beside a broker. It uses the Python and Node.js packages that the earlier
 /// programs of the same benchmark have staged.
 fn producers(workspace: &Workspace) -> Result<String> {
-    tools::java()?;
-    tools::librdkafka_dev()?;
-    let c_producer = workspace.target("bench/producer");
-    let mut cc = workspace.command(tools::cc()?);
+    tools::find_java()?;
+    tools::find_librdkafka_headers()?;
+    let c_producer = workspace.target_path("bench/producer");
+    let mut cc = workspace.command(tools::find_c_compiler()?);
     cc.args(["-O2", "-Wall", "-Wextra", "-Werror", "-Iinclude", "benches/producers/producer.c"]);
-    cc.arg(workspace.stage("c/lib/libcopartition.a")).args(["-lrdkafka", "-pthread"]);
+    cc.arg(workspace.staged_path("c/lib/libcopartition.a")).args(["-lrdkafka", "-pthread"]);
     workspace::run(cc.arg("-o").arg(&c_producer))?;
 
     let python = peers(workspace)?;
     let mut command = workspace.command(&python);
     command.args([BROKER, "--run"]).arg(&python).args(["-P", "benches/producers/compare.py"]);
-    command.args([c_producer, tools::node()?, workspace.stage("node")]);
-    output(command.arg(npm::install_tools(workspace, "bench")?))
+    command.args([c_producer, tools::find_node()?, workspace.staged_path("node")]);
+    capture_stdout(command.arg(npm::install_tools(workspace, "bench")?))
 }
 
 fn files(workspace: &Workspace) -> Result<String> {
     let python = peers(workspace)?;
     let timed = ["benches/duckdb_files.py", "benches/files.py"].map(|program| {
         let mut command = workspace.command(&python);
-        command.args(["-P", program]).arg(workspace.stage("bin/copartition"));
-        output(command.arg(workspace.target("bench/keys")))
+        command.args(["-P", program]).arg(workspace.staged_path("bin/copartition"));
+        capture_stdout(command.arg(workspace.target_path("bench/keys")))
             .map(|lines| format!("{}\n", lines.trim_end()))
     });
     timed.into_iter().collect()
 }
 
 fn live(workspace: &Workspace) -> Result<String> {
-    tools::kcat()?;
+    tools::find_kcat()?;
     with_broker(workspace, "benches/live.py")
 }
 
 /// Runs a program that times the staged command beside a broker.
 fn with_broker(workspace: &Workspace, program: &str) -> Result<String> {
-    tools::java()?;
+    tools::find_java()?;
     let peers = peers(workspace)?;
     let mut command = workspace.command(&peers);
     command.args([BROKER, "--run"]).arg(&peers).args(["-P", program]);
-    output(command.arg(workspace.stage("bin/copartition")))
+    capture_stdout(command.arg(workspace.staged_path("bin/copartition")))
 }
 
 fn copy(workspace: &Workspace) -> Result<String> {
-    tools::java()?;
+    tools::find_java()?;
     let peers = peers(workspace)?;
     install_wheel(workspace, &peers)?;
     let mut command = workspace.command(&peers);
-    output(command.args([BROKER, "--run"]).arg(&peers).args(["-P", "benches/topic_copy.py"]))
+    capture_stdout(
+        command.args([BROKER, "--run"]).arg(&peers).args(["-P", "benches/topic_copy.py"]),
+    )
 }
 
 fn rust(workspace: &Workspace, program: &str, arguments: &[PathBuf]) -> Result<String> {
@@ -203,17 +211,17 @@ fn rust(workspace: &Workspace, program: &str, arguments: &[PathBuf]) -> Result<S
         "--bin",
         program,
     ]);
-    output(command.arg("--").args(arguments))
+    capture_stdout(command.arg("--").args(arguments))
 }
 
 /// Runs a program with the Python that has the compared packages and the staged wheel.
 fn python(workspace: &Workspace, peers: &Path, program: &str) -> Result<String> {
     install_wheel(workspace, peers)?;
     let include = "import sysconfig; print(sysconfig.get_path('include'), end='')";
-    let include = output(workspace.command(peers).args(["-c", include]))?;
+    let include = capture_stdout(workspace.command(peers).args(["-c", include]))?;
     let floor = compile_floor(workspace, "floor_python.so", include.as_ref())?;
     let mut command = workspace.command(peers);
-    output(command.args(["-P", program]).env("PYTHONPATH", floor.with_file_name("")))
+    capture_stdout(command.args(["-P", program]).env("PYTHONPATH", floor.with_file_name("")))
 }
 
 /// Runs a program with the staged package, the compared packages and the floor.
@@ -221,28 +229,33 @@ fn node(workspace: &Workspace, program: &str) -> Result<String> {
     let peers = npm::install_tools(workspace, "bench")?;
     let include = peers.join("node_modules/node-api-headers/include");
     let floor = compile_floor(workspace, "floor_node.node", &include)?;
-    let staged = workspace.stage("node");
-    output(workspace.command(tools::node()?).arg(program).args([staged, peers, floor]))
+    let staged = workspace.staged_path("node");
+    capture_stdout(workspace.command(tools::find_node()?).arg(program).args([staged, peers, floor]))
 }
 
 /// The Python with the clients and packages that are compared with copartition.
 fn peers(workspace: &Workspace) -> Result<PathBuf> {
-    let clients = Clients::read(workspace)?;
+    let clients = ClientList::read(workspace)?;
     let requirements = Requirements::tool_group("bench").with([
-        clients.pinned("aiokafka")?,
-        clients.pinned("confluent-kafka")?,
-        clients.pinned("kafka-python")?,
+        clients.pip_requirement("aiokafka")?,
+        clients.pip_requirement("confluent-kafka")?,
+        clients.pip_requirement("kafka-python")?,
     ]);
-    virtualenv::create(workspace, "tools/bench-python", &tools::any_python()?, &requirements)
+    virtualenv::create(
+        workspace,
+        "tools/bench-python",
+        &tools::find_oldest_python()?,
+        &requirements,
+    )
 }
 
 /// Compiles `benches/FLOOR.c` into `target/bench/`: the same call, written by hand with as little
 /// code as possible.
 fn compile_floor(workspace: &Workspace, floor: &str, include: &Path) -> Result<PathBuf> {
-    let library = workspace.target("bench").join(floor);
+    let library = workspace.target_path("bench").join(floor);
     // Makes the folder, and removes an old library, so that it is not used if the build fails.
     write(&library, "")?;
-    let mut command = workspace.command(tools::cc()?);
+    let mut command = workspace.command(tools::find_c_compiler()?);
     command.args(["-O2", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-I"]).arg(include);
     let source = Path::new("benches").join(floor).with_extension("c");
     workspace::run(command.arg(source).arg("-o").arg(&library))?;

@@ -2,7 +2,7 @@
 
 use std::time::SystemTime;
 
-use crate::workspace::{Result, Workspace, output, read, run, write};
+use crate::workspace::{Result, Workspace, capture_stdout, read, run, write};
 use crate::{node, npm, tools};
 
 /// The generated file.
@@ -17,7 +17,7 @@ const GENERATE: &str = "
 
 /// Writes the file; with `check`, fails if it is not current.
 pub fn generate(workspace: &Workspace, check: bool) -> Result {
-    let folder = workspace.target("napi-types");
+    let folder = workspace.target_path("napi-types");
     write(&folder.join("copartition-node"), "")?;
     // The macros write the types while they run, so the crate must be compiled again.
     run(workspace
@@ -25,9 +25,9 @@ pub fn generate(workspace: &Workspace, check: bool) -> Result {
         .args(node::module(workspace))
         .env("NAPI_TYPE_DEF_TMP_FOLDER", &folder)
         .env("NAPI_FORCE_BUILD_COPARTITION_NODE", format!("{:?}", SystemTime::now())))?;
-    let types = output(
+    let types = capture_stdout(
         workspace
-            .command(tools::node()?)
+            .command(tools::find_node()?)
             .current_dir(npm::install_tools(workspace, "lint")?)
             .args(["--input-type=module", "--eval", GENERATE])
             .args([folder, workspace.path("crates/copartition-node")]),

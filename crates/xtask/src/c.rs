@@ -5,11 +5,11 @@ mod system;
 
 use std::path::{Path, PathBuf};
 
-use crate::clients::Clients;
+use crate::clients::ClientList;
 use crate::scope::Scope;
-use crate::steps::step;
+use crate::steps::run_step;
 use crate::templates::with_version;
-use crate::workspace::{Result, Workspace, copy, read, run, tests, write};
+use crate::workspace::{Result, Workspace, copy, read, run, run_tests, write};
 use crate::{cli, notices, tools};
 
 use system::System;
@@ -18,8 +18,8 @@ use system::System;
 const OPTIONAL_TOOLS: [(tools::Finder, &str); 8] = [
     (linux_binutils, "linux"),
     (tools::cmake, "cmake"),
-    (tools::cxx, "cpp"),
-    (tools::librdkafka_dev, "librdkafka"),
+    (tools::find_cpp_compiler, "cpp"),
+    (tools::find_librdkafka_headers, "librdkafka"),
     (tools::make, "cmake"),
     (tools::make, "makefile"),
     (tools::pkg_config, "pkg_config"),
@@ -34,13 +34,13 @@ fn linux_binutils() -> Result<PathBuf> {
             tools::MISSING
         ));
     }
-    tools::found("readelf", "binutils")
+    tools::find_program("readelf", "binutils")
 }
 
 /// Builds the library and installs it into `target/stage/c`, and the place program beside it.
 pub fn stage(workspace: &Workspace) -> Result {
-    install(workspace, &workspace.stage("c"))?;
-    compile_place(workspace, &workspace.stage("c"))
+    install(workspace, &workspace.staged_path("c"))?;
+    compile_place(workspace, &workspace.staged_path("c"))
 }
 
 /// Builds the optimized library for this machine, and installs it into a user's prefix.
@@ -48,7 +48,7 @@ pub fn install_here(workspace: &Workspace, prefix: &Path) -> Result {
     let unusable = |why| format!("cannot install into {}: {why}", prefix.display());
     std::fs::create_dir_all(prefix.join("lib")).map_err(unusable)?;
     let prefix = prefix.canonicalize().map_err(unusable)?;
-    step("the C library, optimized", || install(&workspace.as_installed(), &prefix))?;
+    run_step("the C library, optimized", || install(&workspace.with_published_profile(), &prefix))?;
     println!("for pkg-config: PKG_CONFIG_PATH={}", prefix.join("lib/pkgconfig").display());
     println!("for CMake:      -DCMAKE_PREFIX_PATH={}", prefix.display());
     Ok(())
@@ -56,7 +56,7 @@ pub fn install_here(workspace: &Workspace, prefix: &Path) -> Result {
 
 /// Builds the library and installs it into a folder.
 pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
-    let target = &workspace.platform()?;
+    let target = &workspace.target_triple()?;
     workspace.build(&["--package", "copartition-capi"])?;
     let system = System::from_target(target);
     let lib = prefix.join("lib");
@@ -72,10 +72,10 @@ pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
     for earlier in [system.shared_library, system.link_library] {
         let _ = std::fs::remove_file(prefix.join(earlier));
     }
-    copy(&workspace.built(system.cargo_library), &prefix.join(system.shared_library))?;
+    copy(&workspace.artifact_path(system.cargo_library), &prefix.join(system.shared_library))?;
     let linked = prefix.join(system.link_library);
     if target.contains("windows") {
-        copy(&workspace.built("libcopartition_capi.dll.a"), &linked)?;
+        copy(&workspace.artifact_path("libcopartition_capi.dll.a"), &linked)?;
     } else {
         link(system.shared_library_name(), &linked)?;
     }
@@ -99,7 +99,7 @@ pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
 /// Installs the static library. Only for ELF files does Rust have the tools that hide its runtime.
 fn install_static(workspace: &Workspace, target: &str, lib: &Path) -> Result {
     let (built, installed) =
-        (workspace.built("libcopartition_capi.a"), lib.join("libcopartition.a"));
+        (workspace.artifact_path("libcopartition_capi.a"), lib.join("libcopartition.a"));
     if target.contains("windows") || target.contains("darwin") {
         return copy(&built, &installed);
     }
@@ -110,15 +110,15 @@ fn install_static(workspace: &Workspace, target: &str, lib: &Path) -> Result {
 }
 
 fn compile_place(workspace: &Workspace, prefix: &Path) -> Result {
-    let folder = workspace.target("place");
+    let folder = workspace.target_path("place");
     std::fs::create_dir_all(&folder).map_err(|why| format!("{}: {why}", folder.display()))?;
     run(workspace
-        .command(tools::cc()?)
+        .command(tools::find_c_compiler()?)
         .args(["-std=c99", "-O2", "-I"])
         .arg(prefix.join("include"))
         .arg(workspace.path("tests/place/place.c"))
         .arg(prefix.join("lib/libcopartition.a"))
-        .args(System::from_target(&workspace.platform()?).static_link_flags.split(' '))
+        .args(System::from_target(&workspace.target_triple()?).static_link_flags.split(' '))
         .arg("-o")
         .arg(folder.join("place_c")))
 }
@@ -128,25 +128,25 @@ fn compile_place(workspace: &Workspace, prefix: &Path) -> Result {
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let mut prefix = workspace.cargo();
     prefix.args(["test", "--test", "prefix", "--", "--ignored"]);
-    prefix.env("COPARTITION_PREFIX", workspace.stage("c"));
+    prefix.env("COPARTITION_PREFIX", workspace.staged_path("c"));
     for (tool, word) in OPTIONAL_TOOLS {
-        if tools::optional(tool).is_none() {
+        if tools::find_optional(tool).is_none() {
             prefix.args(["--skip", word]);
         }
     }
-    if cfg!(target_os = "linux") && tools::librdkafka_dev().is_ok() {
-        prefix.env("COPARTITION_LIBRDKAFKA", Clients::read(workspace)?.librdkafka(workspace)?);
+    if cfg!(target_os = "linux") && tools::find_librdkafka_headers().is_ok() {
+        prefix.env("COPARTITION_LIBRDKAFKA", ClientList::read(workspace)?.librdkafka(workspace)?);
     }
-    let passed = tests(&mut prefix)?;
+    let passed = run_tests(&mut prefix)?;
     if scope == Scope::Quick {
         return Ok(passed);
     }
     // Go downloads the librdkafka that the tests in Rust link.
-    let Some(options) = tools::unless_missing(cli::ready_librdkafka(workspace))? else {
+    let Some(options) = tools::skip_if_missing(cli::prebuilt_librdkafka_options(workspace))? else {
         return Ok(passed);
     };
     let mut rust = workspace.cargo();
-    Ok(passed + tests(rust.args(["test", "--package", "copartition-rdkafka"]).args(options))?)
+    Ok(passed + run_tests(rust.args(["test", "--package", "copartition-rdkafka"]).args(options))?)
 }
 
 fn link(to: &str, at: &Path) -> Result {

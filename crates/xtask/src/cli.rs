@@ -6,7 +6,9 @@ use std::path::{Path, PathBuf};
 use crate::platforms::Platform;
 use crate::templates::with_version;
 use crate::tool_versions::ToolVersions;
-use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
+use crate::workspace::{
+    Result, Workspace, capture_stdout, copy, read, remove_directory, run, run_tests, write,
+};
 use crate::{notices, tools};
 
 /// The folders of `share` in which shells search for a command's completions.
@@ -28,7 +30,7 @@ pub fn stage_quickly(workspace: &Workspace) -> Result {
 
 /// The same with live topics.
 pub fn stage_with_topics(workspace: &Workspace) -> Result {
-    let librdkafka = ready_librdkafka(workspace)?;
+    let librdkafka = prebuilt_librdkafka_options(workspace)?;
     let feature = if librdkafka.is_empty() { "kafka" } else { "librdkafka" };
     let librdkafka: Vec<&str> = librdkafka.iter().map(String::as_str).collect();
     install(workspace, &[&["--features", feature], &librdkafka[..]].concat())
@@ -36,7 +38,7 @@ pub fn stage_with_topics(workspace: &Workspace) -> Result {
 
 /// Options for cargo: link the librdkafka that its authors compiled for this machine. To compile it
 /// takes 4 minutes of processor time. There are none where its authors compile none.
-pub fn ready_librdkafka(workspace: &Workspace) -> Result<Vec<String>> {
+pub fn prebuilt_librdkafka_options(workspace: &Workspace) -> Result<Vec<String>> {
     let processor = match ARCH {
         "x86_64" => "amd64",
         "aarch64" => "arm64",
@@ -66,13 +68,13 @@ pub fn test(workspace: &Workspace) -> Result<usize> {
         (tools::man, "help::"),
         (tools::zsh, "completions::zsh"),
     ];
-    let absent = tests_of.into_iter().filter(|(tool, _)| tools::optional(*tool).is_none());
+    let absent = tests_of.into_iter().filter(|(tool, _)| tools::find_optional(*tool).is_none());
     let skipped: Vec<[&str; 2]> = absent.map(|(_, names)| ["--skip", names]).collect();
     if skipped.len() == tests_of.len() {
         return Ok(0);
     }
     let ignored = ["test", "--test", "command", "--", "--ignored", "--skip", "memory::"];
-    tests(workspace.cargo().args(ignored).args(skipped.concat()))
+    run_tests(workspace.cargo().args(ignored).args(skipped.concat()))
 }
 
 fn install(workspace: &Workspace, features: &[&str]) -> Result {
@@ -82,9 +84,9 @@ fn install(workspace: &Workspace, features: &[&str]) -> Result {
         arguments.push("--features=copartition-analysis/schema");
     }
     workspace.build(&arguments)?;
-    let program = workspace.stage("bin/copartition");
-    copy(&workspace.built("copartition"), &program)?;
-    describe(workspace, &program, &workspace.stage("share"))
+    let program = workspace.staged_path("bin/copartition");
+    copy(&workspace.artifact_path("copartition"), &program)?;
+    write_completions_and_man_pages(workspace, &program, &workspace.staged_path("share"))
 }
 
 /// Builds the command with live topics for a platform, as one program that needs no library, and
@@ -120,9 +122,13 @@ pub fn install_for(
     run(&mut cargo)?;
     let name = if platform.is_windows() { "copartition.exe" } else { "copartition" };
     let program = prefix.join("bin").join(name);
-    copy(&released.built(name), &program)?;
+    copy(&released.artifact_path(name), &program)?;
     here.build(&["--package", "copartition-cli", "--no-default-features"])?;
-    describe(here, &here.built("copartition"), &prefix.join("share"))?;
+    write_completions_and_man_pages(
+        here,
+        &here.artifact_path("copartition"),
+        &prefix.join("share"),
+    )?;
     ship_licenses(here, &prefix.join("share/doc/copartition"))?;
     Ok(program)
 }
@@ -139,11 +145,11 @@ pub fn ship_licenses(workspace: &Workspace, into: &Path) -> Result {
 /// OpenSSL, libcurl and all codecs. Their client for Go brings it.
 fn librdkafka(workspace: &Workspace) -> Result<PathBuf> {
     let modules = ToolVersions::load()?.go;
-    let folder = workspace.target("tools/librdkafka");
+    let folder = workspace.target_path("tools/librdkafka");
     let inside = folder.join(&modules.librdkafka).join("kafka/librdkafka_vendor");
     if !inside.exists() {
         let zip = tools::go_module(workspace, &modules.librdkafka, &modules.librdkafka_checksum)?;
-        let mut python = workspace.command(tools::any_python()?);
+        let mut python = workspace.command(tools::find_oldest_python()?);
         run(python.args(["-m", "zipfile", "--extract"]).arg(zip).arg(&folder))?;
     }
     Ok(inside)
@@ -158,8 +164,8 @@ pub fn wheel(
     tools: &Path,
     dist: &Path,
 ) -> Result {
-    let folder = workspace.target("tools/cli-wheel");
-    remove(&folder)?;
+    let folder = workspace.target_path("tools/cli-wheel");
+    remove_directory(&folder)?;
     let name = format!("copartition_cli-{}", env!("CARGO_PKG_VERSION"));
     let scripts = folder.join(format!("{name}.data/scripts"));
     copy(program, &scripts.join(program.file_name().unwrap_or_default()))?;
@@ -184,9 +190,9 @@ pub fn wheel(
 }
 
 /// Writes the completions and manual pages that a program prints.
-fn describe(workspace: &Workspace, program: &Path, share: &Path) -> Result {
-    let printed = |arguments: &[&str]| output(workspace.command(program).args(arguments));
-    remove(share)?;
+fn write_completions_and_man_pages(workspace: &Workspace, program: &Path, share: &Path) -> Result {
+    let printed = |arguments: &[&str]| capture_stdout(workspace.command(program).args(arguments));
+    remove_directory(share)?;
     for (shell, file) in COMPLETIONS {
         write(&share.join(file), printed(&["completions", shell])?)?;
     }

@@ -13,13 +13,13 @@ use serde_json::{Map, Value, json};
 use crate::npm;
 use crate::tools::{self, MISSING};
 use crate::virtualenv::{self, Requirements};
-use crate::workspace::{Result, Workspace, alone, output, read, run};
+use crate::workspace::{Result, Workspace, capture_stdout, lock_directory, read, run};
 
 const PATH: &str = "tests/clients.toml";
 
 /// Every client, the newest version of each first.
 #[derive(Deserialize)]
-pub struct Clients {
+pub struct ClientList {
     client: Vec<Client>,
 }
 
@@ -28,7 +28,7 @@ pub struct Clients {
 pub struct Client {
     pub package: String,
     pub version: String,
-    pub host: Host,
+    pub host: Language,
     #[serde(default)]
     name: String,
     #[serde(default)]
@@ -38,19 +38,19 @@ pub struct Client {
     #[serde(default)]
     pub slow: bool,
     #[serde(default)]
-    partitioners: Vec<Asked>,
+    partitioners: Vec<OracleProgram>,
     #[serde(default)]
-    serializers: Vec<Asked>,
+    serializers: Vec<OracleProgram>,
     #[serde(default)]
-    assigners: Vec<Asked>,
-    pub sends: Option<Sends>,
+    assigners: Vec<OracleProgram>,
+    pub sends: Option<Sender>,
     pub drop_in: Option<DropIn>,
 }
 
 /// Where a client runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Host {
+pub enum Language {
     Jvm,
     Go,
     Rust,
@@ -62,12 +62,12 @@ pub enum Host {
 }
 
 #[derive(Deserialize)]
-struct Asked {
+struct OracleProgram {
     program: String,
 }
 
 #[derive(Deserialize)]
-pub struct Sends {
+pub struct Sender {
     pub program: String,
     #[serde(default = "one_without_a_name")]
     pub settings: Vec<String>,
@@ -86,7 +86,7 @@ fn one_without_a_name() -> Vec<String> {
     vec![String::new()]
 }
 
-impl Clients {
+impl ClientList {
     pub fn read(workspace: &Workspace) -> Result<Self> {
         toml::from_str(&read(&workspace.path(PATH))?).map_err(|why| format!("{PATH}: {why}"))
     }
@@ -103,7 +103,7 @@ impl Clients {
     }
 
     /// Returns the same as a requirement for pip.
-    pub fn pinned(&self, package: &str) -> Result<String> {
+    pub fn pip_requirement(&self, package: &str) -> Result<String> {
         self.newest(package).map(|client| format!("{}=={}", client.package, client.version))
     }
 
@@ -129,28 +129,28 @@ impl Clients {
     pub fn start(&self, workspace: &Workspace, client: &Client, program: &str) -> Result<Command> {
         let path = workspace.path(program);
         match client.host {
-            Host::Python => {
+            Language::Python => {
                 let mut command = client.python(workspace)?;
                 command.arg(path);
                 Ok(command)
             }
-            Host::Node => {
+            Language::Node => {
                 let mut command = workspace.command(client.node(workspace)?);
                 command.arg(path).current_dir(client.packages(workspace)?);
-                command.env("PYTHON", tools::any_python()?);
+                command.env("PYTHON", tools::find_oldest_python()?);
                 Ok(command)
             }
-            Host::Jvm => client.java(workspace, &path, None),
-            Host::Go => {
+            Language::Jvm => client.java(workspace, &path, None),
+            Language::Go => {
                 let pinned = format!("{} v{}\n", client.package, client.version);
                 holds(&path.join("go.mod"), &pinned)?;
                 let built = program.trim_start_matches("tests/").replace('/', "-");
                 Ok(workspace.command(tools::go(workspace, &format!("tools/go-{built}"), &path)?))
             }
-            Host::Rust => client.rust(workspace, &path),
-            Host::Erlang => script(workspace, "escript", "Erlang (escript)", &path),
-            Host::Php => script(workspace, "php", "PHP (php-cli)", &path),
-            Host::Ruby => {
+            Language::Rust => client.rust(workspace, &path),
+            Language::Erlang => script(workspace, "escript", "Erlang (escript)", &path),
+            Language::Php => script(workspace, "php", "PHP (php-cli)", &path),
+            Language::Ruby => {
                 let mut command = script(workspace, "ruby", "Ruby", &path)?;
                 if client.with == ["librdkafka"] {
                     command.arg(self.librdkafka(workspace)?);
@@ -163,7 +163,7 @@ impl Clients {
     /// Downloads the clients for the JVM. A failure is reported by the suite that needs the client.
     pub fn download_jars(&self, workspace: &Workspace, all: bool) {
         let clients =
-            self.iter().filter(|it| it.host == Host::Jvm && (all || self.runs_by_default(it)));
+            self.iter().filter(|it| it.host == Language::Jvm && (all || self.runs_by_default(it)));
         let poms: Vec<_> = clients.filter_map(|client| client.pom(workspace).ok()).collect();
         let _ = tools::jars(workspace, &poms);
     }
@@ -171,11 +171,11 @@ impl Clients {
     /// Finds the shared librdkafka that the newest confluent-kafka has in its wheel.
     pub fn librdkafka(&self, workspace: &Workspace) -> Result<PathBuf> {
         let requirements =
-            Requirements::default().with([self.pinned("confluent-kafka")?]).wheels_only();
-        let interpreter = tools::any_python()?;
+            Requirements::default().with([self.pip_requirement("confluent-kafka")?]).wheels_only();
+        let interpreter = tools::find_oldest_python()?;
         let python =
             virtualenv::create(workspace, "tools/librdkafka-wheel", &interpreter, &requirements)?;
-        let found = output(workspace.command(python).args([
+        let found = capture_stdout(workspace.command(python).args([
             "-c",
             "import confluent_kafka, glob, os; print(*glob.glob(os.path.join(os.path.dirname(\
              confluent_kafka.__file__) + '.libs', 'librdkafka-*')))",
@@ -197,7 +197,7 @@ impl Client {
     }
 
     /// The programs in `tests/oracle/HOST/` that run it, each once.
-    pub fn programs(&self) -> BTreeSet<&str> {
+    pub fn oracle_programs(&self) -> BTreeSet<&str> {
         let asked = [&self.partitioners, &self.serializers, &self.assigners].into_iter().flatten();
         asked.map(|asked| &*asked.program).collect()
     }
@@ -218,17 +218,17 @@ impl Client {
         let pinned = format!("{}=={}", self.package, self.version);
         let packages = std::iter::once(pinned).chain(self.with.iter().cloned());
         if self.runtime.is_empty() {
-            let interpreter = tools::any_python()?;
+            let interpreter = tools::find_oldest_python()?;
             let requirements = Requirements::default().with(packages);
             let python =
                 virtualenv::create(workspace, &self.installed(), &interpreter, &requirements)?;
             return Ok(workspace.command(python));
         }
-        let interpreter = tools::python(&self.runtime)
+        let interpreter = tools::find_python(&self.runtime)
             .ok_or_else(|| format!("{MISSING}CPython {}", self.runtime))?;
         // For an old Python the packages go into a folder: it has no venv module, or only an old pip.
-        let target = workspace.target(&self.installed());
-        let _alone = alone(&target)?;
+        let target = workspace.target_path(&self.installed());
+        let _alone = lock_directory(&target)?;
         if !target.exists() {
             run(workspace
                 .command(&interpreter)
@@ -245,7 +245,7 @@ impl Client {
     /// The Node.js that runs it.
     pub fn node(&self, workspace: &Workspace) -> Result<PathBuf> {
         match &*self.runtime {
-            "" => tools::node(),
+            "" => tools::find_node(),
             release => npm::install_node(workspace, release),
         }
     }
@@ -258,7 +258,7 @@ impl Client {
             .replace(">oracle<", &format!(">{}-{}<", self.package, self.version))
             .replace("${oracle.version}", &self.version)
             .replace(&profile, &format!("{profile}{active}"));
-        Ok((workspace.target(&self.installed()), pom))
+        Ok((workspace.target_path(&self.installed()), pom))
     }
 
     /// Compiles a program, and what it shares with others in its folder, against the client's jars.
@@ -271,24 +271,24 @@ impl Client {
     ) -> Result<Command> {
         // Jars and classes of an earlier run can be here although Java is gone.
         static JAVA: OnceLock<Result<PathBuf>> = OnceLock::new();
-        JAVA.get_or_init(tools::java).clone()?;
+        JAVA.get_or_init(tools::find_java).clone()?;
         let (jars, pom) = self.pom(workspace)?;
         tools::jars(workspace, &[(jars.clone(), pom)])?;
         let (jars, classes) =
-            (jars.join("*"), workspace.target(&format!("{}-classes", self.installed())));
+            (jars.join("*"), workspace.target_path(&format!("{}-classes", self.installed())));
         let (folder, class) =
             (program.parent().unwrap_or(program), program.file_stem().unwrap_or_default());
-        let _alone = alone(&classes)?;
+        let _alone = lock_directory(&classes)?;
         let changed = |path: &Path| path.metadata().and_then(|file| file.modified()).ok();
         let sources = std::fs::read_dir(folder).into_iter().flatten().flatten();
         let newest = sources.filter_map(|file| changed(&file.path())).max();
         if changed(&classes.join(class).with_extension("class")) <= newest {
             // With all other programs for this client: javac takes longer to start than to compile.
-            let others = self.programs().into_iter().map(|name| folder.join(name));
+            let others = self.oracle_programs().into_iter().map(|name| folder.join(name));
             let others = others.filter(|path| path != program && path.exists());
             run(workspace
                 .command("javac")
-                .args(tools::SHORT_JVM.map(|option| format!("-J{option}")))
+                .args(tools::FAST_START_JVM_OPTIONS.map(|option| format!("-J{option}")))
                 .args(["-proc:none", "-nowarn", "-Xlint:none", "-d"])
                 .arg(&classes)
                 .arg("-cp")
@@ -302,7 +302,11 @@ impl Client {
         let class_path = std::env::join_paths(class_path).map_err(|why| why.to_string())?;
         let mut command = workspace.command("java");
         // Little room for new objects: it is faster to use memory again than to get more.
-        command.args(tools::SHORT_JVM).args(["-Xmn16m", "-cp"]).arg(class_path).arg(class);
+        command
+            .args(tools::FAST_START_JVM_OPTIONS)
+            .args(["-Xmn16m", "-cp"])
+            .arg(class_path)
+            .arg(class);
         Ok(command)
     }
 
@@ -311,7 +315,7 @@ impl Client {
     fn rust(&self, workspace: &Workspace, program: &Path) -> Result<Command> {
         let package = program.parent().unwrap_or(program);
         holds(&package.join("Cargo.toml"), &format!("\"={}\"", self.version))?;
-        let target = workspace.target(&format!("tools/rust-{}", self.package));
+        let target = workspace.target_path(&format!("tools/rust-{}", self.package));
         run(workspace
             .cargo()
             .args(["build", "--quiet", "--locked", "--manifest-path"])
@@ -351,7 +355,7 @@ pub struct Failures {
 
 impl Failures {
     /// Returns the value, or stores the error.
-    pub fn unless<T>(&mut self, built: Result<T>) -> Option<T> {
+    pub fn record<T>(&mut self, built: Result<T>) -> Option<T> {
         built.map_err(|why| self.add(why)).ok()
     }
 
@@ -368,7 +372,7 @@ impl Failures {
     }
 
     /// Fails if there is an error. Build errors come before missing toolchains.
-    pub fn none(self) -> Result {
+    pub fn into_result(self) -> Result {
         let missing: Vec<String> = self.missing.into_iter().collect();
         match (self.failed.is_empty(), missing.is_empty()) {
             (true, true) => Ok(()),
@@ -379,7 +383,7 @@ impl Failures {
 }
 
 /// Returns a command in the format that the test programs read.
-pub fn described(command: &Command) -> Value {
+pub fn command_to_json(command: &Command) -> Value {
     let text = |text: &OsStr| Value::from(text.to_string_lossy());
     let words = std::iter::once(command.get_program()).chain(command.get_args());
     let environment: Map<String, Value> = command
@@ -407,7 +411,7 @@ fn holds(file: &Path, pinned: &str) -> Result {
 }
 
 fn script(workspace: &Workspace, runtime: &str, what: &str, program: &Path) -> Result<Command> {
-    output(Command::new("sh").args(["-c", &format!("command -v {runtime}")]))
+    capture_stdout(Command::new("sh").args(["-c", &format!("command -v {runtime}")]))
         .map_err(|_| format!("{MISSING}{what}"))?;
     let mut command = workspace.command(runtime);
     command.arg(program);

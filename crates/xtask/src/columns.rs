@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use crate::python::install_wheel;
-use crate::workspace::{Result, Workspace, tests};
+use crate::workspace::{Result, Workspace, run_tests};
 use crate::{parity, tools, virtualenv};
 
 /// The dependency groups with the oldest supported releases, and the test file of each.
@@ -24,7 +24,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         let python = environment(workspace, group)?;
         passed += test_with(workspace, &python, &format!("python/tests/columns/tools/{tests}"))?;
     }
-    if tools::optional(tools::java).is_some() {
+    if tools::find_optional(tools::find_java).is_some() {
         passed += test_with(workspace, &spark(workspace)?, "python/tests/columns/spark")?;
     }
     Ok(passed)
@@ -49,5 +49,5 @@ fn environment(workspace: &Workspace, group: &str) -> Result<PathBuf> {
 fn test_with(workspace: &Workspace, python: &Path, folder: &str) -> Result<usize> {
     let mut command = workspace.command(python);
     command.args(["-P", "-m", "pytest", "--quiet", "-c", "python/pyproject.toml", folder]);
-    tests(command.env("JDK_JAVA_OPTIONS", tools::SHORT_JVM.join(" ")))
+    run_tests(command.env("JDK_JAVA_OPTIONS", tools::FAST_START_JVM_OPTIONS.join(" ")))
 }

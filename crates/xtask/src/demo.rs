@@ -5,11 +5,11 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use crate::clients::Clients;
+use crate::clients::ClientList;
 use crate::place::Libraries;
-use crate::steps::step;
+use crate::steps::run_step;
 use crate::virtualenv::{self, Requirements};
-use crate::workspace::{Result, Workspace, output, pipe};
+use crate::workspace::{Result, Workspace, capture_stdout, capture_stdout_with_input};
 use crate::{cli, go, java, lean, tools};
 
 /// The keys of the table, each after its heading.
@@ -45,12 +45,12 @@ const CONFLUENT_KAFKA: Client = Client {
 /// Shows the partitions of the same keys in real clients and in each language, and an example of the
 /// command. Fails if a language differs from the client that it should match.
 pub fn run(workspace: &Workspace) -> Result {
-    tools::all_of(&[tools::any_python, tools::node, tools::cc])?;
+    tools::require_all(&[tools::find_oldest_python, tools::find_node, tools::find_c_compiler])?;
     let libraries = lean::stage(workspace)?;
     say(&format!("\nOn which of {PARTITIONS} partitions is each key?\n"));
     row("", &KEYS.map(|(heading, _)| heading.to_owned()));
     let of_kafka_python = show_client(workspace, &libraries, &KAFKA_PYTHON)?;
-    match tools::unless_missing(show_client(workspace, &libraries, &CONFLUENT_KAFKA))? {
+    match tools::skip_if_missing(show_client(workspace, &libraries, &CONFLUENT_KAFKA))? {
         Some(of_confluent) => {
             let differ =
                 of_kafka_python.iter().zip(&of_confluent).filter(|(one, other)| one != other);
@@ -79,10 +79,10 @@ fn show_client(
 }
 
 fn show_command(workspace: &Workspace) -> Result {
-    step("building the command", || cli::stage_quickly(&workspace.lean()))?;
+    run_step("building the command", || cli::stage_quickly(&workspace.with_lean_profile()))?;
     let arguments = "identify examples/data/payments.ndjson -n 12";
-    let mut command = workspace.command(workspace.stage("bin/copartition"));
-    let result = output(command.args(arguments.split(' ')))?;
+    let mut command = workspace.command(workspace.staged_path("bin/copartition"));
+    let result = capture_stdout(command.args(arguments.split(' ')))?;
     say(&format!("\nWhich client wrote this topic?\n$ copartition {arguments}\n\n{result}"));
     Ok(())
 }
@@ -90,11 +90,11 @@ fn show_command(workspace: &Workspace) -> Result {
 /// Prints the rows of those of the two languages that are installed.
 fn show_java_and_go(workspace: &Workspace, wanted: &[String]) -> Result {
     let mut programs = Vec::new();
-    if tools::java().is_ok() {
-        programs.push(("Java", step("building the jar", || java::place(workspace))?));
+    if tools::find_java().is_ok() {
+        programs.push(("Java", run_step("building the jar", || java::place(workspace))?));
     }
-    if tools::go_compiler().is_ok() {
-        programs.push(("Go", step("building the Go module", || go::place(workspace))?));
+    if tools::find_go().is_ok() {
+        programs.push(("Go", run_step("building the Go module", || go::place(workspace))?));
     }
     if programs.is_empty() {
         return Ok(());
@@ -114,7 +114,7 @@ fn compare(
     row(&format!("the real {name}"), wanted);
     for (language, mut program) in programs {
         let questions = KEYS.map(|(_, key)| format!("{name}\t{PARTITIONS}\t{}\n", hex(key)));
-        let answers = pipe(&mut program, questions.concat())?;
+        let answers = capture_stdout_with_input(&mut program, questions.concat())?;
         let answers: Vec<String> = answers.lines().map(str::to_owned).collect();
         row(&format!("  copartition in {language}"), &answers);
         if answers != wanted {
@@ -127,15 +127,15 @@ fn compare(
 
 fn ask_client(workspace: &Workspace, client: &Client) -> Result<Vec<String>> {
     let directory = format!("tools/demo-{}", client.name);
-    let pinned = Clients::read(workspace)?.pinned(client.name)?;
+    let pinned = ClientList::read(workspace)?.pip_requirement(client.name)?;
     let requirements = Requirements::default().with([pinned]).wheels_only();
     let python =
-        virtualenv::create(workspace, &directory, &tools::default_python()?, &requirements)?;
+        virtualenv::create(workspace, &directory, &tools::find_default_python()?, &requirements)?;
     let questions =
         KEYS.map(|(_, key)| format!("{{\"key\":\"{}\",\"partitions\":{PARTITIONS}}}\n", hex(key)));
     let mut program = workspace.command(python);
     program.arg(workspace.path("tests/oracle/python").join(client.program));
-    let answers = pipe(program.arg(client.default), questions.concat())?;
+    let answers = capture_stdout_with_input(program.arg(client.default), questions.concat())?;
     let placed = answers.lines().map(|line| {
         let answer: Value = serde_json::from_str(line).map_err(|why| format!("{why}: {line}"))?;
         Ok(answer["placement"].to_string())

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::workspace::{Result, Workspace, output};
+use crate::workspace::{Result, Workspace, capture_stdout};
 
 /// A build for users, as the options of cargo, and all that it may depend on directly.
 const LEAN: [(&str, &[&str]); 4] = [
@@ -58,7 +58,7 @@ pub fn check(workspace: &Workspace) -> Result {
 /// The name and version of each crate that cargo compiles with these options, without those for tests.
 fn crates(workspace: &Workspace, options: &str) -> Result<BTreeSet<(String, String)>> {
     let tree = ["tree", "--locked", "--edges", "normal,build", "--prefix", "none"];
-    let tree = output(workspace.cargo().args(tree).args(options.split(' ')))?;
+    let tree = capture_stdout(workspace.cargo().args(tree).args(options.split(' ')))?;
     let without_notes = tree.lines().filter_map(|line| line.split(" (").next()?.split_once(' '));
     Ok(without_notes.map(|(name, version)| (name.into(), version.into())).collect())
 }

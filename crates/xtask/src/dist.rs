@@ -9,13 +9,15 @@ use std::path::{Path, PathBuf};
 use clap::ValueEnum;
 use serde_json::{Value, json};
 
-use crate::clients::Clients;
+use crate::clients::ClientList;
 use crate::platforms::Platform;
-use crate::steps::step;
+use crate::steps::run_step;
 use crate::tool_versions::ToolVersions;
 use crate::virtualenv::{self, Requirements};
 use crate::wasm::{self, WASM};
-use crate::workspace::{Result, Workspace, output, remove, run, transcript, write};
+use crate::workspace::{
+    Result, Workspace, capture_output, capture_stdout, remove_directory, run, write,
+};
 use crate::{c, cli, go, java, node, python, tools};
 
 /// What is released.
@@ -37,7 +39,7 @@ pub enum Package {
 
 /// Which files of the packages are made. The release workflow has a job for each kind but `All`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum Files {
+pub enum FileSelection {
     /// The native and the portable files.
     All,
     /// The files that are compiled for one platform.
@@ -56,32 +58,33 @@ pub fn make(
     workspace: &Workspace,
     packages: &[Package],
     platforms: &[String],
-    files: Files,
+    files: FileSelection,
 ) -> Result {
-    let dist = workspace.target("dist");
-    if packages.is_empty() && platforms.is_empty() && files == Files::All {
-        remove(&dist)?;
+    let dist = workspace.target_path("dist");
+    if packages.is_empty() && platforms.is_empty() && files == FileSelection::All {
+        remove_directory(&dist)?;
     }
     // Every test would be skipped, and the task would pass.
-    if files == Files::Nothing && !dist.read_dir().is_ok_and(|mut it| it.next().is_some()) {
+    if files == FileSelection::Nothing && !dist.read_dir().is_ok_and(|mut it| it.next().is_some()) {
         return Err(format!("{} has no files to test: run `cargo xtask dist`", dist.display()));
     }
     std::fs::create_dir_all(&dist).map_err(|why| format!("{}: {why}", dist.display()))?;
     let platforms = Platform::named(platforms)?;
     let packages = if packages.is_empty() { Package::value_variants() } else { packages };
-    let zig = step("installing zig and the tools of the tests", || tools_of_release(workspace))?;
-    if files == Files::Nothing {
+    let zig =
+        run_step("installing zig and the tools of the tests", || tools_of_release(workspace))?;
+    if files == FileSelection::Nothing {
         // The other tests are about the machine that builds, whose results are in docs/platforms.md.
         return test(workspace, &zig, "tests/dist/test_install.py");
     }
     let mut failures = Vec::new();
-    if files != Files::Portable {
+    if files != FileSelection::Portable {
         failures = make_native(workspace, packages, &platforms, &zig)?;
     }
-    if files != Files::Native {
+    if files != FileSelection::Native {
         failures.extend(make_portable(workspace, packages, &dist).err());
     }
-    failures.extend(checksums(workspace, &dist).err());
+    failures.extend(write_checksums(workspace, &dist).err());
     failures.extend(test(workspace, &zig, "tests/dist").err());
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }
@@ -96,9 +99,9 @@ fn make_native(
     let mut failures = Vec::new();
     for platform in platforms.iter().filter(|it| packages.iter().any(|one| one.is_for(it))) {
         add_target(workspace, &platform.rust)?;
-        let released = workspace.released_for(&platform.rust, zig);
+        let released = workspace.with_cross_target(&platform.rust, zig);
         for package in packages.iter().filter(|package| package.is_for(platform)) {
-            let made = step(&format!("{}, {}", platform.rust, package.name()), || {
+            let made = run_step(&format!("{}, {}", platform.rust, package.name()), || {
                 package.make(workspace, &released, platform, zig)
             });
             failures.extend(made.err());
@@ -111,28 +114,28 @@ fn make_portable(workspace: &Workspace, packages: &[Package], dist: &Path) -> Re
     for package in packages {
         match package {
             Package::Python => {
-                step("python, sources", || python::release_sources(workspace, dist))?
+                run_step("python, sources", || python::release_sources(workspace, dist))?
             }
-            Package::Node => step("node, JavaScript and WebAssembly", || {
+            Package::Node => run_step("node, JavaScript and WebAssembly", || {
                 if wasm::toolchain().is_err() {
                     add_target(workspace, WASM)?;
                 }
                 node::pack_with_wasm(workspace, &Platform::named(&[])?, dist)
             })?,
-            Package::Cli => step("cli, JavaScript", || {
+            Package::Cli => run_step("cli, JavaScript", || {
                 let all = Platform::named(&[])?;
                 let names = all.iter().filter(|it| package.is_for(it)).map(Platform::npm_system);
                 node::pack_command(workspace, &names.collect::<Vec<_>>(), dist)
             })?,
-            Package::Java => step("java", || java::release(workspace, dist))?,
-            Package::Go => step("go", || {
+            Package::Java => run_step("java", || java::release(workspace, dist))?,
+            Package::Go => run_step("go", || {
                 let name = format!("copartition-{VERSION}-go");
                 archive(workspace, &name, |folder| go::install(workspace, folder))
             })?,
             Package::C => {}
         }
     }
-    contents(workspace, dist)
+    write_sbom(workspace, dist)
 }
 
 /// Runs tests with the tools of the release, and prints which tests were skipped.
@@ -151,7 +154,7 @@ fn test(workspace: &Workspace, tools: &Path, tests: &str) -> Result {
         tests,
     ]);
     python.env("COPARTITION_PYTHONS", json!(python::interpreters(workspace)?).to_string());
-    let printed = step("installing and testing each package", || transcript(&mut python))?;
+    let printed = run_step("installing and testing each package", || capture_output(&mut python))?;
     let summary = printed.lines().skip_while(|line| !line.starts_with("==="));
     summary.for_each(|line| eprintln!("{line}"));
     Ok(())
@@ -159,7 +162,7 @@ fn test(workspace: &Workspace, tools: &Path, tests: &str) -> Result {
 
 /// Installs Rust's standard library for a target, unless it is there.
 fn add_target(workspace: &Workspace, target: &str) -> Result {
-    match tools::standard_library(target)? {
+    match tools::find_rust_std(target)? {
         Some(_) => Ok(()),
         None => run(workspace.command("rustup").args(["target", "add", target])),
     }
@@ -187,7 +190,7 @@ impl Package {
         platform: &Platform,
         tools: &Path,
     ) -> Result {
-        let (target, dist) = (&platform.rust, &here.target("dist"));
+        let (target, dist) = (&platform.rust, &here.target_path("dist"));
         match self {
             Self::Python => python::release(released, platform, dist),
             Self::Node => node::pack_native(released, &platform.npm, dist),
@@ -206,20 +209,20 @@ impl Package {
 
 /// Installs zig, and what builds and tests with it. Returns the folder of their programs.
 fn tools_of_release(workspace: &Workspace) -> Result<PathBuf> {
-    let kafka_python = Clients::read(workspace)?.pinned("kafka-python")?;
+    let kafka_python = ClientList::read(workspace)?.pip_requirement("kafka-python")?;
     let requirements = Requirements::tool_group("dist").with([kafka_python]);
     let python =
-        virtualenv::create(workspace, "tools/zig", &tools::default_python()?, &requirements)?;
+        virtualenv::create(workspace, "tools/zig", &tools::find_default_python()?, &requirements)?;
     Ok(python.parent().unwrap_or(&python).to_path_buf())
 }
 
 /// Packs the folder that `install` fills as `target/dist/NAME.tar.gz`: the same bytes each time.
 fn archive(workspace: &Workspace, name: &str, install: impl FnOnce(&Path) -> Result) -> Result {
-    let parent = workspace.target("tools/dist");
-    remove(&parent)?;
+    let parent = workspace.target_path("tools/dist");
+    remove_directory(&parent)?;
     install(&parent.join(name))?;
-    let date = output(workspace.command("git").args(["log", "-1", "--format=@%ct"]))?;
-    let file = workspace.target("dist").join(format!("{name}.tar.gz"));
+    let date = capture_stdout(workspace.command("git").args(["log", "-1", "--format=@%ct"]))?;
+    let file = workspace.target_path("dist").join(format!("{name}.tar.gz"));
     write(&file, "")?;
     run(workspace
         .command("tar")
@@ -233,14 +236,15 @@ fn archive(workspace: &Workspace, name: &str, install: impl FnOnce(&Path) -> Res
 }
 
 /// Writes the list of what is compiled into the packages (SBOM), in the format CycloneDX.
-fn contents(workspace: &Workspace, dist: &Path) -> Result {
+fn write_sbom(workspace: &Workspace, dist: &Path) -> Result {
     let mut tree = workspace.cargo();
     tree.args(["tree", "--locked", "--prefix=none", "--no-dedupe", "--edges=normal,no-proc-macro"]);
     tree.arg("--target=all");
     for package in ["cli", "python", "node", "capi", "embed"] {
         tree.args(["--package", &format!("copartition-{package}")]);
     }
-    let tree = output(tree.args(["--features=copartition-cli/librdkafka", "--format={p}\t{l}"]))?;
+    let tree =
+        capture_stdout(tree.args(["--features=copartition-cli/librdkafka", "--format={p}\t{l}"]))?;
     let crates: BTreeSet<(&str, &str, &str)> = tree
         .lines()
         .filter_map(|line| {
@@ -279,8 +283,8 @@ fn contents(workspace: &Workspace, dist: &Path) -> Result {
 }
 
 /// Writes `SHA256SUMS`, which `sha256sum --check` reads.
-fn checksums(workspace: &Workspace, dist: &Path) -> Result {
+fn write_checksums(workspace: &Workspace, dist: &Path) -> Result {
     let sums = "rm -f SHA256SUMS && sha256sum -- *";
-    let sums = output(workspace.command("sh").current_dir(dist).args(["-c", sums]))?;
+    let sums = capture_stdout(workspace.command("sh").current_dir(dist).args(["-c", sums]))?;
     write(&dist.join("SHA256SUMS"), sums)
 }

@@ -4,11 +4,11 @@
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use crate::steps::step;
+use crate::steps::run_step;
 use crate::tool_versions::ToolVersions;
 use crate::tools;
 use crate::wasm::{self, WASM};
-use crate::workspace::{Result, Workspace, output, read, run, write};
+use crate::workspace::{Result, Workspace, capture_stdout, read, run, write};
 
 const MODULE: &str = "java/generated/core.wasm";
 const GO_SOURCE: &str = "go/internal/generated/core.go";
@@ -37,9 +37,9 @@ pub fn make(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
     };
     let mut go = tools::go_command(workspace)?;
     cargo.args(["build", "--package", "copartition-embed", "--profile", "embed", "--target", WASM]);
-    step(MODULE, || {
+    run_step(MODULE, || {
         run(cargo.env("CARGO_ENCODED_RUSTFLAGS", [STACK, NO_UNROLLING].join("\x1f")))?;
-        let built = workspace.target(WASM).join("embed/copartition_embed.wasm");
+        let built = workspace.target_path(WASM).join("embed/copartition_embed.wasm");
         let module = std::fs::read(&built).map_err(|why| format!("{}: {why}", built.display()))?;
         // The messages of panics name source files, also those of dependencies.
         if module.windows(14).any(|bytes| bytes == b"/registry/src/") {
@@ -47,7 +47,7 @@ pub fn make(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
         }
         write(&workspace.path(MODULE), module)
     })?;
-    step(GO_SOURCE, || {
+    run_step(GO_SOURCE, || {
         let wasm2go = ToolVersions::load()?.go.wasm2go;
         run(go.args(["run", &wasm2go, "-pkg", "generated", "-o", GO_SOURCE, MODULE]))?;
         let source = workspace.path(GO_SOURCE);
@@ -59,10 +59,13 @@ pub fn make(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
 /// the tests of Java and Go fail if the committed files are out of date.
 pub fn native_answers(workspace: &Workspace) -> Result<(&'static str, PathBuf)> {
     static WRITTEN: OnceLock<Result> = OnceLock::new();
-    let path = workspace.target("embed/answers.tsv");
+    let path = workspace.target_path("embed/answers.tsv");
     let written = WRITTEN.get_or_init(|| {
         workspace.build(&["--package", "copartition-embed", "--example", "answers"])?;
-        write(&path, output(&mut workspace.command(workspace.built("examples/answers")))?)
+        write(
+            &path,
+            capture_stdout(&mut workspace.command(workspace.artifact_path("examples/answers")))?,
+        )
     });
     written.clone().map(|()| ("COPARTITION_ANSWERS", path))
 }

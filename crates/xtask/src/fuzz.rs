@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 
 use crate::virtualenv;
-use crate::workspace::{Result, Workspace, output, read, run};
+use crate::workspace::{Result, Workspace, capture_stdout, read, run};
 
 /// Runs these targets, or all, for so many seconds each: one per processor at a time.
 ///
@@ -22,7 +22,7 @@ pub fn run_targets(workspace: &Workspace, given: &[String], seconds: u32) -> Res
         command.args(["fuzz", task]).env_remove("CARGO");
         command
     };
-    let all = output(&mut cargo_fuzz("list"))?;
+    let all = capture_stdout(&mut cargo_fuzz("list"))?;
     let all = all.lines().map(String::from).collect::<Vec<_>>();
     let targets = if given.is_empty() { &all } else { given };
     for target in targets {
@@ -32,7 +32,7 @@ pub fn run_targets(workspace: &Workspace, given: &[String], seconds: u32) -> Res
     let programs = workspace.path(&format!("fuzz/target/{ARCH}-unknown-linux-gnu/release"));
     let fuzz = |target: &String| {
         let findings = workspace.path("fuzz/artifacts").join(target);
-        let corpus = workspace.target("fuzz").join(target);
+        let corpus = workspace.target_path("fuzz").join(target);
         for folder in [&findings, &corpus] {
             create_dir_all(folder).map_err(|why| format!("{}: {why}", folder.display()))?;
         }

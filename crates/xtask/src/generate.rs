@@ -2,8 +2,8 @@
 //! Tests check that they are up to date.
 
 use crate::clients::Failures;
-use crate::steps::step;
-use crate::workspace::{Result, Workspace, tests};
+use crate::steps::run_step;
+use crate::workspace::{Result, Workspace, run_tests};
 use crate::{binding_types, c, cli, notices, surface, virtualenv};
 
 /// Each step, with its arguments for `cargo test`.
@@ -20,28 +20,28 @@ pub fn run(workspace: &Workspace, check: bool) -> Result {
     let test = |what, arguments: &str| {
         let mut cargo = workspace.cargo();
         cargo.args(["test", "--no-fail-fast"]).args(arguments.split(' '));
-        step(what, || tests(cargo.env("SNAPSHOTS", action)))
+        run_step(what, || run_tests(cargo.env("SNAPSHOTS", action)))
     };
     // Nothing is written from a table with a wrong row.
     test("the tables of clients and partitioners", "--test integration tables::")?;
     let mut failures = Failures::default();
     for (what, arguments) in STEPS {
-        failures.unless(test(what, arguments));
+        failures.record(test(what, arguments));
     }
-    failures.unless(step("the license notices", || notices::generate(workspace, check)));
-    failures.unless(step("the types of the native module for Node.js", || {
+    failures.record(run_step("the license notices", || notices::generate(workspace, check)));
+    failures.record(run_step("the types of the native module for Node.js", || {
         binding_types::generate(workspace, check)
     }));
-    failures.unless(step("the command's outputs in the docs", || {
+    failures.record(run_step("the command's outputs in the docs", || {
         cli::stage(workspace)?;
         let python = virtualenv::with_tools(workspace, "pytest")?;
         let mut pytest = workspace.command(python);
         pytest.args(["-m", "pytest", "-p", "no:cacheprovider", "tests/docs", "-k", ":console"]);
-        tests(pytest.env("SNAPSHOTS", action))
+        run_tests(pytest.env("SNAPSHOTS", action))
     }));
-    failures.unless(step("the lists of public names, which only grow", || {
+    failures.record(run_step("the lists of public names, which only grow", || {
         c::stage(workspace)?;
         surface::test(workspace, action)
     }));
-    failures.none()
+    failures.into_result()
 }

@@ -6,7 +6,7 @@ use std::process::Command;
 use crate::clients::Failures;
 use crate::scope::Scope;
 use crate::tool_versions::ToolVersions;
-use crate::workspace::{Result, Workspace, copy, run, transcript};
+use crate::workspace::{Result, Workspace, capture_output, copy, run};
 use crate::{embed, tools};
 
 /// The folder of each adapter and of its example. An adapter's `go.mod` requires the oldest client
@@ -69,7 +69,7 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
 /// Builds each example with the oldest Go and the oldest client, and returns the programs.
 pub fn oldest_examples(workspace: &Workspace) -> Result<Vec<PathBuf>> {
     let build = |(adapter, example): (&str, &str)| {
-        let program = workspace.target("broker/oldest-go").join(example);
+        let program = workspace.target_path("broker/oldest-go").join(example);
         // A file, unlike a package, is built with the modules of the current folder.
         let source = workspace.path(NEWEST).join(example).join("main.go");
         run(with_oldest(workspace, adapter, "build")?.arg("-o").arg(&program).arg(source))?;
@@ -80,7 +80,7 @@ pub fn oldest_examples(workspace: &Workspace) -> Result<Vec<PathBuf>> {
 
 /// Builds the optimized benchmark of the adapter for Sarama, and returns the program.
 pub fn benchmark(workspace: &Workspace) -> Result<PathBuf> {
-    let program = workspace.target("bench/copsarama.test");
+    let program = workspace.target_path("bench/copsarama.test");
     let mut go = tools::go_command(workspace)?;
     go.current_dir(workspace.path(NEWEST)).args(["test", WITH_BENCHMARK, "-c", "-o"]).arg(&program);
     run(go.arg(package("go/copsarama"))).map(|()| program)
@@ -88,7 +88,7 @@ pub fn benchmark(workspace: &Workspace) -> Result<PathBuf> {
 
 /// Builds the program of `tests/place/`, and returns the command that starts it.
 pub fn place(workspace: &Workspace) -> Result<Command> {
-    let program = workspace.target("place/place_go");
+    let program = workspace.target_path("place/place_go");
     let mut go = tools::go_command(workspace)?;
     go.current_dir(workspace.path("go")).arg("build").args(tools::QUICK_GO).arg("-o").arg(&program);
     run(go.arg(workspace.path("tests/place/place.go")))?;
@@ -98,13 +98,14 @@ pub fn place(workspace: &Workspace) -> Result<Command> {
 /// Copies the sources of all modules into a folder.
 pub fn install(workspace: &Workspace, folder: &Path) -> Result {
     let mut git = workspace.command(tools::git()?);
-    let files = transcript(git.current_dir(workspace.path("go")).arg("ls-files"))?;
+    let files = capture_output(git.current_dir(workspace.path("go")).arg("ls-files"))?;
     files.lines().try_for_each(|file| copy(&workspace.path("go").join(file), &folder.join(file)))
 }
 
 /// Runs staticcheck on every module, also after one has failed.
 fn staticcheck(workspace: &Workspace) -> Result {
-    let (mut go, folder) = (tools::go_command(workspace)?, workspace.target("tools/staticcheck"));
+    let (mut go, folder) =
+        (tools::go_command(workspace)?, workspace.target_path("tools/staticcheck"));
     run(go.args(["install", &ToolVersions::load()?.go.staticcheck]).env("GOBIN", &folder))?;
     // staticcheck has `go` compile the clients. With the options of the tests, they are in Go's cache.
     let flags = format!("{} '{}'", tools::GO_FLAGS, tools::QUICK_GO.join("' '"));
@@ -117,12 +118,12 @@ fn staticcheck(workspace: &Workspace) -> Result {
     };
     let adapters = ADAPTERS.map(|(adapter, _)| package(adapter));
     let mut failures = Failures::default();
-    failures.unless(run(check("go").args(WRITTEN)));
-    failures.unless(run(check(NEWEST).arg(WITH_BENCHMARK).args(adapters)));
+    failures.record(run(check("go").args(WRITTEN)));
+    failures.record(run(check(NEWEST).arg(WITH_BENCHMARK).args(adapters)));
     for module in PROGRAMS {
-        failures.unless(run(check(module).arg("./...")));
+        failures.record(run(check(module).arg("./...")));
     }
-    failures.none()
+    failures.into_result()
 }
 
 /// Returns `go ACTION` of the oldest Go, in a module's own folder.
@@ -140,7 +141,7 @@ fn package(folder: &str) -> String {
 
 fn tests(go: &mut Command) -> Result<usize> {
     // Go's cache does not notice a change of the vectors, which are outside of the module.
-    let printed = transcript(go.args(["-v", "-count=1"]))?;
+    let printed = capture_output(go.args(["-v", "-count=1"]))?;
     match printed.lines().filter(|line| line.starts_with("--- PASS")).count() {
         0 => Err(format!("no test ran: go test\n{printed}")),
         count => Ok(count),

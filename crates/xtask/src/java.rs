@@ -4,7 +4,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
-use crate::workspace::{Result, Workspace, alone, copy, remove, run, transcript};
+use crate::workspace::{
+    Result, Workspace, capture_output, copy, lock_directory, remove_directory, run,
+};
 use crate::{embed, tools};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -13,11 +15,11 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// this is also the jar of a release.
 pub fn stage(workspace: &Workspace) -> Result<PathBuf> {
     static STAGED: OnceLock<Result> = OnceLock::new();
-    let jar = workspace.stage("java/copartition.jar");
+    let jar = workspace.staged_path("java/copartition.jar");
     let staged = STAGED.get_or_init(|| {
-        remove(&workspace.stage("java"))?;
-        let output = workspace.target("java/package");
-        let _alone = alone(&workspace.target(tools::MAVEN_REPOSITORY))?;
+        remove_directory(&workspace.staged_path("java"))?;
+        let output = workspace.target_path("java/package");
+        let _alone = lock_directory(&workspace.target_path(tools::MAVEN_REPOSITORY))?;
         run(maven(workspace, &output)?.args(["-DskipTests", "package"]))?;
         copy(&output.join(format!("copartition-{VERSION}.jar")), &jar)?;
         copy(&output.join("shaded-pom.xml"), &jar.with_extension("pom"))
@@ -28,9 +30,10 @@ pub fn stage(workspace: &Workspace) -> Result<PathBuf> {
 /// Runs `mvn verify` with the linters, and returns how many tests passed.
 pub fn test(workspace: &Workspace) -> Result<usize> {
     let answers = embed::native_answers(workspace)?;
-    let _alone = alone(&workspace.target(tools::MAVEN_REPOSITORY))?;
-    let mut maven = maven(workspace, &workspace.target("java/verify"))?;
-    let printed = transcript(maven.args(["--activate-profiles=lint", "verify"]).envs([answers]))?;
+    let _alone = lock_directory(&workspace.target_path(tools::MAVEN_REPOSITORY))?;
+    let mut maven = maven(workspace, &workspace.target_path("java/verify"))?;
+    let printed =
+        capture_output(maven.args(["--activate-profiles=lint", "verify"]).envs([answers]))?;
     // Each class has a line `Tests run: 3, Failures: 0, Errors: 0, Skipped: 1, Time elapsed: ...`.
     let number = |line: &str, after| line.split(after).nth(1)?.split(',').next()?.parse().ok();
     let passed = |line| number(line, "run: ").zip(number(line, "Skipped: "));
@@ -43,8 +46,11 @@ pub fn test(workspace: &Workspace) -> Result<usize> {
 
 /// Returns the command that starts the program of `tests/place/` with the jar.
 pub fn place(workspace: &Workspace) -> Result<Command> {
-    let mut java = workspace.command(tools::java()?);
-    java.args(tools::SHORT_JVM).arg("-cp").arg(stage(workspace)?).arg("tests/place/Place.java");
+    let mut java = workspace.command(tools::find_java()?);
+    java.args(tools::FAST_START_JVM_OPTIONS)
+        .arg("-cp")
+        .arg(stage(workspace)?)
+        .arg("tests/place/Place.java");
     Ok(java)
 }
 
@@ -58,15 +64,18 @@ pub fn release(workspace: &Workspace, dist: &Path) -> Result {
 
 /// The caller must have locked Maven's repository.
 fn maven(workspace: &Workspace, output: &Path) -> Result<Command> {
-    tools::java()?;
+    tools::find_java()?;
     // Endive's plugin leaves the classes of an earlier module.
-    remove(output)?;
+    remove_directory(output)?;
     let mut maven = workspace.command("mvn");
     maven
-        .env("MAVEN_OPTS", tools::SHORT_JVM.join(" "))
+        .env("MAVEN_OPTS", tools::FAST_START_JVM_OPTIONS.join(" "))
         .current_dir(workspace.path("java"))
         .args(["--batch-mode", "--no-transfer-progress"])
-        .arg(format!("-Dmaven.repo.local={}", workspace.target(tools::MAVEN_REPOSITORY).display()))
+        .arg(format!(
+            "-Dmaven.repo.local={}",
+            workspace.target_path(tools::MAVEN_REPOSITORY).display()
+        ))
         .arg(format!("-Doutput={}", output.display()));
     Ok(maven)
 }

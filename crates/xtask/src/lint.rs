@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::Command;
 
 use crate::tool_versions::ToolVersions;
-use crate::workspace::{Result, Workspace, output, read, run};
+use crate::workspace::{Result, Workspace, capture_stdout, read, run};
 use crate::{npm, python, rust, tools, unlinted, virtualenv};
 
 const PYTHON: &[&str] = &["py", "pyi"];
@@ -37,19 +37,19 @@ pub fn sources(workspace: &Workspace, fix: bool, all: bool) -> Result<usize> {
     let mut checks = python_checks(workspace, &with_extension(&files, PYTHON), fix)?;
     let scripts = with_extension(&files, &[JAVASCRIPT, TYPESCRIPT].concat());
     checks.extend(javascript_checks(workspace, &scripts, fix)?);
-    if tools::optional(tools::java).is_some() {
+    if tools::find_optional(tools::find_java).is_some() {
         checks.extend(java_format(workspace, &with_extension(&files, &["java"]), fix)?);
     }
-    if tools::optional(tools::go_compiler).is_some() {
+    if tools::find_optional(tools::find_go).is_some() {
         failures.extend(go_format(workspace, &with_extension(&files, &["go"]), fix).err());
     }
-    checks.extend(rust::checks(workspace, fix, all)?);
+    checks.extend(rust::lint_commands(workspace, fix, all)?);
     failures.extend(checks.iter_mut().filter_map(|check| run(check).err()));
     if failures.is_empty() { Ok(checks.len()) } else { Err(failures.join("\n")) }
 }
 
 fn python_checks(workspace: &Workspace, files: &[&str], fix: bool) -> Result<Vec<Command>> {
-    let interpreter = tools::any_python()?;
+    let interpreter = tools::find_oldest_python()?;
     let ruff = virtualenv::with_tools(workspace, "lint")?.with_file_name("ruff");
     let steps: &[&[&str]] = match fix {
         true => &[&["check", "--fix-only"], &["format"], &["check"]],
@@ -82,17 +82,17 @@ fn java_format(workspace: &Workspace, files: &[&str], fix: bool) -> Result<Optio
     let jars = tools::class_path(workspace, &formatter)?.display().to_string();
     // Like Error Prone, it uses parts of javac that are not exported.
     let mut options = vec!["@java/.mvn/jvm.config", "-cp", &jars];
-    options.extend(tools::SHORT_JVM);
+    options.extend(tools::FAST_START_JVM_OPTIONS);
     options.extend(["com.google.googlejavaformat.java.Main", "--aosp"]);
     options.extend(if fix { &["--replace"][..] } else { &["--dry-run", "--set-exit-if-changed"] });
     Ok(check(workspace, "java".as_ref(), &options, files))
 }
 
 fn go_format(workspace: &Workspace, files: &[&str], fix: bool) -> Result {
-    let root = output(tools::go_command(workspace)?.args(["env", "GOROOT"]))?;
+    let root = capture_stdout(tools::go_command(workspace)?.args(["env", "GOROOT"]))?;
     let mut gofmt = workspace.command(Path::new(root.trim()).join("bin/gofmt"));
     let written = files.iter().filter(|file| !file.contains("/generated/"));
-    match output(gofmt.arg(if fix { "-w" } else { "-l" }).args(written))? {
+    match capture_stdout(gofmt.arg(if fix { "-w" } else { "-l" }).args(written))? {
         unformatted if unformatted.is_empty() => Ok(()),
         unformatted => Err(format!("gofmt would change these files:\n{unformatted}")),
     }

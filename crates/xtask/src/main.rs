@@ -112,7 +112,7 @@ enum Task {
         platform: Vec<String>,
         /// Which files to make. Afterwards, all files in `target/dist/` are tested.
         #[arg(long, value_enum, default_value = "all")]
-        make: dist::Files,
+        make: dist::FileSelection,
     },
     /// Write another version into all files, and make a section for it in the changelog.
     Version {
@@ -123,7 +123,7 @@ enum Task {
     Bench {
         /// Which benchmark to run; all when not given.
         #[arg(value_enum)]
-        name: Option<bench::Name>,
+        name: Option<bench::Benchmark>,
         /// Fail if a limit is missed.
         #[arg(long)]
         check: bool,
@@ -182,7 +182,7 @@ this task does not run on Windows. Run it in WSL, or use the commands that do no
 fn main() -> ExitCode {
     let task = Arguments::parse().task;
     // The release workflow tests the finished Windows packages on Windows.
-    let supports_windows = matches!(task, Task::Dist { make: dist::Files::Nothing, .. });
+    let supports_windows = matches!(task, Task::Dist { make: dist::FileSelection::Nothing, .. });
     if cfg!(windows) && !supports_windows {
         eprintln!("xtask: {WINDOWS_UNSUPPORTED}");
         return ExitCode::FAILURE;
@@ -201,7 +201,7 @@ fn main() -> ExitCode {
         Task::InstallC { prefix } => c::install_here(&workspace, &prefix),
         Task::Stage => suites::stage(&workspace),
         Task::Dist { package, platform, make } => dist::make(&workspace, &package, &platform, make),
-        Task::Version { version } => version::raise(&workspace, &version),
+        Task::Version { version } => version::set_version(&workspace, &version),
         Task::Bench { name, check } => bench::run(&workspace, name, check),
         Task::Fuzz { target, seconds } => fuzz::run_targets(&workspace, &target, seconds),
         Task::Sanitize { part } => sanitize::run_parts(&workspace, &part),

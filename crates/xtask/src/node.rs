@@ -5,11 +5,13 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::clients::Clients;
+use crate::clients::ClientList;
 use crate::platforms::Platform;
 use crate::scope::Scope;
 use crate::tool_versions::ToolVersions;
-use crate::workspace::{Result, Workspace, copy, output, read, remove, run, tests, write};
+use crate::workspace::{
+    Result, Workspace, capture_stdout, copy, read, remove_directory, run, run_tests, write,
+};
 use crate::{binding_types, cli, notices, npm, tools, wasm};
 
 /// The `devDependencies` whose types the samples in `node/test/types` import.
@@ -20,17 +22,17 @@ const LIBRDKAFKA_CLIENTS: [&str; 2] = ["@confluentinc/kafka-javascript", "node-r
 
 /// Builds and packs the package for this machine, and installs it into `target/stage/node`.
 pub fn stage(workspace: &Workspace) -> Result {
-    let packed = workspace.stage("pack");
-    remove(&packed)?;
+    let packed = workspace.staged_path("pack");
+    remove_directory(&packed)?;
     pack_native(workspace, &evaluated(workspace, "runtime/platform.cjs", "of")?, &packed)?;
     npm_pack(workspace, &scripts(workspace, "tools/npm-package")?, &packed)?;
-    install(workspace, &packed, &workspace.stage("node"))
+    install(workspace, &packed, &workspace.staged_path("node"))
 }
 
 /// Installs the package with WebAssembly, and without a native module. Returns the project.
 pub fn stage_wasm(workspace: &Workspace) -> Result<PathBuf> {
-    let project = workspace.stage("wasm");
-    remove(&project)?;
+    let project = workspace.staged_path("wasm");
+    remove_directory(&project)?;
     pack_with_wasm(workspace, &[], &project.join("pack"))?;
     install(workspace, &project.join("pack"), &project)?;
     Ok(project)
@@ -50,11 +52,11 @@ fn install(workspace: &Workspace, packed: &Path, project: &Path) -> Result {
 /// `--full` adds the newest Node.js, bundlers and the development build. `--all` adds the other
 /// releases of Node.js, the stress test and the clients that use librdkafka.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
-    let project = workspace.stage("node");
+    let project = workspace.staged_path("node");
     let files = prepare_tests(workspace, &project)?;
     let mut passed = 0;
     for node in runtimes(workspace, scope)? {
-        passed += tests(test_runner(workspace, &node, &project).args(&files))?;
+        passed += run_tests(test_runner(workspace, &node, &project).args(&files))?;
         if scope == Scope::All {
             let mut stress = workspace.command(&node);
             run(stress.current_dir(&project).args(["--expose-gc", "test/stress.mjs"]))?;
@@ -65,9 +67,9 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
         check_sample_types(workspace, &project)?;
     }
     if scope >= Scope::Full {
-        let mut bundlers = test_runner(workspace, &tools::node()?, &project);
+        let mut bundlers = test_runner(workspace, &tools::find_node()?, &project);
         bundlers.env("TOOLS", npm::install_tools(workspace, "bundlers")?);
-        passed += tests(bundlers.arg("test/bundlers.mjs"))?;
+        passed += run_tests(bundlers.arg("test/bundlers.mjs"))?;
         passed += test_development_build(workspace)?;
         binding_types::generate(workspace, true)?;
     }
@@ -80,7 +82,7 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
 /// Returns the Node.js executables that the tests run on.
 fn runtimes(workspace: &Workspace, scope: Scope) -> Result<Vec<PathBuf>> {
     let releases = ToolVersions::load()?.node;
-    let mut nodes = vec![tools::node()?];
+    let mut nodes = vec![tools::find_node()?];
     if scope == Scope::All {
         for release in &releases.older {
             nodes.push(npm::install_node(workspace, release)?);
@@ -105,40 +107,49 @@ fn test_development_build(workspace: &Workspace) -> Result<usize> {
     let package = workspace.path("node");
     for script in ["build", "pretest"] {
         let mut npm = workspace.command("npm");
-        npm.current_dir(&package).env("CARGO_TARGET_DIR", workspace.target(""));
+        npm.current_dir(&package).env("CARGO_TARGET_DIR", workspace.target_path(""));
         run(npm.args(["run", script]))?;
     }
-    tests(test_runner(workspace, &tools::node()?, &package).arg("test/package.test.mjs"))
+    run_tests(test_runner(workspace, &tools::find_node()?, &package).arg("test/package.test.mjs"))
 }
 
 fn check_sample_types(workspace: &Workspace, project: &Path) -> Result {
     let samples = project.join("test/types");
     let packages = TYPED_PACKAGES.map(|package| (package, workspace.path("node")));
-    types_hold(workspace, &samples, &["tsconfig.json", "tsconfig.node.json"])?;
-    types_beside_hold(workspace, &samples, "hooks.mts", &packages)?;
-    types_beside_hold(workspace, &samples, "arrow.mts", &packages)
+    check_types(workspace, &samples, &["tsconfig.json", "tsconfig.node.json"])?;
+    check_types_with_packages(workspace, &samples, "hooks.mts", &packages)?;
+    check_types_with_packages(workspace, &samples, "arrow.mts", &packages)
 }
 
 fn test_librdkafka_clients(workspace: &Workspace, project: &Path) -> Result<usize> {
-    let clients = Clients::read(workspace)?;
+    let clients = ClientList::read(workspace)?;
     let mut packages = Vec::new();
     for package in LIBRDKAFKA_CLIENTS {
         packages.push((package, clients.newest(package)?.packages(workspace)?));
     }
-    types_beside_hold(workspace, &project.join("test/types"), "hooks_librdkafka.mts", &packages)?;
+    check_types_with_packages(
+        workspace,
+        &project.join("test/types"),
+        "hooks_librdkafka.mts",
+        &packages,
+    )?;
 
     let module_directories = packages.iter().map(|(_, project)| project.join("node_modules"));
     let node_path = std::env::join_paths(module_directories).map_err(|error| error.to_string())?;
-    let mut runner = test_runner(workspace, &tools::node()?, project);
-    runner.env("NODE_PATH", node_path).env("PYTHON", tools::any_python()?);
-    tests(runner.args(["test/librdkafka_clients.mjs", "test/librdkafka_beside_plain.mjs"]))
+    let mut runner = test_runner(workspace, &tools::find_node()?, project);
+    runner.env("NODE_PATH", node_path).env("PYTHON", tools::find_oldest_python()?);
+    run_tests(runner.args(["test/librdkafka_clients.mjs", "test/librdkafka_beside_plain.mjs"]))
 }
 
 /// Runs the same tests in the project of [`stage_wasm`], except those about loading the native module.
 pub fn test_wasm(workspace: &Workspace, project: &Path) -> Result<usize> {
     let mut files = prepare_tests(workspace, project)?;
     files.retain(|file| file != "test/package.test.mjs");
-    tests(test_runner(workspace, &tools::node()?, project).env("NODE_NO_WARNINGS", "1").args(files))
+    run_tests(
+        test_runner(workspace, &tools::find_node()?, project)
+            .env("NODE_NO_WARNINGS", "1")
+            .args(files),
+    )
 }
 
 /// Installs the tests' dependencies, copies the tests into a project, and returns their files.
@@ -161,7 +172,7 @@ pub fn pack_native(workspace: &Workspace, platform: &str, into: &Path) -> Result
         Some("win32") => "copartition_node.dll",
         _ => "libcopartition_node.so",
     };
-    let built = workspace.built(built);
+    let built = workspace.artifact_path(built);
     let folder =
         platform_package(workspace, "@copartition/", platform, &built, "copartition.node")?;
     notices::NODE.ship(workspace, &folder)?;
@@ -180,7 +191,7 @@ pub fn module(workspace: &Workspace) -> &'static [&'static str] {
 /// With GNU's linker, napi insists on a `libnode.dll`, which Node.js does not come with. The module
 /// finds Node-API when it is loaded, so an empty library will do.
 fn build_for_windows(workspace: &Workspace) -> Result {
-    let folder = workspace.target("tools/libnode");
+    let folder = workspace.target_path("tools/libnode");
     write(&folder.join("libnode.dll"), "")?;
     // The linker takes this archive, since it looks for one before it looks for a DLL.
     write(&folder.join("libnode.a"), "!<arch>\n")?;
@@ -204,8 +215,8 @@ fn platform_package(
     main: &str,
 ) -> Result<PathBuf> {
     let name = format!("{prefix}{platform}");
-    let folder = workspace.target("tools/npm-platforms").join(&name);
-    remove(&folder)?;
+    let folder = workspace.target_path("tools/npm-platforms").join(&name);
+    remove_directory(&folder)?;
     copy(built, &folder.join(main))?;
     let mut parts = platform.split('-').map(|part| if part == "gnu" { "glibc" } else { part });
     let mut manifest = json!({
@@ -237,7 +248,7 @@ pub fn pack_command(workspace: &Workspace, platforms: &[&str], into: &Path) -> R
         "optionalDependencies": programs.collect::<serde_json::Map<_, _>>(),
         "engines": { "node": ">=20" },
     });
-    let folder = workspace.target("tools/npm-command");
+    let folder = workspace.target_path("tools/npm-command");
     for file in ["copartition.cjs", "README.md"] {
         let from = workspace.path("crates/copartition-cli/package").join(file);
         copy(&from, &folder.join(file))?;
@@ -259,7 +270,8 @@ pub fn pack_with_wasm(workspace: &Workspace, platforms: &[Platform], into: &Path
     let module = wasm::build(workspace, "copartition-node", &[])?;
     copy(&module, &folder.join("runtime/copartition.wasm"))?;
     let script = "`module.exports = '${fs.readFileSync(process.argv[1], 'base64')}'`";
-    let script = output(workspace.command(tools::node()?).args(["-p", script]).arg(module))?;
+    let script =
+        capture_stdout(workspace.command(tools::find_node()?).args(["-p", script]).arg(module))?;
     write(&folder.join("runtime/copartition.base64.cjs"), script)?;
     npm_pack(workspace, &folder, into)
 }
@@ -271,8 +283,8 @@ pub fn scripts(workspace: &Workspace, inside: &str) -> Result<PathBuf> {
         let wanted = env!("CARGO_PKG_VERSION");
         return Err(format!("node/package.json: version {wanted} wanted, got {version}"));
     }
-    let folder = workspace.target(inside);
-    remove(&folder)?;
+    let folder = workspace.target_path(inside);
+    remove_directory(&folder)?;
     for part in ["", "clients", "runtime"] {
         let from = workspace.path("node").join(part);
         for file in files_of(&from)? {
@@ -300,7 +312,7 @@ fn npm_pack(workspace: &Workspace, folder: &Path, into: &Path) -> Result {
 /// The result of a JavaScript expression about a file in `node/`; `of` is its module.
 fn evaluated(workspace: &Workspace, file: &str, expression: &str) -> Result<String> {
     let program = format!("const of = require('./node/{file}'); console.log({expression})");
-    let printed = output(workspace.command(tools::node()?).args(["-e", &program]))?;
+    let printed = capture_stdout(workspace.command(tools::find_node()?).args(["-e", &program]))?;
     Ok(printed.trim().to_owned())
 }
 
@@ -308,7 +320,7 @@ fn evaluated(workspace: &Workspace, file: &str, expression: &str) -> Result<Stri
 /// their paths in it.
 fn copy_tests(workspace: &Workspace, to: &Path) -> Result<Vec<String>> {
     let from = workspace.path("node/test");
-    remove(to)?;
+    remove_directory(to)?;
     for file in files_of(&from.join("types"))? {
         copy(&from.join("types").join(&file), &to.join("types").join(&file))?;
     }
@@ -321,7 +333,7 @@ fn copy_tests(workspace: &Workspace, to: &Path) -> Result<Vec<String>> {
 
 /// Compiles a sample with these packages' own types, resolved both like in Node.js and like in
 /// bundlers.
-fn types_beside_hold(
+fn check_types_with_packages(
     workspace: &Workspace,
     samples: &Path,
     sample: &str,
@@ -351,13 +363,13 @@ fn types_beside_hold(
             "files": [sample],
         });
         write(&samples.join(project), options.to_string())?;
-        types_hold(workspace, samples, &[project])?;
+        check_types(workspace, samples, &[project])?;
     }
     Ok(())
 }
 
 /// Compiles samples without the types of Node.js, or with them.
-fn types_hold(workspace: &Workspace, samples: &Path, projects: &[&str]) -> Result {
+fn check_types(workspace: &Workspace, samples: &Path, projects: &[&str]) -> Result {
     let modules = npm::install_dev_dependencies(workspace)?;
     for project in projects {
         run(workspace

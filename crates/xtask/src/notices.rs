@@ -9,7 +9,7 @@ use std::path::Path;
 use serde_json::Value;
 
 use crate::tool_versions::ToolVersions;
-use crate::workspace::{Result, Workspace, copy, output, read, run, write};
+use crate::workspace::{Result, Workspace, capture_stdout, copy, read, run, write};
 
 /// A package with notices.
 pub struct Package {
@@ -111,7 +111,8 @@ impl Package {
         let mut tree = workspace.cargo();
         tree.args(["tree", "--locked", "--prefix=none", "--no-dedupe", "--target=all"]);
         tree.args(["--features", self.features]);
-        let tree = output(tree.args(["--edges=normal,no-proc-macro", "--package", self.library]))?;
+        let tree =
+            capture_stdout(tree.args(["--edges=normal,no-proc-macro", "--package", self.library]))?;
         // Our own crates have their folder behind the version.
         let others = tree.lines().filter(|line| !line.contains(" ("));
         Ok(others.map(|line| line.replacen(" v", " ", 1)).collect())
@@ -135,13 +136,13 @@ fn document(crates: &BTreeSet<String>, texts: &BTreeMap<String, Vec<String>>) ->
 /// Returns the licenses and notices of every crate that the workspace uses, by `NAME VERSION`.
 fn texts(workspace: &Workspace) -> Result<BTreeMap<String, Vec<String>>> {
     let version = ToolVersions::load()?.cargo_bundle_licenses;
-    let folder = workspace.target(&format!("tools/{TOOL}-{version}"));
+    let folder = workspace.target_path(&format!("tools/{TOOL}-{version}"));
     let install = ["install", "--locked", "--debug", TOOL, "--version", &version, "--root"];
     run(workspace.cargo().args(install).arg(&folder))?;
     let mut tool = workspace.command(folder.join("bin").join(TOOL));
-    let bundle = json(&output(tool.args(["--format=json", "--prefer=MIT,Apache-2.0"]))?)?;
+    let bundle = json(&capture_stdout(tool.args(["--format=json", "--prefer=MIT,Apache-2.0"]))?)?;
     let metadata = ["metadata", "--locked", "--format-version=1"];
-    let metadata = json(&output(workspace.cargo().args(metadata))?)?;
+    let metadata = json(&capture_stdout(workspace.cargo().args(metadata))?)?;
     let mut texts = BTreeMap::new();
     for library in items(&bundle["third_party_libraries"]) {
         let (name, version) = (&library["package_name"], &library["package_version"]);

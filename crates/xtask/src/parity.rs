@@ -5,12 +5,12 @@ use std::process::Command;
 
 use serde_json::{Map, Value};
 
-use crate::clients::{Clients, described};
+use crate::clients::{ClientList, command_to_json};
 use crate::place::Libraries;
 use crate::scope::Scope;
-use crate::steps::step;
+use crate::steps::run_step;
 use crate::virtualenv::{self, Requirements};
-use crate::workspace::{Result, Workspace, passed_in, transcript, write};
+use crate::workspace::{Result, Workspace, capture_output, count_passed_tests, write};
 use crate::{go, java, tools};
 
 /// Runs the tests, prints what they compared, and returns how many passed. `--full` adds
@@ -43,42 +43,42 @@ fn write_hosts(
     name: &str,
     hosts: impl IntoIterator<Item = (&'static str, Command)>,
 ) -> Result<PathBuf> {
-    let hosts = hosts.into_iter().map(|(name, command)| (name.into(), described(&command)));
-    let file = workspace.target(&format!("place/{name}.json"));
+    let hosts = hosts.into_iter().map(|(name, command)| (name.into(), command_to_json(&command)));
+    let file = workspace.target_path(&format!("place/{name}.json"));
     write(&file, Value::Object(hosts.collect::<Map<_, _>>()).to_string()).map(|()| file)
 }
 
 /// Runs the tests whose names match `chosen`, with a release of kafka-python.
 fn compare(workspace: &Workspace, hosts: &Path, release: &str, chosen: &str) -> Result<usize> {
-    let kafka_python = Clients::read(workspace)?.pinned(release)?;
+    let kafka_python = ClientList::read(workspace)?.pip_requirement(release)?;
     let requirements = Requirements::tool_group("pytest").with([kafka_python]).wheels_only();
     let directory = format!("tools/parity-{release}");
     let python =
-        virtualenv::create(workspace, &directory, &tools::default_python()?, &requirements)?;
+        virtualenv::create(workspace, &directory, &tools::find_default_python()?, &requirements)?;
 
     let mut python = workspace.command(python);
     python.args(["-m", "pytest", "--quiet", "tests/parity", "-k", chosen]);
-    let printed = transcript(python.env("COPARTITION_HOSTS", hosts))?;
+    let printed = capture_output(python.env("COPARTITION_HOSTS", hosts))?;
     printed.lines().filter(|line| line.starts_with("parity:")).for_each(|it| println!("{it}"));
-    passed_in(&printed)
+    count_passed_tests(&printed)
 }
 
 /// Returns the commands that start the program of each language in `tests/place/` with the staged
 /// packages, and the command line.
 fn hosts(workspace: &Workspace, scope: Scope) -> Result<Vec<(&'static str, Command)>> {
     let example = ["--package", "copartition", "--example", "place"];
-    step("building the Rust library", || workspace.build(&example))?;
+    run_step("building the Rust library", || workspace.build(&example))?;
     let mut hosts = Vec::from(Libraries::whole(workspace).programs(workspace));
-    hosts.push(("Rust", workspace.command(workspace.built("examples/place"))));
-    hosts.push(("the command", workspace.command(workspace.stage("bin/copartition"))));
+    hosts.push(("Rust", workspace.command(workspace.artifact_path("examples/place"))));
+    hosts.push(("the command", workspace.command(workspace.staged_path("bin/copartition"))));
     if scope == Scope::Quick {
         return Ok(hosts);
     }
-    if tools::optional(tools::java).is_some() {
-        hosts.push(("Java", step("building the jar", || java::place(workspace))?));
+    if tools::find_optional(tools::find_java).is_some() {
+        hosts.push(("Java", run_step("building the jar", || java::place(workspace))?));
     }
-    if tools::optional(tools::go_compiler).is_some() {
-        hosts.push(("Go", step("building the Go module", || go::place(workspace))?));
+    if tools::find_optional(tools::find_go).is_some() {
+        hosts.push(("Go", run_step("building the Go module", || go::place(workspace))?));
     }
     Ok(hosts)
 }

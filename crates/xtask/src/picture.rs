@@ -11,9 +11,9 @@ const SIZE: (u32, u32) = (820, 720);
 pub fn take(workspace: &Workspace) -> Result {
     let chromium = tools::chromium()?;
     workspace.build(&["--package", "copartition-cli"])?;
-    let folder = workspace.target("picture");
+    let folder = workspace.target_path("picture");
     std::fs::create_dir_all(&folder).map_err(|why| format!("{}: {why}", folder.display()))?;
-    let mut identify = workspace.command(workspace.built("copartition"));
+    let mut identify = workspace.command(workspace.artifact_path("copartition"));
     identify.args(REPORT.split(' ')).arg(folder.join("report.html"));
     let done = identify.output().map_err(|why| format!("copartition: {why}"))?;
     if done.status.code() != Some(1) {

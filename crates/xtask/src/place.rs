@@ -17,12 +17,15 @@ pub struct Libraries {
 impl Libraries {
     /// The libraries with the analysis, as `cargo xtask stage` installs them.
     pub fn whole(workspace: &Workspace) -> Self {
-        Self { python: workspace.stage("venv/bin/python"), node: workspace.stage("node") }
+        Self {
+            python: workspace.staged_path("venv/bin/python"),
+            node: workspace.staged_path("node"),
+        }
     }
 
     /// Returns each language, and the command that starts its program.
     pub fn programs(&self, workspace: &Workspace) -> [(&'static str, Command); 3] {
-        let c = workspace.command(workspace.target("place/place_c"));
+        let c = workspace.command(workspace.target_path("place/place_c"));
         let mut node = workspace.command("node");
         node.arg(workspace.path("tests/place/place.mjs")).current_dir(&self.node);
         let mut python = workspace.command(&self.python);

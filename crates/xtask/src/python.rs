@@ -4,30 +4,32 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::clients::Clients;
+use crate::clients::ClientList;
 use crate::npm;
 use crate::platforms::Platform;
 use crate::scope::Scope;
 use crate::tools::{self, MISSING};
 use crate::virtualenv::{self, Requirements};
-use crate::workspace::{Result, Workspace, alone, read, remove, run, tests, write};
+use crate::workspace::{
+    Result, Workspace, lock_directory, read, remove_directory, run, run_tests, write,
+};
 
 /// Builds the wheel, and installs it and the packages for its tests into `target/stage/venv`.
 pub fn stage(workspace: &Workspace) -> Result {
-    let interpreter = tools::default_python()?;
+    let interpreter = tools::find_default_python()?;
     let staged = environment(workspace, "stage/venv", &interpreter, "kafka-python")?;
-    build_wheel(workspace, &interpreter, &workspace.target("wheels"), &[])?;
+    build_wheel(workspace, &interpreter, &workspace.target_path("wheels"), &[])?;
     install_wheel(workspace, &staged)
 }
 
 /// Installs the wheel from `stage` into another environment, without its dependencies. Only once,
 /// since tests may already run there.
 pub fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
-    let wheel = wheel_in(&workspace.target("wheels"))?;
+    let wheel = wheel_in(&workspace.target_path("wheels"))?;
     let built = wheel.metadata().and_then(|file| file.modified()).map_err(|why| why.to_string())?;
     let built = format!("{built:?}");
     let environment = python.ancestors().nth(2).unwrap_or(python);
-    let _alone = alone(environment)?;
+    let _alone = lock_directory(environment)?;
     let installed = environment.join("wheel.txt");
     if read(&installed).is_ok_and(|installed| installed == built) {
         return Ok(());
@@ -40,13 +42,13 @@ pub fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
 /// Runs the tests with the staged wheel: on the CPython on `PATH`, with `--full` on the oldest and the
 /// newest, and with `--all` on every supported one. A quick run leaves out the type checkers.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
-    let mut staged_pytest = pytest(workspace, &workspace.stage("venv/bin/python"));
+    let mut staged_pytest = pytest(workspace, &workspace.staged_path("venv/bin/python"));
     if scope == Scope::Quick {
-        return tests(staged_pytest.args(["-m", "not typecheck"]));
+        return run_tests(staged_pytest.args(["-m", "not typecheck"]));
     }
     pyright(workspace)?;
     if scope == Scope::Named {
-        return tests(&mut staged_pytest);
+        return run_tests(&mut staged_pytest);
     }
 
     let versions = supported_versions(workspace)?;
@@ -57,14 +59,15 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
         if scope == Scope::Full && !is_oldest && !is_newest {
             continue;
         }
-        let found = tools::python(version).ok_or_else(|| format!("{MISSING}CPython {version}"));
-        if let Some(interpreter) = tools::unless_missing(found)? {
+        let found =
+            tools::find_python(version).ok_or_else(|| format!("{MISSING}CPython {version}"));
+        if let Some(interpreter) = tools::skip_if_missing(found)? {
             let kafka_python = if is_oldest { "kafka-python@2" } else { "kafka-python" };
             passed += test_on(workspace, version, &interpreter, kafka_python)?;
         }
     }
     // If none of those versions is installed, the one on `PATH` is tested instead.
-    if passed == 0 { tests(&mut staged_pytest) } else { Ok(passed) }
+    if passed == 0 { run_tests(&mut staged_pytest) } else { Ok(passed) }
 }
 
 /// Returns the CPython versions that the package's classifiers list, from the oldest to the newest.
@@ -81,7 +84,7 @@ fn supported_versions(workspace: &Workspace) -> Result<Vec<String>> {
 /// Returns each supported CPython version, with its executable if this machine has it.
 pub fn interpreters(workspace: &Workspace) -> Result<BTreeMap<String, Option<PathBuf>>> {
     let versions = supported_versions(workspace)?;
-    Ok(versions.iter().map(|version| (version.clone(), tools::python(version))).collect())
+    Ok(versions.iter().map(|version| (version.clone(), tools::find_python(version))).collect())
 }
 
 /// Checks the typed sample with pyright, as the tests do with mypy, and the producers that the docs show.
@@ -93,7 +96,7 @@ fn pyright(workspace: &Workspace) -> Result {
         .command(folder.join("node_modules/.bin/pyright"))
         .args(producers.map(|client| format!("examples/python/{client}_producer.py")))
         .args(["--warnings", "python/tests/typed_sample.py", "--pythonpath"])
-        .arg(workspace.stage("venv/bin/python")))
+        .arg(workspace.staged_path("venv/bin/python")))
 }
 
 fn test_on(
@@ -105,7 +108,7 @@ fn test_on(
     let inside = format!("tools/python-{version}-clients");
     let python = environment(workspace, &inside, interpreter, kafka_python)?;
     install_wheel(workspace, &python)?;
-    tests(&mut pytest(workspace, &python))
+    run_tests(&mut pytest(workspace, &python))
 }
 
 /// Returns the command that runs `python/tests` in an environment.
@@ -123,7 +126,7 @@ pub fn environment(
     interpreter: &Path,
     kafka_python: &str,
 ) -> Result<PathBuf> {
-    let kafka_python = Clients::read(workspace)?.pinned(kafka_python)?;
+    let kafka_python = ClientList::read(workspace)?.pip_requirement(kafka_python)?;
     let requirements = Requirements::package_group("test").with([kafka_python]).wheels_only();
     virtualenv::create(workspace, inside, interpreter, &requirements)
 }
@@ -135,11 +138,11 @@ pub fn build_wheel(
     folder: &Path,
     options: &[&str],
 ) -> Result {
-    remove(folder)?;
+    remove_directory(folder)?;
     run(workspace
         .command(virtualenv::with_tools(workspace, "maturin")?)
         .current_dir(workspace.path("python"))
-        .env("CARGO_TARGET_DIR", workspace.target(""))
+        .env("CARGO_TARGET_DIR", workspace.target_path(""))
         .args(["-m", "maturin", "build", "--quiet", "--profile", workspace.profile()])
         .arg("--interpreter")
         .arg(interpreter)
@@ -154,7 +157,7 @@ pub fn release(workspace: &Workspace, platform: &Platform, dist: &Path) -> Resul
     let mut maturin = workspace.command("maturin");
     maturin
         .current_dir(workspace.path("python"))
-        .env("CARGO_TARGET_DIR", workspace.target(""))
+        .env("CARGO_TARGET_DIR", workspace.target_path(""))
         .args(["build", "--quiet", "--profile", workspace.profile()])
         .args(["--target", &platform.rust, "--out"])
         .arg(dist);

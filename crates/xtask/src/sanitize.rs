@@ -6,9 +6,9 @@ use std::process::Command;
 
 use clap::ValueEnum;
 
-use crate::steps::step;
-use crate::suites::Host;
-use crate::workspace::{Result, Workspace, copy, output, remove, run, tests};
+use crate::steps::run_step;
+use crate::suites::StagedPackage;
+use crate::workspace::{Result, Workspace, capture_stdout, copy, remove_directory, run, run_tests};
 use crate::{node, tools};
 
 /// What is tested.
@@ -36,7 +36,7 @@ pub fn run_parts(workspace: &Workspace, given: &[Part]) -> Result {
             Part::Node => npm_package,
             Part::Threads => command,
         };
-        match step(&format!("{part:?}"), || test(workspace)) {
+        match run_step(&format!("{part:?}"), || test(workspace)) {
             Ok(passed) => println!("{part:?}: {passed} tests passed"),
             Err(why) => failed.push(why),
         }
@@ -46,14 +46,14 @@ pub fn run_parts(workspace: &Workspace, given: &[Part]) -> Result {
 
 fn core(workspace: &Workspace) -> Result<usize> {
     let packages = ["--package", "copartition", "--package", "copartition-capi"];
-    tests(cargo(workspace, "address", "test").args(packages).arg("--tests"))
+    run_tests(cargo(workspace, "address", "test").args(packages).arg("--tests"))
 }
 
 fn python_package(workspace: &Workspace) -> Result<usize> {
-    Host::Venv.stage(workspace)?;
+    StagedPackage::Venv.stage(workspace)?;
     let python = copy_of(workspace, "venv")?.join("bin/python");
     let module = "import copartition._native as it; print(it.__file__, end='')";
-    let module = output(workspace.command(&python).args(["-P", "-c", module]))?;
+    let module = capture_stdout(workspace.command(&python).args(["-P", "-c", module]))?;
     replace(workspace, "copartition-python", module.as_ref())?;
     let mut pytest = with_runtime(workspace, &python)?;
     // Python's own pools of memory would hide errors.
@@ -61,33 +61,34 @@ fn python_package(workspace: &Workspace) -> Result<usize> {
     pytest.args(["-P", "-m", "pytest", "--quiet", "-c", "python/pyproject.toml"]);
     // Otherwise pytest would swallow the sanitizer's report.
     pytest.arg("--capture=sys");
-    tests(pytest.args(["--ignore=python/tests/test_types.py", "python/tests"]))
+    run_tests(pytest.args(["--ignore=python/tests/test_types.py", "python/tests"]))
 }
 
 fn npm_package(workspace: &Workspace) -> Result<usize> {
-    Host::Node.stage(workspace)?;
+    StagedPackage::Node.stage(workspace)?;
     let project = copy_of(workspace, "node")?;
     let platform = "require('./node_modules/copartition/runtime/platform.cjs')";
-    let platform = output(workspace.command("node").current_dir(&project).args(["-p", platform]))?;
+    let platform =
+        capture_stdout(workspace.command("node").current_dir(&project).args(["-p", platform]))?;
     let module = project.join("node_modules/@copartition").join(platform.trim());
     replace(workspace, "copartition-node", &module.join("copartition.node"))?;
     let files = node::prepare_tests(workspace, &project)?;
-    let mut node = with_runtime(workspace, &tools::node()?)?;
+    let mut node = with_runtime(workspace, &tools::find_node()?)?;
     node.current_dir(&project).env("COPARTITION_CHECKOUT", workspace.path(""));
-    tests(node.args(["--test", "--test-reporter=spec"]).args(files))
+    run_tests(node.args(["--test", "--test-reporter=spec"]).args(files))
 }
 
 fn command(workspace: &Workspace) -> Result<usize> {
     let cases = ["--package", "copartition-cli", "--test", "cases"];
     // These limit the memory, of which the sanitizer reserves terabytes.
-    tests(cargo(workspace, "thread", "test").args(cases).args(["--", "--skip", "hostile_"]))
+    run_tests(cargo(workspace, "thread", "test").args(cases).args(["--", "--skip", "hostile_"]))
 }
 
 /// A task of cargo whose results have this sanitizer.
 fn cargo(workspace: &Workspace, sanitizer: &str, task: &str) -> Command {
     let mut cargo = workspace.command("rustup");
     cargo.args(["run", "nightly", "cargo", task, "--target", &platform()]);
-    cargo.env("CARGO_TARGET_DIR", workspace.target("sanitized").join(sanitizer));
+    cargo.env("CARGO_TARGET_DIR", workspace.target_path("sanitized").join(sanitizer));
     cargo.env("RUSTFLAGS", format!("-Zsanitizer={sanitizer}"));
     // A report then names the lines of the source.
     cargo.env("CARGO_PROFILE_DEV_DEBUG", "line-tables-only");
@@ -102,9 +103,9 @@ fn platform() -> String {
 
 /// Copies a staged package, which stays as it is.
 fn copy_of(workspace: &Workspace, staged: &str) -> Result<PathBuf> {
-    let to = workspace.target(&format!("sanitized-{staged}"));
-    remove(&to)?;
-    run(workspace.command("cp").arg("-a").arg(workspace.stage(staged)).arg(&to))?;
+    let to = workspace.target_path(&format!("sanitized-{staged}"));
+    remove_directory(&to)?;
+    run(workspace.command("cp").arg("-a").arg(workspace.staged_path(staged)).arg(&to))?;
     Ok(to)
 }
 
@@ -114,14 +115,16 @@ fn replace(workspace: &Workspace, package: &str, module: &Path) -> Result {
     // As maturin does: Python itself has the functions that the module needs.
     run(build.args(["--package", package]).env("PYO3_BUILD_EXTENSION_MODULE", "1"))?;
     let library = format!("lib{}.so", package.replace('-', "_"));
-    let folder = workspace.target("sanitized/address").join(platform()).join("debug");
+    let folder = workspace.target_path("sanitized/address").join(platform()).join("debug");
     copy(&folder.join(library), module)
 }
 
 /// A program that can load such a module: it needs the sanitizer's functions from the start. What the
 /// program itself does not free at its end is no error.
 fn with_runtime(workspace: &Workspace, program: &Path) -> Result<Command> {
-    let runtime = output(workspace.command(tools::cc()?).arg("-print-file-name=libasan.so"))?;
+    let runtime = capture_stdout(
+        workspace.command(tools::find_c_compiler()?).arg("-print-file-name=libasan.so"),
+    )?;
     let mut command = workspace.command(program);
     // The sanitizer needs C++'s library for the exceptions of modules that are loaded later.
     command.env("LD_PRELOAD", format!("{} libstdc++.so.6", runtime.trim()));

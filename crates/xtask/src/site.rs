@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
-use crate::workspace::{Result, Workspace, copy, read, remove, run, write};
+use crate::workspace::{Result, Workspace, copy, read, remove_directory, run, write};
 use crate::{npm, virtualenv, wasm};
 
 /// The page's files that are published unchanged.
@@ -14,8 +14,8 @@ const MINIFIED_FILES: [&str; 4] = ["page.css", "page.js", "worker.js", "service-
 
 /// Writes the site to `target/site`. A broken link in the docs is an error.
 pub fn make(workspace: &Workspace) -> Result {
-    let site = workspace.target("site");
-    remove(&site)?;
+    let site = workspace.target_path("site");
+    remove_directory(&site)?;
     docs(workspace)?;
     page(workspace, &site)
 }
@@ -49,8 +49,8 @@ pub fn page(workspace: &Workspace, into: &Path) -> Result {
 
 /// Builds the docs, with the pages and files of the checkout that they link to.
 fn docs(workspace: &Workspace) -> Result {
-    let (root, pages) = (workspace.path(""), workspace.target("pages"));
-    remove(&pages)?;
+    let (root, pages) = (workspace.path(""), workspace.target_path("pages"));
+    remove_directory(&pages)?;
     let mut waiting = vec![PathBuf::from(FRONT), PathBuf::from("docs/README.md")];
     let mut seen: BTreeSet<PathBuf> = waiting.iter().cloned().collect();
     while let Some(page) = waiting.pop() {
@@ -82,7 +82,7 @@ fn docs(workspace: &Workspace) -> Result {
         write(&pages.join(page), written)?;
     }
     // It only writes below the folder of its configuration.
-    let configuration = workspace.target("zensical.toml");
+    let configuration = workspace.target_path("zensical.toml");
     copy(&workspace.path("site/zensical.toml"), &configuration)?;
     let python = virtualenv::with_tools(workspace, "site")?;
     let build = ["-m", "zensical", "build", "--strict", "--clean", "--config-file"];

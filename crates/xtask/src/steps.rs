@@ -6,7 +6,7 @@ use std::time::Instant;
 use crate::workspace::Result;
 
 /// Runs one step, and prints its start and its time.
-pub fn step<T>(what: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
+pub fn run_step<T>(what: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     let started = Instant::now();
     announce(what);
     let done = work();

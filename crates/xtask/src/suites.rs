@@ -7,11 +7,11 @@ use std::time::Instant;
 
 use clap::ValueEnum;
 
-use crate::clients::Clients;
+use crate::clients::ClientList;
 use crate::scope::Scope;
-use crate::steps::{announce, step};
+use crate::steps::{announce, run_step};
 use crate::tools::{self, MISSING};
-use crate::workspace::{Result, Workspace, remove};
+use crate::workspace::{Result, Workspace, remove_directory};
 use crate::{
     broker, c, cli, columns, docs, go, install, java, lean, lint, node, oracle, parity, python,
     rust, surface, wasm, web,
@@ -19,7 +19,7 @@ use crate::{
 
 /// A package that a suite tests: a folder of `target/stage/`, installed like by a user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Host {
+pub enum StagedPackage {
     Bin,
     /// The command with live topics, which replaces the one without.
     BinWithTopics,
@@ -28,14 +28,14 @@ pub enum Host {
     Node,
 }
 
-impl Host {
+impl StagedPackage {
     pub const ALL: &[Self] = &[Self::Bin, Self::C, Self::Venv, Self::Node];
 
     /// Removes the old version, builds and installs. After a failed build, tests then cannot use an
     /// old one by mistake.
     pub fn stage(self, workspace: &Workspace) -> Result {
         if self != Self::Venv {
-            remove(&workspace.stage(self.folder()))?;
+            remove_directory(&workspace.staged_path(self.folder()))?;
         }
         match self {
             Self::Bin => cli::stage(workspace),
@@ -48,7 +48,7 @@ impl Host {
     }
 
     fn stage_as_step(self, workspace: &Workspace) -> Result {
-        step(&format!("building {}", self.what()), || self.stage(workspace))
+        run_step(&format!("building {}", self.what()), || self.stage(workspace))
     }
 
     fn folder(self) -> &'static str {
@@ -117,7 +117,7 @@ impl Suite {
     const QUICK: [Self; 5] = [Self::Parity, Self::C, Self::Python, Self::Node, Self::Rust];
 
     /// Returns the suites that run if none is named.
-    fn of(scope: Scope) -> Vec<Self> {
+    fn default_for(scope: Scope) -> Vec<Self> {
         let all = Self::value_variants().iter().copied();
         match scope {
             Scope::Quick => Self::QUICK.into(),
@@ -132,35 +132,42 @@ impl Suite {
     }
 
     /// The tools that all its tests need, besides those of the README.
-    fn needs(self) -> &'static [tools::Finder] {
+    fn required_tools(self) -> &'static [tools::Finder] {
         match self {
             Self::Rust | Self::Lint | Self::Python | Self::Node | Self::Surface => &[],
             Self::C | Self::Install => &[],
             Self::Web => &[tools::chromium, wasm::toolchain],
-            Self::Java => &[tools::java],
-            Self::Go => &[tools::go_compiler, tools::cc],
+            Self::Java => &[tools::find_java],
+            Self::Go => &[tools::find_go, tools::find_c_compiler],
             // Go downloads the librdkafka of the command.
-            Self::Broker => &[tools::java, tools::go_compiler],
+            Self::Broker => &[tools::find_java, tools::find_go],
             Self::Columns | Self::Docs | Self::Oracle | Self::Parity | Self::Shell => &[],
         }
     }
 
     /// The packages that it tests.
-    fn hosts(self, scope: Scope) -> &'static [Host] {
+    fn required_packages(self, scope: Scope) -> &'static [StagedPackage] {
         match self {
             // A quick run does not stage the CLI.
-            Self::Parity if scope == Scope::Quick => &[Host::C, Host::Venv, Host::Node],
+            Self::Parity if scope == Scope::Quick => {
+                &[StagedPackage::C, StagedPackage::Venv, StagedPackage::Node]
+            }
             Self::Rust if scope == Scope::Quick => &[],
             Self::Lint | Self::Shell | Self::Java | Self::Go | Self::Oracle => &[],
             // Its tests run the command from `target/debug`, which staging would replace meanwhile.
-            Self::Rust => &[Host::Bin],
-            Self::Web => &[Host::Bin],
-            Self::C => &[Host::C],
-            Self::Surface => &[Host::Bin, Host::C],
-            Self::Python | Self::Columns => &[Host::Venv],
-            Self::Node | Self::Install => &[Host::Node],
-            Self::Parity | Self::Docs => Host::ALL,
-            Self::Broker => &[Host::BinWithTopics, Host::C, Host::Venv, Host::Node],
+            Self::Rust => &[StagedPackage::Bin],
+            Self::Web => &[StagedPackage::Bin],
+            Self::C => &[StagedPackage::C],
+            Self::Surface => &[StagedPackage::Bin, StagedPackage::C],
+            Self::Python | Self::Columns => &[StagedPackage::Venv],
+            Self::Node | Self::Install => &[StagedPackage::Node],
+            Self::Parity | Self::Docs => StagedPackage::ALL,
+            Self::Broker => &[
+                StagedPackage::BinWithTopics,
+                StagedPackage::C,
+                StagedPackage::Venv,
+                StagedPackage::Node,
+            ],
         }
     }
 
@@ -192,10 +199,10 @@ impl Suite {
 
 /// Stages every package. Failures are reported after the others are staged.
 pub fn stage(workspace: &Workspace) -> Result {
-    let staged = Host::ALL.iter().map(|host| host.stage_as_step(workspace));
+    let staged = StagedPackage::ALL.iter().map(|host| host.stage_as_step(workspace));
     let mut why: Vec<String> = staged.filter_map(Result::err).collect();
-    if tools::java().is_ok() {
-        why.extend(step("the jar", || java::stage(workspace)).err());
+    if tools::find_java().is_ok() {
+        why.extend(run_step("the jar", || java::stage(workspace)).err());
     }
     if why.is_empty() { Ok(()) } else { Err(why.join("\n")) }
 }
@@ -204,10 +211,10 @@ pub fn stage(workspace: &Workspace) -> Result {
 ///
 /// Tests without their tools are skipped; with `CI=true` that is a failure.
 pub fn run(workspace: &Workspace, only: &[Suite], scope: Scope) -> Result {
-    let suites = if only.is_empty() { Suite::of(scope) } else { only.to_vec() };
+    let suites = if only.is_empty() { Suite::default_for(scope) } else { only.to_vec() };
     let (mut ready, mut left_out) = (Vec::new(), Vec::new());
     for suite in &suites {
-        match tools::all_of(suite.needs()) {
+        match tools::require_all(suite.required_tools()) {
             Ok(()) => ready.push(*suite),
             Err(why) => left_out.push((*suite, why)),
         }
@@ -215,7 +222,7 @@ pub fn run(workspace: &Workspace, only: &[Suite], scope: Scope) -> Result {
     let staged = Staged::new(&ready, scope);
     let run = |suite: Suite| {
         let started = Instant::now();
-        let staging = staged.get_all(suite.hosts(scope), workspace);
+        let staging = staged.get_all(suite.required_packages(scope), workspace);
         let passed = staging.and_then(|()| {
             announce(&format!("running the suite {}", suite.name()));
             suite.run(workspace, scope)
@@ -244,14 +251,14 @@ pub fn run(workspace: &Workspace, only: &[Suite], scope: Scope) -> Result {
         }
     };
     let needs_jars = ready.contains(&Suite::Oracle) || ready.contains(&Suite::Broker);
-    let clients = Clients::read(workspace)?;
+    let clients = ClientList::read(workspace)?;
     thread::scope(|threads| {
         if needs_jars {
             threads.spawn(|| clients.download_jars(workspace, scope == Scope::All));
         }
         let (first, others): (Vec<_>, Vec<_>) = ready.iter().partition(|it| **it == Suite::Parity);
         first.into_iter().map(run).for_each(&mut report);
-        side_by_side(&others, run, report);
+        run_in_parallel(&others, run, report);
     });
     for (suite, why) in &left_out {
         println!("        {:8} left out, {why}", suite.name());
@@ -271,7 +278,8 @@ pub fn run(workspace: &Workspace, only: &[Suite], scope: Scope) -> Result {
 
 /// Returns the last lines of a quick run.
 fn added_by_full() -> String {
-    let others = Suite::of(Scope::Full).into_iter().filter(|suite| !Suite::QUICK.contains(suite));
+    let others =
+        Suite::default_for(Scope::Full).into_iter().filter(|suite| !Suite::QUICK.contains(suite));
     [
         "`cargo xtask test --full` adds what this run left out:",
         &format!("the suites {}", others.map(Suite::name).collect::<Vec<_>>().join(", ")),
@@ -296,18 +304,19 @@ struct Outcome {
 /// The packages that suites test: the first suite that needs one builds it, and others wait.
 struct Staged {
     with_topics: bool,
-    outcomes: [OnceLock<Result>; Host::ALL.len()],
+    outcomes: [OnceLock<Result>; StagedPackage::ALL.len()],
 }
 
 impl Staged {
     fn new(suites: &[Suite], scope: Scope) -> Self {
-        let with_topics =
-            suites.iter().any(|suite| suite.hosts(scope).contains(&Host::BinWithTopics));
+        let with_topics = suites
+            .iter()
+            .any(|suite| suite.required_packages(scope).contains(&StagedPackage::BinWithTopics));
         Self { with_topics, outcomes: Default::default() }
     }
 
     /// Stages the packages concurrently, so that downloading and packing overlap with compiling.
-    fn get_all(&self, hosts: &[Host], workspace: &Workspace) -> Result {
+    fn get_all(&self, hosts: &[StagedPackage], workspace: &Workspace) -> Result {
         thread::scope(|threads| {
             let handles: Vec<_> =
                 hosts.iter().map(|host| threads.spawn(|| self.get(*host, workspace))).collect();
@@ -318,9 +327,13 @@ impl Staged {
         })
     }
 
-    fn get(&self, host: Host, workspace: &Workspace) -> Result {
-        let host = if host == Host::Bin && self.with_topics { Host::BinWithTopics } else { host };
-        let at = Host::ALL.iter().position(|other| other.folder() == host.folder());
+    fn get(&self, host: StagedPackage, workspace: &Workspace) -> Result {
+        let host = if host == StagedPackage::Bin && self.with_topics {
+            StagedPackage::BinWithTopics
+        } else {
+            host
+        };
+        let at = StagedPackage::ALL.iter().position(|other| other.folder() == host.folder());
         let outcome = self.outcomes[at.unwrap_or(0)].get_or_init(|| {
             host.stage_as_step(workspace).map_err(|why| {
                 if why.starts_with(MISSING) {
@@ -336,7 +349,7 @@ impl Staged {
 
 /// Runs one suite more at a time than there are processors, since most use only one, and wait for
 /// downloads and for Kafka. Reports each when it ends.
-fn side_by_side(
+fn run_in_parallel(
     suites: &[Suite],
     run: impl Fn(Suite) -> Outcome + Sync,
     report: impl FnMut(Outcome),
@@ -363,9 +376,9 @@ mod tests {
 
     #[test]
     fn a_quick_run_runs_or_names_every_suite_of_ci() {
-        let (quick, last_lines) = (Suite::of(Scope::Quick), added_by_full());
+        let (quick, last_lines) = (Suite::default_for(Scope::Quick), added_by_full());
         let named = last_lines.lines().find(|line| line.contains("the suites")).unwrap_or_default();
-        for suite in Suite::of(Scope::Full) {
+        for suite in Suite::default_for(Scope::Full) {
             let is_named = named.split([' ', ',']).any(|word| word == suite.name());
             assert_ne!(quick.contains(&suite), is_named, "{suite:?}");
         }
@@ -377,7 +390,7 @@ mod tests {
         let jobs = workflow.split("suites: \"").skip(1).filter_map(|rest| rest.split('"').next());
         let mut listed: Vec<&str> = jobs.flat_map(|suites| suites.split(',')).collect();
         let mut expected: Vec<String> =
-            Suite::of(Scope::Full).into_iter().map(Suite::name).collect();
+            Suite::default_for(Scope::Full).into_iter().map(Suite::name).collect();
         listed.sort_unstable();
         expected.sort_unstable();
         assert_eq!(listed, expected);
@@ -385,18 +398,21 @@ mod tests {
 
     #[test]
     fn a_quick_run_needs_no_other_tool_and_stages_no_command() {
-        for suite in Suite::of(Scope::Quick) {
-            assert!(suite.needs().is_empty(), "{suite:?}");
-            assert!(suite.hosts(Scope::Quick).iter().all(|it| it.folder() != "bin"), "{suite:?}");
+        for suite in Suite::default_for(Scope::Quick) {
+            assert!(suite.required_tools().is_empty(), "{suite:?}");
+            assert!(
+                suite.required_packages(Scope::Quick).iter().all(|it| it.folder() != "bin"),
+                "{suite:?}"
+            );
         }
     }
 
     #[test]
     fn ci_leaves_only_the_oracle_to_all_and_runs_every_version_of_a_named_suite() {
-        let mut suites = Suite::of(Scope::All);
+        let mut suites = Suite::default_for(Scope::All);
         assert_eq!(suites, Suite::value_variants());
         suites.retain(|suite| *suite != Suite::Oracle);
-        assert_eq!(Suite::of(Scope::new(false, true, false)), suites);
+        assert_eq!(Suite::default_for(Scope::new(false, true, false)), suites);
         assert_eq!(Scope::new(true, true, false), Scope::Full);
     }
 }

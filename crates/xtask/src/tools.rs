@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
-use crate::workspace::{Result, Workspace, alone, output, run, write};
+use crate::workspace::{Result, Workspace, capture_stdout, lock_directory, run, write};
 
 /// A function that finds a tool, or reports it as missing.
 pub type Finder = fn() -> Result<PathBuf>;
@@ -15,7 +15,7 @@ pub type Finder = fn() -> Result<PathBuf>;
 /// pyenv. The system's comes first: it is built with more optimization, and runs up to twice as fast.
 ///
 /// Debian's needs the package `python3-venv`; without it, it counts as missing.
-pub fn python(version: &str) -> Option<PathBuf> {
+pub fn find_python(version: &str) -> Option<PathBuf> {
     let on_path = PathBuf::from(format!("python{version}"));
     let versions = std::env::var_os("PYENV_ROOT")
         .map(PathBuf::from)
@@ -32,17 +32,17 @@ pub fn python(version: &str) -> Option<PathBuf> {
     [Path::new("/usr/bin").join(&on_path), on_path]
         .into_iter()
         .chain(of_pyenv)
-        .find(|candidate| answers(candidate, &["-c", CAN_INSTALL]))
+        .find(|candidate| runs_successfully(candidate, &["-c", CAN_INSTALL]))
 }
 
 /// Python 2, which some old clients need, has no venv module.
 const CAN_INSTALL: &str = "import ensurepip, sys; sys.version_info[0] == 2 or __import__('venv')";
 
 /// The oldest CPython from 3.11 on that is found here.
-pub fn any_python() -> Result<PathBuf> {
+pub fn find_oldest_python() -> Result<PathBuf> {
     static FOUND: OnceLock<Option<PathBuf>> = OnceLock::new();
     let found = FOUND.get_or_init(|| {
-        (11..=30).find_map(|minor| python(&format!("3.{minor}"))).or_else(python_on_path)
+        (11..=30).find_map(|minor| find_python(&format!("3.{minor}"))).or_else(python_on_path)
     });
     found.clone().ok_or_else(|| {
         missing("CPython 3.11 or later with venv and ensurepip (Debian: python3-venv)")
@@ -50,27 +50,29 @@ pub fn any_python() -> Result<PathBuf> {
 }
 
 /// Finds a CPython of the version that `python3` starts. If that one is too old, it finds another.
-pub fn default_python() -> Result<PathBuf> {
+pub fn find_default_python() -> Result<PathBuf> {
     static FOUND: OnceLock<Option<PathBuf>> = OnceLock::new();
-    FOUND.get_or_init(python_on_path).clone().map_or_else(any_python, Ok)
+    FOUND.get_or_init(python_on_path).clone().map_or_else(find_oldest_python, Ok)
 }
 
 fn python_on_path() -> Option<PathBuf> {
     let ask = "import ensurepip, sys, venv; print(sys.version_info[1])";
     // Windows has only `python`, and no program with the version in its name.
     ["python3", "python"].into_iter().find_map(|name| {
-        let minor: u32 = output(Command::new(name).args(["-c", ask])).ok()?.trim().parse().ok()?;
-        (minor >= 11).then(|| python(&format!("3.{minor}")).unwrap_or_else(|| name.into()))
+        let minor: u32 =
+            capture_stdout(Command::new(name).args(["-c", ask])).ok()?.trim().parse().ok()?;
+        (minor >= 11).then(|| find_python(&format!("3.{minor}")).unwrap_or_else(|| name.into()))
     })
 }
 
 /// Finds Node.js >= 20 with npm.
-pub fn node() -> Result<PathBuf> {
+pub fn find_node() -> Result<PathBuf> {
     let node = PathBuf::from("node");
-    let major = output(Command::new(&node).arg("--version"))
+    let major = capture_stdout(Command::new(&node).arg("--version"))
         .ok()
         .and_then(|version| version.trim_start_matches('v').split('.').next()?.parse::<u32>().ok());
-    if major.is_some_and(|major| major >= 20) && answers(Path::new("npm"), &["--version"]) {
+    if major.is_some_and(|major| major >= 20) && runs_successfully(Path::new("npm"), &["--version"])
+    {
         Ok(node)
     } else {
         Err(missing("Node.js >= 20 with npm"))
@@ -79,16 +81,17 @@ pub fn node() -> Result<PathBuf> {
 
 /// For short runs of the JVM, its second compiler and its parallel collector only cost time: without them
 /// they take half as long.
-pub const SHORT_JVM: [&str; 2] = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
+pub const FAST_START_JVM_OPTIONS: [&str; 2] = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
 
 /// Finds Java >= 17 with Maven.
-pub fn java() -> Result<PathBuf> {
+pub fn find_java() -> Result<PathBuf> {
     let java = PathBuf::from("java");
     // Java 8 has no `--version`; later versions print `openjdk 17.0.15 2025-04-15`.
-    let major = output(Command::new(&java).arg("--version")).ok().and_then(|version| {
+    let major = capture_stdout(Command::new(&java).arg("--version")).ok().and_then(|version| {
         version.split_whitespace().nth(1)?.split(['.', '-', '+']).next()?.parse::<u32>().ok()
     });
-    if major.is_some_and(|major| major >= 17) && answers(Path::new("mvn"), &["--version"]) {
+    if major.is_some_and(|major| major >= 17) && runs_successfully(Path::new("mvn"), &["--version"])
+    {
         Ok(java)
     } else {
         Err(missing("Java >= 17 with Maven"))
@@ -101,25 +104,28 @@ pub fn is_ci() -> bool {
 }
 
 /// Finds a C compiler: `$CC`, else `cc`.
-pub fn cc() -> Result<PathBuf> {
-    found(&std::env::var("CC").unwrap_or_else(|_| "cc".into()), "a C compiler (Debian: gcc)")
+pub fn find_c_compiler() -> Result<PathBuf> {
+    find_program(&std::env::var("CC").unwrap_or_else(|_| "cc".into()), "a C compiler (Debian: gcc)")
 }
 
 /// Finds a C++ compiler: `$CXX`, else `c++`.
-pub fn cxx() -> Result<PathBuf> {
-    found(&std::env::var("CXX").unwrap_or_else(|_| "c++".into()), "a C++ compiler (Debian: g++)")
+pub fn find_cpp_compiler() -> Result<PathBuf> {
+    find_program(
+        &std::env::var("CXX").unwrap_or_else(|_| "c++".into()),
+        "a C++ compiler (Debian: g++)",
+    )
 }
 
 /// Finds kcat.
-pub fn kcat() -> Result<PathBuf> {
+pub fn find_kcat() -> Result<PathBuf> {
     let kcat = PathBuf::from("kcat");
-    if answers(&kcat, &["-V"]) { Ok(kcat) } else { Err(missing("kcat")) }
+    if runs_successfully(&kcat, &["-V"]) { Ok(kcat) } else { Err(missing("kcat")) }
 }
 
 /// Finds Go.
-pub fn go_compiler() -> Result<PathBuf> {
+pub fn find_go() -> Result<PathBuf> {
     let go = PathBuf::from("go");
-    if answers(&go, &["version"]) { Ok(go) } else { Err(missing("Go")) }
+    if runs_successfully(&go, &["version"]) { Ok(go) } else { Err(missing("Go")) }
 }
 
 /// A function that finds a program by running it with `--version`.
@@ -128,7 +134,7 @@ macro_rules! programs {
         $(
             #[doc = concat!("Finds ", $what, ".")]
             pub fn $name() -> Result<PathBuf> {
-                found($program, $what)
+                find_program($program, $what)
             }
         )*
     };
@@ -148,29 +154,37 @@ programs! {
 }
 
 /// Finds librdkafka's headers.
-pub fn librdkafka_dev() -> Result<PathBuf> {
+pub fn find_librdkafka_headers() -> Result<PathBuf> {
     headers("rdkafka", "librdkafka's headers (Debian: librdkafka-dev)")
 }
 
 /// Returns the folder of Rust's standard library for a target, if it is installed.
-pub fn standard_library(target: &str) -> Result<Option<PathBuf>> {
-    let folder =
-        output(Command::new("rustc").args(["--print", "target-libdir", "--target", target]))?;
+pub fn find_rust_std(target: &str) -> Result<Option<PathBuf>> {
+    let folder = capture_stdout(Command::new("rustc").args([
+        "--print",
+        "target-libdir",
+        "--target",
+        target,
+    ]))?;
     Ok(Some(PathBuf::from(folder.trim())).filter(|folder| folder.exists()))
 }
 
 /// Finds OpenSSL's headers.
-pub fn openssl_dev() -> Result<PathBuf> {
+pub fn find_openssl_headers() -> Result<PathBuf> {
     headers("openssl", "OpenSSL's headers (Debian: libssl-dev, pkg-config)")
 }
 
 fn headers(library: &str, what: &str) -> Result<PathBuf> {
     let pkg_config = PathBuf::from("pkg-config");
-    if answers(&pkg_config, &["--exists", library]) { Ok(pkg_config) } else { Err(missing(what)) }
+    if runs_successfully(&pkg_config, &["--exists", library]) {
+        Ok(pkg_config)
+    } else {
+        Err(missing(what))
+    }
 }
 
 /// Finds all tools, or reports those that are missing.
-pub fn all_of(tools: &[Finder]) -> Result {
+pub fn require_all(tools: &[Finder]) -> Result {
     let missing: Vec<String> = tools
         .iter()
         .filter_map(|tool| tool().err())
@@ -185,13 +199,13 @@ thread_local! {
 }
 
 /// Finds a tool that only some tests of a suite need. If it is missing, the suite's report says so.
-pub fn optional(tool: Finder) -> Option<PathBuf> {
-    unless_missing(tool()).ok().flatten()
+pub fn find_optional(tool: Finder) -> Option<PathBuf> {
+    skip_if_missing(tool()).ok().flatten()
 }
 
 /// Returns `None` for a part of a suite that lacks a tool, and the suite's report names that tool.
 /// Other errors stay errors.
-pub fn unless_missing<T>(part: Result<T>) -> Result<Option<T>> {
+pub fn skip_if_missing<T>(part: Result<T>) -> Result<Option<T>> {
     match part {
         Err(why) if why.starts_with(MISSING) => {
             let tool = why.trim_start_matches(MISSING).to_owned();
@@ -208,9 +222,9 @@ pub fn take_missing() -> Vec<String> {
 }
 
 /// Finds a program by name, or reports it as missing.
-pub fn found(program: &str, what: &str) -> Result<PathBuf> {
+pub fn find_program(program: &str, what: &str) -> Result<PathBuf> {
     let path = PathBuf::from(program);
-    if answers(&path, &["--version"]) || answers(&path, &["-version"]) {
+    if runs_successfully(&path, &["--version"]) || runs_successfully(&path, &["-version"]) {
         Ok(path)
     } else {
         Err(missing(what))
@@ -223,26 +237,26 @@ pub const MAVEN_REPOSITORY: &str = "tools/m2";
 /// Downloads the jars of each pom into its folder in `target/tools`, once. One Maven does all: it takes
 /// longer to start than to download.
 pub fn jars(workspace: &Workspace, poms: &[(PathBuf, String)]) -> Result {
-    let repository = workspace.target(MAVEN_REPOSITORY);
-    let _alone = alone(&repository)?;
+    let repository = workspace.target_path(MAVEN_REPOSITORY);
+    let _alone = lock_directory(&repository)?;
     let new: Vec<_> = poms.iter().filter(|(folder, _)| !folder.join("complete").exists()).collect();
     if new.is_empty() {
         return Ok(());
     }
-    java()?;
+    find_java()?;
     let mut modules = String::new();
     for (folder, pom) in &new {
         write(&folder.join("pom.xml"), pom)?;
         modules +=
             &format!("<module>{}</module>", folder.file_name().unwrap_or_default().display());
     }
-    let all = workspace.target("tools/jars.xml");
+    let all = workspace.target_path("tools/jars.xml");
     let project = "<modelVersion>4.0.0</modelVersion><groupId>copartition</groupId>\
                    <artifactId>all</artifactId><version>0</version><packaging>pom</packaging>";
     write(&all, format!("<project>{project}<modules>{modules}</modules></project>"))?;
     run(workspace
         .command("mvn")
-        .env("MAVEN_OPTS", SHORT_JVM.join(" "))
+        .env("MAVEN_OPTS", FAST_START_JVM_OPTIONS.join(" "))
         .args(["--quiet", "--batch-mode", "--file"])
         .arg(all)
         .arg(format!("-Dmaven.repo.local={}", repository.display()))
@@ -260,7 +274,7 @@ pub fn class_path(workspace: &Workspace, coordinates: &str) -> Result<PathBuf> {
          <artifactId>{name}</artifactId><version>0</version><packaging>pom</packaging>\
          <dependencies><dependency>{dependency}</dependency></dependencies></project>"
     );
-    let folder = workspace.target("tools").join(name);
+    let folder = workspace.target_path("tools").join(name);
     jars(workspace, &[(folder.clone(), pom)]).map(|()| folder.join("*"))
 }
 
@@ -274,19 +288,19 @@ pub const GO_FLAGS: &str = "-mod=readonly -modcacherw -buildvcs=false";
 
 /// The command `go`, with its caches in `target/`.
 pub fn go_command(workspace: &Workspace) -> Result<Command> {
-    let mut go = workspace.command(go_compiler()?);
+    let mut go = workspace.command(find_go()?);
     // The compiler collects its garbage less often.
     go.env("GOGC", "400")
         .env("GOFLAGS", GO_FLAGS)
         .env("GOTOOLCHAIN", "local")
-        .env("GOPATH", workspace.target("tools/go"))
-        .env("GOCACHE", workspace.target("tools/go/cache"));
+        .env("GOPATH", workspace.target_path("tools/go"))
+        .env("GOCACHE", workspace.target_path("tools/go/cache"));
     Ok(go)
 }
 
 /// Builds the Go program in a folder as `target/INSIDE`, and returns it.
 pub fn go(workspace: &Workspace, inside: &str, folder: &Path) -> Result<PathBuf> {
-    let binary = workspace.target(inside);
+    let binary = workspace.target_path(inside);
     let mut go = go_command(workspace)?;
     go.current_dir(folder).arg("build").args(QUICK_GO);
     run(go.args(["-ldflags=-s -w", "-o"]).arg(&binary).arg("."))?;
@@ -295,8 +309,8 @@ pub fn go(workspace: &Workspace, inside: &str, folder: &Path) -> Result<PathBuf>
 
 /// Downloads a Go module (`path@version`) with this checksum. Returns its zip file.
 pub fn go_module(workspace: &Workspace, module: &str, sum: &str) -> Result<PathBuf> {
-    let mut go = workspace.command(go_compiler()?);
-    go.args(["mod", "download", "-json", module]).env("GOPATH", workspace.target("tools/go"));
+    let mut go = workspace.command(find_go()?);
+    go.args(["mod", "download", "-json", module]).env("GOPATH", workspace.target_path("tools/go"));
     // It fails if the module needs a later Go, and has downloaded it nevertheless.
     let printed = go.env("GOTOOLCHAIN", "local").output().map_err(|why| format!("go: {why}"))?;
     let known: serde_json::Value = serde_json::from_slice(&printed.stdout)
@@ -307,7 +321,7 @@ pub fn go_module(workspace: &Workspace, module: &str, sum: &str) -> Result<PathB
     }
 }
 
-fn answers(program: &Path, arguments: &[&str]) -> bool {
+fn runs_successfully(program: &Path, arguments: &[&str]) -> bool {
     Command::new(program)
         .args(arguments)
         .stdin(Stdio::null())

@@ -21,7 +21,7 @@ const FILES: [&str; 13] = [
 ];
 
 /// Writes another version into all files. What the changelog has under "Unreleased" becomes its section.
-pub fn raise(workspace: &Workspace, version: &str) -> Result {
+pub fn set_version(workspace: &Workspace, version: &str) -> Result {
     if !is_version(version) {
         return Err(format!("the version must be like 0.2.0, got {version}"));
     }

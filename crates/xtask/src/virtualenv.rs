@@ -5,7 +5,9 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use crate::tools::{self, MISSING};
-use crate::workspace::{Result, Workspace, alone, output, read, remove, run, write};
+use crate::workspace::{
+    Result, Workspace, capture_stdout, lock_directory, read, remove_directory, run, write,
+};
 
 /// The manifest whose dependency groups the Python package's own tests use.
 const PACKAGE_MANIFEST: &str = "python/pyproject.toml";
@@ -63,7 +65,7 @@ impl Requirements {
 /// Creates `target/tools/GROUP` with one dependency group of the tools, and returns its Python.
 pub fn with_tools(workspace: &Workspace, group: &str) -> Result<PathBuf> {
     let requirements = Requirements::tool_group(group);
-    create(workspace, &format!("tools/{group}"), &tools::any_python()?, &requirements)
+    create(workspace, &format!("tools/{group}"), &tools::find_oldest_python()?, &requirements)
 }
 
 /// Creates a virtual environment in `target/DIRECTORY`, and returns its Python. An existing one is
@@ -74,8 +76,8 @@ pub fn create(
     interpreter: &Path,
     requirements: &Requirements,
 ) -> Result<PathBuf> {
-    let environment = workspace.target(directory);
-    let _lock = alone(&environment)?;
+    let environment = workspace.target_path(directory);
+    let _lock = lock_directory(&environment)?;
     let python = executable(&environment, "python");
 
     let mut inputs = format!("{} {:?}\n", interpreter.display(), requirements.arguments);
@@ -87,7 +89,7 @@ pub fn create(
         return Ok(python);
     }
 
-    remove(&environment)?;
+    remove_directory(&environment)?;
     run(workspace.command(interpreter).args(["-m", "venv", "--without-pip"]).arg(&environment))?;
     if !requirements.arguments.is_empty()
         && let Err(error) = run(pip_install(workspace, &python)?.args(&requirements.arguments))
@@ -120,7 +122,9 @@ pub fn pip_install(workspace: &Workspace, python: &Path) -> Result<Command> {
     let uv_environment = install_uv(workspace)?;
     static PIP_SETTINGS: OnceLock<Result<String>> = OnceLock::new();
     let pip_settings = PIP_SETTINGS.get_or_init(|| {
-        output(workspace.command(executable(&uv_environment, "pip")).args(["config", "list"]))
+        capture_stdout(
+            workspace.command(executable(&uv_environment, "pip")).args(["config", "list"]),
+        )
     });
 
     let mut command = workspace.command(executable(&uv_environment, "uv"));
@@ -141,10 +145,13 @@ fn install_uv(workspace: &Workspace) -> Result<PathBuf> {
         return Err(format!("{CONSTRAINTS} has no line uv==VERSION"));
     };
 
-    let environment = workspace.target(&format!("tools/uv-{version}"));
-    let _lock = alone(&environment)?;
+    let environment = workspace.target_path(&format!("tools/uv-{version}"));
+    let _lock = lock_directory(&environment)?;
     if !executable(&environment, "uv").exists() {
-        run(workspace.command(tools::any_python()?).args(["-m", "venv"]).arg(&environment))?;
+        run(workspace
+            .command(tools::find_oldest_python()?)
+            .args(["-m", "venv"])
+            .arg(&environment))?;
         let mut pip = workspace.command(executable(&environment, "pip"));
         run(pip.args(["install", "--quiet", &format!("uv=={version}")]))?;
     }

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use crate::tool_versions::ToolVersions;
 use crate::tools;
-use crate::workspace::{Result, Workspace, alone, run, write};
+use crate::workspace::{Result, Workspace, lock_directory, run, write};
 
 /// Rust's name of WebAssembly without an operating system.
 pub const WASM: &str = "wasm32-unknown-unknown";
@@ -13,17 +13,17 @@ pub const WASM: &str = "wasm32-unknown-unknown";
 /// Finds Rust's standard library for WebAssembly, or the program that can install it.
 pub fn toolchain() -> Result<PathBuf> {
     let what = format!("Rust for WebAssembly (rustup target add {WASM}), or micromamba");
-    tools::standard_library(WASM)?.map_or_else(|| tools::found("micromamba", &what), Ok)
+    tools::find_rust_std(WASM)?.map_or_else(|| tools::find_program("micromamba", &what), Ok)
 }
 
 /// Returns a cargo that has the target.
 pub fn cargo(workspace: &Workspace) -> Result<Command> {
-    if tools::standard_library(WASM)?.is_some() {
+    if tools::find_rust_std(WASM)?.is_some() {
         return Ok(workspace.cargo());
     }
     let version = ToolVersions::load()?.conda_rust;
-    let folder = workspace.target(&format!("tools/rust-{version}"));
-    let _alone = alone(&folder)?;
+    let folder = workspace.target_path(&format!("tools/rust-{version}"));
+    let _alone = lock_directory(&folder)?;
     if !folder.join("complete").exists() {
         run(workspace
             .command(toolchain()?)
@@ -41,7 +41,7 @@ pub fn cargo_in(workspace: &Workspace, folder: &Path) -> Result<Command> {
     let path = std::iter::once(folder.to_path_buf()).chain(std::env::split_paths(&path));
     let mut cargo = workspace.command(folder.join("cargo"));
     cargo.env("PATH", std::env::join_paths(path).map_err(|why| why.to_string())?);
-    cargo.env("RUSTC", folder.join("rustc")).env("CARGO_TARGET_DIR", workspace.target(""));
+    cargo.env("RUSTC", folder.join("rustc")).env("CARGO_TARGET_DIR", workspace.target_path(""));
     cargo.env_remove("CARGO");
     Ok(cargo)
 }
@@ -53,5 +53,9 @@ pub fn build(workspace: &Workspace, package: &str, options: &[&str]) -> Result<P
     // with five bytes unless it is asked for the shortest form.
     let small = ["--crate-type=cdylib", "--", "-Clink-arg=--compress-relocations"];
     run(cargo(workspace)?.args(build).args(options).args(small))?;
-    Ok(workspace.target(WASM).join("web").join(package.replace('-', "_")).with_extension("wasm"))
+    Ok(workspace
+        .target_path(WASM)
+        .join("web")
+        .join(package.replace('-', "_"))
+        .with_extension("wasm"))
 }

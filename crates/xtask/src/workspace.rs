@@ -18,14 +18,14 @@ pub struct Workspace {
     root: PathBuf,
     profile: &'static str,
     /// None builds for this machine.
-    cross: Option<Cross>,
+    cross: Option<CrossCompilation>,
     /// Whether the Rust tests use their full seed counts and input sizes.
     full_tests: bool,
 }
 
 /// How another platform is built for.
 #[derive(Clone)]
-struct Cross {
+struct CrossCompilation {
     /// Rust's name of the platform.
     target: String,
     /// The folder with cargo-zigbuild.
@@ -57,24 +57,24 @@ impl Workspace {
 
     /// The same checkout with the profile that builds fastest. Its folder is its own, so packages
     /// without the analysis do not replace those with it.
-    pub fn lean(&self) -> Self {
+    pub fn with_lean_profile(&self) -> Self {
         Self { profile: "lean", ..self.clone() }
     }
 
     /// The same checkout with the profile of the libraries that users install from source.
-    pub fn as_installed(&self) -> Self {
+    pub fn with_published_profile(&self) -> Self {
         Self { profile: "published", ..self.clone() }
     }
 
     /// The same checkout with the profile of `cargo install`, with which users build the command.
-    pub fn as_cargo_installs(&self) -> Self {
+    pub fn with_release_profile(&self) -> Self {
         Self { profile: "release", ..self.clone() }
     }
 
     /// The same checkout, built as it is released, for a platform by Rust's name. `zig` is the folder
     /// with cargo-zigbuild, which compiles C and links.
-    pub fn released_for(&self, target: &str, zig: &Path) -> Self {
-        let cross = Cross { target: target.to_owned(), zig: zig.to_path_buf() };
+    pub fn with_cross_target(&self, target: &str, zig: &Path) -> Self {
+        let cross = CrossCompilation { target: target.to_owned(), zig: zig.to_path_buf() };
         Self { profile: "packaged", cross: Some(cross), ..self.clone() }
     }
 
@@ -84,20 +84,20 @@ impl Workspace {
     }
 
     /// `target/INSIDE`: everything that is built or downloaded.
-    pub fn target(&self, inside: &str) -> PathBuf {
+    pub fn target_path(&self, inside: &str) -> PathBuf {
         self.root.join("target").join(inside)
     }
 
     /// `target/stage/INSIDE`: installed like by a user.
-    pub fn stage(&self, inside: &str) -> PathBuf {
-        self.target("stage").join(inside)
+    pub fn staged_path(&self, inside: &str) -> PathBuf {
+        self.target_path("stage").join(inside)
     }
 
     /// The results of [`build`](Self::build).
-    pub fn built(&self, file: &str) -> PathBuf {
+    pub fn artifact_path(&self, file: &str) -> PathBuf {
         let folder = if self.profile == "dev" { "debug" } else { self.profile };
         let platform = self.cross.as_ref().map_or("", |cross| &cross.target);
-        self.target(platform).join(folder).join(file)
+        self.target_path(platform).join(folder).join(file)
     }
 
     /// The profile's name, for tools that call cargo themselves.
@@ -110,7 +110,7 @@ impl Workspace {
         let mut command = Command::new(program.as_ref());
         command.current_dir(&self.root).stdin(Stdio::null());
         // Python's compiled modules: the checkout stays clean, and only what is used is compiled.
-        command.env("PYTHONPYCACHEPREFIX", self.target("tools/pycache"));
+        command.env("PYTHONPYCACHEPREFIX", self.target_path("tools/pycache"));
         // Many containers set these. Python would then compile even its standard library at each start,
         // and write each line by itself.
         command.env_remove("PYTHONDONTWRITEBYTECODE").env_remove("PYTHONUNBUFFERED");
@@ -130,7 +130,7 @@ impl Workspace {
             path.push(":");
             path.push(std::env::var_os("PATH").unwrap_or_default());
             // zig and cargo-zigbuild keep what they made there.
-            command.env("PATH", path).env("XDG_CACHE_HOME", self.target("tools/cache"));
+            command.env("PATH", path).env("XDG_CACHE_HOME", self.target_path("tools/cache"));
             // Rust must not strip for macOS (see `.cargo/config.toml`), so the linker does it.
             if cross.target.ends_with("-darwin") {
                 let target = cross.target.to_uppercase().replace('-', "_");
@@ -144,7 +144,7 @@ impl Workspace {
     pub fn cargo(&self) -> Command {
         let cargo = std::env::var_os("CARGO").map_or_else(|| "cargo".into(), PathBuf::from);
         let mut command = self.command(cargo);
-        command.env("CARGO_TARGET_DIR", self.target(""));
+        command.env("CARGO_TARGET_DIR", self.target_path(""));
         command
     }
 
@@ -152,9 +152,9 @@ impl Workspace {
     /// another one.
     pub fn linker(&self) -> Result<(String, String)> {
         let target = self.cross.as_ref().map_or("", |cross| &cross.target);
-        let cache = self.target("tools/cache/cargo-zigbuild");
+        let cache = self.target_path("tools/cache/cargo-zigbuild");
         let name = format!("zigcc-{target}[.-]*");
-        let found = output(self.command("find").arg(cache).args(["-name", &name]))?;
+        let found = capture_stdout(self.command("find").arg(cache).args(["-name", &name]))?;
         let linker =
             found.lines().next().ok_or_else(|| format!("cargo-zigbuild made no {name}"))?;
         let setting = target.to_uppercase().replace('-', "_");
@@ -163,20 +163,22 @@ impl Workspace {
 
     /// Builds packages: `arguments` are those of `cargo build`.
     pub fn build(&self, arguments: &[&str]) -> Result {
-        run(self.cargo_build().args(arguments).envs(shared_musl(&self.platform()?)))
+        run(self.cargo_build().args(arguments).envs(shared_musl(&self.target_triple()?)))
     }
 
     /// Rust's name of the platform that is built for.
-    pub fn platform(&self) -> Result<String> {
+    pub fn target_triple(&self) -> Result<String> {
         match &self.cross {
             Some(cross) => Ok(cross.target.clone()),
-            None => Ok(output(self.command("rustc").arg("--print=host-tuple"))?.trim().to_owned()),
+            None => Ok(capture_stdout(self.command("rustc").arg("--print=host-tuple"))?
+                .trim()
+                .to_owned()),
         }
     }
 
     /// `cargo build`, or for another platform `cargo rustc`, which also takes options for the compiler.
     pub fn cargo_build(&self) -> Command {
-        let Some(Cross { target, .. }) = &self.cross else {
+        let Some(CrossCompilation { target, .. }) = &self.cross else {
             let mut cargo = self.cargo();
             cargo.args(["build", "--profile", self.profile]);
             // The builds for tests then share their dependencies with each other and with `cargo test`.
@@ -189,7 +191,7 @@ impl Workspace {
             false => self.command("cargo-zigbuild"),
         };
         let glibc = if target.ends_with("-linux-gnu") { GLIBC } else { "" };
-        cargo.env("CARGO_TARGET_DIR", self.target("")).args([
+        cargo.env("CARGO_TARGET_DIR", self.target_path("")).args([
             "rustc",
             "--target",
             &format!("{target}{glibc}"),
@@ -201,22 +203,23 @@ impl Workspace {
 
 /// Runs a command and waits. Its output is only printed if it fails.
 pub fn run(command: &mut Command) -> Result {
-    transcript(command).map(drop)
+    capture_output(command).map(drop)
 }
 
 /// Runs a command and shows its output.
-pub fn show(command: &mut Command) -> Result {
-    let status = command.status().map_err(|why| format!("{}: {why}", shown(command)))?;
-    if status.success() { Ok(()) } else { Err(format!("{status}: {}", shown(command))) }
+pub fn run_visibly(command: &mut Command) -> Result {
+    let status = command.status().map_err(|why| format!("{}: {why}", format_command(command)))?;
+    if status.success() { Ok(()) } else { Err(format!("{status}: {}", format_command(command))) }
 }
 
 /// Runs a test runner and returns how many tests passed. 0 is a failure: the tests were not found.
-pub fn tests(command: &mut Command) -> Result<usize> {
-    passed_in(&transcript(command)?).map_err(|why| format!("{}: {why}", shown(command)))
+pub fn run_tests(command: &mut Command) -> Result<usize> {
+    count_passed_tests(&capture_output(command)?)
+        .map_err(|why| format!("{}: {why}", format_command(command)))
 }
 
 /// Returns how many tests passed, by what their runner printed. 0 is a failure.
-pub fn passed_in(printed: &str) -> Result<usize> {
+pub fn count_passed_tests(printed: &str) -> Result<usize> {
     match printed.lines().map(passed).sum() {
         0 => Err(format!("no test ran\n{printed}")),
         count => Ok(count),
@@ -236,8 +239,8 @@ fn passed(line: &str) -> usize {
 }
 
 /// Runs a command and returns its stdout and stderr, in their order.
-pub fn transcript(command: &mut Command) -> Result<String> {
-    let name = shown(command);
+pub fn capture_output(command: &mut Command) -> Result<String> {
+    let name = format_command(command);
     let failed = |why: std::io::Error| format!("{name}: {why}");
     let (mut reader, writer) = std::io::pipe().map_err(failed)?;
     command.stdout(writer.try_clone().map_err(failed)?).stderr(writer);
@@ -252,13 +255,13 @@ pub fn transcript(command: &mut Command) -> Result<String> {
 }
 
 /// Runs a command and returns its stdout.
-pub fn output(command: &mut Command) -> Result<String> {
-    pipe(command, String::new())
+pub fn capture_stdout(command: &mut Command) -> Result<String> {
+    capture_stdout_with_input(command, String::new())
 }
 
 /// Runs a command with `input` on stdin and returns its stdout.
-pub fn pipe(command: &mut Command, input: String) -> Result<String> {
-    let name = shown(command);
+pub fn capture_stdout_with_input(command: &mut Command, input: String) -> Result<String> {
+    let name = format_command(command);
     let failed = |why: std::io::Error| format!("{name}: {why}");
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().map_err(failed)?;
@@ -301,7 +304,7 @@ pub fn copy(from: &Path, to: &Path) -> Result {
 }
 
 /// Locks a folder, also for other runs, until the result is dropped.
-pub fn alone(folder: &Path) -> Result<File> {
+pub fn lock_directory(folder: &Path) -> Result<File> {
     let lock = PathBuf::from(format!("{}.lock", folder.display()));
     write(&lock, "")?;
     let opened = File::open(&lock).and_then(|file| file.lock().map(|()| file));
@@ -309,7 +312,7 @@ pub fn alone(folder: &Path) -> Result<File> {
 }
 
 /// Removes a folder if it is there.
-pub fn remove(folder: &Path) -> Result {
+pub fn remove_directory(folder: &Path) -> Result {
     match std::fs::remove_dir_all(folder) {
         Err(why) if why.kind() != std::io::ErrorKind::NotFound => {
             Err(format!("{}: {why}", folder.display()))
@@ -318,7 +321,7 @@ pub fn remove(folder: &Path) -> Result {
     }
 }
 
-fn shown(command: &Command) -> String {
+fn format_command(command: &Command) -> String {
     let words: Vec<_> = std::iter::once(command.get_program())
         .chain(command.get_args())
         .map(|word| word.to_string_lossy())

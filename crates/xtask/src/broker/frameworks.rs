@@ -2,13 +2,17 @@
 
 use serde_json::{Value, json};
 
-use crate::clients::Clients;
+use crate::clients::ClientList;
 use crate::tool_versions::ToolVersions;
 use crate::tools;
 use crate::workspace::{Result, Workspace};
 
 /// Downloads the frameworks, and returns the name and the class path of each.
-pub(super) fn download(workspace: &Workspace, clients: &Clients, all: bool) -> Result<Vec<Value>> {
+pub(super) fn download(
+    workspace: &Workspace,
+    clients: &ClientList,
+    all: bool,
+) -> Result<Vec<Value>> {
     let mut frameworks = Vec::new();
     for streams in clients.matching("kafka-streams")? {
         let jar = format!("org.apache.kafka:kafka-streams:{}", streams.version);

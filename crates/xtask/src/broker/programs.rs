@@ -6,9 +6,9 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::clients::{Client, Clients, DropIn, Failures, Host, described};
+use crate::clients::{Client, ClientList, DropIn, Failures, Language, command_to_json};
 use crate::tools::{self, MISSING};
-use crate::workspace::{Result, Workspace, copy, output, remove, run, write};
+use crate::workspace::{Result, Workspace, capture_stdout, copy, remove_directory, run, write};
 use crate::{cli, java, python};
 
 const FOLDER: &str = "tests/interop/clients";
@@ -17,7 +17,7 @@ const FOLDER: &str = "tests/interop/clients";
 /// also those that take minutes to build.
 pub(super) fn senders(
     workspace: &Workspace,
-    clients: &Clients,
+    clients: &ClientList,
     all: bool,
     failures: &mut Failures,
 ) -> Vec<Value> {
@@ -25,26 +25,26 @@ pub(super) fn senders(
     for client in clients.iter().filter(|client| all || !client.slow) {
         let Some(sends) = &client.sends else { continue };
         let program = format!("{FOLDER}/{}/{}", client.folder(), sends.program);
-        let Some(mut command) = failures.unless(clients.start(workspace, client, &program)) else {
+        let Some(mut command) = failures.record(clients.start(workspace, client, &program)) else {
             continue;
         };
-        if client.host == Host::Go {
+        if client.host == Language::Go {
             command.arg(client.name()); // One program has all of them in it.
         }
         senders.extend(sends.settings.iter().map(|it| sender(client.with(it), &command, it)));
     }
-    senders.extend(failures.unless(kcat(workspace)));
+    senders.extend(failures.record(kcat(workspace)));
     senders
 }
 
 /// Builds the Kafka Streams application whose topics `scan` reads.
-pub(super) fn streams(workspace: &Workspace, clients: &Clients) -> Result<Value> {
+pub(super) fn streams(workspace: &Workspace, clients: &ClientList) -> Result<Value> {
     let program = format!("{FOLDER}/jvm/StreamsShop.java");
-    Ok(described(&clients.start(workspace, clients.newest("kafka-streams")?, &program)?))
+    Ok(command_to_json(&clients.start(workspace, clients.newest("kafka-streams")?, &program)?))
 }
 
 /// Returns the commands that run a source file with Go's clients and with FastStream.
-pub(super) fn runners(workspace: &Workspace, clients: &Clients) -> Result<Vec<Value>> {
+pub(super) fn runners(workspace: &Workspace, clients: &ClientList) -> Result<Vec<Value>> {
     let mut go = tools::go_command(workspace)?;
     go.current_dir(workspace.path("examples/go")).arg("run").args(tools::QUICK_GO);
     let faststream = clients.newest("faststream")?.python(workspace)?;
@@ -53,7 +53,7 @@ pub(super) fn runners(workspace: &Workspace, clients: &Clients) -> Result<Vec<Va
 }
 
 fn sender(name: String, command: &Command, setting: &str) -> Value {
-    let mut sender = described(command);
+    let mut sender = command_to_json(command);
     sender["name"] = name.into();
     sender["settings"] = json!((!setting.is_empty()).then_some(setting).as_slice());
     sender
@@ -61,8 +61,8 @@ fn sender(name: String, command: &Command, setting: &str) -> Value {
 
 /// The version of this machine.
 fn kcat(workspace: &Workspace) -> Result<Value> {
-    tools::kcat()?;
-    let mut command = workspace.command(tools::any_python()?);
+    tools::find_kcat()?;
+    let mut command = workspace.command(tools::find_oldest_python()?);
     command.arg(workspace.path(&format!("{FOLDER}/python/produce_kcat.py")));
     Ok(sender("kcat".to_owned(), &command, ""))
 }
@@ -71,29 +71,29 @@ fn kcat(workspace: &Workspace) -> Result<Value> {
 /// first one is Java's own client: all others must match it, and it reads their records.
 pub(super) fn drop_ins(
     workspace: &Workspace,
-    clients: &Clients,
+    clients: &ClientList,
     all: bool,
     failures: &mut Failures,
 ) -> Result<Vec<Value>> {
     let java = clients.newest("kafka-clients")?;
     let start = |program| clients.start(workspace, java, &format!("{FOLDER}/jvm/{program}.java"));
-    let mut as_read = described(&start("AsRead")?);
+    let mut as_read = command_to_json(&start("AsRead")?);
     as_read["name"] = format!("java@{}", java.version).into();
-    as_read["read"] = described(&start("ReadAll")?)["command"].clone();
+    as_read["read"] = command_to_json(&start("ReadAll")?)["command"].clone();
     as_read["threads"] = false.into();
     as_read["dropped_in"] = false.into();
     let mut built = vec![as_read];
 
-    remove(&workspace.target("broker/node"))?;
+    remove_directory(&workspace.target_path("broker/node"))?;
     for client in clients.iter().filter(|client| all || !client.slow) {
         let Some(drop_in) = &client.drop_in else { continue };
         let started = match client.host {
-            Host::Node => of_node(workspace, client, drop_in),
-            Host::Jvm => of_java(workspace, client, drop_in),
-            Host::Go => of_go(workspace, clients, client, drop_in),
+            Language::Node => of_node(workspace, client, drop_in),
+            Language::Jvm => of_java(workspace, client, drop_in),
+            Language::Go => of_go(workspace, clients, client, drop_in),
             _ => of_python(workspace, client, drop_in),
         };
-        let Some((program, example)) = failures.unless(started) else { continue };
+        let Some((program, example)) = failures.record(started) else { continue };
         let started = dropped_in(&program, &example, drop_in.threads);
         built.extend(drop_in.kinds.iter().map(|kind| {
             let mut of_kind = started.clone();
@@ -106,7 +106,7 @@ pub(super) fn drop_ins(
         }));
     }
     for (name, started) in [("librdkafka", of_c(workspace)), ("rdkafka", of_rust(workspace))] {
-        let Some((program, example)) = failures.unless(started) else { continue };
+        let Some((program, example)) = failures.record(started) else { continue };
         let mut started = dropped_in(&program, &example, true);
         started["name"] = name.into();
         built.push(started);
@@ -115,8 +115,8 @@ pub(super) fn drop_ins(
 }
 
 fn dropped_in(program: &Command, example: &Command, threads: bool) -> Value {
-    let mut started = described(program);
-    started["example"] = described(example)["command"].take();
+    let mut started = command_to_json(program);
+    started["example"] = command_to_json(example)["command"].take();
     started["threads"] = threads.into();
     started["dropped_in"] = true.into();
     started
@@ -143,12 +143,12 @@ fn of_python(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result
 /// Makes a project with the staged package and the client's, as if npm had installed both: a module
 /// searches others from its own folder.
 fn of_node(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result<Programs> {
-    let project = workspace.target("broker/node").join(client.with(""));
+    let project = workspace.target_path("broker/node").join(client.with(""));
     // Without it, `copartition` would mean the package at the root of the checkout.
     write(&project.join("package.json"), "{}")?;
     let modules = project.join("node_modules");
     let installed = client.packages(workspace)?.join("node_modules").join(&client.package);
-    link(&workspace.stage("node/node_modules/copartition"), &modules.join("copartition"))?;
+    link(&workspace.staged_path("node/node_modules/copartition"), &modules.join("copartition"))?;
     link(&installed, &modules.join(&client.package))?;
     let program = format!("drop_in_{}.mjs", drop_in.program);
     let example = format!("{}_producer.mjs", drop_in.program);
@@ -177,7 +177,7 @@ fn of_java(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result<P
 /// One program has all clients in it.
 fn of_go(
     workspace: &Workspace,
-    clients: &Clients,
+    clients: &ClientList,
     client: &Client,
     drop_in: &DropIn,
 ) -> Result<Programs> {
@@ -191,12 +191,12 @@ fn of_go(
 
 /// With the machine's own librdkafka.
 fn of_c(workspace: &Workspace) -> Result<Programs> {
-    tools::found("pkg-config", "pkg-config")?;
-    let out = workspace.target("broker/c");
-    let pkgconfig = workspace.stage("c/lib/pkgconfig");
+    tools::find_program("pkg-config", "pkg-config")?;
+    let out = workspace.target_path("broker/c");
+    let pkgconfig = workspace.staged_path("c/lib/pkgconfig");
     let mut asked = workspace.command("pkg-config");
     asked.args(["--cflags", "--libs", "copartition", "rdkafka"]).env("PKG_CONFIG_PATH", &pkgconfig);
-    let flags = output(&mut asked).map_err(|_| format!("{MISSING}librdkafka-dev"))?;
+    let flags = capture_stdout(&mut asked).map_err(|_| format!("{MISSING}librdkafka-dev"))?;
     run(workspace
         .command("make")
         .args(["--no-print-directory", "--always-make", "-C", "examples/c"])
@@ -204,7 +204,7 @@ fn of_c(workspace: &Workspace) -> Result<Programs> {
         .arg(format!("OUT={}", out.display()))
         .arg(out.join("rdkafka_producer")))?;
     run(workspace
-        .command(tools::cc()?)
+        .command(tools::find_c_compiler()?)
         .args(["-O2", "-pthread", "-Wall", "-Wextra", "-Werror"])
         .arg(workspace.path(&format!("{FOLDER}/c/drop_in.c")))
         .args(flags.split_whitespace())
@@ -212,7 +212,7 @@ fn of_c(workspace: &Workspace) -> Result<Programs> {
         .arg(out.join("drop_in")))?;
     let start = |program: &str| {
         let mut command = workspace.command(out.join(program));
-        command.env("LD_LIBRARY_PATH", workspace.stage("c/lib"));
+        command.env("LD_LIBRARY_PATH", workspace.staged_path("c/lib"));
         command
     };
     Ok((start("drop_in"), start("rdkafka_producer")))
@@ -224,8 +224,8 @@ fn of_rust(workspace: &Workspace) -> Result<Programs> {
         .cargo()
         .args(["build", "--quiet", "--package", "copartition-rdkafka"])
         .args(["--example", "as_read", "--example", "producer"])
-        .args(cli::ready_librdkafka(workspace)?))?;
-    let built = workspace.built("examples");
+        .args(cli::prebuilt_librdkafka_options(workspace)?))?;
+    let built = workspace.artifact_path("examples");
     Ok((workspace.command(built.join("as_read")), workspace.command(built.join("producer"))))
 }
 
