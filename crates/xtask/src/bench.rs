@@ -1,263 +1,328 @@
-//! Runs the timed programs of `benches/` with the installed packages, and passes the results to
-//! `bench-report`.
+//! `cargo xtask bench`: runs the timing programs in `benches/` against the staged packages.
+//!
+//! Each program prints its timings as tab-separated lines. This module collects them and passes
+//! them to the `bench-report` binary, which prints tables and checks the limits in
+//! `benches/bars.toml`.
 
 mod embedded;
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::time::Instant;
 
 use clap::ValueEnum;
 
-use crate::broker::BROKER;
+use crate::broker::BROKER_SCRIPT;
 use crate::clients::ClientList;
-use crate::node::stage_wasm;
-use crate::npm;
+use crate::error::{Error, Result, fail_if_any};
+use crate::files::{read, write};
+use crate::process::{self, capture_stdout};
 use crate::python::install_wheel;
-use crate::suites::StagedPackage;
-use crate::tools::{self, MISSING};
+use crate::staging::StagedPackage::{self, C, Cli, CliWithKafka, Node, Python};
 use crate::virtualenv::{self, Requirements};
-use crate::workspace::{self, Result, Workspace, capture_stdout, read, write};
+use crate::workspace::Workspace;
+use crate::{node, npm, tools};
 
-/// A benchmark that can be chosen. Its limits are in `benches/bars.toml`.
+/// A benchmark that can be selected on the command line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Benchmark {
-    /// One key per call: Rust and C, Python, Node.js.
+    /// One key per call, in Rust, C, Python and Node.js.
     Single,
-    /// Columns of keys in Rust: every kernel of this machine.
+    /// Columns of keys in Rust, with every kernel that this CPU supports.
     Batches,
     /// Columns of keys in Python, Node.js and DuckDB.
     Columns,
-    /// The drop-in partitioners for clients, alone and in a whole producer: Python, Node.js, C.
+    /// The drop-in partitioners, by themselves and inside a producer, in Python, Node.js and C.
     Hooks,
-    /// What a program waits for besides its calls: loading the package, making a large answer, and
-    /// records for many topics: Python, Node.js.
+    /// Other costs in Python and Node.js: importing the package, building a large result, and
+    /// records for many topics.
     Overhead,
     /// The npm package with WebAssembly, compared with its native module and plain JavaScript.
     Wasm,
-    /// Java and Go, compared with kafka-clients and Sarama: one key, and a whole producer.
+    /// Java and Go, compared with kafka-clients and Sarama: one key, and a complete producer.
     Embedded,
-    /// Whole files of keys, from the shell, compared with DuckDB and others.
+    /// The CLI on files of keys, compared with DuckDB and others.
     Files,
-    /// Live topics, compared with kcat.
+    /// The CLI on live topics, compared with kcat.
     Live,
     /// `scan` of 1,000 topics, compared with `identify` in a loop.
     Scan,
-    /// The copy of a topic, compared with a bare loop that consumes and produces.
+    /// The topic copier, compared with a bare loop that consumes and produces.
     Copy,
 }
 
-/// The benchmark, its language (as in `benches/bars.toml`), what must be staged for it, and the
-/// function that runs it.
-type Program = (Benchmark, &'static str, Option<StagedPackage>, fn(&Workspace) -> Result<String>);
+/// The part of a benchmark that covers one language.
+struct Section {
+    /// The name by which `benches/bars.toml` refers to the section.
+    label: &'static str,
+    /// The package to stage first.
+    package: Option<StagedPackage>,
+    /// Runs the timing programs, and returns their output.
+    measure: fn(&Workspace) -> Result<String>,
+}
 
-#[rustfmt::skip]
-const PROGRAMS: [Program; 19] = [
-    (Benchmark::Single,  "Rust and C", Some(StagedPackage::C),    single),
-    (Benchmark::Single,  "Python",     Some(StagedPackage::Venv), |it| python(it, &peers(it)?, "benches/single.py")),
-    (Benchmark::Single,  "Node.js",    Some(StagedPackage::Node), |it| node(it, "benches/single.mjs")),
-    (Benchmark::Batches, "Rust and C", None,             |it| rust(it, "bench-batches", &[])),
-    (Benchmark::Columns, "Python",     Some(StagedPackage::Venv), |it| python(it, &peers(it)?, "benches/batches.py")),
-    (Benchmark::Columns, "Node.js",    Some(StagedPackage::Node), |it| node(it, "benches/batches.mjs")),
-    (Benchmark::Columns, "DuckDB",     Some(StagedPackage::Venv), |it| python(it, &peers(it)?, "benches/duckdb_functions.py")),
-    (Benchmark::Hooks,   "Python",     Some(StagedPackage::Venv), hooks),
-    (Benchmark::Hooks,   "Node.js",    Some(StagedPackage::Node), |it| node(it, "benches/hooks.mjs")),
-    (Benchmark::Hooks,   "Whole producers", Some(StagedPackage::C), producers),
-    (Benchmark::Overhead, "Python",    Some(StagedPackage::Venv), |it| python(it, &peers(it)?, "benches/overhead.py")),
-    (Benchmark::Overhead, "Node.js",   Some(StagedPackage::Node), |it| node(it, "benches/overhead.mjs")),
-    (Benchmark::Wasm,    "Node.js",    Some(StagedPackage::Node), |it| stage_wasm(it).and_then(|_| node(it, "benches/wasm.mjs"))),
-    (Benchmark::Embedded, "Java",      None,             embedded::java),
-    (Benchmark::Embedded, "Go",        None,             embedded::go),
-    (Benchmark::Files,   "Shell",      Some(StagedPackage::Bin),  files),
-    (Benchmark::Live,    "Shell",      Some(StagedPackage::BinWithTopics), live),
-    (Benchmark::Scan,    "Shell",      Some(StagedPackage::BinWithTopics), |it| with_broker(it, "benches/scan.py")),
-    (Benchmark::Copy,    "Python",     Some(StagedPackage::Venv), copy),
-];
+impl Section {
+    fn new(
+        label: &'static str,
+        package: Option<StagedPackage>,
+        measure: fn(&Workspace) -> Result<String>,
+    ) -> Self {
+        Self { label, package, measure }
+    }
 
-/// Stages and times a benchmark, or all, and prints the results. With `check`, a missed limit is an
-/// error.
+    /// Stages the section's package, and returns the timings.
+    fn run(&self, workspace: &Workspace) -> Result<String> {
+        match self.package {
+            Some(cli @ (Cli | CliWithKafka)) => cli.stage(&workspace.with_release_profile())?,
+            Some(library) => library.stage(workspace)?,
+            None => {}
+        }
+        (self.measure)(workspace)
+    }
+}
+
+impl Benchmark {
+    /// Returns the benchmark's sections, in the order in which they must run.
+    #[rustfmt::skip]
+    fn sections(self) -> Vec<Section> {
+        match self {
+            Self::Single => vec![
+                Section::new("Rust and C", Some(C), time_single_keys),
+                Section::new("Python", Some(Python), |ws| time_python(ws, "benches/single.py")),
+                Section::new("Node.js", Some(Node), |ws| time_node(ws, "benches/single.mjs")),
+            ],
+            Self::Batches => vec![
+                Section::new("Rust and C", None, |ws| time_rust(ws, "bench-batches", &[])),
+            ],
+            Self::Columns => vec![
+                Section::new("Python", Some(Python), |ws| time_python(ws, "benches/batches.py")),
+                Section::new("Node.js", Some(Node), |ws| time_node(ws, "benches/batches.mjs")),
+                Section::new("DuckDB", Some(Python), |ws| {
+                    time_python(ws, "benches/duckdb_functions.py")
+                }),
+            ],
+            Self::Hooks => vec![
+                Section::new("Python", Some(Python), time_python_hooks),
+                Section::new("Node.js", Some(Node), |ws| time_node(ws, "benches/hooks.mjs")),
+                Section::new("Whole producers", Some(C), time_producers),
+            ],
+            Self::Overhead => vec![
+                Section::new("Python", Some(Python), |ws| time_python(ws, "benches/overhead.py")),
+                Section::new("Node.js", Some(Node), |ws| time_node(ws, "benches/overhead.mjs")),
+            ],
+            Self::Wasm => vec![Section::new("Node.js", Some(Node), time_wasm)],
+            Self::Embedded => vec![
+                Section::new("Java", None, embedded::time_java),
+                Section::new("Go", None, embedded::time_go),
+            ],
+            Self::Files => vec![Section::new("Shell", Some(Cli), time_files)],
+            Self::Live => vec![Section::new("Shell", Some(CliWithKafka), time_live_topics)],
+            Self::Scan => vec![Section::new("Shell", Some(CliWithKafka), |ws| {
+                time_cli_with_broker(ws, "benches/scan.py")
+            })],
+            Self::Copy => vec![Section::new("Python", Some(Python), time_topic_copy)],
+        }
+    }
+}
+
+/// Runs the selected benchmark, or all of them, and prints the results. With `check`, missing a
+/// limit is an error.
 ///
-/// If tools are missing, the result is "not measured", which with `check` and `CI=true` is an error
-/// too. A program that fails is always an error, after the others have run.
-pub fn run(workspace: &Workspace, name: Option<Benchmark>, check: bool) -> Result {
-    // The compiler's settings are those of a user's install, since they change the times.
+/// A section whose tools are missing is reported as "not measured", which is an error only with
+/// `check` and `CI=true`. A program that fails is always an error, after the others have run.
+pub fn run(workspace: &Workspace, selected: Option<Benchmark>, check: bool) -> Result {
+    // Compiler settings affect the timings, so use those of a user's installation.
     let workspace = &workspace.with_published_profile();
-    let mut failed = Vec::new();
-    let picked = |of: &&Benchmark| name.is_none_or(|name| name == **of);
-    for name in Benchmark::value_variants().iter().filter(picked) {
+    let benchmarks = match selected {
+        Some(benchmark) => vec![benchmark],
+        None => Benchmark::value_variants().to_vec(),
+    };
+
+    let mut errors = Vec::new();
+    for benchmark in benchmarks {
         let started = Instant::now();
-        let load = read("/proc/loadavg".as_ref()).unwrap_or_default();
-        let mut timings = format!("load\t{}\n", load.trim());
-        for (_, host, staged, time) in PROGRAMS.iter().filter(|(of, ..)| of == name) {
-            timings += &format!("host\t{host}\n");
-            let staged = staged.map_or(Ok(()), |host| match host {
-                StagedPackage::Bin | StagedPackage::BinWithTopics => {
-                    host.stage(&workspace.with_release_profile())
-                }
-                StagedPackage::C | StagedPackage::Venv | StagedPackage::Node => {
-                    host.stage(workspace)
-                }
-            });
-            match staged.and_then(|()| time(workspace)) {
-                Ok(printed) => timings += &printed,
-                Err(why) => {
-                    timings += &format!("not measured\t{}\n", why.replace(['\t', '\n'], " "));
-                    if !why.starts_with(MISSING) {
-                        failed.push(why);
+        let load_average = read("/proc/loadavg".as_ref()).unwrap_or_default();
+        let mut timings = format!("load\t{}\n", load_average.trim());
+
+        for section in benchmark.sections() {
+            timings += &format!("host\t{}\n", section.label);
+            match section.run(workspace) {
+                Ok(output) => timings += &output,
+                Err(error) => {
+                    let reason = error.to_string().replace(['\t', '\n'], " ");
+                    timings += &format!("not measured\t{reason}\n");
+                    if !error.is_missing_tool() {
+                        errors.push(error);
                     }
                 }
             }
         }
-        failed.extend(
-            report_timings(workspace, &format!("{name:?}").to_lowercase(), &timings, check).err(),
-        );
+
+        let name = format!("{benchmark:?}").to_lowercase();
+        errors.extend(report_timings(workspace, &name, &timings, check).err());
         eprintln!("{} s", started.elapsed().as_secs());
     }
-    if failed.is_empty() { Ok(()) } else { Err(failed.join("\n")) }
+    fail_if_any(&errors)
 }
 
-/// Writes the timings to `target/bench/NAME.tsv`, and passes them to the program that checks them.
+/// Writes the timings to `target/bench/NAME.tsv`, and runs `bench-report` on that file.
 fn report_timings(workspace: &Workspace, name: &str, timings: &str, check: bool) -> Result {
     let path = workspace.target_path("bench").join(name).with_extension("tsv");
     write(&path, timings)?;
-    let timings = File::open(&path).map_err(|why| format!("{}: {why}", path.display()))?;
+    let file = File::open(&path).map_err(|error| Error::with_context(path.display(), error))?;
+
     let mut report = workspace.cargo();
     report.args(["run", "--quiet", "--package", "benches", "--bin", "bench-report", "--", name]);
-    workspace::run_visibly(report.args(check.then_some("--check")).stdin(timings))
+    if check {
+        report.arg("--check");
+    }
+    process::run_visibly(report.stdin(file))
 }
 
-fn single(workspace: &Workspace) -> Result<String> {
-    let librdkafka = ClientList::read(workspace)?.librdkafka(workspace)?;
-    rust(workspace, "bench-single", &[librdkafka, workspace.staged_path("c/lib/libcopartition.so")])
+/// Times single keys in the Rust crate, the C library and librdkafka.
+fn time_single_keys(workspace: &Workspace) -> Result<String> {
+    let librdkafka = ClientList::read(workspace)?.install_shared_librdkafka(workspace)?;
+    let libcopartition = workspace.staged_path("c/lib/libcopartition.so");
+    time_rust(workspace, "bench-single", &[librdkafka, libcopartition])
 }
 
-/// Once for each major release of kafka-python.
-fn hooks(workspace: &Workspace) -> Result<String> {
-    let requirements = Requirements::default()
-        .with([ClientList::read(workspace)?.pip_requirement("kafka-python@2")?]);
-    let old = virtualenv::create(
-        workspace,
-        "tools/bench-python-2",
-        &tools::find_oldest_python()?,
-        &requirements,
-    )?;
-    let time = |peers| python(workspace, peers, "benches/hooks.py");
-    Ok(time(&old)? + &time(&peers(workspace)?)?)
+/// Times Python's drop-in partitioners, with kafka-python 2 and then with the newest clients.
+fn time_python_hooks(workspace: &Workspace) -> Result<String> {
+    let kafka_python_2 = ClientList::read(workspace)?.pip_requirement("kafka-python@2")?;
+    let requirements = Requirements::default().with([kafka_python_2]);
+    let interpreter = tools::find_oldest_python()?;
+    let python =
+        virtualenv::create(workspace, "tools/bench-python-2", &interpreter, &requirements)?;
+
+    let script = "benches/hooks.py";
+    let old_timings = time_python_in(workspace, &python, script)?;
+    Ok(old_timings + &time_python(workspace, script)?)
 }
 
-/// Times whole producers beside a broker. It uses the Python and Node.js packages that the earlier
-/// programs of the same benchmark have staged.
-fn producers(workspace: &Workspace) -> Result<String> {
+/// Times complete producers against a broker. This relies on the earlier sections of the `hooks`
+/// benchmark having staged the Python and Node.js packages.
+fn time_producers(workspace: &Workspace) -> Result<String> {
     tools::find_java()?;
     tools::find_librdkafka_headers()?;
     let c_producer = workspace.target_path("bench/producer");
     let mut cc = workspace.command(tools::find_c_compiler()?);
     cc.args(["-O2", "-Wall", "-Wextra", "-Werror", "-Iinclude", "benches/producers/producer.c"]);
     cc.arg(workspace.staged_path("c/lib/libcopartition.a")).args(["-lrdkafka", "-pthread"]);
-    workspace::run(cc.arg("-o").arg(&c_producer))?;
+    process::run(cc.arg("-o").arg(&c_producer))?;
 
-    let python = peers(workspace)?;
-    let mut command = workspace.command(&python);
-    command.args([BROKER, "--run"]).arg(&python).args(["-P", "benches/producers/compare.py"]);
+    let python = create_python_environment(workspace)?;
+    let mut command = script_with_broker(workspace, &python, "benches/producers/compare.py");
     command.args([c_producer, tools::find_node()?, workspace.staged_path("node")]);
     capture_stdout(command.arg(npm::install_tools(workspace, "bench")?))
 }
 
-fn files(workspace: &Workspace) -> Result<String> {
-    let python = peers(workspace)?;
-    let timed = ["benches/duckdb_files.py", "benches/files.py"].map(|program| {
+/// Times the WebAssembly build of the npm package.
+fn time_wasm(workspace: &Workspace) -> Result<String> {
+    node::stage_wasm(workspace)?;
+    time_node(workspace, "benches/wasm.mjs")
+}
+
+/// Times the CLI and DuckDB on files of keys. The second script runs even if the first one fails.
+fn time_files(workspace: &Workspace) -> Result<String> {
+    let python = create_python_environment(workspace)?;
+    let time_script = |script| -> Result<String> {
         let mut command = workspace.command(&python);
-        command.args(["-P", program]).arg(workspace.staged_path("bin/copartition"));
-        capture_stdout(command.arg(workspace.target_path("bench/keys")))
-            .map(|lines| format!("{}\n", lines.trim_end()))
-    });
-    timed.into_iter().collect()
+        command.args(["-P", script]).arg(workspace.staged_path("bin/copartition"));
+        let timings = capture_stdout(command.arg(workspace.target_path("bench/keys")))?;
+        Ok(format!("{}\n", timings.trim_end()))
+    };
+    ["benches/duckdb_files.py", "benches/files.py"].map(time_script).into_iter().collect()
 }
 
-fn live(workspace: &Workspace) -> Result<String> {
+/// Times the CLI and kcat on live topics.
+fn time_live_topics(workspace: &Workspace) -> Result<String> {
     tools::find_kcat()?;
-    with_broker(workspace, "benches/live.py")
+    time_cli_with_broker(workspace, "benches/live.py")
 }
 
-/// Runs a program that times the staged command beside a broker.
-fn with_broker(workspace: &Workspace, program: &str) -> Result<String> {
+/// Runs a Python script that times the staged CLI against a broker.
+fn time_cli_with_broker(workspace: &Workspace, script: &str) -> Result<String> {
     tools::find_java()?;
-    let peers = peers(workspace)?;
-    let mut command = workspace.command(&peers);
-    command.args([BROKER, "--run"]).arg(&peers).args(["-P", program]);
+    let python = create_python_environment(workspace)?;
+    let mut command = script_with_broker(workspace, &python, script);
     capture_stdout(command.arg(workspace.staged_path("bin/copartition")))
 }
 
-fn copy(workspace: &Workspace) -> Result<String> {
+/// Times the Python package's topic copier against a broker.
+fn time_topic_copy(workspace: &Workspace) -> Result<String> {
     tools::find_java()?;
-    let peers = peers(workspace)?;
-    install_wheel(workspace, &peers)?;
-    let mut command = workspace.command(&peers);
-    capture_stdout(
-        command.args([BROKER, "--run"]).arg(&peers).args(["-P", "benches/topic_copy.py"]),
-    )
+    let python = create_python_environment(workspace)?;
+    install_wheel(workspace, &python)?;
+    capture_stdout(&mut script_with_broker(workspace, &python, "benches/topic_copy.py"))
 }
 
-fn rust(workspace: &Workspace, program: &str, arguments: &[PathBuf]) -> Result<String> {
-    let mut command = workspace.cargo();
-    command.args([
-        "run",
-        "--quiet",
-        "--package",
-        "benches",
-        "--features=measure",
-        "--profile",
-        workspace.profile(),
-        "--bin",
-        program,
-    ]);
-    capture_stdout(command.arg("--").args(arguments))
+/// Returns a command that starts a Kafka broker, runs a Python script, and stops the broker.
+fn script_with_broker(workspace: &Workspace, python: &Path, script: &str) -> Command {
+    let mut command = workspace.command(python);
+    command.args([BROKER_SCRIPT, "--run"]).arg(python).args(["-P", script]);
+    command
 }
 
-/// Runs a program with the Python that has the compared packages and the staged wheel.
-fn python(workspace: &Workspace, peers: &Path, program: &str) -> Result<String> {
-    install_wheel(workspace, peers)?;
-    let include = "import sysconfig; print(sysconfig.get_path('include'), end='')";
-    let include = capture_stdout(workspace.command(peers).args(["-c", include]))?;
-    let floor = compile_floor(workspace, "floor_python.so", include.as_ref())?;
-    let mut command = workspace.command(peers);
-    capture_stdout(command.args(["-P", program]).env("PYTHONPATH", floor.with_file_name("")))
+/// Runs a binary of the `benches` crate.
+fn time_rust(workspace: &Workspace, binary: &str, arguments: &[PathBuf]) -> Result<String> {
+    let mut cargo = workspace.cargo();
+    cargo.args(["run", "--quiet", "--package", "benches", "--features=measure"]);
+    cargo.args(["--profile", workspace.profile(), "--bin", binary]);
+    capture_stdout(cargo.arg("--").args(arguments))
 }
 
-/// Runs a program with the staged package, the compared packages and the floor.
-fn node(workspace: &Workspace, program: &str) -> Result<String> {
-    let peers = npm::install_tools(workspace, "bench")?;
-    let include = peers.join("node_modules/node-api-headers/include");
-    let floor = compile_floor(workspace, "floor_node.node", &include)?;
-    let staged = workspace.staged_path("node");
-    capture_stdout(workspace.command(tools::find_node()?).arg(program).args([staged, peers, floor]))
+/// Runs a Python script in the environment from [`create_python_environment`].
+fn time_python(workspace: &Workspace, script: &str) -> Result<String> {
+    time_python_in(workspace, &create_python_environment(workspace)?, script)
 }
 
-/// The Python with the clients and packages that are compared with copartition.
-fn peers(workspace: &Workspace) -> Result<PathBuf> {
+/// Runs a Python script in the environment of `python`, with the staged wheel and the baseline.
+fn time_python_in(workspace: &Workspace, python: &Path, script: &str) -> Result<String> {
+    install_wheel(workspace, python)?;
+    let print_headers = "import sysconfig; print(sysconfig.get_path('include'), end='')";
+    let headers = capture_stdout(workspace.command(python).args(["-c", print_headers]))?;
+    let baseline = compile_baseline(workspace, "floor_python.so", headers.as_ref())?;
+
+    let mut command = workspace.command(python);
+    capture_stdout(command.args(["-P", script]).env("PYTHONPATH", baseline.with_file_name("")))
+}
+
+/// Runs a Node.js script with the staged package, the competing packages and the baseline.
+fn time_node(workspace: &Workspace, script: &str) -> Result<String> {
+    let competitors = npm::install_tools(workspace, "bench")?;
+    let headers = competitors.join("node_modules/node-api-headers/include");
+    let baseline = compile_baseline(workspace, "floor_node.node", &headers)?;
+
+    let mut node = workspace.command(tools::find_node()?);
+    capture_stdout(node.arg(script).args([workspace.staged_path("node"), competitors, baseline]))
+}
+
+/// Creates the virtual environment with the competing clients and packages, and returns its Python.
+fn create_python_environment(workspace: &Workspace) -> Result<PathBuf> {
     let clients = ClientList::read(workspace)?;
     let requirements = Requirements::tool_group("bench").with([
         clients.pip_requirement("aiokafka")?,
         clients.pip_requirement("confluent-kafka")?,
         clients.pip_requirement("kafka-python")?,
     ]);
-    virtualenv::create(
-        workspace,
-        "tools/bench-python",
-        &tools::find_oldest_python()?,
-        &requirements,
-    )
+    let interpreter = tools::find_oldest_python()?;
+    virtualenv::create(workspace, "tools/bench-python", &interpreter, &requirements)
 }
 
-/// Compiles `benches/FLOOR.c` into `target/bench/`: the same call, written by hand with as little
-/// code as possible.
-fn compile_floor(workspace: &Workspace, floor: &str, include: &Path) -> Result<PathBuf> {
-    let library = workspace.target_path("bench").join(floor);
-    // Makes the folder, and removes an old library, so that it is not used if the build fails.
+/// Compiles a baseline from `benches/STEM.c` to `target/bench/FILE_NAME`, and returns that path.
+///
+/// A baseline, which `benches/` calls a floor, is a minimal hand-written C extension that makes the
+/// same call as our binding. It shows the lowest overhead that the interpreter allows.
+fn compile_baseline(workspace: &Workspace, file_name: &str, headers: &Path) -> Result<PathBuf> {
+    let library = workspace.target_path("bench").join(file_name);
+    // Create the directory, and truncate an old library so that a failed build cannot leave it
+    // usable.
     write(&library, "")?;
-    let mut command = workspace.command(tools::find_c_compiler()?);
-    command.args(["-O2", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-I"]).arg(include);
-    let source = Path::new("benches").join(floor).with_extension("c");
-    workspace::run(command.arg(source).arg("-o").arg(&library))?;
+
+    let mut cc = workspace.command(tools::find_c_compiler()?);
+    cc.args(["-O2", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-I"]).arg(headers);
+    let source = Path::new("benches").join(file_name).with_extension("c");
+    process::run(cc.arg(source).arg("-o").arg(&library))?;
     Ok(library)
 }

@@ -1,42 +1,48 @@
-//! Generates the TypeScript types of the native module for Node.js, with napi's own generator.
+//! Generates the TypeScript declarations of the Node.js native module, with napi's own generator.
 
 use std::time::SystemTime;
 
-use crate::workspace::{Result, Workspace, capture_stdout, read, run, write};
+use crate::error::Result;
+use crate::files::{read, write};
+use crate::process::{capture_stdout, run};
+use crate::workspace::Workspace;
 use crate::{node, npm, tools};
 
-/// The generated file.
-const FILE: &str = "node/runtime/binding.d.ts";
+const GENERATED_FILE: &str = "node/runtime/binding.d.ts";
 
-/// `napi build` would also compile every dependency again, into another folder.
-const GENERATE: &str = "
+/// A script that calls napi's generator directly. `napi build` would call it too, but would first
+/// recompile every dependency in a separate directory.
+const GENERATOR_SCRIPT: &str = "
     import { generateTypeDef } from '@napi-rs/cli'
     const [typeDefDir, cwd] = process.argv.slice(1)
     const options = { typeDefDir, cwd, dtsHeaderFile: 'header.d.ts', constEnum: false }
     process.stdout.write((await generateTypeDef(options)).dts)";
 
-/// Writes the file; with `check`, fails if it is not current.
+/// Writes the declarations. With `check`, writes nothing and fails if the file is out of date.
 pub fn generate(workspace: &Workspace, check: bool) -> Result {
-    let folder = workspace.target_path("napi-types");
-    write(&folder.join("copartition-node"), "")?;
-    // The macros write the types while they run, so the crate must be compiled again.
+    // napi's macros record the types in this directory as they expand, so force a recompilation.
+    let type_directory = workspace.target_path("napi-types");
+    write(&type_directory.join("copartition-node"), "")?;
     run(workspace
         .cargo_build()
-        .args(node::module(workspace))
-        .env("NAPI_TYPE_DEF_TMP_FOLDER", &folder)
+        .args(node::native_module_options(workspace))
+        .env("NAPI_TYPE_DEF_TMP_FOLDER", &type_directory)
         .env("NAPI_FORCE_BUILD_COPARTITION_NODE", format!("{:?}", SystemTime::now())))?;
-    let types = capture_stdout(
+
+    let declarations = capture_stdout(
         workspace
             .command(tools::find_node()?)
             .current_dir(npm::install_tools(workspace, "lint")?)
-            .args(["--input-type=module", "--eval", GENERATE])
-            .args([folder, workspace.path("crates/copartition-node")]),
+            .args(["--input-type=module", "--eval", GENERATOR_SCRIPT])
+            .args([type_directory, workspace.path("crates/copartition-node")]),
     )?;
+
+    let path = workspace.path(GENERATED_FILE);
     if !check {
-        return write(&workspace.path(FILE), types);
+        return write(&path, declarations);
     }
-    match read(&workspace.path(FILE))? == types {
-        true => Ok(()),
-        false => Err(format!("{FILE} is not current: run `cargo xtask generate`")),
+    if read(&path)? != declarations {
+        return Err(format!("{GENERATED_FILE} is not current: run `cargo xtask generate`").into());
     }
+    Ok(())
 }

@@ -1,4 +1,7 @@
-//! Apache Kafka on this machine, with real producers and consumers.
+//! The `broker` suite, which tests against a local Apache Kafka with real producers and consumers.
+//!
+//! The tests themselves are in `tests/interop/broker` and run under pytest. This module builds the
+//! programs that they start, and lists those in `target/broker/*.ndjson`.
 
 mod frameworks;
 mod programs;
@@ -7,73 +10,101 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use crate::clients::{ClientList, Failures};
+use crate::clients::ClientList;
+use crate::error::{Failures, Result};
+use crate::files::{lock_directory, write};
+use crate::process::{run, run_tests};
 use crate::virtualenv::{self, Requirements};
-use crate::workspace::{Result, Workspace, lock_directory, run, run_tests, write};
-use crate::{go, python, tools};
+use crate::workspace::Workspace;
+use crate::{go, maven, python, tools};
 
-/// The releases of kafka-python and what each runs; only its own tests need more than one.
-const RELEASES: [(&str, &str); 2] = [
+/// Each release line of kafka-python, with the tests that run on it. Only the tests of kafka-python
+/// itself also need the older one.
+const TESTS_BY_KAFKA_PYTHON: [(&str, &str); 2] = [
     ("kafka-python", "tests/interop/broker"),
     ("kafka-python@2", "tests/interop/broker/plain_clients/test_kafka_python.py"),
 ];
 
-/// The program that runs a command beside a broker.
-pub const BROKER: &str = "tests/interop/broker/kafka_broker.py";
+/// The script that downloads Kafka (`--download`), or runs a command while a broker is up
+/// (`--run`).
+pub const BROKER_SCRIPT: &str = "tests/interop/broker/kafka_broker.py";
 
-/// Stops a broker or client that hangs. The longest test takes about a minute.
+/// Stops a test whose broker or client hangs. The longest test takes about a minute.
 const TIMEOUT_OPTION: &str = "--timeout=300";
 
-/// Runs the tests in `tests/interop/broker`, which start and stop the broker themselves and count their
-/// cases; with `all`, also the clients that take minutes to build, and the large frameworks.
+/// Runs the suite, and returns how many tests passed. The tests start and stop their own brokers.
 ///
-/// If a client cannot be installed, this is reported after the others have run.
+/// `all` adds the clients that take minutes to build, and the large frameworks. A client that
+/// cannot be installed is reported after the others have run.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let interpreter = tools::find_oldest_python()?;
-    download(workspace)?;
-    let (clients, mut failures) = (ClientList::read(workspace)?, Failures::default());
-    let senders = programs::senders(workspace, &clients, all, &mut failures);
-    let drop_ins = programs::drop_ins(workspace, &clients, all, &mut failures)?;
-    // pytest also finds them there by itself.
-    write_lines(&workspace.target_path("broker/clients.ndjson"), &senders)?;
-    write_lines(&workspace.target_path("broker/drop_ins.ndjson"), &drop_ins)?;
-    let streams = Vec::from_iter(failures.record(programs::streams(workspace, &clients)));
-    write_lines(&workspace.target_path("broker/streams.ndjson"), &streams)?;
-    let runners = failures.record(programs::runners(workspace, &clients));
-    write_lines(&workspace.target_path("broker/runners.ndjson"), &runners.unwrap_or_default())?;
-    workspace.build(&["--package", "copartition", "--example", "obeys"])?;
-    let frameworks = failures.record(frameworks::download(workspace, &clients, all));
-    write_lines(
-        &workspace.target_path("broker/frameworks.ndjson"),
-        &frameworks.unwrap_or_default(),
-    )?;
-    let oldest_go = all.then(|| failures.record(go::oldest_examples(workspace))).flatten();
-    let oldest_go = Vec::from_iter(oldest_go.into_iter().flatten().map(|program| json!(program)));
-    write_lines(&workspace.target_path("broker/oldest_go.ndjson"), &oldest_go)?;
+    download_kafka(workspace)?;
+    let clients = ClientList::read(workspace)?;
+    let mut failures = Failures::default();
+    prepare_programs(workspace, &clients, all, &mut failures)?;
+
     let mut passed = 0;
-    for (release, folder) in RELEASES {
-        let directory = format!("tools/broker-{release}");
-        let requirements = Requirements::tool_group("broker")
-            .with([clients.pip_requirement(release)?, clients.pip_requirement("confluent-kafka")?]);
+    for (kafka_python, tests) in TESTS_BY_KAFKA_PYTHON {
+        let directory = format!("tools/broker-{kafka_python}");
+        let requirements = Requirements::tool_group("broker").with([
+            clients.pip_requirement(kafka_python)?,
+            clients.pip_requirement("confluent-kafka")?,
+        ]);
         let python = virtualenv::create(workspace, &directory, &interpreter, &requirements)?;
         python::install_wheel(workspace, &python)?;
+
         let mut pytest = workspace.command(&python);
         pytest.args(["-P", "-m", "pytest", "-p", "no:cacheprovider", TIMEOUT_OPTION]);
+        pytest.args(["-c", "tests/interop/broker/pytest.ini", tests]);
         pytest.env("COPARTITION_ALL", all.to_string());
-        let tested = run_tests(pytest.args(["-c", "tests/interop/broker/pytest.ini", folder]));
-        passed += failures.record(tested).unwrap_or(0);
+        passed += failures.record(run_tests(&mut pytest)).unwrap_or(0);
     }
-    tools::skip_if_missing(failures.into_result()).map(|_| passed)
+
+    tools::skip_if_missing(failures.into_result())?;
+    Ok(passed)
 }
 
-fn download(workspace: &Workspace) -> Result {
-    let _alone = lock_directory(&workspace.target_path(tools::MAVEN_REPOSITORY))?;
-    let mut python = workspace.command(tools::find_oldest_python()?);
-    run(python
-        .args([BROKER, "--download"])
+fn download_kafka(workspace: &Workspace) -> Result {
+    let _lock = lock_directory(&workspace.target_path(maven::REPOSITORY))?;
+    run(workspace
+        .command(tools::find_oldest_python()?)
+        .args([BROKER_SCRIPT, "--download"])
         .env("MAVEN_OPTS", tools::FAST_START_JVM_OPTIONS.join(" ")))
 }
 
-fn write_lines(file: &Path, rows: &[Value]) -> Result {
+/// Builds the programs that the tests start, and lists them in `target/broker/`. The tests look
+/// there by default, so pytest can afterwards also be run by hand.
+fn prepare_programs(
+    workspace: &Workspace,
+    clients: &ClientList,
+    all: bool,
+    failures: &mut Failures,
+) -> Result {
+    let senders = programs::build_senders(workspace, clients, all, failures);
+    let drop_ins = programs::build_drop_ins(workspace, clients, all, failures)?;
+    write_ndjson(&workspace.target_path("broker/clients.ndjson"), &senders)?;
+    write_ndjson(&workspace.target_path("broker/drop_ins.ndjson"), &drop_ins)?;
+
+    let streams = failures.record(programs::build_streams_application(workspace, clients));
+    write_ndjson(&workspace.target_path("broker/streams.ndjson"), streams.as_slice())?;
+
+    let runners = failures.record(programs::prepare_runners(workspace, clients));
+    write_ndjson(&workspace.target_path("broker/runners.ndjson"), &runners.unwrap_or_default())?;
+
+    workspace.build(&["--package", "copartition", "--example", "obeys"])?;
+
+    let frameworks =
+        failures.record(frameworks::download(workspace, clients, all)).unwrap_or_default();
+    write_ndjson(&workspace.target_path("broker/frameworks.ndjson"), &frameworks)?;
+
+    let mut oldest_go = Vec::new();
+    if all && let Some(examples) = failures.record(go::build_oldest_examples(workspace)) {
+        oldest_go.extend(examples.iter().map(|example| json!(example)));
+    }
+    write_ndjson(&workspace.target_path("broker/oldest_go.ndjson"), &oldest_go)
+}
+
+/// Writes one JSON value per line.
+fn write_ndjson(file: &Path, rows: &[Value]) -> Result {
     write(file, rows.iter().map(|row| format!("{row}\n")).collect::<String>())
 }

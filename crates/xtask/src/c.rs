@@ -1,4 +1,5 @@
-//! The C library: installs it in a prefix, which its own tests then use.
+//! Builds the C library, installs it into a prefix (`include/`, `lib/`, `share/`), and runs the `c`
+//! suite against that prefix.
 
 #[path = "../../copartition-capi/package/system.rs"]
 mod system;
@@ -6,112 +7,120 @@ mod system;
 use std::path::{Path, PathBuf};
 
 use crate::clients::ClientList;
+use crate::error::{Error, Result};
+use crate::files::{copy, create_directory, create_symlink, read, write};
+use crate::process::{run, run_tests};
 use crate::scope::Scope;
 use crate::steps::run_step;
 use crate::templates::with_version;
-use crate::workspace::{Result, Workspace, copy, read, run, run_tests, write};
+use crate::workspace::Workspace;
 use crate::{cli, notices, tools};
 
 use system::System;
 
-/// Each tool, and the word in the names of the tests of the prefix that need it.
-const OPTIONAL_TOOLS: [(tools::Finder, &str); 8] = [
-    (linux_binutils, "linux"),
-    (tools::cmake, "cmake"),
-    (tools::find_cpp_compiler, "cpp"),
-    (tools::find_librdkafka_headers, "librdkafka"),
-    (tools::make, "cmake"),
-    (tools::make, "makefile"),
-    (tools::pkg_config, "pkg_config"),
-    (tools::valgrind, "valgrind"),
+const HEADERS: [&str; 4] =
+    ["copartition.h", "copartition.hpp", "copartition_rdkafka.h", "copartition_rdkafka.hpp"];
+
+/// Each template for pkg-config and CMake, with the path below `lib/` that it is installed at.
+const TEMPLATES: [(&str, &str); 3] = [
+    ("copartition.pc.in", "pkgconfig/copartition.pc"),
+    ("copartition-config.cmake.in", "cmake/copartition/copartition-config.cmake"),
+    ("copartition-config-version.cmake.in", "cmake/copartition/copartition-config-version.cmake"),
 ];
 
-/// Finds the tools for ELF files. Other systems report the tests that need them as skipped.
-fn linux_binutils() -> Result<PathBuf> {
+/// Each optional tool, with the test-name filter for the tests to skip if the tool is missing.
+const OPTIONAL_TOOLS: [(tools::Finder, &str); 8] = [
+    (find_linux_binutils, "linux"),
+    (tools::find_cmake, "cmake"),
+    (tools::find_cpp_compiler, "cpp"),
+    (tools::find_librdkafka_headers, "librdkafka"),
+    (tools::find_make, "cmake"),
+    (tools::find_make, "makefile"),
+    (tools::find_pkg_config, "pkg_config"),
+    (tools::find_valgrind, "valgrind"),
+];
+
+/// Finds the tools that inspect ELF files. On systems other than Linux they count as missing.
+fn find_linux_binutils() -> Result<PathBuf> {
     if !cfg!(target_os = "linux") {
-        return Err(format!(
-            "{}Linux, for the tests of ELF files and GNU's linker",
-            tools::MISSING
-        ));
+        return Err(Error::missing_tool("Linux, for the tests of ELF files and GNU's linker"));
     }
     tools::find_program("readelf", "binutils")
 }
 
-/// Builds the library and installs it into `target/stage/c`, and the place program beside it.
+/// Installs the library into `target/stage/c`, and builds C's [place program](crate::place).
 pub fn stage(workspace: &Workspace) -> Result {
-    install(workspace, &workspace.staged_path("c"))?;
-    compile_place(workspace, &workspace.staged_path("c"))
+    let prefix = workspace.staged_path("c");
+    install(workspace, &prefix)?;
+    build_place_program(workspace, &prefix)
 }
 
-/// Builds the optimized library for this machine, and installs it into a user's prefix.
-pub fn install_here(workspace: &Workspace, prefix: &Path) -> Result {
-    let unusable = |why| format!("cannot install into {}: {why}", prefix.display());
-    std::fs::create_dir_all(prefix.join("lib")).map_err(unusable)?;
-    let prefix = prefix.canonicalize().map_err(unusable)?;
+/// `cargo xtask install-c`: installs an optimized build for this machine into a user's prefix.
+pub fn install_optimized(workspace: &Workspace, prefix: &Path) -> Result {
+    let describe = |error| format!("cannot install into {}: {error}", prefix.display());
+    std::fs::create_dir_all(prefix.join("lib")).map_err(describe)?;
+    let prefix = prefix.canonicalize().map_err(describe)?;
+
     run_step("the C library, optimized", || install(&workspace.with_published_profile(), &prefix))?;
     println!("for pkg-config: PKG_CONFIG_PATH={}", prefix.join("lib/pkgconfig").display());
     println!("for CMake:      -DCMAKE_PREFIX_PATH={}", prefix.display());
     Ok(())
 }
 
-/// Builds the library and installs it into a folder.
+/// Builds the library with the workspace's profile and target, and installs it into `prefix`.
 pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
     let target = &workspace.target_triple()?;
     workspace.build(&["--package", "copartition-capi"])?;
     let system = System::from_target(target);
     let lib = prefix.join("lib");
-    notices::C.ship(workspace, &prefix.join("share/doc/copartition"))?;
-    for header in
-        ["copartition.h", "copartition.hpp", "copartition_rdkafka.h", "copartition_rdkafka.hpp"]
-    {
+
+    notices::C.copy_licenses(workspace, &prefix.join("share/doc/copartition"))?;
+    for header in HEADERS {
         copy(&workspace.path("include").join(header), &prefix.join("include").join(header))?;
     }
-    install_static(workspace, target, &lib)?;
-    // Programs that use an earlier install would crash if its file were overwritten. If it cannot be
-    // removed, the next steps report that.
-    for earlier in [system.shared_library, system.link_library] {
-        let _ = std::fs::remove_file(prefix.join(earlier));
+    install_static_library(workspace, target, &lib)?;
+
+    // Overwriting a loaded shared library would crash running programs, so unlink it first. If that
+    // fails, the next steps report the problem.
+    for previous in [system.shared_library, system.link_library] {
+        let _ = std::fs::remove_file(prefix.join(previous));
     }
     copy(&workspace.artifact_path(system.cargo_library), &prefix.join(system.shared_library))?;
-    let linked = prefix.join(system.link_library);
+    let linker_input = prefix.join(system.link_library);
     if target.contains("windows") {
-        copy(&workspace.artifact_path("libcopartition_capi.dll.a"), &linked)?;
+        copy(&workspace.artifact_path("libcopartition_capi.dll.a"), &linker_input)?;
     } else {
-        link(system.shared_library_name(), &linked)?;
+        create_symlink(system.shared_library_name(), &linker_input)?;
     }
-    for (template, installed) in [
-        ("copartition.pc.in", "pkgconfig/copartition.pc"),
-        ("copartition-config.cmake.in", "cmake/copartition/copartition-config.cmake"),
-        (
-            "copartition-config-version.cmake.in",
-            "cmake/copartition/copartition-config-version.cmake",
-        ),
-    ] {
+
+    for (template, destination) in TEMPLATES {
         let template = read(&workspace.path("crates/copartition-capi/package").join(template))?;
-        let filled = with_version(&template)
+        let contents = with_version(&template)
             .replace("@SHARED@", system.shared_library)
             .replace("@NATIVE_LIBRARIES@", system.static_link_flags);
-        write(&lib.join(installed), filled)?;
+        write(&lib.join(destination), contents)?;
     }
     Ok(())
 }
 
-/// Installs the static library. Only for ELF files does Rust have the tools that hide its runtime.
-fn install_static(workspace: &Workspace, target: &str, lib: &Path) -> Result {
-    let (built, installed) =
-        (workspace.artifact_path("libcopartition_capi.a"), lib.join("libcopartition.a"));
+/// Installs the static library. On ELF targets, a script hides the symbols of Rust's runtime in it.
+/// The Rust toolchain has no tools for doing that on Windows or macOS.
+fn install_static_library(workspace: &Workspace, target: &str, lib: &Path) -> Result {
+    let archive = workspace.artifact_path("libcopartition_capi.a");
+    let destination = lib.join("libcopartition.a");
     if target.contains("windows") || target.contains("darwin") {
-        return copy(&built, &installed);
+        return copy(&archive, &destination);
     }
     run(workspace
         .command("sh")
         .args(["crates/copartition-capi/package/static_library.sh", "include/copartition.h"])
-        .args([built, installed]))
+        .args([archive, destination]))
 }
 
-fn compile_place(workspace: &Workspace, prefix: &Path) -> Result {
-    let folder = workspace.target_path("place");
-    std::fs::create_dir_all(&folder).map_err(|why| format!("{}: {why}", folder.display()))?;
+/// Compiles `tests/place/place.c` against the static library in `prefix`.
+fn build_place_program(workspace: &Workspace, prefix: &Path) -> Result {
+    let directory = workspace.target_path("place");
+    create_directory(&directory)?;
     run(workspace
         .command(tools::find_c_compiler()?)
         .args(["-std=c99", "-O2", "-I"])
@@ -120,35 +129,35 @@ fn compile_place(workspace: &Workspace, prefix: &Path) -> Result {
         .arg(prefix.join("lib/libcopartition.a"))
         .args(System::from_target(&workspace.target_triple()?).static_link_flags.split(' '))
         .arg("-o")
-        .arg(folder.join("place_c")))
+        .arg(directory.join("place_c")))
 }
 
-/// Tests the staged prefix, and the callbacks of librdkafka: of this machine's and of a current one,
-/// from C and from Rust.
+/// Tests the staged prefix, and returns how many tests passed.
+///
+/// The partitioner callbacks are tested with both the system's librdkafka and a current one. Except
+/// in a quick run, they are also tested from Rust, through `copartition-rdkafka`.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
-    let mut prefix = workspace.cargo();
-    prefix.args(["test", "--test", "prefix", "--", "--ignored"]);
-    prefix.env("COPARTITION_PREFIX", workspace.staged_path("c"));
-    for (tool, word) in OPTIONAL_TOOLS {
+    let mut prefix_tests = workspace.cargo();
+    prefix_tests.args(["test", "--test", "prefix", "--", "--ignored"]);
+    prefix_tests.env("COPARTITION_PREFIX", workspace.staged_path("c"));
+    for (tool, filter) in OPTIONAL_TOOLS {
         if tools::find_optional(tool).is_none() {
-            prefix.args(["--skip", word]);
+            prefix_tests.args(["--skip", filter]);
         }
     }
     if cfg!(target_os = "linux") && tools::find_librdkafka_headers().is_ok() {
-        prefix.env("COPARTITION_LIBRDKAFKA", ClientList::read(workspace)?.librdkafka(workspace)?);
+        let librdkafka = ClientList::read(workspace)?.install_shared_librdkafka(workspace)?;
+        prefix_tests.env("COPARTITION_LIBRDKAFKA", librdkafka);
     }
-    let passed = run_tests(&mut prefix)?;
-    if scope == Scope::Quick {
-        return Ok(passed);
-    }
-    // Go downloads the librdkafka that the tests in Rust link.
-    let Some(options) = tools::skip_if_missing(cli::prebuilt_librdkafka_options(workspace))? else {
-        return Ok(passed);
-    };
-    let mut rust = workspace.cargo();
-    Ok(passed + run_tests(rust.args(["test", "--package", "copartition-rdkafka"]).args(options))?)
-}
+    let mut passed = run_tests(&mut prefix_tests)?;
 
-fn link(to: &str, at: &Path) -> Result {
-    crate::workspace::symlink(to, at).map_err(|why| format!("{}: {why}", at.display()))
+    // The Rust tests link a prebuilt librdkafka, which can only be downloaded if Go is installed.
+    if scope != Scope::Quick
+        && let Some(options) = tools::skip_if_missing(cli::prebuilt_librdkafka_options(workspace))?
+    {
+        let mut cargo = workspace.cargo();
+        passed +=
+            run_tests(cargo.args(["test", "--package", "copartition-rdkafka"]).args(options))?;
+    }
+    Ok(passed)
 }

@@ -1,45 +1,72 @@
-//! The command line as a package would install it: the program, manual pages and completions.
+//! Builds, installs and packages the `copartition` CLI with its man pages and shell completions,
+//! and runs the `shell` suite.
 
 use std::env::consts::ARCH;
 use std::path::{Path, PathBuf};
 
+use crate::error::Result;
+use crate::files::{copy, read, remove_directory, write};
 use crate::platforms::Platform;
+use crate::process::{capture_stdout, run, run_tests};
 use crate::templates::with_version;
 use crate::tool_versions::ToolVersions;
-use crate::workspace::{
-    Result, Workspace, capture_stdout, copy, read, remove_directory, run, run_tests, write,
-};
-use crate::{notices, tools};
+use crate::workspace::Workspace;
+use crate::{go, notices, tools};
 
-/// The folders of `share` in which shells search for a command's completions.
+/// Each shell, with the path below `share/` at which it looks for the CLI's completions.
 const COMPLETIONS: [(&str, &str); 3] = [
     ("bash", "bash-completion/completions/copartition"),
     ("fish", "fish/vendor_completions.d/copartition.fish"),
     ("zsh", "zsh/site-functions/_copartition"),
 ];
 
-/// Builds and installs the command, without live topics: it reads files, and needs no headers.
+/// Each tool of the `shell` suite, with the test-name filter for the tests that need it.
+const OPTIONAL_TOOLS: [(tools::Finder, &str); 5] = [
+    (tools::find_chromium, "pages::"),
+    (tools::find_fish, "completions::fish"),
+    (tools::find_groff, "manual::"),
+    (tools::find_man, "help::"),
+    (tools::find_zsh, "completions::zsh"),
+];
+
+/// Stages the CLI with its default features. This build reads only files, and needs no C headers.
 pub fn stage(workspace: &Workspace) -> Result {
-    install(workspace, &[])
+    stage_with_options(workspace, &[])
 }
 
-/// The same without Parquet and schemas, which take longer to build than all the rest.
-pub fn stage_quickly(workspace: &Workspace) -> Result {
-    install(workspace, &["--no-default-features"])
+/// Stages the CLI without Parquet and schema support, which take longer to build than all the rest.
+pub fn stage_minimal(workspace: &Workspace) -> Result {
+    stage_with_options(workspace, &["--no-default-features"])
 }
 
-/// The same with live topics.
-pub fn stage_with_topics(workspace: &Workspace) -> Result {
-    let librdkafka = prebuilt_librdkafka_options(workspace)?;
-    let feature = if librdkafka.is_empty() { "kafka" } else { "librdkafka" };
-    let librdkafka: Vec<&str> = librdkafka.iter().map(String::as_str).collect();
-    install(workspace, &[&["--features", feature], &librdkafka[..]].concat())
+/// Stages the CLI with librdkafka, so that it can read live topics.
+pub fn stage_with_kafka(workspace: &Workspace) -> Result {
+    let link_options = prebuilt_librdkafka_options(workspace)?;
+    // If there is no prebuilt librdkafka, the `kafka` feature compiles it from source.
+    let feature = if link_options.is_empty() { "kafka" } else { "librdkafka" };
+    let mut options = vec!["--features", feature];
+    options.extend(link_options.iter().map(String::as_str));
+    stage_with_options(workspace, &options)
 }
 
-/// Options for cargo: link the librdkafka that its authors compiled for this machine. To compile it
-/// takes 4 minutes of processor time. There are none where its authors compile none.
+/// Builds the CLI with additional cargo options, and installs it into `target/stage/`.
+fn stage_with_options(workspace: &Workspace, options: &[&str]) -> Result {
+    let mut arguments = [&["--package", "copartition-cli"], options].concat();
+    if workspace.profile() == "dev" {
+        // `cargo test` turns this feature on, so the analysis crate is compiled once for both.
+        arguments.push("--features=copartition-analysis/schema");
+    }
+    workspace.build(&arguments)?;
+
+    let executable = workspace.staged_path("bin/copartition");
+    copy(&workspace.artifact_path("copartition"), &executable)?;
+    write_completions_and_man_pages(workspace, &executable, &workspace.staged_path("share"))
+}
+
+/// Returns the cargo options that link Confluent's prebuilt librdkafka for this machine, which
+/// saves 4 minutes of CPU time. The list is empty except on Linux with glibc on x86-64 or arm64.
 pub fn prebuilt_librdkafka_options(workspace: &Workspace) -> Result<Vec<String>> {
-    let processor = match ARCH {
+    let architecture = match ARCH {
         "x86_64" => "amd64",
         "aarch64" => "arm64",
         _ => return Ok(Vec::new()),
@@ -47,162 +74,177 @@ pub fn prebuilt_librdkafka_options(workspace: &Workspace) -> Result<Vec<String>>
     if !cfg!(all(target_os = "linux", target_env = "gnu")) {
         return Ok(Vec::new());
     }
-    let libraries = [format!("static:+verbatim=librdkafka_glibc_linux_{processor}.a"), "m".into()];
-    Ok(linked(&format!("{ARCH}-unknown-linux-gnu"), &libraries, &[&librdkafka(workspace)?]))
+
+    let archive = format!("static:+verbatim=librdkafka_glibc_linux_{architecture}.a");
+    let directory = download_prebuilt_librdkafka(workspace)?;
+    let target = format!("{ARCH}-unknown-linux-gnu");
+    Ok(rdkafka_link_options(&target, &[archive, "m".into()], &[&directory]))
 }
 
-/// Options for cargo: link these libraries on a platform, and do not run the build script of rdkafka-sys.
-pub fn linked(platform: &str, libraries: &[String], folders: &[&Path]) -> Vec<String> {
-    let settings = format!("target.{platform}.rdkafka");
-    let libraries = format!("{settings}.rustc-link-lib={libraries:?}");
-    let folders = format!("{settings}.rustc-link-search={folders:?}");
-    ["--config".into(), libraries, "--config".into(), folders].into()
+/// Returns the cargo options that skip the build script of rdkafka-sys for a target triple, and
+/// link `libraries` from `search_paths` instead.
+pub fn rdkafka_link_options(
+    target: &str,
+    libraries: &[String],
+    search_paths: &[&Path],
+) -> Vec<String> {
+    let table = format!("target.{target}.rdkafka");
+    vec![
+        "--config".into(),
+        format!("{table}.rustc-link-lib={libraries:?}"),
+        "--config".into(),
+        format!("{table}.rustc-link-search={search_paths:?}"),
+    ]
 }
 
-/// Runs the tests of pages in a browser, of the manual and of completions.
+/// Tests the CLI's HTML reports in a browser, its man pages and its completions, as far as the
+/// tools for that are installed. Returns how many tests passed.
 pub fn test(workspace: &Workspace) -> Result<usize> {
-    let tests_of: [(tools::Finder, &str); 5] = [
-        (tools::chromium, "pages::"),
-        (tools::fish, "completions::fish"),
-        (tools::groff, "manual::"),
-        (tools::man, "help::"),
-        (tools::zsh, "completions::zsh"),
-    ];
-    let absent = tests_of.into_iter().filter(|(tool, _)| tools::find_optional(*tool).is_none());
-    let skipped: Vec<[&str; 2]> = absent.map(|(_, names)| ["--skip", names]).collect();
-    if skipped.len() == tests_of.len() {
-        return Ok(0);
+    let mut cargo = workspace.cargo();
+    cargo.args(["test", "--test", "command", "--", "--ignored", "--skip", "memory::"]);
+
+    let mut has_any_tool = false;
+    for (tool, filter) in OPTIONAL_TOOLS {
+        if tools::find_optional(tool).is_some() {
+            has_any_tool = true;
+        } else {
+            cargo.args(["--skip", filter]);
+        }
     }
-    let ignored = ["test", "--test", "command", "--", "--ignored", "--skip", "memory::"];
-    run_tests(workspace.cargo().args(ignored).args(skipped.concat()))
+    if has_any_tool { run_tests(&mut cargo) } else { Ok(0) }
 }
 
-fn install(workspace: &Workspace, features: &[&str]) -> Result {
-    let mut arguments = [&["--package", "copartition-cli"], features].concat();
-    if workspace.profile() == "dev" {
-        // `cargo test` turns this feature on, so the analysis crate is compiled once for both.
-        arguments.push("--features=copartition-analysis/schema");
-    }
-    workspace.build(&arguments)?;
-    let program = workspace.staged_path("bin/copartition");
-    copy(&workspace.artifact_path("copartition"), &program)?;
-    write_completions_and_man_pages(workspace, &program, &workspace.staged_path("share"))
-}
-
-/// Builds the command with live topics for a platform, as one program that needs no library, and
-/// installs it into a folder. Returns the program.
+/// Builds the CLI for a release platform, with librdkafka linked statically, and installs it into
+/// `prefix`. Returns the path of the executable.
 ///
-/// `here` builds for this machine: the program that prints the manual has to run.
-pub fn install_for(
+/// `cross` builds for `platform`. `host` builds for this machine, which is also necessary because
+/// the man pages and completions are generated by running the CLI.
+pub fn install_release(
     platform: &Platform,
-    here: &Workspace,
-    released: &Workspace,
+    host: &Workspace,
+    cross: &Workspace,
     prefix: &Path,
 ) -> Result<PathBuf> {
-    let folder = librdkafka(here)?;
-    // What librdkafka uses of macOS: zig has only the list of symbols of its C library.
-    let macos = here.path("crates/xtask/macos");
-    let mut cargo = released.cargo_build();
+    let librdkafka = download_prebuilt_librdkafka(host)?;
+    // Linker stubs for the macOS libraries that librdkafka uses. zig only has a stub for libc.
+    let macos_stubs = host.path("crates/xtask/macos");
+    let search_paths = [librdkafka.as_path(), &macos_stubs];
+
+    let mut cargo = cross.cargo_build();
     cargo
         .args(["--package", "copartition-cli", "--bin", "copartition", "--features", "librdkafka"])
-        .args(linked(&platform.rust, &platform.command, &[&folder, &macos]));
+        .args(rdkafka_link_options(&platform.triple, &platform.cli_libraries, &search_paths));
     if platform.is_linux() {
-        // Rust has musl and a linker itself. zig would compile musl first.
+        // Use the musl and the linker that come with Rust. zig would have to compile musl first.
         cargo.args(["--", "-Clinker=rust-lld", "-Clink-self-contained=yes"]);
     }
     if platform.is_windows() {
-        // The linker is gcc, which compiles this file.
-        let missing = here.path("crates/xtask/windows/set_errno.c");
-        cargo.arg("--").arg(format!("-Clink-arg={}", missing.display()));
-        cargo.args(["-l:libssp.a", "-ladvapi32", "-lmsvcrt"].map(|it| format!("-Clink-arg={it}")));
+        // This file defines a function that mingw-w64 lacks. The linker is gcc, which compiles it.
+        let shim = host.path("crates/xtask/windows/set_errno.c");
+        cargo.arg("--").arg(format!("-Clink-arg={}", shim.display()));
+        for library in ["-l:libssp.a", "-ladvapi32", "-lmsvcrt"] {
+            cargo.arg(format!("-Clink-arg={library}"));
+        }
     }
     if platform.is_macos() {
-        cargo.arg("--").arg(format!("-Clink-arg=-F{}", macos.display()));
+        cargo.arg("--").arg(format!("-Clink-arg=-F{}", macos_stubs.display()));
     }
     run(&mut cargo)?;
+
     let name = if platform.is_windows() { "copartition.exe" } else { "copartition" };
-    let program = prefix.join("bin").join(name);
-    copy(&released.artifact_path(name), &program)?;
-    here.build(&["--package", "copartition-cli", "--no-default-features"])?;
-    write_completions_and_man_pages(
-        here,
-        &here.artifact_path("copartition"),
-        &prefix.join("share"),
-    )?;
-    ship_licenses(here, &prefix.join("share/doc/copartition"))?;
-    Ok(program)
+    let executable = prefix.join("bin").join(name);
+    copy(&cross.artifact_path(name), &executable)?;
+
+    host.build(&["--package", "copartition-cli", "--no-default-features"])?;
+    let host_executable = host.artifact_path("copartition");
+    write_completions_and_man_pages(host, &host_executable, &prefix.join("share"))?;
+    copy_licenses(host, &prefix.join("share/doc/copartition"))?;
+    Ok(executable)
 }
 
-/// Copies our own licenses, and those of the crates and C libraries in the program, into a folder.
-pub fn ship_licenses(workspace: &Workspace, into: &Path) -> Result {
-    notices::COMMAND.ship(workspace, into)?;
-    let linked = "LICENSES-linked.txt";
-    copy(&workspace.path("crates/copartition-cli/package").join(linked), &into.join(linked))?;
-    copy(&librdkafka(workspace)?.join("LICENSES.txt"), &into.join("LICENSES-librdkafka.txt"))
+/// Copies our own licenses, and those of the crates and C libraries in the CLI, into a directory.
+pub fn copy_licenses(workspace: &Workspace, destination: &Path) -> Result {
+    notices::CLI.copy_licenses(workspace, destination)?;
+    let name = "LICENSES-linked.txt";
+    copy(&workspace.path("crates/copartition-cli/package").join(name), &destination.join(name))?;
+    let librdkafka = download_prebuilt_librdkafka(workspace)?;
+    copy(&librdkafka.join("LICENSES.txt"), &destination.join("LICENSES-librdkafka.txt"))
 }
 
-/// The folder with librdkafka for every platform, as its authors build it: one file each, with
-/// OpenSSL, libcurl and all codecs. Their client for Go brings it.
-fn librdkafka(workspace: &Workspace) -> Result<PathBuf> {
+/// Downloads confluent-kafka-go once, and returns its directory of prebuilt librdkafka archives.
+/// There is one archive per platform, which includes OpenSSL, libcurl and all compression codecs.
+fn download_prebuilt_librdkafka(workspace: &Workspace) -> Result<PathBuf> {
     let modules = ToolVersions::load()?.go;
-    let folder = workspace.target_path("tools/librdkafka");
-    let inside = folder.join(&modules.librdkafka).join("kafka/librdkafka_vendor");
-    if !inside.exists() {
-        let zip = tools::go_module(workspace, &modules.librdkafka, &modules.librdkafka_checksum)?;
+    let directory = workspace.target_path("tools/librdkafka");
+    let archives = directory.join(&modules.librdkafka).join("kafka/librdkafka_vendor");
+    if !archives.exists() {
+        let zip =
+            go::download_module(workspace, &modules.librdkafka, &modules.librdkafka_checksum)?;
         let mut python = workspace.command(tools::find_oldest_python()?);
-        run(python.args(["-m", "zipfile", "--extract"]).arg(zip).arg(&folder))?;
+        run(python.args(["-m", "zipfile", "--extract"]).arg(zip).arg(&directory))?;
     }
-    Ok(inside)
+    Ok(archives)
 }
 
-/// Packs the program as a wheel, for `pip install copartition-cli`. `tools` is the folder of the
-/// environment with the package `wheel`.
-pub fn wheel(
+/// Packs the executable as a wheel in `dist`, for `pip install copartition-cli`.
+///
+/// `tools_directory` is the `bin` directory of a virtual environment with the package `wheel`.
+pub fn pack_wheel(
     workspace: &Workspace,
     platform: &Platform,
-    program: &Path,
-    tools: &Path,
+    executable: &Path,
+    tools_directory: &Path,
     dist: &Path,
 ) -> Result {
-    let folder = workspace.target_path("tools/cli-wheel");
-    remove_directory(&folder)?;
+    let contents = workspace.target_path("tools/cli-wheel");
+    remove_directory(&contents)?;
     let name = format!("copartition_cli-{}", env!("CARGO_PKG_VERSION"));
-    let scripts = folder.join(format!("{name}.data/scripts"));
-    copy(program, &scripts.join(program.file_name().unwrap_or_default()))?;
-    let about = folder.join(format!("{name}.dist-info"));
-    ship_licenses(workspace, &about.join("licenses"))?;
+    let scripts = contents.join(format!("{name}.data/scripts"));
+    copy(executable, &scripts.join(executable.file_name().unwrap_or_default()))?;
+
+    let dist_info = contents.join(format!("{name}.dist-info"));
+    copy_licenses(workspace, &dist_info.join("licenses"))?;
     let package = workspace.path("crates/copartition-cli/package");
     let metadata = with_version(&read(&package.join("METADATA.in"))?);
-    write(&about.join("METADATA"), metadata + &read(&package.join("README.md"))?)?;
-    let mut tags = vec![platform.wheel.clone()];
-    // A static program runs with every C library.
-    tags.extend(
-        platform.wheel.strip_prefix("musllinux_1_2").map(|it| format!("manylinux2014{it}")),
-    );
+    write(&dist_info.join("METADATA"), metadata + &read(&package.join("README.md"))?)?;
+
+    let mut tags = vec![platform.wheel_tag.clone()];
+    if let Some(architecture) = platform.wheel_tag.strip_prefix("musllinux_1_2") {
+        // The musl executable is static, so it also runs on systems with glibc.
+        tags.push(format!("manylinux2014{architecture}"));
+    }
     let tags: String = tags.iter().map(|tag| format!("Tag: py3-none-{tag}\n")).collect();
     let wheel = format!("Wheel-Version: 1.0\nGenerator: xtask\nRoot-Is-Purelib: false\n{tags}");
-    write(&about.join("WHEEL"), wheel)?;
+    write(&dist_info.join("WHEEL"), wheel)?;
+
     run(workspace
-        .command(tools.join("python"))
+        .command(tools_directory.join("python"))
         .args(["-m", "wheel", "pack", "--dest-dir"])
         .arg(dist)
-        .arg(&folder))
+        .arg(&contents))
 }
 
-/// Writes the completions and manual pages that a program prints.
-fn write_completions_and_man_pages(workspace: &Workspace, program: &Path, share: &Path) -> Result {
-    let printed = |arguments: &[&str]| capture_stdout(workspace.command(program).args(arguments));
+/// Replaces the directory `share` with the completions and man pages that `executable` generates.
+fn write_completions_and_man_pages(
+    workspace: &Workspace,
+    executable: &Path,
+    share: &Path,
+) -> Result {
+    let generate =
+        |arguments: &[&str]| capture_stdout(workspace.command(executable).args(arguments));
     remove_directory(share)?;
     for (shell, file) in COMPLETIONS {
-        write(&share.join(file), printed(&["completions", shell])?)?;
+        write(&share.join(file), generate(&["completions", shell])?)?;
     }
-    let pages = share.join("man/man1");
-    let first = printed(&["man"])?;
-    // It has the name of each command's page: `copartition\-keys\-for(1)`.
-    let names =
-        first.lines().filter_map(|line| line.strip_suffix("(1)")?.strip_prefix("copartition\\-"));
-    for command in names.map(|name| name.replace('\\', "")) {
-        write(&pages.join(format!("copartition-{command}.1")), printed(&["man", &command])?)?;
+
+    // The main page refers to each subcommand's page with a line like `copartition\-keys\-for(1)`.
+    let man1 = share.join("man/man1");
+    let main_page = generate(&["man"])?;
+    let escaped_names = main_page
+        .lines()
+        .filter_map(|line| line.strip_suffix("(1)")?.strip_prefix("copartition\\-"));
+    for subcommand in escaped_names.map(|name| name.replace('\\', "")) {
+        write(&man1.join(format!("copartition-{subcommand}.1")), generate(&["man", &subcommand])?)?;
     }
-    write(&pages.join("copartition.1"), first)
+    write(&man1.join("copartition.1"), main_page)
 }

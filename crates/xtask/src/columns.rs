@@ -1,53 +1,53 @@
-//! The column tools: tests the staged wheel with Polars, DuckDB, pandas, Spark and others.
+//! The `columns` suite, which tests the staged wheel with dataframe libraries and query engines:
+//! Polars, DuckDB, pandas, Spark and others.
 
 use std::path::{Path, PathBuf};
 
+use crate::error::Result;
+use crate::process::run_tests;
 use crate::python::install_wheel;
-use crate::workspace::{Result, Workspace, run_tests};
+use crate::workspace::Workspace;
 use crate::{parity, tools, virtualenv};
 
 /// The dependency groups with the oldest supported releases, and the test file of each.
-const OLDEST: [(&str, &str); 2] =
+const OLDEST_RELEASES: [(&str, &str); 2] =
     [("oldest-duckdb", "test_duckdb.py"), ("oldest-polars", "test_polars.py")];
 
-/// Runs the tests of each tool's module, and the recipes of `docs/columns/`, with the staged wheel.
-/// `all` adds Spark and the oldest releases.
+/// Tests our module for each library and the recipes in `docs/columns/`, and returns how many tests
+/// passed. `all` adds Spark and the oldest supported releases.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
-    let mut passed = test_with(workspace, &python(workspace)?, "python/tests/columns/tools")?;
-    let with_columns = workspace.command(python(workspace)?);
-    passed += parity::test_builds(workspace, "columns", [("Python (in columns)", with_columns)])?;
+    let python = create_environment(workspace, "columns")?;
+    let mut passed = run_pytest(workspace, &python, "python/tests/columns/tools")?;
+    let builds = [("Python (in columns)", workspace.command(python))];
+    passed += parity::test_builds(workspace, "columns", builds)?;
     if !all {
         return Ok(passed);
     }
 
-    for (group, tests) in OLDEST {
-        let python = environment(workspace, group)?;
-        passed += test_with(workspace, &python, &format!("python/tests/columns/tools/{tests}"))?;
+    for (group, file) in OLDEST_RELEASES {
+        let python = create_environment(workspace, group)?;
+        passed += run_pytest(workspace, &python, &format!("python/tests/columns/tools/{file}"))?;
     }
     if tools::find_optional(tools::find_java).is_some() {
-        passed += test_with(workspace, &spark(workspace)?, "python/tests/columns/spark")?;
+        let python = create_environment(workspace, "spark")?;
+        passed += run_pytest(workspace, &python, "python/tests/columns/spark")?;
     }
     Ok(passed)
 }
 
-/// An environment with every tool but Spark, and the staged wheel.
-pub fn python(workspace: &Workspace) -> Result<PathBuf> {
-    environment(workspace, "columns")
-}
-
-/// An environment with PySpark, which needs Java, and the staged wheel.
-pub fn spark(workspace: &Workspace) -> Result<PathBuf> {
-    environment(workspace, "spark")
-}
-
-fn environment(workspace: &Workspace, group: &str) -> Result<PathBuf> {
-    let python = virtualenv::with_tools(workspace, group)?;
+/// Creates a virtual environment with the staged wheel and a dependency group of
+/// `tools/pyproject.toml`, and returns its Python.
+///
+/// The group `columns` has every library except PySpark. The group `spark` has PySpark, which needs
+/// Java.
+pub fn create_environment(workspace: &Workspace, group: &str) -> Result<PathBuf> {
+    let python = virtualenv::create_for_group(workspace, group)?;
     install_wheel(workspace, &python)?;
     Ok(python)
 }
 
-fn test_with(workspace: &Workspace, python: &Path, folder: &str) -> Result<usize> {
-    let mut command = workspace.command(python);
-    command.args(["-P", "-m", "pytest", "--quiet", "-c", "python/pyproject.toml", folder]);
-    run_tests(command.env("JDK_JAVA_OPTIONS", tools::FAST_START_JVM_OPTIONS.join(" ")))
+fn run_pytest(workspace: &Workspace, python: &Path, tests: &str) -> Result<usize> {
+    let mut pytest = workspace.command(python);
+    pytest.args(["-P", "-m", "pytest", "--quiet", "-c", "python/pyproject.toml", tests]);
+    run_tests(pytest.env("JDK_JAVA_OPTIONS", tools::FAST_START_JVM_OPTIONS.join(" ")))
 }

@@ -1,4 +1,5 @@
-//! The demo: two real clients disagree about the same keys, and every language matches each of them.
+//! `cargo xtask demo`: prints a table that shows two real Kafka clients putting the same keys on
+//! different partitions, and copartition matching each client in every language.
 
 use std::io::Write;
 use std::process::Command;
@@ -6,13 +7,15 @@ use std::process::Command;
 use serde_json::Value;
 
 use crate::clients::ClientList;
-use crate::place::Libraries;
+use crate::error::Result;
+use crate::place::StagedLibraries;
+use crate::process::{capture_stdout, capture_stdout_with_input};
 use crate::steps::run_step;
 use crate::virtualenv::{self, Requirements};
-use crate::workspace::{Result, Workspace, capture_stdout, capture_stdout_with_input};
+use crate::workspace::Workspace;
 use crate::{cli, go, java, lean, tools};
 
-/// The keys of the table, each after its heading.
+/// The columns of the table: a heading, and the bytes of the key.
 const KEYS: [(&str, &[u8]); 6] = [
     ("user-1", b"user-1"),
     ("user-2", b"user-2"),
@@ -24,139 +27,159 @@ const KEYS: [(&str, &[u8]); 6] = [
 
 const PARTITIONS: u32 = 6;
 
-/// A real client for Python.
-struct Client {
+/// A real Kafka client for Python.
+struct PythonClient {
     name: &'static str,
-    /// The program of `tests/oracle/python/` that asks it.
-    program: &'static str,
-    /// The client's own name of its default partitioner.
-    default: &'static str,
+    /// The script in `tests/oracle/python/` that prints the client's partitions.
+    script: &'static str,
+    /// The client's own name for its default partitioner.
+    default_partitioner: &'static str,
 }
 
-const KAFKA_PYTHON: Client =
-    Client { name: "kafka-python", program: "ask_kafka_python.py", default: "DefaultPartitioner" };
-
-const CONFLUENT_KAFKA: Client = Client {
-    name: "confluent-kafka",
-    program: "ask_confluent_kafka.py",
-    default: "consistent_random",
+const KAFKA_PYTHON: PythonClient = PythonClient {
+    name: "kafka-python",
+    script: "ask_kafka_python.py",
+    default_partitioner: "DefaultPartitioner",
 };
 
-/// Shows the partitions of the same keys in real clients and in each language, and an example of the
-/// command. Fails if a language differs from the client that it should match.
+const CONFLUENT_KAFKA: PythonClient = PythonClient {
+    name: "confluent-kafka",
+    script: "ask_confluent_kafka.py",
+    default_partitioner: "consistent_random",
+};
+
+/// Prints the table and an example of the CLI. Fails if a language does not match its client.
 pub fn run(workspace: &Workspace) -> Result {
     tools::require_all(&[tools::find_oldest_python, tools::find_node, tools::find_c_compiler])?;
     let libraries = lean::stage(workspace)?;
-    say(&format!("\nOn which of {PARTITIONS} partitions is each key?\n"));
-    row("", &KEYS.map(|(heading, _)| heading.to_owned()));
-    let of_kafka_python = show_client(workspace, &libraries, &KAFKA_PYTHON)?;
+
+    print_line(&format!("\nOn which of {PARTITIONS} partitions is each key?\n"));
+    print_headings();
+    let kafka_python = show_client(workspace, &libraries, &KAFKA_PYTHON)?;
     match tools::skip_if_missing(show_client(workspace, &libraries, &CONFLUENT_KAFKA))? {
-        Some(of_confluent) => {
-            let differ =
-                of_kafka_python.iter().zip(&of_confluent).filter(|(one, other)| one != other);
-            let (differ, all) = (differ.count(), KEYS.len());
-            say(&format!(
-                "With their defaults, the two clients disagree on {differ} of {all} keys."
+        Some(confluent) => {
+            let differing = kafka_python.iter().zip(&confluent).filter(|(a, b)| a != b).count();
+            let total = KEYS.len();
+            print_line(&format!(
+                "With their defaults, the two clients disagree on {differing} of {total} keys."
             ));
         }
-        None => say("confluent-kafka is left out: it has no wheel for this Python."),
+        None => print_line("confluent-kafka is left out: it has no wheel for this Python."),
     }
-    say("copartition matches the client that you name, in every language.\n");
-    show_command(workspace)?;
-    show_java_and_go(workspace, &of_kafka_python)?;
-    say("These were unoptimized builds. To install copartition, see docs/install.md");
+    print_line("copartition matches the client that you name, in every language.\n");
+
+    show_cli_example(workspace)?;
+    show_java_and_go(workspace, &kafka_python)?;
+    print_line("These were unoptimized builds. To install copartition, see docs/install.md");
     Ok(())
 }
 
-/// Prints the row of a real client, and the rows of C, Node.js and Python. Returns its partitions.
+/// Prints the rows for a real client and for C, Node.js and Python. Returns the client's
+/// partitions.
 fn show_client(
     workspace: &Workspace,
-    libraries: &Libraries,
-    client: &Client,
+    libraries: &StagedLibraries,
+    client: &PythonClient,
 ) -> Result<Vec<String>> {
-    let wanted = ask_client(workspace, client)?;
-    compare(client, &wanted, libraries.programs(workspace)).map(|()| wanted)
+    let expected = query_client(workspace, client)?;
+    print_and_compare(client, &expected, libraries.place_programs(workspace))?;
+    Ok(expected)
 }
 
-fn show_command(workspace: &Workspace) -> Result {
-    run_step("building the command", || cli::stage_quickly(&workspace.with_lean_profile()))?;
+/// Builds the CLI, and prints a run of `copartition identify` on an example file.
+fn show_cli_example(workspace: &Workspace) -> Result {
+    run_step("building the CLI", || cli::stage_minimal(&workspace.with_lean_profile()))?;
     let arguments = "identify examples/data/payments.ndjson -n 12";
     let mut command = workspace.command(workspace.staged_path("bin/copartition"));
-    let result = capture_stdout(command.args(arguments.split(' ')))?;
-    say(&format!("\nWhich client wrote this topic?\n$ copartition {arguments}\n\n{result}"));
+    let report = capture_stdout(command.args(arguments.split(' ')))?;
+    print_line(&format!("\nWhich client wrote this topic?\n$ copartition {arguments}\n\n{report}"));
     Ok(())
 }
 
-/// Prints the rows of those of the two languages that are installed.
-fn show_java_and_go(workspace: &Workspace, wanted: &[String]) -> Result {
+/// Compares Java and Go with kafka-python's partitions, each only if its toolchain is installed.
+fn show_java_and_go(workspace: &Workspace, expected: &[String]) -> Result {
     let mut programs = Vec::new();
     if tools::find_java().is_ok() {
-        programs.push(("Java", run_step("building the jar", || java::place(workspace))?));
+        let program = run_step("building the jar", || java::build_place_program(workspace))?;
+        programs.push(("Java", program));
     }
     if tools::find_go().is_ok() {
-        programs.push(("Go", run_step("building the Go module", || go::place(workspace))?));
+        let program = run_step("building the Go module", || go::build_place_program(workspace))?;
+        programs.push(("Go", program));
     }
     if programs.is_empty() {
         return Ok(());
     }
-    say("");
-    row("", &KEYS.map(|(heading, _)| heading.to_owned()));
-    compare(&KAFKA_PYTHON, wanted, programs)
+
+    print_line("");
+    print_headings();
+    print_and_compare(&KAFKA_PYTHON, expected, programs)
 }
 
-/// Prints a client's partitions, and those of each program of `tests/place/`. Fails if they differ.
-fn compare(
-    client: &Client,
-    wanted: &[String],
+/// Prints a client's partitions, and then those of each language's [place program](crate::place).
+/// Fails if they differ.
+fn print_and_compare(
+    client: &PythonClient,
+    expected: &[String],
     programs: impl IntoIterator<Item = (&'static str, Command)>,
 ) -> Result {
     let name = client.name;
-    row(&format!("the real {name}"), wanted);
+    print_row(&format!("the real {name}"), expected);
     for (language, mut program) in programs {
-        let questions = KEYS.map(|(_, key)| format!("{name}\t{PARTITIONS}\t{}\n", hex(key)));
-        let answers = capture_stdout_with_input(&mut program, questions.concat())?;
-        let answers: Vec<String> = answers.lines().map(str::to_owned).collect();
-        row(&format!("  copartition in {language}"), &answers);
-        if answers != wanted {
-            return Err(format!("the partitions in {language} differ from those of {name}"));
+        let requests = KEYS.map(|(_, key)| format!("{name}\t{PARTITIONS}\t{}\n", to_hex(key)));
+        let output = capture_stdout_with_input(&mut program, requests.concat())?;
+        let actual: Vec<String> = output.lines().map(str::to_owned).collect();
+        print_row(&format!("  copartition in {language}"), &actual);
+        if actual != expected {
+            return Err(format!("the partitions in {language} differ from those of {name}").into());
         }
     }
-    say("");
+    print_line("");
     Ok(())
 }
 
-fn ask_client(workspace: &Workspace, client: &Client) -> Result<Vec<String>> {
+/// Installs a real client, and returns the partition that it chooses for each of [`KEYS`].
+fn query_client(workspace: &Workspace, client: &PythonClient) -> Result<Vec<String>> {
     let directory = format!("tools/demo-{}", client.name);
-    let pinned = ClientList::read(workspace)?.pip_requirement(client.name)?;
-    let requirements = Requirements::default().with([pinned]).wheels_only();
+    let requirement = ClientList::read(workspace)?.pip_requirement(client.name)?;
+    let requirements = Requirements::default().with([requirement]).wheels_only();
     let python =
         virtualenv::create(workspace, &directory, &tools::find_default_python()?, &requirements)?;
-    let questions =
-        KEYS.map(|(_, key)| format!("{{\"key\":\"{}\",\"partitions\":{PARTITIONS}}}\n", hex(key)));
-    let mut program = workspace.command(python);
-    program.arg(workspace.path("tests/oracle/python").join(client.program));
-    let answers = capture_stdout_with_input(program.arg(client.default), questions.concat())?;
-    let placed = answers.lines().map(|line| {
-        let answer: Value = serde_json::from_str(line).map_err(|why| format!("{why}: {line}"))?;
-        Ok(answer["placement"].to_string())
-    });
-    placed.collect()
+
+    let requests = KEYS
+        .map(|(_, key)| format!("{{\"key\":\"{}\",\"partitions\":{PARTITIONS}}}\n", to_hex(key)));
+    let mut command = workspace.command(python);
+    command.arg(workspace.path("tests/oracle/python").join(client.script));
+    command.arg(client.default_partitioner);
+    let output = capture_stdout_with_input(&mut command, requests.concat())?;
+
+    let mut partitions = Vec::new();
+    for line in output.lines() {
+        let response: Value =
+            serde_json::from_str(line).map_err(|error| format!("{error}: {line}"))?;
+        partitions.push(response["placement"].to_string());
+    }
+    Ok(partitions)
 }
 
-/// Prints a line of the table. Each cell is as wide as its heading.
-fn row(name: &str, cells: &[String]) {
+fn print_headings() {
+    print_row("", &KEYS.map(|(heading, _)| heading.to_owned()));
+}
+
+/// Prints a row of the table. Each cell is as wide as its heading.
+fn print_row(label: &str, cells: &[String]) {
     let widths = KEYS.map(|(heading, _)| heading.chars().count());
     let cells = cells.iter().zip(widths).map(|(cell, width)| format!("  {cell:>width$}"));
-    say(&format!("{name:24}{}", cells.collect::<String>()));
+    print_line(&format!("{label:24}{}", cells.collect::<String>()));
 }
 
-/// Prints a line. If this fails, the reader is gone, as with `| head`.
-fn say(text: &str) {
+/// Prints a line, and exits quietly if stdout is closed, as in `cargo xtask demo | head`.
+fn print_line(text: &str) {
     if writeln!(std::io::stdout(), "{text}").is_err() {
         std::process::exit(0);
     }
 }
 
-fn hex(key: &[u8]) -> String {
+fn to_hex(key: &[u8]) -> String {
     key.iter().map(|byte| format!("{byte:02x}")).collect()
 }

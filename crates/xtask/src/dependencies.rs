@@ -1,11 +1,14 @@
-//! Checks which crates a user's build compiles.
+//! Limits the crates that users have to compile when they install a package. Part of the `lint`
+//! suite.
 
 use std::collections::BTreeSet;
 
-use crate::workspace::{Result, Workspace, capture_stdout};
+use crate::error::Result;
+use crate::process::capture_stdout;
+use crate::workspace::Workspace;
 
-/// A build for users, as the options of cargo, and all that it may depend on directly.
-const LEAN: [(&str, &[&str]); 4] = [
+/// The cargo options of each minimal build, with the only crates that it may depend on directly.
+const ALLOWED_DIRECT_DEPENDENCIES: [(&str, &[&str]); 4] = [
     ("--package copartition --no-default-features", &[]),
     ("--package copartition-capi", &["copartition"]),
     (
@@ -18,8 +21,9 @@ const LEAN: [(&str, &[&str]); 4] = [
     ),
 ];
 
-/// How many crates each package compiles on Linux, its own too. Each one adds to the time of an install.
-const CRATES: [(&str, usize); 5] = [
+/// The cargo options of a build, with the number of crates that it may compile on Linux, including
+/// our own. Every crate makes the installation slower.
+const MAX_CRATE_COUNTS: [(&str, usize); 5] = [
     ("--package copartition-capi", 12),
     ("--package copartition-python", 126),
     ("--package copartition-python --no-default-features", 38),
@@ -27,38 +31,54 @@ const CRATES: [(&str, usize); 5] = [
     ("--package copartition-node --no-default-features", 42),
 ];
 
-/// Checks that the wrappers need only the core and their binding libraries, that no package has got more
-/// crates, and that no build has `workspace-hack`.
-pub fn check(workspace: &Workspace) -> Result {
-    for (build, allowed) in LEAN {
-        let direct = crates(workspace, &format!("{build} --depth 1"))?;
-        let is_other = |name: &&String| {
-            !allowed.contains(&name.as_str()) && !build.split(' ').any(|word| word == *name)
-        };
-        if let Some(other) = direct.iter().map(|(name, _)| name).find(is_other) {
-            return Err(format!(
-                "`cargo build {build}` may only use {allowed:?}, but uses {other}"
-            ));
-        }
-    }
-    for (build, most) in CRATES {
-        let count = crates(workspace, &format!("{build} --target x86_64-unknown-linux-gnu"))?.len();
-        if count > most {
-            return Err(format!("`cargo build {build}` may compile {most} crates, got {count}"));
-        }
-    }
-    // The crate `oracle` is a test, and in no package.
-    let users = "--workspace --exclude workspace-hack --exclude oracle --all-features";
-    match crates(workspace, users)?.iter().any(|(name, _)| name == "workspace-hack") {
-        true => Err("workspace-hack may only be in [dev-dependencies]".into()),
-        false => Ok(()),
-    }
+/// One entry of `cargo tree`. Two versions of a crate count as two entries.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct CrateVersion {
+    name: String,
+    version: String,
 }
 
-/// The name and version of each crate that cargo compiles with these options, without those for tests.
-fn crates(workspace: &Workspace, options: &str) -> Result<BTreeSet<(String, String)>> {
-    let tree = ["tree", "--locked", "--edges", "normal,build", "--prefix", "none"];
-    let tree = capture_stdout(workspace.cargo().args(tree).args(options.split(' ')))?;
-    let without_notes = tree.lines().filter_map(|line| line.split(" (").next()?.split_once(' '));
-    Ok(without_notes.map(|(name, version)| (name.into(), version.into())).collect())
+/// Checks the two tables above, and that no user's build includes `workspace-hack`.
+pub fn check(workspace: &Workspace) -> Result {
+    for (build, allowed) in ALLOWED_DIRECT_DEPENDENCIES {
+        for CrateVersion { name, .. } in list_crates(workspace, &format!("{build} --depth 1"))? {
+            let is_root_package = build.split(' ').any(|word| word == name);
+            if !is_root_package && !allowed.contains(&name.as_str()) {
+                let message =
+                    format!("`cargo build {build}` may only use {allowed:?}, but uses {name}");
+                return Err(message.into());
+            }
+        }
+    }
+
+    for (build, max_count) in MAX_CRATE_COUNTS {
+        let options = format!("{build} --target x86_64-unknown-linux-gnu");
+        let count = list_crates(workspace, &options)?.len();
+        if count > max_count {
+            let message =
+                format!("`cargo build {build}` may compile {max_count} crates, got {count}");
+            return Err(message.into());
+        }
+    }
+
+    // The crate `oracle` is only a test program, and is not part of any package.
+    let user_builds = "--workspace --exclude workspace-hack --exclude oracle --all-features";
+    if list_crates(workspace, user_builds)?.iter().any(|entry| entry.name == "workspace-hack") {
+        return Err("workspace-hack may only be in [dev-dependencies]".into());
+    }
+    Ok(())
+}
+
+/// Returns the crates that cargo compiles with these options, excluding dev-dependencies.
+fn list_crates(workspace: &Workspace, options: &str) -> Result<BTreeSet<CrateVersion>> {
+    let mut cargo = workspace.cargo();
+    cargo.args(["tree", "--locked", "--edges", "normal,build", "--prefix", "none"]);
+    let tree = capture_stdout(cargo.args(options.split(' ')))?;
+
+    // A line is `NAME VERSION`, optionally followed by notes in parentheses.
+    let entries = tree.lines().filter_map(|line| {
+        let (name, version) = line.split(" (").next()?.split_once(' ')?;
+        Some(CrateVersion { name: name.into(), version: version.into() })
+    });
+    Ok(entries.collect())
 }

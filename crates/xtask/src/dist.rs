@@ -1,7 +1,7 @@
-//! The files of a release, in `target/dist`: all that can be built on Linux, for each platform.
+//! `cargo xtask dist`: builds and tests the files of a release in `target/dist`.
 //!
-//! zig, which is a package on PyPI, compiles C for every platform and links. No old distribution and no
-//! other compiler is needed.
+//! The packages for all platforms are cross-compiled on Linux. zig, installed from PyPI, is the C
+//! compiler and linker, so no old Linux distribution is needed to support an old glibc.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -10,26 +10,29 @@ use clap::ValueEnum;
 use serde_json::{Value, json};
 
 use crate::clients::ClientList;
+use crate::error::{Error, Result, fail_if_any};
+use crate::files::{create_directory, remove_directory, write};
 use crate::platforms::Platform;
+use crate::process::{self, capture_output, capture_stdout};
 use crate::steps::run_step;
 use crate::tool_versions::ToolVersions;
 use crate::virtualenv::{self, Requirements};
-use crate::wasm::{self, WASM};
-use crate::workspace::{
-    Result, Workspace, capture_output, capture_stdout, remove_directory, run, write,
-};
+use crate::wasm::{self, WASM_TARGET};
+use crate::workspace::Workspace;
 use crate::{c, cli, go, java, node, python, tools};
 
-/// What is released.
+const VERSION: &str = env!("CARGO_PKG_VERSION");
+
+/// A product that is released.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Package {
-    /// The npm package, and one with the native module for each platform.
+    /// The main npm package, and one package with the native module for each platform.
     Node,
     /// The C library: archives with the header, the library, and files for CMake and pkg-config.
     C,
-    /// The Python package: wheels, and the sources for other platforms.
+    /// The Python package: wheels, and a source distribution for other platforms.
     Python,
-    /// The command: archives with its manual and completions, and packages for pip and npm.
+    /// The CLI: archives with its man pages and completions, and packages for pip and npm.
     Cli,
     /// The jar and its pom, for all platforms.
     Java,
@@ -37,7 +40,7 @@ pub enum Package {
     Go,
 }
 
-/// Which files of the packages are made. The release workflow has a job for each kind but `All`.
+/// Which files of the packages to build. The release workflow uses each variant except `All`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum FileSelection {
     /// The native and the portable files.
@@ -46,91 +49,107 @@ pub enum FileSelection {
     Native,
     /// The files that are the same for every platform.
     Portable,
-    /// No file: only test the files that are there. This is for macOS and Windows too.
+    /// Build nothing, and only test the existing files. This also works on macOS and Windows.
     Nothing,
 }
 
-const VERSION: &str = env!("CARGO_PKG_VERSION");
-
-/// Makes the packages for the platforms, all when none is given. Then writes the checksums of all files
-/// that are there, and tests these files.
-pub fn make(
+/// Builds the packages for the platforms, then writes checksums for and tests all files in
+/// `target/dist`. An empty list of packages or of target triples selects all of them.
+pub fn run(
     workspace: &Workspace,
     packages: &[Package],
-    platforms: &[String],
-    files: FileSelection,
+    triples: &[String],
+    selection: FileSelection,
 ) -> Result {
     let dist = workspace.target_path("dist");
-    if packages.is_empty() && platforms.is_empty() && files == FileSelection::All {
+    if packages.is_empty() && triples.is_empty() && selection == FileSelection::All {
         remove_directory(&dist)?;
     }
-    // Every test would be skipped, and the task would pass.
-    if files == FileSelection::Nothing && !dist.read_dir().is_ok_and(|mut it| it.next().is_some()) {
-        return Err(format!("{} has no files to test: run `cargo xtask dist`", dist.display()));
+    // Without any files, every test would be skipped, and the task would pass.
+    if selection == FileSelection::Nothing && !has_entries(&dist) {
+        let message = format!("{} has no files to test: run `cargo xtask dist`", dist.display());
+        return Err(message.into());
     }
-    std::fs::create_dir_all(&dist).map_err(|why| format!("{}: {why}", dist.display()))?;
-    let platforms = Platform::named(platforms)?;
+    create_directory(&dist)?;
+
+    let platforms = Platform::select(triples)?;
     let packages = if packages.is_empty() { Package::value_variants() } else { packages };
-    let zig =
-        run_step("installing zig and the tools of the tests", || tools_of_release(workspace))?;
-    if files == FileSelection::Nothing {
-        // The other tests are about the machine that builds, whose results are in docs/platforms.md.
-        return test(workspace, &zig, "tests/dist/test_install.py");
+    let tools_directory =
+        run_step("installing zig and the tools of the tests", || install_tools(workspace))?;
+    if selection == FileSelection::Nothing {
+        // The other tests only apply to the build machine, whose results are in docs/platforms.md.
+        return test_packages(workspace, &tools_directory, "tests/dist/test_install.py");
     }
-    let mut failures = Vec::new();
-    if files != FileSelection::Portable {
-        failures = make_native(workspace, packages, &platforms, &zig)?;
+
+    let mut errors = Vec::new();
+    if selection != FileSelection::Portable {
+        errors = build_native_files(workspace, packages, &platforms, &tools_directory)?;
     }
-    if files != FileSelection::Native {
-        failures.extend(make_portable(workspace, packages, &dist).err());
+    if selection != FileSelection::Native {
+        errors.extend(build_portable_files(workspace, packages, &dist).err());
     }
-    failures.extend(write_checksums(workspace, &dist).err());
-    failures.extend(test(workspace, &zig, "tests/dist").err());
-    if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
+    errors.extend(write_checksums(workspace, &dist).err());
+    errors.extend(test_packages(workspace, &tools_directory, "tests/dist").err());
+    fail_if_any(&errors)
 }
 
-/// Makes each package for each platform, also after one has failed. Returns the failures.
-fn make_native(
+fn has_entries(directory: &Path) -> bool {
+    directory.read_dir().is_ok_and(|mut entries| entries.next().is_some())
+}
+
+/// Builds each package for each platform, even after a build has failed. Returns the build errors.
+fn build_native_files(
     workspace: &Workspace,
     packages: &[Package],
     platforms: &[Platform],
-    zig: &Path,
-) -> Result<Vec<String>> {
-    let mut failures = Vec::new();
-    for platform in platforms.iter().filter(|it| packages.iter().any(|one| one.is_for(it))) {
-        add_target(workspace, &platform.rust)?;
-        let released = workspace.with_cross_target(&platform.rust, zig);
-        for package in packages.iter().filter(|package| package.is_for(platform)) {
-            let made = run_step(&format!("{}, {}", platform.rust, package.name()), || {
-                package.make(workspace, &released, platform, zig)
+    tools_directory: &Path,
+) -> Result<Vec<Error>> {
+    let mut errors = Vec::new();
+    for platform in platforms {
+        let native_packages: Vec<&Package> =
+            packages.iter().filter(|package| package.has_native_files_for(platform)).collect();
+        if native_packages.is_empty() {
+            continue;
+        }
+
+        install_rust_target(workspace, &platform.triple)?;
+        let cross = workspace.with_cross_target(&platform.triple, tools_directory);
+        for package in native_packages {
+            let result = run_step(&format!("{}, {}", platform.triple, package.name()), || {
+                package.build_native(workspace, &cross, platform, tools_directory)
             });
-            failures.extend(made.err());
+            errors.extend(result.err());
         }
     }
-    Ok(failures)
+    Ok(errors)
 }
 
-fn make_portable(workspace: &Workspace, packages: &[Package], dist: &Path) -> Result {
+/// Builds the files that are the same for every platform. Stops at the first error.
+fn build_portable_files(workspace: &Workspace, packages: &[Package], dist: &Path) -> Result {
     for package in packages {
         match package {
             Package::Python => {
-                run_step("python, sources", || python::release_sources(workspace, dist))?
+                run_step("python, sources", || python::build_sdist(workspace, dist))?
             }
             Package::Node => run_step("node, JavaScript and WebAssembly", || {
-                if wasm::toolchain().is_err() {
-                    add_target(workspace, WASM)?;
+                if wasm::find_toolchain().is_err() {
+                    install_rust_target(workspace, WASM_TARGET)?;
                 }
-                node::pack_with_wasm(workspace, &Platform::named(&[])?, dist)
+                node::pack_with_wasm(workspace, &Platform::all()?, dist)
             })?,
             Package::Cli => run_step("cli, JavaScript", || {
-                let all = Platform::named(&[])?;
-                let names = all.iter().filter(|it| package.is_for(it)).map(Platform::npm_system);
-                node::pack_command(workspace, &names.collect::<Vec<_>>(), dist)
+                let platforms = Platform::all()?;
+                let npm_names: Vec<&str> = platforms
+                    .iter()
+                    .filter(|platform| package.has_native_files_for(platform))
+                    .map(Platform::npm_name_without_musl)
+                    .collect();
+                node::pack_cli_launcher(workspace, &npm_names, dist)
             })?,
-            Package::Java => run_step("java", || java::release(workspace, dist))?,
+            Package::Java => run_step("java", || java::build_release(workspace, dist))?,
             Package::Go => run_step("go", || {
                 let name = format!("copartition-{VERSION}-go");
-                archive(workspace, &name, |folder| go::install(workspace, folder))
+                create_archive(workspace, &name, |directory| go::copy_sources(workspace, directory))
             })?,
             Package::C => {}
         }
@@ -138,77 +157,82 @@ fn make_portable(workspace: &Workspace, packages: &[Package], dist: &Path) -> Re
     write_sbom(workspace, dist)
 }
 
-/// Runs tests with the tools of the release, and prints which tests were skipped.
-fn test(workspace: &Workspace, tools: &Path, tests: &str) -> Result {
-    let mut python = workspace.command(tools.join("python"));
-    // On Windows, Python would read text files in the system's code page.
-    python.args([
-        "-Xutf8",
-        "-P",
-        "-m",
-        "pytest",
-        "--quiet",
-        "-rs",
-        "-p",
-        "no:cacheprovider",
-        tests,
-    ]);
-    python.env("COPARTITION_PYTHONS", json!(python::interpreters(workspace)?).to_string());
-    let printed = run_step("installing and testing each package", || capture_output(&mut python))?;
-    let summary = printed.lines().skip_while(|line| !line.starts_with("==="));
-    summary.for_each(|line| eprintln!("{line}"));
+/// Runs pytest on `tests`, and prints its summary, which lists the skipped tests.
+fn test_packages(workspace: &Workspace, tools_directory: &Path, tests: &str) -> Result {
+    let mut pytest = workspace.command(tools_directory.join("python"));
+    // On Windows, Python would otherwise read text files in the system's code page.
+    pytest.arg("-Xutf8");
+    pytest.args(["-P", "-m", "pytest", "--quiet", "-rs", "-p", "no:cacheprovider", tests]);
+    pytest.env("COPARTITION_PYTHONS", json!(python::find_interpreters(workspace)?).to_string());
+
+    let output = run_step("installing and testing each package", || capture_output(&mut pytest))?;
+    for line in output.lines().skip_while(|line| !line.starts_with("===")) {
+        eprintln!("{line}");
+    }
     Ok(())
 }
 
-/// Installs Rust's standard library for a target, unless it is there.
-fn add_target(workspace: &Workspace, target: &str) -> Result {
-    match tools::find_rust_std(target)? {
-        Some(_) => Ok(()),
-        None => run(workspace.command("rustup").args(["target", "add", target])),
+/// Installs Rust's standard library for a target triple, unless it is already installed.
+fn install_rust_target(workspace: &Workspace, target: &str) -> Result {
+    if tools::find_rust_std(target)?.is_some() {
+        return Ok(());
     }
+    process::run(workspace.command("rustup").args(["target", "add", target]))
 }
 
 impl Package {
+    /// Returns the package's name on the command line.
     fn name(self) -> String {
-        self.to_possible_value().map_or(String::new(), |it| it.get_name().to_owned())
+        self.to_possible_value().map_or(String::new(), |value| value.get_name().to_owned())
     }
 
-    /// Whether there is one for the platform.
-    fn is_for(self, platform: &Platform) -> bool {
+    /// Returns whether the package has files that are compiled for `platform`.
+    fn has_native_files_for(self, platform: &Platform) -> bool {
         match self {
             Self::Node | Self::C | Self::Python => true,
-            Self::Cli => !platform.command.is_empty(),
+            Self::Cli => !platform.cli_libraries.is_empty(),
             Self::Java | Self::Go => false,
         }
     }
 
-    /// Makes it for a platform, which `released` builds for. `tools` are those of the release.
-    fn make(
+    /// Builds the package's files for one platform. `host` builds for this machine, and `cross` for
+    /// `platform`.
+    fn build_native(
         self,
-        here: &Workspace,
-        released: &Workspace,
+        host: &Workspace,
+        cross: &Workspace,
         platform: &Platform,
-        tools: &Path,
+        tools_directory: &Path,
     ) -> Result {
-        let (target, dist) = (&platform.rust, &here.target_path("dist"));
+        let target = &platform.triple;
+        let dist = &host.target_path("dist");
         match self {
-            Self::Python => python::release(released, platform, dist),
-            Self::Node => node::pack_native(released, &platform.npm, dist),
-            Self::C => archive(here, &format!("libcopartition-{VERSION}-{target}"), |prefix| {
-                c::install(released, prefix)
-            }),
-            Self::Cli => archive(here, &format!("copartition-{VERSION}-{target}"), |prefix| {
-                let program = cli::install_for(platform, here, released, prefix)?;
-                cli::wheel(here, platform, &program, tools, dist)?;
-                node::pack_program(here, platform.npm_system(), &program, dist)
-            }),
+            Self::Python => python::build_release_wheels(cross, platform, dist),
+            Self::Node => node::pack_native_module(cross, &platform.npm_name, dist),
+            Self::C => {
+                let name = format!("libcopartition-{VERSION}-{target}");
+                create_archive(host, &name, |prefix| c::install(cross, prefix))
+            }
+            Self::Cli => {
+                create_archive(host, &format!("copartition-{VERSION}-{target}"), |prefix| {
+                    let executable = cli::install_release(platform, host, cross, prefix)?;
+                    cli::pack_wheel(host, platform, &executable, tools_directory, dist)?;
+                    node::pack_cli_executable(
+                        host,
+                        platform.npm_name_without_musl(),
+                        &executable,
+                        dist,
+                    )
+                })
+            }
             Self::Java | Self::Go => Ok(()),
         }
     }
 }
 
-/// Installs zig, and what builds and tests with it. Returns the folder of their programs.
-fn tools_of_release(workspace: &Workspace) -> Result<PathBuf> {
+/// Installs zig and the other build and test tools into a virtual environment. Returns the
+/// directory of their executables.
+fn install_tools(workspace: &Workspace) -> Result<PathBuf> {
     let kafka_python = ClientList::read(workspace)?.pip_requirement("kafka-python")?;
     let requirements = Requirements::tool_group("dist").with([kafka_python]);
     let python =
@@ -216,59 +240,56 @@ fn tools_of_release(workspace: &Workspace) -> Result<PathBuf> {
     Ok(python.parent().unwrap_or(&python).to_path_buf())
 }
 
-/// Packs the folder that `install` fills as `target/dist/NAME.tar.gz`: the same bytes each time.
-fn archive(workspace: &Workspace, name: &str, install: impl FnOnce(&Path) -> Result) -> Result {
+/// Lets `fill` populate a new directory, and packs it reproducibly as `target/dist/NAME.tar.gz`.
+fn create_archive(workspace: &Workspace, name: &str, fill: impl FnOnce(&Path) -> Result) -> Result {
     let parent = workspace.target_path("tools/dist");
     remove_directory(&parent)?;
-    install(&parent.join(name))?;
-    let date = capture_stdout(workspace.command("git").args(["log", "-1", "--format=@%ct"]))?;
-    let file = workspace.target_path("dist").join(format!("{name}.tar.gz"));
-    write(&file, "")?;
-    run(workspace
-        .command("tar")
-        .args(["--create", "--gzip", "--sort=name", "--owner=0", "--group=0", "--numeric-owner"])
-        .arg(format!("--mtime={}", date.trim()))
-        .arg("--file")
-        .arg(file)
-        .arg("--directory")
-        .arg(parent)
-        .arg(name))
+    fill(&parent.join(name))?;
+
+    let commit_time =
+        capture_stdout(workspace.command("git").args(["log", "-1", "--format=@%ct"]))?;
+    let archive = workspace.target_path("dist").join(format!("{name}.tar.gz"));
+    write(&archive, "")?;
+    process::run(
+        workspace
+            .command("tar")
+            .args(["--create", "--gzip", "--sort=name"])
+            .args(["--owner=0", "--group=0", "--numeric-owner"])
+            .arg(format!("--mtime={}", commit_time.trim()))
+            .arg("--file")
+            .arg(archive)
+            .arg("--directory")
+            .arg(parent)
+            .arg(name),
+    )
 }
 
-/// Writes the list of what is compiled into the packages (SBOM), in the format CycloneDX.
+/// Writes the software bill of materials, a CycloneDX list of all libraries in the packages.
 fn write_sbom(workspace: &Workspace, dist: &Path) -> Result {
-    let mut tree = workspace.cargo();
-    tree.args(["tree", "--locked", "--prefix=none", "--no-dedupe", "--edges=normal,no-proc-macro"]);
-    tree.arg("--target=all");
+    let mut cargo = workspace.cargo();
+    cargo.args([
+        "tree",
+        "--locked",
+        "--prefix=none",
+        "--no-dedupe",
+        "--edges=normal,no-proc-macro",
+    ]);
+    cargo.arg("--target=all");
     for package in ["cli", "python", "node", "capi", "embed"] {
-        tree.args(["--package", &format!("copartition-{package}")]);
+        cargo.args(["--package", &format!("copartition-{package}")]);
     }
-    let tree =
-        capture_stdout(tree.args(["--features=copartition-cli/librdkafka", "--format={p}\t{l}"]))?;
-    let crates: BTreeSet<(&str, &str, &str)> = tree
-        .lines()
-        .filter_map(|line| {
-            let (package, license) = line.split_once('\t')?;
-            let mut words = package.split(' ');
-            Some((words.next()?, words.next()?.trim_start_matches('v'), license))
-        })
-        .collect();
-    let component = |&(name, version, license): &(&str, &str, &str)| {
-        json!({
-            "type": "library",
-            "name": name,
-            "version": version,
-            "licenses": [{ "expression": license.replace('/', " OR ") }],
-            "purl": format!("pkg:cargo/{name}@{version}"),
-        })
-    };
-    let mut components: Vec<Value> = crates.iter().map(component).collect();
+    cargo.args(["--features=copartition-cli/librdkafka", "--format={p}\t{l}"]);
+    let tree = capture_stdout(&mut cargo)?;
+
+    let crates: BTreeSet<SbomCrate<'_>> = tree.lines().filter_map(SbomCrate::parse).collect();
+    let mut components: Vec<Value> = crates.iter().map(SbomCrate::to_json).collect();
     components.push(json!({
         "type": "library",
         "name": "librdkafka",
         "purl": format!("pkg:golang/{}", ToolVersions::load()?.go.librdkafka),
     }));
-    let list = json!({
+
+    let sbom = json!({
         "bomFormat": "CycloneDX",
         "specVersion": "1.6",
         "version": 1,
@@ -279,12 +300,40 @@ fn write_sbom(workspace: &Workspace, dist: &Path) -> Result {
         } },
         "components": components,
     });
-    write(&dist.join(format!("copartition-{VERSION}.cdx.json")), format!("{list:#}\n"))
+    write(&dist.join(format!("copartition-{VERSION}.cdx.json")), format!("{sbom:#}\n"))
+}
+
+/// A Rust crate in the software bill of materials.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct SbomCrate<'a> {
+    name: &'a str,
+    version: &'a str,
+    license: &'a str,
+}
+
+impl<'a> SbomCrate<'a> {
+    /// Parses a line of `cargo tree` in the format `NAME vVERSION [NOTES]<tab>LICENSE`.
+    fn parse(line: &'a str) -> Option<Self> {
+        let (package, license) = line.split_once('\t')?;
+        let mut words = package.split(' ');
+        Some(Self { name: words.next()?, version: words.next()?.trim_start_matches('v'), license })
+    }
+
+    fn to_json(&self) -> Value {
+        let Self { name, version, license } = self;
+        json!({
+            "type": "library",
+            "name": name,
+            "version": version,
+            "licenses": [{ "expression": license.replace('/', " OR ") }],
+            "purl": format!("pkg:cargo/{name}@{version}"),
+        })
+    }
 }
 
 /// Writes `SHA256SUMS`, which `sha256sum --check` reads.
 fn write_checksums(workspace: &Workspace, dist: &Path) -> Result {
-    let sums = "rm -f SHA256SUMS && sha256sum -- *";
-    let sums = capture_stdout(workspace.command("sh").current_dir(dist).args(["-c", sums]))?;
-    write(&dist.join("SHA256SUMS"), sums)
+    let script = "rm -f SHA256SUMS && sha256sum -- *";
+    let checksums = capture_stdout(workspace.command("sh").current_dir(dist).args(["-c", script]))?;
+    write(&dist.join("SHA256SUMS"), checksums)
 }

@@ -1,28 +1,34 @@
-//! The README and the docs: runs their snippets with the staged packages.
+//! The `docs` suite, which runs the code snippets in the README and in `docs/` against the staged
+//! packages.
 
-use crate::workspace::{Result, Workspace, run_tests};
+use crate::error::Result;
+use crate::process::run_tests;
+use crate::workspace::Workspace;
 use crate::{columns, java, tools};
 
-/// Runs the tests of the pages, once in each environment that they need.
+/// Runs `tests/docs` once per virtual environment, and returns how many tests passed.
 pub fn test(workspace: &Workspace) -> Result<usize> {
-    let mut environments = vec![
+    // Each Python, with the pytest `-k` filter for the pages that need its environment.
+    let mut runs = vec![
         (workspace.staged_path("venv/bin/python"), "not docs/columns"),
-        (columns::python(workspace)?, "docs/columns and not spark.md"),
+        (columns::create_environment(workspace, "columns")?, "docs/columns and not spark.md"),
     ];
     if tools::find_optional(tools::find_java).is_some() {
         java::stage(workspace)?;
-        environments.push((columns::spark(workspace)?, "docs/columns/spark.md"));
+        runs.push((columns::create_environment(workspace, "spark")?, "docs/columns/spark.md"));
     }
-    // The tests skip the blocks of these tools by themselves, and the report should say so.
-    for tool in [tools::find_go, tools::pkg_config] {
+
+    // The tests skip the snippets that need these tools. This only adds the tools to our report.
+    for tool in [tools::find_go, tools::find_pkg_config] {
         tools::find_optional(tool);
     }
+
     let mut passed = 0;
-    for (python, pages) in environments {
-        let pytest = ["-P", "-m", "pytest", "--quiet", "--tb=short", "-p", "no:cacheprovider"];
-        let mut command = workspace.command(python);
-        command.env("SPARK_SUBMIT_OPTS", tools::FAST_START_JVM_OPTIONS.join(" "));
-        passed += run_tests(command.args(pytest).args(["tests/docs", "-k", pages]))?;
+    for (python, filter) in runs {
+        let mut pytest = workspace.command(python);
+        pytest.env("SPARK_SUBMIT_OPTS", tools::FAST_START_JVM_OPTIONS.join(" "));
+        pytest.args(["-P", "-m", "pytest", "--quiet", "--tb=short", "-p", "no:cacheprovider"]);
+        passed += run_tests(pytest.args(["tests/docs", "-k", filter]))?;
     }
     Ok(passed)
 }

@@ -1,71 +1,89 @@
-//! The core as a WebAssembly module for Java, and the same module as Go source. Both are committed,
-//! so that their users need no Rust.
+//! `cargo xtask embed`: regenerates the copies of the Rust core that the Java and Go libraries
+//! embed.
+//!
+//! Java embeds the core as a WebAssembly module, and Go as source code that wasm2go translates from
+//! that module. Both files are committed, so that their users do not need Rust.
 
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
+use crate::error::{Error, Result};
+use crate::files::{read, write};
+use crate::go;
+use crate::process::{capture_stdout, run};
 use crate::steps::run_step;
 use crate::tool_versions::ToolVersions;
-use crate::tools;
-use crate::wasm::{self, WASM};
-use crate::workspace::{Result, Workspace, capture_stdout, read, run, write};
+use crate::wasm::{self, WASM_TARGET};
+use crate::workspace::Workspace;
 
-const MODULE: &str = "java/generated/core.wasm";
+const WASM_MODULE: &str = "java/generated/core.wasm";
 const GO_SOURCE: &str = "go/internal/generated/core.go";
 
-/// Every instance has the whole stack in its memory, and Rust's default is 1 MiB.
-const STACK: &str = "-Clink-arg=-zstack-size=32768";
+/// Shrinks the stack from Rust's default of 1 MiB, because every instance allocates all of it.
+const STACK_SIZE_FLAG: &str = "-Clink-arg=-zstack-size=32768";
 
-/// Unrolled, murmur2 is too long for HotSpot to inline, and every call in Java then allocates.
-const NO_UNROLLING: &str = "-Cllvm-args=-unroll-runtime=false";
+/// Disables loop unrolling. Unrolled, murmur2 is too long for HotSpot to inline, and every call in
+/// Java then allocates.
+const NO_UNROLLING_FLAG: &str = "-Cllvm-args=-unroll-runtime=false";
 
-/// The module's memory is private to its package. If another package set it through a pointer, Go
-/// would move the memory to the heap.
-const WITH_MEMORY: &str = "
+/// A constructor that is appended to the generated Go source. The module's memory is private to its
+/// package, and if another package set it through a pointer, Go would move the memory to the heap.
+const GO_CONSTRUCTOR: &str = "
 // WithMemory returns a module that has only this memory. It can only run Xplace_by_shortcut.
 func WithMemory(memory []byte) Module {
 \treturn Module{wasmMemory: wasmMemory{memory}}
 }
 ";
 
-/// Writes both again. `toolchain` is a folder with `cargo` and `rustc`, for a machine whose usual
-/// ones have no target for WebAssembly.
-pub fn make(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
+/// The environment variable that passes [`write_native_results`]'s file to the Java and Go tests.
+pub const NATIVE_RESULTS_VARIABLE: &str = "COPARTITION_ANSWERS";
+
+/// Regenerates both files. `toolchain` is a directory with `cargo` and `rustc`, for a machine whose
+/// default toolchain lacks the WebAssembly target.
+pub fn regenerate(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
     let mut cargo = match toolchain {
-        Some(folder) => wasm::cargo_in(workspace, folder)?,
+        Some(directory) => wasm::cargo_from_directory(workspace, directory)?,
         None => wasm::cargo(workspace)?,
     };
-    let mut go = tools::go_command(workspace)?;
-    cargo.args(["build", "--package", "copartition-embed", "--profile", "embed", "--target", WASM]);
-    run_step(MODULE, || {
-        run(cargo.env("CARGO_ENCODED_RUSTFLAGS", [STACK, NO_UNROLLING].join("\x1f")))?;
-        let built = workspace.target_path(WASM).join("embed/copartition_embed.wasm");
-        let module = std::fs::read(&built).map_err(|why| format!("{}: {why}", built.display()))?;
-        // The messages of panics name source files, also those of dependencies.
-        if module.windows(14).any(|bytes| bytes == b"/registry/src/") {
+    let mut go = go::command(workspace)?;
+
+    run_step(WASM_MODULE, || {
+        cargo.args(["build", "--package", "copartition-embed", "--profile", "embed"]);
+        cargo.args(["--target", WASM_TARGET]);
+        cargo.env("CARGO_ENCODED_RUSTFLAGS", [STACK_SIZE_FLAG, NO_UNROLLING_FLAG].join("\x1f"));
+        run(&mut cargo)?;
+
+        let path = workspace.target_path(WASM_TARGET).join("embed/copartition_embed.wasm");
+        let module =
+            std::fs::read(&path).map_err(|error| Error::with_context(path.display(), error))?;
+        // Panic messages contain source paths, and those of dependencies are machine-specific.
+        let registry_path = b"/registry/src/";
+        if module.windows(registry_path.len()).any(|bytes| bytes == registry_path) {
             return Err("the module has a path of this machine: add --remap-path-prefix".into());
         }
-        write(&workspace.path(MODULE), module)
+        write(&workspace.path(WASM_MODULE), module)
     })?;
+
     run_step(GO_SOURCE, || {
         let wasm2go = ToolVersions::load()?.go.wasm2go;
-        run(go.args(["run", &wasm2go, "-pkg", "generated", "-o", GO_SOURCE, MODULE]))?;
+        run(go.args(["run", &wasm2go, "-pkg", "generated", "-o", GO_SOURCE, WASM_MODULE]))?;
         let source = workspace.path(GO_SOURCE);
-        write(&source, read(&source)? + WITH_MEMORY)
+        write(&source, read(&source)? + GO_CONSTRUCTOR)
     })
 }
 
-/// Writes what the native core answers, once, and returns the variable that names the file. With it
-/// the tests of Java and Go fail if the committed files are out of date.
-pub fn native_answers(workspace: &Workspace) -> Result<(&'static str, PathBuf)> {
-    static WRITTEN: OnceLock<Result> = OnceLock::new();
-    let path = workspace.target_path("embed/answers.tsv");
-    let written = WRITTEN.get_or_init(|| {
+/// Writes results of the natively compiled core to a file, once per run, and returns its path.
+///
+/// The Java and Go tests compare with that file, so they fail if their embedded core is out of
+/// date.
+pub fn write_native_results(workspace: &Workspace) -> Result<PathBuf> {
+    static RESULTS_FILE: OnceLock<Result<PathBuf>> = OnceLock::new();
+    let write_results = || {
         workspace.build(&["--package", "copartition-embed", "--example", "answers"])?;
-        write(
-            &path,
-            capture_stdout(&mut workspace.command(workspace.artifact_path("examples/answers")))?,
-        )
-    });
-    written.clone().map(|()| ("COPARTITION_ANSWERS", path))
+        let mut example = workspace.command(workspace.artifact_path("examples/answers"));
+        let path = workspace.target_path("embed/answers.tsv");
+        write(&path, capture_stdout(&mut example)?)?;
+        Ok(path)
+    };
+    RESULTS_FILE.get_or_init(write_results).clone()
 }

@@ -1,47 +1,52 @@
-//! The derived files and the recorded outputs. They are committed, so that users need no generator.
-//! Tests check that they are up to date.
+//! `cargo xtask generate`: updates the committed files that are derived from other sources, and the
+//! snapshots of the CLI's output.
+//!
+//! The files are committed so that users need no generator. Most are written by the same snapshot
+//! tests that check them, which overwrite their file if `SNAPSHOTS=overwrite` is set.
 
-use crate::clients::Failures;
+use crate::error::{Failures, Result};
+use crate::process::run_tests;
 use crate::steps::run_step;
-use crate::workspace::{Result, Workspace, run_tests};
+use crate::workspace::Workspace;
 use crate::{binding_types, c, cli, notices, surface, virtualenv};
 
-/// Each step, with its arguments for `cargo test`.
-const STEPS: [(&str, &str); 4] = [
+/// A description of each group of snapshot tests, with the `cargo test` arguments that select it.
+const SNAPSHOT_TESTS: [(&str, &str); 4] = [
     ("the C header, classes, and tables in the docs", "--test integration generated::"),
     ("the benchmarks' tables and charts", "--test generated"),
-    ("the command's cases", "--test cases"),
-    ("JSON answers, and examples in the help", "--test command -- analysis:: help::"),
+    ("the CLI's cases", "--test cases"),
+    ("JSON results, and examples in the help", "--test command -- analysis:: help::"),
 ];
 
-/// Writes the files that are not current; with `check`, shows how they differ and fails.
+/// Rewrites the files that are out of date. With `check`, shows the differences and fails instead.
 pub fn run(workspace: &Workspace, check: bool) -> Result {
-    let action = if check { "verify" } else { "overwrite" };
-    let test = |what, arguments: &str| {
+    let snapshot_action = if check { "verify" } else { "overwrite" };
+    let cargo_test = |description, arguments: &str| {
         let mut cargo = workspace.cargo();
         cargo.args(["test", "--no-fail-fast"]).args(arguments.split(' '));
-        run_step(what, || run_tests(cargo.env("SNAPSHOTS", action)))
+        run_step(description, || run_tests(cargo.env("SNAPSHOTS", snapshot_action)))
     };
-    // Nothing is written from a table with a wrong row.
-    test("the tables of clients and partitioners", "--test integration tables::")?;
+
+    // Stop here if the source tables are invalid, so that nothing is generated from a wrong row.
+    cargo_test("the tables of clients and partitioners", "--test integration tables::")?;
+
     let mut failures = Failures::default();
-    for (what, arguments) in STEPS {
-        failures.record(test(what, arguments));
+    for (description, arguments) in SNAPSHOT_TESTS {
+        failures.record(cargo_test(description, arguments));
     }
     failures.record(run_step("the license notices", || notices::generate(workspace, check)));
     failures.record(run_step("the types of the native module for Node.js", || {
         binding_types::generate(workspace, check)
     }));
-    failures.record(run_step("the command's outputs in the docs", || {
+    failures.record(run_step("the CLI's output in the docs", || {
         cli::stage(workspace)?;
-        let python = virtualenv::with_tools(workspace, "pytest")?;
-        let mut pytest = workspace.command(python);
+        let mut pytest = workspace.command(virtualenv::create_for_group(workspace, "pytest")?);
         pytest.args(["-m", "pytest", "-p", "no:cacheprovider", "tests/docs", "-k", ":console"]);
-        run_tests(pytest.env("SNAPSHOTS", action))
+        run_tests(pytest.env("SNAPSHOTS", snapshot_action))
     }));
     failures.record(run_step("the lists of public names, which only grow", || {
         c::stage(workspace)?;
-        surface::test(workspace, action)
+        surface::test(workspace, snapshot_action)
     }));
     failures.into_result()
 }

@@ -1,149 +1,229 @@
-//! The modules in `go/`: tests and packs them.
+//! Runs the Go toolchain: builds Go programs for other suites, and tests and packs the modules in
+//! `go/`.
+//!
+//! `go/` is the main module. Each of its *adapters* is a separate module that plugs copartition
+//! into one Kafka client.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::clients::Failures;
+use crate::error::{Error, Failures, Result};
+use crate::files::copy;
+use crate::process::{capture_output, run};
 use crate::scope::Scope;
 use crate::tool_versions::ToolVersions;
-use crate::workspace::{Result, Workspace, capture_output, copy, run};
+use crate::workspace::Workspace;
 use crate::{embed, tools};
 
-/// The folder of each adapter and of its example. An adapter's `go.mod` requires the oldest client
-/// that works, so that it makes no application upgrade.
-const ADAPTERS: [(&str, &str); 3] = [
-    ("go/copsarama", "sarama_producer"),
-    ("go/copfranz", "franz_go_producer"),
-    ("go/copkafka", "kafka_go_producer"),
+/// An adapter module. Its `go.mod` requires the oldest client version that works, so that it does
+/// not force applications to upgrade.
+struct Adapter {
+    /// The module's directory, relative to the root of the checkout.
+    directory: &'static str,
+    /// The directory of its example, relative to [`EXAMPLES_MODULE`].
+    example: &'static str,
+}
+
+const ADAPTERS: [Adapter; 3] = [
+    Adapter { directory: "go/copsarama", example: "sarama_producer" },
+    Adapter { directory: "go/copfranz", example: "franz_go_producer" },
+    Adapter { directory: "go/copkafka", example: "kafka_go_producer" },
 ];
 
-/// The module that has the adapters with the newest clients. Other suites compile these clients too.
-const NEWEST: &str = "examples/go";
+/// The module that combines the adapters with the newest clients. The adapters are tested from
+/// there, which reuses the clients that other suites compile.
+const EXAMPLES_MODULE: &str = "examples/go";
 
-/// Adds the benchmark, which only compiles with the newest Sarama.
-const WITH_BENCHMARK: &str = "-tags=benchmark";
+/// The modules that contain programs instead of libraries. The broker tests run them.
+const PROGRAM_MODULES: [&str; 2] = [EXAMPLES_MODULE, "tests/interop/clients/go/drop_in"];
 
-/// The packages of `go/` itself that are written by hand.
-const WRITTEN: [&str; 2] = [".", "./internal/vectors"];
+/// The packages of the main module that are not generated.
+const HANDWRITTEN_PACKAGES: [&str; 2] = [".", "./internal/vectors"];
 
-/// The modules that are programs. The broker's tests run them.
-const PROGRAMS: [&str; 2] = [NEWEST, "tests/interop/clients/go/drop_in"];
+/// The option that includes the benchmark, which only compiles with the newest Sarama.
+const BENCHMARK_TAG: &str = "-tags=benchmark";
 
-/// The other tests have one goroutine, and the vectors would take minutes with the race detector.
-const RACE: [&str; 3] = ["test", "-race", "-run=Concurrent"];
+/// The arguments that run the concurrent tests with the race detector. The other tests have only
+/// one goroutine, and checking the test vectors with the race detector would take minutes.
+const RACE_TEST_ARGUMENTS: [&str; 3] = ["test", "-race", "-run=Concurrent"];
 
-/// Runs the tests with the newest clients, `go vet` and the race detector, and returns how many tests
-/// passed. `--full` adds staticcheck.
+/// Options for faster builds, without optimization and debug information. kafka-go is still
+/// optimized, because its `LeastBytes` balancer visits every partition for each key.
+pub const FAST_BUILD_OPTIONS: [&str; 2] =
+    ["-gcflags=all=-N -l -dwarf=false", "-gcflags=github.com/segmentio/kafka-go=-dwarf=false"];
+
+/// The value of `GOFLAGS` in [`command`].
+const GO_FLAGS: &str = "-mod=readonly -modcacherw -buildvcs=false";
+
+/// Returns the command `go`, configured to keep its caches in `target/`.
+pub fn command(workspace: &Workspace) -> Result<Command> {
+    let mut go = workspace.command(tools::find_go()?);
+    // A higher GOGC speeds up the compiler, which then collects garbage less often.
+    go.env("GOGC", "400")
+        .env("GOFLAGS", GO_FLAGS)
+        .env("GOTOOLCHAIN", "local")
+        .env("GOPATH", workspace.target_path("tools/go"))
+        .env("GOCACHE", workspace.target_path("tools/go/cache"));
+    Ok(go)
+}
+
+/// Builds the Go program in the directory `sources` as `target/OUTPUT`, and returns that path.
+pub fn build_program(workspace: &Workspace, output: &str, sources: &Path) -> Result<PathBuf> {
+    let executable = workspace.target_path(output);
+    let mut go = command(workspace)?;
+    go.current_dir(sources).arg("build").args(FAST_BUILD_OPTIONS);
+    run(go.args(["-ldflags=-s -w", "-o"]).arg(&executable).arg("."))?;
+    Ok(executable)
+}
+
+/// Downloads a module (`path@version`), verifies its checksum, and returns the path of its zip
+/// file.
+pub fn download_module(workspace: &Workspace, module: &str, checksum: &str) -> Result<PathBuf> {
+    let mut go = workspace.command(tools::find_go()?);
+    go.args(["mod", "download", "-json", module]);
+    go.env("GOPATH", workspace.target_path("tools/go")).env("GOTOOLCHAIN", "local");
+    // Ignore the exit status: `go` fails if the module needs a newer Go, but still downloads it.
+    let output = go.output().map_err(|error| Error::with_context("go", error))?;
+
+    let download: serde_json::Value = serde_json::from_slice(&output.stdout)
+        .map_err(|error| format!("go mod download {module}: {error}"))?;
+    match download["Zip"].as_str() {
+        Some(zip) if download["Sum"] == checksum => Ok(zip.into()),
+        _ => Err(format!("{module}: wanted the checksum {checksum}, got {download}").into()),
+    }
+}
+
+/// Runs the `go` suite, and returns how many tests passed: the tests with the newest clients,
+/// `go vet` and the race detector. `--full` adds staticcheck.
 ///
-/// `--all` adds the oldest Go with the oldest clients, and the race detector for kafka-go,
-/// the one client that calls its adapter concurrently. The last two compile clients again.
+/// `--all` adds two steps that compile clients again: the oldest Go with the oldest clients, and
+/// the race detector for kafka-go, which is the only client that calls its adapter concurrently.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
-    let answers = embed::native_answers(workspace)?;
-    let go = |module: &str, arguments: &[&str]| -> Result<Command> {
-        let mut go = tools::go_command(workspace)?;
-        go.current_dir(workspace.path(module)).args(arguments).envs([answers.clone()]);
+    let native_results = embed::write_native_results(workspace)?;
+    let go_in = |module: &str, arguments: &[&str]| -> Result<Command> {
+        let mut go = command(workspace)?;
+        go.current_dir(workspace.path(module)).args(arguments);
+        go.env(embed::NATIVE_RESULTS_VARIABLE, &native_results);
         Ok(go)
     };
-    let mut passed = tests(&mut go("go", &["test", "./..."])?)?;
-    passed += tests(go("go", &RACE)?.arg("."))?;
-    run(go("go", &["vet"])?.args(WRITTEN))?;
-    for (adapter, _) in ADAPTERS {
-        let mut test = go(NEWEST, &["test", "-vet=all", WITH_BENCHMARK])?;
-        passed += tests(test.args(tools::QUICK_GO).arg(package(adapter)))?;
+
+    let mut passed = run_go_tests(&mut go_in("go", &["test", "./..."])?)?;
+    passed += run_go_tests(go_in("go", &RACE_TEST_ARGUMENTS)?.arg("."))?;
+    run(go_in("go", &["vet"])?.args(HANDWRITTEN_PACKAGES))?;
+
+    for adapter in ADAPTERS {
+        let mut go = go_in(EXAMPLES_MODULE, &["test", "-vet=all", BENCHMARK_TAG])?;
+        passed += run_go_tests(go.args(FAST_BUILD_OPTIONS).arg(import_path(adapter.directory)))?;
     }
-    for module in PROGRAMS {
-        run(go(module, &["vet"])?.args(tools::QUICK_GO).arg("./..."))?;
+    for module in PROGRAM_MODULES {
+        run(go_in(module, &["vet"])?.args(FAST_BUILD_OPTIONS).arg("./..."))?;
     }
     if scope >= Scope::Full {
-        staticcheck(workspace)?;
+        run_staticcheck(workspace)?;
     }
-    if scope < Scope::All {
-        return Ok(passed);
+
+    if scope == Scope::All {
+        for module in ADAPTERS.iter().map(|adapter| adapter.directory).chain(["go"]) {
+            let mut go = oldest_go_command(workspace, module, "test")?;
+            go.env(embed::NATIVE_RESULTS_VARIABLE, &native_results);
+            passed += run_go_tests(go.arg("."))?;
+        }
+        let mut go = go_in(EXAMPLES_MODULE, &RACE_TEST_ARGUMENTS)?;
+        passed += run_go_tests(go.arg(import_path("go/copkafka")))?;
     }
-    for module in ADAPTERS.map(|(adapter, _)| adapter).into_iter().chain(["go"]) {
-        passed += tests(with_oldest(workspace, module, "test")?.arg(".").envs([answers.clone()]))?;
-    }
-    Ok(passed + tests(go(NEWEST, &RACE)?.arg(package("go/copkafka")))?)
+    Ok(passed)
 }
 
-/// Builds each example with the oldest Go and the oldest client, and returns the programs.
-pub fn oldest_examples(workspace: &Workspace) -> Result<Vec<PathBuf>> {
-    let build = |(adapter, example): (&str, &str)| {
-        let program = workspace.target_path("broker/oldest-go").join(example);
-        // A file, unlike a package, is built with the modules of the current folder.
-        let source = workspace.path(NEWEST).join(example).join("main.go");
-        run(with_oldest(workspace, adapter, "build")?.arg("-o").arg(&program).arg(source))?;
-        Ok(program)
+/// Builds each example with the oldest Go and the oldest client, and returns the executables.
+pub fn build_oldest_examples(workspace: &Workspace) -> Result<Vec<PathBuf>> {
+    let mut executables = Vec::new();
+    for Adapter { directory, example } in ADAPTERS {
+        let executable = workspace.target_path("broker/oldest-go").join(example);
+        // A single file, unlike a package, is built with the `go.mod` of the working directory.
+        let source = workspace.path(EXAMPLES_MODULE).join(example).join("main.go");
+        let mut go = oldest_go_command(workspace, directory, "build")?;
+        run(go.arg("-o").arg(&executable).arg(source))?;
+        executables.push(executable);
+    }
+    Ok(executables)
+}
+
+/// Builds the Sarama adapter's benchmark with optimization, and returns the executable.
+pub fn build_benchmark(workspace: &Workspace) -> Result<PathBuf> {
+    let executable = workspace.target_path("bench/copsarama.test");
+    let mut go = command(workspace)?;
+    go.current_dir(workspace.path(EXAMPLES_MODULE));
+    go.args(["test", BENCHMARK_TAG, "-c", "-o"]).arg(&executable);
+    run(go.arg(import_path("go/copsarama")))?;
+    Ok(executable)
+}
+
+/// Builds Go's [place program](crate::place), and returns the command that starts it.
+pub fn build_place_program(workspace: &Workspace) -> Result<Command> {
+    let executable = workspace.target_path("place/place_go");
+    let mut go = command(workspace)?;
+    go.current_dir(workspace.path("go")).arg("build").args(FAST_BUILD_OPTIONS);
+    run(go.arg("-o").arg(&executable).arg(workspace.path("tests/place/place.go")))?;
+    Ok(workspace.command(executable))
+}
+
+/// Copies the files in `go/` that git tracks into `destination`.
+pub fn copy_sources(workspace: &Workspace, destination: &Path) -> Result {
+    let sources = workspace.path("go");
+    let mut git = workspace.command(tools::find_git()?);
+    for file in capture_output(git.current_dir(&sources).arg("ls-files"))?.lines() {
+        copy(&sources.join(file), &destination.join(file))?;
+    }
+    Ok(())
+}
+
+/// Installs staticcheck and runs it on every module, even after it has failed on one.
+fn run_staticcheck(workspace: &Workspace) -> Result {
+    let directory = workspace.target_path("tools/staticcheck");
+    let mut go = command(workspace)?;
+    run(go.args(["install", &ToolVersions::load()?.go.staticcheck]).env("GOBIN", &directory))?;
+
+    // staticcheck calls `go` to compile the clients. With the same environment and options as the
+    // tests, it finds them in Go's build cache.
+    let flags = format!("{GO_FLAGS} '{}'", FAST_BUILD_OPTIONS.join("' '"));
+    let staticcheck_in = |module: &str| {
+        let mut staticcheck = workspace.command(directory.join("staticcheck"));
+        staticcheck.envs(go.get_envs().filter_map(|(name, value)| Some((name, value?))));
+        staticcheck.env("GOFLAGS", &flags).env("STATICCHECK_CACHE", directory.join("cache"));
+        staticcheck.current_dir(workspace.path(module));
+        staticcheck
     };
-    ADAPTERS.into_iter().map(build).collect()
-}
 
-/// Builds the optimized benchmark of the adapter for Sarama, and returns the program.
-pub fn benchmark(workspace: &Workspace) -> Result<PathBuf> {
-    let program = workspace.target_path("bench/copsarama.test");
-    let mut go = tools::go_command(workspace)?;
-    go.current_dir(workspace.path(NEWEST)).args(["test", WITH_BENCHMARK, "-c", "-o"]).arg(&program);
-    run(go.arg(package("go/copsarama"))).map(|()| program)
-}
-
-/// Builds the program of `tests/place/`, and returns the command that starts it.
-pub fn place(workspace: &Workspace) -> Result<Command> {
-    let program = workspace.target_path("place/place_go");
-    let mut go = tools::go_command(workspace)?;
-    go.current_dir(workspace.path("go")).arg("build").args(tools::QUICK_GO).arg("-o").arg(&program);
-    run(go.arg(workspace.path("tests/place/place.go")))?;
-    Ok(workspace.command(program))
-}
-
-/// Copies the sources of all modules into a folder.
-pub fn install(workspace: &Workspace, folder: &Path) -> Result {
-    let mut git = workspace.command(tools::git()?);
-    let files = capture_output(git.current_dir(workspace.path("go")).arg("ls-files"))?;
-    files.lines().try_for_each(|file| copy(&workspace.path("go").join(file), &folder.join(file)))
-}
-
-/// Runs staticcheck on every module, also after one has failed.
-fn staticcheck(workspace: &Workspace) -> Result {
-    let (mut go, folder) =
-        (tools::go_command(workspace)?, workspace.target_path("tools/staticcheck"));
-    run(go.args(["install", &ToolVersions::load()?.go.staticcheck]).env("GOBIN", &folder))?;
-    // staticcheck has `go` compile the clients. With the options of the tests, they are in Go's cache.
-    let flags = format!("{} '{}'", tools::GO_FLAGS, tools::QUICK_GO.join("' '"));
-    let check = |module: &str| {
-        let mut check = workspace.command(folder.join("staticcheck"));
-        check.envs(go.get_envs().filter_map(|(name, value)| Some((name, value?))));
-        check.env("GOFLAGS", &flags).env("STATICCHECK_CACHE", folder.join("cache"));
-        check.current_dir(workspace.path(module));
-        check
-    };
-    let adapters = ADAPTERS.map(|(adapter, _)| package(adapter));
+    let adapters = ADAPTERS.map(|adapter| import_path(adapter.directory));
     let mut failures = Failures::default();
-    failures.record(run(check("go").args(WRITTEN)));
-    failures.record(run(check(NEWEST).arg(WITH_BENCHMARK).args(adapters)));
-    for module in PROGRAMS {
-        failures.record(run(check(module).arg("./...")));
+    failures.record(run(staticcheck_in("go").args(HANDWRITTEN_PACKAGES)));
+    failures.record(run(staticcheck_in(EXAMPLES_MODULE).arg(BENCHMARK_TAG).args(adapters)));
+    for module in PROGRAM_MODULES {
+        failures.record(run(staticcheck_in(module).arg("./...")));
     }
     failures.into_result()
 }
 
-/// Returns `go ACTION` of the oldest Go, in a module's own folder.
-fn with_oldest(workspace: &Workspace, module: &str, action: &str) -> Result<Command> {
-    let mut go = tools::go_command(workspace)?;
-    go.env("GOTOOLCHAIN", ToolVersions::load()?.go.oldest_toolchain)
-        .current_dir(workspace.path(module));
-    go.arg(action).args(tools::QUICK_GO);
+/// Returns the command `go SUBCOMMAND` for the oldest supported Go, in a module's directory.
+fn oldest_go_command(workspace: &Workspace, module: &str, subcommand: &str) -> Result<Command> {
+    let mut go = command(workspace)?;
+    go.env("GOTOOLCHAIN", ToolVersions::load()?.go.oldest_toolchain);
+    go.current_dir(workspace.path(module)).arg(subcommand).args(FAST_BUILD_OPTIONS);
     Ok(go)
 }
 
-fn package(folder: &str) -> String {
-    format!("github.com/copartition/copartition/{folder}")
+/// Returns the import path of the package in a directory of the checkout.
+fn import_path(directory: &str) -> String {
+    format!("github.com/copartition/copartition/{directory}")
 }
 
-fn tests(go: &mut Command) -> Result<usize> {
-    // Go's cache does not notice a change of the vectors, which are outside of the module.
-    let printed = capture_output(go.args(["-v", "-count=1"]))?;
-    match printed.lines().filter(|line| line.starts_with("--- PASS")).count() {
-        0 => Err(format!("no test ran: go test\n{printed}")),
+/// Runs a `go test` command, and returns how many tests passed. A count of zero is an error.
+fn run_go_tests(go: &mut Command) -> Result<usize> {
+    // `-count=1` bypasses Go's test cache, which would not notice a change of the test vectors
+    // because they are outside the module.
+    let output = capture_output(go.args(["-v", "-count=1"]))?;
+    match output.lines().filter(|line| line.starts_with("--- PASS")).count() {
+        0 => Err(format!("no test ran: go test\n{output}").into()),
         count => Ok(count),
     }
 }

@@ -1,81 +1,90 @@
-//! The jar in `java/`: builds, tests and packs it.
+//! Builds, tests and releases the Java library in `java/`, with Maven.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
-use crate::workspace::{
-    Result, Workspace, capture_output, copy, lock_directory, remove_directory, run,
-};
-use crate::{embed, tools};
+use crate::error::Result;
+use crate::files::{copy, lock_directory, remove_directory};
+use crate::process::{capture_output, run};
+use crate::workspace::Workspace;
+use crate::{embed, maven, tools};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// Builds the jar, once, and returns it in `target/stage/java`. Maven has only one kind of build, so
-/// this is also the jar of a release.
+/// Builds the jar once per run, copies it and its pom to `target/stage/java`, and returns the jar.
+/// Maven has no separate debug build, so this is also the jar that is released.
 pub fn stage(workspace: &Workspace) -> Result<PathBuf> {
-    static STAGED: OnceLock<Result> = OnceLock::new();
-    let jar = workspace.staged_path("java/copartition.jar");
-    let staged = STAGED.get_or_init(|| {
+    static STAGED_JAR: OnceLock<Result<PathBuf>> = OnceLock::new();
+    let build = || {
         remove_directory(&workspace.staged_path("java"))?;
         let output = workspace.target_path("java/package");
-        let _alone = lock_directory(&workspace.target_path(tools::MAVEN_REPOSITORY))?;
-        run(maven(workspace, &output)?.args(["-DskipTests", "package"]))?;
+        let _lock = lock_directory(&workspace.target_path(maven::REPOSITORY))?;
+        run(prepare_maven(workspace, &output)?.args(["-DskipTests", "package"]))?;
+
+        let jar = workspace.staged_path("java/copartition.jar");
         copy(&output.join(format!("copartition-{VERSION}.jar")), &jar)?;
-        copy(&output.join("shaded-pom.xml"), &jar.with_extension("pom"))
-    });
-    staged.clone().map(|()| jar)
+        copy(&output.join("shaded-pom.xml"), &jar.with_extension("pom"))?;
+        Ok(jar)
+    };
+    STAGED_JAR.get_or_init(build).clone()
 }
 
 /// Runs `mvn verify` with the linters, and returns how many tests passed.
 pub fn test(workspace: &Workspace) -> Result<usize> {
-    let answers = embed::native_answers(workspace)?;
-    let _alone = lock_directory(&workspace.target_path(tools::MAVEN_REPOSITORY))?;
-    let mut maven = maven(workspace, &workspace.target_path("java/verify"))?;
-    let printed =
-        capture_output(maven.args(["--activate-profiles=lint", "verify"]).envs([answers]))?;
-    // Each class has a line `Tests run: 3, Failures: 0, Errors: 0, Skipped: 1, Time elapsed: ...`.
-    let number = |line: &str, after| line.split(after).nth(1)?.split(',').next()?.parse().ok();
-    let passed = |line| number(line, "run: ").zip(number(line, "Skipped: "));
-    let classes = printed.lines().filter(|line| line.contains("Time elapsed"));
-    match classes.filter_map(passed).map(|(run, skipped): (usize, usize)| run - skipped).sum() {
-        0 => Err(format!("no test ran: mvn verify\n{printed}")),
+    let native_results = embed::write_native_results(workspace)?;
+    let _lock = lock_directory(&workspace.target_path(maven::REPOSITORY))?;
+    let mut maven = prepare_maven(workspace, &workspace.target_path("java/verify"))?;
+    maven.args(["--activate-profiles=lint", "verify"]);
+    let output = capture_output(maven.env(embed::NATIVE_RESULTS_VARIABLE, native_results))?;
+
+    let class_summaries = output.lines().filter(|line| line.contains("Time elapsed"));
+    match class_summaries.filter_map(parse_passed_count).sum() {
+        0 => Err(format!("no test ran: mvn verify\n{output}").into()),
         count => Ok(count),
     }
 }
 
-/// Returns the command that starts the program of `tests/place/` with the jar.
-pub fn place(workspace: &Workspace) -> Result<Command> {
+/// Parses the number of passed tests from the summary of a test class in a successful run:
+/// `Tests run: 3, Failures: 0, Errors: 0, Skipped: 1, Time elapsed: ...`.
+fn parse_passed_count(line: &str) -> Option<usize> {
+    let count_after = |label| line.split(label).nth(1)?.split(',').next()?.parse::<usize>().ok();
+    Some(count_after("run: ")? - count_after("Skipped: ")?)
+}
+
+/// Stages the jar, and returns the command that starts Java's [place program](crate::place).
+pub fn build_place_program(workspace: &Workspace) -> Result<Command> {
     let mut java = workspace.command(tools::find_java()?);
-    java.args(tools::FAST_START_JVM_OPTIONS)
-        .arg("-cp")
-        .arg(stage(workspace)?)
-        .arg("tests/place/Place.java");
+    java.args(tools::FAST_START_JVM_OPTIONS);
+    java.arg("-cp").arg(stage(workspace)?).arg("tests/place/Place.java");
     Ok(java)
 }
 
-/// Puts the jar and its pom into `dist`.
-pub fn release(workspace: &Workspace, dist: &Path) -> Result {
+/// Builds the jar, and copies it and its pom into `dist`.
+pub fn build_release(workspace: &Workspace, dist: &Path) -> Result {
     let jar = stage(workspace)?;
-    ["jar", "pom"].into_iter().try_for_each(|kind| {
-        copy(&jar.with_extension(kind), &dist.join(format!("copartition-{VERSION}.{kind}")))
-    })
+    for extension in ["jar", "pom"] {
+        let name = format!("copartition-{VERSION}.{extension}");
+        copy(&jar.with_extension(extension), &dist.join(name))?;
+    }
+    Ok(())
 }
 
-/// The caller must have locked Maven's repository.
-fn maven(workspace: &Workspace, output: &Path) -> Result<Command> {
+/// Removes the build directory `output`, and returns the command `mvn` that builds into it.
+///
+/// The caller must hold the lock on [`maven::REPOSITORY`].
+fn prepare_maven(workspace: &Workspace, output: &Path) -> Result<Command> {
     tools::find_java()?;
-    // Endive's plugin leaves the classes of an earlier module.
+    // Endive's plugin, which compiles the WebAssembly module, would leave stale classes in there.
     remove_directory(output)?;
+
+    let repository = workspace.target_path(maven::REPOSITORY);
     let mut maven = workspace.command("mvn");
     maven
         .env("MAVEN_OPTS", tools::FAST_START_JVM_OPTIONS.join(" "))
         .current_dir(workspace.path("java"))
         .args(["--batch-mode", "--no-transfer-progress"])
-        .arg(format!(
-            "-Dmaven.repo.local={}",
-            workspace.target_path(tools::MAVEN_REPOSITORY).display()
-        ))
+        .arg(format!("-Dmaven.repo.local={}", repository.display()))
         .arg(format!("-Doutput={}", output.display()));
     Ok(maven)
 }

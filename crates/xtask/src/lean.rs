@@ -1,17 +1,23 @@
-//! The libraries without the analysis, which build quickly: stages them, and runs the tests of placement.
+//! Stages and tests the *lean* builds of the bindings, which omit the topic analysis functions.
+//!
+//! They compile quickly, so the demo uses them. The `python` and `node` suites check that
+//! partitioning works in them too.
 
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use std::thread;
 
-use crate::place::Libraries;
+use crate::error::Result;
+use crate::files::{copy, write};
+use crate::place::StagedLibraries;
+use crate::process::{run, run_tests};
+use crate::staging::StagedPackage;
 use crate::steps::run_step;
-use crate::suites::StagedPackage;
 use crate::virtualenv::{self, Requirements};
-use crate::workspace::{Result, Workspace, copy, run, run_tests, write};
+use crate::workspace::Workspace;
 use crate::{node, python, tools};
 
-/// The files of `python/tests/` that must pass without the analysis.
+/// The files in `python/tests/` that must pass with the lean wheel.
 const PYTHON_TESTS: [&str; 7] = [
     "lean.py",
     "test_batches.py",
@@ -22,82 +28,85 @@ const PYTHON_TESTS: [&str; 7] = [
     "test_vectors.py",
 ];
 
-/// The same of `node/test/`.
+/// The files in `node/test/` that must pass with the lean npm package.
 const NODE_TESTS: [&str; 5] =
     ["lean.mjs", "clients.test.mjs", "kafkajs.test.mjs", "key_bytes.test.mjs", "vectors.test.mjs"];
 
-/// Stages the libraries for C, Node.js and Python.
-pub fn stage(workspace: &Workspace) -> Result<Libraries> {
+/// Stages the lean libraries for C, Node.js and Python.
+pub fn stage(workspace: &Workspace) -> Result<StagedLibraries> {
     thread::scope(|threads| {
-        // maturin is downloaded while the other libraries compile.
-        let python = threads.spawn(|| {
-            let interpreter = tools::find_default_python()?;
-            let empty = virtualenv::create(
-                workspace,
-                "stage/venv-lean",
-                &interpreter,
-                &Requirements::default(),
-            )?;
-            install_wheel(workspace, empty)
-        });
-        run_step("building the C library", || {
-            StagedPackage::C.stage(&workspace.with_lean_profile())
-        })?;
-        let node = stage_node(workspace)?;
-        Ok(Libraries { node, python: python.join().map_err(|_| "a thread panicked")?? })
+        // Use a thread, so that maturin is downloaded while the other libraries compile.
+        let python_thread = threads.spawn(|| stage_python(workspace));
+        let lean = workspace.with_lean_profile();
+        run_step("building the C library", || StagedPackage::C.stage(&lean))?;
+        let node_project = stage_node(workspace)?;
+        let python = python_thread.join().map_err(|_| "a thread panicked")??;
+        Ok(StagedLibraries { python, node_project })
     })
 }
 
-/// Tests the wheel, and returns how many tests passed.
+/// Tests the lean wheel, and returns how many tests passed.
 pub fn test_python(workspace: &Workspace) -> Result<usize> {
     let interpreter = tools::find_default_python()?;
-    let python = python::environment(workspace, "tools/python-lean", &interpreter, "kafka-python")?;
-    let mut pytest = python::pytest(workspace, &install_wheel(workspace, python)?);
+    let directory = "tools/python-lean";
+    let python =
+        python::create_test_environment(workspace, directory, &interpreter, "kafka-python")?;
+    install_wheel(workspace, &python)?;
+
+    let mut pytest = python::pytest_command(workspace, &python);
     run_tests(pytest.args(PYTHON_TESTS.map(|file| Path::new("tests").join(file))))
 }
 
-/// Tests the npm package, and returns how many tests passed.
+/// Tests the lean npm package, and returns how many tests passed.
 pub fn test_node(workspace: &Workspace) -> Result<usize> {
     let project = stage_node(workspace)?;
     node::prepare_tests(workspace, &project)?;
-    let mut node = node::test_runner(workspace, &tools::find_node()?, &project);
+    let mut node = node::test_command(workspace, &tools::find_node()?, &project);
     run_tests(node.args(NODE_TESTS.map(|file| Path::new("test").join(file))))
 }
 
-/// Installs the wheel, which is built once, into the environment of a Python. Returns that Python.
-fn install_wheel(workspace: &Workspace, python: PathBuf) -> Result<PathBuf> {
-    static WHEEL: OnceLock<Result<PathBuf>> = OnceLock::new();
-    let build = || {
-        let (interpreter, folder) =
-            (tools::find_default_python()?, workspace.target_path("wheels-lean"));
-        python::build_wheel(
-            &workspace.with_lean_profile(),
-            &interpreter,
-            &folder,
-            &["--no-default-features"],
-        )?;
-        python::wheel_in(&folder)
-    };
-    let wheel =
-        WHEEL.get_or_init(|| run_step("building the Python wheel, without the analysis", build));
-    let mut install = virtualenv::pip_install(workspace, &python)?;
-    run(install.args(["--no-deps", "--force-reinstall"]).arg(wheel.as_ref()?))?;
+/// Installs the lean wheel into an otherwise empty virtual environment, and returns its Python.
+fn stage_python(workspace: &Workspace) -> Result<PathBuf> {
+    let interpreter = tools::find_default_python()?;
+    let python =
+        virtualenv::create(workspace, "stage/venv-lean", &interpreter, &Requirements::default())?;
+    install_wheel(workspace, &python)?;
     Ok(python)
 }
 
-/// Builds and installs the npm package, once. Returns its project.
+/// Builds the lean wheel once per run, and installs it into the virtual environment of `python`.
+fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
+    static WHEEL: OnceLock<Result<PathBuf>> = OnceLock::new();
+    let build = || {
+        let interpreter = tools::find_default_python()?;
+        let directory = workspace.target_path("wheels-lean");
+        let lean = workspace.with_lean_profile();
+        python::build_wheel(&lean, &interpreter, &directory, &["--no-default-features"])?;
+        python::find_wheel(&directory)
+    };
+    let wheel =
+        WHEEL.get_or_init(|| run_step("building the Python wheel, without the analysis", build));
+
+    let mut install = virtualenv::pip_install_command(workspace, python)?;
+    run(install.args(["--no-deps", "--force-reinstall"]).arg(wheel.clone()?))
+}
+
+/// Builds and installs the lean npm package once per run, and returns the project that contains it.
 fn stage_node(workspace: &Workspace) -> Result<PathBuf> {
-    static STAGED: OnceLock<Result<PathBuf>> = OnceLock::new();
+    static PROJECT: OnceLock<Result<PathBuf>> = OnceLock::new();
     let stage = || {
-        let package = node::scripts(workspace, "stage/node-lean/node_modules/copartition")?;
+        let package = node::copy_sources(workspace, "stage/node-lean/node_modules/copartition")?;
         let lean = workspace.with_lean_profile();
         lean.build(&["--package", "copartition-node", "--no-default-features"])?;
         let module = format!("libcopartition_node{}", std::env::consts::DLL_SUFFIX);
         copy(&lean.artifact_path(&module), &package.join("runtime/copartition.node"))?;
+
+        // Without its own manifest, the project would import the checkout's `copartition` package.
         let project = workspace.staged_path("node-lean");
-        // Without its own manifest, the project would import the checkout's package of the same name.
         write(&project.join("package.json"), "{\"private\":true}\n")?;
         Ok(project)
     };
-    STAGED.get_or_init(|| run_step("building the npm package, without the analysis", stage)).clone()
+    PROJECT
+        .get_or_init(|| run_step("building the npm package, without the analysis", stage))
+        .clone()
 }

@@ -1,8 +1,15 @@
-//! The task runner: `cargo xtask COMMAND`. It builds, stages, starts services and runs the tests.
+//! The project's task runner, started as `cargo xtask TASK`. It builds, tests and packages
+//! copartition for every language.
+//!
+//! This file parses the command line and calls the task's module. Good starting points are:
+//!
+//! - [`suites`], which defines the test suites of `cargo xtask test`,
+//! - [`staging`], which installs the packages that those suites test into `target/stage/`, and
+//! - [`workspace`], [`process`] and [`tools`], with which every task finds and runs programs.
 
-#![expect(unreachable_pub, reason = "what another module may use, in a program without a library")]
-#![expect(clippy::print_stdout, reason = "a task's result is what it prints")]
-#![expect(clippy::indexing_slicing, reason = "a wrong index should end the task")]
+#![expect(unreachable_pub, reason = "in this binary, `pub` marks what other modules use")]
+#![expect(clippy::print_stdout, reason = "tasks print their results")]
+#![expect(clippy::indexing_slicing, reason = "a panic is an acceptable way for a task to fail")]
 
 mod bench;
 mod binding_types;
@@ -16,6 +23,8 @@ mod dependencies;
 mod dist;
 mod docs;
 mod embed;
+mod error;
+mod files;
 mod fuzz;
 mod generate;
 mod go;
@@ -23,6 +32,7 @@ mod install;
 mod java;
 mod lean;
 mod lint;
+mod maven;
 mod node;
 mod notices;
 mod npm;
@@ -31,11 +41,13 @@ mod parity;
 mod picture;
 mod place;
 mod platforms;
+mod process;
 mod python;
 mod rust;
 mod sanitize;
 mod scope;
 mod site;
+mod staging;
 mod steps;
 mod suites;
 mod surface;
@@ -76,59 +88,59 @@ enum Task {
         /// Run only these suites, separated by commas.
         #[arg(long, value_delimiter = ',', value_enum)]
         only: Vec<Suite>,
-        /// Run what CI runs, as far as its tools are installed: every suite but `oracle`, and an old and
-        /// a new Python and Node.js. `CI=true` implies it.
+        /// Run what CI runs, if its tools are installed: every suite except `oracle`, with old and
+        /// new versions of Python and Node.js. `CI=true` implies this flag.
         #[arg(long)]
         full: bool,
         /// Like --full, and add the long checks: more versions, other toolchains, more random keys.
         #[arg(long)]
         all: bool,
     },
-    /// Check the format of every language, the lints of Rust, Python and JavaScript, and the types of
-    /// Python and JavaScript.
+    /// Check the formatting of all languages, lint Rust, and lint and type-check Python and
+    /// JavaScript.
     Lint {
         /// Format the files, and apply the linters' safe fixes.
         #[arg(long)]
         fix: bool,
-        /// Also run Clippy on the builds for WebAssembly. It needs Rust's target for WebAssembly.
+        /// Also run Clippy on the WebAssembly builds. This needs Rust's WebAssembly target.
         #[arg(long)]
         all: bool,
     },
-    /// Build the C library, optimized, and install it with its files for pkg-config and CMake.
+    /// Build an optimized C library, and install it with its files for pkg-config and CMake.
     InstallC {
-        /// The folder that gets `include/` and `lib/`, such as ~/.local.
+        /// The directory to install `include/` and `lib/` into, such as ~/.local.
         #[arg(long)]
         prefix: PathBuf,
     },
     /// Install unoptimized builds of everything into `target/stage/`, for the tests.
     Stage,
-    /// Make the files of a release in `target/dist/`, for every platform that Linux can build for.
+    /// Build the release files in `target/dist/`, cross-compiling on Linux for every platform.
     Dist {
-        /// Make only these.
+        /// Build only these packages.
         #[arg(value_enum)]
         package: Vec<dist::Package>,
-        /// Make them only for this platform, such as aarch64-apple-darwin.
+        /// Build only for this target triple, such as aarch64-apple-darwin.
         #[arg(long)]
         platform: Vec<String>,
-        /// Which files to make. Afterwards, all files in `target/dist/` are tested.
+        /// Which files to build. Afterwards, all files in `target/dist/` are tested.
         #[arg(long, value_enum, default_value = "all")]
         make: dist::FileSelection,
     },
-    /// Write another version into all files, and make a section for it in the changelog.
+    /// Set the version of all packages, and start a section for it in the changelog.
     Version {
-        /// Such as 0.2.0.
+        /// The new version, such as 0.2.0.
         version: String,
     },
-    /// Compare the speed of copartition with others, interleaved in one run, as ratios.
+    /// Benchmark copartition against alternatives in interleaved runs, and print the ratios.
     Bench {
-        /// Which benchmark to run; all when not given.
+        /// The benchmark to run. By default, all of them run.
         #[arg(value_enum)]
         name: Option<bench::Benchmark>,
-        /// Fail if a limit is missed.
+        /// Fail if a result misses its limit in `benches/bars.toml`.
         #[arg(long)]
         check: bool,
     },
-    /// Give random inputs to the code that reads bytes from outside.
+    /// Fuzz the code that parses untrusted input.
     Fuzz {
         /// Run only these targets of fuzz/fuzz_targets/.
         target: Vec<String>,
@@ -136,43 +148,42 @@ enum Task {
         #[arg(long, default_value_t = 600)]
         seconds: u32,
     },
-    /// Run the tests again, with the compiler's checks for wrong accesses of memory and for threads that
-    /// disturb each other.
+    /// Run the tests with AddressSanitizer and ThreadSanitizer.
     Sanitize {
-        /// Only these.
+        /// Run only these groups of tests.
         #[arg(value_enum)]
-        part: Vec<sanitize::Part>,
+        part: Vec<sanitize::TestGroup>,
     },
-    /// Write the derived files, and accept what the command prints now. Read `git diff` afterwards.
+    /// Update the generated files and the CLI's output snapshots. Review `git diff` afterwards.
     Generate {
-        /// Write nothing, and fail when a committed file is not current.
+        /// Write nothing, and fail if a committed file is out of date.
         #[arg(long)]
         check: bool,
     },
-    /// Compile the core again for Java and Go. It needs Rust's target for WebAssembly, and Go.
+    /// Recompile the core that Java and Go embed. This needs Go and Rust's WebAssembly target.
     Embed {
-        /// The folder of a cargo and a rustc that have the target, if the usual ones do not.
+        /// A directory with a cargo and rustc that have the target, if the default ones do not.
         #[arg(long, value_name = "FOLDER")]
         toolchain: Option<PathBuf>,
     },
-    /// Make the web site in `target/site`: the page that answers in the browser, and the docs.
+    /// Build the web site in `target/site`: the interactive page and the docs.
     Site,
-    /// Take the README's picture of a report, with Chromium.
+    /// Take the README's screenshots of an HTML report, with Chromium.
     Picture,
-    /// Run the real clients, and compare their answers with `tests/vectors/` and with copartition.
+    /// Run real Kafka clients, and compare their results with `tests/vectors/` and copartition.
     Oracle {
-        /// Run only these clients, such as kafkajs or sarama@1.61; `tests/clients.toml` has them.
+        /// Run only these clients, such as kafkajs or sarama@1.61. See `tests/clients.toml`.
         client: Vec<String>,
-        /// Add the clients that take minutes to build, and ask for more random keys.
+        /// Add the clients that take minutes to build, and compare more random keys.
         #[arg(long)]
         all: bool,
-        /// Rewrite the vectors of the clients that were run.
+        /// Rewrite these clients' recorded results in `tests/vectors/`.
         #[arg(long)]
         write: bool,
     },
 }
 
-/// The tasks assume a Unix compiler driver, shell and file names.
+/// The error on Windows. The tasks assume a Unix compiler driver, shell and file names.
 const WINDOWS_UNSUPPORTED: &str = "\
 this task does not run on Windows. Run it in WSL, or use the commands that do not need xtask:
   cargo test
@@ -189,7 +200,7 @@ fn main() -> ExitCode {
     }
 
     let workspace = Workspace::find();
-    let done = match task {
+    let result = match task {
         Task::Demo => demo::run(&workspace),
         Task::Test { only, full, all } => {
             let scope = Scope::new(!only.is_empty(), full || tools::is_ci(), all);
@@ -197,24 +208,24 @@ fn main() -> ExitCode {
                 if scope >= Scope::Full { workspace.with_full_tests() } else { workspace };
             suites::run(&workspace, &only, scope)
         }
-        Task::Lint { fix, all } => lint::task(&workspace, fix, all),
-        Task::InstallC { prefix } => c::install_here(&workspace, &prefix),
-        Task::Stage => suites::stage(&workspace),
-        Task::Dist { package, platform, make } => dist::make(&workspace, &package, &platform, make),
+        Task::Lint { fix, all } => lint::run(&workspace, fix, all),
+        Task::InstallC { prefix } => c::install_optimized(&workspace, &prefix),
+        Task::Stage => staging::stage_all(&workspace),
+        Task::Dist { package, platform, make } => dist::run(&workspace, &package, &platform, make),
         Task::Version { version } => version::set_version(&workspace, &version),
         Task::Bench { name, check } => bench::run(&workspace, name, check),
-        Task::Fuzz { target, seconds } => fuzz::run_targets(&workspace, &target, seconds),
-        Task::Sanitize { part } => sanitize::run_parts(&workspace, &part),
+        Task::Fuzz { target, seconds } => fuzz::run(&workspace, &target, seconds),
+        Task::Sanitize { part } => sanitize::run(&workspace, &part),
         Task::Generate { check } => generate::run(&workspace, check),
-        Task::Embed { toolchain } => embed::make(&workspace, toolchain.as_deref()),
-        Task::Site => site::make(&workspace),
-        Task::Picture => picture::take(&workspace),
+        Task::Embed { toolchain } => embed::regenerate(&workspace, toolchain.as_deref()),
+        Task::Site => site::build(&workspace),
+        Task::Picture => picture::take_screenshots(&workspace),
         Task::Oracle { client, all, write } => oracle::run(&workspace, &client, all, write),
     };
-    match done {
+    match result {
         Ok(()) => ExitCode::SUCCESS,
-        Err(why) => {
-            eprintln!("xtask: {why}");
+        Err(error) => {
+            eprintln!("xtask: {error}");
             ExitCode::FAILURE
         }
     }

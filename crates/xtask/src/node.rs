@@ -1,4 +1,8 @@
-//! The Node.js package: its tarball, staged, and its tests on every Node.js.
+//! Packs the npm packages, stages the Node.js library, and runs the `node` suite.
+//!
+//! The main package, `copartition`, contains JavaScript, and in a release also a WebAssembly
+//! fallback. The native module is in one `@copartition/PLATFORM` package per platform. The CLI is
+//! split in the same way, into `copartition-cli` and `@copartition/cli-PLATFORM`.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -6,13 +10,16 @@ use std::process::Command;
 use serde_json::{Value, json};
 
 use crate::clients::ClientList;
+use crate::error::{Error, Result};
+use crate::files::{copy, create_directory, read, remove_directory, write};
 use crate::platforms::Platform;
+use crate::process::{capture_stdout, join_search_path, run, run_tests};
 use crate::scope::Scope;
 use crate::tool_versions::ToolVersions;
-use crate::workspace::{
-    Result, Workspace, capture_stdout, copy, read, remove_directory, run, run_tests, write,
-};
+use crate::workspace::Workspace;
 use crate::{binding_types, cli, notices, npm, tools, wasm};
+
+const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// The `devDependencies` whose types the samples in `node/test/types` import.
 const TYPED_PACKAGES: [&str; 3] = ["@platformatic/kafka", "apache-arrow", "kafkajs"];
@@ -20,34 +27,44 @@ const TYPED_PACKAGES: [&str; 3] = ["@platformatic/kafka", "apache-arrow", "kafka
 /// The clients that compile librdkafka when they are installed, which takes minutes.
 const LIBRDKAFKA_CLIENTS: [&str; 2] = ["@confluentinc/kafka-javascript", "node-rdkafka"];
 
-/// Builds and packs the package for this machine, and installs it into `target/stage/node`.
-pub fn stage(workspace: &Workspace) -> Result {
-    let packed = workspace.staged_path("pack");
-    remove_directory(&packed)?;
-    pack_native(workspace, &evaluated(workspace, "runtime/platform.cjs", "of")?, &packed)?;
-    npm_pack(workspace, &scripts(workspace, "tools/npm-package")?, &packed)?;
-    install(workspace, &packed, &workspace.staged_path("node"))
+/// A third-party package, and the project whose `node_modules` contains it.
+struct InstalledPackage {
+    name: &'static str,
+    project: PathBuf,
 }
 
-/// Installs the package with WebAssembly, and without a native module. Returns the project.
+/// Packs the main package and this machine's native module, and installs both into the project
+/// `target/stage/node`.
+pub fn stage(workspace: &Workspace) -> Result {
+    let tarballs = workspace.staged_path("pack");
+    remove_directory(&tarballs)?;
+    let platform = evaluate(workspace, "runtime/platform.cjs", "of")?;
+    pack_native_module(workspace, &platform, &tarballs)?;
+    npm_pack(workspace, &copy_sources(workspace, "tools/npm-package")?, &tarballs)?;
+    install_tarballs(workspace, &tarballs, &workspace.staged_path("node"))
+}
+
+/// Installs the main package with WebAssembly and without a native module. Returns the project.
 pub fn stage_wasm(workspace: &Workspace) -> Result<PathBuf> {
     let project = workspace.staged_path("wasm");
     remove_directory(&project)?;
-    pack_with_wasm(workspace, &[], &project.join("pack"))?;
-    install(workspace, &project.join("pack"), &project)?;
+    let tarballs = project.join("pack");
+    pack_with_wasm(workspace, &[], &tarballs)?;
+    install_tarballs(workspace, &tarballs, &project)?;
     Ok(project)
 }
 
-fn install(workspace: &Workspace, packed: &Path, project: &Path) -> Result {
+/// Creates an npm project, and installs every file in the directory `tarballs` into it.
+fn install_tarballs(workspace: &Workspace, tarballs: &Path, project: &Path) -> Result {
     write(&project.join("package.json"), "{\"private\":true}\n")?;
     run(workspace
         .command("npm")
         .current_dir(project)
         .args(["install", "--offline", "--silent", "--no-audit", "--no-fund"])
-        .args(files_of(packed)?.iter().map(|file| packed.join(file))))
+        .args(list_files(tarballs)?.iter().map(|file| tarballs.join(file))))
 }
 
-/// Runs the tests against the installed tarball. A quick run leaves out the type checker.
+/// Tests the staged package, and returns how many tests passed. A quick run skips the type checker.
 ///
 /// `--full` adds the newest Node.js, bundlers and the development build. `--all` adds the other
 /// releases of Node.js, the stress test and the clients that use librdkafka.
@@ -55,8 +72,8 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let project = workspace.staged_path("node");
     let files = prepare_tests(workspace, &project)?;
     let mut passed = 0;
-    for node in runtimes(workspace, scope)? {
-        passed += run_tests(test_runner(workspace, &node, &project).args(&files))?;
+    for node in install_runtimes(workspace, scope)? {
+        passed += run_tests(test_command(workspace, &node, &project).args(&files))?;
         if scope == Scope::All {
             let mut stress = workspace.command(&node);
             run(stress.current_dir(&project).args(["--expose-gc", "test/stress.mjs"]))?;
@@ -67,7 +84,7 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
         check_sample_types(workspace, &project)?;
     }
     if scope >= Scope::Full {
-        let mut bundlers = test_runner(workspace, &tools::find_node()?, &project);
+        let mut bundlers = test_command(workspace, &tools::find_node()?, &project);
         bundlers.env("TOOLS", npm::install_tools(workspace, "bundlers")?);
         passed += run_tests(bundlers.arg("test/bundlers.mjs"))?;
         passed += test_development_build(workspace)?;
@@ -79,30 +96,30 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     Ok(passed)
 }
 
-/// Returns the Node.js executables that the tests run on.
-fn runtimes(workspace: &Workspace, scope: Scope) -> Result<Vec<PathBuf>> {
+/// Installs the additional Node.js releases of a scope, and returns all executables to test on.
+fn install_runtimes(workspace: &Workspace, scope: Scope) -> Result<Vec<PathBuf>> {
     let releases = ToolVersions::load()?.node;
-    let mut nodes = vec![tools::find_node()?];
+    let mut executables = vec![tools::find_node()?];
     if scope == Scope::All {
         for release in &releases.older {
-            nodes.push(npm::install_node(workspace, release)?);
+            executables.push(npm::install_node(workspace, release)?);
         }
     }
     if scope >= Scope::Full {
-        nodes.push(npm::install_node(workspace, &releases.newest)?);
+        executables.push(npm::install_node(workspace, &releases.newest)?);
     }
-    Ok(nodes)
+    Ok(executables)
 }
 
 /// Returns the command `node --test` for a project that has the package and its tests.
-pub fn test_runner(workspace: &Workspace, node: &Path, project: &Path) -> Command {
+pub fn test_command(workspace: &Workspace, node: &Path, project: &Path) -> Command {
     let mut command = workspace.command(node);
     command.current_dir(project).env("COPARTITION_CHECKOUT", workspace.path(""));
     command.args(["--test", "--test-reporter=spec"]);
     command
 }
 
-/// Runs `npm run build` in `node/`, and then the tests that depend on where the package is.
+/// Runs `npm run build` in `node/`, and then the tests that depend on the package's location.
 fn test_development_build(workspace: &Workspace) -> Result<usize> {
     let package = workspace.path("node");
     for script in ["build", "pretest"] {
@@ -110,247 +127,270 @@ fn test_development_build(workspace: &Workspace) -> Result<usize> {
         npm.current_dir(&package).env("CARGO_TARGET_DIR", workspace.target_path(""));
         run(npm.args(["run", script]))?;
     }
-    run_tests(test_runner(workspace, &tools::find_node()?, &package).arg("test/package.test.mjs"))
+    run_tests(test_command(workspace, &tools::find_node()?, &package).arg("test/package.test.mjs"))
 }
 
+/// Type-checks the TypeScript samples against the staged package's declarations.
 fn check_sample_types(workspace: &Workspace, project: &Path) -> Result {
     let samples = project.join("test/types");
-    let packages = TYPED_PACKAGES.map(|package| (package, workspace.path("node")));
-    check_types(workspace, &samples, &["tsconfig.json", "tsconfig.node.json"])?;
+    // The first configuration omits the types of Node.js, and the second includes them.
+    run_tsc(workspace, &samples, &["tsconfig.json", "tsconfig.node.json"])?;
+
+    let packages =
+        TYPED_PACKAGES.map(|name| InstalledPackage { name, project: workspace.path("node") });
     check_types_with_packages(workspace, &samples, "hooks.mts", &packages)?;
     check_types_with_packages(workspace, &samples, "arrow.mts", &packages)
 }
 
+/// Installs [`LIBRDKAFKA_CLIENTS`], and type-checks and tests our partitioners with them.
 fn test_librdkafka_clients(workspace: &Workspace, project: &Path) -> Result<usize> {
     let clients = ClientList::read(workspace)?;
     let mut packages = Vec::new();
-    for package in LIBRDKAFKA_CLIENTS {
-        packages.push((package, clients.newest(package)?.packages(workspace)?));
+    for name in LIBRDKAFKA_CLIENTS {
+        let project = clients.newest(name)?.install_npm_package(workspace)?;
+        packages.push(InstalledPackage { name, project });
     }
-    check_types_with_packages(
-        workspace,
-        &project.join("test/types"),
-        "hooks_librdkafka.mts",
-        &packages,
-    )?;
+    let samples = project.join("test/types");
+    check_types_with_packages(workspace, &samples, "hooks_librdkafka.mts", &packages)?;
 
-    let module_directories = packages.iter().map(|(_, project)| project.join("node_modules"));
-    let node_path = std::env::join_paths(module_directories).map_err(|error| error.to_string())?;
-    let mut runner = test_runner(workspace, &tools::find_node()?, project);
-    runner.env("NODE_PATH", node_path).env("PYTHON", tools::find_oldest_python()?);
-    run_tests(runner.args(["test/librdkafka_clients.mjs", "test/librdkafka_beside_plain.mjs"]))
+    let node_path =
+        join_search_path(packages.iter().map(|package| package.project.join("node_modules")))?;
+    let mut node = test_command(workspace, &tools::find_node()?, project);
+    node.env("NODE_PATH", node_path).env("PYTHON", tools::find_oldest_python()?);
+    run_tests(node.args(["test/librdkafka_clients.mjs", "test/librdkafka_beside_plain.mjs"]))
 }
 
-/// Runs the same tests in the project of [`stage_wasm`], except those about loading the native module.
+/// Runs the package's tests in the project from [`stage_wasm`], except for those about loading the
+/// native module.
 pub fn test_wasm(workspace: &Workspace, project: &Path) -> Result<usize> {
     let mut files = prepare_tests(workspace, project)?;
     files.retain(|file| file != "test/package.test.mjs");
-    run_tests(
-        test_runner(workspace, &tools::find_node()?, project)
-            .env("NODE_NO_WARNINGS", "1")
-            .args(files),
-    )
+    let mut node = test_command(workspace, &tools::find_node()?, project);
+    run_tests(node.env("NODE_NO_WARNINGS", "1").args(files))
 }
 
-/// Installs the tests' dependencies, copies the tests into a project, and returns their files.
+/// Installs the tests' dependencies, and copies `node/test` into a project that has `copartition`
+/// installed. Returns the paths of the `*.test.mjs` files, relative to the project.
 pub fn prepare_tests(workspace: &Workspace, project: &Path) -> Result<Vec<String>> {
     npm::install_dev_dependencies(workspace)?;
-    let mut files = copy_tests(workspace, &project.join("test"))?;
-    files.retain(|file| file.ends_with(".test.mjs"));
-    Ok(files)
+
+    let source = workspace.path("node/test");
+    let destination = project.join("test");
+    remove_directory(&destination)?;
+    for file in list_files(&source.join("types"))? {
+        copy(&source.join("types").join(&file), &destination.join("types").join(&file))?;
+    }
+
+    let mut test_files = Vec::new();
+    for file in list_files(&source)? {
+        copy(&source.join(&file), &destination.join(&file))?;
+        if file.ends_with(".test.mjs") {
+            test_files.push(format!("test/{file}"));
+        }
+    }
+    Ok(test_files)
 }
 
-/// Builds the native module for `platform`, Node.js's name for the one that `workspace` builds for,
-/// and makes its npm package.
-pub fn pack_native(workspace: &Workspace, platform: &str, into: &Path) -> Result {
-    match platform.starts_with("win32") {
-        true => build_for_windows(workspace)?,
-        false => workspace.build(module(workspace))?,
+/// Builds the native module, and packs it as `@copartition/PLATFORM` into `destination`.
+///
+/// `platform` is the npm name, such as `linux-x64-gnu`, of the target that `workspace` builds for.
+pub fn pack_native_module(workspace: &Workspace, platform: &str, destination: &Path) -> Result {
+    if platform.starts_with("win32") {
+        build_for_windows(workspace)?;
+    } else {
+        workspace.build(native_module_options(workspace))?;
     }
-    let built = match platform.split('-').next() {
+    let file_name = match platform.split('-').next() {
         Some("darwin") => "libcopartition_node.dylib",
         Some("win32") => "copartition_node.dll",
         _ => "libcopartition_node.so",
     };
-    let built = workspace.artifact_path(built);
-    let folder =
-        platform_package(workspace, "@copartition/", platform, &built, "copartition.node")?;
-    notices::NODE.ship(workspace, &folder)?;
-    npm_pack(workspace, &folder, into)
+
+    let library = workspace.artifact_path(file_name);
+    let package =
+        write_platform_package(workspace, "@copartition/", platform, &library, "copartition.node")?;
+    notices::NODE.copy_licenses(workspace, &package)?;
+    npm_pack(workspace, &package, destination)
 }
 
 /// Returns the options with which cargo builds the native module.
-pub fn module(workspace: &Workspace) -> &'static [&'static str] {
+pub fn native_module_options(workspace: &Workspace) -> &'static [&'static str] {
     match workspace.profile() {
-        // `cargo test` turns this feature on, so the analysis is compiled once for both.
+        // `cargo test` turns this feature on, so the analysis crate is compiled once for both.
         "dev" => &["--package=copartition-node", "--features=copartition-analysis/schema"],
         _ => &["--package=copartition-node"],
     }
 }
 
-/// With GNU's linker, napi insists on a `libnode.dll`, which Node.js does not come with. The module
-/// finds Node-API when it is loaded, so an empty library will do.
+/// Cross-compiles the native module for Windows.
+///
+/// With the GNU linker, napi requires a `libnode.dll`, which Node.js does not ship. An empty
+/// library is enough, because the module looks up the Node-API functions when it is loaded.
 fn build_for_windows(workspace: &Workspace) -> Result {
-    let folder = workspace.target_path("tools/libnode");
-    write(&folder.join("libnode.dll"), "")?;
-    // The linker takes this archive, since it looks for one before it looks for a DLL.
-    write(&folder.join("libnode.a"), "!<arch>\n")?;
-    run(workspace.cargo_build().args(["--package", "copartition-node"]).env("LIBNODE_PATH", folder))
+    let directory = workspace.target_path("tools/libnode");
+    write(&directory.join("libnode.dll"), "")?;
+    // The linker prefers this valid empty archive, and so never opens the invalid DLL.
+    write(&directory.join("libnode.a"), "!<arch>\n")?;
+
+    let mut cargo = workspace.cargo_build();
+    run(cargo.args(["--package", "copartition-node"]).env("LIBNODE_PATH", directory))
 }
 
-/// Makes the npm package of the command's program for a platform.
-pub fn pack_program(workspace: &Workspace, platform: &str, program: &Path, into: &Path) -> Result {
-    let name = program.file_name().unwrap_or_default().to_string_lossy();
-    let folder = platform_package(workspace, "@copartition/cli-", platform, program, &name)?;
-    cli::ship_licenses(workspace, &folder)?;
-    npm_pack(workspace, &folder, into)
-}
-
-/// Writes a package with one file, which npm installs only on its platform. Returns its folder.
-fn platform_package(
+/// Packs the CLI's executable as `@copartition/cli-PLATFORM` into `destination`.
+pub fn pack_cli_executable(
     workspace: &Workspace,
-    prefix: &str,
     platform: &str,
-    built: &Path,
-    main: &str,
+    executable: &Path,
+    destination: &Path,
+) -> Result {
+    let file_name = executable.file_name().unwrap_or_default().to_string_lossy();
+    let package =
+        write_platform_package(workspace, "@copartition/cli-", platform, executable, &file_name)?;
+    cli::copy_licenses(workspace, &package)?;
+    npm_pack(workspace, &package, destination)
+}
+
+/// Writes a package that npm installs only on `platform`, and returns its directory. Its only code
+/// is a copy of `binary` named `file_name`.
+fn write_platform_package(
+    workspace: &Workspace,
+    name_prefix: &str,
+    platform: &str,
+    binary: &Path,
+    file_name: &str,
 ) -> Result<PathBuf> {
-    let name = format!("{prefix}{platform}");
-    let folder = workspace.target_path("tools/npm-platforms").join(&name);
-    remove_directory(&folder)?;
-    copy(built, &folder.join(main))?;
+    let name = format!("{name_prefix}{platform}");
+    let directory = workspace.target_path("tools/npm-platforms").join(&name);
+    remove_directory(&directory)?;
+    copy(binary, &directory.join(file_name))?;
+
+    // The platform is `OS-CPU[-LIBC]`, where `gnu` stands for what npm calls `glibc`.
     let mut parts = platform.split('-').map(|part| if part == "gnu" { "glibc" } else { part });
     let mut manifest = json!({
         "name": name,
-        "version": env!("CARGO_PKG_VERSION"),
+        "version": VERSION,
         "description": format!("What copartition needs on {platform}"),
         "license": env!("CARGO_PKG_LICENSE"),
-        "main": main,
+        "main": file_name,
         "os": [parts.next()],
         "cpu": [parts.next()],
     });
     if let Some(libc) = parts.next() {
         manifest["libc"] = json!([libc]);
     }
-    write(&folder.join("package.json"), format!("{manifest:#}\n"))?;
-    Ok(folder)
+    write(&directory.join("package.json"), format!("{manifest:#}\n"))?;
+    Ok(directory)
 }
 
-/// Makes the npm package for `npx copartition-cli`, which runs the program of its platform.
-pub fn pack_command(workspace: &Workspace, platforms: &[&str], into: &Path) -> Result {
-    let version = env!("CARGO_PKG_VERSION");
-    let programs = platforms.iter().map(|it| (format!("@copartition/cli-{it}"), json!(version)));
+/// Packs `copartition-cli` for `npx`. It contains a script that starts the platform's executable.
+pub fn pack_cli_launcher(workspace: &Workspace, platforms: &[&str], destination: &Path) -> Result {
+    let platform_packages: serde_json::Map<_, _> = platforms
+        .iter()
+        .map(|platform| (format!("@copartition/cli-{platform}"), json!(VERSION)))
+        .collect();
     let manifest = json!({
         "name": "copartition-cli",
-        "version": version,
+        "version": VERSION,
         "description": "The copartition command, for npx",
         "license": env!("CARGO_PKG_LICENSE"),
         "bin": { "copartition": "copartition.cjs" },
-        "optionalDependencies": programs.collect::<serde_json::Map<_, _>>(),
+        "optionalDependencies": platform_packages,
         "engines": { "node": ">=20" },
     });
-    let folder = workspace.target_path("tools/npm-command");
+
+    let package = workspace.target_path("tools/npm-command");
     for file in ["copartition.cjs", "README.md"] {
-        let from = workspace.path("crates/copartition-cli/package").join(file);
-        copy(&from, &folder.join(file))?;
+        copy(&workspace.path("crates/copartition-cli/package").join(file), &package.join(file))?;
     }
-    write(&folder.join("package.json"), format!("{manifest:#}\n"))?;
-    npm_pack(workspace, &folder, into)
+    write(&package.join("package.json"), format!("{manifest:#}\n"))?;
+    npm_pack(workspace, &package, destination)
 }
 
-/// Makes the npm package that users name. It has WebAssembly, and no native module.
+/// Packs the main package, `copartition`, with its WebAssembly fallback.
 ///
-/// It depends on the packages of `platforms`. Only a release names any: npm looks them up in its registry.
-pub fn pack_with_wasm(workspace: &Workspace, platforms: &[Platform], into: &Path) -> Result {
-    let folder = scripts(workspace, "tools/npm-package-wasm")?;
-    for Platform { npm, .. } in platforms {
-        let version = env!("CARGO_PKG_VERSION");
-        let dependency = format!("optionalDependencies.@copartition/{npm}={version}");
-        run(workspace.command("npm").current_dir(&folder).args(["pkg", "set", &dependency]))?;
+/// The native modules for `platforms` become optional dependencies. Only a release passes any,
+/// because npm looks them up in its registry.
+pub fn pack_with_wasm(workspace: &Workspace, platforms: &[Platform], destination: &Path) -> Result {
+    let package = copy_sources(workspace, "tools/npm-package-wasm")?;
+    for Platform { npm_name, .. } in platforms {
+        let dependency = format!("optionalDependencies.@copartition/{npm_name}={VERSION}");
+        run(workspace.command("npm").current_dir(&package).args(["pkg", "set", &dependency]))?;
     }
+
+    // The module is shipped twice: as a file, and as a script that exports it in base64.
     let module = wasm::build(workspace, "copartition-node", &[])?;
-    copy(&module, &folder.join("runtime/copartition.wasm"))?;
-    let script = "`module.exports = '${fs.readFileSync(process.argv[1], 'base64')}'`";
-    let script =
-        capture_stdout(workspace.command(tools::find_node()?).args(["-p", script]).arg(module))?;
-    write(&folder.join("runtime/copartition.base64.cjs"), script)?;
-    npm_pack(workspace, &folder, into)
+    copy(&module, &package.join("runtime/copartition.wasm"))?;
+    let encoder = "`module.exports = '${fs.readFileSync(process.argv[1], 'base64')}'`";
+    let mut node = workspace.command(tools::find_node()?);
+    let script = capture_stdout(node.args(["-p", encoder]).arg(module))?;
+    write(&package.join("runtime/copartition.base64.cjs"), script)?;
+
+    npm_pack(workspace, &package, destination)
 }
 
-/// Copies the package's own files to `target/INSIDE`, and returns that folder.
-pub fn scripts(workspace: &Workspace, inside: &str) -> Result<PathBuf> {
-    let version = evaluated(workspace, "package.json", "of.version")?;
-    if version != env!("CARGO_PKG_VERSION") {
-        let wanted = env!("CARGO_PKG_VERSION");
-        return Err(format!("node/package.json: version {wanted} wanted, got {version}"));
+/// Copies the main package's files from `node/` to `target/DIRECTORY`, and returns that directory.
+pub fn copy_sources(workspace: &Workspace, directory: &str) -> Result<PathBuf> {
+    let version = evaluate(workspace, "package.json", "of.version")?;
+    if version != VERSION {
+        return Err(format!("node/package.json: version {VERSION} wanted, got {version}").into());
     }
-    let folder = workspace.target_path(inside);
-    remove_directory(&folder)?;
-    for part in ["", "clients", "runtime"] {
-        let from = workspace.path("node").join(part);
-        for file in files_of(&from)? {
+
+    let package = workspace.target_path(directory);
+    remove_directory(&package)?;
+    for subdirectory in ["", "clients", "runtime"] {
+        let source = workspace.path("node").join(subdirectory);
+        for file in list_files(&source)? {
             // The module from `npm run build` is unoptimized, and must not get into a package.
             if file != "copartition.node" {
-                copy(&from.join(&file), &folder.join(part).join(&file))?;
+                copy(&source.join(&file), &package.join(subdirectory).join(&file))?;
             }
         }
     }
-    Ok(folder)
+    Ok(package)
 }
 
-fn npm_pack(workspace: &Workspace, folder: &Path, into: &Path) -> Result {
+/// Adds our licenses to the directory `package`, and packs it as a tarball in `destination`.
+fn npm_pack(workspace: &Workspace, package: &Path, destination: &Path) -> Result {
     for license in ["LICENSE-APACHE", "LICENSE-MIT"] {
-        copy(&workspace.path(license), &folder.join(license))?;
+        copy(&workspace.path(license), &package.join(license))?;
     }
-    std::fs::create_dir_all(into).map_err(|why| format!("{}: {why}", into.display()))?;
+    create_directory(destination)?;
     run(workspace
         .command("npm")
         .args(["pack", "--silent", "--pack-destination"])
-        .arg(into)
-        .arg(folder))
+        .arg(destination)
+        .arg(package))
 }
 
-/// The result of a JavaScript expression about a file in `node/`; `of` is its module.
-fn evaluated(workspace: &Workspace, file: &str, expression: &str) -> Result<String> {
-    let program = format!("const of = require('./node/{file}'); console.log({expression})");
-    let printed = capture_stdout(workspace.command(tools::find_node()?).args(["-e", &program]))?;
-    Ok(printed.trim().to_owned())
+/// Loads `node/FILE` in Node.js, and returns the value of a JavaScript expression in which the
+/// variable `of` holds that file's exports.
+fn evaluate(workspace: &Workspace, file: &str, expression: &str) -> Result<String> {
+    let script = format!("const of = require('./node/{file}'); console.log({expression})");
+    let output = capture_stdout(workspace.command(tools::find_node()?).args(["-e", &script]))?;
+    Ok(output.trim().to_owned())
 }
 
-/// Copies the tests into the staged project, where npm has installed `copartition`, and returns
-/// their paths in it.
-fn copy_tests(workspace: &Workspace, to: &Path) -> Result<Vec<String>> {
-    let from = workspace.path("node/test");
-    remove_directory(to)?;
-    for file in files_of(&from.join("types"))? {
-        copy(&from.join("types").join(&file), &to.join("types").join(&file))?;
-    }
-    let files = files_of(&from)?;
-    for file in &files {
-        copy(&from.join(file), &to.join(file))?;
-    }
-    Ok(files.into_iter().map(|file| format!("test/{file}")).collect())
-}
-
-/// Compiles a sample with these packages' own types, resolved both like in Node.js and like in
-/// bundlers.
+/// Type-checks a sample together with the type declarations of third-party packages, once with the
+/// module resolution of Node.js and once with that of bundlers.
 fn check_types_with_packages(
     workspace: &Workspace,
     samples: &Path,
     sample: &str,
-    packages: &[(&str, PathBuf)],
+    packages: &[InstalledPackage],
 ) -> Result {
     let mut paths = json!({});
-    for (package, folder) in packages {
-        let folder = folder.join("node_modules").join(package);
-        let manifest = serde_json::from_str::<Value>(&read(&folder.join("package.json"))?);
-        let types = manifest.map_err(|why| format!("{package}: {why}"))?["types"].clone();
-        paths[package] = json!([folder.join(types.as_str().unwrap_or("index.d.ts"))]);
+    for InstalledPackage { name, project } in packages {
+        let directory = project.join("node_modules").join(name);
+        let manifest: Value = serde_json::from_str(&read(&directory.join("package.json"))?)
+            .map_err(|error| Error::with_context(name, error))?;
+        paths[name] = json!([directory.join(manifest["types"].as_str().unwrap_or("index.d.ts"))]);
     }
-    for (project, module, resolution) in [
+
+    for (config_file, module, resolution) in [
         ("tsconfig.hooks.json", "node16", "node16"),
         ("tsconfig.bundler.json", "esnext", "bundler"),
     ] {
-        let options = json!({
+        let config = json!({
             "extends": "./tsconfig.json",
             "compilerOptions": {
                 "module": module,
@@ -362,30 +402,30 @@ fn check_types_with_packages(
             },
             "files": [sample],
         });
-        write(&samples.join(project), options.to_string())?;
-        check_types(workspace, samples, &[project])?;
+        write(&samples.join(config_file), config.to_string())?;
+        run_tsc(workspace, samples, &[config_file])?;
     }
     Ok(())
 }
 
-/// Compiles samples without the types of Node.js, or with them.
-fn check_types(workspace: &Workspace, samples: &Path, projects: &[&str]) -> Result {
+/// Runs the TypeScript compiler once for each of the configuration files in `samples`.
+fn run_tsc(workspace: &Workspace, samples: &Path, config_files: &[&str]) -> Result {
     let modules = npm::install_dev_dependencies(workspace)?;
-    for project in projects {
+    for config_file in config_files {
         run(workspace
             .command(modules.join(".bin/tsc"))
             .arg("--project")
-            .arg(samples.join(project))
+            .arg(samples.join(config_file))
             .arg("--typeRoots")
             .arg(modules.join("@types")))?;
     }
     Ok(())
 }
 
-/// The names of the files, without folders, in `folder`.
-fn files_of(folder: &Path) -> Result<Vec<String>> {
-    let entries =
-        std::fs::read_dir(folder).map_err(|why| format!("{}: {why}", folder.display()))?;
+/// Returns the sorted names of the files in a directory, without its subdirectories.
+fn list_files(directory: &Path) -> Result<Vec<String>> {
+    let entries = std::fs::read_dir(directory)
+        .map_err(|error| Error::with_context(directory.display(), error))?;
     let mut files: Vec<String> = entries
         .flatten()
         .filter(|entry| entry.path().is_file())

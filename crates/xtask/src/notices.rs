@@ -1,49 +1,54 @@
-//! The license notices of the crates that are compiled into each package. They are committed, so that
-//! an install from the sources ships them too.
+//! Generates each package's `LICENSE-THIRD-PARTY`, with the licenses of the crates compiled into
+//! it.
 //!
-//! cargo-bundle-licenses finds the texts. It is compiled only when a package's crates have changed.
+//! The files are committed, so that an installation from source ships them too. The license texts
+//! come from cargo-bundle-licenses, which is only compiled when a package's crates have changed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use serde_json::Value;
 
+use crate::error::{Error, Result};
+use crate::files::{copy, read, write};
+use crate::process::{capture_stdout, run};
 use crate::tool_versions::ToolVersions;
-use crate::workspace::{Result, Workspace, capture_stdout, copy, read, run, write};
+use crate::workspace::Workspace;
 
-/// A package with notices.
+/// A released package that has a notices file.
 pub struct Package {
-    /// The crate that is compiled into it.
-    library: &'static str,
-    /// The features that a release has besides the default ones.
+    /// Our crate that is compiled into the package.
+    crate_name: &'static str,
+    /// The features that a release enables in addition to the default ones.
     features: &'static str,
-    /// The folder of its committed file.
-    folder: &'static str,
+    /// The directory of the committed notices file.
+    directory: &'static str,
 }
 
-pub const C: Package = Package::of("copartition-capi", "crates/copartition-capi/package");
-pub const COMMAND: Package = Package {
+pub const C: Package = Package::new("copartition-capi", "crates/copartition-capi/package");
+pub const CLI: Package = Package {
     features: "librdkafka",
-    ..Package::of("copartition-cli", "crates/copartition-cli/package")
+    ..Package::new("copartition-cli", "crates/copartition-cli/package")
 };
-pub const NODE: Package = Package::of("copartition-node", "node");
+pub const NODE: Package = Package::new("copartition-node", "node");
 
-const ALL: [Package; 6] = [
+const PACKAGES: [Package; 6] = [
     C,
-    COMMAND,
-    Package::of("copartition-embed", "go"),
-    Package::of("copartition-embed", "java"),
+    CLI,
+    Package::new("copartition-embed", "go"),
+    Package::new("copartition-embed", "java"),
     NODE,
-    Package::of("copartition-python", "python"),
+    Package::new("copartition-python", "python"),
 ];
 
-/// Maven, Go and npm pack it with the other files whose names start with `LICENSE`.
-const FILE: &str = "LICENSE-THIRD-PARTY";
+/// The name of the notices file. Maven, Go and npm pack it because it starts with `LICENSE`.
+const FILE_NAME: &str = "LICENSE-THIRD-PARTY";
 
-const TOOL: &str = "cargo-bundle-licenses";
+const LICENSE_TOOL: &str = "cargo-bundle-licenses";
 
-/// The licenses of code that a crate has taken from other projects. The tool does not find these files.
-const BUNDLED: [(&str, &str); 7] = [
+/// The license files of code that a crate vendors from other projects, as the crate's name and a
+/// path inside the crate. cargo-bundle-licenses does not find these files.
+const VENDORED_LICENSES: [(&str, &str); 7] = [
     ("libmimalloc-sys", "mimalloc/LICENSE"),
     ("ring", "LICENSE-BoringSSL"),
     ("ring", "LICENSE-other-bits"),
@@ -63,140 +68,172 @@ It also contains parts of Rust's standard library, copyright The Rust Project Co
 license Apache-2.0: see the file LICENSE-APACHE.
 ";
 
-/// The start of a line that names a crate and its version.
-const CRATE: &str = "Crate: ";
+/// The start of each line in a notices file that names a crate and its version.
+const CRATE_LINE_PREFIX: &str = "Crate: ";
 
-/// Writes the files whose crates have changed; with `check`, fails if there is one.
+/// The license and notice texts of each crate, keyed by `NAME VERSION`.
+type TextsByCrate = BTreeMap<String, Vec<String>>;
+
+/// Rewrites each notices file whose list of crates is out of date. With `check`, fails instead.
 pub fn generate(workspace: &Workspace, check: bool) -> Result {
-    let mut found = None;
-    for package in ALL {
-        let file = format!("{}/{FILE}", package.folder);
-        let linked = package.crates(workspace)?;
-        let committed = read(&workspace.path(&file)).unwrap_or_default();
-        let named = committed.lines().filter_map(|line| line.strip_prefix(CRATE));
-        let named: BTreeSet<String> = named.map(str::to_owned).collect();
-        if named == linked {
+    let mut cached_texts = None;
+    for package in PACKAGES {
+        let file = format!("{}/{FILE_NAME}", package.directory);
+        let linked = package.list_linked_crates(workspace)?;
+        let listed: BTreeSet<String> = read(&workspace.path(&file))
+            .unwrap_or_default()
+            .lines()
+            .filter_map(|line| line.strip_prefix(CRATE_LINE_PREFIX))
+            .map(str::to_owned)
+            .collect();
+        if listed == linked {
             continue;
         }
+
         if check {
-            let differ: Vec<_> = named.symmetric_difference(&linked).collect();
-            return Err(format!(
-                "{file} is not current for {differ:?}: run `cargo xtask generate`"
-            ));
+            let changed: Vec<_> = listed.symmetric_difference(&linked).collect();
+            let message =
+                format!("{file} is not current for {changed:?}: run `cargo xtask generate`");
+            return Err(message.into());
         }
-        let texts = match &found {
+        let texts = match &cached_texts {
             Some(texts) => texts,
-            None => found.insert(texts(workspace)?),
+            None => cached_texts.insert(collect_texts(workspace)?),
         };
-        write(&workspace.path(&file), document(&linked, texts)?)?;
+        write(&workspace.path(&file), render_notices(&linked, texts)?)?;
     }
     Ok(())
 }
 
 impl Package {
-    const fn of(library: &'static str, folder: &'static str) -> Self {
-        Self { library, features: "", folder }
+    const fn new(crate_name: &'static str, directory: &'static str) -> Self {
+        Self { crate_name, features: "", directory }
     }
 
-    /// Copies our own licenses and the notices into a folder.
-    pub fn ship(&self, workspace: &Workspace, into: &Path) -> Result {
+    /// Copies our own licenses and the package's notices file into a directory.
+    pub fn copy_licenses(&self, workspace: &Workspace, destination: &Path) -> Result {
         for license in ["LICENSE-APACHE", "LICENSE-MIT"] {
-            copy(&workspace.path(license), &into.join(license))?;
+            copy(&workspace.path(license), &destination.join(license))?;
         }
-        copy(&workspace.path(self.folder).join(FILE), &into.join(FILE))
+        copy(&workspace.path(self.directory).join(FILE_NAME), &destination.join(FILE_NAME))
     }
 
-    /// Returns each crate of others that is linked on any platform, as `NAME VERSION`.
-    fn crates(&self, workspace: &Workspace) -> Result<BTreeSet<String>> {
-        let mut tree = workspace.cargo();
-        tree.args(["tree", "--locked", "--prefix=none", "--no-dedupe", "--target=all"]);
-        tree.args(["--features", self.features]);
-        let tree =
-            capture_stdout(tree.args(["--edges=normal,no-proc-macro", "--package", self.library]))?;
-        // Our own crates have their folder behind the version.
-        let others = tree.lines().filter(|line| !line.contains(" ("));
-        Ok(others.map(|line| line.replacen(" v", " ", 1)).collect())
+    /// Returns `NAME VERSION` for each third-party crate that the package links on any platform.
+    fn list_linked_crates(&self, workspace: &Workspace) -> Result<BTreeSet<String>> {
+        let mut cargo = workspace.cargo();
+        cargo.args(["tree", "--locked", "--prefix=none", "--no-dedupe", "--target=all"]);
+        cargo.args(["--features", self.features]);
+        cargo.args(["--edges=normal,no-proc-macro", "--package", self.crate_name]);
+        let tree = capture_stdout(&mut cargo)?;
+
+        // A line is `NAME vVERSION`. For our own crates, their path follows in parentheses.
+        let third_party = tree.lines().filter(|line| !line.contains(" ("));
+        Ok(third_party.map(|line| line.replacen(" v", " ", 1)).collect())
     }
 }
 
-/// Returns the file: each text once, after the crates that have it.
-fn document(crates: &BTreeSet<String>, texts: &BTreeMap<String, Vec<String>>) -> Result<String> {
-    let mut sections: BTreeMap<&str, String> = BTreeMap::new();
+/// Returns the contents of a notices file. Each distinct text appears once, after the names of the
+/// crates that it applies to.
+fn render_notices(crates: &BTreeSet<String>, texts: &TextsByCrate) -> Result<String> {
+    let mut headings_by_text: BTreeMap<&str, String> = BTreeMap::new();
     for name in crates {
-        let texts = texts.get(name).filter(|texts| !texts.is_empty());
-        for text in texts.ok_or_else(|| format!("{TOOL} found no license of {name}"))? {
-            *sections.entry(text).or_default() += &format!("{CRATE}{name}\n");
+        let Some(crate_texts) = texts.get(name).filter(|texts| !texts.is_empty()) else {
+            return Err(format!("{LICENSE_TOOL} found no license of {name}").into());
+        };
+        for text in crate_texts {
+            *headings_by_text.entry(text).or_default() += &format!("{CRATE_LINE_PREFIX}{name}\n");
         }
     }
-    let rule = "=".repeat(100);
-    let sections = sections.iter().map(|(text, names)| format!("\n{rule}\n{names}{text}\n"));
-    Ok(std::iter::once(INTRODUCTION.to_owned()).chain(sections).collect())
+
+    let separator = "=".repeat(100);
+    let mut notices = INTRODUCTION.to_owned();
+    for (text, heading) in headings_by_text {
+        notices += &format!("\n{separator}\n{heading}{text}\n");
+    }
+    Ok(notices)
 }
 
-/// Returns the licenses and notices of every crate that the workspace uses, by `NAME VERSION`.
-fn texts(workspace: &Workspace) -> Result<BTreeMap<String, Vec<String>>> {
+/// Installs cargo-bundle-licenses, and returns the texts of every crate that the workspace uses.
+fn collect_texts(workspace: &Workspace) -> Result<TextsByCrate> {
     let version = ToolVersions::load()?.cargo_bundle_licenses;
-    let folder = workspace.target_path(&format!("tools/{TOOL}-{version}"));
-    let install = ["install", "--locked", "--debug", TOOL, "--version", &version, "--root"];
-    run(workspace.cargo().args(install).arg(&folder))?;
-    let mut tool = workspace.command(folder.join("bin").join(TOOL));
-    let bundle = json(&capture_stdout(tool.args(["--format=json", "--prefer=MIT,Apache-2.0"]))?)?;
-    let metadata = ["metadata", "--locked", "--format-version=1"];
-    let metadata = json(&capture_stdout(workspace.cargo().args(metadata))?)?;
-    let mut texts = BTreeMap::new();
-    for library in items(&bundle["third_party_libraries"]) {
+    let root = workspace.target_path(&format!("tools/{LICENSE_TOOL}-{version}"));
+    let install = ["install", "--locked", "--debug", LICENSE_TOOL, "--version", &version, "--root"];
+    run(workspace.cargo().args(install).arg(&root))?;
+
+    let mut tool = workspace.command(root.join("bin").join(LICENSE_TOOL));
+    tool.args(["--format=json", "--prefer=MIT,Apache-2.0"]);
+    let bundle = parse_json(&capture_stdout(&mut tool)?)?;
+    let mut cargo = workspace.cargo();
+    cargo.args(["metadata", "--locked", "--format-version=1"]);
+    let metadata = parse_json(&capture_stdout(&mut cargo)?)?;
+
+    let mut texts_by_crate = BTreeMap::new();
+    for library in array_items(&bundle["third_party_libraries"]) {
         let (name, version) = (&library["package_name"], &library["package_version"]);
-        let manifest = items(&metadata["packages"])
+        let manifest = array_items(&metadata["packages"])
             .find(|package| package["name"] == *name && package["version"] == *version)
             .ok_or_else(|| format!("cargo does not know {name} {version}"))?;
-        let licenses = items(&library["licenses"]).map(|license| license_text(license, manifest));
-        let all = licenses.chain(bundled(manifest)?).chain(notice(manifest));
-        let all = all.map(|it| it.replace("\r\n", "\n"));
-        texts.insert(format!("{} {}", text(name), text(version)), all.collect());
+
+        let texts = array_items(&library["licenses"])
+            .map(|license| format_license(license, manifest))
+            .chain(read_vendored_licenses(manifest)?)
+            .chain(read_notice_file(manifest))
+            .map(|text| text.replace("\r\n", "\n"))
+            .collect();
+        texts_by_crate.insert(format!("{} {}", as_str(name), as_str(version)), texts);
+    }
+    Ok(texts_by_crate)
+}
+
+/// Formats a license that cargo-bundle-licenses found. `manifest` is the crate's `cargo metadata`.
+fn format_license(license: &Value, manifest: &Value) -> String {
+    let terms = match as_str(&license["text"]) {
+        "NOT FOUND" => format!(
+            "The crate has no license file, so the standard text of this license applies.\n\
+             Authors: {}\nSource: {}",
+            array_items(&manifest["authors"]).map(as_str).collect::<Vec<_>>().join(", "),
+            as_str(&manifest["repository"]),
+        ),
+        terms => terms.trim_matches(['\r', '\n']).to_owned(),
+    };
+    format!("License: {}\n\n{terms}", as_str(&license["license"]))
+}
+
+/// Reads a crate's files from [`VENDORED_LICENSES`].
+fn read_vendored_licenses(manifest: &Value) -> Result<Vec<String>> {
+    let manifest_path = Path::new(as_str(&manifest["manifest_path"]));
+    let mut texts = Vec::new();
+    for (crate_name, file) in VENDORED_LICENSES {
+        if manifest["name"] == crate_name {
+            let terms = read(&manifest_path.with_file_name(file))?;
+            texts.push(format!("File: {file}\n\n{}", terms.trim_matches(['\r', '\n'])));
+        }
     }
     Ok(texts)
 }
 
-fn license_text(license: &Value, manifest: &Value) -> String {
-    let terms = match text(&license["text"]) {
-        "NOT FOUND" => format!(
-            "The crate has no license file, so the standard text of this license applies.\n\
-             Authors: {}\nSource: {}",
-            items(&manifest["authors"]).map(text).collect::<Vec<_>>().join(", "),
-            text(&manifest["repository"]),
-        ),
-        terms => terms.trim_matches(['\r', '\n']).to_owned(),
-    };
-    format!("License: {}\n\n{terms}", text(&license["license"]))
-}
-
-fn bundled(manifest: &Value) -> Result<Vec<String>> {
-    let files = BUNDLED.iter().filter(|(name, _)| manifest["name"] == *name);
-    let license = |(_, file): &(&str, &str)| {
-        let terms = read(&Path::new(text(&manifest["manifest_path"])).with_file_name(file))?;
-        Ok(format!("File: {file}\n\n{}", terms.trim_matches(['\r', '\n'])))
-    };
-    files.map(license).collect()
-}
-
-/// Returns a crate's file `NOTICE`. Apache-2.0 requires passing it on, and the tool does not read it.
-fn notice(manifest: &Value) -> Option<String> {
-    let manifest = Path::new(text(&manifest["manifest_path"]));
-    let files = ["NOTICE", "NOTICE.md", "NOTICE.txt"].map(|name| manifest.with_file_name(name));
-    let notice = files.iter().find_map(|file| read(file).ok())?;
+/// Reads a crate's `NOTICE` file, if it has one. Apache-2.0 requires us to pass that file on, but
+/// cargo-bundle-licenses ignores it.
+fn read_notice_file(manifest: &Value) -> Option<String> {
+    let manifest_path = Path::new(as_str(&manifest["manifest_path"]));
+    let notice = ["NOTICE", "NOTICE.md", "NOTICE.txt"]
+        .into_iter()
+        .find_map(|name| read(&manifest_path.with_file_name(name)).ok())?;
     Some(format!("Notice\n\n{}", notice.trim_end()))
 }
 
-fn json(printed: &str) -> Result<Value> {
-    serde_json::from_str(printed).map_err(|why| format!("not JSON: {why}"))
+fn parse_json(text: &str) -> Result<Value> {
+    serde_json::from_str(text).map_err(|error| Error::with_context("not JSON", error))
 }
 
-fn items(array: &Value) -> impl Iterator<Item = &Value> {
-    array.as_array().into_iter().flatten()
+/// Returns the elements of a JSON array, or nothing for any other value.
+fn array_items(value: &Value) -> impl Iterator<Item = &Value> {
+    value.as_array().into_iter().flatten()
 }
 
-fn text(string: &Value) -> &str {
-    string.as_str().unwrap_or_default()
+/// Returns the text of a JSON string, or `""` for any other value.
+fn as_str(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -204,7 +241,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_package_has_the_notices_of_the_crates_that_it_links() -> Result {
+    fn committed_notices_list_exactly_the_linked_crates() -> Result {
         generate(&Workspace::find(), true)
     }
 }

@@ -1,11 +1,13 @@
-//! Installs npm packages: locked tools, real Kafka clients, and other releases of Node.js.
+//! Installs npm packages: our pinned development tools, real Kafka clients, and other releases of
+//! Node.js.
 
 use std::path::{Path, PathBuf};
 
+use crate::error::Result;
+use crate::files::{copy, lock_directory, read, remove_directory, write};
+use crate::process::{capture_stdout, run};
 use crate::tools;
-use crate::workspace::{
-    Result, Workspace, capture_stdout, copy, lock_directory, read, remove_directory, run, write,
-};
+use crate::workspace::Workspace;
 
 const QUIET_OPTIONS: [&str; 3] = ["--loglevel=error", "--no-audit", "--no-fund"];
 

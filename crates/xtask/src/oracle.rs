@@ -1,94 +1,118 @@
-//! Installs the real clients, and runs them with `tests/oracle/`.
+//! `cargo xtask oracle` and the `oracle` suite, which use real Kafka clients as a test oracle.
+//!
+//! This module installs the clients and lists their programs in `target/oracle/programs.json`. The
+//! `oracle` crate in `tests/oracle/` runs those programs, and compares their results with
+//! copartition's and with the recorded results in `tests/vectors/`.
 
 use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::clients::{Client, ClientList, Failures, Language, command_to_json};
-use crate::tools::{self, MISSING};
-use crate::workspace::{self, Result, Workspace, write};
+use crate::clients::{Client, ClientList, Language};
+use crate::error::{Error, Failures, Result};
+use crate::files::write;
+use crate::process::{capture_output, command_to_json, run_visibly};
+use crate::tools;
+use crate::workspace::Workspace;
 
-/// Runs the named clients, or all; with `write`, rewrites their vectors first. With `all`, adds
-/// clients that take minutes to build, and more keys.
-pub fn run(workspace: &Workspace, names: &[String], all: bool, write: bool) -> Result {
+/// Compares the clients that match `patterns`, or all clients if there are no patterns.
+///
+/// `all` adds more keys, and the clients that take minutes to build. `write_vectors` first rewrites
+/// the clients' recorded results.
+pub fn run(workspace: &Workspace, patterns: &[String], all: bool, write_vectors: bool) -> Result {
     let clients = ClientList::read(workspace)?;
-    let mut picked: Vec<&Client> = clients.iter().filter(|client| all || !client.slow).collect();
-    if !names.is_empty() {
-        picked = Vec::new();
-        for name in names {
-            picked.extend(clients.matching(name)?);
-        }
+    let mut selected = Vec::new();
+    if patterns.is_empty() {
+        selected.extend(clients.iter().filter(|client| all || !client.slow));
     }
-    let (mut comparison, mut failures) = prepared(workspace, &clients, &picked, all)?;
-    let compared = workspace::run_visibly(comparison.args(write.then_some("--write")));
-    failures.record(compared.map_err(|_| "real clients differ; see above".to_owned()));
+    for pattern in patterns {
+        selected.extend(clients.matching(pattern)?);
+    }
+
+    let mut failures = Failures::default();
+    let mut comparison = prepare_comparison(workspace, &clients, &selected, all, &mut failures)?;
+    if write_vectors {
+        comparison.arg("--write");
+    }
+    let result = run_visibly(&mut comparison);
+    failures.record(result.map_err(|_| "real clients differ; see above".into()));
     failures.into_result()
 }
 
-/// Runs the clients whose language is installed. Returns the number of compared answers.
+/// Compares the clients whose language is installed, and returns the number of compared results.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let clients = ClientList::read(workspace)?;
-    let picked: Vec<&Client> =
-        clients.iter().filter(|it| all || clients.runs_by_default(it)).collect();
-    let (mut comparison, mut failures) = prepared(workspace, &clients, &picked, all)?;
-    let printed = failures.record(workspace::capture_output(&mut comparison)).unwrap_or_default();
+    let selected: Vec<&Client> =
+        clients.iter().filter(|client| all || clients.runs_by_default(client)).collect();
+
+    let mut failures = Failures::default();
+    let mut comparison = prepare_comparison(workspace, &clients, &selected, all, &mut failures)?;
+    let output = failures.record(capture_output(&mut comparison)).unwrap_or_default();
     tools::skip_if_missing(failures.into_result())?;
-    // `1234 answers of real clients, 0 differ`, once per kind of answer.
-    let totals = printed.lines().filter(|line| line.ends_with(", 0 differ"));
-    Ok(totals.filter_map(|line| line.split(' ').next()?.parse::<usize>().ok()).sum())
+
+    // Each kind of result has a summary line that starts with its count and ends like this.
+    let summaries = output.lines().filter(|line| line.ends_with(", 0 differ"));
+    Ok(summaries.filter_map(|line| line.split(' ').next()?.parse::<usize>().ok()).sum())
 }
 
-/// Installs the clients. Returns the programs that compare them, and the clients that could not be
-/// installed.
-fn prepared(
+/// Installs the selected clients, and returns the command that runs the comparison. A client that
+/// cannot be installed is omitted, and its error is added to `failures`.
+fn prepare_comparison(
     workspace: &Workspace,
     clients: &ClientList,
-    picked: &[&Client],
+    selected: &[&Client],
     all: bool,
-) -> Result<(Command, Failures)> {
-    // Maven takes as long as all others together, and only one at a time can use a repository.
-    let (jvm, others): (Vec<&Client>, Vec<&Client>) =
-        picked.iter().partition(|client| client.host == Language::Jvm);
-    let (jvm, others) = std::thread::scope(|threads| {
-        let jvm = threads.spawn(|| install(workspace, clients, &jvm));
-        let others = install(workspace, clients, &others);
-        (jvm.join(), others)
+    failures: &mut Failures,
+) -> Result<Command> {
+    // The JVM clients get one thread of their own: they take as long as all others together, and
+    // only one Maven process at a time can use the repository.
+    let (jvm_clients, other_clients): (Vec<&Client>, Vec<&Client>) =
+        selected.iter().partition(|client| client.language == Language::Jvm);
+    let mut jvm_failures = Failures::default();
+    let (mut programs, jvm_programs) = std::thread::scope(|threads| {
+        let jvm_thread =
+            threads.spawn(|| build_programs(workspace, clients, &jvm_clients, &mut jvm_failures));
+        let other_programs = build_programs(workspace, clients, &other_clients, failures);
+        (other_programs, jvm_thread.join())
     });
-    let (mut programs, mut failures) = others;
-    let (of_jvm, failures_of_jvm) = jvm.map_err(|_| "installing clients for the JVM panicked")?;
-    programs.extend(of_jvm);
-    failures.extend(failures_of_jvm);
+    programs.extend(jvm_programs.map_err(|_| "installing clients for the JVM panicked")?);
+    failures.extend(jvm_failures);
+
     let path = workspace.target_path("oracle/programs.json");
     write(&path, json!({"programs": programs}).to_string())?;
+
     let mut comparison = workspace.cargo();
     comparison.args(["run", "--quiet", "--package", "oracle", "--"]).arg(path);
-    comparison.args(all.then_some("--all"));
-    Ok((comparison, failures))
+    if all {
+        comparison.arg("--all");
+    }
+    Ok(comparison)
 }
 
-fn install(
+/// Builds the selected clients' oracle programs, and returns their entries for `programs.json`.
+fn build_programs(
     workspace: &Workspace,
     clients: &ClientList,
-    picked: &[&Client],
-) -> (Vec<Value>, Failures) {
-    let (mut programs, mut failures) = (Vec::new(), Failures::default());
-    for client in picked {
+    selected: &[&Client],
+    failures: &mut Failures,
+) -> Vec<Value> {
+    let mut entries = Vec::new();
+    for client in selected {
         for program in client.oracle_programs() {
-            let path = format!("tests/oracle/{}/{program}", client.folder());
-            let started = clients.start(workspace, client, &path);
-            let started = started.map_err(|why| match why.starts_with(MISSING) {
-                true => why,
-                false => format!("{client}: {why}"),
-            });
-            programs.extend(failures.record(started).map(|command| {
-                json!({
+            let path = format!("tests/oracle/{}/{program}", client.language_directory());
+            let result = match clients.prepare_program(workspace, client, &path) {
+                Err(Error::Failed(message)) => Err(Error::with_context(client, message)),
+                result => result,
+            };
+            if let Some(command) = failures.record(result) {
+                entries.push(json!({
                     "package": client.package,
                     "version": client.version,
                     "program": program,
                     "start": command_to_json(&command),
-                })
-            }));
+                }));
+            }
         }
     }
-    (programs, failures)
+    entries
 }

@@ -1,26 +1,31 @@
-//! How much `cargo xtask test` runs.
+//! [`Scope`], which says how many of the tests `cargo xtask test` runs.
 
-/// Each scope runs all that the scopes before it run.
+/// The extent of a test run. For a given suite, each scope includes the tests of the smaller ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scope {
-    /// Before each commit: Rust, Python, Node.js and C, in the versions on `PATH`.
+    /// No flag: the check before each commit. It tests Rust, Python, Node.js and C, in the versions
+    /// on `PATH`.
     Quick,
-    /// The suites of `--only`, with their tests that need Java, Go or librdkafka.
+    /// `--only`: the named suites, including their tests that need Java, Go or librdkafka.
     Named,
-    /// What CI runs: every suite but `oracle`, in old and new versions.
+    /// `--full`: what CI runs. That is every suite except `oracle`, with old and new versions of
+    /// Python and Node.js.
     Full,
-    /// Also the checks that take hours.
+    /// `--all`: everything, including the checks that take hours.
     All,
 }
 
 impl Scope {
-    /// Returns the largest scope that the flags ask for.
-    pub fn new(named: bool, full: bool, all: bool) -> Self {
-        match (all, full, named) {
-            (true, ..) => Self::All,
-            (_, true, _) => Self::Full,
-            (.., true) => Self::Named,
-            _ => Self::Quick,
+    /// Returns the largest scope that the flags `--only`, `--full` and `--all` ask for.
+    pub fn new(only: bool, full: bool, all: bool) -> Self {
+        if all {
+            Self::All
+        } else if full {
+            Self::Full
+        } else if only {
+            Self::Named
+        } else {
+            Self::Quick
         }
     }
 }

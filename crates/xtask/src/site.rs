@@ -1,147 +1,215 @@
-//! The web site: the page that answers in the browser, and the docs.
+//! `cargo xtask site`: builds the web site in `target/site`.
+//!
+//! Its front page is the interactive page from `site/`, which runs copartition in the browser as
+//! WebAssembly. The other pages are the Markdown docs, rendered by the site generator Zensical.
 
 use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
-use crate::workspace::{Result, Workspace, copy, read, remove_directory, run, write};
+use crate::error::Result;
+use crate::files::{copy, read, remove_directory, write};
+use crate::process::run;
+use crate::workspace::Workspace;
 use crate::{npm, virtualenv, wasm};
 
-/// The page's files that are published unchanged.
+/// The interactive page's files that are published unchanged.
 const COPIED_FILES: [&str; 2] = ["index.html", "icon.svg"];
 
-/// The page's files that are published without comments and whitespace, to keep its first load small.
+/// The interactive page's files that are minified, to keep its first load small.
 const MINIFIED_FILES: [&str; 4] = ["page.css", "page.js", "worker.js", "service-worker.js"];
 
-/// Writes the site to `target/site`. A broken link in the docs is an error.
-pub fn make(workspace: &Workspace) -> Result {
-    let site = workspace.target_path("site");
-    remove_directory(&site)?;
-    docs(workspace)?;
-    page(workspace, &site)
-}
-
-/// The module with every question, and the small one for those without a file, with its options.
-/// The small one hashes a single key, and tables for speed do not compress.
-const MODULES: [(&str, &[&str]); 2] = [
+/// The interactive page's WebAssembly modules, each with its cargo options.
+///
+/// The first has every feature. The second is a small one for queries that involve no file. It only
+/// hashes single keys, so it omits the large lookup tables, which are faster but do not compress.
+const WASM_MODULES: [(&str, &[&str]); 2] = [
     ("copartition.wasm", &[]),
     ("copartition-keys.wasm", &["--no-default-features", "--features=copartition/small-tables"]),
 ];
 
-/// Writes the page and its modules into a folder.
-pub fn page(workspace: &Workspace, into: &Path) -> Result {
-    for (module, options) in MODULES {
-        let built = wasm::build(workspace, "copartition-wasm", options)?;
-        copy(&built, &into.join(module))?;
+/// The README at the root of the checkout.
+const README: &str = "README.md";
+
+/// The README's name on the site. With its own name, it would replace the interactive page.
+const README_ON_SITE: &str = "start.md";
+
+/// Each code block language that can be shown in a tab, with the title of the tab.
+const TAB_TITLES: [(&str, &str); 5] =
+    [("console", "Shell"), ("python", "Python"), ("js", "Node.js"), ("c", "C"), ("rust", "Rust")];
+
+/// Builds the whole site. A broken link in the docs is an error.
+pub fn build(workspace: &Workspace) -> Result {
+    let site = workspace.target_path("site");
+    remove_directory(&site)?;
+    build_docs(workspace)?;
+    build_interactive_page(workspace, &site)
+}
+
+/// Writes the interactive page and its WebAssembly modules into `destination`.
+pub fn build_interactive_page(workspace: &Workspace, destination: &Path) -> Result {
+    for (file_name, options) in WASM_MODULES {
+        let module = wasm::build(workspace, "copartition-wasm", options)?;
+        copy(&module, &destination.join(file_name))?;
     }
+
     for file in COPIED_FILES {
-        copy(&workspace.path("site").join(file), &into.join(file))?;
+        copy(&workspace.path("site").join(file), &destination.join(file))?;
     }
     let esbuild = npm::install_tools(workspace, "web")?.join("node_modules/.bin/esbuild");
     run(workspace
         .command(esbuild)
         .current_dir(workspace.path("site"))
         .args(MINIFIED_FILES)
-        .args(["--minify-whitespace", &format!("--outdir={}", into.display())]))?;
-    let reports = "crates/copartition-analysis/src/report/style.css";
-    copy(&workspace.path(reports), &into.join("report.css"))?;
-    copy(&workspace.path("examples/data/payments-switched.ndjson"), &into.join("example.ndjson"))
+        .args(["--minify-whitespace", &format!("--outdir={}", destination.display())]))?;
+
+    let report_style = workspace.path("crates/copartition-analysis/src/report/style.css");
+    copy(&report_style, &destination.join("report.css"))?;
+    let example = workspace.path("examples/data/payments-switched.ndjson");
+    copy(&example, &destination.join("example.ndjson"))
 }
 
-/// Builds the docs, with the pages and files of the checkout that they link to.
-fn docs(workspace: &Workspace) -> Result {
-    let (root, pages) = (workspace.path(""), workspace.target_path("pages"));
-    remove_directory(&pages)?;
-    let mut waiting = vec![PathBuf::from(FRONT), PathBuf::from("docs/README.md")];
-    let mut seen: BTreeSet<PathBuf> = waiting.iter().cloned().collect();
-    while let Some(page) = waiting.pop() {
-        if page.extension().is_none_or(|extension| extension != "md") {
-            copy(&root.join(&page), &pages.join(&page))?;
-            continue;
-        }
-        let folder = page.parent().unwrap_or(Path::new(""));
-        let text = with_tabs(&with_plain_fences(&read(&root.join(&page))?));
-        let mut parts = text.split("](");
-        let mut written = parts.next().unwrap_or_default().to_owned();
-        for part in parts {
-            let path = part.split([')', '#']).next().unwrap_or_default();
-            let linked = inside(&folder.join(path));
-            written += "](";
-            if path.is_empty() || !root.join(&linked).is_file() {
-                written += part;
-                continue;
-            }
-            written += &match linked == Path::new(FRONT) {
-                true => part.replacen(FRONT, FRONT_ON_SITE, 1),
-                false => part.to_owned(),
-            };
-            if seen.insert(linked.clone()) {
-                waiting.push(linked);
-            }
-        }
-        let page = if page == Path::new(FRONT) { Path::new(FRONT_ON_SITE) } else { &page };
-        write(&pages.join(page), written)?;
-    }
-    // It only writes below the folder of its configuration.
+/// Renders the docs with Zensical.
+fn build_docs(workspace: &Workspace) -> Result {
+    collect_pages(workspace)?;
+
+    // Zensical only writes below the directory of its configuration file.
     let configuration = workspace.target_path("zensical.toml");
     copy(&workspace.path("site/zensical.toml"), &configuration)?;
-    let python = virtualenv::with_tools(workspace, "site")?;
-    let build = ["-m", "zensical", "build", "--strict", "--clean", "--config-file"];
-    run(workspace.command(python).args(build).arg(configuration).env("NO_COLOR", "1"))
+    let python = virtualenv::create_for_group(workspace, "site")?;
+    let arguments = ["-m", "zensical", "build", "--strict", "--clean", "--config-file"];
+    run(workspace.command(python).args(arguments).arg(configuration).env("NO_COLOR", "1"))
 }
 
-/// The front of the checkout. That of the site is the page which answers.
-const FRONT: &str = "README.md";
-const FRONT_ON_SITE: &str = "start.md";
+/// Fills `target/pages` with every file that links lead to, starting at the two READMEs. Markdown
+/// files are adapted for Zensical, and other files are copied unchanged.
+fn collect_pages(workspace: &Workspace) -> Result {
+    let root = workspace.path("");
+    let destination = workspace.target_path("pages");
+    remove_directory(&destination)?;
 
-/// A path without `..`.
-fn inside(path: &Path) -> PathBuf {
-    let mut inside = PathBuf::new();
+    let mut pending = vec![PathBuf::from(README), PathBuf::from("docs/README.md")];
+    let mut seen: BTreeSet<PathBuf> = pending.iter().cloned().collect();
+    while let Some(file) = pending.pop() {
+        if file.extension().is_none_or(|extension| extension != "md") {
+            copy(&root.join(&file), &destination.join(&file))?;
+            continue;
+        }
+
+        let markdown = group_into_tabs(&strip_fence_annotations(&read(&root.join(&file))?));
+        let directory = file.parent().unwrap_or(Path::new(""));
+        let (markdown, linked_files) = rewrite_links(&markdown, &root, directory);
+        for linked in linked_files {
+            if seen.insert(linked.clone()) {
+                pending.push(linked);
+            }
+        }
+
+        let name = if file == Path::new(README) { Path::new(README_ON_SITE) } else { &file };
+        write(&destination.join(name), markdown)?;
+    }
+    Ok(())
+}
+
+/// Redirects a page's links to the README to [`README_ON_SITE`]. Returns the new text, and the
+/// files that the page links to. Those paths and the page's `directory` are relative to `root`.
+fn rewrite_links(markdown: &str, root: &Path, directory: &Path) -> (String, Vec<PathBuf>) {
+    // Every piece except the first starts with the target of a link.
+    let mut pieces = markdown.split("](");
+    let mut output = pieces.next().unwrap_or_default().to_owned();
+    let mut linked_files = Vec::new();
+
+    for piece in pieces {
+        let target = piece.split([')', '#']).next().unwrap_or_default();
+        let linked = normalize_path(&directory.join(target));
+        let is_local_file = !target.is_empty() && root.join(&linked).is_file();
+
+        output += "](";
+        if is_local_file && linked == Path::new(README) {
+            output += &piece.replacen(README, README_ON_SITE, 1);
+        } else {
+            output += piece;
+        }
+        if is_local_file {
+            linked_files.push(linked);
+        }
+    }
+    (output, linked_files)
+}
+
+/// Resolves the `.` and `..` components of a relative path without accessing the file system.
+fn normalize_path(path: &Path) -> PathBuf {
+    let mut normalized = PathBuf::new();
     for component in path.components() {
         match component {
-            Component::ParentDir => drop(inside.pop()),
-            Component::Normal(name) => inside.push(name),
+            Component::ParentDir => {
+                normalized.pop();
+            }
+            Component::Normal(name) => normalized.push(name),
             _ => {}
         }
     }
-    inside
+    normalized
 }
 
-/// Leaves only the language behind the fence of a code block. The docs also name the file that a block
-/// quotes there, and the generator would then miss the block's start and read its end as one.
-fn with_plain_fences(page: &str) -> String {
-    let plain = |line: &str| match line.split_once(' ') {
+/// Removes everything after the language from the opening fence of each code block.
+///
+/// Our docs name the quoted file there. Zensical would not recognize such a fence, and would
+/// mistake the block's closing fence for an opening one.
+fn strip_fence_annotations(markdown: &str) -> String {
+    let strip = |line: &str| match line.split_once(' ') {
         Some((fence, _)) if fence.starts_with("```") => format!("{fence}\n"),
         _ => format!("{line}\n"),
     };
-    page.lines().map(plain).collect()
+    markdown.lines().map(strip).collect()
 }
 
-/// The languages of blocks, and the names of their tabs.
-const TABS: [(&str, &str); 5] =
-    [("console", "Shell"), ("python", "Python"), ("js", "Node.js"), ("c", "C"), ("rust", "Rust")];
+/// A fenced code block in a Markdown page.
+struct CodeBlock<'a> {
+    /// The text between the fences. Its first line is the language.
+    contents: &'a str,
+    /// The text between this block and the next one, or the end of the page.
+    following_text: &'a str,
+}
 
-/// Makes tabs of blocks in different languages that follow each other without text between them.
-fn with_tabs(page: &str) -> String {
-    let tab =
-        |block: &str| TABS.iter().find(|(language, _)| block.lines().next() == Some(language));
-    let mut parts = page.split("```");
-    let mut written = parts.next().unwrap_or_default().to_owned();
-    // Each block with the text after it.
-    let blocks: Vec<_> = std::iter::from_fn(|| parts.next().zip(parts.next())).collect();
-    let groups = blocks.chunk_by(|(one, between), (next, _)| {
-        between.trim().is_empty() && tab(one).zip(tab(next)).is_some_and(|(one, next)| one != next)
-    });
-    for group in groups {
-        for (block, after) in group {
-            let fenced = format!("```{block}```");
-            written += &match tab(block).filter(|_| group.len() > 1) {
-                Some((_, name)) => {
-                    format!("=== \"{name}\"\n\n    {}", fenced.replace('\n', "\n    "))
-                }
-                None => fenced,
-            };
-            written += after;
+impl CodeBlock<'_> {
+    /// Returns the title of the block's tab, or `None` if its language is never shown in a tab.
+    fn tab_title(&self) -> Option<&'static str> {
+        let language = self.contents.lines().next()?;
+        TAB_TITLES.iter().find(|(name, _)| *name == language).map(|(_, title)| *title)
+    }
+
+    /// Returns whether `next` follows directly, and is shown as another tab of the same group.
+    fn is_grouped_with(&self, next: &Self) -> bool {
+        match (self.tab_title(), next.tab_title()) {
+            (Some(title), Some(next_title)) => {
+                title != next_title && self.following_text.trim().is_empty()
+            }
+            _ => false,
         }
     }
-    written
+}
+
+/// Turns each run of adjacent code blocks in different languages into a group of tabs.
+fn group_into_tabs(markdown: &str) -> String {
+    let mut pieces = markdown.split("```");
+    let mut output = pieces.next().unwrap_or_default().to_owned();
+    let mut blocks = Vec::new();
+    while let (Some(contents), Some(following_text)) = (pieces.next(), pieces.next()) {
+        blocks.push(CodeBlock { contents, following_text });
+    }
+
+    for group in blocks.chunk_by(CodeBlock::is_grouped_with) {
+        for block in group {
+            let fenced = format!("```{}```", block.contents);
+            if group.len() > 1
+                && let Some(title) = block.tab_title()
+            {
+                output += &format!("=== \"{title}\"\n\n    {}", fenced.replace('\n', "\n    "));
+            } else {
+                output += &fenced;
+            }
+            output += block.following_text;
+        }
+    }
+    output
 }

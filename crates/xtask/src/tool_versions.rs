@@ -1,10 +1,11 @@
-//! Reads `crates/xtask/tools/versions.toml`, whose comments explain the fields.
+//! Reads the pinned versions of development tools from `crates/xtask/tools/versions.toml`. The
+//! comments in that file explain the fields.
 
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-use crate::workspace::Result;
+use crate::error::{Error, Result};
 
 /// The versions of the tools that neither pip nor npm locks.
 #[derive(Deserialize)]
@@ -48,6 +49,6 @@ impl ToolVersions {
     /// Parses the file, which is compiled into the task runner.
     pub fn load() -> Result<Self> {
         toml::from_str(include_str!("../tools/versions.toml"))
-            .map_err(|error| format!("crates/xtask/tools/versions.toml: {error}"))
+            .map_err(|error| Error::with_context("crates/xtask/tools/versions.toml", error))
     }
 }

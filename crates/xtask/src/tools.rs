@@ -1,4 +1,7 @@
-//! Finds the toolchains that suites need, or reports them as missing.
+//! Finds the compilers, interpreters and other tools that are installed on this machine.
+//!
+//! A tool that is not installed is an [`Error::MissingTool`]. This module also tracks which missing
+//! tools made a suite skip some of its tests, so that the final report can name them.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -6,321 +9,205 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
-use crate::workspace::{Result, Workspace, capture_stdout, lock_directory, run, write};
+use crate::error::{Error, Result};
+use crate::process::capture_stdout;
 
-/// A function that finds a tool, or reports it as missing.
+/// A function that returns the path of a tool, or an [`Error::MissingTool`].
 pub type Finder = fn() -> Result<PathBuf>;
 
-/// Finds CPython `version` (`3.12`) that can make virtual environments: the system's, one on PATH, or one of
-/// pyenv. The system's comes first: it is built with more optimization, and runs up to twice as fast.
-///
-/// Debian's needs the package `python3-venv`; without it, it counts as missing.
-pub fn find_python(version: &str) -> Option<PathBuf> {
-    let on_path = PathBuf::from(format!("python{version}"));
-    let versions = std::env::var_os("PYENV_ROOT")
-        .map(PathBuf::from)
-        .or_else(|| std::env::var_os("HOME").map(|home| PathBuf::from(home).join(".pyenv")));
-    let of_pyenv = versions.into_iter().flat_map(|root| {
-        let entries = std::fs::read_dir(root.join("versions")).into_iter().flatten().flatten();
-        let mut found: Vec<PathBuf> = entries
-            .filter(|entry| entry.file_name().to_string_lossy().starts_with(&format!("{version}.")))
-            .map(|entry| entry.path().join("bin/python"))
-            .collect();
-        found.sort();
-        found
-    });
-    [Path::new("/usr/bin").join(&on_path), on_path]
-        .into_iter()
-        .chain(of_pyenv)
-        .find(|candidate| runs_successfully(candidate, &["-c", CAN_INSTALL]))
-}
-
-/// Python 2, which some old clients need, has no venv module.
-const CAN_INSTALL: &str = "import ensurepip, sys; sys.version_info[0] == 2 or __import__('venv')";
-
-/// The oldest CPython from 3.11 on that is found here.
-pub fn find_oldest_python() -> Result<PathBuf> {
-    static FOUND: OnceLock<Option<PathBuf>> = OnceLock::new();
-    let found = FOUND.get_or_init(|| {
-        (11..=30).find_map(|minor| find_python(&format!("3.{minor}"))).or_else(python_on_path)
-    });
-    found.clone().ok_or_else(|| {
-        missing("CPython 3.11 or later with venv and ensurepip (Debian: python3-venv)")
-    })
-}
-
-/// Finds a CPython of the version that `python3` starts. If that one is too old, it finds another.
-pub fn find_default_python() -> Result<PathBuf> {
-    static FOUND: OnceLock<Option<PathBuf>> = OnceLock::new();
-    FOUND.get_or_init(python_on_path).clone().map_or_else(find_oldest_python, Ok)
-}
-
-fn python_on_path() -> Option<PathBuf> {
-    let ask = "import ensurepip, sys, venv; print(sys.version_info[1])";
-    // Windows has only `python`, and no program with the version in its name.
-    ["python3", "python"].into_iter().find_map(|name| {
-        let minor: u32 =
-            capture_stdout(Command::new(name).args(["-c", ask])).ok()?.trim().parse().ok()?;
-        (minor >= 11).then(|| find_python(&format!("3.{minor}")).unwrap_or_else(|| name.into()))
-    })
-}
-
-/// Finds Node.js >= 20 with npm.
-pub fn find_node() -> Result<PathBuf> {
-    let node = PathBuf::from("node");
-    let major = capture_stdout(Command::new(&node).arg("--version"))
-        .ok()
-        .and_then(|version| version.trim_start_matches('v').split('.').next()?.parse::<u32>().ok());
-    if major.is_some_and(|major| major >= 20) && runs_successfully(Path::new("npm"), &["--version"])
-    {
-        Ok(node)
-    } else {
-        Err(missing("Node.js >= 20 with npm"))
-    }
-}
-
-/// For short runs of the JVM, its second compiler and its parallel collector only cost time: without them
-/// they take half as long.
+/// JVM options that halve the time of a short run, which does not benefit from the optimizing
+/// compiler or from a parallel garbage collector.
 pub const FAST_START_JVM_OPTIONS: [&str; 2] = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
 
-/// Finds Java >= 17 with Maven.
-pub fn find_java() -> Result<PathBuf> {
-    let java = PathBuf::from("java");
-    // Java 8 has no `--version`; later versions print `openjdk 17.0.15 2025-04-15`.
-    let major = capture_stdout(Command::new(&java).arg("--version")).ok().and_then(|version| {
-        version.split_whitespace().nth(1)?.split(['.', '-', '+']).next()?.parse::<u32>().ok()
-    });
-    if major.is_some_and(|major| major >= 17) && runs_successfully(Path::new("mvn"), &["--version"])
-    {
-        Ok(java)
-    } else {
-        Err(missing("Java >= 17 with Maven"))
-    }
-}
+/// A Python script that fails if the interpreter cannot install packages. Python 2, which some old
+/// Kafka clients need, never has the `venv` module.
+const CHECK_INSTALLER_SCRIPT: &str =
+    "import ensurepip, sys; sys.version_info[0] == 2 or __import__('venv')";
 
-/// Whether all of `--full` must run, so that a missing tool is a failure.
+/// Returns whether `CI=true` is set. CI runs all of `--full`, and a missing tool is then a failure.
 pub fn is_ci() -> bool {
     std::env::var("CI").is_ok_and(|value| value == "true")
 }
 
-/// Finds a C compiler: `$CC`, else `cc`.
-pub fn find_c_compiler() -> Result<PathBuf> {
-    find_program(&std::env::var("CC").unwrap_or_else(|_| "cc".into()), "a C compiler (Debian: gcc)")
+/// Finds a CPython of the given version, such as `3.12`, that can create virtual environments.
+///
+/// The search order is `/usr/bin`, `PATH`, pyenv. The system's Python comes first because it is
+/// built with more optimization, and runs up to twice as fast. On Debian it only qualifies if the
+/// package `python3-venv` is installed.
+pub fn find_python(version: &str) -> Option<PathBuf> {
+    let name = PathBuf::from(format!("python{version}"));
+    let mut candidates = vec![Path::new("/usr/bin").join(&name), name];
+    candidates.extend(list_pyenv_pythons(version));
+    candidates.into_iter().find(|python| runs_successfully(python, &["-c", CHECK_INSTALLER_SCRIPT]))
 }
 
-/// Finds a C++ compiler: `$CXX`, else `c++`.
+/// Returns pyenv's interpreters of a version such as `3.12`, sorted by path.
+fn list_pyenv_pythons(version: &str) -> Vec<PathBuf> {
+    let root = match (std::env::var_os("PYENV_ROOT"), std::env::var_os("HOME")) {
+        (Some(root), _) => PathBuf::from(root),
+        (None, Some(home)) => PathBuf::from(home).join(".pyenv"),
+        (None, None) => return Vec::new(),
+    };
+    let Ok(entries) = std::fs::read_dir(root.join("versions")) else {
+        return Vec::new();
+    };
+
+    let mut pythons: Vec<PathBuf> = entries
+        .flatten()
+        .filter(|entry| entry.file_name().to_string_lossy().starts_with(&format!("{version}.")))
+        .map(|entry| entry.path().join("bin/python"))
+        .collect();
+    pythons.sort();
+    pythons
+}
+
+/// Finds the oldest installed CPython that is at least version 3.11.
+pub fn find_oldest_python() -> Result<PathBuf> {
+    static PYTHON: OnceLock<Option<PathBuf>> = OnceLock::new();
+    let python = PYTHON.get_or_init(|| {
+        (11..=30).find_map(|minor| find_python(&format!("3.{minor}"))).or_else(find_python_on_path)
+    });
+    python.clone().ok_or_else(|| {
+        Error::missing_tool("CPython 3.11 or later with venv and ensurepip (Debian: python3-venv)")
+    })
+}
+
+/// Finds a CPython of the version that `python3` starts, or else [`find_oldest_python`]'s.
+pub fn find_default_python() -> Result<PathBuf> {
+    static PYTHON: OnceLock<Option<PathBuf>> = OnceLock::new();
+    match PYTHON.get_or_init(find_python_on_path) {
+        Some(python) => Ok(python.clone()),
+        None => find_oldest_python(),
+    }
+}
+
+/// Finds a CPython of the version that `python3` or `python` starts, if that is 3.11 or later.
+fn find_python_on_path() -> Option<PathBuf> {
+    let print_minor_version = "import ensurepip, sys, venv; print(sys.version_info[1])";
+    // Windows has only `python`, and no executable with the version in its name.
+    for name in ["python3", "python"] {
+        if let Ok(output) = capture_stdout(Command::new(name).args(["-c", print_minor_version]))
+            && let Ok(minor) = output.trim().parse::<u32>()
+            && minor >= 11
+        {
+            return Some(find_python(&format!("3.{minor}")).unwrap_or_else(|| name.into()));
+        }
+    }
+    None
+}
+
+/// Finds Node.js 20 or later, and checks that npm is installed.
+pub fn find_node() -> Result<PathBuf> {
+    let node = PathBuf::from("node");
+    let version = capture_stdout(Command::new(&node).arg("--version")).unwrap_or_default();
+    if let Some(major) = version.trim_start_matches('v').split('.').next()
+        && major.parse::<u32>().is_ok_and(|major| major >= 20)
+        && runs_successfully(Path::new("npm"), &["--version"])
+    {
+        return Ok(node);
+    }
+    Err(Error::missing_tool("Node.js >= 20 with npm"))
+}
+
+/// Finds Java 17 or later, and checks that Maven is installed.
+pub fn find_java() -> Result<PathBuf> {
+    let java = PathBuf::from("java");
+    // Java 8 has no `--version`; later versions print `openjdk 17.0.15 2025-04-15`.
+    let output = capture_stdout(Command::new(&java).arg("--version")).unwrap_or_default();
+    if let Some(version) = output.split_whitespace().nth(1)
+        && let Some(major) = version.split(['.', '-', '+']).next()
+        && major.parse::<u32>().is_ok_and(|major| major >= 17)
+        && runs_successfully(Path::new("mvn"), &["--version"])
+    {
+        return Ok(java);
+    }
+    Err(Error::missing_tool("Java >= 17 with Maven"))
+}
+
+/// Finds the C compiler: `$CC`, or else `cc`.
+pub fn find_c_compiler() -> Result<PathBuf> {
+    let compiler = std::env::var("CC").unwrap_or_else(|_| "cc".into());
+    find_program(&compiler, "a C compiler (Debian: gcc)")
+}
+
+/// Finds the C++ compiler: `$CXX`, or else `c++`.
 pub fn find_cpp_compiler() -> Result<PathBuf> {
-    find_program(
-        &std::env::var("CXX").unwrap_or_else(|_| "c++".into()),
-        "a C++ compiler (Debian: g++)",
-    )
+    let compiler = std::env::var("CXX").unwrap_or_else(|_| "c++".into());
+    find_program(&compiler, "a C++ compiler (Debian: g++)")
 }
 
 /// Finds kcat.
 pub fn find_kcat() -> Result<PathBuf> {
-    let kcat = PathBuf::from("kcat");
-    if runs_successfully(&kcat, &["-V"]) { Ok(kcat) } else { Err(missing("kcat")) }
+    probe_program("kcat", &["-V"], "kcat")
 }
 
-/// Finds Go.
+/// Finds the Go toolchain.
 pub fn find_go() -> Result<PathBuf> {
-    let go = PathBuf::from("go");
-    if runs_successfully(&go, &["version"]) { Ok(go) } else { Err(missing("Go")) }
+    probe_program("go", &["version"], "Go")
 }
 
-/// A function that finds a program by running it with `--version`.
-macro_rules! programs {
-    ($($name:ident: $program:literal, $what:literal;)*) => {
+/// Defines a [`Finder`] that calls [`find_program`] for each `function: "program", "description";`.
+macro_rules! define_finders {
+    ($($function:ident: $program:literal, $description:literal;)*) => {
         $(
-            #[doc = concat!("Finds ", $what, ".")]
-            pub fn $name() -> Result<PathBuf> {
-                find_program($program, $what)
+            #[doc = concat!("Finds ", $description, ".")]
+            pub fn $function() -> Result<PathBuf> {
+                find_program($program, $description)
             }
         )*
     };
 }
 
-programs! {
-    chromium: "chromium", "Chromium (Debian: chromium)";
-    cmake: "cmake", "CMake (Debian: cmake)";
-    fish: "fish", "fish (Debian: fish)";
-    git: "git", "git (Debian: git)";
-    groff: "groff", "groff (Debian: groff)";
-    make: "make", "make (Debian: make)";
-    man: "man", "man (Debian: man-db)";
-    pkg_config: "pkg-config", "pkg-config (Debian: pkg-config)";
-    valgrind: "valgrind", "valgrind (Debian: valgrind)";
-    zsh: "zsh", "zsh (Debian: zsh)";
+define_finders! {
+    find_chromium: "chromium", "Chromium (Debian: chromium)";
+    find_cmake: "cmake", "CMake (Debian: cmake)";
+    find_fish: "fish", "fish (Debian: fish)";
+    find_git: "git", "git (Debian: git)";
+    find_groff: "groff", "groff (Debian: groff)";
+    find_make: "make", "make (Debian: make)";
+    find_man: "man", "man (Debian: man-db)";
+    find_pkg_config: "pkg-config", "pkg-config (Debian: pkg-config)";
+    find_valgrind: "valgrind", "valgrind (Debian: valgrind)";
+    find_zsh: "zsh", "zsh (Debian: zsh)";
 }
 
-/// Finds librdkafka's headers.
+/// Checks that pkg-config finds librdkafka's headers, and returns the path of pkg-config.
 pub fn find_librdkafka_headers() -> Result<PathBuf> {
-    headers("rdkafka", "librdkafka's headers (Debian: librdkafka-dev)")
+    let description = "librdkafka's headers (Debian: librdkafka-dev)";
+    probe_program("pkg-config", &["--exists", "rdkafka"], description)
 }
 
-/// Returns the folder of Rust's standard library for a target, if it is installed.
-pub fn find_rust_std(target: &str) -> Result<Option<PathBuf>> {
-    let folder = capture_stdout(Command::new("rustc").args([
-        "--print",
-        "target-libdir",
-        "--target",
-        target,
-    ]))?;
-    Ok(Some(PathBuf::from(folder.trim())).filter(|folder| folder.exists()))
-}
-
-/// Finds OpenSSL's headers.
+/// Checks that pkg-config finds OpenSSL's headers, and returns the path of pkg-config.
 pub fn find_openssl_headers() -> Result<PathBuf> {
-    headers("openssl", "OpenSSL's headers (Debian: libssl-dev, pkg-config)")
+    let description = "OpenSSL's headers (Debian: libssl-dev, pkg-config)";
+    probe_program("pkg-config", &["--exists", "openssl"], description)
 }
 
-fn headers(library: &str, what: &str) -> Result<PathBuf> {
-    let pkg_config = PathBuf::from("pkg-config");
-    if runs_successfully(&pkg_config, &["--exists", library]) {
-        Ok(pkg_config)
-    } else {
-        Err(missing(what))
-    }
+/// Returns the directory of Rust's standard library for a target triple, if it is installed.
+pub fn find_rust_std(target: &str) -> Result<Option<PathBuf>> {
+    let print_directory = ["--print", "target-libdir", "--target", target];
+    let output = capture_stdout(Command::new("rustc").args(print_directory))?;
+    let directory = PathBuf::from(output.trim());
+    Ok(if directory.exists() { Some(directory) } else { None })
 }
 
-/// Finds all tools, or reports those that are missing.
-pub fn require_all(tools: &[Finder]) -> Result {
-    let missing: Vec<String> = tools
-        .iter()
-        .filter_map(|tool| tool().err())
-        .map(|why| why.trim_start_matches(MISSING).to_owned())
-        .collect();
-    if missing.is_empty() { Ok(()) } else { Err(format!("{MISSING}{}", missing.join(", "))) }
+/// Finds a program that accepts `--version` or `-version`. `description` names it in the error.
+pub fn find_program(program: &str, description: &str) -> Result<PathBuf> {
+    probe_program(program, &["--version"], description)
+        .or_else(|_| probe_program(program, &["-version"], description))
 }
 
-thread_local! {
-    /// The tools that the suite of this thread has done without.
-    static DONE_WITHOUT: RefCell<BTreeSet<String>> = const { RefCell::new(BTreeSet::new()) };
-}
-
-/// Finds a tool that only some tests of a suite need. If it is missing, the suite's report says so.
-pub fn find_optional(tool: Finder) -> Option<PathBuf> {
-    skip_if_missing(tool()).ok().flatten()
-}
-
-/// Returns `None` for a part of a suite that lacks a tool, and the suite's report names that tool.
-/// Other errors stay errors.
-pub fn skip_if_missing<T>(part: Result<T>) -> Result<Option<T>> {
-    match part {
-        Err(why) if why.starts_with(MISSING) => {
-            let tool = why.trim_start_matches(MISSING).to_owned();
-            DONE_WITHOUT.with_borrow_mut(|tools| tools.insert(tool));
-            Ok(None)
-        }
-        other => other.map(Some),
-    }
-}
-
-/// Returns the tools that were missing in this thread since the last call.
-pub fn take_missing() -> Vec<String> {
-    DONE_WITHOUT.take().into_iter().collect()
-}
-
-/// Finds a program by name, or reports it as missing.
-pub fn find_program(program: &str, what: &str) -> Result<PathBuf> {
+/// Returns `program` if it succeeds with `arguments`. Otherwise reports `description` as missing.
+fn probe_program(program: &str, arguments: &[&str], description: &str) -> Result<PathBuf> {
     let path = PathBuf::from(program);
-    if runs_successfully(&path, &["--version"]) || runs_successfully(&path, &["-version"]) {
+    if runs_successfully(&path, arguments) {
         Ok(path)
     } else {
-        Err(missing(what))
+        Err(Error::missing_tool(description))
     }
 }
 
-/// Maven's downloads, in `target/`. Only one Maven at a time may use them.
-pub const MAVEN_REPOSITORY: &str = "tools/m2";
-
-/// Downloads the jars of each pom into its folder in `target/tools`, once. One Maven does all: it takes
-/// longer to start than to download.
-pub fn jars(workspace: &Workspace, poms: &[(PathBuf, String)]) -> Result {
-    let repository = workspace.target_path(MAVEN_REPOSITORY);
-    let _alone = lock_directory(&repository)?;
-    let new: Vec<_> = poms.iter().filter(|(folder, _)| !folder.join("complete").exists()).collect();
-    if new.is_empty() {
-        return Ok(());
-    }
-    find_java()?;
-    let mut modules = String::new();
-    for (folder, pom) in &new {
-        write(&folder.join("pom.xml"), pom)?;
-        modules +=
-            &format!("<module>{}</module>", folder.file_name().unwrap_or_default().display());
-    }
-    let all = workspace.target_path("tools/jars.xml");
-    let project = "<modelVersion>4.0.0</modelVersion><groupId>copartition</groupId>\
-                   <artifactId>all</artifactId><version>0</version><packaging>pom</packaging>";
-    write(&all, format!("<project>{project}<modules>{modules}</modules></project>"))?;
-    run(workspace
-        .command("mvn")
-        .env("MAVEN_OPTS", FAST_START_JVM_OPTIONS.join(" "))
-        .args(["--quiet", "--batch-mode", "--file"])
-        .arg(all)
-        .arg(format!("-Dmaven.repo.local={}", repository.display()))
-        .args(["dependency:copy-dependencies", "-DincludeScope=runtime", "-DoutputDirectory=."]))?;
-    new.iter().try_for_each(|(folder, _)| write(&folder.join("complete"), ""))
-}
-
-/// Downloads a jar (`group:artifact:version`) with what it needs, once. Returns the class path.
-pub fn class_path(workspace: &Workspace, coordinates: &str) -> Result<PathBuf> {
-    let members = ["groupId", "artifactId", "version"].into_iter().zip(coordinates.split(':'));
-    let dependency: String = members.map(|(tag, it)| format!("<{tag}>{it}</{tag}>")).collect();
-    let name = coordinates.replace(':', "-");
-    let pom = format!(
-        "<project><modelVersion>4.0.0</modelVersion><groupId>copartition</groupId>\
-         <artifactId>{name}</artifactId><version>0</version><packaging>pom</packaging>\
-         <dependencies><dependency>{dependency}</dependency></dependencies></project>"
-    );
-    let folder = workspace.target_path("tools").join(name);
-    jars(workspace, &[(folder.clone(), pom)]).map(|()| folder.join("*"))
-}
-
-/// Options with which Go builds faster: no optimization and no debug information. Only kafka-go is
-/// optimized, since its LeastBytes visits every partition for each key.
-pub const QUICK_GO: [&str; 2] =
-    ["-gcflags=all=-N -l -dwarf=false", "-gcflags=github.com/segmentio/kafka-go=-dwarf=false"];
-
-/// The options of every call of `go`.
-pub const GO_FLAGS: &str = "-mod=readonly -modcacherw -buildvcs=false";
-
-/// The command `go`, with its caches in `target/`.
-pub fn go_command(workspace: &Workspace) -> Result<Command> {
-    let mut go = workspace.command(find_go()?);
-    // The compiler collects its garbage less often.
-    go.env("GOGC", "400")
-        .env("GOFLAGS", GO_FLAGS)
-        .env("GOTOOLCHAIN", "local")
-        .env("GOPATH", workspace.target_path("tools/go"))
-        .env("GOCACHE", workspace.target_path("tools/go/cache"));
-    Ok(go)
-}
-
-/// Builds the Go program in a folder as `target/INSIDE`, and returns it.
-pub fn go(workspace: &Workspace, inside: &str, folder: &Path) -> Result<PathBuf> {
-    let binary = workspace.target_path(inside);
-    let mut go = go_command(workspace)?;
-    go.current_dir(folder).arg("build").args(QUICK_GO);
-    run(go.args(["-ldflags=-s -w", "-o"]).arg(&binary).arg("."))?;
-    Ok(binary)
-}
-
-/// Downloads a Go module (`path@version`) with this checksum. Returns its zip file.
-pub fn go_module(workspace: &Workspace, module: &str, sum: &str) -> Result<PathBuf> {
-    let mut go = workspace.command(find_go()?);
-    go.args(["mod", "download", "-json", module]).env("GOPATH", workspace.target_path("tools/go"));
-    // It fails if the module needs a later Go, and has downloaded it nevertheless.
-    let printed = go.env("GOTOOLCHAIN", "local").output().map_err(|why| format!("go: {why}"))?;
-    let known: serde_json::Value = serde_json::from_slice(&printed.stdout)
-        .map_err(|why| format!("go mod download {module}: {why}"))?;
-    match known["Zip"].as_str() {
-        Some(zip) if known["Sum"] == sum => Ok(zip.into()),
-        _ => Err(format!("{module}: wanted the checksum {sum}, got {known}")),
-    }
-}
-
+/// Returns whether a program can be started and exits with status 0.
 fn runs_successfully(program: &Path, arguments: &[&str]) -> bool {
     Command::new(program)
         .args(arguments)
@@ -331,9 +218,41 @@ fn runs_successfully(program: &Path, arguments: &[&str]) -> bool {
         .is_ok_and(|status| status.success())
 }
 
-fn missing(what: &str) -> String {
-    format!("{MISSING}{what}")
+/// Checks that all tools are installed. The error names every tool that could not be found.
+pub fn require_all(finders: &[Finder]) -> Result {
+    let mut missing = Vec::new();
+    for find in finders {
+        if let Err(Error::MissingTool(message) | Error::Failed(message)) = find() {
+            missing.push(message);
+        }
+    }
+    if missing.is_empty() { Ok(()) } else { Err(Error::missing_tool(missing.join(", "))) }
 }
 
-/// The start of the error for a missing toolchain. A suite with this error is reported as skipped.
-pub const MISSING: &str = "missing: ";
+thread_local! {
+    /// The missing tools for which the suite that runs on this thread has skipped tests.
+    static MISSING_TOOLS: RefCell<BTreeSet<String>> = const { RefCell::new(BTreeSet::new()) };
+}
+
+/// Finds a tool that only some tests of a suite need. If it is missing, the suite's report says so.
+pub fn find_optional(find: Finder) -> Option<PathBuf> {
+    skip_if_missing(find()).ok().flatten()
+}
+
+/// Turns an [`Error::MissingTool`] into `None`, and notes the tool for the suite's report. Other
+/// errors are returned unchanged.
+pub fn skip_if_missing<T>(result: Result<T>) -> Result<Option<T>> {
+    match result {
+        Ok(value) => Ok(Some(value)),
+        Err(Error::MissingTool(tool)) => {
+            MISSING_TOOLS.with_borrow_mut(|tools| tools.insert(tool));
+            Ok(None)
+        }
+        Err(error) => Err(error),
+    }
+}
+
+/// Returns and clears the tools that [`skip_if_missing`] has noted on this thread.
+pub fn take_missing() -> Vec<String> {
+    MISSING_TOOLS.take().into_iter().collect()
+}

@@ -4,10 +4,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
-use crate::tools::{self, MISSING};
-use crate::workspace::{
-    Result, Workspace, capture_stdout, lock_directory, read, remove_directory, run, write,
-};
+use crate::error::{Error, Result};
+use crate::files::{lock_directory, read, remove_directory, write};
+use crate::process::{capture_stdout, run};
+use crate::tools;
+use crate::workspace::Workspace;
 
 /// The manifest whose dependency groups the Python package's own tests use.
 const PACKAGE_MANIFEST: &str = "python/pyproject.toml";
@@ -63,7 +64,7 @@ impl Requirements {
 }
 
 /// Creates `target/tools/GROUP` with one dependency group of the tools, and returns its Python.
-pub fn with_tools(workspace: &Workspace, group: &str) -> Result<PathBuf> {
+pub fn create_for_group(workspace: &Workspace, group: &str) -> Result<PathBuf> {
     let requirements = Requirements::tool_group(group);
     create(workspace, &format!("tools/{group}"), &tools::find_oldest_python()?, &requirements)
 }
@@ -80,6 +81,7 @@ pub fn create(
     let _lock = lock_directory(&environment)?;
     let python = executable(&environment, "python");
 
+    // The stamp file records the inputs that the existing environment was created from.
     let mut inputs = format!("{} {:?}\n", interpreter.display(), requirements.arguments);
     for file in &requirements.files {
         inputs += &read(&workspace.path(file))?;
@@ -92,10 +94,13 @@ pub fn create(
     remove_directory(&environment)?;
     run(workspace.command(interpreter).args(["-m", "venv", "--without-pip"]).arg(&environment))?;
     if !requirements.arguments.is_empty()
-        && let Err(error) = run(pip_install(workspace, &python)?.args(&requirements.arguments))
+        && let Err(error) =
+            run(pip_install_command(workspace, &python)?.args(&requirements.arguments))
     {
-        return Err(match package_without_wheel(&error) {
-            Some(package) => format!("{MISSING}a wheel of {package} for {}", interpreter.display()),
+        return Err(match package_without_wheel(&error.to_string()) {
+            Some(package) => {
+                Error::missing_tool(format!("a wheel of {package} for {}", interpreter.display()))
+            }
             None => error,
         });
     }
@@ -105,6 +110,7 @@ pub fn create(
 
 /// Returns the package for which uv found no wheel, if that is what its error says.
 fn package_without_wheel(error: &str) -> Option<String> {
+    // uv wraps its messages, so a phrase may span two lines.
     let unwrapped = error.split_whitespace().collect::<Vec<_>>().join(" ");
     let phrases = [" has no usable wheels", " has no wheels"];
     let (before, _) = phrases.into_iter().find_map(|phrase| unwrapped.split_once(phrase))?;
@@ -117,8 +123,9 @@ fn executable(environment: &Path, name: &str) -> PathBuf {
     environment.join(directory).join(name).with_extension(std::env::consts::EXE_EXTENSION)
 }
 
-/// Returns the command `uv pip install` for an environment. pip takes four times as long.
-pub fn pip_install(workspace: &Workspace, python: &Path) -> Result<Command> {
+/// Returns the command `uv pip install` for the environment of `python`. uv is used because pip
+/// takes four times as long.
+pub fn pip_install_command(workspace: &Workspace, python: &Path) -> Result<Command> {
     let uv_environment = install_uv(workspace)?;
     static PIP_SETTINGS: OnceLock<Result<String>> = OnceLock::new();
     let pip_settings = PIP_SETTINGS.get_or_init(|| {
@@ -134,7 +141,7 @@ pub fn pip_install(workspace: &Workspace, python: &Path) -> Result<Command> {
         // PySpark comes as a source package, with 450 MB of jars that are already compressed.
         .arg("--config-settings-package=pyspark:--build-option=--compression=stored")
         .env("UV_CACHE_DIR", uv_environment.join("cache"))
-        .envs(uv_variables(pip_settings.as_ref()?));
+        .envs(uv_variables(&pip_settings.clone()?));
     Ok(command)
 }
 
@@ -142,7 +149,7 @@ pub fn pip_install(workspace: &Workspace, python: &Path) -> Result<Command> {
 fn install_uv(workspace: &Workspace) -> Result<PathBuf> {
     let constraints = read(&workspace.path(CONSTRAINTS))?;
     let Some(version) = constraints.lines().find_map(|line| line.strip_prefix("uv==")) else {
-        return Err(format!("{CONSTRAINTS} has no line uv==VERSION"));
+        return Err(format!("{CONSTRAINTS} has no line uv==VERSION").into());
     };
 
     let environment = workspace.target_path(&format!("tools/uv-{version}"));
@@ -158,22 +165,29 @@ fn install_uv(workspace: &Workspace) -> Result<PathBuf> {
     Ok(environment)
 }
 
-/// uv does not read pip's settings. Takes what `pip config list` prints, and returns the variables with
-/// which uv reaches the same mirror.
-fn uv_variables(settings: &str) -> impl Iterator<Item = (&str, &str)> {
-    let names = [
+/// Translates the output of `pip config list` into environment variables for uv.
+///
+/// uv does not read pip's configuration, and would otherwise not use the same package mirror.
+fn uv_variables(pip_settings: &str) -> Vec<(&str, &str)> {
+    let variables_by_setting = [
         ("index-url", "UV_DEFAULT_INDEX"),
         ("cert", "SSL_CERT_FILE"),
         ("proxy", "ALL_PROXY"),
         ("trusted-host", "UV_INSECURE_HOST"),
         ("default-timeout", "UV_HTTP_TIMEOUT"),
     ];
-    names.into_iter().filter_map(|(name, variable)| {
+
+    let mut variables = Vec::new();
+    for (name, variable) in variables_by_setting {
+        // A line is `SECTION.NAME='VALUE'`. The sections are tried in pip's order of precedence.
         let value = [":env:", "install", "global"].into_iter().find_map(|section| {
-            settings.lines().find_map(|line| line.strip_prefix(&format!("{section}.{name}=")))
-        })?;
-        Some((variable, value.trim_matches('\'')))
-    })
+            pip_settings.lines().find_map(|line| line.strip_prefix(&format!("{section}.{name}=")))
+        });
+        if let Some(value) = value {
+            variables.push((variable, value.trim_matches('\'')));
+        }
+    }
+    variables
 }
 
 #[cfg(test)]
@@ -183,8 +197,8 @@ mod tests {
         let settings = ":env:.index-url='https://team.example/simple'\n\
                         global.cert='company.pem'\n\
                         global.index-url='https://company.example/simple'\n";
-        let wanted =
+        let expected =
             [("UV_DEFAULT_INDEX", "https://team.example/simple"), ("SSL_CERT_FILE", "company.pem")];
-        assert_eq!(super::uv_variables(settings).collect::<Vec<_>>(), wanted);
+        assert_eq!(super::uv_variables(settings), expected);
     }
 }

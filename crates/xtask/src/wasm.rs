@@ -1,61 +1,73 @@
-//! Compiles Rust to WebAssembly, with the usual toolchain or else with conda-forge's.
+//! Compiles Rust to WebAssembly. If the default toolchain lacks that target, a second toolchain is
+//! installed from conda-forge.
 
+use std::iter::once;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::error::Result;
+use crate::files::{lock_directory, write};
+use crate::process::{join_search_path, run};
 use crate::tool_versions::ToolVersions;
 use crate::tools;
-use crate::workspace::{Result, Workspace, lock_directory, run, write};
+use crate::workspace::Workspace;
 
-/// Rust's name of WebAssembly without an operating system.
-pub const WASM: &str = "wasm32-unknown-unknown";
+/// The Rust target triple for WebAssembly without an operating system.
+pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// Finds Rust's standard library for WebAssembly, or the program that can install it.
-pub fn toolchain() -> Result<PathBuf> {
-    let what = format!("Rust for WebAssembly (rustup target add {WASM}), or micromamba");
-    tools::find_rust_std(WASM)?.map_or_else(|| tools::find_program("micromamba", &what), Ok)
+/// Finds Rust's standard library for WebAssembly, or else micromamba, which can install it.
+pub fn find_toolchain() -> Result<PathBuf> {
+    if let Some(standard_library) = tools::find_rust_std(WASM_TARGET)? {
+        return Ok(standard_library);
+    }
+    let description =
+        format!("Rust for WebAssembly (rustup target add {WASM_TARGET}), or micromamba");
+    tools::find_program("micromamba", &description)
 }
 
-/// Returns a cargo that has the target.
+/// Returns a command for a cargo that can build for WebAssembly, installing one if necessary.
 pub fn cargo(workspace: &Workspace) -> Result<Command> {
-    if tools::find_rust_std(WASM)?.is_some() {
+    if tools::find_rust_std(WASM_TARGET)?.is_some() {
         return Ok(workspace.cargo());
     }
+
     let version = ToolVersions::load()?.conda_rust;
-    let folder = workspace.target_path(&format!("tools/rust-{version}"));
-    let _alone = lock_directory(&folder)?;
-    if !folder.join("complete").exists() {
+    let prefix = workspace.target_path(&format!("tools/rust-{version}"));
+    let _lock = lock_directory(&prefix)?;
+    let marker = prefix.join("complete");
+    if !marker.exists() {
+        let micromamba = find_toolchain()?;
         run(workspace
-            .command(toolchain()?)
+            .command(micromamba)
             .args(["create", "--yes", "--override-channels", "--channel=conda-forge", "--prefix"])
-            .arg(&folder)
-            .args([format!("rust={version}"), format!("rust-std-{WASM}={version}")]))?;
-        write(&folder.join("complete"), "")?;
+            .arg(&prefix)
+            .args([format!("rust={version}"), format!("rust-std-{WASM_TARGET}={version}")]))?;
+        write(&marker, "")?;
     }
-    cargo_in(workspace, &folder.join("bin"))
+    cargo_from_directory(workspace, &prefix.join("bin"))
 }
 
-/// Returns the cargo of a folder, which then also finds its own rustc and Clippy.
-pub fn cargo_in(workspace: &Workspace, folder: &Path) -> Result<Command> {
-    let path = std::env::var_os("PATH").unwrap_or_default();
-    let path = std::iter::once(folder.to_path_buf()).chain(std::env::split_paths(&path));
-    let mut cargo = workspace.command(folder.join("cargo"));
-    cargo.env("PATH", std::env::join_paths(path).map_err(|why| why.to_string())?);
-    cargo.env("RUSTC", folder.join("rustc")).env("CARGO_TARGET_DIR", workspace.target_path(""));
-    cargo.env_remove("CARGO");
+/// Returns a command for the cargo in `directory`, which also uses the rustc and Clippy from there.
+pub fn cargo_from_directory(workspace: &Workspace, directory: &Path) -> Result<Command> {
+    let old_path = std::env::var_os("PATH").unwrap_or_default();
+    let path = join_search_path(once(directory.into()).chain(std::env::split_paths(&old_path)))?;
+
+    let mut cargo = workspace.command(directory.join("cargo"));
+    cargo.env("PATH", path).env("RUSTC", directory.join("rustc")).env_remove("CARGO");
+    cargo.env("CARGO_TARGET_DIR", workspace.target_path(""));
     Ok(cargo)
 }
 
-/// Builds a package as WebAssembly, and returns the module.
+/// Builds a crate with the `web` profile and additional cargo options, and returns the module.
 pub fn build(workspace: &Workspace, package: &str, options: &[&str]) -> Result<PathBuf> {
-    let build = ["rustc", "--package", package, "--target", WASM, "--profile", "web"];
-    // Cargo optimizes across crates only if it builds no `rlib` too. The linker writes each address
-    // with five bytes unless it is asked for the shortest form.
-    let small = ["--crate-type=cdylib", "--", "-Clink-arg=--compress-relocations"];
-    run(cargo(workspace)?.args(build).args(options).args(small))?;
-    Ok(workspace
-        .target_path(WASM)
-        .join("web")
-        .join(package.replace('-', "_"))
-        .with_extension("wasm"))
+    let mut cargo = cargo(workspace)?;
+    cargo.args(["rustc", "--package", package, "--target", WASM_TARGET, "--profile", "web"]);
+    cargo.args(options);
+    // Cargo only applies link-time optimization if it does not also build an `rlib`.
+    cargo.arg("--crate-type=cdylib");
+    // By default, the linker pads each address to five bytes.
+    run(cargo.args(["--", "-Clink-arg=--compress-relocations"]))?;
+
+    let output_directory = workspace.target_path(WASM_TARGET).join("web");
+    Ok(output_directory.join(package.replace('-', "_")).with_extension("wasm"))
 }

@@ -1,5 +1,8 @@
-//! Derives the npm package of the root from that of `node/`: in a git repository, package managers read
-//! only the root's manifest. `SNAPSHOTS=overwrite cargo test -p xtask --test integration generated::` writes it.
+//! Generates and checks the `package.json` at the root of the checkout, and its entry points.
+//!
+//! They are derived from the npm package in `node/`, because package managers only read the root's
+//! manifest when they install from a git URL. To update the files, run
+//! `SNAPSHOTS=overwrite cargo test -p xtask --test integration generated::`.
 
 use std::path::{Path, PathBuf};
 
@@ -14,12 +17,14 @@ const MODULES: [&str; 5] = [
     "clients/platformatic",
 ];
 
-/// Node.js loads the modules through files that are there without a build: see `not_compiled.cjs`.
+/// The directory of the entry points through which Node.js loads the modules. They exist even if
+/// the build has not run, so that they can explain that problem: see `not_compiled.cjs`.
 const ENTRIES: &str = "node/entries/generated";
 
 const HEADER: &str = "// @ts-check\n// Written by `cargo xtask generate`.\n";
 
-/// For a git URL, Yarn 2 and later run only `prepack`, and the other package managers `prepare`.
+/// The root manifest's scripts. For a git URL, Yarn 2 and later run only `prepack`, and the other
+/// package managers run `prepare`.
 const ROOT_SCRIPTS: &str = r#"  "scripts": {
     "prepack": "node node/scripts/build.mjs",
     "prepare": "node node/scripts/build.mjs",
@@ -28,43 +33,47 @@ const ROOT_SCRIPTS: &str = r#"  "scripts": {
 "#;
 
 #[test]
-fn the_root_has_the_manifest_of_the_npm_package() -> std::io::Result<()> {
-    let mut manifest = std::fs::read_to_string(checkout("node/package.json"))?;
+fn root_manifest_is_derived_from_the_node_manifest() -> std::io::Result<()> {
+    let mut manifest = std::fs::read_to_string(checkout_path("node/package.json"))?;
     let scripts = object_field(&manifest, "scripts");
     let dev_dependencies = object_field(&manifest, "devDependencies");
     let mut replace = |old: &str, new: &str| {
         assert!(manifest.contains(old), "node/package.json has no {old}");
         manifest = manifest.replace(old, new);
     };
-    // The text is edited, since serde_json would sort the conditions, whose order matters.
+
+    // Edit the text, because serde_json would sort the export conditions, whose order matters.
     replace(r#""name""#, "\"//\": \"Written by `cargo xtask generate` from node/.\",\n  \"name\"");
     replace(&scripts, ROOT_SCRIPTS);
     // npm would install the development dependencies of a git dependency for its users.
     replace(&dev_dependencies, "");
-    // A type would hold for every script in the checkout. Releases are packed from `node/`.
+    // A module type would apply to every script in the checkout. Releases are packed from `node/`.
     replace(r#""type": "commonjs""#, r#""private": true"#);
-    // Without the first slash, Yarn would pack every folder with this name.
+    // Without the leading slash, Yarn would pack every directory with this name.
     replace(r#""index.*", "clients", "runtime""#, r#""/dist", "/node/entries/**""#);
+
     for module in MODULES {
         for extension in ["cjs", "mjs"] {
             let default = format!(r#""default": "./{module}.{extension}""#);
-            let node = format!(r#""node": "./{ENTRIES}/{}.{extension}""#, name(module));
+            let node = format!(r#""node": "./{ENTRIES}/{}.{extension}""#, entry_name(module));
             replace(&default, &format!("{node},\n        {default}"));
         }
     }
     replace("./index.", "./dist/index.");
     replace("clients/", "dist/clients/");
     replace("runtime/", "dist/runtime/");
+
+    // Every export must have both a CommonJS and an ESM entry point.
     assert_eq!(manifest.matches(ENTRIES).count(), 2 * manifest.matches(r#""import""#).count());
-    is_committed("package.json", manifest);
+    assert_snapshot("package.json", manifest);
     Ok(())
 }
 
 #[test]
-fn each_module_has_its_entries() -> std::io::Result<()> {
+fn each_module_has_commonjs_and_esm_entry_points() -> std::io::Result<()> {
     for module in MODULES {
-        let entry = format!("{ENTRIES}/{}", name(module));
-        let required = format!(
+        let entry = format!("{ENTRIES}/{}", entry_name(module));
+        let commonjs_entry = format!(
             "{HEADER}'use strict'
 
 try {{
@@ -75,11 +84,12 @@ try {{
 }}
 "
         );
-        is_committed(&format!("{entry}.cjs"), required);
-        // A re-export of a missing file would fail before any of our code runs. A copy imports the
-        // entry above.
-        let imported = std::fs::read_to_string(checkout(&format!("node/{module}.mjs")))?;
-        is_committed(&format!("{entry}.mjs"), format!("{HEADER}\n{imported}"));
+        assert_snapshot(&format!("{entry}.cjs"), commonjs_entry);
+
+        // The ESM entry point is a copy of the module, and so imports the CommonJS entry point. A
+        // re-export of the missing built file would fail before any of our code could run.
+        let esm_source = std::fs::read_to_string(checkout_path(&format!("node/{module}.mjs")))?;
+        assert_snapshot(&format!("{entry}.mjs"), format!("{HEADER}\n{esm_source}"));
     }
     Ok(())
 }
@@ -93,14 +103,16 @@ fn object_field(manifest: &str, name: &str) -> String {
     field + last_line
 }
 
-fn name(module: &str) -> &str {
+/// Returns the file stem of a module's entry points.
+fn entry_name(module: &str) -> &str {
     module.trim_start_matches("clients/")
 }
 
-fn checkout(inside: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(inside)
+fn checkout_path(relative: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(relative)
 }
 
-fn is_committed(file: &str, contents: String) {
-    snapbox::assert_data_eq!(contents, Data::read_from(&checkout(file), None).raw());
+/// Asserts that a committed file has these contents, or writes them with `SNAPSHOTS=overwrite`.
+fn assert_snapshot(file: &str, contents: String) {
+    snapbox::assert_data_eq!(contents, Data::read_from(&checkout_path(file), None).raw());
 }

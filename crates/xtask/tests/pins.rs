@@ -34,7 +34,7 @@ fn manifests_pin_clients_at_a_version_of_the_client_list() {
 }
 
 #[test]
-fn constraints_have_the_versions_of_the_python_manifests() {
+fn constraints_match_the_versions_in_the_python_manifests() {
     let constraints = read("crates/xtask/tools/constraints.txt");
     let locked: Vec<Pin> = constraints.lines().filter_map(parse_requirement).collect();
 
@@ -50,7 +50,7 @@ fn constraints_have_the_versions_of_the_python_manifests() {
 }
 
 #[test]
-fn lock_files_name_no_registry() {
+fn lock_files_contain_no_registry_urls() {
     assert!(!read("crates/xtask/tools/constraints.txt").contains("://"));
     for project in npm_projects() {
         let lock_file = project.join("package-lock.json");
@@ -86,6 +86,7 @@ fn npm_pins() -> Vec<Pin> {
     pins
 }
 
+/// Returns `node/` and the directory of every npm project for development tools.
 fn npm_projects() -> Vec<PathBuf> {
     let tools = fs::read_dir(root().join("crates/xtask/tools/npm")).unwrap();
     let paths = tools.map(|entry| entry.unwrap().path());

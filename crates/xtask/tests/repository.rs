@@ -1,4 +1,4 @@
-//! Checks files of the repository whose mistakes no build would report.
+//! Checks the repository's layout for mistakes that no build would report.
 
 use std::fs;
 use std::io::Result;
@@ -8,12 +8,12 @@ use std::path::{Path, PathBuf};
 #[test]
 fn every_test_file_is_compiled() -> Result<()> {
     let mut checked = 0;
-    for package in list_folder(&root().join("crates"))? {
+    for package in list_directory(&root().join("crates"))? {
         let Ok(modules) = fs::read_to_string(package.join("tests/integration.rs")) else {
             continue;
         };
         let manifest = fs::read_to_string(package.join("Cargo.toml"))?;
-        for path in list_folder(&package.join("tests"))? {
+        for path in list_directory(&package.join("tests"))? {
             if !has_tests(&path)? {
                 continue;
             }
@@ -30,9 +30,9 @@ fn every_test_file_is_compiled() -> Result<()> {
 
 /// Where git makes no symbolic links, as on Windows, a link becomes a file that holds only a path.
 #[test]
-fn packages_have_copies_of_the_licenses() -> Result<()> {
-    let mut packages = Vec::from(["go", "java", "python"].map(|folder| root().join(folder)));
-    for package in list_folder(&root().join("crates"))? {
+fn published_packages_have_copies_of_the_licenses_instead_of_symlinks() -> Result<()> {
+    let mut packages = Vec::from(["go", "java", "python"].map(|directory| root().join(directory)));
+    for package in list_directory(&root().join("crates"))? {
         let manifest = fs::read_to_string(package.join("Cargo.toml"));
         if manifest.is_ok_and(|text| !text.contains("publish = false")) {
             packages.push(package);
@@ -49,13 +49,13 @@ fn packages_have_copies_of_the_licenses() -> Result<()> {
     Ok(())
 }
 
-/// Returns whether a Rust file, or any Rust file in a folder, defines a test.
+/// Returns whether a Rust file, or any Rust file in a directory, defines a test.
 fn has_tests(path: &Path) -> Result<bool> {
     if !path.is_dir() {
         let is_rust = path.extension().is_some_and(|extension| extension == "rs");
         return Ok(is_rust && fs::read_to_string(path)?.contains("#[test]"));
     }
-    for child in list_folder(path)? {
+    for child in list_directory(path)? {
         if has_tests(&child)? {
             return Ok(true);
         }
@@ -63,8 +63,8 @@ fn has_tests(path: &Path) -> Result<bool> {
     Ok(false)
 }
 
-fn list_folder(folder: &Path) -> Result<Vec<PathBuf>> {
-    fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect()
+fn list_directory(directory: &Path) -> Result<Vec<PathBuf>> {
+    fs::read_dir(directory)?.map(|entry| Ok(entry?.path())).collect()
 }
 
 fn root() -> PathBuf {

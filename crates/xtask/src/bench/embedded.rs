@@ -1,57 +1,74 @@
-//! Times Java and Go, each with its usual tool, beside a broker.
+//! The `embedded` benchmark: times the Java library with JMH and the Go module with `go test`.
+//!
+//! Both libraries [embed the Rust core](crate::embed). A broker runs during the measurement,
+//! because the benchmark also times complete producers.
 
 use std::collections::BTreeMap;
-use std::ffi::OsStr;
 use std::process::Command;
 
-use crate::broker::BROKER;
+use crate::broker::BROKER_SCRIPT;
 use crate::clients::ClientList;
+use crate::error::Result;
+use crate::files::remove_directory;
+use crate::process::{capture_stdout, join_search_path, run};
 use crate::tool_versions::ToolVersions;
-use crate::workspace::{Result, Workspace, capture_stdout, remove_directory, run};
-use crate::{go, java, tools};
+use crate::workspace::Workspace;
+use crate::{go, java, maven, tools};
 
-/// Runs a program once per round. With `-count` the two sides would not take turns.
-const ROUNDS: &str = r#"for round in $(seq 21); do
+/// A shell script that runs the Go benchmark binary `$0` in 21 rounds. Go's own `-count` would run
+/// all rounds of one competitor before those of the other, instead of interleaving them.
+const GO_ROUNDS_SCRIPT: &str = r#"for round in $(seq 21); do
     "$0" -test.run=NONE -test.bench=Partition -test.benchtime=100ms || exit
     "$0" -test.run=NONE -test.bench=Producer -test.benchtime=100000x || exit
 done"#;
 
-pub(super) fn java(workspace: &Workspace) -> Result<String> {
+/// Compiles and runs the JMH benchmark, and returns its timings for `bench-report`.
+pub(super) fn time_java(workspace: &Workspace) -> Result<String> {
     let version = ClientList::read(workspace)?.newest("kafka-clients")?.version.clone();
-    let kafka = tools::class_path(workspace, &format!("org.apache.kafka:kafka-clients:{version}"))?;
+    let kafka_clients =
+        maven::download_artifact(workspace, &format!("org.apache.kafka:kafka-clients:{version}"))?;
     let classes = workspace.target_path("bench/java");
     remove_directory(&classes)?;
-    let jmh = tools::class_path(workspace, &ToolVersions::load()?.maven.jmh)?;
-    let paths = [&classes, &java::stage(workspace)?, &kafka, &jmh];
-    let class_path = std::env::join_paths(paths).map_err(|why| why.to_string())?;
+    let jmh = maven::download_artifact(workspace, &ToolVersions::load()?.maven.jmh)?;
+    let class_path = join_search_path([&classes, &java::stage(workspace)?, &kafka_clients, &jmh])?;
+
     let mut javac = workspace.command("javac");
     javac.args(["-processor", "org.openjdk.jmh.generators.BenchmarkProcessor", "-cp"]);
     run(javac.arg(&class_path).arg("-d").arg(&classes).arg("benches/java/Placement.java"))?;
-    let mut java = beside_a_broker(workspace, "java")?;
-    let times = capture_stdout(java.arg("-cp").arg(&class_path).arg("benches.Placement"))?;
-    Ok(format!("version\tkafka-clients\t{version}\n{times}"))
+
+    let mut java = command_with_broker(workspace, "java")?;
+    let timings = capture_stdout(java.arg("-cp").arg(&class_path).arg("benches.Placement"))?;
+    Ok(format!("version\tkafka-clients\t{version}\n{timings}"))
 }
 
-pub(super) fn go(workspace: &Workspace) -> Result<String> {
-    let program = go::benchmark(workspace)?;
-    let printed =
-        capture_stdout(beside_a_broker(workspace, "sh")?.args(["-c", ROUNDS]).arg(program))?;
-    // A line is `BenchmarkNAME/KEYS/SIZE/CALL-PROCESSORS RUNS TIME ns/op ...`.
-    let mut cells: BTreeMap<String, Vec<&str>> = BTreeMap::new();
-    for line in printed.lines().filter(|line| line.contains(" ns/op")) {
-        let words: Vec<&str> = line.split_whitespace().collect();
-        let name: Vec<&str> = words[0].split('/').collect();
-        let call = name[3].split('-').next().unwrap_or_default();
-        cells.entry(format!("{}\t{}\t{call}", name[1], name[2])).or_default().push(words[2]);
+/// Builds and runs the Go benchmark, and returns its timings for `bench-report`.
+pub(super) fn time_go(workspace: &Workspace) -> Result<String> {
+    let benchmark = go::build_benchmark(workspace)?;
+    let mut shell = command_with_broker(workspace, "sh")?;
+    let output = capture_stdout(shell.args(["-c", GO_ROUNDS_SCRIPT]).arg(benchmark))?;
+
+    // A result line is `BenchmarkNAME/KEYS/SIZE/CALL-CPUS RUNS TIME ns/op ...`.
+    let mut times_by_case: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    for line in output.lines().filter(|line| line.contains(" ns/op")) {
+        let columns: Vec<&str> = line.split_whitespace().collect();
+        let name_parts: Vec<&str> = columns[0].split('/').collect();
+        let (keys, size) = (name_parts[1], name_parts[2]);
+        let call = name_parts[3].split('-').next().unwrap_or_default();
+        times_by_case.entry(format!("{keys}\t{size}\t{call}")).or_default().push(columns[2]);
     }
-    let version = capture_stdout(tools::go_command(workspace)?.args(["env", "GOVERSION"]))?;
-    let cells = cells.iter().map(|(cell, times)| format!("{cell}\t{}\n", times.join(",")));
-    Ok(format!("version\tGo\t{version}{}", cells.collect::<String>()))
+
+    let version_line = capture_stdout(go::command(workspace)?.args(["env", "GOVERSION"]))?;
+    let mut timings = format!("version\tGo\t{version_line}");
+    for (case, times) in times_by_case {
+        timings += &format!("{case}\t{}\n", times.join(","));
+    }
+    Ok(timings)
 }
 
-fn beside_a_broker(workspace: &Workspace, program: impl AsRef<OsStr>) -> Result<Command> {
+/// Returns a command that starts a Kafka broker, runs `program`, and stops the broker.
+fn command_with_broker(workspace: &Workspace, program: &str) -> Result<Command> {
     tools::find_java()?;
     let mut command = workspace.command(tools::find_oldest_python()?);
-    command.args([BROKER, "--run"]).arg(program);
+    command.args([BROKER_SCRIPT, "--run"]).arg(program);
     Ok(command)
 }

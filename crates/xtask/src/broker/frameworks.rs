@@ -1,13 +1,16 @@
-//! The frameworks for the JVM in which the tests run the jar, and Kafka's own commands.
+//! Downloads the JVM frameworks, such as Kafka Streams and Flink, in which the broker tests run our
+//! jar. Kafka's own command-line tools are downloaded in the same way.
 
 use serde_json::{Value, json};
 
 use crate::clients::ClientList;
+use crate::error::Result;
+use crate::maven;
 use crate::tool_versions::ToolVersions;
-use crate::tools;
-use crate::workspace::{Result, Workspace};
+use crate::workspace::Workspace;
 
-/// Downloads the frameworks, and returns the name and the class path of each.
+/// Downloads every listed version of Kafka Streams, and with `all` also the large frameworks from
+/// `tools/versions.toml`. Returns the name and the class path of each as a JSON object.
 pub(super) fn download(
     workspace: &Workspace,
     clients: &ClientList,
@@ -15,18 +18,21 @@ pub(super) fn download(
 ) -> Result<Vec<Value>> {
     let mut frameworks = Vec::new();
     for streams in clients.matching("kafka-streams")? {
-        let jar = format!("org.apache.kafka:kafka-streams:{}", streams.version);
-        frameworks.push(described(workspace, &streams.with(""), &[jar])?);
+        let artifact = format!("org.apache.kafka:kafka-streams:{}", streams.version);
+        frameworks.push(download_framework(workspace, &streams.versioned_name(), &[artifact])?);
     }
     if all {
-        for (name, jars) in ToolVersions::load()?.maven.frameworks {
-            frameworks.push(described(workspace, &name, &jars)?);
+        for (name, artifacts) in ToolVersions::load()?.maven.frameworks {
+            frameworks.push(download_framework(workspace, &name, &artifacts)?);
         }
     }
     Ok(frameworks)
 }
 
-fn described(workspace: &Workspace, name: &str, jars: &[String]) -> Result<Value> {
-    let class_path = jars.iter().map(|jar| tools::class_path(workspace, jar));
-    Ok(json!({ "name": name, "class_path": class_path.collect::<Result<Vec<_>>>()? }))
+fn download_framework(workspace: &Workspace, name: &str, artifacts: &[String]) -> Result<Value> {
+    let mut class_path = Vec::new();
+    for artifact in artifacts {
+        class_path.push(maven::download_artifact(workspace, artifact)?);
+    }
+    Ok(json!({ "name": name, "class_path": class_path }))
 }

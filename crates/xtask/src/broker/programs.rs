@@ -1,21 +1,27 @@
-//! The programs that send to the broker: how each is built and started. The tests read this as
-//! JSON, one object per line.
+//! Builds the producer programs that the broker tests start.
+//!
+//! A *sender* produces records with a client's own partitioner. A *drop-in* program produces them
+//! with copartition's partitioner plugged into the client. Each program is returned as a JSON
+//! object that tells the tests how to start it: see [`command_to_json`].
 
 use std::path::Path;
 use std::process::Command;
 
 use serde_json::{Value, json};
 
-use crate::clients::{Client, ClientList, DropIn, Failures, Language, command_to_json};
-use crate::tools::{self, MISSING};
-use crate::workspace::{Result, Workspace, capture_stdout, copy, remove_directory, run, write};
-use crate::{cli, java, python};
+use crate::clients::{Client, ClientList, DropIn, Language};
+use crate::error::{Error, Failures, Result};
+use crate::files::{copy, create_directory, create_symlink, remove_directory, write};
+use crate::process::{capture_stdout, command_to_json, run};
+use crate::workspace::Workspace;
+use crate::{cli, go, java, python, tools};
 
-const FOLDER: &str = "tests/interop/clients";
+/// The directory with the programs' sources, which has one subdirectory per language.
+const SOURCES: &str = "tests/interop/clients";
 
-/// Installs every client that uses its own partitioner, once for each of its settings. With `all`,
-/// also those that take minutes to build.
-pub(super) fn senders(
+/// Builds every client's sender, and returns one entry per partitioner setting. `all` adds the
+/// clients that take minutes to build.
+pub(super) fn build_senders(
     workspace: &Workspace,
     clients: &ClientList,
     all: bool,
@@ -23,214 +29,276 @@ pub(super) fn senders(
 ) -> Vec<Value> {
     let mut senders = Vec::new();
     for client in clients.iter().filter(|client| all || !client.slow) {
-        let Some(sends) = &client.sends else { continue };
-        let program = format!("{FOLDER}/{}/{}", client.folder(), sends.program);
-        let Some(mut command) = failures.record(clients.start(workspace, client, &program)) else {
-            continue;
-        };
-        if client.host == Language::Go {
-            command.arg(client.name()); // One program has all of them in it.
+        let Some(sender) = &client.sender else { continue };
+        let program = format!("{SOURCES}/{}/{}", client.language_directory(), sender.program);
+        let prepared = clients.prepare_program(workspace, client, &program);
+        let Some(mut command) = failures.record(prepared) else { continue };
+
+        if client.language == Language::Go {
+            // One Go program contains all clients, and its first argument selects one.
+            command.arg(client.name());
         }
-        senders.extend(sends.settings.iter().map(|it| sender(client.with(it), &command, it)));
+        for setting in &sender.settings {
+            senders.push(sender_to_json(&client.name_with_setting(setting), &command, setting));
+        }
     }
-    senders.extend(failures.record(kcat(workspace)));
+    senders.extend(failures.record(prepare_kcat_sender(workspace)));
     senders
 }
 
-/// Builds the Kafka Streams application whose topics `scan` reads.
-pub(super) fn streams(workspace: &Workspace, clients: &ClientList) -> Result<Value> {
-    let program = format!("{FOLDER}/jvm/StreamsShop.java");
-    Ok(command_to_json(&clients.start(workspace, clients.newest("kafka-streams")?, &program)?))
+/// Builds the Kafka Streams application whose topics the tests of `copartition scan` read.
+pub(super) fn build_streams_application(
+    workspace: &Workspace,
+    clients: &ClientList,
+) -> Result<Value> {
+    let program = format!("{SOURCES}/jvm/StreamsShop.java");
+    let command = clients.prepare_program(workspace, clients.newest("kafka-streams")?, &program)?;
+    Ok(command_to_json(&command))
 }
 
-/// Returns the commands that run a source file with Go's clients and with FastStream.
-pub(super) fn runners(workspace: &Workspace, clients: &ClientList) -> Result<Vec<Value>> {
-    let mut go = tools::go_command(workspace)?;
-    go.current_dir(workspace.path("examples/go")).arg("run").args(tools::QUICK_GO);
-    let faststream = clients.newest("faststream")?.python(workspace)?;
+/// Returns the commands with which a test runs a source file of its own: `go run` with the Go
+/// clients, and a Python that has FastStream.
+pub(super) fn prepare_runners(workspace: &Workspace, clients: &ClientList) -> Result<Vec<Value>> {
+    let mut go = go::command(workspace)?;
+    go.current_dir(workspace.path("examples/go")).arg("run").args(go::FAST_BUILD_OPTIONS);
+
+    let faststream = clients.newest("faststream")?.install_python_package(workspace)?;
     python::install_wheel(workspace, faststream.get_program().as_ref())?;
-    Ok(vec![sender("go".into(), &go, ""), sender("faststream".into(), &faststream, "")])
+
+    Ok(vec![sender_to_json("go", &go, ""), sender_to_json("faststream", &faststream, "")])
 }
 
-fn sender(name: String, command: &Command, setting: &str) -> Value {
-    let mut sender = command_to_json(command);
-    sender["name"] = name.into();
-    sender["settings"] = json!((!setting.is_empty()).then_some(setting).as_slice());
-    sender
+fn sender_to_json(name: &str, command: &Command, setting: &str) -> Value {
+    let mut entry = command_to_json(command);
+    entry["name"] = name.into();
+    entry["settings"] = if setting.is_empty() { json!([]) } else { json!([setting]) };
+    entry
 }
 
-/// The version of this machine.
-fn kcat(workspace: &Workspace) -> Result<Value> {
+/// Returns the sender for kcat, in whichever version this machine has installed.
+fn prepare_kcat_sender(workspace: &Workspace) -> Result<Value> {
     tools::find_kcat()?;
     let mut command = workspace.command(tools::find_oldest_python()?);
-    command.arg(workspace.path(&format!("{FOLDER}/python/produce_kcat.py")));
-    Ok(sender("kcat".to_owned(), &command, ""))
+    command.arg(workspace.path(&format!("{SOURCES}/python/produce_kcat.py")));
+    Ok(sender_to_json("kcat", &command, ""))
 }
 
-/// Builds the programs and examples that use a partitioner of copartition in their client. The
-/// first one is Java's own client: all others must match it, and it reads their records.
-pub(super) fn drop_ins(
+/// Builds every client's drop-in program and example. The first entry is instead the reference from
+/// [`build_java_reference`].
+pub(super) fn build_drop_ins(
     workspace: &Workspace,
     clients: &ClientList,
     all: bool,
     failures: &mut Failures,
 ) -> Result<Vec<Value>> {
-    let java = clients.newest("kafka-clients")?;
-    let start = |program| clients.start(workspace, java, &format!("{FOLDER}/jvm/{program}.java"));
-    let mut as_read = command_to_json(&start("AsRead")?);
-    as_read["name"] = format!("java@{}", java.version).into();
-    as_read["read"] = command_to_json(&start("ReadAll")?)["command"].clone();
-    as_read["threads"] = false.into();
-    as_read["dropped_in"] = false.into();
-    let mut built = vec![as_read];
+    let mut entries = vec![build_java_reference(workspace, clients)?];
 
     remove_directory(&workspace.target_path("broker/node"))?;
     for client in clients.iter().filter(|client| all || !client.slow) {
         let Some(drop_in) = &client.drop_in else { continue };
-        let started = match client.host {
-            Language::Node => of_node(workspace, client, drop_in),
-            Language::Jvm => of_java(workspace, client, drop_in),
-            Language::Go => of_go(workspace, clients, client, drop_in),
-            _ => of_python(workspace, client, drop_in),
+        let result = match client.language {
+            Language::Node => build_node_drop_in(workspace, client, drop_in),
+            Language::Jvm => build_java_drop_in(workspace, client, drop_in),
+            Language::Go => build_go_drop_in(workspace, clients, client, drop_in),
+            _ => build_python_drop_in(workspace, client, drop_in),
         };
-        let Some((program, example)) = failures.record(started) else { continue };
-        let started = dropped_in(&program, &example, drop_in.threads);
-        built.extend(drop_in.kinds.iter().map(|kind| {
-            let mut of_kind = started.clone();
-            of_kind["name"] = client.with(kind).into();
-            let words = of_kind.get_mut("command").and_then(Value::as_array_mut);
-            if let Some(words) = words.filter(|_| !kind.is_empty()) {
-                words.push(kind.as_str().into());
+        let Some(commands) = failures.record(result) else { continue };
+
+        for kind in &drop_in.kinds {
+            let mut entry = commands.to_json(&client.name_with_setting(kind), drop_in.threads);
+            if !kind.is_empty()
+                && let Some(arguments) = entry["command"].as_array_mut()
+            {
+                arguments.push(kind.as_str().into());
             }
-            of_kind
-        }));
+            entries.push(entry);
+        }
     }
-    for (name, started) in [("librdkafka", of_c(workspace)), ("rdkafka", of_rust(workspace))] {
-        let Some((program, example)) = failures.record(started) else { continue };
-        let mut started = dropped_in(&program, &example, true);
-        started["name"] = name.into();
-        built.push(started);
+
+    // The C and Rust programs are not listed in `tests/clients.toml`. Both use threads.
+    if let Some(commands) = failures.record(build_c_drop_in(workspace)) {
+        entries.push(commands.to_json("librdkafka", true));
     }
-    Ok(built)
+    if let Some(commands) = failures.record(build_rust_drop_in(workspace)) {
+        entries.push(commands.to_json("rdkafka", true));
+    }
+    Ok(entries)
 }
 
-fn dropped_in(program: &Command, example: &Command, threads: bool) -> Value {
-    let mut started = command_to_json(program);
-    started["example"] = command_to_json(example)["command"].take();
-    started["threads"] = threads.into();
-    started["dropped_in"] = true.into();
-    started
+/// Builds the programs that use the unmodified Java client: the producer that all drop-in programs
+/// must match, and the consumer that reads their records.
+fn build_java_reference(workspace: &Workspace, clients: &ClientList) -> Result<Value> {
+    let java = clients.newest("kafka-clients")?;
+    let build = |program| {
+        clients.prepare_program(workspace, java, &format!("{SOURCES}/jvm/{program}.java"))
+    };
+
+    let mut entry = command_to_json(&build("AsRead")?);
+    entry["name"] = format!("java@{}", java.version).into();
+    entry["read"] = command_to_json(&build("ReadAll")?)["command"].take();
+    entry["threads"] = false.into();
+    entry["dropped_in"] = false.into();
+    Ok(entry)
 }
 
-/// A program, and the example for users.
-type Programs = (Command, Command);
+/// The two programs that use copartition's partitioner in one client.
+struct DropInCommands {
+    /// Starts the test program from `tests/interop/clients/`.
+    program: Command,
+    /// Starts the example that users see.
+    example: Command,
+}
 
-/// Installs the staged wheel beside the client. The staged environment has other client versions.
-fn of_python(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result<Programs> {
-    python::install_wheel(workspace, client.python(workspace)?.get_program().as_ref())?;
-    let start = |path: String| -> Result<Command> {
-        let mut command = client.python(workspace)?;
-        command.arg(workspace.path(&path));
+impl DropInCommands {
+    fn to_json(&self, name: &str, uses_threads: bool) -> Value {
+        let mut entry = command_to_json(&self.program);
+        entry["example"] = command_to_json(&self.example)["command"].take();
+        entry["threads"] = uses_threads.into();
+        entry["dropped_in"] = true.into();
+        entry["name"] = name.into();
+        entry
+    }
+}
+
+/// Installs the staged wheel into the client's own virtual environment. The staged environment
+/// cannot be used, because it has other client versions.
+fn build_python_drop_in(
+    workspace: &Workspace,
+    client: &Client,
+    drop_in: &DropIn,
+) -> Result<DropInCommands> {
+    let python = client.install_python_package(workspace)?;
+    python::install_wheel(workspace, python.get_program().as_ref())?;
+
+    let command_for = |script: String| -> Result<Command> {
+        let mut command = client.install_python_package(workspace)?;
+        command.arg(workspace.path(&script));
         Ok(command)
     };
     let name = &drop_in.program;
-    Ok((
-        start(format!("{FOLDER}/python/drop_in_{name}.py"))?,
-        start(format!("examples/python/{name}_producer.py"))?,
-    ))
+    Ok(DropInCommands {
+        program: command_for(format!("{SOURCES}/python/drop_in_{name}.py"))?,
+        example: command_for(format!("examples/python/{name}_producer.py"))?,
+    })
 }
 
-/// Makes a project with the staged package and the client's, as if npm had installed both: a module
-/// searches others from its own folder.
-fn of_node(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result<Programs> {
-    let project = workspace.target_path("broker/node").join(client.with(""));
-    // Without it, `copartition` would mean the package at the root of the checkout.
+/// Creates a project that looks as if npm had installed both the staged package and the client. The
+/// scripts are copied into it, because Node.js resolves imports from the importing file's
+/// directory.
+fn build_node_drop_in(
+    workspace: &Workspace,
+    client: &Client,
+    drop_in: &DropIn,
+) -> Result<DropInCommands> {
+    let project = workspace.target_path("broker/node").join(client.versioned_name());
+    // Without a manifest, `copartition` would resolve to the package at the root of the checkout.
     write(&project.join("package.json"), "{}")?;
+
     let modules = project.join("node_modules");
-    let installed = client.packages(workspace)?.join("node_modules").join(&client.package);
-    link(&workspace.staged_path("node/node_modules/copartition"), &modules.join("copartition"))?;
-    link(&installed, &modules.join(&client.package))?;
+    let client_package =
+        client.install_npm_package(workspace)?.join("node_modules").join(&client.package);
+    let our_package = workspace.staged_path("node/node_modules/copartition");
+    link_package(&our_package, &modules.join("copartition"))?;
+    link_package(&client_package, &modules.join(&client.package))?;
+
     let program = format!("drop_in_{}.mjs", drop_in.program);
     let example = format!("{}_producer.mjs", drop_in.program);
-    let programs = format!("{FOLDER}/node");
-    for (folder, file) in
-        [(&*programs, "as_read.mjs"), (&programs, &program), ("examples/node", &example)]
-    {
-        copy(&workspace.path(folder).join(file), &project.join(file))?;
+    let sources = workspace.path(&format!("{SOURCES}/node"));
+    for file in ["as_read.mjs", &program] {
+        copy(&sources.join(file), &project.join(file))?;
     }
-    let start = |file: &str| -> Result<Command> {
-        let mut command = workspace.command(client.node(workspace)?);
-        command.arg(file).current_dir(&project);
+    copy(&workspace.path("examples/node").join(&example), &project.join(&example))?;
+
+    let command_for = |script: &str| -> Result<Command> {
+        let mut command = workspace.command(client.node_executable(workspace)?);
+        command.arg(script).current_dir(&project);
         Ok(command)
     };
-    Ok((start(&program)?, start(&example)?))
+    Ok(DropInCommands { program: command_for(&program)?, example: command_for(&example)? })
 }
 
-/// Only settings name the jar, so the programs are compiled without it.
-fn of_java(workspace: &Workspace, client: &Client, drop_in: &DropIn) -> Result<Programs> {
+/// Creates a symbolic link to a package, and the link's parent directories.
+fn link_package(package: &Path, link: &Path) -> Result {
+    create_directory(link.parent().unwrap_or(link))?;
+    create_symlink(package, link)
+}
+
+/// Compiles the Java programs without our jar, because they only name its class in a setting.
+fn build_java_drop_in(
+    workspace: &Workspace,
+    client: &Client,
+    drop_in: &DropIn,
+) -> Result<DropInCommands> {
     let jar = java::stage(workspace)?;
-    let start = |path: &str| client.java(workspace, &workspace.path(path), Some(&jar));
-    let example = format!("examples/java/{}Producer.java", drop_in.program);
-    Ok((start(&format!("{FOLDER}/jvm/DropIn.java"))?, start(&example)?))
+    let build =
+        |source: String| client.build_java_program(workspace, &workspace.path(&source), Some(&jar));
+    Ok(DropInCommands {
+        program: build(format!("{SOURCES}/jvm/DropIn.java"))?,
+        example: build(format!("examples/java/{}Producer.java", drop_in.program))?,
+    })
 }
 
-/// One program has all clients in it.
-fn of_go(
+/// Builds the Go programs. The test program contains all clients, and its argument selects one.
+fn build_go_drop_in(
     workspace: &Workspace,
     clients: &ClientList,
     client: &Client,
     drop_in: &DropIn,
-) -> Result<Programs> {
-    let mut program = clients.start(workspace, client, &format!("{FOLDER}/go/drop_in"))?;
+) -> Result<DropInCommands> {
+    let mut program =
+        clients.prepare_program(workspace, client, &format!("{SOURCES}/go/drop_in"))?;
     program.arg(client.name());
+
     let example = format!("{}_producer", drop_in.program);
-    let folder = workspace.path("examples/go").join(&example);
-    let example = tools::go(workspace, &format!("broker/go/{example}"), &folder)?;
-    Ok((program, workspace.command(example)))
+    let sources = workspace.path("examples/go").join(&example);
+    let executable = go::build_program(workspace, &format!("broker/go/{example}"), &sources)?;
+    Ok(DropInCommands { program, example: workspace.command(executable) })
 }
 
-/// With the machine's own librdkafka.
-fn of_c(workspace: &Workspace) -> Result<Programs> {
+/// Builds the C programs against the staged library and the system's librdkafka.
+fn build_c_drop_in(workspace: &Workspace) -> Result<DropInCommands> {
     tools::find_program("pkg-config", "pkg-config")?;
-    let out = workspace.target_path("broker/c");
-    let pkgconfig = workspace.staged_path("c/lib/pkgconfig");
-    let mut asked = workspace.command("pkg-config");
-    asked.args(["--cflags", "--libs", "copartition", "rdkafka"]).env("PKG_CONFIG_PATH", &pkgconfig);
-    let flags = capture_stdout(&mut asked).map_err(|_| format!("{MISSING}librdkafka-dev"))?;
+    let output_directory = workspace.target_path("broker/c");
+    let pkg_config_path = workspace.staged_path("c/lib/pkgconfig");
+    let mut pkg_config = workspace.command("pkg-config");
+    pkg_config.args(["--cflags", "--libs", "copartition", "rdkafka"]);
+    pkg_config.env("PKG_CONFIG_PATH", &pkg_config_path);
+    let flags =
+        capture_stdout(&mut pkg_config).map_err(|_| Error::missing_tool("librdkafka-dev"))?;
+
     run(workspace
         .command("make")
         .args(["--no-print-directory", "--always-make", "-C", "examples/c"])
-        .arg(format!("PKG_CONFIG_PATH={}", pkgconfig.display()))
-        .arg(format!("OUT={}", out.display()))
-        .arg(out.join("rdkafka_producer")))?;
+        .arg(format!("PKG_CONFIG_PATH={}", pkg_config_path.display()))
+        .arg(format!("OUT={}", output_directory.display()))
+        .arg(output_directory.join("rdkafka_producer")))?;
     run(workspace
         .command(tools::find_c_compiler()?)
         .args(["-O2", "-pthread", "-Wall", "-Wextra", "-Werror"])
-        .arg(workspace.path(&format!("{FOLDER}/c/drop_in.c")))
+        .arg(workspace.path(&format!("{SOURCES}/c/drop_in.c")))
         .args(flags.split_whitespace())
         .arg("-o")
-        .arg(out.join("drop_in")))?;
-    let start = |program: &str| {
-        let mut command = workspace.command(out.join(program));
+        .arg(output_directory.join("drop_in")))?;
+
+    let command_for = |executable: &str| {
+        let mut command = workspace.command(output_directory.join(executable));
         command.env("LD_LIBRARY_PATH", workspace.staged_path("c/lib"));
         command
     };
-    Ok((start("drop_in"), start("rdkafka_producer")))
+    Ok(DropInCommands { program: command_for("drop_in"), example: command_for("rdkafka_producer") })
 }
 
-/// With the rdkafka that this workspace pins.
-fn of_rust(workspace: &Workspace) -> Result<Programs> {
+/// Builds the Rust programs, with the version of the `rdkafka` crate that the workspace pins.
+fn build_rust_drop_in(workspace: &Workspace) -> Result<DropInCommands> {
     run(workspace
         .cargo()
         .args(["build", "--quiet", "--package", "copartition-rdkafka"])
         .args(["--example", "as_read", "--example", "producer"])
         .args(cli::prebuilt_librdkafka_options(workspace)?))?;
-    let built = workspace.artifact_path("examples");
-    Ok((workspace.command(built.join("as_read")), workspace.command(built.join("producer"))))
-}
 
-fn link(to: &Path, at: &Path) -> Result {
-    let folder = at.parent().unwrap_or(at);
-    std::fs::create_dir_all(folder).map_err(|why| format!("{}: {why}", folder.display()))?;
-    crate::workspace::symlink(to, at).map_err(|why| format!("{}: {why}", at.display()))
+    let examples = workspace.artifact_path("examples");
+    Ok(DropInCommands {
+        program: workspace.command(examples.join("as_read")),
+        example: workspace.command(examples.join("producer")),
+    })
 }
