@@ -95,6 +95,6 @@ mod _native {
     fn init(module: &Bound<'_, PyModule>) -> PyResult<()> {
         crate::exports::deprecated::add_members(module)?;
         // SAFETY: the module is being initialized, and only pyo3 has added functions to it.
-        unsafe { crate::raw::shortcut::install(module) }
+        unsafe { crate::raw::fast_path::install(module) }
     }
 }

@@ -9,7 +9,7 @@ use std::time::Duration;
 use copartition_login::{ClientConfig, Properties, TokenCommand};
 use pyo3::prelude::*;
 
-use crate::convert::error::raise_input;
+use crate::convert::error::input_error;
 
 /// The user's properties, translated for librdkafka.
 #[pyclass(frozen, module = "copartition._native")]
@@ -43,7 +43,7 @@ impl Login {
             let config = properties.to_librdkafka_config();
             config.map(|config| Self { config, given_names, is_closed: false.into() })
         };
-        read().map_err(|why| raise_input(py, &why))
+        read().map_err(|why| input_error(py, &why))
     }
 
     /// Returns each name and value, whether it is from a file, and whether it is essential.
@@ -59,10 +59,10 @@ impl Login {
         _config: Option<&str>,
     ) -> PyResult<(String, f64, &str, HashMap<&str, &str>)> {
         let command = self.config.token_command.as_ref();
-        let command = command.ok_or_else(|| raise_input(py, &"there is no --token-command"))?;
+        let command = command.ok_or_else(|| input_error(py, &"there is no --token-command"))?;
         // This runs on a thread that sees no Ctrl-C, and a client that closes waits for it.
         let token = py.detach(|| command.try_get_token(|| self.is_closed.load(Ordering::Relaxed)));
-        let token = token.map_err(|why| raise_input(py, &why))?;
+        let token = token.map_err(|why| input_error(py, &why))?;
         Ok((
             token.value,
             token.lifetime_end_ms as f64 / 1000.0,
@@ -81,7 +81,7 @@ impl Login {
         };
         let token = py.detach(|| command.wait_for_valid_token(is_cancelled));
         signals?;
-        token.map(drop).map_err(|why| raise_input(py, &why))
+        token.map(drop).map_err(|why| input_error(py, &why))
     }
 
     /// Returns why the token's program has left no valid token.

@@ -2,9 +2,9 @@
 //!
 //! `copartition._analysis` has the public functions, with their docstrings.
 
-mod blocks;
-mod columns;
+mod arrow_blocks;
 pub(crate) mod login;
+mod records;
 
 use std::collections::HashSet;
 
@@ -22,18 +22,18 @@ use pyo3::prelude::*;
 use pyo3::pybacked::PyBackedBytes;
 use pyo3::types::{PyDict, PyString};
 
-use self::columns::Columns;
-use crate::columns::objects::iterator;
-use crate::convert::error::{raise, raise_input};
+use self::records::RecordColumns;
+use crate::columns::objects::iterate_argument;
+use crate::convert::error::{input_error, to_py_err};
 use crate::convert::hint::Argument;
-use crate::convert::text::read_text;
-use crate::convert::whole_number::{self, WholeNumber};
+use crate::convert::integer::{self, Integer};
+use crate::convert::text::extract_str;
 use crate::convert::{key, partition_count};
 use crate::exports::settings::text;
 
 /// A document's JSON; its report as a sentence, text, a part of a page, and a page; and whether the
 /// command would exit with 0.
-type Reported = (String, (String, String, String, String), bool);
+type AnalysisOutput = (String, (String, String, String, String), bool);
 
 /// The text of a report has this many columns.
 const SCREEN: TerminalOptions =
@@ -44,8 +44,11 @@ const NAME: &str = "the topic";
 
 /// Which partitioners wrote a topic.
 #[pyfunction]
-pub(crate) fn identify(columns: Columns, partitions: &Bound<'_, PyAny>) -> PyResult<Reported> {
-    let n = partition_count::read(partitions)?;
+pub(crate) fn identify(
+    columns: RecordColumns,
+    partitions: &Bound<'_, PyAny>,
+) -> PyResult<AnalysisOutput> {
+    let n = partition_count::extract(partitions)?;
     analyze(partitions.py(), &columns, IdentifyOptions::default().start(n))
 }
 
@@ -56,11 +59,11 @@ pub(crate) fn place_records(
     partitions: &Bound<'_, PyAny>,
     partitioner: &Bound<'_, PyAny>,
 ) -> PyResult<Vec<Option<u32>>> {
-    let (n, by) = (partition_count::read(partitions)?, resolved(partitioner, "")?.partitioner);
+    let (n, by) = (partition_count::extract(partitions)?, resolved(partitioner, "")?.partitioner);
     let place = |key: &Option<PyBackedBytes>| match analysis::place_record(by, key.as_deref(), n) {
         Ok(Placement::Partition(partition)) => Ok(Some(partition)),
         Ok(Placement::Unassigned | Placement::Refused) => Ok(None),
-        Err(why) => Err(raise_input(partitions.py(), &why)),
+        Err(why) => Err(input_error(partitions.py(), &why)),
     };
     keys.iter().map(place).collect()
 }
@@ -73,14 +76,21 @@ pub(crate) fn input_note(partitioner: &Bound<'_, PyAny>) -> PyResult<Option<Stri
 
 /// The keys that are on more than one partition.
 #[pyfunction]
-pub(crate) fn split_keys(columns: Columns, partitions: &Bound<'_, PyAny>) -> PyResult<Reported> {
-    let n = partition_count::read(partitions)?;
+pub(crate) fn split_keys(
+    columns: RecordColumns,
+    partitions: &Bound<'_, PyAny>,
+) -> PyResult<AnalysisOutput> {
+    let n = partition_count::extract(partitions)?;
     analyze(partitions.py(), &columns, SplitKeysOptions::default().start(n))
 }
 
 /// Whether records are where a partitioner puts them.
 #[pyfunction]
-pub(crate) fn verify(py: Python<'_>, columns: Columns, asked: Arguments<'_>) -> PyResult<Reported> {
+pub(crate) fn verify(
+    py: Python<'_>,
+    columns: RecordColumns,
+    asked: Arguments<'_>,
+) -> PyResult<AnalysisOutput> {
     let n = asked.partitions()?;
     let options = VerifyOptions {
         partitioner: asked.get("partitioner", resolved)?,
@@ -99,14 +109,14 @@ pub(crate) fn verify(py: Python<'_>, columns: Columns, asked: Arguments<'_>) -> 
 #[pyfunction]
 pub(crate) fn compare(
     py: Python<'_>,
-    topics: Vec<(String, Columns, Bound<'_, PyAny>)>,
+    topics: Vec<(String, RecordColumns, Bound<'_, PyAny>)>,
     top: &Bound<'_, PyAny>,
-) -> PyResult<Reported> {
+) -> PyResult<AnalysisOutput> {
     let options = CompareOptions { top: Some(count(top, "top")?), ..Default::default() };
     let mut read = Vec::new();
     for (name, columns, partitions) in topics {
         let keys = format!("{name}.keys");
-        let mut topic = options.new_topic(name, partition_count::read(&partitions)?);
+        let mut topic = options.new_topic(name, partition_count::extract(&partitions)?);
         columns.read(py, &keys, |source| topic.read_source(source))?;
         read.push(topic);
     }
@@ -118,13 +128,13 @@ pub(crate) fn compare(
 #[pyo3(signature = (columns, asked))]
 pub(crate) fn plan(
     py: Python<'_>,
-    columns: Option<Columns>,
+    columns: Option<RecordColumns>,
     asked: Arguments<'_>,
-) -> PyResult<Reported> {
+) -> PyResult<AnalysisOutput> {
     let n = asked.partitions()?;
     let options = PlanOptions {
         partitioner: asked.nullable("partitioner", resolved)?,
-        to_partitions: asked.nullable("to", |to, _| partition_count::read(to))?,
+        to_partitions: asked.nullable("to", |to, _| partition_count::extract(to))?,
         to_partitioner: asked.nullable("to_partitioner", resolved)?,
         ..Default::default()
     };
@@ -136,13 +146,17 @@ pub(crate) fn plan(
 
 /// How records spread over partitions.
 #[pyfunction]
-pub(crate) fn spread(py: Python<'_>, columns: Columns, asked: Arguments<'_>) -> PyResult<Reported> {
+pub(crate) fn spread(
+    py: Python<'_>,
+    columns: RecordColumns,
+    asked: Arguments<'_>,
+) -> PyResult<AnalysisOutput> {
     let n = asked.partitions()?;
     let options = SpreadOptions {
         partitioner: asked.get("partitioner", resolved)?,
         unassigned: asked.get("unassigned", assigner)?,
         seed: asked
-            .get("seed", |seed, name| whole_number::read(seed, name, 0..=i64::MAX as u64))?,
+            .get("seed", |seed, name| integer::extract_in_range(seed, name, 0..=i64::MAX as u64))?,
         top: asked.get("top", count)?,
         ..Default::default()
     };
@@ -156,8 +170,8 @@ pub(crate) fn explain(
     partitions: &Bound<'_, PyAny>,
     key_format: Option<&Bound<'_, PyAny>>,
     all: bool,
-) -> PyResult<Reported> {
-    let n = partition_count::read(partitions)?;
+) -> PyResult<AnalysisOutput> {
+    let n = partition_count::extract(partitions)?;
     let bytes = key::read_formatted(key, key_format)?;
     let options = ExplainOptions { all, ..Default::default() };
     report(key.py(), "", || Ok(options.run(bytes.as_deref(), n)))
@@ -167,17 +181,17 @@ pub(crate) fn explain(
 #[pyfunction]
 pub(crate) fn choose_key(
     py: Python<'_>,
-    columns: Columns,
+    columns: RecordColumns,
     asked: Arguments<'_>,
-) -> PyResult<Reported> {
+) -> PyResult<AnalysisOutput> {
     let options = ChooseKeyOptions {
-        partitions: asked.get("partitions", |n, _| partition_count::read(n))?,
+        partitions: asked.get("partitions", |n, _| partition_count::extract(n))?,
         keys: asked.get("keys", |keys, _| keys.extract())?.unwrap_or_default(),
         entity: asked.nullable("entity", string)?,
         ..Default::default()
     };
     let weight = asked.nullable("weight", string)?;
-    let mut analysis = options.start().map_err(|why| raise_input(py, &why))?;
+    let mut analysis = options.start().map_err(|why| input_error(py, &why))?;
     columns.read(py, "events", |texts| {
         analysis.read_source(&mut JsonEventSource::new(texts, weight))
     })?;
@@ -186,13 +200,13 @@ pub(crate) fn choose_key(
 
 /// Keys for the wanted partitions.
 #[pyfunction]
-pub(crate) fn keys_for(py: Python<'_>, asked: Arguments<'_>) -> PyResult<Reported> {
+pub(crate) fn keys_for(py: Python<'_>, asked: Arguments<'_>) -> PyResult<AnalysisOutput> {
     let n = asked.partitions()?;
     let options = KeysForOptions {
         partitioner: asked.get("partitioner", resolved)?,
         partitions: asked.get("partition", partition_list)?.unwrap_or_default(),
         keys_per_partition: asked
-            .get("each", |it, name| whole_number::read(it, name, 1..=u32::MAX as usize))?,
+            .get("each", |it, name| integer::extract_in_range(it, name, 1..=u32::MAX as usize))?,
         prefix: asked.get("prefix", string)?,
     };
     report(py, "", || options.run(n))
@@ -200,8 +214,8 @@ pub(crate) fn keys_for(py: Python<'_>, asked: Arguments<'_>) -> PyResult<Reporte
 
 /// Keys that show which partitioner a service uses.
 #[pyfunction]
-pub(crate) fn probe_keys(partitions: &Bound<'_, PyAny>) -> PyResult<Reported> {
-    let n = partition_count::read(partitions)?;
+pub(crate) fn probe_keys(partitions: &Bound<'_, PyAny>) -> PyResult<AnalysisOutput> {
+    let n = partition_count::extract(partitions)?;
     report(partitions.py(), "", || Ok(analysis::make_probe_keys(n)))
 }
 
@@ -211,7 +225,7 @@ pub(crate) fn check_config(
     client: &Bound<'_, PyAny>,
     settings: &Bound<'_, PyAny>,
     like: &Bound<'_, PyAny>,
-) -> PyResult<Reported> {
+) -> PyResult<AnalysisOutput> {
     let py = client.py();
     let name = text(client, ErrorId::UnknownClient)?;
     let setting = |(index, setting): (usize, PyResult<Bound<'_, PyAny>>)| {
@@ -219,12 +233,12 @@ pub(crate) fn check_config(
     };
     let options = CheckConfigOptions {
         target_partitioner: Some(text(like, ErrorId::UnknownPartitioner)?.into()),
-        settings: iterator("settings", settings)?
+        settings: iterate_argument("settings", settings)?
             .enumerate()
             .map(setting)
             .collect::<PyResult<_>>()?,
     };
-    let checked = options.run(name).map_err(|error| raise(py, &error))?;
+    let checked = options.run(name).map_err(|error| to_py_err(py, &error))?;
     report(py, "", || Ok(checked))
 }
 
@@ -234,7 +248,7 @@ pub(crate) struct Arguments<'py>(Bound<'py, PyDict>);
 
 impl<'py> Arguments<'py> {
     fn partitions(&self) -> PyResult<PartitionCount> {
-        partition_count::read(&self.0.as_any().get_item("partitions")?)
+        partition_count::extract(&self.0.as_any().get_item("partitions")?)
     }
 
     /// Converts an argument if it is there; `convert` gets the value and its name.
@@ -260,10 +274,10 @@ impl<'py> Arguments<'py> {
 /// Gives the columns to a question about a topic, and returns its answer.
 fn analyze(
     py: Python<'_>,
-    columns: &Columns,
+    columns: &RecordColumns,
     started: Result<impl Analysis + Send, analysis::Error>,
-) -> PyResult<Reported> {
-    let mut analysis = started.map_err(|why| raise_input(py, &why))?;
+) -> PyResult<AnalysisOutput> {
+    let mut analysis = started.map_err(|why| input_error(py, &why))?;
     columns.read(py, "keys", |source| analysis.read_source(source))?;
     report(py, NAME, || analysis.finish())
 }
@@ -274,7 +288,7 @@ fn report<A: AnalysisResult>(
     py: Python<'_>,
     name: &str,
     ask: impl FnOnce() -> Result<A, analysis::Error> + Send,
-) -> PyResult<Reported> {
+) -> PyResult<AnalysisOutput> {
     let reported: Result<_, analysis::Error> = py.detach(|| {
         let answer = ask()?;
         let [short, long] = [defaults::TOP, usize::MAX]
@@ -287,37 +301,37 @@ fn report<A: AnalysisResult>(
         );
         Ok((serde_json::to_string(&answer), report, answer.status() == analysis::Status::Passed))
     });
-    let (json, report, passed) = reported.map_err(|why| raise_input(py, &why))?;
+    let (json, report, passed) = reported.map_err(|why| input_error(py, &why))?;
     Ok((json.map_err(|why| PyValueError::new_err(why.to_string()))?, report, passed))
 }
 
 fn resolved(name: &Bound<'_, PyAny>, _what: &str) -> PyResult<Resolved> {
     let text = text(name, ErrorId::UnknownPartitioner)?;
-    copartition::resolve(text).map_err(|error| raise(name.py(), &error))
+    copartition::resolve(text).map_err(|error| to_py_err(name.py(), &error))
 }
 
 fn string(text: &Bound<'_, PyAny>, what: &str) -> PyResult<String> {
-    read_text(text, what).map(Into::into)
+    extract_str(text, what).map(Into::into)
 }
 
 fn partition_list(partitions: &Bound<'_, PyAny>, what: &str) -> PyResult<Vec<u32>> {
-    whole_number::read_all(partitions, what, 0..=i32::MAX as u32)
+    integer::extract_all_in_range(partitions, what, 0..=i32::MAX as u32)
 }
 
 fn count(number: &Bound<'_, PyAny>, what: &str) -> PyResult<usize> {
-    let number: u32 = whole_number::read(number, what, 0..=u32::MAX)?;
+    let number: u32 = integer::extract_in_range(number, what, 0..=u32::MAX)?;
     Ok(number as usize)
 }
 
 /// Milliseconds since 1970, text, or Python's own `datetime`.
 fn time(time: &Bound<'_, PyAny>, what: &str) -> PyResult<i64> {
-    let refused = |why: String| raise_input(time.py(), &analysis::Error::new(why));
+    let refused = |why: String| input_error(time.py(), &analysis::Error::new(why));
     if let Ok(text) = time.cast::<PyString>() {
         return analysis::parse_timestamp_or_age(text.to_str()?)
-            .map_err(|why| raise_input(time.py(), &why));
+            .map_err(|why| input_error(time.py(), &why));
     }
     let Some(seconds) = time.getattr_opt("timestamp")? else {
-        return whole_number::read(time, what, i64::MIN..=i64::MAX);
+        return integer::extract_in_range(time, what, i64::MIN..=i64::MAX);
     };
     if time.getattr("tzinfo")?.is_none() {
         let got = time.str()?;
@@ -328,17 +342,17 @@ fn time(time: &Bound<'_, PyAny>, what: &str) -> PyResult<i64> {
 }
 
 fn allowed(allowed: &Bound<'_, PyAny>, what: &str) -> PyResult<MismatchLimit> {
-    let given = match (WholeNumber::of(allowed)?, allowed.cast::<PyString>()) {
+    let given = match (Integer::from_py(allowed)?, allowed.cast::<PyString>()) {
         (_, Ok(text)) => text.to_str()?.to_string(),
-        (WholeNumber::Is(number), _) => number.to_string(),
-        (WholeNumber::TooLarge(got) | WholeNumber::Not(got), _) => got,
+        (Integer::I64(number), _) => number.to_string(),
+        (Integer::TooLarge(got) | Integer::WrongType(got), _) => got,
     };
-    MismatchLimit::parse_option(what, &given).map_err(|why| raise_input(allowed.py(), &why))
+    MismatchLimit::parse_option(what, &given).map_err(|why| input_error(allowed.py(), &why))
 }
 
 fn assigner(text: &Bound<'_, PyAny>, what: &str) -> PyResult<SimulatedAssigner> {
-    let assigner = SimulatedAssigner::parse_option(what, read_text(text, what)?);
-    assigner.map_err(|why| raise_input(text.py(), &why))
+    let assigner = SimulatedAssigner::parse_option(what, extract_str(text, what)?);
+    assigner.map_err(|why| input_error(text.py(), &why))
 }
 
 fn only_keys(keys: &Bound<'_, PyAny>, format: Option<KeyFormat>) -> PyResult<HashSet<Vec<u8>>> {
@@ -351,5 +365,5 @@ fn only_keys(keys: &Bound<'_, PyAny>, format: Option<KeyFormat>) -> PyResult<Has
             _ => Ok(key::read_part(&key, argument)?.into_owned()),
         }
     };
-    iterator("only", keys)?.enumerate().map(read).collect()
+    iterate_argument("only", keys)?.enumerate().map(read).collect()
 }

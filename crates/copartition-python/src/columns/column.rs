@@ -5,9 +5,9 @@ use pyo3::exceptions::{PyIndexError, PyValueError};
 use pyo3::prelude::*;
 use pyo3::types::{PyIterator, PyList, PySlice};
 
-use crate::columns::arrow::{Numbers, put};
+use crate::columns::arrow::{ResultArray, into_capsule};
 use crate::columns::numpy;
-use crate::convert::error::raise;
+use crate::convert::error::to_py_err;
 
 /// A sequence with a number or `None` for each key of an Arrow column.
 ///
@@ -27,12 +27,12 @@ use crate::convert::error::raise;
 /// ([2, None, 5], 2, [None, 5])
 #[pyclass(frozen, sequence, module = "copartition")]
 pub(crate) struct Column {
-    numbers: Numbers,
+    numbers: ResultArray,
 }
 
 impl Column {
     /// Takes the numbers.
-    pub(crate) fn new(numbers: Numbers) -> Self {
+    pub(crate) fn new(numbers: ResultArray) -> Self {
         Self { numbers }
     }
 }
@@ -73,7 +73,7 @@ impl Column {
     /// 1
     #[getter]
     fn null_count(&self) -> usize {
-        self.numbers.missing()
+        self.numbers.null_count()
     }
 
     /// Returns Arrow's capsules of the type and of the numbers.
@@ -85,13 +85,13 @@ impl Column {
     ) -> PyResult<(Bound<'py, PyAny>, Bound<'py, PyAny>)> {
         // `requested_schema` is ignored: consumers must accept this type.
         let _ = requested_schema;
-        let array = self.numbers.array().map_err(|why| raise(py, &why))?;
-        Ok((self.__arrow_c_schema__(py)?, put(py, array)?))
+        let array = self.numbers.to_ffi_array().map_err(|why| to_py_err(py, &why))?;
+        Ok((self.__arrow_c_schema__(py)?, into_capsule(py, array)?))
     }
 
     /// Returns Arrow's capsule of the type.
     fn __arrow_c_schema__<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        put(py, self.numbers.schema("").map_err(|why| raise(py, &why))?)
+        into_capsule(py, self.numbers.to_ffi_schema("").map_err(|why| to_py_err(py, &why))?)
     }
 
     /// Returns a new NumPy array, like `to_numpy`, or one of another type.
@@ -112,7 +112,7 @@ impl Column {
     /// The numbers and where they are null, as two NumPy arrays: for pandas.
     fn _masked<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyAny>, Bound<'py, PyAny>)> {
         let missing: Vec<u8> = self.numbers.iter().map(|it| u8::from(it.is_none())).collect();
-        Ok((values(py, &self.numbers)?, numpy::array(py, "uint8", &missing)?))
+        Ok((values(py, &self.numbers)?, numpy::new_array(py, "uint8", &missing)?))
     }
 
     fn __len__(&self) -> usize {
@@ -143,21 +143,21 @@ impl Column {
 }
 
 /// Makes a NumPy array of the numbers.
-pub(crate) fn to_numpy<'py>(py: Python<'py>, numbers: &Numbers) -> PyResult<Bound<'py, PyAny>> {
-    if !numbers.is_signed() && numbers.missing() > 0 {
+pub(crate) fn to_numpy<'py>(py: Python<'py>, numbers: &ResultArray) -> PyResult<Bound<'py, PyAny>> {
+    if !numbers.is_signed() && numbers.null_count() > 0 {
         let row = numbers.iter().position(|number| number.is_none()).unwrap_or_default();
         let wanted =
             "str or a bytes-like object, since a null key has no hash and NumPy has no null";
-        return Err(raise(py, &Error::argument_type(&format!("keys[{row}]"), wanted, "None")));
+        return Err(to_py_err(py, &Error::argument_type(&format!("keys[{row}]"), wanted, "None")));
     }
     values(py, numbers)
 }
 
 /// The same, with any number for null.
-fn values<'py>(py: Python<'py>, numbers: &Numbers) -> PyResult<Bound<'py, PyAny>> {
+fn values<'py>(py: Python<'py>, numbers: &ResultArray) -> PyResult<Bound<'py, PyAny>> {
     if numbers.is_signed() {
-        return numpy::array(py, "int32", &numbers.values);
+        return numpy::new_array(py, "int32", &numbers.values);
     }
     let hashes: Vec<u32> = numbers.values.iter().map(|hash| hash.cast_unsigned()).collect();
-    numpy::array(py, "uint32", &hashes)
+    numpy::new_array(py, "uint32", &hashes)
 }

@@ -5,7 +5,7 @@
 pub(crate) mod arrow;
 pub(crate) mod batch;
 pub(crate) mod column;
-pub(crate) mod given_keys;
+pub(crate) mod key_batch;
 pub(crate) mod numpy;
 pub(crate) mod objects;
 pub(crate) mod polars;

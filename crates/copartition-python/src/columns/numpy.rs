@@ -11,13 +11,13 @@ use pyo3::intern;
 use pyo3::prelude::*;
 use pyo3::types::PyList;
 
-use crate::columns::objects::Objects;
-use crate::convert::error::raise;
-use crate::convert::hint::FOR_FLOATS;
+use crate::columns::objects::ObjectSource;
+use crate::convert::error::to_py_err;
+use crate::convert::hint::FLOAT_COLUMN_HINT;
 use crate::convert::key_format;
 
 /// A NumPy array.
-pub(crate) struct Array<'py> {
+pub(crate) struct NumpyArray<'py> {
     array: Bound<'py, PyAny>,
     numpy: Bound<'py, PyAny>,
 }
@@ -25,7 +25,7 @@ pub(crate) struct Array<'py> {
 /// The keys of an array.
 pub(crate) enum ArrayKeys<'py> {
     /// Python's own objects, and the one that means a null key besides `None`.
-    Objects(Objects<'py>, Bound<'py, PyAny>),
+    Objects(ObjectSource<'py>, Bound<'py, PyAny>),
     Buffer(ArrayBuffer),
 }
 
@@ -43,9 +43,9 @@ enum Elements {
     Unsigned,
 }
 
-impl<'py> Array<'py> {
+impl<'py> NumpyArray<'py> {
     /// Returns the object if it is an array. If NumPy is not imported, it cannot be one.
-    pub(crate) fn of(object: &Bound<'py, PyAny>) -> PyResult<Option<Self>> {
+    pub(crate) fn from_py(object: &Bound<'py, PyAny>) -> PyResult<Option<Self>> {
         let py = object.py();
         let modules = py.import(intern!(py, "sys"))?.getattr(intern!(py, "modules"))?;
         let numpy = modules.call_method1(intern!(py, "get"), (intern!(py, "numpy"),))?;
@@ -67,7 +67,7 @@ impl<'py> Array<'py> {
         let refused = |got: String| {
             let wanted = "a NumPy array of one dimension with dtype object, StringDType, U, V, or \
                           whole numbers";
-            Err(raise(py, &Error::argument_type(name, wanted, got)))
+            Err(to_py_err(py, &Error::argument_type(name, wanted, got)))
         };
         let dimensions: usize = self.array.getattr(intern!(py, "ndim"))?.extract()?;
         if dimensions != 1 {
@@ -135,8 +135,8 @@ impl<'py> Array<'py> {
     }
 
     fn floats(&self, dtype: &Bound<'_, PyAny>, name: &str, wanted: &str) -> PyErr {
-        let got = format!("{dtype}{FOR_FLOATS}");
-        raise(self.array.py(), &Error::argument_type(name, wanted, got))
+        let got = format!("{dtype}{FLOAT_COLUMN_HINT}");
+        to_py_err(self.array.py(), &Error::argument_type(name, wanted, got))
     }
 
     fn objects(&self, dtype: &Bound<'py, PyAny>, name: &str) -> PyResult<ArrayKeys<'py>> {
@@ -144,7 +144,7 @@ impl<'py> Array<'py> {
         let missing = dtype.getattr_opt(intern!(py, "na_object"))?;
         let objects = self.array.call_method0(intern!(py, "tolist"))?;
         Ok(ArrayKeys::Objects(
-            Objects::of(name, &objects)?,
+            ObjectSource::new(name, &objects)?,
             missing.unwrap_or_else(|| py.None().into_bound(py)),
         ))
     }
@@ -170,7 +170,7 @@ impl ArrayBuffer {
                 then(&store.of_texts(Keys::fixed(self.values(), width, len)?, format)?)
             }
             Elements::Signed | Elements::Unsigned => {
-                let format = key_format::of_numbers(format, name)?;
+                let format = key_format::require_integer_format(format, name)?;
                 then(&store.of_integers(&self.integers(), None, format)?)
             }
         }
@@ -203,7 +203,7 @@ impl ArrayBuffer {
 }
 
 /// Makes an array of 32-bit numbers of this dtype.
-pub(crate) fn array<'py, T: pyo3::buffer::Element>(
+pub(crate) fn new_array<'py, T: pyo3::buffer::Element>(
     py: Python<'py>,
     dtype: &str,
     values: &[T],

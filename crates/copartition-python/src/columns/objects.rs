@@ -4,28 +4,28 @@ use pyo3::ffi;
 use pyo3::prelude::*;
 use pyo3::types::{PyBytes, PyIterator, PyList, PyString, PyTuple};
 
-use crate::convert::error::{raise_key_type, type_name};
+use crate::convert::error::{key_type_error, type_name};
 
 /// How many Python keys are read before they are placed: they are then still in the cache.
-pub(crate) const BLOCK: usize = 1024;
+pub(crate) const BLOCK_LEN: usize = 1024;
 
 /// Python's own objects.
-pub(crate) enum Objects<'py> {
+pub(crate) enum ObjectSource<'py> {
     List(Bound<'py, PyList>),
     Tuple(Bound<'py, PyTuple>),
     Others(Bound<'py, PyIterator>),
 }
 
-impl<'py> Objects<'py> {
+impl<'py> ObjectSource<'py> {
     /// Uses a list or a tuple directly, and iterates over everything else.
-    pub(crate) fn of(name: &str, objects: &Bound<'py, PyAny>) -> PyResult<Self> {
+    pub(crate) fn new(name: &str, objects: &Bound<'py, PyAny>) -> PyResult<Self> {
         if let Ok(list) = objects.cast_exact::<PyList>() {
             return Ok(Self::List(list.clone()));
         }
         if let Ok(tuple) = objects.cast_exact::<PyTuple>() {
             return Ok(Self::Tuple(tuple.clone()));
         }
-        Ok(Self::Others(iterator(name, objects)?))
+        Ok(Self::Others(iterate_argument(name, objects)?))
     }
 
     /// Returns up to one block of objects from `first` on.
@@ -37,23 +37,23 @@ impl<'py> Objects<'py> {
         py: Python<'py>,
         first: usize,
         copy: impl Fn(usize, Bound<'py, PyAny>) -> PyResult<Bound<'py, PyAny>>,
-    ) -> PyResult<Block<'py>> {
+    ) -> PyResult<ObjectBlock<'py>> {
         let objects = match self {
-            Self::List(list) => list.get_slice(first, first + BLOCK),
+            Self::List(list) => list.get_slice(first, first + BLOCK_LEN),
             Self::Tuple(tuple) => {
-                let len = tuple.len().saturating_sub(first).min(BLOCK);
+                let len = tuple.len().saturating_sub(first).min(BLOCK_LEN);
                 let objects = tuple.clone().into_any();
-                return Ok(Block { objects, first, len, item: ffi::PyTuple_GetItem });
+                return Ok(ObjectBlock { objects, first, len, item: ffi::PyTuple_GetItem });
             }
             Self::Others(iterator) => {
-                let rows = (first..first + BLOCK).zip(iterator.clone());
+                let rows = (first..first + BLOCK_LEN).zip(iterator.clone());
                 let taken: PyResult<Vec<_>> =
                     rows.map(|(row, object)| copy(row, object?)).collect();
                 PyList::new(py, taken?)?
             }
         };
         let len = objects.len();
-        Ok(Block { objects: objects.into_any(), first: 0, len, item: ffi::PyList_GetItem })
+        Ok(ObjectBlock { objects: objects.into_any(), first: 0, len, item: ffi::PyList_GetItem })
     }
 }
 
@@ -61,14 +61,14 @@ type Item = unsafe extern "C" fn(*mut ffi::PyObject, isize) -> *mut ffi::PyObjec
 
 /// Some objects of a tuple, or of a copied part of a list: they stay the same and alive even if the
 /// original list changes.
-pub(crate) struct Block<'py> {
+pub(crate) struct ObjectBlock<'py> {
     objects: Bound<'py, PyAny>,
     first: usize,
     len: usize,
     item: Item,
 }
 
-impl<'py> Block<'py> {
+impl<'py> ObjectBlock<'py> {
     pub(crate) fn len(&self) -> usize {
         self.len
     }
@@ -87,7 +87,7 @@ impl<'py> Block<'py> {
 
 /// Iterates over the argument `name`. Text and bytes are refused: their characters would be read as
 /// elements.
-pub(crate) fn iterator<'py>(
+pub(crate) fn iterate_argument<'py>(
     name: &str,
     values: &Bound<'py, PyAny>,
 ) -> PyResult<Bound<'py, PyIterator>> {
@@ -95,7 +95,7 @@ pub(crate) fn iterator<'py>(
     if is_text || !values.hasattr("__iter__")? {
         let got = type_name(values)?;
         let wanted = copartition::Error::argument_type(name, "an iterable", got);
-        return Err(raise_key_type(values.py(), &wanted));
+        return Err(key_type_error(values.py(), &wanted));
     }
     values.try_iter()
 }

@@ -19,7 +19,7 @@ use copartition::key::KeyFormat;
 use copartition::{Error, Keys, PartitionCount, Partitioner};
 
 use crate::columns::arrow::c_data::{ArrowArray, ArrowSchema, CData, SchemaView};
-use crate::columns::arrow::{ALL_ROWS, ColumnType, Numbers};
+use crate::columns::arrow::{ALL_ROWS, ColumnType, ResultArray};
 
 /// A series from Polars: its field, and an array for each of its chunks.
 ///
@@ -125,17 +125,17 @@ unsafe extern "C" fn _polars_plugin_field_copartition_murmur2(
 struct Function {
     /// How many settings it has. The key format may follow them.
     settings: usize,
-    of: fn(&Keys<'_>, &[String]) -> Result<Numbers, Error>,
-    of_none: fn() -> Numbers,
+    of: fn(&Keys<'_>, &[String]) -> Result<ResultArray, Error>,
+    of_none: fn() -> ResultArray,
 }
 
 const PARTITION: Function =
-    Function { settings: 2, of: place, of_none: || Numbers::partitions(Vec::new()) };
+    Function { settings: 2, of: place, of_none: || ResultArray::from_partitions(Vec::new()) };
 
 const MURMUR2: Function =
-    Function { settings: 0, of: hash, of_none: || Numbers::hashes(Vec::new(), &[]) };
+    Function { settings: 0, of: hash, of_none: || ResultArray::from_hashes(Vec::new(), &[]) };
 
-fn place(keys: &Keys<'_>, settings: &[String]) -> Result<Numbers, Error> {
+fn place(keys: &Keys<'_>, settings: &[String]) -> Result<ResultArray, Error> {
     let [count, name, ..] = settings else {
         return Err(Error::column("a partition count and a partitioner are needed"));
     };
@@ -143,16 +143,16 @@ fn place(keys: &Keys<'_>, settings: &[String]) -> Result<Numbers, Error> {
     let mut partitions = vec![0; keys.len()];
     let n = PartitionCount::try_from(n)?;
     Partitioner::named(name)?.place_batch(keys, n, &mut partitions)?;
-    Ok(Numbers::partitions(partitions))
+    Ok(ResultArray::from_partitions(partitions))
 }
 
-fn hash(keys: &Keys<'_>, _settings: &[String]) -> Result<Numbers, Error> {
+fn hash(keys: &Keys<'_>, _settings: &[String]) -> Result<ResultArray, Error> {
     let mut hashes = vec![0; keys.len()];
     Partitioner::named("murmur2")?.hash_batch(keys, &mut hashes)?;
     let is_there = |row| !keys.may_be_missing() || keys.get(row).is_some();
     let are_there: Vec<bool> = (0..keys.len()).map(is_there).collect();
     let bits = hashes.into_iter().map(u32::cast_signed).collect();
-    Ok(Numbers::hashes(bits, &are_there))
+    Ok(ResultArray::from_hashes(bits, &are_there))
 }
 
 impl Function {
@@ -188,8 +188,8 @@ impl Function {
         let answer = || {
             // SAFETY: the caller guarantees it.
             let field = unsafe { fields.as_ref() }.filter(|_| count > 0).ok_or_else(no_keys)?;
-            ColumnType::plain(field, NAME)?.without_polars_objects(NAME)?;
-            (self.of_none)().schema(&name_of(field))
+            ColumnType::from_field(field, NAME)?.reject_polars_objects(NAME)?;
+            (self.of_none)().to_ffi_schema(&name_of(field))
         };
         if let Some(field) = kept(answer) {
             // SAFETY: the caller guarantees it. Polars has put an empty one there, with nothing to
@@ -200,27 +200,27 @@ impl Function {
 
     fn evaluate(&self, series: &[Series]) -> Result<SeriesExport, Error> {
         let (keys, settings) = series.split_first().ok_or_else(no_keys)?;
-        let column = ColumnType::plain(keys.field()?, NAME)?.without_polars_objects(NAME)?;
+        let column = ColumnType::from_field(keys.field()?, NAME)?.reject_polars_objects(NAME)?;
         let mut chunks = Vec::with_capacity(keys.chunks.len());
         for chunk in &keys.chunks {
-            if column.len(chunk)? > 0 {
+            if column.row_count(chunk)? > 0 {
                 chunks.push(chunk);
             }
         }
         let answers = if chunks.is_empty() {
             // If the keys are empty, Polars may pass empty settings too.
-            vec![(self.of_none)().array()?]
+            vec![(self.of_none)().to_ffi_array()?]
         } else {
             let settings = settings.iter().map(Series::text).collect::<Result<Vec<_>, _>>()?;
             let format = settings.get(self.settings).map(|name| key_format(name)).transpose()?;
-            let answer = |keys: &Keys<'_>| (self.of)(keys, &settings)?.array();
+            let answer = |keys: &Keys<'_>| (self.of)(keys, &settings)?.to_ffi_array();
             let answers = chunks.iter().map(|chunk| {
                 // SAFETY: `column` was read from the field of this chunk's series.
                 unsafe { column.with_keys(chunk, ALL_ROWS, format, NAME, answer) }
             });
             answers.collect::<Result<_, _>>()?
         };
-        let field = (self.of_none)().schema(&name_of(keys.field()?))?;
+        let field = (self.of_none)().to_ffi_schema(&name_of(keys.field()?))?;
         Ok(SeriesExport::new(field, answers))
     }
 }
@@ -239,7 +239,7 @@ fn no_keys() -> Error {
 }
 
 fn name_of(field: &ArrowSchema) -> String {
-    String::from_utf8_lossy(SchemaView::of(field).name()).into_owned()
+    String::from_utf8_lossy(SchemaView::new(field).name()).into_owned()
 }
 
 /// A series from Polars.
@@ -283,7 +283,7 @@ impl Series {
 
     /// Returns the text of the first row, which a literal has.
     fn text(&self) -> Result<String, Error> {
-        let column = ColumnType::plain(self.field()?, "setting")?;
+        let column = ColumnType::from_field(self.field()?, "setting")?;
         for chunk in self.chunks.iter() {
             // SAFETY: `column` was read from the field of this chunk's series.
             let text = unsafe {

@@ -8,15 +8,15 @@ use pyo3::exceptions::{PyBufferError, PyTypeError};
 use pyo3::prelude::*;
 use pyo3::types::{PyByteArray, PyMemoryView};
 
-use crate::convert::error::{raise, type_name};
-use crate::convert::hint::{self, Argument, FOR_A_VALUE, FOR_MANY, is_many};
+use crate::convert::error::{to_py_err, type_name};
+use crate::convert::hint::{self, Argument, COLLECTION_HINT, GENERIC_HINT, is_collection};
 
 /// Copies the bytes of a buffer: its owner may change them while they are hashed.
 ///
 /// The other parameters are only for the error: `format` is the requested key format, and `wanted`
 /// lists the valid types.
 #[inline(never)]
-pub(crate) fn copy_of_buffer(
+pub(crate) fn copy_buffer(
     key: &Bound<'_, PyAny>,
     argument: Argument<'_>,
     format: Option<KeyFormat>,
@@ -30,24 +30,24 @@ pub(crate) fn copy_of_buffer(
             if stands_for_bytes(key, &buffer)? {
                 return Ok(PyByteArray::from(&view)?.to_vec());
             }
-            type_name(key)? + &format.map_or_else(|| FOR_A_VALUE.into(), hint::for_format)
+            type_name(key)? + &format.map_or_else(|| GENERIC_HINT.into(), hint::for_format)
         }
         Ok((buffer, _)) => {
             let is_column = buffer.dimensions() == 1 && buffer.is_c_contiguous();
             if is_column && matches!(argument, Argument::Key) {
-                type_name(key)? + FOR_MANY
+                type_name(key)? + COLLECTION_HINT
             } else {
                 type_name(key)? + " that is not a row of bytes"
             }
         }
         Err(_) if is_null_scalar(key)? => format!("a null {}", type_name(key)?),
         // NumPy raises `ValueError` for an array whose dtype has no buffer format.
-        Err(error) if is_no_buffer(py, &error) || is_many(key)? => {
+        Err(error) if is_no_buffer(py, &error) || is_collection(key)? => {
             type_name(key)? + &hint::for_value(key, argument, format)?
         }
         Err(error) => return Err(error),
     };
-    Err(raise(py, &Error::argument_type(&argument.to_string(), wanted, got)))
+    Err(to_py_err(py, &Error::argument_type(&argument.to_string(), wanted, got)))
 }
 
 /// Returns whether an object's buffer is its value. Other objects, such as `numpy.datetime64`, only

@@ -5,30 +5,32 @@ use std::cell::{Cell, RefCell};
 use pyo3::prelude::*;
 use pyo3::sync::PyOnceLock;
 
-use crate::convert::whole_number;
+use crate::convert::integer;
 
 /// The draws of one choice. If a draw raises, the exception is kept, and the choice must be
 /// discarded.
-pub(crate) struct Draws<'a, 'py> {
+pub(crate) struct RandomDraws<'a, 'py> {
     py: Python<'py>,
     draw: Option<&'a Bound<'py, PyAny>>,
     raised: RefCell<Option<PyErr>>,
     ignored: Cell<i32>,
 }
 
-impl<'a, 'py> Draws<'a, 'py> {
+impl<'a, 'py> RandomDraws<'a, 'py> {
     /// Draws from a callable, by default `random.getrandbits`.
-    pub(crate) fn of(py: Python<'py>, draw: Option<&'a Bound<'py, PyAny>>) -> Self {
+    pub(crate) fn new(py: Python<'py>, draw: Option<&'a Bound<'py, PyAny>>) -> Self {
         Self { py, draw, raised: RefCell::new(None), ignored: Cell::new(0) }
     }
 
     /// Returns the next draw.
     pub(crate) fn next(&self) -> i32 {
-        self.ask(|| {
+        self.try_call(|| {
             // Checks for signals here: a callable in C does not, and draws may never end.
             self.py.check_signals()?;
             match self.draw {
-                Some(draw) => whole_number::read(&draw.call0()?, "draw", i32::MIN..=i32::MAX),
+                Some(draw) => {
+                    integer::extract_in_range(&draw.call0()?, "draw", i32::MIN..=i32::MAX)
+                }
                 None => drawn(self.py),
             }
         })
@@ -40,7 +42,7 @@ impl<'a, 'py> Draws<'a, 'py> {
     }
 
     /// Returns the result of `question`; `None` if it or an earlier one has raised.
-    pub(crate) fn ask<T>(&self, question: impl FnOnce() -> PyResult<T>) -> Option<T> {
+    pub(crate) fn try_call<T>(&self, question: impl FnOnce() -> PyResult<T>) -> Option<T> {
         if self.raised.borrow().is_some() {
             return None;
         }

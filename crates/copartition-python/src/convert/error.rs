@@ -41,28 +41,28 @@ key_type
 
 /// Makes the exception for the core's error.
 #[cold]
-pub(crate) fn raise(py: Python<'_>, error: &copartition::Error) -> PyErr {
+pub(crate) fn to_py_err(py: Python<'_>, error: &copartition::Error) -> PyErr {
     match error.id() {
-        ErrorId::KeyType => raise_key_type(py, error),
+        ErrorId::KeyType => key_type_error(py, error),
         id => with_code(py, Error::new_err(error.to_string()), id.as_str()),
     }
 }
 
 /// Makes the exception for an invalid option or record, such as the analysis' error.
 #[cold]
-pub(crate) fn raise_input(py: Python<'_>, why: &impl ToString) -> PyErr {
+pub(crate) fn input_error(py: Python<'_>, why: &impl ToString) -> PyErr {
     with_code(py, Error::new_err(why.to_string()), "input")
 }
 
 /// Makes the `KeyTypeError` for a value of the wrong type.
 #[cold]
-pub(crate) fn raise_key_type(py: Python<'_>, error: &copartition::Error) -> PyErr {
+pub(crate) fn key_type_error(py: Python<'_>, error: &copartition::Error) -> PyErr {
     with_code(py, KeyTypeError::new_err(error.to_string()), ErrorId::KeyType.as_str())
 }
 
 /// Makes the `TypeError` for an argument of the wrong type that is not a key.
 #[cold]
-pub(crate) fn raise_type_error(py: Python<'_>, error: &copartition::Error) -> PyErr {
+pub(crate) fn type_error(py: Python<'_>, error: &copartition::Error) -> PyErr {
     with_code(py, PyTypeError::new_err(error.to_string()), error.id().as_str())
 }
 
@@ -70,7 +70,7 @@ pub(crate) fn raise_type_error(py: Python<'_>, error: &copartition::Error) -> Py
 #[cold]
 pub(crate) fn raise_not_text(name: &Bound<'_, PyAny>, id: ErrorId) -> PyErr {
     match type_name(name) {
-        Ok(got) => raise_type_error(name.py(), &copartition::Error::not_text(id, "str", got)),
+        Ok(got) => type_error(name.py(), &copartition::Error::not_text(id, "str", got)),
         Err(failed) => failed,
     }
 }

@@ -8,7 +8,7 @@ use pyo3::prelude::*;
 use pyo3::types::{PyDict, PyFloat, PyList, PyTuple};
 
 use crate::convert::error::type_name;
-use crate::convert::whole_number::WholeNumber;
+use crate::convert::integer::Integer;
 
 /// Where a value was passed. This gives it its name in an error, and decides which hints apply.
 #[derive(Clone, Copy)]
@@ -31,50 +31,52 @@ impl Display for Argument<'_> {
     }
 }
 
-const FOR_A_NUMBER: &str = ": use copartition.key.long(42) for a Java Long, or str(42) for text";
+const INTEGER_HINT: &str = ": use copartition.key.long(42) for a Java Long, or str(42) for text";
 
 /// The hint for a column of integers without a format.
-pub(crate) const FOR_NUMBERS: &str =
+pub(crate) const INTEGER_COLUMN_HINT: &str =
     ": use key_format=\"long\" for Java Longs, or key_format=\"utf8\" for text";
 
 /// The hint for a column of floats. Converting it back would not restore the digits.
-pub(crate) const FOR_FLOATS: &str = ": a float loses the last digits of a large id, so read the data again \
+pub(crate) const FLOAT_COLUMN_HINT: &str = ": a float loses the last digits of a large id, so read the data again \
     as whole numbers, in pandas with dtype={\"id\": \"Int64\"}. For Java Doubles, pass a list, with None for gaps";
 
 /// The hint for a collection that was passed as one key.
-pub(crate) const FOR_MANY: &str =
+pub(crate) const COLLECTION_HINT: &str =
     ": partition_batch and hash_batch of a Partitioner take many keys";
 
 /// The hint for a value whose serializer we cannot guess.
-pub(crate) const FOR_A_VALUE: &str = ": pass the text or the bytes that your producer sends for it";
+pub(crate) const GENERIC_HINT: &str =
+    ": pass the text or the bytes that your producer sends for it";
 
-const FOR_A_FLOAT: &str = ": use key_format=\"double\" for a Java Double";
+const FLOAT_HINT: &str = ": use key_format=\"double\" for a Java Double";
 
 /// Ends the hint for a float: pandas converts a column of integers to floats if one is missing.
-const IF_FROM_PANDAS: &str =
+const PANDAS_FLOAT_SUFFIX: &str =
     ". If pandas made this float of an id, read the data again with dtype={\"id\": \"Int64\"}";
 
-const FOR_A_GAP: &str = ": pass None for a null key, or the whole pandas column to partition_batch";
+const MISSING_VALUE_HINT: &str =
+    ": pass None for a null key, or the whole pandas column to partition_batch";
 
-const FOR_A_UUID: &str =
+const UUID_HINT: &str =
     ": use key_format=\"uuid\" for its text, or \"uuid-bytes\" for its 16 bytes";
 
-const FOR_A_BOOL: &str = ": use copartition.key.boolean(key) for a Java Boolean, or pass the text \
+const BOOL_HINT: &str = ": use copartition.key.boolean(key) for a Java Boolean, or pass the text \
     that your producer sends, such as \"true\"";
 
-const FOR_AN_ENUM: &str = ": pass key.name or key.value, whichever your producer sends";
+const ENUM_HINT: &str = ": pass key.name or key.value, whichever your producer sends";
 
-const FOR_JSON: &str =
+const JSON_HINT: &str =
     ": pass the serialized JSON that your producer sends, such as json.dumps(key, default=str)";
 
 /// Returns the hint for a value that the requested format cannot convert.
 pub(crate) fn for_format(format: KeyFormat) -> String {
     match format {
         KeyFormat::Json => {
-            format!("{FOR_JSON}, without key_format=\"json\", which only quotes text")
+            format!("{JSON_HINT}, without key_format=\"json\", which only quotes text")
         }
         _ => format!(
-            "{FOR_A_VALUE}, without key_format=\"{}\", which cannot convert this type",
+            "{GENERIC_HINT}, without key_format=\"{}\", which cannot convert this type",
             format.name()
         ),
     }
@@ -93,41 +95,41 @@ pub(crate) fn for_value(
         Argument::Other(_) => return Ok(String::new()),
     };
 
-    if is_gap(value)? {
-        return Ok(FOR_A_GAP.into());
+    if is_pandas_missing_value(value)? {
+        return Ok(MISSING_VALUE_HINT.into());
     }
     // JSON can hold a value of any type, so that even a list may be meant as one key.
     if format == Some(KeyFormat::Json) {
         return Ok(for_format(KeyFormat::Json));
     }
     if is_instance(value, "enum", "Enum")? {
-        return Ok(FOR_AN_ENUM.into());
+        return Ok(ENUM_HINT.into());
     }
     if is_instance(value, "uuid", "UUID")? {
-        return Ok(FOR_A_UUID.into());
+        return Ok(UUID_HINT.into());
     }
     if value.is_instance_of::<PyFloat>() {
-        return Ok(format.map_or_else(|| FOR_A_FLOAT.into(), for_format) + IF_FROM_PANDAS);
+        return Ok(format.map_or_else(|| FLOAT_HINT.into(), for_format) + PANDAS_FLOAT_SUFFIX);
     }
 
     let is_bool = value.extract::<bool>().is_ok();
-    let is_integer = !is_bool && !matches!(WholeNumber::of(value)?, WholeNumber::Not(_));
-    let hint = if is_single && !is_integer && is_many(value)? {
-        FOR_MANY.into()
+    let is_integer = !is_bool && !matches!(Integer::from_py(value)?, Integer::WrongType(_));
+    let hint = if is_single && !is_integer && is_collection(value)? {
+        COLLECTION_HINT.into()
     } else if let Some(format) = format {
         for_format(format)
     } else if is_bool {
-        FOR_A_BOOL.into()
+        BOOL_HINT.into()
     } else if is_integer && is_single {
-        FOR_A_NUMBER.into()
+        INTEGER_HINT.into()
     } else if is_integer {
-        FOR_NUMBERS.into()
+        INTEGER_COLUMN_HINT.into()
     } else if value.is_instance_of::<PyDict>() {
-        FOR_JSON.into()
+        JSON_HINT.into()
     } else if is_instance(value, "decimal", "Decimal")? {
-        format!("{FOR_A_VALUE}, such as str(key)")
+        format!("{GENERIC_HINT}, such as str(key)")
     } else if is_instance(value, "datetime", "date")? || is_instance(value, "datetime", "time")? {
-        format!("{FOR_A_VALUE}, such as key.isoformat()")
+        format!("{GENERIC_HINT}, such as key.isoformat()")
     } else {
         String::new()
     };
@@ -135,13 +137,13 @@ pub(crate) fn for_value(
 }
 
 /// Returns whether a value is a list, a tuple or an array.
-pub(crate) fn is_many(value: &Bound<'_, PyAny>) -> PyResult<bool> {
+pub(crate) fn is_collection(value: &Bound<'_, PyAny>) -> PyResult<bool> {
     let is_list = value.is_instance_of::<PyList>() || value.is_instance_of::<PyTuple>();
     Ok(is_list || value.hasattr("__array__")? && value.hasattr("__len__")?)
 }
 
 /// Returns whether a value is one with which pandas marks a missing one.
-fn is_gap(value: &Bound<'_, PyAny>) -> PyResult<bool> {
+fn is_pandas_missing_value(value: &Bound<'_, PyAny>) -> PyResult<bool> {
     let is_nan = value.cast::<PyFloat>().is_ok_and(|float| float.value().is_nan());
     Ok(is_nan || matches!(type_name(value)?.as_str(), "NAType" | "NaTType"))
 }

@@ -11,10 +11,10 @@ use pyo3::ffi;
 use pyo3::prelude::*;
 use pyo3::types::{PyBytes, PyString};
 
-use crate::convert::buffer::{copy_of_buffer, is_null_scalar};
-use crate::convert::error::{raise, type_name};
+use crate::convert::buffer::{copy_buffer, is_null_scalar};
+use crate::convert::error::{to_py_err, type_name};
 use crate::convert::hint::Argument;
-use crate::convert::key_format::{self, text_of_value};
+use crate::convert::key_format::{self, value_to_text};
 
 /// Reads a key; `None` is no key.
 #[inline]
@@ -28,7 +28,7 @@ pub(crate) fn read_formatted<'a>(
     key: &'a Bound<'_, PyAny>,
     key_format: Option<&Bound<'_, PyAny>>,
 ) -> PyResult<Option<Cow<'a, [u8]>>> {
-    read_with(key, key_format.map(key_format::read).transpose()?, Argument::Key)
+    read_with(key, key_format.map(key_format::extract).transpose()?, Argument::Key)
 }
 
 /// The same for a hash function, whose key must not be null.
@@ -56,7 +56,7 @@ fn read_as<'a>(
     match plain_bytes(key) {
         Some(bytes) => bytes.map(Some),
         None => {
-            let copy = copy_of_buffer(key, argument, format, key_format::accepted_types(format));
+            let copy = copy_buffer(key, argument, format, key_format::accepted_types(format));
             or_null(key, copy.map(|bytes| Some(bytes.into())))
         }
     }
@@ -69,7 +69,7 @@ pub(crate) fn read_given<'a>(
     argument: Argument<'_>,
 ) -> PyResult<Option<Cow<'a, [u8]>>> {
     if let Some(format) = format.filter(|_| plain_bytes(key).is_none())
-        && let Some(text) = or_null(key, text_of_value(key, format))?
+        && let Some(text) = or_null(key, value_to_text(key, format))?
     {
         return Ok(Some(text.into_bytes().into()));
     }
@@ -93,12 +93,12 @@ pub(crate) fn read_with<'a>(
         return Ok(given);
     };
     let mut bytes = Vec::new();
-    format.encode(text, &mut bytes).map_err(|why| raise(key.py(), &why))?;
+    format.encode(text, &mut bytes).map_err(|why| to_py_err(key.py(), &why))?;
     Ok(Some(bytes.into()))
 }
 
 /// The type of an object, without calling its own methods.
-pub(crate) enum Exact<'a> {
+pub(crate) enum ExactKey<'a> {
     /// The bytes of a `bytes` or `str`: neither can change, so that they are valid as long as the
     /// object.
     Bytes(&'a [u8]),
@@ -111,7 +111,7 @@ pub(crate) enum Exact<'a> {
 /// Reads an object that is exactly `bytes` or `str`, without pyo3's layer, since this runs for
 /// every key.
 #[inline]
-pub(crate) fn read_exact<'a>(key: Borrowed<'a, '_, PyAny>) -> Exact<'a> {
+pub(crate) fn borrow_exact_key<'a>(key: Borrowed<'a, '_, PyAny>) -> ExactKey<'a> {
     let data;
     let mut length = 0;
     // SAFETY: the key is alive, and each call is made after its own type check.
@@ -123,12 +123,12 @@ pub(crate) fn read_exact<'a>(key: Borrowed<'a, '_, PyAny>) -> Exact<'a> {
         } else if ffi::PyUnicode_CheckExact(key.as_ptr()) != 0 {
             data = ffi::PyUnicode_AsUTF8AndSize(key.as_ptr(), &raw mut length);
             if data.is_null() {
-                return Exact::Raised;
+                return ExactKey::Raised;
             }
         } else {
-            return Exact::Other;
+            return ExactKey::Other;
         }
-        Exact::Bytes(std::slice::from_raw_parts(data.cast::<u8>(), length.unsigned_abs()))
+        ExactKey::Bytes(std::slice::from_raw_parts(data.cast::<u8>(), length.unsigned_abs()))
     }
 }
 
@@ -155,7 +155,7 @@ pub(crate) fn read_bytes<'a>(
 ) -> PyResult<Cow<'a, [u8]>> {
     if data.is_instance_of::<PyString>() {
         let error = copartition::Error::argument_type(what, wanted, type_name(data)?);
-        return Err(raise(data.py(), &error));
+        return Err(to_py_err(data.py(), &error));
     }
     bytes_of(data, Argument::Other(what), wanted)
 }
@@ -167,7 +167,7 @@ fn bytes_of<'a>(
     argument: Argument<'_>,
     wanted: &str,
 ) -> PyResult<Cow<'a, [u8]>> {
-    plain_bytes(key).unwrap_or_else(|| copy_of_buffer(key, argument, None, wanted).map(Cow::Owned))
+    plain_bytes(key).unwrap_or_else(|| copy_buffer(key, argument, None, wanted).map(Cow::Owned))
 }
 
 /// The bytes of `bytes` and of text.

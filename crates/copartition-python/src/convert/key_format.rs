@@ -6,23 +6,23 @@ use pyo3::prelude::*;
 use pyo3::sync::PyOnceLock;
 use pyo3::types::{PyFloat, PyType};
 
-use crate::convert::error::raise_input;
-use crate::convert::hint::{self, FOR_NUMBERS};
-use crate::convert::text::read_text;
-use crate::convert::whole_number::WholeNumber;
+use crate::convert::error::input_error;
+use crate::convert::hint::{self, INTEGER_COLUMN_HINT};
+use crate::convert::integer::Integer;
+use crate::convert::text::extract_str;
 
 /// Reads the name of a key format.
-pub(crate) fn read(name: &Bound<'_, PyAny>) -> PyResult<KeyFormat> {
-    let given = read_text(name, "key_format")?;
+pub(crate) fn extract(name: &Bound<'_, PyAny>) -> PyResult<KeyFormat> {
+    let given = extract_str(name, "key_format")?;
     KeyFormat::named(given).ok_or_else(|| {
         let names = KeyFormat::ALL.map(KeyFormat::name).join(", ");
         let why = format!("key_format must be one of {names}, got {given:?}");
-        raise_input(name.py(), &why)
+        input_error(name.py(), &why)
     })
 }
 
 /// Writes a number, a `bool` or a `uuid.UUID` as text, if the format is for its type.
-pub(crate) fn text_of_value(
+pub(crate) fn value_to_text(
     value: &Bound<'_, PyAny>,
     format: KeyFormat,
 ) -> PyResult<Option<String>> {
@@ -32,10 +32,10 @@ pub(crate) fn text_of_value(
     Ok(match format {
         KeyFormat::Boolean => value.extract::<bool>().ok().map(|flag| flag.to_string()),
         KeyFormat::Uuid | KeyFormat::UuidBytes if is_uuid(value)? => Some(value.str()?.to_string()),
-        _ if format.takes_whole_numbers() => match WholeNumber::of(value)? {
-            WholeNumber::Is(number) => Some(number.to_string()),
-            WholeNumber::TooLarge(number) => Some(number),
-            WholeNumber::Not(_) => None,
+        _ if format.takes_whole_numbers() => match Integer::from_py(value)? {
+            Integer::I64(number) => Some(number.to_string()),
+            Integer::TooLarge(number) => Some(number),
+            Integer::WrongType(_) => None,
         },
         _ => None,
     })
@@ -61,11 +61,14 @@ pub(crate) fn is_uuid(value: &Bound<'_, PyAny>) -> PyResult<bool> {
 }
 
 /// Returns the format of a column of whole numbers, which needs one.
-pub(crate) fn of_numbers(format: Option<KeyFormat>, name: &str) -> Result<KeyFormat, Error> {
+pub(crate) fn require_integer_format(
+    format: Option<KeyFormat>,
+    name: &str,
+) -> Result<KeyFormat, Error> {
     let hint = match format {
         Some(format) if format.takes_whole_numbers() => return Ok(format),
         Some(format) => hint::for_format(format),
-        None => FOR_NUMBERS.into(),
+        None => INTEGER_COLUMN_HINT.into(),
     };
     Err(Error::argument_type(name, "text or bytes", format!("whole numbers{hint}")))
 }

@@ -3,8 +3,8 @@
 use copartition::{Error, PartitionCount};
 use pyo3::prelude::*;
 
-use crate::convert::error::{raise, raise_type_error};
-use crate::convert::whole_number::WholeNumber;
+use crate::convert::error::{to_py_err, type_error};
+use crate::convert::integer::Integer;
 
 /// Reads a partition count.
 ///
@@ -12,13 +12,13 @@ use crate::convert::whole_number::WholeNumber;
 ///
 /// `Error` if it is out of range, `TypeError` if it is not a whole number; both with the code
 /// `partition_count`.
-pub(crate) fn read(count: &Bound<'_, PyAny>) -> PyResult<PartitionCount> {
+pub(crate) fn extract(count: &Bound<'_, PyAny>) -> PyResult<PartitionCount> {
     let py = count.py();
-    match WholeNumber::of(count)? {
-        WholeNumber::Is(number) => {
-            PartitionCount::try_from(number).map_err(|error| raise(py, &error))
+    match Integer::from_py(count)? {
+        Integer::I64(number) => {
+            PartitionCount::try_from(number).map_err(|error| to_py_err(py, &error))
         }
-        WholeNumber::TooLarge(got) => Err(raise(py, &Error::partition_count(got))),
-        WholeNumber::Not(got) => Err(raise_type_error(py, &Error::partition_count(got))),
+        Integer::TooLarge(got) => Err(to_py_err(py, &Error::partition_count(got))),
+        Integer::WrongType(got) => Err(type_error(py, &Error::partition_count(got))),
     }
 }

@@ -3,14 +3,14 @@
 use pyo3::prelude::*;
 use pyo3::types::PyString;
 
-use crate::convert::error::{raise, type_name};
+use crate::convert::error::{to_py_err, type_name};
 
 /// Reads text as UTF-16 units. A lone surrogate is a valid unit.
 ///
 /// # Errors
 ///
 /// `KeyTypeError`.
-pub(crate) fn read_utf16(text: &Bound<'_, PyAny>) -> PyResult<Vec<u16>> {
+pub(crate) fn extract_utf16(text: &Bound<'_, PyAny>) -> PyResult<Vec<u16>> {
     let text = string(text, "key")?;
     // The type's own method: a subclass may have another.
     let encode = text.py().get_type::<PyString>().getattr("encode")?;
@@ -24,14 +24,14 @@ pub(crate) fn read_utf16(text: &Bound<'_, PyAny>) -> PyResult<Vec<u16>> {
 /// # Errors
 ///
 /// `KeyTypeError`, and Python's own `UnicodeEncodeError` for a lone surrogate.
-pub(crate) fn read_text<'a>(text: &'a Bound<'_, PyAny>, what: &str) -> PyResult<&'a str> {
+pub(crate) fn extract_str<'a>(text: &'a Bound<'_, PyAny>, what: &str) -> PyResult<&'a str> {
     string(text, what)?.to_str()
 }
 
 fn string<'a, 'py>(text: &'a Bound<'py, PyAny>, what: &str) -> PyResult<&'a Bound<'py, PyString>> {
     let Ok(string) = text.cast() else {
         let error = copartition::Error::argument_type(what, "str", type_name(text)?);
-        return Err(raise(text.py(), &error));
+        return Err(to_py_err(text.py(), &error));
     };
     Ok(string)
 }

@@ -3,7 +3,7 @@
 use copartition::{CLIENTS, Client};
 use pyo3::prelude::*;
 
-use crate::convert::pickle::{self, Reduced};
+use crate::convert::pickle::{self, ReduceValue};
 use crate::exports::settings::shown;
 
 /// Describes one setting of a client over a range of its versions.
@@ -87,8 +87,8 @@ impl ClientInfo {
         shown("ClientInfo", slf, &FIELDS)
     }
 
-    fn __reduce__<'py>(slf: &Bound<'py, Self>) -> PyResult<Reduced<'py>> {
-        pickle::row(slf, "clients", &["client", "setting", "since"])
+    fn __reduce__<'py>(slf: &Bound<'py, Self>) -> PyResult<ReduceValue<'py>> {
+        pickle::reduce_table_row(slf, "clients", &["client", "setting", "since"])
     }
 }
 

@@ -9,9 +9,9 @@ use pyo3::IntoPyObjectExt;
 use pyo3::prelude::*;
 use pyo3::types::{PyString, PyTuple};
 
-use crate::convert::draw::Draws;
-use crate::convert::error::{raise, raise_not_text};
-use crate::convert::text::read_text;
+use crate::convert::draw::RandomDraws;
+use crate::convert::error::{raise_not_text, to_py_err};
+use crate::convert::text::extract_str;
 use crate::convert::{key, partition_count};
 
 /// A partitioner that Python clients call for each record. It places unassigned records too.
@@ -45,7 +45,7 @@ impl DropIn {
         let name = text(partitioner, ErrorId::UnknownPartitioner)?;
         let drop_in =
             copartition::DropIn::named(name, text(unassigned, ErrorId::UnknownUnassigned)?)
-                .map_err(|error| raise(partitioner.py(), &error))?;
+                .map_err(|error| to_py_err(partitioner.py(), &error))?;
         let topics = Mutex::new(UnassignedTopics::new(drop_in.unassigned()));
         Ok(Self { drop_in, topics, client })
     }
@@ -60,7 +60,7 @@ impl DropIn {
         available: &Bound<'py, PyAny>,
     ) -> PyResult<Bound<'py, PyAny>> {
         let n = i64::try_from(all_partitions.len()?)?;
-        let n = PartitionCount::try_from(n).map_err(|error| raise(py, &error))?;
+        let n = PartitionCount::try_from(n).map_err(|error| to_py_err(py, &error))?;
         let placed = match self.keyed(key, n)? {
             Some(partition) => Some(partition),
             None => self.unassigned(py, "", n, Some(available))?,
@@ -81,7 +81,7 @@ impl DropIn {
         key: &Bound<'_, PyAny>,
         partitions: &Bound<'_, PyAny>,
     ) -> PyResult<Option<u32>> {
-        self.keyed(key, partition_count::read(partitions)?)
+        self.keyed(key, partition_count::extract(partitions)?)
     }
 
     /// Returns the partition of the topic's next unassigned record, or `None` if the client itself
@@ -99,8 +99,8 @@ impl DropIn {
         partitions: &Bound<'_, PyAny>,
         available: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Option<u32>> {
-        let n = partition_count::read(partitions)?;
-        self.unassigned(topic.py(), read_text(topic, "topic")?, n, available)
+        let n = partition_count::extract(partitions)?;
+        self.unassigned(topic.py(), extract_str(topic, "topic")?, n, available)
     }
 
     /// The name that always means this partitioner.
@@ -171,7 +171,7 @@ impl DropIn {
     #[inline]
     fn keyed(&self, key: &Bound<'_, PyAny>, n: PartitionCount) -> PyResult<Option<u32>> {
         let bytes = key::read(key)?;
-        self.drop_in.partition(bytes.as_deref(), n).map_err(|error| raise(key.py(), &error))
+        self.drop_in.partition(bytes.as_deref(), n).map_err(|error| to_py_err(key.py(), &error))
     }
 
     fn unassigned(
@@ -190,7 +190,7 @@ impl DropIn {
             None => Partitions::all(n),
         };
         // No Python code runs while it is locked: the draw is made before.
-        let draws = Draws::of(py, None);
+        let draws = RandomDraws::new(py, None);
         let draw = draws.next();
         draws.finish(())?;
         let mut topics = self.topics.lock().unwrap_or_else(PoisonError::into_inner);

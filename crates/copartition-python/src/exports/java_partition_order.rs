@@ -3,9 +3,9 @@
 use copartition::assign;
 use pyo3::prelude::*;
 
-use crate::convert::error::raise;
-use crate::convert::text::read_text;
-use crate::convert::{partition_count, whole_number};
+use crate::convert::error::to_py_err;
+use crate::convert::text::extract_str;
+use crate::convert::{integer, partition_count};
 
 /// Returns a topic's partitions in the order of a Java producer's list.
 ///
@@ -26,11 +26,11 @@ pub(crate) fn java_partition_order(
     partitions: &Bound<'_, PyAny>,
     total: Option<&Bound<'_, PyAny>>,
 ) -> PyResult<Vec<u32>> {
-    let topic = read_text(topic, "topic")?;
-    let n = partition_count::read(partitions)?;
+    let topic = extract_str(topic, "topic")?;
+    let n = partition_count::extract(partitions)?;
     let total = match total {
-        Some(total) => whole_number::read(total, "total", 0..=i32::MAX as u32)?,
+        Some(total) => integer::extract_in_range(total, "total", 0..=i32::MAX as u32)?,
         None => n.get(),
     };
-    assign::java_partition_order(topic, n, total).map_err(|why| raise(py, &why))
+    assign::java_partition_order(topic, n, total).map_err(|why| to_py_err(py, &why))
 }

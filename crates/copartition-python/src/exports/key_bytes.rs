@@ -6,12 +6,12 @@ use pyo3::exceptions::{PyOverflowError, PyTypeError};
 use pyo3::prelude::*;
 use pyo3::types::{PyBool, PyString};
 
-use crate::convert::error::{raise, type_name};
+use crate::convert::error::{to_py_err, type_name};
 use crate::convert::hint::Argument;
+use crate::convert::integer;
 use crate::convert::key::{read_bytes, read_part};
 use crate::convert::key_format::is_uuid;
-use crate::convert::text::{read_text, read_utf16};
-use crate::convert::whole_number;
+use crate::convert::text::{extract_str, extract_utf16};
 
 /// Returns what Java's `StringSerializer` writes: UTF-8, and `?` for each lone surrogate.
 ///
@@ -24,7 +24,7 @@ use crate::convert::whole_number;
 #[pyfunction]
 #[pyo3(signature = (text, /))]
 pub(crate) fn string(text: &Bound<'_, PyAny>) -> PyResult<Vec<u8>> {
-    Ok(key::string(read_utf16(text)?))
+    Ok(key::string(extract_utf16(text)?))
 }
 
 /// Returns what Java's `IntegerSerializer` writes: four bytes, big-endian.
@@ -40,7 +40,7 @@ pub(crate) fn string(text: &Bound<'_, PyAny>) -> PyResult<Vec<u8>> {
 #[pyfunction]
 #[pyo3(signature = (value, /))]
 pub(crate) fn int(value: &Bound<'_, PyAny>) -> PyResult<[u8; 4]> {
-    whole_number::read(value, "int", i32::MIN..=i32::MAX).map(key::int)
+    integer::extract_in_range(value, "int", i32::MIN..=i32::MAX).map(key::int)
 }
 
 /// Returns what Java's `LongSerializer` writes: eight bytes, big-endian.
@@ -54,7 +54,7 @@ pub(crate) fn int(value: &Bound<'_, PyAny>) -> PyResult<[u8; 4]> {
 #[pyfunction]
 #[pyo3(signature = (value, /))]
 pub(crate) fn long(value: &Bound<'_, PyAny>) -> PyResult<[u8; 8]> {
-    whole_number::read(value, "long", i64::MIN..=i64::MAX).map(key::long)
+    integer::extract_in_range(value, "long", i64::MIN..=i64::MAX).map(key::long)
 }
 
 /// Returns what Java's `ShortSerializer` writes: two bytes, big-endian.
@@ -66,7 +66,7 @@ pub(crate) fn long(value: &Bound<'_, PyAny>) -> PyResult<[u8; 8]> {
 #[pyfunction]
 #[pyo3(signature = (value, /))]
 pub(crate) fn short(value: &Bound<'_, PyAny>) -> PyResult<[u8; 2]> {
-    whole_number::read(value, "short", i16::MIN..=i16::MAX).map(key::short)
+    integer::extract_in_range(value, "short", i16::MIN..=i16::MAX).map(key::short)
 }
 
 /// Returns what Java's `FloatSerializer` writes: a 32-bit float, big-endian.
@@ -83,8 +83,8 @@ pub(crate) fn short(value: &Bound<'_, PyAny>) -> PyResult<[u8; 2]> {
 #[pyfunction]
 #[pyo3(signature = (value, /))]
 pub(crate) fn float(value: &Bound<'_, PyAny>) -> PyResult<[u8; 4]> {
-    let rounded = key::float_of(number(value, "float", 32)?);
-    rounded.map(key::float).ok_or_else(|| too_large(value, "float", 32))
+    let rounded = key::float_of(extract_float(value, "float", 32)?);
+    rounded.map(key::float).ok_or_else(|| float_range_error(value, "float", 32))
 }
 
 /// Returns what Java's `DoubleSerializer` writes: a 64-bit float, big-endian.
@@ -96,7 +96,7 @@ pub(crate) fn float(value: &Bound<'_, PyAny>) -> PyResult<[u8; 4]> {
 #[pyfunction]
 #[pyo3(signature = (value, /))]
 pub(crate) fn double(value: &Bound<'_, PyAny>) -> PyResult<[u8; 8]> {
-    number(value, "double", 64).map(key::double)
+    extract_float(value, "double", 64).map(key::double)
 }
 
 /// Returns what confluent_kafka's `DoubleSerializer` writes: a 64-bit float as it is.
@@ -110,7 +110,7 @@ pub(crate) fn double(value: &Bound<'_, PyAny>) -> PyResult<[u8; 8]> {
 #[pyfunction]
 #[pyo3(signature = (value, /))]
 pub(crate) fn raw_double(value: &Bound<'_, PyAny>) -> PyResult<[u8; 8]> {
-    number(value, "double", 64).map(key::raw_double)
+    extract_float(value, "double", 64).map(key::raw_double)
 }
 
 /// Returns what Java's `BooleanSerializer` writes: one byte, 1 or 0.
@@ -124,7 +124,7 @@ pub(crate) fn raw_double(value: &Bound<'_, PyAny>) -> PyResult<[u8; 8]> {
 pub(crate) fn boolean(value: &Bound<'_, PyAny>) -> PyResult<[u8; 1]> {
     match value.cast::<PyBool>() {
         Ok(value) => Ok(key::boolean(value.is_true())),
-        Err(_) => Err(raise(value.py(), &Error::key_type("bool", type_name(value)?))),
+        Err(_) => Err(to_py_err(value.py(), &Error::key_type("bool", type_name(value)?))),
     }
 }
 
@@ -138,7 +138,7 @@ pub(crate) fn boolean(value: &Bound<'_, PyAny>) -> PyResult<[u8; 1]> {
 #[pyfunction]
 #[pyo3(signature = (value, /))]
 pub(crate) fn uuid(value: &Bound<'_, PyAny>) -> PyResult<[u8; 36]> {
-    read_uuid(value, "key").map(key::uuid)
+    extract_uuid(value, "key").map(key::uuid)
 }
 
 /// Returns the part of a heap buffer that Java's `ByteBufferSerializer` sends.
@@ -161,8 +161,8 @@ pub(crate) fn byte_buffer(
     flips: bool,
 ) -> PyResult<Vec<u8>> {
     let array = read_bytes(array, "array", "a bytes-like object")?;
-    let limit = whole_number::read(limit, "limit", 0..=array.len())?;
-    let position = whole_number::read(position, "position", 0..=limit)?;
+    let limit = integer::extract_in_range(limit, "limit", 0..=array.len())?;
+    let position = integer::extract_in_range(position, "position", 0..=limit)?;
     let serializer =
         if flips { ByteBufferSerializer::Flips } else { ByteBufferSerializer::Rewinds };
     Ok(key::byte_buffer(&array, position, limit, serializer).unwrap_or_default().to_vec())
@@ -175,7 +175,7 @@ pub(crate) fn byte_buffer(
 #[pyfunction]
 #[pyo3(signature = (text, /))]
 pub(crate) fn kafkajs_string(text: &Bound<'_, PyAny>) -> PyResult<Vec<u8>> {
-    Ok(key::kafkajs_string(read_utf16(text)?))
+    Ok(key::kafkajs_string(extract_utf16(text)?))
 }
 
 /// Returns what kafkajs hashes for a number: the text of `String(number)`.
@@ -190,7 +190,7 @@ pub(crate) fn kafkajs_string(text: &Bound<'_, PyAny>) -> PyResult<Vec<u8>> {
 #[pyfunction]
 #[pyo3(signature = (value, /))]
 pub(crate) fn kafkajs_number(value: &Bound<'_, PyAny>) -> PyResult<Vec<u8>> {
-    Ok(key::kafkajs_number(number(value, "number", 64)?).into_bytes())
+    Ok(key::kafkajs_number(extract_float(value, "number", 64)?).into_bytes())
 }
 
 /// Returns what kafkajs hashes for a `Uint8Array` that is not a Buffer: its elements in decimal.
@@ -216,7 +216,7 @@ pub(crate) fn kafkajs_uint8_array(data: &Bound<'_, PyAny>) -> PyResult<Vec<u8>> 
 #[pyfunction]
 #[pyo3(signature = (text, /))]
 pub(crate) fn json_string(text: &Bound<'_, PyAny>) -> PyResult<Vec<u8>> {
-    Ok(key::json_string(read_text(text, "key")?).into_bytes())
+    Ok(key::json_string(extract_str(text, "key")?).into_bytes())
 }
 
 /// Returns a payload with its schema id: a zero byte, the id in four bytes, the payload.
@@ -232,7 +232,7 @@ pub(crate) fn schema_id_prefix(
     payload: &Bound<'_, PyAny>,
 ) -> PyResult<Vec<u8>> {
     Ok(key::schema_id_prefix(
-        read_schema_id(schema_id)?,
+        extract_schema_id(schema_id)?,
         &read_part(payload, Argument::Other("payload"))?,
     ))
 }
@@ -260,10 +260,10 @@ pub(crate) fn schema_id_prefix_protobuf(
     } else {
         key::schema_id_prefix_protobuf
     };
-    let schema_id = read_schema_id(schema_id)?;
+    let schema_id = extract_schema_id(schema_id)?;
     Ok(framed(
         schema_id,
-        &read_message_indexes(message_indexes)?,
+        &extract_message_indexes(message_indexes)?,
         &read_part(payload, Argument::Other("payload"))?,
     ))
 }
@@ -282,9 +282,9 @@ pub(crate) fn schema_id_header(
     guid: &Bound<'_, PyAny>,
     message_indexes: Option<&Bound<'_, PyAny>>,
 ) -> PyResult<Vec<u8>> {
-    let guid = read_uuid(guid, "guid")?;
+    let guid = extract_uuid(guid, "guid")?;
     Ok(match message_indexes {
-        Some(indexes) => key::schema_id_header_protobuf(guid, &read_message_indexes(indexes)?),
+        Some(indexes) => key::schema_id_header_protobuf(guid, &extract_message_indexes(indexes)?),
         None => key::schema_id_header(guid).to_vec(),
     })
 }
@@ -300,7 +300,10 @@ pub(crate) fn time_windowed(
     inner: &Bound<'_, PyAny>,
     start: &Bound<'_, PyAny>,
 ) -> PyResult<Vec<u8>> {
-    Ok(key::time_windowed(&read_part(inner, Argument::Other("inner"))?, read_time(start, "start")?))
+    Ok(key::time_windowed(
+        &read_part(inner, Argument::Other("inner"))?,
+        extract_timestamp(start, "start")?,
+    ))
 }
 
 /// Returns what Kafka Streams' `SessionWindowedSerializer` writes: the inner key, end, start.
@@ -316,13 +319,13 @@ pub(crate) fn session_windowed(
     start: &Bound<'_, PyAny>,
     end: &Bound<'_, PyAny>,
 ) -> PyResult<Vec<u8>> {
-    let (start, end) = (read_time(start, "start")?, read_time(end, "end")?);
+    let (start, end) = (extract_timestamp(start, "start")?, extract_timestamp(end, "end")?);
     Ok(key::session_windowed(&read_part(inner, Argument::Other("inner"))?, start, end))
 }
 
 /// Reads a value that Python can convert to a float, except `bool`; `what` and `bits` are for
 /// errors.
-fn number(value: &Bound<'_, PyAny>, what: &str, bits: u32) -> PyResult<f64> {
+fn extract_float(value: &Bound<'_, PyAny>, what: &str, bits: u32) -> PyResult<f64> {
     let py = value.py();
     let read = match value.is_instance_of::<PyBool>() {
         true => Err(PyTypeError::new_err(())),
@@ -330,20 +333,22 @@ fn number(value: &Bound<'_, PyAny>, what: &str, bits: u32) -> PyResult<f64> {
     };
     match read {
         Err(why) if why.is_instance_of::<PyTypeError>(py) => {
-            Err(raise(py, &Error::key_type("a number", type_name(value)?)))
+            Err(to_py_err(py, &Error::key_type("a number", type_name(value)?)))
         }
-        Err(why) if why.is_instance_of::<PyOverflowError>(py) => Err(too_large(value, what, bits)),
+        Err(why) if why.is_instance_of::<PyOverflowError>(py) => {
+            Err(float_range_error(value, what, bits))
+        }
         read => read,
     }
 }
 
 #[cold]
-fn too_large(value: &Bound<'_, PyAny>, what: &str, bits: u32) -> PyErr {
-    let got = whole_number::shown(value, value.str());
-    raise(value.py(), &Error::key_float_range(what, bits, got))
+fn float_range_error(value: &Bound<'_, PyAny>, what: &str, bits: u32) -> PyErr {
+    let got = integer::shown(value, value.str());
+    to_py_err(value.py(), &Error::key_float_range(what, bits, got))
 }
 
-fn read_uuid(value: &Bound<'_, PyAny>, what: &str) -> PyResult<[u8; 16]> {
+fn extract_uuid(value: &Bound<'_, PyAny>, what: &str) -> PyResult<[u8; 16]> {
     const WANTED: &str = "uuid.UUID, 36 characters or 16 bytes";
     let py = value.py();
     let mut bytes = Vec::with_capacity(16);
@@ -360,17 +365,17 @@ fn read_uuid(value: &Bound<'_, PyAny>, what: &str) -> PyResult<[u8; 16]> {
         bytes.extend_from_slice(&read_bytes(value, what, WANTED)?);
         got = format!("{} bytes", bytes.len());
     }
-    bytes.try_into().map_err(|_| raise(py, &Error::argument_type(what, WANTED, got)))
+    bytes.try_into().map_err(|_| to_py_err(py, &Error::argument_type(what, WANTED, got)))
 }
 
-fn read_schema_id(schema_id: &Bound<'_, PyAny>) -> PyResult<u32> {
-    whole_number::read(schema_id, "schema id", 0..=u32::MAX)
+fn extract_schema_id(schema_id: &Bound<'_, PyAny>) -> PyResult<u32> {
+    integer::extract_in_range(schema_id, "schema id", 0..=u32::MAX)
 }
 
-fn read_message_indexes(indexes: &Bound<'_, PyAny>) -> PyResult<Vec<u32>> {
-    whole_number::read_all(indexes, "message index", 0..=i32::MAX as u32)
+fn extract_message_indexes(indexes: &Bound<'_, PyAny>) -> PyResult<Vec<u32>> {
+    integer::extract_all_in_range(indexes, "message index", 0..=i32::MAX as u32)
 }
 
-fn read_time(time: &Bound<'_, PyAny>, what: &str) -> PyResult<i64> {
-    whole_number::read(time, what, i64::MIN..=i64::MAX)
+fn extract_timestamp(time: &Bound<'_, PyAny>, what: &str) -> PyResult<i64> {
+    integer::extract_in_range(time, what, i64::MIN..=i64::MAX)
 }

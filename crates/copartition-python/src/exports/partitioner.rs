@@ -7,11 +7,11 @@ use pyo3::prelude::*;
 use pyo3::types::{PyString, PyType};
 
 use crate::columns::batch;
-use crate::columns::given_keys::GivenKeys;
-use crate::convert::error::{raise, raise_not_text, raise_type_error};
-use crate::convert::text::read_text;
+use crate::columns::key_batch::KeyBatch;
+use crate::convert::error::{raise_not_text, to_py_err, type_error};
+use crate::convert::text::extract_str;
 use crate::convert::{key, partition_count};
-use crate::raw::used_names;
+use crate::raw::name_cache;
 
 /// Returns the partition to which a client sends a key, or `None` if the key does not decide it.
 ///
@@ -36,7 +36,7 @@ use crate::raw::used_names;
 /// True
 /// >>> copartition.partition(42, 6, key_format='long')
 /// 4
-// When the module is loaded, `raw/shortcut.rs` takes this function's name. It answers the usual calls
+// When the module is loaded, `raw/fast_path.rs` takes this function's name. It answers the usual calls
 // itself, by the same steps, and passes all others on to this function.
 #[pyfunction]
 #[pyo3(
@@ -46,16 +46,16 @@ use crate::raw::used_names;
 pub(crate) fn partition(
     key: &Bound<'_, PyAny>,
     partitions: &Bound<'_, PyAny>,
-    #[pyo3(from_py_with = given)] partitioner: Option<Bound<'_, PyAny>>,
+    #[pyo3(from_py_with = keep_explicit_none)] partitioner: Option<Bound<'_, PyAny>>,
     key_format: Option<&Bound<'_, PyAny>>,
 ) -> PyResult<Option<u32>> {
-    let n = partition_count::read(partitions)?;
+    let n = partition_count::extract(partitions)?;
     let partitioner = match &partitioner {
-        Some(name) => named(name)?,
-        None => found(key.py(), copartition::Partitioner::DEFAULT_NAME)?,
+        Some(name) => extract_partitioner(name)?,
+        None => find_partitioner(key.py(), copartition::Partitioner::DEFAULT_NAME)?,
     };
     let bytes = key::read_formatted(key, key_format)?;
-    partitioner.partition(bytes.as_deref(), n).map_err(|error| raise(key.py(), &error))
+    partitioner.partition(bytes.as_deref(), n).map_err(|error| to_py_err(key.py(), &error))
 }
 
 /// Places keys like one client's partitioner, with a fixed number of partitions.
@@ -85,22 +85,25 @@ impl Partitioner {
     #[pyo3(signature = (name = None, partitions = None, *, partitioner = None), text_signature = "(name, partitions)")]
     fn new<'py>(
         py: Python<'py>,
-        #[pyo3(from_py_with = given)] name: Option<Bound<'py, PyAny>>,
-        #[pyo3(from_py_with = given)] partitions: Option<Bound<'py, PyAny>>,
-        #[pyo3(from_py_with = given)] partitioner: Option<Bound<'py, PyAny>>,
+        #[pyo3(from_py_with = keep_explicit_none)] name: Option<Bound<'py, PyAny>>,
+        #[pyo3(from_py_with = keep_explicit_none)] partitions: Option<Bound<'py, PyAny>>,
+        #[pyo3(from_py_with = keep_explicit_none)] partitioner: Option<Bound<'py, PyAny>>,
     ) -> PyResult<Self> {
         let is_text = |name: &Bound<'_, PyAny>| name.is_instance_of::<PyString>();
         let (name, partitions) = match (name, partitions, partitioner) {
             (Some(name), Some(count), None) | (None, Some(count), Some(name)) => (name, count),
             // The count comes first in `Partitioner(6, partitioner='java')`, as in `partition`.
             (Some(count), None, Some(name)) if !is_text(&count) => (name, count),
-            (Some(_), _, Some(_)) => return Err(wrong_call(py, "two names")),
+            (Some(_), _, Some(_)) => return Err(constructor_error(py, "two names")),
             (Some(name), None, None) | (None, None, Some(name)) if is_text(&name) => {
-                return Err(wrong_call(py, "no partition count"));
+                return Err(constructor_error(py, "no partition count"));
             }
-            _ => return Err(wrong_call(py, "no name")),
+            _ => return Err(constructor_error(py, "no name")),
         };
-        Ok(Self { partitioner: named(&name)?, n: partition_count::read(&partitions)? })
+        Ok(Self {
+            partitioner: extract_partitioner(&name)?,
+            n: partition_count::extract(&partitions)?,
+        })
     }
 
     /// Returns the partition of the key, or `None` when the key does not decide it.
@@ -115,7 +118,7 @@ impl Partitioner {
     /// (4, 9, None)
     /// >>> java.partition(42, key_format='long')
     /// 4
-    // `raw/shortcut.rs` stands in front of this method too.
+    // `raw/fast_path.rs` stands in front of this method too.
     #[pyo3(signature = (key, /, *, key_format = None))]
     fn partition(
         &self,
@@ -124,7 +127,7 @@ impl Partitioner {
     ) -> PyResult<Option<u32>> {
         let bytes = key::read_formatted(key, key_format)?;
         let placed = self.partitioner.partition(bytes.as_deref(), self.n);
-        placed.map_err(|error| raise(key.py(), &error))
+        placed.map_err(|error| to_py_err(key.py(), &error))
     }
 
     /// Returns the 32-bit hash of the key, unsigned.
@@ -137,7 +140,7 @@ impl Partitioner {
     #[pyo3(signature = (key, /, *, key_format = None))]
     fn hash(&self, key: &Bound<'_, PyAny>, key_format: Option<&Bound<'_, PyAny>>) -> PyResult<u32> {
         let data = key::read_hashed(key, key_format)?;
-        self.partitioner.hash(&data).map_err(|error| raise(key.py(), &error))
+        self.partitioner.hash(&data).map_err(|error| to_py_err(key.py(), &error))
     }
 
     /// Returns the partition of each key, in the same kind of object as the keys.
@@ -167,7 +170,7 @@ impl Partitioner {
         column: Option<&Bound<'py, PyAny>>,
         key_format: Option<&Bound<'py, PyAny>>,
     ) -> PyResult<Bound<'py, PyAny>> {
-        let given = GivenKeys::read(keys, column, key_format)?;
+        let given = KeyBatch::extract(keys, column, key_format)?;
         batch::partition(keys.py(), self.partitioner, self.n, given)
     }
 
@@ -186,7 +189,7 @@ impl Partitioner {
         column: Option<&Bound<'py, PyAny>>,
         key_format: Option<&Bound<'py, PyAny>>,
     ) -> PyResult<Bound<'py, PyAny>> {
-        let given = GivenKeys::read(keys, column, key_format)?;
+        let given = KeyBatch::extract(keys, column, key_format)?;
         batch::hash(keys.py(), self.partitioner, given)
     }
 
@@ -204,7 +207,7 @@ impl Partitioner {
         column: Option<&Bound<'py, PyAny>>,
         key_format: Option<&Bound<'py, PyAny>>,
     ) -> PyResult<(Vec<u64>, u64)> {
-        let given = GivenKeys::read(keys, column, key_format)?;
+        let given = KeyBatch::extract(keys, column, key_format)?;
         batch::count(keys.py(), self.partitioner, self.n, given)
     }
 
@@ -319,39 +322,41 @@ impl Hash for Partitioner {
 )]
 pub(crate) fn group_partition(
     group: &Bound<'_, PyAny>,
-    #[pyo3(from_py_with = given)] partitions: Option<Bound<'_, PyAny>>,
+    #[pyo3(from_py_with = keep_explicit_none)] partitions: Option<Bound<'_, PyAny>>,
 ) -> PyResult<u32> {
     let n = match &partitions {
-        Some(count) => partition_count::read(count)?,
+        Some(count) => partition_count::extract(count)?,
         None => copartition::COORDINATOR_PARTITIONS,
     };
-    Ok(copartition::group_partition(read_text(group, "key")?, n))
+    Ok(copartition::group_partition(extract_str(group, "key")?, n))
 }
 
 /// Reads the argument directly, so that an explicit `None` does not mean the default.
 #[expect(clippy::unnecessary_wraps, reason = "pyo3 wants a result")]
-pub(crate) fn given<'py>(argument: &Bound<'py, PyAny>) -> PyResult<Option<Bound<'py, PyAny>>> {
+pub(crate) fn keep_explicit_none<'py>(
+    argument: &Bound<'py, PyAny>,
+) -> PyResult<Option<Bound<'py, PyAny>>> {
     Ok(Some(argument.clone()))
 }
 
-fn named(name: &Bound<'_, PyAny>) -> PyResult<&'static copartition::Partitioner> {
+fn extract_partitioner(name: &Bound<'_, PyAny>) -> PyResult<&'static copartition::Partitioner> {
     match name.cast::<PyString>() {
-        Ok(text) => found(name.py(), text.to_str()?),
+        Ok(text) => find_partitioner(name.py(), text.to_str()?),
         Err(_) => Err(raise_not_text(name, ErrorId::UnknownPartitioner)),
     }
 }
 
-fn found(py: Python<'_>, name: &str) -> PyResult<&'static copartition::Partitioner> {
-    let found = match used_names::get(name.as_bytes()) {
+fn find_partitioner(py: Python<'_>, name: &str) -> PyResult<&'static copartition::Partitioner> {
+    let found = match name_cache::get(name.as_bytes()) {
         Some(found) => return Ok(found),
-        None => copartition::Partitioner::named(name).map_err(|error| raise(py, &error))?,
+        None => copartition::Partitioner::named(name).map_err(|error| to_py_err(py, &error))?,
     };
-    used_names::insert(name.as_bytes(), found);
+    name_cache::insert(name.as_bytes(), found);
     Ok(found)
 }
 
 #[cold]
-fn wrong_call(py: Python<'_>, got: &str) -> PyErr {
+fn constructor_error(py: Python<'_>, got: &str) -> PyErr {
     let wanted = "a client's name and the partition count, as in Partitioner('java', 6)";
-    raise_type_error(py, &copartition::Error::argument_type("the arguments", wanted, got))
+    type_error(py, &copartition::Error::argument_type("the arguments", wanted, got))
 }

@@ -4,7 +4,7 @@ use copartition::{CLIENTS, PARTITIONERS};
 use pyo3::prelude::*;
 use pyo3::types::PyTuple;
 
-use crate::convert::pickle::{self, Reduced};
+use crate::convert::pickle::{self, ReduceValue};
 
 /// Describes a partitioner: its names, its three policies and the clients that use it.
 ///
@@ -71,8 +71,8 @@ impl PartitionerInfo {
         format!("PartitionerInfo('{}')", self.0.name())
     }
 
-    fn __reduce__<'py>(slf: &Bound<'py, Self>) -> PyResult<Reduced<'py>> {
-        pickle::row(slf, "partitioners", &["name"])
+    fn __reduce__<'py>(slf: &Bound<'py, Self>) -> PyResult<ReduceValue<'py>> {
+        pickle::reduce_table_row(slf, "partitioners", &["name"])
     }
 }
 

@@ -5,9 +5,9 @@ use std::sync::{Mutex, PoisonError};
 use copartition::assign;
 use pyo3::prelude::*;
 
+use crate::convert::integer;
 use crate::convert::topic_partitions::TopicPartitions;
-use crate::convert::whole_number;
-use crate::exports::partitioner::given;
+use crate::exports::partitioner::keep_explicit_none;
 
 /// Places one record after the other on the next partition, with the counter of one topic.
 ///
@@ -32,11 +32,11 @@ impl RoundRobin {
         text_signature = "(counter=0, *, resetting=False)"
     )]
     fn new(
-        #[pyo3(from_py_with = given)] counter: Option<Bound<'_, PyAny>>,
+        #[pyo3(from_py_with = keep_explicit_none)] counter: Option<Bound<'_, PyAny>>,
         resetting: bool,
     ) -> PyResult<Self> {
         let counter = match &counter {
-            Some(counter) => whole_number::read(counter, "counter", 0..=u32::MAX)?,
+            Some(counter) => integer::extract_in_range(counter, "counter", 0..=u32::MAX)?,
             None => 0,
         };
         let assigner = match resetting {
@@ -58,9 +58,9 @@ impl RoundRobin {
         partitions: &Bound<'_, PyAny>,
         available: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<u32> {
-        let partitions = TopicPartitions::read(partitions, available)?;
+        let partitions = TopicPartitions::extract(partitions, available)?;
         // No Python code runs while it is locked.
         let mut assigner = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        Ok(assigner.partition(partitions.get()))
+        Ok(assigner.partition(partitions.as_partitions()))
     }
 }

@@ -5,8 +5,8 @@ use pyo3::IntoPyObjectExt;
 use pyo3::prelude::*;
 use pyo3::types::PyString;
 
-use crate::convert::error::{raise, raise_not_text};
-use crate::convert::pickle::Reduced;
+use crate::convert::error::{raise_not_text, to_py_err};
+use crate::convert::pickle::ReduceValue;
 
 /// Describes the setting that makes one client match another, and the remaining differences.
 ///
@@ -94,7 +94,7 @@ impl Settings {
         shown("Settings", slf, &FIELDS)
     }
 
-    fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<Reduced<'py>> {
+    fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<ReduceValue<'py>> {
         let version = self.version.as_ref().map(|version| format!("@{version}"));
         let client = format!("{}{}", self.client, version.unwrap_or_default());
         let arguments = self.asked.clone().unwrap_or((client, self.like.into()));
@@ -126,7 +126,7 @@ pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> Py
     let client_name = text(client, ErrorId::UnknownClient)?;
     let like = text(like, ErrorId::UnknownPartitioner)?;
     let found = MatchingSetting::find(client_name, like);
-    let found = found.map_err(|error| raise(client.py(), &error))?;
+    let found = found.map_err(|error| to_py_err(client.py(), &error))?;
     let any_note = found.version_note.or(found.like_version_note);
     let depends_on_names = any_note.is_some() || found.framework_condition.is_some();
     Ok(Settings {

@@ -5,9 +5,9 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use copartition::assign;
 use pyo3::prelude::*;
 
-use crate::convert::draw::Draws;
+use crate::convert::draw::RandomDraws;
+use crate::convert::integer;
 use crate::convert::topic_partitions::TopicPartitions;
-use crate::convert::whole_number;
 
 /// Keeps to one partition of a topic until a record opens a batch (KIP-480).
 ///
@@ -53,8 +53,10 @@ impl StickyCache {
         draw: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<u32> {
         let py = partitions.py();
-        let partitions = TopicPartitions::read(partitions, available)?;
-        self.choose(py, draw, |cache, draws| cache.partition(partitions.get(), || draws.next()))
+        let partitions = TopicPartitions::extract(partitions, available)?;
+        self.choose(py, draw, |cache, draws| {
+            cache.partition(partitions.as_partitions(), || draws.next())
+        })
     }
 
     /// Changes the sticky partition, because a record for partition `prev` opens a batch, and
@@ -79,10 +81,10 @@ impl StickyCache {
         draw: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Option<u32>> {
         let py = prev.py();
-        let prev = whole_number::read(prev, "prev", 0..=i32::MAX as u32)?;
-        let partitions = TopicPartitions::read(partitions, available)?;
+        let prev = integer::extract_in_range(prev, "prev", 0..=i32::MAX as u32)?;
+        let partitions = TopicPartitions::extract(partitions, available)?;
         self.choose(py, draw, |cache, draws| {
-            cache.on_new_batch(prev, partitions.get(), || draws.next())
+            cache.on_new_batch(prev, partitions.as_partitions(), || draws.next())
         })
     }
 
@@ -104,11 +106,12 @@ impl StickyCache {
         draw: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<u32> {
         let py = partitions.py();
-        let partitions = TopicPartitions::read(partitions, available)?;
+        let partitions = TopicPartitions::extract(partitions, available)?;
         self.choose(py, draw, |cache, draws| {
-            let has_room =
-                |partition| draws.ask(|| has_room.call1((partition,))?.is_truthy()).unwrap_or(true);
-            cache.place(partitions.get(), has_room, || draws.next())
+            let has_room = |partition| {
+                draws.try_call(|| has_room.call1((partition,))?.is_truthy()).unwrap_or(true)
+            };
+            cache.place(partitions.as_partitions(), has_room, || draws.next())
         })
     }
 }
@@ -122,12 +125,12 @@ impl StickyCache {
         &self,
         py: Python<'_>,
         draw: Option<&Bound<'_, PyAny>>,
-        choice: impl Fn(&mut assign::StickyCache, &Draws<'_, '_>) -> T,
+        choice: impl Fn(&mut assign::StickyCache, &RandomDraws<'_, '_>) -> T,
     ) -> PyResult<T> {
         loop {
             let before = self.lock().clone();
             let mut after = before.clone();
-            let draws = Draws::of(py, draw);
+            let draws = RandomDraws::new(py, draw);
             let chosen = choice(&mut after, &draws);
             let chosen = draws.finish(chosen)?;
             let mut now = self.lock();

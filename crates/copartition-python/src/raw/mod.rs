@@ -1,4 +1,4 @@
 //! The calls per record, which bypass pyo3 for speed.
 
-pub(crate) mod shortcut;
-pub(crate) mod used_names;
+pub(crate) mod fast_path;
+pub(crate) mod name_cache;

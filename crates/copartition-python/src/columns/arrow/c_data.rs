@@ -89,7 +89,7 @@ pub(crate) struct SchemaView {
 }
 
 impl SchemaView {
-    pub(crate) fn of(schema: &ArrowSchema) -> &Self {
+    pub(crate) fn new(schema: &ArrowSchema) -> &Self {
         // SAFETY: both have the layout of C, and the interface starts a schema with these fields.
         unsafe { &*ptr::from_ref(schema).cast() }
     }
@@ -165,7 +165,7 @@ pub(super) struct ArrayView {
 }
 
 impl ArrayView {
-    pub(super) fn of(array: &ArrowArray) -> &Self {
+    pub(super) fn new(array: &ArrowArray) -> &Self {
         // SAFETY: both have the layout of C, and the interface starts an array with these fields.
         unsafe { &*ptr::from_ref(array).cast() }
     }
@@ -193,7 +193,7 @@ unsafe fn children<'a, T: CData>(count: i64, pointers: *mut *mut T) -> Result<Ve
         .map(|index| {
             // SAFETY: the caller guarantees it.
             let child = unsafe { (*pointers.add(index)).as_ref() };
-            living(child.ok_or_else(|| {
+            check_not_released(child.ok_or_else(|| {
                 Error::column(format_args!("child {index} of the Arrow {} is NULL", T::NAME))
             })?)
         })
@@ -201,7 +201,7 @@ unsafe fn children<'a, T: CData>(count: i64, pointers: *mut *mut T) -> Result<Ve
 }
 
 /// Checks that a child or a dictionary was not released.
-pub(super) fn living<T: CData>(part: &T) -> Result<&T, Error> {
+pub(super) fn check_not_released<T: CData>(part: &T) -> Result<&T, Error> {
     if part.is_released() {
         return Err(Error::column(format_args!("a part of the Arrow {} was released", T::NAME)));
     }

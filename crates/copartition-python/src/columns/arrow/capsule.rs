@@ -8,10 +8,10 @@ use pyo3::{ffi, intern};
 use super::c_data::{ArrowArray, ArrowSchema, CData};
 use super::column_type::ColumnType;
 use super::stream::ArrowArrayStream;
-use crate::convert::error::raise;
+use crate::convert::error::to_py_err;
 
 /// Arrays of one schema, from an object with Arrow's C interface.
-pub(crate) struct Arrays {
+pub(crate) struct ArrayReader {
     schema: ArrowSchema,
     source: Source,
     is_from_polars: bool,
@@ -22,14 +22,14 @@ enum Source {
     Stream(ArrowArrayStream),
 }
 
-impl Arrays {
+impl ArrayReader {
     /// Reads an object's column or table; `None` if it does not have this interface.
     ///
     /// # Errors
     ///
     /// Errors of its method, `TypeError` if that does not return capsules, `Error` with the code
     /// `offsets` if they are empty.
-    pub(crate) fn of(object: &Bound<'_, PyAny>) -> PyResult<Option<Self>> {
+    pub(crate) fn from_py(object: &Bound<'_, PyAny>) -> PyResult<Option<Self>> {
         let py = object.py();
         if let Some(method) = object.getattr_opt(intern!(py, "__arrow_c_array__"))? {
             let capsules = method.call0()?;
@@ -54,7 +54,7 @@ impl Arrays {
                     is_from_polars,
                 })
             });
-            return asked.map(Some).map_err(|why| raise(py, &why));
+            return asked.map(Some).map_err(|why| to_py_err(py, &why));
         }
         Ok(None)
     }
@@ -65,8 +65,8 @@ impl Arrays {
         column: Option<&str>,
         name: &str,
     ) -> Result<ColumnType, copartition::Error> {
-        let found = ColumnType::of(&self.schema, column, name)?;
-        if self.is_from_polars { found.without_polars_objects(name) } else { Ok(found) }
+        let found = ColumnType::from_schema(&self.schema, column, name)?;
+        if self.is_from_polars { found.reject_polars_objects(name) } else { Ok(found) }
     }
 
     /// Returns the next array; `None` after the last one.
@@ -88,11 +88,15 @@ fn is_from_polars(object: &Bound<'_, PyAny>) -> PyResult<bool> {
 }
 
 /// Puts a struct into a capsule, which releases it unless it was taken out.
-pub(crate) fn put<'py, T: CData>(py: Python<'py>, given: T) -> PyResult<Bound<'py, PyAny>> {
+pub(crate) fn into_capsule<'py, T: CData>(
+    py: Python<'py>,
+    given: T,
+) -> PyResult<Bound<'py, PyAny>> {
     let given = Box::into_raw(Box::new(given));
     // SAFETY: the name is static, and the destructor is for this type.
     unsafe {
-        let capsule = ffi::PyCapsule_New(given.cast(), T::CAPSULE.as_ptr(), Some(destroy::<T>));
+        let capsule =
+            ffi::PyCapsule_New(given.cast(), T::CAPSULE.as_ptr(), Some(destroy_capsule::<T>));
         if capsule.is_null() {
             drop(Box::from_raw(given));
         }
@@ -102,8 +106,8 @@ pub(crate) fn put<'py, T: CData>(py: Python<'py>, given: T) -> PyResult<Bound<'p
 
 /// # Safety
 ///
-/// Python calls it once, with a capsule that [`put`] made.
-unsafe extern "C" fn destroy<T: CData>(capsule: *mut ffi::PyObject) {
+/// Python calls it once, with a capsule that [`into_capsule`] made.
+unsafe extern "C" fn destroy_capsule<T: CData>(capsule: *mut ffi::PyObject) {
     // SAFETY: the caller guarantees it.
     unsafe {
         let given: *mut c_void = ffi::PyCapsule_GetPointer(capsule, T::CAPSULE.as_ptr());
@@ -121,5 +125,5 @@ fn take<T: CData>(capsule: &Bound<'_, PyAny>) -> PyResult<T> {
         return Err(PyErr::fetch(capsule.py()));
     }
     // SAFETY: a capsule with this name has this struct.
-    unsafe { T::take(given.cast()) }.map_err(|why| raise(capsule.py(), &why))
+    unsafe { T::take(given.cast()) }.map_err(|why| to_py_err(capsule.py(), &why))
 }

@@ -1,12 +1,12 @@
 use copartition::Error;
 use copartition::key::ArrowExtension;
 
-use super::c_data::{ArrowSchema, SchemaView, living};
-use crate::convert::hint::FOR_FLOATS;
+use super::c_data::{ArrowSchema, SchemaView, check_not_released};
+use crate::convert::hint::FLOAT_COLUMN_HINT;
 
 /// The layout of an Arrow column's values in its buffers.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Layout {
+pub(crate) enum ValueLayout {
     /// Only nulls.
     Null,
     /// 32-bit offsets and bytes.
@@ -20,12 +20,12 @@ pub(crate) enum Layout {
     /// UUIDs of 16 bytes, which stand for their text.
     Uuid,
     /// Whole numbers.
-    Whole(WholeType),
+    Integer(IntegerType),
 }
 
 /// A type of whole numbers.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum WholeType {
+pub(crate) enum IntegerType {
     Int8,
     UInt8,
     Int16,
@@ -38,9 +38,9 @@ pub(crate) enum WholeType {
 
 /// The type of a schema's arrays, and the column to read.
 pub(crate) struct ColumnType {
-    pub(super) layout: Layout,
+    pub(super) layout: ValueLayout,
     /// The layout of the dictionary, if the values are its indices.
-    pub(super) dictionary: Option<Layout>,
+    pub(super) dictionary: Option<ValueLayout>,
     /// The index of the column, and the number of columns.
     pub(super) child: Option<(usize, usize)>,
 }
@@ -53,47 +53,47 @@ impl ColumnType {
     ///
     /// `key_type` if it has another type, `offsets` if the schema is invalid; `name` is the
     /// column's name in messages.
-    pub(crate) fn of(
+    pub(crate) fn from_schema(
         schema: &ArrowSchema,
         column: Option<&str>,
         name: &str,
     ) -> Result<Self, Error> {
-        if SchemaView::of(schema).format()? != "+s" {
+        if SchemaView::new(schema).format()? != "+s" {
             return match column {
-                None => Self::plain(schema, name),
+                None => Self::from_field(schema, name),
                 Some(column) => {
                     let got = format!("column {column:?} of an object without columns");
                     Err(Error::argument_type(name, "a table where column is given", got))
                 }
             };
         }
-        let children = SchemaView::of(schema).children()?;
+        let children = SchemaView::new(schema).children()?;
         let wanted = |child: &ArrowSchema| {
-            column.is_none_or(|name| SchemaView::of(child).name() == name.as_bytes())
+            column.is_none_or(|name| SchemaView::new(child).name() == name.as_bytes())
         };
         let mut found = children.iter().enumerate().filter(|(_, child)| wanted(child));
         match (found.next(), found.next()) {
             (Some((index, child)), None) => {
-                Ok(Self { child: Some((index, children.len())), ..Self::plain(child, name)? })
+                Ok(Self { child: Some((index, children.len())), ..Self::from_field(child, name)? })
             }
             (first, _) => {
                 let names = children
                     .iter()
-                    .map(|child| String::from_utf8_lossy(SchemaView::of(child).name()));
+                    .map(|child| String::from_utf8_lossy(SchemaView::new(child).name()));
                 let names = names.map(|name| format!("{name:?}")).collect::<Vec<_>>().join(", ");
                 let got = match (column, first) {
                     (Some(column), None) => format!("{column:?} of {names}"),
                     (Some(column), Some(_)) => format!("{column:?}, which exists twice"),
                     (None, _) => format!("a table of {names}"),
                 };
-                Err(Error::argument_type(name, &one_column(name), got))
+                Err(Error::argument_type(name, &expected_single_column(name), got))
             }
         }
     }
 
     /// Returns whether the values are whole numbers.
-    pub(crate) fn has_whole_numbers(&self) -> bool {
-        matches!(self.dictionary.unwrap_or(self.layout), Layout::Whole(_))
+    pub(crate) fn has_integer_values(&self) -> bool {
+        matches!(self.dictionary.unwrap_or(self.layout), ValueLayout::Integer(_))
     }
 
     /// Checks a column that Polars has exported. Polars has no bytes of a fixed width: it uses that
@@ -102,8 +102,8 @@ impl ColumnType {
     /// # Errors
     ///
     /// `key_type` for such a column.
-    pub(crate) fn without_polars_objects(self, name: &str) -> Result<Self, Error> {
-        if !matches!(self.layout, Layout::Fixed(_)) {
+    pub(crate) fn reject_polars_objects(self, name: &str) -> Result<Self, Error> {
+        if !matches!(self.layout, ValueLayout::Fixed(_)) {
             return Ok(self);
         }
         let got = "Polars' dtype Object: convert the values to what the producer sends, such as UUIDs to \
@@ -116,12 +116,14 @@ impl ColumnType {
     /// # Errors
     ///
     /// As [`of`](Self::of).
-    pub(crate) fn plain(schema: &ArrowSchema, name: &str) -> Result<Self, Error> {
-        let layout = Layout::of(schema, name)?;
-        let dictionary = match schema.dictionary().map(living).transpose()? {
+    pub(crate) fn from_field(schema: &ArrowSchema, name: &str) -> Result<Self, Error> {
+        let layout = ValueLayout::from_schema(schema, name)?;
+        let dictionary = match schema.dictionary().map(check_not_released).transpose()? {
             None => None,
-            Some(values) if matches!(layout, Layout::Whole(_)) && values.dictionary().is_none() => {
-                Some(Layout::of(values, name)?)
+            Some(values)
+                if matches!(layout, ValueLayout::Integer(_)) && values.dictionary().is_none() =>
+            {
+                Some(ValueLayout::from_schema(values, name)?)
             }
             Some(_) => return Err(Error::column("the Arrow dictionary has no whole numbers")),
         };
@@ -130,13 +132,13 @@ impl ColumnType {
 }
 
 /// What must be given instead of a table.
-pub(crate) fn one_column(name: &str) -> String {
+pub(crate) fn expected_single_column(name: &str) -> String {
     format!("one column, such as {name}[\"id\"]")
 }
 
-impl Layout {
-    fn of(schema: &ArrowSchema, name: &str) -> Result<Self, Error> {
-        let schema = SchemaView::of(schema);
+impl ValueLayout {
+    fn from_schema(schema: &ArrowSchema, name: &str) -> Result<Self, Error> {
+        let schema = SchemaView::new(schema);
         let extension = schema.metadata(ArrowExtension::NAME)?;
         let extension =
             ArrowExtension::of(extension, schema.metadata(ArrowExtension::METADATA)?, name)?;
@@ -146,14 +148,14 @@ impl Layout {
             "u" | "z" => Self::Offsets,
             "U" | "Z" => Self::LargeOffsets,
             "vu" | "vz" => Self::Views,
-            "c" => Self::Whole(WholeType::Int8),
-            "C" => Self::Whole(WholeType::UInt8),
-            "s" => Self::Whole(WholeType::Int16),
-            "S" => Self::Whole(WholeType::UInt16),
-            "i" => Self::Whole(WholeType::Int32),
-            "I" => Self::Whole(WholeType::UInt32),
-            "l" => Self::Whole(WholeType::Int64),
-            "L" => Self::Whole(WholeType::UInt64),
+            "c" => Self::Integer(IntegerType::Int8),
+            "C" => Self::Integer(IntegerType::UInt8),
+            "s" => Self::Integer(IntegerType::Int16),
+            "S" => Self::Integer(IntegerType::UInt16),
+            "i" => Self::Integer(IntegerType::Int32),
+            "I" => Self::Integer(IntegerType::UInt32),
+            "l" => Self::Integer(IntegerType::Int64),
+            "L" => Self::Integer(IntegerType::UInt64),
             format => {
                 let width = format.strip_prefix("w:").and_then(|width| width.parse::<i32>().ok());
                 match width.and_then(|width| usize::try_from(width).ok()) {
@@ -161,7 +163,7 @@ impl Layout {
                     None => {
                         let wanted = "a column of text, bytes or whole numbers";
                         let got = match format {
-                            "e" | "f" | "g" => format!("floats{FOR_FLOATS}"),
+                            "e" | "f" | "g" => format!("floats{FLOAT_COLUMN_HINT}"),
                             _ => format!(
                                 "one of Arrow format {format:?}: cast it to the type that the producer sends"
                             ),
@@ -180,7 +182,7 @@ impl Layout {
             Self::Null => count <= 1,
             Self::Offsets | Self::LargeOffsets => count == 3,
             Self::Views => count >= 3,
-            Self::Fixed(_) | Self::Uuid | Self::Whole(_) => count == 2,
+            Self::Fixed(_) | Self::Uuid | Self::Integer(_) => count == 2,
         }
     }
 }

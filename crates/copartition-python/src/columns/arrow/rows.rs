@@ -8,8 +8,8 @@ use copartition::column::{Integers, KeyStore, bitmap, reserve, with_nulls};
 use copartition::key::KeyFormat;
 use copartition::{Error, Keys, Validity};
 
-use super::c_data::{ArrayView, ArrowArray, living};
-use super::column_type::{ColumnType, Layout, WholeType};
+use super::c_data::{ArrayView, ArrowArray, check_not_released};
+use super::column_type::{ColumnType, IntegerType, ValueLayout};
 use crate::convert::key_format;
 
 /// Every row of an array, whatever its length.
@@ -17,8 +17,8 @@ pub(crate) const ALL_ROWS: Range<usize> = 0..usize::MAX;
 
 impl ColumnType {
     /// Returns how many rows an array has.
-    pub(crate) fn len(&self, array: &ArrowArray) -> Result<usize, Error> {
-        Rows::of(array).map(|rows| rows.len)
+    pub(crate) fn row_count(&self, array: &ArrowArray) -> Result<usize, Error> {
+        RowRange::from_array(array).map(|rows| rows.len)
     }
 
     /// Calls `then` with the keys in these rows of an array. They are only copied if they are
@@ -42,7 +42,7 @@ impl ColumnType {
         then: impl FnOnce(&Keys<'_>) -> Result<R, Error>,
     ) -> Result<R, Error> {
         // SAFETY: the caller guarantees that the array has this type.
-        let column = unsafe { self.column(array, rows) }?;
+        let column = unsafe { self.slice_column(array, rows) }?;
         if column.rows.len == 0 {
             return then(&Keys::slices(&[]));
         }
@@ -56,7 +56,7 @@ impl ColumnType {
         if format.is_some() {
             // A value that no row uses need not be valid in the format.
             let used = indices.iter().enumerate().filter(|(row, _)| !column.is_missing(*row));
-            values = values.only(used.map(|(_, &index)| index as usize))?;
+            values = values.keep_only(used.map(|(_, &index)| index as usize))?;
         }
         values
             .with_keys(format, name, |values| then(&Keys::dictionary(&indices, values, validity)?))
@@ -80,11 +80,11 @@ impl ColumnType {
         then: impl FnOnce(&Integers<'_>, &dyn Fn(usize) -> bool) -> Result<R, Error>,
     ) -> Result<R, Error> {
         // SAFETY: the caller guarantees that the array has this type.
-        let column = unsafe { self.column(array, rows) }?;
+        let column = unsafe { self.slice_column(array, rows) }?;
         let is_missing = |row| column.is_missing(row);
         match (self.layout, &self.dictionary) {
-            (Layout::Whole(_), None) => then(&column.integers()?, &is_missing),
-            (_, Some(layout @ Layout::Whole(_))) => {
+            (ValueLayout::Integer(_), None) => then(&column.integers()?, &is_missing),
+            (_, Some(layout @ ValueLayout::Integer(_))) => {
                 // SAFETY: `layout` is that of the dictionary in the array's schema.
                 let values = unsafe { column.dictionary(*layout) }?;
                 let indices = column.indices()?;
@@ -100,7 +100,7 @@ impl ColumnType {
                     is_missing(row) || has_null_value(row)
                 })
             }
-            (Layout::Null, _) => {
+            (ValueLayout::Null, _) => {
                 let mut nothing = reserve(column.rows.len)?;
                 nothing.resize(column.rows.len, 0);
                 then(&Integers::UInt8(Cow::Owned(nothing)), &|_| true)
@@ -117,21 +117,21 @@ impl ColumnType {
     ///
     /// `array` must have the schema from which this type was read, because the type determines how
     /// many bytes of each buffer are read.
-    unsafe fn column<'a>(
+    unsafe fn slice_column<'a>(
         &self,
         array: &'a ArrowArray,
         rows: Range<usize>,
-    ) -> Result<Column<'a>, Error> {
-        let rows = Rows::of(array)?.slice(rows);
+    ) -> Result<ArraySlice<'a>, Error> {
+        let rows = RowRange::from_array(array)?.slice(rows);
         let Some((index, count)) = self.child else {
             // SAFETY: the caller guarantees the layout, and `rows` is a part of the array's rows.
-            return unsafe { Column::new(array, rows, self.layout) };
+            return unsafe { ArraySlice::new(array, rows, self.layout) };
         };
         // A table has no values of its own.
-        let table = Column { array, rows, layout: Layout::Null, validity: None };
+        let table = ArraySlice { array, rows, layout: ValueLayout::Null, validity: None };
         // SAFETY: the schema is that of a struct, whose first buffer is its validity bitmap.
         let table = unsafe { table.with_bitmap() }?;
-        let array = ArrayView::of(array);
+        let array = ArrayView::new(array);
         if usize::try_from(array.n_children) != Ok(count) {
             let got = array.n_children;
             return Err(Error::column(format_args!(
@@ -140,7 +140,7 @@ impl ColumnType {
         }
         let children = array.children()?;
         let child = children.get(index).ok_or_else(|| Error::column("no such column"))?;
-        let inner = Rows::of(child)?;
+        let inner = RowRange::from_array(child)?;
         let end = rows.first + rows.len;
         if end > inner.len {
             let got = inner.len;
@@ -148,21 +148,22 @@ impl ColumnType {
         }
         let first = inner.first + rows.first;
         // SAFETY: the caller guarantees the child's layout, and its rows were checked above.
-        let column = unsafe { Column::new(child, Rows { first, len: rows.len }, self.layout) }?;
+        let column =
+            unsafe { ArraySlice::new(child, RowRange { first, len: rows.len }, self.layout) }?;
         column.masked_by(&table)
     }
 }
 
 /// The rows of the buffers that belong to an array. Their sum is far below the largest number.
 #[derive(Clone, Copy)]
-struct Rows {
+struct RowRange {
     first: usize,
     len: usize,
 }
 
-impl Rows {
-    fn of(array: &ArrowArray) -> Result<Self, Error> {
-        let ArrayView { offset: first, length: len, .. } = *ArrayView::of(array);
+impl RowRange {
+    fn from_array(array: &ArrowArray) -> Result<Self, Error> {
+        let ArrayView { offset: first, length: len, .. } = *ArrayView::new(array);
         // A row has at least one bit, so that memory has no room for more; and twice this number
         // does not overflow.
         let most = i64::MAX / 4;
@@ -184,10 +185,10 @@ impl Rows {
 }
 
 /// The rows of one array, and which of them are null.
-struct Column<'a> {
+struct ArraySlice<'a> {
     array: &'a ArrowArray,
-    rows: Rows,
-    layout: Layout,
+    rows: RowRange,
+    layout: ValueLayout,
     validity: Option<Bitmap<'a>>,
 }
 
@@ -204,9 +205,9 @@ impl Bitmap<'_> {
     }
 }
 
-impl<'a> Column<'a> {
+impl<'a> ArraySlice<'a> {
     fn view(&self) -> &ArrayView {
-        ArrayView::of(self.array)
+        ArrayView::new(self.array)
     }
 
     /// Wraps some rows of an array, and reads which of them are null.
@@ -214,9 +215,13 @@ impl<'a> Column<'a> {
     /// # Safety
     ///
     /// The array must have this layout and these rows.
-    unsafe fn new(array: &'a ArrowArray, rows: Rows, layout: Layout) -> Result<Self, Error> {
+    unsafe fn new(
+        array: &'a ArrowArray,
+        rows: RowRange,
+        layout: ValueLayout,
+    ) -> Result<Self, Error> {
         let column = Self { array, rows, layout, validity: None };
-        if layout == Layout::Null {
+        if layout == ValueLayout::Null {
             return Ok(column);
         }
         // SAFETY: every other layout starts with a validity bitmap.
@@ -236,7 +241,7 @@ impl<'a> Column<'a> {
         // Without a bitmap all rows are there. The format only allows that if there are no nulls.
         let absent = nulls == 0 || self.view().n_buffers == 0 || {
             // SAFETY: there is at least one buffer.
-            let bits = unsafe { self.pointer(0) }?;
+            let bits = unsafe { self.buffer_pointer(0) }?;
             bits.is_null() && nulls == -1
         };
         if absent || self.rows.len == 0 {
@@ -255,7 +260,7 @@ impl<'a> Column<'a> {
             return Ok(self);
         }
         let rows = 0..self.rows.len;
-        self.only(rows.filter(|&row| !table.is_missing(row)))
+        self.keep_only(rows.filter(|&row| !table.is_missing(row)))
     }
 
     /// Returns the values that the indices of this column stand for.
@@ -263,15 +268,15 @@ impl<'a> Column<'a> {
     /// # Safety
     ///
     /// The array's dictionary must have this layout.
-    unsafe fn dictionary(&self, layout: Layout) -> Result<Self, Error> {
-        let values = self.array.dictionary().map(living).transpose()?;
+    unsafe fn dictionary(&self, layout: ValueLayout) -> Result<Self, Error> {
+        let values = self.array.dictionary().map(check_not_released).transpose()?;
         let values = values.ok_or_else(|| Error::column("the Arrow array has no dictionary"))?;
         // SAFETY: the caller guarantees the layout, and the rows are the dictionary's own.
-        unsafe { Self::new(values, Rows::of(values)?, layout) }
+        unsafe { Self::new(values, RowRange::from_array(values)?, layout) }
     }
 
     /// Makes all other rows null.
-    fn only(self, rows: impl Iterator<Item = usize>) -> Result<Self, Error> {
+    fn keep_only(self, rows: impl Iterator<Item = usize>) -> Result<Self, Error> {
         let bits = bitmap(self.rows.len, rows.filter(|&row| !self.is_missing(row)))?;
         Ok(Self { validity: Some(Bitmap { bits: Cow::Owned(bits), first: 0 }), ..self })
     }
@@ -291,10 +296,11 @@ impl<'a> Column<'a> {
         name: &str,
         then: impl FnOnce(&Keys<'_>) -> Result<R, Error>,
     ) -> Result<R, Error> {
-        let (Rows { first, len }, validity) = (self.rows, self.validity()?);
+        let (RowRange { first, len }, validity) = (self.rows, self.validity()?);
         let (mut store, mut uuid_texts) = (KeyStore::default(), KeyStore::default());
-        if let Layout::Whole(_) = self.layout {
-            let (numbers, format) = (self.integers()?, key_format::of_numbers(format, name)?);
+        if let ValueLayout::Integer(_) = self.layout {
+            let (numbers, format) =
+                (self.integers()?, key_format::require_integer_format(format, name)?);
             return then(&store.of_integers(&numbers, validity, format)?);
         }
         if len == 0 {
@@ -307,25 +313,25 @@ impl<'a> Column<'a> {
         // bytes go up to the last offset.
         let texts = unsafe {
             match self.layout {
-                Layout::Null | Layout::Whole(_) => return then(&store.of_nulls(len)?),
-                Layout::Offsets => {
+                ValueLayout::Null | ValueLayout::Integer(_) => return then(&store.of_nulls(len)?),
+                ValueLayout::Offsets => {
                     offsets = self.buffer::<i32>(1, first, len + 1)?;
                     bytes = self.buffer(2, 0, last_offset(&offsets))?;
                     Keys::with_offsets(&bytes, &offsets)?
                 }
-                Layout::LargeOffsets => {
+                ValueLayout::LargeOffsets => {
                     large_offsets = self.buffer::<i64>(1, first, len + 1)?;
                     bytes = self.buffer(2, 0, last_offset(&large_offsets))?;
                     Keys::with_large_offsets(&bytes, &large_offsets)?
                 }
-                Layout::Fixed(width) => {
+                ValueLayout::Fixed(width) => {
                     let range = first.checked_mul(width).zip(len.checked_mul(width));
-                    let (start, size) = range.ok_or_else(|| too_large(1))?;
+                    let (start, size) = range.ok_or_else(|| buffer_too_large_error(1))?;
                     bytes = self.buffer(1, start, size)?;
                     Keys::fixed(&bytes, width, len)?
                 }
-                Layout::Uuid => uuid_texts.of_uuids(&self.buffer(1, first, len)?)?,
-                Layout::Views => {
+                ValueLayout::Uuid => uuid_texts.of_uuids(&self.buffer(1, first, len)?)?,
+                ValueLayout::Views => {
                     (views, buffers) = (self.buffer(1, first, len)?, self.variadic_buffers()?);
                     return then(
                         &store.of_texts(Keys::views(&views, &buffers, validity)?, format)?,
@@ -340,7 +346,7 @@ impl<'a> Column<'a> {
     ///
     /// # Safety
     ///
-    /// The column's layout must be [`Layout::Views`].
+    /// The column's layout must be [`ValueLayout::Views`].
     unsafe fn variadic_buffers(&self) -> Result<Vec<&'a [u8]>, Error> {
         let count = self.buffer_count()?.saturating_sub(3);
         // SAFETY: the layout has a length for each of them.
@@ -358,22 +364,22 @@ impl<'a> Column<'a> {
     }
 
     fn integers(&self) -> Result<Integers<'a>, Error> {
-        let Layout::Whole(whole) = self.layout else {
+        let ValueLayout::Integer(whole) = self.layout else {
             return Err(Error::column("the Arrow array has no integers"));
         };
         self.check_buffers()?;
-        let Rows { first, len } = self.rows;
+        let RowRange { first, len } = self.rows;
         // SAFETY: the layout has a number of this type for each row.
         unsafe {
             Ok(match whole {
-                WholeType::Int8 => Integers::Int8(self.buffer(1, first, len)?),
-                WholeType::UInt8 => Integers::UInt8(self.buffer(1, first, len)?),
-                WholeType::Int16 => Integers::Int16(self.buffer(1, first, len)?),
-                WholeType::UInt16 => Integers::UInt16(self.buffer(1, first, len)?),
-                WholeType::Int32 => Integers::Int32(self.buffer(1, first, len)?),
-                WholeType::UInt32 => Integers::UInt32(self.buffer(1, first, len)?),
-                WholeType::Int64 => Integers::Int64(self.buffer(1, first, len)?),
-                WholeType::UInt64 => Integers::UInt64(self.buffer(1, first, len)?),
+                IntegerType::Int8 => Integers::Int8(self.buffer(1, first, len)?),
+                IntegerType::UInt8 => Integers::UInt8(self.buffer(1, first, len)?),
+                IntegerType::Int16 => Integers::Int16(self.buffer(1, first, len)?),
+                IntegerType::UInt16 => Integers::UInt16(self.buffer(1, first, len)?),
+                IntegerType::Int32 => Integers::Int32(self.buffer(1, first, len)?),
+                IntegerType::UInt32 => Integers::UInt32(self.buffer(1, first, len)?),
+                IntegerType::Int64 => Integers::Int64(self.buffer(1, first, len)?),
+                IntegerType::UInt64 => Integers::UInt64(self.buffer(1, first, len)?),
             })
         }
     }
@@ -414,13 +420,13 @@ impl<'a> Column<'a> {
             return Ok(Cow::Borrowed(&[]));
         }
         // SAFETY: the caller guarantees it.
-        let start = unsafe { self.pointer(index) }?.cast::<T>();
+        let start = unsafe { self.buffer_pointer(index) }?.cast::<T>();
         if start.is_null() {
             return Err(Error::column(format_args!("buffer {index} of the Arrow array is NULL")));
         }
         let bytes = first.checked_add(len).and_then(|end| end.checked_mul(size_of::<T>()));
-        if bytes.is_none_or(|bytes| bytes > MOST_BYTES || start.addr() > MOST_BYTES - bytes) {
-            return Err(too_large(index));
+        if bytes.is_none_or(|bytes| bytes > MAX_ADDRESS || start.addr() > MAX_ADDRESS - bytes) {
+            return Err(buffer_too_large_error(index));
         }
         // SAFETY: the caller guarantees that it is inside the buffer, and it is not larger than
         // memory.
@@ -439,7 +445,7 @@ impl<'a> Column<'a> {
     /// # Safety
     ///
     /// The array has this buffer, according to its producer.
-    unsafe fn pointer(&self, index: usize) -> Result<*const c_void, Error> {
+    unsafe fn buffer_pointer(&self, index: usize) -> Result<*const c_void, Error> {
         let count = self.buffer_count()?;
         if self.view().buffers.is_null() || index >= count {
             return Err(Error::column(format_args!("the Arrow array has no buffer {index}")));
@@ -455,9 +461,9 @@ fn last_offset<T: Copy + TryInto<usize>>(offsets: &[T]) -> usize {
 }
 
 /// No machine gives a program addresses of more than 57 bits.
-const MOST_BYTES: usize = if usize::BITS == 64 { 1 << 57 } else { isize::MAX.unsigned_abs() };
+const MAX_ADDRESS: usize = if usize::BITS == 64 { 1 << 57 } else { isize::MAX.unsigned_abs() };
 
 #[cold]
-fn too_large(buffer: usize) -> Error {
+fn buffer_too_large_error(buffer: usize) -> Error {
     Error::column(format_args!("buffer {buffer} of the Arrow array is larger than memory"))
 }

@@ -25,14 +25,15 @@ impl ArrowArrayStream {
     pub(crate) fn schema(&mut self) -> Result<ArrowSchema, Error> {
         let get = self.get_schema.ok_or_else(|| Error::column("the Arrow stream has no schema"))?;
         // SAFETY: `get` is this stream's own callback.
-        unsafe { self.ask(get) }?.ok_or_else(|| Error::column("the Arrow schema was released"))
+        unsafe { self.call_producer(get) }?
+            .ok_or_else(|| Error::column("the Arrow schema was released"))
     }
 
     /// Returns the next array; `None` after the last one.
     pub(crate) fn next_array(&mut self) -> Result<Option<ArrowArray>, Error> {
         let get = self.get_next.ok_or_else(|| Error::column("the Arrow stream has no arrays"))?;
         // SAFETY: `get` is this stream's own callback.
-        unsafe { self.ask(get) }
+        unsafe { self.call_producer(get) }
     }
 
     /// Calls the producer for a struct; `None` if it returns a released one.
@@ -40,7 +41,7 @@ impl ArrowArrayStream {
     /// # Safety
     ///
     /// `get` must be this stream's own `get_schema` or `get_next`.
-    unsafe fn ask<T: CData>(
+    unsafe fn call_producer<T: CData>(
         &mut self,
         get: unsafe extern "C" fn(*mut Self, *mut T) -> c_int,
     ) -> Result<Option<T>, Error> {

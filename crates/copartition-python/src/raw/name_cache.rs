@@ -14,10 +14,10 @@ const SLOT_BITS: u32 = 10;
 static SLOTS: [Slot; 1 << SLOT_BITS] = [const { OnceLock::new() }; 1 << SLOT_BITS];
 
 /// How many slots a name may be in. If all are taken, it is looked up in the core each time.
-const PROBES: usize = 8;
+const MAX_PROBES: usize = 8;
 
 /// A version can have any number of parts, and memory must stay bounded.
-const LONGEST: usize = 200;
+const MAX_NAME_LEN: usize = 200;
 
 /// Returns the partitioner of a name, if it was inserted.
 #[inline]
@@ -28,7 +28,7 @@ pub(crate) fn get(name: &[u8]) -> Option<&'static Partitioner> {
 
 /// Keeps the partitioner of a name, if there is room.
 pub(crate) fn insert(name: &[u8], partitioner: &'static Partitioner) {
-    for slot in slots(name).filter(|_| name.len() <= LONGEST) {
+    for slot in slots(name).filter(|_| name.len() <= MAX_NAME_LEN) {
         if *slot.get_or_init(|| (name.into(), partitioner)).0 == *name {
             return;
         }
@@ -41,5 +41,5 @@ fn slots(name: &[u8]) -> impl Iterator<Item = &'static Slot> {
     let word = |bytes: Option<&[u8; 4]>| u64::from(bytes.copied().map_or(0, u32::from_le_bytes));
     let ends = (word(name.first_chunk()) << 32 | word(name.last_chunk())) ^ name.len() as u64;
     let first = ends.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> (64 - SLOT_BITS);
-    SLOTS.iter().skip(first as usize).take(PROBES)
+    SLOTS.iter().skip(first as usize).take(MAX_PROBES)
 }

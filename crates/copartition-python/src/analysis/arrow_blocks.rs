@@ -8,14 +8,14 @@ use pyo3::prelude::*;
 use pyo3::types::{PyBytes, PyList, PyString};
 
 use crate::columns::arrow::c_data::ArrowArray;
-use crate::columns::arrow::{ALL_ROWS, Arrays, ColumnType};
-use crate::convert::error::{self, raise};
+use crate::columns::arrow::{ALL_ROWS, ArrayReader, ColumnType};
+use crate::convert::error::{self, to_py_err};
 
 /// The values of an Arrow column as Python's own objects, a block of them at a time.
-pub(crate) struct Blocks {
-    arrays: Arrays,
+pub(crate) struct ArrowBlocks {
+    arrays: ArrayReader,
     column_type: ColumnType,
-    kind: Kind,
+    kind: ValueKind,
     name: String,
     /// The array that is read, and the row that is next.
     current: Option<ArrowArray>,
@@ -24,25 +24,29 @@ pub(crate) struct Blocks {
 
 /// The type of the values.
 #[derive(Clone, Copy)]
-pub(crate) enum Kind {
+pub(crate) enum ValueKind {
     Keys,
     Numbers,
     Text,
 }
 
 /// How many rows are checked at a time: the dictionary is checked again for each block.
-const ROWS: usize = 65_536;
+const ROWS_PER_BLOCK: usize = 65_536;
 
-impl Blocks {
+impl ArrowBlocks {
     /// Reads an object's Arrow column; `None` if it has none, and if its own method fails: it may
     /// still be iterable, like a pandas Series without pyarrow.
     ///
     /// # Errors
     ///
     /// `KeyTypeError` if the column has another type, `Error` if it is invalid.
-    pub(crate) fn of(object: &Bound<'_, PyAny>, kind: Kind, name: &str) -> PyResult<Option<Self>> {
+    pub(crate) fn from_py(
+        object: &Bound<'_, PyAny>,
+        kind: ValueKind,
+        name: &str,
+    ) -> PyResult<Option<Self>> {
         let py = object.py();
-        let arrays = match Arrays::of(object) {
+        let arrays = match ArrayReader::from_py(object) {
             Ok(Some(arrays)) => arrays,
             Ok(None) => return Ok(None),
             Err(why) if why.is_instance_of::<PyException>(py) && !is_ours(py, &why) => {
@@ -50,7 +54,7 @@ impl Blocks {
             }
             Err(why) => return Err(why),
         };
-        let column_type = arrays.column_type(None, name).map_err(|why| raise(py, &why))?;
+        let column_type = arrays.column_type(None, name).map_err(|why| to_py_err(py, &why))?;
         Ok(Some(Self { arrays, column_type, kind, name: name.into(), current: None, next_row: 0 }))
     }
 
@@ -58,19 +62,19 @@ impl Blocks {
     pub(crate) fn next<'py>(&mut self, py: Python<'py>) -> PyResult<Option<Bound<'py, PyList>>> {
         loop {
             if let Some(array) = &self.current {
-                let len = self.column_type.len(array).map_err(|why| raise(py, &why))?;
-                let rows = self.next_row..len.min(self.next_row + ROWS);
+                let len = self.column_type.row_count(array).map_err(|why| to_py_err(py, &why))?;
+                let rows = self.next_row..len.min(self.next_row + ROWS_PER_BLOCK);
                 if !rows.is_empty() {
                     self.next_row = rows.end;
                     // SAFETY: `current` only holds arrays from `self.arrays`.
                     return unsafe { self.values(py, array, rows) }.map(Some);
                 }
             }
-            let next = py.detach(|| self.arrays.next_array()).map_err(|why| raise(py, &why))?;
+            let next = py.detach(|| self.arrays.next_array()).map_err(|why| to_py_err(py, &why))?;
             match next {
                 Some(array) => {
                     // SAFETY: the array has just come from `self.arrays`.
-                    unsafe { self.check(&array) }.map_err(|why| raise(py, &why))?;
+                    unsafe { self.check(&array) }.map_err(|why| to_py_err(py, &why))?;
                     (self.current, self.next_row) = (Some(array), 0);
                 }
                 None => return Ok(None),
@@ -79,9 +83,9 @@ impl Blocks {
     }
 
     /// Keys can be whole numbers, which a format converts later.
-    fn kind(&self) -> Kind {
+    fn kind(&self) -> ValueKind {
         match self.kind {
-            Kind::Keys if self.column_type.has_whole_numbers() => Kind::Numbers,
+            ValueKind::Keys if self.column_type.has_integer_values() => ValueKind::Numbers,
             kind => kind,
         }
     }
@@ -95,7 +99,7 @@ impl Blocks {
         // SAFETY: `column_type` was read from the schema of `self.arrays`, and so fits the array.
         unsafe {
             match self.kind() {
-                Kind::Numbers => {
+                ValueKind::Numbers => {
                     self.column_type.with_integers(array, ALL_ROWS, &self.name, |_, _| Ok(()))
                 }
                 _ => self.column_type.with_keys(array, ALL_ROWS, None, &self.name, |_| Ok(())),
@@ -118,17 +122,17 @@ impl Blocks {
         // SAFETY: `column_type` was read from the schema of `self.arrays`, and so fits the array.
         let listed: Result<PyResult<_>, Error> = unsafe {
             match self.kind() {
-                Kind::Keys => column_type.with_keys(array, rows, None, name, |keys| {
+                ValueKind::Keys => column_type.with_keys(array, rows, None, name, |keys| {
                     let key = |row| keys.get(row).map(|key| PyBytes::new(py, &key));
                     Ok(PyList::new(py, (0..keys.len()).map(key)))
                 }),
-                Kind::Text => column_type.with_keys(array, rows, None, name, |texts| {
+                ValueKind::Text => column_type.with_keys(array, rows, None, name, |texts| {
                     let text = |row| texts.get(row).map(|text| PyString::from_bytes(py, &text));
                     let text = |row| text(row).transpose();
                     let all: PyResult<Vec<_>> = (0..texts.len()).map(text).collect();
                     Ok(all.and_then(|all| PyList::new(py, all)))
                 }),
-                Kind::Numbers => {
+                ValueKind::Numbers => {
                     column_type.with_integers(array, rows, name, |numbers, is_missing| {
                         let number = |row| if is_missing(row) { None } else { numbers.get(row) };
                         Ok(PyList::new(py, (0..numbers.len()).map(number)))
@@ -136,7 +140,7 @@ impl Blocks {
                 }
             }
         };
-        listed.map_err(|why| raise(py, &why))?
+        listed.map_err(|why| to_py_err(py, &why))?
     }
 }
 

@@ -7,7 +7,7 @@ use copartition::Error;
 use super::c_data::{ArrowArray, ArrowSchema};
 
 /// A column of 32-bit numbers and nulls.
-pub(crate) struct Numbers {
+pub(crate) struct ResultArray {
     /// Unsigned numbers are stored as the same bits.
     pub(crate) values: ScalarBuffer<i32>,
     /// `None` if there are no nulls.
@@ -15,21 +15,21 @@ pub(crate) struct Numbers {
     is_signed: bool,
 }
 
-impl Numbers {
+impl ResultArray {
     /// Takes partitions; negative ones are null.
-    pub(crate) fn partitions(values: Vec<i32>) -> Self {
+    pub(crate) fn from_partitions(values: Vec<i32>) -> Self {
         let nulls = nulls(&values, |value| *value >= 0);
         Self { values: values.into(), nulls, is_signed: true }
     }
 
     /// Takes the bits of hashes, and which of them are not null.
-    pub(crate) fn hashes(values: Vec<i32>, are_there: &[bool]) -> Self {
+    pub(crate) fn from_hashes(values: Vec<i32>, are_there: &[bool]) -> Self {
         let nulls = nulls(are_there, |is_there| *is_there);
         Self { values: values.into(), nulls, is_signed: false }
     }
 
     /// Returns the number of nulls.
-    pub(crate) fn missing(&self) -> usize {
+    pub(crate) fn null_count(&self) -> usize {
         self.nulls.as_ref().map_or(0, NullBuffer::null_count)
     }
 
@@ -52,7 +52,7 @@ impl Numbers {
     }
 
     /// Describes the column to Arrow's C data interface.
-    pub(crate) fn schema(&self, name: &str) -> Result<ArrowSchema, Error> {
+    pub(crate) fn to_ffi_schema(&self, name: &str) -> Result<ArrowSchema, Error> {
         let schema = ArrowSchema::try_from(&self.data_type());
         schema
             .and_then(|schema| schema.with_name(name)?.with_flags(Flags::NULLABLE))
@@ -60,7 +60,7 @@ impl Numbers {
     }
 
     /// Shares the numbers with Arrow's C data interface, without a copy.
-    pub(crate) fn array(&self) -> Result<ArrowArray, Error> {
+    pub(crate) fn to_ffi_array(&self) -> Result<ArrowArray, Error> {
         let data = ArrayData::builder(self.data_type())
             .len(self.values.len())
             .add_buffer(self.values.inner().clone())

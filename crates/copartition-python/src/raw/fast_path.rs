@@ -16,9 +16,9 @@ use pyo3::ffi::{self, Py_ssize_t, PyCFunctionFastWithKeywords, PyObject};
 use pyo3::intern;
 use pyo3::prelude::*;
 
-use crate::convert::key::{Exact, read_exact};
+use crate::convert::key::{ExactKey, borrow_exact_key};
 use crate::exports::partitioner::Partitioner;
-use crate::raw::used_names;
+use crate::raw::name_cache;
 
 /// How Python passes the arguments, both to the shortcuts and to pyo3's functions.
 const CONVENTION: c_int = ffi::METH_FASTCALL | ffi::METH_KEYWORDS;
@@ -146,7 +146,7 @@ impl Shortcut for Function {
             // After an overflow it is -1, and no exception is set.
             let count = ffi::PyLong_AsLongAndOverflow(partitions, &mut 0);
             let n = PartitionCount::new(count.try_into().ok()?)?;
-            placed(used_names::get(name)?, bytes(py, key)?, n)
+            placed(name_cache::get(name)?, bytes(py, key)?, n)
         }
     }
 }
@@ -167,10 +167,10 @@ fn parameter(py: Python<'_>, keyword: *mut PyObject) -> Option<usize> {
 #[inline]
 unsafe fn bytes<'a>(py: Python<'a>, object: *mut PyObject) -> Option<&'a [u8]> {
     // SAFETY: the caller guarantees it.
-    match read_exact(unsafe { Borrowed::from_ptr(py, object) }) {
-        Exact::Bytes(bytes) => Some(bytes),
-        Exact::Other => None,
-        Exact::Raised => {
+    match borrow_exact_key(unsafe { Borrowed::from_ptr(py, object) }) {
+        ExactKey::Bytes(bytes) => Some(bytes),
+        ExactKey::Other => None,
+        ExactKey::Raised => {
             // SAFETY: the thread is attached. pyo3's function raises the exception again.
             unsafe { ffi::PyErr_Clear() };
             None

@@ -7,19 +7,19 @@ use copartition_analysis::records::{InMemorySource, RecordMetadata, RecordSource
 use pyo3::prelude::*;
 use pyo3::types::{PyIterator, PyList, PyString};
 
-use super::blocks::{Blocks, Kind};
-use crate::columns::given_keys::{self, readable};
-use crate::columns::numpy::Array;
-use crate::columns::objects::iterator;
-use crate::convert::error::{raise, raise_input, type_name};
+use super::arrow_blocks::{ArrowBlocks, ValueKind};
+use crate::columns::key_batch::{self, unwrap_pandas};
+use crate::columns::numpy::NumpyArray;
+use crate::columns::objects::iterate_argument;
+use crate::convert::error::{input_error, to_py_err, type_name};
 use crate::convert::hint::Argument;
-use crate::convert::whole_number::{self, WholeNumber};
+use crate::convert::integer::{self, Integer};
 use crate::convert::{key, key_format};
 
 /// The iterables, by their names; missing ones are `None`.
 #[derive(FromPyObject)]
 #[pyo3(from_item_all)]
-pub(crate) struct Columns {
+pub(crate) struct RecordColumns {
     keys: Py<PyAny>,
     observed: Option<Py<PyAny>>,
     key_format: Option<Py<PyAny>>,
@@ -30,16 +30,17 @@ pub(crate) struct Columns {
     tombstones: Option<Py<PyAny>>,
 }
 
-impl Columns {
+impl RecordColumns {
     /// Returns how the keys become bytes.
     pub(crate) fn key_format(&self, py: Python<'_>) -> PyResult<Option<KeyFormat>> {
-        self.key_format.as_ref().map(|name| key_format::read(name.bind(py))).transpose()
+        self.key_format.as_ref().map(|name| key_format::extract(name.bind(py))).transpose()
     }
 
     /// Returns the timestamps, in milliseconds where a library has them as points in time.
     fn times(&self, py: Python<'_>) -> PyResult<Option<Py<PyAny>>> {
-        let convert =
-            |column: &Py<PyAny>| given_keys::columns(py)?.call_method1("times", (column,));
+        let convert = |column: &Py<PyAny>| {
+            key_batch::import_columns_module(py)?.call_method1("times", (column,))
+        };
         let times = self.timestamps.as_ref().map(convert).transpose()?;
         Ok(times.map(Bound::unbind))
     }
@@ -57,7 +58,7 @@ impl Columns {
         name: &str,
         add: impl FnOnce(&mut dyn RecordSource) -> Result<(), analysis::Error> + Send,
     ) -> PyResult<()> {
-        let mut open = Open::new(self, py, name)?;
+        let mut open = RecordReader::new(self, py, name)?;
         let mut raised = None;
         let added = py.detach(|| {
             let mut given = InMemorySource::new(name, |rows| {
@@ -70,36 +71,36 @@ impl Columns {
         });
         match (raised, added) {
             (Some(why), _) => Err(why),
-            (None, added) => added.map_err(|why| raise_input(py, &why)),
+            (None, added) => added.map_err(|why| input_error(py, &why)),
         }
     }
 }
 
 /// The columns while they are iterated.
-struct Open {
-    keys: Column,
+struct RecordReader {
+    keys: ColumnReader,
     key_format: Option<KeyFormat>,
-    observed: Option<Column>,
-    weights: Option<Column>,
-    labels: Option<Column>,
-    offsets: Option<Column>,
-    timestamps: Option<Column>,
-    tombstones: Option<Column>,
+    observed: Option<ColumnReader>,
+    weights: Option<ColumnReader>,
+    labels: Option<ColumnReader>,
+    offsets: Option<ColumnReader>,
+    timestamps: Option<ColumnReader>,
+    tombstones: Option<ColumnReader>,
 }
 
-impl Open {
-    fn new(columns: &Columns, py: Python<'_>, keys: &str) -> PyResult<Self> {
-        let open = |name: &str, values: &Option<Py<PyAny>>, kind: Option<Kind>| {
+impl RecordReader {
+    fn new(columns: &RecordColumns, py: Python<'_>, keys: &str) -> PyResult<Self> {
+        let open = |name: &str, values: &Option<Py<PyAny>>, kind: Option<ValueKind>| {
             let values = values.as_ref().map(|values| values.bind(py));
-            values.map(|values| Column::open(name, values, kind)).transpose()
+            values.map(|values| ColumnReader::open(name, values, kind)).transpose()
         };
-        let numbers = Some(Kind::Numbers);
+        let numbers = Some(ValueKind::Numbers);
         Ok(Self {
             key_format: columns.key_format(py)?,
-            keys: Column::open(keys, columns.keys.bind(py), Some(Kind::Keys))?,
+            keys: ColumnReader::open(keys, columns.keys.bind(py), Some(ValueKind::Keys))?,
             observed: open("observed", &columns.observed, numbers)?,
             weights: open("weights", &columns.weights, numbers)?,
-            labels: open("labels", &columns.labels, Some(Kind::Text))?,
+            labels: open("labels", &columns.labels, Some(ValueKind::Text))?,
             offsets: open("offsets", &columns.offsets, numbers)?,
             timestamps: open("timestamps", &columns.times(py)?, numbers)?,
             tombstones: open("tombstones", &columns.tombstones, None)?,
@@ -149,7 +150,7 @@ impl Open {
         for column in others.into_iter().flatten() {
             if column.next(py)?.is_some() {
                 let got = column.length_or_more_than(keys);
-                return Err(raise_input(
+                return Err(input_error(
                     py,
                     &analysis::Error::length_mismatch(&column.name, keys, got),
                 ));
@@ -160,27 +161,27 @@ impl Open {
 }
 
 /// One iterable.
-struct Column {
+struct ColumnReader {
     name: String,
     /// Where it has one.
     length: Option<usize>,
     values: Py<PyIterator>,
     /// The next blocks, if the values are from an Arrow column.
-    blocks: Option<Blocks>,
+    blocks: Option<ArrowBlocks>,
 }
 
-impl Column {
+impl ColumnReader {
     /// `kind` is the type for reading an Arrow column; `None` only iterates.
-    fn open(name: &str, values: &Bound<'_, PyAny>, kind: Option<Kind>) -> PyResult<Self> {
+    fn open(name: &str, values: &Bound<'_, PyAny>, kind: Option<ValueKind>) -> PyResult<Self> {
         let py = values.py();
         let length = values.len().ok();
-        let values = &readable(values, name)?;
-        let blocks = kind.map_or(Ok(None), |kind| Blocks::of(values, kind, name))?;
-        let values = match (&blocks, kind, Array::of(values)?) {
+        let values = &unwrap_pandas(values, name)?;
+        let blocks = kind.map_or(Ok(None), |kind| ArrowBlocks::from_py(values, kind, name))?;
+        let values = match (&blocks, kind, NumpyArray::from_py(values)?) {
             (Some(_), _, _) => PyList::empty(py).try_iter()?,
-            (None, Some(Kind::Keys), Some(array)) => array.to_list(name)?.try_iter()?,
-            (None, Some(Kind::Numbers), Some(array)) => array.numbers(name)?.try_iter()?,
-            _ => iterator(name, values)?,
+            (None, Some(ValueKind::Keys), Some(array)) => array.to_list(name)?.try_iter()?,
+            (None, Some(ValueKind::Numbers), Some(array)) => array.numbers(name)?.try_iter()?,
+            _ => iterate_argument(name, values)?,
         };
         Ok(Self { name: name.into(), length, values: values.unbind(), blocks })
     }
@@ -205,7 +206,7 @@ impl Column {
 /// The other values of one record.
 struct Row<'a> {
     index: u64,
-    keys: &'a Column,
+    keys: &'a ColumnReader,
 }
 
 impl Row<'_> {
@@ -213,7 +214,7 @@ impl Row<'_> {
     fn of<'py>(
         &self,
         py: Python<'py>,
-        column: &mut Option<Column>,
+        column: &mut Option<ColumnReader>,
     ) -> PyResult<Option<Bound<'py, PyAny>>> {
         let Some(column) = column else {
             return Ok(None);
@@ -222,7 +223,7 @@ impl Row<'_> {
             Some(value) => Ok(Some(value).filter(|value| !value.is_none())),
             None => {
                 let keys = self.keys.length_or_more_than(self.index);
-                Err(raise_input(
+                Err(input_error(
                     py,
                     &analysis::Error::length_mismatch(&column.name, keys, self.index),
                 ))
@@ -247,13 +248,13 @@ impl Row<'_> {
             return Ok(None);
         };
         // The name is only made for errors.
-        if let WholeNumber::Is(given) = WholeNumber::of(value)?
+        if let Integer::I64(given) = Integer::from_py(value)?
             && let Ok(number) = N::try_from(given)
             && range.contains(&number)
         {
             return Ok(Some(number));
         }
-        whole_number::read(value, &self.name(column), range).map(Some)
+        integer::extract_in_range(value, &self.name(column), range).map(Some)
     }
 
     fn text<'v>(&self, value: &'v Bound<'_, PyAny>, column: &str) -> PyResult<&'v str> {
@@ -270,7 +271,9 @@ impl Row<'_> {
 
     fn not(&self, value: &Bound<'_, PyAny>, column: &str, wanted: &str) -> PyErr {
         match type_name(value) {
-            Ok(got) => raise(value.py(), &Error::argument_type(&self.name(column), wanted, got)),
+            Ok(got) => {
+                to_py_err(value.py(), &Error::argument_type(&self.name(column), wanted, got))
+            }
             Err(failed) => failed,
         }
     }

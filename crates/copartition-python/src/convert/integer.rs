@@ -8,28 +8,28 @@ use pyo3::exceptions::{PyOverflowError, PyTypeError};
 use pyo3::prelude::*;
 use pyo3::types::{PyBool, PyString};
 
-use crate::convert::error::{raise, raise_key_type};
+use crate::convert::error::{key_type_error, to_py_err};
 
 /// An object, read as a whole number.
-pub(crate) enum WholeNumber {
+pub(crate) enum Integer {
     /// One of 64 bits.
-    Is(i64),
+    I64(i64),
     /// A larger one, as text.
     TooLarge(String),
     /// Not a whole number: the name of its type.
-    Not(String),
+    WrongType(String),
 }
 
-impl WholeNumber {
+impl Integer {
     /// Reads an object. Exceptions of its own `__index__` are returned.
-    pub(crate) fn of(object: &Bound<'_, PyAny>) -> PyResult<Self> {
+    pub(crate) fn from_py(object: &Bound<'_, PyAny>) -> PyResult<Self> {
         let py = object.py();
-        let not = || Ok(Self::Not(shown(object, object.repr())));
+        let not = || Ok(Self::WrongType(shown(object, object.repr())));
         if object.is_instance_of::<PyBool>() {
             return not();
         }
         match object.extract() {
-            Ok(number) => Ok(Self::Is(number)),
+            Ok(number) => Ok(Self::I64(number)),
             Err(why) if why.is_instance_of::<PyOverflowError>(py) => {
                 Ok(Self::TooLarge(shown(object, object.str())))
             }
@@ -45,7 +45,7 @@ impl WholeNumber {
 ///
 /// `Error` with the code `key_range` when it is out of range, `KeyTypeError` if it is not a whole
 /// number.
-pub(crate) fn read<N>(
+pub(crate) fn extract_in_range<N>(
     object: &Bound<'_, PyAny>,
     what: &str,
     range: RangeInclusive<N>,
@@ -54,13 +54,13 @@ where
     N: Copy + Display + PartialOrd + TryFrom<i64>,
 {
     let error = |got: &dyn Display| Error::key_range(what, range.start(), range.end(), got);
-    match WholeNumber::of(object)? {
-        WholeNumber::Is(given) => match N::try_from(given) {
+    match Integer::from_py(object)? {
+        Integer::I64(given) => match N::try_from(given) {
             Ok(number) if range.contains(&number) => Ok(number),
-            _ => Err(raise(object.py(), &error(&given))),
+            _ => Err(to_py_err(object.py(), &error(&given))),
         },
-        WholeNumber::TooLarge(got) => Err(raise(object.py(), &error(&got))),
-        WholeNumber::Not(got) => Err(raise_key_type(object.py(), &error(&got))),
+        Integer::TooLarge(got) => Err(to_py_err(object.py(), &error(&got))),
+        Integer::WrongType(got) => Err(key_type_error(object.py(), &error(&got))),
     }
 }
 
@@ -68,8 +68,8 @@ where
 ///
 /// # Errors
 ///
-/// As [`read`], and what iterating raises.
-pub(crate) fn read_all<N>(
+/// As [`extract_in_range`], and what iterating raises.
+pub(crate) fn extract_all_in_range<N>(
     objects: &Bound<'_, PyAny>,
     what: &str,
     range: RangeInclusive<N>,
@@ -77,7 +77,7 @@ pub(crate) fn read_all<N>(
 where
     N: Copy + Display + PartialOrd + TryFrom<i64>,
 {
-    objects.try_iter()?.map(|object| read(&object?, what, range.clone())).collect()
+    objects.try_iter()?.map(|object| extract_in_range(&object?, what, range.clone())).collect()
 }
 
 /// The text, or else the type: Python does not print an int with more than 4,300 digits.
