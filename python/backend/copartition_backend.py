@@ -1,4 +1,4 @@
-"""maturin's build backend, behind a check for Rust.
+"""The package's PEP 517 build backend: maturin's, after a check that Rust is installed.
 
 Without Rust, maturin would download a whole toolchain without asking.
 """
@@ -17,4 +17,5 @@ if shutil.which("cargo") is None:
 if sys.platform == "darwin":
     os.environ.setdefault("CARGO_BUILD_RUSTFLAGS", "-Cstrip=none")
 
+# Otherwise maturin warns that pyproject.toml names a build backend other than maturin.
 os.environ["MATURIN_NO_MISSING_BUILD_BACKEND_WARNING"] = "1"

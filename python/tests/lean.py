@@ -1,4 +1,7 @@
-"""The wheel without the analysis. pytest runs this file only if it is named."""
+"""Tests a wheel that was built without the topic analysis functions (`--no-default-features`).
+
+The file name does not start with `test_`, so pytest runs it only when it is named explicitly.
+"""
 
 import pytest
 
@@ -7,8 +10,9 @@ from copartition.copy._config import Login
 from copartition.copy._console import CopyError
 from copartition.copy._input import tell_input
 
+# The arguments `keys`, `observed` and `partitions`.
 RECORDS = (["user-3"], [5], 6)
-CALLS = {
+ARGUMENTS_BY_FUNCTION = {
     "check_config": ("librdkafka",),
     "choose_key": ([{"id": 1}],),
     "compare": (copartition.Topic("a", *RECORDS), copartition.Topic("b", *RECORDS)),
@@ -26,10 +30,10 @@ CALLS = {
 }
 
 
-@pytest.mark.parametrize("name", CALLS)
-def test_a_function_of_the_analysis_says_how_to_get_it(name: str) -> None:
+@pytest.mark.parametrize("name", ARGUMENTS_BY_FUNCTION)
+def test_an_analysis_function_raises_an_error_with_install_instructions(name: str) -> None:
     with pytest.raises(copartition.Error, match="install it again without build-args") as raised:
-        getattr(copartition, name)(*CALLS[name])
+        getattr(copartition, name)(*ARGUMENTS_BY_FUNCTION[name])
     assert raised.value.code == "no_analysis"
 
 
@@ -37,7 +41,7 @@ def test_every_name_can_still_be_imported() -> None:
     assert all(hasattr(copartition, name) for name in copartition.__all__)
 
 
-def test_the_copy_takes_librdkafkas_properties_and_says_how_to_get_the_others() -> None:
+def test_the_topic_copier_accepts_librdkafka_properties_and_rejects_other_logins() -> None:
     tell_input(copartition.Partitioner("java", 1))
     assert Login([], ["sasl.password=a=b", "acks=0"]).properties == {"sasl.password": "a=b"}
     for pairs, token_command in (

@@ -1,4 +1,4 @@
-"""A program in the deprecated spelling. It must keep working as it is."""
+"""Uses the deprecated names as an old program would. These calls must keep working unchanged."""
 
 from typing import Any
 
@@ -8,17 +8,17 @@ import copartition
 from copartition import aiokafka, confluent, kafka_python, results
 
 
-def test_the_questions_and_their_members() -> None:
-    found = copartition.split(["a", "a", None], [2, 0, 1], 6, labels=["x", "y", "z"])
-    assert (found.split_keys, found.missing_key_records) == (1, 1)
+def test_old_analysis_functions_and_result_fields_still_work() -> None:
+    split = copartition.split(["a", "a", None], [2, 0, 1], 6, labels=["x", "y", "z"])
+    assert (split.split_keys, split.missing_key_records) == (1, 1)
 
     moved: results.Moved = copartition.moves(6, to=12, keys=["user-1", None])
     side: results.MovedSide = moved.from_
     assert (moved.moved_keys, moved.missing_key_records) == (1, 1)
     assert side.taken_for == side.resolved_to
     assert moved.checklist == moved.checklists[0].steps
-    met = moved.missing_key.to
-    assert (met.policy, met.placement) == ("unkeyed:built_in", "unkeyed")
+    null_key_after = moved.missing_key.to
+    assert (null_key_after.policy, null_key_after.placement) == ("unkeyed:built_in", "unkeyed")
 
     diagnosed = copartition.doctor("librdkafka")
     assert isinstance(diagnosed, results.Diagnosed)
@@ -31,13 +31,13 @@ def test_the_questions_and_their_members() -> None:
     assert spread.to_dict()["unkeyed_records"] == 1
 
 
-def test_moves_asks_about_java_whoever_wrote_the_records() -> None:
+def test_moves_assumes_java_even_if_another_partitioner_wrote_the_records() -> None:
     keys = [f"user-{n}" for n in range(40)]
     observed = [copartition.partition(key, 12, "librdkafka") for key in keys]
     assert copartition.moves(12, to=24, keys=keys, observed=observed).from_.partitioner == "java"
 
 
-def test_the_tables() -> None:
+def test_missing_key_attributes_return_the_old_policy_names() -> None:
     assert copartition.Partitioner("java", 6).missing_key == "unkeyed:built_in"
     assert copartition.Partitioner("librdkafka:murmur2", 6).missing_key == "hashed_as_empty"
     assert copartition.partitioners()[0].missing_key == "unkeyed:built_in"
@@ -46,19 +46,22 @@ def test_the_tables() -> None:
     assert differs == ("unkeyed:sticky", "unkeyed:random")
 
 
-def test_the_keyword_unkeyed() -> None:
-    old: dict[str, Any] = {"unkeyed": "error"}
+def test_the_keyword_unkeyed_is_accepted_in_place_of_unassigned() -> None:
+    old_keyword: dict[str, Any] = {"unkeyed": "error"}
     for module in (aiokafka, kafka_python):
-        for place in (module.partitioner(**old), module.Partitioner(**old)):
-            assert (place.partitioner, place.unkeyed) == ("java", "error")
-    for producer in (confluent.Producer({}, **old), confluent.SerializingProducer({}, **old)):
+        for drop_in in (module.partitioner(**old_keyword), module.Partitioner(**old_keyword)):
+            assert (drop_in.partitioner, drop_in.unkeyed) == ("java", "error")
+    for producer in (
+        confluent.Producer({}, **old_keyword),
+        confluent.SerializingProducer({}, **old_keyword),
+    ):
         with pytest.raises(copartition.Error, match="without a key"):
             producer.produce("orders", value=b"no key")
     with pytest.raises(TypeError, match="pass only unassigned"):
-        aiokafka.partitioner(unassigned="sticky", **old)
-    turns: dict[str, Any] = {"unkeyed": "round-robin"}
-    assert copartition.spread([None], 6, **turns).assigned_records == 1
+        aiokafka.partitioner(unassigned="sticky", **old_keyword)
+    round_robin: dict[str, Any] = {"unkeyed": "round-robin"}
+    assert copartition.spread([None], 6, **round_robin).assigned_records == 1
 
 
-def test_a_star_imports_them_and_help_does_not_list_them() -> None:
+def test_old_function_names_are_in_all_but_not_in_dir() -> None:
     assert {"doctor", "moves", "split"} <= set(copartition.__all__) - set(dir(copartition))

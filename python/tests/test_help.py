@@ -1,4 +1,4 @@
-"""What a newcomer sees in `help`, `dir` and an editor."""
+"""Tests what a new user sees of the package in `help()`, in `dir()` and in an editor."""
 
 import inspect
 import pydoc
@@ -6,9 +6,9 @@ import pydoc
 import copartition
 
 
-def test_the_first_screen_has_what_a_producer_needs() -> None:
+def test_the_first_24_lines_of_help_show_the_main_features() -> None:
     screen = "\n".join(pydoc.plain(pydoc.render_doc(copartition)).splitlines()[:24])
-    for words in [
+    for snippet in [
         'partition("user-3", 6)',
         "0x7fffffff",
         "Partitioner(",
@@ -16,17 +16,17 @@ def test_the_first_screen_has_what_a_producer_needs() -> None:
         "aiokafka",
         "identify",
     ]:
-        assert words in screen
+        assert snippet in screen
 
 
-def test_dir_has_only_public_names() -> None:
-    others = [name for name in dir(copartition) if name not in copartition.__all__]
+def test_dir_lists_only_public_names_dunders_and_modules() -> None:
+    unlisted = [name for name in dir(copartition) if name not in copartition.__all__]
     assert all(
-        name.startswith("__") or inspect.ismodule(getattr(copartition, name)) for name in others
+        name.startswith("__") or inspect.ismodule(getattr(copartition, name)) for name in unlisted
     )
 
 
-def test_signatures_have_only_what_a_user_may_write() -> None:
+def test_signatures_show_no_internal_parameters_or_defaults() -> None:
     assert str(inspect.signature(copartition.Partitioner)) == "(name, partitions)"
     assert copartition.Partitioner(name="java", partitions=6).partition("user-3") == 5
     for module in (

@@ -1,4 +1,8 @@
-"""`copartition.confluent` in a process with a second librdkafka, which the client may then call."""
+"""Tests `copartition.confluent` in a process that has loaded a second copy of librdkafka.
+
+Depending on how that copy was loaded, confluent-kafka calls it instead of its own bundled copy.
+The partitioner plugin must then use the same copy as the client, or it would corrupt memory.
+"""
 
 import json
 import os
@@ -16,82 +20,89 @@ from copartition import _librdkafka, confluent
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="needs Linux's dynamic linker")
 
 VECTORS = Path(__file__).parents[2] / "tests/vectors/kafkajs.json"
+# Loads the second copy in the way that `load_mode` says, and produces the hex keys from stdin.
+# Prints whether the plugin used the second copy, and the partition of each key.
 PROGRAM = """
 import ctypes, json, os, sys
 
-library, when = sys.argv[1:]
-if when in ("before", "deepbind"):
+library, load_mode = sys.argv[1:]
+if load_mode in ("before", "deepbind"):
     ctypes.CDLL(library, ctypes.RTLD_GLOBAL)
-if when == "deepbind":
+if load_mode == "deepbind":
     sys.setdlopenflags(os.RTLD_NOW | os.RTLD_DEEPBIND)
 import confluent_kafka
 sys.setdlopenflags(os.RTLD_NOW)
-if when == "after":
+if load_mode == "after":
     ctypes.CDLL(library, ctypes.RTLD_GLOBAL)
 from copartition import _librdkafka, confluent
 
-found, find = [], _librdkafka._address
-_librdkafka._address = lambda *given: found.append(find(*given)) or found[-1]
+addresses = []
+find_function = _librdkafka._find_function
+def find_and_record(function, stack):
+    addresses.append(find_function(function, stack))
+    return addresses[-1]
+_librdkafka._find_function = find_and_record
+
 conf = {"bootstrap.servers": "none", "test.mock.num.brokers": 1, "log_level": 0}
 producer = confluent.Producer(conf, partitioner="kafkajs@1")
-placed = {}
+partitions = {}
 def report(error, message):
-    placed[message.key().hex()] = error or message.partition()
+    partitions[message.key().hex()] = error or message.partition()
 for key in json.load(sys.stdin):
     producer.produce("orders", key=bytes.fromhex(key), on_delivery=report)
 assert producer.flush(30) == 0
-in_second = ctypes.cast(ctypes.CDLL(library).rd_kafka_topic_conf_new, ctypes.c_void_p).value
-print(json.dumps([in_second in found, placed]))
+address_in_second_copy = ctypes.cast(ctypes.CDLL(library).rd_kafka_topic_conf_new, ctypes.c_void_p).value
+print(json.dumps([address_in_second_copy in addresses, partitions]))
 """
 
 
 @pytest.fixture(scope="module")
-def second(tmp_path_factory: pytest.TempPathFactory) -> str:
-    """A copy of the client's library: the client refuses an older one."""
-    [own] = Path(confluent_kafka.__file__).parents[1].glob("confluent_kafka.libs/librdkafka*")
+def second_copy(tmp_path_factory: pytest.TempPathFactory) -> str:
+    """Returns the path of a copy of the client's librdkafka. The client rejects older versions."""
+    [bundled] = Path(confluent_kafka.__file__).parents[1].glob("confluent_kafka.libs/librdkafka*")
     copy = tmp_path_factory.mktemp("second") / "librdkafka.so"
-    shutil.copy(own, copy)
-    # The dynamic linker would use a loaded file with the same soname instead of the client's.
-    soname = own.name.encode()
+    shutil.copy(bundled, copy)
+    # Change the soname, or the dynamic linker would reuse this copy as the client's dependency.
+    soname = bundled.name.encode()
     copy.write_bytes(copy.read_bytes().replace(soname, soname.upper()))
     return str(copy)
 
 
 @pytest.mark.parametrize(
-    ("when", "client_calls_it"),
+    ("load_mode", "client_uses_second_copy"),
     [("preload", True), ("before", True), ("after", False), ("deepbind", False)],
 )
 def test_the_callback_uses_the_librdkafka_that_the_client_calls(
-    second: str, when: str, client_calls_it: bool
+    second_copy: str, load_mode: str, client_uses_second_copy: bool
 ) -> None:
     vectors = json.loads(VECTORS.read_bytes())
-    of_12 = vectors["partitions"].index(12)
-    # The built-in broker has 4 partitions, and 4 divides 12.
-    wanted = {row["key"]: row["kafkajs@1"][of_12] % 4 for row in vectors["rows"] if row["key"]}
-    done = subprocess.run(
-        [sys.executable, "-c", PROGRAM, second, when],
-        env=os.environ | ({"LD_PRELOAD": second} if when == "preload" else {}),
-        input=json.dumps([*wanted]),
+    column = vectors["partitions"].index(12)
+    # The mock broker has 4 partitions. Since 4 divides 12, the result for 12 gives that for 4.
+    expected = {row["key"]: row["kafkajs@1"][column] % 4 for row in vectors["rows"] if row["key"]}
+    process = subprocess.run(
+        [sys.executable, "-c", PROGRAM, second_copy, load_mode],
+        env=os.environ | ({"LD_PRELOAD": second_copy} if load_mode == "preload" else {}),
+        input=json.dumps([*expected]),
         stdout=subprocess.PIPE,
         text=True,
         check=True,
         timeout=120,
     )
-    uses_second, placed = json.loads(done.stdout)
-    assert len(wanted) >= 90
-    assert placed == wanted
-    assert uses_second == client_calls_it
+    plugin_uses_second_copy, partitions = json.loads(process.stdout)
+    assert len(expected) >= 90
+    assert partitions == expected
+    assert plugin_uses_second_copy == client_uses_second_copy
 
 
-def test_a_librdkafka_that_cannot_be_used_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    find = _librdkafka._address
+def test_a_failed_function_lookup_raises_a_runtime_error(monkeypatch: pytest.MonkeyPatch) -> None:
+    find = _librdkafka._find_function
     cases: list[tuple[Callable[[str, list[int]], int], str]] = [
         (lambda name, _: find(name, []), "cannot tell which librdkafka"),
         (lambda name, stack: find(f"{name}_gone", stack), "librdkafka-.* does not export"),
         # This function is only in a library that librdkafka depends on.
         (lambda _, stack: find("malloc", stack), "does not export malloc"),
     ]
-    for broken, message in cases:
-        monkeypatch.setattr(_librdkafka, "_address", broken)
+    for failing_lookup, message in cases:
+        monkeypatch.setattr(_librdkafka, "_find_function", failing_lookup)
         with pytest.raises(RuntimeError, match=message):
             confluent.Producer({"log_level": 0}, partitioner="kafkajs@1")

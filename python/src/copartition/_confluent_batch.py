@@ -1,62 +1,85 @@
-"""Sends a batch of confluent-kafka whose messages have their own partitions.
+"""Implements per-message partitions for `produce_batch` of `copartition.confluent.Producer`.
 
-The client only uses the partition of the batch, not those of messages (2.16.2). So each run of
-messages with the same partition is a call of its own. Together these calls must fail like one.
+confluent-kafka (as of 2.16.2) uses only the `partition` argument of the batch, and ignores the
+partition of each message. So the batch is split into runs of consecutive messages with the same
+partition, and each run is produced by a separate call. Those calls must fail in the same way as a
+single call would.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from itertools import groupby
-from typing import Any
+from typing import Any, NamedTuple
 
 import confluent_kafka
 from confluent_kafka import KafkaError
 
+# librdkafka's partition number for "let the partitioner choose".
 UNASSIGNED = -1
 
 Message = dict[str, Any]
 
 
-def partition_of(message: Message) -> Any:
-    """Returns the message's own partition. For the client, `None` means that it has none."""
+class _Run(NamedTuple):
+    """Consecutive messages of a batch that have the same partition."""
+
+    messages: list[Message]
+    partition: Any
+
+
+def message_partition(message: Message) -> Any:
+    """Returns a message's explicit partition, or `UNASSIGNED` if that is missing or `None`."""
     partition = message.get("partition")
     return UNASSIGNED if partition is None else partition
 
 
 def produce_in_runs(produce: Callable[[list[Message], int], int], messages: list[Message]) -> int:
-    """Calls `produce` with each run and its partition, and returns how many records were queued."""
-    runs = [(list(run), partition) for partition, run in groupby(messages, partition_of)]
+    """Calls `produce(messages, partition)` for each run, and returns the total number queued."""
+    runs = [_Run(list(run), partition) for partition, run in groupby(messages, message_partition)]
+
+    # The client sends nothing if any message of a batch is invalid, so check all runs first.
     if len(runs) > 1:
-        # The client sends nothing of a batch that has an invalid message.
-        if not all(map(_is_surely_valid, messages)):
-            _let_client_check(messages)
-        for _, partition in runs:
-            produce([], partition)
+        if not all(_is_certainly_valid(message) for message in messages):
+            _validate_with_client(messages)
+        for run in runs:
+            # An empty batch makes the client check the partition.
+            produce([], run.partition)
+
     queued = 0
-    for number, (run, partition) in enumerate(runs, 1):
-        queued += produce(run, partition)
-        error = run[-1].get("_error")
+    for index, run in enumerate(runs):
+        queued += produce(run.messages, run.partition)
+        error = run.messages[-1].get("_error")
         if error is not None and error.code() == KafkaError._QUEUE_FULL:
-            # librdkafka fails the rest of the batch too, so that a retry keeps the order.
-            for later, _ in runs[number:]:
-                for message in later:
-                    message["_error"] = error
+            # Like librdkafka, fail the rest of the batch too, so that a retry keeps the order.
+            _mark_failed(runs[index + 1 :], error)
             break
     return queued
 
 
-def _is_surely_valid(message: Message) -> bool:
+def _mark_failed(runs: list[_Run], error: KafkaError) -> None:
+    """Stores the error in each message, as the client does for a message that it cannot queue."""
+    for run in runs:
+        for message in run.messages:
+            message["_error"] = error
+
+
+def _is_certainly_valid(message: Message) -> bool:
+    """Returns whether a message is so simple that the client need not check it in advance.
+
+    This accepts `{"key": "a", "partition": 1}`, but not a message with headers, even valid ones.
+    """
     return (
-        _is_payload(message.get("key"))
-        and _is_payload(message.get("value"))
-        and isinstance(partition_of(message), int)
+        _is_valid_payload(message.get("key"))
+        and _is_valid_payload(message.get("value"))
+        and isinstance(message_partition(message), int)
         and message.get("timestamp") is None
         and message.get("headers") is None
     )
 
 
-def _is_payload(payload: object) -> bool:
+def _is_valid_payload(payload: object) -> bool:
+    """Returns whether a key or value is `None`, `bytes`, or a `str` that UTF-8 can encode."""
     if isinstance(payload, str) and not payload.isascii():
         try:
             payload.encode()
@@ -65,8 +88,11 @@ def _is_payload(payload: object) -> bool:
     return payload is None or isinstance(payload, (bytes, str))
 
 
-def _let_client_check(messages: list[Message]) -> None:
-    """Raises the client's own error for an invalid message, from a producer without brokers."""
+def _validate_with_client(messages: list[Message]) -> None:
+    """Raises the client's own exception if a message is invalid.
+
+    The messages go to a temporary producer that has no brokers, so nothing is sent.
+    """
     unconnected = confluent_kafka.Producer({"log_level": 0})
     try:
         unconnected.produce_batch("check", [message | {"callback": None} for message in messages])

@@ -1,4 +1,10 @@
-"""Explains two common mistakes with a drop-in, without an argument for them in its signature."""
+"""Gives helpful errors for common mistakes in calls of a drop-in's `partitioner(...)`.
+
+`copartition.kafka_python` and `copartition.aiokafka` each have such a function, which returns the
+partitioner for a producer. Each mistake causes extra positional arguments: passing a partition
+count, passing `unassigned` by position, or giving the producer the function without calling it. A
+decorator detects them, so that the public signatures need no `*args`.
+"""
 
 from collections.abc import Callable
 from functools import wraps
@@ -8,7 +14,7 @@ _Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
 def not_called(client: str) -> TypeError:
-    """Returns the error for a producer that got the function `partitioner`, not its result."""
+    """Returns the error for passing a producer the function `partitioner`, not its result."""
     module = client.replace("-", "_")
     return TypeError(
         f"partitioner must be the result of copartition.{module}.partitioner(): call it"
@@ -16,25 +22,31 @@ def not_called(client: str) -> TypeError:
 
 
 def explains_extra_arguments(client: str, most: int) -> Callable[[_Function], _Function]:
-    """Replaces Python's own error for more than `most` positional arguments."""
+    """Returns a decorator that explains a call with more than `most` positional arguments.
+
+    It decorates a function or a class. `client` is the Kafka client's name in the error messages.
+    """
 
     def decorate(function: _Function) -> _Function:
         if isinstance(function, type):
-            # A constructor gets its class as one more argument.
+            # `__new__` receives the class as an additional first argument.
             new = explains_extra_arguments(client, most + 1)(function.__new__)
             setattr(function, "__new__", staticmethod(new))  # noqa: B010
             return function
 
         @wraps(function)
-        def call(*arguments: Any, **keywords: Any) -> Any:
+        def wrapper(*arguments: Any, **keywords: Any) -> Any:
             if len(arguments) <= most:
                 return function(*arguments, **keywords)
-            if isinstance(arguments[most], int):
+
+            first_extra = arguments[most]
+            if isinstance(first_extra, int):
                 raise TypeError(f"partitioner takes no partition count: {client} passes it")
-            if isinstance(arguments[most], str):
-                raise TypeError(f"partitioner takes one name: write unassigned={arguments[most]!r}")
+            if isinstance(first_extra, str):
+                raise TypeError(f"partitioner takes one name: write unassigned={first_extra!r}")
+            # These are the arguments with which a producer calls its partitioner for a record.
             raise not_called(client)
 
-        return cast("_Function", call)
+        return cast("_Function", wrapper)
 
     return decorate

@@ -1,4 +1,10 @@
-"""Puts a partitioner into the librdkafka of a confluent-kafka producer."""
+"""Installs a partitioner in the librdkafka instance of a confluent-kafka producer.
+
+If librdkafka has an equivalent built-in partitioner, it is selected with the `partitioner` setting.
+Otherwise librdkafka loads copartition's native module as a plugin, which registers a C callback
+(see `librdkafka_plugin.rs`). The plugin has to call librdkafka, so most of this module is about
+finding the addresses of librdkafka's functions.
+"""
 
 from __future__ import annotations
 
@@ -14,87 +20,101 @@ from confluent_kafka import cimpl
 from copartition import _native
 from copartition._native import DropIn, LibrdkafkaPlugin
 
-_PLUGINS = "plugin.library.paths"
-_WAY_OUT = (
+_PLUGINS_SETTING = "plugin.library.paths"
+_HINT = (
     "use confluent-kafka's own wheel and no other librdkafka, or give a confluent_kafka.Producer "
     "the partition of each record from copartition.partition(...), with -1 instead of None"
 )
 
 
-def create_with(
+def create_with_partitioner(
     drop_in: DropIn, conf: dict[str, Any], create: Callable[[dict[str, Any]], object]
 ) -> LibrdkafkaPlugin | None:
-    """Calls `create` with `conf` and the settings that make librdkafka use the partitioner.
+    """Calls `create` with `conf` plus the settings that make librdkafka use `drop_in`.
 
-    Returns the plugin if one is needed. The producer must keep it.
+    Returns the plugin, or `None` if none is needed. The producer must keep the plugin alive.
     """
-    if setting := drop_in._librdkafka_setting:
-        create(conf | {"partitioner": setting})
+    built_in_partitioner = drop_in._librdkafka_setting
+    if built_in_partitioner:
+        create(conf | {"partitioner": built_in_partitioner})
         return None
-    # Ours comes first, since it would replace the topic settings of an earlier plugin.
-    conf = conf | {_PLUGINS: ";".join(filter(None, [_plugin_path(), conf.get(_PLUGINS)]))}
+
+    # Our plugin comes first, because it would overwrite the topic settings of an earlier plugin.
+    plugin_paths = [path for path in (_plugin_path(), conf.get(_PLUGINS_SETTING)) if path]
+    conf = conf | {_PLUGINS_SETTING: ";".join(plugin_paths)}
     if not drop_in.leaves_keyless:
-        # With any other value librdkafka does not call a partitioner for a null key.
+        # With any other value, librdkafka does not call the partitioner for a null key.
         conf["sticky.partitioning.linger.ms"] = 0
-    plugin = LibrdkafkaPlugin.install(drop_in, _address, lambda: create(conf))
+
+    plugin = LibrdkafkaPlugin.install(drop_in, _find_function, lambda: create(conf))
     if plugin is None:
-        raise RuntimeError(f"librdkafka did not load the plugin {_plugin_path()}: {_WAY_OUT}")
+        raise RuntimeError(f"librdkafka did not load the plugin {_plugin_path()}: {_HINT}")
     return plugin
 
 
 def _plugin_path() -> str:
+    """Returns the path by which librdkafka can load copartition's native module."""
     path = _native.__file__
-    # On Windows librdkafka cannot open such a path, but finds a loaded library by its name.
-    return Path(path).name if sys.platform == "win32" and not path.isascii() else path
+    if sys.platform == "win32" and not path.isascii():
+        # librdkafka cannot open a non-ASCII path on Windows, but finds a loaded library by name.
+        return Path(path).name
+    return path
 
 
-def _address(function: str, stack: list[int]) -> int:
-    """Finds a function in the librdkafka that loads the plugin."""
+def _find_function(function: str, stack: list[int]) -> int:
+    """Returns the address of a function in the copy of librdkafka that is loading the plugin.
+
+    `stack` holds the return addresses on the native stack, innermost first.
+    """
     if sys.platform in ("win32", "darwin"):
-        return _address_in_dependency(function)
-    # On other systems, a librdkafka from LD_PRELOAD, RTLD_GLOBAL or the host program replaces the
-    # one that the client depends on. Only the stack shows which copy the client really calls.
-    caller = _caller(stack)
-    # The host program cannot be opened by its path, only as None.
+        return _find_in_client_dependencies(function)
+
+    # On other systems, a librdkafka from LD_PRELOAD, RTLD_GLOBAL or the main program overrides the
+    # copy that the client depends on. Only the stack shows which copy the client really calls.
+    caller = _find_calling_library(stack)
+    # The main program cannot be opened by its path, only as `None`.
     for library in (caller.path, None):
-        address = _exported(library, function)
-        if address is not None and _library_at(address).base == caller.base:
+        address = _find_exported(library, function)
+        if address is not None and _library_containing(address).base_address == caller.base_address:
             return address
-    raise RuntimeError(f"the librdkafka in {caller.path} does not export {function}: {_WAY_OUT}")
+    raise RuntimeError(f"the librdkafka in {caller.path} does not export {function}: {_HINT}")
 
 
-def _address_in_dependency(function: str) -> int:
-    client = Path(cimpl.__file__)
-    libraries = [str(client)]
+def _find_in_client_dependencies(function: str) -> int:
+    """Returns the address of a function in the librdkafka that confluent-kafka was linked with."""
+    client_module = Path(cimpl.__file__)
+    libraries = [str(client_module)]
     if sys.platform == "win32":
-        # Only Windows does not search the libraries that a library depends on.
-        in_wheel = client.parents[1].glob("confluent_kafka*/librdkafka*.dll")
-        libraries = [*map(str, in_wheel), "librdkafka.dll", "rdkafka.dll"]
+        # Unlike macOS, Windows does not search a library's dependencies, so list the DLLs.
+        bundled = client_module.parents[1].glob("confluent_kafka*/librdkafka*.dll")
+        libraries = [*map(str, bundled), "librdkafka.dll", "rdkafka.dll"]
+
     for library in libraries:
-        if address := _exported(library, function):
+        if address := _find_exported(library, function):
             return address
-    raise RuntimeError(f"{function} of librdkafka is not in {', '.join(libraries)}: {_WAY_OUT}")
+    raise RuntimeError(f"{function} of librdkafka is not in {', '.join(libraries)}: {_HINT}")
 
 
-def _exported(library: str | None, function: str) -> int | None:
+def _find_exported(library: str | None, function: str) -> int | None:
+    """Returns the address of a library's function, or `None` if either of them is not found."""
     try:
-        found = ctypes.CDLL(library, getattr(os, "RTLD_NOLOAD", 0))[function]
+        pointer = ctypes.CDLL(library, getattr(os, "RTLD_NOLOAD", 0))[function]
     except (OSError, AttributeError):
         return None
-    return ctypes.cast(found, ctypes.c_void_p).value
+    return ctypes.cast(pointer, ctypes.c_void_p).value
 
 
-class _Library(ctypes.Structure):
-    """A loaded file: `Dl_info` in dlfcn.h."""
+class _LoadedLibrary(ctypes.Structure):
+    """`Dl_info` of dlfcn.h, which describes a loaded shared library or the main program."""
 
     encoded_path: bytes | None
-    base: int | None
+    base_address: int | None
     symbol_name: bytes | None
     symbol_address: int | None
 
     _fields_ = (
         ("encoded_path", ctypes.c_char_p),
-        ("base", ctypes.c_void_p),
+        ("base_address", ctypes.c_void_p),
         ("symbol_name", ctypes.c_char_p),
         ("symbol_address", ctypes.c_void_p),
     )
@@ -104,17 +124,19 @@ class _Library(ctypes.Structure):
         return os.fsdecode(self.encoded_path or b"")
 
 
-def _caller(stack: list[int]) -> _Library:
-    """Returns the library that has called our native module. The stack starts in that module."""
-    libraries = map(_library_at, stack)
-    ours = next(libraries, _Library())
-    caller = next((library for library in libraries if library.base != ours.base), _Library())
-    if caller.base is None:
-        raise RuntimeError(f"cannot tell which librdkafka confluent-kafka uses: {_WAY_OUT}")
+def _find_calling_library(stack: list[int]) -> _LoadedLibrary:
+    """Returns the library that called copartition's native module, in which `stack` starts."""
+    libraries = map(_library_containing, stack)
+    native_module = next(libraries, _LoadedLibrary())
+    others = (other for other in libraries if other.base_address != native_module.base_address)
+    caller = next(others, None)
+    if caller is None or caller.base_address is None:
+        raise RuntimeError(f"cannot tell which librdkafka confluent-kafka uses: {_HINT}")
     return caller
 
 
-def _library_at(address: int) -> _Library:
-    library = _Library()
+def _library_containing(address: int) -> _LoadedLibrary:
+    """Returns the library that contains an address. If none does, all fields are `None`."""
+    library = _LoadedLibrary()
     ctypes.CDLL(None).dladdr(ctypes.c_void_p(address), ctypes.byref(library))
     return library

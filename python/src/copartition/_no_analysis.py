@@ -1,4 +1,7 @@
-"""Stands in for the native functions of the analysis, in a package that was built without them."""
+"""Replaces `copartition._native` for the topic analysis functions, if the build omitted them.
+
+Looking up any function here raises an error that says how to install the full package.
+"""
 
 from typing import NoReturn
 
@@ -6,6 +9,7 @@ from copartition._native import Error
 
 
 def __getattr__(name: str) -> NoReturn:
+    # Python and tools probe for attributes such as `__path__`, and expect an `AttributeError`.
     if name.startswith("__"):
         raise AttributeError(name)
     error = Error(

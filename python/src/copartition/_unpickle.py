@@ -1,11 +1,14 @@
-"""Finds a pickled row of a table again. Pickles have the names of this module and its function."""
+"""Unpickles `ClientInfo` and `PartitionerInfo` objects, by finding them in their tables again.
+
+Existing pickles contain the names of this module and of `row`, so neither may be renamed.
+"""
 
 from collections.abc import Callable
 from pickle import UnpicklingError
 
 
 def row(rows: Callable[[], list[object]], fields: list[tuple[str, object]]) -> object:
-    """Returns the row whose fields have these values."""
+    """Returns the row of `rows()` whose attributes match the `(name, value)` pairs in `fields`."""
     for candidate in rows():
         if all(getattr(candidate, name) == value for name, value in fields):
             return candidate

@@ -1,7 +1,8 @@
-"""Producers of confluent-kafka that match another client.
+"""confluent-kafka producers that send each key to the same partition as another client.
 
-librdkafka itself places each record: with its own partitioner if it has the same one, and otherwise
-with a native callback. So queues, metadata, transactions and waiting are the client's own.
+librdkafka itself places each record: with a built-in partitioner if it has a matching one, and
+otherwise with a native callback. So queueing, metadata, transactions and blocking work exactly as
+in confluent-kafka.
 
 >>> import copartition
 >>> def producer(servers):
@@ -24,50 +25,59 @@ with requirement(
     from confluent_kafka import cimpl, serializing_producer
 
 from copartition._confluent_batch import UNASSIGNED as _UNASSIGNED
-from copartition._confluent_batch import partition_of, produce_in_runs
+from copartition._confluent_batch import message_partition, produce_in_runs
 from copartition._deprecated.keywords import takes_unkeyed
-from copartition._librdkafka import create_with
+from copartition._librdkafka import create_with_partitioner
 from copartition._native import DropIn, Error
 
 if TYPE_CHECKING:
-    from confluent_kafka import Producer as _Plain
+    from confluent_kafka import Producer as _BaseProducer
     from typing_extensions import TypeVar
 
     from copartition._native import _Unassigned as Unassigned
 
     _K = TypeVar("_K", default=Any)
     _V = TypeVar("_V", default=Any)
-    _Serializing = confluent_kafka.SerializingProducer
+    _BaseSerializingProducer = confluent_kafka.SerializingProducer
 else:
     from typing import TypeVar
 
     _K, _V = TypeVar("_K"), TypeVar("_V")
 
-    def _unmocked(original: type) -> type:
-        """Returns the client's class, or a tracer's subclass. A test's mock would stay for good."""
+    def _resolve_base_class(original: type) -> type:
+        """Returns the class that `confluent_kafka` currently exports in place of `original`.
+
+        A tracing library may have replaced it with a subclass, which we should inherit from. Any
+        other replacement, such as a test's mock, is ignored, since it would stay our base forever.
+        """
         current = getattr(confluent_kafka, original.__name__)
-        return current if isinstance(current, type) and issubclass(current, original) else original
+        if isinstance(current, type) and issubclass(current, original):
+            return current
+        return original
 
-    _Plain = _unmocked(cimpl.Producer)
+    _BaseProducer = _resolve_base_class(cimpl.Producer)
 
-    class _Serializing(_unmocked(serializing_producer.SerializingProducer), Generic[_K, _V]):
-        """Takes type arguments also in versions of the client whose class takes none."""
+    class _BaseSerializingProducer(
+        _resolve_base_class(serializing_producer.SerializingProducer), Generic[_K, _V]
+    ):
+        """Accepts type arguments even in client versions whose own class is not generic."""
 
 
 __all__ = ["Producer", "SerializingProducer"]
 
 
 @takes_unkeyed
-class Producer(_Plain):
+class Producer(_BaseProducer):
     """A `confluent_kafka.Producer` that uses `partitioner`.
 
-    `conf` and further keywords are the client's own settings; `conf` has no `partitioner`.
-    `unassigned` is what to do with unassigned records: with `client`, librdkafka chooses;
-    `round_robin` uses one partition after the other, and `sticky` one partition for 10 ms,
-    separately for each topic; `error` raises `Error` with the code `unassigned`.
+    `conf` and any other keywords are confluent-kafka's settings, but must not set librdkafka's
+    `partitioner`. `unassigned` is the policy for records whose key does not determine a partition.
+    With `client`, librdkafka chooses. `round_robin` uses each partition in turn, and `sticky` uses
+    one partition for 10 ms, both separately for each topic. `error` raises `Error` with the code
+    `unassigned`.
 
     `produce` raises `Error` with the code `refused` or `unassigned` if a record cannot get a
-    partition. An explicit `partition` is used unchanged. Any number of threads may share one.
+    partition. An explicit `partition` is used unchanged. The producer is thread-safe.
 
     Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`, and `ValueError` for
     a `partitioner` in `conf`.
@@ -85,25 +95,29 @@ class Producer(_Plain):
         unassigned: Unassigned = "client",
         **more: Any,
     ) -> None:
-        """Makes the client's producer, with `conf` and all other arguments."""
+        """Creates the underlying producer from `conf` and the other keywords."""
         drop_in = DropIn(partitioner, unassigned)
         settings = {**(conf or {}), **more}
         settings.update(settings.pop("default.topic.config", {}))
-        theirs = settings.pop("partitioner", None)
-        if theirs is not None:
+
+        conflicting = settings.pop("partitioner", None)
+        if conflicting is not None:
             raise ValueError(
-                f"conf must be without partitioner, got {theirs!r}: "
+                f"conf must be without partitioner, got {conflicting!r}: "
                 "pass partitioner= besides conf, such as partitioner='librdkafka:murmur2_random'"
             )
-        if (theirs := settings.pop("topic.partitioner", None)) is not None:
-            # This spelling is no error, since released versions accepted it.
-            ignored = f"topic.partitioner={theirs!r} has no effect beside {partitioner=}"
-            warnings.warn(f"{ignored}: remove it from conf", stacklevel=3)
-        self._drop_in, self._can_refuse = drop_in, _can_refuse(drop_in)
-        self._plugin = create_with(drop_in, settings, super().__init__)
+        ignored = settings.pop("topic.partitioner", None)
+        if ignored is not None:
+            # This form of the setting only causes a warning, because released versions accept it.
+            message = f"topic.partitioner={ignored!r} has no effect beside {partitioner=}"
+            warnings.warn(f"{message}: remove it from conf", stacklevel=3)
+
+        self._drop_in = drop_in
+        self._can_refuse = _can_refuse(drop_in)
+        self._plugin = create_with_partitioner(drop_in, settings, super().__init__)
         if self._can_refuse:
-            unchecked: type = type(self)
-            self.__class__ = _refusing(unchecked)
+            current_class: type = type(self)
+            self.__class__ = _with_key_check(current_class)
 
     def produce_batch(
         self,
@@ -115,9 +129,9 @@ class Producer(_Plain):
     ) -> int:
         """Produces many records like the client's `produce_batch`, to the partitions of their keys.
 
-        The `partition` of the batch, or else that of a record, is used unchanged. If a message has
-        an `_error` from an earlier call, it is removed. Raises the same as `produce`, and then no
-        record of the batch is sent.
+        An explicit `partition` of the batch, or else of a message, is used unchanged. Any `_error`
+        that an earlier call left in a message is removed. Raises the same exceptions as `produce`,
+        in which case no record of the batch is sent.
 
         >>> conf = {'bootstrap.servers': 'none', 'test.mock.num.brokers': 1}
         >>> producer = copartition.confluent.Producer(conf, partitioner='java')
@@ -127,23 +141,31 @@ class Producer(_Plain):
         0
         """
         produce = super().produce_batch
-        is_valid = isinstance(messages, list) and all(isinstance(it, dict) for it in messages)
-        if partition != _UNASSIGNED or not is_valid:
+        is_list_of_dicts = isinstance(messages, list) and all(
+            isinstance(message, dict) for message in messages
+        )
+        if partition != _UNASSIGNED or not is_list_of_dicts:
+            # The client handles a partition for the whole batch, and rejects malformed messages.
             return produce(topic, messages, partition, *arguments, **more)
+
         # An empty batch lets the client check the other arguments.
         produce(topic, [], partition, *arguments, **more)
         for message in messages:
             message.pop("_error", None)
-            if self._can_refuse and partition_of(message) == _UNASSIGNED:
+            if self._can_refuse and message_partition(message) == _UNASSIGNED:
+                # This raises if the partitioner refuses the key.
                 self._drop_in.partition_of(message.get("key"), 1)
-        return produce_in_runs(
-            lambda run, given: produce(topic, run, given, *arguments, **more), messages
-        )
+
+        def produce_run(run: list[dict[str, Any]], run_partition: int) -> int:
+            return produce(topic, run, run_partition, *arguments, **more)
+
+        return produce_in_runs(produce_run, messages)
 
 
 def _can_refuse(drop_in: DropIn) -> bool:
+    """Returns whether the partitioner raises an error for some keys."""
     try:
-        # A partitioner treats all other keys like one of these.
+        # Whether a key is refused depends only on whether it is null, empty or non-empty.
         for key in (None, b"", b"key"):
             drop_in.partition_of(key, 1)
     except Error:
@@ -151,8 +173,8 @@ def _can_refuse(drop_in: DropIn) -> bool:
     return False
 
 
-class _Refusing(_Plain):
-    """Raises the errors of the partitioner, which its callback in librdkafka cannot do."""
+class _KeyCheckMixin(_BaseProducer):
+    """A mixin that checks each key in `produce`, since librdkafka's callback cannot raise."""
 
     _drop_in: DropIn
 
@@ -166,39 +188,48 @@ class _Refusing(_Plain):
         **more: Any,
     ) -> None:
         if partition == _UNASSIGNED:
-            # Whether a key is refused does not depend on the count.
+            # This raises if the key is refused, which does not depend on the partition count.
             self._drop_in.partition_of(key, 1)
         super().produce(topic, value, key, partition, *arguments, **more)
 
 
-_REFUSING: dict[type, type] = {}
+# The subclasses that `_with_key_check` has created, by their base class.
+_KEY_CHECKING_CLASSES: dict[type, type] = {}
 
 
-def _refusing(producer: type) -> type:
-    """Adds the check to a class. Few producers need it, and it would slow all others down."""
-    if issubclass(producer, _Refusing):
-        return producer
-    if producer not in _REFUSING:
-        members = {"__module__": producer.__module__}
-        _REFUSING[producer] = type(producer.__name__, (producer, _Refusing), members)
-    return _REFUSING[producer]
+def _with_key_check(producer_class: type) -> type:
+    """Returns a subclass of a producer class, with the same name, that adds `_KeyCheckMixin`.
+
+    The check is added per instance: few producers need it, and it would slow down all others.
+    """
+    if issubclass(producer_class, _KeyCheckMixin):
+        return producer_class
+    if producer_class not in _KEY_CHECKING_CLASSES:
+        bases = (producer_class, _KeyCheckMixin)
+        attributes = {"__module__": producer_class.__module__}
+        _KEY_CHECKING_CLASSES[producer_class] = type(producer_class.__name__, bases, attributes)
+    return _KEY_CHECKING_CLASSES[producer_class]
 
 
-class _Named(Producer):
-    """Adds the names, since the client's class below only passes its conf on."""
+class _PreconfiguredProducer(Producer):
+    """A `Producer` that takes `partitioner` and `unassigned` from an attribute.
 
-    _names: tuple[str, Unassigned]
+    `SerializingProducer` needs this base class, because confluent-kafka's `SerializingProducer`
+    passes only `conf` to `super().__init__`.
+    """
+
+    _partitioner_settings: tuple[str, Unassigned]
 
     def __init__(self, conf: Mapping[str, Any]) -> None:
-        partitioner, unassigned = self._names
+        partitioner, unassigned = self._partitioner_settings
         super().__init__(conf, partitioner=partitioner, unassigned=unassigned)
 
 
 @takes_unkeyed
-class SerializingProducer(_Serializing[_K, _V], _Named):
+class SerializingProducer(_BaseSerializingProducer[_K, _V], _PreconfiguredProducer):
     """A `confluent_kafka.SerializingProducer` that uses `partitioner`.
 
-    The client's serializers run first, and their key bytes decide. `conf`, `partitioner`,
+    The client's serializers run first, and the serialized key is hashed. `conf`, `partitioner`,
     `unassigned` and the exceptions are the same as for `Producer`.
 
     >>> from confluent_kafka.serialization import StringSerializer
@@ -214,6 +245,6 @@ class SerializingProducer(_Serializing[_K, _V], _Named):
         partitioner: str = "java",
         unassigned: Unassigned = "client",
     ) -> None:
-        """Makes the client's producer."""
-        self._names = partitioner, unassigned
+        """Creates the underlying producer from `conf`."""
+        self._partitioner_settings = partitioner, unassigned
         super().__init__(dict(conf))

@@ -1,1 +1,1 @@
-"""The deprecated names, which programs still use."""
+"""Deprecated functions and keywords, kept so that existing programs continue to work."""

@@ -1,4 +1,4 @@
-"""The deprecated questions."""
+"""The old names of three topic analysis functions: `doctor`, `moves` and `split`."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ doctor = check_config
 
 
 def moves(partitions: SupportsIndex, *, partitioner: str = "java", **options: Any) -> Plan:
-    """Deprecated: use `plan`, which finds the partitioner in the records."""
+    """Deprecated: use `plan`, which can infer the partitioner from the records."""
     return plan(partitions, partitioner=partitioner, **options)
 
 
@@ -28,5 +28,5 @@ def split(
     labels: Labels | None = None,
     **options: Any,
 ) -> SplitKeys:
-    """Deprecated: use `split_keys`. `labels` never changed the answer."""
+    """Deprecated: use `split_keys`. `labels` is ignored; it never affected the result."""
     return split_keys(keys, observed, partitions, **options)

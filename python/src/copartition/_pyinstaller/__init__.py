@@ -4,5 +4,5 @@ from pathlib import Path
 
 
 def hook_dirs() -> list[str]:
-    """Returns the folder of the hook, for the entry point in pyproject.toml."""
+    """Returns the hook's directory. PyInstaller calls this entry point of pyproject.toml."""
     return [str(Path(__file__).parent)]

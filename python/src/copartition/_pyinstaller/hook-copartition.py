@@ -1,9 +1,9 @@
-"""The hook for PyInstaller, which finds it by the name of this file."""
+"""Tells PyInstaller which modules to bundle with copartition. It finds this hook by file name."""
 
 # Only the native module imports these, and PyInstaller cannot see that.
 hiddenimports: list[str] = ["copartition._columns", "copartition._unpickle", "random", "uuid"]
 
-# These are left out unless the program imports them itself.
+# These optional integrations and their libraries are only bundled if the program imports them.
 excludedimports: list[str] = [
     "aiokafka",
     "copartition.duckdb",

@@ -1,4 +1,4 @@
-"""A loop over an Arrow column yields scalars, and a null one is a null key."""
+"""Tests pyarrow scalars as keys, which a program gets by iterating over an Arrow column."""
 
 from typing import Any
 
@@ -10,10 +10,11 @@ import copartition
 TYPES = [pa.string(), pa.large_binary(), pa.string_view(), pa.int64(), pa.float64(), pa.null()]
 
 
-@pytest.mark.parametrize("kind", TYPES, ids=str)
+@pytest.mark.parametrize("arrow_type", TYPES, ids=str)
 @pytest.mark.parametrize("key_format", [None, "long", "uuid", "boolean"])
-def test_a_null_scalar_is_a_null_key(kind: Any, key_format: Any) -> None:
-    null, java = pa.scalar(None, kind), copartition.Partitioner("java", 6)
+def test_a_null_scalar_is_a_null_key(arrow_type: Any, key_format: Any) -> None:
+    null = pa.scalar(None, arrow_type)
+    java = copartition.Partitioner("java", 6)
     assert copartition.partition(null, 6, key_format=key_format) is None
     assert copartition.partition(null, 6, "librdkafka:murmur2", key_format=key_format) == 3
     assert java.partition(null, key_format=key_format) is None
@@ -23,5 +24,5 @@ def test_a_null_scalar_is_a_null_key(kind: Any, key_format: Any) -> None:
         copartition.murmur2(null, key_format=key_format)
 
 
-def test_a_loop_over_a_column_tells_an_empty_key_from_a_null_key() -> None:
+def test_iterating_over_a_column_distinguishes_empty_keys_from_null_keys() -> None:
     assert [copartition.partition(key, 6) for key in pa.array(["user-3", "", None])] == [5, 3, None]

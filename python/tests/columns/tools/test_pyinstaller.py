@@ -1,4 +1,4 @@
-"""A program that PyInstaller packs has all of copartition, and no tool that it does not import."""
+"""Tests that PyInstaller bundles all of copartition, but no dataframe library that is not used."""
 
 import subprocess
 import sys
@@ -15,8 +15,9 @@ print(*filter(find_spec, ["duckdb", "numpy", "pandas", "polars", "pyarrow"]))
 """
 
 
-def test_a_packed_program_runs_without_the_installed_tools(tmp_path: Path) -> None:
+def test_a_bundled_program_runs_and_contains_no_dataframe_library(tmp_path: Path) -> None:
     (tmp_path / "program.py").write_text(PROGRAM)
     subprocess.run([sys.executable, "-m", "PyInstaller", "program.py"], cwd=tmp_path, check=True)
-    printed = subprocess.check_output(tmp_path / "dist/program/program", text=True)
-    assert printed.split() == ["5", "1", "java"]
+    output = subprocess.check_output(tmp_path / "dist/program/program", text=True)
+    # The program's last line lists the dataframe libraries that it can import, and must be empty.
+    assert output.split() == ["5", "1", "java"]

@@ -1,4 +1,7 @@
-"""Every way to write the call for one key has the same result, although most take a shortcut."""
+"""Tests that the fast path of `partition` (see `raw/fast_path.rs`) is invisible to callers.
+
+Unusual and invalid calls, introspection and pickling must work as for any other function.
+"""
 
 import copy
 import inspect
@@ -11,13 +14,16 @@ import copartition
 from copartition import Partitioner, partition
 
 
-def test_a_name_gives_its_own_partitioner_also_after_more_names_than_are_kept() -> None:
-    # A batch does not take the shortcut, and the legacy hash of kafkajs 1 differs from that of 2.
-    old, new = (Partitioner(f"kafkajs@{it}", 997).partition_batch(["user-3"])[0] for it in (1, 2))
-    assert old != new
+def test_names_resolve_correctly_after_the_name_cache_is_full() -> None:
+    # Batches do not use the fast path. kafkajs 1 and 2 hash differently.
+    [in_v1] = Partitioner("kafkajs@1", 997).partition_batch(["user-3"])
+    [in_v2] = Partitioner("kafkajs@2", 997).partition_batch(["user-3"])
+    assert in_v1 != in_v2
+
+    # These 3,000 names overflow the cache. The second pass finds some of them in it.
     for patch in [*range(1500), *range(1500)]:
-        assert partition("user-3", 997, f"kafkajs@1.0.{patch}") == old
-        assert partition("user-3", 997, partitioner=f"kafkajs@2.0.{patch}") == new
+        assert partition("user-3", 997, f"kafkajs@1.0.{patch}") == in_v1
+        assert partition("user-3", 997, partitioner=f"kafkajs@2.0.{patch}") == in_v2
 
 
 @pytest.mark.parametrize(
@@ -35,24 +41,24 @@ def test_a_name_gives_its_own_partitioner_also_after_more_names_than_are_kept() 
         (("user-3", 6, "java", "hex"), {}),
     ],
 )
-def test_a_wrong_call_is_refused(arguments: Any, keywords: Any) -> None:
+def test_invalid_arguments_to_the_function_raise_type_error(arguments: Any, keywords: Any) -> None:
     with pytest.raises(TypeError):
         partition(*arguments, **keywords)
 
 
-def test_a_wrong_call_of_the_method_is_refused() -> None:
+def test_invalid_arguments_to_the_method_raise_type_error() -> None:
     java: Any = Partitioner("java", 6)
     for call in (java.partition, lambda: java.partition(key="a"), lambda: java.partition("a", 6)):
         with pytest.raises(TypeError):
             call()
 
 
-def test_keywords_that_are_made_at_run_time_work() -> None:
+def test_a_keyword_name_that_is_not_interned_is_accepted() -> None:
     keywords: Any = {"KEY".lower(): "user-3"}
     assert partition(partitions=6, partitioner="librdkafka", **keywords) == 0
 
 
-def test_the_shortcuts_have_their_signatures() -> None:
+def test_the_fast_paths_have_signatures_and_the_function_can_be_pickled() -> None:
     assert list(inspect.signature(partition).parameters)[2:] == ["partitioner", "key_format"]
     assert list(inspect.signature(Partitioner.partition).parameters)[1:] == ["key", "key_format"]
     assert pickle.loads(pickle.dumps(partition)) is partition

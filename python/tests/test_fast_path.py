@@ -1,0 +1,36 @@
+"""Tests the fast path of `partition` and `Partitioner.partition` (see `raw/fast_path.rs`).
+
+The fast path must handle common calls itself, with the same results as its fallback, the regular
+pyo3 function. `_calls_passed_on()` counts the calls that used the fallback.
+"""
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+
+import copartition
+from copartition._native import _calls_passed_on
+
+
+@pytest.mark.parametrize("name", ["java", "librdkafka", "sarama", "kafkajs@1", "java+before=:"])
+@pytest.mark.parametrize("key", ["user-3", "müller:7", b"\xff\0", "ж" * 2000], ids=range(4))
+def test_common_calls_take_the_fast_path_and_match_the_fallback(
+    name: str, key: str | bytes
+) -> None:
+    partitioner = copartition.Partitioner(name, 997)
+    calls: list[Callable[..., Any]] = [
+        lambda **keywords: copartition.partition(key, 997, **keywords),
+        lambda **keywords: copartition.partition(key, 997, name, **keywords),
+        lambda **keywords: copartition.partition(
+            partitioner=name, partitions=997, key=key, **keywords
+        ),
+        lambda **keywords: partitioner.partition(key, **keywords),
+    ]
+    for call in calls:
+        fallback_calls = _calls_passed_on()
+        fast_result = call()
+        assert _calls_passed_on() == fallback_calls
+        # The fast path does not handle `key_format`, so this call uses the fallback.
+        assert call(key_format=None) == fast_result
+        assert _calls_passed_on() == fallback_calls + 1
